@@ -11,7 +11,11 @@ const TEST = new RegExp(TEST_PATTERN, 'u');
 const SOURCE_PATHS = ['*.js', '*.jsx', '*.mjs', '*.cjs', '*.ts', '*.tsx', '*.py', '*.java', '*.kt', '*.go', '*.cs'];
 
 /** Describes each absent name. Without git or a repository, only the names are known. */
-export function historyOf(root: string, names: readonly string[], identifiers: ReadonlySet<string>): CallsFacts['absent'] {
+export function historyOf(
+  root: string,
+  names: readonly string[],
+  identifiers: ReadonlySet<string>,
+): CallsFacts['absent'] {
   const deadline = performance.now() + TIME_MAX_MS;
   const git = (...args: string[]): string => {
     const timeout = Math.round(deadline - performance.now());

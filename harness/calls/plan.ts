@@ -7,7 +7,10 @@ import type { RecordingPlan } from './protocol.ts';
 import { FILES_MAX, type ProjectSource } from './source.ts';
 
 /** What to record: the calls that these diagrams draw, or all calls between files and classes, and these functions. */
-export type CallsRequest = { readonly contracts: readonly Contract[] } | { readonly functions: readonly string[] };
+export type CallsRequest =
+  | { readonly contracts: readonly Contract[] }
+  /** `hasAll`: also the calls within a file or class. */
+  | { readonly functions: readonly string[]; readonly hasAll?: boolean | undefined };
 
 /** The parts of the plan that depend on the request, and what the checker must know about them. */
 export function planCalls(
@@ -18,13 +21,20 @@ export function planCalls(
   const { units, drawn, declared, objects } =
     'contracts' in request
       ? wantedCalls(request.contracts, source)
-      : { units: source, drawn: [], declared: request.functions, objects: [] };
+      : {
+          units: source,
+          drawn: [],
+          declared: request.hasAll === true ? source.flatMap((unit) => unit.functions) : request.functions,
+          objects: [],
+        };
   const folded = new Set(drawn.map(foldIdentifier));
   const present = [...identifiers].filter((name) => folded.has(foldIdentifier(name)));
   const found = new Set(present.map(foldIdentifier));
   const missing = isCut ? [] : drawn.filter((name) => !found.has(foldIdentifier(name)));
   const absent = historyOf(root, missing, identifiers);
   const functions = [...new Set([...present, ...declared, ...absent.flatMap(({ renamedTo }) => renamedTo ?? [])])];
-  const gaps = isCut ? [{ reason: `only the first ${FILES_MAX} source files were read; run asdrawn in a subfolder` }] : [];
+  const gaps = isCut
+    ? [{ reason: `only the first ${FILES_MAX} source files were read; run asdrawn in a subfolder` }]
+    : [];
   return { files: units.map(({ file }) => file), functions, objects, facts: { units, functions, absent, gaps } };
 }

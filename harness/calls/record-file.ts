@@ -20,20 +20,30 @@ const STATEMENT_CHARS_MAX = 2_000;
 
 /** Reads a file once. An outermost call is written after the calls inside it, so this must precede `spansOf`. */
 export async function indexRecords(file: string): Promise<RecordIndex> {
-  const index: RecordIndex = { process: undefined, codes: new Map(), tests: new Map(), gaps: [], setupRoots: new Set() };
+  const index: RecordIndex = {
+    process: undefined,
+    codes: new Map(),
+    tests: new Map(),
+    gaps: [],
+    setupRoots: new Set(),
+  };
   for await (const record of recordsOf(file)) {
     if (record.kind === 'process') index.process = record;
     else if (record.kind === 'code') index.codes.set(record.id, record);
     else if (record.kind === 'test') index.tests.set(record.id, record);
     else if (record.kind === 'gap') index.gaps.push(record);
-    else if (record.root === undefined && index.tests.get(record.test ?? -1)?.isSetup === true) index.setupRoots.add(record.id);
+    else if (record.root === undefined && index.tests.get(record.test ?? -1)?.isSetup === true)
+      index.setupRoots.add(record.id);
   }
   return index;
 }
 
 /** The spans of a file's calls. `number` makes their trace IDs differ from those of other files. */
 export async function* spansOf(file: string, number: number, index: RecordIndex): AsyncGenerator<Span> {
-  const resource = createResource({ 'service.name': index.process?.language ?? 'process', 'process.pid': index.process?.pid ?? 0 });
+  const resource = createResource({
+    'service.name': index.process?.language ?? 'process',
+    'process.pid': index.process?.pid ?? 0,
+  });
   const gaps = new Map(index.gaps.map(({ root, reason }) => [root, reason]));
   for await (const call of recordsOf(file)) {
     if (call.kind !== 'call' || index.setupRoots.has(call.root ?? call.id)) continue;

@@ -44,7 +44,12 @@ const CALLS_MAX = 100_000;
 const DOCUMENT_SPANS_MAX = 1_000;
 
 /** Writes the plan to a new temporary folder. */
-export async function startCalls({ request, root: given, temporaryFolder, callsMax }: CallsOptions): Promise<CallsSession> {
+export async function startCalls({
+  request,
+  root: given,
+  temporaryFolder,
+  callsMax,
+}: CallsOptions): Promise<CallsSession> {
   const root = await realpath(given);
   const source = readSource(root);
   const { facts, ...wanted } = planCalls(request, root, source);
@@ -57,13 +62,21 @@ export async function startCalls({ request, root: given, temporaryFolder, callsM
   return {
     plan,
     languages,
-    environment: (env) => recorders.reduce<NodeJS.ProcessEnv>((all, one) => one.environment(all, plan), { ...env, [PLAN_VARIABLE]: planFile }),
+    environment: (env) =>
+      recorders.reduce<NodeJS.ProcessEnv>((all, one) => one.environment(all, plan), {
+        ...env,
+        [PLAN_VARIABLE]: planFile,
+      }),
     finish: (write) => readRecording(folder, facts, write),
     dispose: () => rm(folder, { recursive: true, force: true }),
   };
 }
 
-async function readRecording(folder: string, planned: CallsFacts, write: (document: unknown) => Promise<void>): Promise<CallsSummary> {
+async function readRecording(
+  folder: string,
+  planned: CallsFacts,
+  write: (document: unknown) => Promise<void>,
+): Promise<CallsSummary> {
   const files = (await readdir(folder)).filter((name) => name.endsWith('.ndjson')).sort();
   const [languages, executed] = [new Set<string>(), new Set<string | undefined>()];
   const gaps = new Map(planned.gaps.map((gap) => [gap.reason, gap]));
@@ -72,7 +85,8 @@ async function readRecording(folder: string, planned: CallsFacts, write: (docume
   for (const [number, name] of files.entries()) {
     const index = await indexRecords(join(folder, name));
     if (index.process !== undefined) languages.add(index.process.language);
-    for (const { file } of [...index.codes.values(), ...index.gaps]) if (file !== undefined) executed.add(languageOf(file));
+    for (const { file } of [...index.codes.values(), ...index.gaps])
+      if (file !== undefined) executed.add(languageOf(file));
     for (const { reason, file, root } of index.gaps)
       if (root === undefined) gaps.set(reason, { reason, ...(file !== undefined && { file }) });
     for await (const span of spansOf(join(folder, name), number, index)) {

@@ -57,7 +57,9 @@ export function readSource(root: string): ProjectSource {
   const files = sourceFiles(root);
   const identifiers = new Set<string>();
   const units = files.slice(0, FILES_MAX).flatMap((file): SourceUnit[] => {
-    const text = attempt(() => (statSync(join(root, file)).size > FILE_BYTES_MAX ? '' : readFileSync(join(root, file), 'utf8')));
+    const text = attempt(() =>
+      statSync(join(root, file)).size > FILE_BYTES_MAX ? '' : readFileSync(join(root, file), 'utf8'),
+    );
     if (text === undefined || text === '') return [];
     if (!BUILD_OUTPUT.test(file)) for (const [name] of text.matchAll(/[A-Za-z_$][\w$]*/gu)) identifiers.add(name);
     return [unitOf(file, text)];
@@ -70,7 +72,9 @@ export function unitOf(file: string, source: string): SourceUnit {
   // Very long lines are data, and would make the patterns slow.
   const text = source.replace(/^.{400,}$/gmu, '');
   const namesOf = (found: RegExp): string[] =>
-    [...text.matchAll(found)].flatMap((match) => match.slice(1).find(Boolean) ?? []).filter((name) => !KEYWORD.test(name));
+    [...text.matchAll(found)]
+      .flatMap((match) => match.slice(1).find(Boolean) ?? [])
+      .filter((name) => !KEYWORD.test(name));
   const classes = [...namesOf(CLASS), ...(languageOf(file) === 'java' ? namesOf(INTERFACE) : [])];
   return {
     file,
@@ -86,7 +90,8 @@ function sourceFiles(root: string): string[] {
     if (files.length > FILES_MAX) break;
     for (const entry of attempt(() => readdirSync(join(root, folder), { withFileTypes: true })) ?? []) {
       const path = `${folder}${entry.name}`;
-      if (entry.isFile() && languageOf(path) !== undefined && !GENERATED.test(path) && !TEST.test(path)) files.push(path);
+      if (entry.isFile() && languageOf(path) !== undefined && !GENERATED.test(path) && !TEST.test(path))
+        files.push(path);
       if (!entry.isDirectory() || SKIPPED.test(entry.name) || TEST.test(`${path}/`)) continue;
       if (!['pyvenv.cfg', 'conda-meta'].some((mark) => existsSync(join(root, path, mark)))) folders.push(`${path}/`);
     }

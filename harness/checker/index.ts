@@ -6,9 +6,10 @@ export type { CheckOptions, PartitionOptions, Progress } from './driver/options.
 export { emptyResult, type PartitionResult } from './results/partition-result.ts';
 export { mergeResults, ResultBuilder } from './results/result-builder.ts';
 export { verdictOfResult } from './calls/verdict.ts';
-export { callsIn, callTreesOf, hasBody, type CallNode } from './calls/call-tree.ts';
+export { callsIn, callTreesOf, hasBody, withoutCalls, type CallNode } from './calls/call-tree.ts';
 export { foldIdentifier } from './calls/names.ts';
-export { wantedCalls, type WantedCalls } from './calls/wanted.ts';
+export { drawnInside } from './calls/layers.ts';
+export { drawsCode, participantFiles, wantedCalls } from './calls/wanted.ts';
 export { planCheck, planFitted, type CheckPlan } from './adaptation/plan.ts';
 export { drawingOf, fitEvents } from './adaptation/fitting/passes.ts';
 export type { Drawing } from './adaptation/fitting/drawing.ts';

@@ -44,7 +44,8 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
   const out = options.out ?? usual;
   const refused = await refusalOf(out, options, [...sources.keys(), ...[options.trace ?? []].flat()]);
   if (refused !== null) return fail(io, refused);
-  return withSample(io, options, sources.keys(), async (trace, files) => {
+  const contracts = inlined.map(({ value }) => compileContract(value, []).value);
+  return withSample(io, { ...options, callsRequest: { contracts } }, sources.keys(), async (trace, files) => {
     if (trace.events.length === 0 && options.trace === undefined) return fail(io, emptySample(out));
     const sample = sampleOf(trace, options.sampleEvents);
     const settings = { ...options, isOneOfSeveral: all.length > 1 };

@@ -48,7 +48,8 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
       return EXIT_AUTHOR_ERROR;
     const { verdicts } = settleVerdicts(io, loaded, noteSurvivors(checked.verdicts, diagnostics), diagnostics);
     // The sample is only used to suggest bindings for arrows that never matched.
-    const needsSample = checked.summary.calls === undefined && verdicts.some((verdict) => neverSeen(verdict).length > 0);
+    const needsSample =
+      checked.summary.calls === undefined && verdicts.some((verdict) => neverSeen(verdict).length > 0);
     const example = async (): Promise<Trace> => (await opened.sample()).value;
     const errors = [...opened.errors];
     if (options.saveResult !== undefined) {

@@ -37,6 +37,7 @@ export function nextCommands(
     const canUpdate = dialect !== 'steps' && (options.logs ?? []).length === 0;
     return {
       ...(canUpdate && { update: `${io.command} update ${selection} ${trace}` }),
+      bind: `${io.command} bind ${[shellWord(file), source].join(' ')}`,
       explain: `${io.command} explain ${selection}`,
     };
   };

@@ -142,10 +142,12 @@ export const instanceTotal = ({ instances, unlisted = 0, omitted = {} }: SpecVer
   Object.values(omitted).reduce((sum, count) => sum + count, instances.length + unlisted);
 
 /** An instance that is identified by its trace ID is one request. */
-export const instanceNoun = ({ instances }: SpecVerdict): string =>
-  Object.keys(instances.find((one) => strayName(one) === undefined)?.key ?? {}).join() === 'trace'
-    ? 'request'
-    : 'instance';
+export const instanceNoun = ({ instances, isOfCalls }: SpecVerdict): string =>
+  isOfCalls === true
+    ? 'run'
+    : Object.keys(instances.find((one) => strayName(one) === undefined)?.key ?? {}).join() === 'trace'
+      ? 'request'
+      : 'instance';
 
 export const OUTCOME_VERB: Readonly<Record<Outcome, string>> = {
   conforms: 'conform',

@@ -36,7 +36,11 @@ export interface TextOptions {
   /** The number of lines that the run prints outside the report. A failing report leaves room for them. */
   readonly otherLines?: number;
   /** The commands to offer as the next step. */
-  readonly commandsFor?: (spec: SpecVerdict) => { readonly update?: string; readonly explain?: string };
+  readonly commandsFor?: (spec: SpecVerdict) => {
+    readonly update?: string;
+    readonly bind?: string;
+    readonly explain?: string;
+  };
   readonly suggestions?: readonly Suggestion[];
   /** Lines to print just before the result, such as the paths of other reports. */
   readonly footer?: readonly string[];

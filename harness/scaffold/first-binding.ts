@@ -3,6 +3,7 @@ import { compileContract, type Contract } from '../contract/index.ts';
 import type { Diagram } from '../diagram/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { inferFromWords, stepLines } from './binding-text.ts';
+import { bindCalls } from './calls-binding.ts';
 import { hasEvidence } from './evidence.ts';
 import { withRacesProposed } from './races.ts';
 import { REVIEW } from './rules/rule.ts';
@@ -17,6 +18,7 @@ import {
   describeSample,
   isUnrelated,
   qualityOf,
+  sampleCheckOf,
   verify,
   type Inferred,
   type SampleCheck,
@@ -62,6 +64,8 @@ export interface BindingText {
   readonly races?: readonly number[];
   /** Only failed requests violate the diagram. The text suggests an `entryStatus` line in a comment. */
   readonly isHappyPath?: boolean;
+  /** With recorded calls: how many tests the binding leaves out, because they take a path that is not drawn. */
+  readonly testsLeftOut?: number;
   /** The result of checking the sample with this binding. Absent for a numbered list. */
   readonly sample?: SampleCheck;
 }
@@ -90,6 +94,8 @@ export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTex
       unseen: [],
     };
   }
+  const ofCalls = callsBindingFor(diagram, sample, options);
+  if (ofCalls !== undefined) return ofCalls;
   const best = infer(diagram, sample, options.searchWidth);
   const isRefused = showsOtherFlow(diagram, best, sample);
   const inferred = isRefused ? commentedOut(diagram, best, sample) : withStrictRules(diagram, best, sample);
@@ -105,6 +111,27 @@ export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTex
     races,
     isHappyPath,
     isRefused,
+  };
+}
+
+/** The binding for a diagram that is checked against recorded calls. Undefined for any other. */
+export function callsBindingFor(
+  diagram: Diagram,
+  { withCalls }: Sample,
+  options: BindingTextOptions,
+): BindingText | undefined {
+  const bound = withCalls?.calls && bindCalls(diagram, { ...withCalls, calls: withCalls.calls });
+  if (bound === undefined) return undefined;
+  const { lines, verdict, leftOut, rules } = bound;
+  const sample = sampleCheckOf(verdict);
+  const linesOf = (wanted: string): number[] =>
+    verdict.arrows.flatMap(({ status, line }) => (status === wanted ? [line] : []));
+  return {
+    text: fileOf(diagram, options, notesOn({ sample, orderOnly: [], isShapeOnly: false, rules }), lines),
+    arrows: verdict.arrows.length,
+    matched: verdict.arrows.filter(({ events }) => events > 0).length,
+    ...{ open: [], unseen: linesOf('unseen'), unobservable: linesOf('unobservable') },
+    ...{ sample, rules, testsLeftOut: leftOut },
   };
 }
 
@@ -206,7 +233,7 @@ function commentedOut(diagram: Diagram, { lines }: Inferred, sample: Sample): In
   };
 }
 
-type Summary = Required<Omit<BindingText, 'text' | 'races' | 'isHappyPath' | 'isRefused'>>;
+type Summary = Required<Omit<BindingText, 'text' | 'races' | 'isHappyPath' | 'isRefused' | 'testsLeftOut'>>;
 
 function summarize(inferred: Inferred): Summary {
   const { lines, contract, open, orderOnly, sample, isShapeOnly = false, areRunsMixed = false } = inferred;
@@ -230,7 +257,12 @@ function summarize(inferred: Inferred): Summary {
   };
 }
 
-const notesOn = ({ sample, orderOnly, isShapeOnly, rules }: Summary): readonly string[] => [
+const notesOn = ({
+  sample,
+  orderOnly,
+  isShapeOnly,
+  rules,
+}: Pick<Summary, 'sample' | 'orderOnly' | 'isShapeOnly' | 'rules'>): readonly string[] => [
   `With this binding, ${describeSample(sample)}.`,
   ...(orderOnly.length === 0 ? [] : ['Entries marked ORDER ONLY assume that the sample is correct: check them first.']),
   ...(rules === 0 ? [] : [`Lines marked ${REVIEW} hold in the sample. Remove any that a correct run may break.`]),

@@ -1,4 +1,11 @@
-export { bindingFor, firstBinding, rulesFor, type BindingText, type BindingTextOptions } from './first-binding.ts';
+export {
+  bindingFor,
+  callsBindingFor,
+  firstBinding,
+  rulesFor,
+  type BindingText,
+  type BindingTextOptions,
+} from './first-binding.ts';
 export { printShape, type LabelShape } from './label-shapes.ts';
 export { mergeBindings } from './merge-bindings.ts';
 export { firstEvents, SAMPLE_EVENTS, sampleOf, withFewRepeats, type Sample } from './sample.ts';

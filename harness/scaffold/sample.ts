@@ -1,3 +1,4 @@
+import { withoutCalls } from '../checker/index.ts';
 import { maskData } from '../secrets/index.ts';
 import type { Trace, TraceEvent } from '../trace/index.ts';
 import { callTreeOf, type CallTree } from './structure/call-tree.ts';
@@ -8,6 +9,8 @@ import { cached } from './structure/occurrences.ts';
 export interface Sample {
   /** The unmasked events, against which an inferred binding is checked. */
   readonly trace: Trace;
+  /** If the trace has recorded calls: all of it. The other fields have only its other events. */
+  readonly withCalls?: Trace;
   /** The same events with their secrets masked. All text that is written comes from these. */
   readonly masked: Trace;
   /** Some event has a parent or a trace ID. */
@@ -58,12 +61,13 @@ export function withFewRepeats(trace: Trace): Trace {
 
 /** Takes the first events of a trace, and masks their secrets. */
 export function sampleOf(source: Trace, count = SAMPLE_EVENTS): Sample {
-  const trace = firstEvents(source, count);
+  const trace = firstEvents(withoutCalls(source), count);
   const hasStructure = trace.events.some(({ event }) => event.parent !== undefined || event.traceId !== undefined);
   const masked = maskData(trace);
   let tree: CallTree | undefined;
   return {
     trace,
+    ...(source.calls && { withCalls: source }),
     masked,
     hasStructure,
     hasSpans: trace.events[0]?.event.span !== undefined,

@@ -3,7 +3,7 @@ import { compileContract, readBinding, type Contract } from '../contract/index.t
 import type { Diagram } from '../diagram/index.ts';
 import { maskData } from '../secrets/index.ts';
 import type { Trace } from '../trace/index.ts';
-import type { Outcome } from '../verdict/index.ts';
+import type { Outcome, SpecVerdict } from '../verdict/index.ts';
 
 /** The result of checking the sample against the binding or diagram that was inferred from it. */
 export interface SampleCheck {
@@ -58,21 +58,25 @@ export function compileLines(diagram: Diagram, lines: readonly string[]): Contra
 
 /** Checks the sample against a contract. */
 export function verify(contract: Contract, trace: Trace): Verified {
-  const { outcome, arrows, instances, unlisted = 0, reason } = check(contract, trace);
+  const verdict = check(contract, trace);
+  const events = verdict.arrows.map((arrow) => arrow.events);
+  const matched = verdict.isOfCalls
+    ? new Set([...events.keys()].filter((arrow) => events[arrow] !== 0))
+    : arrowsSeen(contract, trace);
+  return { contract, sample: sampleCheckOf(verdict), matched, events };
+}
+
+/** The summary of a verdict on a sample. */
+export function sampleCheckOf({ outcome, instances, unlisted = 0, reason }: SpecVerdict): SampleCheck {
   const failed = instances.filter((instance) => instance.outcome !== 'conforms');
   const first = maskData(failed.find(({ violations }) => violations.length > 0) ?? failed[0]);
   const problem = first?.violations[0]?.text ?? first?.reason ?? maskData(reason);
   const total = instances.length + unlisted;
   return {
-    contract,
-    sample: {
-      outcome,
-      instances: total,
-      conforming: total - failed.length,
-      ...(problem === undefined ? {} : { problem }),
-    },
-    matched: arrowsSeen(contract, trace),
-    events: arrows.map(({ events }) => events),
+    outcome,
+    instances: total,
+    conforming: total - failed.length,
+    ...(problem === undefined ? {} : { problem }),
   };
 }
 

@@ -2,4 +2,5 @@ export { unifiedDiff } from './diff.ts';
 export { draftOf, type Subject, type Texts } from './draft.ts';
 export type { Refusal } from './refusals.ts';
 export type { Labeller } from './requests.ts';
-export { editLines, updateDiagram, type SupportedEdit, type Update, type UpdateOptions } from './update.ts';
+export { editLines, updateDiagram, type UpdateOptions } from './update.ts';
+export type { SupportedEdit, Update } from './update-types.ts';

@@ -1,5 +1,6 @@
-import type { CheckOptions } from '../checker/index.ts';
+import { check as checkTrace, withoutCalls, type CheckOptions } from '../checker/index.ts';
 import type { Trace } from '../trace/index.ts';
+import { updateFromCalls } from './calls.ts';
 import { draftOf, type Subject, type Texts } from './draft.ts';
 import { isEditable } from './edits/labels.ts';
 import { RETRY_TIERS, tiersFor } from './edits/tiers.ts';
@@ -8,6 +9,7 @@ import { refuseSize, refuseTrace, refuseViolation, type Refusal } from './refusa
 import { measure, recordedError, type Labeller } from './requests.ts';
 import { addedLines, hasBudget, improve, type Progress, type Search, type State } from './search.ts';
 import { Lines } from './text/lines.ts';
+import type { SupportedEdit, Update } from './update-types.ts';
 import { addWrites } from './writes.ts';
 
 /** Options for `updateDiagram`. */
@@ -22,27 +24,6 @@ export interface UpdateOptions {
   readonly eventsMax?: number;
 }
 
-/** One edit, and the evidence for it. */
-export interface SupportedEdit {
-  readonly summary: string;
-  /** The number of requests that need it, out of `reached` that get to its place in the diagram. */
-  readonly requests: number;
-  readonly reached: number;
-  /** Signs that the edit describes a bug, and prose that it may have made wrong. */
-  readonly warnings: readonly string[];
-}
-
-/** `edited`: the trace conforms to `texts`. `writesLeft` has the labels of the undrawn writes that were not added. */
-export type Update =
-  | { readonly kind: 'current'; readonly writesLeft: readonly string[] }
-  | {
-      readonly kind: 'edited';
-      readonly texts: Texts;
-      readonly edits: readonly SupportedEdit[];
-      readonly writesLeft: readonly string[];
-    }
-  | { readonly kind: 'refused'; readonly refusal: Refusal };
-
 /** Finds a small edit of a diagram, or of its binding, after which the trace conforms. The texts must compile. */
 export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, options: UpdateOptions = {}): Update {
   const {
@@ -54,6 +35,10 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
   } = options;
   const draft = draftOf(subject, texts);
   if (draft === null) throw new Error('The caller has compiled these texts.');
+  if (trace.calls !== undefined)
+    return checkTrace(draft.contract, trace, check).isOfCalls === true
+      ? updateFromCalls(subject, draft, trace, check)
+      : updateDiagram(subject, texts, withoutCalls(trace), options);
   const budget = { checks: candidatesMax, events: eventsMax };
   const search: Search = { subject, trace, check, budget, labelOf, tiers: tiersFor(draft) };
   const start: State = { ...measure(draft.contract, trace, search), draft };

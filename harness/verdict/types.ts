@@ -224,6 +224,8 @@ export interface SpecVerdict {
   /** The number of further instances of each outcome that were left out to limit the size. */
   readonly omitted?: Readonly<Partial<Record<Outcome, number>>>;
   readonly key: readonly string[];
+  /** The diagram was checked against recorded function calls, so its instances are runs inside tests. */
+  readonly isOfCalls?: true;
   readonly counts: {
     /** Events read, events consumed by an arrow of this spec, and events unrelated to this spec. */
     readonly events: number;

@@ -38,7 +38,11 @@ const REPEATS = /\b(?:each|every|per)\b|[×*] ?n\b/iu;
 const EXCEPTION = /^(?:(?:throws?|raises?)\b|[\w.]*[a-z](?:Error|Exception)\b(?!.*(?:\bor\b|[/|])))/u;
 
 /** The arrows that stand for calls, by message. */
-export function callArrowsOf(contract: Contract, participants: Participants, facts: CallsFacts): Map<number, CallArrow> {
+export function callArrowsOf(
+  contract: Contract,
+  participants: Participants,
+  facts: CallsFacts,
+): Map<number, CallArrow> {
   const recorded = new Set(facts.functions.map(foldIdentifier));
   const repeated = new Set(
     nodesOf(contract.term).flatMap((node) =>
@@ -51,7 +55,8 @@ export function callArrowsOf(contract: Contract, participants: Participants, fac
     if (message === undefined || layer.kind !== 'call') continue;
     const { certain, possible } = namesOf(contract, message);
     const units = participants.unitsOf(message.to);
-    const declared = units.length === 0 ? recorded : new Set(units.flatMap((unit) => unit.functions.map(foldIdentifier)));
+    const declared =
+      units.length === 0 ? recorded : new Set(units.flatMap((unit) => unit.functions.map(foldIdentifier)));
     const absent = facts.absent.find(({ name }) => certain.includes(name));
     const names = [
       ...[...certain, absent?.renamedTo ?? []].flat().map(foldIdentifier),
@@ -116,7 +121,8 @@ export function allowsEnd(contract: Contract, message: ContractMessage, layer: L
   const text = contract.drawn[message.drawn]?.text ?? '';
   const status = message.match.status ?? readStatusRule(text);
   const isCode = status !== undefined && status.kind !== 'success' && status.kind !== 'error';
-  const allows = (event: TraceEvent): boolean => statusFits({ ...(status && { status }), inside: { kind: 'free' } }, event);
+  const allows = (event: TraceEvent): boolean =>
+    statusFits({ ...(status && { status }), inside: { kind: 'free' } }, event);
   if (reply.status !== undefined && isCode) return allows(reply);
   if (!isUnsuccessful(reply)) return !EXCEPTION.test(text);
   const isErrorCode = isCode && /\b[45](?:\d\d|xx)\b/u.test(text);

@@ -1,6 +1,6 @@
 /** Rebuilds the nesting of recorded calls from their events, and finds whose code each call entered. */
 import { readCall, type RecordedCall } from '../../conventions/index.ts';
-import type { SourcedEvent } from '../../trace/index.ts';
+import type { SourcedEvent, Trace } from '../../trace/index.ts';
 import { foldIdentifier } from './names.ts';
 import type { Participants } from './participants.ts';
 
@@ -24,6 +24,10 @@ export interface Callee {
 
 /** Whether `--calls` recorded the event. */
 export const isCallEvent = ({ event }: SourcedEvent): boolean => readCall(event.attributes ?? {}) !== undefined;
+
+/** A trace without its recorded calls, so with only a project's own spans and captured requests. */
+export const withoutCalls = ({ calls, ...trace }: Trace): Trace =>
+  calls === undefined ? trace : { ...trace, events: trace.events.filter((one) => !isCallEvent(one)) };
 
 /** The outermost calls among these events. A call whose parent is missing counts as one, and says so in its `gap`. */
 export function callTreesOf(events: readonly SourcedEvent[]): CallNode[] {

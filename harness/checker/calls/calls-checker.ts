@@ -138,7 +138,8 @@ export class CallsChecker {
 
   /** The function that makes the most drawn calls. Words in common with the label, then fewer violations, break a tie. */
   #bestReading(entry: Entry): Reading | undefined {
-    const words = entry.arrow === undefined ? [] : wordsOfName(textOfMessage(this.diagram.contract, entry.arrow.message));
+    const words =
+      entry.arrow === undefined ? [] : wordsOfName(textOfMessage(this.diagram.contract, entry.arrow.message));
     const shared = ({ name }: Reading): number => wordsOfName(name).filter((word) => words.includes(word)).length;
     return [...this.#readings.values()]
       .filter((reading) => reading.entry === entry && reading.arrows.size > 0)

@@ -62,7 +62,10 @@ export class RunChecker {
     const before = run.steps.filter(({ position }) => position < stoppedAt);
     const prefix = this.#monitored(run, before, demands, false);
     const isWrong = prefix.instance.outcome === 'violates';
-    return { ...result, instance: isWrong ? withCodeSite(prefix.instance, run, prefix.steps, this.#diagram) : undefined };
+    return {
+      ...result,
+      instance: isWrong ? withCodeSite(prefix.instance, run, prefix.steps, this.#diagram) : undefined,
+    };
   }
 
   /**
@@ -102,8 +105,11 @@ export class RunChecker {
     const events = (): MatchedEvent[] =>
       steps
         .filter((step) => shown.has(step))
-        .map((step, index) => this.#eventOf(step, index, { shown, start: starts.get(step.call), strict: strict.chosen }));
-    if (strict.chosen !== undefined) return { steps, selected, instance: this.#monitor(contract, events(), isComplete) };
+        .map((step, index) =>
+          this.#eventOf(step, index, { shown, start: starts.get(step.call), strict: strict.chosen }),
+        );
+    if (strict.chosen !== undefined)
+      return { steps, selected, instance: this.#monitor(contract, events(), isComplete) };
     for (const step of steps)
       if (!step.isEnd && !step.call.isOptional && isReached(step)) shown.set(step, shown.get(step));
     let instance = this.#monitor(contract, events(), isComplete);
@@ -113,8 +119,11 @@ export class RunChecker {
     for (const step of steps) {
       const start = starts.get(step.call);
       if (shown.has(step) || !isReached(step) || (step.isEnd && start !== undefined && !shown.has(start))) continue;
-      const possible = step.isEnd ? step.call.messages.flatMap((call) => this.#diagram.returns.get(call) ?? []) : step.call.messages;
-      if (possible.some((message) => missing.delete(contract.messages[message]?.drawn ?? null))) shown.set(step, undefined);
+      const possible = step.isEnd
+        ? step.call.messages.flatMap((call) => this.#diagram.returns.get(call) ?? [])
+        : step.call.messages;
+      if (possible.some((message) => missing.delete(contract.messages[message]?.drawn ?? null)))
+        shown.set(step, undefined);
     }
     if (shown.size > size) instance = this.#monitor(contract, events(), isComplete);
     const isUnsure = strict.isCut && instance.outcome === 'violates';
@@ -154,7 +163,9 @@ export class RunChecker {
     const arrow = contract.messages[own ?? messages[0] ?? wrongStatus[0] ?? -1];
     const { event, source, line } = step.sourced;
     const { kind, label, status, time, traceId, attributes } = event;
-    const [from = event.from, to = event.to] = [arrow?.from, arrow?.to].map((one) => contract.lifelines[one ?? -1]?.label);
+    const [from = event.from, to = event.to] = [arrow?.from, arrow?.to].map(
+      (one) => contract.lifelines[one ?? -1]?.label,
+    );
     const quoted = { ...(status !== undefined && { status }), ...(time !== undefined && { time }) };
     const details = { ...quoted, ...(traceId !== undefined && { traceId }), ...(attributes && { attributes }) };
     const sourced = { event: { seq: step.position, from, to, kind, label, ...details }, source, line };
@@ -169,7 +180,12 @@ export const inconclusive = (reason: string): InstanceVerdict => ({
 });
 
 /** Adds the line of code to look at: where the wrong call was made, or else the function that left out a call. */
-function withCodeSite(instance: InstanceVerdict, run: Run, steps: readonly Step[], diagram: CallDiagram): InstanceVerdict {
+function withCodeSite(
+  instance: InstanceVerdict,
+  run: Run,
+  steps: readonly Step[],
+  diagram: CallDiagram,
+): InstanceVerdict {
   const [violation] = instance.violations;
   if (violation === undefined) return instance;
   const isBlamed = ({ sourced: { source, line, event }, position }: Step): boolean =>

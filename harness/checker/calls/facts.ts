@@ -47,7 +47,11 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): v
     if (isSet(contract)) addWarning(builder, `"${key}" in the binding is not checked on recorded calls`, true);
   const [first, ...later] = [...arrows.values()].filter(({ parent }) => parent === undefined);
   if (later.length > 0 && !diagram.participants.isFound(first?.message.from ?? null))
-    addWarning(builder, `the ${later.length + 1} calls from outside were checked one by one, but not their order`, true);
+    addWarning(
+      builder,
+      `the ${later.length + 1} calls from outside were checked one by one, but not their order`,
+      true,
+    );
 }
 
 const NOT_RECORDED = 'the calls were recorded for another version of this diagram; record them again';
@@ -60,14 +64,19 @@ function whyUnobservable(diagram: CallDiagram, arrow: CallArrow): string | undef
   const isServed = (one: CallArrow | undefined): boolean =>
     one?.kind === 'request' &&
     [...arrows.values()].some(
-      ({ message }) => participants.isFound(message.to) && ancestorsOf(layers, message.index).includes(one.message.index),
+      ({ message }) =>
+        participants.isFound(message.to) && ancestorsOf(layers, message.index).includes(one.message.index),
     );
   const hasSender = participants.isFound(from) || isServed(arrows.get(arrow.parent ?? -1));
   if (arrow.kind === 'named' || arrow.kind === 'stale') {
     if (hasSender || participants.isFound(to)) return undefined;
   } else if (from === to) return 'a self-arrow is checked only if it names a function';
   else if (isServed(arrow) || (participants.isMapped(to) && hasSender)) return undefined;
-  else if (arrow.kind === 'prose' && participants.isCertain(to) && contract.drawn[arrow.message.drawn]?.style !== 'dashed') {
+  else if (
+    arrow.kind === 'prose' &&
+    participants.isCertain(to) &&
+    contract.drawn[arrow.message.drawn]?.style !== 'dashed'
+  ) {
     const hasCalls = [...arrows.values()].some(({ parent }) => parent === index);
     if (hasSender || hasCalls) return undefined;
   }

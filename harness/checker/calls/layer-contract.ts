@@ -41,7 +41,8 @@ export function demandsOf(diagram: CallDiagram, run: Run): Map<number, Demand> {
 function hiddenIn(diagram: CallDiagram, run: Run, arrow: CallArrow): Demand | undefined {
   const { participants, facts } = diagram;
   const { from, to, index } = arrow.message;
-  if (arrow.kind === 'stale' || arrow.kind === 'unrecorded' || diagram.gapOf(arrow) !== undefined) return 'unobservable';
+  if (arrow.kind === 'stale' || arrow.kind === 'unrecorded' || diagram.gapOf(arrow) !== undefined)
+    return 'unobservable';
   const isCalled = run.calls.some(({ messages }) => messages.includes(index));
   // A framework has no recorded call sites, so its call to a mock leaves no trace.
   const hasCallSites = participants.isCertain(from) && !isRequestTo(diagram, arrow.parent) && !facts.unseenMocks;
@@ -115,7 +116,9 @@ function withEarlyExits(diagram: CallDiagram, node: Node): Node {
     if (exits.length === 0) continue;
     const others = childrenOf(item).filter((branch) => !exits.includes(branch));
     const after = (branch: Node): Node =>
-      prune(rest, (one) => (ancestorsOf(layers, one.message).some((call) => exitsOf(branch).includes(call)) ? EMPTY : one));
+      prune(rest, (one) =>
+        ancestorsOf(layers, one.message).some((call) => exitsOf(branch).includes(call)) ? EMPTY : one,
+      );
     const choice = { kind: 'alt', fragment: item.fragment, keyed: false } as const;
     const isSkippable = item.kind === 'opt' || item.optional;
     const stay: Node[] = others.length > 0 ? [{ ...choice, operands: others, optional: isSkippable }] : [];
@@ -143,7 +146,13 @@ function prune(node: Node, leaf: (message: Node & { readonly kind: 'message' }) 
     case 'critical': {
       const prefix = prune(pruned.body, optional);
       const options = pruned.options.map((option): Node => ({ kind: 'seq', items: [prefix, option] }));
-      return { kind: 'alt', operands: [pruned.body, ...options], optional: false, fragment: pruned.fragment, keyed: false };
+      return {
+        kind: 'alt',
+        operands: [pruned.body, ...options],
+        optional: false,
+        fragment: pruned.fragment,
+        keyed: false,
+      };
     }
     case 'loop': {
       const { each, ...loop } = pruned;

@@ -44,7 +44,9 @@ export const layersOf = perContract((contract): ReadonlyMap<number, Layer> => {
   for (const [index, layer] of [...layers]) {
     if (layer.kind !== 'return') continue;
     const later = [...layers].filter(([other]) => other > index && areCompatible(index, other));
-    const own = (turns.get(index) ?? []).filter(({ node }) => !turns.get(layer.parent)?.some((one) => one.node === node));
+    const own = (turns.get(index) ?? []).filter(
+      ({ node }) => !turns.get(layer.parent)?.some((one) => one.node === node),
+    );
     const continues = (kind: Layer['kind']): boolean =>
       later.some(
         ([other, { kind: otherKind, parent }]) =>
@@ -101,4 +103,11 @@ function turnsOf(root: Node): ReadonlyMap<number, readonly Turn[]> {
       pending.push({ node: child, turns: isFragment ? [...turns, { node, operand }] : turns });
   }
   return found;
+}
+
+/** The arrows that are drawn inside the call of an arrow, with its replies. */
+export function drawnInside(contract: Contract, arrow: number): number[] {
+  const layers = layersOf(contract);
+  const arrowOf = (message: number): number => contract.messages[message]?.drawn ?? -1;
+  return [...layers.keys()].filter((message) => ancestorsOf(layers, message).map(arrowOf).includes(arrow)).map(arrowOf);
 }

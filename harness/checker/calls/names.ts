@@ -24,7 +24,8 @@ export interface DrawnNames {
 const NO_NAMES: DrawnNames = { certain: [], possible: [] };
 const SQL = /^(?:SELECT|INSERT|UPDATE|DELETE|UPSERT|MERGE|CREATE|BEGIN|COMMIT|ROLLBACK)\b/u;
 /** `a.b()` or `a().b()`, with the arguments removed. A word of another script before `(` is prose. */
-const CALL_CHAIN = /(?<![\p{L}\p{N}_$])(?:[A-Za-z_$][\w$]*(?:\(\))?(?:\??\.#?|::|->))*([A-Za-z_$][\w$]*)\(\)(?!\??\.[A-Za-z_$][\w$.]*\()/gu;
+const CALL_CHAIN =
+  /(?<![\p{L}\p{N}_$])(?:[A-Za-z_$][\w$]*(?:\(\))?(?:\??\.#?|::|->))*([A-Za-z_$][\w$]*)\(\)(?!\??\.[A-Za-z_$][\w$.]*\()/gu;
 const IDENTIFIER = /(?:[A-Za-z_$][\w$]*\.)*([A-Za-z_$][\w$]*)/gu;
 const LOOKS_LIKE_CODE = /[a-z][A-Z]|\w_\w|^_|\w\.\w/u;
 

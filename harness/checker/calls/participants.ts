@@ -127,7 +127,8 @@ function bestOf(fits: readonly number[]): number[] {
 
 function participantOf({ id, label, traced, isActor, isMapped }: Lifeline): Participant {
   const read = (texts: readonly string[]): Name[] => texts.map(nameOf).filter(({ words }) => words.length > 0);
-  if (isMapped === true) return { names: read(traced.map(({ name }) => name)), secondNames: [], isCode: true, isMapped };
+  if (isMapped === true)
+    return { names: read(traced.map(({ name }) => name)), secondNames: [], isCode: true, isMapped };
   const main = label.replace(/\(.*?\)|«.*?»|<<.*?>>/gu, ' ');
   const parts = main.split(/:| [/&+] /u);
   const asides = [...label.matchAll(/\((.*?)\)/gu)].flatMap(([, text = '']) => text.split(/,| \/ /u));

@@ -53,12 +53,19 @@ export function reviewRun(
 }
 
 /** A test that calls an inner layer takes the place of its drawn caller, so it does not check that caller's arrow. */
-function withoutInnerEntry({ contract, returns }: CallDiagram, { run }: CheckedRun, instance: InstanceVerdict): InstanceVerdict {
+function withoutInnerEntry(
+  { contract, returns }: CallDiagram,
+  { run }: CheckedRun,
+  instance: InstanceVerdict,
+): InstanceVerdict {
   const { arrow, isFromOutside } = run.entry;
   if (arrow === undefined || isFromOutside) return instance;
   const own = [arrow.message.index, ...(returns.get(arrow.message.index) ?? [])];
   const arrows = own.map((message) => String(contract.messages[message]?.drawn));
-  return { ...instance, taken: Object.fromEntries(Object.entries(instance.taken).filter(([one]) => !arrows.includes(one))) };
+  return {
+    ...instance,
+    taken: Object.fromEntries(Object.entries(instance.taken).filter(([one]) => !arrows.includes(one))),
+  };
 }
 
 /** The solid calls without a reply arrow that were still open when their sender made its next drawn call, or returned. */
@@ -66,7 +73,9 @@ function unawaitedCalls({ contract, returns }: CallDiagram, { taken }: CheckedRu
   if (contract.unawaited === 'allow') return [];
   const findings: Finding[] = [];
   const nextCalls = new Map<DrawnCall | undefined, number>();
-  for (const [call, index] of [...taken].sort(([one], [other]) => other.node.start.event.seq - one.node.start.event.seq)) {
+  for (const [call, index] of [...taken].sort(
+    ([one], [other]) => other.node.start.event.seq - one.node.start.event.seq,
+  )) {
     const { node, sender } = call;
     const message = contract.messages[index];
     const next = overlapping(contract).has(index) ? undefined : nextCalls.get(sender);
@@ -76,7 +85,13 @@ function unawaitedCalls({ contract, returns }: CallDiagram, { taken }: CheckedRu
     const goesOn = Math.min(next ?? Infinity, sender?.node.end?.event.seq ?? Infinity);
     if ((node.end?.event.seq ?? Infinity) <= goesOn) continue;
     const text = `${nameArrow(contract.drawn, message.drawn)} had not returned when its caller went on, as if an await were missing`;
-    findings.push({ call, kind: 'out-of-order', text, rule: 'unawaited: violate', isViolation: contract.unawaited === 'violate' });
+    findings.push({
+      call,
+      kind: 'out-of-order',
+      text,
+      rule: 'unawaited: violate',
+      isViolation: contract.unawaited === 'violate',
+    });
   }
   return findings;
 }

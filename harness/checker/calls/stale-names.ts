@@ -33,7 +33,8 @@ export class StaleNames {
     for (const [{ node, sender }, message] of taken) {
       const known = this.#replacements.get(message);
       const { name } = node.call;
-      if (known === undefined || name === undefined || known.has(name) || (sender === undefined && taken.size < 2)) continue;
+      if (known === undefined || name === undefined || known.has(name) || (sender === undefined && taken.size < 2))
+        continue;
       known.set(name, { node: { ...node, children: [] }, test });
     }
   }
@@ -43,7 +44,9 @@ export class StaleNames {
     return [...this.#replacements].flatMap(([message, calls]) => {
       const arrow = this.#diagram.arrows.get(message);
       const renamed = calls.get(arrow?.absent?.renamedTo ?? '');
-      return arrow === undefined ? [] : [this.#violation(arrow, renamed ?? (calls.size === 1 ? [...calls.values()][0] : undefined))];
+      return arrow === undefined
+        ? []
+        : [this.#violation(arrow, renamed ?? (calls.size === 1 ? [...calls.values()][0] : undefined))];
     });
   }
 
@@ -51,7 +54,12 @@ export class StaleNames {
     const { name = '', commit, renamedTo } = absent ?? {};
     const history = commit === undefined ? '' : ` since commit ${commit}`;
     const instead = replacement?.node.call.name;
-    const hint = instead === undefined ? (renamedTo === undefined ? '' : `, which renamed it to ${renamedTo}`) : `; the code calls ${instead} here`;
+    const hint =
+      instead === undefined
+        ? renamedTo === undefined
+          ? ''
+          : `, which renamed it to ${renamedTo}`
+        : `; the code calls ${instead} here`;
     const text = `${nameArrow(this.#diagram.contract.drawn, message.drawn)} never happens: the source has no ${name}${history}${hint}`;
     const event = replacement === undefined ? null : quote(replacement.node.start);
     const site = siteOf(replacement?.node, 'call') ?? siteOf(replacement?.node, 'definition');

@@ -68,7 +68,8 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
     const [best] = candidates;
     if (best === undefined) {
       if (isMock && standsFor.length === 0) unknownMocks.add(frame.lifeline);
-      if (isMock && standsFor.includes(frame.lifeline ?? -1) && declares(diagram, frame.lifeline, node)) ownMocks.add(frame.lifeline);
+      if (isMock && standsFor.includes(frame.lifeline ?? -1) && declares(diagram, frame.lifeline, node))
+        ownMocks.add(frame.lifeline);
       // A callback continues the call that its participant is still handling.
       const call = framesOf(frame).find(({ lifeline }) => lifeline === owner)?.call;
       enter(node, owner === undefined ? frame : { lifeline: owner, file, call, outer: frame });
@@ -111,7 +112,9 @@ function matchCall(
   node: CallNode,
   frame: Frame,
 ): { readonly sender: Frame; readonly candidates: readonly Candidate[] } {
-  const inScope = diagram.candidatesOf(node).filter(({ arrow }) => entry.scope.has(arrow.message.index) && arrow !== entry.arrow);
+  const inScope = diagram
+    .candidatesOf(node)
+    .filter(({ arrow }) => entry.scope.has(arrow.message.index) && arrow !== entry.arrow);
   if (inScope.length === 0) return { sender: frame, candidates: inScope };
   const { callerFile, role } = node.call;
   const frames = framesOf(frame);
@@ -122,7 +125,9 @@ function matchCall(
   for (const sender of isFromFramework && !isInside ? frames : [nearest]) {
     const sent = inScope.filter(({ arrow }) => sendersOf(diagram, arrow, mocked).includes(sender.lifeline));
     // A participant's call to its own code is a self-arrow or nothing.
-    const fitting = sent.filter(({ arrow: { message } }) => message.to !== sender.lifeline || message.from === message.to);
+    const fitting = sent.filter(
+      ({ arrow: { message } }) => message.to !== sender.lifeline || message.from === message.to,
+    );
     if (sender.call === undefined || fitting.length === 0) continue;
     const named = fitting.filter(({ fit }) => fit === 'label');
     return { sender, candidates: named.length > 0 ? named : fitting };
@@ -155,6 +160,9 @@ const stepsOf = (calls: readonly DrawnCall[]): Step[] =>
       const { start, end } = call.node;
       const begin = { call, isEnd: false, sourced: start, position: start.event.seq };
       if (end === undefined) return [begin];
-      return [begin, { call, isEnd: true, sourced: end, position: Math.min(end.event.seq, call.handsOnAt ?? Infinity) }];
+      return [
+        begin,
+        { call, isEnd: true, sourced: end, position: Math.min(end.event.seq, call.handsOnAt ?? Infinity) },
+      ];
     })
     .sort((one, other) => one.position - other.position);

@@ -32,7 +32,11 @@ export class TestSelection {
     if (size > 0) addWarning(builder, `the binding leaves out ${size} ${size === 1 ? 'test' : 'tests'}`, false);
     for (const pattern of [...(this.#only ?? []), ...this.#except])
       if (!this.#used.has(pattern))
-        addWarning(builder, `no recorded test is named "${pattern}"; correct or remove it under "tests" in the binding`, false);
+        addWarning(
+          builder,
+          `no recorded test is named "${pattern}"; correct or remove it under "tests" in the binding`,
+          false,
+        );
   }
 }
 

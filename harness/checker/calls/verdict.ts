@@ -52,6 +52,7 @@ export function verdictOfResult(contract: Contract, result: PartitionResult): Sp
     ...(base.unlisted !== undefined && { unlisted: base.unlisted }),
     ...(omitted && { omitted }),
     key: ['test'],
+    isOfCalls: true,
     counts: { events: base.counts.events, taken, outside: Math.max(0, base.counts.events - taken) },
     unmatched: [],
     remarks,
@@ -60,11 +61,13 @@ export function verdictOfResult(contract: Contract, result: PartitionResult): Sp
 }
 
 const LAYERED = 'checked only layer by layer, by tests that begin inside the diagram';
-const MOCKED = 'it is behind a mock in every test that gets here';
+const MOCKED = 'it is behind a mock';
 
 function withReason(arrow: ArrowVerdict, factOf: (kind: LayerFact['kind']) => LayerFact | undefined): ArrowVerdict {
   if (arrow.status === 'conforms' && arrow.events > 0 && arrow.reason === undefined)
     return factOf('whole') === undefined ? { ...arrow, reason: LAYERED } : arrow;
+  if (arrow.status === 'violates' && arrow.events === 0 && factOf('mocked') !== undefined)
+    return { ...arrow, reason: MOCKED };
   if (arrow.status !== 'unseen') return arrow;
   const fact = factOf('doubtful') ?? factOf('unobservable');
   if (fact?.kind === 'unobservable') return { ...arrow, status: 'unobservable', reason: fact.reason };
@@ -81,7 +84,9 @@ function unreachedIn(
   if (node.kind === 'message') return [unreached(contract.messages[node.message]?.drawn ?? -1) ?? []].flat();
   const isSkippable = node.kind === 'opt' || node.kind === 'break' || (node.kind === 'loop' && node.min === 0);
   if (isSkippable || (node.kind === 'alt' && node.optional)) return [];
-  const parts = (node.kind === 'critical' ? [node.body] : childrenOf(node)).map((one) => unreachedIn(contract, one, unreached));
+  const parts = (node.kind === 'critical' ? [node.body] : childrenOf(node)).map((one) =>
+    unreachedIn(contract, one, unreached),
+  );
   return node.kind === 'alt' ? (parts.sort((one, other) => one.length - other.length)[0] ?? []) : parts.flat();
 }
 

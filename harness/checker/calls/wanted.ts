@@ -1,5 +1,5 @@
 /** Works out what must be recorded to check some diagrams. */
-import type { Contract } from '../../contract/index.ts';
+import type { Contract, ContractMessage } from '../../contract/index.ts';
 import type { SourceUnit } from '../../trace/index.ts';
 import { layersOf } from './layers.ts';
 import { foldIdentifier, namesOf, textOfMessage, wordsOfName } from './names.ts';
@@ -19,11 +19,17 @@ export interface WantedCalls {
 
 /** Finds the participants and functions of the diagrams among a project's source files. */
 export function wantedCalls(contracts: readonly Contract[], source: readonly SourceUnit[]): WantedCalls {
-  const [units, drawn, declared, objects] = [new Set<SourceUnit>(), new Set<string>(), new Set<string>(), new Set<string>()];
+  const [units, drawn, declared, objects] = [
+    new Set<SourceUnit>(),
+    new Set<string>(),
+    new Set<string>(),
+    new Set<string>(),
+  ];
   const possible = new Set<string>();
   for (const contract of contracts) {
     const participants = new Participants(contract.lifelines, source);
-    for (const lifeline of contract.lifelines.keys()) for (const unit of participants.unitsOf(lifeline)) units.add(unit);
+    for (const lifeline of contract.lifelines.keys())
+      for (const unit of participants.unitsOf(lifeline)) units.add(unit);
     for (const name of participants.objectNames()) objects.add(name);
     for (const message of contract.messages) {
       const layer = layersOf(contract).get(message.index);
@@ -38,6 +44,31 @@ export function wantedCalls(contracts: readonly Contract[], source: readonly Sou
         if (wordsOfName(name).some((word) => words.includes(word))) declared.add(name);
     }
   }
-  for (const { functions } of source) for (const name of functions) if (possible.has(foldIdentifier(name))) declared.add(name);
-  return { units: [...units], drawn: [...drawn], declared: [...declared], objects: [...objects].filter((word) => word.length > 1) };
+  for (const { functions } of source)
+    for (const name of functions) if (possible.has(foldIdentifier(name))) declared.add(name);
+  return {
+    units: [...units],
+    drawn: [...drawn],
+    declared: [...declared],
+    objects: [...objects].filter((word) => word.length > 1),
+  };
+}
+
+/** By lifeline: the source files that were found for it. */
+export function participantFiles({ lifelines }: Contract, source: readonly SourceUnit[]): string[][] {
+  const participants = new Participants(lifelines, source);
+  return lifelines.map((_, at) => participants.unitsOf(at).map(({ file }) => file));
+}
+
+/** Whether some arrow names a function of its receiver, or else joins two participants that are in the source. */
+export function drawsCode(contract: Contract, source: readonly SourceUnit[]): 'functions' | 'participants' | undefined {
+  const participants = new Participants(contract.lifelines, source);
+  const isDeclared = (message: ContractMessage): boolean =>
+    participants
+      .unitsOf(message.to)
+      .some(({ functions }) => namesOf(contract, message).certain.some((name) => functions.includes(name)));
+  if (contract.messages.some(isDeclared)) return 'functions';
+  const isInside = ({ from, to, match }: ContractMessage): boolean =>
+    from !== to && match.template === undefined && participants.isCertain(from) && participants.isCertain(to);
+  return contract.messages.some((one) => one.kind !== 'reply' && isInside(one)) ? 'participants' : undefined;
 }

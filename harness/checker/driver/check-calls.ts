@@ -72,7 +72,9 @@ export class RecordingChecker {
       ({ arrow, scope }) =>
         arrow?.kind === 'request' &&
         arrow.parent !== undefined &&
-        [...scope].every((one) => !diagram.arrows.has(one) || !participants.isCertain(contract.messages[one]?.to ?? null)),
+        [...scope].every(
+          (one) => !diagram.arrows.has(one) || !participants.isCertain(contract.messages[one]?.to ?? null),
+        ),
     );
     return remote
       .filter((entry) => !remote.some((outer) => outer !== entry && outer.scope.has(entry.arrow?.message.index ?? -1)))

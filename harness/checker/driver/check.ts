@@ -3,7 +3,7 @@ import type { Trace } from '../../trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { planCheck } from '../adaptation/plan.ts';
 import { prepareEvents, type Prepared } from '../adaptation/prepare.ts';
-import { isCallEvent } from '../calls/call-tree.ts';
+import { withoutCalls } from '../calls/call-tree.ts';
 import { verdictOfResult } from '../calls/verdict.ts';
 import { TIMELINES_MAX, withoutTimeline } from '../results/result-builder.ts';
 import { assemble } from '../summary/assemble.ts';
@@ -20,7 +20,10 @@ import type { CheckOptions } from './options.ts';
  * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
  */
 export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
-  return checkCalls(contract, trace, options) ?? withRelayHops(contract, trace, assemble(findingsOf(contract, trace, options)));
+  return (
+    checkCalls(contract, trace, options) ??
+    withRelayHops(contract, trace, assemble(findingsOf(contract, trace, options)))
+  );
 }
 
 /** Like `check`, without advisory notes and the table of unmatched events. For callers that discard most verdicts. */
@@ -39,11 +42,12 @@ export function checkWithUnmatched(
 }
 
 /** The verdict for a recording of calls. Undefined for any other trace. */
-function checkCalls(contract: Contract, { calls, ...trace }: Trace, options: CheckOptions): SpecVerdict | undefined {
+function checkCalls(contract: Contract, trace: Trace, options: CheckOptions): SpecVerdict | undefined {
+  const { calls } = trace;
   if (calls === undefined) return undefined;
   const checker = new RecordingChecker([contract], calls, options);
   checker.add(trace.events);
-  const others = { ...trace, events: trace.events.filter((one) => !isCallEvent(one)) };
+  const others = withoutCalls(trace);
   const [result] = checker.finish(createBatchChecker(checker.otherContracts, options).check(others), trace.losses);
   return result && verdictOfResult(contract, result);
 }

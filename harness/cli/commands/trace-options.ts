@@ -27,7 +27,7 @@ export function addTraceOptions(command: Command): Command {
     )
     .optionsGroup('Recording function calls, with -- command:')
     .option('--calls', 'record the calls between the participants in Node.js, Python or Java; needs no instrumentation')
-    .option('--max-calls <n>', 'most calls to record inside one outermost call (default: 100000)', positiveCount)
+    .option('--max-nested-calls <n>', 'most calls to record inside one outermost call (default: 100000)', positiveCount)
     .optionsGroup('Recording HTTP requests, with -- command:');
   addCaptureOptions(command)
     .optionsGroup('Receiving OpenTelemetry spans, with -- command or --listen:')

@@ -98,7 +98,11 @@ function traceSource({ config: { trace, endpoint, command }, locate }: LoadedCon
 
 function captureOptions({ config: { calls, capture, proxy } }: LoadedConfig): Partial<CheckFlags> {
   const targets = Object.entries(proxy ?? {}).map(([variable, url]) => ({ variable, url }));
-  return { ...(calls === undefined ? {} : { calls }), ...(capture === undefined ? {} : { capture }), ...(targets.length === 0 ? {} : { proxy: targets }) };
+  return {
+    ...(calls === undefined ? {} : { calls }),
+    ...(capture === undefined ? {} : { capture }),
+    ...(targets.length === 0 ? {} : { proxy: targets }),
+  };
 }
 
 function reportOptions({ config: { reports = {} }, locate }: LoadedConfig): ReportFiles {

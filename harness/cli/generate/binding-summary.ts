@@ -42,6 +42,11 @@ export function bindingSummary(name: string, binding: BindingText): string {
     ...((binding.rules ?? 0) === 0
       ? []
       : [`${plural(binding.rules ?? 0, 'rule')} taken from the sample: see the lines marked REVIEW`]),
+    ...((binding.testsLeftOut ?? 0) === 0
+      ? []
+      : [
+          `left out ${plural(binding.testsLeftOut ?? 0, 'test')} with a path that is not drawn: review "tests" in the binding`,
+        ]),
     ...listLines('marked unobservable, so not checked', unobservable),
     ...(binding.isShapeOnly === true
       ? ['few labels resemble their events: make sure that the sample shows this flow']

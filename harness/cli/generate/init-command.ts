@@ -1,9 +1,11 @@
 import { writeFile } from 'node:fs/promises';
 import { CONFIG_FILE } from '../../config/index.ts';
+import type { Contract } from '../../contract/index.ts';
 import { printable } from '../../diagnostics/index.ts';
 import {
   arrowsReached,
   bindingFor,
+  callsBindingFor,
   plural,
   rulesFor,
   sampleOf,
@@ -64,7 +66,12 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
       io,
       problem('CLI123', options.saveTrace, 'this file already exists', 'init overwrites nothing: name a new file'),
     );
-  return withSample(io, options, loaded.sources.keys(), async (trace) => {
+  const contracts = found.map(({ contract }) => contract);
+  const choosesCalls = options.calls === undefined && (await shouldRecordCalls(contracts, options));
+  if (choosesCalls)
+    io.out('The diagrams name classes or modules of this project, so their calls are recorded (--calls).\n');
+  const recording = { ...options, ...(choosesCalls && { calls: true }), callsRequest: { contracts } };
+  return withSample(io, recording, loaded.sources.keys(), async (trace) => {
     if (trace.events.length === 0) return fail(io, emptySample(CONFIG_FILE));
     const input = sampleOf(trace, options.sampleEvents);
     const plans = await Promise.all(found.map((spec) => planFor(spec, input)));
@@ -74,7 +81,7 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
           ? paragraph(`${address}:`, [sampleLines(sample), advice ?? []].flat())
           : bindingSummary(address, binding),
       );
-    for (const [file, text] of filesFor(plans, paths, options)) {
+    for (const [file, text] of filesFor(plans, paths, { ...recording, calls: trace.calls !== undefined })) {
       const failed = await create(io, file, text);
       if (failed !== null) return fail(io, failed);
     }
@@ -82,6 +89,15 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
     io.out(`next: ${io.command} check\n`);
     return exitCode;
   });
+}
+
+/** Only a command can be recorded, and a user who chose a recorder keeps that choice. */
+async function shouldRecordCalls(
+  contracts: readonly Contract[],
+  { command, capture, proxy }: SampleOptions,
+): Promise<boolean> {
+  if (command === undefined || capture !== undefined || proxy !== undefined) return false;
+  return (await import('../../calls/index.ts')).fitsCalls(contracts, '.');
 }
 
 function withAddress(spec: LoadedSpec, { diagrams }: LoadedSpecs): Found {
@@ -93,10 +109,13 @@ function withAddress(spec: LoadedSpec, { diagrams }: LoadedSpecs): Found {
 /** A project has many diagrams that the trace does not exercise, so this is stricter than `bind` about accepting a mapping. */
 async function planFor(spec: Found, input: Sample): Promise<Plan> {
   const { diagram, contract, isOneOfSeveral } = spec;
-  const unbound = verify(contract, input.trace);
+  const unbound = verify(contract, input.withCalls ?? input.trace);
   const { sample, matched } = unbound;
   const existing = await findBindingFile(diagram.file);
   if (existing !== null) return { ...spec, sample, advice: `kept ${existing}` };
+  const ofCalls = callsBindingFor(diagram, input, { isOneOfSeveral });
+  if (ofCalls !== undefined)
+    return { ...spec, sample: ofCalls.sample ?? sample, ...(sample.outcome !== 'vacuous' && { binding: ofCalls }) };
   const asDrawn = (): Plan => {
     const rules = sample.outcome === 'conforms' ? rulesFor(diagram, input, { isOneOfSeveral }) : null;
     return { ...spec, sample, ...(rules === null ? {} : { binding: rules }) };

@@ -12,7 +12,8 @@ export function sourceSetting(options: SampleOptions): object | null {
   const files = [trace].flat();
   if (hasSecret([command ?? [], proxy.map(({ url }) => url), endpoint ?? []].flat().join(' '))) return null;
   const urls = Object.fromEntries(proxy.map(({ variable, url }) => [variable, url]));
-  if (command !== undefined) return { command, ...(calls && { calls }), ...(capture && { capture }), ...(proxy.length > 0 && { proxy: urls }) };
+  if (command !== undefined)
+    return { command, ...(calls && { calls }), ...(capture && { capture }), ...(proxy.length > 0 && { proxy: urls }) };
   if (endpoint !== undefined) return { endpoint };
   return files.length === 0 || files.includes('-') ? null : { trace: files.map(configPath) };
 }

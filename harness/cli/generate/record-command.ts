@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { printable } from '../../diagnostics/index.ts';
-import { recordDiagrams, type RecordedDiagram, type RecordOptions } from '../../record/index.ts';
+import { recordCalls, recordDiagrams, type RecordedDiagram, type RecordOptions } from '../../record/index.ts';
 import { plural } from '../../scaffold/index.ts';
 import { exists, outputProblem, problem, readText, type Problem } from '../files.ts';
 import type { Io } from '../io.ts';
@@ -21,9 +21,13 @@ export async function recordCommand(io: Io, options: RecordFlags, print: Io['out
       io,
       problem('CLI505', out, '--out takes a folder', 'name a folder, or omit --out to print one Markdown document'),
     );
-  return withSample(io, options, [], async (trace, inputs) => {
+  const callsRequest = {
+    functions: [options.entry?.replace(/^.*\.|\(\)$/gu, '') ?? []].flat(),
+    hasAll: options.internal,
+  };
+  return withSample(io, { ...options, callsRequest }, [], async (trace, inputs) => {
     if (trace.events.length === 0) return fail(io, emptySample(target));
-    const { diagrams, notes } = recordDiagrams(trace, options);
+    const { diagrams, notes } = (trace.calls === undefined ? recordDiagrams : recordCalls)(trace, options);
     for (const note of notes) io.err(`note: ${printable(note)}\n`);
     if (diagrams.length === 0) {
       const hint =

@@ -6,6 +6,8 @@ import { printDiagnostics } from '../print-diagnostics.ts';
 import { withTrace } from '../trace-input.ts';
 import type { TraceOptions } from '../trace-sources/types.ts';
 
+const CALL_EVENTS_MAX = 2_000_000;
+
 /** The flags of the commands that learn from a sample trace. */
 export interface SampleOptions extends TraceOptions {
   readonly sampleEvents?: number;
@@ -21,7 +23,8 @@ export async function withSample(
   const refused = await outputProblem([options.saveTrace], specs, { replaces: 'trace' });
   if (refused !== null) return fail(io, refused);
   return withTrace(io, options, async ({ source, sources, files, isOver }) => {
-    const { sampleEvents = SAMPLE_EVENTS } = options;
+    // A binding lists tests by name, so it needs all of them.
+    const { sampleEvents = source.summary().calls === undefined ? SAMPLE_EVENTS : CALL_EVENTS_MAX } = options;
     const { value, diagnostics } = await collectTrace(source, sampleEvents + 1);
     if (printDiagnostics(io, diagnostics, sources)) return EXIT_AUTHOR_ERROR;
     const isTruncated = value.events.length > sampleEvents;

@@ -6,7 +6,7 @@ import { COMMAND_SOURCE, type OpenContext } from './types.ts';
 
 /** Starts to record calls, if the options ask for it. */
 export async function openCalls({ io, options, own }: OpenContext): Promise<CallsSession | Problem | undefined> {
-  const { calls, callsRequest: request = { functions: [] }, maxCalls: callsMax } = options;
+  const { calls, callsRequest: request = { functions: [] }, maxNestedCalls: callsMax } = options;
   if (calls !== true) return undefined;
   const { startCalls } = await import('../../calls/index.ts');
   try {
@@ -18,14 +18,23 @@ export async function openCalls({ io, options, own }: OpenContext): Promise<Call
 }
 
 /** Names what could not be recorded. Recording no call at all is an error, unless the command sent spans. */
-export function callsDiagnostics(session: CallsSession, summary: CallsSummary, hasSpans: boolean): readonly Diagnostic[] {
+export function callsDiagnostics(
+  session: CallsSession,
+  summary: CallsSummary,
+  hasSpans: boolean,
+): readonly Diagnostic[] {
   const gaps = summary.facts.gaps.map(({ reason }) =>
     warning('CLI453', COMMAND_SOURCE, `not recorded: ${reason}`, 'the arrows that depend on it are inconclusive'),
   );
   if (summary.callCount > 0) return gaps;
   const [why, hint] = whyEmpty(session, summary);
   const message = `--calls recorded nothing, because ${why}`;
-  return [...gaps, hasSpans ? warning('CLI450', COMMAND_SOURCE, message, hint) : problem('CLI450', COMMAND_SOURCE, message, hint).problem];
+  return [
+    ...gaps,
+    hasSpans
+      ? warning('CLI450', COMMAND_SOURCE, message, hint)
+      : problem('CLI450', COMMAND_SOURCE, message, hint).problem,
+  ];
 }
 
 function whyEmpty({ plan, languages }: CallsSession, summary: CallsSummary): readonly [why: string, hint: string] {

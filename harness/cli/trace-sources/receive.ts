@@ -104,8 +104,7 @@ async function record(
     isPrompt &&= !hasSurvivors;
     // Recorded calls are in files, so a command that sent no spans leaves nothing to wait for.
     const expectsPrompt = trial?.expectsPrompt ?? (options.calls === true && spanCount === 0);
-    const shorter = isPrompt &&
-      expectsPrompt && { quietPeriod: options.quietPeriod ?? PROMPT_QUIET_MS };
+    const shorter = isPrompt && expectsPrompt && { quietPeriod: options.quietPeriod ?? PROMPT_QUIET_MS };
     await awaitLateSpans(receiver, recording, { ...options, ...shorter });
     isPrompt &&= recording.spanCount === spanCount;
   };

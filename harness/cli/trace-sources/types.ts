@@ -29,7 +29,7 @@ export interface TraceOptions extends NativeTraceFlags, ReceiverFlags {
   readonly calls?: boolean;
   /** What `--calls` records. */
   readonly callsRequest?: CallsRequest;
-  readonly maxCalls?: number;
+  readonly maxNestedCalls?: number;
   readonly proxy?: readonly ProxyTarget[];
   readonly maxBodyKb?: number;
   readonly maxCaptureMb?: number;

@@ -143,7 +143,11 @@ async function printableDiff(change: FileChange): Promise<string> {
 
 function summaryOf({ spec: { diagram }, update }: PlannedUpdate): string {
   if (update.kind === 'refused') return '';
-  const head = update.kind === 'current' ? 'up to date' : `with this edit, the trace conforms`;
+  const result =
+    update.kind === 'edited' && update.remaining !== undefined
+      ? `this remains: ${update.remaining}`
+      : 'the trace conforms';
+  const head = update.kind === 'current' ? 'up to date' : printable(`with this edit, ${result}`);
   const left = update.writesLeft.map((write) => `not added, because it has no single place in the diagram: ${write}`);
   const lines = [...(update.kind === 'edited' ? editLines(update.edits) : []), ...left].map(
     (line) => `  ${printable(line)}\n`,

@@ -21,10 +21,21 @@ export function nextStep(spec: SpecVerdict, causes: readonly Cause[], { options 
         .map(({ instances }) => instances[0].violations[0]?.kind);
       if (kinds.length > 0 && kinds.every((kind) => RULE_KINDS.has(kind)))
         return step('fix the code or, if the change is intended, change the rule that it breaks');
-      return step('fix the code or, if the change is intended, update the diagram', commands.update);
+      const update = step('fix the code or, if the change is intended, update the diagram', commands.update);
+      if (!isOtherPath(spec, causes)) return update;
+      if (spec.binding !== null)
+        return [...update, 'if the test takes an undrawn path on purpose, add it to "tests: except" in the binding'];
+      return step(
+        'other tests follow the diagram here; fix the code or, if this test takes an undrawn path on purpose, list such tests in a binding',
+        commands.bind,
+      );
     }
     case 'incomplete':
-      return step('check a trace that covers the whole run');
+      return step(
+        spec.isOfCalls === true
+          ? 'add a test that reaches these arrows, or mark them unobservable in the binding'
+          : 'check a trace that covers the whole run',
+      );
     case 'inconclusive':
       return step('this is neither a pass nor a violation; remove the cause above and check again');
     case 'vacuous':
@@ -35,3 +46,11 @@ export function nextStep(spec: SpecVerdict, causes: readonly Cause[], { options 
       return [];
   }
 }
+
+/** Whether every violated arrow is taken as drawn by another test. */
+const isOtherPath = ({ isOfCalls, instances }: SpecVerdict, causes: readonly Cause[]): boolean =>
+  isOfCalls === true &&
+  causes.every(({ instances: [{ events, violations }] }) => {
+    const arrow = violations[0]?.arrow ?? -1;
+    return events > 0 && instances.some(({ outcome, taken }) => outcome === 'conforms' && arrow in taken);
+  });

@@ -1,0 +1,26 @@
+/** The result of an update. */
+import type { Texts } from './draft.ts';
+import type { Refusal } from './refusals.ts';
+
+/** One edit, and the evidence for it. */
+export interface SupportedEdit {
+  readonly summary: string;
+  /** The number of requests that need it, out of `reached` that get to its place in the diagram. */
+  readonly requests: number;
+  readonly reached: number;
+  /** Signs that the edit describes a bug, and prose that it may have made wrong. */
+  readonly warnings: readonly string[];
+}
+
+/** `edited`: the trace conforms to `texts`. `writesLeft` has the labels of the undrawn writes that were not added. */
+export type Update =
+  | { readonly kind: 'current'; readonly writesLeft: readonly string[] }
+  | {
+      readonly kind: 'edited';
+      readonly texts: Texts;
+      readonly edits: readonly SupportedEdit[];
+      /** With recorded calls: the first difference that is left, if the trace does not conform yet. */
+      readonly remaining?: string | undefined;
+      readonly writesLeft: readonly string[];
+    }
+  | { readonly kind: 'refused'; readonly refusal: Refusal };
