@@ -40,7 +40,8 @@ export type CallsRecord = ProcessRecord | CodeRecord | TestRecord | CallRecord |
 /** The first record of a file. */
 export interface ProcessRecord {
   readonly kind: 'process';
-  readonly language: 'node' | 'python' | 'java';
+  /** `node`, `python` or `java`, or the language of a project's own spans. */
+  readonly language: string;
   readonly pid: number;
 }
 

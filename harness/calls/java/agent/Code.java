@@ -1,0 +1,40 @@
+package asdrawn;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A method or call site that was rewritten. The rewritten bytecode refers to it by its `id`. */
+public final class Code {
+  /** The part that a class plays in the plan. Mockito's handler is the only rewritten `LIBRARY` class. */
+  public enum Role { PARTICIPANT, SOURCE, TEST, LIBRARY }
+
+  static final Map<Integer, Code> ALL = new ConcurrentHashMap<>();
+  private static final AtomicInteger COUNT = new AtomicInteger();
+
+  public final int id = COUNT.incrementAndGet();
+  /** The name of the method, or of a call site's callee. */
+  final String name;
+  /** The class that contains this code. For an anonymous class, the class around it. */
+  final String owner;
+  final Role role;
+  final int line;
+  public boolean isSite;
+  /** Recorded for its own sake. Another call site is recorded only if it leads to a recorded method or a mock. */
+  public boolean isWanted;
+  public boolean isDrawn;
+  /** A test method, or a lambda in one. The tests of a `@TestFactory` run after it has returned. */
+  public String test;
+
+  public Code(String name, String owner, Role role, int line) {
+    this.name = name;
+    this.owner = owner.replaceAll("\\$\\d.*", "").replace('/', '.');
+    this.role = role;
+    this.line = line;
+    ALL.put(id, this);
+  }
+
+  boolean isLambda() {
+    return name.startsWith("lambda$");
+  }
+}

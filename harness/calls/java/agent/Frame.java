@@ -1,0 +1,100 @@
+package asdrawn;
+
+import io.opentelemetry.javaagent.shaded.io.opentelemetry.api.GlobalOpenTelemetry;
+import io.opentelemetry.javaagent.shaded.io.opentelemetry.api.trace.Span;
+import io.opentelemetry.javaagent.shaded.io.opentelemetry.context.Scope;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** A running method or call site, and its span if it is recorded. `spans.ts` reads the attributes. */
+public final class Frame {
+  /** The calls whose futures have not completed. */
+  private static final Map<Frame, CompletableFuture<?>> PENDING = new ConcurrentHashMap<>();
+  private static final int SWEPT_MAX = 100;
+  private static final ClassValue<String> HIERARCHY = new ClassValue<String>() {
+    @Override
+    protected String computeValue(Class<?> type) {
+      Set<String> names = new LinkedHashSet<>();
+      names.add(type.getName());
+      for (Class<?> implemented : type.getInterfaces()) names.add(get(implemented));
+      if (type.getSuperclass() != null) names.add(get(type.getSuperclass()));
+      return String.join(" ", names);
+    }
+  };
+
+  final Code code;
+  final Frame caller;
+  /** The declared type of a call site's receiver, or the class of a method's object. */
+  final Class<?> type;
+  /** The nearest participant class on the stack, and the running test. */
+  String participant;
+  String test;
+  /** For a call site or Mockito's handler: the callee's name, and the method that the call led to. */
+  String callee;
+  Code body;
+  Span span;
+  private Scope scope;
+
+  Frame(Code code, Frame caller, Class<?> type) {
+    this.code = code;
+    this.caller = caller;
+    this.type = type;
+    if (code.role == Code.Role.PARTICIPANT) participant = code.owner;
+    else if (code.role != Code.Role.TEST && caller != null) participant = caller.participant;
+    if (code.isSite) callee = code.name;
+    if (caller != null) test = caller.test;
+  }
+
+  void start(String name) {
+    // A thread that joins a future may wake before the future runs our callback.
+    if (PENDING.size() <= SWEPT_MAX) PENDING.forEach((frame, future) -> { if (future.isDone()) frame.endWith(future); });
+    span = GlobalOpenTelemetry.getTracer("asdrawn").spanBuilder("asdrawn").startSpan();
+    scope = span.makeCurrent();
+    set("name", name);
+    setTypes(type);
+    if (code.isSite) set("site", code.owner + " " + code.line + " " + type.getName());
+  }
+
+  void set(String key, String value) {
+    span.setAttribute("asdrawn.java." + key, value);
+  }
+
+  void setTypes(Class<?> actual) {
+    set("types", HIERARCHY.get(actual));
+  }
+
+  /** `outcome` is a future that the call returned, the error that it threw, or null. */
+  void leave(Object outcome) {
+    if (span == null) return;
+    scope.close();
+    // A subclass may be a mock, or may start work when it is observed.
+    if (outcome != null && outcome.getClass() == CompletableFuture.class) {
+      PENDING.put(this, (CompletableFuture<?>) outcome);
+      endWith((CompletableFuture<?>) outcome);
+    } else end(outcome instanceof Throwable ? (Throwable) outcome : null);
+  }
+
+  private void endWith(CompletableFuture<?> future) {
+    future.whenComplete((value, error) -> {
+      end(error instanceof CompletionException && error.getCause() != null ? error.getCause() : error);
+      PENDING.remove(this);
+    });
+  }
+
+  private void end(Throwable error) {
+    if (error != null) set("error", error.getClass().getName());
+    span.end();
+  }
+
+  /** Ends the spans of the calls that are still pending, since only ended spans are exported. */
+  public static void endPending() {
+    for (Frame frame : PENDING.keySet()) {
+      frame.set("open", "true");
+      frame.span.end();
+    }
+  }
+}
