@@ -1,0 +1,7 @@
+package example;
+
+public interface Catalog {
+  boolean isAvailable(String isbn);
+
+  void markLent(String isbn);
+}

@@ -1,0 +1,3 @@
+package example;
+
+public record Loan(String isbn, int days) {}
