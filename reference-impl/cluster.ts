@@ -61,6 +61,7 @@ export async function startCluster(options: ClusterOptions): Promise<Cluster> {
 }
 
 class RunningCluster implements Cluster {
+  readonly followsKubernetes = true;
   apiUrl = '';
   traceUrl = '';
   readonly #options: ClusterOptions;

@@ -18,6 +18,6 @@ export async function runningContainers(
   return byNode.flatMap((containers, index) =>
     containers
       .filter(({ state }) => state.kind === 'running')
-      .map(({ config }) => ({ pod: config.podName, node: `node-${index + 1}` })),
+      .map(({ id, config }) => ({ pod: config.podName, node: `node-${index + 1}`, id })),
   );
 }

@@ -61,7 +61,9 @@ describe('the reference control plane conforms', () => {
 
   beforeAll(async () => {
     const counting = countRequests();
-    const played = await playScenario(mainScenario());
+    // The API rules are probed after the trace has ended, so Node would count requests that it does not have.
+    const { name, start, steps } = mainScenario();
+    const played = await playScenario({ name, start, steps });
     counting.stop();
     requests = { server: counting.server(), client: counting.client() };
     expect(played.stuck).toBeNull();

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import {
+  desiredState,
   PLAIN_START,
   type CreateStep,
   type Fault,
@@ -47,7 +48,7 @@ export function clusterScenarios(space: ScenarioSpace, theme: Theme): fc.Arbitra
   const operations = fc.array(anyOperation(space, theme), { minLength: 2, maxLength: operationsMax });
   return fc
     .tuple(anyStart({ ...space, nodesMax: Math.min(space.nodesMax, nodesMax) }), operations)
-    .map(([start, list]) => ({ name: 'fuzzed', start, steps: toSteps(list, space) }));
+    .map(([start, list]) => ({ name: 'fuzzed', start, steps: toSteps(list, { ...space, nodesMax: start.nodes }) }));
 }
 
 /**
@@ -67,6 +68,7 @@ export function plainScenarios(space: ScenarioSpace): fc.Arbitrary<Scenario> {
     .map(([start, ...workloads]) => ({
       name: 'fuzzed',
       start,
+      ...(space.isSimulated && { probesApi: true }),
       steps: [
         { do: 'create', ...pod },
         ...workloads.map(([create]) => create),
@@ -131,26 +133,48 @@ function toSteps(operations: readonly Operation[], space: ScenarioSpace): readon
     failuresLeft -= times;
     return { do: 'fault', ...fault, times };
   };
-  return operations.flatMap((operation, index): Step[] => {
+  const steps: Step[] = [];
+  for (const [index, operation] of operations.entries()) {
     const { kind, faults, pause } = operation;
     const target = live[operation.target % Math.max(1, live.length)];
     const created = createStep(operation, kind, `${NAME_PREFIXES[kind]}-${index + 1}`);
-    const changes = target && changeSteps(operation, target, { index, space });
+    const changes = target && changeSteps(operation, target, { index, space, open: openChanges(steps) });
     if (changes === undefined) live = [...live, created];
     else if (operation.verb === 'delete' || operation.verb === 'abandon') live = live.filter((one) => one !== target);
     const after: readonly Step[] = index === operations.length - 1 ? [{ do: 'settle' }] : pause;
-    return [...faults.map(faultStep), ...(changes ?? [created]), ...after];
-  });
+    steps.push(...faults.map(faultStep), ...(changes ?? [created]), ...after);
+  }
+  // The cluster has settled with these changes in place. It must also recover when they are taken back.
+  const undoing = openChanges(steps);
+  return undoing.length === 0 ? steps : [...steps, ...undoing, { do: 'settle' }];
+}
+
+/** For each change that is still in effect, such as a cordon, the step that takes it back. */
+function openChanges(steps: readonly Step[]): readonly Step[] {
+  const nodes = new Set(steps.flatMap((step) => (step.do === 'cordon' ? [step.node] : [])));
+  const isCordoned = (node: number): boolean =>
+    steps.findLast((step) => 'node' in step && step.node === node)?.do === 'cordon';
+  return [
+    ...[...nodes].filter(isCordoned).map((node): Step => ({ do: 'uncordon', node })),
+    ...desiredState(steps)
+      .filter(({ isDeleted }) => !isDeleted)
+      .flatMap(({ name, isPaused, isUnschedulable }): Step[] => [
+        ...(isPaused ? [{ do: 'resume-rollout', kind: 'deployment', name } as const] : []),
+        ...(isUnschedulable === true ? [{ do: 'rollout', kind: 'deployment', name } as const] : []),
+      ]),
+  ];
 }
 
 function createStep({ replicas, settings }: Operation, kind: Kind, name: string): CreateStep {
-  const { cpu, graceSeconds, nodeSelector, restartPolicy, ...ofDeployment } = settings;
+  const { cpu, memoryGi, toleration, graceSeconds, nodeSelector, restartPolicy, ...ofDeployment } = settings;
   return {
     do: 'create',
     kind,
     name,
     ...(kind === 'pod' ? restartPolicy && { restartPolicy } : { replicas }),
     ...(cpu !== undefined && { cpu }),
+    ...(memoryGi !== undefined && { memoryGi }),
+    ...(toleration !== undefined && { toleration }),
     ...(graceSeconds !== undefined && { graceSeconds }),
     ...(nodeSelector !== undefined && { nodeSelector }),
     ...(kind === 'deployment' && ofDeployment),
@@ -161,9 +185,9 @@ function createStep({ replicas, settings }: Operation, kind: Kind, name: string)
 function changeSteps(
   operation: Operation,
   { kind, name }: CreateStep,
-  { index, space }: { readonly index: number; readonly space: ScenarioSpace },
+  { index, space, open }: { readonly index: number; readonly space: ScenarioSpace; readonly open: readonly Step[] },
 ): readonly Step[] | undefined {
-  const { verb, replicas, isForced, target } = operation;
+  const { verb, replicas, isForced, target, settings } = operation;
   const force = { force: true } as const;
   switch (verb) {
     case 'create':
@@ -196,11 +220,11 @@ function changeSteps(
     case 'stray':
       return [{ ...createStep(operation, 'pod', `stray-${index + 1}`), app: name }];
     case 'cordon':
-    case 'uncordon':
-      return [{ do: verb, node: target % 2, ...(verb === 'cordon' && isForced && { taint: true }) }];
+      return [{ do: verb, node: target % space.nodesMax, ...((isForced || settings.toleration) && { taint: true }) }];
     case 'pause-rollout':
-    case 'resume-rollout':
       return kind === 'deployment' ? [{ do: verb, kind, name }] : undefined;
+    case 'undo':
+      return open.length === 0 ? undefined : open.slice(target % open.length).slice(0, 1);
     case 'evict':
       return kind === 'pod' ? undefined : [{ do: verb, kind, name, ...(isForced && force) }];
     case 'rollout':

@@ -60,7 +60,7 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
     return { ...scenario, start: { ...scenario.start, nodes, ...options.start } };
   };
   const unchecked = [
-    ...(isSimulated ? [] : ['settles', 'accepts-requests']),
+    ...(isSimulated ? [] : ['settles', 'accepts-requests', 'api-rules']),
     ...(isExternal ? ['containers-match'] : []),
   ];
   return {

@@ -60,6 +60,8 @@ function smallerNumbers(value: number, min = 0): readonly number[] {
  */
 const OPTIONAL_FIELDS = [
   'cpu',
+  'memoryGi',
+  'toleration',
   'graceSeconds',
   'nodeSelector',
   'unschedulable',

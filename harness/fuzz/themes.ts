@@ -8,6 +8,7 @@ import {
   COMPONENT_FAULTS,
   COMPONENTS,
   REQUEST_FAILURES,
+  TOLERATION_NAMES,
   type ComponentName,
   type Fault,
   type Kind,
@@ -16,7 +17,7 @@ import {
 
 /** `replace` deletes an object and creates another of the same name. `stray` creates a pod for a ReplicaSet to adopt,
  * and `abandon` deletes the ReplicaSet just before that. `bad-rollout` switches to a template that cannot run.
- * `spike` scales up and down again before the new pods run. */
+ * `spike` scales up and down again before the new pods run. `undo` takes back an earlier cordon, pause or bad rollout. */
 export type Verb =
   | 'create'
   | 'scale'
@@ -31,9 +32,8 @@ export type Verb =
   | 'spike'
   | 'bad-rollout'
   | 'cordon'
-  | 'uncordon'
   | 'pause-rollout'
-  | 'resume-rollout';
+  | 'undo';
 
 /** The operations and faults of one kind of scenario. An entry that is repeated in a list is picked more often. */
 export interface Theme {
@@ -172,7 +172,7 @@ export const THEMES = {
         }),
       ],
       [2, fc.record({ fault: fc.constant('api-restart'), ms: anyMs, skip: fc.nat(4) })],
-      [1, containerExit],
+      [3, containerExit],
     ),
     settings: fc.record({ restartPolicy: fc.constantFrom('Always', 'OnFailure', 'Never') }),
     nodesMax: 1,
@@ -190,20 +190,33 @@ export const THEMES = {
   },
   'full nodes': {
     kinds: ['pod', 'replicaset', 'replicaset', 'deployment'],
-    verbs: ['create', 'create', 'scale', 'scale', 'evict', 'delete', 'cordon', 'uncordon'],
+    verbs: ['create', 'create', 'scale', 'scale', 'evict', 'delete', 'cordon', 'undo'],
     faults: weighted([4, faultsOf('scheduler')], [1, containerExit], [1, anyFault]),
     settings: all(
-      fc.record({ cpu: fc.constantFrom(16, 24, 32, 64) }),
+      weighted<Settings>(
+        [2, fc.record({ cpu: fc.constantFrom(16, 24, 32, 64) })],
+        [1, fc.record({ memoryGi: fc.constantFrom(64, 100, 256) })],
+      ),
       anyPolicy,
       weighted<Settings>([3, fc.constant({})], [1, fc.record({ nodeSelector: fc.constantFrom('node-1', 'node-2') })]),
     ),
     nodesMax: 2,
     needsSimulation: true,
   },
+  'closed nodes': {
+    kinds: ['pod', 'replicaset', 'deployment'],
+    verbs: ['cordon', 'cordon', 'cordon', 'create', 'create', 'evict', 'scale', 'undo'],
+    faults: mostly(faultsOf('scheduler')),
+    settings: sometimes(fc.record({ toleration: fc.constantFrom(...TOLERATION_NAMES) })),
+    replicas: between(1, 3),
+    nodesMax: 2,
+    needsSimulation: true,
+  },
   'paused rollouts': {
     kinds: ['deployment'],
-    verbs: ['pause-rollout', 'pause-rollout', 'resume-rollout', 'rollout', 'rollout', 'scale'],
+    verbs: ['pause-rollout', 'pause-rollout', 'undo', 'rollout', 'rollout', 'scale'],
     faults: mostly(faultsOf('deployment-controller')),
+    settings: anyStrategy,
     replicas: between(1, 3),
     operationsMax: 6,
     needsSimulation: true,

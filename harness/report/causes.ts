@@ -184,7 +184,10 @@ function arrowNames({ arrows }: SpecVerdict, isOfScenario: boolean): ArrowNames 
   const quoteArrow: ArrowNames['quoteArrow'] = (arrow, event) => {
     if (arrow.text === '') return isOfScenario ? `the unlabelled arrow ${arrowName(arrow)}` : quote(arrowName(arrow));
     const ends = arrow.style === 'step' ? event : arrow;
-    return quote(withoutBreaks(arrow.text)) + (ends && needsEnds(arrow) ? ` (${ends.from} → ${ends.to})` : '');
+    return (
+      quote(withoutBreaks(arrow.text).replace(/ {2,}/g, ' ')) +
+      (ends && needsEnds(arrow) ? ` (${ends.from} → ${ends.to})` : '')
+    );
   };
   const describeArrow = (arrow: ArrowVerdict): string =>
     quoteArrow(arrow) +

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { COUNTER, desiredState, UPDATERS } from './desired-state.ts';
 import type { BrokenInvariant, NotChecked } from './invariant-table.ts';
 import { checkState, uncheckedInState, type Snapshot } from './invariants/index.ts';
-import { manifestOf, templatePatchOf } from './manifest.ts';
+import { manifestOf, TAINT, templatePatchOf } from './manifest.ts';
 import { TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { Kind, Scenario, Step } from './scenario.ts';
 import type { RunningSystem } from './types.ts';
@@ -46,7 +46,7 @@ export async function drive(system: RunningSystem, { steps }: Scenario, options:
   const timeoutMs =
     options.awaitTimeoutMs ?? (system.simulation === undefined ? AWAIT_TIMEOUT_MS : VIRTUAL_AWAIT_TIMEOUT_MS);
   const driver = { ...options, system, client, timeoutMs };
-  let settled: Snapshot | undefined;
+  let settled: { readonly history: readonly Step[]; readonly snapshot: Snapshot } | undefined;
   for (const [index, step] of steps.entries()) {
     const history = steps.slice(0, index + 1);
     try {
@@ -54,11 +54,11 @@ export async function drive(system: RunningSystem, { steps }: Scenario, options:
         await perform(driver, step, history);
         continue;
       }
-      const broken = await waitUntilValid(driver, async () =>
-        step.do === 'await'
-          ? checkPodCount(client, step)
-          : checkState(history, (settled = await readCluster(driver, history))),
-      );
+      const broken = await waitUntilValid(driver, async () => {
+        if (step.do === 'await') return checkPodCount(client, step);
+        settled = { history, snapshot: await readCluster(driver, history, index === steps.length - 1) };
+        return checkState(history, settled.snapshot);
+      });
       if (broken.length > 0)
         return { kind: 'stuck', step: index, message: broken.map(({ message }) => message).join('; '), broken };
     } catch (error) {
@@ -71,7 +71,7 @@ export async function drive(system: RunningSystem, { steps }: Scenario, options:
       };
     }
   }
-  return { kind: 'done', notChecked: settled === undefined ? [] : uncheckedInState(settled) };
+  return { kind: 'done', notChecked: settled === undefined ? [] : uncheckedInState(settled.history, settled.snapshot) };
 }
 
 async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history: readonly Step[]): Promise<unknown> {
@@ -102,7 +102,7 @@ async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history
     case 'uncordon': {
       const nodes = await client.list('node');
       const name = String(fieldAt(nodes, step.node % nodes.length, 'metadata', 'name'));
-      const closed = step.taint ? { taints: [{ key: 'asdrawn', effect: 'NoSchedule' }] } : { unschedulable: true };
+      const closed = step.taint ? { taints: [TAINT] } : { unschedulable: true };
       const spec = step.do === 'cordon' ? closed : { unschedulable: false, taints: null };
       return client.send('PATCH', client.path('node', name), { spec });
     }
@@ -210,17 +210,19 @@ async function checkPodCount(
   return [{ invariant: 'replicas-running', message }];
 }
 
-async function readCluster({ system, client }: Driver, history: readonly Step[]): Promise<Snapshot> {
+async function readCluster({ system, client }: Driver, history: readonly Step[], isLast: boolean): Promise<Snapshot> {
   const objects = {
     deployment: await client.list('deployment'),
     replicaset: await client.list('replicaset'),
     pod: await client.list('pod'),
   };
   // List nodes only if the scenario needs them, because some APIs do not serve nodes.
-  const nodes = history.some((step) => ['cpu', 'nodeSelector', 'unschedulable', 'node'].some((key) => key in step))
-    ? await client.list('node')
-    : [];
-  return { objects, nodes, images: client.images, containers: await system.containers?.() };
+  const { followsKubernetes } = system;
+  const needsNodes = history.some((step) =>
+    ['cpu', 'memoryGi', 'nodeSelector', 'unschedulable', 'node'].some((key) => key in step),
+  );
+  const nodes = needsNodes || (isLast && followsKubernetes) ? await client.list('node') : [];
+  return { objects, nodes, images: client.images, followsKubernetes, containers: await system.containers?.() };
 }
 
 function podsOf(client: UserClient, { kind, name }: Target): Promise<readonly unknown[]> {

@@ -3,12 +3,14 @@ export {
   PLAIN_START,
   readScenario,
   STEPS_MAX,
+  TOLERATION_NAMES,
   type CreateStep,
   type Kind,
   type Settings,
   type Scenario,
   type Step,
 } from './scenario.ts';
+export { probeApi } from './api-probe.ts';
 export { drive, type Driven, type DriveOptions } from './drive.ts';
 export { importSystem, loadSystem } from './load.ts';
 export { asError, TimeoutError, TIMEOUTS, type Timeouts } from './timeouts.ts';

@@ -31,10 +31,19 @@ export const INVARIANT_TABLE = {
       'A Deployment has one ReplicaSet per template. The current one has the highest revision, and the old ones are empty and within the history limit.',
     needs: ['revision annotations'],
   },
+  'matches-model': {
+    requirement:
+      'Every settled object has the metadata, defaults, conditions and container status that Kubernetes gives it.',
+    needs: [],
+  },
+  'api-rules': {
+    requirement: 'The API answers a fixed list of valid and invalid requests as Kubernetes does.',
+    needs: ['followsKubernetes'],
+  },
   'bound-once': { requirement: 'No pod has two successful bindings.', needs: [] },
   'node-fits': {
     requirement:
-      'No pod is bound to a node that is cordoned, tainted, not selected by it, or short of the processors that it requests.',
+      'No pod is bound to a node that is cordoned, tainted against it, not selected by it, or short of what it requests.',
     needs: ['k8s.node.cpu'],
   },
   'no-extra-pods': { requirement: 'A ReplicaSet creates no more pods than the operations call for.', needs: [] },

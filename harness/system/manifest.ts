@@ -4,6 +4,18 @@ import type { CreateStep } from './scenario.ts';
 /** The node label whose value is the node's name. */
 export const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
+/** The taint that a `cordon` step may put on a node. */
+export const TAINT = { key: 'asdrawn', value: 'closed', effect: 'NoSchedule' } as const;
+
+/** The values of the setting `toleration`. Each of the last three differs from the taint in one field. */
+export const TOLERATIONS = {
+  key: { tolerates: true, toleration: { key: TAINT.key, operator: 'Exists' } },
+  value: { tolerates: true, toleration: TAINT },
+  'other-key': { tolerates: false, toleration: { key: 'other', operator: 'Exists' } },
+  'other-value': { tolerates: false, toleration: { ...TAINT, operator: 'Equal', value: 'other' } },
+  'other-effect': { tolerates: false, toleration: { ...TAINT, effect: 'NoExecute' } },
+} as const;
+
 /** The body of the request that creates the step's object. Undefined fields are left out when it is sent. */
 export function manifestOf(step: CreateStep, image: string): unknown {
   const { kind, name, app = name, replicas = 1, minReadySeconds, revisionHistoryLimit } = step;
@@ -35,18 +47,20 @@ export function templatePatchOf(
 }
 
 function podSpecOf(
-  { cpu, restartPolicy, graceSeconds, nodeSelector }: CreateStep,
+  { cpu, memoryGi, toleration, restartPolicy, graceSeconds, nodeSelector }: CreateStep,
   image: string,
   isUnschedulable: boolean | undefined,
 ): object {
   const node = isUnschedulable === true ? 'nowhere' : nodeSelector;
   // In a merge patch, null removes the earlier selector.
   const none = isUnschedulable === false ? null : undefined;
-  const resources = cpu === undefined ? undefined : { requests: { cpu: String(cpu) } };
+  const requests = { cpu: cpu?.toString(), memory: memoryGi === undefined ? undefined : `${memoryGi}Gi` };
+  const resources = (cpu ?? memoryGi) === undefined ? undefined : { requests };
   return {
     containers: [{ name: 'main', image, resources }],
     restartPolicy,
     nodeSelector: node === undefined ? none : { [HOSTNAME_LABEL]: node },
+    tolerations: toleration && [TOLERATIONS[toleration].toleration],
     terminationGracePeriodSeconds: graceSeconds,
   };
 }

@@ -1,8 +1,15 @@
 import type { Diagnostic } from '../diagnostics/index.ts';
 import { fetchTrace, type Trace } from '../trace/index.ts';
+import { probeApi } from './api-probe.ts';
 import { drive } from './drive.ts';
 import type { Fault } from './faults.ts';
-import { INVARIANTS, type BrokenInvariant, type InvariantName, type NotChecked } from './invariant-table.ts';
+import {
+  INVARIANT_TABLE,
+  INVARIANTS,
+  type BrokenInvariant,
+  type InvariantName,
+  type NotChecked,
+} from './invariant-table.ts';
 import { checkHistory, isHistoryInvariant } from './invariants/index.ts';
 import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import { needsSimulation, type Scenario } from './scenario.ts';
@@ -150,20 +157,36 @@ async function driveAndReadTrace(
       fetchTrace(running.traceUrl, { signal }));
     const stuck = driven.kind === 'done' ? null : driven;
     const history = checkHistory(scenario.steps, trace);
-    const broken = [...history.broken, ...(stuck?.broken ?? [])];
+    const asksForProbe = scenario.probesApi === true && stuck === null && history.broken.length === 0;
+    const isProbed = asksForProbe && running.followsKubernetes === true;
+    const probed = isProbed ? await probeApi(running, { requestMs: timeouts.requestMs, signal }) : [];
+    const broken = [...history.broken, ...(stuck?.broken ?? []), ...probed];
     const notChecked = [
       ...(running.containers === undefined ? [{ name: 'containers-match', needs: ['containers()'] }] : []),
       ...(driven.kind === 'done' ? driven.notChecked : []),
+      ...(asksForProbe && !isProbed ? [{ name: 'api-rules', needs: INVARIANT_TABLE['api-rules'].needs }] : []),
       ...history.notChecked,
     ];
     const firedFaults = running.simulation?.firedFaults() ?? [];
+    // The model is compared only once the pods and all counts are right, so a difference from it is not slowness.
+    const isBehind = stuck !== null && stuck.broken.some(({ invariant }) => invariant !== 'matches-model');
     const isSettled = stuck === null && scenario.steps.some((step) => step.do === 'settle');
-    const isChecked = (name: InvariantName): boolean =>
-      name === 'accepts-requests' || name === 'settles'
-        ? running.simulation !== undefined && stuck === null
-        : (isSettled || isHistoryInvariant(name)) && !notChecked.some((one) => one.name === name);
+    const isChecked = (name: InvariantName): boolean => {
+      if (name === 'api-rules') return isProbed;
+      if (name === 'accepts-requests' || name === 'settles') return running.simulation !== undefined && stuck === null;
+      return (isSettled || isHistoryInvariant(name)) && !notChecked.some((one) => one.name === name);
+    };
     const held = INVARIANTS.filter((name) => isChecked(name) && !broken.some(({ invariant }) => invariant === name));
-    return { kind: 'played', trace, diagnostics, stuck: stuck?.message ?? null, broken, notChecked, held, firedFaults };
+    return {
+      kind: 'played',
+      trace,
+      diagnostics,
+      stuck: isBehind ? stuck.message : null,
+      broken,
+      notChecked,
+      held,
+      firedFaults,
+    };
   } catch (error) {
     return {
       kind: 'failed',

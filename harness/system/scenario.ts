@@ -3,10 +3,15 @@ import type { StartOptions } from './types.ts';
 
 export type Kind = 'pod' | 'replicaset' | 'deployment';
 
+export const TOLERATION_NAMES = ['key', 'value', 'other-key', 'other-value', 'other-effect'] as const;
+
 /** What a `create` step may set besides the replica count. Kubernetes' defaults apply otherwise. */
 export interface Settings {
   /** Whole processors that each pod requests. */
   readonly cpu?: number;
+  readonly memoryGi?: number;
+  /** How the pods' toleration relates to the taint of a `cordon` step. */
+  readonly toleration?: (typeof TOLERATION_NAMES)[number];
   readonly graceSeconds?: number;
   /** The pods select the node with this name. */
   readonly nodeSelector?: string;
@@ -78,6 +83,8 @@ export interface Scenario {
   readonly name: string;
   readonly start: StartOptions;
   readonly steps: readonly Step[];
+  /** After the trace has ended, check the API's replies to a fixed list of valid and invalid requests. */
+  readonly probesApi?: true;
 }
 
 export const PLAIN_START: StartOptions = {
@@ -101,7 +108,8 @@ export function readScenario(text: string): Scenario | string {
     return `not JSON: ${error instanceof Error ? error.message : String(error)}`;
   }
   if (!isRecord(json)) return 'a scenario is an object {name, start, steps}';
-  const { name, steps } = json;
+  const { name, steps, probesApi = false } = json;
+  if (typeof probesApi !== 'boolean') return 'probesApi: expected true or false';
   if (typeof name !== 'string') return 'name: a string is missing';
   if (!Array.isArray(steps)) return 'steps: an array is missing';
   if (steps.length > STEPS_MAX) return `steps: more than ${STEPS_MAX}`;
@@ -113,7 +121,7 @@ export function readScenario(text: string): Scenario | string {
     if (typeof step === 'string') return `steps[${index}]: ${step}`;
     read.push(step);
   }
-  return { name, start, steps: read };
+  return { name, start, steps: read, ...(probesApi && { probesApi }) };
 }
 
 function readStart(value: unknown): StartOptions | string {
@@ -229,6 +237,8 @@ const SHARE: Rule = [
 /** The validation rule of each setting and, if it applies to only one kind of object, that kind. */
 const SETTINGS: Readonly<Record<keyof Settings, readonly [Rule, Kind?]>> = {
   cpu: [count(1, 1_000)],
+  memoryGi: [count(1, 1_000)],
+  toleration: [oneOf(TOLERATION_NAMES)],
   nodeSelector: [['the name of a node', (value) => isText(value)]],
   graceSeconds: [count(1, 3_600)],
   restartPolicy: [oneOf(['Always', 'OnFailure', 'Never']), 'pod'],

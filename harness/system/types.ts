@@ -46,6 +46,11 @@ export interface RunningSystem {
   readonly namespace?: string;
   /** The image of new pods, and the image that rollouts alternate it with. */
   readonly images?: readonly [string, string];
+  /**
+   * The system writes every field of the model of the settled state, and implements the API rules. Without this, a field
+   * that it leaves out is listed as not checked, and its API is not probed.
+   */
+  readonly followsKubernetes?: true;
   readonly simulation?: Simulation;
   /** Replaces the global `fetch` for API requests, for example to add credentials. */
   fetch?(url: string, init: RequestInit): Promise<Response>;
@@ -66,6 +71,8 @@ export interface RunningSystem {
 export interface RunningContainer {
   readonly pod: string;
   readonly node: string;
+  /** The runtime's ID, which the pod's status must report. */
+  readonly id?: string;
 }
 
 /** Controls a simulated system. Its time passes only during requests and during these calls. */

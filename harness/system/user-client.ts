@@ -15,6 +15,11 @@ export class RejectedRequest extends Error {
   }
 }
 
+interface Reply {
+  readonly status: number;
+  readonly text: string;
+}
+
 /** Sends Kubernetes API requests as the participant User, with limits on time and response size. */
 export class UserClient {
   readonly images: readonly [string, string];
@@ -54,25 +59,32 @@ export class UserClient {
 
   /** Returns the response body. Throws `RejectedRequest` for an error status. */
   async send(method: string, path: string, body?: unknown): Promise<string> {
+    const { status, text } = await this.exchange(method, path, body === undefined ? undefined : JSON.stringify(body));
+    if (status < 200 || status >= 300) throw new RejectedRequest(`${method} ${path}`, status, text);
+    return text;
+  }
+
+  /** Returns the reply, whatever its status. */
+  async exchange(
+    method: string,
+    path: string,
+    body?: string,
+    type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json',
+  ): Promise<Reply> {
     const url = this.#system.apiUrl + path;
     const what = `${method} ${url}`;
     const abandoned = new AbortController();
     const init: RequestInit = {
       method,
-      headers: {
-        'user-agent': USER_AGENT,
-        'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json',
-      },
+      headers: { 'user-agent': USER_AGENT, 'content-type': type },
       signal: abandoned.signal,
-      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+      ...(body === undefined ? {} : { body }),
     };
-    const request = async (): Promise<string> => {
+    const request = async (): Promise<Reply> => {
       const response = await (this.#system.fetch?.(url, init) ?? fetch(url, init)).catch((error: unknown) => {
         throw new Error(`${what} failed${causeOf(error)}`);
       });
-      const text = await bodyOf(response, what);
-      if (!response.ok) throw new RejectedRequest(`${method} ${path}`, response.status, text);
-      return text;
+      return { status: response.status, text: await bodyOf(response, what) };
     };
     try {
       return await within(this.#timeoutMs, what, request, this.#signal);

@@ -22,12 +22,15 @@ export class SimulatedApiServer {
 
   call(request: InMemoryRequest, end: ResponseSink['end']): void {
     this.#openRequests++;
+    let streamed = '';
     dispatch(this.#server.app, request, {
       open: () => undefined,
-      write: () => undefined,
+      write: (chunk) => {
+        streamed += chunk;
+      },
       end: (response, body) => {
         this.#openRequests--;
-        end(response, body);
+        end(response, streamed + body);
       },
     });
   }

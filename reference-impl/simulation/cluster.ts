@@ -38,6 +38,7 @@ export async function startSimulation(options: StartOptions): Promise<RunningSys
   return {
     apiUrl: API_URL,
     traceUrl: API_URL,
+    followsKubernetes: true,
     simulation: {
       advance: async (ms) => {
         await loop.runUntil(() => false, ms);

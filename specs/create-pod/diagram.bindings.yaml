@@ -6,7 +6,6 @@ parameters:
   uid: k8s.pod.uid
 participants:
   Dev: User
-errors: violate # a reply arrow stands for a success
 messages:
   create Pod: POST /api/v1/namespaces/*/pods
   write: # appears three times; each write belongs to the request that is open
@@ -20,6 +19,12 @@ messages:
   update pod status:
     match: PATCH /api/v1/namespaces/*/pods/{pod}/status
     when: k8s.pod.phase == "Running"
+  # The replies have no labels. Each stands for a success.
+  API Server --> Dev: { status: OK }
+  etcd --> API Server: { status: OK }
+  API Server --> Scheduler: { status: OK }
+  Docker --> Kubelet: { status: OK }
+  API Server --> Kubelet: { status: OK }
 exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/fuzzing.md
   the pod was deleted before it ran:
     after:

@@ -20,7 +20,6 @@ unordered: # the store may report the next change while the controller still han
   - ["Etcd --> ApiServer: Acknowledge write (OK)", Notify ReplicaSet change]
   - [Delete Pod object, Notify ReplicaSet change]
   - [Acknowledge delete, Notify ReplicaSet change]
-errors: violate # a reply arrow stands for a success
 messages:
   Persist ReplicaSet object:
     match: PUT /registry/replicasets/*/{replicaset}
@@ -34,6 +33,7 @@ messages:
     match: GET /api/v1/namespaces/*/pods?labelSelector
     erratum: the controller lists the pods of its ReplicaSet's namespace, not of all namespaces
     inside: Delegate handling ReplicaSet change
+  Return Pod list: { status: OK }
   Persist Pod object: { when: "!has(k8s.deletion.started)" }
   Delete Pod object:
     match: has(k8s.pod.name) && db.operation.name in ["DELETE", "PUT"]
@@ -43,6 +43,7 @@ messages:
   Notify Pod change:
     via: ApiServer
     when: has(k8s.pod.name) && k8s.watch.type == "ADDED" && kind != "lost"
+  "ApiServer --> Scheduler: return pod object": { status: OK }
   Assign Node to Pod:
     match: POST /api/v1/namespaces/*/pods/{pod}/binding
     erratum: a pod is bound through pods/binding; pods/status cannot set the node
@@ -50,7 +51,9 @@ messages:
     when: status == 201 || status == 404
     erratum: pods/binding replies 201, or 404 if the pod was deleted
   create container from pod spec: { match: CreateContainer, when: has(k8s.pod.name) }
+  return container id: { status: OK }
   start container: { match: StartContainer, when: has(k8s.pod.name) }
+  return status running: { status: OK }
   update pod status with container id and status:
     match: PATCH /api/v1/namespaces/*/pods/{pod}/status
     when: k8s.pod.phase == "Running"

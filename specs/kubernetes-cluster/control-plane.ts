@@ -23,6 +23,8 @@ export const PROGRAMS: readonly string[] = [
 ];
 
 const NODE_NAMES = ['node-1', 'node-2', 'node-3'];
+/** As in the simulation, so that the same scenarios fill a node. */
+const CAPACITY = { cpu: '64', memory: '256Gi' };
 const START_MS = 180_000;
 const CONTROLLERS = 'deployment,replicaset,garbagecollector,namespace,nodelifecycle,serviceaccount';
 /** By default the API server exports spans every 5 s, and drops them when more than 2,048 are waiting. */
@@ -117,7 +119,7 @@ export class ControlPlane {
 
   async #startKubelet(node: string, environment: Environment, nextPodIp: () => string): Promise<void> {
     const runtime = new ProcessRuntime();
-    const kubelet = new Kubelet({ environment, node, runtime, nextPodIp, mutants: new Set() });
+    const kubelet = new Kubelet({ environment, node, runtime, nextPodIp, capacity: CAPACITY, mutants: new Set() });
     this.#cleanups.push(() => Promise.all([runtime.close(), kubelet.stop()]));
     await kubelet.start();
   }

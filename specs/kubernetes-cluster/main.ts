@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { findProgram } from '../../reference-impl/testing/index.ts';
+import { confirmModel } from './confirm-model.ts';
 import { ControlPlane, PROGRAMS, type Recordings } from './control-plane.ts';
 
 const FOLDER = 'reports/kubernetes';
@@ -13,11 +14,12 @@ const EXIT_INTERRUPTED = 130;
 const DEFAULT_FLAGS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   conformance: { '--wait-timeout': '90s', '--html': `${FOLDER}/index.html`, '--junit': `${FOLDER}/junit.xml` },
   fuzz: { '--wait-timeout': '90s', '--runs': '20', '--out': `${FOLDER}/fuzz` },
+  model: {},
   up: {},
 };
 
 async function main([command = '', ...flags]: readonly string[]): Promise<number> {
-  if (!Object.hasOwn(DEFAULT_FLAGS, command)) return fail('usage: main.ts conformance|fuzz|up [asdrawn options]');
+  if (!Object.hasOwn(DEFAULT_FLAGS, command)) return fail('usage: main.ts conformance|fuzz|model|up [asdrawn options]');
   const missing = PROGRAMS.filter((program) => findProgram(program) === undefined);
   if (missing.length > 0)
     return fail(`not on PATH: ${missing.join(', ')}\nhint: docs/kubernetes/checking.md shows how to install them`);
@@ -32,6 +34,7 @@ async function main([command = '', ...flags]: readonly string[]): Promise<number
   try {
     process.stderr.write(`starting Kubernetes on loopback; its audit log and spans go to ${FOLDER}\n`);
     const kubeconfig = await cluster.start(RECORDINGS, signal);
+    if (command === 'model') return await confirmModel(kubeconfig, signal);
     if (command !== 'up') return await runAsdrawn(argumentsOf(command, kubeconfig, flags), signal);
     process.stdout.write(`kubectl --kubeconfig ${kubeconfig} get nodes\nPress Ctrl-C to stop the cluster.\n`);
     await once(signal, 'abort');

@@ -1,4 +1,4 @@
-/** `npm run mutation`: measures how many generated bugs in the reference the checks catch. See README.md. */
+/** `npm run mutation`: measures how many generated bugs in the reference the checks catch. See docs/kubernetes/fuzzing.md. */
 import { fork, type ChildProcess } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 /** Invariants of the scheduler. */
+import { TOLERATIONS } from '../manifest.ts';
 import type { Breach, ClusterObject, History, Version } from './history.ts';
 import { eventOf, hasEnded, nameOf, numberOf, objectsOf, versionAt, versionsOf } from './versions.ts';
 
@@ -7,6 +8,7 @@ const nodeOf = (pod: Version | undefined): unknown => pod?.attributes['k8s.node.
 /** Finds a binding to a node that has no room for the pod, is closed to new pods, or is not the selected one. */
 export function* unfitBindings(history: History): Generator<Breach> {
   const nodes = objectsOf(history, 'node');
+  const isAnyTainted = history.steps.some((step) => 'taint' in step);
   const requesting = objectsOf(history, 'pod').filter(({ step }) => step?.cpu !== undefined);
   for (const pod of versionsOf(history, 'pod')) {
     const node = nodes.find(({ name }) => name === nodeOf(pod));
@@ -16,7 +18,10 @@ export function* unfitBindings(history: History): Generator<Breach> {
       .flatMap((other) => versionAt(other, pod.at) ?? [])
       .filter((other) => nodeOf(other) === node.name && !other.isGone && !hasEnded(other))
       .reduce((sum, { object }) => sum + (object.step?.cpu ?? 0), 0);
-    const cordon = knownCordon(history, node, pod);
+    // The trace does not say whether a node is cordoned or tainted.
+    const toleration = pod.object.step?.toleration;
+    const mayTolerate = isAnyTainted && toleration !== undefined && TOLERATIONS[toleration].tolerates;
+    const cordon = mayTolerate ? undefined : knownCordon(history, node, pod);
     if (requested > capacity)
       yield {
         message: `${nameOf(node)} has ${capacity} processors, but with ${nameOf(pod.object)} its pods request ${requested}`,

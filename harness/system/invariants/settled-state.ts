@@ -1,9 +1,10 @@
 import { COUNTER, desiredState, type Workload } from '../desired-state.ts';
 import type { BrokenInvariant, NotChecked } from '../invariant-table.ts';
-import { HOSTNAME_LABEL } from '../manifest.ts';
 import type { Step } from '../scenario.ts';
 import { fieldAt } from '../user-client.ts';
 import { hasStatus, revisionOf, templateOf, wrongRevisions, wrongStatus } from './controller-status.ts';
+import { modelDifferences } from './model.ts';
+import { hasNoRoom, overfullNodes } from './placement.ts';
 import { limitsOf } from './rollouts.ts';
 import {
   appOf,
@@ -22,8 +23,7 @@ import {
 /** Compares a settled cluster with what the steps asked for. */
 export function checkState(steps: readonly Step[], snapshot: Snapshot): readonly BrokenInvariant[] {
   const workloads = desiredState(steps);
-  // Skip pods that have a ReplicaSet's labels (`app`), because the ReplicaSet may have adopted and deleted them.
-  const live = workloads.filter(({ isDeleted, created }) => !isDeleted && created.app === undefined);
+  const live = workloads.filter(isExpected);
   const each = (check: (workload: Workload, snapshot: Snapshot) => string[], among = live): string[] =>
     among.flatMap((workload) => check(workload, snapshot));
   const complete = live.filter(
@@ -33,24 +33,43 @@ export function checkState(steps: readonly Step[], snapshot: Snapshot): readonly
     ...broken('no-lost-update', each(lostUpdates)),
     ...broken('replicas-running', each(wrongReplicas)),
     ...broken('no-orphans', orphans(workloads, snapshot)),
+    ...broken('node-fits', overfullNodes(snapshot)),
     ...broken('containers-match', wrongContainers(snapshot)),
   ];
   // Skip the status checks, because a cluster that has not reached the desired state is right not to report it.
   if (causes.length > 0) return causes;
-  return [
+  const statuses = [
     ...broken('status-accurate', [...wrongPodStatuses(snapshot), ...each(wrongStatus)]),
     ...broken('revisions-tracked', each(wrongRevisions, complete)),
   ];
+  if (statuses.length > 0) return statuses;
+  const wrong = modelDifferences(live, snapshot).filter(({ isMissing }) => !isMissing || snapshot.followsKubernetes);
+  return broken(
+    'matches-model',
+    wrong.map(({ kind, name, text }) => `${kind} ${name}: ${text}`),
+  );
 }
 
+/** A pod that has a ReplicaSet's labels (`app`) is not, because the ReplicaSet may have adopted and deleted it. */
+const isExpected = ({ isDeleted, created }: Workload): boolean => !isDeleted && created.app === undefined;
+
+const MISSING_FIELDS_MAX = 3;
+
 /** The invariants that need fields which this cluster does not write. */
-export function uncheckedInState({ objects: { replicaset, deployment } }: Snapshot): readonly NotChecked[] {
+export function uncheckedInState(steps: readonly Step[], snapshot: Snapshot): readonly NotChecked[] {
+  const { replicaset, deployment } = snapshot.objects;
+  const fields = [
+    ...new Set(modelDifferences(desiredState(steps).filter(isExpected), snapshot).map(({ path }) => path)),
+  ];
+  const more = fields.length > MISSING_FIELDS_MAX ? ` and ${fields.length - MISSING_FIELDS_MAX} more` : '';
+  const needs = [`the fields ${fields.slice(0, MISSING_FIELDS_MAX).join(', ')}${more}`];
   const lacksStatus = replicaset.length > 0 && ![...replicaset, ...deployment].some(hasStatus);
   const lacksRevisions =
     replicaset.some((one) => ownerOf(one) !== undefined) && replicaset.every((one) => revisionOf(one) === undefined);
   return [
     ...(lacksStatus ? [{ name: 'status-accurate', needs: ['status.observedGeneration'] }] : []),
     ...(lacksRevisions ? [{ name: 'revisions-tracked', needs: ['revision annotations'] }] : []),
+    ...(fields.length > 0 ? [{ name: 'a part of matches-model', needs }] : []),
   ];
 }
 
@@ -84,21 +103,6 @@ function lostUpdates(
 
 const podsOf = ({ name }: Workload, { objects }: Snapshot): unknown[] =>
   objects.pod.filter((pod) => appOf(pod) === name);
-
-/** Whether the pod is unbound because every node is cordoned, tainted, full or not the one that it selects. */
-function hasNoRoom(pod: unknown, { objects, nodes = [] }: Snapshot): boolean {
-  const cpuOf = (one: unknown): number => numberAt(one, 'spec', 'containers', 0, 'resources', 'requests', 'cpu');
-  const isFull = (node: unknown): boolean =>
-    objects.pod
-      .filter((one) => nodeOf(one) === nameOf(node) && !hasEnded(one))
-      .reduce((sum: number, one) => sum + cpuOf(one), cpuOf(pod)) > numberAt(node, 'status', 'allocatable', 'cpu');
-  const isClosed = (node: unknown): boolean =>
-    fieldAt(node, 'spec', 'unschedulable') === true ||
-    fieldAt(node, 'spec', 'taints', 0) !== undefined ||
-    (fieldAt(pod, 'spec', 'nodeSelector', HOSTNAME_LABEL) ?? nameOf(node)) !== nameOf(node) ||
-    isFull(node);
-  return isLive(pod) && nodeOf(pod) === undefined && nodes.length > 0 && nodes.every(isClosed);
-}
 
 function wrongReplicas(workload: Workload, snapshot: Snapshot): string[] {
   const { kind, name, replicas, image } = workload;

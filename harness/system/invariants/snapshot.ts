@@ -5,8 +5,10 @@ import { fieldAt } from '../user-client.ts';
 /** The state of a cluster, as its API returns it. */
 export interface Snapshot {
   readonly objects: Readonly<Record<Kind, readonly unknown[]>>;
-  /** Listed only if the scenario can leave a pod without a node. */
+  /** Listed if the scenario can leave a pod without a node, and at the end for a system that follows Kubernetes. */
   readonly nodes?: readonly unknown[];
+  /** See `RunningSystem.followsKubernetes`. */
+  readonly followsKubernetes?: boolean | undefined;
   readonly images: readonly [string, string];
   /** Undefined if the system cannot list its containers. */
   readonly containers: readonly RunningContainer[] | undefined;

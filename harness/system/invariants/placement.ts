@@ -1,0 +1,52 @@
+/** Which nodes of a settled cluster can take a pod. */
+import { HOSTNAME_LABEL, TOLERATIONS } from '../manifest.ts';
+import { differences } from '../shape.ts';
+import { fieldAt } from '../user-client.ts';
+import { hasEnded, isLive, nameOf, nodeOf, type Snapshot } from './snapshot.ts';
+
+const UNITS: Readonly<Record<string, number>> = { m: 1e-3, Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40 };
+
+/** Whether the pod is unbound because every node is cordoned, tainted, full or not the one that it selects. */
+export function hasNoRoom(pod: unknown, snapshot: Snapshot): boolean {
+  const { nodes = [] } = snapshot;
+  const isClosed = (node: unknown): boolean =>
+    fieldAt(node, 'spec', 'unschedulable') === true ||
+    (fieldAt(node, 'spec', 'taints', 0) !== undefined && !toleratesTaint(pod)) ||
+    (fieldAt(pod, 'spec', 'nodeSelector', HOSTNAME_LABEL) ?? nameOf(node)) !== nameOf(node) ||
+    exhausted(node, [...podsOn(node, snapshot), pod]).length > 0;
+  return isLive(pod) && nodeOf(pod) === undefined && nodes.length > 0 && nodes.every(isClosed);
+}
+
+/** Describes each node whose pods request more than it has. */
+export const overfullNodes = (snapshot: Snapshot): string[] =>
+  (snapshot.nodes ?? []).flatMap((node) =>
+    exhausted(node, podsOn(node, snapshot)).map(
+      (name) => `the pods on ${nameOf(node)} request more ${name} than it has`,
+    ),
+  );
+
+const toleratesTaint = (pod: unknown): boolean =>
+  Object.values(TOLERATIONS).some(
+    ({ tolerates, toleration }) =>
+      tolerates && differences(fieldAt(pod, 'spec', 'tolerations', 0), { effect: '', ...toleration }).length === 0,
+  );
+
+const podsOn = (node: unknown, { objects }: Snapshot): unknown[] =>
+  objects.pod.filter((pod) => nodeOf(pod) === nameOf(node) && !hasEnded(pod));
+
+/** The resources of which the pods together request more than the node has. */
+function exhausted(node: unknown, pods: readonly unknown[]): string[] {
+  const requested = (name: string): number =>
+    pods.reduce(
+      (sum: number, pod) => sum + (amountAt(pod, 'spec', 'containers', 0, 'resources', 'requests', name) ?? 0),
+      0,
+    );
+  return ['cpu', 'memory'].filter(
+    (name) => requested(name) > (amountAt(node, 'status', 'allocatable', name) ?? Infinity),
+  );
+}
+
+function amountAt(object: unknown, ...path: readonly (string | number)[]): number | undefined {
+  const [, digits, unit = ''] = /^([\d.]+)(m|[KMGT]i)?$/.exec(String(fieldAt(object, ...path))) ?? [];
+  return digits === undefined ? undefined : Number(digits) * (UNITS[unit] ?? 1);
+}

@@ -1,0 +1,60 @@
+/** Confirms the models of the settled state and of the API on real Kubernetes, where no field may be missing. */
+import { createTarget } from '../../harness/fuzz/index.ts';
+import { loadTarget } from '../../harness/kubernetes/index.ts';
+import { drive, PLAIN_START, probeApi, type Scenario, type Step } from '../../harness/system/index.ts';
+import { system as simulation } from '../../reference-impl/simulation/index.ts';
+
+const ROUNDS = 2;
+const WAIT_MS = 90_000;
+const NODES = [0, 1, 2];
+
+/** Generated scenarios close at most two nodes, and this cluster has three. */
+const ALL_NODES_CLOSED: readonly Step[] = [
+  ...NODES.map((node): Step => ({ do: 'cordon', node, taint: true })),
+  { do: 'wait', ms: 1_000 },
+  ...(['key', 'value', 'other-key', 'other-value', 'other-effect'] as const).map((toleration): Step => ({
+    do: 'create',
+    kind: 'deployment',
+    name: toleration,
+    toleration,
+  })),
+  { do: 'settle' },
+  ...NODES.map((node): Step => ({ do: 'uncordon', node })),
+  { do: 'settle' },
+];
+
+/** Plays scenarios of every theme, without their faults, and probes the API. Returns the exit code. */
+export async function confirmModel(kubeconfig: string, signal: AbortSignal): Promise<number> {
+  const { createTargetSystem, readKubeconfig } = await loadTarget();
+  const cluster = createTargetSystem({
+    connection: readKubeconfig(kubeconfig),
+    images: ['pause', 'pause:2'],
+    readTrace: () => Promise.reject(new Error('the models need no trace')),
+  });
+  let failures = 0;
+  for (const scenario of scenarios()) {
+    const running = { ...(await cluster.start(PLAIN_START)), followsKubernetes: true } as const;
+    try {
+      const driven = await drive(running, scenario, { awaitTimeoutMs: WAIT_MS, signal });
+      const probed = scenario.probesApi ? await probeApi(running, { signal }) : [];
+      const broken = [...(driven.kind === 'done' ? [] : driven.broken), ...probed];
+      console.log(`${broken.length === 0 ? '✓' : '✗'} ${scenario.name}`);
+      for (const { invariant, message } of broken)
+        console.log(`  ${invariant}: ${message}\n  ${JSON.stringify(scenario.steps)}`);
+      failures += broken.length;
+    } finally {
+      await running.stop();
+    }
+  }
+  return failures === 0 ? 0 : 1;
+}
+
+function* scenarios(): Generator<Scenario> {
+  yield { name: 'API rules', start: PLAIN_START, steps: [], probesApi: true };
+  yield { name: 'all nodes closed', start: PLAIN_START, steps: ALL_NODES_CLOSED };
+  const target = createTarget({ contracts: [], system: simulation, faults: false, replicasMax: 4 });
+  for (let seed = 1; seed <= ROUNDS; seed++)
+    for (const theme of target.themes ?? [])
+      // The cluster target generates only scenarios.
+      yield { ...(target.generate(seed, theme) as Scenario), name: `${theme} ${seed}` };
+}
