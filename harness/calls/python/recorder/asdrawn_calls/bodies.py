@@ -7,6 +7,7 @@ from types import FrameType, TracebackType
 from typing import Any
 
 from .calls import Call, Code, current, enclosing_call, has_room
+from .identity_cache import IdentityCache
 from .plan import FUNCTIONS
 
 CONSTRUCTORS = ("__init__", "__post_init__")
@@ -31,25 +32,23 @@ class Body:
     def __init__(self, name: str, file: str, line: int, owner: str | None) -> None:
         self.name, self.file, self.line, self.owner = name, file, line, owner
         self.is_constructor = name == "__init__" or (name in CONSTRUCTORS and name not in FUNCTIONS)
-        # By the `id` of the class, which need not be hashable. Keeping the class keeps its `id` unique.
-        self.codes: dict[int, tuple[Code, type | None]] = {}
+        self.codes = IdentityCache()
 
     def __reduce__(self) -> tuple[type, tuple[object, ...]]:
         return type(self), (self.name, self.file, self.line, self.owner)
 
-    def describe(self, cls: type | None) -> tuple[Code, type | None]:
+    def describe(self, cls: type | None) -> Code:
         owners = list(dict.fromkeys([self.owner, *class_names(cls)])) if self.owner else []
         name = cls.__name__ if cls and self.is_constructor else self.name
-        self.codes[id(cls)] = entry = Code(name, file=self.file, line=self.line, owners=owners), cls
-        return entry
+        return Code(name, file=self.file, line=self.line, owners=owners)
 
     def enter(self, subject: Any = None) -> Call | SiteBody | Skipped:
         """`subject` is the value of `self` or `cls`."""
         cls = None if subject is None else subject if issubclass(type(subject), type) else type(subject)
-        code = (self.codes.get(id(cls)) or self.describe(cls))[0]
+        code = self.codes.get(id(cls)) or self.codes.add(id(cls), self.describe(cls), cls)
         parent = enclosing_call()
         if parent is not None:
-            if not parent.is_in_body and (code.name == parent.code.name or code.name == parent.site_name):
+            if not parent.is_in_body and code.name in parent.code.body_names:
                 parent.code = parent.code.with_body(code)
                 parent.instance = id(subject) if self.is_constructor else 0
                 return SiteBody(parent)

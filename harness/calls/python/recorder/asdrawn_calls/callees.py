@@ -5,7 +5,7 @@ Nothing here reads an attribute of the user's objects in a way that could run th
 
 import re
 import sys
-from functools import partial
+from functools import cache, partial
 from types import BuiltinFunctionType, FunctionType, MethodType, MethodWrapperType, ModuleType
 from typing import Any, NamedTuple
 
@@ -19,8 +19,11 @@ _OUTSIDE = re.compile(
     r"|sqlite3|ssl|subprocess|tarfile|tempfile|urllib(?!\.parse)|webbrowser|xmlrpc|zipfile)\b"
 )
 _GENERATOR_FLAGS = 0x20 | 0x200
-_WRAPPERS_MAX = 20
-_COLLECTIONS = frozenset(["builtins", "collections", "array"])
+# Strings, collections, the recorder itself, and paths as long as they are only names.
+_PLAIN = re.compile(r"(builtins|array|asdrawn_calls.*|collections(\.abc)?):|_io:(String|Bytes)IO|pathlib[\w.]*:(Pure|\w*Path$)")
+_CACHED_FUNCTION = type(cache(len))
+
+ANY_MOCK = object()
 
 
 class Callee(NamedTuple):
@@ -30,7 +33,7 @@ class Callee(NamedTuple):
     owners: list[str] = []
     library: str | None = None
     is_mock: bool = False
-    is_collection_method: bool = False
+    is_plain: bool = False
     is_generator: bool = False
 
 
@@ -57,11 +60,10 @@ def attributes(value: object) -> dict[str, Any]:
 
 
 def identify(callee: Any) -> tuple[Any, Any]:
-    """Returns the function or class that will run, and the class of its receiver."""
+    """Returns the function or class that will run, behind any decorators, and the class of its receiver."""
     kind = type(callee)
     if kind is FunctionType:
-        mock = callee.__dict__.get("mock")  # `autospec` puts a real function in front of the mock.
-        return (callee, None) if mock is None or not _is_mock(mock) else identify(mock)
+        return _unwrap(callee) if callee.__dict__ else (callee, None)
     if kind is MethodType:
         return identify(callee.__func__)[0], _class_of(callee.__self__)
     if kind is BuiltinFunctionType or kind is MethodWrapperType:
@@ -71,11 +73,22 @@ def identify(callee: Any) -> tuple[Any, Any]:
         return identify(callee.func)
     if issubclass(kind, type):
         return callee, None
+    if kind is _CACHED_FUNCTION:
+        return identify(callee.__wrapped__)
     if _is_mock(callee):
         state = callee.__dict__
         is_spy = state.get("_mock_wraps") is not None and repr(state.get("_mock_return_value")) == "sentinel.DEFAULT"
-        return identify(state["_mock_wraps"]) if is_spy else (Callee, _imitated_class(callee))
+        return identify(state["_mock_wraps"]) if is_spy else (ANY_MOCK, _imitated_class(callee))
     return getattr(kind, "__call__", None), kind  # noqa: B004
+
+
+def _unwrap(function: FunctionType) -> tuple[Any, Any]:
+    state = function.__dict__
+    if _is_mock(state.get("mock")):  # `autospec` puts a real function in front of the mock.
+        return identify(state["mock"])
+    inner = state.get("__wrapped__", function)
+    is_fake = is_test_code(project_file(function.__code__.co_filename))
+    return (function, None) if is_fake or inner is function else identify(inner)
 
 
 def _class_of(subject: Any) -> Any:
@@ -95,40 +108,41 @@ def _imitated_class(mock: object) -> Any:
 
 
 def describe(target: Any, cls: type | None) -> Callee:
-    """Describes a result of `identify`, in which the class `Callee` stands for any mock."""
-    if target is Callee:
-        return Callee(owners=class_names(cls), library=cls and library_of(cls.__module__), is_mock=True)
+    """Describes a result of `identify`."""
+    if target is ANY_MOCK:
+        return Callee(owners=class_names(cls), library=library_of(cls.__module__) if cls else None, is_mock=True)
     if type(target) is FunctionType:
         return _describe_function(target, cls)
     if issubclass(type(target), type):
         file = module_file(target.__module__)
-        if file and is_test_code(file):
+        if is_test_code(file):
             return Callee(owners=class_names(target), is_mock=True)
         line = _class_line(file, target.__name__) if file else None
-        return Callee(target.__name__, file, line, class_names(target), library_of(target.__module__))
+        library = library_of(target.__module__)
+        return Callee(target.__name__, file, line, class_names(target), library, is_plain=_is_plain(target))
     if cls is None:
         return Callee(library=library_of(getattr(target, "__module__", None)))
-    is_collection = target is None and any(base.__module__ in _COLLECTIONS for base in cls.__mro__[:-1])
-    return Callee(owners=class_names(cls), library=library_of(cls.__module__), is_collection_method=is_collection)
+    is_plain = target is None and any(map(_is_plain, cls.__mro__[:-1]))
+    return Callee(owners=class_names(cls), library=library_of(cls.__module__), is_plain=is_plain)
 
 
 def _describe_function(function: FunctionType, cls: type | None) -> Callee:
-    file = project_file(function.__code__.co_filename)
-    if file and is_test_code(file):
-        return Callee(owners=class_names(cls), is_mock=True)
-    inner = function
-    for _ in range(_WRAPPERS_MAX):
-        if type(inner.__dict__.get("__wrapped__")) is FunctionType:
-            inner = inner.__dict__["__wrapped__"]
-    code = inner.__code__
-    definer = [name for name in inner.__qualname__.split(".")[:-1] if name != "<locals>"][-1:]
-    owners = list(dict.fromkeys(definer + class_names(cls)))
+    code = function.__code__
     file = project_file(code.co_filename)
+    if is_test_code(file):
+        return Callee(owners=class_names(cls), is_mock=True)
+    *scopes, _ = function.__qualname__.split(".")
+    owners = list(dict.fromkeys([scope for scope in scopes if scope != "<locals>"][-1:] + class_names(cls)))
+    # A nested function may be a decorator's wrapper, whose name nobody draws.
+    name = None if scopes[-1:] == ["<locals>"] or code.co_name in ("<lambda>", "__call__") else code.co_name
     if file:
-        return Callee(code.co_name, file, code.co_firstlineno, owners, is_generator=code.co_flags & _GENERATOR_FLAGS > 0)
-    library = (cls and library_of(cls.__module__)) or library_of(inner.__module__)
-    is_collection = str(inner.__module__).startswith("collections") and not library
-    return Callee(owners=owners, library=library, is_collection_method=is_collection)
+        return Callee(name, file, code.co_firstlineno, owners, is_generator=code.co_flags & _GENERATOR_FLAGS > 0)
+    library = (library_of(cls.__module__) if cls else None) or library_of(function.__module__)
+    return Callee(name, owners=owners, library=library, is_plain=_is_plain(function))
+
+
+def _is_plain(definition: type | FunctionType) -> bool:
+    return _PLAIN.match(f"{definition.__module__}:{definition.__qualname__}") is not None
 
 
 def _class_line(file: str, name: str) -> int:

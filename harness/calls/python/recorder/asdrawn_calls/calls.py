@@ -21,12 +21,18 @@ class Code:
         self.name = name
         self.fields: dict[str, Any] = {"name": name, **fields}
         self.participant = (fields.get("file"), *fields.get("owners", ())[:1])
+        # For a call site: the names of the bodies that are this same call, and the code once one of them has run.
+        self.body_names: tuple[str, ...] = ()
         self.merged: dict[Code, Code] = {}
 
+    def replace(self, **fields: Any) -> Code:
+        code = Code(**{**self.fields, **fields})
+        code.body_names = self.body_names
+        return code
+
     def with_body(self, body: Code) -> Code:
-        """Returns the code of a call from this call site that has reached the project's own function."""
         if body not in self.merged:
-            self.merged[body] = Code(**{**self.fields, "isMock": False, "library": None, **body.fields})
+            self.merged[body] = self.replace(isMock=False, library=None, **body.fields)
         return self.merged[body]
 
 
@@ -36,9 +42,8 @@ REQUEST = Code("")
 class Call:
     """One call. As a context manager it ends the call and makes the outer call current again."""
 
-    # The frame that waits at the call site, the name written there, and whether the callee's body is running.
+    # The frame that waits at the call site, and whether the callee's body is running.
     frame: FrameType | None = None
-    site_name: str | None = None
     is_in_body = False
     # The `id` of the object under construction.
     instance = 0
@@ -46,6 +51,8 @@ class Call:
     statement: str | None = None
     has_ended = False
     descendants = 0
+    # Whether no more calls fit below this one.
+    is_full = False
 
     def __init__(self, code: Code, parent: Call | None) -> None:
         self.id = next_id()
@@ -61,8 +68,11 @@ class Call:
         current.set(self)
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> None:
-        self.leave()
-        self.end(error)
+        try:
+            self.leave()
+            self.end(error)
+        except RecursionError:
+            pass  # The program's own error is on its way out, and must not be replaced.
 
     def leave(self) -> None:
         # The garbage collector can close a generator or coroutine while an unrelated call is current.
@@ -115,7 +125,8 @@ def has_room(parent: Call) -> bool:
     if root.descendants == CALLS_MAX + 1:
         name = root.code.name or "a request"
         output.gap(f"{name} made more than {CALLS_MAX} calls", root=root.id)
-    return root.descendants <= CALLS_MAX
+    parent.is_full = root.descendants > CALLS_MAX
+    return not parent.is_full
 
 
 def write_open_calls() -> None:

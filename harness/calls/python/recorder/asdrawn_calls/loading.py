@@ -17,6 +17,8 @@ from typing import Any
 from . import sites, web
 from .bodies import Body, ContextBody, GeneratorBody
 from .callees import attributes
+from .calls import Call, current
+from .line_table import erase_hidden_lines
 from .output import from_json, open_file, output, process_id
 from .patching import hide_frame
 from .plan import FILES, FOLDER, FUNCTIONS, is_test_code, names_object, project_file
@@ -30,6 +32,8 @@ _LINKS: dict[str, Callable[..., object]] = {
     "generator": GeneratorBody,
     "context": ContextBody,
     "site": sites.Site,
+    "current": lambda: current,
+    "no call": lambda: Call,
     "sites": lambda: sites,
     "web": lambda: web,
 }
@@ -42,7 +46,7 @@ _seen_files: set[str] = set()
 def instrument(code: CodeType, path: str) -> CodeType:
     """Returns the code to run in place of a module's own."""
     file = project_file(path)
-    if file and is_test_code(file):
+    if is_test_code(file):
         file = None
     if not file and not _has_application(code):
         return code
@@ -88,10 +92,10 @@ def _cached_code(source: bytes, path: str, file: str | None) -> Any:
         warnings.simplefilter("ignore")
         tree = ast.parse(source, path)
         if file:
-            Rewriter(tree, file).visit(tree)
+            Rewriter(file, ast.parse(source, path)).visit(tree)
         else:
             rewrite_applications(tree)
-        code = compile(tree, path, "exec", dont_inherit=True)
+        code = erase_hidden_lines(compile(tree, path, "exec", dont_inherit=True))
     draft = f"{cache}-{process_id()}-{output.now()}"
     with open_file(draft, "w") as stream:
         stream.write(marshal.dumps(code))
@@ -123,6 +127,8 @@ def watch_imports(patches: dict[str, Patch]) -> None:
         try:
             code = original(loader, fullname)
         except BaseException as error:
+            if isinstance(error, SyntaxError) and (file := project_file(loader.path)) in FILES:
+                output.gap(f"{file} cannot be parsed: {error.msg} (line {error.lineno})", file)
             hide_frame(error)
             raise
         # A loader that compiles in its own way, such as a type checker's, must keep its code.
@@ -160,11 +166,12 @@ def watch_main_script() -> None:
     script = sys.argv[0]
     if script in ("", "-", "-c", "-m") or not os.path.isfile(script) or not project_file(os.path.abspath(script)):
         return
+    paths = {os.path.abspath(script), os.path.join(os.getcwd(), script)}
 
     def accept_script(path: str) -> Any:
-        if os.path.abspath(path) != os.path.abspath(script):
+        if path not in paths:
             raise ImportError
-        sys.path_hooks.remove(accept_script)
+        paths.clear()
         try:
             with open_file(path) as stream, warnings.catch_warnings(record=True):
                 original = compile(stream.readall(), path, "exec", dont_inherit=True)

@@ -36,9 +36,9 @@ def project_file(path: str | None) -> str | None:
     return relative if path.startswith(ROOT) and not _INSTALLED.search(relative) else None
 
 
-def is_test_code(file: str) -> bool:
+def is_test_code(file: str | None) -> bool:
     """A participant's file is never test code, even if it is in a folder such as `spec`."""
-    return file not in FILES and _TEST_CODE.search(file) is not None
+    return file is not None and file not in FILES and _TEST_CODE.search(file) is not None
 
 
 def names_object(text: str) -> bool:

@@ -1,28 +1,30 @@
 """Adds recording to a module's syntax tree.
 
 The new code adds no names and no frames, and its statements have no line number, so coverage tools do not see them.
-It refers to the recorder through placeholder strings, which `link` replaces in the compiled code.
+It refers to the recorder through placeholder strings, which loading.py replaces in the compiled code.
 """
 
 import ast
 import builtins
 import re
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from typing import Any, TypeVar
 
 from .bodies import CONSTRUCTORS
 from .callees import library_of
+from .line_table import HIDDEN_LINE
 from .output import to_json
 from .plan import FILES, FUNCTIONS, names_object
+from .syntax import Function, Source, call_location, has_yield, name_chain, own_nodes, parameter_names
 
 PLACEHOLDER = "\0asdrawn"
 
-Function = ast.FunctionDef | ast.AsyncFunctionDef
 Node = TypeVar("Node", bound=ast.AST)
 
-_NO_LOCATION = ast.Pass(lineno=-1, end_lineno=-1, col_offset=-1, end_col_offset=-1)
-_SCOPES = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda, ast.ClassDef)
+_HIDDEN = ast.Pass(lineno=HIDDEN_LINE, end_lineno=HIDDEN_LINE, col_offset=0, end_col_offset=0)
+# A copy of these would repeat a declaration, or leave an unrecorded function behind.
+_NOT_COPIED = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef, ast.Global, ast.Nonlocal)
 # These decorators compile the function's bytecode, and would reject ours.
 _COMPILERS = re.compile(r"jit\b|vectorize|\bcfunc\b|\bstencil\b|\btorch\.compile\b")
 _PROPERTIES = re.compile(r"property\b|\.(setter|deleter)\b")
@@ -40,7 +42,7 @@ def rewrite_applications(tree: ast.Module) -> None:
     """Rewrites only the WSGI and ASGI applications, for a library or test code."""
     scopes: list[Any] = [tree]
     for scope in scopes:
-        scopes.extend(node for node in scope.body if isinstance(node, _SCOPES))
+        scopes.extend(node for node in scope.body if isinstance(node, Function | ast.ClassDef))
         if isinstance(scope, Function):
             _record_requests(scope)
 
@@ -48,9 +50,10 @@ def rewrite_applications(tree: ast.Module) -> None:
 class Rewriter(ast.NodeTransformer):
     """Rewrites the function bodies and call sites of a project file that the plan may want."""
 
-    def __init__(self, tree: ast.Module, file: str) -> None:
+    def __init__(self, file: str, original: ast.Module) -> None:
+        """`original` is a second tree of the same source, which is not changed."""
         self.file = file
-        self.imports, self.bound_names = _names(tree)
+        self.source = Source(original)
         self.scopes: list[Function | ast.ClassDef] = []
         self.is_in_lambda = False
         # What the current statement contains, apart from the statements nested in it.
@@ -80,7 +83,7 @@ class Rewriter(ast.NodeTransformer):
         if not steps:
             return statement
         handler = ast.ExceptHandler(None, None, [*map(ast.Expr, steps), ast.Raise(None, None)])
-        return _locate(ast.Try([statement], [handler], [], []), _NO_LOCATION)
+        return _locate(ast.Try([statement], [handler], [], []), _HIDDEN)
 
     def visit_Constant(self, node: ast.Constant) -> ast.AST:
         return node
@@ -92,14 +95,14 @@ class Rewriter(ast.NodeTransformer):
         return node
 
     def visit_FunctionDef(self, node: Function) -> ast.AST:
-        decorators = " ".join(".".join(_chain(decorator)) for decorator in node.decorator_list)
+        decorators = " ".join(".".join(name_chain(decorator)) for decorator in node.decorator_list)
         if _COMPILERS.search(decorators):
             return node
         owner = self.scopes[-1] if self.scopes else None
         is_method = isinstance(owner, ast.ClassDef)
         is_named = node.name in FUNCTIONS or bool(owner and node.name in CONSTRUCTORS and owner.name in FUNCTIONS)
         is_wanted = is_named or (self.file in FILES and not self.is_decorator_wrapper(node))
-        is_generator = _is_generator(node)
+        is_generator = has_yield(node)
         kind = "body" if not is_generator else "context" if "contextmanager" in decorators else "generator"
         body = (kind, node.name, self.file, node.lineno, owner and owner.name)
 
@@ -114,21 +117,23 @@ class Rewriter(ast.NodeTransformer):
         is_operator = node.name.startswith("__") and node.name.endswith("__")
         is_implicit = (is_operator and node.name not in (*CONSTRUCTORS, "__call__")) or _PROPERTIES.search(decorators)
         if is_named or (is_wanted and (self.sites > sites_before or not is_implicit)):
-            subject = _parameters(node)[:1] if is_method and "staticmethod" not in decorators else []
+            subject = parameter_names(node)[:1] if is_method and "staticmethod" not in decorators else []
             _enclose(node, _invoke(body, "enter", *map(_load, subject)))
+            if not is_generator:
+                _add_shortcut(node, self.source.functions[node.lineno])
         _record_requests(node)
         return node
 
     visit_AsyncFunctionDef = visit_FunctionDef
 
     def is_decorator_wrapper(self, function: Function) -> bool:
-        return bool(self.scopes) and any(self.is_forwarding(node, self.scopes) for node in _own_nodes(function))
+        return bool(self.scopes) and any(self.is_forwarding(node, self.scopes) for node in own_nodes(function))
 
     def is_forwarding(self, node: ast.AST, scopes: Sequence[ast.AST]) -> bool:
         """Whether this is the `function(*args)` with which a decorator calls the function that it was given."""
         if not isinstance(node, ast.Call) or not isinstance(node.func, ast.Name):
             return False
-        is_given = any(isinstance(scope, Function) and node.func.id in _parameters(scope) for scope in scopes)
+        is_given = any(isinstance(scope, Function) and node.func.id in parameter_names(scope) for scope in scopes)
         return is_given and any(isinstance(argument, ast.Starred) for argument in node.args)
 
     def visit_Lambda(self, node: ast.Lambda | ast.GeneratorExp) -> ast.AST:
@@ -157,7 +162,7 @@ class Rewriter(ast.NodeTransformer):
 
     def visit_Call(self, node: ast.Call, awaiting: ast.Await | None = None) -> ast.AST:
         site = self.site(node)
-        location = _call_location(node)
+        location = call_location(node)
         self.generic_visit(node)
         if site is None:
             return awaiting or node
@@ -177,12 +182,12 @@ class Rewriter(ast.NodeTransformer):
         is_in_function = self.is_in_lambda or (self.scopes and isinstance(self.scopes[-1], Function))
         if not is_in_function or not isinstance(node.func, ast.Name | ast.Attribute):
             return None
-        *receiver, name = names = _chain(node.func)
-        origin = self.imports.get(names[0])
+        *receiver, name = names = name_chain(node.func)
+        origin = self.source.imports.get(names[0])
         if isinstance(node.func, ast.Name):
             if self.is_forwarding(node, self.scopes[:-1]):
                 return None
-            if name not in self.bound_names and hasattr(builtins, name):
+            if name not in self.source.bound_names and hasattr(builtins, name):
                 if name != "open":
                     return None
                 origin = "io"
@@ -203,90 +208,52 @@ def _is_language(origin: str) -> bool:
     return origin.partition(".")[0] in sys.stdlib_module_names and library_of(origin) is None
 
 
-def _names(tree: ast.Module) -> tuple[dict[str, str], set[str]]:
-    """Returns the dotted origin of each imported name, and every name that may hide a built-in."""
-    imports: dict[str, str] = {}
-    bound: set[str] = set()
-    for node in ast.walk(tree):
-        if isinstance(node, ast.Name):
-            if isinstance(node.ctx, ast.Store):
-                bound.add(node.id)
-        elif isinstance(node, ast.Import):
-            for alias in node.names:
-                package = alias.name.partition(".")[0]
-                imports[alias.asname or package] = alias.name if alias.asname else package
-        elif isinstance(node, ast.ImportFrom):
-            prefix = "." * node.level + (f"{node.module}." if node.module else "")
-            imports.update((alias.asname or alias.name, prefix + alias.name) for alias in node.names)
-    bound.update(imports, (node.name for node in tree.body if isinstance(node, Function | ast.ClassDef)))
-    return imports, bound - {"super"}
-
-
-def _chain(node: ast.expr) -> list[str]:
-    """Returns the names in an expression such as `self.db.table("users")[0].insert`."""
-    if isinstance(node, ast.Attribute):
-        return [*_chain(node.value), node.attr]
-    if isinstance(node, ast.Call):
-        return _chain(node.func)
-    if isinstance(node, ast.Subscript | ast.Await):
-        return _chain(node.value)
-    return [node.id] if isinstance(node, ast.Name) else []
-
-
-def _parameters(function: Function) -> list[str]:
-    return [argument.arg for argument in function.args.posonlyargs + function.args.args]
-
-
-def _own_nodes(function: Function) -> Iterator[ast.AST]:
-    nodes: list[ast.AST] = [*function.body]
-    for node in nodes:
-        yield node
-        if not isinstance(node, _SCOPES):
-            nodes.extend(ast.iter_child_nodes(node))
-
-
-def _is_generator(function: Function) -> bool:
-    return any(isinstance(node, ast.Yield | ast.YieldFrom) for node in _own_nodes(function))
-
-
-def _call_location(node: ast.Call) -> ast.AST:
-    """In a chain of method calls over several lines, Python reports each call at the line of its method's name."""
-    method = node.func
-    has_plain_keywords = all(keyword.arg and sys.version_info >= (3, 11) for keyword in node.keywords)
-    is_plain = has_plain_keywords and not any(isinstance(argument, ast.Starred) for argument in node.args)
-    if not is_plain or not isinstance(method, ast.Attribute) or method.end_lineno == node.lineno:
-        return node
-    location = ast.copy_location(ast.Pass(), node)
-    location.lineno = method.end_lineno or node.lineno
-    location.col_offset = max(0, (method.end_col_offset or 0) - len(method.attr))
-    return location
-
-
 def _record_requests(function: Function) -> None:
-    parameters = _parameters(function)
+    parameters = parameter_names(function)
     protocol = application_protocol(parameters)
     is_async = isinstance(function, ast.AsyncFunctionDef)
-    if protocol and is_async == (protocol == "asgi") and not _is_generator(function):
+    if protocol and is_async == (protocol == "asgi") and not has_yield(function):
         request, responder = parameters[-3 if is_async else -2], parameters[-1]
         _enclose(function, _invoke(("web",), f"serve_{protocol}", _load(request), _load(responder)), responder)
 
 
 def _enclose(function: Function, manager: ast.expr, target: str | None = None) -> None:
     """Puts the function's body, without its docstring, inside a `with` statement."""
-    start = 0 if ast.get_docstring(function, clean=False) is None else 1
-    body = function.body[start:] or [ast.Pass()]
-    first: ast.stmt = next((node for node in body if not isinstance(node, ast.Global | ast.Nonlocal)), function)
-    while getattr(first, "lineno", 0) < 0 and isinstance(first, ast.Try | ast.With):
+    start = _body_start(function)
+    # Leaving a `with` counts as a visit to the line of its expression, so the visible call sits inside a hidden one.
+    expression = ast.IfExp(ast.Constant(True), _locate(manager, _first_line(function)), ast.Constant(None))
+    item = ast.withitem(expression, ast.Name(target, ast.Store()) if target else None)
+    function.body[start:] = [_locate(ast.With([item], function.body[start:] or [ast.Pass()]), _HIDDEN)]
+
+
+def _add_shortcut(function: Function, original: Function) -> None:
+    """Runs the original body once the limit of calls is exceeded, so that a long computation keeps its speed."""
+    start = _body_start(function)
+    if original.body[start:] and not any(isinstance(node, _NOT_COPIED) for node in own_nodes(original)):
+        call = _locate(_invoke(("current",), "get"), _first_line(function))
+        is_full = ast.Attribute(ast.BoolOp(ast.Or(), [call, _placeholder(("no call",))]), "is_full", ast.Load())
+        function.body[start:] = [_locate(ast.If(is_full, original.body[start:], function.body[start:]), _HIDDEN)]
+
+
+def _body_start(function: Function) -> int:
+    return 0 if ast.get_docstring(function, clean=False) is None else 1
+
+
+def _first_line(function: Function) -> ast.AST:
+    """Entering a body can raise a RecursionError, whose traceback needs a line. This one runs next anyway."""
+    body = function.body[_body_start(function) :]
+    first = next((node for node in body if not isinstance(node, ast.Global | ast.Nonlocal)), function)
+    while first.lineno == HIDDEN_LINE and isinstance(first, ast.Try | ast.With | ast.If):
         first = first.body[0]
-    # Entering can raise a RecursionError, and tracebacks need a line for it.
-    line = getattr(first, "lineno", function.lineno)
-    _locate(manager, ast.Pass(lineno=line, end_lineno=line, col_offset=0, end_col_offset=0))
-    item = ast.withitem(manager, ast.Name(target, ast.Store()) if target else None)
-    function.body[start:] = [_locate(ast.With([item], body), _NO_LOCATION)]
+    return ast.Pass(lineno=first.lineno, end_lineno=first.lineno, col_offset=0, end_col_offset=0)
 
 
-def _invoke(placeholder: tuple[object, ...], method: str, *args: ast.expr) -> ast.Call:
-    return ast.Call(ast.Attribute(ast.Constant(PLACEHOLDER + to_json(placeholder)), method, ast.Load()), [*args], [])
+def _placeholder(description: tuple[object, ...]) -> ast.Constant:
+    return ast.Constant(PLACEHOLDER + to_json(description))
+
+
+def _invoke(description: tuple[object, ...], method: str, *args: ast.expr) -> ast.Call:
+    return ast.Call(ast.Attribute(_placeholder(description), method, ast.Load()), [*args], [])
 
 
 def _load(name: str) -> ast.Name:

@@ -9,18 +9,20 @@ import re
 import sys
 from collections.abc import Callable, Coroutine
 from functools import partial
-from types import CoroutineType, FrameType, FunctionType
+from types import BuiltinFunctionType, CoroutineType, FrameType, FunctionType
 from typing import Any
 
 from .bodies import class_names
-from .callees import attributes, describe, identify, library_of, module_file
+from .callees import Callee, attributes, describe, identify, library_of, module_file
 from .calls import Call, Code, current, enclosing_call, has_room
+from .identity_cache import IdentityCache
 from .patching import hide_frame
-from .plan import CALLS_MAX, FILES, FUNCTIONS, names_object
+from .plan import FILES, FUNCTIONS, names_object
 
 __tracebackhide__ = True
 
 STATEMENT_LENGTH_MAX = 4000
+_PLAIN_TYPES = (list, dict, str, set, bytes, tuple)
 _SQL = re.compile(
     r"\s*(select\s.*\bfrom\s|insert\s+(or\s+\w+\s+)?into\s|update\s+\S+\s+set\s|delete\s+from\s|replace\s+into\s"
     r"|with\s+\w+\s+as\s*\(|(create|drop|alter|truncate)\s+(unique\s+)?(table|index|view)\s"
@@ -35,8 +37,7 @@ class Site:
     def __init__(self, name: str, file: str, line: int, receiver: list[str], origin: str | None) -> None:
         self.name, self.file, self.line, self.receiver, self.origin = name, file, line, receiver, origin
         self.is_named = name in FUNCTIONS or any(map(names_object, receiver))
-        # By the `id`s of the callee and its class: the code, whether to record it without SQL, and the objects.
-        self.callees: dict[tuple[int, int], tuple[Code | None, bool, object]] = {}
+        self.callees = IdentityCache()
 
     def __reduce__(self) -> tuple[type, tuple[object, ...]]:
         return type(self), (self.name, self.file, self.line, self.receiver, self.origin)
@@ -64,16 +65,18 @@ class Site:
         return partial(_run, call, bound) if call else bound
 
     def open(self, callee: Any, args: tuple[Any, ...]) -> Call | None:
+        if type(callee) is BuiltinFunctionType and type(callee.__self__) in _PLAIN_TYPES:
+            if callee.__name__ == self.name:
+                return None
         parent = enclosing_call()
-        if parent is None or parent.root.descendants > CALLS_MAX:
+        if parent is None or parent.is_full:
             return None
         target, cls = identify(callee)
-        # Closures share their code, but so do all the functions that one decorator wraps.
-        identity = target.__code__ if type(target) is FunctionType and not target.__dict__ else target
+        identity = target.__code__ if type(target) is FunctionType else target
         key = (id(identity), id(cls))
-        if key not in self.callees:
-            self.callees[key] = (*self.classify(target, cls, sys._getframe(2)), (identity, cls))
-        code, is_wanted, _ = self.callees[key]
+        code, is_wanted = self.callees.get(key) or self.callees.add(
+            key, self.classify(target, cls, sys._getframe(2)), identity, cls
+        )
         if code is None:
             return None
         if not self.receiver and code.fields["isMock"]:
@@ -82,18 +85,23 @@ class Site:
         if not (is_wanted or statement) or not has_room(parent):
             return None
         call = Call(code, parent)
-        call.site_name, call.statement = self.name, statement
+        call.statement = statement
         return call
 
     def classify(self, target: object, cls: type | None, frame: FrameType) -> tuple[Code | None, bool]:
+        """Returns the code, if the call can be recorded, and whether to record it even without an SQL statement."""
         callee = describe(target, cls)
-        # A generator's body starts after its call site has returned, and records the call itself.
-        if callee.is_collection_method or (callee.is_generator and (callee.file in FILES or callee.name in FUNCTIONS)):
-            return None, False
         module, imported_library = _resolve(self.origin, frame.f_globals.get("__package__"))
+        if callee.is_plain and target is None and (self.receiver or module) and not hasattr(cls, self.name):
+            callee = Callee(is_mock=True)  # A fake such as `send=messages.append`.
+        has_body = callee.file is not None and (callee.file in FILES or callee.name in FUNCTIONS)
+        # A generator's body starts after its call site has returned, and records the call itself.
+        if callee.is_plain or (callee.is_generator and has_body):
+            return None, False
         library = None if callee.file else imported_library or callee.library
+        name = (callee.file and callee.name) or self.name
         code = Code(
-            callee.name if callee.name and callee.name.isidentifier() and callee.name != "__call__" else self.name,
+            name,
             file=callee.file,
             line=callee.line,
             owners=callee.owners,
@@ -104,6 +112,9 @@ class Site:
             library=library,
             isMock=callee.is_mock,
         )
+        # Unless the callee is known to be another function, a spy or a decorator may lead to the body.
+        if has_body or callee.name != name or type(target) is not FunctionType:
+            code.body_names = (name, self.name, "__call__" if cls and not callee.name else "")
         is_participant = module in FILES or (callee.file in FILES and callee.file != self.file)
         return code, self.is_named or callee.is_mock or is_participant or library is not None
 
@@ -112,9 +123,8 @@ class Site:
         if self.origin or not any(self.name in vars(base) for base in cls.__mro__):
             return mock
         key = (id(mock), id(cls))
-        if key not in self.callees:
-            self.callees[key] = Code(**{**mock.fields, "owners": class_names(cls)}), True, cls
-        return self.callees[key][0] or mock
+        code: Code = self.callees.get(key) or self.callees.add(key, mock.replace(owners=class_names(cls)), mock, cls)
+        return code
 
 
 def fail() -> None:
@@ -145,7 +155,7 @@ def _resolve(origin: str | None, package: str | None) -> tuple[str | None, str |
 
 
 def _statement(argument: object) -> str | None:
-    if type(argument).__name__ == "TextClause":
+    if type(argument).__name__ == "TextClause":  # SQLAlchemy's `text()`
         argument = attributes(argument).get("text")
     if type(argument) is str and _SQL.match(argument, 0, STATEMENT_LENGTH_MAX):
         return argument[:STATEMENT_LENGTH_MAX]

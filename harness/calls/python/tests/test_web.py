@@ -1,0 +1,74 @@
+"""Served and sent HTTP requests."""
+
+import re
+
+
+def test_flask_and_a_bare_wsgi_server(project):
+    project.write(
+        app="""
+        from urllib.request import urlopen
+        def view(): return "made", 201
+        def bare(environ, start_response):
+            start_response("202 Accepted", []); return [b""]
+        def fetch(url): urlopen(url).close()
+        """,
+        test_app="""
+        import app, flask, threading, wsgiref.simple_server
+        site = flask.Flask("site"); site.post("/rooms")(app.view)
+        site.test_client().post("/rooms?day=1"); site.test_client().get("/none")
+        server = wsgiref.simple_server.make_server("127.0.0.1", 0, app.bare)
+        threading.Thread(target=server.handle_request).start()
+        app.fetch(f"http://127.0.0.1:{server.server_port}/x")
+        """,
+    )
+    assert re.sub(r":\d+", "", project.record().tree) == (
+        "[server POST /rooms?day=1 201](view) [server GET /none 404] "
+        "fetch(urlopen([client GET http://127.0.0.1/x 202]) close) [server GET /x 202](bare)"
+    )
+
+
+def test_starlette_through_its_test_client_and_through_httpx(project):
+    project.write(
+        app="""
+        from starlette.background import BackgroundTask
+        from starlette import responses
+        def mail(): pass
+        def view(request): return responses.Response("", 201, background=BackgroundTask(mail))
+        async def fetch(client): await client.get("http://site/rooms")
+        """,
+        test_app="""
+        import app, asyncio, httpx
+        from starlette import applications, routing, testclient
+        site = applications.Starlette(routes=[routing.Route("/rooms", app.view)])
+        testclient.TestClient(site).get("/rooms?day=1")
+        asyncio.run(app.fetch(httpx.AsyncClient(transport=httpx.ASGITransport(site))))
+        """,
+    )
+    recording = project.record()
+    inside = "(view(BackgroundTask Response) mail)"
+    assert recording.tree == (
+        f"[server GET /rooms?day=1 201]{inside} "
+        f"fetch(get([client GET http://site/rooms 201]([server GET /rooms 201]{inside})))"
+    )
+    assert recording.roots[0]["end"] < recording["mail"]["start"]
+
+
+def test_django_runner_and_test_clients(project):
+    project.write(
+        app="import django.http\ndef view(request): return django.http.HttpResponse(status=201)",
+        settings="SECRET_KEY = 'x'; ROOT_URLCONF = 'urls'",
+        urls="import app, django.urls; urlpatterns = [django.urls.path('rooms', app.view)]",
+        test_app="""
+        from django.test import SimpleTestCase
+        class Rooms(SimpleTestCase):
+            def test_a(self): self.client.post("/rooms?day=1")
+            async def test_b(self): await self.async_client.get("/rooms")
+        """,
+    )
+    recording = project.record("-m", "django", "test", "--settings", "settings")
+    inside = "(view(HttpResponse))"
+    assert recording.tree == f"[server POST /rooms?day=1 201]{inside} [server GET /rooms 201]{inside}"
+    assert [(call["test"]["name"], "isSetup" in call["test"]) for call in recording.roots] == [
+        ("Rooms.test_a", False),
+        ("Rooms.test_b", False),
+    ]
