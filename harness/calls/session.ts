@@ -2,9 +2,12 @@
 import { mkdtemp, readdir, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Diagnostic } from '../diagnostics/index.ts';
 import { callsDocument, encodeOtlpJson, type Span } from '../spans/index.ts';
 import type { CallsFacts } from '../trace/index.ts';
+import { startJavaRecorder } from './java/index.ts';
 import { nodeRecorder } from './node/index.ts';
+import { createSpanCopier } from './own-spans.ts';
 import { planCalls, type CallsRequest } from './plan.ts';
 import { PLAN_VARIABLE, TEST_PATTERN, type Recorder, type RecordingPlan } from './protocol.ts';
 import { pythonRecorder } from './python/index.ts';
@@ -19,6 +22,8 @@ export interface CallsOptions {
   readonly temporaryFolder: string | undefined;
   /** The most calls below one outermost call. Default: 100,000. */
   readonly callsMax: number | undefined;
+  /** Prints a line of progress. */
+  readonly err?: (text: string) => void;
 }
 
 /** A recording in progress. */
@@ -27,6 +32,8 @@ export interface CallsSession {
   /** The languages that the project has source files in. */
   readonly languages: ReadonlySet<string>;
   readonly environment: (env: Readonly<NodeJS.ProcessEnv>) => NodeJS.ProcessEnv;
+  /** Takes a batch from the OTLP receiver. Returns true if it only carries calls, and so is no part of the trace. */
+  readonly claim: (spans: readonly Span[]) => boolean;
   /** Passes the recording to `write` as OTLP/JSON documents. Call it after the command has ended. */
   readonly finish: (write: (document: unknown) => Promise<void>) => Promise<CallsSummary>;
   readonly dispose: () => Promise<void>;
@@ -49,7 +56,8 @@ export async function startCalls({
   root: given,
   temporaryFolder,
   callsMax,
-}: CallsOptions): Promise<CallsSession> {
+  err,
+}: CallsOptions): Promise<CallsSession | { readonly problem: Diagnostic }> {
   const root = await realpath(given);
   const source = readSource(root);
   const { facts, ...wanted } = planCalls(request, root, source);
@@ -59,6 +67,11 @@ export async function startCalls({
   await writeFile(planFile, JSON.stringify(plan));
   const languages = new Set(source.units.flatMap(({ file }) => languageOf(file) ?? []));
   const recorders = [...languages].flatMap((language) => RECORDERS[language] ?? []);
+  const dispose = (): Promise<void> => rm(folder, { recursive: true, force: true });
+  const java = languages.has('java') ? await startJavaRecorder(plan, { err }) : undefined;
+  if (java !== undefined && 'problem' in java) return dispose().then(() => java);
+  if (java !== undefined) recorders.push(java);
+  const copier = createSpanCopier(plan);
   return {
     plan,
     languages,
@@ -67,8 +80,17 @@ export async function startCalls({
         ...env,
         [PLAN_VARIABLE]: planFile,
       }),
-    finish: (write) => readRecording(folder, facts, write),
-    dispose: () => rm(folder, { recursive: true, force: true }),
+    claim: (spans) => {
+      const isClaimed = java?.claim(spans) === true;
+      if (!isClaimed) copier.add(spans);
+      return isClaimed;
+    },
+    finish: async (write) => {
+      await java?.finish();
+      await copier.finish();
+      return readRecording(folder, facts, write);
+    },
+    dispose,
   };
 }
 

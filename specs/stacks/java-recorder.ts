@@ -35,7 +35,7 @@ async function record(root: string, env: NodeJS.ProcessEnv, optionsOf: (agent: s
     ...{ functions: ['save'], objects: [], testPattern: TEST_PATTERN, callsMax: 5 },
   };
   const recorder = await startJavaRecorder(plan, { env });
-  if ('problem' in recorder) throw new Error(recorder.problem.message);
+  if (recorder === undefined || 'problem' in recorder) throw new Error(recorder?.problem.message);
   const claims = new Set<boolean>();
   const receiver = await startReceiver({ onSpans: (spans) => void claims.add(recorder.claim(spans)) });
   const command = ['mvn', '-B', '-q', 'test', ...optionsOf(join(plan.folder, 'java/agent.jar'))];

@@ -148,6 +148,18 @@ describe('the agent', () => {
       problem: { code: 'CLI452', message: expect.stringMatching(message), hint: expect.stringMatching(hint) },
     });
   });
+
+  test('is not needed if no participant is in Java, and its absence does not stop other languages', async () => {
+    const env = { ASDRAWN_JAVA_AGENT: 'missing.jar' };
+    const [without, mixed] = [
+      { ...project(), files: ['app.js'] },
+      { ...project(), files: ['app.js', 'Main.java'] },
+    ];
+    expect(await startJavaRecorder(without, { env })).toBeUndefined();
+    expect(readdirSync(without.folder)).toEqual([]);
+    expect(await startJavaRecorder(mixed, { env })).toBeUndefined();
+    expect(callTrees(mixed.folder)).toEqual([expect.stringMatching(/^gap: Main.java: cannot read the Java agent/)]);
+  });
 });
 
 describe('a recording', () => {
@@ -297,7 +309,7 @@ describe('a recording', () => {
       span('1', root),
     ]);
     expect(records.filter((one) => one.kind === 'gap').sort((a, b) => a.root! - b.root!)).toEqual([
-      { kind: 'gap', root: 2, reason: 'a call has more than 9 calls below it' },
+      { kind: 'gap', root: 2, reason: 'a call has more than 9 calls below it (raise --max-nested-calls)' },
       { kind: 'gap', root: 3, reason: 'an enclosing call did not end before its JVM did' },
     ]);
   });
@@ -314,7 +326,7 @@ describe('a recording', () => {
 
   test('has a gap in each participant if no JVM was recorded', async () => {
     const { records } = await record([], null);
-    expect(records.slice(1)).toEqual(
+    expect(records).toEqual(
       ['Checkout', 'Store'].map((name) => ({
         kind: 'gap',
         file: `${MAIN}/${name}.java`,

@@ -2,7 +2,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { Span } from '../../spans/index.ts';
-import type { CallsRecord, GapRecord, RecordingPlan } from '../protocol.ts';
+import type { GapRecord, RecordingPlan } from '../protocol.ts';
 import { recordsOf, textOf, writeRecords, type SpanCall } from '../span-records.ts';
 import type { JavaClasses } from './classes.ts';
 import { createSpanReader, fileOf } from './spans.ts';
@@ -52,15 +52,25 @@ export function createRecording(plan: RecordingPlan, classes: JavaClasses, folde
         const spans = [...calls.values()].map((call) =>
           call.isRoot || calls.has(call.parentSpanId ?? '') ? call : { ...call, gap },
         );
-        await writeRecords(join(plan.folder, `java-${jvm}.ndjson`), headerOf(pid), recordsOf(spans), gaps);
+        await writeRecords(
+          join(plan.folder, `java-${jvm}.ndjson`),
+          [{ kind: 'process', language: 'java', pid }],
+          recordsOf(spans),
+          gaps,
+        );
       }
-      const gaps = plan.files.flatMap((file) => fileGaps(file, jvms.length > 0));
-      if (gaps.length > 0) await writeRecords(join(plan.folder, 'java.ndjson'), headerOf(0), gaps);
+      await writeGaps(
+        plan,
+        plan.files.flatMap((file) => fileGaps(file, jvms.length > 0)),
+      );
     },
   };
 }
 
-const headerOf = (pid: number): CallsRecord[] => [{ kind: 'process', language: 'java', pid }];
+/** Writes the gaps that belong to no JVM. */
+export async function writeGaps({ folder }: RecordingPlan, gaps: readonly GapRecord[]): Promise<void> {
+  if (gaps.length > 0) await writeRecords(join(folder, 'java.ndjson'), gaps);
+}
 
 /** Without a JVM, only the Java participants are in doubt: the command may have run the tests of another language. */
 function fileGaps(file: string, hasJvm: boolean): GapRecord[] {

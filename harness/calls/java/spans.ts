@@ -23,7 +23,10 @@ export function createSpanReader(classes: JavaClasses, callsMax: number): (span:
       error: own('error')?.split(/[.$]/).at(-1) ?? call.error,
       test: testOf(test, classes),
       isOpen: own('open') !== undefined,
-      gap: own('full') === undefined ? undefined : `a call has more than ${callsMax} calls below it`,
+      gap:
+        own('full') === undefined
+          ? undefined
+          : `a call has more than ${callsMax} calls below it (raise --max-nested-calls)`,
     };
   };
 }

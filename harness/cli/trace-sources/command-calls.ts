@@ -10,7 +10,14 @@ export async function openCalls({ io, options, own }: OpenContext): Promise<Call
   if (calls !== true) return undefined;
   const { startCalls } = await import('../../calls/index.ts');
   try {
-    return own(await startCalls({ request, root: '.', temporaryFolder: io.temporaryFolder, callsMax }));
+    const session = await startCalls({
+      request,
+      root: '.',
+      temporaryFolder: io.temporaryFolder,
+      callsMax,
+      err: io.err,
+    });
+    return 'problem' in session ? session : own(session);
   } catch (error) {
     const hint = 'set TMPDIR to a writable local folder';
     return problem('CLI451', COMMAND_SOURCE, `cannot start to record calls: ${reasonOf(error)}`, hint);

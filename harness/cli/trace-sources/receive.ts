@@ -56,6 +56,7 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
   const recording = new Recording(own(new Spool(io.temporaryFolder)));
   const receiver = await openReceiver(options, {
     onSpans: (spans, document) => {
+      if (recording.calls?.claim(spans) === true) return undefined;
       recording.spanCount += spans.length;
       if (recording.capture !== undefined) return recording.write(recording.capture.addSpans(spans, document));
       options.trial?.onSpans(spans);
