@@ -136,7 +136,9 @@ async function checkAndReport(
   if (code !== 0 && isAuditLog && (options.bindings ?? options.binding) === undefined) {
     io.err('hint: the trace is an audit log; for the Kubernetes diagrams, add --bindings audit\n');
   }
-  if (code !== 0 && options.endpoint !== undefined) {
+  // A reply that was a refusal is not missing from the trace.
+  const isRefusal = played.broken.some(({ invariant }) => invariant === 'failures-respected');
+  if (code !== 0 && options.endpoint !== undefined && !isRefusal) {
     for (const hint of maskData(endpointHints(io.command, contracts, played))) io.err(`hint: ${printable(hint)}\n`);
   }
   return code;

@@ -175,14 +175,16 @@ interface ArrowNames {
 }
 
 /**
- * An arrow is named by its label. Its participants are added if the label also stands between others, and in the report
- * of a scenario, whose reader need not know the diagrams.
+ * An arrow is named by its label. Its participants are added if it is one word, such as "OK", that also stands between
+ * others, and always in the report of a scenario, whose reader need not know the diagrams.
  */
 function arrowNames({ arrows }: SpecVerdict, isOfScenario: boolean): ArrowNames {
   const needsEnds = ({ text, from, to }: ArrowVerdict): boolean =>
-    isOfScenario || arrows.some((other) => other.text === text && (other.from !== from || other.to !== to));
+    isOfScenario ||
+    (/^\p{L}+$/u.test(text) && arrows.some((other) => other.text === text && (other.from !== from || other.to !== to)));
   const quoteArrow: ArrowNames['quoteArrow'] = (arrow, event) => {
-    if (arrow.text === '') return isOfScenario ? `the unlabelled arrow ${arrowName(arrow)}` : quote(arrowName(arrow));
+    if (arrow.text === '' && !isOfScenario) return quote(arrowName(arrow));
+    if (arrow.text === '') return `the ${arrow.style === 'dashed' ? 'reply' : 'message'} (${arrow.from} → ${arrow.to})`;
     const ends = arrow.style === 'step' ? event : arrow;
     return (
       quote(withoutBreaks(arrow.text).replace(/ {2,}/g, ' ')) +

@@ -27,7 +27,9 @@ export function observe(system: SystemUnderTest): { system: SystemUnderTest; beh
       const response = await (running.fetch ?? fetch)(url, init);
       const text = await response.text();
       hash.update(text);
-      addFields(`${init.method ?? 'GET'} ${new URL(url).pathname} ${response.status} `, JSON.parse(text));
+      // A watch replies with one JSON value on each line.
+      for (const line of text.split('\n').filter((one) => one !== ''))
+        addFields(`${init.method ?? 'GET'} ${new URL(url).pathname} ${response.status} `, JSON.parse(line));
       return new Response(text, { status: response.status });
     };
     const stop = async (): Promise<void> => {

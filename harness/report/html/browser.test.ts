@@ -141,6 +141,31 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
     await linked.locator('#inspector').waitFor();
   });
 
+  test('keeps a mark clear of the arrowhead and the label, on an arrow across the whole diagram', async () => {
+    const names = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H'].map((letter) => `participant Service${letter}`);
+    const arrows = ['ServiceA->>ServiceB: begin', 'ServiceA->>ServiceH: one<br/>two', 'ServiceH->>ServiceA: back'];
+    writeFileSync(join(folder, 'wide.mmd'), ['sequenceDiagram', ...names, ...arrows].join('\n'));
+    const event = { seq: 1, from: 'ServiceA', to: 'ServiceB', kind: 'async', label: 'begin' };
+    writeFileSync(join(folder, 'wide.ndjson'), `${JSON.stringify(event)}\n`);
+    const page = await open(await report('wide', join(folder, 'wide.mmd'), '--trace', join(folder, 'wide.ndjson')));
+    const rows = await page.locator('.arrow[data-mark=bad]').all();
+    expect(rows.length).toBeGreaterThan(1);
+    for (const row of rows) {
+      // `getBBox` leaves out the halo that is drawn around text.
+      const boxOf = (part: string) =>
+        row.locator(part).evaluate((element) => {
+          const { x, y, width, height } = (element as unknown as { getBBox(): Record<string, number> }).getBBox();
+          return { x: x!, y: y!, width: width!, height: height! };
+        });
+      const mark = await boxOf('.mark');
+      for (const part of ['.tip', '.label']) {
+        const { x, y, width } = await boxOf(part);
+        expect(mark.y + mark.height <= y || mark.x >= x + width || mark.x + mark.width <= x).toBe(true);
+      }
+    }
+    expect(await page.locator('main').innerText()).not.toMatch(/<br/);
+  });
+
   test('searches and filters instances', async () => {
     const page = await open(failing);
     const status = page.getByRole('status');

@@ -58,3 +58,7 @@ test('two arrows that cross end in the order in which they are received', () => 
 test('all other arrows are level', () => {
   for (const { begins, ends } of linesOf(drawn(message('one'), message('two')))) expect(ends).toBe(begins);
 });
+
+test.each(['<br/>', '<br>', ' <BR /> ', '\n'])('%j in a label is a line break', (lineBreak) => {
+  expect(drawn(message(`one${lineBreak}two`))).toMatch(/<tspan [^>]*>one<\/tspan>\s*<tspan [^>]*>two<\/tspan>/);
+});

@@ -1,0 +1,53 @@
+import { readFileSync } from 'node:fs';
+import { beforeAll, describe, expect, test } from '@jest/globals';
+import { run, scratchFiles } from '../harness/testing/har.ts';
+
+const file = scratchFiles();
+const conformance = (...flags: string[]) =>
+  run('conformance', 'specs', '--system', 'reference-impl/simulation/index.ts', ...flags);
+
+describe('a passing conformance run', () => {
+  let output = '';
+  let page = '';
+  beforeAll(async () => {
+    ({ output } = await conformance('--html', file('pass.html'), '--junit', file('pass.xml')));
+    page = readFileSync(file('pass.html'), 'utf8');
+  }, 60_000);
+
+  test('fits in 20 lines together with the four that npm prints', () => {
+    expect(output.trimEnd().split('\n').length).toBeLessThanOrEqual(16);
+    expect(output).toMatch(/^✓ conforms +create-pod\/diagram.txt[^]*^✓ conforms +pod-deletion\/diagram.mmd/m);
+    expect(output).toMatch(/^✓ hold +\d+ invariants, in the scenario/m);
+    expect(output).not.toMatch(/undrawn|not checked/);
+  });
+
+  test('declares the rewritten paths and the relayed arrows', () => {
+    expect(output).toMatch(/erratum +line 16: [^]*relayed +lines 21, 45, 55: [^]*erratum +line 24: /);
+  });
+
+  test('has the hop from etcd in its HTML, and the undrawn writes closed', () => {
+    expect(page).toMatch(/Etcd → ApiServer: watch PUT \S+\/shop<[^]*ApiServer → ControllerManager: watch ADDED/);
+    expect(page).toMatch(/<details><summary>Undrawn writes/);
+    expect(page).not.toMatch(/<details open="open"><summary>(?:Undrawn writes|Notes)/);
+  });
+
+  test('lists with --verbose only the writes that no diagram draws', async () => {
+    const verbose = await conformance('--verbose');
+    expect(verbose.output).toContain('POST /api/v1/nodes');
+    expect(verbose.output).not.toMatch(/× .*(?:RemoveContainer|CreateContainer|POST \S*\/deployments)/);
+  }, 60_000);
+});
+
+test('a failure names its components, and the HTML lists each cause once, above the diagrams', async () => {
+  const steps = [{ do: 'create', kind: 'deployment', name: 'front' }, { do: 'settle' }];
+  const scenario = file(
+    'early.json',
+    JSON.stringify({ name: 'early', start: { mutants: ['reply-before-write'] }, steps }),
+  );
+  const { code, output } = await conformance('--scenario', scenario, '--html', file('fail.html'));
+  expect(code).toBe(1);
+  expect(output.split('\n')[0]).toMatch(/"OK" \(API Server → User\) sent before "write" \(API Server → Etcd\)/);
+  const [top = '', ...rest] = readFileSync(file('fail.html'), 'utf8').split('<section class="card"');
+  expect(top.match(/\(API Server → User\) sent before/g)).toHaveLength(1);
+  expect(rest.join()).toContain('scenario-steps');
+}, 60_000);
