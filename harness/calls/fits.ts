@@ -8,7 +8,7 @@ import { readSource } from './source.ts';
  * enough too, unless the project has OpenTelemetry: its services often have a file of their name.
  */
 export function fitsCalls(contracts: readonly Contract[], root: string): boolean {
-  const { units, identifiers } = readSource(root);
+  const { units, hasOpenTelemetry } = readSource(root);
   const kinds = new Set(contracts.map((contract) => drawsCode(contract, units)));
-  return kinds.has('functions') || (kinds.has('participants') && !identifiers.has('opentelemetry'));
+  return kinds.has('functions') || (kinds.has('participants') && !hasOpenTelemetry);
 }

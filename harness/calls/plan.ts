@@ -16,7 +16,7 @@ export type CallsRequest =
 export function planCalls(
   request: CallsRequest,
   root: string,
-  { units: source, identifiers, isCut }: ProjectSource,
+  { units: source, functions: identifiers, isCut }: ProjectSource,
 ): Pick<RecordingPlan, 'files' | 'functions' | 'objects'> & { readonly facts: CallsFacts } {
   const { units, drawn, declared, objects } =
     'contracts' in request
@@ -32,7 +32,7 @@ export function planCalls(
   const found = new Set(present.map(foldIdentifier));
   const missing = isCut ? [] : drawn.filter((name) => !found.has(foldIdentifier(name)));
   const absent = historyOf(root, missing, identifiers);
-  const functions = [...new Set([...present, ...declared, ...absent.flatMap(({ renamedTo }) => renamedTo ?? [])])];
+  const functions = [...new Set([...present, ...missing, ...declared, ...absent.flatMap(({ renamedTo }) => renamedTo ?? [])])];
   const gaps = isCut
     ? [{ reason: `only the first ${FILES_MAX} source files were read; run asdrawn in a subfolder` }]
     : [];

@@ -14,6 +14,8 @@ export interface RecordIndex {
   readonly gaps: GapRecord[];
   /** The outermost calls of set-up code. They and the calls inside them are no runs. */
   readonly setupRoots: Set<number>;
+  /** The calls that have others inside. */
+  readonly parents: Set<number>;
 }
 
 const STATEMENT_CHARS_MAX = 2_000;
@@ -25,21 +27,25 @@ export async function indexRecords(file: string): Promise<RecordIndex> {
     codes: new Map(),
     tests: new Map(),
     gaps: [],
-    setupRoots: new Set(),
-  };
+    setupRoots: new Set(), parents: new Set() };
   for await (const record of recordsOf(file)) {
     if (record.kind === 'process') index.process = record;
     else if (record.kind === 'code') index.codes.set(record.id, record);
     else if (record.kind === 'test') index.tests.set(record.id, record);
     else if (record.kind === 'gap') index.gaps.push(record);
-    else if (record.root === undefined && index.tests.get(record.test ?? -1)?.isSetup === true)
+    else if (record.parent !== undefined) index.parents.add(record.parent);
+    else if (index.tests.get(record.test ?? -1)?.isSetup === true)
       index.setupRoots.add(record.id);
   }
   return index;
 }
 
-/** The spans of a file's calls. `number` makes their trace IDs differ from those of other files. */
-export async function* spansOf(file: string, number: number, index: RecordIndex): AsyncGenerator<Span> {
+/**
+ * The spans of a file's calls. `number` makes their trace IDs differ from those of other files. A library call that
+ * succeeded and has nothing inside is left out unless it `mayBeDrawn`: such calls are most of a recording.
+ */
+export async function* spansOf(file: string, number: number, index: RecordIndex, mayBeDrawn: (code: CodeRecord) => boolean): AsyncGenerator<Span> {
+  const undrawn = new Set([...index.codes.values()].filter((code) => code.library !== undefined && code.isMock !== true && !mayBeDrawn(code)));
   const resource = createResource({
     'service.name': index.process?.language ?? 'process',
     'process.pid': index.process?.pid ?? 0,
@@ -49,6 +55,8 @@ export async function* spansOf(file: string, number: number, index: RecordIndex)
     if (call.kind !== 'call' || index.setupRoots.has(call.root ?? call.id)) continue;
     const { id, parent, root = id, start, end = start, http, error } = call;
     const code = index.codes.get(call.code ?? -1);
+    const isLeaf = !index.parents.has(id) && error === undefined && call.statement === undefined;
+    if (code !== undefined && undrawn.has(code) && isLeaf) continue;
     const test = index.tests.get(call.test ?? -1);
     const role = http === undefined ? 'function' : http.role === 'server' ? 'request' : 'outgoing';
     const own = { isOpen: call.end === undefined, test: test?.name, mocked: test?.mocked, gap: gaps.get(id) };

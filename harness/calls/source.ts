@@ -7,8 +7,9 @@ import { TEST_PATTERN } from './protocol.ts';
 /** The source of a project, without its tests and dependencies. */
 export interface ProjectSource {
   readonly units: readonly SourceUnit[];
-  /** Every identifier in the files that people edit, so not in build output. */
-  readonly identifiers: ReadonlySet<string>;
+  /** The names that are declared or called as functions in the files that people edit, so not in build output. */
+  readonly functions: ReadonlySet<string>;
+  readonly hasOpenTelemetry: boolean;
   /** The search stopped at `FILES_MAX` files. */
   readonly isCut: boolean;
 }
@@ -46,6 +47,7 @@ const FUNCTION = pattern(
     String.raw`(?<![\w$])${NAME}(?:: *[\w.<>]+)? *[=:] *(?:[\w.]+\( *)?(?:async\b|function\b|\([^()\n]*\)[^=;\n]*=>|\w+ *=>|\(\r?$)`,
   ].join('|'),
 );
+const CALLED = /(?<![\w$])[A-Za-z_$][\w$]*(?=(?:\?\.|<[^<>()\n]{0,99}>)?\()/gu;
 const KEYWORD = /^(?:if|for|while|switch|catch|return|function|await|super|constructor)$/u;
 
 /** The language family of a source file, as a `ProcessRecord` names it. Undefined for any other file. */
@@ -55,16 +57,19 @@ export const languageOf = (file: string): string | undefined =>
 /** Reads the source below `root`. Files and folders that cannot be read are left out. */
 export function readSource(root: string): ProjectSource {
   const files = sourceFiles(root);
-  const identifiers = new Set<string>();
+  const functions = new Set<string>();
+  let hasOpenTelemetry = false;
   const units = files.slice(0, FILES_MAX).flatMap((file): SourceUnit[] => {
     const text = attempt(() =>
       statSync(join(root, file)).size > FILE_BYTES_MAX ? '' : readFileSync(join(root, file), 'utf8'),
     );
     if (text === undefined || text === '') return [];
-    if (!BUILD_OUTPUT.test(file)) for (const [name] of text.matchAll(/[A-Za-z_$][\w$]*/gu)) identifiers.add(name);
-    return [unitOf(file, text)];
+    const unit = unitOf(file, text);
+    hasOpenTelemetry ||= text.includes('opentelemetry');
+    if (!BUILD_OUTPUT.test(file)) for (const name of [...unit.functions, ...(text.match(CALLED) ?? [])]) functions.add(name);
+    return [unit];
   });
-  return { units, identifiers, isCut: files.length > FILES_MAX };
+  return { units, functions, hasOpenTelemetry, isCut: files.length > FILES_MAX };
 }
 
 /** The names that a file declares. A class counts as a function too, because its constructor is one. */

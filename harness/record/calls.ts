@@ -21,7 +21,9 @@ export function recordCalls(trace: Trace, { entry, ...options }: RecordOptions):
     { ...options, sampleEvents: Infinity },
   );
   const names = events.flatMap(({ event: { label } }) => (label.endsWith('()') ? [label.slice(0, -2)] : []));
-  const recorded = { ...trace, ...(trace.calls && { calls: { ...trace.calls, functions: [...new Set(names)] } }) };
+  const traceIds = new Set(entries.map(({ start }) => start.event.traceId));
+  const selected = trace.events.filter(({ event }) => traceIds.has(event.traceId));
+  const recorded = { ...trace, events: selected, ...(trace.calls && { calls: { ...trace.calls, functions: [...new Set(names)] } }) };
   return {
     notes,
     diagrams: diagrams.map((diagram) => {

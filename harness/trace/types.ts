@@ -71,7 +71,7 @@ export interface Trace {
 export interface CallsFacts {
   /** The files whose calls were recorded. */
   readonly units: readonly SourceUnit[];
-  /** The drawn function names that the source has. Their calls were recorded in every file. */
+  /** The drawn function names, as the source spells them. Their calls were recorded in every file. */
   readonly functions: readonly string[];
   /** The drawn function names that the source lacks, with the commit that removed or renamed each, if git knows it. */
   readonly absent: readonly { readonly name: string; readonly commit?: string; readonly renamedTo?: string }[];

@@ -63,13 +63,14 @@ function renames({ contract, texts }: Draft, verdict: SpecVerdict, { calls }: Tr
   const seen = new Map(replacementsIn(verdict));
   return contract.drawn.flatMap(({ index, line, file, text }): Edit[] => {
     const wordOf = (name: string): RegExp => new RegExp(`(?<![\\w$])${name.replace(/\W/gu, '\\$&')}(?=\\()`, 'u');
-    const stale = calls?.absent.find(({ name }) => wordOf(name).test(text));
-    const name = stale?.renamedTo ?? seen.get(index);
+    const absent = calls?.absent.find(({ name }) => wordOf(name).test(text));
+    const stale = absent?.name ?? calls?.functions.findLast((one) => wordOf(one).test(text));
+    const name = absent?.renamedTo ?? seen.get(index);
     if (stale === undefined || name === undefined || file !== contract.spec.file) return [];
-    const renamed = withLabel(lines.at(line), (label) => label.replace(wordOf(stale.name), () => name));
+    const renamed = withLabel(lines.at(line), (label) => label.replace(wordOf(stale), () => name));
     return [
       {
-        summary: `rename ${stale.name} to ${name}`,
+        summary: `rename ${stale} to ${name}`,
         arrows: [index],
         splices: [{ at: line, remove: 1, insert: [{ text: renamed, origin: line }] }],
       },

@@ -24,6 +24,9 @@ export interface CallArrow {
    */
   readonly kind: 'named' | 'request' | 'prose' | 'stale' | 'unrecorded';
   readonly names: readonly string[];
+  /** The first name as it is drawn, and whether the receiver's source declares one of the names. */
+  readonly drawnName: string;
+  readonly isDeclared: boolean;
   readonly absent: CallsFacts['absent'][number] | undefined;
   /** The label or the binding lets the call repeat, or the label names several functions. */
   readonly mayRepeat: boolean;
@@ -70,6 +73,8 @@ export function callArrowsOf(
       parent: layer.parent,
       kind: absent !== undefined ? 'stale' : names.length > 0 ? kindOfName : kindOfText,
       names,
+      drawnName: certain[0] ?? '',
+      isDeclared: names.some((name) => declared.has(name)),
       absent,
       mayRepeat: new Set(certain).size > 1 || repeated.has(index) || REPEATS.test(comment),
       hasLabel: labelTestOf(message.match),
@@ -90,9 +95,11 @@ export function fitOf(arrow: CallArrow, callee: Callee, event: TraceEvent, parti
   if (isNamed) {
     // A mock is often held in a variable of any name. Undrawn code fits unless the receiver's own code is known.
     const isForeign = call.isMock !== true && (call.file ?? call.library) !== undefined;
-    const isUnknown = owner === undefined && standsFor.length === 0;
+    const isUnknown = (owner === undefined && standsFor.length === 0) || callee.isInSubclass;
     const mayBeReceiver = isUnknown && (from === to || !isForeign || !participants.isCertain(to));
-    return isReceiver || mayBeReceiver ? 'label' : undefined;
+    if (isReceiver || mayBeReceiver) return 'label';
+    // The name of a mock's variable is only a sign that it stands for another participant.
+    return call.isMock === true && (call.module ?? call.owners) === undefined ? 'ends' : undefined;
   }
   if (event.span?.protocol !== 'other' && call.role !== 'request' && !participants.isCertain(to) && from !== to)
     if (arrow.hasLabel(event)) return 'label';

@@ -1,6 +1,7 @@
 /** Rebuilds the nesting of recorded calls from their events, and finds whose code each call entered. */
 import { readCall, type RecordedCall } from '../../conventions/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
+import { isUnsuccessful } from '../matching/outcome.ts';
 import { foldIdentifier } from './names.ts';
 import type { Participants } from './participants.ts';
 
@@ -20,6 +21,8 @@ export interface Callee {
   /** The participant whose code ran. Without one, `standsFor` has the participants that the callee may stand for. */
   readonly owner: number | undefined;
   readonly standsFor: readonly number[];
+  /** The function is the owner's only because its class extends the owner's. */
+  readonly isInSubclass: boolean;
 }
 
 /** Whether `--calls` recorded the event. */
@@ -60,6 +63,9 @@ export function callsIn(root: CallNode): CallNode[] {
 export const hasBody = ({ call }: CallNode): boolean =>
   call.role === 'request' || (call.file !== undefined && call.isMock !== true);
 
+/** Whether the call threw, was rejected, or got an error status. */
+export const hasFailed = ({ end }: CallNode): boolean => end !== undefined && isUnsuccessful(end.event);
+
 const CALLEES_MAX = 100_000;
 
 /** Returns a function that finds the callee of a call, once for each distinct function and call site. */
@@ -76,7 +82,8 @@ export function calleeFinder(participants: Participants): (node: CallNode) => Ca
     if (found === undefined) {
       const owner = participants.ownerOf(call);
       const standsFor = owner === undefined ? participants.standsFor(call, peers) : [];
-      found = { name: foldIdentifier(name), owner, standsFor };
+      const isInSubclass = owner !== participants.ownerOf({ ...call, owners: owners?.slice(0, 1) });
+      found = { name: foldIdentifier(name), owner, standsFor, isInSubclass };
       if (byText.size < CALLEES_MAX) byText.set(key, found);
     }
     const callee = { ...found, call };

@@ -21,6 +21,8 @@ export interface Entry {
   readonly scope: ReadonlySet<number>;
   /** A test stands for the arrow's sender, so the run checks the arrow itself too. */
   readonly isFromOutside: boolean;
+  /** Set if the label may not name the call, so that any function of the participant, or any request, may be it. */
+  readonly opensAt: 'function' | 'request' | undefined;
 }
 
 /** Everything about a diagram that does not depend on a run. */
@@ -62,6 +64,11 @@ export class CallDiagram {
     return found;
   }
 
+  /** The index of a message's arrow. */
+  arrowOf(message: number | undefined): number {
+    return this.contract.messages[message ?? -1]?.drawn ?? -1;
+  }
+
   /** The reason why a file of the arrow's participants could not be recorded, if there is one. */
   gapOf({ message: { from, to } }: CallArrow): string | undefined {
     const units = [from, to].flatMap((lifeline) => this.participants.unitsOf(lifeline));
@@ -75,7 +82,13 @@ export class CallDiagram {
     const hasCalls = [...scope].some((message) => this.arrows.has(message));
     const isServed = arrow.kind === 'request' || (arrow.kind === 'named' && this.participants.isFound(to));
     if (from === to || !(hasCalls || (isServed && arrow.parent === undefined))) return [];
-    return [{ arrow, lifeline: to, scope: scope.add(index), isFromOutside }];
+    const isUnnamed = arrow.kind === 'prose' || arrow.kind === 'stale' || (arrow.kind === 'named' && !arrow.isDeclared);
+    const inside = [...this.arrows.values()].filter(({ parent }) => parent === index);
+    const isServer = arrow.kind === 'prose' && this.participants.mayBeRemote(to) && !this.participants.isFound(to);
+    const place = this.participants.isFound(to) ? 'function' : isServer ? 'request' : undefined;
+    // A participant that passes the call on by HTTP is a client, such as a web page.
+    const opensAt = isUnnamed && !(place === 'request' && inside.some(({ kind }) => kind === 'request')) ? place : undefined;
+    return [{ arrow, lifeline: to, scope: scope.add(index), isFromOutside, opensAt }];
   }
 
   #firstParticipant(): Entry[] {
@@ -84,6 +97,6 @@ export class CallDiagram {
     if (!this.participants.isFound(lifeline)) return [];
     const isOwn = (message: number): boolean =>
       this.contract.messages[ancestorsOf(this.layers, message).at(-1) ?? message]?.from === lifeline;
-    return [{ arrow: undefined, lifeline, scope: new Set([...this.layers.keys()].filter(isOwn)), isFromOutside: true }];
+    return [{ arrow: undefined, lifeline, scope: new Set([...this.layers.keys()].filter(isOwn)), isFromOutside: true, opensAt: 'function' }];
   }
 }

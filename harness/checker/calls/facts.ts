@@ -45,11 +45,9 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): v
     if (file === undefined) addWarning(builder, `calls may be missing: ${reason}`, true);
   for (const [key, isSet] of contract.binding === null ? [] : UNCHECKED_RULES)
     if (isSet(contract)) addWarning(builder, `"${key}" in the binding is not checked on recorded calls`, true);
-  const [first, ...later] = [...arrows.values()].filter(({ parent }) => parent === undefined);
-  if (later.length > 0 && !diagram.participants.isFound(first?.message.from ?? null))
-    addWarning(
-      builder,
-      `the ${later.length + 1} calls from outside were checked one by one, but not their order`,
+  const { length } = diagram.entries.filter(({ arrow }) => arrow !== undefined && arrow.parent === undefined);
+  if (length > 1 && diagram.entries[0]?.arrow !== undefined)
+    addWarning(builder, `the ${length} calls from outside were checked one by one, but not their order`,
       true,
     );
 }
@@ -67,14 +65,16 @@ function whyUnobservable(diagram: CallDiagram, arrow: CallArrow): string | undef
       ({ message }) =>
         participants.isFound(message.to) && ancestorsOf(layers, message.index).includes(one.message.index),
     );
+  const [first] = arrows.values();
+  if (arrow.parent === undefined && from !== first?.message.from && participants.isFound(from))
+    return `no drawn call leads to it, so it is not known when ${label(from)} must send it`;
   const hasSender = participants.isFound(from) || isServed(arrows.get(arrow.parent ?? -1));
   if (arrow.kind === 'named' || arrow.kind === 'stale') {
     if (hasSender || participants.isFound(to)) return undefined;
   } else if (from === to) return 'a self-arrow is checked only if it names a function';
   else if (isServed(arrow) || (participants.isMapped(to) && hasSender)) return undefined;
   else if (
-    arrow.kind === 'prose' &&
-    participants.isCertain(to) &&
+    arrow.kind === 'prose' && participants.isLikely(to) &&
     contract.drawn[arrow.message.drawn]?.style !== 'dashed'
   ) {
     const hasCalls = [...arrows.values()].some(({ parent }) => parent === index);

@@ -30,7 +30,8 @@ export const layersOf = perContract((contract): ReadonlyMap<number, Layer> => {
   const calls: number[] = [];
   for (const message of contract.messages.filter(({ index }) => turns.has(index))) {
     const { index, from, to } = message;
-    const parent = calls.findLast((call) => contract.messages[call]?.to === from && areCompatible(call, index));
+    const latest = calls.findLast((call) => isTo(call, index));
+    const parent = isInLaterSection(latest, index) ? undefined : latest;
     const ended = [parent, ...ancestorsOf(layers, parent)].find((call) => contract.messages[call ?? -1]?.from === to);
     const isDashed = contract.drawn[message.drawn]?.style === 'dashed';
     const isCode = namesOf(contract, message).certain.length > 0 || message.match.template !== undefined;
@@ -38,7 +39,7 @@ export const layersOf = perContract((contract): ReadonlyMap<number, Layer> => {
       layers.set(index, { kind: 'return', parent: ended, isInErrorBranch: isInErrorBranch(contract, message.drawn) });
     else {
       layers.set(index, { kind: 'call', parent });
-      if (from !== to) calls.push(index);
+      if (from !== to && (isCode || !isDashed)) calls.push(index);
     }
   }
   for (const [index, layer] of [...layers]) {
@@ -62,6 +63,13 @@ export const layersOf = perContract((contract): ReadonlyMap<number, Layer> => {
     );
   }
   return layers;
+
+  /** A box or group below the end of a request is another story, although its sender was called above. */
+  function isInLaterSection(call: number | undefined, sent: number): boolean {
+    const root = [call, ...ancestorsOf(layers, call)].at(-1);
+    const hasEnded = [...layers.values()].some(({ kind, parent }) => kind === 'return' && parent === root);
+    return root !== undefined && hasEnded && sectionOf(contract, root) !== sectionOf(contract, sent) && sectionOf(contract, root) !== undefined;
+  }
 
   function isTo(call: number, sent: number): boolean {
     return contract.messages[call]?.to === contract.messages[sent]?.from && areCompatible(call, sent);
@@ -89,6 +97,14 @@ const isEarlyExit = (own: readonly Turn[], later: readonly Turn[]): boolean =>
 function isInErrorBranch({ fragments = [] }: Contract, drawn: number): boolean {
   const operand = fragments.flatMap(({ operands }) => operands).find(({ arrows }) => arrows.includes(drawn));
   return operand !== undefined && mentionsError(operand.text);
+}
+
+/** The outermost fragment around a message. */
+function sectionOf({ fragments = [], messages }: Contract, message: number): number | undefined {
+  const drawn = messages[message]?.drawn ?? -1;
+  let at = fragments.findIndex(({ operands }) => operands.some(({ arrows }) => arrows.includes(drawn)));
+  for (let outer = fragments[at]?.outer; outer; outer = fragments[at]?.outer) at = outer.fragment;
+  return at < 0 ? undefined : at;
 }
 
 function turnsOf(root: Node): ReadonlyMap<number, readonly Turn[]> {

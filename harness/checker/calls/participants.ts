@@ -63,6 +63,12 @@ export class Participants {
     return this.isMapped(lifeline) || !this.#namesOf(lifeline).some(({ words }) => words.every(isStoreWord));
   }
 
+  /** Whether the participant is probably the code that was found: certainly, or as the only file with a similar name. */
+  isLikely(lifeline: number | null): boolean {
+    const isOnly = this.unitsOf(lifeline).length === 1 && this.#found[lifeline ?? -1]?.limit !== FIT.folder;
+    return this.isCertain(lifeline) || (isOnly && this.mayBeRemote(lifeline));
+  }
+
   isMapped(lifeline: number | null): boolean {
     return this.#participants[lifeline ?? -1]?.isMapped === true;
   }
@@ -149,7 +155,10 @@ function fitOf({ names, secondNames, isCode, isMapped }: Participant, file: stri
   const first = Math.min(...names.map((name) => nameFit(name, place)));
   if (isMapped) return first === FIT.folder ? FIT.implementation : first < FIT.secondName ? first : FIT.none;
   const second = Math.min(...secondNames.map((name) => nameFit(name, place)));
-  return Math.min(first, second < FIT.secondName ? second + FIT.secondName : FIT.none);
+  const core = (words: readonly string[]): readonly string[] => words.filter((word) => !KIND.test(word));
+  // `AI` may be the file aiService.js.
+  const isCore = [...names, ...secondNames].some(({ words }) => isSame(core(words), core(place.stem)));
+  return Math.min(first, second < FIT.secondName ? second + FIT.secondName : FIT.none, isCore ? FIT.someWords : FIT.none);
 }
 
 interface Place {
@@ -182,7 +191,8 @@ function nameFit({ words, segments }: Name, { owners, stem, folderWords, segment
   const isAffix = (word: string): boolean => /^(?:impl|i|default|abstract|create)$/u.test(word);
   const core = (name: readonly string[]): readonly string[] => name.filter((word) => !isAffix(word));
   if (owners.some((owner) => isSame(core(owner), core(words)))) return FIT.implementation;
-  if (words.length > 1 && [around, ...owners].some((name) => hasAll(name, words))) return FIT.someWords;
+  const near = [...stem, ...folderWords.slice(-1)];
+  if (words.length > 1 && [near, ...owners].some((name) => hasAll(name, words))) return FIT.someWords;
   if ([stem, ...owners].some((name) => name.length > 1 && hasAll(words, name))) return FIT.someWords;
   return at >= 0 && at + segments.length < path.length - Math.max(0, stem.length - 1) ? FIT.folder : FIT.none;
 }

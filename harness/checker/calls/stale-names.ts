@@ -1,4 +1,4 @@
-/** Reports the arrows that name a function which the source lacks. */
+/** Reports the arrows that name a function which the code no longer has. */
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { quote } from '../violations/excerpt.ts';
 import { nameArrow } from '../violations/messages.ts';
@@ -6,69 +6,86 @@ import type { CallArrow } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
 import { siteOf, type CheckedRun } from './check-run.ts';
 import type { CallDiagram } from './diagram.ts';
+import type { Reading } from './readings.ts';
 
 /** A call that was made where a stale arrow is drawn. */
-interface Replacement {
-  readonly node: CallNode;
-  readonly test: string | undefined;
-}
+type Replacement = Reading['first'];
 
 /** Collects what the tests call in place of each stale name. */
 export class StaleNames {
   readonly #diagram: CallDiagram;
-  /** By message, then by function name. */
-  readonly #replacements = new Map<number, Map<string, Replacement>>();
+  /** By arrow, then by function name. */
+  readonly #replacements = new Map<CallArrow | undefined, Map<string, Replacement>>();
+  readonly #called = new Set<CallArrow | undefined>();
 
   constructor(diagram: CallDiagram) {
     this.#diagram = diagram;
     const { participants } = diagram;
     // Without code at either end, the arrow is about something else, such as a browser and its storage.
-    for (const [index, { kind, message }] of diagram.arrows)
-      if (kind === 'stale' && (participants.isFound(message.from) || participants.isFound(message.to)))
-        this.#replacements.set(index, new Map());
+    for (const arrow of diagram.arrows.values())
+      if (arrow.kind === 'stale' && [arrow.message.from, arrow.message.to].some((end) => participants.isFound(end)))
+        this.#replacements.set(arrow, new Map());
+  }
+
+  /** A recorded call outranks the search of the source, which cannot see generated or inherited functions. */
+  noteCall(node: CallNode): void {
+    for (const { arrow, fit } of this.#diagram.candidatesOf(node))
+      if (fit === 'label' && node.call.name !== arrow.absent?.renamedTo) this.#called.add(arrow);
+  }
+
+  /** Whether some call has the name that the arrow gives. */
+  isCalled(arrow: CallArrow | undefined): boolean {
+    return this.#called.has(arrow);
   }
 
   observe({ taken, instance }: CheckedRun, test: string | undefined): void {
     if (instance?.outcome !== 'conforms') return;
     for (const [{ node, sender }, message] of taken) {
-      const known = this.#replacements.get(message);
-      const { name } = node.call;
-      if (known === undefined || name === undefined || known.has(name) || (sender === undefined && taken.size < 2))
-        continue;
-      known.set(name, { node: { ...node, children: [] }, test });
+      const known = this.#replacements.get(this.#diagram.arrows.get(message));
+      const { name = '' } = node.call;
+      if (sender !== undefined && known?.has(name) === false) known.set(name, { node: { ...node, children: [] }, test });
     }
   }
 
-  /** One violation for each stale arrow, whether or not a test reaches it. Its event is the call that replaced it. */
-  violations(): InstanceVerdict[] {
-    return [...this.#replacements].flatMap(([message, calls]) => {
-      const arrow = this.#diagram.arrows.get(message);
-      const renamed = calls.get(arrow?.absent?.renamedTo ?? '');
-      return arrow === undefined
-        ? []
-        : [this.#violation(arrow, renamed ?? (calls.size === 1 ? [...calls.values()][0] : undefined))];
+  /**
+   * One violation for each stale arrow, whether or not a test reaches it. An entry is stale too if its receiver does not
+   * declare the name, and another of its functions makes the calls that are drawn inside.
+   */
+  violations(readings: readonly Reading[]): InstanceVerdict[] {
+    return [...this.#diagram.arrows.values()].flatMap((arrow) => {
+      const calls = this.#replacements.get(arrow);
+      const reading = readings.find(({ entry }) => entry.arrow === arrow);
+      if (this.isCalled(arrow) || (calls === undefined && (reading === undefined || arrow.kind !== 'named'))) return [];
+      const [only, another] = calls?.values() ?? [];
+      const replacement = calls?.get(arrow.absent?.renamedTo ?? '') ?? (another === undefined ? only : undefined);
+      return [this.#violation(arrow, replacement ?? reading?.first)];
     });
   }
 
-  #violation({ message, absent }: CallArrow, replacement: Replacement | undefined): InstanceVerdict {
-    const { name = '', commit, renamedTo } = absent ?? {};
-    const history = commit === undefined ? '' : ` since commit ${commit}`;
+  /** Its event is the call that replaced the arrow, if that is known. */
+  #violation({ message, absent, drawnName }: CallArrow, replacement: Replacement | undefined): InstanceVerdict {
+    const { drawn, lifelines } = this.#diagram.contract;
+    const { name = drawnName, commit, renamedTo } = absent ?? {};
     const instead = replacement?.node.call.name;
-    const hint =
-      instead === undefined
-        ? renamedTo === undefined
-          ? ''
-          : `, which renamed it to ${renamedTo}`
-        : `; the code calls ${instead} here`;
-    const text = `${nameArrow(this.#diagram.contract.drawn, message.drawn)} never happens: the source has no ${name}${history}${hint}`;
+    const text = [
+      `${nameArrow(drawn, message.drawn)} never happens: `,
+      `${absent === undefined ? lifelines[message.to ?? -1]?.label : 'the source'} has no function ${name}`,
+      commit === undefined ? '' : ` since commit ${commit}`,
+      renamedTo === undefined ? '' : `; it was renamed to ${renamedTo}`,
+      renamedTo !== undefined || instead === undefined ? '' : `; the code calls ${instead} here`,
+    ].join('');
     const event = replacement === undefined ? null : quote(replacement.node.start);
     const site = siteOf(replacement?.node, 'call') ?? siteOf(replacement?.node, 'definition');
     return {
-      key: replacement?.test === undefined ? { name } : { test: replacement.test },
-      ...{ run: 1, outcome: 'violates', events: 0, expected: [], taken: {} },
+      key: replacement?.test === undefined ? { function: name } : { test: replacement.test },
+      run: 1,
+      outcome: 'violates',
+      events: 0,
       violations: [{ kind: 'missing', arrow: message.drawn, event, mustFollow: null, expected: [], text }],
+      expected: [],
       excerpt: event === null ? [] : [{ event, arrow: null, violating: true }],
       ...(site && { codeSites: [site] }),
+      taken: {},
     };
   }
 }

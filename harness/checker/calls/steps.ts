@@ -1,8 +1,7 @@
 /** Lists what happened inside one entry call, as far as the diagram draws it. */
 import type { SourcedEvent } from '../../trace/index.ts';
-import { isUnsuccessful } from '../matching/outcome.ts';
 import type { CallArrow } from './arrows.ts';
-import { hasBody, type CallNode } from './call-tree.ts';
+import { hasBody, hasFailed, type CallNode } from './call-tree.ts';
 import type { CallDiagram, Candidate, Entry } from './diagram.ts';
 
 /** A call that fits at least one arrow of the run. */
@@ -52,6 +51,7 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
   const messages = entry.arrow === undefined ? [] : [entry.arrow.message.index];
   const first: DrawnCall = { node: root, messages, isOptional: false, sender: undefined };
   const calls = [first];
+  const latest = new Map<number | null | undefined, DrawnCall>();
   const [unknownMocks, ownMocks] = [new Set<number | null>(), new Set<number | null>()];
   const failures = hasFailed(root) ? [root] : [];
   const pending: { readonly node: CallNode; readonly frame: Frame }[] = [];
@@ -71,18 +71,22 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
       if (isMock && standsFor.includes(frame.lifeline ?? -1) && declares(diagram, frame.lifeline, node))
         ownMocks.add(frame.lifeline);
       // A callback continues the call that its participant is still handling.
-      const call = framesOf(frame).find(({ lifeline }) => lifeline === owner)?.call;
+      const active = framesOf(frame).find(({ lifeline }) => lifeline === owner)?.call;
+      // A framework may call back after the drawn call has returned, as an upload parser does.
+      const call = active ?? (frame.call?.node.call.role === 'request' ? latest.get(owner) : undefined);
       enter(node, owner === undefined ? frame : { lifeline: owner, file, call, outer: frame });
       continue;
     }
     const { from, to } = best.arrow.message;
+    const isPart = from !== to && isPartOf(latest.get(to), node);
     const call = {
       node,
       messages: candidates.map(({ arrow }) => arrow.message.index),
-      isOptional: candidates.some(({ arrow, fit }) => fit === 'ends' || arrow.mayRepeat),
+      isOptional: isPart || candidates.some(({ arrow, fit }) => fit === 'ends' || arrow.mayRepeat),
       sender: sender.call,
     };
     calls.push(call);
+    if (from !== to && !isPart) latest.set(to, call);
     if (node.call.callerFile === undefined) handOn(frame, sender, node);
     enter(node, { lifeline: to, file, call: from === to ? sender.call : call, outer: frame });
   }
@@ -90,10 +94,15 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
   return { entry, calls, steps: stepsOf(calls), mocked, unknownMocks, ownMocks, failures };
 }
 
+/** Whether a call was made within an open call to a library or mock, as a query is within `transaction(callback)`. */
+const isPartOf = (outer: DrawnCall | undefined, { call, end }: CallNode): boolean =>
+  outer !== undefined &&
+  !hasBody(outer.node) &&
+  outer.node.call.name !== call.name &&
+  (end?.event.seq ?? Infinity) < (outer.node.end?.event.seq ?? 0);
+
 const declares = ({ participants }: CallDiagram, lifeline: number | null, { call }: CallNode): boolean =>
   participants.unitsOf(lifeline).some(({ functions }) => functions.includes(call.name ?? ''));
-
-const hasFailed = ({ end }: CallNode): boolean => end !== undefined && isUnsuccessful(end.event);
 
 function framesOf(innermost: Frame): Frame[] {
   const frames: Frame[] = [];
@@ -122,14 +131,17 @@ function matchCall(
   const isFromFramework = callerFile === undefined && isServing && role === 'function' && hasBody(node);
   const isInside = diagram.calleeOf(node).owner === frame.lifeline;
   const nearest = frames.find(({ file }) => file !== undefined && file === callerFile) ?? frame;
-  for (const sender of isFromFramework && !isInside ? frames : [nearest]) {
+  // A participant may reach its drawn function through an undrawn one, such as a cache in front of it.
+  const isWrapped = isInside && frame.call === undefined;
+  const outside = frames.filter(({ lifeline }) => lifeline !== frame.lifeline).slice(0, 1);
+  for (const sender of isWrapped ? outside : isFromFramework && !isInside ? frames : [nearest]) {
     const sent = inScope.filter(({ arrow }) => sendersOf(diagram, arrow, mocked).includes(sender.lifeline));
     // A participant's call to its own code is a self-arrow or nothing.
     const fitting = sent.filter(
       ({ arrow: { message } }) => message.to !== sender.lifeline || message.from === message.to,
     );
-    if (sender.call === undefined || fitting.length === 0) continue;
     const named = fitting.filter(({ fit }) => fit === 'label');
+    if (sender.call === undefined || (isWrapped ? named : fitting).length === 0) continue;
     return { sender, candidates: named.length > 0 ? named : fitting };
   }
   return { sender: frame, candidates: [] };

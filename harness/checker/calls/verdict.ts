@@ -25,12 +25,14 @@ export function verdictOfResult(contract: Contract, result: PartitionResult): Sp
     const isNeeded = (factOf('expected', index) ?? factOf('doubtful', index)) !== undefined;
     return isNeeded && arrows[index]?.status === 'unseen' ? arrows[index] : undefined;
   });
-  const stopped = facts.flatMap((fact) => (fact.kind === 'stopped' ? [fact.test] : []));
+  const listTests = (kind: LayerFact['kind'], text: string): string[] =>
+    testsText(text, facts.flatMap((fact) => (fact.kind === kind && 'test' in fact ? [fact.test] : [])));
   const layered = arrows.filter(({ reason }) => reason === LAYERED);
   const hidden = arrows.filter(({ status, index }) => status === 'unobservable' && factOf('unobservable', index));
   const notes = warnings.map(({ first }) => first);
   const remarks = [
-    ...(stopped.length === 0 ? [] : [stoppedText(stopped)]),
+    ...listTests('stopped', 'stopped with an error that the diagram does not draw'),
+    ...listTests('other-caller', 'took an undrawn path in a layer that undrawn code had called'),
     ...(layered.length === 0 ? [] : [`${linesOf(layered)}: ${LAYERED}`]),
     ...notes.map(countedText),
   ];
@@ -112,8 +114,8 @@ function linesOf(arrows: readonly Pick<ArrowVerdict, 'line'>[]): string {
   return `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`;
 }
 
-function stoppedText(tests: readonly string[]): string {
+function testsText(text: string, tests: readonly string[]): string[] {
   const listed = tests.slice(0, LISTED_TESTS_MAX).map((test) => `"${test}"`);
   const more = tests.length > listed.length ? ` and ${tests.length - listed.length} more` : '';
-  return `stopped with an error that the diagram does not draw: ${listed.join(', ')}${more}`;
+  return tests.length === 0 ? [] : [`${text}: ${listed.join(', ')}${more}`];
 }

@@ -64,10 +64,10 @@ export class RecordingChecker {
    * A diagram of services is checked against spans as a whole. In a diagram of code, spans check what is drawn inside
    * a request to another service, which no call shows.
    */
-  #partsOf({ diagram, hasFunctions, hasStaleNames }: CallsChecker): Contract[] {
+  #partsOf({ diagram, isAboutCode }: CallsChecker): Contract[] {
     const { contract, entries, participants } = diagram;
     if (this.#otherEvents === 0) return [];
-    if (!hasFunctions && !hasStaleNames) return [contract];
+    if (!isAboutCode) return [contract];
     const remote = entries.filter(
       ({ arrow, scope }) =>
         arrow?.kind === 'request' &&

@@ -55,11 +55,12 @@ export interface Items {
  * - `mocked`: a run did not reach the arrow because of a mock.
  * - `whole`: a run that began at the top of the diagram checked the arrow.
  * - `stopped`: a run of this test stopped with an error that the diagram does not draw.
+ * - `other-caller`: in this test, undrawn code called an inner layer, which then took an undrawn path.
  */
 export type LayerFact =
   | { readonly kind: 'expected' | 'mocked' | 'whole'; readonly arrow: number }
   | { readonly kind: 'unobservable' | 'doubtful'; readonly arrow: number; readonly reason: string }
-  | { readonly kind: 'stopped'; readonly test: string };
+  | { readonly kind: 'stopped' | 'other-caller'; readonly test: string };
 
 /** `surplus`: matched events that no arrow consumed. `statusless`: replies whose status `errors: violate` could not check. */
 export type Total = 'events' | 'surplus' | 'statusless' | 'guessed' | 'begun';

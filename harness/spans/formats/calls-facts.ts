@@ -41,14 +41,13 @@ export function readCallsFacts(document: JsonObject): CallsFacts | undefined {
   };
 }
 
-/** The facts of two recordings, such as those of two test suites. A name is absent only if neither source has it. */
+/** The facts of two recordings, such as those of two test suites. */
 export function mergeCallsFacts(one: CallsFacts | undefined, other: CallsFacts): CallsFacts {
   if (one === undefined) return other;
-  const functions = [...new Set([...one.functions, ...other.functions])];
   return {
     units: [...one.units, ...other.units],
-    functions,
-    absent: [...one.absent, ...other.absent].filter(({ name }) => !functions.includes(name)),
+    functions: [...one.functions, ...other.functions],
+    absent: [...one.absent, ...other.absent],
     gaps: [...one.gaps, ...other.gaps],
     unseenMocks: one.unseenMocks === true || other.unseenMocks === true,
   };

@@ -1,0 +1,64 @@
+/** Chooses the function that an entry arrow means if its label does not name one, as a command line does not. */
+import type { Contract } from '../../contract/index.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
+import type { CallNode } from './call-tree.ts';
+import type { CheckedRun } from './check-run.ts';
+import type { Entry } from './diagram.ts';
+import { textOfMessage, wordsOfName } from './names.ts';
+
+/** One of the functions that an entry may mean, and how well its runs fit the diagram. */
+export interface Reading {
+  readonly id: number;
+  readonly entry: Entry;
+  /** `Class.method()`, or a request with `*` for its IDs. */
+  readonly name: string;
+  /** Its first call, without the calls inside, and the test that made it. */
+  readonly first: { readonly node: CallNode; readonly test: string | undefined };
+  /** The messages inside the entry that its runs took. */
+  readonly messages: Set<number>;
+  violating: number;
+  runs: number;
+}
+
+/** Collects the readings of a diagram's entries. */
+export class Readings {
+  readonly #contract: Contract;
+  readonly #byEntry = new Map<Entry, Map<string, Reading>>();
+  #count = 0;
+
+  constructor(contract: Contract) {
+    this.#contract = contract;
+  }
+
+  /** Counts a run towards the reading of its entry call. */
+  add({ run: { entry }, instance, taken }: CheckedRun, node: CallNode, test: string | undefined): Reading {
+    const { role, owners = [], name: own } = node.call;
+    const request = node.start.event.label.replace(/(?<=\/)[^/]*\d[^/]*/gu, '*');
+    const name = role === 'request' ? request : `${[...owners.slice(0, 1), own].join('.')}()`;
+    const readings = getOrCompute(this.#byEntry, entry, () => new Map<string, Reading>());
+    const reading = getOrCompute(readings, name, (): Reading => {
+      const first = { node: { ...node, children: [] }, test };
+      return { id: this.#count++, entry, name, first, messages: new Set(), violating: 0, runs: 0 };
+    });
+    for (const [{ sender }, message] of taken) if (sender !== undefined) reading.messages.add(message);
+    reading.runs++;
+    reading.violating += Number(instance?.outcome === 'violates');
+    return reading;
+  }
+
+  /**
+   * For each entry, the function that makes the most drawn calls. Words in common with the label break a tie, and then
+   * fewer violations.
+   */
+  best(): Reading[] {
+    return [...this.#byEntry].flatMap(([{ arrow }, readings]) => {
+      const words = arrow === undefined ? [] : wordsOfName(textOfMessage(this.#contract, arrow.message));
+      const shared = ({ name }: Reading): number => wordsOfName(name).filter((word) => words.includes(word)).length;
+      const byFit = (one: Reading, other: Reading): number =>
+        other.messages.size - one.messages.size ||
+        shared(other) - shared(one) ||
+        one.violating / one.runs - other.violating / other.runs;
+      return [...readings.values()].filter(({ messages }) => messages.size > 0).sort(byFit).slice(0, 1);
+    });
+  }
+}
