@@ -32,7 +32,9 @@ export function planCalls(
   const found = new Set(present.map(foldIdentifier));
   const missing = isCut ? [] : drawn.filter((name) => !found.has(foldIdentifier(name)));
   const absent = historyOf(root, missing, identifiers);
-  const functions = [...new Set([...present, ...missing, ...declared, ...absent.flatMap(({ renamedTo }) => renamedTo ?? [])])];
+  const functions = [
+    ...new Set([...present, ...missing, ...declared, ...absent.flatMap(({ renamedTo }) => renamedTo ?? [])]),
+  ];
   const gaps = isCut
     ? [{ reason: `only the first ${FILES_MAX} source files were read; run asdrawn in a subfolder` }]
     : [];

@@ -4,7 +4,15 @@ import { createInterface } from 'node:readline';
 import { writeCall } from '../conventions/index.ts';
 import { maskText } from '../secrets/index.ts';
 import { createResource, type Span, type SpanAttributes } from '../spans/index.ts';
-import type { CallRecord, CallsRecord, CodeRecord, GapRecord, ProcessRecord, TestRecord } from './protocol.ts';
+import type {
+  CallRecord,
+  CallsRecord,
+  CodeRecord,
+  GapRecord,
+  ProcessRecord,
+  RecordingPlan,
+  TestRecord,
+} from './protocol.ts';
 
 /** Everything in a record file but its calls. */
 export interface RecordIndex {
@@ -27,25 +35,31 @@ export async function indexRecords(file: string): Promise<RecordIndex> {
     codes: new Map(),
     tests: new Map(),
     gaps: [],
-    setupRoots: new Set(), parents: new Set() };
+    setupRoots: new Set(),
+    parents: new Set(),
+  };
   for await (const record of recordsOf(file)) {
     if (record.kind === 'process') index.process = record;
     else if (record.kind === 'code') index.codes.set(record.id, record);
     else if (record.kind === 'test') index.tests.set(record.id, record);
     else if (record.kind === 'gap') index.gaps.push(record);
     else if (record.parent !== undefined) index.parents.add(record.parent);
-    else if (index.tests.get(record.test ?? -1)?.isSetup === true)
-      index.setupRoots.add(record.id);
+    else if (index.tests.get(record.test ?? -1)?.isSetup === true) index.setupRoots.add(record.id);
   }
   return index;
 }
 
 /**
  * The spans of a file's calls. `number` makes their trace IDs differ from those of other files. A library call that
- * succeeded and has nothing inside is left out unless it `mayBeDrawn`: such calls are most of a recording.
+ * succeeded and has nothing inside is left out unless the plan names it: such calls are most of a recording.
  */
-export async function* spansOf(file: string, number: number, index: RecordIndex, mayBeDrawn: (code: CodeRecord) => boolean): AsyncGenerator<Span> {
-  const undrawn = new Set([...index.codes.values()].filter((code) => code.library !== undefined && code.isMock !== true && !mayBeDrawn(code)));
+export async function* spansOf(
+  file: string,
+  number: number,
+  index: RecordIndex,
+  plan: RecordingPlan,
+): AsyncGenerator<Span> {
+  const undrawn = new Set([...index.codes.values()].filter((code) => isUndrawnLibrary(code, plan)));
   const resource = createResource({
     'service.name': index.process?.language ?? 'process',
     'process.pid': index.process?.pid ?? 0,
@@ -71,6 +85,15 @@ export async function* spansOf(file: string, number: number, index: RecordIndex,
       ...{ links: [], resource, scope: 'asdrawn', source: file, line: 1 },
     };
   }
+}
+
+function isUndrawnLibrary(
+  { name, library, isMock, owners = [], receiver = [] }: CodeRecord,
+  plan: RecordingPlan,
+): boolean {
+  const names = [library, owners[0], ...receiver].join(' ').toLowerCase();
+  const isDrawn = plan.functions.includes(name) || plan.objects.some((word) => names.includes(word));
+  return library !== undefined && isMock !== true && !isDrawn;
 }
 
 const hex = (id: number): string => id.toString(16).padStart(16, '0');

@@ -68,7 +68,7 @@ export async function startCalls({
   const languages = new Set(source.units.flatMap(({ file }) => languageOf(file) ?? []));
   const recorders = [...languages].flatMap((language) => RECORDERS[language] ?? []);
   const dispose = (): Promise<void> => rm(folder, { recursive: true, force: true });
-  const java = languages.has('java') ? await startJavaRecorder(plan, { err }) : undefined;
+  const java = plan.files.some((file) => languageOf(file) === 'java') ? await startJavaRecorder(plan, { err }) : undefined;
   if (java !== undefined && 'problem' in java) return dispose().then(() => java);
   if (java !== undefined) recorders.push(java);
   const copier = createSpanCopier(plan);
@@ -88,17 +88,18 @@ export async function startCalls({
     finish: async (write) => {
       await java?.finish();
       await copier.finish();
-      return readRecording(folder, facts, write);
+      return readRecording(plan, facts, write);
     },
     dispose,
   };
 }
 
 async function readRecording(
-  folder: string,
+  plan: RecordingPlan,
   planned: CallsFacts,
   write: (document: unknown) => Promise<void>,
 ): Promise<CallsSummary> {
+  const { folder } = plan;
   const files = (await readdir(folder)).filter((name) => name.endsWith('.ndjson')).sort();
   const [languages, executed] = [new Set<string>(), new Set<string | undefined>()];
   const gaps = new Map(planned.gaps.map((gap) => [gap.reason, gap]));
@@ -111,7 +112,7 @@ async function readRecording(
       if (file !== undefined) executed.add(languageOf(file));
     for (const { reason, file, root } of index.gaps)
       if (root === undefined) gaps.set(reason, { reason, ...(file !== undefined && { file }) });
-    for await (const span of spansOf(join(folder, name), number, index)) {
+    for await (const span of spansOf(join(folder, name), number, index, plan)) {
       callCount++;
       if (batch.push(span) === DOCUMENT_SPANS_MAX) await write(encodeOtlpJson(batch.splice(0)));
     }

@@ -66,7 +66,8 @@ export function readSource(root: string): ProjectSource {
     if (text === undefined || text === '') return [];
     const unit = unitOf(file, text);
     hasOpenTelemetry ||= text.includes('opentelemetry');
-    if (!BUILD_OUTPUT.test(file)) for (const name of [...unit.functions, ...(text.match(CALLED) ?? [])]) functions.add(name);
+    if (!BUILD_OUTPUT.test(file))
+      for (const name of [...unit.functions, ...(text.match(CALLED) ?? [])]) functions.add(name);
     return [unit];
   });
   return { units, functions, hasOpenTelemetry, isCut: files.length > FILES_MAX };

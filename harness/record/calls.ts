@@ -23,7 +23,11 @@ export function recordCalls(trace: Trace, { entry, ...options }: RecordOptions):
   const names = events.flatMap(({ event: { label } }) => (label.endsWith('()') ? [label.slice(0, -2)] : []));
   const traceIds = new Set(entries.map(({ start }) => start.event.traceId));
   const selected = trace.events.filter(({ event }) => traceIds.has(event.traceId));
-  const recorded = { ...trace, events: selected, ...(trace.calls && { calls: { ...trace.calls, functions: [...new Set(names)] } }) };
+  const recorded = {
+    ...trace,
+    events: selected,
+    ...(trace.calls && { calls: { ...trace.calls, functions: [...new Set(names)] } }),
+  };
   return {
     notes,
     diagrams: diagrams.map((diagram) => {

@@ -1,13 +1,11 @@
 /** Decides what each arrow of a diagram means for recorded calls, and which calls fit it. */
-import { mentionsError, nodesOf, messagesIn, readStatusRule, wordsMatcher } from '../../contract/index.ts';
+import { messagesIn, nodesOf, wordsMatcher } from '../../contract/index.ts';
 import type { Contract, ContractMessage } from '../../contract/index.ts';
 import type { CallsFacts, TraceEvent } from '../../trace/index.ts';
 import { labelTestOf } from '../adaptation/label-test.ts';
-import { isUnsuccessful } from '../matching/outcome.ts';
 import { testOf } from '../matching/selectors.ts';
-import { statusFits } from '../matching/status.ts';
 import type { Callee } from './call-tree.ts';
-import { layersOf, type Layer } from './layers.ts';
+import { layersOf } from './layers.ts';
 import { foldIdentifier, namesOf, textOfMessage } from './names.ts';
 import type { Participants } from './participants.ts';
 
@@ -38,7 +36,6 @@ export interface CallArrow {
 export type Fit = 'label' | 'ends' | undefined;
 
 const REPEATS = /\b(?:each|every|per)\b|[×*] ?n\b/iu;
-const EXCEPTION = /^(?:(?:throws?|raises?)\b|[\w.]*[a-z](?:Error|Exception)\b(?!.*(?:\bor\b|[/|])))/u;
 
 /** The arrows that stand for calls, by message. */
 export function callArrowsOf(
@@ -119,20 +116,3 @@ const contradictsStatement = ({ message }: CallArrow, { span, label }: TraceEven
   const isOnlyTable = /^\w+ (?:INTO |FROM )?[\w."]+$/u.test(message.match.label ?? '');
   return span?.protocol === 'database' && verb !== undefined && (isOnlyTable || !label.startsWith(verb));
 };
-
-/**
- * Whether a return arrow allows the way in which its call ended. Return values are not recorded, so a call that returns
- * normally fits any label but an exception's name.
- */
-export function allowsEnd(contract: Contract, message: ContractMessage, layer: Layer, reply: TraceEvent): boolean {
-  const text = contract.drawn[message.drawn]?.text ?? '';
-  const status = message.match.status ?? readStatusRule(text);
-  const isCode = status !== undefined && status.kind !== 'success' && status.kind !== 'error';
-  const allows = (event: TraceEvent): boolean =>
-    statusFits({ ...(status && { status }), inside: { kind: 'free' } }, event);
-  if (reply.status !== undefined && isCode) return allows(reply);
-  if (!isUnsuccessful(reply)) return !EXCEPTION.test(text);
-  const isErrorCode = isCode && /\b[45](?:\d\d|xx)\b/u.test(text);
-  const isErrorText = mentionsError(text) || /[a-z](?:Error|Exception)\b|^(?:throw|raise)/u.test(text);
-  return isErrorCode || isErrorText || (layer.kind === 'return' && layer.isInErrorBranch && !isCode);
-}

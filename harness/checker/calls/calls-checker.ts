@@ -106,7 +106,8 @@ export class CallsChecker {
     const chosen = this.#readings.best().filter(({ entry }) => !this.#stale.isCalled(entry.arrow));
     for (const instance of this.#stale.violations(chosen)) builder.addInstance(instance);
     const buckets = [...this.#buckets.values()].filter(
-      ({ reading, unless }) => (reading === undefined || chosen.includes(reading)) && !unless.some((one) => chosen.includes(one)),
+      ({ reading, unless }) =>
+        (reading === undefined || chosen.includes(reading)) && !unless.some((one) => chosen.includes(one)),
     );
     for (const { disputed, builder: part, tests } of buckets)
       if (typeof disputed !== 'number' || !buckets.some(({ held }) => held.has(disputed))) builder.add(part.build());
@@ -132,13 +133,19 @@ export class CallsChecker {
       .map(check);
     const [best] = named.sort((one, other) => rankOf(one) - rankOf(other) || other.taken.size - one.taken.size);
     // An inner layer in which everything drawn is hidden has checked nothing.
-    const isEmpty = (one: CheckedRun): boolean => rankOf(one) === 0 && !one.run.entry.isFromOutside && one.taken.size < 2;
+    const isEmpty = (one: CheckedRun): boolean =>
+      rankOf(one) === 0 && !one.run.entry.isFromOutside && one.taken.size < 2;
     if (best !== undefined)
       return named.filter((one) => (one === best || rankOf(one) === 0) && !isEmpty(one)).map((one) => [one, undefined]);
     const { owner } = diagram.calleeOf(node);
     const mayBegin = (entry: Entry): boolean =>
-      node.call.role === 'request' ? entry.opensAt === 'request' : entry.opensAt === 'function' && owner === entry.lifeline && depth <= ENTRY_DEPTH_MAX;
-    return diagram.entries.filter(mayBegin).map(check).map((one) => [one, this.#readings.add(one, node, root.call.test)]);
+      node.call.role === 'request'
+        ? entry.opensAt === 'request'
+        : entry.opensAt === 'function' && owner === entry.lifeline && depth <= ENTRY_DEPTH_MAX;
+    return diagram.entries
+      .filter(mayBegin)
+      .map(check)
+      .map((one) => [one, this.#readings.add(one, node, root.call.test)]);
   }
 
   #record(checked: CheckedRun, { call: { test, gap }, start }: CallNode, conditions: Conditions): void {

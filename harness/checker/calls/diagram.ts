@@ -1,11 +1,11 @@
 /** A diagram as seen against one project's source: its participants, layers and call arrows. */
 import type { Contract } from '../../contract/index.ts';
 import type { CallsFacts } from '../../trace/index.ts';
-import { groupBy } from '../base/group-by.ts';
 import { callArrowsOf, fitOf, type CallArrow, type Fit } from './arrows.ts';
 import { calleeFinder, type Callee, type CallNode } from './call-tree.ts';
 import { ancestorsOf, layersOf, type Layer } from './layers.ts';
 import { Participants } from './participants.ts';
+import { returnsOf, type ReturnArrow } from './returns.ts';
 
 /** An arrow that a call fits. */
 export interface Candidate {
@@ -33,7 +33,7 @@ export class CallDiagram {
   readonly layers: ReadonlyMap<number, Layer>;
   readonly arrows: ReadonlyMap<number, CallArrow>;
   /** By call: the messages that end it. */
-  readonly returns: ReadonlyMap<number | undefined, readonly number[]>;
+  readonly returns: ReadonlyMap<number | undefined, readonly ReturnArrow[]>;
   readonly entries: readonly Entry[];
   readonly calleeOf: (node: CallNode) => Callee;
   readonly #candidates = new WeakMap<object, readonly Candidate[]>();
@@ -44,8 +44,7 @@ export class CallDiagram {
     this.participants = new Participants(contract.lifelines, facts.units);
     this.layers = layersOf(contract);
     this.arrows = callArrowsOf(contract, this.participants, facts);
-    const returns = [...this.layers.keys()].filter((message) => this.layers.get(message)?.kind === 'return');
-    this.returns = groupBy(returns, (message) => this.layers.get(message)?.parent);
+    this.returns = returnsOf(contract);
     this.entries = [...this.#firstParticipant(), ...[...this.arrows.values()].flatMap((one) => this.#entryAt(one))];
     this.calleeOf = calleeFinder(this.participants);
   }
@@ -87,7 +86,8 @@ export class CallDiagram {
     const isServer = arrow.kind === 'prose' && this.participants.mayBeRemote(to) && !this.participants.isFound(to);
     const place = this.participants.isFound(to) ? 'function' : isServer ? 'request' : undefined;
     // A participant that passes the call on by HTTP is a client, such as a web page.
-    const opensAt = isUnnamed && !(place === 'request' && inside.some(({ kind }) => kind === 'request')) ? place : undefined;
+    const opensAt =
+      isUnnamed && !(place === 'request' && inside.some(({ kind }) => kind === 'request')) ? place : undefined;
     return [{ arrow, lifeline: to, scope: scope.add(index), isFromOutside, opensAt }];
   }
 
@@ -97,6 +97,14 @@ export class CallDiagram {
     if (!this.participants.isFound(lifeline)) return [];
     const isOwn = (message: number): boolean =>
       this.contract.messages[ancestorsOf(this.layers, message).at(-1) ?? message]?.from === lifeline;
-    return [{ arrow: undefined, lifeline, scope: new Set([...this.layers.keys()].filter(isOwn)), isFromOutside: true, opensAt: 'function' }];
+    return [
+      {
+        arrow: undefined,
+        lifeline,
+        scope: new Set([...this.layers.keys()].filter(isOwn)),
+        isFromOutside: true,
+        opensAt: 'function',
+      },
+    ];
   }
 }

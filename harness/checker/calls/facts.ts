@@ -47,9 +47,7 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): v
     if (isSet(contract)) addWarning(builder, `"${key}" in the binding is not checked on recorded calls`, true);
   const { length } = diagram.entries.filter(({ arrow }) => arrow !== undefined && arrow.parent === undefined);
   if (length > 1 && diagram.entries[0]?.arrow !== undefined)
-    addWarning(builder, `the ${length} calls from outside were checked one by one, but not their order`,
-      true,
-    );
+    addWarning(builder, `the ${length} calls from outside were checked one by one, but not their order`, true);
 }
 
 const NOT_RECORDED = 'the calls were recorded for another version of this diagram; record them again';
@@ -74,7 +72,8 @@ function whyUnobservable(diagram: CallDiagram, arrow: CallArrow): string | undef
   } else if (from === to) return 'a self-arrow is checked only if it names a function';
   else if (isServed(arrow) || (participants.isMapped(to) && hasSender)) return undefined;
   else if (
-    arrow.kind === 'prose' && participants.isLikely(to) &&
+    arrow.kind === 'prose' &&
+    participants.isLikely(to) &&
     contract.drawn[arrow.message.drawn]?.style !== 'dashed'
   ) {
     const hasCalls = [...arrows.values()].some(({ parent }) => parent === index);

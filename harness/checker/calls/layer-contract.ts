@@ -1,75 +1,13 @@
 /** Builds the contract of one run: the arrows inside its entry, without those that the run could not show. */
 import { childrenOf, mapChildren, messagesIn, type Contract, type Node } from '../../contract/index.ts';
-import type { CallArrow } from './arrows.ts';
-import { hasBody } from './call-tree.ts';
+import type { Demands } from './demands.ts';
 import type { CallDiagram } from './diagram.ts';
 import { ancestorsOf } from './layers.ts';
-import { isMocked, type Run } from './steps.ts';
-
-/** What a run asks of a message. One that is neither required nor optional is left out. */
-export type Demand = 'required' | 'optional' | 'mocked' | 'unobservable';
 
 const EMPTY: Node = { kind: 'seq', items: [] };
 
-/**
- * The demand on each message of a run. An arrow that the run may be unable to show is checked if a call fits it, and
- * is not required otherwise.
- */
-export function demandsOf(diagram: CallDiagram, run: Run): Map<number, Demand> {
-  const { entry, calls } = run;
-  const demands = new Map<number, Demand>();
-  const callsOf = (message: number | undefined): Run['calls'] =>
-    message === undefined ? calls.slice(0, 1) : calls.filter(({ messages }) => messages.includes(message));
-  for (const [message, { parent }] of diagram.layers) {
-    if (!entry.scope.has(message)) continue;
-    const arrow = diagram.arrows.get(message);
-    const outer = parent === undefined || arrow === entry.arrow ? 'required' : (demands.get(parent) ?? 'unobservable');
-    if (arrow === undefined || arrow === entry.arrow) {
-      demands.set(message, arrow === undefined ? (demands.get(parent ?? -1) ?? 'unobservable') : 'required');
-      continue;
-    }
-    const own = callsOf(message);
-    const isBehindMock = outer === 'mocked' || !callsOf(parent).every(({ node }) => hasBody(node));
-    const hidden = isBehindMock ? 'mocked' : outer === 'required' ? hiddenIn(diagram, run, arrow) : 'unobservable';
-    const isSeen = own.some(({ isOptional }) => !isOptional) || (arrow.mayRepeat && own.length > 0);
-    demands.set(message, hidden === undefined || isSeen ? 'required' : own.length > 0 ? 'optional' : hidden);
-  }
-  return demands;
-}
-
-/** Why a run in which the arrow's sender ran may not show the arrow. Undefined if it must. */
-function hiddenIn(diagram: CallDiagram, run: Run, arrow: CallArrow): Demand | undefined {
-  const { participants, facts } = diagram;
-  const { from, to, index } = arrow.message;
-  if (arrow.kind === 'stale' || arrow.kind === 'unrecorded' || diagram.gapOf(arrow) !== undefined)
-    return 'unobservable';
-  const isCalled = run.calls.some(({ messages }) => messages.includes(index));
-  // A framework has no recorded call sites, so its call to a mock leaves no trace.
-  const hasCallSites = participants.isCertain(from) && !isRequestTo(diagram, arrow.parent) && !facts.unseenMocks;
-  if (!isCalled && !hasCallSites && isMocked(diagram, to, run.mocked)) return 'mocked';
-  if (!isCalled && run.ownMocks.has(from)) return 'mocked';
-  if (arrow.kind === 'named') return undefined;
-  if (arrow.kind === 'prose' && from !== to && participants.isCertain(to))
-    return !isCalled && (run.unknownMocks.has(from) || isMocked(diagram, to, run.mocked)) ? 'mocked' : undefined;
-  // If one drawn request or statement to this receiver was recorded, the others would have been too.
-  const isReceiverSeen = run.calls.some(
-    ({ node, messages, isOptional, sender }) =>
-      sender !== undefined &&
-      !isOptional &&
-      node.start.event.span?.protocol !== 'other' &&
-      messages.some((other) => diagram.contract.messages[other]?.to === to),
-  );
-  return isReceiverSeen && from !== to && isTechnical(arrow) ? undefined : 'unobservable';
-}
-
-const isRequestTo = ({ arrows }: CallDiagram, message: number | undefined): boolean =>
-  arrows.get(message ?? -1)?.kind === 'request';
-
-const isTechnical = ({ kind, message }: CallArrow): boolean =>
-  kind === 'request' || /^(?:SELECT|INSERT|UPDATE|DELETE)\b/u.test(message.match.label ?? '');
-
 /** The contract for these demands. Its messages are matched beforehand, so they keep only their place and their ends. */
-export function layerContract(diagram: CallDiagram, entry: number | undefined, demands: Map<number, Demand>): Contract {
+export function layerContract(diagram: CallDiagram, entry: number | undefined, demands: Demands): Contract {
   const { v, spec, binding, order, lifelines, drawn, fragments, messages, term, unordered, bridged } = diagram.contract;
   const leaf = (node: Node & { readonly kind: 'message' }): Node => {
     const demand = demands.get(node.message);

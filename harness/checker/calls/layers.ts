@@ -68,7 +68,12 @@ export const layersOf = perContract((contract): ReadonlyMap<number, Layer> => {
   function isInLaterSection(call: number | undefined, sent: number): boolean {
     const root = [call, ...ancestorsOf(layers, call)].at(-1);
     const hasEnded = [...layers.values()].some(({ kind, parent }) => kind === 'return' && parent === root);
-    return root !== undefined && hasEnded && sectionOf(contract, root) !== sectionOf(contract, sent) && sectionOf(contract, root) !== undefined;
+    return (
+      root !== undefined &&
+      hasEnded &&
+      sectionOf(contract, root) !== sectionOf(contract, sent) &&
+      sectionOf(contract, root) !== undefined
+    );
   }
 
   function isTo(call: number, sent: number): boolean {

@@ -158,7 +158,11 @@ function fitOf({ names, secondNames, isCode, isMapped }: Participant, file: stri
   const core = (words: readonly string[]): readonly string[] => words.filter((word) => !KIND.test(word));
   // `AI` may be the file aiService.js.
   const isCore = [...names, ...secondNames].some(({ words }) => isSame(core(words), core(place.stem)));
-  return Math.min(first, second < FIT.secondName ? second + FIT.secondName : FIT.none, isCore ? FIT.someWords : FIT.none);
+  return Math.min(
+    first,
+    second < FIT.secondName ? second + FIT.secondName : FIT.none,
+    isCore ? FIT.someWords : FIT.none,
+  );
 }
 
 interface Place {

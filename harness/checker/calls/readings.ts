@@ -58,7 +58,10 @@ export class Readings {
         other.messages.size - one.messages.size ||
         shared(other) - shared(one) ||
         one.violating / one.runs - other.violating / other.runs;
-      return [...readings.values()].filter(({ messages }) => messages.size > 0).sort(byFit).slice(0, 1);
+      return [...readings.values()]
+        .filter(({ messages }) => messages.size > 0)
+        .sort(byFit)
+        .slice(0, 1);
     });
   }
 }

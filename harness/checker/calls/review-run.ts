@@ -5,7 +5,8 @@ import { quote } from '../violations/excerpt.ts';
 import { nameArrow } from '../violations/messages.ts';
 import { nodesOf, messagesIn } from '../../contract/index.ts';
 import { perContract } from '../matching/per-contract.ts';
-import { inconclusive, siteOf, type CheckedRun } from './check-run.ts';
+import { inconclusive, type CheckedRun } from './check-run.ts';
+import { siteOf } from './code-sites.ts';
 import type { CallDiagram } from './diagram.ts';
 import { addWarning } from './facts.ts';
 import type { DrawnCall } from './steps.ts';
@@ -60,7 +61,7 @@ function withoutInnerEntry(
 ): InstanceVerdict {
   const { arrow, isFromOutside } = run.entry;
   if (arrow === undefined || isFromOutside) return instance;
-  const own = [arrow.message.index, ...(returns.get(arrow.message.index) ?? [])];
+  const own = [arrow.message.index, ...(returns.get(arrow.message.index) ?? []).map(({ message }) => message)];
   const arrows = own.map((message) => String(contract.messages[message]?.drawn));
   return {
     ...instance,

@@ -4,7 +4,8 @@ import { quote } from '../violations/excerpt.ts';
 import { nameArrow } from '../violations/messages.ts';
 import type { CallArrow } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
-import { siteOf, type CheckedRun } from './check-run.ts';
+import type { CheckedRun } from './check-run.ts';
+import { siteOf } from './code-sites.ts';
 import type { CallDiagram } from './diagram.ts';
 import type { Reading } from './readings.ts';
 
@@ -43,7 +44,8 @@ export class StaleNames {
     for (const [{ node, sender }, message] of taken) {
       const known = this.#replacements.get(this.#diagram.arrows.get(message));
       const { name = '' } = node.call;
-      if (sender !== undefined && known?.has(name) === false) known.set(name, { node: { ...node, children: [] }, test });
+      if (sender !== undefined && known?.has(name) === false)
+        known.set(name, { node: { ...node, children: [] }, test });
     }
   }
 

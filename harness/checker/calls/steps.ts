@@ -1,5 +1,6 @@
 /** Lists what happened inside one entry call, as far as the diagram draws it. */
 import type { SourcedEvent } from '../../trace/index.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 import type { CallArrow } from './arrows.ts';
 import { hasBody, hasFailed, type CallNode } from './call-tree.ts';
 import type { CallDiagram, Candidate, Entry } from './diagram.ts';
@@ -34,6 +35,8 @@ export interface Run {
   /** The participants that called a mock of unknown identity, and those that called a mock of their own method. */
   readonly unknownMocks: ReadonlySet<number | null>;
   readonly ownMocks: ReadonlySet<number | null>;
+  /** The names of the undrawn calls between two participants, by `SENDER RECEIVER`. */
+  readonly undrawn: ReadonlyMap<string, ReadonlySet<string>>;
   /** The calls that failed, drawn or not, in the order of their ends. */
   readonly failures: readonly CallNode[];
 }
@@ -53,6 +56,7 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
   const calls = [first];
   const latest = new Map<number | null | undefined, DrawnCall>();
   const [unknownMocks, ownMocks] = [new Set<number | null>(), new Set<number | null>()];
+  const undrawn = new Map<string, Set<string>>();
   const failures = hasFailed(root) ? [root] : [];
   const pending: { readonly node: CallNode; readonly frame: Frame }[] = [];
   const enter = ({ children }: CallNode, frame: Frame): void => {
@@ -67,6 +71,9 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
     const { sender, candidates } = matchCall(diagram, { entry, mocked }, node, frame);
     const [best] = candidates;
     if (best === undefined) {
+      for (const to of owner === undefined ? standsFor : [owner])
+        if (frame.call !== undefined)
+          getOrCompute(undrawn, `${frame.lifeline} ${to}`, () => new Set()).add(node.start.event.label);
       if (isMock && standsFor.length === 0) unknownMocks.add(frame.lifeline);
       if (isMock && standsFor.includes(frame.lifeline ?? -1) && declares(diagram, frame.lifeline, node))
         ownMocks.add(frame.lifeline);
@@ -91,7 +98,7 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
     enter(node, { lifeline: to, file, call: from === to ? sender.call : call, outer: frame });
   }
   failures.sort((one, other) => (one.end?.event.seq ?? 0) - (other.end?.event.seq ?? 0));
-  return { entry, calls, steps: stepsOf(calls), mocked, unknownMocks, ownMocks, failures };
+  return { entry, calls, steps: stepsOf(calls), mocked, unknownMocks, ownMocks, undrawn, failures };
 }
 
 /** Whether a call was made within an open call to a library or mock, as a query is within `transaction(callback)`. */
@@ -162,7 +169,7 @@ export const isMocked = ({ participants }: CallDiagram, lifeline: number | null,
 function handOn(innermost: Frame, sender: Frame, { start }: CallNode): void {
   for (const frame of framesOf(innermost)) {
     if (frame.call === sender.call) return;
-    if (frame.call !== undefined) frame.call.handsOnAt ??= start.event.seq - 0.5;
+    if (frame.call !== undefined) frame.call.handsOnAt ??= start.event.seq - 1;
   }
 }
 

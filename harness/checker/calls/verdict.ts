@@ -26,7 +26,10 @@ export function verdictOfResult(contract: Contract, result: PartitionResult): Sp
     return isNeeded && arrows[index]?.status === 'unseen' ? arrows[index] : undefined;
   });
   const listTests = (kind: LayerFact['kind'], text: string): string[] =>
-    testsText(text, facts.flatMap((fact) => (fact.kind === kind && 'test' in fact ? [fact.test] : [])));
+    testsText(
+      text,
+      facts.flatMap((fact) => (fact.kind === kind && 'test' in fact ? [fact.test] : [])),
+    );
   const layered = arrows.filter(({ reason }) => reason === LAYERED);
   const hidden = arrows.filter(({ status, index }) => status === 'unobservable' && factOf('unobservable', index));
   const notes = warnings.map(({ first }) => first);

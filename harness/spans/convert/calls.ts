@@ -65,6 +65,7 @@ export function convertCalls(spans: readonly Span[], firstSeq: number): SourcedE
     events.push({ event: reply, source, line });
   }
   events.sort((one, other) => (one.event.time ?? 0) - (other.event.time ?? 0));
-  for (const [at, { event }] of events.entries()) event.seq = firstSeq + at;
+  // The checker may place the end of a middleware between two events.
+  for (const [at, { event }] of events.entries()) event.seq = firstSeq + 2 * at;
   return events;
 }

@@ -1,0 +1,35 @@
+/** Points a violation at the code that caused it. */
+import type { CodeSite } from '../../trace/index.ts';
+import type { InstanceVerdict } from '../../verdict/index.ts';
+import type { CallNode } from './call-tree.ts';
+import type { CallDiagram } from './diagram.ts';
+import type { Run } from './steps.ts';
+
+const NAMED_MAX = 3;
+
+/**
+ * Adds the line to look at: where the wrong call was made, or else the function that left out a call. A missing call
+ * also gets the names of the calls that may have replaced it.
+ */
+export function withCodeSite(instance: InstanceVerdict, run: Run, diagram: CallDiagram): InstanceVerdict {
+  const [violation, ...later] = instance.violations;
+  if (violation === undefined) return instance;
+  const isMissing = violation.kind === 'missing';
+  const blamed = isMissing ? undefined : run.steps.find(({ position }) => position === violation.event?.seq);
+  const { index = -1, from, to } = diagram.contract.messages.find(({ drawn }) => drawn === violation.arrow) ?? {};
+  const parent = diagram.layers.get(index)?.parent ?? -1;
+  const sender = run.calls.findLast(({ messages }) => messages.includes(parent)) ?? run.calls[0];
+  const site = (blamed?.isEnd === false ? siteOf(blamed.call.node, 'call') : undefined) ?? siteOf((blamed?.call ?? sender)?.node, 'definition') ?? siteOf(sender?.node, 'definition');
+  const others = isMissing && diagram.arrows.get(index)?.kind === 'named' ? [...(run.undrawn.get(`${from} ${to}`) ?? [])] : [];
+  const hint = others.length === 0 ? '' : `; undrawn calls between these participants: ${others.slice(0, NAMED_MAX).join(', ')}`;
+  return { ...instance, violations: [{ ...violation, text: violation.text + hint }, ...later], ...(site && { codeSites: [site] }) };
+}
+
+/** Where a call was made, or where its function is defined. For a request, that is the first function inside it. */
+export function siteOf(node: CallNode | undefined, place: 'call' | 'definition'): CodeSite | undefined {
+  if (node === undefined) return undefined;
+  const { call, start, children } = node;
+  const [file, line] = place === 'call' ? [call.callerFile, call.callerLine] : [call.file, call.line];
+  if (file === undefined) return call.role === 'request' ? siteOf(children[0], 'definition') : undefined;
+  return { service: start.event.to, span: start.event.label, location: [file, line ?? []].flat().join(':') };
+}
