@@ -68,7 +68,9 @@ export async function startCalls({
   const languages = new Set(source.units.flatMap(({ file }) => languageOf(file) ?? []));
   const recorders = [...languages].flatMap((language) => RECORDERS[language] ?? []);
   const dispose = (): Promise<void> => rm(folder, { recursive: true, force: true });
-  const java = plan.files.some((file) => languageOf(file) === 'java') ? await startJavaRecorder(plan, { err }) : undefined;
+  const java = plan.files.some((file) => languageOf(file) === 'java')
+    ? await startJavaRecorder(plan, { err })
+    : undefined;
   if (java !== undefined && 'problem' in java) return dispose().then(() => java);
   if (java !== undefined) recorders.push(java);
   const copier = createSpanCopier(plan);

@@ -80,7 +80,12 @@ export class RunChecker {
     }
     // No selection conforms. The closest one, with every named call, shows the monitor what is wrong.
     const relaxed: Demands = new Map([...demands].map(([one, is]) => [one, is === 'required' ? 'optional' : is]));
-    const closest = selectSteps(cachedMachine(this.#contractFor(run, relaxed), 'select'), steps, shown.messagesOf, true);
+    const closest = selectSteps(
+      cachedMachine(this.#contractFor(run, relaxed), 'select'),
+      steps,
+      shown.messagesOf,
+      true,
+    );
     const selected = closest.chosen ?? new Map<Step, number>();
     shown.showWithNamedCalls(selected);
     const first = monitor();

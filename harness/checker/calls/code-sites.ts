@@ -1,7 +1,8 @@
 /** Points a violation at the code that caused it. */
 import type { CodeSite } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import type { CallNode } from './call-tree.ts';
+import { nameArrow } from '../violations/messages.ts';
+import { hasFailed, type CallNode } from './call-tree.ts';
 import type { CallDiagram } from './diagram.ts';
 import type { Run } from './steps.ts';
 
@@ -19,10 +20,24 @@ export function withCodeSite(instance: InstanceVerdict, run: Run, diagram: CallD
   const { index = -1, from, to } = diagram.contract.messages.find(({ drawn }) => drawn === violation.arrow) ?? {};
   const parent = diagram.layers.get(index)?.parent ?? -1;
   const sender = run.calls.findLast(({ messages }) => messages.includes(parent)) ?? run.calls[0];
-  const site = (blamed?.isEnd === false ? siteOf(blamed.call.node, 'call') : undefined) ?? siteOf((blamed?.call ?? sender)?.node, 'definition') ?? siteOf(sender?.node, 'definition');
-  const others = isMissing && diagram.arrows.get(index)?.kind === 'named' ? [...(run.undrawn.get(`${from} ${to}`) ?? [])] : [];
-  const hint = others.length === 0 ? '' : `; undrawn calls between these participants: ${others.slice(0, NAMED_MAX).join(', ')}`;
-  return { ...instance, violations: [{ ...violation, text: violation.text + hint }, ...later], ...(site && { codeSites: [site] }) };
+  const node = (blamed?.call ?? sender)?.node;
+  const places = blamed?.isEnd === false ? (['call', 'definition'] as const) : (['definition', 'call'] as const);
+  const site = places.map((place) => siteOf(node, place)).find((one) => one !== undefined);
+  const others =
+    isMissing && diagram.arrows.get(index)?.kind === 'named' ? [...(run.undrawn.get(`${from} ${to}`) ?? [])] : [];
+  const hint =
+    others.length === 0 ? '' : `; undrawn calls between these participants: ${others.slice(0, NAMED_MAX).join(', ')}`;
+  const text =
+    violation.kind === 'wrong-status' && node?.call.role === 'function'
+      ? endText(node, nameArrow(diagram.contract.drawn, violation.arrow))
+      : violation.text + hint;
+  return { ...instance, violations: [{ ...violation, text }, ...later], ...(site && { codeSites: [site] }) };
+}
+
+/** A function has no status. It returns or throws. */
+function endText(node: CallNode, arrow: string): string {
+  const end = hasFailed(node) ? `threw ${node.end?.event.label}` : 'returned without an error';
+  return `${node.start.event.label} ${end}, where the diagram has ${arrow}`;
 }
 
 /** Where a call was made, or where its function is defined. For a request, that is the first function inside it. */

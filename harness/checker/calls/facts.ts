@@ -37,6 +37,8 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): v
     const arrow = contract.messages[message]?.drawn ?? -1;
     const doubt = call && (diagram.gapOf(call) ?? (call.kind === 'unrecorded' ? NOT_RECORDED : undefined));
     const reason = layer.kind === 'other' ? layer.reason : call && whyUnobservable(diagram, call);
+    const { from = null, to = null } = call?.message ?? {};
+    if (layer.kind === 'call' && from !== to && hasCode(diagram, call)) addFact(builder, { kind: 'from-code', arrow });
     if (doubt !== undefined) addFact(builder, { kind: 'doubtful', arrow, reason: doubt });
     else if (reason !== undefined) addFact(builder, { kind: 'unobservable', arrow, reason });
     else if (layer.kind === 'call') addFact(builder, { kind: 'expected', arrow });
@@ -49,6 +51,9 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): v
   if (length > 1 && diagram.entries[0]?.arrow !== undefined)
     addWarning(builder, `the ${length} calls from outside were checked one by one, but not their order`, true);
 }
+
+const hasCode = ({ participants, arrows }: CallDiagram, arrow: CallArrow | undefined): boolean =>
+  participants.isFound(arrow?.message.from ?? null) || arrows.get(arrow?.parent ?? -1)?.kind === 'request';
 
 const NOT_RECORDED = 'the calls were recorded for another version of this diagram; record them again';
 

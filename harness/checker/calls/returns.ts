@@ -19,7 +19,9 @@ const ONLY_EXCEPTION = /^(?:(?:throws?|raises?)\b|[\w.]*[a-z](?:Error|Exception)
 /** By call: the arrows that end it. */
 export function returnsOf(contract: Contract): ReadonlyMap<number | undefined, readonly ReturnArrow[]> {
   const arrows = [...layersOf(contract)].flatMap(([message, layer]) =>
-    layer.kind === 'return' ? [{ message, call: layer.parent, allows: testOfEnd(contract, message, layer.isInErrorBranch) }] : [],
+    layer.kind === 'return'
+      ? [{ message, call: layer.parent, allows: testOfEnd(contract, message, layer.isInErrorBranch) }]
+      : [],
   );
   return groupBy(arrows, ({ call }) => call);
 }
@@ -37,7 +39,8 @@ function testOfEnd({ messages, drawn }: Contract, index: number, isInErrorBranch
   const isErrorPath = status === undefined ? isInErrorBranch : /\b[45](?:\d\d|xx)\b/u.test(text);
   const allowsError = isErrorPath || mentionsError(text) || EXCEPTION.test(text);
   return (reply) => {
-    if (reply.status !== undefined && status !== undefined) return statusFits({ status, inside: { kind: 'free' } }, reply);
+    if (reply.status !== undefined && status !== undefined)
+      return statusFits({ status, inside: { kind: 'free' } }, reply);
     return isUnsuccessful(reply) ? allowsError : allowsReturn;
   };
 }

@@ -25,7 +25,9 @@ export class ShownSteps {
 
   readonly messagesOf: MessagesOf = ({ call, isEnd, sourced }, taken) =>
     isEnd
-      ? (this.#diagram.returns.get(taken) ?? []).flatMap(({ message, allows }) => (allows(sourced.event) ? message : []))
+      ? (this.#diagram.returns.get(taken) ?? []).flatMap(({ message, allows }) =>
+          allows(sourced.event) ? message : [],
+        )
       : call.messages;
 
   showExactly(selected: ReadonlyMap<Step, number>): void {
@@ -44,7 +46,9 @@ export class ShownSteps {
    * the wrong status. Returns whether there was any.
    */
   addMissing(violations: readonly Violation[]): boolean {
-    const missing = new Set(violations.flatMap(({ kind, arrow, expected }) => (kind === 'missing' ? [arrow, ...expected] : [])));
+    const missing = new Set(
+      violations.flatMap(({ kind, arrow, expected }) => (kind === 'missing' ? [arrow, ...expected] : [])),
+    );
     const { size } = this.#shown;
     for (const step of this.#steps) {
       if (this.#shown.has(step) || !this.#isReached(step)) continue;
@@ -78,9 +82,12 @@ export class ShownSteps {
   #eventOf(step: Step, index: number): MatchedEvent {
     const { contract } = this.#diagram;
     const own = this.#shown.get(step);
-    const possible = step.isEnd ? this.#callsOf(step).flatMap((call) => this.messagesOf(step, call)) : step.call.messages;
+    const possible = step.isEnd
+      ? this.#callsOf(step).flatMap((call) => this.messagesOf(step, call))
+      : step.call.messages;
     const messages = own !== undefined && this.#isExact ? [own] : possible;
-    const wrongStatus = step.isEnd && own === undefined ? this.#returnsOf(step).filter((one) => !possible.includes(one)) : [];
+    const wrongStatus =
+      step.isEnd && own === undefined ? this.#returnsOf(step).filter((one) => !possible.includes(one)) : [];
     const arrow = contract.messages[own ?? messages[0] ?? wrongStatus[0] ?? -1];
     const { event: recorded, source, line } = step.sourced;
     const { kind, label, status, time, traceId, attributes } = recorded;

@@ -32,14 +32,19 @@ export function verdictOfResult(contract: Contract, result: PartitionResult): Sp
     );
   const layered = arrows.filter(({ reason }) => reason === LAYERED);
   const hidden = arrows.filter(({ status, index }) => status === 'unobservable' && factOf('unobservable', index));
+  const unrecorded = hidden.filter(({ index }) => factOf('from-code', index));
   const notes = warnings.map(({ first }) => first);
-  const remarks = [
-    ...listTests('stopped', 'stopped with an error that the diagram does not draw'),
+  const unsure = [
     ...listTests('other-caller', 'took an undrawn path in a layer that undrawn code had called'),
+    ...(unrecorded.length === 0 ? [] : [`${linesOf(unrecorded)}: ${UNRECORDED}`]),
+  ];
+  const remarks = [
+    ...unsure,
+    ...listTests('stopped', 'stopped with an error that the diagram does not draw'),
     ...(layered.length === 0 ? [] : [`${linesOf(layered)}: ${LAYERED}`]),
     ...notes.map(countedText),
   ];
-  const unchecked = notes.filter(({ isUnchecked }) => isUnchecked).length;
+  const unchecked = unsure.length + notes.filter(({ isUnchecked }) => isUnchecked).length;
   const removed = new Map(
     contract.messages.flatMap(({ index, drawn }) =>
       hidden.some((arrow) => arrow.index === drawn) ? [[index, { reason: '' }] as const] : [],
@@ -66,6 +71,8 @@ export function verdictOfResult(contract: Contract, result: PartitionResult): Sp
 }
 
 const LAYERED = 'checked only layer by layer, by tests that begin inside the diagram';
+const UNRECORDED =
+  'not checked, because no recorded call fits; if the receiver is a file, class or library, name it under "participants" in the binding';
 const MOCKED = 'it is behind a mock';
 
 function withReason(arrow: ArrowVerdict, factOf: (kind: LayerFact['kind']) => LayerFact | undefined): ArrowVerdict {

@@ -52,13 +52,14 @@ export interface Items {
 /**
  * - `expected`: the recorders can see the arrow, so a test must reach it.
  * - `unobservable`, `doubtful`: why the arrow was not seen, if no test reaches it.
+ * - `from-code`: the project's code sends the arrow to another participant, so `--sure` counts it if it is not seen.
  * - `mocked`: a run did not reach the arrow because of a mock.
  * - `whole`: a run that began at the top of the diagram checked the arrow.
  * - `stopped`: a run of this test stopped with an error that the diagram does not draw.
  * - `other-caller`: in this test, undrawn code called an inner layer, which then took an undrawn path.
  */
 export type LayerFact =
-  | { readonly kind: 'expected' | 'mocked' | 'whole'; readonly arrow: number }
+  | { readonly kind: 'expected' | 'from-code' | 'mocked' | 'whole'; readonly arrow: number }
   | { readonly kind: 'unobservable' | 'doubtful'; readonly arrow: number; readonly reason: string }
   | { readonly kind: 'stopped' | 'other-caller'; readonly test: string };
 

@@ -1,0 +1,108 @@
+/**
+ * Builds a recording of calls from an indented outline. A test's name stands at the margin, after `test`, and may end
+ * in `mocks=Class`. Below it, each line is one call:
+ *
+ * - `Class.method`: the project's code, in the file `src/Class.js`. `Class<Base.method` has a base class.
+ * - `~variable.method`: a mock. `~Class#method`: a mock that imitates a class. `@library.method`: a library's function.
+ * - `POST /path 201`: a served request. `> POST http://host/path 200`: a sent one. `sql SELECT …`: a query.
+ *
+ * A call may end in `!Error` (it throws), `&` (it ends after everything else), `^` (a framework makes it) or `cut` (its
+ * inside exceeded the limit).
+ */
+import { writeCall, type RecordedCall } from '../conventions/index.ts';
+import { createResource, traceOfSpans, type Span, type SpanAttributes } from '../spans/index.ts';
+import type { CallsFacts, SourceUnit, Trace } from '../trace/index.ts';
+
+interface Line {
+  readonly text: string;
+  readonly marks: readonly string[];
+  readonly children: Line[];
+}
+
+const fileOf = (owner: string): string => `src/${owner}.js`;
+const MARK = /^(?:!\w+|&|\^|cut)$/u;
+
+/** The source files that declare each `Class.method` of a text. */
+export function unitsIn(text: string): SourceUnit[] {
+  const functions = new Map<string, string[]>();
+  for (const [, owner = '', name = ''] of text.matchAll(/(?<![~@\w/.<])([\w-]+)(?:<\w+)?\.(\w+)/gu))
+    functions.set(owner, [...(functions.get(owner) ?? []), name]);
+  return [...functions].map(([owner, names]) => ({ file: fileOf(owner), owners: [owner], functions: names }));
+}
+
+/** The trace of an outline. */
+export function readCalls(outline: string, calls: CallsFacts): Trace {
+  const spans: Span[] = [];
+  let clock = 0;
+  const add = (
+    line: Line,
+    parent: Span | undefined,
+    callerFile: string | undefined,
+    test: Partial<RecordedCall>,
+  ): void => {
+    const { call, attributes } = describe(line.text);
+    const error = line.marks.find((mark) => mark.startsWith('!'))?.slice(1);
+    const site = line.marks.includes('^') || callerFile === undefined ? {} : { callerFile, callerLine: clock + 1 };
+    const gap = line.marks.includes('cut') ? { gap: 'too many calls' } : {};
+    const id = (++clock).toString(16);
+    const span: Span = {
+      traceId: parent?.traceId ?? id.padStart(32, '0'),
+      spanId: id.padStart(16, '0'),
+      parentSpanId: parent?.spanId,
+      name: call.name ?? 'request',
+      kind: 'internal',
+      startMs: clock,
+      endMs: clock,
+      status: error === undefined ? 'unset' : 'error',
+      attributes: {
+        ...writeCall({ ...call, ...site, ...test, ...gap }),
+        ...attributes,
+        ...(error && { 'error.type': error }),
+      },
+      links: [],
+      resource: createResource({ 'service.name': 'node' }),
+      scope: '',
+      source: 'calls',
+      line: 1,
+    };
+    for (const child of line.children) add(child, span, call.file ?? callerFile, {});
+    spans.push({ ...span, endMs: ++clock + (line.marks.includes('&') ? 1_000_000 : 0) });
+  };
+  for (const { text, children } of linesOf(outline)) {
+    const [test = '', mocked] = text.replace(/^test /u, '').split(' mocks=');
+    for (const line of children) add(line, undefined, undefined, { test, mocked: mocked?.split(',').map(fileOf) });
+  }
+  return { ...traceOfSpans(spans), calls };
+}
+
+function linesOf(outline: string): Line[] {
+  const levels: Line[][] = [[]];
+  for (const raw of outline.split('\n').filter((one) => one.trim() !== '')) {
+    const words = raw.trim().split(' ');
+    const line = {
+      text: words.filter((word) => !MARK.test(word)).join(' '),
+      marks: words.filter((word) => MARK.test(word)),
+      children: [],
+    };
+    const depth = raw.search(/\S/u) / 2;
+    levels[depth]?.push(line);
+    levels[depth + 1] = line.children;
+  }
+  return levels[0] ?? [];
+}
+
+function describe(text: string): { readonly call: RecordedCall; readonly attributes?: SpanAttributes } {
+  const [, sent, method, url = '', status] = /^(> )?([A-Z]+) (\S+) (\d+)$/u.exec(text) ?? [];
+  if (method !== undefined)
+    return {
+      call: { role: sent === undefined ? 'request' : 'outgoing' },
+      attributes: { 'http.request.method': method, 'url.full': url, 'http.response.status_code': Number(status) },
+    };
+  if (text.startsWith('sql '))
+    return { call: { role: 'function', name: 'query', library: 'pg' }, attributes: { 'db.query.text': text.slice(4) } };
+  const [, sign, owner = '', separator, name] = /^([~@]?)(.*)([.#])([\w$]+)$/u.exec(text) ?? [];
+  const owners = owner.split('<');
+  if (sign === '') return { call: { role: 'function', name, owners, file: fileOf(owners[0] ?? ''), line: 1 } };
+  const holder = separator === '#' ? { owners } : { receiver: [owner] };
+  return { call: { role: 'function', name, ...holder, ...(sign === '~' ? { isMock: true } : { library: owner }) } };
+}
