@@ -280,6 +280,6 @@ test('a file that cannot be parsed or rewritten, and the limit on calls, are gap
   expect(run.gaps).toEqual([
     'src/broken.js cannot be parsed: Unexpected token (1:13)',
     "src/twice.js cannot be recorded: a declares a function's name twice (1:0)",
-    'a call made more than 2 others',
+    'a call made more than 2 others (raise --max-nested-calls)',
   ]);
 });

@@ -41,6 +41,8 @@ export interface Insertion {
   readonly length: number;
   /** After a callee: the column of its name. V8 reports a call there, but a rewritten call at its parenthesis. */
   readonly nameColumn?: number | undefined;
+  /** The text ends with `?.`, for which V8's coverage has a range. */
+  readonly startsBranch?: boolean;
 }
 
 /** A module with recording calls inserted. Lines never move, and nothing is removed. */

@@ -54,7 +54,11 @@ export function openCall(parent: Call | undefined, details: CallDetails): Call |
   const root = parent?.root ?? parent;
   if (root !== undefined && ++root.descendants > plan.callsMax) {
     if (root.descendants === plan.callsMax + 1)
-      write({ kind: 'gap', root: root.id, reason: `a call made more than ${plan.callsMax} others` });
+      write({
+        kind: 'gap',
+        root: root.id,
+        reason: `a call made more than ${plan.callsMax} others (raise --max-nested-calls)`,
+      });
     return undefined;
   }
   const test = parent === undefined ? currentTestId() : undefined;

@@ -47,13 +47,12 @@ function isHelper({ file, owners: [owner], isLocal }: FunctionInfo, parent: Call
 }
 
 export class Frame {
-  /** The value that the body returns. */
-  result: unknown;
   readonly #context: Call | undefined;
   readonly #call: Call | undefined;
   readonly #promise: Promise<unknown> | undefined;
   #outer: Call | undefined;
   #isRunning = false;
+  #result: unknown;
   #error: string | undefined;
 
   /** The body runs as part of `context`, and ends `call`. Without them, the frame does nothing. */
@@ -93,6 +92,11 @@ export class Frame {
     return { [key]: () => Object.fromEntries(steps) };
   }
 
+  returns<T>(result: T): T {
+    this.#result = result;
+    return result;
+  }
+
   fail(error: unknown): unknown {
     this.#error = errorName(error);
     return error;
@@ -102,7 +106,7 @@ export class Frame {
     this.pause(undefined);
     const call = this.#call;
     if (call === undefined) return;
-    const result = this.#promise ?? this.result;
+    const result = this.#promise ?? this.#result;
     if (call.details.body?.promise === 'unknown' && !types.isPromise(result))
       soon(() => {
         endCall(call, this.#error);

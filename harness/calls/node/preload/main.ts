@@ -3,6 +3,8 @@ import { existsSync } from 'node:fs';
 import { isMainThread, parentPort } from 'node:worker_threads';
 import { PLAN_VARIABLE } from '../../protocol.ts';
 import { RUNTIME } from '../rewritten.ts';
+import type * as children from './children.ts';
+import type * as recorder from './start.ts';
 
 declare const require: (path: string) => unknown;
 
@@ -16,7 +18,6 @@ const isHooksThread = !isMainThread && parentPort === null;
 // A process may outlive the recording and its plan. The other modules read the plan, so they are loaded only now.
 if (existsSync(process.env[PLAN_VARIABLE] ?? '') && !isHooksThread && !(LOADED in process)) {
   Object.defineProperty(process, LOADED, { value: true });
-  if (PACKAGE_MANAGER.test(process.argv[1] ?? ''))
-    (require('./children.ts') as typeof import('./children.ts')).followScripts(process);
-  else (require('./start.ts') as typeof import('./start.ts')).start();
+  if (PACKAGE_MANAGER.test(process.argv[1] ?? '')) (require('./children.ts') as typeof children).followScripts(process);
+  else (require('./start.ts') as typeof recorder).start();
 }

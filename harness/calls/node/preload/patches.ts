@@ -16,7 +16,7 @@ const VITEST = /\/(?:@vitest\/runner|vitest)\/dist\/.*\.js$/;
 const PATCHES: readonly Patch[] = [
   {
     path: /\/jest-circus\/build\/(?:runner|.*\/jestAdapter)\.js$/,
-    text: /const jestAdapter = async \([^)]*\) => \{/,
+    text: /const jestAdapter = async \(\s*globalConfig,\s*config,\s*environment,\s*runtime,\s*testPath\b[^)]*\) => \{/,
     replacement: `$&${RUNTIME}.runners.jest(config, environment, testPath);`,
   },
   {
@@ -29,7 +29,11 @@ const PATCHES: readonly Patch[] = [
     text: /^async function startTests\((\w+, runner)\) \{/m,
     replacement: `$&return ${RUNTIME}.runners.vitestRun(${RUNTIME}_start, $1)} async function ${RUNTIME}_start($1) {`,
   },
-  { path: /\/mocha\/lib\/runnable\.c?js$/, text: /$/, replacement: `\n;${RUNTIME}.runners.mocha(Runnable);` },
+  {
+    path: /\/mocha\/lib\/runnable\.c?js$/,
+    text: /$/,
+    replacement: `\n;${RUNTIME}.runners.mocha(typeof Runnable === 'function' ? Runnable : module.exports.Runnable);`,
+  },
   {
     // Fastify's `inject`.
     path: /\/light-my-request\/index\.js$/,

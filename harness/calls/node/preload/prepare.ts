@@ -1,4 +1,5 @@
 /** Decides what to do with a module that is about to run. It keeps no state of the recording, so any thread can call it. */
+import type * as crypto from 'node:crypto';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -14,6 +15,8 @@ export interface Prepared {
   readonly code: string;
   readonly module?: LoadedModule;
 }
+
+export const NODE_TEST_IMPORT = /['"]node:test['"]/;
 
 const real = { readFileSync, renameSync, writeFileSync };
 const load = createRequire(__filename);
@@ -32,7 +35,8 @@ export function prepare(code: string, path: string, wrapperLength?: number): Pre
   const file = projectFile(plan, path);
   if (code.includes(`${RUNTIME}.`)) return { code };
   if (file === undefined) return { code: patched(code, path) };
-  if (testPattern.test(file) && !plan.files.includes(file)) return { code, module: { kind: 'test', path, text: code } };
+  const isTest = testPattern.test(file) || NODE_TEST_IMPORT.test(code);
+  if (isTest && !plan.files.includes(file)) return { code, module: { kind: 'test', path, text: code } };
   const last = lastResults.get(path);
   if (last?.code !== code && !mayBeRecorded(code, file)) return { code };
   const module = last?.code === code ? last.module : rewriteOnce({ code, path, wrapperLength }, file);
@@ -52,7 +56,7 @@ function rewriteOnce(
   input: { code: string; path: string; wrapperLength: number | undefined },
   file: string,
 ): LoadedModule {
-  const { createHash } = load('node:crypto') as typeof import('node:crypto');
+  const { createHash } = load('node:crypto') as typeof crypto;
   const key = createHash('sha256').update(`${input.path}\n${input.code}`).digest('hex').slice(0, 10);
   const cachePath = join(plan.folder, `${key}.rewritten`);
   try {

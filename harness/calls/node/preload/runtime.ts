@@ -5,6 +5,7 @@ import { RUNTIME, type FunctionInfo, type LoadedModule, type SiteInfo } from '..
 import { enter } from './frame.ts';
 import { isUnserved, serve, serveFetch } from './http.ts';
 import { correctStacks, trackPositions } from './positions.ts';
+import { NODE_TEST_IMPORT } from './prepare.ts';
 import { trackPromises } from './promises.ts';
 import { observeNodeTest, runners } from './runners.ts';
 import { calleeFor, MISSING } from './site.ts';
@@ -50,7 +51,7 @@ export function addModule(module: LoadedModule | undefined): void {
     flush();
   } else if (module.kind === 'test') {
     addTestText(module.path, module.text);
-    if (/['"]node:test['"]/.test(module.text)) observeNodeTest(module.path);
+    if (NODE_TEST_IMPORT.test(module.text)) observeNodeTest(module.path);
   } else {
     trackPromises();
     trackPositions(module);
@@ -80,17 +81,28 @@ function lookUp<T>(table: ReadonlyMap<string, T>, id: string): T | undefined {
 }
 
 function runtimeFor(realm: Realm): object {
+  let isChainBroken = false;
   const runtime = {
     runners,
     serve,
     serveFetch,
     isUnserved,
     missing: MISSING,
-    /** Holds a call's receiver while its method is read. */
-    self: undefined,
+    /** A call's receiver, while its method is read. */
+    held: undefined as unknown,
+    hold(self: unknown): unknown {
+      runtime.held = isChainBroken ? MISSING : self;
+      isChainBroken = false;
+      return runtime.held;
+    },
+    /** Passes on the `a` of `a?.b.c()`. */
+    link(object: unknown): unknown {
+      isChainBroken = object === undefined || object === null;
+      return object;
+    },
     enter: (id: string, self: unknown) => enter(id, lookUp(functions, id), self),
     site(id: string, self: unknown, callee: unknown): unknown {
-      runtime.self = undefined;
+      runtime.held = undefined;
       const site = lookUp(sites, id);
       if (site === undefined)
         throw new Error(`asdrawn: the call site ${id} belongs to a module that was never prepared`);

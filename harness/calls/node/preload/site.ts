@@ -7,8 +7,8 @@ import { enclosingCall } from './frame.ts';
 import type { Callable } from './tests.ts';
 import { classesOf, describeCallee, errorName, isBuiltIn } from './values.ts';
 
-/** Stands for the missing object of an optional chain. Each of its properties is itself. */
-export const MISSING: object = new Proxy({}, { get: () => MISSING });
+/** Stands for the receiver in an optional chain that has stopped. */
+export const MISSING: object = {};
 
 const { apply, construct } = Reflect;
 const { bind } = Function.prototype as { bind: Callable };
@@ -22,17 +22,19 @@ export function calleeFor(site: SiteInfo, self: unknown, callee: Callable): unkn
     // `bind` would read properties of a proxy.
     return types.isProxy(callee) ? (...args: unknown[]) => apply(callee, self, args) : apply(bind, callee, [self]);
   }
-  return function recordedCall(...args: unknown[]): unknown {
+  return function recordedCall(this: unknown, ...args: unknown[]): unknown {
+    // A compiled optional call supplies its receiver through `call`.
+    const receiver = self === undefined ? this : self;
     const outer = currentCall();
     const statement = site.mayTakeSql ? statementOf(args[0]) : undefined;
     const isRecorded = site.isWanted || isMock || statement !== undefined;
-    const classes = classesOf(site.isNew ? callee : self);
+    const classes = classesOf(site.isNew ? callee : receiver);
     const details = { site, classes, isMock, bodyId, statement };
     const call = isRecorded ? openCall(enclosingCall(outer, site.file), details) : undefined;
-    if (call === undefined) return site.isNew ? construct(callee, args) : apply(callee, self, args);
+    if (call === undefined) return site.isNew ? construct(callee, args) : apply(callee, receiver, args);
     switchTo(call);
     try {
-      const result: unknown = site.isNew ? construct(callee, args) : apply(callee, self, args);
+      const result: unknown = site.isNew ? construct(callee, args) : apply(callee, receiver, args);
       // A generator's body has not started yet. It will be a call of its own.
       if (bodyId !== undefined && call.details.body === undefined && types.isGeneratorObject(result)) dropCall(call);
       else endWithResult(call, result);

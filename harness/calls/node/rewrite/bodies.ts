@@ -4,8 +4,16 @@
  */
 import type { Function as FunctionNode, Node } from '@babel/types';
 import { RUNTIME, type FunctionInfo } from '../rewritten.ts';
-import { isField, isInlineCallback, isLocalFunction, ownersOf, writtenName, type Path } from './naming.ts';
-import { childrenOf, contains, isCall, nameOf, unwrap } from './syntax.ts';
+import {
+  isCalledAtOnce,
+  isField,
+  isInlineCallback,
+  isLocalFunction,
+  ownersOf,
+  writtenName,
+  type Path,
+} from './naming.ts';
+import { chainOf, childrenOf, contains, isCall, nameOf, unwrap } from './syntax.ts';
 import type { Closer, Unit } from './unit.ts';
 
 const FRAME = `${RUNTIME}_call`;
@@ -18,6 +26,7 @@ export function describeFunction(path: Path<FunctionNode>, unit: Unit): Function
   const { source, plan, file } = unit;
   const { node } = path;
   if ('kind' in node && (node.kind === 'get' || node.kind === 'set')) return undefined;
+  if (isCalledAtOnce(path) && !('id' in node && node.id)) return undefined;
   const name = writtenName(path, source);
   if (!unit.isParticipant && (name === undefined || !plan.functions.includes(name))) return undefined;
   if (name === undefined && !isHandler(path, unit)) return undefined;
@@ -35,7 +44,8 @@ function isHandler(path: Path<FunctionNode>, { source }: Unit): boolean {
   if (outer === undefined || isInlineCallback(path)) return false;
   if (path.node.type === 'FunctionDeclaration')
     return outer.type === 'ExportDefaultDeclaration' || nameOf(path.node.id)?.includes('default') === true;
-  if (outer.type === 'ParenthesizedExpression' && path.parent?.parent && isCall(path.parent.parent.node)) return false;
+  if (outer.type === 'VariableDeclarator') return nameOf(outer.id)?.includes('default') === true;
+  if (outer.type === 'AssignmentExpression') return /export|default/.test(chainOf(outer.left).join());
   if (!isCall(outer)) return true;
   const callee = nameOf(unwrap(outer.callee)) ?? '';
   return !callee.startsWith('_') || callee === '__name' || source.isWritten(callee);
@@ -53,9 +63,9 @@ export function recordBody(path: Path<FunctionNode>, info: FunctionInfo, unit: U
   const exit = `}${failure}finally{${FRAME}.exit()}`;
   const { body } = node;
   if (body.type !== 'BlockStatement') {
-    editor.before(body, `{${enter}return ${FRAME}.result=(0,`);
+    editor.before(body, `{${enter}return ${FRAME}.returns((`);
     return () => {
-      editor.after(body, `)${exit}}`);
+      editor.after(body, `))${exit}}`);
     };
   }
   const directive = body.directives.at(-1);
@@ -97,10 +107,10 @@ export function recordControlFlow(path: Path, { editor }: Unit): Closer {
     (): void => {
       for (const close of closers.reverse()) close();
     };
-  if (node.type === 'ReturnStatement' && node.argument) return around(node.argument, `${FRAME}.result=(0,`, ')');
+  if (node.type === 'ReturnStatement' && node.argument) return around(node.argument, `${FRAME}.returns((`, '))');
   if (node.type === 'AwaitExpression' || node.type === 'YieldExpression') {
     if (!node.argument) return around(node, `${FRAME}.resume(`, ` ${FRAME}.pause())`);
-    const suspend = node.type === 'YieldExpression' && node.delegate === true ? 'iterate' : 'pause';
+    const suspend = node.type === 'YieldExpression' && node.delegate ? 'iterate' : 'pause';
     return inOrder(around(node, `${FRAME}.resume(`, ')'), around(node.argument, `${FRAME}.${suspend}(`, ')'));
   }
   if (node.type === 'ForOfStatement' && node.await) {

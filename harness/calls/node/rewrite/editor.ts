@@ -21,7 +21,12 @@ export class Editor {
   afterCallee(callee: Node, text: string): void {
     const name = isMember(callee) ? callee.property : callee;
     const nameColumn = name.type === 'Identifier' ? name.loc?.start.column : undefined;
-    this.#edits.push({ ...placeOf(callee.end, callee.loc?.end, 0), text, nameColumn });
+    this.#edits.push({
+      ...placeOf(callee.end, callee.loc?.end, 0),
+      text,
+      nameColumn,
+      startsBranch: text.endsWith('?.'),
+    });
   }
 
   apply(original: string): { code: string; insertions: Insertion[] } {

@@ -32,6 +32,12 @@ export function isInlineCallback({ parent }: Path): boolean {
   return name !== undefined && [[], '', Promise.prototype, { Promise, from: 0 }].some((host) => name in Object(host));
 }
 
+/** Whether a function is called where it stands, and so is part of the code around it. */
+export function isCalledAtOnce({ node, parent }: Path): boolean {
+  if (parent === undefined) return false;
+  return isTransparent(parent.node) ? isCalledAtOnce(parent) : isCall(parent.node) && parent.node.callee === node;
+}
+
 /** The name of a function, class or object, if its author gave it one. */
 export function writtenName(path: Path, source: Source): string | undefined {
   const { node } = path;
@@ -65,7 +71,8 @@ export function isField(path: Path, source: Source): boolean {
 export function isLocalFunction(path: Path, source: Source): boolean {
   const holder = bindingOf(path, source)?.holder.node ?? path.node;
   const isVariable = holder.type === 'FunctionDeclaration' || holder.type === 'VariableDeclarator';
-  return isVariable && closest(path, isFunction) !== undefined;
+  const outer = closest(path, isFunction);
+  return isVariable && outer !== undefined && !isCalledAtOnce(outer);
 }
 
 function className(path: Path, source: Source): string | undefined {
@@ -79,21 +86,25 @@ function enclosingName(path: Path, source: Source): string | undefined {
 }
 
 function keyOf(node: Node & { key: Node }): string | undefined {
-  return 'computed' in node && node.computed === true ? undefined : nameOf(node.key);
+  return 'computed' in node && node.computed ? undefined : nameOf(node.key);
 }
 
 function bindingOf({ node, parent }: Path, source: Source, isWrapped = false): Binding | undefined {
   if (parent === undefined) return undefined;
   const outer = parent.node;
   const bound = (name: string | undefined): Binding | undefined =>
-    name !== undefined && name !== 'exports' && source.isWritten(name)
+    name !== undefined && name !== 'exports' && name !== 'default' && source.isWritten(name)
       ? { name, holder: parent, isWrapped }
       : undefined;
   if (isTransparent(outer) || outer.type === 'SequenceExpression') return bindingOf(parent, source, isWrapped);
   if (outer.type === 'VariableDeclarator') return bound(nameOf(outer.id));
   if (outer.type === 'AssignmentExpression') return bound(nameOf(outer.left)) ?? bindingOf(parent, source, isWrapped);
   if ('key' in outer && 'value' in outer) return bound(keyOf(outer));
-  if (!isCall(outer) || outer.callee === node || isInlineCallback({ node, parent })) return undefined;
+  // Babel builds classes and async arrow functions in a function that it calls at once.
+  const builder = outer.type === 'ReturnStatement' ? closest(parent, isFunction) : undefined;
+  if (builder?.parent && isCalledAtOnce(builder)) return bindingOf(builder.parent, source, isWrapped);
+  if (isCall(outer) && outer.callee === node) return bindingOf(parent, source, isWrapped);
+  if (!isCall(outer) || isInlineCallback({ node, parent })) return undefined;
   const callee = unwrap(outer.callee);
   const helper = nameOf(callee) ?? '';
   if (source.isWritten(helper) || (isMember(callee) && helper === 'default')) return bindingOf(parent, source, true);

@@ -1,5 +1,5 @@
 /**
- * Makes call sites report their callees: `a.b(x)` becomes `site(id, self = a, self.b)(x)`. The property is still read
+ * Makes call sites report their callees: `a.b(x)` becomes `site(id, hold(a), held.b)(x)`. The property is still read
  * by the project's code, once and before the arguments.
  */
 import type { Node } from '@babel/types';
@@ -8,10 +8,9 @@ import { RUNTIME, type SiteInfo } from '../rewritten.ts';
 import { isSql, QUERY_FUNCTION } from '../sql.ts';
 import { rootOf, targetNames } from './imports.ts';
 import { closest, isFunction, type Path } from './naming.ts';
-import { chainOf, isCall, isMember, isTransparent, nameOf, unwrap } from './syntax.ts';
+import { chainOf, childrenOf, isCall, isMember, isTransparent, nameOf, unwrap } from './syntax.ts';
 import type { Closer, Unit } from './unit.ts';
 
-const SELF = `${RUNTIME}.self`;
 /** Names that the language or a module system gives a meaning. Some would lose it if they were called indirectly. */
 const RESERVED =
   /^(?:eval|require|Math|JSON|Object|Array|Number|String|Boolean|Symbol|BigInt|Date|Promise|Reflect|console|__vite_ssr_(?:dynamic_)?import__)$/;
@@ -19,9 +18,12 @@ const RESERVED =
 /** Rewrites a call, a `new` expression or a tagged template, if it may have to be recorded. */
 export function recordSite(path: Path, origins: ReadonlyMap<string, Origin>, unit: Unit): Closer {
   const { node } = path;
-  const callee = isCall(node) ? node.callee : node.type === 'TaggedTemplateExpression' ? node.tag : undefined;
-  const info = callee && describeSite(path, callee, origins, unit);
-  if (callee === undefined || info === undefined) return undefined;
+  const written = isCall(node) ? node.callee : node.type === 'TaggedTemplateExpression' ? node.tag : undefined;
+  if (written === undefined) return undefined;
+  const compiledOptional = optionalCallee(path, written, unit);
+  const callee = compiledOptional?.variable ?? written;
+  const info = describeSite(path, compiledOptional?.value ?? callee, origins, unit);
+  if (info === undefined) return undefined;
   const { editor } = unit;
   const member = memberOf(callee);
   const link = member && optionalLink(member);
@@ -35,11 +37,12 @@ export function recordSite(path: Path, origins: ReadonlyMap<string, Origin>, uni
       editor.afterCallee(callee, info.isNew ? '))' : ')');
     };
   }
-  // In `a?.b.c()`, a missing `a` is replaced by an object that has every property and makes `site` return nothing.
-  editor.before(callee, `${open}${SELF}=${link ? '(' : ''}`);
+  // If an optional chain stops early, `site` is given `missing` and returns nothing, which stops the rest of the chain.
+  const isLinkDeep = link !== undefined && link !== member.object;
+  editor.before(callee, `${open}${RUNTIME}.hold(${isLinkDeep ? `${RUNTIME}.link(` : ''}`);
   return () => {
-    if (link) editor.after(link, `??${RUNTIME}.missing)`);
-    editor.after(member.object, `,${SELF}`);
+    if (isLinkDeep) editor.after(link, ')');
+    editor.after(member.object, `)${link === member.object ? `??${RUNTIME}.missing` : ''},${RUNTIME}.held`);
     editor.afterCallee(callee, link && !info.isOptional ? ')?.' : ')');
   };
 }
@@ -100,11 +103,26 @@ function writtenChain(
   const text = source.lines[line - 1] ?? '';
   const word = /^#?([\w$]+)/.exec(text.slice(column))?.[1];
   if (isBare) return isImported ? { names: [name === 'default' ? (word ?? name) : name], line } : undefined;
-  if (!source.isWritten(name)) return undefined;
-  const lead = [...source.lines.slice(Math.max(0, line - 4), line - 1), text.slice(0, column)].join('\n').slice(-200);
+  // A source map that has been through several compilers may only be right about the line.
+  const start = word === name ? column : text.indexOf(`.${name}`) + 1 || undefined;
+  if (start === undefined && !(isImported && source.isWritten(name))) return undefined;
+  const lead = [...source.lines.slice(Math.max(0, line - 4), line - 1), text.slice(0, start)].join('\n').slice(-200);
   const receiver = /(?:[\w$]+\s*[!?]?\.#?\s*)+$/.exec(lead)?.[0].match(/[\w$]+/g);
-  if (word === name && receiver) return { names: [...receiver, name], line };
+  if (start !== undefined && receiver) return { names: [...receiver, name], line };
   return { names: compiled.filter((part) => source.isWritten(part) && part !== 'default'), line };
+}
+
+/** For older targets, `a.b?.()` is compiled to `(_b = a.b) === null || … ? void 0 : _b.call(a)`. Finds `_b` and `a.b`. */
+function optionalCallee(path: Path, callee: Node, { source }: Unit): { variable: Node; value: Node } | undefined {
+  const variable = isMember(callee) && nameOf(callee) === 'call' ? callee.object : undefined;
+  if (variable?.type !== 'Identifier' || source.isWritten(variable.name)) return undefined;
+  const choice = closest(path, (node) => node.type === 'ConditionalExpression');
+  const valuesIn = (node: Node): Node[] =>
+    node.type === 'AssignmentExpression' && nameOf(node.left) === variable.name
+      ? [unwrap(node.right)]
+      : childrenOf(node).flatMap(valuesIn);
+  const [value] = choice ? valuesIn(choice.node) : [];
+  return value && { variable, value: value.type === 'ConditionalExpression' ? value.alternate : value };
 }
 
 /** The member expression that gives a call its `this`. */
