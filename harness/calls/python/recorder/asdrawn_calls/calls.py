@@ -124,7 +124,7 @@ def has_room(parent: Call) -> bool:
     root.descendants += 1
     if root.descendants == CALLS_MAX + 1:
         name = root.code.name or "a request"
-        output.gap(f"{name} made more than {CALLS_MAX} calls", root=root.id)
+        output.gap(f"{name} made more than {CALLS_MAX} calls, the limit of --max-nested-calls", root=root.id)
     parent.is_full = root.descendants > CALLS_MAX
     return not parent.is_full
 

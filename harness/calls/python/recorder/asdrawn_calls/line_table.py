@@ -1,17 +1,20 @@
 """Removes the line numbers of the recorder's instructions, so that tracers and coverage tools do not see them.
 
-A node without a line would inherit its neighbor's. So the recorder's nodes get `HIDDEN_LINE`, which is erased after
-compiling. CPython describes the formats in Objects/lnotab_notes.txt (3.10) and InternalDocs/code_objects.md.
+From Python 3.12, the line -1 does that. Before, such a node can inherit the line of a statement that did not run. So
+it gets a line that no file has, which is erased after compiling. CPython describes the formats of the line table in
+Objects/lnotab_notes.txt (3.10) and Objects/locations.md (3.11).
 """
 
 import sys
 from itertools import groupby
 from types import CodeType
 
-HIDDEN_LINE = 10_000_000
+HIDDEN_LINE = -1 if sys.version_info >= (3, 12) else 10_000_000
 
 
 def erase_hidden_lines(code: CodeType) -> CodeType:
+    if HIDDEN_LINE < 0:
+        return code
     constants = tuple(erase_hidden_lines(item) if type(item) is CodeType else item for item in code.co_consts)
     has_hidden_line = any(line == HIDDEN_LINE for _, _, line in code.co_lines())
     return code.replace(co_consts=constants, co_linetable=_encode(code) if has_hidden_line else code.co_linetable)

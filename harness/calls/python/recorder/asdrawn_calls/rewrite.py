@@ -22,7 +22,7 @@ PLACEHOLDER = "\0asdrawn"
 
 Node = TypeVar("Node", bound=ast.AST)
 
-_HIDDEN = ast.Pass(lineno=HIDDEN_LINE, end_lineno=HIDDEN_LINE, col_offset=0, end_col_offset=0)
+_HIDDEN = ast.Pass(lineno=HIDDEN_LINE, end_lineno=HIDDEN_LINE, col_offset=-1, end_col_offset=-1)
 # A copy of these would repeat a declaration, or leave an unrecorded function behind.
 _NOT_COPIED = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef, ast.Global, ast.Nonlocal)
 # These decorators compile the function's bytecode, and would reject ours.
