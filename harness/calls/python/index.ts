@@ -1,5 +1,5 @@
 /** Makes a command's Python processes load the recorder in `recorder/`. */
-import { cpSync, existsSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Recorder } from '../protocol.ts';
@@ -10,9 +10,38 @@ export const pythonRecorder: Recorder = {
     // Python writes bytecode next to the source, so it gets a temporary copy.
     const folder = join(plan.folder, 'python');
     cpSync(recorderSource(), folder, { recursive: true, filter: (path) => basename(path) !== '__pycache__' });
-    return { ...env, PYTHONPATH: [folder, env['PYTHONPATH']].filter(Boolean).join(delimiter) };
+    const { PATH, PYTHONPATH } = env;
+    return {
+      ...env,
+      PYTHONPATH: PYTHONPATH ? folder + delimiter + PYTHONPATH : folder,
+      ...(PATH && process.platform !== 'win32' && { PATH: withLaunchers(PATH, folder) }),
+    };
   },
 };
+
+const PYTHONS = ['python', 'python3', ...[10, 11, 12, 13, 14].map((minor) => `python3.${minor}`)];
+const PROGRAMS = [...PYTHONS, 'pytest', 'coverage', 'uv', 'poetry', 'pipenv', 'pdm', 'hatch'];
+
+/**
+ * A script or Makefile may replace PYTHONPATH, as in `PYTHONPATH=src pytest`. So the usual programs get a launcher that
+ * restores our entry. It removes itself from PATH, or it and a version manager's launcher would call each other.
+ */
+function withLaunchers(path: string, recorder: string): string {
+  const folder = `${recorder}-launchers`;
+  mkdirSync(folder, { recursive: true });
+  for (const program of PROGRAMS.filter((name) => path.split(':').some((entry) => existsSync(join(entry, name))))) {
+    const script = [
+      '#!/bin/sh',
+      `recorder='${recorder.replaceAll("'", String.raw`'\''`)}'`,
+      'own=$recorder-launchers:',
+      'while [ "${PATH#*"$own"}" != "$PATH" ]; do PATH=${PATH%%"$own"*}${PATH#*"$own"}; done',
+      'case $PYTHONPATH: in "$recorder:"*) ;; *) export PYTHONPATH="$recorder${PYTHONPATH:+:$PYTHONPATH}" ;; esac',
+      `exec ${program} "$@"`,
+    ];
+    writeFileSync(join(folder, program), `${script.join('\n')}\n`, { mode: 0o755 });
+  }
+  return `${folder}:${path}`;
+}
 
 /** The recorder is next to this file in a checkout, and in dist/python after the build. */
 function recorderSource(): string {
