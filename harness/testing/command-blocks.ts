@@ -11,7 +11,16 @@ export const GUIDES_FOLDER: string = join(import.meta.dirname, '../../docs/guide
 export const GUIDES: readonly string[] = readdirSync(GUIDES_FOLDER).map((file) => file.replace(/\.md$/, ''));
 
 /** The guides that need a registry, a browser, another language or a minute. Only `npm run test:stacks` runs them. */
-export const LIVE_GUIDES: readonly string[] = ['node', 'python', 'java', 'go', 'login-flow', 'llm-agent', 'races'];
+export const LIVE_GUIDES: readonly string[] = [
+  'node',
+  'python',
+  'calls-python',
+  'java',
+  'go',
+  'login-flow',
+  'llm-agent',
+  'races',
+];
 
 /** Commands, and lines that their standard output must contain. A command may end in `# exits with N`. */
 export interface CommandBlock {

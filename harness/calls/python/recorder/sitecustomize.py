@@ -17,7 +17,6 @@ def start():
         raise RuntimeError("recording needs Python 3.10 or later")
     import _imp
     from importlib.machinery import FileFinder, SourceFileLoader
-    from types import CodeType
 
     class Loader(SourceFileLoader):
         def get_code(self, fullname):

@@ -20,7 +20,9 @@ _OUTSIDE = re.compile(
 )
 _GENERATOR_FLAGS = 0x20 | 0x200
 # Strings, collections, the recorder itself, and paths as long as they are only names.
-_PLAIN = re.compile(r"(builtins|array|asdrawn_calls.*|collections(\.abc)?):|_io:(String|Bytes)IO|pathlib[\w.]*:(Pure|\w*Path$)")
+_PLAIN = re.compile(
+    r"(builtins|array|asdrawn_calls.*|collections(\.abc)?):|_io:(String|Bytes)IO|pathlib[\w.]*:(Pure|\w*Path$)"
+)
 _CACHED_FUNCTION = type(cache(len))
 
 ANY_MOCK = object()

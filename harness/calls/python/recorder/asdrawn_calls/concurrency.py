@@ -3,9 +3,8 @@
 import os
 import re
 from typing import Any
-from weakref import WeakKeyDictionary
 
-from .calls import Call, current
+from .calls import current
 from .current_test import TEST_VARIABLE, current_test
 from .output import output
 from .patching import around
@@ -17,17 +16,15 @@ _PATH_SEPARATOR = os.pathsep
 _PYTHON = re.compile(r"(^|[/\\])(python[\d.]*|pytest)(\.exe)?$")
 _ISOLATING_OPTION = re.compile(r"-[bBdOPqsuv]*[EIS]")
 
-_parents: WeakKeyDictionary[object, Call] = WeakKeyDictionary()
-
 
 def _remember_parent(job: object, *_args: object, **_kwargs: object) -> Advice:
-    if (call := current.get()) and type(job).__hash__ is object.__hash__:
-        _parents[job] = call
+    if call := current.get():
+        vars(job)["_asdrawn_parent"] = call
     yield
 
 
 def _adopt_parent(job: Any, *_args: object, **_kwargs: object) -> Advice:
-    parent = _parents.pop(job, None) if type(job).__hash__ is object.__hash__ else None
+    parent = vars(job).pop("_asdrawn_parent", None)
     current.set(parent)
     context = vars(job).get("_context")  # From Python 3.14, a thread runs in a context of its own.
     if parent and type(context).__name__ == "Context":
