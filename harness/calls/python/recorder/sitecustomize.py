@@ -5,6 +5,7 @@ Every Python on the machine may load this file, so it uses only syntax that Pyth
 
 import os
 import sys
+import types  # noqa: F401
 
 FOLDER = os.path.dirname(os.path.abspath(__file__))
 # coverage.py skips file names in angle brackets. `warnings` and `logging` skip frames that name importlib._bootstrap.
@@ -20,9 +21,9 @@ def start():
 
     class Loader(SourceFileLoader):
         def get_code(self, fullname):
-            # type: (str) -> CodeType | None
+            # type: (str) -> types.CodeType | None
             code = SourceFileLoader.get_code(self, fullname)
-            _imp._fix_co_filename(code, FRAME_NAME)  # type: ignore[arg-type]
+            _imp._fix_co_filename(code, FRAME_NAME)  # type: ignore[attr-defined]
             return code
 
     package = os.path.join(FOLDER, "asdrawn_calls")
