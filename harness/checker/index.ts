@@ -28,3 +28,4 @@ export { joinRuns } from './runs/join.ts';
 export type { RequestSummary } from './runs/types.ts';
 export { valuesOf } from './runs/values.ts';
 export { isUndrawnWrite, undrawnWriteOf } from './summary/undrawn-writes.ts';
+export { compare, wordsInCommon, type Part } from './matching/compare.ts';

@@ -35,3 +35,4 @@ export { ExpressionErrors, isTypeMismatch } from './expressions/expression-error
 export { AMBIGUOUS_REPLY } from './compile/arrow-plans.ts';
 export { addressesOf, type Addresses } from './arrows/addresses.ts';
 export { partsOfName, readClauses, type Clause, type LabelWord } from './patterns/label.ts';
+export { describesRefusal, mentionsSilence, suggestsError } from './patterns/error-words.ts';

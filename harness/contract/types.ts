@@ -112,7 +112,8 @@ export interface BranchCondition {
 /**
  * The conditions, other than participants, under which an event matches a message. All given conditions must hold.
  * `inside` restricts the event's cause: `caller` requires nesting in the open call to the sender, `message` requires
- * that message as the cause, and `free` allows any.
+ * that message as the cause, and `free` allows any. `caller` accepts an event outside every call, unless the binding
+ * asks for the nesting (`isBound`).
  */
 export interface Matcher {
   readonly template?: UrlTemplate;
@@ -145,7 +146,7 @@ export interface Matcher {
   /** Relayed: the event is the last hop; every earlier hop must exist before it with an equal `link` attribute. */
   readonly via?: { readonly relays: readonly (readonly Selector[])[]; readonly link: string };
   readonly inside:
-    | { readonly kind: 'caller'; readonly call: number | null }
+    | { readonly kind: 'caller'; readonly call: number | null; readonly isBound?: true }
     | { readonly kind: 'message'; readonly message: number }
     | { readonly kind: 'free' };
 }
@@ -415,6 +416,8 @@ export interface Contract {
   readonly term: Node;
   readonly parameters: readonly Parameter[];
   readonly placeholders?: readonly SharedPlaceholder[];
+  /** The placeholders that would be compared, but for `isRecorded`. Different values give only a warning. */
+  readonly uncompared?: readonly SharedPlaceholder[];
   /** The diagram has the format of `record`, with its first arrow's label as the title. */
   readonly isRecorded?: true;
   /**

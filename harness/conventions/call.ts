@@ -59,7 +59,7 @@ export const call: Convention = {
     const { name = spanName, owners = [], receiver = [] } = readCall(attributes) ?? {};
     return [name, ...[...owners, ...receiver.slice(-1)].map((owner) => `${owner}.${name}`)];
   },
-  hasFixedLabel: () => true,
+  hasFixedLabel: (attributes) => call.recognizes(attributes, ''),
 };
 
 /** Reads a recorded call. Returns undefined for any other span. Attributes of the wrong type are ignored. */

@@ -14,4 +14,4 @@ export { idempotencyKeyOf, isConditionalWrite, isDeletion, isIdempotentWrite, is
 export { rpc } from './rpc.ts';
 export { drawnJoins } from './sql-summary.ts';
 export { CONVENTIONS, conventionOf, labelsOf, normalizeAttributes, recognize } from './table.ts';
-export { areOpposed } from './verbs.ts';
+export { areOpposed, effectOfVerb } from './verbs.ts';

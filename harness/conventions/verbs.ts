@@ -4,7 +4,7 @@ import type { Effect } from './convention.ts';
 const wordsOf = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/u));
 
 const READ_VERBS = wordsOf(`get list find read fetch search query lookup describe count check exists has is head scan
-  select show load look watch view peek preview validate calculate estimate convert ping aggregate distinct mget msearch retrieve`);
+  select show watch view peek preview validate calculate estimate convert ping aggregate distinct mget msearch retrieve`);
 const WRITE_VERBS = wordsOf(`create insert add put post set save store write update upsert patch modify edit replace
   delete remove drop destroy purge clear empty truncate merge append increment decrement upload publish send emit enqueue
   submit place charge refund pay capture transfer deposit withdraw debit credit reserve release book cancel register
@@ -28,6 +28,24 @@ export function effectOfName(name: string): Effect {
     : 'unknown';
 }
 
+/** Verbs that people write on arrows, but that say nothing certain as the first word of a method's name. */
+const PROSE_READS = wordsOf('load look verify');
+const PROSE_WRITES = wordsOf('persist mark flag record invalidate evict');
+/** Verbs for a business step, which may begin with a read: `reserve the stock`. */
+const STEPS =
+  /^(?:place|charge|refund|pay|capture|transfer|reserve|release|book|cancel|register|assign|ship|notify|submit|send|validate|calculate|estimate|convert|show|view|preview|watch)/iu;
+
+/** The effect that the first word of a label describes, as in `Loads the cart`. */
+export function effectOfVerb(word: string): Effect {
+  const stems = [word, word.replace(/e?s$/u, ''), word.replace(/s$/u, '')];
+  if (STEPS.test(word)) return 'unknown';
+  if (stems.some((stem) => PROSE_READS.has(firstPart(stem)))) return 'read';
+  if (stems.some((stem) => PROSE_WRITES.has(firstPart(stem)))) return 'write';
+  return stems.map(effectOfName).find((effect) => effect !== 'unknown') ?? 'unknown';
+}
+
+const firstPart = (name: string): string => /^[A-Z]?[a-z]+|^[A-Z]+/u.exec(name)?.[0].toLowerCase() ?? '';
+
 const CHANGES = [
   /^(?:insert|create|add)/iu,
   /^(?:update|modify|change|edit)/iu,
@@ -37,7 +55,7 @@ const CHANGES = [
 /** Whether the verb of a label rules out an operation: `load` rules out a write, and `remove` an `INSERT`. */
 export function areOpposed(verb: string, { label, effect }: { label: string; effect: Effect }): boolean {
   const [drawn, actual] = [verb, label].map((text) => CHANGES.findIndex((change) => change.test(text)));
-  const meant = drawn === -1 ? effectOfName(verb.replace(/s$/u, '')) : 'write';
+  const meant = drawn === -1 ? effectOfVerb(verb) : 'write';
   if (meant === 'unknown' || effect === 'unknown') return false;
   // `save` may insert or update, but does not remove.
   return meant !== effect || (drawn !== actual && (drawn === 2 || actual === 2 || (drawn !== -1 && actual !== -1)));

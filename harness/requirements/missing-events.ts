@@ -1,4 +1,4 @@
-import { EventMatcher, matchEvents } from '../checker/index.ts';
+import { compare, EventMatcher, matchEvents, wordsInCommon, type Part } from '../checker/index.ts';
 import { foldName, placeName, type Contract, type Matcher, type Selector } from '../contract/index.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../trace/index.ts';
 import {
@@ -79,10 +79,14 @@ const parentProblem = (contract: Contract, required: RequiredEvent): string =>
 function explainMissing(contract: Contract, required: RequiredEvent, { events }: Trace): MissingEvent {
   const { match } = required.message;
   const isStanding = contract.standing.some(({ message }) => message === required.message.index);
-  const tests = [
-    participantsTest(required),
-    kindTest(required),
-    labelTest(match),
+  const fits =
+    (...parts: Part[]): Test['passes'] =>
+    (event) =>
+      !compare(contract, required.message, event).some((part) => parts.includes(part));
+  const tests: readonly Test[] = [
+    { passes: fits('sender', 'receiver'), explain: explainParticipants(required) },
+    { passes: fits('kind'), explain: explainKind },
+    { passes: fits('label'), explain: explainLabel(match) },
     ...conditionTests([isStanding ? undefined : contract.only, match.when, match.via && `has(${match.via.link})`]),
   ];
   let candidates = events;
@@ -94,15 +98,14 @@ function explainMissing(contract: Contract, required: RequiredEvent, { events }:
   return { required, attributes: [], closest: candidates[0], problem: contextProblem(contract, required) };
 }
 
-function matcherOf(match: Partial<Matcher>, ends: Partial<Pick<RequiredEvent, 'from' | 'to'>> = {}): Test['passes'] {
-  const { from = null, to = null } = ends;
-  const matcher = new EventMatcher({ from, to, isReply: null, match: { ...match, inside: { kind: 'free' } } });
+function conditionTest(when: string): Test['passes'] {
+  const matcher = new EventMatcher({ from: null, to: null, isReply: null, match: { when, inside: { kind: 'free' } } });
   return (event) => matcher.match(event) !== null;
 }
 
-const participantsTest = (required: RequiredEvent): Test => ({
-  passes: matcherOf({}, required),
-  explain: (events) => {
+const explainParticipants =
+  (required: RequiredEvent): Test['explain'] =>
+  (events) => {
     const names = new Set(events.flatMap(({ event }) => [foldName(event.from), foldName(event.to)]));
     const isAbsent = (end: readonly Selector[] | null): boolean =>
       end !== null && !end.some(({ name }) => names.has(foldName(name)));
@@ -112,32 +115,22 @@ const participantsTest = (required: RequiredEvent): Test => ({
         ? `the trace has no participant named ${absent.join(' or ')}`
         : `no event goes from ${participantName(required.from)} to ${participantName(required.to)}`;
     return { problem, closest: undefined };
-  },
+  };
+
+const explainKind: Test['explain'] = (events) => ({
+  problem: `no event between these participants has this kind; found ${examples(events, (event) => event.kind)}`,
 });
 
-const kindTest = ({ message: { kind, receipt } }: RequiredEvent): Test => ({
-  passes: (event) =>
-    kind === 'send' ? event.kind !== 'reply' && (event.kind !== 'lost' || receipt !== undefined) : event.kind === kind,
-  explain: (events) => ({
-    problem: `no event between these participants has this kind; found ${examples(events, (event) => event.kind)}`,
-  }),
-});
-
-const labelTest = (match: Matcher): Test => ({
-  passes: matcherOf({ ...match, when: 'true' }),
-  explain: (events) => ({
-    problem: `no event has this label; found ${examples(similarFirst(events, labelOf(match) ?? ''), (event) => event.label)}`,
-    closest: undefined,
-  }),
-});
-
-/** Sorts by the number of words in common with the label. */
-function similarFirst(events: readonly SourcedEvent[], label: string): readonly SourcedEvent[] {
-  const words = label.toLowerCase().match(/[A-Za-z]{2,}/g) ?? [];
-  const score = ({ event }: SourcedEvent): number =>
-    words.filter((word) => event.label.toLowerCase().includes(word)).length;
-  return events.toSorted((a, b) => score(b) - score(a));
-}
+const explainLabel =
+  (match: Matcher): Test['explain'] =>
+  (events) => {
+    const score = ({ event }: SourcedEvent): number => wordsInCommon(event.label, labelOf(match) ?? '');
+    const similarFirst = events.toSorted((one, other) => score(other) - score(one));
+    return {
+      problem: `no event has this label; found ${examples(similarFirst, (event) => event.label)}`,
+      closest: undefined,
+    };
+  };
 
 /** The first condition is the binding's `only`. A missing attribute is reported together with those of the later conditions. */
 function conditionTests(conditions: readonly (string | undefined)[]): readonly Test[] {
@@ -150,7 +143,7 @@ function conditionTests(conditions: readonly (string | undefined)[]): readonly T
       const attributes = attributesNeeded(...conditions.slice(index)).filter(isAbsent);
       return { problem: `no such event has ${attributeList(attributes)}`, attributes };
     };
-    return [{ passes: matcherOf({ when }), explain }];
+    return [{ passes: conditionTest(when), explain }];
   });
 }
 

@@ -69,7 +69,7 @@ describe.each([null, 'instance: traceId'])('check with the binding %s', (yaml) =
   });
 
   test.each([
-    ['Postgres: Save the posts', sql('INSERT INTO posts'), 'Save the posts: INSERT posts'],
+    ['Postgres: Save the post', sql('INSERT INTO posts'), 'Save the post: INSERT posts'],
     ['Search: PUT /documents', http('search PUT /api/v1/documents'), 'PUT /documents: PUT /api/v1/documents'],
   ])('suggests an entry for "%s"', (arrow, action, entry) => {
     expect(advice(arrow, action)).toContain(entry);

@@ -81,3 +81,6 @@ export function createResource(attributes: SpanAttributes): SpanResource {
   const ids = PROCESS_KEYS.flatMap((key) => attributes[key] ?? []);
   return { service, process: [service, ...ids].join('/'), attributes };
 }
+
+/** The scope of a span that was made from a span event with a database statement. */
+export const STATEMENT_EVENT = 'asdrawn.span-event';

@@ -1,5 +1,6 @@
 import { childrenOf, repliesAfterLoops, type Contract, type ContractMessage, type Node } from '../contract/index.ts';
 import type { TraceEvent } from '../trace/index.ts';
+import { isOptionalReply } from './oracle-replies.ts';
 import { Executions, UNOBSERVED, LATER, OracleLimitError, type Observation } from './oracle-search.ts';
 
 /** `conforms`: the trace is a complete behaviour of the contract. `viable`: it can be extended to one. */
@@ -31,6 +32,18 @@ export function judgeNaively(contract: Contract, events: readonly TraceEvent[]):
   const hasCall = ({ event: { replyTo } }: Matched): boolean =>
     found.some(({ event, candidates }) => candidates !== 0 && event.id === replyTo);
   const matched = found.filter((one) => one.candidates !== 0 || keys.size === 0 || keys.has(one.event) || hasCall(one));
+  const messagesOf = (candidates = 0): ContractMessage[] =>
+    contract.messages.filter(({ index }) => candidates & (1 << index));
+  for (const one of matched) {
+    const own = matched.filter(
+      ({ event }) => event === calls.get(one.event) || replies.get(one.event)?.includes(event),
+    );
+    const arrows = {
+      calls: own.flatMap(({ candidates }) => messagesOf(candidates)),
+      replies: messagesOf(one.candidates),
+    };
+    one.isOptional = isOptionalReply(contract, one.event, arrows);
+  }
   const results = groupsOf(matched, keys).map((group) => checkInstance(executions, group, keys));
   const withAllShared = {
     conforms: results.every(({ conforms }) => conforms),
@@ -187,6 +200,8 @@ function checkAssignments(
 interface Matched {
   readonly event: TraceEvent;
   candidates: number;
+  /** A reply that may instead belong to a call without a drawn reply. */
+  isOptional?: boolean;
 }
 
 /**
@@ -464,11 +479,24 @@ function momentsOf(group: readonly Matched[]): readonly number[] {
   return [...new Set(moments)].sort((a, b) => a - b);
 }
 
+/** Checks one instance with every subset of its optional replies, and returns the best result. */
+function checkInstance(
+  executions: Executions,
+  group: readonly Matched[],
+  keys: ReadonlyMap<TraceEvent, string>,
+): InstanceResult {
+  const subsets = group
+    .filter(({ isOptional }) => isOptional)
+    .reduce((all, reply) => [...all, ...all.map((some) => some.filter((one) => one !== reply))], [group]);
+  const results = subsets.map((subset) => checkRuns(executions, subset, keys));
+  return results.find(({ conforms }) => conforms) ?? results.find(({ viable }) => viable) ?? VIOLATES;
+}
+
 /**
- * Checks one instance, which may have several consecutive runs. A new run starts only if the current run is complete
+ * Checks the consecutive runs of one instance. A new run starts only if the current run is complete
  * and cannot consume the event, and a new run can.
  */
-function checkInstance(
+function checkRuns(
   executions: Executions,
   group: readonly Matched[],
   keys: ReadonlyMap<TraceEvent, string>,

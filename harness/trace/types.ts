@@ -115,6 +115,11 @@ export interface SpanFacts {
   readonly isTargetHidden?: true | undefined;
   /** A sibling span recorded this call too: the statement's preparation, or the driver's span next to an ORM's. */
   readonly hasTwin?: true | undefined;
+  /**
+   * On a self-message, the `id` of the self-message around it. On a call, the ID of a client span that covers it and its
+   * other attempts.
+   */
+  readonly outer?: string | undefined;
   /** The ID of a span that held this operation and others, such as a pipeline. */
   readonly batch?: string | undefined;
   /** The checker sets this if one arrow stands for this command and for equal ones later in its batch. */

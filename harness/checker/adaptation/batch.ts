@@ -3,6 +3,7 @@ import type { SourcedEvent, SpanEvent, TraceEvent } from '../../trace/index.ts';
 import type { ScopedEvent } from '../matching/match-result.ts';
 import type { Warnings } from '../summary/counted.ts';
 import type { CheckPlan } from './plan.ts';
+import type { Gap } from './reach.ts';
 
 /** The state that the steps of `prepareEvents` share. */
 export interface Batch {
@@ -11,7 +12,7 @@ export interface Batch {
   readonly statesMax: number | undefined;
   readonly warnings: Warnings;
   /** By trace ID: why a violation in that trace may be an artifact of the recording. */
-  readonly gaps: Map<string | undefined, string>;
+  readonly gaps: Map<string | undefined, readonly Gap[]>;
 }
 
 type Marks = Exclude<keyof ScopedEvent, keyof TraceEvent>;

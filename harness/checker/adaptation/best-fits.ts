@@ -2,14 +2,14 @@
 import type { Contract, ContractMessage } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { labelFit } from '../matching/content.ts';
-import { BY_NAME } from '../matching/label-rule.ts';
+import { BY_NAME, IN_FULL } from '../matching/label-rule.ts';
 import { perContract } from '../matching/per-contract.ts';
 
 const fitsOf = perContract(({ messages }) => messages.map(({ match }) => match.asDrawn && labelFit(match)));
 
-/** How well a message's label fits an event that matches it. All fits without prose count the same. */
+/** How well a message's label fits an event that matches it. */
 export const rankOf = (contract: Contract, { index }: ContractMessage, event: TraceEvent): number =>
-  Math.min(fitsOf(contract)[index]?.(event)?.rank ?? BY_NAME, BY_NAME);
+  fitsOf(contract)[index]?.(event)?.rank ?? IN_FULL;
 
 /**
  * Restricts each message to the events that fit it best. If a recording has both `findUser` and `find`, the arrow
@@ -21,7 +21,10 @@ export function withBestFits(contract: Contract, ranks: ReadonlyMap<number, Read
     const { match, index, entry } = message;
     const seen = ranks.get(entry?.of ?? index);
     if (match.asDrawn === undefined || seen === undefined) return message;
-    return { ...message, match: { ...match, asDrawn: { ...match.asDrawn, rankMin: Math.max(...seen) } } };
+    return {
+      ...message,
+      match: { ...match, asDrawn: { ...match.asDrawn, rankMin: Math.min(Math.max(...seen), BY_NAME) } },
+    };
   });
   return { ...contract, messages };
 }

@@ -6,6 +6,7 @@ import { perContract } from '../matching/per-contract.ts';
 import { arrowIndexOf, type ArrowIndex } from './arrow-index.ts';
 import type { Batch, Draft } from './batch.ts';
 import { hasContent, isBareAddress, tracedName, type Presence } from './participants.ts';
+import { addGap } from './reach.ts';
 
 const forbiddenOf = perContract(({ forbidden = [] }) =>
   forbidden.flatMap(({ name, from, to, isReply, match }) =>
@@ -94,7 +95,7 @@ function noteOtherPeer({ plan: { contract }, warnings, gaps }: Batch, presence: 
   warnings.add({ key, fix: 'if that is the same participant, list both names', isUnchecked: false }, draft);
   // A bare address, such as `10.0.0.7:80`, may still be the drawn participant, so a violation in this trace is
   // unreliable.
-  if (isBareAddress(event) && !gaps.has(event.traceId)) gaps.set(event.traceId, key);
+  if (isBareAddress(event)) addGap(gaps, event.traceId, { reason: key });
 }
 
 /**

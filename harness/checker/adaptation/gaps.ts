@@ -1,10 +1,14 @@
 /** Reports what is missing from the spans of a trace, so that it is not mistaken for a fault of the system. */
-import { hasRedactedValue, printWords } from '../../contract/index.ts';
+import { hasRedactedValue, printWords, type ContractMessage } from '../../contract/index.ts';
 import { conventionOf, drawnJoins, UNKNOWN_JOINS } from '../../conventions/index.ts';
+import { resembles } from '../matching/compare.ts';
 import { placeholderValues } from '../matching/placeholder-values.ts';
 import { readStatus } from '../matching/status.ts';
 import { messageText } from '../summary/arrow-names.ts';
+import { arrowIndexOf } from './arrow-index.ts';
 import type { Batch, Draft } from './batch.ts';
+import { addGap, arrowsAround, withFragments } from './reach.ts';
+import { SPAN_ARROW } from './span-arrows.ts';
 
 const CHECK_EXPORT = 'check sampling, context propagation, and that every service flushes its spans before it exits';
 
@@ -19,11 +23,52 @@ export function findGaps(batch: Batch, drafts: readonly Draft[]): void {
     noteHiddenJoins(batch, draft);
     noteHiddenValues(batch, draft);
     noteRoute(batch, draft);
+    noteSimilar(batch, draft);
     const gap = gapOf(batch, draft);
     if (gap === undefined) continue;
-    if (!batch.gaps.has(draft.event.traceId)) batch.gaps.set(draft.event.traceId, gap.key);
+    const arrows = withFragments(batch.plan.contract, affectedBy(batch, draft, drafts));
+    addGap(batch.gaps, draft.event.traceId, { reason: gap.key, arrows });
     if (!reported.has(gap.key)) batch.warnings.add({ ...gap, isUnchecked: true }, draft);
     reported.add(gap.key);
+  }
+}
+
+/** The messages that the gap at this event could hide, add or reorder. */
+function affectedBy(
+  { plan }: Batch,
+  { event, cause, assumed }: Draft,
+  drafts: readonly Draft[],
+): readonly ContractMessage[] {
+  const { contract, spans, shape } = plan;
+  const named = (name: string): readonly number[] => arrowIndexOf(contract).lifelinesNamed(name);
+  const isTraced = (lifeline: number | null): boolean => spans?.instrumented.has(lifeline) === true;
+  if (event.span.gap === 'batch') return arrowsAround(contract, named(event.kind === 'reply' ? event.from : event.to));
+  if (event.span.gap === undefined)
+    return arrowsAround(contract, assumed !== undefined && assumed.length > 1 ? assumed : named(cause?.event.to ?? ''));
+  // A lost parent belongs to one of the event's ends, or to a service that has no span at all in this trace.
+  const present = new Set(drafts.flatMap((one) => [...named(one.event.from), ...named(one.event.to)]));
+  const absent = contract.lifelines.flatMap((_, lifeline) => (present.has(lifeline) ? [] : lifeline));
+  const ends = [...named(event.from), ...named(event.to)];
+  const callers = contract.messages.flatMap(({ kind, from, to }) =>
+    kind !== 'reply' && ends.includes(to ?? -1) && event.span.sender.aliases !== undefined ? [from] : [],
+  );
+  const lost = [...ends, ...absent, ...callers].filter(isTraced);
+  // Without its parent, a request may also have been put into the wrong run.
+  return shape === 'tree' && lost.length > 0 ? arrowsAround(contract, lost) : contract.messages;
+}
+
+/** Warns about an unmatched span that resembles an unobservable arrow of its sender, and so may be that arrow. */
+function noteSimilar({ plan: { contract, unobservable }, warnings }: Batch, draft: Draft): void {
+  const { event, messages } = draft;
+  if (messages.length > 0 || event.kind === 'reply' || event.span.isHousekeeping === true) return;
+  for (const [index, { reason, silent }] of unobservable) {
+    const { from = null, drawn = -1 } = contract.messages[index] ?? {};
+    const text = contract.drawn[drawn]?.text ?? '';
+    if (silent !== undefined || reason === SPAN_ARROW) continue;
+    const senders = arrowIndexOf(contract).lifelinesNamed(event.from);
+    if (!senders.includes(from ?? -1) || !resembles(text, event)) continue;
+    const key = `${messageText(contract, index)} is listed as unobservable, but a similar span matches no arrow`;
+    warnings.add({ key, fix: 'if it is the same message, correct the label or bind it', isUnchecked: true }, draft);
   }
 }
 

@@ -1,6 +1,7 @@
-import { foldName, mistypedFrom, type Contract, type ContractMessage } from '../../contract/index.ts';
+import { mistypedFrom, type Contract, type ContractMessage } from '../../contract/index.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../../trace/index.ts';
-import { compileSelector, contentOf, matchesAny, testOf } from '../matching/matcher.ts';
+import { compare } from '../matching/compare.ts';
+import { testOf } from '../matching/matcher.ts';
 import { arrowsOfEvents } from './event-arrows.ts';
 
 /** The single way in which an event differs from a message. */
@@ -54,30 +55,18 @@ function servedBy({ match: { inside } }: ContractMessage): number | null {
 }
 
 /** Returns a test for the single difference from this message. It gives null for none or several. */
-function differenceFrom({ lifelines }: Contract, message: ContractMessage): (event: TraceEvent) => Difference | null {
-  const { from, to, kind, match } = message;
-  const [senders, receivers] = [from, to].map((end) =>
-    end === null ? null : (lifelines[end]?.traced ?? []).map(compileSelector),
-  );
-  const isAt = (selectors: typeof senders, name: string, event: TraceEvent): boolean =>
-    selectors === null || selectors === undefined || matchesAny(selectors, foldName(name), event);
-  const content = contentOf(match);
-  // A message without a label or condition would be a near miss for every event, so its other differences are not
-  // reported.
+function differenceFrom(contract: Contract, message: ContractMessage): (event: TraceEvent) => Difference | null {
+  const { match } = message;
+  // A message without a label or condition would be a near miss for every event.
   const isTelling = (match.template ?? match.label ?? match.when) !== undefined;
   const isNear = nearLabels(match.label);
   return (event) => {
-    const [isSent, isReceived] = [isAt(senders, event.from, event), isAt(receivers, event.to, event)];
-    if (!isSent && !isReceived) return null;
-    const isKind = kind === 'call' ? event.kind === 'call' : event.kind !== 'lost';
-    const isAsDrawn = content(event) !== null;
-    if (isSent && isReceived && isKind && !isAsDrawn && isNear(event.label)) return 'label';
-    if (!isTelling || !isAsDrawn) return null;
-    if (isSent && isReceived && !isKind) return 'kind';
-    // The participants, kind and label all match, so the event must be unmatched because it has the wrong parent.
-    if (isSent && isReceived) return servedBy(message) === null ? null : 'serves';
-    if (!isKind) return null;
-    return isSent ? 'receiver' : 'sender';
+    if (!isTelling) return null;
+    const [part, another] = compare(contract, message, event);
+    if (another !== undefined || part === 'status' || part === 'condition') return null;
+    // If everything matches, the event must be unmatched because it has the wrong parent.
+    if (part === undefined) return servedBy(message) === null ? null : 'serves';
+    return part !== 'label' || isNear(event.label) ? part : null;
   };
 }
 

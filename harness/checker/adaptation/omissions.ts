@@ -1,5 +1,6 @@
 /** Makes an instance inconclusive if its verdict depends on a part of an HTTP exchange that was not recorded. */
-import type { Contract } from '../../contract/index.ts';
+import type { Contract, ContractMessage } from '../../contract/index.ts';
+import { describeOmission } from '../../trace/index.ts';
 import { instanceWithMissingEvidence, type InstanceVerdict } from '../../verdict/index.ts';
 import { countWhile } from '../base/binary-search.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
@@ -7,6 +8,8 @@ import type { Warnings } from '../summary/counted.ts';
 import { arrowIndexOf } from './arrow-index.ts';
 import type { Draft } from './batch.ts';
 import { doubtOf } from './omitted-parts.ts';
+import type { CheckPlan } from './plan.ts';
+import { mayExplain, withFragments } from './reach.ts';
 
 /**
  * If the check of any event depends on an unrecorded part, such as a body, sets `span.doubt` on all events of the
@@ -44,16 +47,34 @@ export function markUntimedMessages(drafts: readonly Draft[]): void {
   }
 }
 
+/** The doubts that concern only the messages of a stream. */
+const STREAM_DOUBTS = [UNTIMED, describeOmission('messages:cut'), describeOmission('messages:removed')];
+
 /**
  * Makes an instance inconclusive if one of its events has `span.doubt`. That covers every violation, even a wrong
- * status, because the event may have matched the wrong arrow.
+ * status, because the event may have matched the wrong arrow. A lost stream does not excuse an ordinary request.
  */
 export function withDoubts(
+  plan: CheckPlan,
   instance: InstanceVerdict,
   events: readonly MatchedEvent[],
-  planned?: string,
 ): InstanceVerdict {
-  const doubt = events.map(({ sourced }) => sourced.event.span?.doubt).find((one) => one !== undefined) ?? planned;
+  const { contract, joining } = plan;
+  const isRequest = (one: ContractMessage): boolean =>
+    (contract.messages[one.replyOf ?? -1] ?? one).match.template !== undefined;
+  // A stream may have carried the value that joins two requests into one run.
+  const isLocal = (doubt: string): boolean =>
+    STREAM_DOUBTS.includes(doubt) &&
+    (joining === undefined || instance.violations[0]?.kind === 'wrong-status') &&
+    !mayExplain(
+      withFragments(
+        contract,
+        contract.messages.filter((one) => !isRequest(one) || one.match.frame !== undefined),
+      ),
+      instance,
+    );
+  const doubts = new Set([...events.map(({ sourced }) => sourced.event.span?.doubt), plan.doubt]);
+  const doubt = [...doubts].find((one) => one !== undefined && !isLocal(one));
   if (doubt === undefined || instance.outcome === 'inconclusive') return instance;
   const [first] = instance.violations;
   const reason = first === undefined ? doubt : `${doubt}; in the recorded part, ${first.text}`;

@@ -2,6 +2,8 @@
 import type { ContractMessage } from '../../contract/index.ts';
 import { conventionOf, grpcStatusOf } from '../../conventions/index.ts';
 import type { SourcedEvent, SpanEnd, SpanFacts, TraceEvent } from '../../trace/index.ts';
+import { labelFit } from '../matching/content.ts';
+import { IN_FULL } from '../matching/label-rule.ts';
 import type { ArrowIndex } from './arrow-index.ts';
 import { isFromBrowser, isRedirect } from './http-clients.ts';
 import { guessServers } from './unnamed-servers.ts';
@@ -12,6 +14,8 @@ export interface Presence {
   readonly instrumented: ReadonlySet<number | null>;
   /** Lifelines that another participant's spans name as their peer. */
   readonly named: ReadonlySet<number | null>;
+  /** The messages that match an event whose untraced receiver has one of the diagram's names. */
+  readonly reachedByName: ReadonlySet<number>;
   /** Lifelines that recorded a request that they received, and lifelines that replied with a redirect. */
   readonly servers: ReadonlySet<number | null>;
   readonly redirecting: ReadonlySet<number | null>;
@@ -45,6 +49,7 @@ export function presenceOf(index: ArrowIndex, events: readonly SourcedEvent[]): 
       (aliases === undefined ? instrumented : named).add(lifeline);
   };
   const [servers, redirecting, unrecorded] = [new Set<number>(), new Set<number>(), new Set<number>()];
+  const reachedByName = new Set<number>();
   let hasExchanges = false;
   for (const { event } of events) {
     if (event.span === undefined) continue;
@@ -57,13 +62,16 @@ export function presenceOf(index: ArrowIndex, events: readonly SourcedEvent[]): 
       for (const lifeline of index.lifelinesNamed(nameOf(event.to))) servers.add(lifeline);
     if (event.span.isServerUnrecorded === true)
       for (const lifeline of index.lifelinesNamed(nameOf(event.to))) unrecorded.add(lifeline);
+    const { aliases } = event.span.receiver;
+    const peer = aliases && [event.to, ...aliases].find((name) => index.lifelinesNamed(name).length > 0);
+    for (const message of peer === undefined ? [] : index.matching(event, null, peer)) reachedByName.add(message.index);
     add(nameOf(event.from), event.span.sender);
     // A tool or an agent (a component) is called inside its caller's process, so the call has no separate server span.
     // The one span still shows what the component did, so the component counts as instrumented.
     if (conventionOf(event.span).peer !== 'component') add(nameOf(event.to), event.span.receiver);
     else for (const lifeline of index.lifelinesNamed(event.to)) instrumented.add(lifeline);
   }
-  return { instrumented, named, servers, redirecting, unrecorded, guessedServers, hasExchanges };
+  return { instrumented, named, reachedByName, servers, redirecting, unrecorded, guessedServers, hasExchanges };
 }
 
 /** Resolves the participants of a non-reply event: by name, then by alias, then by the arrow that it matches. */
@@ -90,7 +98,8 @@ export function resolveParticipants(
     // A call to a bare address may have reached an instrumented service whose span was lost.
     const isAnonymous = isService && (peerNaming === 'logical' || span.receiver.aliases.length === 0);
     const others = lifelines.filter((one) => presence.instrumented.has(one) || mayBe(index, one, event));
-    const assumed = unknown.length > 0 || !isAnonymous ? unknown : others;
+    const likely = unknown.length > 0 || !isAnonymous ? unknown : others;
+    const assumed = likely.length > 0 ? likely : receiversByLabel(index, presence, event, from);
     return { from, to: tracedName(index, assumed[0]) ?? event.to, assumed };
   }
   if (to === undefined) return { from: from ?? event.from, to: event.to };
@@ -108,6 +117,24 @@ export function resolveParticipants(
   const caller = isRoot ? callerOf(index, presence, event, to) : undefined;
   const isOther = span.sender.aliases === undefined && caller !== undefined && isMapped(index, caller);
   return { from: (isOther ? undefined : tracedName(index, caller)) ?? event.from, to };
+}
+
+/**
+ * The receivers of the arrows that name an event's operation in full, where its peer has none of the diagram's names:
+ * a person, the sender itself, or an untraced participant whose calls under its known name match other arrows.
+ */
+function receiversByLabel(index: ArrowIndex, presence: Presence, event: TraceEvent, from: string): number[] {
+  const isStore = conventionOf(event.span).peer === 'store';
+  const arrows = index.matching(event, from, null).filter((message) => {
+    const { to, match } = message;
+    if (to === null || (match.template === undefined && labelFit(match)(event)?.rank !== IN_FULL)) return false;
+    if (to === message.from) return match.template === undefined;
+    if (presence.instrumented.has(to) || isMapped(index, to)) return false;
+    if (index.contract.lifelines[to]?.isActor === true) return !isStore;
+    // A store that names its system is not another store.
+    return !presence.reachedByName.has(message.index) && (!isStore || event.span?.receiver.aliases?.[0] === 'database');
+  });
+  return endsOf(arrows, 'to');
 }
 
 /** Whether the binding gives the traced names of a lifeline. */

@@ -8,6 +8,7 @@ import { statusFits } from '../matching/status.ts';
 import type { RunAssignment } from '../runs/types.ts';
 import { arrowIndexOf } from './arrow-index.ts';
 import { withBestFits } from './best-fits.ts';
+import { withOuterReplies } from './outer-replies.ts';
 import type { Drawing } from './fitting/drawing.ts';
 import { drawingOf, fitEvents } from './fitting/passes.ts';
 import { observe, type Observations } from './observations.ts';
@@ -81,11 +82,12 @@ export function planFitted(original: Contract, trace: PlannedTrace): CheckPlan {
     (!hasDeclaredKey || original.entryStatus !== undefined) && events.some(({ event }) => event.traceId !== undefined);
   const seen = hasSpans || usesTraceIds ? observe(index, events) : null;
   const spans = hasSpans ? seen : null;
+  const read = spans === null ? original : withOuterReplies(withBestFits(original, spans.ranks), spans);
   const unobservable = new Map([
-    ...(spans === null ? [] : unobservableInSpans(index, spans)),
+    ...(spans === null ? [] : unobservableInSpans(arrowIndexOf(read), spans)),
     ...declaredUnobservable(index, trace.unobservable),
   ]);
-  const observable = removeMessages(spans === null ? original : withBestFits(original, spans.ranks), unobservable);
+  const observable = removeMessages(read, unobservable);
   const solidReplies = spans === null ? new Map<number, number>() : findSolidReplies(observable, spans);
   const streamed = spans === null ? new Map<number, number>() : findStreamedReplies(observable, spans);
   const contract = withStreamedReplies(withSolidReplies(observable, solidReplies), streamed);

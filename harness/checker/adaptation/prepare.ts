@@ -9,9 +9,11 @@ import { withDomainsIfNeeded } from './clock-domains.ts';
 import { applyExplicitEntries } from './explicit-entries.ts';
 import { fitEvents } from './fitting/passes.ts';
 import { findGaps } from './gaps.ts';
+import { delayHandOffs } from './hand-offs.ts';
 import { markOmissions, markUntimedMessages } from './omissions.ts';
 import type { Presence } from './participants.ts';
 import type { CheckPlan } from './plan.ts';
+import { addGap } from './reach.ts';
 import { draftsOf } from './rename.ts';
 import { markRetriedWrites } from './retried-writes.ts';
 import { groupByRun, isUnjoined, noteUncertainRuns, type RunDrafts } from './runs.ts';
@@ -109,7 +111,8 @@ function inspect(batch: Batch, presence: Presence, drafts: readonly Draft[]): bo
  */
 function correctTimes(batch: Batch, drafts: readonly Draft[]): boolean {
   const isDelayed = delayStreamReplies(drafts);
-  return adjustTimes(batch, drafts) || isDelayed;
+  const isHandedOff = delayHandOffs(batch, drafts);
+  return adjustTimes(batch, drafts) || isDelayed || isHandedOff;
 }
 
 /** The drafts of each trace. */
@@ -148,8 +151,7 @@ function prepareRun(batch: Batch, presence: Presence, { name, traces }: RunDraft
   markUntimedMessages(drafts);
   const ordered = withDomainsIfNeeded(batch, resequence(batch, drafts));
   for (const { event } of ordered) {
-    const gap = batch.gaps.get(event.traceId);
-    if (gap !== undefined && !batch.gaps.has(name)) batch.gaps.set(name, gap);
+    for (const gap of batch.gaps.get(event.traceId) ?? []) addGap(batch.gaps, name, gap);
     if (name === undefined) delete event.traceId;
     else event.traceId = name;
   }

@@ -19,8 +19,10 @@ import { borrowedTimesText } from './gaps.ts';
 import { noteExceptions, reviewResponses } from './outcome-review.ts';
 import { withDoubts } from './omissions.ts';
 import type { Prepared } from './prepare.ts';
+import { mayExplain } from './reach.ts';
 import { isUnjoined } from './runs.ts';
 import { findUnawaited, type Unawaited } from './unawaited.ts';
+import { warnOfDifferentValues, warnOfSwallowedErrors } from './unexplained.ts';
 
 const NO_KEY =
   'the diagram spans several traces, and no key connects them (record one run at a time, or an ID that its requests share: use a HAR file, --capture, or `parameters` and `instance` in the binding)';
@@ -44,13 +46,15 @@ export function reviewFindings(prepared: Prepared, findings: Findings): Findings
   const hasOmissions =
     plan.doubt !== undefined || findings.inside.some(({ sourced }) => sourced.event.span?.doubt !== undefined);
   const instances = checked
-    .map((one) => (hasOmissions ? withDoubts(one, eventsOf(one), plan.doubt) : one))
+    .map((one) => (hasOmissions ? withDoubts(plan, one, eventsOf(one)) : one))
     .map(review)
     .map((one) => (one.outcome === 'conforms' || plan.spans === null ? one : withCodeSites(one, eventsOf(one))));
   noteExceptions(prepared, findings);
   if (findings.inside.length > 0) warnOfPlan(prepared);
   warnOfRepeatedWrites(prepared, findings.inside);
   warnOfUncomparedValues(prepared, findings.inside);
+  warnOfDifferentValues(prepared, findings.inside);
+  warnOfSwallowedErrors(prepared, findings);
   return { ...findings, instances, counted: [...(findings.counted ?? []), ...warnings.list] };
 }
 
@@ -106,10 +110,8 @@ function reviewFailure(
 ): InstanceVerdict {
   const { plan, gaps } = prepared;
   const { violations } = instance;
-  const gap =
-    gaps.size === 0
-      ? undefined
-      : events.map(({ sourced }) => gaps.get(sourced.event.traceId)).find((one) => one !== undefined);
+  const traces = gaps.size === 0 ? [] : [...new Set(events.map(({ sourced }) => sourced.event.traceId))];
+  const gap = traces.flatMap((id) => gaps.get(id) ?? []).find(({ arrows }) => mayExplain(arrows, instance))?.reason;
   const loss = violations.some(({ kind }) => kind === 'missing' || kind === 'wrong-participant')
     ? plan.losses[0]
     : undefined;

@@ -152,12 +152,12 @@ const GUESSED_RUN =
  */
 export function noteUncertainRuns({ gaps }: Batch, runs: readonly RunDrafts[]): void {
   for (const { name, hasLeftovers, guessed, traces } of runs) {
-    if (guessed > 1) gaps.set(name, GUESSED_RUN);
+    if (guessed > 1) gaps.set(name, [{ reason: GUESSED_RUN }]);
     const drawn = hasLeftovers ? traces.flat().filter(({ messages }) => messages.length > 0) : [];
     const starts = drawn.filter(({ event, messages }) => event.kind === 'call' && messages[0]?.index === 0);
     const [omission] = drawn.flatMap(({ event }) => event.span.omitted ?? []);
     if (omission !== undefined && (name !== undefined || starts.length > 1))
-      gaps.set(name, `some requests could not be joined into runs, and ${describeOmission(omission)}`);
+      gaps.set(name, [{ reason: `some requests could not be joined into runs, and ${describeOmission(omission)}` }]);
   }
 }
 

@@ -10,6 +10,7 @@ import { messageText } from '../summary/arrow-names.ts';
 import { arrowIndexOf } from './arrow-index.ts';
 import { firstListedAttempts, nextAttempts } from './attempts.ts';
 import type { Batch, Draft } from './batch.ts';
+import { innerLayers } from './layers.ts';
 import { undrawnReplies } from './undrawn-replies.ts';
 
 /**
@@ -48,6 +49,7 @@ export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
     else if (draft.entry?.event.traceId !== undefined) event.traceId = draft.entry.event.traceId;
   }
   excludeRepeatsInBatches(batch, drafts);
+  innerLayers(batch, drafts).forEach(exclude);
   undrawnReplies(batch, drafts).forEach(exclude);
   const excluded = new Set(
     drafts

@@ -98,10 +98,8 @@ function orderOf(
   });
   if (typeof order !== 'string' && order !== null) return [...new Set([...order, ...ends])];
   machines.delete(contract);
-  gaps.set(
-    ends[0]?.draft.event.traceId,
-    'too many spans have equal timestamps to try all of their orders (raise --max-order-states)',
-  );
+  const reason = 'too many spans have equal timestamps to try all of their orders (raise --max-order-states)';
+  gaps.set(ends[0]?.draft.event.traceId, [{ reason }]);
   return ends;
 }
 

@@ -5,6 +5,7 @@ import { callsByInstance } from './call-pairs.ts';
 import { handledFailures, type Failure } from './handled-errors.ts';
 import { loopedCallsOf, withoutEarlierReplies } from './last-attempts.ts';
 import { contentOf, type MatchedEvent, type ScopedEvent } from './matcher.ts';
+import { partlyAnswered } from './optional-replies.ts';
 import { isUnsuccessful } from './outcome.ts';
 import { perContract } from './per-contract.ts';
 import { withoutRetried } from './retries.ts';
@@ -84,7 +85,8 @@ function undrawnFailure(contract: Contract, { sourced, index, byIndex, callOf }:
       ? { index, sourced, call: call ?? own, messages: call?.messages ?? [] }
       : undefined;
   }
-  const messages = call?.messages.filter((message) => lacksReplyArrow(contract, message)) ?? [];
+  const messages =
+    call?.messages.filter((one) => lacksReplyArrow(contract, one) || partlyAnswered(contract).has(one)) ?? [];
   return call === undefined || messages.length === 0 ? undefined : { index, sourced, call, messages };
 }
 

@@ -110,7 +110,7 @@ export function handledFailures(
  * Whether the event is a 5xx or had no response. An error without a code, or under HTTP 200, may instead be a declined
  * request, such as a duplicate key.
  */
-function isOutage(event: TraceEvent): boolean {
+export function isOutage(event: TraceEvent): boolean {
   const outcome = outcomeOf(event);
   return (
     outcome === 'no-response' || (outcome === 'failure' && event.kind === 'reply' && (statusOf(event) ?? 0) >= 500)

@@ -427,7 +427,10 @@ export class TraceMatcher {
       case 'caller': {
         if (inside.call === null) return true;
         const served = this.#enclosingCall(event, own, inside.call);
-        if (served === null) return true;
+        if (served === null) {
+          const mayLackParent = !this.#options.hasParents || (event.span?.gap ?? event.span?.isExchange) !== undefined;
+          return inside.isBound !== true || mayLackParent || this.#isCausedBy(inside.call, event);
+        }
         this.#within = served;
         return served.label.messages.includes(inside.call);
       }
@@ -527,7 +530,9 @@ export class TraceMatcher {
   }
 
   #rememberById(id: string, event: TraceEvent, label: MatchResult): void {
-    const isCall = event.kind === 'call';
+    // A span with which a process calls itself is an inner step, unless an arrow stands for it.
+    const isStep = event.span !== undefined && event.from === event.to && label.messages.length === 0;
+    const isCall = event.kind === 'call' && !isStep;
     this.#remembered.set(id, {
       isCall,
       to: this.#fold(event.to),

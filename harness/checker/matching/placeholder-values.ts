@@ -42,6 +42,13 @@ export function placeholderValues(contract: Contract, message: number, event: Tr
   });
 }
 
+/** The contract with its `uncompared` placeholders after the others, for reading their values. */
+export const withUncompared = perContract((contract): Contract =>
+  contract.uncompared
+    ? { ...contract, placeholders: [...(contract.placeholders ?? []), ...contract.uncompared] }
+    : contract,
+);
+
 /**
  * Whether the values of a placeholder must be compared. That is unnecessary for a key parameter, because events with
  * different values go to different instances, unless one message uses the placeholder twice.

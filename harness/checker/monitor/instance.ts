@@ -1,6 +1,8 @@
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
+import { withinLimits } from '../automaton/compile.ts';
 import type { Letter, Machine } from '../automaton/step.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import { findOrderAmbiguity, ambiguousVerdict, type PartiallyOrderedInstance } from '../partial-order/decide.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { excerptAround } from '../violations/excerpt.ts';
@@ -8,15 +10,29 @@ import { taggedLetters } from './instance-letters.ts';
 import { InstanceMonitor, VIOLATIONS_MAX } from './instance-monitor.ts';
 import { searchEarlierSends } from './send-search.ts';
 import { trialFacts, type InstanceContext, type TraceFacts } from './trace-facts.ts';
+import { undrawnReplies } from './undrawn-replies.ts';
 
 /** Checks one instance, and returns a verdict for each of its runs through the diagram. */
 export function checkInstance(machine: Machine, slice: Slice, facts: TraceFacts): InstanceVerdict[] {
-  const verdicts = checkWithinLimits({ machine, slice, facts });
+  const without = (replies: ReadonlySet<MatchedEvent>): Slice =>
+    replies.size === 0
+      ? slice
+      : { ...slice, events: slice.events.flatMap((one) => (replies.has(one) ? withoutArrows(one) : one)) };
+  const tryWithout = (replies: ReadonlySet<MatchedEvent>): InstanceVerdict[] =>
+    checkWithinLimits({ machine, slice: without(replies), facts: { ...trialFacts(facts), outcomeOnly: true } });
+  const undrawn = withinLimits(() => undrawnReplies(machine, slice, tryWithout));
+  if (typeof undrawn === 'string') return [uncheckedVerdict(slice, undrawn)];
+  for (const { index } of undrawn) facts.accounted?.add(index);
+  const verdicts = checkWithinLimits({ machine, slice: without(undrawn), facts });
   // If the check stopped early, all events are marked as accounted for. Otherwise the unchecked ones would be reported
   // as events that no instance consumed.
   if (verdicts.some(stoppedEarly)) for (const { index } of slice.events) facts.accounted?.add(index);
   return verdicts;
 }
+
+/** An event stays in its slice only for the rules of the binding that it breaks. */
+const withoutArrows = (event: MatchedEvent): MatchedEvent[] =>
+  event.rules === undefined ? [] : [{ ...event, messages: [], wrongStatus: [], rules: { ...event.rules, denied: [] } }];
 
 /** The verdict for an instance that could not be checked. */
 export const uncheckedVerdict = ({ key, events }: Slice, reason: string): InstanceVerdict => ({

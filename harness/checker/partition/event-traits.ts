@@ -13,7 +13,7 @@ import {
   type Test,
 } from '../matching/matcher.ts';
 import { outcomeOf, spanOutcomeKeyOf } from '../matching/outcome.ts';
-import { placeholderValues } from '../matching/placeholder-values.ts';
+import { placeholderValues, withUncompared } from '../matching/placeholder-values.ts';
 import { allowsRetries, isRetryable, REQUEST_ATTRIBUTES } from '../matching/retries.ts';
 import { retryLoopsOf } from '../matching/retry-loops.ts';
 import { rulesOf } from '../matching/rules.ts';
@@ -113,7 +113,11 @@ export class TraitReader {
     for (const { message, isAsDrawn, sign, captures } of candidates)
       key += ` ${message.index}${isAsDrawn ? '+' : '-'}${sign ?? ''}${captures.size}`;
     for (const { message } of candidates)
-      for (const { placeholder, forms, isOneOfSeveral } of placeholderValues(contract, message.index, event)) {
+      for (const { placeholder, forms, isOneOfSeveral } of placeholderValues(
+        withUncompared(contract),
+        message.index,
+        event,
+      )) {
         key += ` ${message.index}{${placeholder}}${forms.length}${isOneOfSeveral ? '+' : ''}`;
         for (const value of forms) slots.push({ role: 'placeholder', name: '', attribute: null, value });
       }

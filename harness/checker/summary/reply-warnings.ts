@@ -1,6 +1,7 @@
 /** Warnings about replies with a missing or an error status. */
 import { GRPC_ERRORS, placeName, type Contract } from '../../contract/index.ts';
 import { unique } from '../automaton/step.ts';
+import { countWhile } from '../base/binary-search.ts';
 import { groupBy } from '../base/group-by.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
 import {
@@ -11,6 +12,7 @@ import {
   NO_CODE,
   NOT_SENT,
 } from '../matching/error-replies.ts';
+import type { Failure } from '../matching/handled-errors.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { httpStatusOf, isStatusChecked, readStatus } from '../matching/status.ts';
 import { arrowText } from './arrow-names.ts';
@@ -69,6 +71,15 @@ export function errorReplyNotes({ contract, failed }: Findings, isCounted: boole
     const why = reply === undefined ? 'the diagram has no reply for it' : `the diagram expects ${nameOf(reply)}`;
     return `${nameOf(drawn)} got an error reply ${count} (${statusesText(statuses)}); ${why}`;
   });
+}
+
+/** Whether `errorReplyNotes` or `proseReplyWarnings` already has a warning for this failure that `--sure` counts. */
+export function isCountedElsewhere({ contract, inside }: Findings, { index, sourced, messages }: Failure): boolean {
+  const own = inside[countWhile(inside, (one) => one.index < index)];
+  const replies = own?.index === index && sourced.event.kind === 'reply' ? own.messages : [];
+  if (replies.length > 0)
+    return isHiddenError(sourced.event) || replies.every((one) => presumedSuccessReplies(contract).has(one));
+  return !isMiss(contract, contract.messages[messages[0] ?? -1]?.drawn ?? -1, errorOf(sourced.event) ?? NO_CODE);
 }
 
 /** A 404 to a request that writes nothing, or gRPC's `NOT_FOUND`, is often the expected result. */

@@ -1,17 +1,8 @@
-import { foldName, printWords, type Contract, type ContractMessage } from '../../contract/index.ts';
+import type { Contract, ContractMessage } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
-import {
-  compileSelector,
-  contentOf,
-  matchesAny,
-  statusFits,
-  statusOf,
-  testOf,
-  valueOf,
-  type CompiledSelector,
-  type Values,
-} from '../matching/matcher.ts';
+import { compare, patternOf } from '../matching/compare.ts';
 import { frameDifference } from '../matching/frames.ts';
+import { contentOf, statusOf, testOf, valueOf, type Values } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
 
 /**
@@ -30,138 +21,57 @@ export interface Misdirected {
   readonly values: Values;
 }
 
-/** The participant selectors of each lifeline. */
-type Selectors = readonly (readonly CompiledSelector[])[];
-interface Candidate {
-  readonly message: ContractMessage;
-  readonly content: (event: TraceEvent) => Values | null;
-  /** Matches while ignoring `when`. Null if there is no `when`, or if nothing else identifies the message. */
-  readonly contentWithoutWhen: ((event: TraceEvent) => Values | null) | null;
-  readonly contentWithoutJoins: ((event: TraceEvent) => Values | null) | null;
-}
-
-const compiledParts = perContract((contract) => {
-  const selectors = contract.lifelines.map(({ traced }) => traced.map(compileSelector));
-  const only = testOf(contract.only);
-  const parameters = contract.parameters.flatMap(({ name, from }) =>
+const compiledParts = perContract((contract) => ({
+  only: testOf(contract.only),
+  parameters: contract.parameters.flatMap(({ name, from }) =>
     from === undefined ? [] : [{ name, read: valueOf(from) }],
-  );
+  ),
   // Messages with no label or condition are left out, because every event would nearly match them.
-  const candidates: Candidate[] = contract.messages
-    .filter(
-      ({ entry, match }) =>
-        entry === undefined && (match.template ?? match.words ?? match.label ?? match.when) !== undefined,
-    )
-    .map((message) => ({
-      message,
-      content: contentOf(message.match),
-      contentWithoutWhen: contentWithoutWhen(message),
-      contentWithoutJoins: contentWithoutJoins(message),
-    }));
-  return { selectors, only, parameters, candidates };
-});
+  candidates: contract.messages
+    .filter((message) => message.entry === undefined && (patternOf(message) ?? message.match.when) !== undefined)
+    .map((message) => ({ message, content: contentOf({ ...message.match, when: 'true' }) })),
+}));
 
 /** Finds the unmatched events that nearly match a message. */
 export function misdirectedEvents(contract: Contract, unmatched: readonly SourcedEvent[]): readonly Misdirected[] {
-  const { selectors, only, parameters, candidates } = compiledParts(contract);
+  const { only, parameters, candidates } = compiledParts(contract);
   return unmatched.flatMap((sourced): Misdirected[] => {
     const { event } = sourced;
     if (only !== null && !only(event)) return [];
-    const parameterValues = parameters.flatMap(({ name, read }) => {
+    const own = parameters.flatMap(({ name, read }) => {
       const value = read(event);
       return value === null ? [] : [[name, value] as const];
     });
-    return candidates.flatMap(
-      ({
-        message,
-        content,
-        contentWithoutWhen: matchWithoutWhen,
-        contentWithoutJoins: matchWithoutJoins,
-      }): Misdirected[] => {
-        const { when: unmet } = message.match;
-        const relaxed =
-          unmet === undefined || !matchesKindAndEnds(message, event, selectors) ? null : matchWithoutWhen?.(event);
-        if (relaxed != null && unmet !== undefined && content(event) === null) {
-          const repliedCalls = message.replyOf === undefined ? null : [message.replyOf];
-          return [
-            {
-              message: message.index,
-              calls: repliedCalls,
-              unmet,
-              sourced,
-              values: new Map([...relaxed, ...parameterValues]),
-            },
-          ];
-        }
-        if (
-          matchWithoutJoins?.(event) != null &&
-          matchesKindAndEnds(message, event, selectors) &&
-          content(event) === null
-        )
-          return [{ message: message.index, calls: null, lacksJoin: true, sourced, values: new Map(parameterValues) }];
-        const difference = message.match.frame && frameDifference(message.match.frame, event);
-        if (difference !== undefined && matchesKindAndEnds(message, event, selectors))
-          return [{ message: message.index, calls: null, difference, sourced, values: new Map(parameterValues) }];
-        const calls = callsWithWrongStatus(message, event, selectors);
-        if (calls !== null) return [{ message: message.index, calls, sourced, values: new Map(parameterValues) }];
-        if ((message.kind === 'reply') !== (event.kind === 'reply') || !isLostOrMisrouted(message, event, selectors))
-          return [];
-        const captured = content(event);
-        return captured === null
-          ? []
-          : [{ message: message.index, calls: null, sourced, values: new Map([...captured, ...parameterValues]) }];
-      },
-    );
+    return candidates.flatMap(({ message, content }) => {
+      const found = differenceOf(contract, message, event);
+      return found
+        ? { message: message.index, ...found, sourced, values: new Map([...(content(event) ?? []), ...own]) }
+        : [];
+    });
   });
 }
 
-/**
- * The message's content test without its `when` condition. Null if nothing else would identify the event: a reply is
- * identified by its call, and any other message needs a label.
- */
-function contentWithoutWhen({ match, replyOf }: ContractMessage): Candidate['contentWithoutWhen'] {
-  const { when, ...others } = match;
-  const isIdentifiable = replyOf !== undefined || (match.template ?? match.words ?? match.label) !== undefined;
-  return when === undefined || !isIdentifiable || match.via !== undefined ? null : contentOf(others);
-}
-
-function contentWithoutJoins({
-  match: { label, words, when, inside },
-}: ContractMessage): Candidate['contentWithoutJoins'] {
-  const text = words === undefined ? (label ?? '') : printWords(words);
-  const join = text.search(/\sJOIN\s/iu);
-  return join < 0 || when !== undefined ? null : contentOf({ label: text.slice(0, join), inside });
-}
-
-function matchesKindAndEnds(message: ContractMessage, event: TraceEvent, selectors: Selectors): boolean {
-  const kindMatches = (message.kind === 'reply') === (event.kind === 'reply') && event.kind !== 'lost';
-  return kindMatches && matchEnds(message, event, selectors).every((matches) => matches);
-}
-
-/** The calls that the event may reply to, if only its status differs from the solid arrow. Otherwise null. */
-function callsWithWrongStatus(
+function differenceOf(
+  contract: Contract,
   message: ContractMessage,
   event: TraceEvent,
-  selectors: Selectors,
-): readonly number[] | null {
-  const { calls, status } = message.match.orReply ?? {};
-  if (calls == null || status === undefined || event.kind !== 'reply') return null;
-  if (statusOf(event) === undefined || statusFits(message.match, event)) return null;
-  const [senderMatches, receiverMatches] = matchEnds(message, event, selectors);
-  return senderMatches && receiverMatches ? calls : null;
-}
-
-function isLostOrMisrouted(message: ContractMessage, event: TraceEvent, selectors: Selectors): boolean {
-  const [senderMatches, receiverMatches] = matchEnds(message, event, selectors);
-  return senderMatches && receiverMatches ? event.kind === 'lost' : senderMatches || receiverMatches;
-}
-
-function matchEnds(
-  { from, to }: ContractMessage,
-  event: TraceEvent,
-  selectors: Selectors,
-): readonly [boolean, boolean] {
-  const matches = (lifeline: number | null, name: string): boolean =>
-    lifeline === null || matchesAny(selectors[lifeline] ?? [], foldName(name), event);
-  return [matches(from, event.from), matches(to, event.to)];
+): Pick<Misdirected, 'calls' | 'unmet' | 'lacksJoin' | 'difference'> | undefined {
+  const { kind, replyOf, match } = message;
+  const parts = compare(contract, message, event);
+  const wrongEnds = parts.filter((part) => part === 'sender' || part === 'receiver').length;
+  if (event.kind === 'reply' && wrongEnds === 0 && match.orReply?.calls != null && match.status === undefined)
+    if (parts.includes('status') && statusOf(event) !== undefined) return { calls: match.orReply.calls };
+  if (wrongEnds > 1 || (kind === 'reply') !== (event.kind === 'reply')) return undefined;
+  const hasContent = !parts.includes('label') && !parts.includes('condition');
+  if (wrongEnds === 1 || event.kind === 'lost') return hasContent ? { calls: null } : undefined;
+  // Apart from its condition, a reply is identified by its call, and any other message by its label.
+  const isIdentified = !parts.includes('label') && (replyOf ?? patternOf(message)) !== undefined && !match.via;
+  if (match.when !== undefined && parts.includes('condition') && isIdentified)
+    return { calls: replyOf === undefined ? null : [replyOf], unmet: match.when };
+  const [statement, ...joins] = patternOf(message)?.split(/\sJOIN\s/iu, 2) ?? [];
+  if (parts.includes('label') && joins.length > 0 && match.when === undefined)
+    if (contentOf({ label: statement ?? '', inside: match.inside })(event) !== null)
+      return { calls: null, lacksJoin: true };
+  const difference = match.frame && frameDifference(match.frame, event);
+  return difference === undefined ? undefined : { calls: null, difference };
 }

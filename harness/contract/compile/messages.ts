@@ -233,7 +233,9 @@ function insideMessage(plan: ArrowPlan, address: string, sources: MessageSources
     findings.atValue(path, { code: 'BND125', message: `${quoted(address)} ${why}`, hint });
   }
   if (message === undefined || arrow === undefined) return { kind: 'free' };
-  return isServedBy(plan, plans[arrow], sources) ? { kind: 'caller', call: message } : { kind: 'message', message };
+  return isServedBy(plan, plans[arrow], sources)
+    ? { kind: 'caller', call: message, isBound: true }
+    : { kind: 'message', message };
 }
 
 /**

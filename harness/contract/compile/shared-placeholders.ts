@@ -42,7 +42,7 @@ interface Sources {
 }
 
 /** The placeholders whose values are compared, each with the arrows that share one value. */
-export function sharedPlaceholders(sources: Sources): Pick<Contract, 'placeholders'> {
+export function sharedPlaceholders(sources: Sources): Pick<Contract, 'placeholders' | 'uncompared'> {
   const { diagram, content, parameters, findings } = sources;
   const settings = new Map(
     Object.entries(content.parameters ?? {}).flatMap(([name, one]) =>
@@ -59,12 +59,12 @@ export function sharedPlaceholders(sources: Sources): Pick<Contract, 'placeholde
         hint: suggest(name, names, 'placeholders'),
       });
   const isRecorded = hasRecordedNames(diagram);
-  // Unless the binding sets `same`, skip generic names, names that `record` chose, and parameters with `from`. The
+  // Unless the binding sets `same`, skip generic names and parameters with `from`. The
   // value of those is in an attribute, and the label may identify the same object differently.
   const compared = names.filter((name) => {
-    const { example, from } = parameters.get(name) ?? {};
+    const from = parameters.get(name)?.from;
     const isGeneric = isGenericName(name) || (inFrames.includes(name) && GENERIC_IN_FRAME.test(name));
-    return settings.get(name) ?? (!(isRecorded && example !== undefined) && from === undefined && !isGeneric);
+    return settings.get(name) ?? (from === undefined && !isGeneric);
   });
   if (compared.length === 0) return {};
   const required = parameters.list.filter(({ name }) => settings.get(name) === true);
@@ -84,7 +84,13 @@ export function sharedPlaceholders(sources: Sources): Pick<Contract, 'placeholde
       });
     return groups.map((group) => ({ ...group, isRequired: true as const }));
   });
-  return placeholders.length === 0 ? {} : { placeholders };
+  const isChosenByRecord = ({ name }: SharedPlaceholder): boolean =>
+    isRecorded && !settings.has(name) && parameters.get(name)?.example !== undefined;
+  const [uncompared, kept] = [
+    placeholders.filter(isChosenByRecord),
+    placeholders.filter((one) => !isChosenByRecord(one)),
+  ];
+  return { ...(kept.length > 0 && { placeholders: kept }), ...(uncompared.length > 0 && { uncompared }) };
 }
 
 const namesInFrame = ({ match }: ContractMessage, parameters: Parameters): { name: string; field: string }[] =>

@@ -1,6 +1,6 @@
 /** Aligns the arrows of a diagram with the requests of one run, by a beam search from the first arrow to the last. */
 import { isFromBrowser, isPageRequest, isUnsuccessful } from '../../checker/index.ts';
-import type { Contract } from '../../contract/index.ts';
+import { isRetryLabel, suggestsError, type Contract } from '../../contract/index.ts';
 import { EXTERNAL_CALLER } from '../../trace/index.ts';
 import { isConditional, isInLoop, type Arrow, type Relation } from '../structure/arrows.ts';
 import type { CallNode } from '../structure/call-tree.ts';
@@ -53,7 +53,6 @@ const WEIGHTS = {
 } as const;
 
 const BEAM_WIDTH = 60;
-const FAILURE = /error|fail|pending|den[iy]|reject|invalid|unauthori|challenge|not found|\b[45]\d\d\b/iu;
 
 /**
  * The best alignment of the arrows with this run. `names` holds the traced names of lifelines that are already decided.
@@ -212,7 +211,8 @@ class Search {
       if (contradicts && !isRespelled(arrow, node)) return -Infinity;
       if (isOwnStep && !sharesWord && !isExact) return -Infinity;
       const next = this.#drawn.arrows[this.#drawn.arrows.indexOf(arrow) + 1]?.drawn.text ?? '';
-      const isUnexpected = reply !== undefined && isUnsuccessful(reply) && !isInLoop(arrow) && !FAILURE.test(next);
+      const isUnexpected =
+        reply !== undefined && isUnsuccessful(reply) && !isInLoop(arrow) && !suggestsError(next) && !isRetryLabel(next);
       return (
         (kind === 'page' ? WEIGHTS.page : WEIGHTS.message) +
         WEIGHTS.exactLabel * Number(isExact) +

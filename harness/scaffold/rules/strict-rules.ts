@@ -1,6 +1,12 @@
 /** Adds the rules that a sample supports to an inferred binding. Each must also hold for correct runs that the sample lacks. */
 import { check, isUnsuccessful } from '../../checker/index.ts';
-import { readLoopLabel, type Contract, type ContractMessage } from '../../contract/index.ts';
+import {
+  isRetryLabel,
+  suggestsError,
+  readLoopLabel,
+  type Contract,
+  type ContractMessage,
+} from '../../contract/index.ts';
 import type { Diagram } from '../../diagram/index.ts';
 import type { FragmentCoverage, SpecVerdict } from '../../verdict/index.ts';
 import { isTechnical } from '../contradictions.ts';
@@ -153,15 +159,16 @@ function withClosedWrites(lines: readonly string[], { contract, verdict }: Obser
   ];
 }
 
-const AFTER_ERROR =
-  /\b(?:err|fail|re-?tr|attempt|tries|again|until|poll|time(?:d )?-?out|fall ?back|not?\b|miss|declin|den[iy]|reject|refus|invalid|expired|un[a-z]+(?:ed|able)\b|down\b|[45](?:\d\d|xx)\b)/iu;
+/** Whether a label suggests an error, a retry, or something that is absent or replaced. */
+const mayFollowError = (text: string): boolean =>
+  suggestsError(text) || isRetryLabel(text) || /\b(?:fall ?back|not?\b|miss|un[a-z]+(?:ed|able)\b)/iu.test(text);
 
 /**
  * The line number of a branch or a repetition that the sample lacks, but that a correct run may take after an error.
  */
 function unseenErrorPath({ coverage }: SpecVerdict): number | undefined {
   return coverage.fragments.flatMap(({ kind, text, line, choices }) => {
-    if (kind === 'par' || ((kind === 'opt' || kind === 'loop') && !AFTER_ERROR.test(text))) return [];
+    if (kind === 'par' || ((kind === 'opt' || kind === 'loop') && !mayFollowError(text))) return [];
     const unseen = choices.filter(
       (choice) => choice.instances === 0 && choice.kind === (kind === 'loop' ? 'many' : 'operand'),
     );

@@ -30,7 +30,7 @@ export interface Arrow {
   readonly status: StatusRule | undefined;
   /** The HTTP request that its label names. */
   readonly template: UrlTemplate | undefined;
-  /** Whether `check` accepts the event's label for this arrow without a binding. */
+  /** Whether the label names the event's operation without prose, so that the arrow needs no entry. */
   readonly matchesAsDrawn: (event: TraceEvent) => boolean;
 }
 
@@ -45,7 +45,7 @@ export function arrowsOf(diagram: Diagram, contract: Contract): readonly Arrow[]
     const label = {
       status: readStatusRule(text),
       template: match?.template,
-      matchesAsDrawn: match === undefined ? () => false : labelTestOf(match),
+      matchesAsDrawn: match === undefined ? () => false : labelTestOf(match, { rejectsProse: true }),
     };
     const isOneWay = head === 'open' || head === 'cross';
     return [{ drawn, from, to, scopes: scopes.get(index) ?? [], isOneWay, ...label }];

@@ -1,4 +1,5 @@
 import { foldLabel, type UrlTemplate } from '../../contract/index.ts';
+import { effectOf, effectOfVerb, type Effect } from '../../conventions/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { namesOtherOperation } from '../contradictions.ts';
 import { likenessOfWords, wordsOf } from '../words.ts';
@@ -73,10 +74,10 @@ export function sharedWords(drawnLabel: string, tracedLabel: string): readonly s
  */
 function hasOppositeAccess(label: string, node: CallNode): boolean {
   if (node.shape.method !== null || /^\W*(?:check|verif|count)/iu.test(label)) return false;
-  const access = accessOfLabel(label);
+  const [drawn, traced] = [accessOfLabel(label), accessOfNode(node)];
   // A `SELECT` without a table calls a function, which may write.
-  if (access === 'write') return READ_OPERATION.test(node.text) && node.text !== 'SELECT';
-  return access === 'read' && /^(?:INSERT|UPDATE|DELETE|DEL|SET)\b/u.test(node.text);
+  const isStoreCommand = /^(?:[A-Z]{3,}|find|findOne|aggregate)\b/u.test(node.text) && node.text !== 'SELECT';
+  return isStoreCommand && drawn !== undefined && traced !== undefined && drawn !== traced;
 }
 
 /** Whether the label only begins or ends a database transaction. */
@@ -87,19 +88,12 @@ export const isTransactionControl = (label: string): boolean =>
 
 type Access = 'read' | 'write' | undefined;
 
-const READ_VERB =
-  /^\W*(?:read|get|list|fetch|find|select|query|look|search|load|retrieve|check|verify|count)(?:s|es|up)?(?![a-z])/u;
-const WRITE_VERB =
-  /^\W*(?:write|save|store|persist|create|insert|add|update|upsert|set|mark|flag|record|delete|remove|invalidate|evict|increment|decrement)s?(?![a-z])/u;
-const READ_OPERATION = /^(?:SELECT|GET|HEAD|MGET|HGET(?:ALL)?|HMGET|EXISTS|SMEMBERS|LRANGE|find(?:One)?|aggregate)\b/u;
-const WRITE_OPERATION =
-  /^(?:INSERT|UPDATE|DELETE|MERGE|PUT|PATCH|SET(?:EX|NX)?|HSET|DEL|UNLINK|INCR(?:BY)?|DECR(?:BY)?|insert|update|delete)\b/u;
+const accessOf = (effect: Effect): Access => (effect === 'unknown' ? undefined : effect);
 
 /** Classifies a label as a read or a write by its first word. `Find or create the user` may be either. */
 export function accessOfLabel(label: string): Access {
-  const text = label.replace(/\p{Lu}/u, (first, at: number) => (at === 0 ? first.toLowerCase() : first));
-  if (/\b(?:and|or)\b|[a-z](?:And|Or)[A-Z]|[&+/]/u.test(text)) return undefined;
-  return READ_VERB.test(text) ? 'read' : WRITE_VERB.test(text) ? 'write' : undefined;
+  if (/\b(?:and|or)\b|[a-z](?:And|Or)[A-Z]|[&+/]/u.test(label)) return undefined;
+  return accessOf(effectOfVerb(/\p{L}+/u.exec(label)?.[0] ?? ''));
 }
 
 /**
@@ -107,9 +101,11 @@ export function accessOfLabel(label: string): Access {
  * either.
  */
 export function accessOfNode({ text, shape }: CallNode): Access {
-  if (READ_OPERATION.test(text)) return 'read';
-  if (WRITE_OPERATION.test(text)) return 'write';
-  return shape.method === null ? accessOfLabel(text.slice(text.lastIndexOf('/') + 1)) : undefined;
+  if (shape.method === 'POST') return undefined;
+  return (
+    accessOf(effectOf({ seq: 0, from: '', to: '', kind: 'call', label: text })) ??
+    (shape.method === null ? accessOfLabel(text.slice(text.lastIndexOf('/') + 1)) : undefined)
+  );
 }
 
 /** Whether two words share a long prefix, like `reserv` and `reservation`, or `decrement` and `decrby`. */

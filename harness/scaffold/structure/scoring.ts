@@ -1,3 +1,4 @@
+import { suggestsError } from '../../contract/index.ts';
 import { isInLoop, type Arrow, type Relation } from './arrows.ts';
 import { asParent, type CallNode } from './call-tree.ts';
 import { isFrontTier } from './name-similarity.ts';
@@ -92,15 +93,13 @@ const isActorEntry = (problem: MappingProblem, arrow: Arrow, { parent, kind }: C
   kind === 'call' &&
   !isFrontTier(problem.labelOf(arrow.to));
 
-const FAILURE = /\b(?:fail|error|declin|den[iy]|reject|invalid|refus|unauthori|forbid|insufficient|out of|not found)/iu;
-
 /** From -1 to 1: a branch named after a failure should map to events of requests that failed, and others should not. */
 function outcomeAgreement({ tree }: MappingProblem, { scopes }: Arrow, { events }: CallNode): number {
   if (!scopes.some(({ kind }) => kind === 'alt' || kind === 'break')) return 0;
   const failed = events.filter((event) =>
     isErrorStatus(tree.events[tree.replies.get(tree.roots[event] ?? -1) ?? -1]?.status ?? 0),
   );
-  return ((scopes.some(({ guard }) => FAILURE.test(guard)) ? 1 : -1) * failed.length) / events.length;
+  return ((scopes.some(({ guard }) => suggestsError(guard)) ? 1 : -1) * failed.length) / events.length;
 }
 
 /** Scores nodes by their position in the call tree. `handled` is the open call or latest message to the sender. */

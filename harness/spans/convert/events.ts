@@ -2,7 +2,7 @@
 import { messaging, other, type Convention } from '../../conventions/index.ts';
 import { EXTERNAL_CALLER, type SpanEvent, type SpanEnd, type SpanFacts } from '../../trace/index.ts';
 import { LATE_END_MS } from '../operations/late-ends.ts';
-import type { SpanNode } from '../operations/span-tree.ts';
+import { isMessageEnd, isWithin, type SpanNode } from '../operations/span-tree.ts';
 import type { Span, SpanAttributes } from '../span.ts';
 import { hostOf, type Clocks } from './clocks.ts';
 import { cancellationOf, codeSiteOf, firstCodeSiteOf } from './code-sites.ts';
@@ -74,6 +74,7 @@ function eventOf(node: SpanNode, { traceId, parent, gap, within }: Context, mess
       hasTwin,
       batch,
       within,
+      outer: kind === 'self' ? enclosingStep(node, traceId) : (node.senders[0] ?? node).attemptOf,
       code:
         codeSiteOf(kind === 'call' ? node.senders[0]?.span : undefined) ??
         codeSiteOf(span) ??
@@ -83,6 +84,13 @@ function eventOf(node: SpanNode, { traceId, parent, gap, within }: Context, mess
   };
   if (parent?.event.id !== undefined) event.parent = parent.event.id;
   return { event, source: span.source, line: span.line };
+}
+
+/** The ID of the self-message whose span is around this one, with no message between them. */
+function enclosingStep({ parent, span }: SpanNode, traceId: string): string | undefined {
+  let outer = parent;
+  while (outer !== undefined && outer.role !== 'internal' && !isMessageEnd(outer)) outer = outer.parent;
+  return outer?.role === 'internal' && isWithin(span, outer.span) ? `${traceId}-${outer.span.spanId}` : undefined;
 }
 
 /** The call and reply of a client span whose server recorded no span. */

@@ -20,6 +20,7 @@ import {
   type DecodedSpans,
   type JsonObject,
 } from './fields.ts';
+import { isStatementKey, statementSpans, type StatementEvent } from './statement-events.ts';
 
 export function isJaegerJson(document: unknown): boolean {
   const [first] = tracesOf(document);
@@ -35,7 +36,10 @@ export function decodeJaegerJson(document: unknown, origin: SpanOrigin): Decoded
     );
     for (const span of objectsOf(trace['spans'], 'spans')) {
       const resource = processes.get(textOf(span['processID'])) ?? resourceOf(span['process']);
-      addSpan(decoded, spanOf(span, resource, origin));
+      const read = spanOf(span, resource, origin);
+      addSpan(decoded, read);
+      if (typeof read !== 'string')
+        for (const one of statementSpans(read, statementsOf(span['logs']))) addSpan(decoded, one);
     }
   }
   const [error] = objectsOf(objectOf(document)['errors'], 'errors');
@@ -89,6 +93,11 @@ const exceptionOf = (logs: unknown): JsonObject | undefined =>
   listOf(logs)
     .map(({ fields }) => tagsOf(listOf(fields)))
     .findLast((log) => log['event'] === 'exception' || log['event'] === 'error' || 'exception.type' in log);
+
+const statementsOf = (logs: unknown): StatementEvent[] =>
+  listOf(logs)
+    .map(({ timestamp, fields }) => ({ timeMs: Number(timestamp) / 1000, attributes: tagsOf(listOf(fields)) }))
+    .filter(({ attributes }) => Object.keys(attributes).some(isStatementKey));
 
 function linkOf({ traceID, spanID }: JsonObject): SpanLink | undefined {
   const traceId = lenientIdOf(traceID, TRACE_ID_DIGITS);

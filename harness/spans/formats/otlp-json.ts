@@ -6,6 +6,7 @@ import { memoizeShared, sharedLike } from '../../conventions/index.ts';
 import type { Attribute } from '../../trace/index.ts';
 import { readCallsFacts } from './calls-facts.ts';
 import { withException } from './exceptions.ts';
+import { isStatementKey, statementSpans, type StatementEvent } from './statement-events.ts';
 import { sharedResource } from './shared-resource.ts';
 import type { Span, SpanAttributes, SpanKind, SpanLink, SpanOrigin, SpanStatus } from '../span.ts';
 import {
@@ -66,6 +67,7 @@ export function decodeOtlpJson(document: unknown, { source, line }: SpanOrigin):
         }
         const span = spanOf(head, context);
         decoded.spans.push(span);
+        for (const statement of statementSpans(span, statementsOf(head.rest['events']))) decoded.spans.push(statement);
         hasDroppedLinks ||= span.kind === 'consumer' && Number(head.rest['droppedLinksCount']) > 0;
       }
     }
@@ -179,7 +181,19 @@ const detailsOf = memoizeShared((span: JsonObject): Pick<Span, 'status' | 'attri
   return { status, attributes: sharedLike(span, attributes), links: linksOf(span['links']) };
 });
 
-/** The text fields of the last exception event. Events decide no verdict, so malformed ones are skipped. */
+const NO_STATEMENTS: readonly StatementEvent[] = [];
+
+function statementsOf(events: unknown): readonly StatementEvent[] {
+  if (!Array.isArray(events) || events.length === 0) return NO_STATEMENTS;
+  return listOf(events)
+    .filter(({ attributes }) => listOf(attributes).some(({ key }) => isStatementKey(key)))
+    .map((event) => ({
+      timeMs: millisecondsOf(event['timeUnixNano'] ?? event['time_unix_nano']),
+      attributes: attributesOf(listOf(event['attributes'])),
+    }));
+}
+
+/** The text fields of the last exception event. Malformed events are skipped. */
 function exceptionOf(events: unknown): JsonObject {
   const event = listOf(events).findLast(({ name }) => name === 'exception');
   return Object.fromEntries(

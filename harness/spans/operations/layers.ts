@@ -1,5 +1,6 @@
 /** Merges the spans that several instrumentation layers record for one operation. */
 import { http, other } from '../../conventions/index.ts';
+import { STATEMENT_EVENT } from '../span.ts';
 import { isConnectionSetUp } from './roles.ts';
 import { isMessageEnd, isWithin, type SpanNode, type SpanTree } from './span-tree.ts';
 
@@ -73,8 +74,11 @@ function unwrap(node: SpanNode): void {
   if (!calls.some(isWrapped)) return;
   node.role = 'ignored';
   // The wrapper describes its only call, or the last of several attempts.
-  if (calls.length === 1 || calls.every((call) => call.convention === http))
-    calls[0]?.layers.push(...node.layers, node);
+  const [last] = calls;
+  if (last === undefined || (calls.length > 1 && calls.some((call) => call.convention !== http))) return;
+  last.layers.push(...node.layers, node);
+  if (span.status === 'error') last.span = { ...last.span, status: 'error' };
+  if (calls.length > 1) for (const call of calls) call.attemptOf = span.spanId;
 }
 
 /** Merges a client span into an enclosing sibling from another library, as with SQLAlchemy and its driver. */
@@ -104,6 +108,17 @@ export function mergeSiblingLayers({ nodes }: SpanTree): void {
     outer.receivers.push(...node.receivers);
     for (const receiver of node.receivers) receiver.senders = [outer];
   }
+}
+
+/** Ignores a statement from a span event if a span of that process records the same one. */
+export function mergeStatementEvents({ nodes }: SpanTree): void {
+  if (!nodes.some(({ span }) => span.scope === STATEMENT_EVENT)) return;
+  const keyOf = ({ span, convention }: SpanNode): string =>
+    `${span.resource.process} ${convention.labels(span.attributes, span.name)[0] ?? ''}`;
+  const recorded = new Set(
+    nodes.filter(({ role, span }) => role === 'client' && span.scope !== STATEMENT_EVENT).map(keyOf),
+  );
+  for (const node of nodes) if (node.span.scope === STATEMENT_EVENT && recorded.has(keyOf(node))) node.role = 'ignored';
 }
 
 /** Marks a query that directly follows its own preparation. */

@@ -3,7 +3,13 @@ import type { Span } from '../span.ts';
 import { splitBatches } from './batches.ts';
 import { markHousekeeping } from './housekeeping.ts';
 import { correctLateEnds } from './late-ends.ts';
-import { markPreparedQueries, mergeComponents, mergeNestedLayers, mergeSiblingLayers } from './layers.ts';
+import {
+  markPreparedQueries,
+  mergeComponents,
+  mergeNestedLayers,
+  mergeSiblingLayers,
+  mergeStatementEvents,
+} from './layers.ts';
 import { connectConsumers } from './messaging.ts';
 import { separateAttempts } from './receivers.ts';
 import { inferCalls } from './service-links.ts';
@@ -11,6 +17,7 @@ import { buildTree, type SpanNode, type SpanTree } from './span-tree.ts';
 import { joinTracedExchanges } from './traced-exchanges.ts';
 
 const PASSES: readonly ((tree: SpanTree) => void)[] = [
+  mergeStatementEvents,
   inferCalls,
   mergeNestedLayers,
   mergeSiblingLayers,

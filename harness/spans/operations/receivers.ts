@@ -16,7 +16,9 @@ export function separateAttempts({ nodes }: SpanTree): void {
     client.receivers = attempts;
     if (attempts.length < 2 || !attempts.slice(0, -1).every(isRedirectOrRefusal)) continue;
     for (const [index, receiver] of attempts.entries())
-      receiver.senders = [{ ...client, span: attemptOf(client.span, index, attempts.length) }];
+      receiver.senders = [
+        { ...client, attemptOf: client.span.spanId, span: attemptOf(client.span, index, attempts.length) },
+      ];
   }
 }
 

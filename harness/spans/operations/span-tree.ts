@@ -33,6 +33,8 @@ export interface SpanNode {
   componentNames: readonly string[] | undefined;
   /** The ID of the span that this operation was split from. */
   batch: string | undefined;
+  /** The ID of a client span that covers this one and other attempts of its call. */
+  attemptOf: string | undefined;
   isHousekeeping: boolean;
   /** An ignored sibling recorded the same operation. */
   hasTwin: true | undefined;
@@ -68,7 +70,35 @@ export function buildTree(spans: readonly Span[]): SpanTree {
       node.parent?.children.push(node);
       all.push(node);
     }
+  for (const node of all) if (node.role === 'client' && node.children.length > 1) nestUnderServers(node);
   return { nodes: parentsFirst(all), find };
+}
+
+/**
+ * Some libraries give the caller's span as the parent of all that they record. This moves a span under the server span
+ * of its process: a second server span that ran during it, and the work that a span without a protocol started.
+ */
+function nestUnderServers(client: SpanNode): void {
+  const servers = client.children
+    .filter(({ role }) => role === 'server')
+    .sort(
+      ({ span: one }, { span: another }) =>
+        one.startMs - another.startMs || another.endMs - one.endMs || compareSpans(one, another),
+    );
+  const isHost = (server: SpanNode, { role, span, convention }: SpanNode): boolean =>
+    role === 'server'
+      ? isWithin(span, server.span) && (convention === server.convention || convention === other)
+      : server.convention === other &&
+        span.resource.process === server.span.resource.process &&
+        !isSameService(server, client) &&
+        span.startMs >= server.span.startMs;
+  client.children = client.children.filter((child) => {
+    const earlier = child.role === 'server' ? servers.slice(0, servers.indexOf(child)) : servers;
+    const host = earlier.findLast((server) => isHost(server, child));
+    host?.children.push(child);
+    child.parent = host ?? client;
+    return host === undefined;
+  });
 }
 
 /** Whether a server span starts a new trace, but links to the one that it came from. */
@@ -115,6 +145,7 @@ export function nodeOf(recorded: Span): SpanNode {
     layers: [],
     componentNames,
     batch: undefined,
+    attemptOf: undefined,
     isHousekeeping: false,
     hasTwin: undefined,
     isOrphan: false,

@@ -1,12 +1,20 @@
 /** Lists the mutants of a correct recording, and decides for each whether the diagram rules it out. */
 import { arrowsOfEvents, check } from '../../checker/index.ts';
-import { messagesIn, nodesOf, type Contract, type ContractMessage, type StatusRule } from '../../contract/index.ts';
+import {
+  messagesIn,
+  nodesOf,
+  printTemplate,
+  printWords,
+  type Contract,
+  type ContractMessage,
+  type StatusRule,
+} from '../../contract/index.ts';
 import { traceOfSpans, type Span } from '../../spans/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { hasPath, type Token } from './diagram-paths.ts';
-import { changeId, drop, fail, repeat, subtreeOf, swap, type Layers } from './span-edits.ts';
+import { changeId, changeTarget, drop, fail, repeat, subtreeOf, swap, type Layers } from './span-edits.ts';
 
-export const MUTATIONS = ['drop', 'repeat', 'fail', 'change-id', 'move'] as const;
+export const MUTATIONS = ['drop', 'repeat', 'fail', 'change-id', 'change-target', 'move'] as const;
 
 export interface Mutant {
   readonly kind: (typeof MUTATIONS)[number];
@@ -150,6 +158,7 @@ export function mutantsOf(run: Run): readonly Mutant[] {
     if (operations.find((one) => one.span === span) !== operation) return [];
     const failed = operations.map((one) => (one === operation ? asFailed(contract, one) : one));
     const [id, next] = [namedIdOf(run, operation), nextAfter(run, operation)];
+    const target = targetOf(contract, operation);
     return [
       // Without its entry request, there is no run to check.
       ...(subtree.has(operations[0]?.span ?? span)
@@ -180,6 +189,20 @@ export function mutantsOf(run: Run): readonly Mutant[] {
               () => changeId(spans, operation, id.value),
             ),
           ]),
+      // Without its entry request, a run is another flow.
+      ...(target === undefined || subtree.has(operations[0]?.span ?? span)
+        ? []
+        : [
+            mutant(
+              'change-target',
+              () =>
+                !isAllowed(
+                  run,
+                  operations.filter((one) => one !== operation),
+                ),
+              () => changeTarget(spans, operation, target),
+            ),
+          ]),
       ...(next === undefined
         ? []
         : [
@@ -194,6 +217,22 @@ export function mutantsOf(run: Run): readonly Mutant[] {
           ]),
     ];
   });
+}
+
+/** A word of the operation's table, key, path or topic that each of its arrows draws or is bound to. */
+function targetOf({ messages }: Contract, { label, arrows, inner }: Operation): string | undefined {
+  const kinds = Object.keys(inner.attributes).join();
+  if (!/\b(?:db|messaging|http|url)\./u.test(kinds) || /\b(?:rpc|gen_ai|mcp|graphql|faas)\./u.test(kinds))
+    return undefined;
+  const patterns = messages
+    .filter(({ drawn }) => arrows.includes(drawn))
+    .map(({ match: { template, words, label: text } }) =>
+      (template ? printTemplate(template) : words ? printWords(words) : (text ?? '')).replace(/\{.*?\}/gu, ''),
+    );
+  const words = label.replace(/^[A-Za-z]+ /u, '').match(/[A-Za-z_]{3,}/gu) ?? [];
+  return words.findLast(
+    (word) => word !== word.toUpperCase() && patterns.every((text) => text.split(/\W+/u).includes(word)),
+  );
 }
 
 const areTied = ({ startMs }: Span, next: Span): boolean =>

@@ -114,3 +114,21 @@ export function changeId(spans: readonly Span[], operation: Layers, id: string):
     return { ...span, name: changed(span.name), attributes: Object.fromEntries(attributes) };
   });
 }
+
+/** Gives the operation another table, key, path or topic, by replacing one word of it. */
+export function changeTarget(spans: readonly Span[], operation: Layers, word: string): readonly Span[] {
+  const layers = layersOf(spans, operation);
+  // A consumer has the topic of its producer.
+  const messages = operation.inner.kind === 'consumer' ? spans.filter(({ kind }) => kind === 'producer') : [];
+  const changed = (text: string): string =>
+    text.replace(new RegExp(`(?<![A-Za-z_])${word}(?![A-Za-z_])`, 'gu'), 'elsewhere');
+  return spans.map((span) => {
+    if (!layers.has(span) && !messages.some((one) => one === span && subtreeOf(spans, one).has(operation.inner)))
+      return span;
+    const attributes = Object.entries(span.attributes).map(
+      ([key, value]) =>
+        [key, typeof value === 'string' && !/system|address|peer|host/u.test(key) ? changed(value) : value] as const,
+    );
+    return { ...span, name: changed(span.name), attributes: Object.fromEntries(attributes) };
+  });
+}

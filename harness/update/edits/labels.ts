@@ -1,4 +1,5 @@
 /** Edits that change what one arrow says: its status, its operation or its participants. */
+import { wordsInCommon } from '../../checker/index.ts';
 import { foldName, printStatusRule, readStatusRule, REASON_PHRASES } from '../../contract/index.ts';
 import type { QuotedEvent } from '../../verdict/index.ts';
 import type { Step } from '../deviation.ts';
@@ -107,8 +108,6 @@ export const changeStatus = statusEdits('replace');
 /** Allows another status. */
 export const allowStatus = statusEdits('add');
 
-const wordsOf = (label: string): string[] => label.toLowerCase().match(/\p{L}{2,}/gu) ?? [];
-
 /** Gives a missing arrow the label of a similar unmatched message. A prose label stays, and its binding entry changes. */
 export const changeOperation: Proposer = (context) =>
   context.missing.flatMap((arrow) => {
@@ -117,7 +116,7 @@ export const changeOperation: Proposer = (context) =>
     const message = draft.contract.messages.find(({ drawn }) => drawn === arrow);
     const old = match ?? draft.contract.drawn[arrow]?.text ?? '';
     if (message === undefined || message.kind === 'reply' || verdict.arrows[arrow]?.events !== 0) return [];
-    const likeness = (label: string): number => wordsOf(label).filter((word) => wordsOf(old).includes(word)).length;
+    const likeness = (label: string): number => wordsInCommon(old, label);
     const isEnd = (lifeline: number | null, name: string): boolean => isSameProcess(context, lifeline, name);
     const labels = undrawn
       .filter(({ from, to, label }) => isEnd(message.from, from) && isEnd(message.to, to) && likeness(label) > 0)
@@ -168,7 +167,7 @@ export const changeParticipant: Proposer = (context) =>
     const { draft, verdict, trace } = context;
     const { from = null, to = null, text = '' } = draft.diagram.messages[arrow] ?? {};
     if (verdict.arrows[arrow]?.events !== 0 || callOf(context, arrow) !== undefined) return [];
-    const words = wordsOf(fieldsOf(draft, arrow).match ?? text);
+    const pattern = fieldsOf(draft, arrow).match ?? text;
     const idOf = (name: string, drawn: string | null): string => {
       const known = draft.contract.lifelines.filter(({ traced }) =>
         traced.some((one) => foldName(one.name) === foldName(name)),
@@ -176,7 +175,7 @@ export const changeParticipant: Proposer = (context) =>
       return (known.find(({ id }) => id === drawn) ?? known[0])?.id ?? name.replace(/[^\p{L}\p{N}]+/gu, '_');
     };
     const similar = trace.events.filter(
-      ({ event }) => event.kind !== 'reply' && wordsOf(event.label).some((word) => words.includes(word)),
+      ({ event }) => event.kind !== 'reply' && wordsInCommon(pattern, event.label) > 0,
     );
     const distinct = new Map(similar.map(({ event }) => [`${event.from}\n${event.to}`, event]));
     return [...distinct.values()]

@@ -12,8 +12,15 @@ import { expandComponents } from './components.ts';
 import type { Drawing, FittedEvent, FittingPass } from './drawing.ts';
 import { nameHosts } from './hosts.ts';
 import { collapseProxies } from './proxies.ts';
+import { separateTestClients } from './test-clients.ts';
 
-const PASSES: readonly FittingPass[] = [nameHosts, expandComponents, collapseProxies, collapseBrokers];
+const PASSES: readonly FittingPass[] = [
+  nameHosts,
+  separateTestClients,
+  expandComponents,
+  collapseProxies,
+  collapseBrokers,
+];
 
 /** Applies every pass to the events of complete traces. Events that were not made from spans are returned as they are. */
 export function fitEvents(drawing: Drawing, events: readonly SourcedEvent[]): readonly FittedEvent[] {

@@ -27,6 +27,7 @@ const factsOf = (span: SpanFacts): Record<Exclude<keyof SpanFacts, CoveredElsewh
   isTargetHidden: span.isTargetHidden,
   hasBorrowedTimes: span.hasBorrowedTimes,
   batch: span.batch !== undefined,
+  outer: span.outer !== undefined,
   within: span.within !== undefined,
   failures: span.failures?.length,
   component: span.component && [span.component.names, span.component.failed],
@@ -47,6 +48,7 @@ const hasSameFacts = (one: SpanFacts, other: SpanFacts): boolean =>
   one.isTargetHidden === other.isTargetHidden &&
   one.hasBorrowedTimes === other.hasBorrowedTimes &&
   (one.batch === undefined) === (other.batch === undefined) &&
+  (one.outer === undefined) === (other.outer === undefined) &&
   (one.within === undefined) === (other.within === undefined) &&
   one.failures?.length === other.failures?.length &&
   one.component?.failed === other.component?.failed &&

@@ -68,7 +68,7 @@ export class TraceShapes {
     for (const position of positions) {
       const event = events[position]?.event;
       if (event?.span === undefined) return undefined;
-      const { sender, receiver, within, batch } = event.span;
+      const { sender, receiver, within, batch, outer } = event.span;
       const cause = causes[position] ?? -1;
       const outline = this.#outlines.numberOf(event, event.span);
       const { id, values, query } = this.#contents.of(event, outline, events[cause]?.event);
@@ -80,6 +80,8 @@ export class TraceShapes {
       this.#push(numberIn(this.#names, receiver.clock));
       if (query !== undefined) this.#push(numberIn(this.#names, query));
       if (batch !== undefined) this.#push(numberIn(this.#names, batch));
+      if (outer !== undefined) this.#push(numberIn(this.#names, outer));
+      if (event.kind === 'self') this.#push(numberIn(this.#names, event.id ?? ''));
       if (within !== undefined) this.#push(ranks[events.findIndex((one) => one.event.id === within)] ?? -1);
     }
     const id = this.#firstId + this.#shapes.find(this.#items, this.#length);

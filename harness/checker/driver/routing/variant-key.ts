@@ -2,7 +2,7 @@
 import type { Contract } from '../../../contract/index.ts';
 import type { Draft } from '../../adaptation/batch.ts';
 import { blockingCalls, isSentBeforeReceipt } from '../../adaptation/unawaited.ts';
-import { placeholderValues } from '../../matching/placeholder-values.ts';
+import { placeholderValues, withUncompared } from '../../matching/placeholder-values.ts';
 import { numberIn } from './trace-shapes.ts';
 
 /**
@@ -15,7 +15,8 @@ export function variantKeyOf(contract: Contract, scoped: readonly Draft[], order
   for (const { event } of scoped)
     numbers.push(event.seq - firstSeq, event.receivedSeq === undefined ? -1 : event.receivedSeq - firstSeq);
   if (ordered[0]?.event.domain !== undefined) describeClocks(scoped, numbers);
-  if (contract.placeholders !== undefined) describeValues(contract, scoped, numbers);
+  if ((contract.placeholders ?? contract.uncompared) !== undefined)
+    describeValues(withUncompared(contract), scoped, numbers);
   if (blockingCalls(contract).size > 0) describeOpenCalls(contract, scoped, numbers);
   return numbers.join();
 }

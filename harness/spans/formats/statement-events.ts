@@ -1,0 +1,36 @@
+/** Turns the statements that a driver records as span events into spans of their own. */
+import { STATEMENT_EVENT, type Span, type SpanAttributes } from '../span.ts';
+
+/** Whether an attribute holds the text of a statement. */
+export const isStatementKey = (key: unknown): boolean => key === 'db.query.text' || key === 'db.statement';
+
+/** A span event with a statement. */
+export interface StatementEvent {
+  readonly timeMs: number;
+  readonly attributes: SpanAttributes;
+}
+
+/** An odd constant that spreads the positions of events over all 64 bits of an ID. */
+const ID_STEP = 0x9e3779b97f4a7c15n;
+
+/** A child span without duration for each event. A span that is itself a query gets none. */
+export function statementSpans(parent: Span, events: readonly StatementEvent[]): Span[] {
+  if (events.length === 0 || Object.keys(parent.attributes).some(isStatementKey)) return [];
+  return events
+    .filter(({ timeMs }) => timeMs > 0)
+    .map(({ timeMs, attributes }, at) => ({
+      ...parent,
+      spanId: BigInt.asUintN(64, BigInt(`0x${parent.spanId}`) + BigInt(at + 1) * ID_STEP)
+        .toString(16)
+        .padStart(16, '0'),
+      parentSpanId: parent.spanId,
+      name: 'query',
+      kind: 'client',
+      startMs: timeMs,
+      endMs: timeMs,
+      status: 'unset',
+      attributes,
+      links: [],
+      scope: STATEMENT_EVENT,
+    }));
+}
