@@ -53,6 +53,28 @@ def test_every_kind_of_mock_is_seen_at_its_call_site(project):
     assert "file" not in recording["a"]
 
 
+def test_a_mock_knows_the_class_that_it_stands_for(project):
+    project.write(
+        store="class Gateway:\n    def charge(self): pass\n    def refund(self): pass",
+        app="""
+        import store
+        class Shop:
+            def __init__(self): self.a = store.Gateway()
+            def buy(self): self.a.charge()
+            def undo(self): self.a.refund()
+        """,
+        test_app="""
+        from unittest.mock import patch
+        import app
+        with patch("store.Gateway.charge"): app.Shop().buy()
+        with patch("store.Gateway"): app.Shop().undo()
+        """,
+    )
+    recording = project.record()
+    assert recording.tree == "Shop buy(charge~) Shop(Gateway~) undo(refund~)"
+    assert recording["charge"]["owners"] == recording["refund"]["owners"] == ["Gateway"]
+
+
 def test_spies_and_decorated_functions_are_one_real_call(project):
     project.write(
         store="""

@@ -72,3 +72,19 @@ def test_django_runner_and_test_clients(project):
         ("Rooms.test_a", False),
         ("Rooms.test_b", False),
     ]
+
+
+def test_a_middleware_passes_on_what_its_test_expects(project):
+    project.write(
+        app="async def layer(inner, scope, receive, send): await inner(scope, receive, send)",
+        test_app="""
+        import app, asyncio, unittest.mock as mock
+        async def plain(message): pass
+        for send in plain, mock.AsyncMock():
+            inner, scope = mock.AsyncMock(), {"type": "http", "method": "GET", "path": "/"}
+            asyncio.run(app.layer(inner, scope, None, send))
+            inner.assert_awaited_once_with(scope, None, send)
+        assert inner.call_args.args[2] is send
+        """,
+    )
+    assert project.record().tree == "[server GET /](layer(inner~)) [server GET /](layer(inner~))"

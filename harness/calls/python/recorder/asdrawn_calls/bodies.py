@@ -85,6 +85,9 @@ class GeneratorBody(Body):
     def suspend(self, value: object = None) -> object:
         if call := _generators.get(id(sys._getframe(1))):
             call.leave()
+            # The user of a context manager goes on at its `yield`, so the call ends there.
+            if (consumer := sys._getframe(1).f_back) and consumer.f_globals.get("__name__") == "contextlib":
+                call.end()
         return value
 
     def resume(self, value: object = None) -> object:
@@ -92,16 +95,6 @@ class GeneratorBody(Body):
         if call and current.get() is not call:
             call.outer = current.get()
             current.set(call)
-        return value
-
-
-class ContextBody(GeneratorBody):
-    """A `@contextmanager`. Its caller goes on at the `yield`, so the call ends there."""
-
-    def suspend(self, value: object = None) -> object:
-        if call := _generators.get(id(sys._getframe(1))):
-            call.leave()
-            call.end()
         return value
 
 

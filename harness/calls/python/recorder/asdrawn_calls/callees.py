@@ -6,7 +6,7 @@ Nothing here reads an attribute of the user's objects in a way that could run th
 import re
 import sys
 from functools import cache, partial
-from types import BuiltinFunctionType, FunctionType, MethodType, MethodWrapperType, ModuleType
+from types import BuiltinFunctionType, FrameType, FunctionType, MethodType, MethodWrapperType, ModuleType
 from typing import Any, NamedTuple
 
 from .bodies import class_names
@@ -41,7 +41,7 @@ class Callee(NamedTuple):
 
 def library_of(module: str | None) -> str | None:
     """Returns the package of a dotted name, or None for the language itself and the project."""
-    name = (module or "builtins").lstrip("_").replace("posix", "os")
+    name = str(module or "builtins").lstrip("_").replace("posix", "os")
     package = name.partition(".")[0]
     if package in sys.stdlib_module_names or f"_{package}" in sys.stdlib_module_names:
         return package if _OUTSIDE.match(name) else None
@@ -50,14 +50,15 @@ def library_of(module: str | None) -> str | None:
 
 def module_file(name: str | None) -> str | None:
     """Returns the project file of a loaded module."""
-    path = attributes(sys.modules.get(name or "")).get("__file__")
+    path = attributes(sys.modules.get(str(name))).get("__file__")
     return project_file(path) if isinstance(path, str) else None
 
 
 def attributes(value: object) -> dict[str, Any]:
+    """Like `vars`, but does not wake a proxy or a lazy module."""
     try:
-        return dict(object.__getattribute__(value, "__dict__"))
-    except (AttributeError, TypeError):
+        return object.__getattribute__(value, "__dict__")  # type: ignore[no-any-return]
+    except Exception:
         return {}
 
 
@@ -77,7 +78,7 @@ def identify(callee: Any) -> tuple[Any, Any]:
         return callee, None
     if kind is _CACHED_FUNCTION:
         return identify(callee.__wrapped__)
-    if _is_mock(callee):
+    if is_mock(callee):
         state = callee.__dict__
         is_spy = state.get("_mock_wraps") is not None and repr(state.get("_mock_return_value")) == "sentinel.DEFAULT"
         return identify(state["_mock_wraps"]) if is_spy else (ANY_MOCK, _imitated_class(callee))
@@ -86,7 +87,7 @@ def identify(callee: Any) -> tuple[Any, Any]:
 
 def _unwrap(function: FunctionType) -> tuple[Any, Any]:
     state = function.__dict__
-    if _is_mock(state.get("mock")):  # `autospec` puts a real function in front of the mock.
+    if is_mock(state.get("mock")):  # `autospec` puts a real function in front of the mock.
         return identify(state["mock"])
     inner = state.get("__wrapped__", function)
     is_fake = is_test_code(project_file(function.__code__.co_filename))
@@ -97,16 +98,37 @@ def _class_of(subject: Any) -> Any:
     return subject if issubclass(type(subject), type) else type(subject)
 
 
-def _is_mock(value: object) -> bool:
+def is_mock(value: object) -> bool:
     return hasattr(type(value), "_mock_add_spec")
 
 
 def _imitated_class(mock: object) -> Any:
-    for candidate in (mock.__dict__.get("_mock_parent"), mock):
-        cls = attributes(candidate).get("_spec_class")
+    parent = attributes(attributes(mock).get("_mock_new_parent"))
+    for cls in (parent.get("_spec_class"), attributes(mock).get("_spec_class")):
         if cls is not None and cls.__module__ != "builtins":
             return cls
-    return None
+    # After `patch("shop.Gateway")`, the result of `Gateway()` knows only that name.
+    name = (
+        attributes(parent.get("_mock_new_parent")).get("_mock_name") if parent.get("_mock_new_name") == "()" else None
+    )
+    return _class_named(name) if isinstance(name, str) and name[:1].isupper() else None
+
+
+@cache
+def _class_named(name: str) -> type:
+    return type(name, (), {"__module__": "builtins"})
+
+
+def receiver_class(names: list[str], frame: FrameType) -> type | None:
+    """Returns the class of the real object whose method `names`, such as `self.gateway.charge`, is mocked."""
+    # Before Python 3.13, reading `f_locals` would change the result of an earlier `locals()`.
+    if len(names) < 2 or "locals" in frame.f_code.co_names:
+        return None
+    value = frame.f_locals.get(names[0], frame.f_globals.get(names[0]))
+    for name in names[1:-1]:
+        value = attributes(value).get(name)
+    cls: type = _class_of(value)
+    return cls if not is_mock(value) and any(names[-1] in vars(base) for base in cls.__mro__) else None
 
 
 def describe(target: Any, cls: type | None) -> Callee:

@@ -60,6 +60,8 @@ class Call:
         self.outer = parent
         self.parent_id = parent.id if parent else 0
         self.root: Call = parent.root if parent else self
+        # The innermost HTTP request that this call is part of.
+        self.request: Call | None = parent.request if parent else None
         self.test: Test | None = parent.test if parent else current_test.get()
         self.start = output.now()
         open_calls[self.id] = self

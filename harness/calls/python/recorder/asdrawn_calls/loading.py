@@ -15,7 +15,7 @@ from types import CodeType
 from typing import Any
 
 from . import sites, web
-from .bodies import Body, ContextBody, GeneratorBody
+from .bodies import Body, GeneratorBody
 from .callees import attributes
 from .calls import Call, current
 from .line_table import erase_hidden_lines
@@ -30,7 +30,6 @@ _CACHE_PREFIX = os.path.join(FOLDER, f"python-code-{sys.hexversion}-{sys.flags.o
 _LINKS: dict[str, Callable[..., object]] = {
     "body": Body,
     "generator": GeneratorBody,
-    "context": ContextBody,
     "site": sites.Site,
     "current": lambda: current,
     "no call": lambda: Call,

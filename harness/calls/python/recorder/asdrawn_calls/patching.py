@@ -1,6 +1,7 @@
 """Wraps functions of the standard library and of test runners."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Generator
+from contextlib import suppress
 from functools import wraps
 from typing import Any
 
@@ -27,32 +28,38 @@ def around(owner: Any, name: str, advice: Callable[..., Any]) -> None:
         return
 
     def wrapper(*args: Any, **kwargs: Any) -> Any:
-        steps = advice(*args, **kwargs)
+        steps = _steps(advice, args, kwargs)
+        args = next(steps)
         try:
-            result = original(*(next(steps, None) or args), **kwargs)
+            result = original(*args, **kwargs)
         except BaseException as error:
-            _resume(steps, None, error)
+            steps.send((None, error))
             hide_frame(error)
             raise
-        return _resume(steps, result, None)
+        return steps.send((result, None))
 
     async def async_wrapper(*args: Any, **kwargs: Any) -> Any:
-        steps = advice(*args, **kwargs)
+        steps = _steps(advice, args, kwargs)
+        args = next(steps)
         try:
-            result = await original(*(next(steps, None) or args), **kwargs)
+            result = await original(*args, **kwargs)
         except BaseException as error:
-            _resume(steps, None, error)
+            steps.send((None, error))
             hide_frame(error)
             raise
-        return _resume(steps, result, None)
+        return steps.send((result, None))
 
     is_async = hasattr(original, "__code__") and original.__code__.co_flags & _COROUTINE_FLAG
     setattr(owner, name, wraps(original)(async_wrapper if is_async else wrapper))
 
 
-def _resume(steps: Any, result: object, error: BaseException | None) -> object:
-    try:
-        steps.send((result, error))
-    except StopIteration:
-        pass
-    return result
+def _steps(advice: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> Generator[Any, Any, None]:
+    """Yields the arguments, then the result. If the advice cannot handle a call, the call still goes through."""
+    running: Any = None
+    with suppress(Exception):
+        running = advice(*args, **kwargs)
+        args = next(running) or args
+    outcome = yield args
+    with suppress(Exception):
+        running.send(outcome)
+    yield outcome[0]

@@ -45,3 +45,12 @@ def names_object(text: str) -> bool:
     """Whether the text contains the name of a participant."""
     plain = text.lower().replace("_", "")
     return any(name in plain for name in OBJECTS)
+
+
+def receiver_names(names: list[str]) -> list[str]:
+    return [name for name in names[:-1] if name not in ("self", "cls", "super")]
+
+
+def is_named_call(names: list[str]) -> bool:
+    """Whether the plan names the function or the receiver of a call such as `self.store.save()`."""
+    return names[-1] in FUNCTIONS or any(map(names_object, receiver_names(names)))

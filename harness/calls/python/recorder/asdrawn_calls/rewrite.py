@@ -15,7 +15,7 @@ from .bodies import CONSTRUCTORS
 from .callees import library_of
 from .line_table import HIDDEN_LINE
 from .output import to_json
-from .plan import FILES, FUNCTIONS, names_object
+from .plan import FILES, FUNCTIONS, is_named_call
 from .syntax import Function, Source, call_location, has_yield, name_chain, own_nodes, parameter_names
 
 PLACEHOLDER = "\0asdrawn"
@@ -103,8 +103,7 @@ class Rewriter(ast.NodeTransformer):
         is_named = node.name in FUNCTIONS or bool(owner and node.name in CONSTRUCTORS and owner.name in FUNCTIONS)
         is_wanted = is_named or (self.file in FILES and not self.is_decorator_wrapper(node))
         is_generator = has_yield(node)
-        kind = "body" if not is_generator else "context" if "contextmanager" in decorators else "generator"
-        body = (kind, node.name, self.file, node.lineno, owner and owner.name)
+        body = ("generator" if is_generator else "body", node.name, self.file, node.lineno, owner and owner.name)
 
         outer_generator, sites_before = self.generator, self.sites
         self.generator = body if is_generator and is_wanted else None
@@ -133,8 +132,7 @@ class Rewriter(ast.NodeTransformer):
         """Whether this is the `function(*args)` with which a decorator calls the function that it was given."""
         if not isinstance(node, ast.Call) or not isinstance(node.func, ast.Name):
             return False
-        is_given = any(isinstance(scope, Function) and node.func.id in parameter_names(scope) for scope in scopes)
-        return is_given and any(isinstance(argument, ast.Starred) for argument in node.args)
+        return any(isinstance(argument, ast.Starred) for argument in node.args) and _is_parameter(node.func.id, scopes)
 
     def visit_Lambda(self, node: ast.Lambda | ast.GeneratorExp) -> ast.AST:
         outer = self.is_in_lambda, self.generator
@@ -182,26 +180,30 @@ class Rewriter(ast.NodeTransformer):
         is_in_function = self.is_in_lambda or (self.scopes and isinstance(self.scopes[-1], Function))
         if not is_in_function or not isinstance(node.func, ast.Name | ast.Attribute):
             return None
-        *receiver, name = names = name_chain(node.func)
+        names = name_chain(node.func)
         origin = self.source.imports.get(names[0])
         if isinstance(node.func, ast.Name):
             if self.is_forwarding(node, self.scopes[:-1]):
                 return None
-            if name not in self.source.bound_names and hasattr(builtins, name):
-                if name != "open":
-                    return None
-                origin = "io"
-            elif origin:
-                name = origin.rpartition(".")[2]
+            if self.is_builtin(node.func.id):
+                return (
+                    ("site", names, self.file, node.lineno, "io") if names == ["open"] and self.file in FILES else None
+                )
+            names = [(origin or node.func.id).rpartition(".")[2]]
         elif isinstance(node.func.value, ast.Constant | ast.JoinedStr):
             return None
-        receiver = [part for part in receiver if part not in ("self", "cls", "super")]
         if origin and origin.partition(".")[0] in sys.stdlib_module_names:
             origin = ".".join([origin, *names[1:]])
-        if name not in FUNCTIONS and not any(map(names_object, receiver)):
-            if self.file not in FILES or (origin and _is_language(origin)):
-                return None
-        return ("site", name, self.file, node.func.end_lineno, receiver, origin)
+        if is_named_call(names) or (self.file in FILES and not (origin and _is_language(origin))):
+            return ("site", names, self.file, node.func.end_lineno, origin)
+        return None
+
+    def is_builtin(self, name: str) -> bool:
+        return name in vars(builtins) and name not in self.source.bound_names and not _is_parameter(name, self.scopes)
+
+
+def _is_parameter(name: str, scopes: Sequence[ast.AST]) -> bool:
+    return any(isinstance(scope, Function) and name in parameter_names(scope) for scope in scopes)
 
 
 def _is_language(origin: str) -> bool:

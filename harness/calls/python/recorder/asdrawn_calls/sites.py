@@ -13,11 +13,11 @@ from types import BuiltinFunctionType, CoroutineType, FrameType, FunctionType
 from typing import Any
 
 from .bodies import class_names
-from .callees import Callee, attributes, describe, identify, library_of, module_file
+from .callees import Callee, attributes, describe, identify, library_of, module_file, receiver_class
 from .calls import Call, Code, current, enclosing_call, has_room
 from .identity_cache import IdentityCache
 from .patching import hide_frame
-from .plan import FILES, FUNCTIONS, names_object
+from .plan import FILES, FUNCTIONS, is_named_call, receiver_names
 
 __tracebackhide__ = True
 
@@ -32,15 +32,16 @@ _SQL = re.compile(
 
 
 class Site:
-    """A call in the project's source. `origin` is the dotted name from which its first name was imported."""
+    """A call in the project's source. `origin` is the dotted name from which the first of `names` was imported."""
 
-    def __init__(self, name: str, file: str, line: int, receiver: list[str], origin: str | None) -> None:
-        self.name, self.file, self.line, self.receiver, self.origin = name, file, line, receiver, origin
-        self.is_named = name in FUNCTIONS or any(map(names_object, receiver))
+    def __init__(self, names: list[str], file: str, line: int, origin: str | None) -> None:
+        self.names, self.file, self.line, self.origin = names, file, line, origin
+        self.name, self.receiver = names[-1], receiver_names(names)
+        self.is_named = is_named_call(names)
         self.callees = IdentityCache()
 
     def __reduce__(self) -> tuple[type, tuple[object, ...]]:
-        return type(self), (self.name, self.file, self.line, self.receiver, self.origin)
+        return type(self), (self.names, self.file, self.line, self.origin)
 
     def begin(self, callee: Any, /, *args: Any, **kwargs: Any) -> Any:
         if not callable(callee):
@@ -79,8 +80,8 @@ class Site:
         )
         if code is None:
             return None
-        if not self.receiver and code.fields["isMock"]:
-            code = self.own_method(code, type(sys._getframe(2).f_locals.get("self")))
+        if code.fields["isMock"] and (cls := receiver_class(self.names, sys._getframe(2))):
+            code = self.on_real_object(code, cls)
         statement = _statement(args[0]) if args else None
         if not (is_wanted or statement) or not has_room(parent):
             return None
@@ -118,12 +119,12 @@ class Site:
         is_participant = module in FILES or (callee.file in FILES and callee.file != self.file)
         return code, self.is_named or callee.is_mock or is_participant or library is not None
 
-    def own_method(self, mock: Code, cls: type) -> Code:
-        """A mock in place of one of the caller's own methods belongs to the caller's class."""
-        if self.origin or not any(self.name in vars(base) for base in cls.__mro__):
-            return mock
+    def on_real_object(self, mock: Code, cls: type) -> Code:
         key = (id(mock), id(cls))
-        code: Code = self.callees.get(key) or self.callees.add(key, mock.replace(owners=class_names(cls)), mock, cls)
+        if key not in self.callees:
+            library = mock.fields["library"] or library_of(cls.__module__)
+            self.callees.add(key, mock.replace(owners=class_names(cls), library=library), mock, cls)
+        code: Code = self.callees[key]
         return code
 
 

@@ -7,6 +7,7 @@ from contextlib import nullcontext
 from typing import Any
 from weakref import WeakKeyDictionary
 
+from .callees import is_mock
 from .calls import REQUEST, Call, current, enclosing_call, has_room
 from .patching import around
 from .runners import Advice
@@ -15,73 +16,77 @@ from .runners import Advice
 class Request(Call):
     def __init__(self, role: str, method: object, url: object, parent: Call | None) -> None:
         super().__init__(REQUEST, parent)
-        self.outer = current.get()
+        self.outer, self.request = current.get(), self
         self.http: dict[str, object] = {"role": role, "method": str(method).upper(), "url": str(url)}
-        # What `with` gives to the application in place of its `start_response` or `send`.
-        self.responder: object = None
-
-    def __enter__(self) -> object:
-        current.set(self)
-        return self.responder
 
     def set_status(self, status: object) -> None:
         if isinstance(status, int):
             self.http["status"] = int(status)
 
 
+class Responder:
+    """Stands in for `start_response` or `send` while an application runs, and is equal to it."""
+
+    def __init__(self, request: Request, original: Any) -> None:
+        self.request, self.original = request, original
+
+    def __enter__(self) -> object:
+        current.set(self.request)
+        # A test may check that its mock was passed on.
+        return self.original if is_mock(self.original) else self
+
+    def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> None:
+        self.request.__exit__(kind, error, None)
+
+    def __eq__(self, other: object) -> bool:
+        return other is self or bool(self.original == other)
+
+    def __hash__(self) -> int:
+        return hash(self.original)
+
+
+class StartResponse(Responder):
+    def __call__(self, status: Any, *args: object, **kwargs: object) -> object:
+        self.request.set_status(int(status[:3]) if isinstance(status, str) and status[:3].isdecimal() else None)
+        return self.original(status, *args, **kwargs)
+
+
+class Send(Responder):
+    async def __call__(self, message: Any) -> object:
+        kind = message.get("type") if isinstance(message, Mapping) else None
+        if kind == "http.response.start":
+            self.request.set_status(message.get("status"))
+        elif kind == "http.response.body" and not message.get("more_body"):
+            self.request.end()
+        return await self.original(message)
+
+
 def _serve(method: object, path: object, query: object) -> Request | None:
     """Begins a served request, unless an outer layer of the same application has done so."""
-    call = enclosing_call()
-    while call is not None and call.http is None:
-        call = call.outer
-    if call is not None and call.has_ended:
-        call = None
+    outer = enclosing_call()
+    call = outer.request if outer and outer.request and not outer.request.has_ended else None
     if call is not None and call.http and (call.http["role"] == "server" or not has_room(call)):
         return None
     # Only a client in this process is a parent. The call that started the server is not.
     return Request("server", method, f"{path}?{query}" if query else path, call)
 
 
-def _serve_environ(environ: Any) -> Request | None:
-    if not isinstance(environ, dict) or "REQUEST_METHOD" not in environ:
-        return None
-    path = f"{environ.get('SCRIPT_NAME', '')}{environ.get('PATH_INFO', '')}"
-    return _serve(environ["REQUEST_METHOD"], path, environ.get("QUERY_STRING"))
-
-
-def serve_wsgi(environ: object, start_response: Any) -> Any:
+def serve_wsgi(environ: object, start_response: object) -> Any:
     """The rewriter puts an application's body inside `with serve_wsgi(environ, start_response) as start_response:`."""
-    request = _serve_environ(environ)
-    if request is None:
-        return nullcontext(start_response)
-
-    def respond(status: Any, *args: object, **kwargs: object) -> object:
-        request.set_status(int(status[:3]) if isinstance(status, str) and status[:3].isdecimal() else None)
-        return start_response(status, *args, **kwargs)
-
-    request.responder = respond
-    return request
+    if isinstance(environ, dict) and "REQUEST_METHOD" in environ:
+        path = f"{environ.get('SCRIPT_NAME', '')}{environ.get('PATH_INFO', '')}"
+        if request := _serve(environ["REQUEST_METHOD"], path, environ.get("QUERY_STRING")):
+            return StartResponse(request, start_response)
+    return nullcontext(start_response)
 
 
-def serve_asgi(scope: Any, send: Any) -> Any:
+def serve_asgi(scope: object, send: object) -> Any:
     """Like `serve_wsgi`. The request ends with its response, before any background task."""
-    is_http = isinstance(scope, dict) and scope.get("type") == "http" and "method" in scope and "path" in scope
-    query = scope.get("query_string") if is_http else None
-    query = query.decode("latin-1") if isinstance(query, bytes) else None
-    request = _serve(scope["method"], scope["path"], query) if is_http else None
-    if request is None:
-        return nullcontext(send)
-
-    async def respond(message: Any) -> object:
-        kind = message.get("type") if isinstance(message, Mapping) else None
-        if kind == "http.response.start":
-            request.set_status(message.get("status"))
-        elif kind == "http.response.body" and not message.get("more_body"):
-            request.end()
-        return await send(message)
-
-    request.responder = respond
-    return request
+    if isinstance(scope, dict) and scope.get("type") == "http" and "method" in scope and "path" in scope:
+        query = scope.get("query_string")
+        if request := _serve(scope["method"], scope["path"], isinstance(query, bytes) and query.decode("latin-1")):
+            return Send(request, send)
+    return nullcontext(send)
 
 
 def _exchange(request: Request | None, status_attribute: str) -> Advice:
