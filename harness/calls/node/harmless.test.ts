@@ -62,6 +62,21 @@ test.each(['js', 'mjs'])(
   },
 );
 
+test('V8 reports the same ranges for all of it', async () => {
+  const { stdout } = await compared({
+    files: {
+      'src/a.js': LANGUAGE,
+      'ranges.js': `const fs = require('fs');
+      for (const name of fs.readdirSync('coverage'))
+        for (const { url, functions } of require('./coverage/' + name).result)
+          if (url.endsWith('src/a.js')) console.log(JSON.stringify(functions));`,
+    },
+    command: 'NODE_V8_COVERAGE=coverage node src/a.js && node ranges.js',
+    plan: { objects: ['box', 'store'] },
+  });
+  expect(stdout).toContain('"functionName":"ticks"');
+});
+
 test('a rejection that nothing handles still ends the process', async () => {
   const { status, stderr } = await compared({
     files: {

@@ -43,6 +43,8 @@ export interface Insertion {
   readonly nameColumn?: number | undefined;
   /** The text ends with `?.`, for which V8's coverage has a range. */
   readonly startsBranch?: boolean;
+  /** It stands between an `await` or `yield` and its semicolon, after which V8's next range would have started. */
+  readonly hidesSemicolon?: boolean;
 }
 
 /** A module with recording calls inserted. Lines never move, and nothing is removed. */

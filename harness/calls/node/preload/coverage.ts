@@ -76,6 +76,7 @@ function originalRanges(
   insertions: readonly Insertion[],
 ): inspector.Profiler.CoverageRange[] {
   const result: inspector.Profiler.CoverageRange[] = [];
+  let previousEnd = 0;
   for (const { count, ...range } of ranges) {
     const startOffset = originalPosition(range.startOffset, insertions, 'offset');
     const endOffset = originalPosition(range.endOffset, insertions, 'offset');
@@ -85,9 +86,11 @@ function originalRanges(
     )
       continue;
     // V8 joins neighbors with the same count, unless inserted text is between them.
-    const previous = result.find((other) => other.endOffset === startOffset);
-    if (previous?.count === count) previous.endOffset = endOffset;
+    const previous = result.at(-1);
+    const wasApart = range.startOffset !== previousEnd;
+    if (wasApart && previous?.endOffset === startOffset && previous.count === count) previous.endOffset = endOffset;
     else result.push({ startOffset, endOffset, count });
+    previousEnd = range.endOffset;
   }
   return result;
 }

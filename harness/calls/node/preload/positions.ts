@@ -31,6 +31,7 @@ export function originalPosition(
 ): number {
   let shift = 0;
   for (const insertion of insertions) {
+    if (position - shift === insertion[unit] && insertion.hidesSemicolon === true) return insertion[unit] + 1;
     if (position - shift <= insertion[unit]) break;
     shift += Math.min(insertion.length, position - shift - insertion[unit]);
   }

@@ -102,25 +102,27 @@ export function recordControlFlow(path: Path, { editor }: Unit): Closer {
       editor.after(inner, close);
     };
   };
-  const inOrder =
-    (...closers: (() => void)[]) =>
-    (): void => {
-      for (const close of closers.reverse()) close();
-    };
   if (node.type === 'ReturnStatement' && node.argument) return around(node.argument, `${FRAME}.returns((`, '))');
   if (node.type === 'AwaitExpression' || node.type === 'YieldExpression') {
-    if (!node.argument) return around(node, `${FRAME}.resume(`, ` ${FRAME}.pause())`);
     const suspend = node.type === 'YieldExpression' && node.delegate ? 'iterate' : 'pause';
-    return inOrder(around(node, `${FRAME}.resume(`, ')'), around(node.argument, `${FRAME}.${suspend}(`, ')'));
+    editor.before(node, `${FRAME}.resume(`);
+    if (node.argument) editor.before(node.argument, `${FRAME}.${suspend}(`);
+    return () => {
+      editor.after(node, node.argument ? ')' : ` ${FRAME}.pause()`);
+      editor.afterSuspension(node, ')');
+    };
   }
   if (node.type === 'ForOfStatement' && node.await) {
     let statement = path;
     while (statement.parent?.node.type === 'LabeledStatement') statement = statement.parent;
-    return inOrder(
+    const closers = [
       around(statement.node, '{', `;${FRAME}.resume()}`),
       around(node.right, `${FRAME}.iterate(`, ')'),
       around(node.body, `{${FRAME}.resume();`, '}'),
-    );
+    ];
+    return () => {
+      for (const close of closers.reverse()) close();
+    };
   }
   // A rejected `await` skips the `resume` around it.
   if (node.type === 'TryStatement')

@@ -7,6 +7,11 @@ import { isMember } from './syntax.ts';
 /** Insertions at one position keep their order. So open a node before visiting its children, and close it afterwards. */
 export class Editor {
   readonly #edits: (Omit<Insertion, 'length'> & { readonly text: string })[] = [];
+  readonly #original: string;
+
+  constructor(original: string) {
+    this.#original = original;
+  }
 
   /** Inserts before a node, or `shift` characters into it. */
   before({ start, loc }: Node, text: string, shift = 0): void {
@@ -29,7 +34,12 @@ export class Editor {
     });
   }
 
-  apply(original: string): { code: string; insertions: Insertion[] } {
+  afterSuspension({ end, loc }: Node, text: string): void {
+    this.#edits.push({ ...placeOf(end, loc?.end, 0), text, hidesSemicolon: this.#original[end ?? 0] === ';' });
+  }
+
+  apply(): { code: string; insertions: Insertion[] } {
+    const original = this.#original;
     const edits = this.#edits.sort((a, b) => a.offset - b.offset);
     const pieces = edits.map(({ offset, text }, index) => original.slice(edits[index - 1]?.offset ?? 0, offset) + text);
     return {

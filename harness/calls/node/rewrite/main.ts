@@ -37,7 +37,7 @@ export function rewrite({ plan, code, path, key, wrapperLength }: RewriteRequest
     source,
     file,
     isParticipant: plan.files.includes(file),
-    editor: new Editor(),
+    editor: new Editor(code),
     functions: {},
     sites: {},
     newId: () => `${key}.${count++}`,
@@ -46,7 +46,7 @@ export function rewrite({ plan, code, path, key, wrapperLength }: RewriteRequest
   const top = wrapperLength === undefined ? program : (firstFunction(program)?.body ?? program);
   visit({ node: top }, false, findOrigins(top, unit), unit);
   const { functions, sites, editor } = unit;
-  return { kind: 'rewritten', path, sourcePath: source.path, functions, sites, ...editor.apply(code) };
+  return { kind: 'rewritten', path, sourcePath: source.path, functions, sites, ...editor.apply() };
 }
 
 function parseProgram(code: string, path: string): Node {
