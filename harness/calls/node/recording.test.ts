@@ -263,6 +263,19 @@ test('children and threads with their own environment are recorded, also if they
   expect(outline(run)).toEqual(['jobs.sync', 'jobs.thread', 'jobs.killed']);
 });
 
+test('the calls of a child belong to the test that started it', async () => {
+  const run = await recorded({
+    files: {
+      'src/cli.js': '(function main() {})();',
+      'a.test.js': `const { test } = require('node:test'), { exec, execSync } = require('child_process');
+      test('first', () => { execSync('node src/cli.js'); });
+      test('second', (t, done) => { exec('node src/cli.js', done); });`,
+    },
+    command: 'node --test a.test.js',
+  });
+  expect(outline(run)).toEqual(['[first] main', '[second] main']);
+});
+
 test('a file that cannot be parsed or rewritten, and the limit on calls, are gaps', async () => {
   const run = await recorded({
     files: {

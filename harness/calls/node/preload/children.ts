@@ -5,6 +5,7 @@ import threads from 'node:worker_threads';
 import { withPreload } from '../../../capture/node-options.ts';
 import { PLAN_VARIABLE } from '../../protocol.ts';
 import { planPath } from './plan.ts';
+import { testVariable } from './tests.ts';
 import { wrap } from './wrap.ts';
 
 type Environment = Record<string, string | undefined>;
@@ -21,10 +22,12 @@ export function followChildren(): void {
     return spawn.apply(self, args);
   });
   for (const name of ['spawnSync', 'execSync', 'execFileSync'])
-    wrap(childProcess, name, (spawn, self, args) => spawn.apply(self, args.map(withRecorderOption)));
+    wrap(childProcess, name, (spawn, self, args) =>
+      withTestName(() => spawn.apply(self, args.map(withRecorderOption))),
+    );
   const Worker = new Proxy(threads.Worker, {
     construct: (target, args, newTarget) =>
-      Reflect.construct(target, args.map(withRecorderOption), newTarget) as object,
+      withTestName(() => Reflect.construct(target, args.map(withRecorderOption), newTarget) as object),
   });
   Reflect.set(threads, 'Worker', Worker);
 }
@@ -36,6 +39,17 @@ export function followScripts({ env, platform }: NodeJS.Process): void {
   env['PATH'] = join(__dirname, 'calls-bin') + delimiter + env['PATH'];
 }
 
+/** Starts a child that may inherit this thread's environment. */
+function withTestName<T>(start: () => T): T {
+  const added = Object.entries(testVariable()).filter(([name]) => !(name in process.env));
+  Object.assign(process.env, Object.fromEntries(added));
+  try {
+    return start();
+  } finally {
+    for (const [name] of added) Reflect.deleteProperty(process.env, name);
+  }
+}
+
 function withRecorderOption(argument: unknown): unknown {
   if (typeof argument !== 'object' || argument === null || !('env' in argument)) return argument;
   const { env } = argument;
@@ -43,5 +57,10 @@ function withRecorderOption(argument: unknown): unknown {
 }
 
 function withRecorder(env: Environment): Environment {
-  return { [PLAN_VARIABLE]: planPath, ...env, NODE_OPTIONS: withPreload(env['NODE_OPTIONS'], __filename) };
+  return {
+    [PLAN_VARIABLE]: planPath,
+    ...env,
+    ...testVariable(),
+    NODE_OPTIONS: withPreload(env['NODE_OPTIONS'], __filename),
+  };
 }

@@ -90,7 +90,7 @@ let isObservingNodeTest = false;
 export function observeNodeTest(path: string): void {
   if (isObservingNodeTest) return;
   isObservingNodeTest = true;
-  if (!hasRunner()) startSetup(path);
+  if (!hasRunner()) startSetup(process.argv[1] ?? path);
   wrap(AsyncResource.prototype, 'runInAsyncScope', (run, self, args) => {
     const [kind] = classesOf(self);
     const task = self as Task & { loc?: { file?: string } };

@@ -7,7 +7,6 @@ import { correctCoverageFiles, observeCoverage } from './coverage.ts';
 import { observeEsModules } from './es-modules.ts';
 import { observeHttp } from './http.ts';
 import { observeSourceMaps } from './positions.ts';
-import { observeNodeTest } from './runners.ts';
 import { drainModules, exposeRuntime } from './runtime.ts';
 import { wrap } from './wrap.ts';
 import { flush, write } from './writer.ts';
@@ -22,7 +21,6 @@ export function start(): void {
     observeHttp();
     followChildren();
     syncBuiltinESMExports();
-    if (process.env['NODE_TEST_CONTEXT'] !== undefined) observeNodeTest(process.argv[1] ?? '');
     // The project's own exit listeners may still make calls, so this runs after them.
     wrap(process, 'emit', (emit, self, args) => {
       try {

@@ -27,7 +27,11 @@ const MODULE_MOCK =
 /** The statement names its module a second time, as in `jest.requireActual('a')`, or asks for the original. */
 const KEEPS_ORIGINAL = /^[^'"`]*.([^'"`]+)[^]*Actual\b.*\1|importOriginal|importActual\(\)|spy: *true/;
 
+const TEST_VARIABLE = 'ASDRAWN_CALLS_NODE_TEST';
+
 const read = readFileSync;
+const inheritedText = process.env[TEST_VARIABLE];
+const inherited = inheritedText === undefined ? undefined : (JSON.parse(inheritedText) as Stretch);
 const storage = new AsyncLocalStorage<Stretch>();
 const scopedFunctions = new WeakSet<object>();
 const mockedFiles = new Map<string, string[]>();
@@ -76,10 +80,21 @@ export function scoped<T>(body: T, place: TestPlace): T {
   return proxy;
 }
 
-/** The ID of the running test or set-up code. A server that a hook has started serves the test that is running now. */
-export function currentTestId(): number | undefined {
+/** A server that a hook has started serves the test that is running now. */
+function currentStretch(): Stretch | undefined {
   const own = storage.getStore();
-  const stretch = own !== undefined && running.includes(own) ? own : (running.at(-1) ?? setup);
+  return own !== undefined && running.includes(own) ? own : (running.at(-1) ?? setup ?? inherited);
+}
+
+/** The variable that names the running test to a child. A child of a hook gets none, because it may serve any test. */
+export function testVariable(): Record<string, string> {
+  const { name, path = setup?.path } = currentStretch() ?? {};
+  return name === undefined ? {} : { [TEST_VARIABLE]: JSON.stringify({ name, path }) };
+}
+
+/** The ID of the running test or set-up code. */
+export function currentTestId(): number | undefined {
+  const stretch = currentStretch();
   if (stretch === undefined || stretch.id !== undefined) return stretch?.id;
   stretch.id = ++lastId;
   const path = stretch.path ?? setup?.path;
