@@ -75,6 +75,16 @@ def test_a_mock_knows_the_class_that_it_stands_for(project):
     assert recording["charge"]["owners"] == recording["refund"]["owners"] == ["Gateway"]
 
 
+def test_a_drawn_mock_that_a_library_calls_is_recorded_once(project):
+    project.write(
+        app="import asyncio\nasync def run(app): await asyncio.to_thread(app.store.save); app.store.save()",
+        test_app="import app, asyncio, unittest.mock; asyncio.run(app.run(unittest.mock.Mock()))",
+    )
+    recording = project.record(functions="save")
+    assert recording.tree == "run(save~ save~)"
+    assert recording["save"]["receiver"] == ["store"]
+
+
 def test_spies_and_decorated_functions_are_one_real_call(project):
     project.write(
         store="""

@@ -197,3 +197,11 @@ def test_bytecode_files_neither_bypass_recording_nor_keep_it(project):
     next(project.root.rglob("*.pyc")).unlink()
     assert project.record().tree == "run"
     assert not any(b"asdrawn" in path.read_bytes() for path in project.root.rglob("*.*"))
+
+
+def test_a_closure_can_be_sent_to_another_process(project):
+    project.write(
+        app="def make():\n    def job(items): return items.pop()\n    return job",
+        test_app="import app, cloudpickle, pickle; assert pickle.loads(cloudpickle.dumps(app.make()))([1]) == 1",
+    )
+    assert project.record().tree == "make job"

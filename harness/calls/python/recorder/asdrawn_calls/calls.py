@@ -11,6 +11,7 @@ from .output import LINES_MAX, next_id, output, to_json
 from .plan import CALLS_MAX
 
 current: ContextVar[Call | None] = ContextVar("asdrawn_call", default=None)
+current_call = current.get
 open_calls: dict[int, Call] = {}
 
 

@@ -7,9 +7,8 @@ from typing import Any
 from .calls import current
 from .current_test import TEST_VARIABLE, current_test
 from .output import output
-from .patching import around
+from .patching import Advice, around
 from .plan import PLAN_PATH, PLAN_VARIABLE
-from .runners import Advice
 
 _RECORDER_FOLDER = os.path.dirname(os.path.dirname(__file__))
 _PATH_SEPARATOR = os.pathsep

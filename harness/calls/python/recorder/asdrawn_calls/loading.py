@@ -14,10 +14,9 @@ from importlib.machinery import SourceFileLoader
 from types import CodeType
 from typing import Any
 
-from . import sites, web
+from . import calls, sites, web
 from .bodies import Body, GeneratorBody
 from .callees import attributes
-from .calls import Call, current
 from .line_table import erase_hidden_lines
 from .output import from_json, open_file, output, process_id
 from .patching import hide_frame
@@ -31,8 +30,7 @@ _LINKS: dict[str, Callable[..., object]] = {
     "body": Body,
     "generator": GeneratorBody,
     "site": sites.Site,
-    "current": lambda: current,
-    "no call": lambda: Call,
+    "calls": lambda: calls,
     "sites": lambda: sites,
     "web": lambda: web,
 }

@@ -8,6 +8,8 @@ from typing import Any
 # unittest and pytest leave the frames of such modules out of their tracebacks.
 __unittest = __tracebackhide__ = True
 
+Advice = Generator[Any, Any, None]
+
 _COROUTINE_FLAG = 0x80
 
 
@@ -53,7 +55,7 @@ def around(owner: Any, name: str, advice: Callable[..., Any]) -> None:
     setattr(owner, name, wraps(original)(async_wrapper if is_async else wrapper))
 
 
-def _steps(advice: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> Generator[Any, Any, None]:
+def _steps(advice: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> Advice:
     """Yields the arguments, then the result. If the advice cannot handle a call, the call still goes through."""
     running: Any = None
     with suppress(Exception):

@@ -232,8 +232,9 @@ def _add_shortcut(function: Function, original: Function) -> None:
     """Runs the original body once the limit of calls is exceeded, so that a long computation keeps its speed."""
     start = _body_start(function)
     if original.body[start:] and not any(isinstance(node, _NOT_COPIED) for node in own_nodes(original)):
-        call = _locate(_invoke(("current",), "get"), _first_line(function))
-        is_full = ast.Attribute(ast.BoolOp(ast.Or(), [call, _placeholder(("no call",))]), "is_full", ast.Load())
+        call = _locate(_invoke(("calls",), "current_call"), _first_line(function))
+        default = ast.Attribute(_placeholder(("calls",)), "Call", ast.Load())
+        is_full = ast.Attribute(ast.BoolOp(ast.Or(), [call, default]), "is_full", ast.Load())
         function.body[start:] = [_locate(ast.If(is_full, original.body[start:], function.body[start:]), _HIDDEN)]
 
 

@@ -1,15 +1,12 @@
 """Follows pytest and unittest from test to test. Whatever they run outside a test's own function is set-up."""
 
 import sys
-from collections.abc import Generator
 from typing import Any
 
 from .callees import module_file
 from .current_test import Test, current_test
-from .patching import around
+from .patching import Advice, around
 from .plan import project_file
-
-Advice = Generator[Any, Any, None]
 
 OUTSIDE_TESTS = Test("set-up", None, True)
 

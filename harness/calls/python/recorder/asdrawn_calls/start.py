@@ -3,7 +3,7 @@
 import atexit
 import os
 
-from . import concurrency, loading, runners, web
+from . import concurrency, loading, mocks, runners, web
 from .calls import restart_after_fork, write_open_calls
 from .output import output
 
@@ -12,6 +12,7 @@ PATCHES: dict[str, loading.Patch] = {
     "_pytest.runner": runners.patch_pytest_runner,
     "unittest": runners.patch_unittest,
     "unittest.async_case": runners.patch_async_unittest,
+    "unittest.mock": mocks.patch_mock,
     "django.core.management": runners.patch_django_commands,
     "threading": concurrency.patch_threading,
     "concurrent.futures.thread": concurrency.patch_thread_pool,

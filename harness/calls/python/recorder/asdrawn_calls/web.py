@@ -9,8 +9,7 @@ from weakref import WeakKeyDictionary
 
 from .callees import is_mock
 from .calls import REQUEST, Call, current, enclosing_call, has_room
-from .patching import around
-from .runners import Advice
+from .patching import Advice, around
 
 
 class Request(Call):
