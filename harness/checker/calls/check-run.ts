@@ -58,7 +58,10 @@ export class RunChecker {
     const taken = new Map([...selected].flatMap(([{ call, isEnd }, one]) => (isEnd ? [] : [[call, one] as const])));
     const hasDrawnEnd = new Set([...selected.keys()].flatMap(({ call, isEnd }) => (isEnd ? [call.node] : [])));
     const failures = new Set(run.failures.filter((node) => !hasDrawnEnd.has(node)));
-    const result = { run, demands, taken, undrawnFailures: [...taken.keys()].filter(({ node }) => failures.has(node)) };
+    // An error on its way to a drawn error reply is part of that reply.
+    const lastDrawn = run.failures.findLastIndex((node) => hasDrawnEnd.has(node));
+    const ignored = new Set(run.failures.slice(lastDrawn + 1));
+    const result = { run, demands, taken, undrawnFailures: [...taken.keys()].filter(({ node }) => ignored.has(node)) };
     const stoppedAt = stopOf(run, failures, instance.outcome === 'conforms');
     if (stoppedAt === undefined) return { ...result, instance };
     const before = this.#monitored(run, demands, stoppedAt).instance;
