@@ -111,9 +111,9 @@ function operationAttributes({ http, statement, error }: CallRecord): SpanAttrib
 /** Replaces the strings and numbers in a statement. A double-quoted text is a name, unless it is compared or listed. */
 export const maskLiterals = (statement: string): string =>
   statement
-    .replace(/'(?:[^'\\]|\\.|'')*(?:'|$)|\$\$.*?\$\$|--.*$|\/\*.*?\*\//gmu, (text) => (/^[-/]/u.test(text) ? '' : '?'))
-    .replace(/(?<=\bVALUES\s*\(.*|[=<>]\s*|\bLIKE\s+)"[^"]*"(?!\.)|(?<![\w$.?:"])\d[\w.]*/giu, '?')
-    .slice(0, STATEMENT_CHARS_MAX);
+    .slice(0, STATEMENT_CHARS_MAX)
+    .replace(/'(?:[^'\\]|\\.|'')*(?:'|$)|\$\$.*?(?:\$\$|$)|--[^\n]*|\/\*.*?\*\//gsu, (text) => (/^[-/]/u.test(text) ? '' : '?'))
+    .replace(/(?<=\bVALUES\s*\(.*|[=<>]\s*|\bLIKE\s+)"[^"]*"(?!\.)|(?<![\w$.?:"])\d[\w.]*/gisu, '?');
 
 /** A process that is killed may leave half a line, which becomes a gap. */
 async function* recordsOf(file: string): AsyncGenerator<CallsRecord> {

@@ -24,7 +24,7 @@ export function addFact(builder: ResultBuilder, fact: LayerFact): void {
   builder.count('layers', JSON.stringify(fact), fact);
 }
 
-/** Adds a remark to the result. `--sure` counts it if it says that something `isUnchecked`. */
+/** Adds a note to the result. `--sure` counts it if it says that something `isUnchecked`. */
 export function addWarning(builder: ResultBuilder, key: string, isUnchecked: boolean): void {
   builder.count('warnings', key, { key, count: 1, isUnchecked });
 }

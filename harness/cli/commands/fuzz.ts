@@ -92,13 +92,16 @@ function addFaultOptions(command: Command): void {
   command
     .usage(`${command.usage()} [-- command...]`)
     .optionsGroup('Injecting faults into the calls of -- command, instead of --system:')
-    .option('--fault-host <host>', 'also inject faults into calls to this host, besides loopback; repeatable', append);
+    .option('--fault-host <host>', 'also inject faults into calls to this host, besides loopback; repeatable', append)
+    .addOption(new Option('--calls').hideHelp());
   addReceiverOptions(addCaptureOptions(command), 'a free port on loopback').optionsGroup(group);
   rewriteArguments(command);
 }
 
 /** Ignoring a flag would make the run look like a test of something that it did not test. */
 function rejectOtherMode(command: Command, words: readonly string[] | undefined): void {
+  if (command.getOptionValue('calls') === true)
+    command.error('fuzz cannot use --calls: it injects faults into network calls, which need spans or --capture');
   const foreign = words === undefined ? FAULT_OPTIONS : SCENARIO_OPTIONS;
   const option = command.options.find(
     (one) => foreign.test(one.attributeName()) && command.getOptionValueSource(one.attributeName()) === 'cli',

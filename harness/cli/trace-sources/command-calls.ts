@@ -47,15 +47,15 @@ export function callsDiagnostics(
 function whyEmpty({ plan, languages }: CallsSession, summary: CallsSummary): readonly [why: string, hint: string] {
   if (languages.size === 0)
     return ['this folder has no source files', "run asdrawn in the project's folder, above its source and tests"];
-  if (![...languages].some((language) => summary.languages.has(language)))
-    return [
-      'no process loaded a recorder',
-      'calls are recorded in Node.js, Python and Java, outside containers; a script or task runner must pass on ASDRAWN_CALLS, NODE_OPTIONS, PYTHONPATH and JAVA_TOOL_OPTIONS; other languages need OpenTelemetry spans or --proxy',
-    ];
   if (plan.files.length === 0)
     return [
       "no class, file or module in the source has a participant's name",
       'name the code of each participant in a binding, as in "participants: { Billing: src/payments/ }"',
+    ];
+  if (![...languages].some((language) => summary.languages.has(language)))
+    return [
+      "no recorded process ran the participants' code",
+      'check that the tests ran; calls are recorded in Node.js, Python and Java, outside containers; a script or task runner must pass on ASDRAWN_CALLS, NODE_OPTIONS, PYTHONPATH and JAVA_TOOL_OPTIONS; other languages need OpenTelemetry spans or --proxy',
     ];
   return [
     `no test called the participants' code (${plan.files.slice(0, 3).join(', ')}${plan.files.length > 3 ? ', …' : ''})`,
