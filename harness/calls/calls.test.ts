@@ -27,12 +27,15 @@ function project(files: Record<string, string>, base?: string) {
         resolve({ status: Number(error?.code ?? 0), stdout, stderr });
       });
     });
-  const check = async (line: string, bug?: string) => JSON.parse((await run(`check --json ${line}`, bug)).stdout) as RunVerdict;
+  const check = async (line: string, bug?: string) =>
+    JSON.parse((await run(`check --json ${line}`, bug)).stdout) as RunVerdict;
   return { cwd, write, run, check, read: (file: string) => readFileSync(join(cwd, file), 'utf8') };
 }
 
 const blamedLines = ({ specs }: RunVerdict) =>
-  specs.flatMap(({ instances, arrows }) => instances.flatMap(({ violations: [first] }) => arrows[first?.arrow ?? -1]?.line ?? []));
+  specs.flatMap(({ instances, arrows }) =>
+    instances.flatMap(({ violations: [first] }) => arrows[first?.arrow ?? -1]?.line ?? []),
+  );
 const checkedCalls = ({ specs }: RunVerdict) =>
   specs.flatMap(({ arrows }) => arrows.filter(({ style, events }) => style === 'solid' && events > 0)).length;
 
@@ -82,7 +85,10 @@ test('a saved recording cannot decide an arrow that it was not made for', async 
 
 test('a recording of a later version is refused', async () => {
   const { run } = project({ ...SHOP, 'later.jsonl': '{"resourceSpans":[],"asdrawnCalls":{"v":2}}\n' });
-  expect(await run('check docs --trace later.jsonl')).toMatchObject({ status: 2, stderr: expect.stringContaining('a later release') });
+  expect(await run('check docs --trace later.jsonl')).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('a later release'),
+  });
 });
 
 test('init chooses --calls, and the check then needs no arguments and writes nothing else', async () => {
@@ -90,13 +96,24 @@ test('init chooses --calls, and the check then needs no arguments and writes not
   expect((await run('init -- node test.js')).status).toBe(0);
   expect(read('asdrawn.config.yaml')).toContain('calls: true');
   expect((await run('check')).status).toBe(0);
-  expect(readdirSync(cwd).sort()).toEqual(['asdrawn.config.yaml', 'docs', 'orders.js', 'reports', 'stock.js', 'test.js']);
+  expect(readdirSync(cwd).sort()).toEqual([
+    'asdrawn.config.yaml',
+    'docs',
+    'orders.js',
+    'reports',
+    'stock.js',
+    'test.js',
+  ]);
 });
 
 test('a stale name comes with the commit that renamed it, and update applies the rename', async () => {
   const { cwd, write, run, read } = project(SHOP);
   const git = (...args: string[]) =>
-    execFileSync('git', ['-c', 'user.name=t', '-c', 'user.email=t@example.com', '-c', 'commit.gpgsign=false', ...args], { cwd, encoding: 'utf8', stdio: 'pipe' });
+    execFileSync(
+      'git',
+      ['-c', 'user.name=t', '-c', 'user.email=t@example.com', '-c', 'commit.gpgsign=false', ...args],
+      { cwd, encoding: 'utf8', stdio: 'pipe' },
+    );
   git('init');
   git('add', '.');
   git('commit', '-m', 'first');
@@ -104,7 +121,10 @@ test('a stale name comes with the commit that renamed it, and update applies the
   git('commit', '-am', 'rename');
   const commit = git('log', '-1', '--format=%h').trim();
   const stale = await run('check docs --calls -- node test.js');
-  expect(stale).toMatchObject({ status: 1, stdout: expect.stringContaining(`no function reserve since commit ${commit}; it was renamed to hold`) });
+  expect(stale).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining(`no function reserve since commit ${commit}; it was renamed to hold`),
+  });
   await run('update docs --write --calls -- node test.js');
   expect(read('docs/order.mmd')).toContain('Orders->>Stock: hold(item)');
   expect((await run('check docs --calls -- node test.js')).status).toBe(0);
@@ -120,11 +140,15 @@ test('record draws a named function, and its diagram catches a skipped call', as
 
 test('the results of two test suites merge into a verdict that neither reaches alone', async () => {
   const { run } = project({}, 'feature-flags');
-  const shard = (name: string) => run(`check diagram.md --save-result ${name}.json --calls -- node --test test/${name}.test.js`);
+  const shard = (name: string) =>
+    run(`check diagram.md --save-result ${name}.json --calls -- node --test test/${name}.test.js`);
   expect((await shard('rule-store')).status).toBe(3);
   await shard('flag-client');
   const merged = JSON.parse((await run('merge rule-store.json flag-client.json --json')).stdout) as RunVerdict;
-  expect(merged.specs[0]?.arrows.filter(({ line }) => [15, 16].includes(line)).map(({ status }) => status)).toEqual(['conforms', 'conforms']);
+  expect(merged.specs[0]?.arrows.filter(({ line }) => [15, 16].includes(line)).map(({ status }) => status)).toEqual([
+    'conforms',
+    'conforms',
+  ]);
 });
 
 test('with --capture, exchanges check the arrows inside a request to another service', async () => {
@@ -136,7 +160,9 @@ test('with --capture, exchanges check the arrows inside a request to another ser
     'orders.js': `const pay = require('./pay.js');\nexports.place = async function place(port) {\n  await pay.charge(port);\n};\n`,
     'pay.js': `exports.charge = async function charge(port) {\n  await fetch('http://127.0.0.1:' + port + '/charges', { method: 'POST' });\n};\n`,
     'tests/bank.js': server(''),
-    'tests/gateway.js': server(`if (!process.env.BUG) await fetch('http://127.0.0.1:' + process.argv[2] + '/debits', { method: 'POST' }); else await fetch('http://127.0.0.1:' + process.argv[2] + '/other')`),
+    'tests/gateway.js': server(
+      `if (!process.env.BUG) await fetch('http://127.0.0.1:' + process.argv[2] + '/debits', { method: 'POST' }); else await fetch('http://127.0.0.1:' + process.argv[2] + '/other')`,
+    ),
     'test.js': `const start = (name, ...args) => new Promise((done) => {
       const child = require('child_process').fork('tests/' + name + '.js', args, { env: { ...process.env, OTEL_SERVICE_NAME: name } });
       child.on('message', (port) => done({ child, port }));
@@ -155,15 +181,25 @@ test('with --capture, exchanges check the arrows inside a request to another ser
 test.each([
   ['check docs --calls', {}, '--calls records a command, but none was given'],
   ['check docs --calls -- node --version', {}, 'CLI450'],
-  ['check other.mmd --calls -- node test.js', { 'other.mmd': 'sequenceDiagram\nA->>B: hello\n' }, "has a participant's name"],
+  [
+    'check other.mmd --calls -- node test.js',
+    { 'other.mmd': 'sequenceDiagram\nA->>B: hello\n' },
+    "has a participant's name",
+  ],
   ['check docs -- node test.js', {}, '--calls'],
   ['check docs --capture -- node test.js', {}, '--calls'],
   ['fuzz docs --calls -- node test.js', {}, 'fuzz cannot use --calls'],
 ])('%s is an error that says what to do', async (line, files, text) => {
-  expect(await project({ ...SHOP, ...files }).run(line)).toMatchObject({ status: 2, stderr: expect.stringContaining(text) });
+  expect(await project({ ...SHOP, ...files }).run(line)).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining(text),
+  });
 });
 
 test('a run over the limit is inconclusive, and names the flag', async () => {
   const { run } = project({ ...SHOP, 'orders.js': SHOP['orders.js'].replace('return', 'for (let i = 0; i < 9; i++)') });
-  expect(await run('check docs --calls --max-nested-calls 3 -- node test.js')).toMatchObject({ status: 3, stdout: expect.stringContaining('--max-nested-calls') });
+  expect(await run('check docs --calls --max-nested-calls 3 -- node test.js')).toMatchObject({
+    status: 3,
+    stdout: expect.stringContaining('--max-nested-calls'),
+  });
 });

@@ -88,12 +88,12 @@ export async function* spansOf(
 }
 
 function isUndrawnLibrary(
-  { name, library, isMock, owners = [], receiver = [] }: CodeRecord,
+  { name, library, module, isMock, owners = [], receiver = [] }: CodeRecord,
   plan: RecordingPlan,
 ): boolean {
   const names = [library, owners[0], ...receiver].join(' ').toLowerCase();
   const isDrawn = plan.functions.includes(name) || plan.objects.some((word) => names.includes(word));
-  return library !== undefined && isMock !== true && !isDrawn;
+  return library !== undefined && module === undefined && isMock !== true && !isDrawn;
 }
 
 const hex = (id: number): string => id.toString(16).padStart(16, '0');
@@ -112,7 +112,9 @@ function operationAttributes({ http, statement, error }: CallRecord): SpanAttrib
 export const maskLiterals = (statement: string): string =>
   statement
     .slice(0, STATEMENT_CHARS_MAX)
-    .replace(/'(?:[^'\\]|\\.|'')*(?:'|$)|\$\$.*?(?:\$\$|$)|--[^\n]*|\/\*.*?\*\//gsu, (text) => (/^[-/]/u.test(text) ? '' : '?'))
+    .replace(/'(?:[^'\\]|\\.|'')*(?:'|$)|\$\$.*?(?:\$\$|$)|--[^\n]*|\/\*.*?\*\//gsu, (text) =>
+      /^[-/]/u.test(text) ? '' : '?',
+    )
     .replace(/(?<=\bVALUES\s*\(.*|[=<>]\s*|\bLIKE\s+)"[^"]*"(?!\.)|(?<![\w$.?:"])\d[\w.]*/gisu, '?');
 
 /** A process that is killed may leave half a line, which becomes a gap. */

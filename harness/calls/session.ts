@@ -113,7 +113,7 @@ async function readRecording(
     for (const { file } of [...index.codes.values(), ...index.gaps])
       if (file !== undefined) executed.add(languageOf(file));
     for (const { reason, file, root } of index.gaps)
-      if (root === undefined) gaps.set(reason, { reason, ...(file !== undefined && { file }) });
+      if (root === undefined) gaps.set(`${reason} ${file}`, { reason, ...(file !== undefined && { file }) });
     for await (const span of spansOf(join(folder, name), number, index, plan)) {
       callCount++;
       if (batch.push(span) === DOCUMENT_SPANS_MAX) await write(encodeOtlpJson(batch.splice(0)));

@@ -49,18 +49,22 @@ export class CallDiagram {
     this.calleeOf = calleeFinder(this.participants);
   }
 
-  /** The arrows that a call fits, whoever made it. */
-  candidatesOf(node: CallNode): readonly Candidate[] {
+  /** The arrows that a call fits, whoever made it. `receiver` is the participant that its object is known to be. */
+  candidatesOf(node: CallNode, receiver?: number | null): readonly Candidate[] {
     const { event } = node.start;
-    const known = this.#candidates.get(event.attributes ?? event);
-    if (known !== undefined) return known;
     const callee = this.calleeOf(node);
-    const found = [...this.arrows.values()].flatMap((arrow) => {
-      const fit = fitOf(arrow, callee, event, this.participants);
-      return fit === undefined ? [] : [{ arrow, fit }];
-    });
-    this.#candidates.set(event.attributes ?? event, found);
-    return found;
+    const fitting = (one: Callee): Candidate[] =>
+      [...this.arrows.values()].flatMap((arrow) => {
+        const fit = fitOf(arrow, one, event, this.participants);
+        return fit === undefined ? [] : [{ arrow, fit }];
+      });
+    if (typeof receiver === 'number' && callee.owner === undefined && callee.standsFor.length === 0) {
+      const own = fitting({ ...callee, standsFor: [receiver] });
+      if (own.length > 0) return own;
+    }
+    const known = this.#candidates.get(event.attributes ?? event) ?? fitting(callee);
+    this.#candidates.set(event.attributes ?? event, known);
+    return known;
   }
 
   /** The index of a message's arrow. */

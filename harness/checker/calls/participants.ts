@@ -81,8 +81,11 @@ export class Participants {
 
   /** The words that identify the participants, and so may be part of a variable that holds one. */
   objectNames(): string[] {
-    const names = this.#participants.flatMap((one) => (one.isCode ? [...one.names, ...one.secondNames] : []));
-    return names.flatMap(({ words }) => words).map((word) => word.replace(/(?<=.{4})y$/u, ''));
+    const wordsOf = (lifeline: number): string[] =>
+      this.#namesOf(lifeline).flatMap(({ words }) => (this.isFound(lifeline) ? words.slice(-1) : words));
+    return this.#participants
+      .flatMap(({ isCode }, lifeline) => (isCode ? wordsOf(lifeline) : []))
+      .map((word) => word.replace(/(?<=.{4})y$/u, ''));
   }
 
   /** The participant whose own code this is. A method belongs first to the class that defines it. */

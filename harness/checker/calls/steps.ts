@@ -49,11 +49,18 @@ interface Frame {
   readonly outer: Frame | undefined;
 }
 
+/** The participant that each object is, as a named arrow has shown. Other calls on the object go to it too. */
+type Objects = ReadonlyMap<string | undefined, number | null>;
+
+const objectOf = ({ call: { callerFile, receiver } }: CallNode): string | undefined =>
+  receiver && `${callerFile} ${receiver.join('.')}`;
+
 /** Walks the calls inside `root`. Undrawn code is transparent, but an undrawn call to a participant hides its inside. */
 export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked: readonly string[]): Run {
   const messages = entry.arrow === undefined ? [] : [entry.arrow.message.index];
   const first: DrawnCall = { node: root, messages, isOptional: false, sender: undefined };
   const calls = [first];
+  const objects = new Map<string | undefined, number | null>();
   const latest = new Map<number | null | undefined, DrawnCall>();
   const [unknownMocks, ownMocks] = [new Set<number | null>(), new Set<number | null>()];
   const undrawn = new Map<string, Set<string>>();
@@ -68,7 +75,7 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
     const { owner, standsFor } = diagram.calleeOf(node);
     const { file, isMock = false } = node.call;
     if (hasFailed(node)) failures.push(node);
-    const { sender, candidates } = matchCall(diagram, { entry, mocked }, node, frame);
+    const { sender, candidates } = matchCall(diagram, { entry, mocked, objects }, node, frame);
     const [best] = candidates;
     if (best === undefined) {
       for (const to of owner === undefined ? standsFor : [owner])
@@ -93,6 +100,7 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
       sender: sender.call,
     };
     calls.push(call);
+    if (best.fit === 'label' && owner === undefined && from !== to) objects.set(objectOf(node), to);
     if (from !== to && !isPart) latest.set(to, call);
     if (node.call.callerFile === undefined) handOn(frame, sender, node);
     enter(node, { lifeline: to, file, call: from === to ? sender.call : call, outer: frame });
@@ -124,12 +132,13 @@ function framesOf(innermost: Frame): Frame[] {
  */
 function matchCall(
   diagram: CallDiagram,
-  { entry, mocked }: Pick<Run, 'entry' | 'mocked'>,
+  { entry, mocked, objects }: Pick<Run, 'entry' | 'mocked'> & { readonly objects: Objects },
   node: CallNode,
   frame: Frame,
 ): { readonly sender: Frame; readonly candidates: readonly Candidate[] } {
+  const object = objectOf(node);
   const inScope = diagram
-    .candidatesOf(node)
+    .candidatesOf(node, object === undefined ? undefined : objects.get(object))
     .filter(({ arrow }) => entry.scope.has(arrow.message.index) && arrow !== entry.arrow);
   if (inScope.length === 0) return { sender: frame, candidates: inScope };
   const { callerFile, role } = node.call;
