@@ -16,8 +16,9 @@ export interface Origin {
   readonly library?: string;
 }
 
-/** The path that a script's name stands for. Loaders use URLs, and add queries to them. */
-export const toPath = (name: string): string => (name.startsWith('file:') ? fileURLToPath(name) : name);
+/** The path that a script's name stands for. Node uses URLs, and Vitest adds queries to paths. */
+export const toPath = (name: string): string =>
+  name.startsWith('file:') ? fileURLToPath(name) : name.replace(/\?(?:_?vitest|[tv]=).*/, '');
 
 /** The path relative to the root, or undefined if it is not one of the project's own source files. */
 export function projectFile({ root }: RecordingPlan, path: string): string | undefined {

@@ -30,6 +30,12 @@ const PATCHES: readonly Patch[] = [
     replacement: `$&return ${RUNTIME}.runners.vitestRun(${RUNTIME}_start, $1)} async function ${RUNTIME}_start($1) {`,
   },
   {
+    // Vitest 5 keeps source maps apart from the code, except for a debugger.
+    path: VITEST,
+    text: /this\.options\.inlineSourceMap \? (withInlineSourceMap\(result\)) : result/,
+    replacement: '$1',
+  },
+  {
     path: /\/mocha\/lib\/runnable\.c?js$/,
     text: /$/,
     replacement: `\n;${RUNTIME}.runners.mocha(typeof Runnable === 'function' ? Runnable : module.exports.Runnable);`,

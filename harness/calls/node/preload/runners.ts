@@ -14,7 +14,10 @@ interface Task {
 }
 
 interface JestEnvironment {
-  handleTestEvent?: (event: { name: string; test?: Task; hook?: Task }, state: unknown) => unknown;
+  handleTestEvent?: (
+    event: { name: string; hook?: Task },
+    state: { currentDescribeBlock: { children: Task[] } },
+  ) => unknown;
 }
 
 interface VitestTask {
@@ -48,9 +51,10 @@ export const runners = {
     startSetup(path, [...config.setupFiles, ...config.setupFilesAfterEnv]);
     const handle = environment.handleTestEvent?.bind(environment);
     environment.handleTestEvent = (event, state) => {
-      const { name, test, hook } = event;
+      const { name, hook } = event;
       if (name === 'hook_start' && hook) hook.fn = scoped(hook.fn, {});
-      if (name === 'test_fn_start' && test) test.fn = scoped(test.fn, { name: namesOf(test).join(SEPARATOR) });
+      const test = name === 'add_test' ? state.currentDescribeBlock.children.at(-1) : undefined;
+      if (test) test.fn = scoped(test.fn, { name: namesOf(test).join(SEPARATOR) });
       if (name === 'teardown') writeOpenCalls();
       return handle?.(event, state);
     };

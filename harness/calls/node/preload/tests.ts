@@ -15,7 +15,7 @@ export interface TestPlace {
 
 interface Stretch extends TestPlace {
   id?: number;
-  /** It returned a lazy thenable, such as a supertest request. It is taken to run until the next test or hook starts. */
+  /** It returned a generator or a lazy thenable, such as a supertest request. It lasts until the next one starts. */
   endsUnseen?: true;
 }
 
@@ -71,7 +71,8 @@ export function scoped<T>(body: T, place: TestPlace): T {
         return result;
       } finally {
         if (types.isPromise(result)) whenSettled(result, finish);
-        else if (typeof result === 'object' && result !== null && 'then' in result) stretch.endsUnseen = true;
+        else if (types.isGeneratorObject(result) || (typeof result === 'object' && result !== null && 'then' in result))
+          stretch.endsUnseen = true;
         else if (!takesDone) finish();
       }
     },

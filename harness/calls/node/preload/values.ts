@@ -4,6 +4,7 @@ import { RUNTIME } from '../rewritten.ts';
 
 const { toString } = Function.prototype as { toString: (this: unknown) => string };
 const BODY_ID = new RegExp(`${RUNTIME}\\.enter\\("([^"]+)"`);
+const STRIPS_TYPES = Boolean(Reflect.get(process.features, 'typescript'));
 const NO_CLASSES: readonly string[] = [];
 
 /** What is known about a function that a call site calls. */
@@ -84,8 +85,21 @@ function isFake(text: string): boolean {
   if (text.includes(RUNTIME) || text.includes('[native code]')) return false;
   let isFound = fakeTexts.get(text);
   if (isFound === undefined) {
-    isFound = [...testTexts.values()].some((testText) => testText.includes(text));
+    isFound = [...testTexts].some(
+      ([path, testText]) =>
+        testText.includes(text) || (STRIPS_TYPES && path.endsWith('ts') && withTypes(text).test(testText)),
+    );
     fakeTexts.set(text, isFound);
   }
   return isFound;
+}
+
+/** Matches the start of a function's text in its TypeScript source. Node replaces types with spaces. */
+function withTypes(text: string): RegExp {
+  return new RegExp(
+    text
+      .slice(0, 300)
+      .replace(/[^\w\s]/g, '\\$&')
+      .replace(/\s/g, '[^]'),
+  );
 }

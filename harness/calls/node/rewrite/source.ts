@@ -23,6 +23,7 @@ export interface Source {
 /** Finds the source through the code's source map. `wrapperLength` columns of the first line are not in the map. */
 export function sourceOf(code: string, path: string, wrapperLength: number): Source {
   const map = readMap(code, path);
+  if (map === undefined && /__vite_ssr_\w+__/.test(code)) throw new Error('Vite has compiled it without a source map');
   const named = map?.sources.length === 1 ? resolve(dirname(path), toPath(map.resolvedSources[0] ?? '')) : path;
   const sourcePath = existsSync(named) ? named : path;
   const text = map === undefined ? code : readFileSync(sourcePath, 'utf8');
