@@ -105,7 +105,7 @@ function gapOf(
     event.kind !== 'reply' ||
     conventionOf(event.span).peer === 'component' ||
     cause?.event.span.receiver.aliases === undefined ||
-    !cause.messages.some(({ to }) => isInstrumented(to))
+    !cause.messages.some(({ from, to }) => isInstrumented(to) && (from !== to || cause.assumed === undefined))
   )
     return undefined;
   const status = readStatus(event);

@@ -56,6 +56,7 @@ function delay(
   // The span ended before the outcome was known.
   const failed = event.span.failed === true || undefined;
   reply.messages = arrows;
+  event.time = endMs;
   event.span = {
     ...event.span,
     failed,

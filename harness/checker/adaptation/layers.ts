@@ -16,7 +16,7 @@ export function innerLayers(batch: Batch, drafts: readonly Draft[]): Draft[] {
   const inner = drafts.filter(({ event, messages }) => event.span.outer !== undefined && messages.length > 0);
   if (inner.length === 0) return [];
   const { term } = batch.plan.contract;
-  const byId = new Map(drafts.map((draft) => [draft.event.id, draft]));
+  const byId = new Map<string | undefined, Draft>(drafts.map((draft) => [draft.event.id ?? '', draft]));
   const shares = (one: Draft, other: Draft): boolean => one.messages.some((own) => other.messages.includes(own));
   const isLayer = (draft: Draft): boolean => {
     for (let outer = byId.get(draft.event.span.outer); outer !== undefined; outer = byId.get(outer.event.span.outer))

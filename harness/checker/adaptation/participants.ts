@@ -14,8 +14,8 @@ export interface Presence {
   readonly instrumented: ReadonlySet<number | null>;
   /** Lifelines that another participant's spans name as their peer. */
   readonly named: ReadonlySet<number | null>;
-  /** The messages that match an event whose untraced receiver has one of the diagram's names. */
-  readonly reachedByName: ReadonlySet<number>;
+  /** The messages to a `named` lifeline that match only events whose peer has another name. */
+  readonly underOtherNames: ReadonlySet<number>;
   /** Lifelines that recorded a request that they received, and lifelines that replied with a redirect. */
   readonly servers: ReadonlySet<number | null>;
   readonly redirecting: ReadonlySet<number | null>;
@@ -49,7 +49,7 @@ export function presenceOf(index: ArrowIndex, events: readonly SourcedEvent[]): 
       (aliases === undefined ? instrumented : named).add(lifeline);
   };
   const [servers, redirecting, unrecorded] = [new Set<number>(), new Set<number>(), new Set<number>()];
-  const reachedByName = new Set<number>();
+  const [byName, byLabel] = [new Set<ContractMessage>(), new Set<ContractMessage>()];
   let hasExchanges = false;
   for (const { event } of events) {
     if (event.span === undefined) continue;
@@ -64,14 +64,17 @@ export function presenceOf(index: ArrowIndex, events: readonly SourcedEvent[]): 
       for (const lifeline of index.lifelinesNamed(nameOf(event.to))) unrecorded.add(lifeline);
     const { aliases } = event.span.receiver;
     const peer = aliases && [event.to, ...aliases].find((name) => index.lifelinesNamed(name).length > 0);
-    for (const message of peer === undefined ? [] : index.matching(event, null, peer)) reachedByName.add(message.index);
+    for (const message of aliases === undefined ? [] : index.matching(event, event.from, peer ?? null))
+      (peer === undefined ? byLabel : byName).add(message);
     add(nameOf(event.from), event.span.sender);
     // A tool or an agent (a component) is called inside its caller's process, so the call has no separate server span.
     // The one span still shows what the component did, so the component counts as instrumented.
     if (conventionOf(event.span).peer !== 'component') add(nameOf(event.to), event.span.receiver);
     else for (const lifeline of index.lifelinesNamed(event.to)) instrumented.add(lifeline);
   }
-  return { instrumented, named, reachedByName, servers, redirecting, unrecorded, guessedServers, hasExchanges };
+  const others = [...byLabel].filter((message) => !byName.has(message) && named.has(message.to ?? -1));
+  const underOtherNames = new Set(others.map((message) => message.index));
+  return { instrumented, named, underOtherNames, servers, redirecting, unrecorded, guessedServers, hasExchanges };
 }
 
 /** Resolves the participants of a non-reply event: by name, then by alias, then by the arrow that it matches. */
@@ -132,7 +135,9 @@ function receiversByLabel(index: ArrowIndex, presence: Presence, event: TraceEve
     if (presence.instrumented.has(to) || isMapped(index, to)) return false;
     if (index.contract.lifelines[to]?.isActor === true) return !isStore;
     // A store that names its system is not another store.
-    return !presence.reachedByName.has(message.index) && (!isStore || event.span?.receiver.aliases?.[0] === 'database');
+    return (
+      presence.underOtherNames.has(message.index) && (!isStore || event.span?.receiver.aliases?.[0] === 'database')
+    );
   });
   return endsOf(arrows, 'to');
 }

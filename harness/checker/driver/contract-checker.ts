@@ -111,7 +111,8 @@ export class ContractChecker {
     if (this.#examples.size === known) return;
     const plan = planFitted(this.#contract, { events: [...this.#examples.values()], unobservable });
     const { contract, byTrace, shape, spans } = plan;
-    const sets = spans === null ? [] : [spans.instrumented, spans.named, spans.servers, spans.redirecting];
+    const sets =
+      spans === null ? [] : [spans.instrumented, spans.named, spans.servers, spans.redirecting, spans.underOtherNames];
     const presence = [...sets.map((lifelines) => [...lifelines].sort()), ...(spans?.guessedServers ?? [])];
     const key = JSON.stringify([
       contract,
