@@ -93,6 +93,7 @@ test.each<[string, Edit]>([
 test.each([
   ['container.id', ['container-id-matches', 'status-names-container']],
   ['container.image.name', ['image-matches']],
+  ['k8s.node.name', ['node-matches']],
   ['url.query', ['selector-matches']],
 ])('without %s, its comparisons are not checked', (name, skipped) => {
   const { broken, notChecked } = checkHistory(STEPS, edited(omit(name)));

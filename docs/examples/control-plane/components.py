@@ -17,6 +17,7 @@ class Components:
         self._api = api
         self._recorder = recorder
         self._stops_containers = stops_containers
+        api.create(Caller("Kubelet"), ApiObject("nodes", "", NODE, {}, {}))
         recorder.open_watch("Scheduler", "/api/v1/pods")
         recorder.open_watch("Kubelet", "/api/v1/pods")
 
@@ -80,7 +81,8 @@ class Components:
             self._call_runtime(kubelet, operation, {**pod.attributes(), "container.id": container_id})
         container = {"name": pod.spec["containers"][0]["name"], "containerID": f"example://{container_id}"}
         ready = {"type": "Ready", "status": "True"}
-        self._api.set_status(kubelet, pod, {"phase": "Running", "conditions": [ready], "containerStatuses": [container]})
+        status = {"phase": "Running", "conditions": [ready], "containerStatuses": [container]}
+        self._api.set_status(kubelet, pod, status)
 
     def _stop_pod(self, change: Change) -> None:
         pod = change.subject

@@ -8,12 +8,18 @@ from recorder import Attributes
 
 Json = dict[str, Any]
 
-KINDS = {"pods": "Pod", "replicasets": "ReplicaSet", "deployments": "Deployment", "namespaces": "Namespace"}
+KINDS = {
+    "pods": "Pod",
+    "replicasets": "ReplicaSet",
+    "deployments": "Deployment",
+    "namespaces": "Namespace",
+    "nodes": "Node",
+}
 
 
 @dataclass(eq=False)
 class ApiObject:
-    """A pod, replica set, deployment or namespace."""
+    """A pod, replica set, deployment, namespace or node."""
 
     resource: str
     namespace: str
@@ -46,6 +52,8 @@ class ApiObject:
 
     def attributes(self) -> Attributes:
         """Return the attributes of every event about this object."""
+        if self.resource == "nodes":
+            return {"k8s.resource": "nodes", "k8s.node.name": self.name}
         attributes: Attributes = {"k8s.resource": self.resource, "k8s.namespace.name": self.namespace or self.name}
         # The names of the owners decide which diagram a pod belongs to.
         current: ApiObject | None = self

@@ -11,7 +11,6 @@ import {
   hasCondition,
   hasEnded,
   imageOf,
-  isLive,
   isRunning,
   nameOf,
   nodeOf,

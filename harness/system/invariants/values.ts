@@ -1,11 +1,11 @@
 /** Compares each value that a diagram's label mentions, such as an ID or a selector, with where it came from. */
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 import type { InvariantName } from '../invariant-table.ts';
-import type { Call, ClusterObject, History } from './history.ts';
+import type { Breach, Call, ClusterObject, History, Version } from './history.ts';
 import { eventOf, isReady, nameOf, objectsOf, versionAt, versionsOf, writerOf } from './versions.ts';
 
 /** One use of a value. It cannot be checked if the trace lacks the value or its source. */
-export interface Comparison {
+interface Comparison {
   /** Who used the value, and for what: `Kubelet sent StartContainer for container`. */
   readonly use: string;
   readonly value: Attribute | undefined;
@@ -15,16 +15,47 @@ export interface Comparison {
   readonly events: readonly (TraceEvent | undefined)[];
 }
 
-/** Every use of a value, by the invariant that checks it. */
-export const COMPARISONS: readonly (readonly [InvariantName, (history: History) => Iterable<Comparison>])[] = [
-  ['writes-match-requests', storeWrites],
-  ['selector-matches', selectors],
-  ['counts-match', desiredCounts],
-  ['node-matches', nodes],
-  ['image-matches', images],
-  ['container-id-matches', containerIds],
-  ['status-names-container', reportedContainers],
+/** Each kind of use, with the invariant that checks it and what the trace must record for it. */
+const COMPARISONS: readonly (readonly [InvariantName, needs: string, (history: History) => Iterable<Comparison>])[] = [
+  ['writes-match-requests', 'calls to Etcd with a parent', storeWrites],
+  ['selector-matches', 'labelSelector in the label or url.query', selectors],
+  ['counts-match', "the controller's k8s.replicas.desired", desiredCounts],
+  ['node-matches', 'k8s.node.name on bindings and their writes', storedNodes],
+  ['node-matches', 'the creation of the nodes', chosenNodes],
+  ['node-matches', 'k8s.node.name on runtime calls or watch events', runningNodes],
+  ['image-matches', 'container.image.name on runtime calls and writes of a pod', containerImages],
+  ['image-matches', 'container.image.name on writes of a pod and its ReplicaSet', podImages],
+  ['container-id-matches', 'container.id on runtime calls', containerIds],
+  ['status-names-container', 'container.id on StartContainer and writes of a pod', reportedContainers],
 ];
+
+/** The invariants that compare values. */
+export const VALUE_INVARIANTS: readonly InvariantName[] = [...new Set(COMPARISONS.map(([invariant]) => invariant))];
+
+const SOURCES_MAX = 10;
+
+/** The wrong values, and what the trace lacks: a kind of use that occurs, but never with both its value and its source. */
+export function compareValues(
+  history: History,
+  invariant: InvariantName,
+): { readonly breaches: readonly Breach[]; readonly lacks: readonly string[]; readonly isChecked: boolean } {
+  const kinds = COMPARISONS.filter(([name]) => name === invariant).map(([, needs, usesOf]) => {
+    const uses = [...usesOf(history)];
+    const known = uses.flatMap(({ value, allowed, ...use }) => {
+      const sources = [...new Set(allowed.flatMap((one) => one?.toString() ?? []))];
+      return value === undefined || sources.length === 0 ? [] : [{ ...use, value: String(value), sources }];
+    });
+    return { known, lacks: uses.length > 0 && known.length === 0 ? [needs] : [] };
+  });
+  const known = kinds.flatMap((kind) => kind.known);
+  const breaches = known
+    .filter(({ value, sources }) => !sources.includes(value))
+    .map(({ use, value, origin, sources, events }) => ({
+      message: `${use} ${value === '' ? '""' : value}, but ${origin} ${sources.slice(-SOURCES_MAX).join(', ')}`,
+      events,
+    }));
+  return { breaches, lacks: kinds.flatMap(({ lacks }) => lacks), isChecked: known.length > 0 };
+}
 
 /** The object of this kind that each event is about, at the event's index in the trace. */
 function finderOf(history: History, kind: ClusterObject['kind']) {
@@ -59,18 +90,19 @@ function* storeWrites({ versions, events }: History): Generator<Comparison> {
   for (const { at, request, attributes, object } of versions) {
     const [write, { label, from }] = [events[at], request.event];
     const [, namespace, resource, name = request.attributes[`k8s.${object.kind}.name`]] = OBJECT_PATH.exec(label) ?? [];
-    if (write === undefined || write === request.event || resource === undefined) continue;
+    if (write === undefined || object.kind === 'node') continue;
+    const isLinked = write !== request.event && resource !== undefined;
     const shared = { origin: `${from}'s ${label} has`, events: [request.event, write] };
     const key = write.label.replace(/^.*? \/registry\/(?:apps\/)?/, '');
     yield {
       use: `${write.from} wrote to`,
       value: key,
-      allowed: [`${resource}/${namespace}/${name ?? object.name}`],
+      allowed: isLinked ? [`${resource}/${namespace}/${name ?? object.name}`] : [],
       ...shared,
     };
     const phase = request.event.attributes?.['k8s.pod.phase'];
     // A patch that leaves the phase alone is recorded with the last phase that its sender saw, which may be Pending.
-    if (from === 'Kubelet' && label.endsWith('/status') && phase !== 'Pending')
+    if (isLinked && from === 'Kubelet' && label.endsWith('/status') && phase !== 'Pending')
       yield { use: `${write.from} stored the phase`, value: attributes['k8s.pod.phase'], allowed: [phase], ...shared };
   }
 }
@@ -112,17 +144,32 @@ function* desiredCounts(history: History): Generator<Comparison> {
   }
 }
 
-/** The scheduler picks a registered node, the store gets that node, and only its kubelet is told to run the pod. */
-function* nodes(history: History): Generator<Comparison> {
-  const registered = objectsOf(history, 'node').map(({ name }) => name);
-  for (const { request, at, attributes, object } of versionsOf(history, 'pod')) {
-    if (!request.event.label.endsWith('/binding')) continue;
-    const [chosen, stored] = [request.event.attributes?.['k8s.node.name'], attributes['k8s.node.name']];
-    const events = [request.event, history.events[at]];
-    const use = `${nameOf(object)} was bound to`;
-    yield { use, value: stored, origin: `${request.event.from} chose`, allowed: [chosen], events };
-    yield { use, value: stored, origin: 'the registered nodes are', allowed: registered, events };
-  }
+const bindingsOf = (history: History): Version[] =>
+  versionsOf(history, 'pod').filter(({ request }) => request.event.label.endsWith('/binding'));
+
+function storedNodes(history: History): Comparison[] {
+  return bindingsOf(history).map(({ request: { event }, at, attributes, object }) => ({
+    use: `${nameOf(object)} was bound to`,
+    value: attributes['k8s.node.name'],
+    origin: `${event.from} chose`,
+    allowed: [event.attributes?.['k8s.node.name']],
+    events: [event, history.events[at]],
+  }));
+}
+
+function chosenNodes(history: History): Comparison[] {
+  const nodes = objectsOf(history, 'node');
+  // A trace that begins after a node has registered may not mention the other nodes at all.
+  const hasAll = nodes.every(({ versions }) => eventOf(versions[0])?.label.startsWith('POST'));
+  return storedNodes(history).map((binding) => ({
+    ...binding,
+    origin: 'the registered nodes are',
+    allowed: hasAll ? nodes.map(({ name }) => name) : [],
+  }));
+}
+
+/** Only the kubelet of a pod's node is told about the pod, and runs it. */
+function* runningNodes(history: History): Generator<Comparison> {
   const find = finderOf(history, 'pod');
   for (const [at, event] of history.events.entries()) {
     const isNotice = event.to === 'Kubelet' && event.attributes?.['k8s.watch.type'] === 'ADDED';
@@ -139,11 +186,11 @@ function* nodes(history: History): Generator<Comparison> {
   }
 }
 
-/** A pod gets its image from its ReplicaSet's template, and its container from the pod. */
-function* images(history: History): Generator<Comparison> {
-  // A runtime may spell out the default registry and tag.
-  const imageOf = (holder: Pick<Call, 'attributes'> | undefined): string | undefined =>
-    holder?.attributes['container.image.name']?.toString().replace(/^docker\.io\/(?:library\/)?|:latest$/g, '');
+/** A runtime may spell out the default registry and tag. */
+const imageOf = (holder: Pick<Call, 'attributes'> | undefined): string | undefined =>
+  holder?.attributes['container.image.name']?.toString().replace(/^docker\.io\/(?:library\/)?|:latest$/g, '');
+
+function* containerImages(history: History): Generator<Comparison> {
   for (const [call, pod] of callsAbout(history, 'pod', /^(?:PullImage|CreateContainer)$/))
     yield {
       use: `${call.event.from} sent ${call.event.label} for the image`,
@@ -152,6 +199,9 @@ function* images(history: History): Generator<Comparison> {
       allowed: [imageOf(versionAt(pod, call.at))],
       events: [eventOf(pod.versions[0]), call.event],
     };
+}
+
+function* podImages(history: History): Generator<Comparison> {
   for (const pod of versionsOf(history, 'pod'))
     if (pod.before === undefined && pod.owner !== undefined)
       yield {

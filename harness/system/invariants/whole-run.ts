@@ -1,5 +1,11 @@
 import type { Trace } from '../../trace/index.ts';
-import { INVARIANT_TABLE, type BrokenInvariant, type InvariantName, type NotChecked } from '../invariant-table.ts';
+import {
+  INVARIANT_TABLE,
+  INVARIANTS,
+  type BrokenInvariant,
+  type InvariantName,
+  type NotChecked,
+} from '../invariant-table.ts';
 import type { Step } from '../scenario.ts';
 import {
   killedContainers,
@@ -22,7 +28,7 @@ import { ignoredFailures } from './refusals.ts';
 import { hotLoops } from './retries.ts';
 import { excessSurges, overlappingRevisions, rolloutsWhilePaused, unavailableRollouts } from './rollouts.ts';
 import { unfitBindings } from './scheduling.ts';
-import { COMPARISONS, type Comparison } from './values.ts';
+import { compareValues, VALUE_INVARIANTS } from './values.ts';
 import { wrongWatchVersions } from './watches.ts';
 
 /** Of two invariants that the same event breaks, the one listed first is reported first. */
@@ -53,7 +59,7 @@ const CHECKS: readonly (readonly [InvariantName, (history: History) => Iterable<
 
 /** Whether the invariant is checked on the trace, and not on the settled state. */
 export const isHistoryInvariant = (name: InvariantName): boolean =>
-  [...CHECKS, ...COMPARISONS].some(([invariant]) => invariant === name);
+  VALUE_INVARIANTS.includes(name) || CHECKS.some(([invariant]) => invariant === name);
 
 /** The result of the invariants that hold at every point of a run. */
 export interface HistoryResult {
@@ -76,21 +82,24 @@ export function checkHistory(steps: readonly Step[], trace: Trace): HistoryResul
   const broken: BrokenInvariant[] = [];
   const notChecked: NotChecked[] = [];
   const checks = [
-    ...CHECKS.map(([invariant, check]) => ({ invariant, check: () => check(history), isRecorded: true })),
-    ...COMPARISONS.map(([invariant, usesOf]) => ({ invariant, ...compare([...usesOf(history)]) })),
+    ...CHECKS.map(
+      ([invariant, check]) => [invariant, () => ({ breaches: check(history), lacks: [], isChecked: true })] as const,
+    ),
+    ...VALUE_INVARIANTS.map((invariant) => [invariant, () => compareValues(history, invariant)] as const),
   ];
-  for (const { invariant, check, isRecorded } of checks) {
+  for (const [invariant, check] of checks) {
     const { needs }: { readonly needs: readonly string[] } = INVARIANT_TABLE[invariant];
     // A gap in the trace prevents the check of most invariants. `bound-once` and `no-extra-pods` only look for too many
     // requests, so missing events cannot break them.
     const isCut = (trace.losses?.length ?? 0) > 0 && invariant !== 'bound-once' && invariant !== 'no-extra-pods';
-    const lacked = needs.filter((need) => lacking.has(need));
-    const missing = isCut ? ['a trace without gaps'] : isRecorded || lacked.length > 0 ? lacked : needs.slice(-1);
+    const missing = isCut ? ['a trace without gaps'] : needs.filter((need) => lacking.has(need));
     if (missing.length > 0) {
       notChecked.push({ name: invariant, needs: missing });
       continue;
     }
-    const [first, ...others] = [...check()]
+    const { breaches, lacks, isChecked } = check();
+    if (lacks.length > 0) notChecked.push({ name: isChecked ? `a part of ${invariant}` : invariant, needs: lacks });
+    const [first, ...others] = [...breaches]
       .map(({ message, events }) => ({ message, events: [...new Set(events)].filter((event) => event !== undefined) }))
       .sort(byPosition);
     if (first === undefined) continue;
@@ -99,23 +108,6 @@ export function checkHistory(steps: readonly Step[], trace: Trace): HistoryResul
   }
   return { broken: broken.sort(byPosition), notChecked };
 }
-
-/** A value counts as not recorded if it is used, and no use has both the value and its source. */
-function compare(uses: readonly Comparison[]): { check: () => Iterable<Breach>; isRecorded: boolean } {
-  const known = uses.flatMap(({ value, allowed, ...use }) => {
-    const sources = [...new Set(allowed.flatMap((one) => one?.toString() ?? []))];
-    return value === undefined || sources.length === 0 ? [] : [{ ...use, value: String(value), sources }];
-  });
-  const breaches = known
-    .filter(({ value, sources }) => !sources.includes(value))
-    .map(({ use, value, origin, sources, events }) => ({
-      message: `${use} ${value === '' ? '""' : value}, but ${origin} ${sources.slice(-SOURCES_MAX).join(', ')}`,
-      events,
-    }));
-  return { check: () => breaches, isRecorded: known.length > 0 || uses.length === 0 };
-}
-
-const SOURCES_MAX = 10;
 
 /**
  * The attributes and events that the trace should have recorded but did not. A run without pods lacks no pod
@@ -142,7 +134,7 @@ function lackingEvidence({ versions, objects, steps }: History, { events }: Trac
   const hasRuntime = events.some(({ event }) => event.label === 'CreateContainer' || event.label === 'StartContainer');
   if (hasRun && !hasRuntime) lacking.add('runtime calls');
   if (versions.length === 0 && steps.some((step) => step.do === 'create'))
-    for (const [invariant] of [...CHECKS, ...COMPARISONS])
+    for (const invariant of INVARIANTS.filter(isHistoryInvariant))
       for (const need of INVARIANT_TABLE[invariant].needs) lacking.add(need);
   return lacking;
 }
