@@ -67,6 +67,20 @@ test('a wrong reply breaks the API rules', async () => {
   ]);
 });
 
+test.each([
+  [99, []],
+  [100, [{ invariant: 'settles', message: expect.stringMatching(/^Scheduler sent GET .* 100 times while nothing/) }]],
+])('a component that repeats a read %i times', async (times, expected) => {
+  const start = async (): Promise<RunningSystem> => {
+    const running = await system.start(PLAIN_START);
+    for (let read = 0; read < times; read++)
+      await running.fetch!(`${running.apiUrl}/api/v1/namespaces`, { headers: { 'user-agent': 'scheduler' } });
+    return running;
+  };
+  const played = await play({ ...system, start }, { name: 'idle', start: PLAIN_START, steps: [] });
+  expect(played).toMatchObject({ broken: expected });
+});
+
 test('each generated uncordon or resumption takes back an earlier step, and none is left open', () => {
   const target = createTarget({ contracts: [], system });
   let pairs = 0;

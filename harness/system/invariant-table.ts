@@ -10,7 +10,10 @@ export interface InvariantRow {
 /** The properties of a control plane that diagrams cannot express. See docs/kubernetes/fuzzing.md. */
 export const INVARIANT_TABLE = {
   'accepts-requests': { requirement: 'The API accepts every generated operation.', needs: ['a simulation'] },
-  settles: { requirement: 'The system becomes idle.', needs: ['a simulation'] },
+  settles: {
+    requirement: 'The system becomes idle, and no component repeats a read 100 times while nothing is written.',
+    needs: ['a simulation'],
+  },
   'no-lost-update': { requirement: 'Replica counts, images and counters reflect every acknowledged write.', needs: [] },
   'replicas-running': {
     requirement: 'Each workload settles with exactly the desired pods, all running the current image.',

@@ -10,7 +10,7 @@ import {
   type InvariantName,
   type NotChecked,
 } from './invariant-table.ts';
-import { checkHistory, isHistoryInvariant } from './invariants/index.ts';
+import { busyLoops, checkHistory, isHistoryInvariant } from './invariants/index.ts';
 import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import { needsSimulation, type Scenario } from './scenario.ts';
 import { watchUncaughtErrors, type ErrorSource } from './uncaught-errors.ts';
@@ -160,7 +160,8 @@ async function driveAndReadTrace(
     const asksForProbe = scenario.probesApi === true && stuck === null && history.broken.length === 0;
     const isProbed = asksForProbe && running.followsKubernetes === true;
     const probed = isProbed ? await probeApi(running, { requestMs: timeouts.requestMs, signal }) : [];
-    const broken = [...history.broken, ...(stuck?.broken ?? []), ...probed];
+    const spinning = running.simulation === undefined ? [] : busyLoops(trace);
+    const broken = [...history.broken, ...spinning, ...(stuck?.broken ?? []), ...probed];
     const notChecked = [
       ...(running.containers === undefined ? [{ name: 'containers-match', needs: ['containers()'] }] : []),
       ...(driven.kind === 'done' ? driven.notChecked : []),

@@ -1,5 +1,6 @@
-/** The invariant that clients back off from a failing server. */
-import type { TraceEvent } from '../../trace/index.ts';
+/** The invariants that clients back off from a failing server, and do not poll an idle one. */
+import type { Trace, TraceEvent } from '../../trace/index.ts';
+import type { BrokenInvariant } from '../invariant-table.ts';
 import type { Breach, History } from './history.ts';
 
 const ATTEMPTS = 10;
@@ -33,4 +34,21 @@ export function* hotLoops({ events }: History): Generator<Breach> {
         events: [streak[0], event],
       };
   }
+}
+
+const IDLE_READS_MAX = 100;
+
+/** Finds a component that keeps reading the same thing while nothing is written. It waits by polling, or spins. */
+export function busyLoops({ events }: Trace): readonly BrokenInvariant[] {
+  const reads = new Map<string, number>();
+  for (const { event } of events) {
+    const { from, to, kind, label, attributes } = event;
+    if (to === 'Etcd' && /^(?:PUT|DELETE) /.test(label)) reads.clear();
+    if (to !== 'ApiServer' || kind !== 'call' || from === 'User' || !label.startsWith('GET ')) continue;
+    const key = JSON.stringify([from, label, attributes?.['url.query'], attributes?.['k8s.node.name']]);
+    reads.set(key, (reads.get(key) ?? 0) + 1);
+    const message = `${from} sent ${label} ${IDLE_READS_MAX} times while nothing changed`;
+    if (reads.get(key) === IDLE_READS_MAX) return [{ invariant: 'settles', message, events: [event] }];
+  }
+  return [];
 }
