@@ -217,6 +217,13 @@ function changeSteps(
         { do: 'wait', ms: 30 + 20 * target },
         { do: 'scale', kind, name, replicas },
       ];
+    case 'burst':
+      // The server restarts at the first reaction to one pod, so the watchers miss the other.
+      return [
+        { do: 'settle' },
+        ...(space.hasFaults ? [{ do: 'fault', fault: 'api-restart', ms: 30 + 20 * target, skip: 0 } as const] : []),
+        ...['first', 'second'].map((prefix) => createStep(operation, 'pod', `${prefix}-${index + 1}`)),
+      ];
     case 'stray':
       return [{ ...createStep(operation, 'pod', `stray-${index + 1}`), app: name }];
     case 'cordon':

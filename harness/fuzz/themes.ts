@@ -17,7 +17,8 @@ import {
 
 /** `replace` deletes an object and creates another of the same name. `stray` creates a pod for a ReplicaSet to adopt,
  * and `abandon` deletes the ReplicaSet just before that. `bad-rollout` switches to a template that cannot run.
- * `spike` scales up and down again before the new pods run. `undo` takes back an earlier cordon, pause or bad rollout. */
+ * `spike` scales up and down again before the new pods run. `burst` creates two pods in a row while the API server restarts.
+ * `undo` takes back an earlier cordon, pause or bad rollout. */
 export type Verb =
   | 'create'
   | 'scale'
@@ -30,6 +31,7 @@ export type Verb =
   | 'stray'
   | 'abandon'
   | 'spike'
+  | 'burst'
   | 'bad-rollout'
   | 'cordon'
   | 'pause-rollout'
@@ -188,6 +190,13 @@ export const THEMES = {
     operationsMax: 5,
     needsSimulation: true,
   },
+  'missed changes': {
+    kinds: ['pod'],
+    verbs: ['replace', 'replace', 'replace', 'burst'],
+    faults: mostly(faultsOf('kubelet', 'scheduler')),
+    nodesMax: 1,
+    needsSimulation: true,
+  },
   'full nodes': {
     kinds: ['pod', 'replicaset', 'replicaset', 'deployment'],
     verbs: ['create', 'create', 'scale', 'scale', 'evict', 'delete', 'cordon', 'undo'],
@@ -223,7 +232,7 @@ export const THEMES = {
   },
   adoption: {
     kinds: ['replicaset'],
-    verbs: ['stray', 'stray', 'stray', 'abandon', 'abandon', 'scale', 'scale', 'evict', 'replace', 'delete'],
+    verbs: ['stray', 'stray', 'stray', 'abandon', 'abandon', 'abandon', 'scale', 'scale', 'evict', 'replace', 'delete'],
     faults: weighted([3, faultsOf('controller-manager')], [1, containerExit], [1, anyFault]),
     settings: anyPolicy,
     replicas: fc.nat(3),
