@@ -4,6 +4,8 @@ The runner keeps its current test in a file. So a server that a fixture started 
 """
 
 import os
+from contextlib import suppress
+from mmap import mmap
 from typing import NamedTuple
 
 from .output import from_json, open_file, output, process_id, to_json
@@ -11,7 +13,7 @@ from .plan import FOLDER
 
 TEST_VARIABLE = "ASDRAWN_CALLS_PYTHON_TEST"
 _PREFIX = os.path.join(FOLDER, "python-test-")
-_put_variable = [os.putenv]
+_SIZE_MAX = 16384
 
 
 class Test(NamedTuple):
@@ -23,6 +25,7 @@ class Test(NamedTuple):
 class CurrentTest:
     def __init__(self) -> None:
         self.own: Test | None = None
+        self.memory: mmap | None = None
         self.path = os.environ.get(TEST_VARIABLE)
 
     def get(self) -> Test | None:
@@ -35,18 +38,21 @@ class CurrentTest:
             return None
 
     def set(self, test: Test) -> None:
-        is_first = self.own is None
+        if self.own is None:
+            self.share()
         self.own = test
-        if is_first or not self.path:
-            self.path = f"{_PREFIX}{process_id()}"
-            _put_variable[0](TEST_VARIABLE, self.path)
-        try:
-            # Overwritten in place, so that a reader never finds the file empty.
-            with open_file(self.path, "w" if is_first else "r+") as file:
-                file.write(f"{to_json(test)}\n".encode())
-        except OSError:
-            pass  # The process has outlived the recording.
+        line = f"{to_json(test)}\n".encode()[:_SIZE_MAX]
+        if self.memory:
+            self.memory[: len(line)] = line
         output.flush()
+
+    def share(self) -> None:
+        """Maps the file into memory, so that a change of test costs no system call."""
+        self.path = f"{_PREFIX}{process_id()}"
+        os.putenv(TEST_VARIABLE, self.path)
+        with suppress(OSError), open_file(self.path, "w+") as file:
+            file.truncate(_SIZE_MAX)
+            self.memory = mmap(file.fileno(), _SIZE_MAX)
 
 
 current_test = CurrentTest()
