@@ -31,7 +31,12 @@ export function demandsOf(diagram: CallDiagram, run: Run): Demands {
     const isBehindMock = outer === 'mocked' || !callsOf(parent).every(({ node }) => hasBody(node));
     const hidden = isBehindMock ? 'mocked' : outer === 'required' ? hiddenIn(diagram, run, arrow) : 'unobservable';
     const isSeen = own.some(({ isOptional }) => !isOptional) || (arrow.mayRepeat && own.length > 0);
-    demands.set(message, hidden === undefined || isSeen ? 'required' : own.length > 0 ? 'optional' : hidden);
+    // In a loop, the same call may be a mock in one iteration and real in the next.
+    const mayVary = outer === 'optional' || (isBehindMock && callsOf(parent).length > 1);
+    demands.set(
+      message,
+      hidden === undefined || (isSeen && !mayVary) ? 'required' : own.length > 0 ? 'optional' : hidden,
+    );
   }
   return demands;
 }
