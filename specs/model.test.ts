@@ -57,6 +57,20 @@ test('a missing field is not checked, unless the system claims to follow Kuberne
   expect((await playEdited(edit)).broken).toMatchObject([{ message: expect.stringContaining('hostIP is missing') }]);
 });
 
+test('a pod that stays unbound after an uncordon is blamed on the scheduler', async () => {
+  const steps: Step[] = [
+    { do: 'cordon', node: 0 },
+    { do: 'create', kind: 'pod', name: 'bare', nodeSelector: 'node-1' },
+    { do: 'settle' },
+    { do: 'pause', component: 'scheduler' },
+    { do: 'uncordon', node: 0 },
+    { do: 'settle' },
+  ];
+  expect(await play(system, { name: 'test', start: PLAIN_START, steps })).toMatchObject({
+    stuck: expect.stringContaining('the scheduler has not bound pod bare, although node-1 was uncordoned and has room'),
+  });
+});
+
 test('a wrong reply breaks the API rules', async () => {
   const { broken } = await playEdited([/"AlreadyExists"/, '"Conflict"'], { probesApi: true });
   expect(broken).toEqual([

@@ -23,7 +23,9 @@ export function passLines(specs: readonly SpecVerdict[], paint: Paint): readonly
 
 /** Arrows that differ for the same reason share a line. The row's counts stand for those that cannot be seen. */
 function differenceLines(spec: SpecVerdict): readonly string[] {
-  const rows = notedArrows(spec).filter(({ word }) => word !== 'unobservable' && word !== 'standing');
+  const rows = notedArrows(spec)
+    .filter(({ word }) => word !== 'unobservable' && word !== 'standing')
+    .map((row) => ({ ...row, reason: row.reason.replace(/^its call is absent: /, '') }));
   const lines = rows.map(({ word, reason }) => {
     const numbers = rows.filter((row) => row.word === word && row.reason === reason).map(({ arrow }) => arrow.line);
     const place = `${numbers.length === 1 ? 'line' : 'lines'} ${numbers.join(', ')}`;

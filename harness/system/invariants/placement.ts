@@ -1,20 +1,36 @@
 /** Which nodes of a settled cluster can take a pod. */
 import { HOSTNAME_LABEL, TOLERATIONS } from '../manifest.ts';
+import type { Step } from '../scenario.ts';
 import { differences } from '../shape.ts';
 import { fieldAt } from '../user-client.ts';
-import { hasEnded, isLive, nameOf, nodeOf, type Snapshot } from './snapshot.ts';
+import { hasEnded, isLive, isRunning, nameOf, nodeOf, type Snapshot } from './snapshot.ts';
 
 const UNITS: Readonly<Record<string, number>> = { m: 1e-3, Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40 };
 
 /** Whether the pod is unbound because every node is cordoned, tainted, full or not the one that it selects. */
-export function hasNoRoom(pod: unknown, snapshot: Snapshot): boolean {
+export const hasNoRoom = (pod: unknown, snapshot: Snapshot): boolean =>
+  isLive(pod) && nodeOf(pod) === undefined && (snapshot.nodes ?? []).length > 0 && !nodeWithRoom(pod, snapshot);
+
+/** Names the component that keeps the pod from running, if one does. */
+export function describeDelay(pod: unknown, snapshot: Snapshot, steps: readonly Step[]): string[] {
   const { nodes = [] } = snapshot;
+  const [name, bound] = [nameOf(pod), nodeOf(pod)];
+  if (isRunning(pod) || hasNoRoom(pod, snapshot)) return [];
+  if (!isLive(pod)) return hasEnded(pod) ? [`pod ${name} has ended`] : [`the deletion of pod ${name} is not finished`];
+  if (typeof bound === 'string') return [`the kubelet of ${bound} has not reported pod ${name} as running`];
+  const node = nodeWithRoom(pod, snapshot);
+  const wasClosed = steps.some((step) => step.do === 'uncordon' && nodes[step.node % nodes.length] === node);
+  const room = node === undefined ? '' : `, although ${nameOf(node)} ${wasClosed ? 'was uncordoned and ' : ''}has room`;
+  return [`the scheduler has not bound pod ${name}${room}`];
+}
+
+function nodeWithRoom(pod: unknown, snapshot: Snapshot): unknown {
   const isClosed = (node: unknown): boolean =>
     fieldAt(node, 'spec', 'unschedulable') === true ||
     (fieldAt(node, 'spec', 'taints', 0) !== undefined && !toleratesTaint(pod)) ||
     (fieldAt(pod, 'spec', 'nodeSelector', HOSTNAME_LABEL) ?? nameOf(node)) !== nameOf(node) ||
     exhausted(node, [...podsOn(node, snapshot), pod]).length > 0;
-  return isLive(pod) && nodeOf(pod) === undefined && nodes.length > 0 && nodes.every(isClosed);
+  return snapshot.nodes?.find((node) => !isClosed(node));
 }
 
 /** Describes each node whose pods request more than it has. */

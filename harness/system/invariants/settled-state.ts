@@ -4,7 +4,7 @@ import type { Step } from '../scenario.ts';
 import { fieldAt } from '../user-client.ts';
 import { hasStatus, revisionOf, templateOf, wrongRevisions, wrongStatus } from './controller-status.ts';
 import { modelDifferences } from './model.ts';
-import { hasNoRoom, overfullNodes } from './placement.ts';
+import { describeDelay, hasNoRoom, overfullNodes } from './placement.ts';
 import { limitsOf } from './rollouts.ts';
 import {
   appOf,
@@ -30,7 +30,10 @@ export function checkState(steps: readonly Step[], snapshot: Snapshot): readonly
   );
   const causes = [
     ...broken('no-lost-update', each(lostUpdates)),
-    ...broken('replicas-running', each(wrongReplicas)),
+    ...broken(
+      'replicas-running',
+      each((workload) => wrongReplicas(workload, snapshot, steps)),
+    ),
     ...broken('no-orphans', orphans(workloads, snapshot)),
     ...broken('node-fits', overfullNodes(snapshot)),
     ...broken('containers-match', wrongContainers(snapshot)),
@@ -103,7 +106,7 @@ function lostUpdates(
 const podsOf = ({ name }: Workload, { objects }: Snapshot): unknown[] =>
   objects.pod.filter((pod) => appOf(pod) === name);
 
-function wrongReplicas(workload: Workload, snapshot: Snapshot): string[] {
+function wrongReplicas(workload: Workload, snapshot: Snapshot, steps: readonly Step[]): string[] {
   const { kind, name, replicas, image } = workload;
   // A pod that has ended and is not restarted stays in the API, but no longer counts as a replica.
   const isDone = (pod: unknown): boolean =>
@@ -118,7 +121,9 @@ function wrongReplicas(workload: Workload, snapshot: Snapshot): string[] {
   if (workload.isPaused) return wrongPausedReplicas(workload, pods, snapshot);
   const running = pods.filter((pod) => isRunning(pod) && imageOf(pod) === snapshot.images[image]).length;
   if (pods.length === replicas && running + (kind === 'deployment' ? 0 : waiting) === replicas) return [];
-  return [`${kind} ${name}: ${replicas} desired, ${pods.length} existing, ${running} running the current image`];
+  const counts = `${kind} ${name}: ${replicas} desired, ${pods.length} existing, ${running} running the current image`;
+  const [delay] = pods.flatMap((pod) => describeDelay(pod, snapshot, steps));
+  return [delay === undefined ? counts : `${counts}: ${delay}`];
 }
 
 /** A paused deployment still follows its replica count, with the revisions that it has. It may have none yet. */
