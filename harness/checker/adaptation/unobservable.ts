@@ -159,7 +159,7 @@ const recordsTransactions = (client: number, index: ArrowIndex, seen: Observatio
   );
 
 const BARE_ACKNOWLEDGEMENT =
-  /^\W*(?:(?:basic\.)?n?ack(?:nowledge)?|commit|confirm|delete(?= message))(?: message| offsets?)?\W*$/iu;
+  /^\W*(?:(?:basic\.)?n?ack(?:nowledge)?|commit|confirm|delete(?= ?message))(?: ?message| offsets?)?\W*$/iu;
 const HUMAN_ACTION: Unobservable = { reason: 'spans do not record what a person does or sees' };
 
 /** Whether an arrow shows something that a person does or sees, and cannot be a message whose label failed to match. */

@@ -41,22 +41,35 @@ const RUN_MAX = 8;
 /** Compiles the text of an arrow. The result is null for an event that it does not fit. */
 export function labelRule(text: string): (event: TraceEvent) => Fit | null {
   const clauses = readClauses(text);
-  const [head = [], next] = clauses;
+  const [head = [], next, ...rest] = clauses;
   // After prose, a later clause may hold the operation: `Look up the user (findById)`.
-  const code = head.some(({ isCode }) => isCode) ? undefined : clauses.slice(1).find(isTechnical);
+  const isProse = head.every((word) => !word.isCode || FILLER.test(foldLabel(word.text)));
+  const code = isProse ? clauses.slice(1).find(isTechnical) : undefined;
   const hasJoin = /\bjoin\b/iu.test(text);
-  const known = new WeakMap<NamedOperation, Fit | null>();
   const fitOf = (operation: NamedOperation): Fit | null => {
-    if (operation.targets === undefined) return fitName(head, operation) ?? (code ? fitName(code, operation) : null);
+    const { convention, targets } = operation;
+    if (targets === undefined) return fitName(head, operation) ?? (code ? fitName(code, operation) : null);
     // A statement with a join is compared only by its convention, which knows the joined tables.
-    if (hasJoin && operation.convention.peer === 'store') return null;
+    if (hasJoin && convention.peer === 'store') return null;
     const fit = fitTarget(head, operation);
     if (fit?.rank === IN_FULL || next === undefined) return fit;
-    // The target may follow in the next clause, as in `send("orders")`. Then it must not be ignored.
-    if (mayBeTarget(next, operation) && (fit === null || fit.rank === BY_NAME))
-      return fitTarget([...head, ...next], operation) ?? (code ? fitTarget(code, operation) : null);
-    return fit ?? (code ? fitTarget(code, operation) : null);
+    // A command decides, whatever is around it: `Load it (SELECT users)`, `db.query("SELECT ...")`.
+    const command = [next, ...rest].find(
+      ([first]) => first && isUpperCase(first.text) && convention.isCommand?.(first.text),
+    );
+    if (command !== undefined)
+      return command.length > 1 || fit === null
+        ? fitTarget(command, operation)
+        : fitTarget([...command, ...head.slice(1)], operation);
+    if ((fit !== null && fit.rank < BY_NAME) || !mayBeTarget(next, operation))
+      return fit ?? (code ? fitTarget(code, operation) : null);
+    // The target may follow in the next clause, as in `send("orders")`, or in a later argument.
+    const joined = fitTarget([...head, ...next], operation);
+    const later = joined?.rank === BY_NAME ? rest.flat().filter((word) => isTargetLike(word.text)) : [];
+    if (later.length > 0) return fitTarget([...head, ...next, ...later], operation);
+    return joined ?? (code ? fitTarget(code, operation) : null);
   };
+  const known = new WeakMap<NamedOperation, Fit | null>();
   return (event) => {
     const operation = operationOf(event);
     if (!known.has(operation)) known.set(operation, fitOf(operation));
@@ -65,13 +78,21 @@ export function labelRule(text: string): (event: TraceEvent) => Fit | null {
 }
 
 const isUpperCase = (text: string): boolean => /^[A-Z]{2,}$/u.test(text);
-const isTechnical = (clause: Clause): boolean =>
-  clause.some(({ isCode }) => isCode) || (clause.length > 1 && isUpperCase(clause[0]?.text ?? ''));
+const isTargetLike = (text: string): boolean => /\w[.:/_]\w|^\//u.test(text);
 
-const mayBeTarget = (clause: Clause, { convention, targets }: NamedOperation): boolean =>
-  convention.peer === 'store'
-    ? clause.some(({ text, isCode }) => isCode || targets?.includes(foldLabel(text)) === true)
-    : convention.peer === 'broker' || (convention.operationIn !== undefined && clause.length === 1);
+const isTechnical = (clause: Clause): boolean =>
+  clause.some(({ isCode }) => isCode) ||
+  (clause.length > 1 ? isUpperCase(clause[0]?.text ?? '') : /^\p{Lu}/u.test(clause[0]?.text ?? ''));
+
+const VARIABLE = /^(?:arg(?:ument)?s|params|parameters|values|rows|items|ids|keys|options|name|payload|input|event)$/iu;
+
+/** Whether a clause after a bare name is its target. Beside a store, `(orders)` is one, while `(batch)` is a remark. */
+function mayBeTarget(clause: Clause, { convention, targets = [] }: NamedOperation): boolean {
+  const { text = '' } = clause[0] ?? {};
+  if (convention.peer === 'broker' || clause.some((word) => targets.includes(foldLabel(word.text)))) return true;
+  const isName = clause.length === 1 && !VARIABLE.test(text);
+  return convention.peer === 'store' ? clause.some(({ isCode }) => isCode) || (isName && /[^s]s$/u.test(text)) : isName;
+}
 
 /** Fits an operation that has only a name, such as a function, an RPC or an internal span. */
 function fitName(clause: Clause, operation: NamedOperation): Fit | null {
@@ -116,7 +137,7 @@ function compareReceiver({ text, isCall }: LabelWord, operation: NamedOperation)
   const [, path, name = ''] = RECEIVER.exec(text) ?? [];
   if (path === undefined || !operation.names.has(foldSeparators(name))) return undefined;
   const receiver = RECEIVER.exec(path)?.[2] ?? path;
-  const [own, parts] = [partsOfName(name), partsOfName(receiver)];
+  const [own, parts] = [partsOfName(name), partsOfName(receiver.replace(/(?<=.)(?:Service|Client|Stub)+$/u, ''))];
   const qualifiers = [...operation.parts].filter((part) => !own.includes(part));
   // Without parentheses, `order.created` is rather a topic than a method.
   if (qualifiers.length === 0) return isCall || own.length > 1 || /^\p{Lu}/u.test(receiver) ? 'agrees' : undefined;
@@ -155,7 +176,10 @@ function fitTarget(clause: Clause, operation: NamedOperation): Fit | null {
       BEFORE_TARGET.test(previous) ||
       /^(?:table|topic|queue|exchange)$/iu.test(words[at + 1]?.text ?? '') ||
       (!isMarked && labels.has(previous) && !targets.includes(previous));
-    if (isInPlaceOfTarget || /\w[.:/_]\w|^\//u.test(word.text)) return true;
+    if (isInPlaceOfTarget || isTargetLike(word.text)) return true;
+    // In `orders of users`, the target only qualifies another.
+    if (/^(?:of|for|by|per)$/iu.test(word.text) && found[at + 1] !== undefined && open.indexOf(word) > 1) return true;
+    if (word.isCall && convention.peer !== 'broker') return true;
     if (word !== open[0] || found.slice(0, at).some(Boolean)) return false;
     // The first word is the label's verb.
     if (convention.isCommand?.(word.text) === true) return true;

@@ -187,7 +187,9 @@ export class TraceMatcher {
     this.#remember(event, label);
     this.#matchedEvent++;
     const answers = this.#answeredBy(event, label);
-    return answers === null ? label : { answers, ...label };
+    if (answers !== null) return { answers, ...label };
+    const isInferred = event.replyTo === undefined && label !== NO_MATCH;
+    return isInferred && this.#closed !== null ? { closes: this.#closed.call.number, ...label } : label;
   }
 
   /** The call that the latest event closed. */

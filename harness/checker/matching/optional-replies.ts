@@ -63,7 +63,7 @@ export function optionalReplies(contract: Contract, events: readonly MatchedEven
     const candidates = alignmentCandidates(reply);
     if (candidates.length === 0 || candidates.some((one) => messages[one]?.replyOf === undefined)) return false;
     if (reply.sourced.event.kind !== 'reply') return false;
-    const own = (reply.answers ?? [reply.call ?? -1]).flatMap((call) => calls.get(call) ?? []);
+    const own = (reply.answers ?? [reply.call ?? reply.closes ?? -1]).flatMap((call) => calls.get(call) ?? []);
     return own.some((call) => !reply.messages.some((message) => isDecisive(contract, reply, message, call)));
   });
 }

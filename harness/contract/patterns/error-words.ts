@@ -1,6 +1,6 @@
 /** The words with which labels describe an error. */
 
-/** `certain` words name an error. `possible` words name a setback, which often comes with one. Only `bind` reads those. */
+/** `certain` words name an error. `possible` words name a setback, which often comes with one. */
 const ERROR_WORDS = {
   certain:
     /\b(?:errors?|fail\w*|not ?found|declin\w*|den(?:y|ied|ies)|reject\w*|time(?:d )?-?out|refus\w*|conflict\w*|unavailable|invalid\w*|forbidden|unauthori[sz]ed|exception|no such|missing|abort\w*|cancel\w*|bad|nack)\b/iu,

@@ -40,8 +40,13 @@ export function readClauses(label: string): readonly Clause[] {
     const word = wordOf(token, plain.charAt(index + token.length) === '(', text);
     const receiver = depth === 0 && word.isCall && /^\??\./u.test(token) ? chain?.pop() : undefined;
     if (receiver !== undefined) {
-      chain?.push({ ...word, text: receiver.text + word.text.replace('?', '') });
-      clauses.length = clauses.indexOf(chain ?? []) + 1;
+      // A quoted argument is the next receiver, as in `collection("carts").find()`.
+      const [only, another] = clauses.splice(clauses.indexOf(chain ?? []) + 1).flat();
+      const path =
+        only !== undefined && isQuoted(only.text, text) && another === undefined
+          ? `${receiver.text}.${only.text}`
+          : receiver.text;
+      chain?.push({ ...word, text: path + word.text.replace('?', '') });
       continue;
     }
     if (/[^\s=&+]/u.test(word.text)) clauses.at(-1)?.push(word);
@@ -52,10 +57,12 @@ export function readClauses(label: string): readonly Clause[] {
   return clauses.filter((clause) => clause.length > 0);
 }
 
+const isQuoted = (text: string, label: string): boolean =>
+  ['"', "'", '`'].some((quote) => label.includes(quote + text + quote));
+
 function wordOf(token: string, isCall: boolean, label: string): LabelWord {
   const text = token.replace(PUNCTUATION, '');
-  const isQuoted = ['"', "'", '`'].some((quote) => label.includes(quote + text + quote));
-  return { text, isCall, isCode: isCall || isQuoted || CODE.test(text) };
+  return { text, isCall, isCode: isCall || isQuoted(text, label) || CODE.test(text) };
 }
 
 /** The lower-case words of an identifier: `RunStep:score_credit` gives `run`, `step`, `score` and `credit`. */

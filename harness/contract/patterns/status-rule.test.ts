@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { readStatusRule } from './status-rule.ts';
+import { printStatusRule, readStatusRule } from './status-rule.ts';
 
 const success = { kind: 'success' };
 const error = { kind: 'error' };
@@ -87,4 +87,14 @@ test.each([
   ['200 OK or not', exact(200)],
 ])('the label %j requires the right status', (text, rule) => {
   expect(readStatusRule(text)).toEqual(rule);
+});
+
+test.each([
+  ['the user or 401', '401 or OK'],
+  ['404 or the user', '404 or OK'],
+  ['401 missing or expired token', '401'],
+  ['expired or revoked (401)', '401'],
+  ['timeout or 503', '503'],
+])('prose beside a status stands for success unless it explains the error: %j', (label, statuses) => {
+  expect(printStatusRule(readStatusRule(label)!)).toBe(statuses);
 });

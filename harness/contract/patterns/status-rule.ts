@@ -1,5 +1,5 @@
 import type { SingleStatusRule, StatusRule } from '../types.ts';
-import { mentionsError } from './error-words.ts';
+import { suggestsError } from './error-words.ts';
 import { plainLabel } from './spellings.ts';
 import { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './status-names.ts';
 
@@ -113,7 +113,7 @@ function numbersIn(text: string): SingleStatusRule[] {
  */
 function ruleOfAlternative(choice: string, at: number, text: string): SingleStatusRule | undefined {
   if (WORD_ALONE.test(choice)) return ruleOfWords(choice);
-  if (HAS_CODE.test(choice) || mentionsError(choice)) return undefined;
+  if (HAS_CODE.test(choice) || suggestsError(choice)) return undefined;
   const choices = text.split(CHOICES);
   const coded = choices.findIndex((one) => HAS_CODE.test(one));
   const isApart =

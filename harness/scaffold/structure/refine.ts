@@ -20,7 +20,9 @@ export function refine(diagram: Diagram, problem: MappingProblem, draft: Draft, 
       choice,
       details: { match = '', ...details },
     } = entry;
-    const isRedundant = choice.kind === 'message' && problem.labelSimilarity(arrow, choice.node).isExact;
+    // Without an entry, a self-message counts as unobservable once the code no longer records it.
+    const isPinned = arrow.from === arrow.to && match !== arrow.drawn.text;
+    const isRedundant = !isPinned && choice.kind === 'message' && problem.labelSimilarity(arrow, choice.node).isExact;
     // Keep a pattern with a placeholder or wildcard if dropping it could change the instance key, as when a drawn
     // placeholder would become the key.
     const affectsKey = match.includes('{') || (draft.key.kind !== 'traceId' && match.includes('*'));
