@@ -13,8 +13,15 @@ const MODULES = join(import.meta.dirname, '../node_modules');
 const PACKAGES = ['vitest@3.2.4', 'appmap-node@2.27.0'];
 const TEST_FILES = 10;
 const TESTS_PER_FILE = 30;
-const ROUNDS = 5;
+const ROUNDS = 3;
 const CALLS = 1_000_000;
+
+/** The test command's own elapsed and CPU time, and the elapsed time of all that ran. */
+interface Times {
+  readonly suiteMs: number;
+  readonly cpuMs: number;
+  readonly totalMs: number;
+}
 
 const DIAGRAM = `sequenceDiagram
   Customer->>OrderController: POST /orders
@@ -49,7 +56,7 @@ const SOURCES = {
   for (let count = 0; count < ${CALLS / 4}; count++) { await service.place({ id: count }); service.store.rows.clear(); }`,
   'peak.cjs': `process.on('exit', () => require('fs').writeFileSync(require('path').basename(process.argv[1]) + '.kb', String(process.resourceUsage().maxRSS)));`,
   // Times the test command alone, also when the CLI starts it.
-  'timed.sh': `start=$(date +%s%N); "$@" || exit; echo $(($(date +%s%N) - start)) >suite.ns`,
+  'timed.sh': `TIMEFORMAT='%R %U %S'; { time "$@" 2>&3; } 3>&2 2>suite.times`,
 };
 
 const TESTS = `import express from 'express';
@@ -102,11 +109,13 @@ function suiteFigures(name: string, [header, command]: readonly [string, string]
   const rounds = Array.from({ length: ROUNDS }, () =>
     prefixes.map((prefix) => time(`${prefix} bash timed.sh ${command}`, folder)),
   );
-  const best = (at: number, field: 'suiteMs' | 'totalMs'): number =>
+  const best = (at: number, field: keyof Times): number =>
     Math.min(...rounds.map((round) => round[at]?.[field] ?? NaN));
   return [
     { name: `${name}: the suite without recording`, value: best(0, 'suiteMs'), unit: 'ms' },
     { name: `${name}: recorded`, value: best(1, 'suiteMs') / best(0, 'suiteMs'), unit: 'x', aim: 'at most 1.2' },
+    { name: `${name}: recorded, in CPU time`, value: best(1, 'cpuMs') / best(0, 'cpuMs'), unit: 'x' },
+    { name: `${name}: appmap-node, in CPU time`, value: best(2, 'cpuMs') / best(0, 'cpuMs'), unit: 'x' },
     { name: `${name}: recorded and checked`, value: best(1, 'totalMs') / best(0, 'totalMs'), unit: 'x' },
     {
       name: `${name}: recorded by appmap-node (NaN if it fails)`,
@@ -117,9 +126,10 @@ function suiteFigures(name: string, [header, command]: readonly [string, string]
 }
 
 function memoryFigures(folder: string): Figure[] {
-  const startMs = performance.now();
-  run(`node -r ./peak.cjs ${CLI} check order.mmd --calls -- bash timed.sh node -r ./peak.cjs load.test.mjs`, folder);
-  const totalMs = performance.now() - startMs;
+  const { suiteMs, totalMs } = time(
+    `node -r ./peak.cjs ${CLI} check order.mmd --calls -- bash timed.sh node -r ./peak.cjs load.test.mjs`,
+    folder,
+  );
   const read = (file: string): number => Number(readFileSync(join(folder, file), 'utf8'));
   return [
     {
@@ -134,18 +144,21 @@ function memoryFigures(folder: string): Figure[] {
       unit: 'MB',
       aim: 'under 500',
     },
-    { name: 'a million calls: recording', value: read('suite.ns') / 1e9, unit: 's' },
+    { name: 'a million calls: recording', value: suiteMs / 1000, unit: 's' },
     { name: 'a million calls: recording and checking', value: totalMs / 1000, unit: 's' },
   ];
 }
 
 /** The times are NaN if the command fails. */
-function time(command: string, folder: string): { suiteMs: number; totalMs: number } {
+function time(command: string, folder: string): Times {
   const startMs = performance.now();
   const hasPassed = run(command, folder);
   const totalMs = performance.now() - startMs;
-  if (!hasPassed) return { suiteMs: NaN, totalMs: NaN };
-  return { suiteMs: Number(readFileSync(join(folder, 'suite.ns'), 'utf8')) / 1e6, totalMs };
+  if (!hasPassed) return { suiteMs: NaN, cpuMs: NaN, totalMs: NaN };
+  const [real = NaN, user = NaN, system = NaN] = readFileSync(join(folder, 'suite.times'), 'utf8')
+    .split(' ')
+    .map(Number);
+  return { suiteMs: real * 1000, cpuMs: (user + system) * 1000, totalMs };
 }
 
 function run(command: string, cwd: string): boolean {

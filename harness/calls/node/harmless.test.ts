@@ -88,6 +88,17 @@ test('a rejection that nothing handles still ends the process', async () => {
   expect([status, stderr]).toEqual([1, expect.stringContaining('Error: lost')]);
 });
 
+test('a function for a browser does not call the recorder', async () => {
+  const { stdout } = await compared({
+    files: {
+      'src/a.js': `const page = { evaluate: (run) => require('vm').runInNewContext('(' + run + ')()') };
+      console.log(page.evaluate(() => 'a'.repeat(2)));`,
+    },
+    command: 'node src/a.js',
+  });
+  expect(stdout).toBe('aa\n');
+});
+
 test('a source file that is read as data is the original', async () => {
   const { stdout } = await compared({
     files: {

@@ -1,7 +1,8 @@
 /** Records the HTTP requests that this thread serves and sends. */
 import { subscribe } from 'node:diagnostics_channel';
 import { errorMonitor } from 'node:events';
-import { ClientRequest, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { ClientRequest, IncomingMessage, ServerResponse } from 'node:http';
+import { createRequire } from 'node:module';
 import { Server } from 'node:net';
 import { currentCall, endCall, openCall, within, type Call } from './calls.ts';
 import { errorName } from './values.ts';
@@ -11,7 +12,7 @@ import { flush } from './writer.ts';
 const sentCalls = new WeakMap<object, Call>();
 const servedRequests = new WeakSet<object>();
 
-export function observeHttp(): void {
+export function observeServers(): void {
   // The HTTP, HTTPS and HTTP/2 servers all inherit this method.
   wrap(Server.prototype, 'emit', (emit, server, args) => {
     const [type, request, response] = args as [unknown, IncomingMessage | undefined, ServerResponse | undefined];
@@ -19,7 +20,12 @@ export function observeHttp(): void {
     if (type !== 'request' || request === undefined || typeof response?.end !== 'function') return handle();
     return within(undefined, () => serve(request, response, handle));
   });
-  wrap(ClientRequest.prototype, 'end', (end, self, args) => {
+}
+
+/** Loading `node:http` takes time, so a process calls this only once it has a function to record. */
+export function observeClients(): void {
+  const http = createRequire(__filename)('node:http') as { ClientRequest: { prototype: object } };
+  wrap(http.ClientRequest.prototype, 'end', (end, self, args) => {
     const request = self as ClientRequest;
     const host = String(request.getHeader('host') ?? request.host);
     const call = send(request, request.method, `${request.protocol}//${host}${request.path}`);

@@ -3,8 +3,8 @@ import vm from 'node:vm';
 import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
 import { RUNTIME, type FunctionInfo, type LoadedModule, type SiteInfo } from '../rewritten.ts';
 import { enter } from './frame.ts';
-import { isUnserved, serve, serveFetch } from './http.ts';
-import { correctStacks, trackPositions } from './positions.ts';
+import { isUnserved, observeClients, serve, serveFetch } from './http.ts';
+import { correctStacks, hasInsertions, trackPositions } from './positions.ts';
 import { NODE_TEST_IMPORT } from './prepare.ts';
 import { trackPromises } from './promises.ts';
 import { observeNodeTest, runners } from './runners.ts';
@@ -54,6 +54,7 @@ export function addModule(module: LoadedModule | undefined): void {
     if (NODE_TEST_IMPORT.test(module.text)) observeNodeTest(module.path);
   } else {
     trackPromises();
+    if (!hasInsertions()) observeClients();
     trackPositions(module);
     for (const [id, info] of Object.entries(module.functions)) functions.set(id, info);
     for (const [id, info] of Object.entries(module.sites)) sites.set(id, info);

@@ -5,7 +5,7 @@ import { followChildren } from './children.ts';
 import { observeCompilers } from './compilers.ts';
 import { correctCoverageFiles, observeCoverage } from './coverage.ts';
 import { observeEsModules } from './es-modules.ts';
-import { observeHttp } from './http.ts';
+import { observeServers } from './http.ts';
 import { observeSourceMaps } from './positions.ts';
 import { drainModules, exposeRuntime } from './runtime.ts';
 import { wrap } from './wrap.ts';
@@ -18,7 +18,7 @@ export function start(): void {
     observeEsModules();
     observeSourceMaps();
     observeCoverage();
-    observeHttp();
+    observeServers();
     followChildren();
     syncBuiltinESMExports();
     // The project's own exit listeners may still make calls, so this runs after them.

@@ -4,6 +4,7 @@
  */
 import type { Function as FunctionNode, Node } from '@babel/types';
 import { RUNTIME, type FunctionInfo } from '../rewritten.ts';
+import { targetNames } from './imports.ts';
 import {
   isCalledAtOnce,
   isField,
@@ -88,7 +89,7 @@ export function fitsInBlock({ body }: FunctionNode): boolean {
   const names = body.body.flatMap((node) => (node.type === 'FunctionDeclaration' ? [nameOf(node.id)] : []));
   const redeclares = (node: Node): boolean =>
     node.type === 'VariableDeclaration'
-      ? node.kind === 'var' && node.declarations.some(({ id }) => names.includes(nameOf(id)))
+      ? node.kind === 'var' && node.declarations.some(({ id }) => targetNames(id).some((name) => names.includes(name)))
       : !node.type.includes('Function') && childrenOf(node).some(redeclares);
   return names.length === 0 || (new Set(names).size === names.length && !redeclares(body));
 }

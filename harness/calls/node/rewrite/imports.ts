@@ -47,6 +47,7 @@ export const rootOf = (chain: readonly string[]): string => chain.slice(0, chain
 /** The variables and fields that a pattern assigns. */
 export function targetNames(node: Node): string[] {
   if (node.type === 'ObjectPattern') return node.properties.flatMap(targetNames);
+  if (node.type === 'ArrayPattern') return childrenOf(node).flatMap(targetNames);
   if (node.type === 'ObjectProperty') return targetNames(node.value);
   if (node.type === 'AssignmentPattern') return targetNames(node.left);
   const chain = chainOf(node);

@@ -43,7 +43,9 @@ export function sourceOf(code: string, path: string, wrapperLength: number): Sou
 }
 
 function readMap(code: string, path: string): TraceMap | undefined {
-  const url = /^\/\/# sourceMappingURL=(\S+)/.exec(code.slice(code.lastIndexOf('//# sourceMappingURL=')))?.[1];
+  const url = /^\/\/# sourceMappingURL=([^\s'"`]+)(?:\s|$)/.exec(
+    code.slice(code.lastIndexOf('//# sourceMappingURL=')),
+  )?.[1];
   if (url === undefined) return undefined;
   const isInline = url.startsWith('data:');
   const file = resolve(dirname(path), url);
