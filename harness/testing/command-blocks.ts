@@ -16,6 +16,7 @@ export const LIVE_GUIDES: readonly string[] = [
   'python',
   'calls-python',
   'java',
+  'calls-java',
   'go',
   'login-flow',
   'llm-agent',

@@ -4,7 +4,9 @@ import { chmodSync, cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } fro
 import { tmpdir } from 'node:os';
 import { basename, delimiter, join } from 'node:path';
 import { GUIDES, LIVE_GUIDES } from '../../harness/testing/command-blocks.ts';
+import { testCallsUnderGradle } from './calls-java.ts';
 import { testGuide, testReadme } from './guides.ts';
+import { testJavaRecorder } from './java-recorder.ts';
 import { run, runOrThrow, stopAll } from './processes.ts';
 import { testPythonFaults } from './python-faults.ts';
 import { saveRecording } from './recordings.ts';
@@ -42,6 +44,7 @@ await reportErrors('package', async () => {
   for (const name of names.length === 0 ? pages : names) {
     const stack = STACKS.find((one) => one.name === name);
     await reportErrors(name, () => (stack === undefined ? testPage(name, cleanEnv()) : testStack(stack)));
+    if (name === 'calls-java' && !isGuidesOnly) await testJavaCalls();
   }
 });
 await stopAll();
@@ -88,6 +91,19 @@ async function testStack(stack: Stack): Promise<void> {
     await reportErrors(`python, ${variant} with faults`, async () => {
       console.log(`python: ${await testPythonFaults(variant, { cwd, env })}`);
       counts.passed++;
+    });
+}
+
+async function testJavaCalls(): Promise<void> {
+  const parts = {
+    'the example under Gradle': () => testCallsUnderGradle(project, cleanEnv()),
+    'the recorder': () => testJavaRecorder(project, cleanEnv(), isRecording),
+  };
+  for (const [part, test] of Object.entries(parts))
+    await reportErrors(`calls-java, ${part}`, async () => {
+      await test();
+      counts.passed++;
+      console.log(`calls-java: ${part} works`);
     });
 }
 

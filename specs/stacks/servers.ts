@@ -12,6 +12,7 @@ const CONDA_PACKAGES = {
   traefik: 'traefik=3.7',
   mongod: 'mongodb=8',
   'rabbitmq-server': 'rabbitmq-server=4.2',
+  gradle: 'gradle=9.3',
 };
 const DEBIAN_POSTGRES = '/usr/lib/postgresql';
 const NOBODY = 65534;

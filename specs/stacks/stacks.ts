@@ -8,8 +8,8 @@ export interface Stack {
   readonly diagram: string;
   /** The programs that must be on PATH already. */
   readonly toolchain: readonly string[];
-  /** The servers that the runner installs if they are missing. */
-  readonly servers: readonly ('postgres' | 'redis-server' | 'traefik' | 'mongod' | 'rabbitmq-server')[];
+  /** The servers and tools that the runner installs if they are missing. */
+  readonly servers: readonly ('postgres' | 'redis-server' | 'traefik' | 'mongod' | 'rabbitmq-server' | 'gradle')[];
   readonly setUp: readonly (readonly string[])[];
   readonly test: readonly string[];
   /** The number of drawn requests that the tests send. */
