@@ -17,15 +17,18 @@ async function copy(spans: readonly Span[], recorded?: string): Promise<string[]
   const folder = mkdtempSync(join(tmpdir(), 'asdrawn-own-spans-'));
   try {
     if (recorded !== undefined) writeFileSync(join(folder, 'node.ndjson'), recorded);
-    const copier = createSpanCopier({
-      root: '/shop',
-      folder,
-      files: [],
-      functions: [],
-      objects: [],
-      testPattern: '',
-      callsMax: 9,
-    });
+    const copier = createSpanCopier(
+      {
+        root: '/shop',
+        folder,
+        files: [],
+        functions: [],
+        objects: [],
+        testPattern: '',
+        callsMax: 9,
+      },
+      [{ file: 'store/stock.go', owners: ['Stock'], functions: ['Reserve', 'Open'] }],
+    );
     copier.add(spans);
     await copier.finish();
     rmSync(join(folder, 'node.ndjson'), { force: true });
@@ -46,6 +49,12 @@ test.each([
     'place at orders.rb:4',
   ],
   [{ 'code.function': 'place', 'code.filepath': '/gems/orders.rb', 'code.lineno': 4 }, 'place'],
+  [{ 'code.function.name': 'store.(*Stock).Reserve' }, 'Stock.Reserve at stock.go:?'],
+  [
+    { 'code.function.name': 'example.com/store.Open', 'code.file.path': '/ci/stock.go', 'code.line.number': 4 },
+    'store.Open at stock.go:4',
+  ],
+  [{ 'code.function.name': 'database/sql.Open' }, 'sql.Open'],
 ])('the span %j is the call %s', async (attributes, call) => {
   expect(await copy([span('1', attributes)])).toEqual([call]);
 });

@@ -1,9 +1,10 @@
 /** Copies a project's own traces as call records, so that a span's class or module can be its participant. */
 import { createReadStream } from 'node:fs';
 import { readdir } from 'node:fs/promises';
-import { isAbsolute, join, relative, sep } from 'node:path';
+import { isAbsolute, join, posix, relative, sep } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Span } from '../spans/index.ts';
+import type { SourceUnit } from '../trace/index.ts';
 import type { CallsRecord, RecordingPlan } from './protocol.ts';
 import { callOf, functionOf, recordsOf, textOf, writeRecords, type SpanCall, type SpanCode } from './span-records.ts';
 
@@ -14,6 +15,7 @@ export interface SpanCopier {
   readonly finish: () => Promise<void>;
 }
 
+type FindFile = (owner: string | undefined, name: string) => string | undefined;
 type TracedCall = SpanCall & Pick<Span, 'traceId'>;
 
 interface SpanProcess {
@@ -23,7 +25,8 @@ interface SpanProcess {
 }
 
 /** Copies the traces that have a span with a function's name, unless a recorder saw the calls of their process. */
-export function createSpanCopier(plan: RecordingPlan): SpanCopier {
+export function createSpanCopier(plan: RecordingPlan, source: readonly SourceUnit[]): SpanCopier {
+  const findFile = fileFinder(source);
   const processes = new Map<string, SpanProcess>();
   const tracesWithCode = new Set<string>();
   return {
@@ -38,7 +41,7 @@ export function createSpanCopier(plan: RecordingPlan): SpanCopier {
         processes.set(resource.process, found);
         const call = callOf(span);
         // On a request or a statement, these attributes name the code around it.
-        const code = call.code === undefined && call.http === undefined ? codeOf(span, plan.root) : undefined;
+        const code = call.code === undefined && call.http === undefined ? codeOf(span, plan.root, findFile) : undefined;
         if (code !== undefined) tracesWithCode.add(traceId);
         found.calls.set(span.spanId, { ...call, code: code ?? call.code, traceId });
       }
@@ -59,17 +62,31 @@ export function createSpanCopier(plan: RecordingPlan): SpanCopier {
   };
 }
 
-function codeOf(span: Span, root: string): SpanCode | undefined {
+function codeOf(span: Span, root: string, findFile: FindFile): SpanCode | undefined {
   const found = functionOf(span);
   if (found === undefined) return undefined;
   const path = textOf(span, 'code.file.path', 'code.filepath');
-  const file = path !== undefined && isAbsolute(path) ? relative(root, path).replaceAll(sep, '/') : path;
   const line = Number(textOf(span, 'code.line.number', 'code.lineno'));
   const owner = /[\p{L}\p{N}_-]+(?=\)?$)/u.exec(found.namespace)?.[0];
+  const given = path !== undefined && isAbsolute(path) ? relative(root, path).replaceAll(sep, '/') : path;
+  const file = given === undefined || given.startsWith('../') ? findFile(owner, found.name) : given;
   return {
     name: found.name,
     ...(owner !== undefined && { owners: [owner] }),
-    ...(file !== undefined && !file.startsWith('../') && { file, ...(line > 0 && { line }) }),
+    ...(file !== undefined && { file, ...(line > 0 && { line }) }),
+  };
+}
+
+/** Most spans name no file, or one on a build server. The file is the one that declares the function in that owner. */
+function fileFinder(source: readonly SourceUnit[]): FindFile {
+  const files = new Map<string, string | undefined>();
+  const isOwner = ({ file, owners }: SourceUnit, owner: string): boolean =>
+    [...owners, posix.parse(file).name, posix.basename(posix.dirname(file))].includes(owner);
+  return (owner = '', name) => {
+    const key = `${owner} ${name}`;
+    if (!files.has(key))
+      files.set(key, source.find((unit) => unit.functions.includes(name) && isOwner(unit, owner))?.file);
+    return files.get(key);
   };
 }
 

@@ -73,7 +73,7 @@ export async function startCalls({
     : undefined;
   if (java !== undefined && 'problem' in java) return dispose().then(() => java);
   if (java !== undefined) recorders.push(java);
-  const copier = createSpanCopier(plan);
+  const copier = createSpanCopier(plan, source.units);
   return {
     plan,
     languages,

@@ -149,7 +149,7 @@ function run(
       done(`cannot run ${program}`);
     });
     child.on('close', (code) => {
-      const line = /^.*(?:error|could not).*/im.exec(output)?.[0] ?? output.trim().split('\n').at(-1) ?? '';
+      const line = /^.*(?:error|exception|could not).*/im.exec(output)?.[0] ?? output.trim().split('\n').at(-1) ?? '';
       done(code === 0 ? undefined : `${program} failed (${line.trim().slice(0, 300)})`);
     });
   });

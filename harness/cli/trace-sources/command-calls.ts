@@ -30,7 +30,7 @@ export function callsDiagnostics(
   summary: CallsSummary,
   hasSpans: boolean,
 ): readonly Diagnostic[] {
-  const gaps = summary.facts.gaps.map(({ reason }) =>
+  const gaps = [...new Set(summary.facts.gaps.map(({ reason }) => reason))].map((reason) =>
     warning('CLI453', COMMAND_SOURCE, `not recorded: ${reason}`, 'the arrows that depend on it are inconclusive'),
   );
   if (summary.callCount > 0) return gaps;
