@@ -1,11 +1,13 @@
 // The cost of --calls in Python, as whole processes: two pytest suites, and the memory for a million calls.
-// Usage: npm run build && npx tsx bench/calls-python.ts [REPEATS]. It installs its packages into a temporary folder.
+// Usage: npm run build && npx tsx bench/calls-python.ts [REPEATS [mocked|web|million|appmap]...]
+// It installs its packages into a temporary folder.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 
 const REPEATS = Number(process.argv[2] ?? 5);
+const PARTS = process.argv.length > 3 ? process.argv.slice(3) : ['mocked', 'web', 'million', 'appmap'];
 const CHECK = [process.execPath, resolve('dist/asdrawn.js'), 'check', 'docs', '--calls', '--'];
 
 const SET_UP = `
@@ -103,19 +105,22 @@ function compare(suite: string, hasAppMap: boolean): void {
   }
 }
 
+function measureMemory(): void {
+  const [seconds, , peakKb] = measure([...CHECK, 'python', 'test_million.py']);
+  const pythonKb = Number(readFileSync(join(cwd, 'python-peak'), 'utf8'));
+  const [python, largest] = [pythonKb, peakKb].map((kb) => (kb / 1024).toFixed(0));
+  console.log(`a million calls: ${seconds.toFixed(1)} s, Python ${python} MB, largest process ${largest} MB`);
+}
+
 try {
   cpSync('docs/examples/calls-python', cwd, { recursive: true });
   for (const [name, text] of Object.entries(FILES)) writeFileSync(join(cwd, name), text);
   if (!install('.venv')) throw new Error('pip cannot install pytest and Flask');
   // AppMap loads itself into every process of its environment, so it gets its own.
-  const hasAppMap = install('.venv-appmap', 'appmap==3.0.1');
-  if (!hasAppMap) console.log('appmap-python cannot be installed');
-  for (const suite of ['test_mocked.py', 'test_web.py']) compare(suite, hasAppMap);
-
-  const [seconds, , peakKb] = measure([...CHECK, 'python', 'test_million.py']);
-  const pythonKb = Number(readFileSync(join(cwd, 'python-peak'), 'utf8'));
-  const [python, largest] = [pythonKb, peakKb].map((kb) => (kb / 1024).toFixed(0));
-  console.log(`a million calls: ${seconds.toFixed(1)} s, Python ${python} MB, largest process ${largest} MB`);
+  const hasAppMap = PARTS.includes('appmap') && install('.venv-appmap', 'appmap==3.0.1');
+  if (!hasAppMap) console.log('without appmap-python');
+  for (const suite of ['mocked', 'web']) if (PARTS.includes(suite)) compare(`test_${suite}.py`, hasAppMap);
+  if (PARTS.includes('million')) measureMemory();
 } finally {
   rmSync(cwd, { recursive: true });
 }

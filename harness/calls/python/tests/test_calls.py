@@ -170,6 +170,18 @@ def test_libraries_and_statements_are_recorded_but_collections_and_arguments_are
     assert "hunter2" not in str(recording.calls)
 
 
+def test_open_is_a_library_call_in_a_participant_or_where_it_is_drawn(project):
+    project.write(
+        app="import other\ndef run(): open(__file__).close(); other.read()",
+        other="def read(): open(__file__).close()",
+        test_app="import app; app.run()",
+    )
+    assert project.record().tree == "run(open close)"
+    recording = project.record(functions="open")
+    assert recording.tree == "run(open close open)"
+    assert {call["library"] for call in recording["run"]["children"]} == {"io"}
+
+
 def test_an_error_ends_its_call_wherever_it_is_caught(project):
     project.write(
         app="""

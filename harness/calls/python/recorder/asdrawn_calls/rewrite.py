@@ -186,9 +186,9 @@ class Rewriter(ast.NodeTransformer):
             if self.is_forwarding(node, self.scopes[:-1]):
                 return None
             if self.is_builtin(node.func.id):
-                return (
-                    ("site", names, self.file, node.lineno, "io") if names == ["open"] and self.file in FILES else None
-                )
+                if names != ["open"]:
+                    return None
+                origin = "io.open"
             names = [(origin or node.func.id).rpartition(".")[2]]
         elif isinstance(node.func.value, ast.Constant | ast.JoinedStr):
             return None
