@@ -6,7 +6,7 @@ import { labelTestOf } from '../adaptation/label-test.ts';
 import { testOf } from '../matching/selectors.ts';
 import type { Callee } from './call-tree.ts';
 import { layersOf } from './layers.ts';
-import { foldIdentifier, namesOf, textOfMessage } from './names.ts';
+import { foldIdentifier, hasBoundPattern, namesOf, textOfMessage } from './names.ts';
 import type { Participants } from './participants.ts';
 
 /** An arrow that stands for a call. */
@@ -28,6 +28,8 @@ export interface CallArrow {
   readonly absent: CallsFacts['absent'][number] | undefined;
   /** The label or the binding lets the call repeat, or the label names several functions. */
   readonly mayRepeat: boolean;
+  /** The binding gives its pattern, so the two ends of a call are not enough. */
+  readonly isBound: boolean;
   readonly hasLabel: (event: TraceEvent) => boolean;
   readonly meetsCondition: (event: TraceEvent) => boolean;
 }
@@ -74,6 +76,7 @@ export function callArrowsOf(
       isDeclared: names.some((name) => declared.has(name)),
       absent,
       mayRepeat: new Set(certain).size > 1 || repeated.has(index) || REPEATS.test(comment),
+      isBound: absent === undefined && hasBoundPattern(contract, message),
       hasLabel: labelTestOf(message.match),
       meetsCondition: testOf(message.match.when) ?? (() => true),
     });
@@ -102,7 +105,7 @@ export function fitOf(arrow: CallArrow, callee: Callee, event: TraceEvent, parti
     if (arrow.hasLabel(event)) return 'label';
   if (arrow.kind === 'named' || arrow.kind === 'unrecorded' || from === to || event.span?.isHousekeeping === true)
     return undefined;
-  if (contradictsStatement(arrow, event)) return undefined;
+  if (arrow.isBound || contradictsStatement(arrow, event)) return undefined;
   const isSomeServer = call.role === 'outgoing' && standsFor.length === 0 && participants.mayBeRemote(to);
   return isReceiver || isSomeServer ? 'ends' : undefined;
 }

@@ -39,6 +39,11 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): v
     const reason = layer.kind === 'other' ? layer.reason : call && whyUnobservable(diagram, call);
     const { from = null, to = null } = call?.message ?? {};
     if (layer.kind === 'call' && from !== to && hasCode(diagram, call)) addFact(builder, { kind: 'from-code', arrow });
+    const [unit] = diagram.participants.isCertain(to) ? [] : diagram.participants.unitsOf(to);
+    if (layer.kind === 'call' && call?.kind === 'prose' && unit !== undefined) {
+      const guess = `${contract.lifelines[to ?? -1]?.label} was taken to be ${unit.file}, which no test calls there`;
+      addFact(builder, { kind: 'uncalled', arrow, reason: guess });
+    }
     if (doubt !== undefined) addFact(builder, { kind: 'doubtful', arrow, reason: doubt });
     else if (reason !== undefined) addFact(builder, { kind: 'unobservable', arrow, reason });
     else if (layer.kind === 'call') addFact(builder, { kind: 'expected', arrow });

@@ -33,6 +33,10 @@ const LOOKS_LIKE_CODE = /[a-z][A-Z]|\w_\w|^_|\w\.\w/u;
 export const textOfMessage = ({ drawn }: Contract, message: ContractMessage): string =>
   plainLabel(message.match.label ?? drawn[message.drawn]?.text ?? '');
 
+/** Whether the binding replaces the drawn label by a pattern. */
+export const hasBoundPattern = ({ bound = [], drawn }: Contract, { drawn: arrow, match }: ContractMessage): boolean =>
+  bound.includes(arrow) && match.label !== undefined && match.label !== drawn[arrow]?.text;
+
 /** `repo.save(order) - store it` names `save`, and `a(x).b()` names `b`. A request or an SQL statement names nothing. */
 export function namesOf(contract: Contract, message: ContractMessage): DrawnNames {
   const text = textOfMessage(contract, message);
@@ -41,10 +45,8 @@ export function namesOf(contract: Contract, message: ContractMessage): DrawnName
   const certain = [...bare.matchAll(CALL_CHAIN)].flatMap(([, name]) => name ?? []);
   if (certain.length > 0) return { certain, possible: [] };
   const words = [...bare.matchAll(IDENTIFIER)];
-  const isBound = message.match.label !== undefined && message.match.label !== contract.drawn[message.drawn]?.text;
   const [only] = words;
-  if (isBound && contract.bound?.includes(message.drawn) === true && only?.[0] === text)
-    return { certain: only.slice(1), possible: [] };
+  if (hasBoundPattern(contract, message) && only?.[0] === text) return { certain: only.slice(1), possible: [] };
   const code = words.flatMap(([whole, name = '']) => (LOOKS_LIKE_CODE.test(whole) ? [name] : []));
   return { certain: [], possible: [bare.replace(/^(?:calls?|await|new) /iu, ''), ...code] };
 }

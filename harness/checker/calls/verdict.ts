@@ -84,7 +84,9 @@ function withReason(arrow: ArrowVerdict, factOf: (kind: LayerFact['kind']) => La
   const fact = factOf('doubtful') ?? factOf('unobservable');
   if (fact?.kind === 'unobservable') return { ...arrow, status: 'unobservable', reason: fact.reason };
   if (fact?.kind === 'doubtful') return { ...arrow, reason: fact.reason };
-  return factOf('mocked') === undefined ? arrow : { ...arrow, reason: MOCKED };
+  if (factOf('mocked') !== undefined) return { ...arrow, reason: MOCKED };
+  const guess = factOf('uncalled');
+  return guess?.kind === 'uncalled' ? { ...arrow, reason: guess.reason } : arrow;
 }
 
 /** The fewest arrows that tests would still have to reach, so that together they go through the whole diagram. */
@@ -115,7 +117,12 @@ function outcomeOf(
     return { outcome: 'incomplete', reason: 'every run stopped with an error that the diagram does not draw' };
   if (outcome === 'vacuous') return { outcome, reason: 'no test made a call that this diagram draws' };
   if (unreached.length === 0) return { outcome };
-  const why = unreached.every((arrow) => arrow.reason === MOCKED) ? ', because of mocks' : '';
+  const guess = unreached.find((arrow) => (arrow.reason ?? MOCKED) !== MOCKED)?.reason;
+  const why = unreached.every((arrow) => arrow.reason === MOCKED)
+    ? ', because of mocks'
+    : guess === undefined
+      ? ''
+      : `; ${guess}`;
   return { outcome: 'incomplete', reason: `no test reaches ${linesOf(unreached)}${why}` };
 }
 

@@ -51,7 +51,7 @@ export interface Items {
 
 /**
  * - `expected`: the recorders can see the arrow, so a test must reach it.
- * - `unobservable`, `doubtful`: why the arrow was not seen, if no test reaches it.
+ * - `unobservable`, `doubtful`, `uncalled`: why the arrow was not seen, if no test reaches it.
  * - `from-code`: the project's code sends the arrow to another participant, so `--sure` counts it if it is not seen.
  * - `mocked`: a run did not reach the arrow because of a mock.
  * - `whole`: a run that began at the top of the diagram checked the arrow.
@@ -60,7 +60,7 @@ export interface Items {
  */
 export type LayerFact =
   | { readonly kind: 'expected' | 'from-code' | 'mocked' | 'whole'; readonly arrow: number }
-  | { readonly kind: 'unobservable' | 'doubtful'; readonly arrow: number; readonly reason: string }
+  | { readonly kind: 'unobservable' | 'doubtful' | 'uncalled'; readonly arrow: number; readonly reason: string }
   | { readonly kind: 'stopped' | 'other-caller'; readonly test: string };
 
 /** `surplus`: matched events that no arrow consumed. `statusless`: replies whose status `errors: violate` could not check. */
