@@ -1,7 +1,7 @@
 /** Turns the file of one recorded thread into spans. */
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { writeCall } from '../conventions/index.ts';
+import { storesOf, writeCall } from '../conventions/index.ts';
 import { maskText } from '../secrets/index.ts';
 import { createResource, type Span, type SpanAttributes } from '../spans/index.ts';
 import type {
@@ -91,7 +91,7 @@ function isUndrawnLibrary(
   { name, library, module, isMock, owners = [], receiver = [] }: CodeRecord,
   plan: RecordingPlan,
 ): boolean {
-  const names = [library, owners[0], ...receiver].join(' ').toLowerCase();
+  const names = [library, owners[0], ...receiver, ...storesOf({ library, receiver })].join(' ').toLowerCase();
   const isDrawn = plan.functions.includes(name) || plan.objects.some((word) => names.includes(word));
   return library !== undefined && module === undefined && isMock !== true && !isDrawn;
 }

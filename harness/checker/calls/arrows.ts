@@ -1,12 +1,13 @@
 /** Decides what each arrow of a diagram means for recorded calls, and which calls fit it. */
 import { messagesIn, nodesOf, wordsMatcher } from '../../contract/index.ts';
 import type { Contract, ContractMessage } from '../../contract/index.ts';
+import { areOpposed, effectOfName } from '../../conventions/index.ts';
 import type { CallsFacts, TraceEvent } from '../../trace/index.ts';
 import { labelTestOf } from '../adaptation/label-test.ts';
 import { testOf } from '../matching/selectors.ts';
 import type { Callee } from './call-tree.ts';
 import { layersOf } from './layers.ts';
-import { foldIdentifier, hasBoundPattern, namesOf, textOfMessage } from './names.ts';
+import { foldIdentifier, hasBoundPattern, namesOf, textOfMessage, wordsOfName } from './names.ts';
 import type { Participants } from './participants.ts';
 
 /** An arrow that stands for a call. */
@@ -25,6 +26,10 @@ export interface CallArrow {
   /** The first name as it is drawn, and whether the receiver's source declares one of the names. */
   readonly drawnName: string;
   readonly isDeclared: boolean;
+  /** The drawn name before the function's, unless it is the receiver's own. */
+  readonly qualifier: string | undefined;
+  /** The first word of the label. */
+  readonly verb: string;
   readonly absent: CallsFacts['absent'][number] | undefined;
   /** The label or the binding lets the call repeat, or the label names several functions. */
   readonly mayRepeat: boolean;
@@ -55,7 +60,7 @@ export function callArrowsOf(
   for (const [index, layer] of layersOf(contract)) {
     const message = contract.messages[index];
     if (message === undefined || layer.kind !== 'call') continue;
-    const { certain, possible } = namesOf(contract, message);
+    const { certain, possible, qualifier } = namesOf(contract, message);
     const units = participants.unitsOf(message.to);
     const declared =
       units.length === 0 ? recorded : new Set(units.flatMap((unit) => unit.functions.map(foldIdentifier)));
@@ -74,6 +79,8 @@ export function callArrowsOf(
       names,
       drawnName: certain[0] ?? '',
       isDeclared: names.some((name) => declared.has(name)),
+      qualifier: qualifier === undefined || participants.isCalled(message.to, qualifier) ? undefined : qualifier,
+      verb: comment.split(' ')[0] ?? '',
       absent,
       mayRepeat: new Set(certain).size > 1 || repeated.has(index) || REPEATS.test(comment),
       isBound: absent === undefined && hasBoundPattern(contract, message),
@@ -93,6 +100,7 @@ export function fitOf(arrow: CallArrow, callee: Callee, event: TraceEvent, parti
   const isReceiver = owner === undefined ? standsFor.includes(to ?? -1) : owner === to;
   const isNamed = match.words === undefined ? arrow.names.includes(callee.name) : hasWords(arrow, call.name);
   if (isNamed) {
+    if (hasOtherQualifier(arrow, callee, participants)) return undefined;
     // A mock is often held in a variable of any name. Undrawn code fits unless the receiver's own code is known.
     const isForeign = call.isMock !== true && (call.file ?? call.library) !== undefined;
     const isUnknown = (owner === undefined && standsFor.length === 0) || callee.isInSubclass;
@@ -106,9 +114,22 @@ export function fitOf(arrow: CallArrow, callee: Callee, event: TraceEvent, parti
   if (arrow.kind === 'named' || arrow.kind === 'unrecorded' || from === to || event.span?.isHousekeeping === true)
     return undefined;
   if (arrow.isBound || contradictsStatement(arrow, event)) return undefined;
+  if (call.file === undefined && call.role === 'function' && isOpposed(arrow, event)) return undefined;
   const isSomeServer = call.role === 'outgoing' && standsFor.length === 0 && participants.mayBeRemote(to);
   return isReceiver || isSomeServer ? 'ends' : undefined;
 }
+
+/** `orders.find()` is not `db.users.find()`. A variable that holds the receiver itself may have any name. */
+function hasOtherQualifier({ qualifier, message }: CallArrow, { call }: Callee, participants: Participants): boolean {
+  const { receiver = [], file } = call;
+  const last = receiver.at(-1) ?? '';
+  if (qualifier === undefined || file !== undefined || receiver.length < 2) return false;
+  return !participants.isCalled(message.to, last) && wordsOfName(last).join() !== wordsOfName(qualifier).join();
+}
+
+/** "Store the order" is not a `findOne` or a `SELECT`. The project's own functions may do more than their names say. */
+const isOpposed = ({ verb }: CallArrow, { label }: TraceEvent): boolean =>
+  areOpposed(verb, { label, effect: effectOfName(label.split(' ')[0] ?? '') });
 
 const hasWords = ({ message: { match } }: CallArrow, name = ''): boolean =>
   match.words !== undefined && wordsMatcher(match.words)(name) !== null;

@@ -63,7 +63,7 @@ export class CallsChecker {
     this.#runs = new RunChecker(this.diagram, monitor);
     this.#tests = new TestSelection(contract.tests);
     this.#stale = new StaleNames(this.diagram);
-    this.#readings = new Readings(contract);
+    this.#readings = new Readings(this.diagram);
     this.#listsAll = listsAll;
   }
 

@@ -48,6 +48,7 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): v
     else if (reason !== undefined) addFact(builder, { kind: 'unobservable', arrow, reason });
     else if (layer.kind === 'call') addFact(builder, { kind: 'expected', arrow });
   }
+  for (const note of participantNotes(diagram)) addWarning(builder, note, false);
   for (const { reason, file } of facts.gaps)
     if (file === undefined) addWarning(builder, `calls may be missing: ${reason}`, true);
   for (const [key, isSet] of contract.binding === null ? [] : UNCHECKED_RULES)
@@ -55,6 +56,23 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): v
   const { length } = diagram.entries.filter(({ arrow }) => arrow !== undefined && arrow.parent === undefined);
   if (length > 1 && diagram.entries[0]?.arrow !== undefined)
     addWarning(builder, `the ${length} calls from outside were checked one by one, but not their order`, true);
+}
+
+/** Names the participants that were guessed, and those for which no code was found. */
+function participantNotes({ contract, participants }: CallDiagram): string[] {
+  const lifelines = [...contract.lifelines.entries()].filter(([, { isActor }]) => isActor !== true);
+  const guessed = lifelines.flatMap(([at, { label }]) => {
+    const [unit, ...more] = participants.isCertain(at) ? [] : participants.unitsOf(at);
+    return unit === undefined ? [] : `${label} as ${unit.file}${more.length > 0 ? ` and ${more.length} more` : ''}`;
+  });
+  const unknown = lifelines.flatMap(([at, { label }]) => (participants.isFound(at) ? [] : label));
+  const notes = [
+    ...(guessed.length === 0 ? [] : [`guessed ${guessed.join(', ')}`]),
+    ...(unknown.length === 0 ? [] : [`found no source file for ${unknown.join(', ')}`]),
+  ];
+  return notes.length === 0
+    ? []
+    : [`${notes.join('; ')}; "participants" in the binding can name a file, folder or class`];
 }
 
 const hasCode = ({ participants, arrows }: CallDiagram, arrow: CallArrow | undefined): boolean =>
@@ -87,7 +105,7 @@ function whyUnobservable(diagram: CallDiagram, arrow: CallArrow): string | undef
     contract.drawn[arrow.message.drawn]?.style !== 'dashed'
   ) {
     const hasCalls = [...arrows.values()].some(({ parent }) => parent === index);
-    if (hasSender || hasCalls) return undefined;
+    if (hasSender || (hasCalls && participants.isCertain(to))) return undefined;
   }
   if (participants.isFound(to) || hasSender) return `no call from ${label(from)} to ${label(to)} was recorded`;
   return `no code was found for ${label(from)} or ${label(to)}`;

@@ -19,6 +19,8 @@ export interface DrawnNames {
   readonly certain: readonly string[];
   /** Words that name a function if the source declares one of that name. */
   readonly possible: readonly string[];
+  /** The name before the function's, as `orders` is in `db.orders.find()`. */
+  readonly qualifier?: string | undefined;
 }
 
 const NO_NAMES: DrawnNames = { certain: [], possible: [] };
@@ -43,10 +45,16 @@ export function namesOf(contract: Contract, message: ContractMessage): DrawnName
   if (message.match.template !== undefined || SQL.test(text)) return NO_NAMES;
   const bare = withoutArguments(text.replaceAll('(s)', 's'));
   const certain = [...bare.matchAll(CALL_CHAIN)].flatMap(([, name]) => name ?? []);
-  if (certain.length > 0) return { certain, possible: [] };
+  const qualifierOf = (name = ''): string | undefined =>
+    bare
+      .split(`.${name}`)
+      .at(-2)
+      ?.match(/[\w$]+$/u)?.[0];
+  if (certain.length > 0) return { certain, possible: [], qualifier: qualifierOf(certain[0]) };
   const words = [...bare.matchAll(IDENTIFIER)];
   const [only] = words;
-  if (hasBoundPattern(contract, message) && only?.[0] === text) return { certain: only.slice(1), possible: [] };
+  if (hasBoundPattern(contract, message) && only?.[0] === text)
+    return { certain: only.slice(1), possible: [], qualifier: qualifierOf(only[1]) };
   const code = words.flatMap(([whole, name = '']) => (LOOKS_LIKE_CODE.test(whole) ? [name] : []));
   return { certain: [], possible: [bare.replace(/^(?:calls?|await|new) /iu, ''), ...code] };
 }

@@ -1,32 +1,9 @@
 /** Finds the code behind each participant of a diagram: by class, file, module, folder or object name. */
 import type { Lifeline } from '../../contract/index.ts';
-import type { RecordedCall } from '../../conventions/index.ts';
+import { clientsOf, storeNamed, storesOf, type RecordedCall } from '../../conventions/index.ts';
 import type { SourceUnit } from '../../trace/index.ts';
-import { foldIdentifier, wordsOfName } from './names.ts';
-
-/** How well a name fits a piece of code. Lower is better. */
-const FIT = { owner: 0, file: 1, implementation: 2, secondName: 3, someWords: 6, folder: 7, none: Infinity };
-
-const EXTENSION = /\.(?:[cm]?[jt]sx?|py|java|kt|go|cs|rb|php|rs)$/u;
-const LOOKS_LIKE_CODE = /[a-z][A-Z]|\w[._/]\w/u;
-const STORE =
-  /^(?:db|database|datastore|\w*sql\w*|postgre\w*|mongo\w*|redis|cache|storage|fs|file|filesystem|disk|queue|broker)$/u;
-const SQL_STORE = /^(?:db|database|datastore|\w*sql\w*|postgre\w*|oracle|mariadb|h2|rd[bs])$/u;
-/** Words that say what kind of thing a participant is, and so do not identify it. */
-const KIND = /^(?:api|app|service|server|client|manager|handler|module|system|layer|the|external)$/u;
-
-interface Name {
-  readonly words: readonly string[];
-  readonly segments: readonly string[];
-}
-
-interface Participant {
-  readonly names: readonly Name[];
-  /** The diagram's short ID, and what the label adds in parentheses. They count only if no code has one of `names`. */
-  readonly secondNames: readonly Name[];
-  readonly isCode: boolean;
-  readonly isMapped: boolean;
-}
+import { FIT, fitOf, objectFit, participantOf, type Name, type Participant } from './name-fit.ts';
+import { wordsOfName } from './names.ts';
 
 /** The participants of one diagram, in the source of one project. */
 export class Participants {
@@ -85,7 +62,17 @@ export class Participants {
       this.#namesOf(lifeline).flatMap(({ words }) => (this.isFound(lifeline) ? words.slice(-1) : words));
     return this.#participants
       .flatMap(({ isCode }, lifeline) => (isCode ? wordsOf(lifeline) : []))
+      .flatMap((word) => [
+        word,
+        ...clientsOf(storeNamed(word)).filter((client) => client.length > 2),
+        storeNamed(word) ?? word,
+      ])
       .map((word) => word.replace(/(?<=.{4})y$/u, ''));
+  }
+
+  /** Whether a variable's name is one of the participant's. */
+  isCalled(lifeline: number | null, variable: string): boolean {
+    return this.#namesOf(lifeline).some(({ words }) => objectFit(words, wordsOfName(variable), true) < FIT.none);
   }
 
   /** The participant whose own code this is. A method belongs first to the class that defines it. */
@@ -107,16 +94,18 @@ export class Participants {
     const { owners = [], module = '', library, receiver = [], file, isMock = false } = call;
     const isForeign = !isMock && (file !== undefined || library !== undefined || peers.length > 0);
     const objects = [...peers, ...(library?.split(/[/.]/u) ?? []), ...receiver].map(wordsOfName);
+    const stores = [...peers, ...storesOf(call)];
     return bestOf(
       this.#participants.map((one, lifeline) => {
         if (!one.isCode || (isForeign && this.isCertain(lifeline))) return FIT.none;
         const fit = fitOf(one, module, owners);
         if (fit <= (this.#found[lifeline]?.limit ?? 0)) return fit;
         const names = this.#namesOf(lifeline);
-        if (peers.includes('database') && names.some(({ words }) => words.some((word) => SQL_STORE.test(word))))
-          return FIT.secondName;
+        const isStore = names.some(({ words }) => words.some((word) => stores.includes(storeNamed(word) ?? '')));
         const isConcept = !this.isFound(lifeline);
-        return Math.min(...names.flatMap((name) => objects.map((words) => objectFit(name.words, words, isConcept))));
+        const fits = names.flatMap((name) => objects.map((words) => objectFit(name.words, words, isConcept)));
+        // A drawn Prisma client comes before the database behind it.
+        return Math.min(...fits, isStore && !this.isCertain(lifeline) ? FIT.folder + 1 : FIT.none);
       }),
     );
   }
@@ -127,96 +116,10 @@ export class Participants {
   }
 }
 
-const isStoreWord = (word: string): boolean => STORE.test(word);
+const isStoreWord = (word: string): boolean =>
+  storeNamed(word) !== undefined || /^(?:storage|queue|broker)$/u.test(word);
 
 function bestOf(fits: readonly number[]): number[] {
   const best = Math.min(...fits);
   return best === FIT.none ? [] : fits.flatMap((fit, index) => (fit === best ? [index] : []));
 }
-
-function participantOf({ id, label, traced, isActor, isMapped }: Lifeline): Participant {
-  const read = (texts: readonly string[]): Name[] => texts.map(nameOf).filter(({ words }) => words.length > 0);
-  if (isMapped === true)
-    return { names: read(traced.map(({ name }) => name)), secondNames: [], isCode: true, isMapped };
-  const main = label.replace(/\(.*?\)|«.*?»|<<.*?>>/gu, ' ');
-  const parts = main.split(/:| [/&+] /u);
-  const asides = [...label.matchAll(/\((.*?)\)/gu)].flatMap(([, text = '']) => text.split(/,| \/ /u));
-  const code = label.split(/[\s(),:]+/u).filter((word) => LOOKS_LIKE_CODE.test(word));
-  const names = read([main, ...parts, ...code]);
-  return { names, secondNames: read([id, ...asides]), isCode: isActor !== true, isMapped: false };
-}
-
-function nameOf(text: string): Name {
-  const bare = text.trim().replace(EXTENSION, '');
-  const segments = bare.split(/[/.]/u).map(foldIdentifier);
-  return { words: wordsOfName(bare), segments: segments.filter((segment) => segment !== '') };
-}
-
-function fitOf({ names, secondNames, isCode, isMapped }: Participant, file: string, owners: readonly string[]): number {
-  if (!isCode) return FIT.none;
-  const place = placeOf(file, owners);
-  const first = Math.min(...names.map((name) => nameFit(name, place)));
-  if (isMapped) return first === FIT.folder ? FIT.implementation : first < FIT.secondName ? first : FIT.none;
-  const second = Math.min(...secondNames.map((name) => nameFit(name, place)));
-  const core = (words: readonly string[]): readonly string[] => words.filter((word) => !KIND.test(word));
-  // `AI` may be the file aiService.js.
-  const isCore = [...names, ...secondNames].some(({ words }) => isSame(core(words), core(place.stem)));
-  return Math.min(
-    first,
-    second < FIT.secondName ? second + FIT.secondName : FIT.none,
-    isCore ? FIT.someWords : FIT.none,
-  );
-}
-
-interface Place {
-  readonly owners: readonly (readonly string[])[];
-  readonly stem: readonly string[];
-  readonly folderWords: readonly string[];
-  readonly segments: readonly string[];
-}
-
-function placeOf(file: string, owners: readonly string[]): Place {
-  const path = file.replace(EXTENSION, '').replace(/\/(?:index|__init__)$/u, '');
-  const folders = path.split('/');
-  // A function such as `cache()` is too common a word to be a participant.
-  const named = owners.filter((owner) => !/^\p{Ll}+$/u.test(owner));
-  return {
-    owners: named.map(wordsOfName),
-    stem: wordsOfName(folders.pop() ?? ''),
-    folderWords: folders.slice(-2).flatMap(wordsOfName),
-    segments: file.replace(EXTENSION, '').split(/[/.]/u).map(foldIdentifier),
-  };
-}
-
-function nameFit({ words, segments }: Name, { owners, stem, folderWords, segments: path }: Place): number {
-  if (owners.some((owner) => isSame(owner, words))) return FIT.owner;
-  const around = [...stem, ...folderWords];
-  const at = path.findLastIndex((_, start) => segments.every((segment, offset) => path[start + offset] === segment));
-  const isFileName = segments.length > 1 && at >= 0 && at + segments.length === path.length;
-  if (isFileName || isSame(stem, words) || (stem.length > 0 && hasAll(words, stem) && hasAll(around, words)))
-    return FIT.file;
-  const isAffix = (word: string): boolean => /^(?:impl|i|default|abstract|create)$/u.test(word);
-  const core = (name: readonly string[]): readonly string[] => name.filter((word) => !isAffix(word));
-  if (owners.some((owner) => isSame(core(owner), core(words)))) return FIT.implementation;
-  const near = [...stem, ...folderWords.slice(-1)];
-  if (words.length > 1 && [near, ...owners].some((name) => hasAll(name, words))) return FIT.someWords;
-  if ([stem, ...owners].some((name) => name.length > 1 && hasAll(words, name))) return FIT.someWords;
-  return at >= 0 && at + segments.length < path.length - Math.max(0, stem.length - 1) ? FIT.folder : FIT.none;
-}
-
-/** `repo` and `bookingRepo` may hold a BookingRepository, `mailer` a Mail, and `stripe` the Stripe API. */
-function objectFit(name: readonly string[], object: readonly string[], isConcept: boolean): number {
-  if (isSame(name, object)) return FIT.secondName;
-  const isAlike = (one = '', other = ''): boolean =>
-    one === other || (Math.min(one.length, other.length) >= 4 && (one.startsWith(other) || other.startsWith(one)));
-  const isPart = object.length > 0 && object.every((word) => name.some((other) => isAlike(word, other)));
-  if (isPart && isAlike(object.at(-1), name.at(-1))) return FIT.someWords;
-  const sharesWord = name.some((word) => !KIND.test(word) && object.some((other) => isAlike(word, other)));
-  return isConcept && sharesWord ? FIT.folder : FIT.none;
-}
-
-const hasAll = (words: readonly string[], wanted: readonly string[]): boolean =>
-  wanted.every((word) => words.includes(word));
-
-const isSame = (one: readonly string[], other: readonly string[]): boolean =>
-  one.length > 0 && (one.join('') === other.join('') || (hasAll(one, other) && hasAll(other, one)));

@@ -1,9 +1,8 @@
 /** Chooses the function that an entry arrow means if its label does not name one, as a command line does not. */
-import type { Contract } from '../../contract/index.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
 import type { CallNode } from './call-tree.ts';
 import type { CheckedRun } from './check-run.ts';
-import type { Entry } from './diagram.ts';
+import type { CallDiagram, Entry } from './diagram.ts';
 import { textOfMessage, wordsOfName } from './names.ts';
 
 /** One of the functions that an entry may mean, and how well its runs fit the diagram. */
@@ -20,14 +19,17 @@ export interface Reading {
   runs: number;
 }
 
+/** A participant with more files is a folder. */
+const FILES_MAX = 3;
+
 /** Collects the readings of a diagram's entries. */
 export class Readings {
-  readonly #contract: Contract;
+  readonly #diagram: CallDiagram;
   readonly #byEntry = new Map<Entry, Map<string, Reading>>();
   #count = 0;
 
-  constructor(contract: Contract) {
-    this.#contract = contract;
+  constructor(diagram: CallDiagram) {
+    this.#diagram = diagram;
   }
 
   /** Counts a run towards the reading of its entry call. */
@@ -51,17 +53,29 @@ export class Readings {
    * fewer violations.
    */
   best(): Reading[] {
-    return [...this.#byEntry].flatMap(([{ arrow }, readings]) => {
-      const words = arrow === undefined ? [] : wordsOfName(textOfMessage(this.#contract, arrow.message));
-      const shared = ({ name }: Reading): number => wordsOfName(name).filter((word) => words.includes(word)).length;
-      const byFit = (one: Reading, other: Reading): number =>
-        other.messages.size - one.messages.size ||
-        shared(other) - shared(one) ||
-        one.violating / one.runs - other.violating / other.runs;
-      return [...readings.values()]
-        .filter(({ messages }) => messages.size > 0)
+    const byFit = (one: Reading, other: Reading): number =>
+      other.messages.size - one.messages.size ||
+      this.#sharedWords(other) - this.#sharedWords(one) ||
+      one.violating / one.runs - other.violating / other.runs;
+    return [...this.#byEntry.values()].flatMap((readings) =>
+      [...readings.values()]
+        .filter((one) => this.#hasEvidence(one))
         .sort(byFit)
-        .slice(0, 1);
-    });
+        .slice(0, 1),
+    );
+  }
+
+  /** Among the many functions of a folder, some will fit prose by chance. One must then have a word or a named call. */
+  #hasEvidence(reading: Reading): boolean {
+    const { participants, arrows } = this.#diagram;
+    const { messages, entry } = reading;
+    if (messages.size === 0) return false;
+    if (participants.unitsOf(entry.lifeline).length <= FILES_MAX || this.#sharedWords(reading) > 0) return true;
+    return [...messages].some((message) => arrows.get(message)?.kind !== 'prose');
+  }
+
+  #sharedWords({ entry: { arrow }, name }: Reading): number {
+    const words = arrow === undefined ? [] : wordsOfName(textOfMessage(this.#diagram.contract, arrow.message));
+    return wordsOfName(name).filter((word) => words.includes(word)).length;
   }
 }

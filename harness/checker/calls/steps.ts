@@ -88,7 +88,9 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
       const active = framesOf(frame).find(({ lifeline }) => lifeline === owner)?.call;
       // A framework may call back after the drawn call has returned, as an upload parser does.
       const call = active ?? (frame.call?.node.call.role === 'request' ? latest.get(owner) : undefined);
-      enter(node, owner === undefined ? frame : { lifeline: owner, file, call, outer: frame });
+      // Code that only resembles a participant may be a helper of the caller.
+      const isHelper = owner === undefined || (!diagram.participants.isLikely(owner) && owner !== frame.lifeline);
+      enter(node, isHelper ? frame : { lifeline: owner, file, call, outer: frame });
       continue;
     }
     const { from, to } = best.arrow.message;

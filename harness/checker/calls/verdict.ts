@@ -1,5 +1,5 @@
 /** Combines the runs of all tests into one verdict, in which each arrow may have been checked by another test. */
-import { childrenOf, type Contract, type Node } from '../../contract/index.ts';
+import { childrenOf, messagesIn, type Contract, type Node } from '../../contract/index.ts';
 import type { ArrowVerdict, SpecVerdict } from '../../verdict/index.ts';
 import { removeMessages } from '../adaptation/remove-messages.ts';
 import type { LayerFact, PartitionResult } from '../results/partition-result.ts';
@@ -21,10 +21,12 @@ export function verdictOfResult(contract: Contract, result: PartitionResult): Sp
   const factOf = (kind: LayerFact['kind'], index: number): LayerFact | undefined =>
     facts.find((fact) => fact.kind === kind && 'arrow' in fact && fact.arrow === index);
   const arrows = base.arrows.map((arrow) => withReason(arrow, (kind) => factOf(kind, arrow.index)));
-  const unreached = unreachedIn(contract, contract.term, (index) => {
-    const isNeeded = (factOf('expected', index) ?? factOf('doubtful', index)) !== undefined;
-    return isNeeded && arrows[index]?.status === 'unseen' ? arrows[index] : undefined;
-  });
+  const unreached = unreachedIn(
+    contract,
+    contract.term,
+    arrows,
+    ({ index }) => (factOf('expected', index) ?? factOf('doubtful', index)) !== undefined,
+  );
   const listTests = (kind: LayerFact['kind'], text: string): string[] =>
     testsText(
       text,
@@ -93,14 +95,20 @@ function withReason(arrow: ArrowVerdict, factOf: (kind: LayerFact['kind']) => La
 function unreachedIn(
   contract: Contract,
   node: Node,
-  unreached: (arrow: number) => ArrowVerdict | undefined,
+  arrows: readonly ArrowVerdict[],
+  isNeeded: (arrow: ArrowVerdict) => boolean,
 ): readonly ArrowVerdict[] {
-  if (node.kind === 'message') return [unreached(contract.messages[node.message]?.drawn ?? -1) ?? []].flat();
+  const arrowsOf = (message: number): ArrowVerdict[] => [arrows[contract.messages[message]?.drawn ?? -1] ?? []].flat();
+  const isSeen = (message: number): boolean =>
+    arrowsOf(message).some(({ events, style }) => events > 0 && style !== 'dashed');
+  if (node.kind === 'message')
+    return arrowsOf(node.message).filter((arrow) => arrow.status === 'unseen' && isNeeded(arrow));
   const isSkippable = node.kind === 'opt' || node.kind === 'break' || (node.kind === 'loop' && node.min === 0);
   if (isSkippable || (node.kind === 'alt' && node.optional)) return [];
-  const parts = (node.kind === 'critical' ? [node.body] : childrenOf(node)).map((one) =>
-    unreachedIn(contract, one, unreached),
-  );
+  const children = node.kind === 'critical' ? [node.body] : childrenOf(node);
+  // A branch with nothing to check does not stand in for one that the tests begin.
+  const begun = node.kind === 'alt' ? children.filter((one) => messagesIn(one).some(isSeen)) : [];
+  const parts = (begun.length > 0 ? begun : children).map((one) => unreachedIn(contract, one, arrows, isNeeded));
   return node.kind === 'alt' ? (parts.sort((one, other) => one.length - other.length)[0] ?? []) : parts.flat();
 }
 

@@ -47,7 +47,7 @@ export function bindingSummary(name: string, binding: BindingText): string {
       : [
           `left out ${plural(binding.testsLeftOut ?? 0, 'test')} with a path that is not drawn: review "tests" in the binding`,
         ]),
-    ...listLines('marked unobservable, so not checked', unobservable),
+    ...listLines(`${binding.testsLeftOut === undefined ? 'marked ' : ''}unobservable, so not checked`, unobservable),
     ...(binding.isShapeOnly === true
       ? ['few labels resemble their events: make sure that the sample shows this flow']
       : []),

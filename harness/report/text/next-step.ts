@@ -39,6 +39,11 @@ export function nextStep(spec: SpecVerdict, causes: readonly Cause[], { options 
     case 'inconclusive':
       return step('this is neither a pass nor a violation; remove the cause above and check again');
     case 'vacuous':
+      if (spec.isOfCalls === true)
+        return step(
+          'if the tests do run this flow, name the code of its participants in a binding; this writes a first one',
+          commands.bind,
+        );
       // A suggested binding is the better next step.
       if (commands.explain === undefined || (options.suggestions ?? []).length > 0) return [];
       return step('check that the run exercises this flow, and see which events the diagram expects', commands.explain);
