@@ -103,6 +103,6 @@ function describe(text: string): { readonly call: RecordedCall; readonly attribu
   const [, sign, owner = '', separator, name] = /^([~@]?)(.*)([.#])([\w$]+)$/u.exec(text) ?? [];
   const owners = owner.split('<');
   if (sign === '') return { call: { role: 'function', name, owners, file: fileOf(owners[0] ?? ''), line: 1 } };
-  const holder = separator === '#' ? { owners } : { receiver: [owner] };
+  const holder = separator === '#' ? { owners } : { receiver: owner.split('.') };
   return { call: { role: 'function', name, ...holder, ...(sign === '~' ? { isMock: true } : { library: owner }) } };
 }

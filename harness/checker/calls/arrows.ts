@@ -1,7 +1,7 @@
 /** Decides what each arrow of a diagram means for recorded calls, and which calls fit it. */
 import { messagesIn, nodesOf, wordsMatcher } from '../../contract/index.ts';
 import type { Contract, ContractMessage } from '../../contract/index.ts';
-import { areOpposed, effectOfName } from '../../conventions/index.ts';
+import { areOpposed, effectOfName, effectOfVerb } from '../../conventions/index.ts';
 import type { CallsFacts, TraceEvent } from '../../trace/index.ts';
 import { labelTestOf } from '../adaptation/label-test.ts';
 import { testOf } from '../matching/selectors.ts';
@@ -28,7 +28,7 @@ export interface CallArrow {
   readonly isDeclared: boolean;
   /** The drawn name before the function's, unless it is the receiver's own. */
   readonly qualifier: string | undefined;
-  /** The first word of the label. */
+  /** The first word of the label that says whether it reads or writes. */
   readonly verb: string;
   readonly absent: CallsFacts['absent'][number] | undefined;
   /** The label or the binding lets the call repeat, or the label names several functions. */
@@ -80,7 +80,7 @@ export function callArrowsOf(
       drawnName: certain[0] ?? '',
       isDeclared: names.some((name) => declared.has(name)),
       qualifier: qualifier === undefined || participants.isCalled(message.to, qualifier) ? undefined : qualifier,
-      verb: comment.split(' ')[0] ?? '',
+      verb: comment.split(' ').find((word) => effectOfVerb(word) !== 'unknown') ?? '',
       absent,
       mayRepeat: new Set(certain).size > 1 || repeated.has(index) || REPEATS.test(comment),
       isBound: absent === undefined && hasBoundPattern(contract, message),

@@ -162,6 +162,13 @@ export class CallsChecker {
       addFact(builder, { kind: 'stopped', test: test ?? start.event.label });
       return;
     }
+    for (const [{ node, isOptional }, message] of checked.taken)
+      if (
+        isOptional &&
+        this.diagram.arrows.get(message)?.kind === 'prose' &&
+        node.start.event.span?.protocol === 'other'
+      )
+        addFact(builder, { kind: 'by-ends', arrow: this.diagram.arrowOf(message), name: node.start.event.label });
     const run = (tests.get(test) ?? 0) + 1;
     tests.set(test, run);
     const instance = reviewRun(this.diagram, checked, { gap, builder });

@@ -1,7 +1,7 @@
 /** Points a violation at the code that caused it. */
 import type { CodeSite } from '../../trace/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
-import { nameArrow } from '../violations/messages.ts';
+import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
+import { describeViolation, nameArrow } from '../violations/messages.ts';
 import { hasFailed, type CallNode } from './call-tree.ts';
 import type { CallDiagram } from './diagram.ts';
 import type { Run } from './steps.ts';
@@ -13,8 +13,9 @@ const NAMED_MAX = 3;
  * also gets the names of the calls that may have replaced it.
  */
 export function withCodeSite(instance: InstanceVerdict, run: Run, diagram: CallDiagram): InstanceVerdict {
-  const [violation, ...later] = instance.violations;
-  if (violation === undefined) return instance;
+  const [first, ...later] = instance.violations;
+  if (first === undefined) return instance;
+  const violation = asRepeated(first, diagram) ?? first;
   const isMissing = violation.kind === 'missing';
   const blamed = isMissing ? undefined : run.steps.find(({ position }) => position === violation.event?.seq);
   const { index = -1, from, to } = diagram.contract.messages.find(({ drawn }) => drawn === violation.arrow) ?? {};
@@ -32,6 +33,19 @@ export function withCodeSite(instance: InstanceVerdict, run: Run, diagram: CallD
       ? endText(node, nameArrow(diagram.contract.drawn, violation.arrow))
       : violation.text + hint;
   return { ...instance, violations: [{ ...violation, text }, ...later], ...(site && { codeSites: [site] }) };
+}
+
+/**
+ * In a loop, the monitor takes a doubled call for a further iteration without its enclosing call. The recording shows
+ * that the enclosing call did happen.
+ */
+function asRepeated(violation: Violation, { contract, layers }: CallDiagram): Violation | undefined {
+  const { kind, arrow, mustFollow } = violation;
+  const inner = contract.messages.find(({ drawn }) => drawn === mustFollow);
+  const parent = contract.messages[layers.get(inner?.index ?? -1)?.parent ?? -1];
+  if (kind !== 'missing' || parent?.drawn !== arrow) return undefined;
+  const repeated = { ...violation, kind: 'repeated', arrow: mustFollow, mustFollow: null, text: '' } as const;
+  return { ...repeated, text: describeViolation(repeated, contract.drawn) };
 }
 
 /** A function has no status. It returns or throws. */

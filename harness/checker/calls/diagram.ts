@@ -81,7 +81,10 @@ export class CallDiagram {
   #entryAt(arrow: CallArrow): Entry[] {
     const { index, from, to } = arrow.message;
     const scope = new Set([...this.layers.keys()].filter((one) => ancestorsOf(this.layers, one).includes(index)));
-    const isFromOutside = arrow.parent === undefined || !this.participants.isLikely(from);
+    const isFromOutside =
+      arrow.parent === undefined
+        ? !(this.participants.isMapped(from) && this.participants.isFound(from))
+        : !this.participants.isLikely(from);
     const hasCalls = [...scope].some((message) => this.arrows.has(message));
     const isServed = arrow.kind === 'request' || (arrow.kind === 'named' && this.participants.isFound(to));
     if (from === to || !(hasCalls || (isServed && arrow.parent === undefined))) return [];

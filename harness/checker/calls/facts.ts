@@ -38,6 +38,9 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): v
     const doubt = call && (diagram.gapOf(call) ?? (call.kind === 'unrecorded' ? NOT_RECORDED : undefined));
     const reason = layer.kind === 'other' ? layer.reason : call && whyUnobservable(diagram, call);
     const { from = null, to = null } = call?.message ?? {};
+    const isCall = layer.kind === 'call' && (from !== to || call?.kind !== 'prose');
+    if (isCall && layer.parent !== undefined && contract.drawn[arrow]?.style !== 'dashed')
+      addFact(builder, { kind: 'inner', arrow });
     if (layer.kind === 'call' && from !== to && hasCode(diagram, call)) addFact(builder, { kind: 'from-code', arrow });
     const [unit] = diagram.participants.isCertain(to) ? [] : diagram.participants.unitsOf(to);
     if (layer.kind === 'call' && call?.kind === 'prose' && unit !== undefined) {

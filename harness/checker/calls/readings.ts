@@ -65,13 +65,17 @@ export class Readings {
     );
   }
 
-  /** Among the many functions of a folder, some will fit prose by chance. One must then have a word or a named call. */
+  /**
+   * Among the many functions of a folder, some will fit prose by chance. One must then make a named call, or share a
+   * word with the label and follow the diagram at least once.
+   */
   #hasEvidence(reading: Reading): boolean {
     const { participants, arrows } = this.#diagram;
-    const { messages, entry } = reading;
+    const { messages, entry, violating, runs } = reading;
     if (messages.size === 0) return false;
-    if (participants.unitsOf(entry.lifeline).length <= FILES_MAX || this.#sharedWords(reading) > 0) return true;
-    return [...messages].some((message) => arrows.get(message)?.kind !== 'prose');
+    const isSmall = participants.isCertain(entry.lifeline) && participants.unitsOf(entry.lifeline).length <= FILES_MAX;
+    if (isSmall || [...messages].some((message) => arrows.get(message)?.kind !== 'prose')) return true;
+    return this.#sharedWords(reading) > 0 && violating < runs;
   }
 
   #sharedWords({ entry: { arrow }, name }: Reading): number {

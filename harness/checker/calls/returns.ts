@@ -23,7 +23,13 @@ export function returnsOf(contract: Contract): ReadonlyMap<number | undefined, r
       ? [{ message, call: layer.parent, allows: testOfEnd(contract, message, layer.isInErrorBranch) }]
       : [],
   );
-  return groupBy(arrows, ({ call }) => call);
+  // A normal return fits the reply of an error branch too. It is tried last.
+  const isError = ({ message }: ReturnArrow): number =>
+    Number(mentionsError(contract.drawn[contract.messages[message]?.drawn ?? -1]?.text ?? ''));
+  return groupBy(
+    arrows.sort((one, other) => isError(one) - isError(other)),
+    ({ call }) => call,
+  );
 }
 
 /**

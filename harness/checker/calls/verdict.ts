@@ -7,7 +7,7 @@ import { verdictOfResult as verdictOfEvents } from '../results/result-verdict.ts
 import { countedText } from '../summary/counted.ts';
 import { coverageOf } from '../summary/coverage.ts';
 
-const LISTED_TESTS_MAX = 5;
+const LISTED_MAX = 5;
 
 /**
  * Turns a merged result into a verdict. Coverage, and whether nothing matched at all (`vacuous`), are decided here,
@@ -38,6 +38,7 @@ export function verdictOfResult(contract: Contract, result: PartitionResult): Sp
   const notes = warnings.map(({ first }) => first);
   const unsure = [
     ...listTests('other-caller', 'took an undrawn path in a layer that undrawn code had called'),
+    ...guessesText(facts, arrows),
     ...(unrecorded.length === 0 ? [] : [`${linesOf(unrecorded)}: ${UNRECORDED}`]),
   ];
   const remarks = [
@@ -57,7 +58,7 @@ export function verdictOfResult(contract: Contract, result: PartitionResult): Sp
   const { v, spec, binding, order, instances, omitted } = base;
   return {
     ...{ v, spec, binding, order },
-    ...outcomeOf(base, unreached, facts),
+    ...outcomeOf({ ...base, arrows }, unreached, facts),
     arrows,
     coverage: coverageOf(removeMessages(contract, removed), arrows, instances, counted),
     instances,
@@ -113,7 +114,7 @@ function unreachedIn(
 }
 
 function outcomeOf(
-  { outcome, reason }: SpecVerdict,
+  { outcome, reason, arrows }: SpecVerdict,
   unreached: readonly ArrowVerdict[],
   facts: readonly LayerFact[],
 ): Pick<SpecVerdict, 'outcome' | 'reason'> {
@@ -124,6 +125,12 @@ function outcomeOf(
   if (outcome === 'vacuous' && facts.some(({ kind }) => kind === 'stopped'))
     return { outcome: 'incomplete', reason: 'every run stopped with an error that the diagram does not draw' };
   if (outcome === 'vacuous') return { outcome, reason: 'no test made a call that this diagram draws' };
+  const inner = facts.flatMap((fact) => (fact.kind === 'inner' ? (arrows[fact.arrow] ?? []) : []));
+  if (unreached.length === 0 && inner.length > 0 && inner.every(({ events }) => events === 0))
+    return {
+      outcome: 'inconclusive',
+      reason: 'the tests enter the diagram, but no call that is drawn inside was recognized',
+    };
   if (unreached.length === 0) return { outcome };
   const guess = unreached.find((arrow) => (arrow.reason ?? MOCKED) !== MOCKED)?.reason;
   const why = unreached.every((arrow) => arrow.reason === MOCKED)
@@ -139,8 +146,21 @@ function linesOf(arrows: readonly Pick<ArrowVerdict, 'line'>[]): string {
   return `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`;
 }
 
+/** Names the functions that prose was matched to, since any call between the two participants fits it. */
+function guessesText(facts: readonly LayerFact[], arrows: readonly ArrowVerdict[]): string[] {
+  const guesses = arrows.flatMap(({ index, line }) => {
+    const names = facts.flatMap((fact) => (fact.kind === 'by-ends' && fact.arrow === index ? fact.name : []));
+    return names.length === 0 ? [] : `line ${line} to ${names.slice(0, LISTED_MAX).join(' or ')}`;
+  });
+  return guesses.length === 0
+    ? []
+    : [
+        `matched only by their participants: ${guesses.join(', ')}; to be sure, name each function under "messages" in the binding`,
+      ];
+}
+
 function testsText(text: string, tests: readonly string[]): string[] {
-  const listed = tests.slice(0, LISTED_TESTS_MAX).map((test) => `"${test}"`);
+  const listed = tests.slice(0, LISTED_MAX).map((test) => `"${test}"`);
   const more = tests.length > listed.length ? ` and ${tests.length - listed.length} more` : '';
   return tests.length === 0 ? [] : [`${text}: ${listed.join(', ')}${more}`];
 }

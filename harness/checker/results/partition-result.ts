@@ -52,6 +52,8 @@ export interface Items {
 /**
  * - `expected`: the recorders can see the arrow, so a test must reach it.
  * - `unobservable`, `doubtful`, `uncalled`: why the arrow was not seen, if no test reaches it.
+ * - `inner`: the arrow is a call inside another call.
+ * - `by-ends`: the arrow is prose, and was matched by its participants to a call of this name.
  * - `from-code`: the project's code sends the arrow to another participant, so `--sure` counts it if it is not seen.
  * - `mocked`: a run did not reach the arrow because of a mock.
  * - `whole`: a run that began at the top of the diagram checked the arrow.
@@ -59,8 +61,9 @@ export interface Items {
  * - `other-caller`: in this test, undrawn code called an inner layer, which then took an undrawn path.
  */
 export type LayerFact =
-  | { readonly kind: 'expected' | 'from-code' | 'mocked' | 'whole'; readonly arrow: number }
+  | { readonly kind: 'expected' | 'inner' | 'from-code' | 'mocked' | 'whole'; readonly arrow: number }
   | { readonly kind: 'unobservable' | 'doubtful' | 'uncalled'; readonly arrow: number; readonly reason: string }
+  | { readonly kind: 'by-ends'; readonly arrow: number; readonly name: string }
   | { readonly kind: 'stopped' | 'other-caller'; readonly test: string };
 
 /** `surplus`: matched events that no arrow consumed. `statusless`: replies whose status `errors: violate` could not check. */

@@ -139,8 +139,11 @@ async function record(
   const diagnostics = ended.survivors.length === 0 ? [] : [survivorWarning(ended.survivors)];
   trial?.onEnd({ failure: ended.failure, isPrompt });
   if (ended.failure === null || trial !== undefined) return { diagnostics };
-  await recording.write(lossDocument(`${ended.failure}, so spans may be missing`));
-  const hint = "see the command's output; the run fails even if the spans conform";
+  await recording.write(lossDocument(`${ended.failure}, so ${calls === undefined ? 'spans' : 'calls'} may be missing`));
+  const hint =
+    calls === undefined
+      ? "see the command's output; the run fails even if the spans conform"
+      : "see the command's output; no diagram passes until the failing tests are fixed or deselected";
   const error = problem('CLI415', COMMAND_SOURCE, ended.failure, hint).problem;
   return { diagnostics, failure: { error, exitCode: interruption.code() ?? EXIT_AUTHOR_ERROR } };
 }
