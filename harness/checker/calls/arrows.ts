@@ -119,11 +119,15 @@ export function fitOf(arrow: CallArrow, callee: Callee, event: TraceEvent, parti
   return isReceiver || isSomeServer ? 'ends' : undefined;
 }
 
-/** `orders.find()` is not `db.users.find()`. A variable that holds the receiver itself may have any name. */
-function hasOtherQualifier({ qualifier, message }: CallArrow, { call }: Callee, participants: Participants): boolean {
+/** `orders.find()` is not `db.users.find()`. Unless the binding names it, the receiver's own variable may have any name. */
+function hasOtherQualifier(
+  { qualifier, message, isBound }: CallArrow,
+  { call }: Callee,
+  participants: Participants,
+): boolean {
   const { receiver = [], file } = call;
   const last = receiver.at(-1) ?? '';
-  if (qualifier === undefined || file !== undefined || receiver.length < 2) return false;
+  if (qualifier === undefined || file !== undefined || (receiver.length < 2 && !isBound)) return false;
   return !participants.isCalled(message.to, last) && wordsOfName(last).join() !== wordsOfName(qualifier).join();
 }
 

@@ -52,8 +52,10 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): v
     else if (layer.kind === 'call') addFact(builder, { kind: 'expected', arrow });
   }
   for (const note of participantNotes(diagram)) addWarning(builder, note, false);
-  for (const { reason, file } of facts.gaps)
-    if (file === undefined) addWarning(builder, `calls may be missing: ${reason}`, true);
+  for (const { reason } of facts.gaps.filter(({ file }) => file === undefined)) {
+    addWarning(builder, `calls may be missing: ${reason}`, true);
+    addFact(builder, { kind: 'lost', reason });
+  }
   for (const [key, isSet] of contract.binding === null ? [] : UNCHECKED_RULES)
     if (isSet(contract)) addWarning(builder, `"${key}" in the binding is not checked on recorded calls`, true);
   const { length } = diagram.entries.filter(({ arrow }) => arrow !== undefined && arrow.parent === undefined);

@@ -15,7 +15,7 @@ import { check, wantedCalls } from '../index.ts';
  * - `draw`: a Mermaid diagram without its header line. `source=A.b,C.d` lists functions that no test calls.
  * - `bind`: the binding for the current diagram.
  * - `check`: checks the calls of testing/call-shorthand.ts. `absent=NAME` is missing from the source, `broken=FILE` could
- *   not be recorded, and `arrows` lists the arrows that were not checked.
+ *   not be recorded, `killed` loses a process, and `arrows` lists the arrows that were not checked.
  * - `infer` and `update`: what `bind` and `update` make of those calls.
  */
 datadriven(join(import.meta.dirname, 'testdata'), () => {
@@ -33,7 +33,10 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
       units,
       functions: [...drawn, ...declared],
       absent: [args.get('absent') ?? []].flat().map((name) => ({ name })),
-      gaps: [args.get('broken') ?? []].flat().map((file) => ({ file, reason: `${file} cannot be parsed` })),
+      gaps: [
+        ...[args.get('broken') ?? []].flat().map((file) => ({ file, reason: `${file} cannot be parsed` })),
+        ...(args.has('killed') ? [{ reason: 'a process was killed' }] : []),
+      ],
     });
     if (command === 'infer') return firstBinding(diagram, trace).text.split('\n').slice(1).join('\n').trimEnd();
     if (command === 'update') {

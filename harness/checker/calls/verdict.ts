@@ -122,6 +122,9 @@ function outcomeOf(
   const doubts = facts.flatMap((fact) => (fact.kind === 'doubtful' ? [fact] : []));
   const doubt = doubts.find(({ arrow }) => outcome !== 'vacuous' || unreached.some(({ index }) => index === arrow));
   if (doubt !== undefined) return { outcome: 'inconclusive', reason: doubt.reason };
+  const lost = facts.find((fact) => fact.kind === 'lost');
+  if (lost !== undefined && arrows.some(({ status }) => status === 'unseen'))
+    return { outcome: 'inconclusive', reason: lost.reason };
   if (outcome === 'vacuous' && facts.some(({ kind }) => kind === 'stopped'))
     return { outcome: 'incomplete', reason: 'every run stopped with an error that the diagram does not draw' };
   if (outcome === 'vacuous') return { outcome, reason: 'no test made a call that this diagram draws' };

@@ -55,6 +55,7 @@ export interface Items {
  * - `inner`: the arrow is a call inside another call.
  * - `by-ends`: the arrow is prose, and was matched by its participants to a call of this name.
  * - `from-code`: the project's code sends the arrow to another participant, so `--sure` counts it if it is not seen.
+ * - `lost`: why the calls of some process are missing. They may have shown any arrow that was not seen.
  * - `mocked`: a run did not reach the arrow because of a mock.
  * - `whole`: a run that began at the top of the diagram checked the arrow.
  * - `stopped`: a run of this test stopped with an error that the diagram does not draw.
@@ -63,6 +64,7 @@ export interface Items {
 export type LayerFact =
   | { readonly kind: 'expected' | 'inner' | 'from-code' | 'mocked' | 'whole'; readonly arrow: number }
   | { readonly kind: 'unobservable' | 'doubtful' | 'uncalled'; readonly arrow: number; readonly reason: string }
+  | { readonly kind: 'lost'; readonly reason: string }
   | { readonly kind: 'by-ends'; readonly arrow: number; readonly name: string }
   | { readonly kind: 'stopped' | 'other-caller'; readonly test: string };
 
