@@ -22,7 +22,7 @@ describe('a passing conformance run', () => {
   });
 
   test('declares the rewritten paths and the relayed arrows', () => {
-    expect(output).toMatch(/erratum +line 16: [^]*relayed +lines 21, 45, 55: [^]*erratum +line 24: /);
+    expect(output).toMatch(/erratum diagrams.md:16 [^]*relayed diagrams.md:21,45,55 [^]*erratum diagrams.md:24 /);
   });
 
   test('has the hop from etcd in its HTML, and the undrawn writes closed', () => {
@@ -37,6 +37,21 @@ describe('a passing conformance run', () => {
     expect(verbose.output).not.toMatch(/× .*(?:RemoveContainer|CreateContainer|POST \S*\/deployments)/);
   }, 60_000);
 });
+
+test('a failed invariant is reported briefly, with its messages drawn in the HTML', async () => {
+  const scenario = JSON.parse(readFileSync('specs/conformance.scenario.json', 'utf8')) as object;
+  const mutated = file(
+    'versions.json',
+    JSON.stringify({ ...scenario, start: { mutants: ['delete-event-old-version'] } }),
+  );
+  const { code, output } = await conformance('--scenario', mutated, '--html', file('invariant.html'));
+  expect(code).toBe(1);
+  expect(output).toMatch(/^✗ failed invariant watch-versions[^]*in an order that the diagrams allow/);
+  expect(output.split('\n').length).toBeLessThanOrEqual(20);
+  expect(readFileSync(file('invariant.html'), 'utf8')).toMatch(
+    /<h2 id="cause">[^]*data-mark="bad"[^]*<h2 id="scenario">/,
+  );
+}, 60_000);
 
 test('a failure names its components, and the HTML lists each cause once, above the diagrams', async () => {
   const steps = [{ do: 'create', kind: 'deployment', name: 'front' }, { do: 'settle' }];

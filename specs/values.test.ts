@@ -55,6 +55,7 @@ test.each<[string, RegExp, Edit]>([
   ['failures-respected', /although ApiServer had answered User's POST/, refuse(/^User POST .*pods$|PUT .*bare/)],
   ['selector-matches', /selector app=other, but/, set(/^ReplicaSetC.* GET/, 'url.query', 'labelSelector=app%3Dother')],
   ['selector-matches', /selector "", but/, set(/^ReplicaSetC.* GET/, 'url.query', 'labelSelector=')],
+  ['selector-matches', /selector "", but/, set(/^ReplicaSetC.* GET/, 'url.query', '')],
   ['counts-match', /count of 7, but/, set(/^ReplicaSetController POST/, 'k8s.replicas.desired', 7)],
   ['node-matches', /but Scheduler chose node-9/, set(/binding$/, 'k8s.node.name', 'node-9')],
   ['node-matches', /bound to node-9, but the registered/, set(/pods|Image|Container/, 'k8s.node.name', 'node-9')],

@@ -7,6 +7,10 @@ const EVENTS_MAX = 8;
 const END_OF_TRACE = Number.MAX_SAFE_INTEGER - 1;
 const FINAL_STATE = END_OF_TRACE + 1;
 
+/** Explains a failed run whose diagrams all conform. */
+export const INVARIANTS_ONLY =
+  'The messages are in an order that the diagrams allow. Invariants check their values and effects.';
+
 /** One reason why a scenario failed. */
 export interface ScenarioCause {
   readonly kind: 'invariant' | 'spec' | 'stuck';

@@ -181,7 +181,7 @@ function* updateRules(path: string): Rules {
   const edited = (metadata: object, phase = 'Failed'): object => ({
     ...(first as object),
     metadata: { name: A, labels: { probe: A, put: 'yes' }, ...metadata },
-    status: { phase },
+    status: { phase, message: 'probe' },
   });
   const stale = { resourceVersion: versionOf(first) };
   const second = yield accepts('an update keeps the identity and the status', ['PUT', path, edited(stale)], {
@@ -221,8 +221,8 @@ function* updateRules(path: string): Rules {
   yield accepts('a JSON patch applies', ['PATCH', path, [{ op: 'remove', path: '/metadata/labels/put' }], JSON_PATCH], {
     metadata: { labels: { probe: A, put: ABSENT } },
   });
-  yield accepts('a status can be replaced', ['PUT', `${path}/status`, edited({}, 'Running')], {
-    status: { phase: 'Running' },
+  yield accepts('a status can be replaced', ['PUT', `${path}/status`, edited({}, 'Pending')], {
+    status: { message: 'probe' },
   });
   for (const type of ['One', 'Two']) {
     const patch = { spec: { restartPolicy: 'Never' }, status: { conditions: [{ type, status: 'True' }] } };
@@ -263,7 +263,7 @@ function* deletionRules(pods: string): Rules {
     kind: 'Pod',
     metadata: { deletionGracePeriodSeconds: seconds, deletionTimestamp },
   });
-  yield accepts('a bound pod gets its grace period', ['DELETE', path], grace(30, later));
+  yield accepts('a bound pod gets its grace period, even before it runs', ['DELETE', path], grace(30, later));
   yield accepts('a grace period can be shortened', ['DELETE', `${path}?gracePeriodSeconds=20`], grace(20));
   yield accepts('a grace period cannot be extended', ['DELETE', path, { gracePeriodSeconds: 25 }], grace(20));
   yield accepts('a pod can be deleted by force', ['DELETE', path, { gracePeriodSeconds: 0 }]);

@@ -9,7 +9,7 @@ import type { Result } from './worker.ts';
 const USAGE = 'usage: npm run mutation -- [--seed N] [--size N] [--runs N] [--resume] [--minutes N]';
 const FOLDER = 'reports/mutation';
 /** Several times as long as all scenarios take together. A mutant that needs longer hangs, and counts as caught. */
-const TIMEOUT_MS_PER_RUN = 750;
+const TIMEOUT_MS_PER_RUN = 1250;
 const OUTCOMES = ['caught', 'accepted', 'timing only', 'no visible effect', 'HTTP only', 'never reached'] as const;
 
 const { values } = parseArgs({

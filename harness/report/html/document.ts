@@ -109,7 +109,10 @@ function header(input: ReportInput): Markup {
 
 /** Errors, then the failures of each spec grouped by cause. A scenario's causes are ordered by likelihood. */
 function problems({ errors = [], run, scenario }: ReportInput, views: readonly SpecView[], listsAll: boolean): Markup {
-  const ofSpecs = new Map(views.map((view) => [view.spec, causeItems(view)]));
+  // A stuck scenario is one cause, although it makes every diagram inconclusive.
+  const isOnlyStuck = ({ spec, causes }: SpecView): boolean =>
+    run.stuck !== undefined && causes.length === 0 && spec.outcome !== 'violates';
+  const ofSpecs = new Map(views.filter((view) => !isOnlyStuck(view)).map((view) => [view.spec, causeItems(view)]));
   const ranked = (scenario !== undefined && listsAll ? scenarioCauses({ run }) : []).flatMap((cause) =>
     cause.origin === undefined ? causeItem(cause) : (ofSpecs.get(cause.origin.spec)?.[cause.origin.index] ?? []),
   );

@@ -15,7 +15,11 @@ export function actualDiagram(spec: PageSpec, detail: Detail | undefined): Marku
       The report does not include the events of this instance. To see them, run "asdrawn check" with --html on a small
       trace that contains it.
     </p>`;
-  const { steps } = detail;
+  return drawSteps(spec, detail.steps);
+}
+
+/** Draws events on these lifelines, and adds those that are missing. */
+export function drawSteps(spec: Pick<PageSpec, 'file' | 'participants'>, steps: readonly Step[]): Markup {
   const participants = new Map(spec.participants.map((participant) => [participant.id, participant]));
   for (const id of steps.flatMap(({ from, to }) => [from, to]))
     if (id !== null && !participants.has(id)) participants.set(id, { id, label: id, kind: 'participant' });
@@ -53,7 +57,7 @@ const messageOf = ({ from, to, label, kind }: Step): Message => ({
 export const timeText = (ms: number | null): string => (ms === null ? '' : milliseconds(ms));
 
 /** Names a step: `Orders → Postgres: UPDATE orders`. */
-export function stepName({ participants }: PageSpec, { from, to, kind, label }: Step): string {
+export function stepName({ participants }: Pick<PageSpec, 'participants'>, { from, to, kind, label }: Step): string {
   const nameOf = (id: string | null): string => participants.find((one) => one.id === id)?.label ?? id ?? '';
   const ends = from === null && to === null ? '' : `${nameOf(from)} ${kind === 'reply' ? '⇢' : '→'} ${nameOf(to)}: `;
   return withoutBreaks(ends + label);

@@ -4,6 +4,8 @@ import { causeHeading, scenarioCauses, type ScenarioCause } from '../scenario-ca
 import { counted, labelWithStatus } from '../summary.ts';
 import type { ReportInput, ScenarioView } from '../types.ts';
 import { factList, OUTCOME_TONES, outcomeText, section, table } from './elements.ts';
+import { drawSteps } from './instance-view.ts';
+import type { Step } from './model.ts';
 
 const CAUSES_MAX = 8;
 
@@ -62,12 +64,12 @@ export function causeItem(cause: ScenarioCause): Markup {
 
 function causeList(causes: readonly ScenarioCause[]): Markup {
   const items = causes.slice(0, CAUSES_MAX).map(
-    (cause) =>
+    (cause, index) =>
       html`<li class="${OUTCOME_TONES[cause.outcome]}">
         <p>${outcomeText(cause.outcome, causeHeading(cause))}</p>
         <p class="message">${cause.message}</p>
         ${cause.detail === undefined ? NOTHING : html`<p class="muted">${cause.detail}</p>`}
-        ${evidence(cause.events ?? [])}
+        ${index === 0 ? evidenceDiagram(cause.events ?? []) : NOTHING}${evidence(cause.events ?? [])}
       </li>`,
   );
   const more =
@@ -75,6 +77,22 @@ function causeList(causes: readonly ScenarioCause[]): Markup {
   return html`<ol class="reasons">
     ${items}${more}
   </ol>`;
+}
+
+/** The events that show a failed invariant, with the one that broke it marked. */
+function evidenceDiagram(events: readonly QuotedEvent[]): Markup {
+  const steps = events.map((event, index): Step => ({
+    ...event,
+    label: labelWithStatus(event),
+    arrow: index,
+    mark: index === events.length - 1 ? { tone: 'bad', text: 'violation' } : null,
+    startMs: null,
+    durationMs: null,
+    attributes: [],
+  }));
+  return steps.length === 0
+    ? NOTHING
+    : html`<div class="scroll" tabindex="0">${drawSteps({ file: '', participants: [] }, steps)}</div>`;
 }
 
 function evidence(events: readonly QuotedEvent[]): Markup {

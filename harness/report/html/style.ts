@@ -106,7 +106,7 @@ const SCENARIO = `
 details h3 { padding: 8px 16px; }
 .reasons { list-style: none; } .reasons .tone { white-space: normal; } .reasons .message { white-space: pre-wrap; }
 .reasons li:first-child { background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); } .reasons li:first-child .message { font-size: 17px; }
-.reasons .scroll { margin: 8px 0 4px; background: var(--card); } .reasons th, .reasons td { padding: 3px 8px; } .decisive { color: var(--tone); font-weight: 600; }
+.reasons .sequence { --soft: var(--card); } .reasons .scroll { margin: 8px 0 4px; background: var(--card); } .reasons th, .reasons td { padding: 3px 8px; } .decisive { color: var(--tone); font-weight: 600; }
 .command { padding: 0 16px 12px; overflow-wrap: anywhere; user-select: all; }
 .warning { background: var(--soft); } .warning:first-child { border-top: 0; }
 .scenario-steps { max-height: 320px; overflow-y: auto; padding: 0 16px 10px 44px; overflow-wrap: anywhere; }

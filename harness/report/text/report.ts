@@ -3,7 +3,7 @@ import { displayWidth, printable } from '../../diagnostics/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { causesOf, type Cause } from '../causes.ts';
 import { EXPLAINED_MAX, isLargeRun, isUnexercised, unexercisedLines } from '../large-run.ts';
-import { causeHeading, notCheckedLines, scenarioCauses } from '../scenario-causes.ts';
+import { causeHeading, INVARIANTS_ONLY, notCheckedLines, scenarioCauses } from '../scenario-causes.ts';
 import {
   counted,
   notedArrows,
@@ -41,7 +41,8 @@ export function renderText(input: ReportInput): string {
   if (isPass && text.verbose !== true)
     return joinLines([...passLines(run.specs, paint), ...held, ...files, briefLastLine(input)]);
   const names = (isPass ? (scenario.held ?? []) : []).map((name) => `  ${name}`);
-  const footer = [...held, ...names, ...files, ...replay.map(printable)];
+  const isOrderRight = run.failedInvariants !== undefined && run.specs.every(({ outcome }) => outcome === 'conforms');
+  const footer = [...(isOrderRight ? [INVARIANTS_ONLY] : []), ...held, ...names, ...files, ...replay.map(printable)];
   return fitted({ ...input, isOfScenario: scenario !== undefined }, (specs, omitted) =>
     [causes, specs, joinLines([...omitted, ...footer, lastLine(input)])].filter((part) => part !== '').join('\n'),
   );
@@ -122,10 +123,12 @@ function fitted(input: SpecsInput, compose: (specs: string, omitted: readonly st
   };
   if (options.verbose === true) return render(VERBOSE);
   const causes = causeCount(sections);
-  if (causes === 0) return render(LEVELS[0]);
+  // The diagrams that conform say nothing about why a scenario failed, so they are only counted.
+  const levels = input.isOfScenario === true ? LEVELS.filter(({ foldsOtherSpecs }) => foldsOtherSpecs) : LEVELS;
+  if (causes === 0) return render(levels[0] ?? LEVELS[0]);
   const rowsMax = Math.max(RUN_LINES_MAX, CAUSE_LINES_MAX * causes) - (options.otherLines ?? 0);
   let result = '';
-  for (const detail of LEVELS) {
+  for (const detail of levels) {
     result = render(detail);
     if (screenRows(result) <= rowsMax) break;
   }

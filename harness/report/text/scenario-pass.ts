@@ -26,10 +26,11 @@ function differenceLines(spec: SpecVerdict): readonly string[] {
   const rows = notedArrows(spec)
     .filter(({ word }) => word !== 'unobservable' && word !== 'standing')
     .map((row) => ({ ...row, reason: row.reason.replace(/^its call is absent: /, '') }));
+  // The name of a diagram may be a heading in its file.
+  const file = spec.spec.file.replace(/^.*[/\\]/, '');
   const lines = rows.map(({ word, reason }) => {
     const numbers = rows.filter((row) => row.word === word && row.reason === reason).map(({ arrow }) => arrow.line);
-    const place = `${numbers.length === 1 ? 'line' : 'lines'} ${numbers.join(', ')}`;
-    return `${word.padEnd(12)} ${place}: ${printable(reason)}`;
+    return printable(`${word.padEnd(7)} ${file}:${numbers.join(',')}  ${reason}`);
   });
   return [...new Set(lines)];
 }

@@ -108,11 +108,15 @@ function* storeWrites({ versions, events }: History): Generator<Comparison> {
 }
 
 function* selectors(history: History): Generator<Comparison> {
+  // If the trace records any query, a request without one has no selector.
+  const hasQueries = history.calls.some(
+    ({ event, attributes }) => 'url.query' in attributes || event.label.includes('?'),
+  );
   for (const [{ event }, replicaSet] of callsAbout(history, 'replicaset', /^GET \S*\/pods(?:\?|$)/)) {
+    if (event.from !== 'ReplicaSetController') continue;
     const query = new URLSearchParams(String(event.attributes?.['url.query'] ?? event.label.split('?')[1] ?? ''));
     // A deployment adds the hash of its template, which the scenario does not know.
-    const terms = query
-      .get('labelSelector')
+    const terms = (query.get('labelSelector') ?? (hasQueries ? '' : undefined))
       ?.split(',')
       .map((term) => term.replace(/\s*(?:==?|\sin\s*\()\s*([^)]*)\)?/, '=$1').trim())
       .filter((term) => replicaSet.step?.kind !== 'deployment' || !term.startsWith('pod-template-hash='));
@@ -168,7 +172,7 @@ function chosenNodes(history: History): Comparison[] {
   }));
 }
 
-/** Only the kubelet of a pod's node is told about the pod, and runs it. */
+/** Only the kubelet of a pod's node is notified of the pod, and runs it. */
 function* runningNodes(history: History): Generator<Comparison> {
   const find = finderOf(history, 'pod');
   for (const [at, event] of history.events.entries()) {
