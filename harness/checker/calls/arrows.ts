@@ -120,15 +120,16 @@ export function fitOf(arrow: CallArrow, callee: Callee, event: TraceEvent, parti
 }
 
 /** `orders.find()` is not `db.users.find()`. Unless the binding names it, the receiver's own variable may have any name. */
-function hasOtherQualifier(
-  { qualifier, message, isBound }: CallArrow,
-  { call }: Callee,
-  participants: Participants,
-): boolean {
-  const { receiver = [], file } = call;
+function hasOtherQualifier(arrow: CallArrow, { call, owner }: Callee, participants: Participants): boolean {
+  const { qualifier, message, isBound } = arrow;
+  const { receiver = [], owners = [], file } = call;
   const last = receiver.at(-1) ?? '';
-  if (qualifier === undefined || file !== undefined || (receiver.length < 2 && !isBound)) return false;
-  return !participants.isCalled(message.to, last) && wordsOfName(last).join() !== wordsOfName(qualifier).join();
+  const isPart = file === undefined && receiver.length > 1;
+  if (qualifier === undefined || owner !== undefined || !(isPart || isBound)) return false;
+  const names = [last, ...owners, /([^/.]+)[^/]*$/u.exec(file ?? '')?.[1] ?? ''].map((name) =>
+    wordsOfName(name).join(),
+  );
+  return !participants.isCalled(message.to, last) && !names.includes(wordsOfName(qualifier).join());
 }
 
 /** "Store the order" is not a `findOne` or a `SELECT`. The project's own functions may do more than their names say. */

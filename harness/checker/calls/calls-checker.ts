@@ -169,6 +169,8 @@ export class CallsChecker {
         node.start.event.span?.protocol === 'other'
       )
         addFact(builder, { kind: 'by-ends', arrow: this.diagram.arrowOf(message), name: node.start.event.label });
+    for (const [{ sender }, message] of checked.taken)
+      if (sender !== undefined) addFact(builder, { kind: 'nested', arrow: this.diagram.arrowOf(message) });
     const run = (tests.get(test) ?? 0) + 1;
     tests.set(test, run);
     const instance = reviewRun(this.diagram, checked, { gap, builder });

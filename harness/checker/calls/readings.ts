@@ -67,7 +67,7 @@ export class Readings {
 
   /**
    * Among the many functions of a folder, some will fit prose by chance. One must then make a named call, or share a
-   * word with the label and follow the diagram at least once.
+   * word with the label and follow the diagram: at least once, or always if the participant is a guess too.
    */
   #hasEvidence(reading: Reading): boolean {
     const { participants, arrows } = this.#diagram;
@@ -75,7 +75,7 @@ export class Readings {
     if (messages.size === 0) return false;
     const isSmall = participants.isCertain(entry.lifeline) && participants.unitsOf(entry.lifeline).length <= FILES_MAX;
     if (isSmall || [...messages].some((message) => arrows.get(message)?.kind !== 'prose')) return true;
-    return this.#sharedWords(reading) > 0 && violating < runs;
+    return this.#sharedWords(reading) > 0 && violating < (participants.isCertain(entry.lifeline) ? runs : 1);
   }
 
   #sharedWords({ entry: { arrow }, name }: Reading): number {

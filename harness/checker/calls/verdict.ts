@@ -128,8 +128,8 @@ function outcomeOf(
   if (outcome === 'vacuous' && facts.some(({ kind }) => kind === 'stopped'))
     return { outcome: 'incomplete', reason: 'every run stopped with an error that the diagram does not draw' };
   if (outcome === 'vacuous') return { outcome, reason: 'no test made a call that this diagram draws' };
-  const inner = facts.flatMap((fact) => (fact.kind === 'inner' ? (arrows[fact.arrow] ?? []) : []));
-  if (unreached.length === 0 && inner.length > 0 && inner.every(({ events }) => events === 0))
+  const has = (wanted: LayerFact['kind']): boolean => facts.some(({ kind }) => kind === wanted);
+  if (unreached.length === 0 && has('inner') && !has('nested'))
     return {
       outcome: 'inconclusive',
       reason: 'the tests enter the diagram, but no call that is drawn inside was recognized',

@@ -52,7 +52,7 @@ export interface Items {
 /**
  * - `expected`: the recorders can see the arrow, so a test must reach it.
  * - `unobservable`, `doubtful`, `uncalled`: why the arrow was not seen, if no test reaches it.
- * - `inner`: the arrow is a call inside another call.
+ * - `inner`: the arrow is a call inside another call. `nested`: a run has shown it there, and not only as its entry.
  * - `by-ends`: the arrow is prose, and was matched by its participants to a call of this name.
  * - `from-code`: the project's code sends the arrow to another participant, so `--sure` counts it if it is not seen.
  * - `lost`: why the calls of some process are missing. They may have shown any arrow that was not seen.
@@ -62,7 +62,7 @@ export interface Items {
  * - `other-caller`: in this test, undrawn code called an inner layer, which then took an undrawn path.
  */
 export type LayerFact =
-  | { readonly kind: 'expected' | 'inner' | 'from-code' | 'mocked' | 'whole'; readonly arrow: number }
+  | { readonly kind: 'expected' | 'inner' | 'nested' | 'from-code' | 'mocked' | 'whole'; readonly arrow: number }
   | { readonly kind: 'unobservable' | 'doubtful' | 'uncalled'; readonly arrow: number; readonly reason: string }
   | { readonly kind: 'lost'; readonly reason: string }
   | { readonly kind: 'by-ends'; readonly arrow: number; readonly name: string }
