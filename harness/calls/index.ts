@@ -1,3 +1,5 @@
 export type { CallsRequest } from './plan.ts';
 export { startCalls, type CallsSession, type CallsSummary } from './session.ts';
 export { fitsCalls } from './fits.ts';
+export { nodeRecorder } from './node/index.ts';
+export * from './protocol.ts';

@@ -12,8 +12,8 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { nodeRecorder } from '../calls/node/index.ts';
 import {
+  nodeRecorder,
   PLAN_VARIABLE,
   TEST_PATTERN,
   type CallRecord,
@@ -21,7 +21,7 @@ import {
   type CodeRecord,
   type RecordingPlan,
   type TestRecord,
-} from '../calls/protocol.ts';
+} from '../calls/index.ts';
 
 export interface Project {
   /** By default, the files in `src` are the participants'. */

@@ -68,8 +68,14 @@ export const hasFailed = ({ end }: CallNode): boolean => end !== undefined && is
 
 const CALLEES_MAX = 100_000;
 
-/** Returns a function that finds the callee of a call, once for each distinct function and call site. */
-export function calleeFinder(participants: Participants): (node: CallNode) => Callee {
+/**
+ * Returns a function that finds the callee of a call, once for each distinct function and call site. Only `receivers`
+ * can be stood for: a variable called `client` is not the Client who begins the diagram.
+ */
+export function calleeFinder(
+  participants: Participants,
+  receivers: ReadonlySet<number | null>,
+): (node: CallNode) => Callee {
   const byCall = new WeakMap<RecordedCall, Callee>();
   const byText = new Map<string, Omit<Callee, 'call'>>();
   return ({ call, start }) => {
@@ -81,7 +87,8 @@ export function calleeFinder(participants: Participants): (node: CallNode) => Ca
     let found = byText.get(key);
     if (found === undefined) {
       const owner = participants.ownerOf(call);
-      const standsFor = owner === undefined ? participants.standsFor(call, peers) : [];
+      const standsFor =
+        owner === undefined ? participants.standsFor(call, peers).filter((one) => receivers.has(one)) : [];
       const isInSubclass = owner !== participants.ownerOf({ ...call, owners: owners?.slice(0, 1) });
       found = { name: foldIdentifier(name), owner, standsFor, isInSubclass };
       if (byText.size < CALLEES_MAX) byText.set(key, found);

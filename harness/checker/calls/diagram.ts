@@ -46,7 +46,10 @@ export class CallDiagram {
     this.arrows = callArrowsOf(contract, this.participants, facts);
     this.returns = returnsOf(contract);
     this.entries = [...this.#firstParticipant(), ...[...this.arrows.values()].flatMap((one) => this.#entryAt(one))];
-    this.calleeOf = calleeFinder(this.participants);
+    this.calleeOf = calleeFinder(
+      this.participants,
+      new Set([...this.arrows.values()].map(({ message }) => message.to)),
+    );
   }
 
   /** The arrows that a call fits, whoever made it. `receiver` is the participant that its object is known to be. */
