@@ -49,6 +49,7 @@ const SOURCES = {
     constructor(service) { this.service = service; }
     create = async (request, response) => { await this.service.place(request.body); response.status(201).end(); };
   }`,
+  'load.mmd': DIAGRAM.replace(/^.*Customer.*$/gm, ''),
   // An order is four calls.
   'load.test.mjs': `import { OrderService } from './src/order-service.mjs';
   import { OrderStore } from './src/order-store.mjs';
@@ -127,7 +128,7 @@ function suiteFigures(name: string, [header, command]: readonly [string, string]
 
 function memoryFigures(folder: string): Figure[] {
   const { suiteMs, totalMs } = time(
-    `node -r ./peak.cjs ${CLI} check order.mmd --calls -- bash timed.sh node -r ./peak.cjs load.test.mjs`,
+    `node -r ./peak.cjs ${CLI} check load.mmd --calls -- bash timed.sh node -r ./peak.cjs load.test.mjs`,
     folder,
   );
   const read = (file: string): number => Number(readFileSync(join(folder, file), 'utf8'));
