@@ -49,9 +49,9 @@ const COMMON_NAMES = new Map<string | undefined, readonly string[]>([
 const BROKER_NAMES = ['broker', 'message broker', 'queue', 'message queue', 'mq', 'bus', 'event bus', 'message bus'];
 /** The words of names such as `publish`, `SendMessage` and `basic_publish`. */
 const VERB =
-  /^(?:publish(?:es)?|(?:send|emit|produce|enqueue|dequeue|consume|deliver|receive|handle|broadcast)s?|pub|process|push|add|event|message|msg|payload|data|topic|queue|exchange|basic|batch|delay|apply|async|producer|consumer)$/u;
+  /^(?:publish(?:es)?|(?:send|emit|produce|enqueue|dequeue|consume|deliver|receive|handle|broadcast)s?|pub|process|push|add|event|message|topic|queue|exchange|basic|delay|apply|async|producer)$/u;
 /** `publish events` names a topic, while `publish events to orders` does not mean that one. */
-const VERB_OR_TOPIC = /^(?:events|messages|tasks?|jobs?|run|schedule|dispatch)$/u;
+const VERB_OR_TOPIC = /^(?:events|messages|tasks?|jobs?|run|schedule|dispatch|msg|payload|data|batch|consumer)$/u;
 
 /** Labels a message by its destination. It applies to producer and consumer spans, whatever their attributes. */
 export const messaging: Convention = {

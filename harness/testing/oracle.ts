@@ -35,9 +35,9 @@ export function judgeNaively(contract: Contract, events: readonly TraceEvent[]):
   const messagesOf = (candidates = 0): ContractMessage[] =>
     contract.messages.filter(({ index }) => candidates & (1 << index));
   for (const one of matched) {
-    const own = matched.filter(
-      ({ event }) => event === calls.get(one.event) || replies.get(one.event)?.includes(event),
-    );
+    // Without a key, a reply belongs to the latest open call.
+    const possible = [calls.get(one.event), ...(contract.key.length === 0 ? [] : (replies.get(one.event) ?? []))];
+    const own = matched.filter(({ event }) => possible.includes(event));
     const arrows = {
       calls: own.flatMap(({ candidates }) => messagesOf(candidates)),
       replies: messagesOf(one.candidates),

@@ -95,6 +95,8 @@ describe.each<[string, TraceEvent, string[], string[]]>([
     ],
     [
       'INSERT users',
+      'INSERT tools',
+      'INSERT calls',
       'INSERT (users)',
       'Store orders (INSERT users)',
       'orders.deleteOne()',
@@ -135,6 +137,8 @@ describe.each<[string, TraceEvent, string[], string[]]>([
     ],
     [
       'PUB order.paid',
+      'publish data',
+      'publish agent',
       'publish order',
       'publish created',
       'publish order_created',

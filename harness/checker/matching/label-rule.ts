@@ -84,7 +84,8 @@ const isTechnical = (clause: Clause): boolean =>
   clause.some(({ isCode }) => isCode) ||
   (clause.length > 1 ? isUpperCase(clause[0]?.text ?? '') : /^\p{Lu}/u.test(clause[0]?.text ?? ''));
 
-const VARIABLE = /^(?:arg(?:ument)?s|params|parameters|values|rows|items|ids|keys|options|name|payload|input|event)$/iu;
+const VARIABLE =
+  /^(?:arg(?:ument)?s|params|parameters|values|rows|items|ids|keys|options|name|payload|input|event|async)$/iu;
 
 /** Whether a clause after a bare name is its target. Beside a store, `(orders)` is one, while `(batch)` is a remark. */
 function mayBeTarget(clause: Clause, { convention, targets = [] }: NamedOperation): boolean {
@@ -155,9 +156,13 @@ function fitTarget(clause: Clause, operation: NamedOperation): Fit | null {
   const isNamed = (at: number): boolean => found.some((one, start) => one && start <= at && at < start + one.length);
   const hasTarget = found.some((one) => one?.some((word) => targets.some((target) => isOn(word, target))) === true);
   const isVerb = ({ text }: LabelWord): boolean => convention.isVerb?.(text, found.some(Boolean)) === true;
-  let open = words.filter(
-    (word, at) => !isNamed(at) && !isVerb(word) && ![CALLING, FILLER].some((one) => one.test(foldLabel(word.text))),
-  );
+  // After a bare name, a word such as `tools` or `calls` is its table or topic.
+  const nameAt = words.findIndex((word, at) => isNamed(at) || isVerb(word));
+  const isFiller = (word: string, at: number): boolean =>
+    hasTarget || at < nameAt
+      ? CALLING.test(word) || FILLER.test(word)
+      : /^(?:an?|the|to|from|on|in|into|via)$/u.test(word);
+  let open = words.filter((word, at) => !isNamed(at) && !isVerb(word) && !isFiller(foldLabel(word.text), at));
   if (hasTarget) open = open.filter((word) => word.isReceiver !== true && !operation.words.has(foldLabel(word.text)));
   const wildcard = open.find(({ text }) => WILDCARD.test(text));
   if (wildcard !== undefined && convention.peer === 'broker') {

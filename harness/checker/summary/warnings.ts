@@ -93,7 +93,12 @@ const untiedNotes = ({ contract, inside }: Findings, isCounted: boolean): readon
     .filter(
       ({ reply, listsStatuses }) => listsStatuses === isCounted && inside.some((one) => one.messages.includes(reply)),
     )
-    .map((untied) => untiedText(contract, untied));
+    .map((untied) => {
+      const replies = inside.filter(({ messages }) => messages.includes(untied.reply));
+      return untiedText(contract, untied, {
+        hasStatus: replies.some(({ sourced }) => sourced.event.span?.protocol !== 'database'),
+      });
+    });
 
 const unresolvedReferenceWarnings = ({ contract }: Findings): readonly string[] =>
   (contract.gaps ?? []).map(

@@ -30,11 +30,14 @@ export function guardLines(contract: Contract, { text, when, reply, status, unle
 }
 
 /** Says that a reply does not decide the fragment below it, and how to change that. */
-export function untiedText(contract: Contract, { fragment, reply }: UntiedFragment): string {
+export function untiedText(contract: Contract, { fragment, reply }: UntiedFragment, { hasStatus = true } = {}): string {
   const drawn = contract.fragments?.[fragment];
   const label = clean(drawn?.operands[0]?.text ?? '');
   const guard = label === '' ? 'a guard' : `\`guards: { ${JSON.stringify(label)}: { reply: CONDITION } }\``;
-  return `the ${drawn?.kind ?? ''} in ${placeName(contract, drawn)} is not tied to the reply in ${lineName(contract, reply)}, so the choice of branch is not checked; to tie it, put a status in each branch's label, or add ${guard} to the binding`;
+  const fix = hasStatus
+    ? `put a status in each branch's label, or add ${guard} to the binding`
+    : `record the result as an attribute of the span, and add ${guard} to the binding`;
+  return `the ${drawn?.kind ?? ''} in ${placeName(contract, drawn)} is not tied to the reply in ${lineName(contract, reply)}, so the choice of branch is not checked; to tie it, ${fix}`;
 }
 
 /** One line for each call in a retry loop that must not be repeated after it has succeeded. */
