@@ -78,7 +78,7 @@ export class ShownSteps {
     return this.#callsOf(step).flatMap((call) => (this.#diagram.returns.get(call) ?? []).map(({ message }) => message));
   }
 
-  /** The event of a step, under the names that the diagram gives its participants. */
+  /** The event of a step, at its line of code and under the names that the diagram gives its participants. */
   #eventOf(step: Step, index: number): MatchedEvent {
     const { contract } = this.#diagram;
     const own = this.#shown.get(step);
@@ -89,11 +89,16 @@ export class ShownSteps {
     const wrongStatus =
       step.isEnd && own === undefined ? this.#returnsOf(step).filter((one) => !possible.includes(one)) : [];
     const arrow = contract.messages[own ?? messages[0] ?? wrongStatus[0] ?? -1];
-    const { event: recorded, source, line } = step.sourced;
+    // A reply that is drawn past several layers comes from the participant that was called.
+    const sender = step.isEnd ? contract.messages[this.#callsOf(step)[0] ?? -1]?.to : arrow?.from;
+    const { call } = step.call.node;
+    const recorded = step.sourced.event;
+    const [source = step.sourced.source, line = step.sourced.line] =
+      call.callerFile === undefined ? [call.file, call.line] : [call.callerFile, call.callerLine];
     const { kind, label, status, time, traceId, attributes } = recorded;
     const event: TraceEvent = {
       seq: step.position,
-      from: contract.lifelines[arrow?.from ?? -1]?.label ?? recorded.from,
+      from: contract.lifelines[sender ?? -1]?.label ?? recorded.from,
       to: contract.lifelines[arrow?.to ?? -1]?.label ?? recorded.to,
       kind,
       label,
