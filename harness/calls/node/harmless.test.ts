@@ -19,7 +19,7 @@ class Child extends Base {
   hello(other) { return [super.hello(), this.#secret(), other?.#secret()]; }
 }
 function strict() { 'use strict'
-  return [this, arguments.length, hoisted()]; function hoisted() { return(1,2) } }
+  return [this, arguments.length, hoisted()]; function hoisted() { return 1, (2, 3) } }
 function* count() { try { log.push(yield, yield* [1, 2]); } catch (error) { yield error; } finally { log.push('closed'); } }
 async function* stream() { try { yield 1; yield 2; } finally { log.push('stream closed'); } }
 async function ticks(name) { log.push(name); await 0; log.push(name); return Promise.resolve(name); }

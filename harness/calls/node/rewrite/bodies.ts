@@ -64,9 +64,9 @@ export function recordBody(path: Path<FunctionNode>, info: FunctionInfo, unit: U
   const exit = `}${failure}finally{${FRAME}.exit()}`;
   const { body } = node;
   if (body.type !== 'BlockStatement') {
-    editor.before(body, `{${enter}return ${FRAME}.returns((`);
+    editor.before(body, `{${enter}return ${FRAME}.returns(`);
     return () => {
-      editor.after(body, `))${exit}}`);
+      editor.after(body, `)${exit}}`);
     };
   }
   const directive = body.directives.at(-1);
@@ -103,7 +103,11 @@ export function recordControlFlow(path: Path, { editor }: Unit): Closer {
       editor.after(inner, close);
     };
   };
-  if (node.type === 'ReturnStatement' && node.argument) return around(node.argument, `${FRAME}.returns((`, '))');
+  if (node.type === 'ReturnStatement' && node.argument) {
+    // V8 compiles a function in parentheses at once, which would change its coverage.
+    const [open, close] = node.argument.type === 'SequenceExpression' ? ['((', '))'] : ['(', ')'];
+    return around(node.argument, `${FRAME}.returns${open}`, close);
+  }
   if (node.type === 'AwaitExpression' || node.type === 'YieldExpression') {
     const suspend = node.type === 'YieldExpression' && node.delegate ? 'iterate' : 'pause';
     editor.before(node, `${FRAME}.resume(`);
