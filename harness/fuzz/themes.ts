@@ -223,7 +223,7 @@ export const THEMES = {
   },
   'paused rollouts': {
     kinds: ['deployment'],
-    verbs: ['pause-rollout', 'pause-rollout', 'undo', 'rollout', 'rollout', 'scale'],
+    verbs: ['pause-rollout', 'pause-rollout', 'pause-rollout', 'undo', 'rollout', 'rollout', 'scale', 'scale', 'scale'],
     faults: mostly(faultsOf('deployment-controller')),
     settings: anyStrategy,
     replicas: between(1, 3),

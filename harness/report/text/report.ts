@@ -124,7 +124,8 @@ function fitted(input: SpecsInput, compose: (specs: string, omitted: readonly st
   if (options.verbose === true) return render(VERBOSE);
   const causes = causeCount(sections);
   // The diagrams that conform say nothing about why a scenario failed, so they are only counted.
-  const levels = input.isOfScenario === true ? LEVELS.filter(({ foldsOtherSpecs }) => foldsOtherSpecs) : LEVELS;
+  const levels: readonly Detail[] =
+    input.isOfScenario === true ? LEVELS.filter(({ foldsOtherSpecs }) => foldsOtherSpecs) : LEVELS;
   if (causes === 0) return render(levels[0] ?? LEVELS[0]);
   const rowsMax = Math.max(RUN_LINES_MAX, CAUSE_LINES_MAX * causes) - (options.otherLines ?? 0);
   let result = '';
