@@ -87,7 +87,7 @@ const isTechnical = (clause: Clause): boolean =>
 const VARIABLE =
   /^(?:arg(?:ument)?s|params|parameters|values|rows|items|ids|keys|options|name|payload|input|event|async)$/iu;
 
-/** Whether a clause after a bare name is its target. Beside a store, `(orders)` is one, while `(batch)` is a remark. */
+/** Whether a clause after a bare name is its target. Beside a store, `(orders)` is one, while `(batch)` is a comment. */
 function mayBeTarget(clause: Clause, { convention, targets = [] }: NamedOperation): boolean {
   const { text = '' } = clause[0] ?? {};
   if (convention.peer === 'broker' || clause.some((word) => targets.includes(foldLabel(word.text)))) return true;
