@@ -1,4 +1,5 @@
 /** Points a violation at the code that caused it. */
+import { messagesIn, nodesOf } from '../../contract/index.ts';
 import type { CodeSite } from '../../trace/index.ts';
 import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
 import { describeViolation, nameArrow } from '../violations/messages.ts';
@@ -15,7 +16,7 @@ const NAMED_MAX = 3;
 export function withCodeSite(instance: InstanceVerdict, run: Run, diagram: CallDiagram): InstanceVerdict {
   const [first, ...later] = instance.violations;
   if (first === undefined) return instance;
-  const violation = asRepeated(first, diagram) ?? first;
+  const violation = asRepeated(first, run, diagram) ?? first;
   const isMissing = violation.kind === 'missing';
   const blamed = isMissing ? undefined : run.steps.find(({ position }) => position === violation.event?.seq);
   const { index = -1, from, to } = diagram.contract.messages.find(({ drawn }) => drawn === violation.arrow) ?? {};
@@ -36,15 +37,23 @@ export function withCodeSite(instance: InstanceVerdict, run: Run, diagram: CallD
 }
 
 /**
- * In a loop, the monitor takes a doubled call for a further iteration without its enclosing call. The recording shows
- * that the enclosing call did happen.
+ * In a loop, the monitor may take a doubled call for the start of another iteration, with the arrows in between missing.
+ * The recording shows that both calls were made inside one enclosing call.
  */
-function asRepeated(violation: Violation, { contract, layers }: CallDiagram): Violation | undefined {
-  const { kind, arrow, mustFollow } = violation;
-  const inner = contract.messages.find(({ drawn }) => drawn === mustFollow);
-  const parent = contract.messages[layers.get(inner?.index ?? -1)?.parent ?? -1];
-  if (kind !== 'missing' || parent?.drawn !== arrow) return undefined;
-  const repeated = { ...violation, kind: 'repeated', arrow: mustFollow, mustFollow: null, text: '' } as const;
+function asRepeated(violation: Violation, run: Run, { contract, layers }: CallDiagram): Violation | undefined {
+  const step = run.steps.find(({ position }) => position === violation.event?.seq);
+  if (violation.kind !== 'missing' || step === undefined || step.isEnd || step.call.isOptional) return undefined;
+  const { sender, messages } = step.call;
+  const [message = -1, another] = messages;
+  const first = run.calls.find((one) => one.sender === sender && one.messages.includes(message));
+  const parent = layers.get(message)?.parent ?? -1;
+  const mayRepeat = nodesOf(contract.term).some((node) => {
+    const inside = node.kind === 'loop' ? messagesIn(node) : [];
+    return inside.includes(message) && !inside.includes(parent);
+  });
+  if (first === step.call || another !== undefined || mayRepeat) return undefined;
+  const arrow = contract.messages[message]?.drawn ?? null;
+  const repeated = { ...violation, kind: 'repeated', arrow, mustFollow: null, text: '' } as const;
   return { ...repeated, text: describeViolation(repeated, contract.drawn) };
 }
 
