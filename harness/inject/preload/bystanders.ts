@@ -4,6 +4,7 @@ import { performance } from 'node:perf_hooks';
 import type { Decider } from '../decider.ts';
 import { isPlain, type OpenCall, type OpenCalls } from './open-calls.ts';
 import { STATUS_ERROR } from './tracer-hook.ts';
+import { elapsedMs } from './real-time.ts';
 
 /** A call that has waited this long, for a connection of the pool or for its turn, was probably held up by a delay. */
 const WAIT_MS = 10;
@@ -35,7 +36,7 @@ export class Bystanders {
     const { socket } = victim.call;
     if (isReset && socket !== undefined) this.#knownSockets.delete(socket);
     const waits = (call: OpenCall): boolean =>
-      isReset ? call.description.words.length > 0 || isPlain(call) : performance.now() - call.startMs > WAIT_MS;
+      isReset ? call.description.words.length > 0 || isPlain(call) : elapsedMs() - call.startMs > WAIT_MS;
     for (const call of this.#calls.all())
       if (call.socket === undefined ? hasSamePeer(call, victim.call) && waits(call) : call.socket === socket)
         this.touch(victim, call);

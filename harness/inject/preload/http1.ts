@@ -1,8 +1,8 @@
 /** Faults for HTTP/1 requests, from any client. Each has its connection to itself. */
-import { setImmediate, setTimeout } from 'node:timers';
 import { UNAVAILABLE_BODY, type HttpHead } from '../http-call.ts';
 import type { ProcessState } from './process-state.ts';
 import { failConnection, loseReply, networkError, type Write } from './socket-hook.ts';
+import { queueMicrotask, setImmediate, setTimeout } from './real-time.ts';
 
 const HEAD_BYTES_MAX = 65_536;
 const REQUEST_LINE = /^([A-Z-]+) (\S+) HTTP\/1\.[01]$/u;

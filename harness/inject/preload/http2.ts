@@ -10,11 +10,11 @@ import http2, {
 } from 'node:http2';
 import type { Duplex } from 'node:stream';
 import stream from 'node:stream';
-import { setTimeout } from 'node:timers';
 import { isGrpc, UNAVAILABLE_BODY, type HttpHead } from '../http-call.ts';
 import type { FaultAction } from '../types.ts';
 import type { ProcessState } from './process-state.ts';
 import { networkError } from './socket-hook.ts';
+import { setTimeout } from './real-time.ts';
 
 const { connect, constants } = http2;
 /** `duplexPair` is in Node 20.17, but not in that version's type declarations. */

@@ -2,12 +2,12 @@
 import type { Socket } from 'node:net';
 import { basename } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { setTimeout } from 'node:timers';
 import { firstText, normalizeAttributes } from '../../conventions/index.ts';
 import { peerPortOf, shapeOfSpan } from '../shapes.ts';
 import type { CallShape } from '../types.ts';
 import { findWords, wordsOf } from '../wire-words.ts';
 import { SPAN_KIND, type SdkSpan } from './tracer-hook.ts';
+import { elapsedMs, setTimeout } from './real-time.ts';
 
 /** Some clients never end a span. Beyond this many, the oldest is forgotten. */
 const OPEN_CALLS_MAX = 1000;
@@ -27,7 +27,7 @@ export class OpenCall {
   readonly span: SdkSpan;
   readonly traceId: string;
   readonly spanId: string;
-  readonly startMs = performance.now();
+  readonly startMs = elapsedMs();
   /** The connection that it was written to. */
   socket: Socket | undefined;
   hasEnded = false;

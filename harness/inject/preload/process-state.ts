@@ -10,6 +10,7 @@ import { CAPTURE_VARIABLE, CapturedRequests, type CapturedIds } from './captured
 import { OpenCalls, serviceOf } from './open-calls.ts';
 import { destinationOf } from './socket-hook.ts';
 import { onSpanStart, SPAN_KIND, type SdkSpan } from './tracer-hook.ts';
+import { epochMs } from './real-time.ts';
 
 /** What is known of an HTTP/1 request from its connection. */
 interface Connection {
@@ -36,7 +37,7 @@ export class ProcessState {
     });
     process.on('uncaughtExceptionMonitor', (error) => {
       if (process.listenerCount('uncaughtException') > 0 || process.hasUncaughtExceptionCaptureCallback()) return;
-      decider.note({ type: 'crash', service: this.#service, message: String(error), atMs: Date.now() });
+      decider.note({ type: 'crash', service: this.#service, message: String(error), atMs: epochMs() });
     });
   }
 

@@ -3,7 +3,7 @@
  * instrumentation, so a client span includes the fault, and above TLS, so the bytes are readable.
  */
 import { Socket } from 'node:net';
-import { setImmediate, setTimeout } from 'node:timers';
+import { setImmediate, setTimeout } from './real-time.ts';
 
 /** After the first bytes of a lost reply, the callee gets this long to finish. */
 const LOST_REPLY_MS = 25;

@@ -1,12 +1,12 @@
 /** Faults for databases, brokers and other calls whose client span is written to a plain connection. */
 import type { Socket } from 'node:net';
-import { setTimeout } from 'node:timers';
 import type { NewCall } from '../decider.ts';
 import { FAULT_KINDS } from '../types.ts';
 import { spoilVerb } from '../wire-words.ts';
 import type { SentCall } from './open-calls.ts';
 import type { ProcessState } from './process-state.ts';
 import { failConnection, loseReply, networkError, type Write } from './socket-hook.ts';
+import { setTimeout } from './real-time.ts';
 
 const MYSQL_PREPARE = 0x16;
 
