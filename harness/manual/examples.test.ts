@@ -6,6 +6,8 @@ import { readShorthand } from '../testing/index.ts';
 /** An example without a diagram uses the one before it. */
 const EXAMPLE = /```mermaid\n([^`]*)```|(?:```yaml\n([^`]*)```\n\n)?```trace\n([^`]*)```/g;
 
+const EXECUTED_PAGES = ['semantics', 'instances', 'outcomes', 'retries', 'exceptions', 'binding-examples'];
+
 const read = (name: string) => readFileSync(`docs/reference/${name}.md`, 'utf8');
 
 function examplesOf(page: string) {
@@ -28,7 +30,7 @@ function outcomeOf({ diagram, binding, events }: ReturnType<typeof examplesOf>[n
   return check(contract.value, readShorthand(`begin\n${events.join('\n')}\nend`), { complete: true }).outcome;
 }
 
-describe.each(['semantics', 'instances', 'binding-examples'])('%s.md', (name) => {
+describe.each(EXECUTED_PAGES)('%s.md', (name) => {
   test('has no code block outside its executed examples', () => {
     expect(read(name).replace(EXAMPLE, '')).not.toContain('```');
   });
@@ -40,4 +42,8 @@ describe.each(['semantics', 'instances', 'binding-examples'])('%s.md', (name) =>
 
 test.each(examplesOf(read('binding-examples')))('the binding at line $line changes the outcome', (example) => {
   expect(outcomeOf({ ...example, binding: '{}' })).not.toBe(outcomeOf(example));
+});
+
+test.each(examplesOf(read('matching')))('matching.md line $line $claim', (example) => {
+  expect(outcomeOf(example)).toBe(example.claim.split(':')[0]);
 });
