@@ -2,7 +2,7 @@
 import type { ContractMessage } from '../contract/index.ts';
 import type { FaultKind } from '../inject/index.ts';
 import type { Drawing } from './drawing.ts';
-import type { Site } from './sites.ts';
+import type { Site, Variant } from './sites.ts';
 import type { CallArrow, CellStatus, FaultCell, FaultTable } from './types.ts';
 
 export const FAULT_KINDS: readonly FaultKind[] = ['delay', 'refuse', 'unavailable', 'lose-reply'];
@@ -14,6 +14,8 @@ export interface Cell {
   readonly drawing: Drawing;
   readonly message: ContractMessage;
   readonly kind: FaultKind;
+  /** Set for a cell that the table merges into the plain cell of its call and kind. */
+  readonly variant?: Variant | undefined;
   /** The recorded calls (see `Site`) into which this fault can be injected. */
   readonly sites: Site[];
   status: CellStatus;
@@ -23,7 +25,7 @@ export interface Cell {
 }
 
 export class Board {
-  readonly cells: readonly Cell[];
+  readonly cells: Cell[];
   readonly sites: Site[] = [];
   readonly #drawings: readonly Drawing[];
 
@@ -44,13 +46,28 @@ export class Board {
     );
   }
 
-  cell(message: ContractMessage, kind: FaultKind): Cell | undefined {
-    return this.cells.find((cell) => cell.message === message && cell.kind === kind);
+  /** A variant that has no cell, as in a saved finding, gets the plain one. */
+  cell(message: ContractMessage, kind: FaultKind, variant?: Variant): Cell | undefined {
+    const cells = this.cells.filter((cell) => cell.message === message && cell.kind === kind);
+    return cells.find((cell) => cell.variant === variant) ?? cells[0];
+  }
+
+  /** Adds a site with a variant, and the variant's cell if it is new. */
+  addVariant(site: Site, kind: FaultKind): void {
+    const { drawing, message, variant } = site;
+    const start = { status: 'not-reached', reason: '', requests: 0, misses: 0 } as const;
+    const cell = this.cell(message, kind, variant);
+    if (cell?.variant === undefined) this.cells.push({ drawing, message, kind, variant, sites: [site], ...start });
+    else if (!cell.sites.some(({ observed }) => observed === site.observed)) cell.sites.push(site);
   }
 
   add(site: Site): void {
     this.sites.push(site);
-    for (const cell of this.cells.filter(({ message }) => message === site.message)) {
+    if (site.variant !== undefined) {
+      for (const kind of site.observed.kinds) this.addVariant(site, kind);
+      return;
+    }
+    for (const cell of this.cells.filter(({ message, variant }) => message === site.message && !variant)) {
       const isPossible = site.observed.kinds.includes(cell.kind);
       if (cell.sites.length === 0 && cell.status === 'not-reached')
         cell.reason = isPossible
@@ -77,11 +94,21 @@ export class Board {
       rows: drawing.calls.map((message) => ({
         arrow: arrowOf(drawing, message),
         cells: this.cells
-          .filter((cell) => cell.message === message)
+          .filter((cell) => cell.message === message && cell.variant === undefined)
+          .map((cell) => this.cells.reduce(withVariant, cell))
           .map(({ kind, status, reason, requests }) => ({ fault: kind, status, reason, requests })),
       })),
     }));
   }
+}
+
+/** Merges the result of `other` into a plain cell, if `other` is one of its variants. */
+function withVariant(cell: Cell, other: Cell): Cell {
+  const { message, kind, variant, status } = other;
+  if (message !== cell.message || kind !== cell.kind || variant === undefined || status === 'not-reached') return cell;
+  const isShown = cell.status === 'held' || (status !== 'held' && severityOf(status) > severityOf(cell.status));
+  const reason = `${variant === 'commit' ? 'at its COMMIT' : 'on every attempt'}: ${other.reason}`;
+  return { ...cell, requests: cell.requests + other.requests, ...(isShown && { status, reason }) };
 }
 
 const severityOf = (status: CellStatus): number => BY_SEVERITY.indexOf(status);

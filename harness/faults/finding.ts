@@ -64,7 +64,10 @@ export function findingOf(
   };
 }
 
-function faultText(fault: Fault): string {
+const faultText = (fault: Fault): string => actionText(fault) + (fault.everyAttempt ? ' on every attempt' : '');
+
+function actionText(fault: Fault): string {
+  if (fault.kind === 'lose-reply' && /^COMMIT\b/iu.test(fault.call.label)) return 'reply to COMMIT lost';
   if (fault.kind === 'delay') return `delayed by ${fault.delayMs} ms`;
   if (fault.kind !== 'unavailable') return fault.kind === 'refuse' ? 'refused before it arrived' : 'reply lost';
   return fault.call.protocol === 'http' ? 'answered with 503' : 'answered with an error';

@@ -10,8 +10,6 @@ export interface Aim {
   readonly site: Site;
 }
 
-/** How many attempts of a call are failed in order to exhaust its retries. Most clients make fewer. */
-const ATTEMPTS_MAX = 5;
 /** The delays of one run add up to at most this. */
 const DELAYS_MAX_MS = 20_000;
 
@@ -48,23 +46,6 @@ function usableSites({ sites, kind }: Cell): readonly Site[] {
     Number(!isUndecided) + 2 * Number(kind === 'delay' ? isUndecided && isOverlapped : isInSuccess);
   const best = sites.reduce((most, site) => Math.max(most, worth(site)), 0);
   return sites.filter((site) => worth(site) === best);
-}
-
-/**
- * Plans faults that fail every attempt of a call, for one call per request. Otherwise a successful retry would hide
- * what the caller does after a failure.
- */
-export function exhaustRetries(cells: readonly Cell[]): {
-  readonly shots: readonly Shot[];
-  readonly rest: readonly Cell[];
-} {
-  const sites = new Map<number, Site>();
-  const rest = cells.filter((cell) => {
-    const site = usableSites(cell).findLast(({ slot }) => !sites.has(slot));
-    if (site !== undefined) sites.set(site.slot, site);
-    return site === undefined;
-  });
-  return { shots: [...sites.values()].flatMap((site) => shotsAt(site, 'refuse', ATTEMPTS_MAX)), rest };
 }
 
 /** Random faults for each request: up to three calls, each of which may fail several times. */

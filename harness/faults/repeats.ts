@@ -93,7 +93,11 @@ export function tookEffect(call: Call): boolean {
   const before = call.siblings.slice(0, call.siblings.indexOf(call)).findLast(isBoundary);
   const after = laterSiblings(call).find(isBoundary);
   if (!/^(?:BEGIN|START)/iu.test(before?.event.label ?? '')) return true;
-  return after !== undefined && /^COMMIT/iu.test(after.event.label) && !isUnsuccessful(after);
+  return (
+    after !== undefined &&
+    /^COMMIT/iu.test(after.event.label) &&
+    (after.fault === 'lose-reply' || !isUnsuccessful(after))
+  );
 }
 
 /** Whether the call's label suggests that it undoes a write. */
@@ -110,6 +114,10 @@ const isUndone = (first: Call, second: Call): boolean =>
 export function isIdempotent(first: Call, second: Call): boolean {
   const key = first.observed?.idempotencyKey;
   if (key !== undefined) return key === second.observed?.idempotencyKey;
+  // An SDK's span has the name of its method, and hides the HTTP request below it.
+  const { call, digest } = first.observed ?? {};
+  if (call?.protocol === 'http' && /^(?:PUT|DELETE) /u.test(call.label) && digest === second.observed?.digest)
+    return true;
   const path = ({ event }: Call): unknown => event.attributes?.['url.path'] ?? event.label;
   return isIdempotentWrite(first.event) && (first.event.span?.protocol === 'database' || path(first) === path(second));
 }

@@ -9,6 +9,7 @@ import { EXTERNAL_CALLER } from '../trace/index.ts';
 import { ancestorsOf, hasFailed, isDrawn, isUnsuccessful, laterSiblings, subtreeOf, type Call } from './call-tree.ts';
 import { namesFailureStatus, type Branch, type Drawing } from './drawing.ts';
 import { attemptsOf, isUndoing, redoneWith, repeatIn, tookEffect, type Repeat } from './repeats.ts';
+import { writeCommittedBy } from './sites.ts';
 import type { ProblemKind } from './types.ts';
 
 export type Decision =
@@ -52,7 +53,7 @@ const BOOKKEEPING = /^(?:UPDATE|PATCH)\b|\b(?:audit|log|metric|telemetry)/iu;
 export function judgeFailure(call: Call, context: RuleContext): Decision {
   const { drawing } = context;
   const attempts = attemptsOf(call, context.usualTimes(call));
-  const groups = [attempts, ...redoneWith(call, drawing)];
+  const groups = [attempts, ...redoneWith(lostCommitsOf(call)[0] ?? call, drawing)];
   for (const group of groups) {
     const repeat = repeatIn(group, drawing);
     if (repeat !== undefined) return repeated(repeat, group[0] ?? call, drawing);
@@ -72,6 +73,12 @@ export function judgeFailure(call: Call, context: RuleContext): Decision {
   if (isOutermost(call, drawing)) return stopped(call, drawing, `${receiverOf(call, drawing)} ${endOf(call)}`);
   return judgeCaller(call, context);
 }
+
+/** The undrawn COMMITs of a write and its retries that got no reply. Until then, the caller knew of no failure. */
+const lostCommitsOf = (call: Call): readonly Call[] =>
+  laterSiblings(call).filter(
+    (one) => one.fault === 'lose-reply' && writeCommittedBy(one)?.event.label === call.event.label,
+  );
 
 /** Checks how the caller behaved after the call's last attempt failed. */
 function judgeCaller(call: Call, context: RuleContext): Decision {
@@ -178,7 +185,7 @@ function laterWrites(call: Call, drawing: Drawing): readonly Call[] {
   const [message] = call.messages;
   if (message === undefined || (message.kind === 'send' && drawing.contract.order === 'causal')) return [];
   const depends = (one: ContractMessage): boolean => drawing.follows(one, message) && !drawing.shareLoop(one, message);
-  return laterSiblings(call).filter(
+  return laterSiblings(lostCommitsOf(call).at(-1) ?? call).filter(
     (later) => effectOf(later.event) === 'write' && isDrawn(later) && later.messages.every(depends),
   );
 }

@@ -37,10 +37,11 @@ function isPlan(plan: unknown): plan is RequestPlan {
 
 function isFault(fault: unknown): boolean {
   if (!isRecord(fault)) return false;
-  const { kind, delayMs, call } = fault;
+  const { kind, delayMs, call, everyAttempt = true } = fault;
   return (
     FAULT_KINDS.some((known) => known === kind) &&
     (kind !== 'delay' || (isCount(delayMs) && delayMs <= DELAY_MAX_MS)) &&
+    everyAttempt === true &&
     isRecord(call) &&
     ['service', 'protocol', 'label'].every((name) => typeof call[name] === 'string') &&
     isCount(call['occurrence'])

@@ -107,12 +107,6 @@ const CORRECT: readonly Case[] = [
   ['a retry of a PUT', reserve, (s) => reply(twice(() => s.ok(RESERVE))), 'hhhh'],
   ['a retry of an upsert', insert, (s) => reply(twice(() => s.ok(`${INSERT} ON CONFLICT DO NOTHING`))), 'hhhh'],
   [
-    'a retry of a transaction',
-    insert,
-    (s) => reply(twice(() => s.ok('sql BEGIN') && s.ok(INSERT) && s.ok('sql COMMIT'))),
-    'hhhh',
-  ],
-  [
     'a retry that the binding calls idempotent',
     charge,
     (s) => reply(twice(() => s.ok(CHARGE))),
@@ -220,6 +214,12 @@ const FAULTY: readonly Case[] = [
   ],
   ['an error that an outer caller ignores', booked, ignoring((s) => s.call(CHARGE, { serve: book })), 'hvvv hvvv'],
   ['a retry that charges twice', charge, (s) => reply(twice(() => s.ok(CHARGE))), 'hhhv'],
+  [
+    'a retry of a transaction whose COMMIT got no reply',
+    insert,
+    (s) => reply(twice(() => s.ok('sql BEGIN') && s.ok(INSERT) && s.ok('sql COMMIT'))),
+    'hhhv',
+  ],
   ['a retry with a new key', charge, (s) => reply(twice(() => s.ok(CHARGE, { key: String(s.nowMs) }))), 'hhhv'],
   [
     'a key that the callee ignores',
@@ -278,7 +278,7 @@ const FAULTY: readonly Case[] = [
     ignoring((s) => [s.call(CHARGE), s.call(CHARGE)]),
     'hvvv',
   ],
-  ['an error that is ignored after the last retry', price, ignoring((s) => twice(() => s.ok(PRICE))), 'hvhh'],
+  ['an error that is ignored after the last retry', price, ignoring((s) => twice(() => s.ok(PRICE))), 'hvvh'],
 ];
 
 describe.each([
@@ -402,13 +402,19 @@ test('a finding shrinks to its own fault, is drawn with it, and recurs from its 
 });
 
 test('a bug that needs two faults keeps both, and no other', async () => {
-  const { findings } = await search(
-    [contractOf(price)],
-    times(
-      3,
-      ignoring((s) => twice(() => s.ok(PRICE))),
-    ),
-  );
+  // It reports success if two attempts fail in different ways.
+  const handler: Handler = (s) => {
+    const first = s.call(PRICE);
+    const second = first < 400 ? first : s.call(PRICE);
+    return reply(second < 400 || second !== first);
+  };
+  const suite = times(1, handler);
+  const { observed } = readBaseline([contractOf(price)], simulateRun(suite, []))[0]!.sites[0]!;
+  const faults = (['refuse', 'unavailable', 'refuse'] as const).map((kind, index) => ({
+    kind,
+    call: { ...observed.call, occurrence: index + 1 },
+  }));
+  const { findings } = await search([contractOf(price)], suite, { saved: [[{ request: observed.request, faults }]] });
   expect(findings.map(({ plans }) => plans.flatMap(({ faults }) => faults.map(({ call }) => call.occurrence)))).toEqual(
     [[1, 2]],
   );

@@ -2,15 +2,15 @@
 import type { RequestPlan } from '../inject/index.ts';
 import type { Outcome } from '../verdict/index.ts';
 import { isUsable, type Baseline } from './baseline.ts';
-import { Board, type Cell } from './board.ts';
+import { Board } from './board.ts';
 import type { CallTree } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
 import { findingOf, isViolated, type Sighting } from './finding.ts';
 import { judgeRun, type Judgement } from './judge.ts';
-import { aimAt, combination, exhaustRetries, plansOf, shotsOf, type Aim } from './plan.ts';
+import { aimAt, combination, plansOf, shotsOf, type Aim } from './plan.ts';
 import { clearest, shrink, signatureOf } from './shrink.ts';
-import { callKey, requestKey, shotsAt, sitesIn, type Shot, type Site } from './sites.ts';
-import { whyUndecided } from './strike.ts';
+import { callKey, everyAttemptAt, requestKey, shotsAt, sitesIn, type Shot, type Site } from './sites.ts';
+import { wasRetried, whyUndecided } from './strike.ts';
 import type { FaultFinding, FaultResult, FaultRun } from './types.ts';
 
 export type Phase = keyof FaultResult['runs'];
@@ -64,8 +64,6 @@ class Search {
   /** The violations seen so far, by cause. */
   readonly #sightings = new Map<string, readonly [Sighting, ...Sighting[]]>();
   readonly #warnings = new Set<string>();
-  /** The cells whose call was retried with success. */
-  readonly #retried = new Set<Cell>();
   #injected = 0;
   #isInterrupted = false;
 
@@ -112,14 +110,8 @@ class Search {
 
   /** Tries combinations of faults, but only while no violation is known, since it would mask most of them. */
   async tryCombinations(): Promise<void> {
-    let retried: readonly Cell[] = [...this.#retried];
     while (this.#sightings.size === 0 && this.#injected > 0 && this.#mayRun(this.#runs.combined < COMBINED_RUNS)) {
-      const { shots, rest } = exhaustRetries(retried);
-      retried = rest;
-      const played = await this.#play(
-        'combined',
-        shots.length > 0 ? shots : combination(this.#board.sites, this.#nextSeed()),
-      );
+      const played = await this.#play('combined', combination(this.#board.sites, this.#nextSeed()));
       if (played !== undefined) this.#record(played, (status) => status === 'violated');
     }
   }
@@ -214,12 +206,13 @@ class Search {
    */
   #record(played: Played, counts: (status: string) => boolean = () => true): void {
     for (const { drawing, strike, decision } of played.judgements) {
-      const cell = strike && this.#board.cell(strike.message, strike.fault.kind);
+      const cell = strike && this.#board.cell(strike.message, strike.fault.kind, strike.variant);
       if (strike === undefined && decision.status === 'warning')
         this.#warnings.add(`${drawing.contract.spec.name}: ${decision.reason}`);
       if (cell === undefined || !counts(decision.status)) continue;
       this.#board.record(cell, decision);
-      if (cell.kind === 'refuse' && 'superseded' in decision) this.#retried.add(cell);
+      if (strike !== undefined && strike.variant === undefined && wasRetried(strike, decision))
+        for (const site of everyAttemptAt(cell.sites)) this.#board.addVariant(site, cell.kind);
     }
     for (const { service, message } of played.run.injection.crashes)
       this.#warnings.add(`${service} crashed: ${message}`);

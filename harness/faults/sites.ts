@@ -3,6 +3,7 @@ import type { ContractMessage } from '../contract/index.ts';
 import type { Fault, FaultKind, ObservedCall, RequestTarget } from '../inject/index.ts';
 import {
   ancestorsOf,
+  isDrawn,
   isUnsuccessful,
   laterSiblings,
   returnedMs,
@@ -11,7 +12,7 @@ import {
   type CallTree,
 } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
-import { timesMade } from './repeats.ts';
+import { isDrawnWrite, timesMade } from './repeats.ts';
 
 /** A place to inject a fault: one drawn call of one request. */
 export interface Site extends Place {
@@ -32,7 +33,16 @@ export interface Site extends Place {
   readonly isInSuccess: boolean;
   /** Its caller sent a later message before the call returned. */
   readonly isOverlapped: boolean;
+  readonly variant?: Variant;
 }
+
+/**
+ * A further way to fail a drawn call. Its result goes into the table's cell for the same kind of fault.
+ *
+ * - `every-attempt`: the call's retries fail too.
+ * - `commit`: the fault strikes the undrawn `COMMIT` after a drawn write.
+ */
+export type Variant = 'every-attempt' | 'commit';
 
 /** The request in which a call site occurs. */
 export interface Place {
@@ -64,12 +74,11 @@ export function sitesIn(
   place: (call: Call, observed: ObservedCall) => Place | undefined,
 ): Site[] {
   return tree.calls.flatMap((call): Site[] => {
-    const {
-      observed,
-      messages: [message],
-    } = call;
+    const { observed } = call;
+    const write = writeCommittedBy(call);
+    const [message] = (write ?? call).messages;
     if (observed === undefined || message === undefined || !drawing.calls.includes(message)) return [];
-    const placed = place(call, observed);
+    const placed = place(write ?? call, observed);
     if (placed === undefined) return [];
     const { label, from: sender, time = 0 } = call.event;
     const gap = gapMs(call, message, drawing);
@@ -77,8 +86,30 @@ export function sitesIn(
     const isOverlapped = time + gap + ROUNDING_MS < returnedMs(call);
     const times = timesMade(call);
     const isInSuccess = ![call, ...ancestorsOf(call)].some(isUnsuccessful);
-    return [{ drawing, message, observed, label, sender, delayMs, times, isInSuccess, isOverlapped, ...placed }];
+    const site = { drawing, message, observed, label, sender, delayMs, times, isInSuccess, isOverlapped, ...placed };
+    if (write === undefined) return [site];
+    const kinds = observed.kinds.filter((kind) => kind === 'lose-reply');
+    return [{ ...site, observed: { ...observed, kinds }, variant: 'commit' }];
   });
+}
+
+/** If the call is an undrawn `COMMIT`, the last drawn write of its transaction. */
+export function writeCommittedBy(call: Call): Call | undefined {
+  if (isDrawn(call) || !/^COMMIT\b/iu.test(call.event.label)) return undefined;
+  const earlier = call.siblings.slice(0, call.siblings.indexOf(call)).filter(({ event }) => event.to === call.event.to);
+  const start = earlier.findLastIndex(({ event }) => /^(?:BEGIN|START|COMMIT|ROLLBACK)\b/iu.test(event.label));
+  return earlier.slice(start + 1).findLast(isDrawnWrite);
+}
+
+/**
+ * The sites at which to fail every attempt. The injector takes an equal later call for a retry, so this leaves out all
+ * but the last iteration of a loop, and all but the last of the calls that no request is linked to.
+ */
+export function everyAttemptAt(sites: readonly Site[]): Site[] {
+  const keyOf = ({ observed: { request, call, isUnlinked = false } }: Site): string =>
+    isUnlinked ? request.entry : shapeKey(request, call);
+  const last = new Map(sites.map((site) => [keyOf(site), site]));
+  return [...last.values()].map((site) => ({ ...site, variant: 'every-attempt' }));
 }
 
 /** The time from a call to the next message that must wait for it. For a one-way message, to the end of its trace. */
@@ -93,11 +124,14 @@ function gapMs(call: Call, message: ContractMessage, drawing: Drawing): number {
 }
 
 /** The faults of one kind to inject at a site. `attempts` is how many consecutive tries of the call get the fault. */
-export function shotsAt({ observed: { request, call }, delayMs, setup }: Site, kind: FaultKind, attempts = 1): Shot[] {
+export function shotsAt(site: Site, kind: FaultKind, attempts = 1): Shot[] {
+  const { observed, delayMs, setup, variant } = site;
+  const { request, call } = observed;
   const action = kind === 'delay' ? { kind, delayMs } : { kind };
+  const extent = variant === 'every-attempt' && ({ everyAttempt: true } as const);
   const own = Array.from({ length: attempts }, (_, retry) => ({
     request,
-    fault: { ...action, call: { ...call, occurrence: call.occurrence + retry } },
+    fault: { ...action, ...extent, call: { ...call, occurrence: call.occurrence + retry } },
   }));
   return [...setup, ...own];
 }

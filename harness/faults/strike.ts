@@ -25,7 +25,7 @@ import {
   type Decision,
   type RuleContext,
 } from './rule.ts';
-import type { Shot, Site } from './sites.ts';
+import { writeCommittedBy, type Shot, type Site, type Variant } from './sites.ts';
 
 export type Injected = Extract<FaultResult, { status: 'injected' }>;
 
@@ -34,6 +34,7 @@ export interface Strike extends Shot {
   readonly message: ContractMessage;
   readonly call: Call | undefined;
   readonly injected: Injected;
+  readonly variant: Variant | undefined;
 }
 
 /** An instance that does not conform, with its calls. */
@@ -56,11 +57,12 @@ export type StrikeDecision = Decision | { readonly status: 'inconclusive' | 'not
 
 const NO_SPANS = 'the request never finished, or its spans were lost';
 const ENDED_EARLY = 'the tests ended before the work that follows this call';
+const LIBRARY_RETRIED = 'the client library retried';
 const AWAIT_HINT = 'await the call; if the order does not matter, draw the calls in a `par` or as async arrows';
 
 /** Finds the call that a fault hit, and marks it in the tree. `usual` is the same call in the run without faults. */
 export function strikeOf(injected: Injected, tree: CallTree, usual: Site | undefined): Strike[] {
-  const { fault, at, isAbsorbed } = injected;
+  const { fault, at, retries } = injected;
   const call = tree.locate(at);
   // Check that the fault hit the intended call. A TCP proxy identifies a call only by its position, which an earlier
   // fault may have shifted, even to a statement of a test fixture.
@@ -68,16 +70,29 @@ export function strikeOf(injected: Injected, tree: CallTree, usual: Site | undef
     (fault.call.protocol === 'tcp' && call?.event.label !== usual?.label) ||
     (fault.call.protocol === 'database' && call !== undefined && call.event.from !== usual?.sender);
   const site = isOther ? undefined : usual;
-  // A client that retries inside one span records only the status of its last attempt, so the call may show no sign of
-  // the fault.
-  const isHidden = fault.kind !== 'lose-reply' && call?.reply?.status !== undefined && !isUnsuccessful(call);
-  if (call !== undefined && (fault.kind === 'delay' || !(isAbsorbed || isHidden))) call.fault = fault.kind;
-  // A failed call may lack what its arrow matches, such as the callee's name and route, so use the arrow that it had in
-  // the run without faults.
-  if (call !== undefined && site !== undefined && !call.messages.includes(site.message))
-    if (call.messages.length === 0 || isUnsuccessful(call)) call.messages = [site.message];
-  const message = call?.messages[0] ?? site?.message;
-  return message === undefined ? [] : [{ request: at.request, fault, message, call, injected }];
+  const attempts = [at, ...retries.filter(({ isFaulted }) => isFaulted)].flatMap((one) => tree.locate(one) ?? []);
+  for (const attempt of attempts) {
+    if (fault.kind === 'delay' || !isRetriedInside(attempt, injected, tree)) attempt.fault = fault.kind;
+    // A failed call may lack what its arrow matches, such as the callee's name and route, so use the arrow that it had
+    // in the run without faults.
+    if (site !== undefined && site.variant !== 'commit' && !attempt.messages.includes(site.message))
+      if (attempt.messages.length === 0 || isUnsuccessful(attempt)) attempt.messages = [site.message];
+  }
+  // To the caller, a COMMIT without a reply is a failure of the transaction's write.
+  const write = call && site?.variant === 'commit' ? writeCommittedBy(call) : undefined;
+  if (write !== undefined && call?.fault !== undefined) write.fault = call.fault;
+  const variant = fault.everyAttempt ? 'every-attempt' : site?.variant;
+  const message = (write ?? call)?.messages[0] ?? site?.message;
+  return message === undefined ? [] : [{ request: at.request, fault, message, call: write ?? call, injected, variant }];
+}
+
+/** Whether the caller never saw the fault, because its client library tried again within the call and got an answer. */
+function isRetriedInside(call: Call, { fault, retries, isAbsorbed }: Injected, tree: CallTree): boolean {
+  if (isAbsorbed) return true;
+  if (hasFailed(call)) return false;
+  // Only a later attempt can get a status, except that the callee's span also has the status of a lost reply.
+  const hasStatus = fault.kind !== 'lose-reply' && call.reply?.status !== undefined && !isUnsuccessful(call);
+  return hasStatus || retries.some((one) => !one.isFaulted && tree.locate(one) === call);
 }
 
 /** Whether the call and the requests around it have spans. */
@@ -88,8 +103,11 @@ export const isRecorded = (call: Call | undefined): call is Call =>
  * Applies the rule for failed calls (see rule.ts), if the fault made a call fail. A delay counts as a failure if a
  * caller gave up waiting.
  */
-export function judgeIfFailed({ call, message }: Strike, context: RuleContext): Decision | undefined {
-  if (!isRecorded(call) || call.fault === undefined) return undefined;
+export function judgeIfFailed({ call, message, fault }: Strike, context: RuleContext): Decision | undefined {
+  if (!isRecorded(call)) return undefined;
+  // After a lost reply, 409 or 404 tells the caller that an earlier attempt worked, so it may stop or go on.
+  const isToldSo = fault.kind === 'lose-reply' && isDrawnWrite(call) && isUnsuccessful(call) && !hasFailed(call);
+  if (call.fault === undefined) return isToldSo ? { status: 'held', reason: LIBRARY_RETRIED } : undefined;
   if (call.fault !== 'delay') return judgeFailure(call, context);
   const isAbandoned = (one: Call): boolean =>
     hasFailed(one) && (one === call || returnedMs(one) <= returnedMs(call) + 1);
@@ -113,6 +131,12 @@ export function judgeIfFailed({ call, message }: Strike, context: RuleContext): 
 export const isSettled = (decision: Decision | undefined): boolean =>
   decision !== undefined && (decision.status === 'violated' || decision.superseded === undefined);
 
+/** Whether a retry made up for the fault, so that the run does not show what the caller does when it gives up. */
+export const wasRetried = ({ call, fault, injected }: Strike, decision: StrikeDecision): boolean =>
+  (fault.kind === 'refuse' || fault.kind === 'unavailable') &&
+  decision.status === 'held' &&
+  (decision.superseded !== undefined || (call?.fault === undefined && injected.retries.length > 0));
+
 export function judgeStrike(strike: Strike, evidence: Evidence): StrikeDecision {
   const { call, message, fault } = strike;
   const { drawing, failure, deviation, isExcused } = evidence;
@@ -131,7 +155,7 @@ export function judgeStrike(strike: Strike, evidence: Evidence): StrikeDecision 
   if (fault.kind === 'delay') return judgeOpenCall(call, message, drawing);
   return fault.kind === 'lose-reply' && isDrawnWrite(call) && !message.idempotent && !isIdempotent(call, call)
     ? { status: 'warning', reason: 'the client library sent the write again, so it may have taken effect twice' }
-    : { status: 'held', reason: 'the client library retried' };
+    : { status: 'held', reason: LIBRARY_RETRIED };
 }
 
 /** The reason for an instance's outcome, without trace locations, because the report does not show that trace. */

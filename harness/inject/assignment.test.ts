@@ -51,3 +51,31 @@ test('without trace IDs, the port of the caller links a nested request to its ca
 test('a fault that the call cannot have is not reported as injected', () => {
   expect(struck([nth(1, refuse('pay'))], [enter('a'), call('a', 'pay', { kinds: ['delay'] })])).toEqual(['impossible']);
 });
+
+/** The indexes of the records that get a fault on every attempt of `pay`, in the first request. */
+function struckAlways(records: LedgerRecord[], entry = 'checkout'): number[] {
+  const faults = [{ ...refuse('pay'), everyAttempt: true } as const];
+  const [result] = resultOf([{ request: { entry, ordinal: 1 }, faults }], records, []).plans.flat();
+  const hit = result?.status === 'injected' ? [result.at, ...result.retries.filter((one) => one.isFaulted)] : [];
+  return hit.map(({ atMs }) => records.findIndex((it) => 'atMs' in it && it.atMs === atMs));
+}
+
+test('a fault on every attempt leaves other requests, other calls and other URLs alone', () => {
+  const records = [enter('a'), enter('b'), call('a', 'pay'), call('b', 'pay'), call('a', 'hold')];
+  expect(struckAlways([...records, call('a', 'pay', { digest: 'other' }), call('a', 'pay')])).toEqual([2, 6]);
+});
+
+test('a fault on every attempt strikes a span that is sent again, but not one that a proxy sees too', () => {
+  const records = ['orders', 'URL', 'orders'].map((service) => call('a', 'pay', { spanId: '1', service }));
+  expect(struckAlways([enter('a'), ...records])).toEqual([1, 3]);
+});
+
+test('without a link to a request, an equal call counts as the next attempt', () => {
+  const records = [call('x', 'pay'), call('y', 'pay', { digest: 'other' }), call('z', 'pay')];
+  expect(struckAlways(records, 'orders calls pay')).toEqual([0, 2]);
+});
+
+test('a client that never gives up gets through after 12 attempts, or after 12 s', () => {
+  expect(struckAlways([enter('a'), ...Array.from({ length: 20 }, () => call('a', 'pay'))])).toHaveLength(12);
+  expect(struckAlways([enter('a'), call('a', 'pay'), call('a', 'pay', { atMs: time + 13_000 })])).toEqual([1]);
+});

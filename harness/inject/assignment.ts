@@ -2,8 +2,12 @@
  * Decides which call gets which fault. The decisions depend only on the order of the records in the ledger (see
  * ledger.ts), so every process reaches the same ones.
  */
-import type { CallRecord, EntryRecord } from './ledger.ts';
+import { traceIdIn, type CallRecord, type EntryRecord } from './ledger.ts';
 import type { CallTarget, Fault, RequestPlan, RequestTarget } from './types.ts';
+
+/** A fault on every attempt ends at either limit, because some clients never give up. */
+const ATTEMPTS_MAX = 12;
+const ATTEMPTS_MAX_MS = 12_000;
 
 /** A call, with its place in the run. */
 export interface AssignedCall {
@@ -12,6 +16,18 @@ export interface AssignedCall {
   readonly call: CallTarget;
   /** The planned fault for this call, even if it cannot be injected. */
   readonly fault: Fault | undefined;
+  /** The earlier calls of its request that have a planned fault and look the same. */
+  readonly retryOf: readonly CallRecord[];
+  /** Its client sent it again within one span. */
+  readonly isResent: boolean;
+  readonly isUnlinked: boolean;
+}
+
+/** A call with a planned fault, and how often it has been sent. */
+interface Faulted {
+  readonly record: CallRecord;
+  readonly fault: Fault;
+  attempts: number;
 }
 
 interface Request {
@@ -25,7 +41,8 @@ export class Assignment {
   readonly #requests = new Map<string, Request>();
   readonly #requestOfPort = new Map<number, Request>();
   readonly #ordinals = new Map<string, number>();
-  readonly #spanIds = new Set<string>();
+  readonly #bySpan = new Map<string, AssignedCall>();
+  readonly #faulted = new Map<string, readonly Faulted[]>();
 
   constructor(plans: readonly RequestPlan[]) {
     this.#waiting = new Set(plans);
@@ -43,13 +60,28 @@ export class Assignment {
     else this.#requests.set(requestId, caller);
   }
 
-  /** Undefined if the call was seen before: by the preload and then by a proxy, or because its client sent it again. */
+  /** Undefined if the call was seen before: by the preload, and now by a proxy. */
   call(record: CallRecord): AssignedCall | undefined {
-    const { service, protocol, label, requestId, spanId, clientPort, fingerprint } = record;
-    if (spanId !== undefined) {
-      if (this.#spanIds.has(requestId + spanId)) return undefined;
-      this.#spanIds.add(requestId + spanId);
-    }
+    const { service, protocol, label, requestId, spanId, fingerprint, digest } = record;
+    const seen = this.#bySpan.get(requestId + (spanId ?? ''));
+    if (seen !== undefined && seen.record.service !== service) return undefined;
+    const own = seen === undefined ? this.#place(record) : { ...seen, record, fault: undefined, isResent: true };
+    const key = JSON.stringify([own.isUnlinked || own.request, service, protocol, label, fingerprint, digest]);
+    const earlier = this.#faulted.get(key) ?? [];
+    for (const one of earlier) one.attempts += 1;
+    if (own.fault !== undefined) this.#faulted.set(key, [...earlier, { record, fault: own.fault, attempts: 1 }]);
+    const lasting = earlier.find(
+      (one) =>
+        one.fault.everyAttempt && one.attempts <= ATTEMPTS_MAX && record.atMs - one.record.atMs <= ATTEMPTS_MAX_MS,
+    );
+    const assigned = { ...own, fault: own.fault ?? lasting?.fault, retryOf: earlier.map((one) => one.record) };
+    if (spanId !== undefined) this.#bySpan.set(requestId + spanId, assigned);
+    return assigned;
+  }
+
+  #place(record: CallRecord): Omit<AssignedCall, 'retryOf'> {
+    const { service, protocol, label, requestId, clientPort, fingerprint } = record;
+    const isUnlinked = !this.#requests.has(requestId) && traceIdIn(record) === undefined;
     const request = this.#requestOf(requestId, `${service} calls ${label}${fingerprint ? ` (${fingerprint})` : ''}`);
     if (clientPort !== undefined) this.#requestOfPort.set(clientPort, request);
     const occurrence = increment(request.occurrences, JSON.stringify([service, protocol, label]));
@@ -57,7 +89,7 @@ export class Assignment {
     const faultIn = (plan: RequestPlan | undefined): Fault | undefined =>
       plan?.faults.find((fault) => isSameCall(fault.call, call));
     request.plan ??= this.#take((plan) => plan.request === undefined && faultIn(plan) !== undefined);
-    return { record, request: request.target, call, fault: faultIn(request.plan) };
+    return { record, request: request.target, call, fault: faultIn(request.plan), isResent: false, isUnlinked };
   }
 
   #requestOf(requestId: string, entry: string): Request {

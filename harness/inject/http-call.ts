@@ -32,13 +32,17 @@ export function traceparentOf({ headers }: HttpHead): { requestId: string; spanI
   return requestId === undefined || spanId === undefined ? undefined : { requestId, spanId };
 }
 
-export function describeHttp(head: HttpHead): Pick<NewCall, 'protocol' | 'label' | 'idempotencyKey' | 'kinds'> {
+const hashOf = (value: unknown): string => createHash('sha256').update(String(value)).digest('hex').slice(0, 16);
+
+export function describeHttp(head: HttpHead): Omit<NewCall, 'service' | 'requestId'> {
   const key = Object.entries(head.headers).find(([name]) => IDEMPOTENCY_HEADER.test(name));
   return {
     ...(isGrpc(head)
       ? { protocol: 'rpc', label: head.target.slice(1) }
       : { protocol: 'http', label: httpLabel(head.method, head.target) }),
-    idempotencyKey: key && createHash('sha256').update(String(key[1])).digest('hex').slice(0, 16),
+    idempotencyKey: key && hashOf(key[1]),
+    // The body is not written yet, and the other headers may have a date or the number of the attempt.
+    digest: hashOf([head.headers['host'], head.target, head.headers['content-length']]),
     kinds: FAULT_KINDS,
   };
 }

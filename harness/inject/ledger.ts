@@ -35,6 +35,8 @@ export interface CallRecord extends CallShape {
   readonly clientPort?: number | undefined;
   /** Distinguishes statements with one label, when no trace says which request they belong to. */
   readonly fingerprint?: string | undefined;
+  /** Distinguishes HTTP requests with one label. It is the same for each attempt. */
+  readonly digest?: string | undefined;
   /** The port of the TCP proxy that saw the call. */
   readonly serverPort?: number | undefined;
   readonly atMs: number;
@@ -52,6 +54,10 @@ export interface TouchRecord {
 }
 
 export type LedgerRecord = Settings | EntryRecord | CallRecord | TouchRecord | ({ readonly type: 'crash' } & Crash);
+
+/** The record's `requestId`, if that is a trace ID. */
+export const traceIdIn = ({ requestId }: { readonly requestId: string }): string | undefined =>
+  /^[\da-f]{32}$/u.test(requestId) ? requestId : undefined;
 
 const NEWLINE = 10;
 

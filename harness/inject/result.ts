@@ -1,7 +1,7 @@
 /** Replays a run's ledger, and joins it with the run's spans. */
 import type { Span } from '../spans/index.ts';
 import { Assignment, type AssignedCall } from './assignment.ts';
-import type { LedgerRecord } from './ledger.ts';
+import { traceIdIn, type LedgerRecord } from './ledger.ts';
 import { SpanIndex } from './span-index.ts';
 import type { Fault, FaultResult, InjectionResult, ObservedCall, RequestPlan } from './types.ts';
 
@@ -26,16 +26,22 @@ export function resultOf(
     const assigned = record.type === 'call' ? assignment.call(record) : undefined;
     if (assigned !== undefined) calls.push(locate(assigned, index));
   }
-  const byFault = new Map(calls.map((call) => [call.fault, call]));
+  const byFault = new Map(calls.toReversed().map((call) => [call.fault, call]));
   return {
-    calls: calls.map(({ observed }) => observed),
+    calls: calls.flatMap(({ observed, isResent }) => (isResent ? [] : observed)),
     plans: ownPlans.map((plan) =>
       plan.faults.map((fault) => {
         const call = byFault.get(fault);
         if (call === undefined) return notReached(fault, plan, assignment);
-        if (call.record.kinds.includes(fault.kind))
-          return injected(fault, call, touchedBy(call.record.id, records, calls, index));
-        return { status: 'impossible', fault, reason: call.record.limit ?? 'this call cannot have this fault' };
+        if (!call.record.kinds.includes(fault.kind))
+          return { status: 'impossible', fault, reason: call.record.limit ?? 'this call cannot have this fault' };
+        const retries = calls.filter(({ retryOf }) => retryOf.includes(call.record));
+        const hit = [call, ...retries].filter((one) => one.fault === fault);
+        const touched = hit.flatMap((one) => [
+          ...touchedBy(one.record.id, records, calls, index),
+          ...one.candidates.map(({ traceId }) => traceId),
+        ]);
+        return injected(fault, call, retries, touched);
       }),
     ),
     crashes: records.flatMap((record) =>
@@ -45,17 +51,17 @@ export function resultOf(
 }
 
 function locate(assigned: AssignedCall, index: SpanIndex): LocatedCall {
-  const { record, request, call, fault } = assigned;
+  const { record, request, call, fault, isUnlinked } = assigned;
   const candidates = index.candidates(record, fault);
   const { traceId = traceIdIn(record), spanId = record.spanId } = candidates[0] ?? {};
   const spanIds = traceId === undefined || spanId === undefined ? [] : index.spanIdsAround(spanId);
-  const { atMs, idempotencyKey, kinds, limit } = record;
+  const { atMs, idempotencyKey, digest, kinds, limit } = record;
   const isReset = fault?.kind === 'refuse' || fault?.kind === 'lose-reply';
   const others = isReset && candidates.length > 0 ? index.failedWith(record, candidates[0]) : [];
   return {
     ...assigned,
     candidates: [...candidates, ...others],
-    observed: { request, call, traceId, spanIds, atMs, idempotencyKey, kinds, limit },
+    observed: { request, call, traceId, spanIds, isUnlinked, atMs, idempotencyKey, digest, kinds, limit },
   };
 }
 
@@ -66,15 +72,21 @@ function notReached(fault: Fault, plan: RequestPlan, assignment: Assignment): Fa
   return { status: 'call-not-made', fault, reason };
 }
 
-function injected(fault: Fault, { observed, candidates }: LocatedCall, touched: readonly string[]): FaultResult {
+function injected(
+  fault: Fault,
+  { observed, candidates }: LocatedCall,
+  later: readonly LocatedCall[],
+  touched: readonly string[],
+): FaultResult {
   const [span] = candidates;
-  const others = new Set([...touched, ...candidates.map(({ traceId }) => traceId)]);
+  const others = new Set(touched);
   others.delete(observed.traceId ?? '');
   // A failed call with a successful span was retried inside its library. This test does not work for HTTP, whose
-  // libraries retry with a new span and may leave the status of the failed span unset.
+  // libraries may leave the status of a failed span unset. Their attempts are in `retries`.
   const isAbsorbed =
     fault.kind !== 'delay' && fault.call.protocol !== 'http' && span !== undefined && span.status !== 'error';
-  return { status: 'injected', fault, at: observed, isAbsorbed, touchedTraceIds: [...others] };
+  const retries = later.map((one) => ({ ...one.observed, isFaulted: one.fault === fault }));
+  return { status: 'injected', fault, at: observed, retries, isAbsorbed, touchedTraceIds: [...others] };
 }
 
 function touchedBy(callId: string, records: readonly LedgerRecord[], calls: readonly LocatedCall[], index: SpanIndex) {
@@ -84,6 +96,3 @@ function touchedBy(callId: string, records: readonly LedgerRecord[], calls: read
     return index.get(touch.spanId)?.traceId ?? seen?.observed.traceId ?? traceIdIn(touch) ?? [];
   });
 }
-
-const traceIdIn = ({ requestId }: { readonly requestId: string }): string | undefined =>
-  /^[\da-f]{32}$/u.test(requestId) ? requestId : undefined;

@@ -38,7 +38,11 @@ export interface RequestTarget {
   readonly ordinal: number;
 }
 
-export type Fault = FaultAction & { readonly call: CallTarget };
+export type Fault = FaultAction & {
+  readonly call: CallTarget;
+  /** The call's retries get the fault too, so that its client gives up. */
+  readonly everyAttempt?: true;
+};
 
 /** The faults of one request. It is plain JSON. */
 export interface RequestPlan {
@@ -55,10 +59,14 @@ export interface ObservedCall {
   readonly traceId: string | undefined;
   /** The spans that recorded the call: its client span, the client spans around it, and its server span. */
   readonly spanIds: readonly string[];
+  /** Nothing links the call to a request, so it counts as a request of its own, and so does each retry. */
+  readonly isUnlinked?: boolean;
   /** When the call was about to leave, in milliseconds since the epoch. */
   readonly atMs: number;
   /** A hash of the value of an HTTP or gRPC header such as `Idempotency-Key`. */
   readonly idempotencyKey?: string | undefined;
+  /** Equal for HTTP requests with the same URL and length. */
+  readonly digest?: string | undefined;
   /** The faults that this call can have. */
   readonly kinds: readonly FaultKind[];
   /** Why the other kinds are impossible, as a clause for the report. */
@@ -71,6 +79,8 @@ export type FaultResult =
       readonly status: 'injected';
       readonly fault: Fault;
       readonly at: ObservedCall;
+      /** The request's later calls that look the same. With `everyAttempt`, `isFaulted` is set up to the limit. */
+      readonly retries: readonly (ObservedCall & { readonly isFaulted: boolean })[];
       /** The fault should have failed the call, but its span succeeded: the client library retried it internally. */
       readonly isAbsorbed: boolean;
       /** Other traces that the fault may have delayed or failed, because they shared its connection. */

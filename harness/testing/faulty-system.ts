@@ -73,6 +73,29 @@ export class Service {
     return this.call(text, options) < 400;
   }
 
+  /** Calls an SDK that makes up to three attempts, inside a client span of its own. Its server has no spans. */
+  sdk(method: string, text: string): boolean {
+    const spanId = (this.#request.calls.length + 1).toString(16).padStart(16, '5');
+    const startMs = (this.nowMs += STEP_MS);
+    const inner = new Service(this.#name, this.#request, spanId, startMs);
+    const isOk = [1, 2, 3].some(
+      () => inner.#perform({ ...operationOf(text), callee: undefined }, (inner.nowMs += 3 * STEP_MS)).status < 400,
+    );
+    const attributes = { 'rpc.system': 'aws-api', 'rpc.service': 'S3', 'rpc.method': method };
+    this.#request.spans.push({
+      ...spanOf(this.#request, this.#name, `S3.${method}`, !isOk),
+      ...{
+        spanId,
+        parentSpanId: this.#spanId,
+        kind: 'client',
+        startMs,
+        endMs: (this.nowMs = inner.nowMs + 3 * STEP_MS),
+        attributes,
+      },
+    });
+    return isOk;
+  }
+
   sleep(ms: number): void {
     this.nowMs += ms;
   }
@@ -88,11 +111,20 @@ export class Service {
     const occurrence =
       1 + calls.filter(({ call }) => isSameCall(call, { ...shape, occurrence: call.occurrence })).length;
     const call = { ...shape, occurrence };
-    const fault = faults.find((one) => isSameCall(one.call, call));
+    const fault = faults.find((one) => isSameCall(one.call, call) || (one.everyAttempt && isRetry(call, one)));
     const spanId = (calls.length + 1).toString(16).padStart(16, 'c');
     const kinds = ['delay', 'refuse', 'unavailable', 'lose-reply'] as const;
-    const spanIds = [spanId, spanId.replace('c', 'd')];
-    calls.push({ request: target, call, traceId, spanIds, atMs: startMs, kinds, idempotencyKey: key });
+    const spanIds = [spanId, spanId.replace('c', 'd'), ...(this.#spanId.startsWith('5') ? [this.#spanId] : [])];
+    calls.push({
+      request: target,
+      call,
+      traceId,
+      spanIds,
+      atMs: startMs,
+      kinds,
+      idempotencyKey: key,
+      digest: String(attributes['url.path']),
+    });
     const arrivalMs = startMs + STEP_MS + (fault?.kind === 'delay' ? fault.delayMs : 0);
     const arrives = fault?.kind !== 'refuse' && fault?.kind !== 'unavailable';
     const served =
@@ -118,6 +150,9 @@ export class Service {
     return { status, endMs };
   }
 }
+
+const isRetry = (call: Fault['call'], { call: first }: Fault): boolean =>
+  call.occurrence > first.occurrence && isSameCall(first, { ...call, occurrence: first.occurrence });
 
 /** `payments POST /charges`, `sql INSERT INTO …`, `redis GET key`, or `publish TOPIC [CONSUMER]`. */
 function operationOf(text: string): Operation {
@@ -211,7 +246,9 @@ export function simulateRun(
   const resultOf = ({ request }: RequestPlan, fault: Fault): FaultResult => {
     const own = made.find(({ target }) => target.entry === request?.entry && target.ordinal === request.ordinal);
     const at = own?.calls.find(({ call }) => isSameCall(call, fault.call));
-    if (at !== undefined) return { status: 'injected', fault, at, isAbsorbed: false, touchedTraceIds: [] };
+    const later = own?.calls.filter(({ call }) => isRetry(call, fault)) ?? [];
+    const retries = later.map((one) => ({ ...one, isFaulted: fault.everyAttempt === true }));
+    if (at !== undefined) return { status: 'injected', fault, at, retries, isAbsorbed: false, touchedTraceIds: [] };
     return { status: own === undefined ? 'request-not-made' : 'call-not-made', fault, reason: 'it was not made' };
   };
   return {

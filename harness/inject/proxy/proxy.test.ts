@@ -64,6 +64,18 @@ test('an HTTP proxy injects each fault, and names the span in traceparent', asyn
   expect(injector.result([]).plans[2]).toMatchObject([{ at: { traceId: '3'.repeat(32), spanIds: ['3'.repeat(16)] } }]);
 });
 
+test('an HTTP proxy fails every attempt of one call, and no other call', async () => {
+  const server = createHttpServer((_, response) => response.end());
+  const always = { kind: 'unavailable', everyAttempt: true } as const;
+  const { proxy } = await proxyFor(server, 'http://localhost:PORT', { protocol: 'http', label: 'PUT /a/*' }, [always]);
+  const statuses = [];
+  for (const [trace, span, path] of ['111', '111', '231', '142', '151']) {
+    const headers = { traceparent: `00-${trace!.repeat(32)}-${span!.repeat(16)}-01` };
+    statuses.push((await fetch(`${proxy.url}/a/${path!}`, { method: 'PUT', headers })).status);
+  }
+  expect(statuses).toEqual([503, 503, 200, 200, 503]);
+});
+
 test('a TCP proxy injects each fault, and leaves no port open', async () => {
   const received: string[] = [];
   const shape = { protocol: 'database', label: 'DEL seat:*' } as const;
