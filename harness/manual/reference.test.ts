@@ -27,20 +27,24 @@ function withoutRepeats(name: string, text: string, describedBy: Map<string, str
   });
   const links = [...repeats].map(([first, flags]) => `\nAs for [${first}](#${first}): ${flags.join(', ')}.\n`);
   const emptyGroup = /^\S.*:\n\n/gm;
-  return rest.replace(emptyGroup, '') + links.join('');
+  return rest.replace(emptyGroup, '').replace(/\n+(?:\S.*:\n)?(?=```\n$)/, '\n') + links.join('');
 }
+
+/** Removes the description, which the overview has, and the examples, which `--help` prints. */
+const withoutIntroduction = (text: string) =>
+  text.replace(/(?<=^Usage: .*\n\n)(?:\S.*\n)+\n/m, '').replace(/\nExamples:\n(?: .*\n)+/, '');
 
 test('docs/reference/cli.md is the help of every command', async () => {
   const overview = await help();
   const sections = [
     '# CLI reference\n',
-    'This page is generated from `asdrawn COMMAND --help-all`; `--help` lists only the common options. See also the [exit codes](verdicts.md).\n',
+    'This page is generated from `asdrawn COMMAND --help-all`; `--help` lists the common options, with examples. See also the [exit codes](verdicts.md).\n',
     overview,
   ];
   const describedBy = new Map<string, string>();
   for (const [, name = ''] of overview.matchAll(/^ {2}(\w+) \[options\]/gm)) {
     const text = await help(name);
-    const section = withoutRepeats(name, text, describedBy);
+    const section = withoutRepeats(name, withoutIntroduction(text), describedBy);
     for (const [, flag = ''] of text.matchAll(OPTION)) if (!flag.startsWith('--help')) expect(section).toContain(flag);
     sections.push(`## ${name}\n`, section);
   }
