@@ -102,3 +102,7 @@ test('messages, comments and schemas name only pages and headings that exist', (
   expect(mentions.length).toBeGreaterThan(20);
   expect(mentions.filter(isBroken)).toEqual([]);
 });
+
+test('the glossary is the only table of terms', () => {
+  expect(PAGES.filter((page) => /^(\| Term +\| Meaning|#+ Terms$)/m.test(withoutBlocks(page)))).toEqual([]);
+});
