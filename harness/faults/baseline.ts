@@ -1,11 +1,11 @@
 /** Reads the run without faults. */
 import { check } from '../checker/index.ts';
 import type { Contract, ContractMessage } from '../contract/index.ts';
-import { EXTERNAL_CALLER } from '../trace/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../verdict/index.ts';
 import { CallTree, type Call } from './call-tree.ts';
 import { Drawing } from './drawing.ts';
 import { callsOf } from './judge.ts';
+import { obstacleOf, type Obstacle, type Variables } from './reach.ts';
 import { sitesIn, type Place, type Site } from './sites.ts';
 import type { FaultRun } from './types.ts';
 
@@ -19,10 +19,15 @@ export interface Baseline {
    */
   readonly sites: readonly Site[];
   /** Explains why a call cannot be faulted. */
-  readonly whyNoSite: (message: ContractMessage) => string;
+  readonly whyNoSite: (message: ContractMessage) => Obstacle;
 }
 
-export function readBaseline(contracts: readonly Contract[], { trace, injection }: FaultRun): readonly Baseline[] {
+/** `variables` is the command's environment, in which the addresses of callees are looked up. */
+export function readBaseline(
+  contracts: readonly Contract[],
+  { trace, injection }: FaultRun,
+  variables: Variables = {},
+): readonly Baseline[] {
   const traceIds = [...new Set(injection.calls.map(({ traceId }) => traceId))];
   const slots = new Map(traceIds.map((traceId, slot) => [traceId, slot]));
   return contracts.map((contract) => {
@@ -42,11 +47,12 @@ export function readBaseline(contracts: readonly Contract[], { trace, injection 
     const sites = sitesIn(drawing, tree, (call, { traceId }) =>
       doubts.has(call) ? undefined : (places.get(call) ?? { slot: slots.get(traceId) ?? 0, setup: [] }),
     );
-    const whyNoSite = (message: ContractMessage): string => {
-      if (verdict.instances.length === 0) return 'no request of the tests matches this diagram';
+    const whyNoSite = (message: ContractMessage): Obstacle => {
+      if (verdict.instances.length === 0) return { reason: 'no request of the tests matches this diagram' };
       const call = tree.calls.find(({ messages }) => messages[0] === message);
-      if (call === undefined) return verdict.arrows[message.drawn]?.reason ?? 'no test makes this call';
-      return doubts.get(call) ?? whyNotSeen(call);
+      if (call === undefined) return { reason: verdict.arrows[message.drawn]?.reason ?? 'no test makes this call' };
+      const reason = doubts.get(call);
+      return reason === undefined ? obstacleOf(call, drawing.nameOf(message.to), variables) : { reason };
     };
     return { drawing, verdict, sites, whyNoSite };
   });
@@ -54,10 +60,3 @@ export function readBaseline(contracts: readonly Contract[], { trace, injection 
 
 /** Whether the calls of an instance get faults. */
 export const isUsable = ({ outcome }: InstanceVerdict): boolean => outcome === 'conforms' || outcome === 'inconclusive';
-
-function whyNotSeen({ event }: Call): string {
-  if (event.point === 'receive') return 'a broker delivers it; faults strike the publish';
-  if (event.from === EXTERNAL_CALLER)
-    return 'it comes from the tests or a client without spans, and only the calls of services get faults';
-  return `not intercepted: ${event.from} must be a Node process of the command that calls a loopback address, or go through --proxy`;
-}

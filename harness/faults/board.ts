@@ -2,6 +2,7 @@
 import type { ContractMessage } from '../contract/index.ts';
 import type { FaultKind } from '../inject/index.ts';
 import type { Drawing } from './drawing.ts';
+import type { Obstacle } from './reach.ts';
 import type { Site, Variant } from './sites.ts';
 import type { CallArrow, CellStatus, FaultCell, FaultTable } from './types.ts';
 
@@ -9,6 +10,7 @@ export const FAULT_KINDS: readonly FaultKind[] = ['delay', 'refuse', 'unavailabl
 const BY_SEVERITY: readonly CellStatus[] = ['not-reached', 'inconclusive', 'held', 'warning', 'violated'];
 /** A fault is abandoned after this many attempts without a result. */
 const MISSES_MAX = 2;
+const ENDED_FIRST = 'the search ended first';
 
 export interface Cell {
   readonly drawing: Drawing;
@@ -20,6 +22,9 @@ export interface Cell {
   readonly sites: Site[];
   status: CellStatus;
   reason: string;
+  /** These two describe a cell that is not reached, as in `FaultCell`. */
+  isImpossible?: boolean | undefined;
+  options?: readonly string[] | undefined;
   requests: number;
   misses: number;
 }
@@ -29,11 +34,11 @@ export class Board {
   readonly sites: Site[] = [];
   readonly #drawings: readonly Drawing[];
 
-  constructor(drawings: readonly Drawing[], whyNoSite: (drawing: Drawing, message: ContractMessage) => string) {
+  constructor(drawings: readonly Drawing[], whyNoSite: (drawing: Drawing, message: ContractMessage) => Obstacle) {
     this.#drawings = drawings;
     this.cells = drawings.flatMap((drawing) =>
       drawing.calls.flatMap((message) => {
-        const start = { status: 'not-reached', reason: whyNoSite(drawing, message), requests: 0, misses: 0 } as const;
+        const start = { status: 'not-reached', ...whyNoSite(drawing, message), requests: 0, misses: 0 } as const;
         return FAULT_KINDS.map((kind): Cell => ({ drawing, message, kind, sites: [], ...start }));
       }),
     );
@@ -55,7 +60,7 @@ export class Board {
   /** Adds a site with a variant, and the variant's cell if it is new. */
   addVariant(site: Site, kind: FaultKind): void {
     const { drawing, message, variant } = site;
-    const start = { status: 'not-reached', reason: '', requests: 0, misses: 0 } as const;
+    const start = { status: 'not-reached', reason: ENDED_FIRST, requests: 0, misses: 0 } as const;
     const cell = this.cell(message, kind, variant);
     if (cell?.variant === undefined) this.cells.push({ drawing, message, kind, variant, sites: [site], ...start });
     else if (!cell.sites.some(({ observed }) => observed === site.observed)) cell.sites.push(site);
@@ -69,10 +74,13 @@ export class Board {
     }
     for (const cell of this.cells.filter(({ message, variant }) => message === site.message && !variant)) {
       const isPossible = site.observed.kinds.includes(cell.kind);
-      if (cell.sites.length === 0 && cell.status === 'not-reached')
-        cell.reason = isPossible
-          ? 'the search ended first'
-          : (site.observed.limit ?? 'this call cannot have this fault');
+      if (cell.sites.length === 0 && cell.status === 'not-reached') {
+        const { kinds, limit = 'this call cannot have this fault' } = site.observed;
+        cell.reason = isPossible ? ENDED_FIRST : limit;
+        // A call with no possible fault goes to a host that is off limits, which an option can allow.
+        cell.isImpossible = !isPossible && kinds.length > 0;
+        if (kinds.length > 0) cell.options = undefined;
+      }
       if (isPossible) cell.sites.push(site);
     }
   }
@@ -96,7 +104,10 @@ export class Board {
         cells: this.cells
           .filter((cell) => cell.message === message && cell.variant === undefined)
           .map((cell) => this.cells.reduce(withVariant, cell))
-          .map(({ kind, status, reason, requests }) => ({ fault: kind, status, reason, requests })),
+          .map(({ kind, status, reason, requests, isImpossible, options }) => ({
+            ...{ fault: kind, status, reason, requests },
+            ...(status === 'not-reached' && { isImpossible, options }),
+          })),
       })),
     }));
   }
@@ -104,11 +115,12 @@ export class Board {
 
 /** Merges the result of `other` into a plain cell, if `other` is one of its variants. */
 function withVariant(cell: Cell, other: Cell): Cell {
-  const { message, kind, variant, status } = other;
-  if (message !== cell.message || kind !== cell.kind || variant === undefined || status === 'not-reached') return cell;
+  const { message, kind, variant, status, options } = other;
+  if (message !== cell.message || kind !== cell.kind || variant === undefined) return cell;
+  if (status === 'not-reached' && options === undefined) return cell;
   const isShown = cell.status === 'held' || (status !== 'held' && severityOf(status) > severityOf(cell.status));
   const reason = `${variant === 'commit' ? 'at its COMMIT' : 'on every attempt'}: ${other.reason}`;
-  return { ...cell, requests: cell.requests + other.requests, ...(isShown && { status, reason }) };
+  return { ...cell, requests: cell.requests + other.requests, ...(isShown && { status, reason, options }) };
 }
 
 const severityOf = (status: CellStatus): number => BY_SEVERITY.indexOf(status);

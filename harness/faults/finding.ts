@@ -120,7 +120,9 @@ function stepsOfCall(call: Call, drawing: Drawing): (FaultStep & { readonly posi
   const [from, to] = [senderOf(call, drawing), receiverOf(call, drawing)];
   const kind = event.kind === 'call' ? 'call' : 'async';
   const sent = { from, to, kind, label: event.label, timeMs: event.time ?? 0, position: event.seq } as const;
-  if (reply === undefined) return [sent];
+  // A request that was still open when the command ended has an error without a time of its own.
+  if (reply === undefined || (reply.label === 'error' && call.children.length > 0 && reply.time === event.time))
+    return [sent];
   const label =
     reply.status === undefined && reply.label === 'error' && event.span?.protocol === 'http' ? 'no reply' : reply.label;
   const position = reply.receivedSeq ?? reply.seq;

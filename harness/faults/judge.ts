@@ -10,6 +10,7 @@ import { shapeKey, type Site } from './sites.ts';
 import { arrowsOf, isRecorded, isSettled, judgeIfFailed, judgeStrike, strikeOf, violated } from './strike.ts';
 import type { Deviation, Injected, Strike, StrikeDecision } from './strike.ts';
 import type { FaultRun } from './types.ts';
+import { judgeUnanswered } from './unanswered.ts';
 
 export interface Judgement {
   readonly drawing: Drawing;
@@ -29,7 +30,8 @@ export interface JudgedRun {
  * Decides the result of each fault in a run. `sites` come from the run without faults. A fault gets no result if
  * another fault may have affected its request.
  */
-export function judgeRun(drawing: Drawing, { trace, injection }: FaultRun, sites: readonly Site[]): JudgedRun {
+export function judgeRun(drawing: Drawing, run: FaultRun, sites: readonly Site[]): JudgedRun {
+  const { trace, injection, timedOutAtMs } = run;
   const tree = new CallTree(drawing.unscoped, trace, injection.calls);
   if (tree.calls.some(({ parent, messages }) => !parent && messages.some((one) => drawing.calls.includes(one))))
     for (const instance of instancesIn(drawing, trace)) joinRequests(callsOf(instance, tree));
@@ -49,11 +51,17 @@ export function judgeRun(drawing: Drawing, { trace, injection }: FaultRun, sites
   const checked = without(trace, superseded);
   const deviations = deviationsIn(drawing, checked, tree);
   const timed = deviations.some(isInconclusive) ? deviationsIn(drawing, onOneClock(checked, tree), tree) : [];
+  const unanswered = new Map(strikes.map((strike) => [strike, judgeUnanswered(strike, drawing, timedOutAtMs)]));
+  // If no request with a fault hung, any of the faults may have kept the command from finishing.
+  const isStuck = timedOutAtMs !== undefined && [...unanswered.values()].every((one) => one === undefined);
+  const withProof = (decision: StrikeDecision): StrikeDecision =>
+    isStuck ? { status: 'inconclusive', reason: 'the run with this fault timed out' } : decision;
   const judgements = own.flatMap((strike): Judgement[] => {
     const usually = deviations.find((one) => includes(one, strike));
     const deviation = (isInconclusive(usually) ? overtakingIn(timed, strike, drawing) : undefined) ?? usually;
     const isExcused = own.some((other) => deviation && includes(deviation, other) && isSettled(failures.get(other)));
-    const decision = judgeStrike(strike, { drawing, failure: failures.get(strike), deviation, isExcused });
+    const byRule = judgeStrike(strike, { drawing, failure: failures.get(strike), deviation, isExcused });
+    const decision = byRule.status === 'violated' ? byRule : (unanswered.get(strike) ?? withProof(byRule));
     if (decision.status === 'violated' && decision.kind === 'violation' && isDisturbed(strike, deviation, injected))
       return [];
     return [{ drawing, strike, decision, calls: [...requestOf(strike, tree), ...(deviation?.calls ?? [])] }];
@@ -157,7 +165,7 @@ function judgeCrash(
     ? { status: 'inconclusive', reason: `${reason} and lost the request's spans` }
     : failure?.status === 'violated'
       ? failure
-      : { status: 'warning', reason };
+      : { status: 'inconclusive', reason };
   return [
     { drawing: context.drawing, strike, decision, calls: call ? subtreeOf(ancestorsOf(call).at(-1) ?? call) : [] },
   ];

@@ -3,7 +3,7 @@ import { compileContract, readBinding, type Contract } from '../contract/index.t
 import { readDocument } from '../dialects/index.ts';
 import { isDeepRun } from '../testing/case-count.ts';
 import { NO_REPLY, simulateRun, type Handler, type Service, type Suite } from '../testing/faulty-system.ts';
-import { readBaseline, readSavedPlans, savedFormOf, searchFaults } from './index.ts';
+import { coverageOf, readBaseline, readSavedPlans, savedFormOf, searchFaults } from './index.ts';
 import type { FaultResult, SearchOptions } from './index.ts';
 
 /** The arrows go between `User->>Shop: POST /buy` and the shop's reply, unless they have a reply to the user. */
@@ -495,9 +495,9 @@ test('a search that injects nothing does not pass', async () => {
 
 test('a limit on the runs leaves faults not reached, and says so', async () => {
   const result = await search([contractOf(TEN_ARROWS)], times(2, fourCalls), { mayRun: (runs) => runs < 1 });
-  expect([gridOf(result).replace(/[^n]/g, '').length, result.warnings]).toEqual([
+  expect([gridOf(result).replace(/[^n]/g, '').length, coverageOf(result.tables)]).toEqual([
     14,
-    [expect.stringContaining('14 single faults')],
+    { tried: 2, possible: 16, reachable: 14, options: ['--runs 16'] },
   ]);
 });
 

@@ -39,6 +39,8 @@ export interface SearchProgress {
 
 const COMBINED_RUNS = 3;
 const SHRINK_RUNS_MAX = 60;
+const TIMED_OUT =
+  'a run with faults timed out; if no request hangs, make the tests stop their servers after a failed assertion, or raise --timeout';
 
 /** Searches for faults under which the system breaks its diagrams. */
 export async function searchFaults(options: SearchOptions): Promise<FaultResult> {
@@ -66,13 +68,15 @@ class Search {
   readonly #warnings = new Set<string>();
   #injected = 0;
   #isInterrupted = false;
+  /** A service crashed or the command timed out in some run, so the search cannot pass. */
+  #hasBrokenRun = false;
 
   constructor(options: SearchOptions) {
     const { baselines } = options;
     this.#options = options;
     this.#board = new Board(
       baselines.map(({ drawing }) => drawing),
-      (drawing, message) => baselines.find((one) => one.drawing === drawing)?.whyNoSite(message) ?? '',
+      (drawing, message) => baselines.find((one) => one.drawing === drawing)?.whyNoSite(message) ?? { reason: '' },
     );
     for (const site of baselines.flatMap(({ sites }) => sites)) this.#board.add(site);
   }
@@ -103,9 +107,9 @@ class Search {
       if (tries() === before) for (const aim of aims.slice(0, 1)) this.#board.record(aim.cell, missed(aim, played));
       this.#discoverSites(played, aims);
     }
-    const untried = this.#board.open.length;
-    if (untried > 0 && !this.#isInterrupted && this.#runs.single > 0)
-      this.#warnings.add(`${untried} single faults were not tried; raise --runs or --time`);
+    // Each run gives at least one of the remaining faults a result or a miss.
+    const { open } = this.#board;
+    for (const cell of open) cell.options = [`--runs ${this.#runs.single + open.length}`];
   }
 
   /** Tries combinations of faults, but only while no violation is known, since it would mask most of them. */
@@ -120,16 +124,19 @@ class Search {
     const { shrinkRunsMax = SHRINK_RUNS_MAX } = this.#options;
     const findings: FaultFinding[] = [];
     for (const seen of this.#sightings.values()) {
+      const refused: (readonly Shot[])[] = [];
       const { sighting, isConfirmed } = await shrink(clearest(...seen), async (shots) => {
         const played = this.#runs.shrinking < shrinkRunsMax ? await this.#play('shrinking', shots) : undefined;
+        if (played === undefined) refused.push(shots);
         return played && sightingsIn(played);
       });
       // List the other faults with the same cause only if no combinations were tried, since the faults of a combination
       // may cause the violation only together.
-      findings.push(findingOf(sighting, isConfirmed, this.#runs.combined === 0 ? seen : []));
+      const finding = findingOf(sighting, isConfirmed, this.#runs.combined === 0 ? seen : []);
+      const isCutShort = shrinkRunsMax > 0 && refused.length > 0 && !this.#isInterrupted;
+      if (isCutShort) this.#warnings.add(`shrinking stopped after ${shrinkRunsMax} runs; raise --max-shrink-runs`);
+      findings.push({ ...finding, isCutShort });
     }
-    if (shrinkRunsMax > 0 && this.#runs.shrinking >= shrinkRunsMax)
-      this.#warnings.add(`shrinking stopped after ${shrinkRunsMax} runs; raise --max-shrink-runs`);
     const lineOf = ({ faults }: FaultFinding): number => faults[0]?.arrow?.line ?? 0;
     return findings.sort(
       (a, b) => a.spec.localeCompare(b.spec) || lineOf(a) - lineOf(b) || b.kind.localeCompare(a.kind),
@@ -160,7 +167,7 @@ class Search {
     const { cells } = this.#board;
     if (this.#sightings.size > 0) return 'violates';
     if (this.#isInterrupted) return 'incomplete';
-    if (cells.some(({ status }) => status === 'inconclusive')) return 'inconclusive';
+    if (this.#hasBrokenRun || cells.some(({ status }) => status === 'inconclusive')) return 'inconclusive';
     if (this.#board.sites.length === 0) return 'vacuous';
     if (this.#options.baselines.some(({ verdict }) => verdict.outcome === 'inconclusive')) return 'inconclusive';
     return cells.some(({ requests }) => requests > 0) ? 'conforms' : 'vacuous';
@@ -214,8 +221,10 @@ class Search {
       if (strike !== undefined && strike.variant === undefined && wasRetried(strike, decision))
         for (const site of everyAttemptAt(cell.sites)) this.#board.addVariant(site, cell.kind);
     }
-    for (const { service, message } of played.run.injection.crashes)
-      this.#warnings.add(`${service} crashed: ${message}`);
+    const { injection, timedOutAtMs } = played.run;
+    for (const { service, message } of injection.crashes) this.#warnings.add(`${service} crashed: ${message}`);
+    if (timedOutAtMs !== undefined && !played.judgements.some(isViolated)) this.#warnings.add(TIMED_OUT);
+    this.#hasBrokenRun ||= injection.crashes.length > 0 || timedOutAtMs !== undefined;
     for (const sighting of sightingsIn(played)) {
       const signature = signatureOf(sighting.violated);
       const earlier = this.#sightings.get(signature);
@@ -245,13 +254,14 @@ class Search {
  * Ignores the crashes of processes that are not services, because a test script also ends with an uncaught error when
  * it fails.
  */
-function withoutFailedTests({ trace, injection }: FaultRun, sites: readonly Site[]): FaultRun {
+function withoutFailedTests(run: FaultRun, sites: readonly Site[]): FaultRun {
+  const { trace, injection } = run;
   const callees = trace.events.flatMap(({ event }) => (event.kind === 'reply' ? [] : event.to));
   const services = new Set([...callees, ...sites.map(({ observed }) => observed.call.service)]);
   const crashes = injection.crashes
     .filter(({ service, message }) => services.has(service) && !message.startsWith('AssertionError'))
     .map((crash) => ({ ...crash, message: crash.message.split('\n', 1).join() }));
-  return { trace, injection: { ...injection, crashes } };
+  return { ...run, injection: { ...injection, crashes } };
 }
 
 const sightingsIn = ({ judgements, shots }: Played): Sighting[] =>

@@ -25,7 +25,7 @@ export function clearest(first: Sighting, ...others: readonly Sighting[]): Sight
 
 /**
  * Reproduces a violation with as few faults as possible. Tries its own fault, then all faults of its request, then all
- * of its run; and then removes one fault at a time.
+ * of its run; and then removes halves, quarters and so on, down to single faults.
  */
 export async function shrink(seen: Sighting, attempt: Attempt): Promise<{ sighting: Sighting; isConfirmed: boolean }> {
   const signature = signatureOf(seen.violated);
@@ -40,9 +40,14 @@ export async function shrink(seen: Sighting, attempt: Attempt): Promise<{ sighti
   let best: Sighting | undefined;
   for (const shots of [own.fault, own.request, seen.shots]) best ??= await reproduce(shots);
   if (best === undefined) return { sighting: seen, isConfirmed: false };
-  for (const shot of best.shots.toReversed()) {
-    const rest: readonly Shot[] = best.shots.filter((one) => callKey(one) !== callKey(shot));
-    if (rest.length > 0 && rest.length < best.shots.length) best = (await reproduce(rest)) ?? best;
+  for (let size = best.shots.length; size > 1;) {
+    size = Math.ceil(Math.min(size, best.shots.length) / 2);
+    const keys = best.shots.map(callKey).reverse();
+    for (let start = 0; start < keys.length; start += size) {
+      const removed = keys.slice(start, start + size);
+      const rest: readonly Shot[] = best.shots.filter((one) => !removed.includes(callKey(one)));
+      if (rest.length > 0 && rest.length < best.shots.length) best = (await reproduce(rest)) ?? best;
+    }
   }
   return { sighting: best, isConfirmed: true };
 }

@@ -8,14 +8,17 @@ import type { Outcome } from '../verdict/index.ts';
 export interface FaultRun {
   readonly trace: Trace;
   readonly injection: InjectionResult;
+  /** When the command was stopped because it took too long, in milliseconds since the epoch. */
+  readonly timedOutAtMs?: number | undefined;
 }
 
 /**
  * - `continued`: the caller went on as if the failed call had succeeded.
  * - `repeated-write`: a retry made a drawn write take effect twice.
+ * - `hung`: the request never replied.
  * - `violation`: the request broke the diagram in a way that `check` reports.
  */
-export type ProblemKind = 'continued' | 'repeated-write' | 'violation';
+export type ProblemKind = 'continued' | 'repeated-write' | 'hung' | 'violation';
 
 /** From best to worst. `inconclusive`: the fault was injected, but the spans do not show what followed. */
 export type CellStatus = 'not-reached' | 'inconclusive' | 'held' | 'warning' | 'violated';
@@ -27,6 +30,19 @@ export interface FaultCell {
   readonly reason: string;
   /** The number of requests in which this fault got a result. */
   readonly requests: number;
+  /** Not reached, because this call cannot have this fault. */
+  readonly isImpossible?: boolean | undefined;
+  /** Not reached, but these command-line options would reach it. */
+  readonly options?: readonly string[] | undefined;
+}
+
+/** How many of the tables' faults were tried. Impossible faults do not count. */
+export interface FaultCoverage {
+  readonly tried: number;
+  readonly possible: number;
+  /** The number of further faults that `options` would reach. */
+  readonly reachable: number;
+  readonly options: readonly string[];
 }
 
 /** A call in a diagram. `from` and `to` are the labels of its participants. */
@@ -75,6 +91,8 @@ export interface FaultFinding {
   readonly plans: readonly RequestPlan[];
   /** It occurred again in a run with only these faults. */
   readonly isConfirmed: boolean;
+  /** Shrinking ran out of runs, so fewer faults may be enough. */
+  readonly isCutShort?: boolean;
   readonly participants: readonly string[];
   readonly steps: readonly FaultStep[];
 }
@@ -96,5 +114,14 @@ export interface FaultReport extends FaultResult {
   readonly exitCode: number;
   readonly seed: number;
   readonly command: string;
-  readonly findings: readonly (FaultFinding & { readonly file: string; readonly replay: string })[];
+  readonly coverage: FaultCoverage;
+  readonly findings: readonly (FaultFinding & Replay)[];
+}
+
+/** The saved file of a finding, and the command that replays it. */
+export interface Replay {
+  readonly file: string;
+  readonly replay: string;
+  /** The variables that stand for secrets in `replay`, and must be set first. */
+  readonly unset?: readonly string[];
 }

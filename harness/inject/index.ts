@@ -1,4 +1,5 @@
 export type * from './types.ts';
 export { isSameCall } from './assignment.ts';
+export { whyOffLimits } from './guard.ts';
 export { startInjector } from './injector.ts';
 export type { Injector, InjectorOptions } from './injector.ts';

@@ -247,7 +247,7 @@ const WAIVER_HEADS: Readonly<Record<Waiver['kind'], Head>> = {
   unexercised: headOf('vacuous', 'not exercised'),
 };
 
-const IN_PART: Head = { glyph: '◐', word: 'conforms in part', tone: 'incomplete' };
+export const IN_PART: Head = { glyph: '◐', word: 'conforms in part', tone: 'incomplete' };
 
 export const specHead = (spec: SpecVerdict): Head =>
   spec.waiver !== undefined ? WAIVER_HEADS[spec.waiver.kind] : conformsInPart(spec) ? IN_PART : headOf(spec.outcome);

@@ -51,7 +51,11 @@ const named = (separator: string, value: string): SecretPattern => ({
 
 export const SECRET_PATTERNS: readonly SecretPattern[] = [
   // postgres://user:password@host, including passwords with an unescaped "/", "?" or "#"
-  { pattern: /:\/\/(?<value>[^\s/?#"<>\\]+)@/dg },
+  {
+    pattern: /:\/\/(?<=(?<name>[\w+]{0,30}):\/\/)(?<value>[^\s/?#"<>\\]+)@/dg,
+    // In these schemes, a single word is a user name. In others it may be a token.
+    accepts: (scheme, value) => !/^(?:postgres|mysql|mariadb|mongodb)/i.test(scheme) || !/^[\w.-]{1,19}$/.test(value),
+  },
   { pattern: /:\/\/(?<value>[\w.%-]{0,80}:(?!(?:\d+|\{\w+\})[/?#])[^\s"<>\\@]{1,200})@/dg },
   // user:password@tcp(host) and jdbc:oracle:thin:user/password@host
   { pattern: /:(?<value>[^\s"\\:@]{1,200})@(?:tcp|unix)\(/dg },

@@ -83,7 +83,7 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
 
 /** The options that only `-- COMMAND` takes, and those that it does not take, by attribute name. */
 const FAULT_OPTIONS =
-  /^(?:capture|proxy|max(?:Capture|Batch)Mb|maxBodyKb|faultHost|listen|tokenFile|tls\w+|corsOrigin|insecure)$/;
+  /^(?:capture|proxy|sure|max(?:Capture|Batch)Mb|maxBodyKb|faultHost|listen|tokenFile|tls\w+|corsOrigin|insecure)$/;
 const SCENARIO_OPTIONS =
   /^(?:system|jobs|waitTimeout|max(?:Inconclusive|Replicas|Nodes)|faults|free|mutant|target|kubeconfig|context|namespace|(?:rolloutI|i)mage|trace|endpoint|header|timeUnit|verbose)$/;
 
@@ -93,6 +93,7 @@ function addFaultOptions(command: Command): void {
     .usage(`${command.usage()} [-- command...]`)
     .optionsGroup('Injecting faults into the calls of -- command, instead of --system:')
     .option('--fault-host <host>', 'also inject faults into calls to this host, besides loopback; repeatable', append)
+    .option('--sure', 'report inconclusive if a possible fault was not tried')
     .addOption(new Option('--calls').hideHelp());
   addReceiverOptions(addCaptureOptions(command), 'a free port on loopback').optionsGroup(group);
   rewriteArguments(command);

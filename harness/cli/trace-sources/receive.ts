@@ -137,7 +137,7 @@ async function record(
   });
   if ('problem' in ended) return ended;
   const diagnostics = ended.survivors.length === 0 ? [] : [survivorWarning(ended.survivors)];
-  trial?.onEnd({ failure: ended.failure, isPrompt });
+  trial?.onEnd({ failure: ended.failure, timedOutAtMs: ended.timedOutAtMs, isPrompt });
   if (ended.failure === null || trial !== undefined) return { diagnostics };
   await recording.write(lossDocument(`${ended.failure}, so ${calls === undefined ? 'spans' : 'calls'} may be missing`));
   const hint =

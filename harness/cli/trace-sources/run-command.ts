@@ -31,6 +31,8 @@ export interface CommandResult {
   readonly failure: string | null;
   /** The processes that the command left running. */
   readonly survivors: readonly string[];
+  /** When the timeout stopped the command, in milliseconds since the epoch. */
+  readonly timedOutAtMs?: number | undefined;
 }
 
 /** Runs the user's command without a shell. An interruption or the timeout stops all its processes. */
@@ -55,7 +57,7 @@ export async function runCommand(
     await stopper.commandEnded();
     const reason = stopper.reason ?? failure;
     if (options.stopsSurvivors === true && (await stopper.stopSurvivors())) await options.afterExit(true);
-    return { failure: reason, survivors: group.members() };
+    return { failure: reason, survivors: group.members(), timedOutAtMs: stopper.timedOutAtMs };
   } finally {
     stopper.dispose();
     group.release();
@@ -71,6 +73,7 @@ async function failureOf({ leader }: ProcessGroup): Promise<string | null> {
 /** Stops a group on an interruption or the timeout. */
 class Stopper {
   reason: string | undefined;
+  timedOutAtMs: number | undefined;
   readonly #group: ProcessGroup;
   readonly #options: CommandOptions;
   readonly #timeout: NodeJS.Timeout | undefined;
@@ -83,6 +86,7 @@ class Stopper {
     const { timeoutMs, interruption } = options;
     if (timeoutMs !== undefined)
       this.#timeout = setTimeout(() => {
+        this.timedOutAtMs = Date.now();
         this.#stop('SIGTERM', `the command did not finish within ${timeoutMs / 1000}s (--timeout)`);
       }, timeoutMs);
     if (interruption.signal.aborted) this.#onInterrupt();

@@ -7,6 +7,7 @@ import type { EventSource, Trace, TraceReadOptions } from '../../trace/index.ts'
 import type { Problem } from '../files.ts';
 import type { NativeTraceFlags } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
+import type { CommandResult } from './run-command.ts';
 
 /** The options of `addReceiverOptions`. */
 export interface ReceiverFlags {
@@ -63,11 +64,8 @@ export interface Trial {
    * is short.
    */
   readonly expectsPrompt?: boolean | undefined;
-  /**
-   * `failure` is null if the command succeeded, or else a sentence on how it ended. `isPrompt`: no process outlived the
-   * command, and no span arrived after it.
-   */
-  readonly onEnd: (end: { readonly failure: string | null; readonly isPrompt: boolean }) => void;
+  /** `isPrompt`: no process outlived the command, and no span arrived after it. */
+  readonly onEnd: (end: Omit<CommandResult, 'survivors'> & { readonly isPrompt: boolean }) => void;
 }
 
 /** The content of a trace, in the forms that commands need. */

@@ -8,12 +8,14 @@ import { stepText } from './text.ts';
 import {
   arrowName,
   CELL_STYLES,
-  confirmationOf,
   FAULT_HEADINGS,
   faultsOf,
+  headOf,
+  notesOf,
   otherFaultsOf,
   tableNote,
   totalsOf,
+  warningsOf,
   type Finding,
 } from './wording.ts';
 
@@ -27,10 +29,10 @@ const STYLE = `
 
 /** A self-contained page with each finding as a sequence diagram, and the tables. The caller masks secrets. */
 export function faultsHtml(report: FaultReport): string {
-  const { outcome, command, seed, findings, warnings, tables } = report;
+  const { outcome, command, seed, findings, tables } = report;
   return staticPage(
-    { outcome, title: `Faults in ${command}, seed ${seed}`, totals: totalsOf(report) },
-    html`${findings.map(findingCard)} ${warningCard(warnings)} ${tables.map(tableCard)}`,
+    { outcome, title: `Faults in ${command}, seed ${seed}`, totals: totalsOf(report), head: headOf(report) },
+    html`${findings.map(findingCard)} ${warningCard(warningsOf(report))} ${tables.map(tableCard)}`,
     STYLE,
   );
 }
@@ -47,7 +49,7 @@ function findingCard(finding: Finding): Markup {
     ${factList([
       ['Fault', faultsOf(finding).join('\n')],
       ...otherFaultsOf(finding).map((text) => ['Also with', text] as const),
-      ...confirmationOf(finding).map((text) => ['Note', text] as const),
+      ...notesOf(finding).map((text) => ['Note', text] as const),
       ['Hint', hint],
     ])}
     <div class="pane" tabindex="0">${drawSequence({ diagram: diagramOf(finding), styles })}</div>

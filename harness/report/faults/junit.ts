@@ -3,18 +3,21 @@ import { escapeText } from '../markup.ts';
 import { stepText } from './text.ts';
 import {
   arrowName,
-  confirmationOf,
   FAULT_HEADINGS,
   faultsOf,
+  headOf,
+  notesOf,
   otherFaultsOf,
   totalsOf,
+  warningsOf,
   type Finding,
 } from './wording.ts';
 
 /** One test case for each arrow and fault, and one for the search, which fails whenever the command does. */
 export function faultsJunit(report: FaultReport): string {
-  const { tables, findings, warnings, exitCode, outcome, seed } = report;
-  const headline = `${outcome}: ${totalsOf(report)}`;
+  const { tables, findings, exitCode, seed } = report;
+  const warnings = warningsOf(report);
+  const headline = `${headOf(report).word}: ${totalsOf(report)}`;
   const details = [...findings.flatMap(findingLines), ...warnings];
   const cases = [
     ...tables.flatMap((table) =>
@@ -61,7 +64,7 @@ const findingLines = (finding: Finding): string[] => [
   ...faultsOf(finding).map((text) => `fault: ${text}`),
   ...otherFaultsOf(finding).map((text) => `also with: ${text}`),
   ...finding.steps.map((step) => [stepText(step), step.fault, step.problem].filter(Boolean).join('   # ')),
-  ...confirmationOf(finding),
+  ...notesOf(finding),
   `hint: ${finding.hint}`,
   `replay: ${finding.replay}`,
 ];

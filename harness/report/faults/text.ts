@@ -1,18 +1,19 @@
 import { displayWidth, printable } from '../../diagnostics/index.ts';
 import type { FaultCell, FaultReport, FaultStep, FaultTable } from '../../faults/index.ts';
-import { OUTCOME_GLYPH } from '../summary.ts';
 import { ansi, joinLines, padded, plain, type Paint } from '../terminal.ts';
 import { shortened } from '../long-text.ts';
 import {
   arrowName,
   CELL_STYLES,
-  confirmationOf,
   FAULT_HEADINGS,
   faultsOf,
+  headOf,
+  notesOf,
   otherFaultsOf,
   placesOf,
   tableNote,
   totalsOf,
+  warningsOf,
   type Finding,
 } from './wording.ts';
 
@@ -22,12 +23,13 @@ const CELL_COLUMNS = 15;
 /** A fault report for the terminal. */
 export function faultsText(report: FaultReport, { colour }: { readonly colour: boolean }): string {
   const paint = colour ? ansi : plain;
-  const { tables, findings, warnings, outcome, exitCode } = report;
+  const { tables, findings, exitCode } = report;
+  const { glyph, word, tone } = headOf(report);
   const lines = [
     ...tables.flatMap((table) => [...tableLines(table, paint), '']),
     ...findings.flatMap((finding) => [...findingLines(finding, paint), '']),
-    ...warnings.map((warning) => `warning: ${printable(warning)}`),
-    `${paint(outcome, `${OUTCOME_GLYPH[outcome]} ${outcome}`)}: ${totalsOf(report)} (exit code ${exitCode})`,
+    ...warningsOf(report).map((warning) => `warning: ${printable(warning)}`),
+    `${paint(tone, `${glyph} ${word}`)}: ${totalsOf(report)} (exit code ${exitCode})`,
   ];
   return joinLines(lines);
 }
@@ -81,7 +83,7 @@ function findingLines(finding: Finding, paint: Paint): string[] {
     '',
     ...sequence,
     '',
-    ...confirmationOf(finding).map((text) => `  note: ${text}`),
+    ...notesOf(finding).map((text) => `  note: ${text}`),
     `  hint: ${hint}`,
     `  replay: ${printable(replay)}`,
   ];

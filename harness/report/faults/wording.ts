@@ -1,7 +1,7 @@
 /** Wording that the formats of a fault report share. */
 import type { CallArrow, CellStatus, FaultCell, FaultReport, FaultTable } from '../../faults/index.ts';
 import type { Outcome } from '../../verdict/index.ts';
-import { counted } from '../summary.ts';
+import { counted, IN_PART, OUTCOME_GLYPH, type Head } from '../summary.ts';
 
 export type Finding = FaultReport['findings'][number];
 
@@ -26,21 +26,36 @@ export const arrowName = ({ from, to, text }: CallArrow): string => `${from} →
 export const tableNote = ({ file, instances }: FaultTable): string =>
   `${file} · ${counted(instances, 'instance')} without faults`;
 
+/** The outcome as it is shown. A pass that left faults untried does not get a tick. */
+export const headOf = ({ outcome, coverage }: FaultReport): Head =>
+  outcome === 'conforms' && coverage.tried < coverage.possible
+    ? IN_PART
+    : { glyph: OUTCOME_GLYPH[outcome], word: outcome, tone: outcome };
+
+/** The warnings, and how to reach more faults. */
+export function warningsOf({ warnings, coverage: { reachable, options } }: FaultReport): readonly string[] {
+  if (reachable === 0) return warnings;
+  const isGuessed = options.some((option) => /^--proxy \w+=[^"]/u.test(option));
+  const guess = isGuessed ? ', with the name of the variable from which the caller reads each address' : '';
+  const time = options.some((option) => option.startsWith('--runs')) ? ' and no --time' : '';
+  return [...warnings, `to try ${counted(reachable, 'more fault')}, use ${options.join(' ')}${time}${guess}`];
+}
+
 /** The findings, results and runs, counted on one line. */
-export function totalsOf({ outcome, tables, findings, runs }: FaultReport): string {
+export function totalsOf({ outcome, coverage, tables, findings, runs }: FaultReport): string {
   if (outcome === 'violates' && findings.length === 0) return 'already without faults, so none was tried';
   const unused = tables.filter(({ instances }) => instances === 0);
   const cells = tables.flatMap(({ rows, instances }) => (instances === 0 ? [] : rows.flatMap((row) => row.cells)));
   const counts = Object.keys(CELL_STYLES).flatMap((status) => {
     const count = cells.filter((cell) => cell.status === status).length;
-    if (count === 0) return [];
-    return status === 'warning' ? `${count} held with a warning` : `${count} ${status.replace('-', ' ')}`;
+    if (count === 0 || status === 'not-reached') return [];
+    return `${count} ${status === 'warning' ? 'held with a warning' : status}`;
   });
   const purposes = Object.entries(runs).flatMap(([purpose, count]) => (count === 0 ? [] : `${count} ${purpose}`));
   const total = Object.values(runs).reduce((sum, count) => sum + count, 1);
   return [
     counted(findings.length, 'finding'),
-    ...(counts.length === 0 ? [] : [`faults: ${counts.join(', ')}`]),
+    `${coverage.tried} of ${counted(coverage.possible, 'fault')} tried${counts.length === 0 ? '' : ` (${counts.join(', ')})`}`,
     ...(unused.length === 0 ? [] : [`${counted(unused.length, 'diagram')} not reached`]),
     `${counted(total, 'run')} (${['1 without faults', ...purposes].join(', ')})`,
   ].join(' · ');
@@ -49,8 +64,11 @@ export function totalsOf({ outcome, tables, findings, runs }: FaultReport): stri
 export const faultsOf = ({ faults }: Finding): readonly string[] =>
   faults.length === 0 ? ['none: it also occurs without faults'] : faults.map(({ text }) => text);
 
-export const confirmationOf = ({ isConfirmed }: Finding): readonly string[] =>
-  isConfirmed ? [] : ['it was seen once and not confirmed, so the replay may need several tries'];
+export const notesOf = ({ isConfirmed, isCutShort = false, faults, unset }: Finding): readonly string[] => [
+  ...(isConfirmed ? [] : ['it was seen once and not confirmed, so the replay may need several tries']),
+  ...(isCutShort && faults.length > 1 ? ['shrinking ran out of runs, so fewer faults may be enough'] : []),
+  ...(unset === undefined ? [] : [`before the replay, set ${unset.join(', ')} to the secret text of your command`]),
+];
 
 export const otherFaultsOf = ({ otherFaults }: Finding): readonly string[] =>
   otherFaults.length === 0 ? [] : [placesOf(otherFaults)];

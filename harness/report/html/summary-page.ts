@@ -1,5 +1,5 @@
 import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
-import { OUTCOME_GLYPH } from '../summary.ts';
+import { OUTCOME_GLYPH, type Head } from '../summary.ts';
 import type { SummaryPage, SummaryTable } from '../types.ts';
 import { OUTCOME_TONES, section, table, warningCard } from './elements.ts';
 import { scenarioPanel } from './scenario-panel.ts';
@@ -15,24 +15,25 @@ export function renderSummaryPage({ warnings, failure, tables, ...heading }: Sum
 
 /** A whole page around `content`. `style` adds to the report's style sheet. */
 export function staticPage(
-  { title, outcome, totals, link }: Pick<SummaryPage, 'title' | 'outcome' | 'totals' | 'link'>,
+  { title, outcome, totals, link, head }: Pick<SummaryPage, 'title' | 'outcome' | 'totals' | 'link'> & { head?: Head },
   content: Markup,
   style = '',
 ): string {
+  const { glyph, word, tone } = head ?? { glyph: OUTCOME_GLYPH[outcome], word: outcome, tone: outcome };
   const page = html`<html lang="en">
     <head>
       <meta charset="utf-8" />
       <meta name="generator" content="asdrawn" />
       <meta name="viewport" content="width=device-width, initial-scale=1" />
       <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'" />
-      <title>${`${OUTCOME_GLYPH[outcome]} ${outcome} - ${title}`}</title>
+      <title>${`${glyph} ${word} - ${title}`}</title>
       ${verbatim(`<style>${STYLE}${style}</style>`)}
     </head>
     <body>
       <header class="top">
-        <div class="result ${OUTCOME_TONES[outcome]}">
-          <span class="seal" aria-hidden="true">${OUTCOME_GLYPH[outcome]}</span>
-          <h1>${outcome}</h1>
+        <div class="result ${OUTCOME_TONES[tone]}">
+          <span class="seal" aria-hidden="true">${glyph}</span>
+          <h1>${word}</h1>
         </div>
         <p class="muted">${title} · ${totals}</p>
         ${link === undefined ? NOTHING : html`<a class="end" href="${link.href}">${link.text}</a>`}

@@ -53,7 +53,7 @@ const fuzz = (line: string, BUG = '') =>
 
 test('a retry that charges twice is found, reported and saved, and its replay passes once it is fixed', () => {
   const flags =
-    '--capture --proxy DATABASE_URL=postgres://127.0.0.1:1/unused --quiet-period 0 --json --html r.html --junit r.xml';
+    '--capture --proxy DATABASE_URL=postgres://app@127.0.0.1:1/unused --quiet-period 0 --json --html r.html --junit r.xml';
   const { status, stdout, stderr } = fuzz(`fuzz buy.mmd ${flags} -- node test.mjs`, 'retry');
   expect([status, stderr]).toEqual([1, expect.stringContaining('run 2, single faults (0 of 4 done)')]);
   const { findings, tables, warnings } = JSON.parse(stdout) as FaultReport;
@@ -68,6 +68,22 @@ test('a retry that charges twice is found, reported and saved, and its replay pa
   const fixed = fuzz(findings[0]!.replay);
   expect([fixed.status, fixed.stdout]).toEqual([0, expect.stringContaining('no call undid "POST /charges"')]);
 }, 120_000);
+
+test.each([
+  ['', 0, '◐ conforms in part'],
+  ['--sure', 3, '? inconclusive'],
+])(
+  'with "%s", a search that left faults untried exits with %i and says "%s"',
+  (flag, exitCode, head) => {
+    const spec = readFileSync(SPEC, 'utf8').replace('Shop->>Bank', 'opt gift\nShop->>Bank: POST /gifts\nend\n$&');
+    writeFileSync(join(folder, 'gift.mmd'), spec);
+    const { status, stdout } = fuzz(
+      `fuzz gift.mmd --capture --no-saved --runs 1 --quiet-period 0 ${flag} -- node test.mjs`,
+    );
+    expect([status, stdout]).toEqual([exitCode, expect.stringContaining(`${head}: 0 findings · 4 of 8 faults tried`)]);
+  },
+  60_000,
+);
 
 test.each([
   [

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { isHttpTarget } from '../../../capture/index.ts';
 import { printable, printableLines } from '../../../diagnostics/index.ts';
 import {
+  coverageOf,
   readBaseline,
   searchFaults,
   type Baseline,
@@ -25,7 +26,7 @@ import { loadSpecs, type LoadedSpecs } from '../../specs.ts';
 import { printDiagnostics } from '../../print-diagnostics.ts';
 import { formatJson, writeOrThrow } from '../saved-failures.ts';
 import { toFuzzError } from '../setup.ts';
-import { replayCommand, type FaultOptions } from './options.ts';
+import { replayOf, type FaultOptions } from './options.ts';
 import { play, type Played } from './play.ts';
 import { createFaultProgress, type FaultProgress } from './progress.ts';
 import { readFaultFile, readSavedFaults, saveFinding } from './saved-faults.ts';
@@ -88,6 +89,7 @@ async function fuzzWithFaults(context: Context): Promise<number> {
   const baselines = readBaseline(
     loaded.specs.map(({ contract }) => contract),
     first,
+    process.env,
   );
   const violated = baselines.filter(({ verdict }) => verdict.outcome === 'violates');
   if (violated.length > 0) return publish(context, violatedWithoutFaults(context, violated));
@@ -187,13 +189,27 @@ async function publish({ io, paths, options, interruption }: Context, result: Fa
   for (const finding of result.findings) {
     const file = replay ?? (await saveFinding(options.out, finding));
     const isConfirmed = finding.isConfirmed || replay !== undefined;
-    findings.push({ ...finding, isConfirmed, file, replay: replayCommand(io.command, paths, options, file) });
+    findings.push({ ...finding, isConfirmed, ...replayOf(io.command, paths, options, file) });
   }
-  const exitCode = interruption.code() ?? exitCodeOf(result.outcome);
   const command = options.command.map(shellWord).join(' ');
   const tables =
     replay === undefined ? result.tables : result.tables.map(onlyTried).filter(({ rows }) => rows.length > 0);
-  const report: FaultReport = maskData({ v: 1, exitCode, seed, command, ...result, tables, findings });
+  const { tried, ...rest } = coverageOf(tables);
+  const coverage = replay === undefined ? { tried, ...rest } : { tried, possible: tried, reachable: 0, options: [] };
+  const isUnsure = options.sure === true && result.outcome === 'conforms' && tried < coverage.possible;
+  const outcome = isUnsure ? 'inconclusive' : result.outcome;
+  const exitCode = interruption.code() ?? exitCodeOf(outcome);
+  const report: FaultReport = maskData({
+    v: 1,
+    exitCode,
+    seed,
+    command,
+    ...result,
+    outcome,
+    coverage,
+    tables,
+    findings,
+  });
   if (interruption.signal.aborted) io.err('asdrawn: interrupted; the command was stopped\n');
   if (html !== undefined) await writeOrThrow(html, faultsHtml(report));
   if (junit !== undefined) await writeOrThrow(junit, faultsJunit(report));

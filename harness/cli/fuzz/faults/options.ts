@@ -1,18 +1,21 @@
 /** The options of `fuzz -- COMMAND`. */
+import type { Replay } from '../../../faults/index.ts';
 import { judgementFlags } from '../../conformance-command.ts';
-import { shellWord } from '../../shell-word.ts';
 import type { TraceOptions } from '../../trace-input.ts';
 import type { FuzzCommandOptions } from '../setup.ts';
+import { commandLineOf } from './secret-words.ts';
 
 export interface FaultOptions extends Omit<TraceOptions, 'trace'>, FuzzCommandOptions {
   readonly command: readonly string[];
   /** Hosts besides loopback whose calls may be faulted. */
   readonly faultHost?: readonly string[];
   readonly config?: string | false;
+  /** A fault that was not tried makes the result inconclusive. */
+  readonly sure?: boolean;
 }
 
 /** The command line that injects the faults of a saved file again. */
-export function replayCommand(program: string, paths: readonly string[], options: FaultOptions, file: string): string {
+export function replayOf(program: string, paths: readonly string[], options: FaultOptions, file: string): Replay {
   const { command, out, config, faultHost = [], listen = [], timeout, quietPeriod, maxWait } = options;
   const inMs = (flag: string, ms: number | undefined): string[] => (ms === undefined ? [] : [flag, `${ms}ms`]);
   const given = (flag: string, value: string | undefined): string[] => (value === undefined ? [] : [flag, value]);
@@ -31,8 +34,11 @@ export function replayCommand(program: string, paths: readonly string[], options
     ...inMs('--timeout', timeout),
     ...inMs('--quiet-period', quietPeriod),
     ...inMs('--max-wait', maxWait),
+    ...given('--max-capture-mb', options.maxCaptureMb?.toString()),
+    ...given('--max-batch-mb', options.maxBatchMb?.toString()),
     ...given('--out', out === 'reports/fuzz' ? undefined : out),
     ...['--replay', file],
   ];
-  return `${program} fuzz ${words.map(shellWord).join(' ')}${judgementFlags(options)} -- ${command.map(shellWord).join(' ')}`;
+  const { text, unset } = commandLineOf([...words, '--', ...command], process.env);
+  return { file, replay: `${program} fuzz${judgementFlags(options)} ${text}`, ...(unset.length > 0 && { unset }) };
 }
