@@ -199,7 +199,7 @@ test.each([
   ],
   ['check docs -- node test.js', {}, '--calls'],
   ['check docs --capture -- node test.js', {}, '--calls'],
-  ['fuzz docs --calls -- node test.js', {}, 'fuzz cannot use --calls'],
+  ['fuzz docs --calls --capture -- node test.js', {}, 'cannot be used with'],
 ])('%s is an error that says what to do', async (line, files, text) => {
   expect(await project({ ...SHOP, ...files }).run(line)).toMatchObject({
     status: 2,

@@ -1,6 +1,7 @@
 /** Decides what to record, from the diagrams and the project's source. */
 import { foldIdentifier, wantedCalls } from '../checker/index.ts';
 import type { Contract } from '../contract/index.ts';
+import type { CallDelay } from '../conventions/index.ts';
 import type { CallsFacts, SourceUnit } from '../trace/index.ts';
 import { historyOf } from './history.ts';
 import type { RecordingPlan } from './protocol.ts';
@@ -9,7 +10,7 @@ import { FILES_MAX, languageOf, type ProjectSource } from './source.ts';
 /** What to record: the calls that these diagrams draw, or all calls between files and classes, and these functions. */
 export type CallsRequest =
   /** `isForBinding`: record broadly, since any function may turn out to be the one that a label means. */
-  | { readonly contracts: readonly Contract[]; readonly isForBinding?: boolean }
+  | { readonly contracts: readonly Contract[]; readonly isForBinding?: boolean; readonly delay?: CallDelay }
   /** `hasAll`: also the calls within a file or class. */
   | { readonly functions: readonly string[]; readonly hasAll?: boolean | undefined };
 
@@ -21,7 +22,7 @@ export function planCalls(
   request: CallsRequest,
   root: string,
   { units: source, functions: identifiers, isCut }: ProjectSource,
-): Pick<RecordingPlan, 'files' | 'functions' | 'objects' | 'repeatsMax'> & { readonly facts: CallsFacts } {
+): Pick<RecordingPlan, 'files' | 'functions' | 'objects' | 'repeatsMax' | 'delay'> & { readonly facts: CallsFacts } {
   const { units, drawn, declared, objects } =
     'contracts' in request
       ? wantedCalls(request.contracts, source)
@@ -50,6 +51,7 @@ export function planCalls(
     functions,
     objects,
     facts,
+    delay: 'contracts' in request ? request.delay : undefined,
     ...(isBroad && { repeatsMax: REPEATS_MAX }),
   };
 }

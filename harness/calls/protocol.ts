@@ -2,6 +2,7 @@
  * What the CLI and the call recorders exchange. The CLI writes a `RecordingPlan` as JSON, and each recorded thread
  * appends `CallsRecord`s as JSON lines to a file of its own. Both are temporary, so neither format is public.
  */
+import type { CallDelay } from '../conventions/index.ts';
 
 /** The environment variable with the path of the plan. */
 export const PLAN_VARIABLE = 'ASDRAWN_CALLS';
@@ -37,6 +38,8 @@ export interface RecordingPlan {
    * that `functions` does not name: below each outermost call, and among the outermost calls of each test.
    */
   readonly repeatsMax?: number | undefined;
+  /** Set by `fuzz --calls`, also for its run without delays. */
+  readonly delay?: CallDelay | undefined;
 }
 
 /** One line of a record file. A `code` or `test` record comes before the first record that refers to it. */
@@ -114,6 +117,8 @@ export interface CallRecord {
   readonly error?: string;
   /** A library or mock ran a callback of the caller. The callback's calls belong to the caller. */
   readonly ranCallback?: true;
+  /** If the plan has a `delay` and the call is asynchronous: how late it was to return, which may be 0. */
+  readonly delayMs?: number;
   /**
    * A request that this process served or sent. A served request ends when its response is complete. The CLI masks the
    * URL.

@@ -67,7 +67,7 @@ export async function* spansOf(
   const gaps = new Map(index.gaps.map(({ root, reason }) => [root, reason]));
   for await (const call of recordsOf(file)) {
     if (call.kind !== 'call' || index.setupRoots.has(call.root ?? call.id)) continue;
-    const { id, parent, root = id, start, end = start, http, error, ranCallback } = call;
+    const { id, parent, root = id, start, end = start, http, error, ranCallback, delayMs } = call;
     const code = index.codes.get(call.code ?? -1);
     const isLeaf = !index.parents.has(id) && error === undefined && call.statement === undefined;
     if (code !== undefined && undrawn.has(code) && isLeaf) continue;
@@ -76,6 +76,7 @@ export async function* spansOf(
     const own = {
       isOpen: call.end === undefined,
       ranCallback,
+      delayMs,
       test: test?.name,
       mocked: test?.mocked,
       gap: gaps.get(id),

@@ -49,6 +49,11 @@ export interface CallsSummary {
 const RECORDERS: Readonly<Record<string, Recorder>> = { node: nodeRecorder, python: pythonRecorder };
 const CALLS_MAX = 100_000;
 const DOCUMENT_SPANS_MAX = 1_000;
+const CANNOT_DELAY: Diagnostic = {
+  ...{ code: 'CLI451', severity: 'error', file: '<command>', line: 1, column: 1 },
+  message: 'fuzz --calls does not support Java or other languages; it delays calls only in Node.js and Python',
+  hint: 'use --no-calls --proxy VARIABLE=URL to delay network calls, or run check --calls',
+};
 
 /** Writes the plan to a new temporary folder. */
 export async function startCalls({
@@ -61,6 +66,9 @@ export async function startCalls({
   const root = await realpath(given);
   const source = readSource(root);
   const { facts, ...wanted } = planCalls(request, root, source);
+  const kinds = new Set(wanted.files.map(languageOf));
+  if (wanted.delay !== undefined && kinds.size > 0 && !kinds.has('node') && !kinds.has('python'))
+    return { problem: CANNOT_DELAY };
   const folder = await mkdtemp(join(temporaryFolder ?? tmpdir(), 'asdrawn-calls-'));
   const plan: RecordingPlan = { root, folder, ...wanted, testPattern: TEST_PATTERN, callsMax: callsMax ?? CALLS_MAX };
   const planFile = join(folder, 'plan.json');
@@ -68,9 +76,7 @@ export async function startCalls({
   const languages = new Set(source.units.flatMap(({ file }) => languageOf(file) ?? []));
   const recorders = [...languages].flatMap((language) => RECORDERS[language] ?? []);
   const dispose = (): Promise<void> => rm(folder, { recursive: true, force: true });
-  const java = plan.files.some((file) => languageOf(file) === 'java')
-    ? await startJavaRecorder(plan, { err })
-    : undefined;
+  const java = kinds.has('java') ? await startJavaRecorder(plan, { err }) : undefined;
   if (java !== undefined && 'problem' in java) return dispose().then(() => java);
   if (java !== undefined) recorders.push(java);
   const copier = createSpanCopier(plan, source.units);

@@ -7,6 +7,8 @@ export { emptyResult, type PartitionResult } from './results/partition-result.ts
 export { mergeResults, ResultBuilder } from './results/result-builder.ts';
 export { verdictOfResult } from './calls/verdict.ts';
 export { callsIn, callTreesOf, hasBody, hasFailed, withoutCalls, type CallNode } from './calls/call-tree.ts';
+export { timedRunsOf } from './driver/check-calls.ts';
+export type { TimedCall, TimedRun } from './calls/timings.ts';
 export type { CallArrow } from './calls/arrows.ts';
 export { CallDiagram } from './calls/diagram.ts';
 export { foldIdentifier, wordsOfName } from './calls/names.ts';

@@ -25,10 +25,19 @@ export interface RecordedCall {
   readonly isOpen?: boolean | undefined;
   /** It ran a callback of its caller, whose calls are recorded beside it. */
   readonly ranCallback?: boolean | undefined;
+  /** Only under `fuzz --calls`, for an asynchronous call: how late it was to return, which may be 0. */
+  readonly delayMs?: number | undefined;
   /** On an outermost call: its test, the files that the test replaces, and why calls below it are missing. */
   readonly test?: string | undefined;
   readonly mocked?: readonly string[] | undefined;
   readonly gap?: string | undefined;
+}
+
+/** The calls that a recorder makes return late: the first `callsMax` of each test at these call sites. */
+export interface CallDelay {
+  readonly sites: readonly Pick<RecordedCall, 'callerFile' | 'callerLine' | 'name'>[];
+  readonly delayMs: number;
+  readonly callsMax: number;
 }
 
 const ATTRIBUTES = {
@@ -45,6 +54,7 @@ const ATTRIBUTES = {
   isMock: ['asdrawn.call.mock', 'boolean'],
   isOpen: ['asdrawn.call.open', 'boolean'],
   ranCallback: ['asdrawn.call.callback', 'boolean'],
+  delayMs: ['asdrawn.call.delay_ms', 'number'],
   test: ['test.case.name', 'string'],
   mocked: ['asdrawn.call.mocked', 'list'],
   gap: ['asdrawn.call.gap', 'string'],

@@ -123,7 +123,7 @@ function withVariant(cell: Cell, other: Cell): Cell {
   return { ...cell, requests: cell.requests + other.requests, ...(isShown && { status, reason, options }) };
 }
 
-const severityOf = (status: CellStatus): number => BY_SEVERITY.indexOf(status);
+export const severityOf = (status: CellStatus): number => BY_SEVERITY.indexOf(status);
 
 export function arrowOf(drawing: Drawing, { drawn, from, to }: ContractMessage): CallArrow {
   const { file = '', line = 0, text = '' } = drawing.contract.drawn[drawn] ?? {};

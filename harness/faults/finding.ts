@@ -96,8 +96,13 @@ function stepsOf(
     .sort((a, b) => a.position - b.position);
   const steps = inTimeOrder(recorded);
   const startMs = steps[0]?.timeMs ?? 0;
+  return aroundFault(steps).map((step) => ({ ...step, timeMs: Math.round(step.timeMs - startMs) }));
+}
+
+/** The steps to show. */
+export function aroundFault(steps: readonly FaultStep[]): FaultStep[] {
   const first = Math.max(0, Math.min(steps.findIndex((step) => 'fault' in step) - 10, steps.length - STEPS_MAX));
-  return steps.slice(first, first + STEPS_MAX).map((step) => ({ ...step, timeMs: Math.round(step.timeMs - startMs) }));
+  return steps.slice(first, first + STEPS_MAX);
 }
 
 /** Sorts steps by time, but never before a step that caused them, because clocks round and may differ. */

@@ -19,7 +19,7 @@ export type FaultAction =
 export interface CallShape {
   /** The calling service. For a call through a proxy, the proxy's variable. */
   readonly service: string;
-  readonly protocol: 'http' | 'rpc' | 'database' | 'messaging' | 'tcp';
+  readonly protocol: 'http' | 'rpc' | 'database' | 'messaging' | 'tcp' | 'function';
   /** Such as `PUT /reservations/*` or `INSERT orders`. */
   readonly label: string;
 }

@@ -13,6 +13,7 @@ import { reviewRun } from './review-run.ts';
 import { StaleNames } from './stale-names.ts';
 import { runOf } from './steps.ts';
 import { TestSelection } from './test-selection.ts';
+import { timedRunOf, type TimedRun } from './timings.ts';
 
 /** The conditions under which a run counts. They can be decided only after the last test. */
 interface Conditions {
@@ -32,6 +33,7 @@ interface Bucket extends Conditions {
   /** The arrows that its conforming runs took, and the number of runs of each test. */
   readonly held: Set<number>;
   readonly tests: Map<string | undefined, number>;
+  readonly timed: TimedRun[];
 }
 
 /** A call, and its place among the calls around it. */
@@ -60,6 +62,7 @@ export class CallsChecker {
   readonly #listsAll: boolean;
   readonly #buckets = new Map<string, Bucket>();
   #hasFunctions = false;
+  #keepsTimings = false;
 
   constructor(contract: Contract, facts: CallsFacts, monitor: Monitor, listsAll = false) {
     this.diagram = new CallDiagram(contract, facts);
@@ -108,12 +111,8 @@ export class CallsChecker {
   /** The result of all runs so far. `eventCount` is the number of recorded events. */
   finish(eventCount: number): PartitionResult {
     const builder = new ResultBuilder(this.#listsAll);
-    const chosen = this.#readings.best().filter(({ entry }) => !this.#stale.isCalled(entry.arrow));
+    const { chosen, buckets } = this.#choose();
     for (const instance of this.#stale.violations(chosen)) builder.addInstance(instance);
-    const buckets = [...this.#buckets.values()].filter(
-      ({ reading, unless }) =>
-        (reading === undefined || chosen.includes(reading)) && !unless.some((one) => chosen.includes(one)),
-    );
     for (const { disputed, builder: part, tests } of buckets)
       if (typeof disputed !== 'number' || !buckets.some(({ held }) => held.has(disputed))) builder.add(part.build());
       else for (const test of tests.keys()) addFact(builder, { kind: 'other-caller', test: test ?? 'the command' });
@@ -126,6 +125,22 @@ export class CallsChecker {
     this.#tests.addWarnings(builder);
     builder.addTotal('events', eventCount);
     return builder.build();
+  }
+
+  /** Adds these outermost calls, and returns their runs instead of a result. */
+  time(roots: readonly CallNode[]): TimedRun[] {
+    this.#keepsTimings = true;
+    for (const root of roots) this.add(root);
+    return this.#choose().buckets.flatMap(({ timed }) => timed);
+  }
+
+  #choose(): { readonly chosen: readonly Reading[]; readonly buckets: readonly Bucket[] } {
+    const chosen = this.#readings.best().filter(({ entry }) => !this.#stale.isCalled(entry.arrow));
+    const buckets = [...this.#buckets.values()].filter(
+      ({ reading, unless }) =>
+        (reading === undefined || chosen.includes(reading)) && !unless.some((one) => chosen.includes(one)),
+    );
+    return { chosen, buckets };
   }
 
   /** The runs that begin at a call. If several arrows name it, those that it conforms to count, or else the closest. */
@@ -156,9 +171,16 @@ export class CallsChecker {
   #record(checked: CheckedRun, { call: { test, gap }, start }: CallNode, conditions: Conditions): void {
     const { reading, unless, disputed } = conditions;
     const key = `${reading?.id} ${[...new Set(unless.map(({ id }) => id))].join()} ${disputed}`;
-    const { builder, held, tests } = getOrCompute(this.#buckets, key, (): Bucket => {
-      return { ...conditions, builder: new ResultBuilder(this.#listsAll), held: new Set(), tests: new Map() };
+    const { builder, held, tests, timed } = getOrCompute(this.#buckets, key, (): Bucket => {
+      return {
+        ...conditions,
+        builder: new ResultBuilder(this.#listsAll),
+        held: new Set(),
+        tests: new Map(),
+        timed: [],
+      };
     });
+    if (this.#keepsTimings && gap === undefined) timed.push(timedRunOf(this.diagram, checked, test));
     this.#hasFunctions ||= [...checked.taken.keys()].some(({ node }) => node.start.event.span?.protocol === 'other');
     this.#stale.observe(checked, test);
     for (const [message, demand] of checked.demands)

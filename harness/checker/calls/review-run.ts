@@ -21,7 +21,7 @@ interface Finding {
 }
 
 /** The messages that the diagram or the binding allows to overlap with others. */
-const overlapping = perContract(({ term, unordered }): ReadonlySet<number> => {
+export const overlapping = perContract(({ term, unordered }): ReadonlySet<number> => {
   const parallel = nodesOf(term).filter((node) => node.kind === 'par' || (node.kind === 'loop' && node.parallel));
   return new Set([...parallel.flatMap(messagesIn), ...unordered.flat()]);
 });

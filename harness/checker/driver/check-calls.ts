@@ -1,6 +1,6 @@
 /** Checks a recording of function calls, which may also hold a project's own spans and captured requests. */
-import type { Contract } from '../../contract/index.ts';
-import type { CallsFacts, SourcedEvent } from '../../trace/index.ts';
+import type { Contract, ContractMessage } from '../../contract/index.ts';
+import type { CallsFacts, SourcedEvent, Trace } from '../../trace/index.ts';
 import { removeMessages } from '../adaptation/remove-messages.ts';
 import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
@@ -8,6 +8,7 @@ import { callTreesOf, isCallEvent } from '../calls/call-tree.ts';
 import { CallsChecker } from '../calls/calls-checker.ts';
 import { inconclusive, type Monitor } from '../calls/check-run.ts';
 import { addFact } from '../calls/facts.ts';
+import type { TimedRun } from '../calls/timings.ts';
 import { verdictOfResult } from '../calls/verdict.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { ResultBuilder } from '../results/result-builder.ts';
@@ -94,6 +95,22 @@ export class RecordingChecker {
         return { ...part, messages };
       });
   }
+}
+
+/** The runs of a diagram in a recording, and the drawn calls that its code should wait for. */
+export function timedRunsOf(
+  contract: Contract,
+  { calls, events }: Trace,
+): { messages: ContractMessage[]; runs: TimedRun[] } {
+  if (calls === undefined) return { messages: [], runs: [] };
+  const checker = new CallsChecker(contract, calls, monitorOf({}));
+  const messages = [...checker.diagram.arrows.values()].flatMap(({ message }) =>
+    message.oneWay === true ||
+    checker.diagram.entries.some((one) => one.isFromOutside && one.arrow?.message === message)
+      ? []
+      : message,
+  );
+  return { messages, runs: checker.time(callTreesOf(events)) };
 }
 
 /** The smallest fix is costly, so of the runs that took the same arrows, only the first few get one. */

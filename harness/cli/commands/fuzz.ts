@@ -57,6 +57,7 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
       'after',
       examples(
         'fuzz docs/ -- npm run test:integration',
+        'fuzz docs/ --calls -- npm test',
         'fuzz docs/checkout.md --system system.ts --time 60s --jobs 2',
         'fuzz docs/checkout.md --system system.ts --replay reports/fuzz/scenario.json',
       ),
@@ -64,8 +65,10 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
     .action(async (paths: string[], flags: FuzzCommandOptions & Partial<FaultOptions>) => {
       rejectOtherMode(command, flags.command);
       const { withProjectSettings } = await import('../gate/project-settings.ts');
+      const mayUseCalls =
+        flags.command !== undefined && (flags.capture ?? flags.proxy ?? flags.faultHost) === undefined;
       // A project's config does not apply to the shipped specs.
-      const options = paths.length === 0 ? flags : await withProjectSettings(io, flags);
+      const options = paths.length === 0 ? flags : await withProjectSettings(io, flags, mayUseCalls);
       if (options === null) return exitWith(Promise.resolve(EXIT_AUTHOR_ERROR));
       if (options.command !== undefined) {
         const { faultsCommand } = await import('../fuzz/faults/command.ts');
@@ -83,7 +86,7 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
 
 /** The options that only `-- COMMAND` takes, and those that it does not take, by attribute name. */
 const FAULT_OPTIONS =
-  /^(?:capture|proxy|sure|max(?:Capture|Batch)Mb|maxBodyKb|faultHost|listen|tokenFile|tls\w+|corsOrigin|insecure)$/;
+  /^(?:calls|capture|proxy|sure|max(?:Capture|Batch)Mb|maxBodyKb|faultHost|listen|tokenFile|tls\w+|corsOrigin|insecure)$/;
 const SCENARIO_OPTIONS =
   /^(?:system|jobs|waitTimeout|max(?:Inconclusive|Replicas|Nodes)|faults|free|mutant|target|kubeconfig|context|namespace|(?:rolloutI|i)mage|trace|endpoint|header|timeUnit|verbose)$/;
 
@@ -94,15 +97,19 @@ function addFaultOptions(command: Command): void {
     .optionsGroup('Injecting faults into the calls of -- command, instead of --system:')
     .option('--fault-host <host>', 'also inject faults into calls to this host, besides loopback; repeatable', append)
     .option('--sure', 'report inconclusive if a possible fault was not tried')
-    .addOption(new Option('--calls').hideHelp());
+    .addOption(
+      new Option(
+        '--calls',
+        'delay function calls in Node.js and Python, mocks included, instead of network calls',
+      ).conflicts(['capture', 'proxy', 'faultHost']),
+    )
+    .option('--no-calls', 'inject faults into network calls, even if the config sets calls');
   addReceiverOptions(addCaptureOptions(command), 'a free port on loopback').optionsGroup(group);
   rewriteArguments(command);
 }
 
 /** Ignoring a flag would make the run look like a test of something that it did not test. */
 function rejectOtherMode(command: Command, words: readonly string[] | undefined): void {
-  if (command.getOptionValue('calls') === true)
-    command.error('fuzz cannot use --calls: it injects faults into network calls, which need spans or --capture');
   const foreign = words === undefined ? FAULT_OPTIONS : SCENARIO_OPTIONS;
   const option = command.options.find(
     (one) => foreign.test(one.attributeName()) && command.getOptionValueSource(one.attributeName()) === 'cli',

@@ -6,7 +6,7 @@ const REPORTS = '--verbose --json --html --junit';
 const COMMON_OPTIONS: Readonly<Record<string, string>> = {
   check: `--trace --calls --capture --proxy --save-trace --config --binding --diagram ${REPORTS} --github --min-coverage --partial --sure`,
   conformance: `--system --target --kubeconfig --trace --endpoint --scenario --bindings --diagram ${REPORTS} --sure`,
-  fuzz: `--system --target --kubeconfig --capture --runs --time --seed --jobs --replay --out --diagram ${REPORTS}`,
+  fuzz: `--system --target --kubeconfig --calls --capture --runs --time --seed --jobs --replay --out --diagram ${REPORTS}`,
   listen: `--listen --token-file --tls-cert --tls-key --quiet-period --sampled --save-result --config --diagram ${REPORTS} --sure`,
 };
 

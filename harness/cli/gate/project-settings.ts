@@ -13,13 +13,15 @@ export function compileOptionsOf({ participants, errors, unawaited, retry, retry
   };
 }
 
-/** Adds these settings to the options of a command that uses no other part of the config. Returns null after printing errors. */
+/** Adds these settings, and `calls` if asked, to the options of a command that uses no other part of the config. Returns null after printing errors. */
 export async function withProjectSettings<Options extends CompileOptions & { readonly config?: string | false }>(
   io: Io,
   options: Options,
+  withCalls = false,
 ): Promise<Options | null> {
   const file = findConfig(options.config);
   if (file === undefined) return options;
   const { loaded } = await loadConfig(io, file);
-  return loaded && { ...compileOptionsOf(loaded.config), ...options };
+  const calls = withCalls && loaded?.config.calls === true && { calls: true };
+  return loaded && { ...compileOptionsOf(loaded.config), ...calls, ...options };
 }

@@ -8,8 +8,8 @@ import { stepText } from './text.ts';
 import {
   arrowName,
   CELL_STYLES,
-  FAULT_HEADINGS,
   faultsOf,
+  headingsOf,
   headOf,
   notesOf,
   otherFaultsOf,
@@ -97,9 +97,7 @@ function tableCard(faults: FaultTable): Markup {
       </tr>`,
   );
   const heading = { title: faults.name, note: tableNote(faults), isOpen: faults.instances > 0 };
-  return html`<div class="card faults">
-    ${section(heading, table(['line', 'call', ...Object.values(FAULT_HEADINGS)], rows))}
-  </div>`;
+  return html`<div class="card faults">${section(heading, table(['line', 'call', ...headingsOf(faults)], rows))}</div>`;
 }
 
 function cellOf({ status, reason }: FaultCell): Markup {

@@ -5,8 +5,8 @@ import { shortened } from '../long-text.ts';
 import {
   arrowName,
   CELL_STYLES,
-  FAULT_HEADINGS,
   faultsOf,
+  headingsOf,
   headOf,
   notesOf,
   otherFaultsOf,
@@ -49,7 +49,7 @@ function tableLines(table: FaultTable, paint: Paint): string[] {
       .map(({ tone, text }) => paint(tone, text) + ' '.repeat(CELL_COLUMNS - text.length));
     return `  ${padded(names[index] ?? '', columns)} ${results.join('')}`;
   });
-  const headings = Object.values(FAULT_HEADINGS).map((text) => text.padEnd(CELL_COLUMNS));
+  const headings = headingsOf(table).map((text) => text.padEnd(CELL_COLUMNS));
   return [
     heading,
     `  ${padded('line  call', columns)} ${headings.join('')}`,

@@ -21,6 +21,10 @@ export const CELL_STYLES: Readonly<Record<CellStatus, { readonly text: string; r
   'not-reached': { text: '○ not reached', tone: 'vacuous' },
 };
 
+/** The headings of the faults that a table has. */
+export const headingsOf = ({ rows }: FaultTable): string[] =>
+  rows[0]?.cells.map(({ fault }) => FAULT_HEADINGS[fault]) ?? [];
+
 export const arrowName = ({ from, to, text }: CallArrow): string => `${from} → ${to}: ${text}`;
 
 export const tableNote = ({ file, instances }: FaultTable): string =>

@@ -3,6 +3,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { types } from 'node:util';
 import type { CallRecord } from '../../protocol.ts';
 import type { FunctionInfo, SiteInfo } from '../rewritten.ts';
+import { delayResult } from './delays.ts';
 import { plan } from './plan.ts';
 import { whenSettled } from './promises.ts';
 import { currentTestId, isInTest } from './tests.ts';
@@ -19,6 +20,7 @@ export interface CallDetails {
   readonly isMock?: boolean;
   readonly statement?: string | undefined;
   ranCallback?: true;
+  delayMs?: number | undefined;
   http?: NonNullable<CallRecord['http']>;
 }
 
@@ -87,6 +89,7 @@ function hasRepeatedEnough(root: Call | undefined, { site, body }: CallDetails):
 
 /** Ends a call now, or when the promise that it returned settles. A mere thenable may be lazy, and is left alone. */
 export function endWithResult(call: Call, result: unknown): void {
+  call.details.delayMs = delayResult(result, call.root?.test, call.details.site, call.details.body);
   if (!types.isPromise(result)) endCall(call);
   else
     whenSettled(result, (error) => {
@@ -118,7 +121,7 @@ function writeCall(
   end: number | undefined,
   error: string | undefined,
 ): void {
-  const { http, statement, ranCallback } = details;
+  const { http, statement, ranCallback, delayMs } = details;
   const record = {
     kind: 'call',
     id,
@@ -130,6 +133,7 @@ function writeCall(
     end,
     error,
     ranCallback,
+    delayMs,
     http,
     statement,
   };

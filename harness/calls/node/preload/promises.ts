@@ -17,6 +17,9 @@ const INSPECT_OPTIONS = {
 const STATE = /^[^{]*\{\s*<(?:(pending)>|rejected> \[?([A-Z][\w$]*)?)/;
 
 const listeners = new WeakMap<object, Listener[]>();
+/** The listeners that wait for the end of a delay. */
+const delayed = new WeakMap<object, Listener[]>();
+const real = { Promise, setTimeout };
 const resolved = Promise.resolve();
 const afterResolved = resolved.then.bind(resolved);
 let newest: Promise<unknown> | undefined;
@@ -50,10 +53,33 @@ export function soon(run: () => void): void {
  */
 export function whenSettled(promise: Promise<unknown>, listener: Listener): void {
   trackPromises();
-  const waiting = listeners.get(promise);
+  const waiting = delayed.get(promise) ?? listeners.get(promise);
   if (waiting === undefined) listeners.set(promise, [listener]);
   else waiting.push(listener);
   checkSoon(promise);
+}
+
+/**
+ * Makes a promise seem to settle late to the handlers that are added from now on. It remains the same object, and gets
+ * no handler of ours. `await` calls a promise's own `then` only if its constructor is not `Promise` itself.
+ */
+export function delaySettling(promise: Promise<unknown>, delayMs: number): void {
+  const waiting: Listener[] = [];
+  const over = new real.Promise<void>((resolve) => {
+    const release: Listener = (error) => {
+      delayed.delete(promise);
+      for (const key of ['then', 'constructor']) Reflect.deleteProperty(promise, key);
+      for (const listener of waiting) listener(error);
+      resolve();
+    };
+    whenSettled(promise, (error) => real.setTimeout(release, delayMs, error));
+  });
+  delayed.set(promise, waiting);
+  const then = promise.then.bind(promise);
+  const wait = (): Promise<unknown> => over.then(() => promise);
+  const lateThen: typeof then = (...handlers) => then(wait, wait).then(...handlers);
+  for (const [key, value] of Object.entries({ then: lateThen, constructor: new Proxy(promise.constructor, {}) }))
+    Reflect.defineProperty(promise, key, { value, configurable: true, writable: true });
 }
 
 /** V8 reports a promise before it changes state, and also when it is only resolved with another promise. */

@@ -2,10 +2,12 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isHttpTarget } from '../../../capture/index.ts';
+import type { CallDelay } from '../../../conventions/index.ts';
 import { printable, printableLines } from '../../../diagnostics/index.ts';
 import {
   coverageOf,
   readBaseline,
+  searchDelays,
   searchFaults,
   type Baseline,
   type FaultReport,
@@ -43,6 +45,8 @@ interface Context {
 /** A fault can make a request hang. Such a run is stopped after this many times the first run, plus a margin. */
 const TIMEOUT_FACTOR = 3;
 const TIMEOUT_MARGIN_MS = 30_000;
+const TEST_TIMEOUT_MS = 5000;
+const NO_DELAY: CallDelay = { sites: [], delayMs: 0, callsMax: 0 };
 const LOG_LINES_SHOWN = 30;
 
 export async function faultsCommand(io: Io, paths: readonly string[], options: FaultOptions): Promise<number> {
@@ -79,7 +83,7 @@ async function fuzzWithFaults(context: Context): Promise<number> {
   const startMs = performance.now();
   progress.show('without faults');
   for (const name of ['baseline', 'latest']) await writeOrThrow(logOf(options, name), '');
-  const first = await play(io, options, [], logOf(options, 'baseline'));
+  const first = await play(io, withDelay(context, NO_DELAY), [], logOf(options, 'baseline'));
   progress.end();
   const interrupted = interruption.code();
   if (interrupted !== null) return interrupted;
@@ -95,21 +99,27 @@ async function fuzzWithFaults(context: Context): Promise<number> {
   if (violated.length > 0) return publish(context, violatedWithoutFaults(context, violated));
   const { runs = Infinity, time = Infinity } = options;
   const isLimited = Math.min(runs, time) < Infinity;
-  const result = await searchFaults({
+  const search = {
     baselines,
-    seed: options.seed,
-    // Skip the saved findings of other test commands, which share the folder.
-    saved: saved.filter((plans) => replay !== undefined || isAbout(first, plans)),
     mayRun:
       replay !== undefined
         ? () => false
         : isLimited
-          ? (done) => done < runs && performance.now() - startMs < time
+          ? (done: number) => done < runs && performance.now() - startMs < time
           : undefined,
     shrinkRunsMax: options.maxShrinkRuns ?? (replay === undefined ? undefined : 0),
     onProgress: progress.update,
-    play: faultedPlayer(context, first),
-  });
+  };
+  const player = faultedPlayer(context, first);
+  const result = await (options.calls === true
+    ? searchDelays({ ...search, saved, trace: first.trace, play: (delay, count) => player([], delay, count) })
+    : searchFaults({
+        ...search,
+        seed: options.seed,
+        // Skip the saved findings of other test commands, which share the folder.
+        saved: saved.filter((plans) => replay !== undefined || isAbout(first, plans)),
+        play: player,
+      }));
   progress.end();
   // A finding that needed no fault is replayed without any.
   if (result.outcome === 'vacuous' && result.runs.saved > 0 && replay !== undefined && saved.flat().length === 0)
@@ -120,17 +130,26 @@ async function fuzzWithFaults(context: Context): Promise<number> {
 const isAbout = ({ injection: { calls } }: Played, plans: readonly RequestPlan[]): boolean =>
   plans.every((plan) => calls.some(({ request }) => request.entry === plan.request?.entry));
 
-function faultedPlayer({ io, options, interruption }: Context, first: Played) {
+/** The options for a run. `delay` matters only with `--calls`. */
+const withDelay = ({ options, loaded }: Context, delay: CallDelay): FaultOptions => ({
+  ...options,
+  callsRequest: { contracts: loaded.specs.map(({ contract }) => contract), delay },
+});
+
+function faultedPlayer(context: Context, first: Played) {
+  const { io, options, interruption } = context;
   let count = 0;
-  return async (plans: readonly RequestPlan[]): Promise<Played | undefined> => {
+  return async (plans: readonly RequestPlan[], delay = NO_DELAY, callCount = 0): Promise<Played | undefined> => {
     if (interruption.signal.aborted) return undefined;
     const delays = plans.flatMap(({ faults }) => faults.map((fault) => (fault.kind === 'delay' ? fault.delayMs : 0)));
+    // A delayed call may make a test wait for its own timeout.
+    delays.push(callCount * (delay.delayMs + TEST_TIMEOUT_MS));
     const usualMs = Math.ceil(first.durationMs / 1000) * 1000;
     const timeout =
       options.timeout ?? delays.reduce((sum, ms) => sum + ms, usualMs * TIMEOUT_FACTOR + TIMEOUT_MARGIN_MS);
     const played = await play(
       io,
-      { ...options, timeout, expectsPrompt: first.isPrompt },
+      { ...withDelay(context, delay), timeout, expectsPrompt: first.isPrompt },
       plans,
       logOf(options, 'latest'),
     );
@@ -151,7 +170,7 @@ function violatedWithoutFaults({ io, paths, options }: Context, violated: readon
   const run = judgeRun(violated.map(({ verdict }) => verdict));
   io.err(specsText({ run: maskData(run), colour: io.isColour }));
   const names = violated.map(({ verdict }) => verdict.spec.name).join('", "');
-  const check = `${io.command} check ${[...paths, '--', ...options.command].map(shellWord).join(' ')}`;
+  const check = `${io.command} check ${[...paths, ...(options.calls === true ? ['--calls'] : []), '--', ...options.command].map(shellWord).join(' ')}`;
   return {
     outcome: 'violates',
     runs: { saved: 0, single: 0, combined: 0, shrinking: 0 },
@@ -177,7 +196,7 @@ function withSetUpHint({ io, options }: Context, result: FaultResult, first: Pla
   if (result.outcome !== 'vacuous' || options.replay !== undefined) return result;
   const hint = result.tables.every(({ instances }) => instances === 0)
     ? `no request of the tests conforms to a diagram; "${io.command} check" shows why, and "${io.command} bind" maps prose labels`
-    : first.injection.calls.length === 0
+    : first.injection.calls.length === 0 && options.calls !== true
       ? 'no call was intercepted; let the command start your Node services and pass NODE_OPTIONS on to them, or add --proxy VARIABLE=URL for other languages'
       : 'the table says why for each call';
   return { ...result, warnings: [...result.warnings, `no fault could be injected: ${hint}`] };

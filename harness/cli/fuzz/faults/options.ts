@@ -22,6 +22,7 @@ export function replayOf(program: string, paths: readonly string[], options: Fau
   const words = [
     ...paths,
     ...(config === false ? ['--no-config'] : given('--config', config)),
+    ...(options.calls === undefined ? [] : [options.calls ? '--calls' : '--no-calls']),
     ...(options.capture === true ? ['--capture'] : []),
     ...(options.proxy ?? []).flatMap(({ variable, url }) => ['--proxy', `${variable}=${url}`]),
     ...faultHost.flatMap((host) => ['--fault-host', host]),

@@ -41,7 +41,7 @@ export async function play(
     messages: '',
   };
   const trial: Trial = {
-    environment: injector.environment,
+    environment: options.calls === true ? (env) => env : injector.environment,
     startProxy: injector.startProxy,
     output,
     onSpans: (spans) => batches.push(spans),

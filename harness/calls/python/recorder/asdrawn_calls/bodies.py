@@ -8,9 +8,10 @@ from typing import Any
 
 from .calls import Call, Code, current, enclosing_call, has_repeated_enough, has_room
 from .identity_cache import IdentityCache
-from .plan import FUNCTIONS, REPEATS_MAX
+from .plan import DELAY, FUNCTIONS, REPEATS_MAX
 
 CONSTRUCTORS = ("__init__", "__post_init__")
+_CO_COROUTINE = 0x80
 
 
 class Skipped:
@@ -59,6 +60,8 @@ class Body:
             return SKIPPED
         call = Call(code, parent)
         call.is_in_body = True
+        if DELAY and sys._getframe(1).f_code.co_flags & _CO_COROUTINE:
+            call.delay_ms = 0
         if self.is_constructor:
             call.instance = id(subject)
         return call

@@ -53,6 +53,7 @@ class Call:
     instance = 0
     http: dict[str, object] | None = None
     statement: str | None = None
+    delay_ms: int | None = None
     has_ended = False
     descendants = 0
     # Whether no more calls fit below this one.
@@ -106,6 +107,8 @@ class Call:
             fields += f',"code":{output.ids.get(self.code) or output.define(self.code, "code", self.code.fields)}'
         if self.statement:
             fields += f',"statement":{to_json(self.statement)}'
+        if self.delay_ms is not None:
+            fields += f',"delayMs":{self.delay_ms}'
         output.lines.append(f'{{"kind":"call","id":{self.id},"start":{self.start}{fields}}}')
         # A test runner flushes after each test. Any other process may be killed, or leave through `os._exit`.
         if len(output.lines) > LINES_MAX or (self.root.has_ended and not current_test.own):

@@ -4,6 +4,7 @@ import json
 import os
 import re
 from functools import cache
+from typing import Any
 
 PLAN_VARIABLE = "ASDRAWN_CALLS"
 PLAN_PATH = os.environ[PLAN_VARIABLE]
@@ -18,6 +19,7 @@ FUNCTIONS: frozenset[str] = frozenset(_plan["functions"])
 OBJECTS: tuple[str, ...] = tuple(_plan["objects"])
 CALLS_MAX: int = _plan["callsMax"]
 REPEATS_MAX: int | None = _plan.get("repeatsMax")
+DELAY: dict[str, Any] = _plan.get("delay", {})
 
 _TEST_CODE = re.compile(_plan["testPattern"])
 _INSTALLED = re.compile(r"(^|/)(site-packages|dist-packages|node_modules)/")

@@ -15,9 +15,10 @@ from typing import Any
 from .bodies import class_names
 from .callees import Callee, attributes, describe, identify, library_of, module_file, receiver_class
 from .calls import Call, Code, current, enclosing_call, has_repeated_enough, has_room
+from .delays import pause, plan_delay
 from .identity_cache import IdentityCache
 from .patching import hide_frame
-from .plan import FILES, FUNCTIONS, is_named_call, receiver_names
+from .plan import DELAY, FILES, FUNCTIONS, is_named_call, receiver_names
 
 __tracebackhide__ = True
 
@@ -179,6 +180,7 @@ def _settle(call: Call, result: object) -> object:
         call.end()
         return result
     call.frame = None
+    call.delay_ms = plan_delay(call) if DELAY else None
     follower: Any = _follow(call, _Unstarted(result))
     follower.__name__, follower.__qualname__ = result.__name__, result.__qualname__
     return follower
@@ -199,7 +201,9 @@ async def _follow(call: Call, unstarted: _Unstarted) -> object:
     call.outer = current.get()
     try:
         with call:
-            return await unstarted.coroutine
+            result = await unstarted.coroutine
+            await pause(call.delay_ms)
+            return result
     except BaseException as error:
         hide_frame(error)
         raise

@@ -1,0 +1,85 @@
+"""`fuzz --calls`, through the CLI that is built beside the recorder."""
+
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+DIST = Path(os.environ.get("ASDRAWN_PYTHON_RECORDER") or Path(__file__).parents[4] / "dist/python").resolve().parent
+
+DIAGRAM = """sequenceDiagram
+actor Member
+Member->>Renewals: renew(loan)
+par
+    Renewals->>Loans: find_loan(loan)
+and
+    Renewals->>Holds: count_holds(loan)
+end
+Renewals->>Loans: extend_loan(loan)
+Loans-->>Renewals: extended
+Renewals-)Mailer: send_receipt(loan)
+Renewals->>Ledger: add_entry(loan)
+Renewals-->>Member: due date
+"""
+
+RENEWALS = """
+import asyncio
+import os
+
+BUG = os.environ["BUG"]
+
+class Renewals:
+    def __init__(self, loans, holds, mailer, ledger):
+        self.loans, self.holds, self.mailer, self.ledger = loans, holds, mailer, ledger
+
+    async def renew(self, loan):
+        due, _ = await asyncio.gather(self.loans.find_loan(loan), self.holds.count_holds(loan))
+        extending = asyncio.create_task(self.loans.extend_loan(loan))
+        if BUG != "unawaited-task":
+            await extending
+        await asyncio.sleep(0)
+        self.receipt = asyncio.ensure_future(self.mailer.send_receipt(loan))
+        entry = self.ledger.add_entry(loan)
+        if BUG != "unawaited-coroutine":
+            await entry
+        return due + 14
+"""
+
+TESTS = """
+import time
+import unittest
+from unittest.mock import AsyncMock, patch
+
+from renewals import Renewals
+
+class RenewalsTest(unittest.IsolatedAsyncioTestCase):
+    async def test_adds_two_weeks(self):
+        loans = AsyncMock(**{"find_loan.return_value": 1})
+        with patch("time.monotonic", return_value=time.monotonic()), patch("time.sleep"):
+            self.assertEqual(await Renewals(loans, AsyncMock(), AsyncMock(), AsyncMock()).renew("Emma"), 15)
+"""
+
+
+@pytest.mark.parametrize(
+    ("bug", "statuses"),
+    [
+        ("unawaited-task", ["held", "held", "violated", "held"]),
+        ("unawaited-coroutine", ["held", "held", "held", "violated"]),
+    ],
+)
+def test_a_missing_await_that_check_passes_is_found_with_a_frozen_clock(project, bug, statuses):
+    project.write(renewals=RENEWALS, test_renewals=TESTS)
+    (project.root / "renew.mmd").write_text(DIAGRAM)
+
+    def run(name):
+        command = ["node", DIST / "asdrawn.js", name, "renew.mmd", "--calls", "--json", "--", sys.executable]
+        env = project.env | {"BUG": bug}
+        return subprocess.run([*command, "-m", "unittest"], cwd=project.root, env=env, capture_output=True, timeout=120)
+
+    assert run("check").returncode == 0
+    report = json.loads(run("fuzz").stdout)
+    assert [row["cells"][0]["status"] for row in report["tables"][0]["rows"]] == statuses
+    assert (report["exitCode"], len(report["findings"])) == (1, 1)
