@@ -18,6 +18,8 @@ export interface Baseline {
    * included because a delay may reveal an order that their spans leave open.
    */
   readonly sites: readonly Site[];
+  /** All calls of the run, including those that `entryStatus` leaves out. */
+  readonly calls: readonly Call[];
   /** Explains why a call cannot be faulted. */
   readonly whyNoSite: (message: ContractMessage) => Obstacle;
 }
@@ -54,7 +56,8 @@ export function readBaseline(
       const reason = doubts.get(call);
       return reason === undefined ? obstacleOf(call, drawing.nameOf(message.to), variables) : { reason };
     };
-    return { drawing, verdict, sites, whyNoSite };
+    const { calls } = drawing.unscoped === contract ? tree : new CallTree(drawing.unscoped, trace, injection.calls);
+    return { drawing, verdict, sites, calls, whyNoSite };
   });
 }
 

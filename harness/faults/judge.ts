@@ -5,10 +5,11 @@ import type { SpanEnd, Trace } from '../trace/index.ts';
 import type { InstanceVerdict } from '../verdict/index.ts';
 import { ancestorsOf, CallTree, isUnsuccessful, joinRequests, subtreeOf, type Call } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
-import type { Decision, RuleContext } from './rule.ts';
+import { repeated, type Decision, type RuleContext } from './rule.ts';
 import { shapeKey, type Site } from './sites.ts';
 import { arrowsOf, isRecorded, isSettled, judgeIfFailed, judgeStrike, strikeOf, violated } from './strike.ts';
 import type { Deviation, Injected, Strike, StrikeDecision } from './strike.ts';
+import { surplusAfter, type Runs } from './surplus.ts';
 import type { FaultRun } from './types.ts';
 import { judgeUnanswered } from './unanswered.ts';
 
@@ -27,10 +28,15 @@ export interface JudgedRun {
 }
 
 /**
- * Decides the result of each fault in a run. `sites` come from the run without faults. A fault gets no result if
- * another fault may have affected its request.
+ * Decides the result of each fault in a run. `sites` and `usualCalls` come from the run without faults. A fault
+ * gets no result if another fault may have affected its request.
  */
-export function judgeRun(drawing: Drawing, run: FaultRun, sites: readonly Site[]): JudgedRun {
+export function judgeRun(
+  drawing: Drawing,
+  run: FaultRun,
+  sites: readonly Site[],
+  usualCalls: readonly Call[],
+): JudgedRun {
   const { trace, injection, timedOutAtMs } = run;
   const tree = new CallTree(drawing.unscoped, trace, injection.calls);
   if (tree.calls.some(({ parent, messages }) => !parent && messages.some((one) => drawing.calls.includes(one))))
@@ -46,7 +52,9 @@ export function judgeRun(drawing: Drawing, run: FaultRun, sites: readonly Site[]
   if (crash !== undefined) return { tree, judgements: judgeCrash(crash, injected, strikes, context) };
   const touched = new Set(injected.flatMap(({ touchedTraceIds }) => touchedTraceIds));
   const own = strikes.filter((strike) => !touched.has(strike.injected.at.traceId ?? ''));
-  const failures = new Map(own.map((strike) => [strike, judgeIfFailed(strike, context)]));
+  const failures = new Map(
+    own.map((strike) => [strike, judgeFailed(strike, context, { calls: tree.calls, usual: usualCalls })]),
+  );
   const superseded = [...failures.values()].flatMap((one) => (one?.status === 'held' ? (one.superseded ?? []) : []));
   const checked = without(trace, superseded);
   const deviations = deviationsIn(drawing, checked, tree);
@@ -64,7 +72,9 @@ export function judgeRun(drawing: Drawing, run: FaultRun, sites: readonly Site[]
     const decision = byRule.status === 'violated' ? byRule : (unanswered.get(strike) ?? withProof(byRule));
     if (decision.status === 'violated' && decision.kind === 'violation' && isDisturbed(strike, deviation, injected))
       return [];
-    return [{ drawing, strike, decision, calls: [...requestOf(strike, tree), ...(deviation?.calls ?? [])] }];
+    const culprit = decision.status === 'violated' ? decision.culprit?.call : undefined;
+    const retry = culprit ? [...ancestorsOf(culprit), culprit] : [];
+    return [{ drawing, strike, decision, calls: [...requestOf(strike, tree), ...(deviation?.calls ?? []), ...retry] }];
   });
   const faulted = new Set([...touched, ...injected.map(({ at }) => at.traceId)]);
   const bystanders = deviations.filter(
@@ -79,6 +89,16 @@ export function judgeRun(drawing: Drawing, run: FaultRun, sites: readonly Site[]
     tree,
     judgements: [...judgements, ...bystanders.flatMap((one) => judgeBystander(one, drawing, hasFailures))],
   };
+}
+
+/** Applies the rule for failed calls, and then counts the request's writes over the whole run. */
+function judgeFailed(strike: Strike, context: RuleContext, runs: Runs): Decision | undefined {
+  const decision = judgeIfFailed(strike, context);
+  if (strike.call === undefined || decision === undefined || decision.status === 'violated') return decision;
+  const repeats = surplusAfter(strike.call, runs, context.drawing).map((one) =>
+    repeated(one, one.first, context.drawing),
+  );
+  return repeats.find(({ status }) => status === 'violated') ?? repeats[0] ?? decision;
 }
 
 const isInconclusive = (deviation: Deviation | undefined): boolean => deviation?.instance.outcome === 'inconclusive';

@@ -1,6 +1,6 @@
 /** Finds the retries of a failed call, and the writes that they repeat. */
 import { effectOf, isIdempotentWrite, isUndo } from '../conventions/index.ts';
-import { hasFailed, isDrawn, isUnsuccessful, laterSiblings, subtreeOf, type Call } from './call-tree.ts';
+import { ancestorsOf, hasFailed, isDrawn, isUnsuccessful, laterSiblings, subtreeOf, type Call } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
 
 /** A write that took effect in two attempts. */
@@ -13,13 +13,18 @@ export interface Repeat {
  * Whether two calls are attempts of the same call. A call that never arrived has no span from its callee, so its
  * receiver may be an address instead of the service's name.
  */
-function isSameCall(one: Call, other: Call): boolean {
+export function isSameCall(one: Call, other: Call): boolean {
   if (isDrawn(one) && isDrawn(other)) return one.messages.some((message) => other.messages.includes(message));
   const isUnnamed = ({ event: { span } }: Call): boolean => span?.receiver.aliases !== undefined;
   return (
     one.event.label === other.event.label && (one.event.to === other.event.to || isUnnamed(one) !== isUnnamed(other))
   );
 }
+
+/** Whether two calls have the same label, path and query. */
+export const isSameRequest = ({ event: one }: Call, { event: other }: Call): boolean =>
+  one.label === other.label &&
+  ['url.path', 'url.query'].every((key) => one.attributes?.[key] === other.attributes?.[key]);
 
 /** The number of times that the caller made this call while it handled one request. */
 export const timesMade = (call: Call): number => call.siblings.filter((one) => isSameCall(call, one)).length;
@@ -62,7 +67,7 @@ export function repeatIn(attempts: readonly Call[], drawing: Drawing): Repeat | 
     .find((repeat) => repeat !== undefined);
 }
 
-function repeatBetween(first: Call, second: Call, drawing: Drawing): Repeat | undefined {
+export function repeatBetween(first: Call, second: Call, drawing: Drawing): Repeat | undefined {
   if (first.messages.some(({ idempotent }) => idempotent === true)) return undefined;
   // If the callee's own writes are drawn, compare those instead of the request: they show whether it honours an
   // idempotency key.
@@ -104,11 +109,15 @@ export function tookEffect(call: Call): boolean {
 export const isUndoing = ({ event, messages: [message] }: Call, drawing?: Drawing): boolean =>
   isUndo(event) || isUndo({ label: drawing?.contract.drawn[message?.drawn ?? -1]?.text ?? '' });
 
-/** Whether the caller undid the first write before it made the second. */
-const isUndone = (first: Call, second: Call): boolean =>
-  laterSiblings(first).some(
-    (one) => one.event.seq < second.event.seq && one.event.to === first.event.to && isUndoing(one) && tookEffect(one),
-  );
+/** Whether the first write was undone before the second, in the request of either. */
+function isUndone(first: Call, second: Call): boolean {
+  const isBefore = ({ event: one }: Call, { event: other }: Call): boolean =>
+    one.traceId === other.traceId ? one.seq < other.seq : (one.time ?? 0) < (other.time ?? 0);
+  return [first, second]
+    .flatMap((call) => (ancestorsOf(call).at(-1) ?? call).siblings.flatMap(subtreeOf))
+    .filter((one) => isBefore(first, one) && isBefore(one, second))
+    .some((one) => one.event.to === first.event.to && isUndoing(one) && tookEffect(one));
+}
 
 /** Whether the kind of the call, or its key, makes it safe to repeat. */
 export function isIdempotent(first: Call, second: Call): boolean {

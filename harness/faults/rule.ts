@@ -220,7 +220,7 @@ function continued(call: Call, drawing: Drawing, action: string, culprit: Breach
   return { status: 'violated', kind: 'continued', reason, hint, culprit, cause: ignored(call.messages[0]) };
 }
 
-function repeated({ first, second }: Repeat, retried: Call, drawing: Drawing): Decision {
+export function repeated({ first, second }: Repeat, retried: Call, drawing: Drawing): Decision {
   const name = nameOf(first, drawing);
   if (first.event.span?.protocol === 'messaging')
     return { status: 'warning', reason: `${name} was published twice, so its consumers must be idempotent` };

@@ -199,9 +199,9 @@ class Search {
       .flat()
       .flatMap((one) => (one.status === 'injected' ? { request: one.at.request, fault: one.fault } : []));
     this.#injected += shots.length;
-    const judged = this.#options.baselines.map(({ drawing }) => {
+    const judged = this.#options.baselines.map(({ drawing, calls }) => {
       const sites = this.#board.sites.filter((site) => site.drawing === drawing);
-      return { drawing, ...judgeRun(drawing, run, sites) };
+      return { drawing, ...judgeRun(drawing, run, sites, calls) };
     });
     const trees = new Map(judged.map(({ drawing, tree }) => [drawing, tree]));
     return { run, shots, trees, judgements: judged.flatMap(({ judgements }) => judgements) };

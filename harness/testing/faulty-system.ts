@@ -11,6 +11,8 @@ export interface CallOptions {
   readonly serve?: Handler;
   readonly key?: string;
   readonly timeoutMs?: number;
+  /** The broker delivers the message once more if its consumer fails. */
+  readonly redelivers?: boolean;
 }
 
 export interface Suite {
@@ -18,6 +20,8 @@ export interface Suite {
   readonly requests: readonly (readonly [string, Handler])[];
   /** The tests stop at the first request that returns 500 or more. */
   readonly aborts?: boolean;
+  /** The tests send a request once more, in a new trace, if it returns 500 or more. */
+  readonly resends?: boolean;
   /** Each handler is a client: nothing calls it, and each of its calls starts a trace. */
   readonly isClient?: boolean;
   /** Omits `host.name`, so the spans do not show that the services share a clock. */
@@ -131,6 +135,12 @@ export class Service {
       arrives && callee !== undefined
         ? serve(this.#request, operation, { spanId: spanIds[1] ?? '', parentSpanId: spanId, startMs: arrivalMs })
         : { status: 200, endMs: arrivalMs };
+    if (operation.redelivers === true && served.status >= 500)
+      serve(this.#request, operation, {
+        spanId: spanId.replace('c', 'f'),
+        parentSpanId: spanId,
+        startMs: served.endMs + STEP_MS,
+      });
     const doneMs = (protocol === 'messaging' ? arrivalMs : served.endMs) + STEP_MS;
     const isLost = fault?.kind === 'refuse' || fault?.kind === 'lose-reply' || doneMs > startMs + timeoutMs;
     const status = isLost
@@ -221,12 +231,14 @@ function splitTrace({ spans, calls, traceId }: Request): void {
 
 /** Runs the suite once. A crash loses the spans of its request, and ends the run. */
 export function simulateRun(
-  { requests, aborts = false, isClient = false, omitsHost = false }: Suite,
+  { requests, aborts = false, resends = false, isClient = false, omitsHost = false }: Suite,
   plans: readonly RequestPlan[],
 ): FaultRun {
   const made: Request[] = [];
   const crashes: Crash[] = [];
-  for (const [entry, handler] of requests) {
+  const queue = [...requests];
+  for (const [position, next] of queue.entries()) {
+    const [entry, handler] = next;
     const ordinal = 1 + made.filter(({ target }) => target.entry === entry).length;
     const faults = plans.find(({ request }) => request?.entry === entry && request.ordinal === ordinal)?.faults ?? [];
     const traceId = (made.length + 1).toString(16).padStart(32, 'a');
@@ -235,6 +247,7 @@ export function simulateRun(
     try {
       const { status } = serve(request, { ...operationOf(entry), serve: handler }, { spanId: 'e'.repeat(16), startMs });
       if (isClient) splitTrace(request);
+      if (resends && status >= 500 && requests.includes(next)) queue.splice(position + 1, 0, [entry, handler]);
       if (aborts && status >= 500) break;
     } catch (error) {
       if (error !== CRASH) throw error;
