@@ -1,6 +1,7 @@
 import { explainContract } from '../contract/index.ts';
 import { printableLines } from '../diagnostics/index.ts';
 import { shortenedLines } from '../report/index.ts';
+import { findConfig, loadConfig } from './gate/load-config.ts';
 import { withProjectSettings } from './gate/project-settings.ts';
 import type { SampleOptions } from './generate/sample-input.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
@@ -14,8 +15,10 @@ export interface ExplainOptions extends SpecOptions, SampleOptions {
 
 /** `asdrawn explain SPEC`: describes the contract in words, and what the diagram does not enforce. */
 export async function explainCommand(io: Io, paths: readonly string[], flags: ExplainOptions): Promise<number> {
-  const options = await withProjectSettings(io, flags);
-  if (options === null) return EXIT_AUTHOR_ERROR;
+  const settings = await withProjectSettings(io, flags);
+  if (settings === null) return EXIT_AUTHOR_ERROR;
+  const needsSource = flags.json === true && !hasTraceSource(flags);
+  const options = needsSource ? { ...(await configuredSource(io, flags)), ...settings } : settings;
   const loaded = await loadSpecs(paths, options);
   const { specs, diagnostics, sources } = loaded;
   if (hasTraceSource(options)) {
@@ -28,4 +31,10 @@ export async function explainCommand(io: Io, paths: readonly string[], flags: Ex
   }
   io.out(printableLines(shortenedLines(specs.map(({ contract }) => explainContract(contract)).join('\n'))));
   return printDiagnostics(io, diagnostics, sources) ? EXIT_AUTHOR_ERROR : 0;
+}
+
+async function configuredSource(io: Io, { config }: ExplainOptions): Promise<SampleOptions> {
+  const file = findConfig(config);
+  const { loaded } = file === undefined ? { loaded: null } : await loadConfig(io, file);
+  return loaded === null ? {} : (await import('./gate/merge-config.ts')).sourceOptionsOf(loaded);
 }

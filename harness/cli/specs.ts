@@ -35,6 +35,8 @@ export interface LoadedSpecs {
   readonly specs: readonly LoadedSpec[];
   readonly diagrams: readonly Diagram[];
   readonly diagnostics: readonly Diagnostic[];
+  /** The diagnostics of each diagram that has no spec. */
+  readonly refused?: ReadonlyMap<Diagram, readonly Diagnostic[]>;
   /** Files with a numbered list but no binding, which are treated as prose. */
   readonly passedOver: readonly string[];
   /** The text of each file that a diagnostic or report may quote. */
@@ -65,7 +67,12 @@ export async function loadSpecs(paths: readonly string[], options: SpecOptions):
   }
   diagnostics.push(...(await bindingFiles.findMistakes(paths)));
   const compiled = wanted.map((entry) => compile(entry, all, options));
+  const refused = wanted.flatMap((entry, index) => {
+    const { value = [], diagnostics: own = [] } = compiled[index] ?? {};
+    return value.length > 0 ? [] : [[entry.value, [...entry.diagnostics, ...own]] as const];
+  });
   return {
+    refused: new Map(refused),
     specs: compiled.flatMap(({ value }) => value),
     diagrams: wanted.map(({ value }) => value),
     diagnostics: unique(withoutPrivateText([...diagnostics, ...compiled.flatMap((read) => read.diagnostics)])),

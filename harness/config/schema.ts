@@ -67,7 +67,7 @@ export const CONFIG_SCHEMA = {
     {
       version: { description: 'The version of this format. This release of asdrawn reads version 1.', const: 1 },
       specs: oneOrMore('Files, folders or globs that contain the diagrams.'),
-      exclude: { ...oneOrMore('Files, folders or globs to leave out.'), minItems: 0 },
+      exclude: { ...oneOrMore('Files, folders or globs to leave out, or FILE#NAME for one diagram.'), minItems: 0 },
       trace: oneOrMore('Trace files or folders to check.'),
       endpoint: text('The URL of the trace endpoint of a running system.'),
       command: {

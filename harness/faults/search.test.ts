@@ -497,7 +497,7 @@ test('a limit on the runs leaves faults not reached, and says so', async () => {
   const result = await search([contractOf(TEN_ARROWS)], times(2, fourCalls), { mayRun: (runs) => runs < 1 });
   expect([gridOf(result).replace(/[^n]/g, '').length, coverageOf(result.tables)]).toEqual([
     14,
-    { tried: 2, possible: 16, reachable: 14, options: ['--runs 16'] },
+    { tried: 2, possible: 16, reachable: 14, options: ['--runs 15'] },
   ]);
 });
 

@@ -104,11 +104,11 @@ describe('the README', () => {
 describe('the guides', () => {
   let tutorial: { shop: string; failure: string } | undefined;
 
-  /** Runs the getting-started guide once. Other guides continue in copies of its folder. */
+  /** Runs the shop guide once. Other guides continue in copies of its folder. */
   function runTutorial() {
     if (tutorial !== undefined) return tutorial;
     const project = createProject();
-    const failure = failureOf(guideBlocksOf('getting-started'), project);
+    const failure = failureOf(guideBlocksOf('shop'), project);
     return (tutorial = { shop: join(project, 'shop'), failure });
   }
 
@@ -116,13 +116,13 @@ describe('the guides', () => {
     expect(findUnrunBlocks(readGuide(name))).toEqual([]);
   });
 
-  test('getting-started works from top to bottom', () => {
+  test('shop works from top to bottom', () => {
     const { shop, failure } = runTutorial();
     expect(failure).toBe('');
     expect(readFileSync(join(shop, 'report.html'), 'utf8')).toContain('POST /charges');
   }, 180_000);
 
-  test.each(GUIDES.filter((name) => name !== 'getting-started' && !LIVE_GUIDES.includes(name)))(
+  test.each(GUIDES.filter((name) => name !== 'shop' && !LIVE_GUIDES.includes(name)))(
     '%s works from top to bottom',
     (name) => {
       const [guide, project] = [readGuide(name), createProject()];

@@ -12,6 +12,8 @@ export interface SampleCheck {
   readonly conforming: number;
   /** The first violation, or why there is no definite result. */
   readonly problem?: string;
+  /** The lines of the arrows that the first violation of each run is about. */
+  readonly lines?: readonly number[];
   /** Present if some calls were not checked. */
   readonly calls?: SpecVerdict['calls'];
 }
@@ -77,16 +79,20 @@ export function verify(contract: Contract, trace: Trace): Verified {
 }
 
 /** The summary of a verdict on a sample. */
-export function sampleCheckOf({ outcome, instances, unlisted = 0, reason, calls }: SpecVerdict): SampleCheck {
+export function sampleCheckOf({ outcome, instances, unlisted = 0, reason, calls, arrows }: SpecVerdict): SampleCheck {
   const failed = instances.filter((instance) => instance.outcome !== 'conforms');
   const first = maskData(failed.find(({ violations }) => violations.length > 0) ?? failed[0]);
   const problem = first?.violations[0]?.text ?? first?.reason ?? maskData(reason);
   const total = instances.length + unlisted;
+  const lines = failed.flatMap(({ violations: [one] }) =>
+    typeof one?.arrow === 'number' ? (arrows[one.arrow]?.line ?? []) : [],
+  );
   return {
     outcome,
     instances: total,
     conforming: total - failed.length,
     ...(problem === undefined ? {} : { problem }),
+    ...(lines.length > 0 && { lines: [...new Set(lines)] }),
     ...(calls && { calls }),
   };
 }

@@ -67,7 +67,7 @@ export const guideBlocksOf = (name: string): CommandBlock[] => [
   ...commandBlocksOf(readGuide(name)),
 ];
 
-/** Whether a guide continues in the shop folder of the getting-started guide. Others start in an empty project. */
+/** Whether a guide continues in the folder of the shop guide. Others start in an empty project. */
 export const continuesTutorial = (markdown: string): boolean => /in the `shop` folder/.test(markdown);
 
 const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;

@@ -10,7 +10,7 @@ export function addExplainCommand(program: Command, { io, exitWith }: CommandCon
     .command('explain')
     .description('describe what a diagram requires; with a trace, what each arrow matches and catches')
     .argument('<spec...>', SPECS_HELP)
-    .option('--json', 'with a trace: print the explanation as JSON');
+    .option('--json', "print JSON; needs a trace, by default the config's");
   addConfigOptions(addSampleOptions(addSpecOptions(command)));
   command
     .addHelpText(

@@ -5,7 +5,7 @@ import type { Diagnostic } from '../../diagnostics/index.ts';
 import { shellCommand } from '../trace-sources/process-group.ts';
 import type { Gate, ReportFiles } from '../write-reports.ts';
 import type { LoadedConfig } from './load-config.ts';
-import { compileOptionsOf } from './project-settings.ts';
+import { compileOptionsOf, diagramFilter } from './project-settings.ts';
 import { FILE_REPORTS } from './report-files.ts';
 import { relativePath } from './repository-path.ts';
 import type { CheckFlags } from './check-flags.ts';
@@ -41,6 +41,7 @@ export function mergeConfig(
     ...compileOptionsOf(loaded.config),
     ...(alternatives.length === 0 ? {} : { listAll: true }),
     includesFile,
+    includesDiagram: diagramFilter(loaded, flags),
     policy,
     ...flags,
   };
@@ -88,6 +89,12 @@ function selectSpecs({ config, folder, locate, errorAt }: LoadedConfig, named: r
       ),
   };
 }
+
+/** The options that repeat the config's trace source. */
+export const sourceOptionsOf = (loaded: LoadedConfig): Partial<CheckFlags> => ({
+  ...traceSource(loaded),
+  ...(loaded.config.command === undefined ? {} : captureOptions(loaded)),
+});
 
 function traceSource({ config: { trace, endpoint, command }, locate }: LoadedConfig): Partial<CheckFlags> {
   if (trace !== undefined) return { trace: [trace].flat().map(locate) };

@@ -1,8 +1,11 @@
 /** The settings of the config file that change what a diagram requires. */
 import type { Config } from '../../config/index.ts';
 import type { CompileOptions } from '../../contract/index.ts';
+import type { Diagram } from '../../diagram/index.ts';
 import type { Io } from '../io.ts';
-import { findConfig, loadConfig } from './load-config.ts';
+import type { SpecOptions } from '../specs.ts';
+import { findConfig, loadConfig, type LoadedConfig } from './load-config.ts';
+import { relativePath } from './repository-path.ts';
 
 /** The participant names and rules that a config sets for all diagrams. */
 export function compileOptionsOf({ participants, errors, unawaited, retry, retryOn, closed }: Config): CompileOptions {
@@ -13,8 +16,17 @@ export function compileOptionsOf({ participants, errors, unawaited, retry, retry
   };
 }
 
+/** Leaves out the diagrams that `exclude` lists as `FILE#NAME`, unless `--diagram` names one. */
+export function diagramFilter(
+  { config, folder, locate }: LoadedConfig,
+  { diagram }: SpecOptions,
+): (one: Diagram) => boolean {
+  const excluded = [config.exclude ?? []].flat().map((entry) => relativePath(folder, locate(entry)));
+  return ({ file, name }) => name === diagram || !excluded.includes(relativePath(folder, `${file}#${name}`));
+}
+
 /** Adds these settings, and `calls` if asked, to the options of a command that uses no other part of the config. Returns null after printing errors. */
-export async function withProjectSettings<Options extends CompileOptions & { readonly config?: string | false }>(
+export async function withProjectSettings<Options extends SpecOptions>(
   io: Io,
   options: Options,
   withCalls = false,
@@ -23,5 +35,12 @@ export async function withProjectSettings<Options extends CompileOptions & { rea
   if (file === undefined) return options;
   const { loaded } = await loadConfig(io, file);
   const calls = withCalls && loaded?.config.calls === true && { calls: true };
-  return loaded && { ...compileOptionsOf(loaded.config), ...calls, ...options };
+  return (
+    loaded && {
+      ...compileOptionsOf(loaded.config),
+      includesDiagram: diagramFilter(loaded, options),
+      ...calls,
+      ...options,
+    }
+  );
 }

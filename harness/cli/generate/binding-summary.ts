@@ -17,7 +17,7 @@ export const paragraph = (heading: string, details: readonly string[]): string =
 
 /** What was inferred for one diagram, and what to review. */
 export function bindingSummary(name: string, binding: BindingText): string {
-  const { arrows, matched, open, unseen, orderOnly, unobservable, sample } = binding;
+  const { arrows, matched, open, unseen, sample, rules = 0 } = binding;
   const counts = [
     `${matched} of ${arrows} arrows have events in this trace`,
     ...listLines('not mapped', open),
@@ -25,6 +25,15 @@ export function bindingSummary(name: string, binding: BindingText): string {
   ];
   return paragraph(`${name}: ${counts.join('; ')}`, [
     ...(sample === undefined ? [] : sampleLines(sample)),
+    ...reviewNotes(binding),
+    ...(rules === 0 ? [] : [`${plural(rules, 'rule')} taken from the sample: see the lines marked REVIEW`]),
+  ]);
+}
+
+/** The doubtful parts of a binding. */
+export function reviewNotes(binding: BindingText): readonly string[] {
+  const { orderOnly, unobservable } = binding;
+  return [
     ...(binding.isRefused === true
       ? [
           'too few names and labels resemble the trace, so the entries are only comments: uncomment them if they are right',
@@ -46,9 +55,6 @@ export function bindingSummary(name: string, binding: BindingText): string {
       (line) => `${line}; if that is a bug, fix it and bind again, or the binding will hide it`,
     ),
     ...listLines('mapped by order alone, please review', orderOnly),
-    ...((binding.rules ?? 0) === 0
-      ? []
-      : [`${plural(binding.rules ?? 0, 'rule')} taken from the sample: see the lines marked REVIEW`]),
     ...((binding.testsLeftOut ?? 0) === 0
       ? []
       : [
@@ -61,11 +67,19 @@ export function bindingSummary(name: string, binding: BindingText): string {
     ...(binding.areRunsMixed === true
       ? ['concurrent runs cannot be separated: record a trace ID or an ID attribute']
       : []),
-  ]);
+  ];
 }
 
+/** `strengthText` as a line that is safe to print. */
+export function strengthLine(bound: readonly Measured[]): string {
+  const text = strengthText(bound);
+  return text && paragraph(text, []);
+}
+
+type Measured = Pick<Completed, 'diagram' | 'strength'>;
+
 /** For example `catches 41 of 44 planted faults; line 23 is not protected`. Empty if no fault could be planted. */
-export function strengthLine(bound: readonly Pick<Completed, 'diagram' | 'strength'>[]): string {
+export function strengthText(bound: readonly Measured[]): string {
   const sum = (count: (strength: Strength) => number): number =>
     bound.reduce((total, { strength }) => total + (strength === undefined ? 0 : count(strength)), 0);
   const [caught, missed] = [sum((one) => one.caught.length), sum((one) => one.missed.length)];
@@ -87,7 +101,7 @@ export function strengthLine(bound: readonly Pick<Completed, 'diagram' | 'streng
       ? []
       : [places.length === 1 ? `line ${listed} is not protected` : `lines ${listed} are not protected`]),
   ];
-  return paragraph(parts.join('; ') + (checked < drawn ? ` (${checked} of ${drawn} calls checked)` : ''), []);
+  return parts.join('; ') + (checked < drawn ? ` (${checked} of ${drawn} calls checked)` : '');
 }
 
 const PLACES_MAX = 12;

@@ -88,6 +88,46 @@ describe('a project with a technical, a prose and an unexercised diagram', () =>
     expect((await run('check', 'docs/prose.mmd')).code).toBe(1);
   });
 
+  test('gets one table, and a gate that an unreadable diagram does not block', async () => {
+    const fenced = (title: string, text: string) => `# ${title}\n\n~~~mermaid\n${text}\n~~~\n\n`;
+    const broken = 'sequenceDiagram\nA->>: x';
+    writeFileSync('docs/broken.mmd', broken);
+    writeFileSync('README.md', fenced('Good', read('docs/technical.mmd')) + fenced('Broken', broken));
+    const { code, out, err } = await run('init', '--trace', GOOD);
+    expect([code, err]).toEqual([0, '']);
+    expect(out.match(/^[✓◐○?!✗] .*?  \S+/gmu)?.map((row) => row.replace(/ +/g, ' '))).toEqual([
+      expect.stringMatching(/^✓ holds README.md#/),
+      '✓ holds docs/prose.mmd',
+      '✓ holds docs/technical.mmd',
+      '○ not reached docs/cancel.mmd',
+      '! unreadable README.md#Broken',
+      '! unreadable docs/broken.mmd',
+    ]);
+    expect(out).toMatch(/prose.mmd +\d+ runs; catches \d+ of \d+ planted faults/);
+    expect(out).toMatch(/broken.mmd +line 2: message has no receiver/);
+    expect((await run('check')).code).toBe(0);
+    expect((await run('check', 'README.md', '--trace', data('shop', 'bug-double-charge.jsonl.gz'))).code).toBe(1);
+    expect((await run('check', 'README.md', '--diagram', 'Broken')).code).toBe(2);
+    expect(JSON.parse((await run('explain', 'README.md', '--json')).out)).toMatchObject({
+      specs: [{ outcome: 'conforms' }],
+    });
+  });
+
+  test('learns where a diagram is stale', async () => {
+    const line =
+      read('docs/technical.mmd')
+        .split('\n')
+        .findIndex((text) => text.includes('POST /charges')) + 1;
+    const { out } = await run('init', '--trace', data('shop', 'bug-double-charge.jsonl.gz'));
+    expect(out).toMatch(new RegExp(`✗ stale +docs/technical.mmd +line ${line}: .*POST /charges`));
+  });
+
+  test('exits with 2 if its existing config may not exclude an unreadable diagram', async () => {
+    writeFileSync('asdrawn.config.yaml', 'version: 1\n');
+    writeFileSync('docs/broken.mmd', 'sequenceDiagram\nA->>: x');
+    expect(await run('init', '--trace', GOOD)).toMatchObject({ code: 2, out: expect.stringContaining('! unreadable') });
+  });
+
   test('keeps its existing files', async () => {
     const files = ['asdrawn.config.yaml', 'docs/prose.bindings.yml'];
     for (const file of files) writeFileSync(file, '# mine\n');

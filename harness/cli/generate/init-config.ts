@@ -19,12 +19,20 @@ export function sourceSetting(options: SampleOptions): object | null {
 }
 
 /** The text of a new `asdrawn.config.yaml`. */
-export function configText(specs: readonly string[], unexercised: readonly string[], options: SampleOptions): string {
+export function configText(
+  specs: readonly string[],
+  unexercised: readonly string[],
+  options: SampleOptions,
+  exclude: readonly string[] = [],
+): string {
   const yaml = (content: object): string => new Document(content).toString({ lineWidth: 0 });
   const source = sourceSetting(options);
   return [
     '# yaml-language-server: $schema=node_modules/asdrawn/specs/config.schema.json\n',
     yaml({ version: 1, specs }),
+    exclude.length === 0
+      ? ''
+      : `# These diagrams could not be read. Remove each line once it is fixed.\n${yaml({ exclude })}`,
     source === null ? '# Set the trace source, for example:\n# command: [npm, test]\n' : yaml(source),
     yaml({ reports: { html: 'reports/asdrawn.html' } }),
     ...(unexercised.length === 0

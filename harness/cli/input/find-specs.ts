@@ -11,6 +11,8 @@ import { diagramsInOtherFiles } from './source-drawings.ts';
 export interface SearchOptions {
   /** Filters the files found in folders. */
   readonly includesFile?: (file: string) => boolean;
+  /** Filters the diagrams of those files. */
+  readonly includesDiagram?: (diagram: Diagram) => boolean;
   /** The most files that one folder may contain. */
   readonly maxFiles?: number;
 }
@@ -65,7 +67,9 @@ export async function findSpecs(paths: readonly string[], options: SearchOptions
         ).problem,
       );
   }
-  const diagrams = found.diagrams.filter(({ isNamed, value: { file } }) => isNamed || !isIncludedPart(file, included));
+  const diagrams = found.diagrams
+    .filter(({ isNamed, value: { file } }) => isNamed || !isIncludedPart(file, included))
+    .filter(({ value }) => options.includesDiagram?.(value) !== false);
   return { ...found, diagrams, sources: new Map([...included, ...found.sources]) };
 }
 
