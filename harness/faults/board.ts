@@ -51,19 +51,19 @@ export class Board {
     );
   }
 
-  /** A variant that has no cell, as in a saved finding, gets the plain one. */
+  /** The cell of a variant is created on first use. */
   cell(message: ContractMessage, kind: FaultKind, variant?: Variant): Cell | undefined {
     const cells = this.cells.filter((cell) => cell.message === message && cell.kind === kind);
-    return cells.find((cell) => cell.variant === variant) ?? cells[0];
+    const known = cells.find((cell) => cell.variant === variant);
+    if (known !== undefined || cells[0] === undefined) return known;
+    const start = { status: 'not-reached', reason: ENDED_FIRST, requests: 0, misses: 0 } as const;
+    this.cells.push({ drawing: cells[0].drawing, message, kind, variant, sites: [], ...start });
+    return this.cells.at(-1);
   }
 
-  /** Adds a site with a variant, and the variant's cell if it is new. */
   addVariant(site: Site, kind: FaultKind): void {
-    const { drawing, message, variant } = site;
-    const start = { status: 'not-reached', reason: ENDED_FIRST, requests: 0, misses: 0 } as const;
-    const cell = this.cell(message, kind, variant);
-    if (cell?.variant === undefined) this.cells.push({ drawing, message, kind, variant, sites: [site], ...start });
-    else if (!cell.sites.some(({ observed }) => observed === site.observed)) cell.sites.push(site);
+    const { sites = [] } = this.cell(site.message, kind, site.variant) ?? {};
+    if (!sites.some(({ observed }) => observed === site.observed)) sites.push(site);
   }
 
   add(site: Site): void {
@@ -118,7 +118,9 @@ function withVariant(cell: Cell, other: Cell): Cell {
   const { message, kind, variant, status, options } = other;
   if (message !== cell.message || kind !== cell.kind || variant === undefined) return cell;
   if (status === 'not-reached' && options === undefined) return cell;
-  const isShown = cell.status === 'held' || (status !== 'held' && severityOf(status) > severityOf(cell.status));
+  // A variant that held does not make up for a plain fault without a result, unless it includes that fault.
+  const counts = status !== 'held' || (variant === 'every-attempt' && cell.status === 'not-reached');
+  const isShown = cell.status === 'held' || (counts && severityOf(status) > severityOf(cell.status));
   const reason = `${variant === 'commit' ? 'at its COMMIT' : 'on every attempt'}: ${other.reason}`;
   return { ...cell, requests: cell.requests + other.requests, ...(isShown && { status, reason, options }) };
 }

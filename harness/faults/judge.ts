@@ -7,7 +7,16 @@ import { ancestorsOf, CallTree, isUnsuccessful, joinRequests, subtreeOf, type Ca
 import type { Drawing } from './drawing.ts';
 import { repeated, type Decision, type RuleContext } from './rule.ts';
 import { shapeKey, type Site } from './sites.ts';
-import { arrowsOf, isRecorded, isSettled, judgeIfFailed, judgeStrike, strikeOf, violated } from './strike.ts';
+import {
+  arrowsOf,
+  isRecorded,
+  isSettled,
+  judgeIfFailed,
+  judgeStrike,
+  resentAfter,
+  strikeOf,
+  violated,
+} from './strike.ts';
 import type { Deviation, Injected, Strike, StrikeDecision } from './strike.ts';
 import { surplusAfter, type Runs } from './surplus.ts';
 import type { FaultRun } from './types.ts';
@@ -56,7 +65,7 @@ export function judgeRun(
     own.map((strike) => [strike, judgeFailed(strike, context, { calls: tree.calls, usual: usualCalls })]),
   );
   const superseded = [...failures.values()].flatMap((one) => (one?.status === 'held' ? (one.superseded ?? []) : []));
-  const checked = without(trace, superseded);
+  const checked = without(trace, [...superseded, ...injected.flatMap((one) => resentAfter(one, tree))]);
   const deviations = deviationsIn(drawing, checked, tree);
   const timed = deviations.some(isInconclusive) ? deviationsIn(drawing, onOneClock(checked, tree), tree) : [];
   const unanswered = new Map(strikes.map((strike) => [strike, judgeUnanswered(strike, drawing, timedOutAtMs)]));

@@ -32,9 +32,22 @@ export function aimAt(open: readonly Cell[], seed: number): readonly Aim[] {
     const ordered = cell.kind === 'delay' ? free : free.toSorted((a, b) => b.slot - a.slot);
     const site = ordered[cell.misses % ordered.length];
     // Two diagrams may draw the same call. Its fault is checked against both.
-    if (site !== undefined && !isPlanned(cell)) aims.set(site.slot, { cell, site });
+    if (site === undefined || isPlanned(cell)) continue;
+    if (![...aims.values()].some((aim) => clash(aim, { cell, site }))) aims.set(site.slot, { cell, site });
   }
   return [...aims.values()].sort((a, b) => a.site.slot - b.site.slot);
+}
+
+/** Whether two faults on one callee need separate runs. */
+function clash(one: Aim, other: Aim): boolean {
+  // If nothing links calls to their requests, the retry of one would get the fault of the next.
+  const isShifting = ({ cell, site: { observed } }: Aim): boolean =>
+    cell.kind !== 'delay' && observed.isUnlinked === true && observed.call.protocol === 'http';
+  if (isShifting(one) && isShifting(other)) return one.cell.message === other.cell.message;
+  // Faults on a shared connection can hide each other's results, so a second try gets its callee to itself.
+  return (
+    one.cell.message.to === other.cell.message.to && [one, other].some(({ cell }) => cell.status === 'inconclusive')
+  );
 }
 
 /**

@@ -3,6 +3,7 @@
  */
 import type { ContractMessage } from '../contract/index.ts';
 import type { FaultResult } from '../inject/index.ts';
+import { EXTERNAL_CALLER } from '../trace/index.ts';
 import type { InstanceVerdict, Violation } from '../verdict/index.ts';
 import {
   ancestorsOf,
@@ -68,7 +69,9 @@ export function strikeOf(injected: Injected, tree: CallTree, usual: Site | undef
   // fault may have shifted, even to a statement of a test fixture.
   const isOther =
     (fault.call.protocol === 'tcp' && call?.event.label !== usual?.label) ||
-    (fault.call.protocol === 'database' && call !== undefined && call.event.from !== usual?.sender);
+    ((fault.call.protocol === 'database' || at.isUnlinked === true) &&
+      call !== undefined &&
+      call.event.from !== usual?.sender);
   const site = isOther ? undefined : usual;
   const attempts = [at, ...retries.filter(({ isFaulted }) => isFaulted)].flatMap((one) => tree.locate(one) ?? []);
   for (const attempt of attempts) {
@@ -95,6 +98,21 @@ function isRetriedInside(call: Call, { fault, retries, isAbsorbed }: Injected, t
   return hasStatus || retries.some((one) => !one.isFaulted && tree.locate(one) === call);
 }
 
+/**
+ * The spans with which a client library sent calls again after a reset. They belong to whichever trace opened the
+ * connection, so they would look like repeats there, and join the requests whose keys they have.
+ */
+export function resentAfter({ at, isAbsorbed, touchedTraceIds }: Injected, { calls }: CallTree): readonly Call[] {
+  const traceIds = isAbsorbed ? [at.traceId, ...touchedTraceIds] : [];
+  const pending = calls.filter(({ event }) => traceIds.includes(event.traceId));
+  return calls.filter(({ event: { traceId, from, label, time = 0 }, parent }) => {
+    const isOriginal = (one: Call): boolean =>
+      one.event.from === from && one.event.label === label && (one.event.time ?? 0) < time && time < returnedMs(one);
+    const isStray = parent === undefined ? !traceIds.includes(traceId) : returnedMs(parent) < time;
+    return isStray && from !== EXTERNAL_CALLER && pending.some(isOriginal);
+  });
+}
+
 /** Whether the call and the requests around it have spans. */
 export const isRecorded = (call: Call | undefined): call is Call =>
   call !== undefined && ![call, ...ancestorsOf(call)].some(({ event }) => event.span?.gap === 'missing-parent');
@@ -105,9 +123,7 @@ export const isRecorded = (call: Call | undefined): call is Call =>
  */
 export function judgeIfFailed({ call, message, fault }: Strike, context: RuleContext): Decision | undefined {
   if (!isRecorded(call)) return undefined;
-  // After a lost reply, 409 or 404 tells the caller that an earlier attempt worked, so it may stop or go on.
-  const isToldSo = fault.kind === 'lose-reply' && isDrawnWrite(call) && isUnsuccessful(call) && !hasFailed(call);
-  if (call.fault === undefined) return isToldSo ? { status: 'held', reason: LIBRARY_RETRIED } : undefined;
+  if (call.fault === undefined) return fault.kind === 'lose-reply' ? judgeResent(call, message) : undefined;
   if (call.fault !== 'delay') return judgeFailure(call, context);
   const isAbandoned = (one: Call): boolean =>
     hasFailed(one) && (one === call || returnedMs(one) <= returnedMs(call) + 1);
@@ -123,6 +139,20 @@ export function judgeIfFailed({ call, message, fault }: Strike, context: RuleCon
   const decision = judgeFailure(isReported ? call : abandoned, context);
   return { ...decision, reason: `after a timeout, ${decision.reason}` };
 }
+
+/** Decides a write that its client library sent again, if that explains a deviation from the diagram. */
+function judgeResent(call: Call, message: ContractMessage): Decision | undefined {
+  if (!isDrawnWrite(call) || hasFailed(call)) return undefined;
+  // 409 or 404 tells the caller that an earlier attempt worked, so it may stop or go on.
+  if (isUnsuccessful(call)) return { status: 'held', reason: LIBRARY_RETRIED };
+  // Each copy of a message is delivered.
+  return call.event.span?.protocol === 'messaging' ? afterResend(call, message) : undefined;
+}
+
+const afterResend = (call: Call, { idempotent }: ContractMessage): Decision =>
+  isDrawnWrite(call) && !idempotent && !isIdempotent(call, call)
+    ? { status: 'warning', reason: 'the client library sent the write again, so it may have taken effect twice' }
+    : { status: 'held', reason: LIBRARY_RETRIED };
 
 /**
  * Whether the rule for failed calls (see rule.ts) gives the final result. After a successful retry, the usual check of
@@ -153,9 +183,7 @@ export function judgeStrike(strike: Strike, evidence: Evidence): StrikeDecision 
     return { status: 'inconclusive', reason: whyUndecided(deviation.instance) };
   if (failure !== undefined) return failure;
   if (fault.kind === 'delay') return judgeOpenCall(call, message, drawing);
-  return fault.kind === 'lose-reply' && isDrawnWrite(call) && !message.idempotent && !isIdempotent(call, call)
-    ? { status: 'warning', reason: 'the client library sent the write again, so it may have taken effect twice' }
-    : { status: 'held', reason: LIBRARY_RETRIED };
+  return fault.kind === 'lose-reply' ? afterResend(call, message) : { status: 'held', reason: LIBRARY_RETRIED };
 }
 
 /** The reason for an instance's outcome, without trace locations, because the report does not show that trace. */

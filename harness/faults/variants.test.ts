@@ -4,10 +4,11 @@ import { readDocument } from '../dialects/index.ts';
 import { NO_REPLY, simulateRun, type Handler, type Service, type Suite } from '../testing/faulty-system.ts';
 import { readBaseline, readSavedPlans, savedFormOf, searchFaults, type SearchOptions } from './index.ts';
 
-async function search(arrows: string, handler: Handler, options: Partial<SearchOptions> = {}) {
-  const text = `sequenceDiagram; actor User; User->>Shop: POST /buy; ${arrows}; Shop-->>User: 201`;
+async function search(arrows: string, handler: Handler | Suite, options: Partial<SearchOptions> = {}) {
+  const text = `sequenceDiagram; actor User; User->>Shop: POST /buy; ${arrows}${arrows.includes('>>User') ? '' : '; Shop-->>User: 201'}`;
   const contract = compileContract(readDocument(text.replaceAll('; ', '\n'), 'buy.mmd').value[0]!, []).value;
-  const suite: Suite = { requests: Array.from({ length: 4 }, () => ['shop POST /buy', handler]) };
+  const suite: Suite =
+    'requests' in handler ? handler : { requests: Array.from({ length: 4 }, () => ['shop POST /buy', handler]) };
   const baselines = readBaseline([contract], simulateRun(suite, []));
   expect(baselines[0]?.verdict.outcome).toBe('conforms');
   const play: SearchOptions['play'] = (plans) => Promise.resolve(simulateRun(suite, plans));
@@ -65,6 +66,45 @@ test('in a loop, only the last iteration fails on every attempt', async () => {
 test('an SDK that sends a POST again after a lost reply gets a warning', async () => {
   const { found, cells } = await search('Shop->>S3: PutRecord', (s) => reply(s.sdk('PutRecord', 's3 POST /')));
   expect([found, cells[3]?.reason]).toEqual([[], expect.stringContaining('sent the write again')]);
+});
+
+test.each([
+  ['UPDATE orders SET paid = true', []],
+  ['INSERT INTO orders VALUES (1)', [expect.stringContaining('take effect twice')]],
+])('a message that its library sent again is delivered twice, to a consumer that runs %s', async (sql, messages) => {
+  const arrows = `Shop-)Kafka: paid; Shop-->>User: 201; Kafka-)Mailer: paid; Mailer->>DB: ${sql.slice(0, 6)} orders`;
+  const serve: Handler = (mailer) => (mailer.ok(`sql ${sql}`) ? 200 : 500);
+  const { found } = await search(arrows, (s) => (s.call('publish paid mailer', { serve, resends: true }), 201));
+  expect(found.map(([message]) => message)).toEqual(messages);
+});
+
+test("a library's resends in the trace that opened the connection do not join the waiting requests", async () => {
+  const lock = (name: string) => (s: Service) => reply(s.ok(`redis SET lock:${name}`, { resends: true }));
+  const suite: Suite = { requests: ['a', 'b'].map((name) => ['shop POST /buy', lock(name)]) };
+  const play: SearchOptions['play'] = (plans) => {
+    const { trace, injection } = simulateRun(suite, plans);
+    const lost = injection.plans.flat().filter((one) => one.status === 'injected' && one.isAbsorbed);
+    const traceId = 'b'.repeat(32);
+    const copies = trace.events.flatMap(({ event: { parent, ...event }, ...rest }) =>
+      lost.length > 0 && parent !== undefined && event.kind === 'call'
+        ? { ...rest, event: { ...event, id: `${event.id!}b`, traceId, seq: event.seq + 1000, time: event.time! + 1 } }
+        : [],
+    );
+    const touchedTraceIds = injection.calls.map((one) => one.traceId!);
+    const results = injection.plans.map((plan) =>
+      plan.map((one) =>
+        one.status === 'injected' && one.isAbsorbed
+          ? { ...one, touchedTraceIds: touchedTraceIds.filter((id) => id !== one.at.traceId) }
+          : one,
+      ),
+    );
+    return Promise.resolve({
+      trace: { ...trace, events: [...trace.events, ...copies] },
+      injection: { ...injection, plans: results },
+    });
+  };
+  const { found, cells } = await search('Shop->>Redis: SET lock:{name}', suite, { play });
+  expect([found, cells[3]?.reason]).toEqual([[], 'the client library retried']);
 });
 
 const INSERT = 'sql INSERT INTO orders VALUES (1)';

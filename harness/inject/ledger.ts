@@ -37,7 +37,7 @@ export interface CallRecord extends CallShape {
   readonly fingerprint?: string | undefined;
   /** Distinguishes HTTP requests with one label. It is the same for each attempt. */
   readonly digest?: string | undefined;
-  /** The port of the TCP proxy that saw the call. */
+  /** The port of the proxy that saw the call, if the call names no span of its sender. */
   readonly serverPort?: number | undefined;
   readonly atMs: number;
   readonly idempotencyKey?: string | undefined;

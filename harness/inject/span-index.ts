@@ -37,7 +37,13 @@ export class SpanIndex {
 
   /** The call's client span. Without a span ID, concurrent calls can leave several candidates, the likeliest first. */
   candidates(call: CallRecord, fault: FaultAction | undefined): readonly Span[] {
-    if (call.spanId !== undefined) return [this.#byId.get(call.spanId) ?? []].flat();
+    if (call.spanId !== undefined || call.protocol === 'http') {
+      // An SDK may send no trace context. Then its span is the only one that is open to the proxy's port.
+      const open =
+        call.serverPort === undefined ? [] : this.#openAt(call.atMs).filter(({ endMs }) => endMs > call.atMs);
+      const senders = open.filter(({ attributes }) => peerPortOf(normalizeAttributes(attributes)) === call.serverPort);
+      return senders.length === 1 ? senders : [this.#byId.get(call.spanId) ?? []].flat();
+    }
     const fitting = this.#openAt(call.atMs).filter((span) => fits(span, call));
     const affected = fault === undefined ? [] : fitting.filter((span) => showsFault(span, call, fault));
     const found = (affected.length > 0 ? affected : fitting).sort(

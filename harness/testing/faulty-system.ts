@@ -13,6 +13,8 @@ export interface CallOptions {
   readonly timeoutMs?: number;
   /** The broker delivers the message once more if its consumer fails. */
   readonly redelivers?: boolean;
+  /** After a lost reply, the client library sends the call again in the same span. */
+  readonly resends?: boolean;
 }
 
 export interface Suite {
@@ -34,6 +36,7 @@ interface Request {
   readonly faults: readonly Fault[];
   readonly spans: Span[];
   readonly calls: ObservedCall[];
+  readonly absorbed: Fault[];
   readonly omitsHost: boolean;
 }
 
@@ -135,14 +138,17 @@ export class Service {
       arrives && callee !== undefined
         ? serve(this.#request, operation, { spanId: spanIds[1] ?? '', parentSpanId: spanId, startMs: arrivalMs })
         : { status: 200, endMs: arrivalMs };
-    if (operation.redelivers === true && served.status >= 500)
+    const isResent = operation.resends === true && fault?.kind === 'lose-reply';
+    if (isResent) this.#request.absorbed.push(fault);
+    if ((isResent && callee !== undefined) || (operation.redelivers === true && served.status >= 500))
       serve(this.#request, operation, {
         spanId: spanId.replace('c', 'f'),
         parentSpanId: spanId,
         startMs: served.endMs + STEP_MS,
       });
     const doneMs = (protocol === 'messaging' ? arrivalMs : served.endMs) + STEP_MS;
-    const isLost = fault?.kind === 'refuse' || fault?.kind === 'lose-reply' || doneMs > startMs + timeoutMs;
+    const isLost =
+      fault?.kind === 'refuse' || (fault?.kind === 'lose-reply' && !isResent) || doneMs > startMs + timeoutMs;
     const status = isLost
       ? NO_REPLY
       : fault?.kind === 'unavailable'
@@ -242,7 +248,15 @@ export function simulateRun(
     const ordinal = 1 + made.filter(({ target }) => target.entry === entry).length;
     const faults = plans.find(({ request }) => request?.entry === entry && request.ordinal === ordinal)?.faults ?? [];
     const traceId = (made.length + 1).toString(16).padStart(32, 'a');
-    const request: Request = { traceId, target: { entry, ordinal }, faults, spans: [], calls: [], omitsHost };
+    const request: Request = {
+      traceId,
+      target: { entry, ordinal },
+      faults,
+      spans: [],
+      calls: [],
+      absorbed: [],
+      omitsHost,
+    };
     const startMs = 1.7e12 + made.push(request) * 100_000;
     try {
       const { status } = serve(request, { ...operationOf(entry), serve: handler }, { spanId: 'e'.repeat(16), startMs });
@@ -261,7 +275,15 @@ export function simulateRun(
     const at = own?.calls.find(({ call }) => isSameCall(call, fault.call));
     const later = own?.calls.filter(({ call }) => isRetry(call, fault)) ?? [];
     const retries = later.map((one) => ({ ...one, isFaulted: fault.everyAttempt === true }));
-    if (at !== undefined) return { status: 'injected', fault, at, retries, isAbsorbed: false, touchedTraceIds: [] };
+    if (at !== undefined)
+      return {
+        status: 'injected',
+        fault,
+        at,
+        retries,
+        isAbsorbed: own?.absorbed.includes(fault) === true,
+        touchedTraceIds: [],
+      };
     return { status: own === undefined ? 'request-not-made' : 'call-not-made', fault, reason: 'it was not made' };
   };
   return {

@@ -112,6 +112,12 @@ test("a proxy's exchanges get their caller from its spans, and a retry stays two
   ]);
 });
 
+test('a client span that covers a retry keeps the status of its last attempt', () => {
+  const spans = [own('a b - client job /items', { 'http.status_code': 201 })];
+  const joined = join([captured('1 ? stock /items', { traceparent: 'ab' })], spans);
+  expect(joined.find(({ kind }) => kind === 'client')?.attributes['http.response.status_code']).toBe(201);
+});
+
 test('a traceparent that a service passes on does not merge its call with the request that it handles', () => {
   const exchanges = [
     captured('1 web gateway /items', { traceparent: 'aa' }),

@@ -71,9 +71,11 @@ export function joinSpans(captured: readonly Captured[], own: OwnSpans, options:
     editOf({ traceId, spanId }) {
       const copy = twins.get(spanId)?.traceId === traceId ? copies.get(spanId) : undefined;
       const edit = { traceId: finalTrace(traceId) };
-      return copy === undefined
-        ? edit
-        : { ...edit, parentSpanId: copy.parentSpanId, attributes: copy.attributes, replaces: REPLACED };
+      if (copy === undefined) return edit;
+      // A span that covers several attempts has the status of the last, and its exchange may be the first.
+      const status = twins.get(spanId)?.status;
+      const attributes = status ? { ...copy.attributes, 'http.response.status_code': status } : copy.attributes;
+      return { ...edit, parentSpanId: copy.parentSpanId, attributes, replaces: REPLACED };
     },
   };
 }

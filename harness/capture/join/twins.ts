@@ -14,6 +14,7 @@ export interface HttpSpan extends Pick<Span, 'traceId' | 'spanId' | 'parentSpanI
   /** Undefined if the span has only a route. */
   readonly path: string | undefined;
   readonly peerPort: number;
+  readonly status: number;
 }
 
 /** The client and server spans in which the command's own instrumentation recorded one exchange. */
@@ -41,6 +42,7 @@ export function httpSpanOf({
     service: resource.service,
     pid: Number(resource.attributes['process.pid']),
     path: typeof url === 'string' ? pathOf(url) : undefined,
+    status: Number(first('http.response.status_code', 'http.status_code')),
     peerPort: Number(first('network.peer.port', 'net.sock.peer.port', 'net.peer.port', 'client.port')),
   };
 }

@@ -12,7 +12,7 @@ export async function handleRequest(call: ProxiedCall, decider: Decider): Promis
   if (isExport(head)) return forward();
   const described: NewCall = {
     ...describeHttp(head),
-    ...(traceparentOf(head) ?? { requestId: randomUUID(), spanId }),
+    ...(traceparentOf(head) ?? { requestId: randomUUID(), spanId, serverPort: socket.localPort }),
     ...(response === undefined && { kinds: ['delay', 'refuse'], limit: 'a WebSocket can only be delayed or refused' }),
     service: target.variable,
   };

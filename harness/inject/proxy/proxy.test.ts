@@ -76,6 +76,23 @@ test('an HTTP proxy fails every attempt of one call, and no other call', async (
   expect(statuses).toEqual([503, 503, 200, 200, 503]);
 });
 
+test.each([
+  [1, 'a'.repeat(32)],
+  [2, undefined],
+])('a request without traceparent, while %i spans are open to the proxy, belongs to %s', async (count, traceId) => {
+  const server = createHttpServer((_, response) => response.end());
+  const shape = { protocol: 'http', label: 'GET /a' } as const;
+  const { injector, proxy, port } = await proxyFor(server, 'http://localhost:PORT', shape, []);
+  const startMs = Date.now();
+  await fetch(`${proxy.url}/a`);
+  const spans = ['a', 'b'].slice(0, count).map((id): Span => ({
+    ...{ traceId: id.repeat(32), spanId: id.repeat(16), name: 'S3.GetObject', kind: 'client', status: 'unset' },
+    ...{ startMs, endMs: Date.now() + 1, attributes: { 'rpc.method': 'GetObject', 'server.port': port } },
+    ...{ links: [], resource: createResource({}), scope: '', source: 'spans', line: 1 },
+  }));
+  expect(injector.result(spans).calls).toMatchObject([{ traceId, isUnlinked: true }]);
+});
+
 test('a TCP proxy injects each fault, and leaves no port open', async () => {
   const received: string[] = [];
   const shape = { protocol: 'database', label: 'DEL seat:*' } as const;
