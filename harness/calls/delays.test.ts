@@ -81,6 +81,12 @@ test.each([
   ],
   ['a call that is labelled best effort', 'warning', `${RESERVE} - best effort`, 'stock.reserve();'],
   ['Promise.all without a par', 'warning', BOTH, 'await Promise.all([stock.reserve(), stock.ship()]);'],
+  [
+    'a call that is still open after its par',
+    'violated',
+    `par\n${RESERVE}\nend\nOrders->>Stock: ship()`,
+    'const a = stock.reserve(); await 0; await 0; await stock.ship(); await a;',
+  ],
   ['a returned promise', 'held', RESERVE, 'return stock.reserve();'],
   [
     'a timeout that leads to a retry',

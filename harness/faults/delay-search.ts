@@ -44,6 +44,7 @@ export async function searchDelays(options: DelayOptions): Promise<FaultResult> 
   const targets = baselines.flatMap((baseline) => targetsOf(baseline, options.trace));
   const open = targets.filter(({ calls }) => calls.length > 0);
   open.sort((one, other) => savedDelayMs(other, saved) - savedDelayMs(one, saved));
+  for (const target of open) target.cell = { ...target.cell, options: [`--runs ${open.length}`] };
   const runs = { saved: 0, single: 0, combined: 0, shrinking: 0 };
   const findings: FaultFinding[] = [];
   let [injected, isInterrupted] = [0, false];
@@ -100,7 +101,7 @@ function targetsOf(baseline: Baseline, trace: Trace): Target[] {
       made.length === 0
         ? (verdict.arrows[message.drawn]?.reason ?? 'no conforming test makes this call')
         : calls.length > 0
-          ? 'the search ended first; raise --runs or --time'
+          ? 'the search ended first'
           : made.some(({ node }) => node.call.callerFile !== undefined)
             ? 'it is synchronous in these tests: it returns no plain promise or coroutine'
             : 'a request or a call by a framework cannot be delayed; if it is neither, name its function in the binding';

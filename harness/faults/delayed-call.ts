@@ -59,7 +59,7 @@ export function judgeDelay(drawing: Drawing, run: TimedRun, call: TimedCall, usu
   if (contract.unawaited !== 'allow' && isDuring(next?.start))
     return late(next?.start, `its caller called ${next?.start.event.label}`, !isUsual((one) => one.next?.start));
   if (run.instance?.outcome !== 'conforms')
-    return unclear(run.instance?.reason ?? 'the run did not finish as drawn; the test may not have waited for it');
+    return unclear(run.instance?.reason ?? 'the run stopped early, as after a timeout');
   const tookMs = (end?.event.time ?? 0) - (start.event.time ?? 0);
   // A timer may fire a millisecond early.
   if (tookMs + 2 < (call.node.call.delayMs ?? 0))

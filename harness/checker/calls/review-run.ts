@@ -20,10 +20,10 @@ interface Finding {
   readonly isViolation: boolean;
 }
 
-/** The messages that the diagram or the binding allows to overlap with others. */
-export const overlapping = perContract(({ term, unordered }): ReadonlySet<number> => {
+/** The groups of messages that the diagram or the binding allows to overlap. */
+export const overlapping = perContract(({ term, unordered }): readonly (readonly number[])[] => {
   const parallel = nodesOf(term).filter((node) => node.kind === 'par' || (node.kind === 'loop' && node.parallel));
-  return new Set([...parallel.flatMap(messagesIn), ...unordered.flat()]);
+  return [...parallel.map(messagesIn), ...unordered];
 });
 
 /** The verdict of a run. Findings that the binding does not make violations become warnings in `builder`. */
@@ -80,7 +80,8 @@ function unawaitedCalls({ contract, returns }: CallDiagram, { taken }: CheckedRu
     const { node, sender } = call;
     const message = contract.messages[index];
     // The calls of a callback, as in `transaction(callback)`, are made while the call is open.
-    const next = overlapping(contract).has(index) || node.call.ranCallback === true ? undefined : nextCalls.get(sender);
+    const mayOverlap = overlapping(contract).some((group) => group.includes(index));
+    const next = mayOverlap || node.call.ranCallback === true ? undefined : nextCalls.get(sender);
     nextCalls.set(sender, node.start.event.seq);
     if (message === undefined || message.oneWay === true || message.from === message.to || returns.has(index)) continue;
     if (contract.drawn[message.drawn]?.style !== 'solid' || node.call.callerFile === undefined) continue;

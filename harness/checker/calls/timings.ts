@@ -4,6 +4,7 @@ import { callsIn, type CallNode } from './call-tree.ts';
 import type { CheckedRun } from './check-run.ts';
 import type { CallDiagram } from './diagram.ts';
 import { overlapping } from './review-run.ts';
+import type { DrawnCall } from './steps.ts';
 
 /** A call that an arrow consumed. */
 export interface TimedCall {
@@ -29,14 +30,15 @@ export function timedRunOf(
   test?: string,
 ): TimedRun {
   const calls = run.steps.flatMap(({ call, isEnd }) => (isEnd || (call.isOptional && !taken.has(call)) ? [] : call));
+  const messageOf = (call: DrawnCall): number => taken.get(call) ?? call.messages[0] ?? -1;
   const timed = calls.map((call, position) => {
-    const { node, sender, messages } = call;
-    const message = taken.get(call) ?? messages[0] ?? -1;
-    const isFree = returns.has(message) || overlapping(contract).has(message) || node.call.ranCallback === true;
+    const { node, sender } = call;
+    const message = messageOf(call);
+    const concurrent = overlapping(contract).flatMap((group) => (group.includes(message) ? group : []));
     const inside = new Set(callsIn(node));
-    const next = isFree
-      ? undefined
-      : calls.find((one, at) => at > position && one.sender === sender && !inside.has(one.node));
+    const mustWait = (one: DrawnCall, at: number): boolean =>
+      at > position && one.sender === sender && !inside.has(one.node) && !concurrent.includes(messageOf(one));
+    const next = returns.has(message) || node.call.ranCallback === true ? undefined : calls.find(mustWait);
     return { message, node, sender: sender?.node, next: next?.node };
   });
   return { test, instance, calls: timed, failures: run.failures };

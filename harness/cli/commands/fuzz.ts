@@ -4,7 +4,7 @@ import type { FuzzCommandOptions } from '../fuzz/setup.ts';
 import { EXIT_AUTHOR_ERROR } from '../io.ts';
 import { addTargetOptions } from '../target/options.ts';
 import { addCaptureOptions } from '../trace-sources/capture-options.ts';
-import { addReceiverOptions, duration } from '../trace-sources/receiver-options.ts';
+import { addReceiverOptions, duration, positiveCount } from '../trace-sources/receiver-options.ts';
 import { examples, type CommandContext } from './definition.ts';
 import { append, count, once, percent } from './option-values.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
@@ -86,7 +86,7 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
 
 /** The options that only `-- COMMAND` takes, and those that it does not take, by attribute name. */
 const FAULT_OPTIONS =
-  /^(?:calls|capture|proxy|sure|max(?:Capture|Batch)Mb|maxBodyKb|faultHost|listen|tokenFile|tls\w+|corsOrigin|insecure)$/;
+  /^(?:calls|capture|proxy|sure|max(?:Capture|Batch)Mb|maxBodyKb|maxNestedCalls|faultHost|listen|tokenFile|tls\w+|corsOrigin|insecure)$/;
 const SCENARIO_OPTIONS =
   /^(?:system|jobs|waitTimeout|max(?:Inconclusive|Replicas|Nodes)|faults|free|mutant|target|kubeconfig|context|namespace|(?:rolloutI|i)mage|trace|endpoint|header|timeUnit|verbose)$/;
 
@@ -103,6 +103,7 @@ function addFaultOptions(command: Command): void {
         'delay function calls in Node.js and Python, mocks included, instead of network calls',
       ).conflicts(['capture', 'proxy', 'faultHost']),
     )
+    .option('--max-nested-calls <n>', 'most calls to record inside one outermost call (default: 100000)', positiveCount)
     .option('--no-calls', 'inject faults into network calls, even if the config sets calls');
   addReceiverOptions(addCaptureOptions(command), 'a free port on loopback').optionsGroup(group);
   rewriteArguments(command);

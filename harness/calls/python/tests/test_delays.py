@@ -13,6 +13,7 @@ DIST = Path(os.environ.get("ASDRAWN_PYTHON_RECORDER") or Path(__file__).parents[
 DIAGRAM = """sequenceDiagram
 actor Member
 Member->>Renewals: renew(loan)
+Renewals->>Loans: lock_loan(loan)
 par
     Renewals->>Loans: find_loan(loan)
 and
@@ -36,6 +37,7 @@ class Renewals:
         self.loans, self.holds, self.mailer, self.ledger = loans, holds, mailer, ledger
 
     async def renew(self, loan):
+        await self.loans.lock_loan(loan)
         due, _ = await asyncio.gather(self.loans.find_loan(loan), self.holds.count_holds(loan))
         extending = asyncio.create_task(self.loans.extend_loan(loan))
         if BUG != "unawaited-task":
@@ -66,8 +68,8 @@ class RenewalsTest(unittest.IsolatedAsyncioTestCase):
 @pytest.mark.parametrize(
     ("bug", "statuses"),
     [
-        ("unawaited-task", ["held", "held", "violated", "held"]),
-        ("unawaited-coroutine", ["held", "held", "held", "violated"]),
+        ("unawaited-task", ["held", "held", "held", "violated", "held"]),
+        ("unawaited-coroutine", ["held", "held", "held", "held", "violated"]),
     ],
 )
 def test_a_missing_await_that_check_passes_is_found_with_a_frozen_clock(project, bug, statuses):

@@ -193,6 +193,8 @@ function withProxyLimits({ options: { proxy = [] } }: Context, result: FaultResu
 }
 
 function withSetUpHint({ io, options }: Context, result: FaultResult, first: Played): FaultResult {
+  if (result.outcome === 'vacuous' && options.replay !== undefined && options.calls === true)
+    return { ...result, warnings: ['no test makes the saved call asynchronously; a network fault needs --no-calls'] };
   if (result.outcome !== 'vacuous' || options.replay !== undefined) return result;
   const hint = result.tables.every(({ instances }) => instances === 0)
     ? `no request of the tests conforms to a diagram; "${io.command} check" shows why, and "${io.command} bind" maps prose labels`

@@ -37,6 +37,7 @@ export function replayOf(program: string, paths: readonly string[], options: Fau
     ...inMs('--max-wait', maxWait),
     ...given('--max-capture-mb', options.maxCaptureMb?.toString()),
     ...given('--max-batch-mb', options.maxBatchMb?.toString()),
+    ...given('--max-nested-calls', options.maxNestedCalls?.toString()),
     ...given('--out', out === 'reports/fuzz' ? undefined : out),
     ...['--replay', file],
   ];

@@ -12,21 +12,25 @@ from .plan import DELAY
 _counts_by_test: Counter[object] = Counter()
 
 
-def plan_delay(call: Call) -> int:
-    """Returns the delay of a call site's coroutine in milliseconds, which is 0 unless the plan has the site."""
+def delayed(call: Call, awaitable: Any) -> Any:
+    """Marks a call as asynchronous, and returns what to await in place of its result."""
     site = {key: call.code.fields.get(key) for key in ("callerFile", "callerLine", "name")}
+    call.delay_ms = 0
     if site not in DELAY["sites"] or _counts_by_test[call.test] >= DELAY["callsMax"]:
-        return 0
+        return awaitable
     _counts_by_test[call.test] += 1
-    return int(DELAY["delayMs"])
+    call.delay_ms = DELAY["delayMs"]
+    return _return_late(awaitable, DELAY["delayMs"])
 
 
-async def pause(delay_ms: int | None) -> None:
+async def _return_late(awaitable: Any, delay_ms: int) -> object:
     """Waits in a thread, because tests may freeze the loop's clock or replace `sleep`. Works only under asyncio."""
-    if delay_ms and "asyncio" in sys.modules and (loop := sys.modules["asyncio"]._get_running_loop()):
+    result = await awaitable
+    if "asyncio" in sys.modules and (loop := sys.modules["asyncio"]._get_running_loop()):
         future = loop.create_future()
         start_new_thread(_resolve_later, (loop, future, delay_ms))
         await future
+    return result
 
 
 def _resolve_later(loop: Any, future: Any, delay_ms: int) -> None:

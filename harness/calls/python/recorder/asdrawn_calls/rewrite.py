@@ -15,7 +15,7 @@ from .bodies import CONSTRUCTORS
 from .callees import library_of
 from .line_table import HIDDEN_LINE
 from .output import to_json
-from .plan import FILES, FUNCTIONS, is_named_call
+from .plan import DELAY, FILES, FUNCTIONS, is_named_call
 from .syntax import Function, Source, call_location, has_yield, name_chain, own_nodes, parameter_names
 
 PLACEHOLDER = "\0asdrawn"
@@ -168,6 +168,8 @@ class Rewriter(ast.NodeTransformer):
         begin = _invoke(site, "wrap" if self.is_in_lambda else "begin", node.func, *node.args)
         begin.keywords = node.keywords
         call: ast.expr = ast.copy_location(ast.Call(_locate(begin, node), [], []), location)
+        if awaiting and DELAY and not self.is_in_lambda:
+            call = _locate(_invoke(site, "delay", call), location)
         if awaiting:
             awaiting.value, call = call, awaiting
         if self.is_in_lambda:

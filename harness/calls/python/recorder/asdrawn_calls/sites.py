@@ -15,7 +15,7 @@ from typing import Any
 from .bodies import class_names
 from .callees import Callee, attributes, describe, identify, library_of, module_file, receiver_class
 from .calls import Call, Code, current, enclosing_call, has_repeated_enough, has_room
-from .delays import pause, plan_delay
+from .delays import delayed
 from .identity_cache import IdentityCache
 from .patching import hide_frame
 from .plan import DELAY, FILES, FUNCTIONS, is_named_call, receiver_names
@@ -57,6 +57,11 @@ class Site:
         if call is None or call.is_in_body or call.frame is not sys._getframe(1):
             return result
         return _settle(call, result)
+
+    def delay(self, awaitable: Any) -> Any:
+        """Under `fuzz --calls`, this receives the result of a call that is awaited at once."""
+        call = current.get()
+        return delayed(call, awaitable) if call and call.frame is sys._getframe(1) else awaitable
 
     def wrap(self, callee: Any, /, *args: Any, **kwargs: Any) -> Any:
         """Replaces `begin` and `finish` in lambdas and generator expressions, where no statement can catch an error."""
@@ -180,8 +185,7 @@ def _settle(call: Call, result: object) -> object:
         call.end()
         return result
     call.frame = None
-    call.delay_ms = plan_delay(call) if DELAY else None
-    follower: Any = _follow(call, _Unstarted(result))
+    follower: Any = _follow(call, _Unstarted(delayed(call, result) if DELAY else result))
     follower.__name__, follower.__qualname__ = result.__name__, result.__qualname__
     return follower
 
@@ -201,9 +205,7 @@ async def _follow(call: Call, unstarted: _Unstarted) -> object:
     call.outer = current.get()
     try:
         with call:
-            result = await unstarted.coroutine
-            await pause(call.delay_ms)
-            return result
+            return await unstarted.coroutine
     except BaseException as error:
         hide_frame(error)
         raise
