@@ -2,13 +2,18 @@ import { expect, test } from '@jest/globals';
 import { compileContract } from '../contract/index.ts';
 import { readDocument } from '../dialects/index.ts';
 import { NO_REPLY, simulateRun, type Handler, type Service, type Suite } from '../testing/faulty-system.ts';
+import { CallTree } from './call-tree.ts';
 import { readBaseline, readSavedPlans, savedFormOf, searchFaults, type SearchOptions } from './index.ts';
+import { resentAfter } from './strike.ts';
 
-async function search(arrows: string, handler: Handler | Suite, options: Partial<SearchOptions> = {}) {
+function contractOf(arrows: string) {
   const text = `sequenceDiagram; actor User; User->>Shop: POST /buy; ${arrows}${arrows.includes('>>User') ? '' : '; Shop-->>User: 201'}`;
-  const contract = compileContract(readDocument(text.replaceAll('; ', '\n'), 'buy.mmd').value[0]!, []).value;
-  const suite: Suite =
-    'requests' in handler ? handler : { requests: Array.from({ length: 4 }, () => ['shop POST /buy', handler]) };
+  return compileContract(readDocument(text.replaceAll('; ', '\n'), 'buy.mmd').value[0]!, []).value;
+}
+
+async function search(arrows: string, handler: Handler, options: Partial<SearchOptions> = {}) {
+  const contract = contractOf(arrows);
+  const suite: Suite = { requests: Array.from({ length: 4 }, () => ['shop POST /buy', handler]) };
   const baselines = readBaseline([contract], simulateRun(suite, []));
   expect(baselines[0]?.verdict.outcome).toBe('conforms');
   const play: SearchOptions['play'] = (plans) => Promise.resolve(simulateRun(suite, plans));
@@ -78,33 +83,24 @@ test.each([
   expect(found.map(([message]) => message)).toEqual(messages);
 });
 
-test("a library's resends in the trace that opened the connection do not join the waiting requests", async () => {
-  const lock = (name: string) => (s: Service) => reply(s.ok(`redis SET lock:${name}`, { resends: true }));
-  const suite: Suite = { requests: ['a', 'b'].map((name) => ['shop POST /buy', lock(name)]) };
-  const play: SearchOptions['play'] = (plans) => {
-    const { trace, injection } = simulateRun(suite, plans);
-    const lost = injection.plans.flat().filter((one) => one.status === 'injected' && one.isAbsorbed);
-    const traceId = 'b'.repeat(32);
-    const copies = trace.events.flatMap(({ event: { parent, ...event }, ...rest }) =>
-      lost.length > 0 && parent !== undefined && event.kind === 'call'
-        ? { ...rest, event: { ...event, id: `${event.id!}b`, traceId, seq: event.seq + 1000, time: event.time! + 1 } }
-        : [],
-    );
-    const touchedTraceIds = injection.calls.map((one) => one.traceId!);
-    const results = injection.plans.map((plan) =>
-      plan.map((one) =>
-        one.status === 'injected' && one.isAbsorbed
-          ? { ...one, touchedTraceIds: touchedTraceIds.filter((id) => id !== one.at.traceId) }
-          : one,
-      ),
-    );
-    return Promise.resolve({
-      trace: { ...trace, events: [...trace.events, ...copies] },
-      injection: { ...injection, plans: results },
-    });
-  };
-  const { found, cells } = await search('Shop->>Redis: SET lock:{name}', suite, { play });
-  expect([found, cells[3]?.reason]).toEqual([[], 'the client library retried']);
+test.each([
+  ['the trace that opened the connection', undefined, 1, 1],
+  ['a request that has ended', 0, 1, 1],
+  ['its own request', 1, 1, 0],
+  ['another trace, after its reply', undefined, 1000, 0],
+])('an equal call in %s counts as a resend only if nothing else explains it', (_, request, afterMs, count) => {
+  const suite: Suite = { requests: [1, 2].map(() => ['shop POST /buy', (s) => reply(s.ok('redis SET lock:a'))]) };
+  const { trace, injection } = simulateRun(suite, []);
+  const at = injection.calls[1]!;
+  const sets = trace.events.filter(({ event }) => event.label === 'SET lock:a');
+  const { traceId = 'boot', parent } = sets[request ?? -1]?.event ?? {};
+  const original = sets[1]!;
+  const event = { ...original.event, id: 'copy', traceId, parent: parent!, time: original.event.time! + afterMs };
+  const events = [...trace.events, { ...original, event }];
+  const tree = new CallTree(contractOf('Shop->>Redis: SET lock:{name}'), { ...trace, events }, []);
+  const fault = { kind: 'lose-reply', call: at.call } as const;
+  const injected = { status: 'injected', fault, at, retries: [], isAbsorbed: true, touchedTraceIds: [] } as const;
+  expect(resentAfter(injected, tree)).toHaveLength(count);
 });
 
 const INSERT = 'sql INSERT INTO orders VALUES (1)';
