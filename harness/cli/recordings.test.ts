@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { captureIo, isDeepRun } from '../testing/index.ts';
+import { captureIo } from '../testing/index.ts';
 import type { RunVerdict } from '../verdict/index.ts';
 import { runProgram } from './index.ts';
 
@@ -28,12 +28,7 @@ describe.each(['tickets', 'rentals', 'claims', 'lending'])('%s', (system) => {
     await runProgram(captureIo(), ['bind', path(spec), '--trace', path('good.jsonl.gz'), '--out', binding], '0');
   });
 
-  // `npm test` checks every second row of the trial systems, and `npm run test:deep` all of them.
-  const checked = rows.filter(
-    ({ trace }, at) => isDeepRun || system === 'tickets' || trace === 'good.jsonl.gz' || at % 2 === 0,
-  );
-
-  test.each(checked)('$spec with $trace exits with $exit', async ({ spec, trace, exit, lines }) => {
+  test.each(rows)('$spec with $trace exits with $exit', async ({ spec, trace, exit, lines }) => {
     const io = captureIo();
     const bound = spec.startsWith('prose') ? ['--binding', binding] : [];
     expect(await runProgram(io, ['check', path(spec), '--trace', path(trace), '--json', ...bound], '0')).toBe(exit);
