@@ -12,11 +12,11 @@ const mayOnlyUse = (r, ...allowed) =>
     { path: '^harness/', pathNot: [folder(r), ...allowed.map(folder), folder('secrets')] },
   );
 
-/** The checker's folders, lowest first. */
+/** The checker's folders, lowest first. Matching merges the attempts of a retried call, so those two share a layer. */
 const CHECKER_LAYERS = [
   'base',
   'algebra',
-  'matching',
+  '(matching|retries)',
   'slicing',
   'automaton',
   'violations',

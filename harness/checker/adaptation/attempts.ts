@@ -2,7 +2,7 @@
 import type { Contract } from '../../contract/index.ts';
 import { groupBy } from '../base/group-by.ts';
 import { repeatsWithin } from '../matching/arrow-places.ts';
-import { allowsRetries, isRetryable } from '../matching/retries.ts';
+import { allowsRetries, isRetryable } from '../retries/chains.ts';
 import type { Draft } from './batch.ts';
 
 /** The limit on failed calls that are waiting for a retry at the same time. */

@@ -8,7 +8,7 @@ import { contentOf, type MatchedEvent, type ScopedEvent } from './matcher.ts';
 import { partlyAnswered } from './optional-replies.ts';
 import { isUnsuccessful } from './outcome.ts';
 import { perContract } from './per-contract.ts';
-import { withoutRetried } from './retries.ts';
+import { withoutRetried } from '../retries/chains.ts';
 import { markRetriesAfterSuccess, retryLoopsOf } from './retry-loops.ts';
 import { NO_RULES } from './rule-match.ts';
 import { canAgree, readStatus, statusOf } from './status.ts';

@@ -5,7 +5,7 @@ import type { Violation } from '../../verdict/index.ts';
 import { attributeOf } from '../matching/content.ts';
 import { statusOf, type MatchedEvent, type ScopedEvent } from '../matching/matcher.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
-import { REQUEST_ATTRIBUTES } from '../matching/retries.ts';
+import { REQUEST_ATTRIBUTES } from '../retries/chains.ts';
 import { isQuoted, quote } from '../violations/excerpt.ts';
 import { expectedText, nameArrow, statusText } from '../violations/messages.ts';
 

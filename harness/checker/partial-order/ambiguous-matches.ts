@@ -11,7 +11,7 @@ import {
   type Candidate,
   type MatchResult,
 } from '../matching/matcher.ts';
-import { allowsRetries, attemptKeyOf, isRetryable } from '../matching/retries.ts';
+import { allowsRetries, attemptKeyOf, isRetryable } from '../retries/chains.ts';
 import type { Slice } from '../slicing/slices.ts';
 
 /** An event whose match depends on the order of unordered events. */

@@ -14,7 +14,7 @@ import {
 } from '../matching/matcher.ts';
 import { outcomeOf, spanOutcomeKeyOf } from '../matching/outcome.ts';
 import { placeholderValues, withUncompared } from '../matching/placeholder-values.ts';
-import { allowsRetries, isRetryable, REQUEST_ATTRIBUTES } from '../matching/retries.ts';
+import { allowsRetries, isRetryable, REQUEST_ATTRIBUTES } from '../retries/chains.ts';
 import { retryLoopsOf } from '../matching/retry-loops.ts';
 import { rulesOf } from '../matching/rules.ts';
 import { readStatus } from '../matching/status.ts';

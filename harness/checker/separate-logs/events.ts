@@ -2,7 +2,7 @@ import { foldName, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
 import { answers, type FailedCalls } from '../matching/error-replies.ts';
 import { hasParents, TraceMatcher, matcherOptions, type MatchResult, type MatchedEvent } from '../matching/matcher.ts';
-import { withLastAttempts } from '../matching/retries.ts';
+import { withLastAttempts } from '../retries/chains.ts';
 import { rulesOf } from '../matching/rules.ts';
 
 /** The lifelines for a log's name, which lists participants separated by commas. Null if one is not in the diagram. */

@@ -1,9 +1,9 @@
 /** Arranges matched events as a tree of operations, by their parents. */
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
-import type { Arrows } from './arrow-places.ts';
-import { candidatesOfEvent, type MatchedEvent } from './match-result.ts';
-import { isUnsuccessful } from './outcome.ts';
+import type { Arrows } from '../matching/arrow-places.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../matching/match-result.ts';
+import { isUnsuccessful } from '../matching/outcome.ts';
 
 /** A call or a one-way message, with its replies and the operations that it caused. */
 export interface Operation {

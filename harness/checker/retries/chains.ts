@@ -1,14 +1,14 @@
 /** Finds the attempts of each retried call, and reduces them to one call. */
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
-import { AttemptMerger } from './attempts.ts';
-import { callsByInstance } from './call-pairs.ts';
-import { attributeOf } from './content.ts';
-import type { MatchedEvent, MatchResult } from './match-result.ts';
+import { AttemptMerger } from './attempt-merger.ts';
+import { callsByInstance } from '../matching/call-pairs.ts';
+import { attributeOf } from '../matching/content.ts';
+import type { MatchedEvent, MatchResult } from '../matching/match-result.ts';
 import { operationsOf, type Operation } from './operations.ts';
-import { outcomeOf } from './outcome.ts';
-import { NO_RULES } from './rule-match.ts';
-import { statusOf } from './status.ts';
+import { outcomeOf } from '../matching/outcome.ts';
+import { NO_RULES } from '../matching/rule-match.ts';
+import { statusOf } from '../matching/status.ts';
 
 /** The event indexes of the attempts of one call, in order. */
 interface Chain {

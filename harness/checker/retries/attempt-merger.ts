@@ -6,12 +6,12 @@
 import type { Contract } from '../../contract/index.ts';
 import { effectOf, isUndo } from '../../conventions/index.ts';
 import { groupBy } from '../base/group-by.ts';
-import { areExclusive, isDrawnBefore, repeatsWithin } from './arrow-places.ts';
-import type { MatchedEvent, ScopedEvent } from './match-result.ts';
+import { areExclusive, isDrawnBefore, repeatsWithin } from '../matching/arrow-places.ts';
+import type { MatchedEvent, ScopedEvent } from '../matching/match-result.ts';
 import { arrowsOfEvent, type Operation } from './operations.ts';
-import { maxOccurrences } from './reply-limits.ts';
-import type { RepeatedWrite } from './rule-match.ts';
-import { canAgree } from './status.ts';
+import { maxOccurrences } from '../matching/reply-limits.ts';
+import type { RepeatedWrite } from '../matching/rule-match.ts';
+import { canAgree } from '../matching/status.ts';
 
 const eventOf = ({ event }: Operation): ScopedEvent => event.sourced.event;
 
