@@ -32,3 +32,12 @@ export { groupsInSample, runsInSample, type SampleRequest, type SharedValue } fr
 export { valuesOf } from './runs/values.ts';
 export { isUndrawnWrite, undrawnWriteOf } from './summary/undrawn-writes.ts';
 export { compare, wordsInCommon, type Part } from './matching/compare.ts';
+export { compareWrites, isIdempotent, markUndone, tookEffect, undoes } from './retries/effects.ts';
+export {
+  isFailedCall,
+  isUnsuccessfulCall,
+  RecordedCalls,
+  subtreeOf,
+  type RecordedCall,
+} from './retries/recorded-calls.ts';
+export { isSameCall, requestKeyOf } from './retries/same-call.ts';

@@ -123,6 +123,11 @@ describe('a retry', () => {
       retried([CHARGE, BEGIN, INSERT, ROLLBACK], [INSERT]),
       retried([CHARGE, BEGIN, INSERT, COMMIT, ROLLBACK], [INSERT]),
     ],
+    [
+      'a deletion in a later transaction',
+      retried([CHARGE, BEGIN, INSERT, COMMIT, BEGIN, sql('DELETE FROM debits'), COMMIT], [INSERT]),
+      retried([CHARGE, BEGIN, INSERT, COMMIT, BEGIN, sql('DELETE FROM debits'), ROLLBACK], [INSERT]),
+    ],
     ['a condition', retried([CHARGE, IGNORING], [IGNORING]), retried([CHARGE, INSERT], [INSERT])],
     ['an idempotency key', retried([keyed('a')], [keyed('a'), INSERT]), retried([keyed('a')], [keyed('b'), INSERT])],
     [

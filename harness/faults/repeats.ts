@@ -1,5 +1,6 @@
 /** Finds the retries of a failed call, and the writes that they repeat. */
-import { effectOf, isIdempotentWrite, isUndo } from '../conventions/index.ts';
+import { compareWrites, isIdempotent, isSameCall, tookEffect, undoes } from '../checker/index.ts';
+import { effectOf, isUndo } from '../conventions/index.ts';
 import { ancestorsOf, hasFailed, isDrawn, isUnsuccessful, laterSiblings, subtreeOf, type Call } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
 
@@ -8,23 +9,6 @@ export interface Repeat {
   readonly first: Call;
   readonly second: Call;
 }
-
-/**
- * Whether two calls are attempts of the same call. A call that never arrived has no span from its callee, so its
- * receiver may be an address instead of the service's name.
- */
-export function isSameCall(one: Call, other: Call): boolean {
-  if (isDrawn(one) && isDrawn(other)) return one.messages.some((message) => other.messages.includes(message));
-  const isUnnamed = ({ event: { span } }: Call): boolean => span?.receiver.aliases !== undefined;
-  return (
-    one.event.label === other.event.label && (one.event.to === other.event.to || isUnnamed(one) !== isUnnamed(other))
-  );
-}
-
-/** Whether two calls have the same label, path and query. */
-export const isSameRequest = ({ event: one }: Call, { event: other }: Call): boolean =>
-  one.label === other.label &&
-  ['url.path', 'url.query'].every((key) => one.attributes?.[key] === other.attributes?.[key]);
 
 /** The number of times that the caller made this call while it handled one request. */
 export const timesMade = (call: Call): number => call.siblings.filter((one) => isSameCall(call, one)).length;
@@ -78,32 +62,12 @@ export function repeatBetween(first: Call, second: Call, drawing: Drawing): Repe
       )
       .find((repeat) => repeat !== undefined);
   const isTwice = isDrawnWrite(first) && tookEffect(first) && tookEffect(second) && !isUndone(first, second);
-  return isTwice && !isIdempotent(first, second) && !wasRecognized(first, second, drawing)
+  return isTwice && !isSafeToRepeat(first, second) && !wasRecognized(first, second, drawing)
     ? { first, second }
     : undefined;
 }
 
 export const isDrawnWrite = (call: Call): boolean => isDrawn(call) && effectOf(call.event) !== 'read';
-
-/**
- * Whether the call changed anything. A delayed call that timed out did if its callee has a span. A write in a
- * transaction also needs its COMMIT.
- */
-export function tookEffect(call: Call): boolean {
-  const arrivedLate = call.fault === 'delay' && hasFailed(call) && call.event.span?.receiver.aliases === undefined;
-  const wasServed = call.fault === 'lose-reply' && !call.children.some(hasFailed);
-  if (isUnsuccessful(call) && !wasServed && !arrivedLate) return false;
-  const isBoundary = ({ event }: Call): boolean =>
-    event.to === call.event.to && /^(?:BEGIN|START|COMMIT|ROLLBACK)\b/iu.test(event.label);
-  const before = call.siblings.slice(0, call.siblings.indexOf(call)).findLast(isBoundary);
-  const after = laterSiblings(call).find(isBoundary);
-  if (!/^(?:BEGIN|START)/iu.test(before?.event.label ?? '')) return true;
-  return (
-    after !== undefined &&
-    /^COMMIT/iu.test(after.event.label) &&
-    (after.fault === 'lose-reply' || !isUnsuccessful(after))
-  );
-}
 
 /** Whether the call's label suggests that it undoes a write. */
 export const isUndoing = ({ event, messages: [message] }: Call, drawing?: Drawing): boolean =>
@@ -116,34 +80,21 @@ function isUndone(first: Call, second: Call): boolean {
   return [first, second]
     .flatMap((call) => (ancestorsOf(call).at(-1) ?? call).siblings.flatMap(subtreeOf))
     .filter((one) => isBefore(first, one) && isBefore(one, second))
-    .some((one) => one.event.to === first.event.to && isUndoing(one) && tookEffect(one));
+    .some((one) => undoes(one.event, first.event, { isCompensation: isUndoing(one) }) && tookEffect(one));
 }
 
 /** Whether the kind of the call, or its key, makes it safe to repeat. */
-export function isIdempotent(first: Call, second: Call): boolean {
-  const key = first.observed?.idempotencyKey;
-  if (key !== undefined) return key === second.observed?.idempotencyKey;
+export function isSafeToRepeat(first: Call, second: Call): boolean {
   // An SDK's span has the name of its method, and hides the HTTP request below it.
-  const { call, digest } = first.observed ?? {};
-  if (call?.protocol === 'http' && /^(?:PUT|DELETE) /u.test(call.label) && digest === second.observed?.digest)
-    return true;
-  const path = ({ event }: Call): unknown => event.attributes?.['url.path'] ?? event.label;
-  return isIdempotentWrite(first.event) && (first.event.span?.protocol === 'database' || path(first) === path(second));
+  const { call, digest, idempotencyKey } = first.observed ?? {};
+  const isPut = call?.protocol === 'http' && /^(?:PUT|DELETE) /u.test(call.label) && idempotencyKey === undefined;
+  return (isPut && digest === second.observed?.digest) || isIdempotent(first, second, { allowsRepeatedPut: true });
 }
 
 /** Whether the callee treated the second call as a duplicate: it left out a write, or it gave a reply that is not drawn. */
 function wasRecognized(first: Call, second: Call, drawing: Drawing): boolean {
-  const writesOf = (call: Call): string[] =>
-    subtreeOf(call)
-      .slice(1)
-      .flatMap((one) => (effectOf(one.event) === 'write' && tookEffect(one) ? one.event.label : []));
-  const again = writesOf(second);
   const hasDrawnStatus = second.messages.some((call) => drawing.repliesTo(call).some(({ match }) => match.status));
-  return (
-    writesOf(first).some((label) => !again.includes(label)) ||
-    (hasDrawnStatus &&
-      !isUnsuccessful(second) &&
-      second.reply?.status !== undefined &&
-      second.replyMessages.length === 0)
-  );
+  const hasOtherStatus =
+    !isUnsuccessful(second) && second.reply?.status !== undefined && second.replyMessages.length === 0;
+  return (hasDrawnStatus && hasOtherStatus) || compareWrites(first, second).isRecognized;
 }

@@ -3,12 +3,13 @@
  * failure. It may not continue as if the call had succeeded, or repeat a drawn write. A reported failure is a failed call
  * of the next caller, so the rule applies again there.
  */
+import { tookEffect, undoes } from '../checker/index.ts';
 import type { ContractMessage } from '../contract/index.ts';
 import { effectOf, isCache } from '../conventions/index.ts';
 import { EXTERNAL_CALLER } from '../trace/index.ts';
 import { ancestorsOf, hasFailed, isDrawn, isUnsuccessful, laterSiblings, subtreeOf, type Call } from './call-tree.ts';
 import { namesFailureStatus, type Branch, type Drawing } from './drawing.ts';
-import { attemptsOf, isUndoing, redoneWith, repeatIn, tookEffect, type Repeat } from './repeats.ts';
+import { attemptsOf, isUndoing, redoneWith, repeatIn, type Repeat } from './repeats.ts';
 import { writeCommittedBy } from './sites.ts';
 import type { ProblemKind } from './types.ts';
 
@@ -244,13 +245,11 @@ function stopped(request: Call, drawing: Drawing, reason: string): Decision {
   const compensations = effective.filter(
     (one) => isUndoing(one, drawing) || (isDrawn(one) && one.messages.every((each) => drawing.isOnErrorPath(each))),
   );
-  // In a database, only the writing service can undo a write, because services that share a server have their own
-  // tables.
-  const undoes = ({ event: undo }: Call, { event: write }: Call): boolean =>
-    undo.seq > write.seq && undo.to === write.to && (undo.from === write.from || write.span?.protocol !== 'database');
+  const isUndone = ({ event: write }: Call): boolean =>
+    compensations.some(({ event }) => event.seq > write.seq && undoes(event, write, { isCompensation: true }));
   const left = effective
     .filter((one) => isDrawn(one) && effectOf(one.event) === 'write' && !compensations.includes(one))
-    .filter((one) => ![one, ...ancestorsOf(one)].some((write) => compensations.some((undo) => undoes(undo, write))))
+    .filter((one) => ![one, ...ancestorsOf(one)].some(isUndone))
     .filter((one) => !isCacheAccess(one, drawing) && !one.messages[0]?.mayFail);
   const lines = [...new Set(left.map(({ messages }) => drawing.contract.drawn[messages[0]?.drawn ?? -1]?.line))];
   const [first] = left;

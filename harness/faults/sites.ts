@@ -95,10 +95,8 @@ export function sitesIn(
 
 /** If the call is an undrawn `COMMIT`, the last drawn write of its transaction. */
 export function writeCommittedBy(call: Call): Call | undefined {
-  if (isDrawn(call) || !/^COMMIT\b/iu.test(call.event.label)) return undefined;
-  const earlier = call.siblings.slice(0, call.siblings.indexOf(call)).filter(({ event }) => event.to === call.event.to);
-  const start = earlier.findLastIndex(({ event }) => /^(?:BEGIN|START|COMMIT|ROLLBACK)\b/iu.test(event.label));
-  return earlier.slice(start + 1).findLast(isDrawnWrite);
+  if (isDrawn(call) || call.event.label !== 'COMMIT') return undefined;
+  return call.siblings.findLast((one) => one.transaction.end === call && isDrawnWrite(one));
 }
 
 /**

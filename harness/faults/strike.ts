@@ -15,7 +15,7 @@ import {
   type CallTree,
 } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
-import { attemptsOf, isDrawnWrite, isIdempotent } from './repeats.ts';
+import { attemptsOf, isDrawnWrite, isSafeToRepeat } from './repeats.ts';
 import {
   ignored,
   isAwaited,
@@ -150,7 +150,7 @@ function judgeResent(call: Call, message: ContractMessage): Decision | undefined
 }
 
 const afterResend = (call: Call, { idempotent }: ContractMessage): Decision =>
-  isDrawnWrite(call) && !idempotent && !isIdempotent(call, call)
+  isDrawnWrite(call) && !idempotent && !isSafeToRepeat(call, call)
     ? { status: 'warning', reason: 'the client library sent the write again, so it may have taken effect twice' }
     : { status: 'held', reason: LIBRARY_RETRIED };
 

@@ -2,9 +2,10 @@
  * Finds a repeated write by counting its executions, wherever the retry came from: a workflow engine, a redelivered
  * message, a caller further up or another trace. The run without faults says how many executions to expect.
  */
+import { isSameCall, requestKeyOf, tookEffect } from '../checker/index.ts';
 import { ancestorsOf, isDrawn, subtreeOf, type Call } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
-import { isDrawnWrite, isSameCall, isSameRequest, repeatBetween, tookEffect, type Repeat } from './repeats.ts';
+import { isDrawnWrite, repeatBetween, type Repeat } from './repeats.ts';
 
 /** The calls of a run with faults, and those of the run without. */
 export interface Runs {
@@ -32,6 +33,8 @@ function requestOf(call: Call): Call {
   const around = ancestorsOf(call);
   return around.findLast(isDrawn) ?? around.at(-1) ?? call;
 }
+
+const isSameRequest = (one: Call, other: Call): boolean => requestKeyOf(one.event) === requestKeyOf(other.event);
 
 const executionsOf = (write: Call, calls: readonly Call[]): Call[] =>
   calls.filter((one) => isSameCall(write, one) && tookEffect(one));

@@ -3,6 +3,7 @@ import type { Contract } from '../../contract/index.ts';
 import { groupBy } from '../base/group-by.ts';
 import { repeatsWithin } from '../matching/arrow-places.ts';
 import { allowsRetries, isRetryable } from '../retries/chains.ts';
+import { callKeyOf } from '../retries/same-call.ts';
 import type { Draft } from './batch.ts';
 
 /** The limit on failed calls that are waiting for a retry at the same time. */
@@ -19,7 +20,7 @@ export function nextAttempts(contract: Contract, drafts: readonly Draft[]): Read
   if (failed.size === 0) return next;
   const calls = drafts.filter(({ event, messages }) => event.kind === 'call' && messages.some(({ retry }) => retry));
   const keyOf = (draft: Draft): string =>
-    JSON.stringify([draft.event.traceId, enclosingOf(draft)?.event.id, operationKeyOf(draft)]);
+    JSON.stringify([draft.event.traceId, enclosingOf(draft)?.event.id, callKeyOf(draft.event)]);
   for (const alike of groupBy(calls, keyOf).values()) {
     let waiting: Draft[] = [];
     // Timestamps may be whole milliseconds, so several attempts may have the same start time. Of those, the attempts
@@ -47,7 +48,8 @@ export function nextAttempts(contract: Contract, drafts: readonly Draft[]): Read
  */
 export function mayHaveRetries(contract: Contract, drafts: readonly Draft[]): boolean {
   const failed = allowsRetries(contract) ? drafts.filter(isRetryableReply).flatMap(({ cause }) => cause ?? []) : [];
-  const isAlike = (one: Draft, other: Draft): boolean => one !== other && operationKeyOf(one) === operationKeyOf(other);
+  const isAlike = (one: Draft, other: Draft): boolean =>
+    one !== other && callKeyOf(one.event) === callKeyOf(other.event);
   return failed.some((call) => drafts.some((other) => isAlike(call, other)));
 }
 
@@ -111,14 +113,10 @@ export function firstListedAttempts(
 const isRetryableReply = ({ event, cause }: Draft): boolean =>
   event.kind === 'reply' && cause?.messages.some(({ retry }) => retry && isRetryable(event, retry.on)) === true;
 
-/** Equal for two calls of the same operation. */
-export const operationKeyOf = ({ event: { from, to, label, attributes } }: Draft): string =>
-  JSON.stringify([from, to, label, attributes?.['url.query']]);
-
 /**
  * The call or message that the sender was handling: the nearest ancestor that is not a self-message (an internal span).
  */
-export function enclosingOf({ cause }: Draft): Draft | undefined {
+function enclosingOf({ cause }: Draft): Draft | undefined {
   let found = cause;
   while (found?.event.kind === 'self') found = found.cause;
   return found;

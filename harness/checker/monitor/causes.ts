@@ -2,10 +2,9 @@
 import type { Contract } from '../../contract/index.ts';
 import { effectOf } from '../../conventions/index.ts';
 import type { Violation } from '../../verdict/index.ts';
-import { attributeOf } from '../matching/content.ts';
 import { statusOf, type MatchedEvent, type ScopedEvent } from '../matching/matcher.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
-import { REQUEST_ATTRIBUTES } from '../retries/chains.ts';
+import { requestKeyOf } from '../retries/same-call.ts';
 import { isQuoted, quote } from '../violations/excerpt.ts';
 import { expectedText, nameArrow, statusText } from '../violations/messages.ts';
 
@@ -87,7 +86,7 @@ function repeatedWrites(
   const first = consumed.find(({ event }) => reply?.replyTo !== undefined && event.sourced.event.id === reply.replyTo);
   if (reply === undefined || first === undefined || !isUnsuccessful(reply)) return [];
   const isSame = (one: Consumed, other: Consumed): boolean =>
-    one.arrow === other.arrow && requestKeyOf(one.event) === requestKeyOf(other.event);
+    one.arrow === other.arrow && requestKeyOf(one.event.sourced.event) === requestKeyOf(other.event.sourced.event);
   const retry = consumed.find((one) => one.event.sourced.event.seq > reply.seq && isSame(one, first));
   if (retry === undefined) return [];
   const writesIn = (call: Consumed): Consumed[] =>
@@ -111,8 +110,4 @@ function repeatedWrites(
       const text = `${nameArrow(drawn, arrow)} happened twice, because ${why}`;
       return { kind: 'repeated', arrow, event: quote(event.sourced), mustFollow: null, expected: [], text };
     });
-}
-
-function requestKeyOf({ sourced: { event } }: MatchedEvent): string {
-  return JSON.stringify([event.label, ...REQUEST_ATTRIBUTES.map((name) => attributeOf(event, name))]);
 }

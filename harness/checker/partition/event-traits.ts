@@ -14,7 +14,8 @@ import {
 } from '../matching/matcher.ts';
 import { outcomeOf, spanOutcomeKeyOf } from '../matching/outcome.ts';
 import { placeholderValues, withUncompared } from '../matching/placeholder-values.ts';
-import { allowsRetries, isRetryable, REQUEST_ATTRIBUTES } from '../retries/chains.ts';
+import { allowsRetries, isRetryable } from '../retries/chains.ts';
+import { requestKeyOf } from '../retries/same-call.ts';
 import { retryLoopsOf } from '../matching/retry-loops.ts';
 import { rulesOf } from '../matching/rules.ts';
 import { readStatus } from '../matching/status.ts';
@@ -168,7 +169,7 @@ export class TraitReader {
       for (const name of this.#links)
         if (attributeOf(event, name) !== undefined) slots.push({ role: 'relay', name, attribute: name, value: '' });
     if (event.kind === 'call' && candidates.some(({ message }) => message.retry !== undefined)) {
-      const value = JSON.stringify([event.label, ...REQUEST_ATTRIBUTES.map((name) => attributeOf(event, name))]);
+      const value = requestKeyOf(event);
       slots.push({ role: 'request', name: '', attribute: null, value });
     }
     return slots;

@@ -12,6 +12,7 @@ import { arrowsOfEvent, type Operation } from './operations.ts';
 import { maxOccurrences } from '../matching/reply-limits.ts';
 import type { RepeatedWrite } from '../matching/rule-match.ts';
 import { canAgree } from '../matching/status.ts';
+import { undoes } from './effects.ts';
 
 const eventOf = ({ event }: Operation): ScopedEvent => event.sourced.event;
 
@@ -158,7 +159,7 @@ export class AttemptMerger {
     return call.children.filter(
       (child) =>
         !handling.includes(child) &&
-        !undoing.some((undo) => eventOf(undo).to === eventOf(child).to) &&
+        !undoing.some((undo) => undoes(eventOf(undo), eventOf(child), { isCompensation: true })) &&
         this.#hasEffect(child),
     );
   }

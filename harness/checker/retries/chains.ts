@@ -3,12 +3,12 @@ import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { AttemptMerger } from './attempt-merger.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
-import { attributeOf } from '../matching/content.ts';
 import type { MatchedEvent, MatchResult } from '../matching/match-result.ts';
 import { operationsOf, type Operation } from './operations.ts';
 import { outcomeOf } from '../matching/outcome.ts';
 import { NO_RULES } from '../matching/rule-match.ts';
 import { statusOf } from '../matching/status.ts';
+import { callKeyOf } from './same-call.ts';
 
 /** The event indexes of the attempts of one call, in order. */
 interface Chain {
@@ -192,17 +192,12 @@ export function isRetryable(reply: TraceEvent, on: readonly number[]): boolean {
   return outcomeOf(reply) === 'no-response' || (reply.span?.failed === true && !hasErrorStatus);
 }
 
-/** The attributes that describe a request. */
-export const REQUEST_ATTRIBUTES: readonly string[] = ['http.request.method', 'url.path', 'url.query'];
-
 /**
  * A key that is equal for the attempts of one call. It includes the trace ID, unless the call carries the key of its
  * instance.
  */
 export function attemptKeyOf({ key }: Contract, event: TraceEvent, { messages, values, call }: MatchResult): string {
-  const { from, to, label, traceId } = event;
-  const request = REQUEST_ATTRIBUTES.map((name) => attributeOf(event, name));
   const known = [...values].sort(([one], [other]) => (one < other ? -1 : 1));
   const hasKey = key.length > 0 && key.every((name) => values.has(name));
-  return JSON.stringify([from, to, label, request, known, messages, call, hasKey ? null : traceId]);
+  return JSON.stringify([callKeyOf(event), known, messages, call, hasKey ? null : event.traceId]);
 }
