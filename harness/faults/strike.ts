@@ -64,7 +64,8 @@ const AWAIT_HINT = 'await the call; if the order does not matter, draw the calls
 /** Finds the call that a fault hit, and marks it in the tree. `usual` is the same call in the run without faults. */
 export function strikeOf(injected: Injected, tree: CallTree, usual: Site | undefined): Strike[] {
   const { fault, at, retries } = injected;
-  const call = tree.locate(at);
+  const [call, resent] = attemptsInOneSpan(injected, tree);
+  if (call !== undefined && resent !== undefined) call.fault = fault.kind;
   // Check that the fault hit the intended call. A TCP proxy identifies a call only by its position, which an earlier
   // fault may have shifted, even to a statement of a test fixture.
   const isOther =
@@ -87,6 +88,21 @@ export function strikeOf(injected: Injected, tree: CallTree, usual: Site | undef
   const variant = fault.everyAttempt ? 'every-attempt' : site?.variant;
   const message = (write ?? call)?.messages[0] ?? site?.message;
   return message === undefined ? [] : [{ request: at.request, fault, message, call: write ?? call, injected, variant }];
+}
+
+/**
+ * The call that a fault hit. If its library sent it again inside one client span, the callee or a proxy may have
+ * recorded each attempt. Those are then calls of their own, which all have that span's start time.
+ */
+function attemptsInOneSpan({ at, retries }: Injected, tree: CallTree): readonly Call[] {
+  const call = tree.locate(at);
+  if (call === undefined) return [];
+  if (!retries.some((one) => tree.locate(one) === call)) return [call];
+  const attempts = call.siblings.filter(
+    ({ event }) => event.time === call.event.time && event.label === call.event.label,
+  );
+  for (const attempt of attempts) attempt.observed ??= at;
+  return attempts;
 }
 
 /** Whether the caller never saw the fault, because its client library tried again within the call and got an answer. */

@@ -98,6 +98,14 @@ test('a redelivery after a later failure repeats an earlier write', async () => 
   ]);
 });
 
+test.each([
+  ['no key', {}, TWICE],
+  ['an idempotency key', { key: 'k' }, []],
+])('a call that its library sends again inside one span, with %s', async (_, options, findings) => {
+  const suite = buying((s) => (s.ok(CHARGE, { ...options, resends: true }) ? 201 : 502));
+  expect(findingsOf(await search(DIRECT, suite))).toEqual(findings);
+});
+
 test('different requests that each write once are not a repeat', async () => {
   expect(findingsOf(await search(DIRECT, buying(charging)))).toEqual([]);
 });

@@ -139,7 +139,10 @@ export class Service {
         ? serve(this.#request, operation, { spanId: spanIds[1] ?? '', parentSpanId: spanId, startMs: arrivalMs })
         : { status: 200, endMs: arrivalMs };
     const isResent = operation.resends === true && fault?.kind === 'lose-reply';
-    if (isResent) this.#request.absorbed.push(fault);
+    // The injector sees an HTTP client's next attempt. Of other clients it knows only that the span succeeded.
+    const own = calls.find((one) => one.call === call);
+    if (isResent && own && protocol === 'http') calls.push({ ...own, call: { ...call, occurrence: occurrence + 1 } });
+    else if (isResent) this.#request.absorbed.push(fault);
     if ((isResent && callee !== undefined) || (operation.redelivers === true && served.status >= 500))
       serve(this.#request, operation, {
         spanId: spanId.replace('c', 'f'),
