@@ -17,7 +17,7 @@ export function slackMs({ node: { end }, next, sender }: TimedCall): number {
   return step === undefined ? 0 : (step.event.time ?? 0) - (end?.event.time ?? 0);
 }
 
-/** Judges a delayed call. `usual` are the runs of the same test without delays. */
+/** Checks a delayed call. `usual` are the runs of the same test without delays. */
 export function judgeDelay(drawing: Drawing, run: TimedRun, call: TimedCall, usual: readonly TimedRun[]): DelayResult {
   const { contract } = drawing;
   const { start, end } = call.node;
