@@ -63,7 +63,9 @@ function connectProcess(node: SpanNode): void {
 
 /** A `receive` span is the delivery only of messages that have no `process` span. An empty poll delivers nothing. */
 function connectReceive(node: SpanNode): void {
-  const isRoot = node.senders.length === 0 && node.span.kind === 'consumer' && node.children.length > 0;
+  // The request that carried an empty poll may have a span of its own.
+  const isEmpty = Number(node.span.attributes['messaging.batch.message_count']) === 0;
+  const isRoot = !isEmpty && node.senders.length === 0 && node.span.kind === 'consumer' && node.children.length > 0;
   node.senders = node.senders.filter(
     ({ receivers }) => !receivers.some((one) => one.role === 'process' && isSameService(node, one)),
   );
