@@ -14,8 +14,21 @@ async function help(...command: string[]) {
 /** An option with its description, which may continue on lines that are indented further. */
 const OPTION = /^ {2}(?:-\w, )?(--[\w-]+).*\n(?: {3,}\S.*\n)*/gm;
 
+/** A heading of the help, and the options below it. */
+const GROUP = /^([^\s,:]+(?: [^\s,:]+)*).*:\n((?: {2}.*\n)+)/gm;
+const flagsIn = (text: string) => [...text.matchAll(OPTION)].map(([, flag]) => `\`${flag}\``);
+
+/** Lists the flags, with the heading of a group in place of its flags if all of them are there. */
+function abridged(flags: readonly string[], describingHelp: string): string {
+  const groups = [...describingHelp.matchAll(GROUP)]
+    .map(([, heading, options = '']) => ({ heading, members: flagsIn(options) }))
+    .filter(({ members }) => members.length > 2 && members.every((flag) => flags.includes(flag)));
+  const others = flags.filter((flag) => !groups.some(({ members }) => members.includes(flag)));
+  return [...others, ...groups.map(({ heading }) => `"${heading}"`)].join(', ');
+}
+
 /** Replaces each option that an earlier command describes in the same words by a link to that command. */
-function withoutRepeats(name: string, text: string, describedBy: Map<string, string>): string {
+function withoutRepeats(name: string, text: string, describedBy: Map<string, string>, checkHelp: string): string {
   const repeats = new Map<string, string[]>();
   const rest = text.replace(OPTION, (option, flag: string) => {
     if (flag.startsWith('--help')) return '';
@@ -25,7 +38,9 @@ function withoutRepeats(name: string, text: string, describedBy: Map<string, str
     else repeats.set(first, [...(repeats.get(first) ?? []), `\`${flag}\``]);
     return first === undefined ? option : '';
   });
-  const links = [...repeats].map(([first, flags]) => `\nAs for [${first}](#${first}): ${flags.join(', ')}.\n`);
+  const links = [...repeats].map(
+    ([first, flags]) => `\nAs for [${first}](#${first}): ${abridged(flags, first === 'check' ? checkHelp : '')}.\n`,
+  );
   const emptyGroup = /^\S.*:\n\n/gm;
   return rest.replace(emptyGroup, '').replace(/\n+(?:\S.*:\n)?(?=```\n$)/, '\n') + links.join('');
 }
@@ -41,11 +56,14 @@ test('docs/reference/cli.md is the help of every command', async () => {
     'This page is generated from `asdrawn COMMAND --help-all`; `--help` lists the common options, with examples. See also the [exit codes](verdicts.md).\n',
     overview,
   ];
+  const checkHelp = await help('check');
   const describedBy = new Map<string, string>();
   for (const [, name = ''] of overview.matchAll(/^ {2}(\w+) \[options\]/gm)) {
     const text = await help(name);
-    const section = withoutRepeats(name, withoutIntroduction(text), describedBy);
-    for (const [, flag = ''] of text.matchAll(OPTION)) if (!flag.startsWith('--help')) expect(section).toContain(flag);
+    const section = withoutRepeats(name, withoutIntroduction(text), describedBy, checkHelp);
+    const namedGroups = [...checkHelp.matchAll(GROUP)].filter(([, heading]) => section.includes(`"${heading}"`));
+    const covered = section + namedGroups.map(([group]) => group).join('');
+    for (const [, flag = ''] of text.matchAll(OPTION)) if (!flag.startsWith('--help')) expect(covered).toContain(flag);
     sections.push(`## ${name}\n`, section);
   }
   const page = sections.join('\n');
