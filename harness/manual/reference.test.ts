@@ -45,15 +45,15 @@ function withoutRepeats(name: string, text: string, describedBy: Map<string, str
   return rest.replace(emptyGroup, '').replace(/\n+(?:\S.*:\n)?(?=```\n$)/, '\n') + links.join('');
 }
 
-/** Removes the description, which the overview has, and the examples, which `--help` prints. */
+/** Removes the description, the arguments and the examples. The overview and the page's introduction cover them. */
 const withoutIntroduction = (text: string) =>
-  text.replace(/(?<=^Usage: .*\n\n)(?:\S.*\n)+\n/m, '').replace(/\nExamples:\n(?: .*\n)+/, '');
+  text.replace(/(?<=^Usage: .*\n\n)(?:\S.*\n)+\n/m, '').replace(/\n(?:Arguments|Examples):\n(?: .*\n)+/g, '');
 
 test('docs/reference/cli.md is the help of every command', async () => {
   const overview = await help();
   const sections = [
     '# CLI reference\n',
-    'This page is generated from `asdrawn COMMAND --help-all`; `--help` lists the common options, with examples. See also the [exit codes](verdicts.md).\n',
+    'This page is generated from `asdrawn COMMAND --help-all`; `--help` lists the common options, with the arguments and examples. A `spec` is a file with diagrams or a folder to search. Without one, commands use `specs` in the config or, for a control plane, the Kubernetes diagrams in the package.\n',
     overview,
   ];
   const checkHelp = await help('check');
