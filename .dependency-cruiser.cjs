@@ -1,13 +1,35 @@
 /** The import rules. Each comment is shown with a violation, so it gives the reason and the fix. */
 const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', from, to });
-const folder = (r) => `^harness/${r}/`;
+
+/** The stages and their modules, lowest first. A stage may import only from the stages before it. */
+const STAGES = {
+  base: ['diagnostics', 'secrets'],
+  diagrams: ['diagram', 'dialects', 'contract'],
+  traces: ['trace', 'conventions', 'spans', 'exchanges', 'audit'],
+  recorders: ['receiver', 'capture', 'calls', 'inject'],
+  checking: ['verdict', 'checker', 'strength', 'requirements', 'live', 'config'],
+  authoring: ['bind', 'record', 'update'],
+  fuzzing: ['faults', 'scenario-runner', 'scenario-search', 'kubernetes'],
+  report: [],
+  cli: [],
+};
+const STAGE_NAMES = Object.keys(STAGES);
+/** Matches the folder of any module, and captures it. */
+const MODULE = `^harness/((?:${STAGE_NAMES.filter((stage) => STAGES[stage].length > 0).join('|')})/[^/]+|report|cli|matcher|manual|testing)/`;
+
+/** The folder of a stage, of a module, or of a path that starts with a module's name. */
+function folder(path) {
+  const stage = STAGE_NAMES.find((name) => STAGES[name].includes(path.split('/')[0]));
+  return stage === undefined ? `^harness/${path}/` : `^harness/${stage}/${path}/`;
+}
+
 const TEST = '[.]test[.]ts$';
 /** Test code that runs Mermaid itself. It is not part of the dialect. */
-const ORACLE = '^harness/dialects/mermaid/testing/';
+const ORACLE = '^harness/diagrams/dialects/mermaid/testing/';
 const mayOnlyUse = (r, ...allowed) =>
   rule(
     `${r}-imports`,
-    `harness/${r} may use only: ${allowed.join(', ') || 'nothing'}. Move the code, or change this list and say why.`,
+    `${r} may use only: ${allowed.join(', ') || 'nothing'}. Move the code, or change this list and say why.`,
     { path: folder(r), pathNot: TEST },
     { path: '^harness/', pathNot: [folder(r), ...allowed.map(folder), folder('secrets')] },
   );
@@ -61,35 +83,36 @@ module.exports = {
     ),
     rule(
       'only-the-port',
-      'Of the harness, the system under test may see only harness/system and harness/trace.',
+      'Of the harness, the system under test may see only harness/fuzzing/scenario-runner and harness/traces/trace.',
       { path: '^reference-impl/', pathNot: TEST },
-      { path: '^harness/', pathNot: '^harness/(system|trace)/' },
+      { path: '^harness/', pathNot: ['scenario-runner', 'trace'].map(folder) },
     ),
     rule(
       'use-the-entry-point',
       'Import another module through its index.ts.',
-      { path: '^harness/([^/]+)/', pathNot: '^harness/testing/hibou/' },
+      { path: MODULE, pathNot: '^harness/testing/hibou/' },
       {
         path: '^harness/[^/]+/',
         pathNot: [
           '^harness/$1/',
-          '^harness/[^/]+/index[.]ts$',
+          `${MODULE}index[.]ts$`,
           '^harness/testing/',
           ORACLE,
-          '^harness/dialects/lazy[.]ts$',
+          '^harness/diagrams/dialects/lazy[.]ts$',
           // The span model: spans reads HAR files through exchanges, which therefore cannot use its entry point.
-          '^harness/spans/span[.]ts$',
+          '^harness/traces/spans/span[.]ts$',
           // For preloads, which would otherwise bundle the capture's proxy.
-          '^harness/capture/node-options[.]ts$',
+          '^harness/recorders/capture/node-options[.]ts$',
         ],
       },
     ),
     rule(
       'dialects-are-independent',
       'Dialects share the diagram, not code.',
-      { path: '^harness/dialects/(mermaid|ascii|steps|plantuml)/' },
-      { path: '^harness/dialects/[^/]+/', pathNot: '^harness/dialects/$1/' },
+      { path: '^harness/diagrams/dialects/(mermaid|ascii|steps|plantuml)/' },
+      { path: '^harness/diagrams/dialects/[^/]+/', pathNot: '^harness/diagrams/dialects/$1/' },
     ),
+    ...stageRules,
     ...layerRules,
     mayOnlyUse('secrets'),
     mayOnlyUse('diagram'),
@@ -102,29 +125,29 @@ module.exports = {
     mayOnlyUse('checker', 'contract', 'conventions', 'trace', 'verdict'),
     mayOnlyUse('strength', 'checker', 'contract', 'conventions', 'diagram', 'trace', 'verdict'),
     // Proposes bindings from traces: contract may not know traces, and the checker does not infer bindings.
-    mayOnlyUse(
-      'scaffold',
-      'contract',
-      'conventions',
-      'diagram',
-      'trace',
-      'checker',
-      'verdict',
-      'diagnostics',
-      'strength',
-    ),
+    mayOnlyUse('bind', 'contract', 'conventions', 'diagram', 'trace', 'checker', 'verdict', 'diagnostics', 'strength'),
     mayOnlyUse('requirements', 'contract', 'trace', 'checker'),
-    mayOnlyUse('record', 'scaffold', 'checker', 'contract', 'conventions', 'diagram', 'dialects', 'trace'),
+    mayOnlyUse('record', 'bind', 'checker', 'contract', 'conventions', 'diagram', 'dialects', 'trace'),
     mayOnlyUse('update', 'checker', 'contract', 'diagnostics', 'diagram', 'dialects', 'trace', 'verdict'),
     mayOnlyUse('exchanges', 'conventions', 'spans', 'trace'),
     mayOnlyUse('spans', 'conventions', 'exchanges', 'trace', 'diagnostics'),
     mayOnlyUse('receiver', 'spans'),
     mayOnlyUse('config', 'contract', 'verdict', 'diagnostics'),
-    mayOnlyUse('kubernetes', 'spans', 'trace', 'system', 'diagnostics'),
-    mayOnlyUse('live', 'spans', 'checker', 'contract', 'diagram', 'trace', 'verdict', 'report'),
+    mayOnlyUse('audit', 'spans', 'trace', 'diagnostics'),
+    mayOnlyUse('kubernetes', 'audit', 'spans', 'trace', 'scenario-runner', 'diagnostics'),
+    mayOnlyUse('live', 'spans', 'checker', 'contract', 'diagram', 'trace', 'verdict'),
     mayOnlyUse('matcher'),
-    mayOnlyUse('system', 'contract', 'receiver', 'spans', 'trace', 'diagnostics'),
-    mayOnlyUse('fuzz', 'diagram', 'contract', 'trace', 'verdict', 'checker', 'system', 'diagnostics'),
+    mayOnlyUse('scenario-runner', 'contract', 'receiver', 'spans', 'trace', 'diagnostics'),
+    mayOnlyUse(
+      'scenario-search',
+      'diagram',
+      'contract',
+      'trace',
+      'verdict',
+      'checker',
+      'scenario-runner',
+      'diagnostics',
+    ),
     mayOnlyUse('capture', 'exchanges', 'spans'),
     mayOnlyUse('calls', 'capture', 'checker', 'contract', 'conventions', 'diagnostics', 'spans', 'trace'),
     mayOnlyUse('inject', 'capture', 'conventions', 'spans'),
@@ -134,7 +157,7 @@ module.exports = {
       'report-computes-nothing',
       "A report may name contracts and traces (import type); deciding is the checker's work.",
       { path: folder('report'), pathNot: TEST },
-      { path: '^harness/(contract|trace|faults)/', dependencyTypesNot: ['type-only'] },
+      { path: ['contract', 'trace', 'faults'].map(folder), dependencyTypesNot: ['type-only'] },
     ),
     rule(
       'pure-modules',
@@ -142,7 +165,8 @@ module.exports = {
       {
         path: '^harness/',
         pathNot: [
-          '^harness/(cli|testing|system|receiver|spans|exchanges|capture|calls|inject|kubernetes|matcher|trace/endpoint)/',
+          ...['cli', 'testing', 'matcher', 'recorders', 'scenario-runner', 'kubernetes'].map(folder),
+          ...['spans', 'exchanges', 'audit', 'trace/endpoint'].map(folder),
           ORACLE,
           '/oracle-[a-z]+[.]ts$',
           TEST,
@@ -153,7 +177,10 @@ module.exports = {
     rule(
       'fast-check-in-fuzz',
       'Property tooling belongs to fuzz and to tests.',
-      { path: '^(harness|reference-impl)/', pathNot: ['^harness/(fuzz|faults|testing)/', ORACLE, TEST] },
+      {
+        path: '^(harness|reference-impl)/',
+        pathNot: [...['scenario-search', 'faults', 'testing'].map(folder), ORACLE, TEST],
+      },
       { path: 'node_modules/fast-check/' },
     ),
     rule(

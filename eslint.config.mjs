@@ -38,7 +38,7 @@ export default tseslint.config(
     rules: { 'no-console': 'error' },
   },
   {
-    files: ['harness/{diagram,diagnostics,dialects,contract,verdict,checker,scaffold,report}/**/*.ts'],
+    files: ['harness/{base/diagnostics,diagrams,checking/verdict,checking/checker,authoring/bind,report}/**/*.ts'],
     ignores: ['**/*.test.ts', '**/testing/**'],
     rules: {
       'no-restricted-globals': ['error', 'setTimeout', 'fetch', 'process'],

@@ -1,5 +1,11 @@
-import { wholeFile } from '../harness/diagram/index.ts';
-import { isClearlyDrawn, lacksHeads, looksLikeAscii, readAscii, seemsDrawn } from '../harness/dialects/ascii/index.ts';
+import { wholeFile } from '../harness/diagrams/diagram/index.ts';
+import {
+  isClearlyDrawn,
+  lacksHeads,
+  looksLikeAscii,
+  readAscii,
+  seemsDrawn,
+} from '../harness/diagrams/dialects/ascii/index.ts';
 import type { Figure } from './run.ts';
 
 const HEAD = [

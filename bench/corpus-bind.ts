@@ -7,8 +7,8 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { arrowsOfEvents } from '../harness/checker/index.ts';
-import type { Item } from '../harness/diagram/index.ts';
+import { arrowsOfEvents } from '../harness/checking/checker/index.ts';
+import type { Item } from '../harness/diagrams/diagram/index.ts';
 import {
   check,
   compileContract,

@@ -2,12 +2,12 @@
 // and what they wrongly reject. OUT receives the diagrams.
 import { createReadStream, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { check } from '../harness/checker/index.ts';
-import { compileContract, type Contract } from '../harness/contract/index.ts';
-import { readDocument } from '../harness/dialects/index.ts';
-import { recordDiagrams, type RecordedDiagram } from '../harness/record/index.ts';
-import { readSpans, traceOfSpans, type Span } from '../harness/spans/index.ts';
-import { drop, repeat } from '../harness/strength/index.ts';
+import { check } from '../harness/checking/checker/index.ts';
+import { compileContract, type Contract } from '../harness/diagrams/contract/index.ts';
+import { readDocument } from '../harness/diagrams/dialects/index.ts';
+import { recordDiagrams, type RecordedDiagram } from '../harness/authoring/record/index.ts';
+import { readSpans, traceOfSpans, type Span } from '../harness/traces/spans/index.ts';
+import { drop, repeat } from '../harness/checking/strength/index.ts';
 
 const FOLDS = 5;
 const MUTATED_REQUESTS_MAX = 5;

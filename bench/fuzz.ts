@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import fc from 'fast-check';
 import { saveFailure } from '../harness/cli/fuzz/saved-failures.ts';
-import type { Scenario } from '../harness/system/index.ts';
+import type { Scenario } from '../harness/fuzzing/scenario-runner/index.ts';
 import { system } from '../reference-impl/simulation/index.ts';
 
 interface BaselinePlans {
@@ -28,7 +28,7 @@ if (baseline === undefined) {
 const out = mkdtempSync(join(tmpdir(), 'asdrawn-bench-'));
 try {
   const { anyPlan, scenarioOf } = (await import(
-    pathToFileURL(resolve(baseline, 'harness/fuzz/plan.ts')).href
+    pathToFileURL(resolve(baseline, 'harness/fuzzing/scenario-search/plan.ts')).href
   )) as BaselinePlans;
   // The baseline generates the first of these plans itself. The current version cycles through the same workloads, as
   // saved scenarios, so the sizes are equal. Each run has new delays, because identical traces would favor its caches.

@@ -1,8 +1,8 @@
-import { machineOf } from '../harness/checker/automaton/compile.ts';
-import { check } from '../harness/checker/index.ts';
-import type { Machine } from '../harness/checker/automaton/step.ts';
-import { Automaton, DEAD } from '../harness/checker/automaton/lazy-dfa.ts';
-import { TERMS_MAX } from '../harness/checker/algebra/terms.ts';
+import { machineOf } from '../harness/checking/checker/automaton/compile.ts';
+import { check } from '../harness/checking/checker/index.ts';
+import type { Machine } from '../harness/checking/checker/automaton/step.ts';
+import { Automaton, DEAD } from '../harness/checking/checker/automaton/lazy-dfa.ts';
+import { TERMS_MAX } from '../harness/checking/checker/algebra/terms.ts';
 import { compileContract, readBinding, readDocument, type Contract, type Trace } from '../harness/index.ts';
 import type { Figure } from './run.ts';
 

@@ -1,5 +1,5 @@
 /** The public API. See docs/reference/library.md. */
-export { readDocument, readDocumentWithTopology } from './dialects/index.ts';
+export { readDocument, readDocumentWithTopology } from './diagrams/dialects/index.ts';
 export {
   checkBindings,
   compileContract,
@@ -7,8 +7,8 @@ export {
   inlineReferences,
   readBinding,
   scenariosOf,
-} from './contract/index.ts';
-export { createRecorder, fetchTrace, readTraceText, toNdjson } from './trace/index.ts';
+} from './diagrams/contract/index.ts';
+export { createRecorder, fetchTrace, readTraceText, toNdjson } from './traces/trace/index.ts';
 export {
   check,
   checkLogs,
@@ -19,14 +19,14 @@ export {
   mergeResults,
   pairLifelines,
   verdictOfResult,
-} from './checker/index.ts';
-export { firstBinding } from './scaffold/index.ts';
-export { exitCodeOf, isUncovered, judgeRun, worstOf } from './verdict/index.ts';
+} from './checking/checker/index.ts';
+export { firstBinding } from './authoring/bind/index.ts';
+export { exitCodeOf, isUncovered, judgeRun, worstOf } from './checking/verdict/index.ts';
 export { reporters } from './report/index.ts';
-export { renderDiagnostic } from './diagnostics/index.ts';
-export { arrivals, checkOvertaking, checkTopology } from './diagram/index.ts';
-export type { Diagram, OvertakingFinding, Topology, TopologyFinding } from './diagram/index.ts';
-export type { Binding, CompileOptions, Contract, Order } from './contract/index.ts';
+export { renderDiagnostic } from './base/diagnostics/index.ts';
+export { arrivals, checkOvertaking, checkTopology } from './diagrams/diagram/index.ts';
+export type { Diagram, OvertakingFinding, Topology, TopologyFinding } from './diagrams/diagram/index.ts';
+export type { Binding, CompileOptions, Contract, Order } from './diagrams/contract/index.ts';
 export type {
   BatchChecker,
   CheckLogsOptions,
@@ -39,9 +39,9 @@ export type {
   Progress,
   StreamedCheck,
   StreamOptions,
-} from './checker/index.ts';
-export type { BindingText, BindingTextOptions, SampleCheck } from './scaffold/index.ts';
-export type { Attribute, SourcedEvent, Trace, TraceEvent } from './trace/index.ts';
+} from './checking/checker/index.ts';
+export type { BindingText, BindingTextOptions, SampleCheck } from './authoring/bind/index.ts';
+export type { Attribute, SourcedEvent, Trace, TraceEvent } from './traces/trace/index.ts';
 export type {
   Coverage,
   InstanceVerdict,
@@ -50,8 +50,8 @@ export type {
   SpecVerdict,
   Violation,
   Waiver,
-} from './verdict/index.ts';
-export type { Diagnostic, Read } from './diagnostics/index.ts';
+} from './checking/verdict/index.ts';
+export type { Diagnostic, Read } from './base/diagnostics/index.ts';
 export type {
   Fault,
   PlayContext,
@@ -61,8 +61,8 @@ export type {
   StartOptions,
   Step,
   SystemUnderTest,
-} from './system/index.ts';
-export { collectTrace, sourceOfTrace } from './trace/index.ts';
+} from './fuzzing/scenario-runner/index.ts';
+export { collectTrace, sourceOfTrace } from './traces/trace/index.ts';
 export {
   createResource,
   decodeOtlpJson,
@@ -72,11 +72,11 @@ export {
   spanFormats,
   spansToEvents,
   traceOfSpans,
-} from './spans/index.ts';
-export { startReceiver } from './receiver/index.ts';
-export { auditLogFormat } from './kubernetes/index.ts';
-export { recordDiagrams } from './record/index.ts';
-export { fuzz, FuzzError } from './fuzz/index.ts';
+} from './traces/spans/index.ts';
+export { startReceiver } from './recorders/receiver/index.ts';
+export { auditLogFormat } from './traces/audit/index.ts';
+export { recordDiagrams } from './authoring/record/index.ts';
+export { fuzz, FuzzError } from './fuzzing/scenario-search/index.ts';
 export type {
   ByteSource,
   EventSource,
@@ -84,10 +84,10 @@ export type {
   SourceSummary,
   TimeUnit,
   TraceReadOptions,
-} from './trace/index.ts';
-export type { ByteInput, DecodedSpans, Span } from './spans/index.ts';
-export type { Receiver, ReceiverOptions } from './receiver/index.ts';
-export type { RecordedDiagram, Recording, RecordOptions } from './record/index.ts';
+} from './traces/trace/index.ts';
+export type { ByteInput, DecodedSpans, Span } from './traces/spans/index.ts';
+export type { Receiver, ReceiverOptions } from './recorders/receiver/index.ts';
+export type { RecordedDiagram, Recording, RecordOptions } from './authoring/record/index.ts';
 export type {
   CustomSystem,
   Exploration,
@@ -96,6 +96,6 @@ export type {
   FuzzOptions,
   FuzzResult,
   FuzzRun,
-} from './fuzz/index.ts';
+} from './fuzzing/scenario-search/index.ts';
 export type { Reporter, ReportInput } from './report/index.ts';
-export type { FindOptions, IncludeResolver } from './dialects/index.ts';
+export type { FindOptions, IncludeResolver } from './diagrams/dialects/index.ts';

@@ -6,9 +6,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { beforeAll, describe, expect, test } from '@jest/globals';
-import { arrowsOfEvents, check } from '../harness/checker/index.ts';
+import { arrowsOfEvents, check } from '../harness/checking/checker/index.ts';
 import { fetchTrace, toNdjson, type Contract, type SpecVerdict, type Trace } from '../harness/index.ts';
-import { PLAIN_START, loadSystem, play, readScenario, type Played, type Scenario } from '../harness/system/index.ts';
+import {
+  PLAIN_START,
+  loadSystem,
+  play,
+  readScenario,
+  type Played,
+  type Scenario,
+} from '../harness/fuzzing/scenario-runner/index.ts';
 import { caseCount } from '../harness/testing/index.ts';
 import { loadSeedContracts, SPEC_NAMES as SEED_NAMES } from './testing/load-specs.ts';
 import { loadAllContracts, simulate } from './testing/simulation.ts';

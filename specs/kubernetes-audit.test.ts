@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { check } from '../harness/checker/index.ts';
+import { check } from '../harness/checking/checker/index.ts';
 import { runProgram } from '../harness/cli/index.ts';
-import { auditLogFormat } from '../harness/kubernetes/index.ts';
-import { decodeOtlpJson, type Span } from '../harness/spans/index.ts';
+import { auditLogFormat } from '../harness/traces/audit/index.ts';
+import { decodeOtlpJson, type Span } from '../harness/traces/spans/index.ts';
 import { captureIo } from '../harness/testing/capture-io.ts';
 import { loadContract } from './testing/load-specs.ts';
 

@@ -24,8 +24,8 @@ const linesOf = (name: string): readonly string[] =>
 
 const contractsOf = (folder: string): readonly Contract[] =>
   loadContract(
-    `../harness/checker/others/${folder}/${folder}.md`,
-    `../harness/checker/others/${folder}/${folder}.bindings.yaml`,
+    `../harness/checking/checker/others/${folder}/${folder}.md`,
+    `../harness/checking/checker/others/${folder}/${folder}.bindings.yaml`,
   );
 
 const lockContracts = contractsOf('lock-server');

@@ -29,7 +29,7 @@ async function checkBriefly(...args: string[]): Promise<string> {
 }
 
 const SYSTEMS = ['spans/testdata', 'exchanges/testdata/flows', 'exchanges/testdata/trials']
-  .flatMap((folder) => subfolders(join('harness', folder)))
+  .flatMap((folder) => subfolders(join('harness/traces', folder)))
   .flatMap((folder) =>
     readdirSync(folder)
       .filter((name) => /^(?:technical|diagram)\./.test(name) || (isDeepRun && name.startsWith('prose.')))

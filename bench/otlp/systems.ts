@@ -19,8 +19,8 @@ export interface System {
   readonly sharedCalls: readonly string[];
 }
 
-const SHOP = 'harness/spans/testdata/shop';
-const TICKETS = 'harness/spans/testdata/tickets';
+const SHOP = 'harness/traces/spans/testdata/shop';
+const TICKETS = 'harness/traces/spans/testdata/tickets';
 const STACKS = 'specs/stacks/recordings';
 
 export const SHOP_SPEC = `${SHOP}/technical.mmd`;

@@ -1,6 +1,6 @@
-import { compileContract, inlineReferences } from '../contract/index.ts';
-import { printable, type Diagnostic, type Read } from '../diagnostics/index.ts';
-import type { Diagram } from '../diagram/index.ts';
+import { compileContract, inlineReferences } from '../diagrams/contract/index.ts';
+import { printable, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
+import type { Diagram } from '../diagrams/diagram/index.ts';
 import {
   bindingFor,
   bindScenarios,
@@ -11,7 +11,7 @@ import {
   type BindingTextOptions,
   type Completed,
   type Sample,
-} from '../scaffold/index.ts';
+} from '../authoring/bind/index.ts';
 import { bindingFileOf, findBindingFile } from './binding-file.ts';
 import { exists, outputProblem, problem, readText, type Problem } from './files.ts';
 import { writeWithBackup } from './generate/backup.ts';

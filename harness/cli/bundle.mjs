@@ -119,23 +119,23 @@ await chmod('dist/asdrawn.js', 0o755);
 // Preloads run in the user's processes. They are CommonJS, because `--require` also reaches workers and Node 20.
 await build({
   ...common,
-  entryPoints: readdirSync('harness')
-    .map((module) => ({ in: `harness/${module}/preload/main.ts`, out: module }))
+  entryPoints: readdirSync('harness/recorders')
+    .map((module) => ({ in: `harness/recorders/${module}/preload/main.ts`, out: module }))
     .filter((entry) => existsSync(entry.in)),
   format: 'cjs',
   outdir: 'dist/preload',
   outExtension: { '.js': '.cjs' },
 });
-await cp('harness/capture/preload/node.sh', 'dist/preload/bin/node');
+await cp('harness/recorders/capture/preload/node.sh', 'dist/preload/bin/node');
 await chmod('dist/preload/bin/node', 0o755);
 
 // The recorder of `--calls` loads its parser and its module hooks only when it needs them.
 await build({
   ...common,
   entryPoints: {
-    calls: 'harness/calls/node/preload/main.ts',
-    'calls-hooks': 'harness/calls/node/preload/hooks.ts',
-    'calls-rewrite': 'harness/calls/node/rewrite/main.ts',
+    calls: 'harness/recorders/calls/node/preload/main.ts',
+    'calls-hooks': 'harness/recorders/calls/node/preload/hooks.ts',
+    'calls-rewrite': 'harness/recorders/calls/node/rewrite/main.ts',
   },
   // Without a file URL they stay out of the project's coverage, also when the package is linked.
   footer: { js: '//# sourceURL=asdrawn:calls' },
@@ -144,6 +144,6 @@ await build({
   outExtension: { '.js': '.cjs' },
 });
 // It has a stand-in for `node` of its own, so that each of the two can put its preload back.
-const standIn = await readFile('harness/capture/preload/node.sh', 'utf8');
+const standIn = await readFile('harness/recorders/capture/preload/node.sh', 'utf8');
 await mkdir('dist/preload/calls-bin', { recursive: true });
 await writeFile('dist/preload/calls-bin/node', standIn.replaceAll('_CAPTURE_', '_CALLS_'), { mode: 0o755 });

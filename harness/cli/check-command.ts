@@ -1,7 +1,7 @@
-import { check, checkStream, type StreamedCheck } from '../checker/index.ts';
+import { check, checkStream, type StreamedCheck } from '../checking/checker/index.ts';
 import type { ProposedUpdate } from '../report/index.ts';
-import type { Trace } from '../trace/index.ts';
-import { judgeRun, neverSeen, type RunVerdict } from '../verdict/index.ts';
+import type { Trace } from '../traces/trace/index.ts';
+import { judgeRun, neverSeen, type RunVerdict } from '../checking/verdict/index.ts';
 import { eventsThatFit, limitHints, limitOptions, type LimitFlags } from './commands/limit-options.ts';
 import { outputProblem } from './files.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';

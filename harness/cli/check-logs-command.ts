@@ -1,6 +1,6 @@
-import { checkLogs, problemOfLogs } from '../checker/index.ts';
-import type { Diagnostic } from '../diagnostics/index.ts';
-import { readTraceText, type Trace, type TraceReadOptions } from '../trace/index.ts';
+import { checkLogs, problemOfLogs } from '../checking/checker/index.ts';
+import type { Diagnostic } from '../base/diagnostics/index.ts';
+import { readTraceText, type Trace, type TraceReadOptions } from '../traces/trace/index.ts';
 import { conclude, reportFiles, type Gate, type ReportFiles } from './write-reports.ts';
 import { outputProblem, readText } from './files.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';

@@ -1,7 +1,7 @@
-import { checkTogether } from '../checker/index.ts';
-import { printable } from '../diagnostics/index.ts';
-import { adaptScenario } from '../kubernetes/index.ts';
-import { maskData } from '../secrets/index.ts';
+import { checkTogether } from '../checking/checker/index.ts';
+import { printable } from '../base/diagnostics/index.ts';
+import { adaptScenario } from '../fuzzing/kubernetes/index.ts';
+import { maskData } from '../base/secrets/index.ts';
 import {
   loadSystem,
   play,
@@ -10,14 +10,14 @@ import {
   type Played,
   type Scenario,
   type SystemUnderTest,
-} from '../system/index.ts';
+} from '../fuzzing/scenario-runner/index.ts';
 import {
   judgeRun,
   specWithMissingEvidence,
   withUncheckedNotes,
   type RunVerdict,
   type SpecVerdict,
-} from '../verdict/index.ts';
+} from '../checking/verdict/index.ts';
 import { outputProblem, readText, type Problem } from './files.ts';
 import { applySure } from './gate/sure.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';

@@ -1,4 +1,4 @@
-import { hasErrors, type Diagnostic } from '../diagnostics/index.ts';
+import { hasErrors, type Diagnostic } from '../base/diagnostics/index.ts';
 import {
   type Diagram,
   type Place,
@@ -8,8 +8,8 @@ import {
   printAscii,
   printMermaid,
   wholeFile,
-} from '../diagram/index.ts';
-import { cellsOf, readAscii } from '../dialects/index.ts';
+} from '../diagrams/diagram/index.ts';
+import { cellsOf, readAscii } from '../diagrams/dialects/index.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { readDiagrams } from './specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';

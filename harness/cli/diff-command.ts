@@ -1,6 +1,6 @@
-import { compareContracts, pairLifelines, type Comparison } from '../checker/index.ts';
-import { compileContract, inlineReferences, type Contract, type Order } from '../contract/index.ts';
-import { hasErrors, printable, printableLines, type Diagnostic } from '../diagnostics/index.ts';
+import { compareContracts, pairLifelines, type Comparison } from '../checking/checker/index.ts';
+import { compileContract, inlineReferences, type Contract, type Order } from '../diagrams/contract/index.ts';
+import { hasErrors, printable, printableLines, type Diagnostic } from '../base/diagnostics/index.ts';
 import { shortenedLines } from '../report/index.ts';
 import { printComparison } from './diff-text.ts';
 import { problem } from './files.ts';

@@ -1,6 +1,6 @@
-import type { ComparedStep, Comparison } from '../checker/index.ts';
-import type { Contract, DrawnArrow } from '../contract/index.ts';
-import { printable } from '../diagnostics/index.ts';
+import type { ComparedStep, Comparison } from '../checking/checker/index.ts';
+import type { Contract, DrawnArrow } from '../diagrams/contract/index.ts';
+import { printable } from '../base/diagnostics/index.ts';
 
 type Both = readonly [Contract, Contract];
 

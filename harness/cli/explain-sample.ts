@@ -1,8 +1,8 @@
 /** `asdrawn explain SPEC --trace FILE`: what each arrow matched, and which planted faults it catches. */
-import { printableJson } from '../diagnostics/index.ts';
-import { describeSample, sampleCheckOf } from '../scaffold/index.ts';
-import { maskData } from '../secrets/index.ts';
-import { explainSample, type ExplainedArrow, type SampleOperation } from '../strength/index.ts';
+import { printableJson } from '../base/diagnostics/index.ts';
+import { describeSample, sampleCheckOf } from '../authoring/bind/index.ts';
+import { maskData } from '../base/secrets/index.ts';
+import { explainSample, type ExplainedArrow, type SampleOperation } from '../checking/strength/index.ts';
 import { paragraph, strengthLine } from './generate/binding-summary.ts';
 import { shouldRecordCalls, withSample, type SampleOptions } from './generate/sample-input.ts';
 import type { Io } from './io.ts';

@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs';
 import { access, constants, mkdir, readdir, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { TextDecoder } from 'node:util';
-import type { Diagnostic } from '../diagnostics/index.ts';
+import type { Diagnostic } from '../base/diagnostics/index.ts';
 import type { InputKind } from './input/protected-files.ts';
 
 /** Files are read whole, so larger ones are refused. The limit is below V8's maximum string length. */

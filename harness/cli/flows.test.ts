@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { testCases } from '../testing/cases.ts';
 import { captureIo } from '../testing/index.ts';
-import type { RunVerdict } from '../verdict/index.ts';
+import type { RunVerdict } from '../checking/verdict/index.ts';
 import { runProgram } from './index.ts';
 
 testCases(join(import.meta.dirname, 'testdata/flows'));
 
-const RECORDINGS = join(import.meta.dirname, '../exchanges/testdata/flows');
+const RECORDINGS = join(import.meta.dirname, '../traces/exchanges/testdata/flows');
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-flows-'));
 afterAll(() => {
   rmSync(scratch, { recursive: true });

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../diagnostics/index.ts';
+import type { Diagnostic } from '../base/diagnostics/index.ts';
 import type { WarningLog } from './warning-log.ts';
 
 /** A command's input and output. Tests replace it to run commands in-process. */

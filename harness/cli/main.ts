@@ -1,6 +1,6 @@
 import { readFileSync, writeSync } from 'node:fs';
-import { printable } from '../diagnostics/index.ts';
-import { maskText } from '../secrets/index.ts';
+import { printable } from '../base/diagnostics/index.ts';
+import { maskText } from '../base/secrets/index.ts';
 import { calledAs } from './called-as.ts';
 import { textOf } from './files.ts';
 import { EXIT_AUTHOR_ERROR } from './io.ts';

@@ -1,7 +1,7 @@
-import { storiesOf } from '../contract/index.ts';
-import type { Diagram } from '../diagram/index.ts';
+import { storiesOf } from '../diagrams/contract/index.ts';
+import type { Diagram } from '../diagrams/diagram/index.ts';
 import type { TextOptions } from '../report/index.ts';
-import type { SpecVerdict } from '../verdict/index.ts';
+import type { SpecVerdict } from '../checking/verdict/index.ts';
 import type { NativeTraceFlags } from './input/trace-flags.ts';
 import type { Io } from './io.ts';
 import { shellWord } from './shell-word.ts';

@@ -1,4 +1,4 @@
-import { hasErrors, printable, renderDiagnostic, type Diagnostic } from '../diagnostics/index.ts';
+import { hasErrors, printable, renderDiagnostic, type Diagnostic } from '../base/diagnostics/index.ts';
 import { isLinkToPrivateFile, withoutPrivateText } from './input/project.ts';
 import type { Io } from './io.ts';
 

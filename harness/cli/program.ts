@@ -1,6 +1,6 @@
 import { Command, CommanderError } from 'commander';
-import { printableLines, withoutWorkflowCommands, type Diagnostic } from '../diagnostics/index.ts';
-import { maskOutput, setCustomSecrets } from '../secrets/index.ts';
+import { printableLines, withoutWorkflowCommands, type Diagnostic } from '../base/diagnostics/index.ts';
+import { maskOutput, setCustomSecrets } from '../base/secrets/index.ts';
 import { addBindCommand } from './commands/bind.ts';
 import { addCheckCommand } from './commands/check.ts';
 import { addConformanceCommand } from './commands/conformance.ts';

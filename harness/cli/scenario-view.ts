@@ -1,9 +1,15 @@
 /** Describes scenarios and failed invariants for the reports of `conformance` and `fuzz`. */
 import type { ScenarioView } from '../report/index.ts';
-import { isSecretName, MASK } from '../secrets/index.ts';
-import { INVARIANT_TABLE, readScenario, type Fault, type StartOptions, type Step } from '../system/index.ts';
-import type { Trace, TraceEvent } from '../trace/index.ts';
-import type { FailedInvariant, QuotedEvent } from '../verdict/index.ts';
+import { isSecretName, MASK } from '../base/secrets/index.ts';
+import {
+  INVARIANT_TABLE,
+  readScenario,
+  type Fault,
+  type StartOptions,
+  type Step,
+} from '../fuzzing/scenario-runner/index.ts';
+import type { Trace, TraceEvent } from '../traces/trace/index.ts';
+import type { FailedInvariant, QuotedEvent } from '../checking/verdict/index.ts';
 
 /** What an invariant requires. Undefined for the assertions of a custom system. */
 export const requirementOf = (name: string): string | undefined =>

@@ -6,9 +6,9 @@ import {
   type Contract,
   inlineReferences,
   scenariosOf,
-} from '../contract/index.ts';
-import { hasErrors, type Diagnostic, type Read } from '../diagnostics/index.ts';
-import type { Diagram } from '../diagram/index.ts';
+} from '../diagrams/contract/index.ts';
+import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
+import type { Diagram } from '../diagrams/diagram/index.ts';
 import { problem } from './files.ts';
 import { BindingFiles, type BindingOptions, type BindingsRead } from './input/binding-files.ts';
 import { findSpecs, type FoundDiagram, type SearchOptions } from './input/find-specs.ts';

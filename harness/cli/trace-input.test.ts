@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { startReceiver } from '../receiver/index.ts';
-import { canReadZstd } from '../spans/index.ts';
+import { startReceiver } from '../recorders/receiver/index.ts';
+import { canReadZstd } from '../traces/spans/index.ts';
 import { captureIo } from '../testing/index.ts';
 import {
   recordedSpans,

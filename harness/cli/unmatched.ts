@@ -1,10 +1,10 @@
-import { arrowsOfEvents, check } from '../checker/index.ts';
-import { chooseBinding, compileContract, readBinding, type Contract } from '../contract/index.ts';
-import { hasErrors, printable } from '../diagnostics/index.ts';
+import { arrowsOfEvents, check } from '../checking/checker/index.ts';
+import { chooseBinding, compileContract, readBinding, type Contract } from '../diagrams/contract/index.ts';
+import { hasErrors, printable } from '../base/diagnostics/index.ts';
 import { isLargeRun, specNames, type Suggestion } from '../report/index.ts';
-import { bindAdvice, unmatchedText, withFewRepeats } from '../scaffold/index.ts';
-import type { Trace } from '../trace/index.ts';
-import { neverSeen, type RunVerdict } from '../verdict/index.ts';
+import { bindAdvice, unmatchedText, withFewRepeats } from '../authoring/bind/index.ts';
+import type { Trace } from '../traces/trace/index.ts';
+import { neverSeen, type RunVerdict } from '../checking/verdict/index.ts';
 import { bindingFileOf } from './binding-file.ts';
 import type { Io } from './io.ts';
 import { shellWord } from './shell-word.ts';

@@ -1,11 +1,11 @@
-import type { Contract } from '../contract/index.ts';
-import { printable, printableJson, withoutWorkflowCommands } from '../diagnostics/index.ts';
+import type { Contract } from '../diagrams/contract/index.ts';
+import { printable, printableJson, withoutWorkflowCommands } from '../base/diagnostics/index.ts';
 import { notCheckedLines, shortenedLines, specNames } from '../report/index.ts';
-import { attributesNeeded, describeEvent, findMissing, type MissingEvent } from '../requirements/index.ts';
-import { maskData } from '../secrets/index.ts';
-import { INVARIANT_TABLE, type NotChecked } from '../system/index.ts';
-import type { Trace } from '../trace/index.ts';
-import { exitCodeOf } from '../verdict/index.ts';
+import { attributesNeeded, describeEvent, findMissing, type MissingEvent } from '../checking/requirements/index.ts';
+import { maskData } from '../base/secrets/index.ts';
+import { INVARIANT_TABLE, type NotChecked } from '../fuzzing/scenario-runner/index.ts';
+import type { Trace } from '../traces/trace/index.ts';
+import { exitCodeOf } from '../checking/verdict/index.ts';
 import { withSample, type SampleOptions } from './generate/sample-input.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { loadSpecs, type SpecOptions } from './specs.ts';

@@ -1,9 +1,15 @@
-import type { Lifeline } from '../contract/index.ts';
+import type { Lifeline } from '../diagrams/contract/index.ts';
 import { appendFile } from 'node:fs/promises';
-import { type Diagnostic, type Read } from '../diagnostics/index.ts';
+import { type Diagnostic, type Read } from '../base/diagnostics/index.ts';
 import { reporters, reportExitCode, type ProposedUpdate, type ReportInput, type Suggestion } from '../report/index.ts';
-import type { Trace } from '../trace/index.ts';
-import { judgeRun, neverSeen, withCheckedArrows, type RunVerdict, type SpecVerdict } from '../verdict/index.ts';
+import type { Trace } from '../traces/trace/index.ts';
+import {
+  judgeRun,
+  neverSeen,
+  withCheckedArrows,
+  type RunVerdict,
+  type SpecVerdict,
+} from '../checking/verdict/index.ts';
 import { outputProblem, problem, reasonOf, type Problem } from './files.ts';
 import { FILE_REPORTS, removeStaleReports, reportFiles, type ReportPaths } from './gate/report-files.ts';
 import { repositoryPath } from './gate/repository-path.ts';

@@ -1,4 +1,4 @@
-import type { Alignment, AlignmentEdit, ArrowVerdict, QuotedEvent, SpecVerdict } from '../verdict/index.ts';
+import type { Alignment, AlignmentEdit, ArrowVerdict, QuotedEvent, SpecVerdict } from '../checking/verdict/index.ts';
 import { arrowName, counted } from './summary.ts';
 
 /** A numbered step can be several sentences long. Its beginning identifies it. */

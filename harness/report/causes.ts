@@ -1,4 +1,11 @@
-import type { ArrowVerdict, Excerpt, InstanceVerdict, Outcome, SpecVerdict, Violation } from '../verdict/index.ts';
+import type {
+  ArrowVerdict,
+  Excerpt,
+  InstanceVerdict,
+  Outcome,
+  SpecVerdict,
+  Violation,
+} from '../checking/verdict/index.ts';
 import {
   arrowName,
   counted,

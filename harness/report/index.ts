@@ -2,7 +2,7 @@ export type { Reporter, ReportInput, ScenarioView, Suggestion, SummaryTable, Tex
 export { reporters } from './reporters.ts';
 export { shortenedLines } from './long-text.ts';
 export { reportExitCode, specNames } from './summary.ts';
-export { withoutWorkflowCommands } from '../diagnostics/index.ts';
+export { withoutWorkflowCommands } from '../base/diagnostics/index.ts';
 export { escapeText } from './markup.ts';
 export { renderSummaryPage } from './html/summary-page.ts';
 export { notCheckedLines, scenarioCauses } from './scenario-causes.ts';

@@ -1,5 +1,5 @@
-import { printable } from '../diagnostics/index.ts';
-import type { SpecVerdict } from '../verdict/index.ts';
+import { printable } from '../base/diagnostics/index.ts';
+import type { SpecVerdict } from '../checking/verdict/index.ts';
 import { counted, specHead } from './summary.ts';
 import type { Paint } from './terminal.ts';
 

@@ -1,5 +1,5 @@
 /** Which of three things to do about a violation: fix the code, update the diagram, or bind. */
-import type { SpecVerdict, ViolationKind } from '../verdict/index.ts';
+import type { SpecVerdict, ViolationKind } from '../checking/verdict/index.ts';
 import type { Cause } from './causes.ts';
 import { unmatchedTraffic } from './summary.ts';
 

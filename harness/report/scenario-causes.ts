@@ -1,4 +1,4 @@
-import type { FailedInvariant, Outcome, QuotedEvent, RunVerdict, SpecVerdict } from '../verdict/index.ts';
+import type { FailedInvariant, Outcome, QuotedEvent, RunVerdict, SpecVerdict } from '../checking/verdict/index.ts';
 import { causeLine, causesOf, type Cause } from './causes.ts';
 import { instanceName } from './summary.ts';
 import type { ReportInput } from './types.ts';

@@ -11,7 +11,7 @@ import {
   type SpecVerdict,
   type ViolationKind,
   type Waiver,
-} from '../verdict/index.ts';
+} from '../checking/verdict/index.ts';
 import { LINE_BREAK } from './sequence/text-width.ts';
 import type { ReportInput } from './types.ts';
 import { listedAttributes } from './exchange-attributes.ts';

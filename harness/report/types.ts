@@ -1,6 +1,6 @@
-import type { Diagnostic } from '../diagnostics/index.ts';
-import type { Diagram } from '../diagram/index.ts';
-import type { Outcome, RunVerdict, SpecVerdict } from '../verdict/index.ts';
+import type { Diagnostic } from '../base/diagnostics/index.ts';
+import type { Diagram } from '../diagrams/diagram/index.ts';
+import type { Outcome, RunVerdict, SpecVerdict } from '../checking/verdict/index.ts';
 
 /** The input of every reporter. */
 export interface ReportInput {

@@ -9,9 +9,9 @@
  * A call may end in `!Error` (it throws), `&` (it ends after everything else), `^` (a framework makes it) or `cut` (its
  * inside exceeded the limit).
  */
-import { writeCall, type RecordedCall } from '../conventions/index.ts';
-import { createResource, traceOfSpans, type Span, type SpanAttributes } from '../spans/index.ts';
-import type { CallsFacts, SourceUnit, Trace } from '../trace/index.ts';
+import { writeCall, type RecordedCall } from '../traces/conventions/index.ts';
+import { createResource, traceOfSpans, type Span, type SpanAttributes } from '../traces/spans/index.ts';
+import type { CallsFacts, SourceUnit, Trace } from '../traces/trace/index.ts';
 
 interface Line {
   readonly text: string;

@@ -1,5 +1,5 @@
-import { compileContract, type Binding, type Contract } from '../contract/index.ts';
-import type { SourcedEvent } from '../trace/index.ts';
+import { compileContract, type Binding, type Contract } from '../diagrams/contract/index.ts';
+import type { SourcedEvent } from '../traces/trace/index.ts';
 import { randomDrawing, type DrawnCase } from './random-drawing.ts';
 import { randomTrace, type Origin } from './random-trace.ts';
 import { Random } from './random.ts';

@@ -1,5 +1,11 @@
-import { childrenOf, repliesAfterLoops, type Contract, type ContractMessage, type Node } from '../contract/index.ts';
-import type { TraceEvent } from '../trace/index.ts';
+import {
+  childrenOf,
+  repliesAfterLoops,
+  type Contract,
+  type ContractMessage,
+  type Node,
+} from '../diagrams/contract/index.ts';
+import type { TraceEvent } from '../traces/trace/index.ts';
 import { isOptionalReply } from './oracle-replies.ts';
 import { Executions, UNOBSERVED, LATER, OracleLimitError, type Observation } from './oracle-search.ts';
 

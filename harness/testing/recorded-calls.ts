@@ -21,7 +21,7 @@ import {
   type CodeRecord,
   type RecordingPlan,
   type TestRecord,
-} from '../calls/index.ts';
+} from '../recorders/calls/index.ts';
 
 export interface Project {
   /** By default, the files in `src` are the participants'. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
-import { compileContract, readBinding, type Contract } from '../contract/index.ts';
-import { readDocument } from '../dialects/index.ts';
-import type { SourcedEvent, TraceEvent } from '../trace/index.ts';
+import { compileContract, readBinding, type Contract } from '../diagrams/contract/index.ts';
+import { readDocument } from '../diagrams/dialects/index.ts';
+import type { SourcedEvent, TraceEvent } from '../traces/trace/index.ts';
 import { interleaved, type Run } from './interleaved.ts';
 import { PrintedCase, type TraceCase } from './printed-case.ts';
 

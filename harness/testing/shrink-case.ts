@@ -1,6 +1,6 @@
-import type { BindingContent } from '../contract/index.ts';
-import type { Diagram, Fragment, Item, Message } from '../diagram/index.ts';
-import type { SourcedEvent } from '../trace/index.ts';
+import type { BindingContent } from '../diagrams/contract/index.ts';
+import type { Diagram, Fragment, Item, Message } from '../diagrams/diagram/index.ts';
+import type { SourcedEvent } from '../traces/trace/index.ts';
 import { compiled, type JudgedCase } from './judged-case.ts';
 import type { DrawnCase } from './random-drawing.ts';
 

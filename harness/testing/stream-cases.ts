@@ -1,10 +1,16 @@
 /** Helpers for the tests that compare `checkStream` with `check`. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { compileContract, readBinding, type CompileOptions, type Contract, type Order } from '../contract/index.ts';
-import { readDocument } from '../dialects/index.ts';
-import type { ByteSource, Trace } from '../trace/index.ts';
-import type { SpecVerdict } from '../verdict/index.ts';
+import {
+  compileContract,
+  readBinding,
+  type CompileOptions,
+  type Contract,
+  type Order,
+} from '../diagrams/contract/index.ts';
+import { readDocument } from '../diagrams/dialects/index.ts';
+import type { ByteSource, Trace } from '../traces/trace/index.ts';
+import type { SpecVerdict } from '../checking/verdict/index.ts';
 import { readShorthand } from './shorthand.ts';
 
 export function ndjsonOf({ events, begun, ended }: Trace): string {
@@ -56,7 +62,7 @@ export interface TranscriptCase {
   readonly complete: boolean;
 }
 
-const TRANSCRIPTS = join(import.meta.dirname, '../checker/testdata');
+const TRANSCRIPTS = join(import.meta.dirname, '../checking/checker/testdata');
 
 export const transcriptFiles = (): string[] => readdirSync(TRANSCRIPTS).filter((file) => file.endsWith('.txt'));
 

@@ -1,7 +1,7 @@
 /** Confirms the models of the settled state and of the API on real Kubernetes, where no field may be missing. */
-import { createTarget } from '../../harness/fuzz/index.ts';
-import { loadTarget } from '../../harness/kubernetes/index.ts';
-import { drive, PLAIN_START, probeApi, type Scenario, type Step } from '../../harness/system/index.ts';
+import { createTarget } from '../../harness/fuzzing/scenario-search/index.ts';
+import { loadTarget } from '../../harness/fuzzing/kubernetes/index.ts';
+import { drive, PLAIN_START, probeApi, type Scenario, type Step } from '../../harness/fuzzing/scenario-runner/index.ts';
 import { system as simulation } from '../../reference-impl/simulation/index.ts';
 
 const ROUNDS = 2;

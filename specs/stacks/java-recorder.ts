@@ -2,10 +2,10 @@
 import assert from 'node:assert';
 import { cpSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startJavaRecorder } from '../../harness/calls/java/index.ts';
-import { TEST_PATTERN } from '../../harness/calls/protocol.ts';
-import { callTrees } from '../../harness/calls/testing/call-trees.ts';
-import { startReceiver } from '../../harness/receiver/index.ts';
+import { startJavaRecorder } from '../../harness/recorders/calls/java/index.ts';
+import { TEST_PATTERN } from '../../harness/recorders/calls/protocol.ts';
+import { callTrees } from '../../harness/recorders/calls/testing/call-trees.ts';
+import { startReceiver } from '../../harness/recorders/receiver/index.ts';
 import { runOrThrow } from './processes.ts';
 
 const SOURCE = join(import.meta.dirname, 'java-project');

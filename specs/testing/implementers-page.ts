@@ -7,8 +7,8 @@ import {
   describePattern,
   requiredEvents,
   type RequiredEvent,
-} from '../../harness/requirements/index.ts';
-import { INVARIANT_TABLE } from '../../harness/system/index.ts';
+} from '../../harness/checking/requirements/index.ts';
+import { INVARIANT_TABLE } from '../../harness/fuzzing/scenario-runner/index.ts';
 
 const code = (text: string | undefined): string => (text === undefined ? '' : `\`${text}\``);
 const codes = (texts: readonly string[]): string => texts.map(code).join(', ');

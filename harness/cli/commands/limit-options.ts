@@ -1,7 +1,7 @@
 import { totalmem } from 'node:os';
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import type { StreamOptions } from '../../checker/index.ts';
-import type { SpecVerdict } from '../../verdict/index.ts';
+import type { StreamOptions } from '../../checking/checker/index.ts';
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
 
 /** The values of the limit flags. */
 export interface LimitFlags {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { printable, printableLines } from '../../diagnostics/index.ts';
+import { printable, printableLines } from '../../base/diagnostics/index.ts';
 import {
   checkAfresh,
   DEFAULT_RUNS,
@@ -8,11 +8,11 @@ import {
   type FuzzFailure,
   type FuzzOptions,
   type FuzzResult,
-} from '../../fuzz/index.ts';
+} from '../../fuzzing/scenario-search/index.ts';
 import { reporters, type ReportInput } from '../../report/index.ts';
-import { maskData } from '../../secrets/index.ts';
-import { readTraceText, toNdjson } from '../../trace/index.ts';
-import { exitCodeOf } from '../../verdict/index.ts';
+import { maskData } from '../../base/secrets/index.ts';
+import { readTraceText, toNdjson } from '../../traces/trace/index.ts';
+import { exitCodeOf } from '../../checking/verdict/index.ts';
 import { outputProblem } from '../files.ts';
 import { interruptible } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';

@@ -1,6 +1,6 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { FuzzError, type Executor, type FuzzRun } from '../../fuzz/index.ts';
+import { FuzzError, type Executor, type FuzzRun } from '../../fuzzing/scenario-search/index.ts';
 import type { Invocation } from './setup.ts';
 import type { WorkerReply, WorkerRequest } from './worker.ts';
 

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { FuzzError, isCustomSystem, type FuzzOptions } from '../../fuzz/index.ts';
-import { asError, readScenario } from '../../system/index.ts';
+import { FuzzError, isCustomSystem, type FuzzOptions } from '../../fuzzing/scenario-search/index.ts';
+import { asError, readScenario } from '../../fuzzing/scenario-runner/index.ts';
 import { exists, readText, reasonOf, writeText } from '../files.ts';
 import { toFuzzError } from './setup.ts';
 

@@ -1,5 +1,5 @@
-import { assertSystem, FuzzError, isCustomSystem, type FuzzOptions } from '../../fuzz/index.ts';
-import { importSystem } from '../../system/index.ts';
+import { assertSystem, FuzzError, isCustomSystem, type FuzzOptions } from '../../fuzzing/scenario-search/index.ts';
+import { importSystem } from '../../fuzzing/scenario-runner/index.ts';
 import { judgementFlags } from '../conformance-command.ts';
 import type { Problem } from '../files.ts';
 import type { Io } from '../io.ts';

@@ -1,5 +1,5 @@
 import { dirname, relative, sep } from 'node:path';
-import type { FuzzFinding, SpecExploration } from '../../fuzz/index.ts';
+import type { FuzzFinding, SpecExploration } from '../../fuzzing/scenario-search/index.ts';
 import { escapeText, renderSummaryPage, type ReportInput, type SummaryTable } from '../../report/index.ts';
 import { requirementOf, scenarioView } from '../scenario-view.ts';
 import {

@@ -1,7 +1,7 @@
-import { printable } from '../../diagnostics/index.ts';
-import type { Exploration, FuzzFailure, FuzzResult, SpecExploration } from '../../fuzz/index.ts';
+import { printable } from '../../base/diagnostics/index.ts';
+import type { Exploration, FuzzFailure, FuzzResult, SpecExploration } from '../../fuzzing/scenario-search/index.ts';
 import { causesText, notCheckedLines, scenarioCauses, specsText } from '../../report/index.ts';
-import { judgeRun, type FailedInvariant, type RunVerdict } from '../../verdict/index.ts';
+import { judgeRun, type FailedInvariant, type RunVerdict } from '../../checking/verdict/index.ts';
 import { maskedJson, scenarioLines } from '../scenario-view.ts';
 import type { FuzzCommandOptions } from './setup.ts';
 

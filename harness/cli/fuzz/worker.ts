@@ -1,5 +1,5 @@
 import { on } from 'node:events';
-import { createTarget, FuzzError, runScenario, type FuzzRun } from '../../fuzz/index.ts';
+import { createTarget, FuzzError, runScenario, type FuzzRun } from '../../fuzzing/scenario-search/index.ts';
 import { interruptible } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { loadFuzzSpecs, toFuzzOptions, type Invocation } from './setup.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
-import type { ConfigFile } from '../../config/index.ts';
-import { setCustomSecrets } from '../../secrets/index.ts';
+import type { ConfigFile } from '../../checking/config/index.ts';
+import { setCustomSecrets } from '../../base/secrets/index.ts';
 import { readText } from '../files.ts';
 import type { Io } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
@@ -34,7 +34,7 @@ export async function loadConfig(
     printDiagnostics(io, [text.problem], new Map());
     return { loaded: null, reportFiles: [] };
   }
-  const { readConfig } = await import('../../config/index.ts');
+  const { readConfig } = await import('../../checking/config/index.ts');
   const { value, diagnostics, reportFiles, junitFile } = readConfig(text, file);
   printDiagnostics(io, diagnostics, new Map([[file, text]]));
   setCustomSecrets(value?.config.mask);

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import picomatch from 'picomatch';
-import { applyPolicy, pathMatcher } from '../../config/index.ts';
-import type { Diagnostic } from '../../diagnostics/index.ts';
+import { applyPolicy, pathMatcher } from '../../checking/config/index.ts';
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { shellCommand } from '../trace-sources/process-group.ts';
 import type { Gate, ReportFiles } from '../write-reports.ts';
 import type { LoadedConfig } from './load-config.ts';

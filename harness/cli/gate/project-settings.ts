@@ -1,7 +1,7 @@
 /** The settings of the config file that change what a diagram requires. */
-import type { Config } from '../../config/index.ts';
-import type { CompileOptions } from '../../contract/index.ts';
-import type { Diagram } from '../../diagram/index.ts';
+import type { Config } from '../../checking/config/index.ts';
+import type { CompileOptions } from '../../diagrams/contract/index.ts';
+import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Io } from '../io.ts';
 import type { SpecOptions } from '../specs.ts';
 import { findConfig, loadConfig, type LoadedConfig } from './load-config.ts';

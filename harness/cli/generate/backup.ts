@@ -1,5 +1,5 @@
 import { constants, copyFile, stat } from 'node:fs/promises';
-import { printable } from '../../diagnostics/index.ts';
+import { printable } from '../../base/diagnostics/index.ts';
 import { exists, problem, readText, reasonOf, writeText, type Problem } from '../files.ts';
 import type { Io } from '../io.ts';
 

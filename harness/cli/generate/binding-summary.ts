@@ -1,6 +1,12 @@
-import { printable } from '../../diagnostics/index.ts';
-import { describeSample, plural, type BindingText, type Completed, type SampleCheck } from '../../scaffold/index.ts';
-import type { Strength } from '../../strength/index.ts';
+import { printable } from '../../base/diagnostics/index.ts';
+import {
+  describeSample,
+  plural,
+  type BindingText,
+  type Completed,
+  type SampleCheck,
+} from '../../authoring/bind/index.ts';
+import type { Strength } from '../../checking/strength/index.ts';
 
 const listLines = (label: string, lines: readonly number[] = []): readonly string[] =>
   lines.length === 0 ? [] : [`${label}: line${lines.length === 1 ? '' : 's'} ${lines.join(', ')}`];

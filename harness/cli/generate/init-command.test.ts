@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
 import { captureIo } from '../../testing/index.ts';
-import type { RunVerdict } from '../../verdict/index.ts';
+import type { RunVerdict } from '../../checking/verdict/index.ts';
 import { runProgram } from '../index.ts';
 import { configText } from './init-config.ts';
 
-const data = (system: string, file = '') => join(import.meta.dirname, '../../spans/testdata', system, file);
+const data = (system: string, file = '') => join(import.meta.dirname, '../../traces/spans/testdata', system, file);
 const GOOD = data('shop', 'good.jsonl.gz');
 const read = (file: string) => readFileSync(file, 'utf8');
 

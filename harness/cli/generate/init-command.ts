@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises';
-import { withoutCalls } from '../../checker/index.ts';
-import { CONFIG_FILE } from '../../config/index.ts';
-import { printable } from '../../diagnostics/index.ts';
-import { plural, sampleOf } from '../../scaffold/index.ts';
+import { withoutCalls } from '../../checking/checker/index.ts';
+import { CONFIG_FILE } from '../../checking/config/index.ts';
+import { printable } from '../../base/diagnostics/index.ts';
+import { plural, sampleOf } from '../../authoring/bind/index.ts';
 import { bindingFileOf } from '../binding-file.ts';
 import { exists, problem, reasonOf, type Problem } from '../files.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';

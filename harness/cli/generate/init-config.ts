@@ -1,6 +1,6 @@
 import { relative, sep } from 'node:path';
 import { Document } from 'yaml';
-import { hasSecret } from '../../secrets/index.ts';
+import { hasSecret } from '../../base/secrets/index.ts';
 import type { SampleOptions } from './sample-input.ts';
 
 /** A path as the config writes it: relative to the working directory, with forward slashes. */

@@ -1,5 +1,5 @@
 /** Decides for each diagram whether `init` writes a binding, and checks the sample with the result. */
-import { compileContract } from '../../contract/index.ts';
+import { compileContract } from '../../diagrams/contract/index.ts';
 import {
   arrowsReached,
   bindingFor,
@@ -13,7 +13,7 @@ import {
   type Completed,
   type Sample,
   type SampleCheck,
-} from '../../scaffold/index.ts';
+} from '../../authoring/bind/index.ts';
 import { findBindingFile } from '../binding-file.ts';
 import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
 import { configPath } from './init-config.ts';

@@ -1,6 +1,6 @@
 /** The table that `init` prints: one row for each diagram, with its result on the sample. */
-import { displayWidth, printable } from '../../diagnostics/index.ts';
-import { plural } from '../../scaffold/index.ts';
+import { displayWidth, printable } from '../../base/diagnostics/index.ts';
+import { plural } from '../../authoring/bind/index.ts';
 import { reviewNotes, strengthText } from './binding-summary.ts';
 import type { Plan } from './init-plan.ts';
 import type { Unreadable } from './init-unreadable.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { printable } from '../../diagnostics/index.ts';
-import { recordCalls, recordDiagrams, type RecordedDiagram, type RecordOptions } from '../../record/index.ts';
-import { plural } from '../../scaffold/index.ts';
+import { printable } from '../../base/diagnostics/index.ts';
+import { recordCalls, recordDiagrams, type RecordedDiagram, type RecordOptions } from '../../authoring/record/index.ts';
+import { plural } from '../../authoring/bind/index.ts';
 import { exists, outputProblem, problem, readText, type Problem } from '../files.ts';
 import type { Io } from '../io.ts';
 import { shellWord } from '../shell-word.ts';

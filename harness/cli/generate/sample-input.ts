@@ -1,6 +1,6 @@
-import type { Contract } from '../../contract/index.ts';
-import { firstEvents, SAMPLE_EVENTS } from '../../scaffold/index.ts';
-import { collectTrace, type Trace } from '../../trace/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
+import { firstEvents, SAMPLE_EVENTS } from '../../authoring/bind/index.ts';
+import { collectTrace, type Trace } from '../../traces/trace/index.ts';
 import { outputProblem, problem, type Problem } from '../files.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
@@ -57,5 +57,5 @@ export async function shouldRecordCalls(
   { command, capture, proxy }: SampleOptions,
 ): Promise<'yes' | 'without-spans' | 'no'> {
   if (command === undefined || capture !== undefined || proxy !== undefined) return 'no';
-  return (await import('../../calls/index.ts')).fitsCalls(contracts, '.');
+  return (await import('../../recorders/calls/index.ts')).fitsCalls(contracts, '.');
 }

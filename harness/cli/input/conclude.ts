@@ -1,6 +1,6 @@
-import type { Diagnostic } from '../../diagnostics/index.ts';
-import type { Diagram } from '../../diagram/index.ts';
-import { specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../../verdict/index.ts';
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import type { Diagram } from '../../diagrams/diagram/index.ts';
+import { specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
 

@@ -1,5 +1,5 @@
-import type { Diagnostic } from '../../diagnostics/index.ts';
-import { loadDocument, mentionsDiagram, overlookedDiagrams } from '../../dialects/lazy.ts';
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import { loadDocument, mentionsDiagram, overlookedDiagrams } from '../../diagrams/dialects/lazy.ts';
 import { warning } from '../files.ts';
 import { readStart } from './file-start.ts';
 

@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { Contract } from '../../contract/index.ts';
-import type { PollTraceOptions, TimeUnit, TraceReadOptions } from '../../trace/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
+import type { PollTraceOptions, TimeUnit, TraceReadOptions } from '../../traces/trace/index.ts';
 import { chosenOnce } from '../commands/option-values.ts';
 
 /** The parsed options for native traces and trace endpoints. */

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import type { SpecResult } from '../../live/index.ts';
+import type { SpecResult } from '../../checking/live/index.ts';
 import type { LoadedSpec } from '../specs.ts';
 import type { SavedResult } from './result-file.ts';
 

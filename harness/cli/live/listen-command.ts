@@ -1,4 +1,4 @@
-import { countsText } from '../../live/index.ts';
+import { countsText } from '../../checking/live/index.ts';
 import { outputProblem } from '../files.ts';
 import { interruptible } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';

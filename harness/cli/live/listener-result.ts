@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { copyFile, stat } from 'node:fs/promises';
-import { printable, type Diagnostic } from '../../diagnostics/index.ts';
-import { sumOfShards, withFewerDetails, type Shard } from '../../live/index.ts';
+import { printable, type Diagnostic } from '../../base/diagnostics/index.ts';
+import { sumOfShards, withFewerDetails, type Shard } from '../../checking/live/index.ts';
 import { problem, reasonOf, writeText, type Problem } from '../files.ts';
 import { writeOutput } from '../gate/write-output.ts';
 import type { Io } from '../io.ts';

@@ -1,11 +1,11 @@
 import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
-import type { Diagnostic } from '../../diagnostics/index.ts';
-import type { Contract } from '../../contract/index.ts';
-import { GroupChecker, LiveChecker, verdictsOfShards, type Shard } from '../../live/index.ts';
-import { LOOPBACK, type Page, type Receiver } from '../../receiver/index.ts';
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
+import { GroupChecker, LiveChecker, verdictsOfShards, type Shard } from '../../checking/live/index.ts';
+import { LOOPBACK, type Page, type Receiver } from '../../recorders/receiver/index.ts';
 import { reporters } from '../../report/index.ts';
-import { judgeRun, onlyIfSure, type SpecVerdict } from '../../verdict/index.ts';
+import { judgeRun, onlyIfSure, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { limitOptions } from '../commands/limit-options.ts';
 import type { Problem } from '../files.ts';
 import { settleVerdicts } from '../input/conclude.ts';

@@ -1,6 +1,6 @@
-import type { Diagnostic, Read } from '../../diagnostics/index.ts';
-import { countsOfShards, countsText, verdictsOfShards } from '../../live/index.ts';
-import { judgeRun } from '../../verdict/index.ts';
+import type { Diagnostic, Read } from '../../base/diagnostics/index.ts';
+import { countsOfShards, countsText, verdictsOfShards } from '../../checking/live/index.ts';
+import { judgeRun } from '../../checking/verdict/index.ts';
 import { filesBelow, outputProblem, problem, type Problem } from '../files.ts';
 import { settleVerdicts } from '../input/conclude.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';

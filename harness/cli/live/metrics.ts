@@ -1,6 +1,6 @@
 import { Counter, Gauge, Registry } from 'prom-client';
-import type { Contract } from '../../contract/index.ts';
-import type { Announcement, SpanCounts, SpecResult } from '../../live/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
+import type { Announcement, SpanCounts, SpecResult } from '../../checking/live/index.ts';
 
 type Counts = SpanCounts & { readonly unauthorized: number };
 

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { stat } from 'node:fs/promises';
-import { emptyResult, type StreamedCheck } from '../../checker/index.ts';
-import type { Diagnostic } from '../../diagnostics/index.ts';
-import { planOfResult, specResultOf } from '../../live/index.ts';
-import { maskData } from '../../secrets/index.ts';
+import { emptyResult, type StreamedCheck } from '../../checking/checker/index.ts';
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import { planOfResult, specResultOf } from '../../checking/live/index.ts';
+import { maskData } from '../../base/secrets/index.ts';
 import { exists, problem, writeText } from '../files.ts';
 import { writeOutput } from '../gate/write-output.ts';
 import { readStart } from '../input/file-start.ts';

@@ -1,5 +1,5 @@
-import type { Diagnostic } from '../../diagnostics/index.ts';
-import { readLines, type EventSource } from '../../trace/index.ts';
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import { readLines, type EventSource } from '../../traces/trace/index.ts';
 
 /** The text that code frames need from a streamed trace: the lines around its diagnostics, with all others left empty. */
 export async function frameSources(

@@ -1,5 +1,5 @@
-import type { Progress } from '../../checker/index.ts';
-import { printable } from '../../diagnostics/index.ts';
+import type { Progress } from '../../checking/checker/index.ts';
+import { printable } from '../../base/diagnostics/index.ts';
 import { CLEAR_LINE, type Io } from '../io.ts';
 
 /** A check that takes less than this shows no progress. */

@@ -1,6 +1,6 @@
-import type { Contract } from '../../contract/index.ts';
-import { findMissing } from '../../requirements/index.ts';
-import type { Trace } from '../../trace/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
+import { findMissing } from '../../checking/requirements/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
 
 const MANUAL = 'docs/kubernetes/implementers.md';
 const NAMESPACE = 'k8s.namespace.name';

@@ -1,9 +1,10 @@
-import type { Contract } from '../../contract/index.ts';
-import { hasErrors, type Read } from '../../diagnostics/index.ts';
-import { auditLogFormatFor, loadTarget, TargetError } from '../../kubernetes/index.ts';
-import { spanFormats } from '../../spans/index.ts';
-import type { SystemUnderTest } from '../../system/index.ts';
-import { pollTrace, type Trace, type TraceReadOptions } from '../../trace/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
+import { hasErrors, type Read } from '../../base/diagnostics/index.ts';
+import { auditLogFormatFor } from '../../traces/audit/index.ts';
+import { loadTarget, TargetError } from '../../fuzzing/kubernetes/index.ts';
+import { spanFormats } from '../../traces/spans/index.ts';
+import type { SystemUnderTest } from '../../fuzzing/scenario-runner/index.ts';
+import { pollTrace, type Trace, type TraceReadOptions } from '../../traces/trace/index.ts';
 import { problem, type Problem } from '../files.ts';
 import { hasLostEvents } from '../input/conclude.ts';
 import { endpointOptions, traceReadOptions } from '../input/trace-flags.ts';

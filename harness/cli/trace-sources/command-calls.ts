@@ -1,6 +1,6 @@
 /** Starts the recording of `--calls`, and explains why it is empty. */
-import type { CallsSession, CallsSummary } from '../../calls/index.ts';
-import type { Diagnostic } from '../../diagnostics/index.ts';
+import type { CallsSession, CallsSummary } from '../../recorders/calls/index.ts';
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { problem, reasonOf, warning, type Problem } from '../files.ts';
 import { COMMAND_SOURCE, type OpenContext } from './types.ts';
 
@@ -8,7 +8,7 @@ import { COMMAND_SOURCE, type OpenContext } from './types.ts';
 export async function openCalls({ io, options, own }: OpenContext): Promise<CallsSession | Problem | undefined> {
   const { calls, callsRequest: request = { functions: [] }, maxNestedCalls: callsMax } = options;
   if (calls !== true) return undefined;
-  const { startCalls } = await import('../../calls/index.ts');
+  const { startCalls } = await import('../../recorders/calls/index.ts');
   try {
     const session = await startCalls({
       request,

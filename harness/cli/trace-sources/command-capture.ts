@@ -1,10 +1,10 @@
 /** Adds the exchanges of `--capture` and `--proxy` to the spans of a command. */
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
-import { isHttpTarget, startCapture, type Capture, type CaptureResult } from '../../capture/index.ts';
-import type { Diagnostic } from '../../diagnostics/index.ts';
-import { proxyExemption, type Environment } from '../../receiver/index.ts';
-import { encodeOtlpJson, lossDocument, otlpJsonEditor, type ByteInput } from '../../spans/index.ts';
+import { isHttpTarget, startCapture, type Capture, type CaptureResult } from '../../recorders/capture/index.ts';
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import { proxyExemption, type Environment } from '../../recorders/receiver/index.ts';
+import { encodeOtlpJson, lossDocument, otlpJsonEditor, type ByteInput } from '../../traces/spans/index.ts';
 import { problem, reasonOf, warning, type Problem } from '../files.ts';
 import { wordsOf } from './sdk-hints.ts';
 import { COMMAND_SOURCE, MEBIBYTE, type OpenContext, type TraceOptions } from './types.ts';

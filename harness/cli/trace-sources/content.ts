@@ -1,6 +1,6 @@
-import type { Diagnostic, Read } from '../../diagnostics/index.ts';
-import { canReadZstd, headOf, holdsSpans, isZstd, openSpanSource, type ByteInput } from '../../spans/index.ts';
-import { collectTrace, type EventSource, type Trace } from '../../trace/index.ts';
+import type { Diagnostic, Read } from '../../base/diagnostics/index.ts';
+import { canReadZstd, headOf, holdsSpans, isZstd, openSpanSource, type ByteInput } from '../../traces/spans/index.ts';
+import { collectTrace, type EventSource, type Trace } from '../../traces/trace/index.ts';
 import { problem, type Problem } from '../files.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
 import { formats } from './formats.ts';

@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import spawn from 'cross-spawn';
-import type { Environment } from '../../receiver/index.ts';
+import type { Environment } from '../../recorders/receiver/index.ts';
 import { linuxProcesses, type ProcessGroup } from './process-group.ts';
 
 const VARIABLE = 'ASDRAWN_RUN';

@@ -1,5 +1,5 @@
-import { auditLogFormat } from '../../kubernetes/index.ts';
-import { spanFormats, type SpanFormat } from '../../spans/index.ts';
+import { auditLogFormat } from '../../traces/audit/index.ts';
+import { spanFormats, type SpanFormat } from '../../traces/spans/index.ts';
 
 /** The formats that `--trace` recognizes by content. Anything else is read as a native trace. */
 export const formats: readonly SpanFormat[] = [...spanFormats, auditLogFormat];

@@ -1,5 +1,5 @@
-import { hasErrors, type Diagnostic, type Read } from '../../diagnostics/index.ts';
-import { contentOf, decompressed, headOf, type ByteInput } from '../../spans/index.ts';
+import { hasErrors, type Diagnostic, type Read } from '../../base/diagnostics/index.ts';
+import { contentOf, decompressed, headOf, type ByteInput } from '../../traces/spans/index.ts';
 import {
   createFindings,
   linearise,
@@ -8,7 +8,7 @@ import {
   type EventSource,
   type Trace,
   type TraceReadOptions,
-} from '../../trace/index.ts';
+} from '../../traces/trace/index.ts';
 import { problem, textOf, type Problem } from '../files.ts';
 import { formats } from './formats.ts';
 import { STREAM_BYTES_MIN } from './spool.ts';

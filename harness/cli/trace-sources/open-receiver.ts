@@ -5,7 +5,7 @@ import {
   startReceiver,
   type Receiver,
   type ReceiverOptions,
-} from '../../receiver/index.ts';
+} from '../../recorders/receiver/index.ts';
 import { problem, readText, reasonOf, type Problem } from '../files.ts';
 import { MEBIBYTE, type ReceiverFlags } from './types.ts';
 

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Environment } from '../../receiver/index.ts';
+import type { Environment } from '../../recorders/receiver/index.ts';
 import { problem, reasonOf, type Problem } from '../files.ts';
 import type { Interruption } from '../interrupt.ts';
 import { includingDetached } from './detached-processes.ts';

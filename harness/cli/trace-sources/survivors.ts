@@ -1,6 +1,6 @@
 /** Processes that outlive the command. Their later spans are not checked. */
-import type { Diagnostic } from '../../diagnostics/index.ts';
-import type { SpecVerdict } from '../../verdict/index.ts';
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { warning } from '../files.ts';
 import { COMMAND_SOURCE } from './types.ts';
 

@@ -1,8 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import type { Diagnostic } from '../../diagnostics/index.ts';
-import { contentOf, headOf, holdsSpans, type ByteInput } from '../../spans/index.ts';
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import { contentOf, headOf, holdsSpans, type ByteInput } from '../../traces/spans/index.ts';
 import { filesBelow, problem, reasonOf, type Problem } from '../files.ts';
 import { hasTraceExtension } from './file-names.ts';
 import { formats } from './formats.ts';

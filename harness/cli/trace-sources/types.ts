@@ -1,9 +1,9 @@
-import type { CallsRequest } from '../../calls/index.ts';
-import type { ProxyTarget, startProxy } from '../../capture/index.ts';
-import type { Diagnostic, Read } from '../../diagnostics/index.ts';
-import type { Address, Environment } from '../../receiver/index.ts';
-import type { ByteInput, Span, SpanFormat } from '../../spans/index.ts';
-import type { EventSource, Trace, TraceReadOptions } from '../../trace/index.ts';
+import type { CallsRequest } from '../../recorders/calls/index.ts';
+import type { ProxyTarget, startProxy } from '../../recorders/capture/index.ts';
+import type { Diagnostic, Read } from '../../base/diagnostics/index.ts';
+import type { Address, Environment } from '../../recorders/receiver/index.ts';
+import type { ByteInput, Span, SpanFormat } from '../../traces/spans/index.ts';
+import type { EventSource, Trace, TraceReadOptions } from '../../traces/trace/index.ts';
 import type { Problem } from '../files.ts';
 import type { NativeTraceFlags } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';

@@ -1,6 +1,6 @@
-import { printShape, sampleOf, type LabelShape } from '../../scaffold/index.ts';
-import type { Trace, TraceEvent } from '../../trace/index.ts';
-import type { Labeller } from '../../update/index.ts';
+import { printShape, sampleOf, type LabelShape } from '../../authoring/bind/index.ts';
+import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
+import type { Labeller } from '../../authoring/update/index.ts';
 
 const keyOf = ({ traceId = '', seq }: TraceEvent): string => `${traceId} ${seq}`;
 

@@ -1,7 +1,7 @@
 /** Updates the loaded diagrams one after the other, in memory. Several may share a document or a binding file. */
 import { isAbsolute, relative } from 'node:path';
-import { check } from '../../checker/index.ts';
-import type { Trace } from '../../trace/index.ts';
+import { check } from '../../checking/checker/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
 import {
   draftOf,
   unifiedDiff,
@@ -10,8 +10,8 @@ import {
   type Texts,
   type Update,
   type UpdateOptions,
-} from '../../update/index.ts';
-import type { SpecVerdict } from '../../verdict/index.ts';
+} from '../../authoring/update/index.ts';
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { bindingFileOf, findBindingFile } from '../binding-file.ts';
 import { createIncludeResolver } from '../input/includes.ts';
 import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../specs.ts';

@@ -1,8 +1,8 @@
 /** The diffs that the reports of a failed `check` show. The search is much smaller than that of `update`. */
 import type { ProposedUpdate } from '../../report/index.ts';
-import { collectTrace } from '../../trace/index.ts';
-import { editLines } from '../../update/index.ts';
-import type { RunVerdict } from '../../verdict/index.ts';
+import { collectTrace } from '../../traces/trace/index.ts';
+import { editLines } from '../../authoring/update/index.ts';
+import type { RunVerdict } from '../../checking/verdict/index.ts';
 import { limitOptions, type LimitFlags } from '../commands/limit-options.ts';
 import { hasLostEvents } from '../input/conclude.ts';
 import type { LoadedSpecs, SpecOptions } from '../specs.ts';

@@ -1,6 +1,6 @@
-import { printable, printableLines, withoutWorkflowCommands, type Diagnostic } from '../../diagnostics/index.ts';
-import { collectTrace, type Trace } from '../../trace/index.ts';
-import { editLines, type Refusal } from '../../update/index.ts';
+import { printable, printableLines, withoutWorkflowCommands, type Diagnostic } from '../../base/diagnostics/index.ts';
+import { collectTrace, type Trace } from '../../traces/trace/index.ts';
+import { editLines, type Refusal } from '../../authoring/update/index.ts';
 import { limitOptions } from '../commands/limit-options.ts';
 import { outputProblem, problem } from '../files.ts';
 import type { CheckFlags } from '../gate/check-flags.ts';

@@ -1,4 +1,4 @@
-import { codeSiteText, gateOutcome, type SpecVerdict } from '../../verdict/index.ts';
+import { codeSiteText, gateOutcome, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { causeLine, causesOf } from '../causes.ts';
 import {
   checkedCount,

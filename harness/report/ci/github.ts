@@ -1,4 +1,4 @@
-import { printable, withoutWorkflowCommands } from '../../diagnostics/index.ts';
+import { printable, withoutWorkflowCommands } from '../../base/diagnostics/index.ts';
 import { shortened } from '../long-text.ts';
 import { counted, OUTCOME_MEANING, resultLine, VIOLATION_WORDS } from '../summary.ts';
 import type { ReportInput } from '../types.ts';

@@ -1,4 +1,4 @@
-import { codeSiteText, gateOutcome, type InstanceVerdict, type SpecVerdict } from '../../verdict/index.ts';
+import { codeSiteText, gateOutcome, type InstanceVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { alignmentWords, type AlignmentWords } from '../alignment-words.ts';
 import { causeLine, causesOf, type Cause } from '../causes.ts';
 import { shortened } from '../long-text.ts';

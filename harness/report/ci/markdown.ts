@@ -1,5 +1,5 @@
-import { printable } from '../../diagnostics/index.ts';
-import type { SpecVerdict } from '../../verdict/index.ts';
+import { printable } from '../../base/diagnostics/index.ts';
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { notCheckedLines } from '../scenario-causes.ts';
 import { checkedCount, instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';

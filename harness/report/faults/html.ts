@@ -1,5 +1,5 @@
-import type { Diagram } from '../../diagram/index.ts';
-import type { FaultCell, FaultReport, FaultStep, FaultTable } from '../../faults/index.ts';
+import type { Diagram } from '../../diagrams/diagram/index.ts';
+import type { FaultCell, FaultReport, FaultStep, FaultTable } from '../../fuzzing/faults/index.ts';
 import { factList, OUTCOME_TONES, section, table, warningCard } from '../html/elements.ts';
 import { staticPage } from '../html/summary-page.ts';
 import { html, type Markup } from '../markup.ts';

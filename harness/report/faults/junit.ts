@@ -1,4 +1,4 @@
-import type { FaultCell, FaultReport, FaultRow, FaultTable } from '../../faults/index.ts';
+import type { FaultCell, FaultReport, FaultRow, FaultTable } from '../../fuzzing/faults/index.ts';
 import { escapeText } from '../markup.ts';
 import { stepText } from './text.ts';
 import {

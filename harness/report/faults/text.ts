@@ -1,5 +1,5 @@
-import { displayWidth, printable } from '../../diagnostics/index.ts';
-import type { FaultCell, FaultReport, FaultStep, FaultTable } from '../../faults/index.ts';
+import { displayWidth, printable } from '../../base/diagnostics/index.ts';
+import type { FaultCell, FaultReport, FaultStep, FaultTable } from '../../fuzzing/faults/index.ts';
 import { ansi, joinLines, padded, plain, type Paint } from '../terminal.ts';
 import { shortened } from '../long-text.ts';
 import {

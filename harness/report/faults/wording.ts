@@ -1,6 +1,6 @@
 /** Wording that the formats of a fault report share. */
-import type { CallArrow, CellStatus, FaultCell, FaultReport, FaultTable } from '../../faults/index.ts';
-import type { Outcome } from '../../verdict/index.ts';
+import type { CallArrow, CellStatus, FaultCell, FaultReport, FaultTable } from '../../fuzzing/faults/index.ts';
+import type { Outcome } from '../../checking/verdict/index.ts';
 import { counted, IN_PART, OUTCOME_GLYPH, type Head } from '../summary.ts';
 
 export type Finding = FaultReport['findings'][number];

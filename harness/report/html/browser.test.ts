@@ -24,7 +24,7 @@ const OFFLINE = [
   '--disable-sync',
   '--host-resolver-rules=MAP * ~NOTFOUND',
 ];
-const SHOP = 'harness/spans/testdata/shop';
+const SHOP = 'harness/traces/spans/testdata/shop';
 
 const suite = executablePath === undefined ? describe.skip : describe;
 suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)', () => {

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../verdict/index.ts';
+import type { Outcome } from '../../checking/verdict/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { OUTCOME_GLYPH } from '../summary.ts';
 import type { Fact } from './model.ts';

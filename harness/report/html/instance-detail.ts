@@ -1,4 +1,4 @@
-import { codeSiteText, type InstanceVerdict, type SpecVerdict } from '../../verdict/index.ts';
+import { codeSiteText, type InstanceVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { alignmentWords } from '../alignment-words.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
 import { arrowName, placeName, VIOLATION_WORDS } from '../summary.ts';

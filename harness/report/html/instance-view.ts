@@ -1,5 +1,5 @@
 // The markup for one instance. The reporter renders the first instance with it, and the page's script all others.
-import type { Diagram, Message } from '../../diagram/index.ts';
+import type { Diagram, Message } from '../../diagrams/diagram/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { drawSequence } from '../sequence/sequence-svg.ts';
 import { counted, milliseconds, withoutBreaks } from '../summary.ts';

@@ -1,5 +1,5 @@
-import type { ParticipantKind } from '../../diagram/index.ts';
-import type { Outcome } from '../../verdict/index.ts';
+import type { ParticipantKind } from '../../diagrams/diagram/index.ts';
+import type { Outcome } from '../../checking/verdict/index.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
 
 /** The data embedded in the page, from which its script draws the selected instance. */

@@ -1,4 +1,4 @@
-import type { ArrowVerdict, InstanceVerdict } from '../../verdict/index.ts';
+import type { ArrowVerdict, InstanceVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { ARROW_MEANING, arrowName, counted, instanceName, instanceNoun, latencyText } from '../summary.ts';
 import { withUniqueNames } from '../unique-names.ts';

@@ -1,4 +1,4 @@
-import type { QuotedEvent } from '../../verdict/index.ts';
+import type { QuotedEvent } from '../../checking/verdict/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { causeHeading, scenarioCauses, type ScenarioCause } from '../scenario-causes.ts';
 import { counted, labelWithStatus } from '../summary.ts';

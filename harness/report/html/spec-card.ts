@@ -1,4 +1,4 @@
-import type { ArrowVerdict, SpecVerdict } from '../../verdict/index.ts';
+import type { ArrowVerdict, SpecVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { drawSequence, type Mark, type RowStyle } from '../sequence/sequence-svg.ts';

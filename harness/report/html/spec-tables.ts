@@ -1,4 +1,4 @@
-import type { ArrowVerdict, ChoiceCoverage, SpecVerdict } from '../../verdict/index.ts';
+import type { ArrowVerdict, ChoiceCoverage, SpecVerdict } from '../../checking/verdict/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
 import {

@@ -1,5 +1,5 @@
-import type { Diagram, Message, Place } from '../../diagram/index.ts';
-import type { SpecVerdict } from '../../verdict/index.ts';
+import type { Diagram, Message, Place } from '../../diagrams/diagram/index.ts';
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { causesOf, type Cause } from '../causes.ts';
 import { scenarioCauses } from '../scenario-causes.ts';
 import { instanceCounts, OUTCOMES, shortSpecNames, specHead, specNames } from '../summary.ts';

@@ -1,5 +1,5 @@
-import { arrivals, walkDiagram } from '../../diagram/index.ts';
-import type { Diagram, Fragment, FragmentKind, Message, Note, ParticipantKind } from '../../diagram/index.ts';
+import { arrivals, walkDiagram } from '../../diagrams/diagram/index.ts';
+import type { Diagram, Fragment, FragmentKind, Message, Note, ParticipantKind } from '../../diagrams/diagram/index.ts';
 import { LINE_BREAK, textWidth, wrapText } from './text-width.ts';
 
 /** The positions of a diagram's elements, in pixels, with y growing downwards. sequence-svg.ts draws them. */

@@ -1,4 +1,4 @@
-import { displayWidth } from '../../diagnostics/index.ts';
+import { displayWidth } from '../../base/diagnostics/index.ts';
 import { counted } from '../summary.ts';
 
 /** How much the terminal report shows. Each number is a maximum. */

@@ -1,5 +1,5 @@
 /** One failing instance with everything that the verdict knows about it, for `--verbose`. */
-import { displayWidth, printable } from '../../diagnostics/index.ts';
+import { displayWidth, printable } from '../../base/diagnostics/index.ts';
 import {
   codeSiteText,
   type ArrowVerdict,
@@ -8,7 +8,7 @@ import {
   type QuotedEvent,
   type SpecVerdict,
   type Violation,
-} from '../../verdict/index.ts';
+} from '../../checking/verdict/index.ts';
 import { alignmentWords } from '../alignment-words.ts';
 import {
   arrowName,

@@ -1,6 +1,6 @@
 /** What to do about a diagram that does not conform. */
-import { printable } from '../../diagnostics/index.ts';
-import { FEWER_ARROWS, type ArrowVerdict, type SpecVerdict } from '../../verdict/index.ts';
+import { printable } from '../../base/diagnostics/index.ts';
+import { FEWER_ARROWS, type ArrowVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Cause } from '../causes.ts';
 import { remedyOf } from '../remedies.ts';
 import type { TextContext } from './context.ts';

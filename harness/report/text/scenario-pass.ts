@@ -1,6 +1,6 @@
 /** The terminal report of a scenario that passed. It fits on one screen; `--verbose` prints the full report instead. */
-import { displayWidth, printable } from '../../diagnostics/index.ts';
-import type { SpecVerdict } from '../../verdict/index.ts';
+import { displayWidth, printable } from '../../base/diagnostics/index.ts';
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { counted, notedArrows, OUTCOME_GLYPH, shortSpecNames } from '../summary.ts';
 import { indent, padded, type Paint } from '../terminal.ts';
 import type { ScenarioView } from '../types.ts';

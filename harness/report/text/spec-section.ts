@@ -1,6 +1,6 @@
 /** The part of the terminal report that describes one diagram. */
-import { displayWidth, printable } from '../../diagnostics/index.ts';
-import { neverSeen, type InstanceVerdict, type SpecVerdict } from '../../verdict/index.ts';
+import { displayWidth, printable } from '../../base/diagnostics/index.ts';
+import { neverSeen, type InstanceVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { causeLine, type Cause } from '../causes.ts';
 import {
   arrowCounts,

@@ -1,7 +1,12 @@
-import { Deriver } from '../../checker/algebra/derivative.ts';
-import { coregion, relationsOfLifelines, type Occurrence, type Relation } from '../../checker/algebra/ordering.ts';
-import { EMPTY, TermTable, type Term } from '../../checker/algebra/terms.ts';
-import type { Interaction } from '../../checker/separate-logs/logs.ts';
+import { Deriver } from '../../checking/checker/algebra/derivative.ts';
+import {
+  coregion,
+  relationsOfLifelines,
+  type Occurrence,
+  type Relation,
+} from '../../checking/checker/algebra/ordering.ts';
+import { EMPTY, TermTable, type Term } from '../../checking/checker/algebra/terms.ts';
+import type { Interaction } from '../../checking/checker/separate-logs/logs.ts';
 
 /** An interaction written as text, with the names of its lifelines and actions. */
 export interface NamedInteraction extends Interaction {

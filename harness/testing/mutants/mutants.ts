@@ -1,5 +1,5 @@
 /** Lists the mutants of a correct recording, and decides for each whether the diagram rules it out. */
-import { arrowsOfEvents, check } from '../../checker/index.ts';
+import { arrowsOfEvents, check } from '../../checking/checker/index.ts';
 import {
   messagesIn,
   nodesOf,
@@ -8,7 +8,7 @@ import {
   type Contract,
   type ContractMessage,
   type StatusRule,
-} from '../../contract/index.ts';
+} from '../../diagrams/contract/index.ts';
 import {
   callsOf,
   drop,
@@ -20,9 +20,9 @@ import {
   swap,
   type Operation as Planted,
   type Token,
-} from '../../strength/index.ts';
-import type { SourcedEvent, Trace } from '../../trace/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
+} from '../../checking/strength/index.ts';
+import type { SourcedEvent, Trace } from '../../traces/trace/index.ts';
+import type { InstanceVerdict } from '../../checking/verdict/index.ts';
 
 export const MUTATIONS = ['drop', 'repeat', 'fail', 'change-id', 'change-target', 'move'] as const;
 

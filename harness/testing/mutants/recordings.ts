@@ -1,10 +1,10 @@
 /** The committed span recordings of correct runs, each with a diagram that it conforms to. */
 import { createReadStream, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { compileContract, readBinding, type Contract } from '../../contract/index.ts';
-import { readDocument } from '../../dialects/index.ts';
-import { firstBinding } from '../../scaffold/index.ts';
-import { holdsSpans, readSpans, traceOfSpans, type Span } from '../../spans/index.ts';
+import { compileContract, readBinding, type Contract } from '../../diagrams/contract/index.ts';
+import { readDocument } from '../../diagrams/dialects/index.ts';
+import { firstBinding } from '../../authoring/bind/index.ts';
+import { holdsSpans, readSpans, traceOfSpans, type Span } from '../../traces/spans/index.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 
@@ -18,7 +18,7 @@ export interface Recording {
 
 /** Lists the recordings of real systems, and the cases that are expected to pass. */
 export function correctRecordings(): readonly Recording[] {
-  const systems = subfolders('harness/spans/testdata').flatMap((folder) => {
+  const systems = subfolders('harness/traces/spans/testdata').flatMap((folder) => {
     const files = readdirSync(folder).map((file) => join(folder, file));
     const specs = files.filter((file) => /\.m?md$/u.test(file) && basename(file) !== 'README.md');
     return specs.flatMap((spec) =>

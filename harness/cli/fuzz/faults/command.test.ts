@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { XMLParser } from 'fast-xml-parser';
-import type { FaultReport } from '../../../faults/index.ts';
+import type { FaultReport } from '../../../fuzzing/faults/index.ts';
 import { BUILT_CLI } from '../../../testing/built-cli.ts';
 import { captureIo } from '../../../testing/index.ts';
 import { runProgram } from '../../program.ts';

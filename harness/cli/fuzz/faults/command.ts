@@ -1,9 +1,9 @@
 /** `asdrawn fuzz SPEC -- COMMAND`: runs the command with delays and failures of the drawn calls. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isHttpTarget } from '../../../capture/index.ts';
-import type { CallDelay } from '../../../conventions/index.ts';
-import { printable, printableLines } from '../../../diagnostics/index.ts';
+import { isHttpTarget } from '../../../recorders/capture/index.ts';
+import type { CallDelay } from '../../../traces/conventions/index.ts';
+import { printable, printableLines } from '../../../base/diagnostics/index.ts';
 import {
   coverageOf,
   readBaseline,
@@ -12,13 +12,13 @@ import {
   type Baseline,
   type FaultReport,
   type FaultResult,
-} from '../../../faults/index.ts';
-import { FuzzError } from '../../../fuzz/index.ts';
-import type { RequestPlan } from '../../../inject/index.ts';
+} from '../../../fuzzing/faults/index.ts';
+import { FuzzError } from '../../../fuzzing/scenario-search/index.ts';
+import type { RequestPlan } from '../../../recorders/inject/index.ts';
 import { faultsHtml, faultsJunit, faultsText, specsText } from '../../../report/index.ts';
-import { maskData } from '../../../secrets/index.ts';
-import { toNdjson } from '../../../trace/index.ts';
-import { exitCodeOf, judgeRun } from '../../../verdict/index.ts';
+import { maskData } from '../../../base/secrets/index.ts';
+import { toNdjson } from '../../../traces/trace/index.ts';
+import { exitCodeOf, judgeRun } from '../../../checking/verdict/index.ts';
 import { outputProblem } from '../../files.ts';
 import { removeStaleReports } from '../../gate/report-files.ts';
 import { interruptible, type Interruption } from '../../interrupt.ts';

@@ -1,5 +1,5 @@
 /** The options of `fuzz -- COMMAND`. */
-import type { Replay } from '../../../faults/index.ts';
+import type { Replay } from '../../../fuzzing/faults/index.ts';
 import { judgementFlags } from '../../conformance-command.ts';
 import type { TraceOptions } from '../../trace-input.ts';
 import type { FuzzCommandOptions } from '../setup.ts';

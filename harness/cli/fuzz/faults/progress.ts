@@ -1,4 +1,4 @@
-import type { SearchProgress } from '../../../faults/index.ts';
+import type { SearchProgress } from '../../../fuzzing/faults/index.ts';
 import { CLEAR_LINE, type Io } from '../../io.ts';
 
 export interface FaultProgress {

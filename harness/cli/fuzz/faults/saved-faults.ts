@@ -2,10 +2,10 @@
 import { createHash } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { readSavedPlans, savedFormOf, type FaultFinding } from '../../../faults/index.ts';
-import { FuzzError } from '../../../fuzz/index.ts';
-import type { RequestPlan } from '../../../inject/index.ts';
-import { maskData } from '../../../secrets/index.ts';
+import { readSavedPlans, savedFormOf, type FaultFinding } from '../../../fuzzing/faults/index.ts';
+import { FuzzError } from '../../../fuzzing/scenario-search/index.ts';
+import type { RequestPlan } from '../../../recorders/inject/index.ts';
+import { maskData } from '../../../base/secrets/index.ts';
 import { readText, reasonOf } from '../../files.ts';
 import { formatJson, writeOrThrow } from '../saved-failures.ts';
 import { toFuzzError } from '../setup.ts';

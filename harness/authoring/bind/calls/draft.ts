@@ -1,0 +1,109 @@
+/** A binding for recorded calls while the search edits it, and its lines of YAML. */
+import type { CallArrow, CallDiagram } from '../../../checking/checker/index.ts';
+import { messageLines } from '../entry-lines.ts';
+import { REVIEW } from '../rules/rule.ts';
+import { comment, scalar, section } from '../yaml-text.ts';
+import type { Mapped } from './evidence.ts';
+import { placeLikeness, SURE_LIKENESS } from './resemblance.ts';
+
+/** What the binding says about a call arrow. */
+export type Entry =
+  | (Mapped & {
+      readonly kind: 'mapped';
+      /** Another operation that fits almost as well. */
+      readonly rival?: Mapped | undefined;
+      readonly times?: '0..1' | '1+';
+    })
+  /** The label names its operation, so the entry only tells whose code that is. */
+  | (Mapped & { readonly kind: 'named' })
+  | { readonly kind: 'unobservable' };
+
+export type Draft = ReadonlyMap<CallArrow, Entry>;
+
+const UNOBSERVABLE = 'no call in the sample fits it';
+
+/** Whether the label's words single out the operation, so that a difference from it is not the search's own mistake. */
+export const isSure = (entry: Entry | undefined): boolean =>
+  entry?.kind === 'named' || (entry?.kind === 'mapped' && entry.likeness >= SURE_LIKENESS && entry.rival === undefined);
+
+/** The `participants` and `messages` of a draft. `events` has the number of events of each arrow, for the comments. */
+export function draftLines(diagram: CallDiagram, draft: Draft, events: readonly number[] = []): string[] {
+  const { contract, layers } = diagram;
+  const byDrawn = new Map([...draft].map(([{ message }, entry]) => [message.drawn, entry]));
+  // `times` is not allowed on a call with a reply arrow, and the return of a function says little.
+  const dropped = [...layers].flatMap(([message, { kind, parent }]) => {
+    const call = kind === 'return' ? byDrawn.get(diagram.arrowOf(parent)) : undefined;
+    const hasTimes = call?.kind === 'mapped' && call.times !== undefined;
+    return hasTimes || call?.kind === 'unobservable' ? diagram.arrowOf(message) : [];
+  });
+  const entries = contract.drawn.map((drawn) => {
+    const entry = byDrawn.get(drawn.index);
+    const reason =
+      entry?.kind === 'unobservable' ? UNOBSERVABLE : dropped.includes(drawn.index) && 'only its call is checked';
+    const mapped = entry?.kind === 'mapped' && {
+      match: entry.operation.pattern,
+      ...(entry.times && { times: entry.times }),
+    };
+    return {
+      arrow: { drawn },
+      choice: { kind: 'call' },
+      details: mapped || (reason ? { unobservable: reason } : {}),
+      entry,
+    };
+  });
+  const messages = messageLines(contract, entries, events, (group) => [
+    ...new Set(group.flatMap(({ entry }) => notesOn(entry))),
+  ]);
+  return [...participantLines(diagram, draft, events), ...section('messages', messages, [])];
+}
+
+function notesOn(entry: Entry | undefined): string[] {
+  if (entry?.kind === 'unobservable') return [`${REVIEW}: if the tests reach it, the diagram may be stale`];
+  if (entry?.kind !== 'mapped') return [];
+  const { rival, times } = entry;
+  const notes = [
+    ...(isSure(entry)
+      ? []
+      : [rival === undefined ? 'chosen by its participants and order' : `or ${rival.operation.pattern}`]),
+    ...(times === undefined ? [] : [`a ${times === '1+' ? 'doubled' : 'missing'} call is not caught`]),
+  ];
+  return notes.length === 0 ? [] : [`${REVIEW}: ${notes.join('; ')}`];
+}
+
+/** Names the code of each participant, unless `check` is certain of all of it. */
+function participantLines(
+  { contract, participants, calleeOf }: CallDiagram,
+  draft: Draft,
+  events: readonly number[],
+): readonly string[] {
+  const code = [...draft].flatMap(([{ message }, entry]) =>
+    entry.kind === 'unobservable' || entry.operation.file === undefined || message.from === message.to
+      ? []
+      : { ...entry.operation, sender: message.from, lifeline: message.to },
+  );
+  const [entries, notes]: [string[], string[]] = [[], []];
+  for (const [lifeline, { id, label, isActor }] of contract.lifelines.entries()) {
+    const isSenders = ({ place, sender, first }: (typeof code)[number]): boolean =>
+      calleeOf(first).owner === sender || code.some((other) => other.place === place && other.lifeline === sender);
+    const own = code.filter((one) => one.lifeline === lifeline && !isSenders(one));
+    const found = participants.isCertain(lifeline) ? participants.unitsOf(lifeline).map(({ file }) => file) : [];
+    const added = own.filter(
+      ({ file = '', first }) => found.length === 0 || !(found.includes(file) || calleeOf(first).owner === lifeline),
+    );
+    const names = added.map(({ file = '', className = file }) =>
+      code.some((other) => other.file === file && other.lifeline !== lifeline && !isSenders(other)) ? className : file,
+    );
+    const mark = added.some((one) => calleeOf(one.first).owner !== lifeline && placeLikeness([label, id], one) < 1)
+      ? ` ${comment(`${REVIEW}: chosen by its calls`)}`
+      : '';
+    if (added.length > 0)
+      entries.push(`  ${scalar(id)}: [${[...new Set([...found, ...names])].map(scalar).join(', ')}]${mark}`);
+    else if (found.length > 0) notes.push(comment(`${label} was found in ${found.join(', ')}`, 2));
+    else if (
+      isActor !== true &&
+      !contract.messages.some(({ from, to, drawn }) => [from, to].includes(lifeline) && (events[drawn] ?? 0) > 0)
+    )
+      notes.push(comment(`${scalar(id)}: FILE, FOLDER, CLASS or LIBRARY (no call of ${label} was recognized)`, 2));
+  }
+  return section('participants', entries, notes);
+}

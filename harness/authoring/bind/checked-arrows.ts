@@ -1,0 +1,46 @@
+/** Completes an inferred binding: names its scenario, lists the arrows that the sample checked, and measures its strength. */
+import { addressOf } from '../../diagrams/contract/index.ts';
+import { checkRuns, strengthOf, type Strength } from '../../checking/strength/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
+import { callsAmong } from '../../checking/verdict/index.ts';
+import type { Bound } from './scenarios.ts';
+import { compileLines, describeSample, sampleCheckOf } from './verify.ts';
+import { comment, scalar } from './yaml-text.ts';
+
+/** A binding that is ready to be written. It has no strength if the sample matches nothing. */
+export interface Completed extends Bound {
+  readonly strength?: Strength | undefined;
+}
+
+/** `binding` must not name its diagram yet. With `checked`, a later run that checks fewer arrows does not pass. */
+export function completeBinding({ diagram, binding }: Bound, trace: Trace, isOneOfSeveral: boolean): Completed {
+  const { whole = diagram, own = [] } = diagram.scenario ?? {};
+  const head = [
+    ...(isOneOfSeveral ? [`diagram: ${scalar(whole.name)}`] : []),
+    ...own.map((key) => `scenario: ${scalar(key)}`),
+  ];
+  // Without spans, `closed` applies to the whole trace, so it would forbid the writes of the other scenarios.
+  const isOpen = whole !== diagram && trace.events[0]?.event.span === undefined;
+  const text = (isOpen ? binding.text.replace(/^closed: .*\n/mu, '') : binding.text).replace(
+    /^(?:#.*\n)?/u,
+    (title) => title + head.map((line) => `${line}\n`).join(''),
+  );
+  const contract = diagram.dialect === 'steps' ? null : compileLines(diagram, [text, 'checked: []']);
+  const verdict = contract && checkRuns(contract, trace);
+  const calls = contract && verdict ? callsAmong(contract, verdict.arrows).filter(({ events }) => events > 0) : [];
+  // An empty list lets a scenario stay untested, but says nothing about a whole diagram.
+  if (contract === null || verdict === null || (calls.length === 0 && whole === diagram))
+    return { diagram, binding: { ...binding, text } };
+  const lines = [
+    comment('The sample checked these calls. A run that checks fewer does not pass.'),
+    calls.length === 0 ? 'checked: []' : 'checked:',
+    ...calls.map(({ index }) => `  - ${scalar(addressOf(diagram, index))}`),
+  ];
+  const sample = sampleCheckOf(verdict);
+  const updated = text.replace(describeSample(binding.sample ?? sample), describeSample(sample));
+  return {
+    diagram,
+    binding: { ...binding, text: `${updated}${lines.join('\n')}\n`, sample },
+    strength: strengthOf(diagram, compileLines(diagram, [text, ...lines]) ?? contract, trace, verdict),
+  };
+}

@@ -1,0 +1,93 @@
+/** Writes the participants and messages of an inferred binding as lines of YAML. */
+import type { Contract, DrawnArrow, Lifeline } from '../../diagrams/contract/index.ts';
+import { addressOf } from './scaffold.ts';
+import { hasName } from './align/name-similarity.ts';
+import { cached } from './align/occurrences.ts';
+import { comment, plural, scalar } from './yaml-text.ts';
+
+/** The keys of an entry under `messages` that can be inferred. */
+export interface EntryDetails {
+  readonly match?: string;
+  readonly fold?: readonly string[];
+  readonly when?: string;
+  readonly times?: '0..1' | '0+' | '1+';
+  readonly reply?: boolean;
+  readonly call?: true;
+  readonly inside?: false;
+  readonly unobservable?: string;
+  readonly erratum?: string;
+  readonly status?: string | number;
+}
+
+/** What a binding says about one arrow. */
+interface Entry {
+  readonly arrow: { readonly drawn: DrawnArrow };
+  readonly choice: { readonly kind: string };
+  readonly details: EntryDetails;
+}
+
+/** The arrow has no events and no entry. */
+export const isOpen = ({ choice, details }: Entry): boolean =>
+  choice.kind === 'none' && details.unobservable === undefined;
+
+/** The key under `participants` for a lifeline. */
+export function participantKey({ lifelines }: Contract, lifeline: Lifeline): string {
+  const isUnique = lifelines.every((other) => other === lifeline || !hasName(other, lifeline.label));
+  return scalar(isUnique ? lifeline.label : lifeline.id);
+}
+
+/**
+ * The lines under `messages`. Arrows with the same address (key under `messages`) share an entry, or get a list with
+ * one item each. `events` has the number of events of each arrow.
+ */
+export function messageLines<One extends Entry>(
+  contract: Contract,
+  entries: readonly One[],
+  events: readonly number[],
+  remarksOn: (group: readonly One[]) => readonly string[],
+): readonly string[] {
+  const groups = new Map<string, readonly One[]>();
+  for (const { arrow } of entries.filter(({ details }) => Object.keys(details).length > 0)) {
+    const { arrows } = addressOf(contract, arrow.drawn);
+    cached(groups, keyOf(contract, arrow.drawn), () => entries.filter((one) => arrows.includes(one.arrow.drawn.index)));
+  }
+  const noteOn = (group: readonly One[]): string => {
+    const count = group.reduce((sum, { arrow }) => sum + (events[arrow.drawn.index] ?? 0), 0);
+    const lines = `line ${group.map(({ arrow }) => arrow.drawn.line).join(', ')}`;
+    return comment([count === 0 ? lines : `${lines}: ${plural(count, 'event')}`, ...remarksOn(group)].join('; '));
+  };
+  return [...groups].flatMap(([key, group]) => {
+    const [value = '', ...others] = new Set(group.map(valueOf));
+    if (others.length === 0) return [`  ${key}: ${value} ${noteOn(group)}`];
+    return [`  ${key}:`, ...group.map((entry) => `    - ${valueOf(entry)} ${noteOn([entry])}`)];
+  });
+}
+
+const keyOf = (contract: Contract, drawn: DrawnArrow): string =>
+  scalar(addressOf(contract, drawn).address ?? `${drawn.from} ${drawn.style === 'dashed' ? '-->' : '->'} ${drawn.to}`);
+
+function valueOf({ details }: Entry): string {
+  const pairs = Object.entries(details).map(([key, value]: [string, unknown]) => {
+    if (Array.isArray(value)) return `${key}: [${value.map(String).map(scalar).join(', ')}]`;
+    return `${key}: ${typeof value === 'string' ? scalar(value) : String(value)}`;
+  });
+  if (pairs.length === 1 && details.match !== undefined) return scalar(details.match);
+  // A list item cannot be empty, so write `times: 1`, which is the default and changes nothing.
+  return pairs.length === 0 ? '{ times: 1 }' : `{ ${pairs.join(', ')} }`;
+}
+
+/** A comment about an arrow that has no entry. */
+export const commentOn = ({ line, from, to }: DrawnArrow, text: string): string =>
+  comment(`line ${line}, ${from} -> ${to}: ${text}`, 2);
+
+/** Offers entries for an arrow without events, as comments. */
+export const unmappedLines = (
+  contract: Contract,
+  drawn: DrawnArrow,
+  patterns: readonly string[] = [],
+): readonly string[] => [
+  commentOn(drawn, 'no matching event. Record a sample that reaches this arrow, or use:'),
+  ...[...patterns.map(scalar), '{ unobservable: why }'].map((value) =>
+    comment(`${keyOf(contract, drawn)}: ${value}`, 2),
+  ),
+];

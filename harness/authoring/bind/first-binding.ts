@@ -1,0 +1,297 @@
+import { check } from '../../checking/checker/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
+import type { Diagram } from '../../diagrams/diagram/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
+import { baselineTest, withoutBinding } from './baseline.ts';
+import { inferFromWords, stepLines } from './binding-text.ts';
+import { bindCalls } from './calls/binding.ts';
+import { hasEvidence } from './evidence.ts';
+import { withRacesProposed } from './races.ts';
+import { REVIEW } from './rules/rule.ts';
+import { withStrictRules } from './rules/strict-rules.ts';
+import { sampleOf, type Sample } from './sample.ts';
+import { inferFlow, inferFromStructure, isComplete, type Task } from './align/infer.ts';
+import { SEARCH_WIDTH } from './align/search.ts';
+import {
+  arrowsReached,
+  compileLines,
+  conformingShare,
+  describeSample,
+  isUnrelated,
+  qualityOf,
+  sampleCheckOf,
+  verify,
+  type Inferred,
+  type SampleCheck,
+  type Verified,
+} from './verify.ts';
+import { comment, scalar } from './yaml-text.ts';
+
+/** Options for `firstBinding`. */
+export interface BindingTextOptions {
+  /** The document has several diagrams, so the binding must name its own. */
+  readonly isOneOfSeveral: boolean;
+  /** How many events to read from the start of the trace. Default: 50,000. */
+  readonly sampleEvents?: number | undefined;
+  /** How many partial mappings the search keeps after each arrow. Default: 200. */
+  readonly searchWidth?: number | undefined;
+  /** Called whenever a candidate binding has been checked against the sample. */
+  readonly onCheck?: (() => void) | undefined;
+}
+
+/** An inferred binding and what remains to review. Arrows are listed by their line in the diagram's file. */
+export interface BindingText {
+  /** The YAML file. */
+  readonly text: string;
+  readonly arrows: number;
+  /** How many arrows have an event in the sample with this binding. */
+  readonly matched: number;
+  /** Arrows that could not be mapped. */
+  readonly open: readonly number[];
+  /** Mapped arrows without events, because their status, their call or their branch did not occur. */
+  readonly unseen: readonly number[];
+  /** Runs overlap in the sample, and no trace ID or attribute separates them. */
+  readonly areRunsMixed?: boolean;
+  /** Arrows that were mapped by order alone. A sample with a bug would make these entries wrong. */
+  readonly orderOnly?: readonly number[];
+  /** Arrows whose labels the binding declares wrong, because the sample has another request. */
+  readonly differing?: readonly number[];
+  /** Arrows that the binding excludes from checking. */
+  readonly unobservable?: readonly number[];
+  /** Few labels share a word with their events, so the sample may show another flow of the same shape. */
+  readonly isShapeOnly?: boolean;
+  /** The sample does not seem to show this flow, so all entries are comments. */
+  readonly isRefused?: boolean;
+  /** The sample conforms without a binding, but not as well with the inferred entries, so they are left out. */
+  readonly isUnbound?: boolean;
+  /** The search for repairs stopped at its limit, which grows with `searchWidth`. */
+  readonly isCut?: boolean;
+  /** The number of rules and statuses that only the sample supports. Their lines are marked `REVIEW`. */
+  readonly rules?: number;
+  /** Arrows that the sample has in both orders. The text suggests an `unordered` entry in a comment. */
+  readonly races?: readonly number[];
+  /** Only failed requests violate the diagram. The text suggests an `entryStatus` line in a comment. */
+  readonly isHappyPath?: boolean;
+  /** With recorded calls: how many tests the binding leaves out, because they take a path that is not drawn. */
+  readonly testsLeftOut?: number;
+  /** The result of checking the sample with this binding. Absent for a numbered list. */
+  readonly sample?: SampleCheck;
+}
+
+/**
+ * Infers a binding for a diagram from a sample trace, and checks the sample with it. The text is always a valid binding;
+ * arrows that could not be mapped appear as comments.
+ */
+export function firstBinding(
+  diagram: Diagram,
+  trace: Trace,
+  options: BindingTextOptions = { isOneOfSeveral: false },
+): BindingText {
+  return bindingFor(diagram, sampleOf(trace, options.sampleEvents), options);
+}
+
+/** Like `firstBinding`, for a sample that several diagrams share. */
+export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText {
+  if (diagram.dialect === 'steps') {
+    const open = diagram.steps.map(({ at }) => at.line);
+    return {
+      text: fileOf(diagram, options, [], stepLines(diagram, sample.masked)),
+      arrows: open.length,
+      matched: 0,
+      open,
+      unseen: [],
+    };
+  }
+  const ofCalls = callsBindingFor(diagram, sample, options);
+  if (ofCalls !== undefined) return ofCalls;
+  const { inferred, ...flags } = bestBinding(diagram, sample, options);
+  const summary = summarize(inferred);
+  const isHappyPath = describesHappyPath(diagram, inferred, sample);
+  const scope = isHappyPath
+    ? [comment('Only failed requests violate the diagram. To exclude them, uncomment:'), comment(SUCCESS_ONLY)]
+    : [];
+  const { lines, races } = withRacesProposed(diagram, inferred, sample.trace);
+  return {
+    text: fileOf(diagram, options, notesOn(summary), [...scope, ...lines]),
+    ...summary,
+    races,
+    isHappyPath,
+    ...flags,
+  };
+}
+
+type Flags = Pick<BindingText, 'isRefused' | 'isUnbound' | 'isCut'>;
+
+/** The inferred binding with its strict rules, unless the empty binding is better. */
+function bestBinding(diagram: Diagram, sample: Sample, options: BindingTextOptions): Flags & { inferred: Inferred } {
+  const { searchWidth = SEARCH_WIDTH, onCheck } = options;
+  const unbound = withoutBinding(diagram, sample.trace);
+  const accepted = unbound.sample.outcome === 'conforms' ? unbound : undefined;
+  const best = infer({ diagram, sample, searchWidth, accepted, onCheck });
+  const isCut = best.isCut === true;
+  if (showsOtherFlow(diagram, best, sample)) {
+    const advice = 'No flow in the sample resembles this diagram. If this closest one is right, uncomment it:';
+    return { inferred: commentedOut(unbound, best, advice), isRefused: true };
+  }
+  const inferred = withStrictRules(diagram, best, sample, onCheck);
+  const keepsBaseline = accepted && baselineTest(diagram, accepted, sample.trace);
+  if (keepsBaseline === undefined || keepsBaseline(inferred)) return { inferred, isRefused: false, isCut };
+  const empty = { ...unbound, lines: [], open: [], orderOnly: [] };
+  const advice = `These entries check other arrows, but with them ${describeSample(inferred.sample)}. To use them, uncomment:`;
+  const checksMore = [...best.matched].some((arrow) => !unbound.matched.has(arrow));
+  const fallback = checksMore ? commentedOut(unbound, best, advice) : withStrictRules(diagram, empty, sample, onCheck);
+  return { inferred: keepsBaseline(fallback) ? fallback : empty, isRefused: false, isUnbound: checksMore };
+}
+
+/** The binding for a diagram that is checked against recorded calls. Undefined for any other. */
+export function callsBindingFor(
+  diagram: Diagram,
+  { withCalls }: Sample,
+  options: BindingTextOptions,
+): BindingText | undefined {
+  const bound = withCalls?.calls && bindCalls(diagram, { ...withCalls, calls: withCalls.calls });
+  if (bound === undefined) return undefined;
+  const { lines, verdict, leftOut, rules } = bound;
+  const sample = sampleCheckOf(verdict);
+  const linesOf = (wanted: string): number[] =>
+    verdict.arrows.flatMap(({ status, line }) => (status === wanted ? [line] : []));
+  return {
+    text: fileOf(diagram, options, notesOn({ sample, orderOnly: [], isShapeOnly: false, rules }), lines),
+    arrows: verdict.arrows.length,
+    matched: verdict.arrows.filter(({ events }) => events > 0).length,
+    ...{ open: [], unseen: linesOf('unseen'), unobservable: linesOf('unobservable') },
+    ...{ sample, rules, testsLeftOut: leftOut },
+  };
+}
+
+/**
+ * A binding with only strict rules (see rules/strict-rules.ts), for a diagram that already matches without a binding.
+ * Null if the sample supports no rule.
+ */
+export function rulesFor(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText | null {
+  const unbound = withoutBinding(diagram, sample.trace);
+  const inferred = withStrictRules(diagram, { ...unbound, lines: [], open: [], orderOnly: [] }, sample);
+  const summary = summarize(inferred);
+  // Without a binding, a drawn placeholder is the instance key, but with a binding it is not. Propose no rules if that
+  // would change the instances.
+  const keysOf = (contract: Contract): string =>
+    JSON.stringify(check(contract, sample.trace).instances.map(({ key }) => key));
+  if (summary.rules === 0 || keysOf(unbound.contract) !== keysOf(inferred.contract)) return null;
+  return { text: fileOf(diagram, options, notesOn(summary), inferred.lines), ...summary };
+}
+
+const fileOf = (
+  diagram: Diagram,
+  options: BindingTextOptions,
+  notes: readonly string[],
+  lines: readonly string[],
+): string =>
+  [
+    comment(`A first binding for ${diagram.name}, inferred from a sample trace. Review it before you commit it.`),
+    ...notes.map((note) => comment(note)),
+    ...(options.isOneOfSeveral ? [`diagram: ${scalar(diagram.name)}`] : []),
+    ...lines,
+    '',
+  ].join('\n');
+
+const NEAR_TIE = 0.9;
+const SUCCESS_ONLY = 'entryStatus: OK';
+
+/**
+ * Whether the sample conforms once its failed requests are excluded. Excluding them could hide a bug, so the binding
+ * only suggests it in a comment.
+ */
+function describesHappyPath(diagram: Diagram, { sample, lines }: Inferred, { trace }: Sample): boolean {
+  if (sample.outcome !== 'violates' || sample.conforming === 0) return false;
+  const scoped = compileLines(diagram, [SUCCESS_ONLY, ...lines]);
+  return scoped !== null && verify(scoped, trace).sample.outcome === 'conforms';
+}
+
+/**
+ * Whether to prefer the binding that spans several requests (`flow`) to the binding for one request. It wins if it
+ * scores higher, or nearly as high when no single request conforms.
+ */
+function isBetterFlow(flow: Inferred, byStructure: Inferred, hasExchanges: boolean): boolean {
+  const lead = qualityOf(flow) - qualityOf(byStructure);
+  return lead > 0 || (lead === 0 && hasExchanges) || (lead >= -1 && byStructure.sample.conforming === 0);
+}
+
+/**
+ * Infers a binding with the method that fits best. The call structure is preferred if the sample has one. Matching by
+ * words can also find relayed messages and nested keys, so it wins if it scores higher.
+ */
+export function infer(task: Task): Inferred {
+  const { diagram, sample } = task;
+  const hasExchanges = sample.trace.events.some(({ event }) => event.span?.isExchange === true);
+  // HTTP exchanges are more often a flow, and spans more often a single request. The other search may not be needed.
+  const ofExchanges = hasExchanges ? inferFlow(task) : null;
+  if (ofExchanges !== null && isComplete(ofExchanges, task)) return ofExchanges;
+  const byStructure = inferFromStructure(task);
+  const isDone = byStructure !== null && isComplete(byStructure, task);
+  const flow = hasExchanges || isDone ? ofExchanges : inferFlow(task);
+  if (flow !== null && (byStructure === null || isBetterFlow(flow, byStructure, hasExchanges))) return flow;
+  if (byStructure !== null && sample.hasSpans) return byStructure;
+  if (sample.hasStructure && isDone) return byStructure;
+  const byWords = inferFromWords(diagram, sample);
+  if (byStructure === null) return byWords;
+  if (!sample.hasStructure)
+    return conformingShare(byStructure) === 1 && qualityOf(byStructure) > qualityOf(byWords) ? byStructure : byWords;
+  const hasTraceIds = sample.trace.events.every(({ event }) => event.traceId !== undefined);
+  const needsRelay = byWords.contract.messages.some(({ match }) => match.via !== undefined);
+  // If no run conforms by structure, the diagram may span several call trees, so words also win a near tie.
+  const isBetter =
+    byStructure.sample.conforming === 0
+      ? qualityOf(byWords) >= NEAR_TIE * qualityOf(byStructure)
+      : qualityOf(byWords) > qualityOf(byStructure);
+  return (needsRelay || !hasTraceIds) && isBetter ? byWords : byStructure;
+}
+
+/** Whether the inferred binding maps arrows without enough evidence that the sample shows this flow. */
+export const showsOtherFlow = (diagram: Diagram, inferred: Inferred, { trace }: Sample): boolean =>
+  isUnrelated(inferred) || (inferred.matched.size > 0 && !hasEvidence(diagram, inferred.contract, trace));
+
+/** Turns the whole binding into comments, because it may cause false passes and false violations. */
+function commentedOut(verified: Verified, { lines }: Inferred, advice: string): Inferred {
+  return {
+    ...verified,
+    lines: [comment(advice), ...lines.map((line) => `# ${line}`)],
+    open: verified.contract.drawn.filter(({ index }) => !verified.matched.has(index)).map(({ line }) => line),
+    orderOnly: [],
+  };
+}
+
+type Summary = Required<Omit<BindingText, 'text' | 'races' | 'isHappyPath' | keyof Flags | 'testsLeftOut'>>;
+
+function summarize(inferred: Inferred): Summary {
+  const { lines, contract, open, orderOnly, sample, isShapeOnly = false, areRunsMixed = false } = inferred;
+  const matched = arrowsReached(inferred);
+  const excluded = new Set(contract.notes.flatMap(({ kind, drawn }) => (kind === 'unobservable' ? [drawn] : [])));
+  const rest = contract.drawn.filter(({ index, line }) => !matched.has(index) && !open.includes(line));
+  return {
+    arrows: contract.drawn.length,
+    matched: matched.size,
+    open,
+    unseen: rest.filter(({ index }) => !excluded.has(index)).map(({ line }) => line),
+    unobservable: rest.filter(({ index }) => excluded.has(index)).map(({ line }) => line),
+    rules: lines.filter((line) => line.includes(` ${REVIEW}: `)).length,
+    differing: contract.notes.flatMap(({ kind, drawn }) =>
+      kind === 'erratum' ? (contract.drawn[drawn]?.line ?? []) : [],
+    ),
+    orderOnly,
+    isShapeOnly,
+    areRunsMixed,
+    sample,
+  };
+}
+
+const notesOn = ({
+  sample,
+  orderOnly,
+  isShapeOnly,
+  rules,
+}: Pick<Summary, 'sample' | 'orderOnly' | 'isShapeOnly' | 'rules'>): readonly string[] => [
+  `With this binding, ${describeSample(sample)}.`,
+  ...(orderOnly.length === 0 ? [] : ['Entries marked ORDER ONLY assume that the sample is correct: check them first.']),
+  ...(rules === 0 ? [] : [`Lines marked ${REVIEW} hold in the sample. Remove any that a correct run may break.`]),
+  ...(isShapeOnly ? ['Few labels resemble their events. Make sure that the sample shows this flow.'] : []),
+];

@@ -1,0 +1,19 @@
+export {
+  bindingFor,
+  callsBindingFor,
+  firstBinding,
+  rulesFor,
+  type BindingText,
+  type BindingTextOptions,
+} from './first-binding.ts';
+export { isTechnical } from './contradictions.ts';
+export { printShape, type LabelShape } from './label-shapes.ts';
+export { mergeBindings } from './merge-bindings.ts';
+export { firstEvents, SAMPLE_EVENTS, sampleOf, withFewRepeats, type Sample } from './sample.ts';
+export type { CallTree } from './align/call-tree.ts';
+export { isHealthCheck } from './align/scoring.ts';
+export { bindAdvice, unmatchedText, type UnmatchedOptions } from './unmatched-text.ts';
+export { arrowsReached, describeSample, hasSpanArrows, sampleCheckOf, verify, type SampleCheck } from './verify.ts';
+export { plural, scalar } from './yaml-text.ts';
+export { completeBinding, type Completed } from './checked-arrows.ts';
+export { bindScenarios, emptyBinding } from './scenarios.ts';

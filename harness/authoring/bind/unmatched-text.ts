@@ -1,0 +1,181 @@
+import { arrowsSeen, drawingOf, fitEvents, nearMisses, type NearMiss } from '../../checking/checker/index.ts';
+import type { Contract, DrawnArrow } from '../../diagrams/contract/index.ts';
+import { printable } from '../../base/diagnostics/index.ts';
+import type { Diagram } from '../../diagrams/diagram/index.ts';
+import { EXTERNAL_CALLER, type Trace } from '../../traces/trace/index.ts';
+import { bodyLines } from './binding-text.ts';
+import { textOf } from './patterns.ts';
+import type { Pools } from './pools.ts';
+import { sampleOf } from './sample.ts';
+import { withoutHousekeeping } from './align/fittings.ts';
+import type { Candidate } from './sight.ts';
+import { entriesOf, proposeFor, scaffold, type Scaffold } from './scaffold.ts';
+import { hidesFinding, suggestBinding } from './suggestion.ts';
+import { plural } from './yaml-text.ts';
+
+export interface UnmatchedOptions {
+  /** The arrows that consumed no event, by index. */
+  readonly unseen: ReadonlySet<number>;
+  /** The name to print. Default: the diagram's name. */
+  readonly name?: string;
+  /** The file that the lines are for. */
+  readonly bindingFile: string;
+  /** The command that writes such a file. */
+  readonly command: string;
+}
+
+const ARROWS_MAX = 20;
+const CANDIDATES_MAX = 3;
+/** With a binding, an arrow without a candidate this similar probably just did not occur. */
+const SIMILARITY_MIN = 0.3;
+
+/** Lists the unmatched arrows with candidate events and suggested binding entries. Empty if there is nothing to suggest. */
+export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace, options: UnmatchedOptions): string {
+  const { unseen } = options;
+  if (diagram.dialect === 'steps' || trace.events.length === 0) return '';
+  if (!contract.messages.some(({ kind, drawn }) => kind !== 'reply' && unseen.has(drawn))) return '';
+  const isBound = contract.binding !== null;
+  if (!isBound && trace.events[0]?.event.span !== undefined) return spanSuggestion(diagram, contract, trace, options);
+  const sample = sampleOf(trace);
+  const begun = sample.masked;
+  const searched = isBound ? asChecked(contract, begun) : begun;
+  const made = isBound ? proposeFor(contract, searched) : scaffold(diagram, searched);
+  const nearly = nearMisses(contract, begun, unseen);
+  const nearTo = ({ index }: DrawnArrow): readonly NearMiss[] => nearly.filter(({ arrow }) => arrow === index);
+  // The unmatched calls that keep the arrows nested in them from matching. These are listed first, even without a
+  // similar event.
+  const awaited = new Set(nearly.flatMap(({ serves }) => (serves !== undefined && unseen.has(serves) ? [serves] : [])));
+  const proposals = made.proposals
+    .filter(
+      ({ arrow, candidates: [first] }) =>
+        unseen.has(arrow.index) &&
+        (!isBound || awaited.has(arrow.index) || nearTo(arrow).length > 0 || (first?.likeness ?? 0) >= SIMILARITY_MIN),
+    )
+    .sort((a, b) => Number(awaited.has(b.arrow.index)) - Number(awaited.has(a.arrow.index)));
+  const asDrawn = arrowsSeen(contract, begun);
+  const solved = solvedArrows(contract, made, unseen).filter(({ index }) => !asDrawn.has(index));
+  // If other arrows matched and there are no candidates, the rest just did not occur.
+  const isUseful = asDrawn.size === 0 || proposals.some(({ candidates }) => candidates.length > 0) || nearly.length > 0;
+  if (proposals.length + solved.length === 0 || (!isUseful && solved.length === 0)) return '';
+  const rest = proposals.length > ARROWS_MAX ? [`  and ${proposals.length - ARROWS_MAX} more`] : [];
+  const alreadyBound = new Set(contract.bound);
+  const near = (arrow: DrawnArrow): readonly string[] =>
+    nearTo(arrow).map((miss) => (miss.differs === 'serves' ? servesLine(contract, miss, unseen) : nearLine(miss)));
+  const lines = [
+    `${options.name ?? contract.spec.name}: arrows that no event matched, and the most similar unmatched events:`,
+    ...proposals.slice(0, ARROWS_MAX).flatMap((proposal) => {
+      const { arrow, candidates } = proposal;
+      const isMatchedBut = nearTo(arrow).some(({ differs }) => differs === 'serves');
+      const isWrong = alreadyBound.has(arrow.index) && !isMatchedBut;
+      const head = `  line ${arrow.line}  ${nameOf(arrow)}${isWrong ? '  (its binding entry matches no event)' : ''}`;
+      const likely = isMatchedBut ? [] : candidates.slice(0, CANDIDATES_MAX);
+      const lines = likely.map((candidate) => candidateLine(candidate, made.pools));
+      const none =
+        candidates.length + near(arrow).length === 0 ? ['    no unmatched event between these participants'] : [];
+      return [head, ...near(arrow), ...lines, ...none];
+    }),
+    ...rest,
+    ...solved
+      .slice(0, ARROWS_MAX)
+      .flatMap((arrow) => [
+        `  line ${arrow.line}  ${nameOf(arrow)}: matches with the participant names below`,
+        ...near(arrow),
+      ]),
+    ...(!isBound && sample.hasStructure
+      ? newBindingLines(suggestBinding(diagram, { contract, unseen }, trace).lines, options)
+      : pasteLines(
+          {
+            ...made,
+            proposals: proposals.filter(
+              ({ arrow: { index }, candidates: [first] }) =>
+                !alreadyBound.has(index) &&
+                !hidesFinding({ contract, unseen }, index, searched.events[first?.one.events[0] ?? -1]?.event),
+            ),
+          },
+          isBound,
+          options,
+        )),
+  ];
+  return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
+}
+
+/**
+ * The trace as `check` sees it, without undrawn proxies and housekeeping calls such as `PING`, so that neither is
+ * suggested.
+ */
+const asChecked = (contract: Contract, trace: Trace): Trace => ({
+  ...trace,
+  events: fitEvents(
+    drawingOf(contract),
+    withoutHousekeeping(trace.events, () => false),
+  ),
+});
+
+/** Spans have enough structure to suggest a complete binding. It is shown only if it matches further arrows. */
+function spanSuggestion(diagram: Diagram, contract: Contract, trace: Trace, options: UnmatchedOptions): string {
+  const { lines, solved, errata } = suggestBinding(diagram, { contract, unseen: options.unseen }, trace);
+  const count = solved.filter((arrow) => contract.drawn[arrow]?.style === 'solid').length;
+  if (count === 0) return '';
+  const name = options.name ?? contract.spec.name;
+  const result =
+    errata.length > 0 && lines.length === 0
+      ? [
+          `${name}: ${plural(errata.length, 'arrow')} that no event matched, with a similar request in the trace`,
+          ...errata.map(({ drawn, reason }) => `  line ${contract.drawn[drawn]?.line ?? 0}: ${reason}`),
+          bindAdvice(options.command),
+        ]
+      : [
+          `${name}: ${plural(count, 'arrow')} that no event matched can be matched with a binding`,
+          ...newBindingLines(lines, options),
+        ];
+  return result.map((line) => `${printable(line)}\n`).join('');
+}
+
+/** `bind` assumes that its trace is correct, so a binding from a run with a bug would hide that bug. */
+export const bindAdvice = (command: string): string => `only if this run is correct, create a binding: ${command}`;
+
+const newBindingLines = (body: readonly string[], { bindingFile, command }: UnmatchedOptions): readonly string[] =>
+  body.length === 0
+    ? [bindAdvice(command)]
+    : [`add to ${bindingFile}, or run: ${command}`, ...body.map((line) => `  ${line}`)];
+
+/** The arrows that need no entry, because they match as drawn once participants and parameters are named. */
+function solvedArrows({ messages, drawn }: Contract, made: Scaffold, unseen: ReadonlySet<number>): DrawnArrow[] {
+  const calls = new Set(messages.flatMap((message) => (message.kind === 'reply' ? [] : [message.drawn])));
+  const proposed = new Set(made.proposals.map(({ arrow }) => arrow.index));
+  return drawn.filter(
+    ({ index }) => calls.has(index) && unseen.has(index) && !proposed.has(index) && made.matched.includes(index),
+  );
+}
+
+const nameOf = ({ from, to, text, style }: DrawnArrow): string =>
+  `${from} ${style === 'dashed' ? '-->' : '->'} ${to}${text.trim() === '' ? '' : `: ${text}`}`;
+
+function candidateLine({ one, via, likeness }: Candidate, pools: Pools): string {
+  const [from, to] = [one.from, one.to].map((name) => pools.get(name)?.join(', ') ?? name);
+  const relayed = via === null ? '' : ` (relayed by ${via.relay})`;
+  return `    ${String(one.events.length).padStart(5)} × ${from} → ${to}  ${one.kind}  ${textOf(one)}${relayed}  similarity ${likeness.toFixed(2)}`;
+}
+
+const nearLine = ({ sourced: { event, source, line }, differs }: NearMiss): string =>
+  `    ${source}:${line}  ${event.from} → ${event.to}  ${event.label}  is similar (its ${differs} differs${differs === 'kind' ? `: ${event.kind}` : ''})`;
+
+function servesLine({ drawn }: Contract, miss: NearMiss, unseen: ReadonlySet<number>): string {
+  const { event, source, line } = miss.sourced;
+  const served = drawn[miss.serves ?? -1];
+  const text = served === undefined ? 'the enclosing call' : `line ${served.line} ${JSON.stringify(served.text)}`;
+  const why = unseen.has(miss.serves ?? -1) ? ', which no event matched' : ', according to its `parent`';
+  return `    ${source}:${line}  ${event.from} → ${event.to}  ${event.label}  matches, but is not nested in ${text}${why}`;
+}
+
+function pasteLines(made: Scaffold, isBound: boolean, options: UnmatchedOptions): readonly string[] {
+  const entries = entriesOf(made.contract, made.proposals);
+  // Suggest only the participants whose names are wrong, so as not to repeat the existing binding.
+  const wrong = made.namesakes.filter(({ name, why }) => name !== null && name !== EXTERNAL_CALLER && why !== 'same');
+  const body = bodyLines(isBound ? { ...made, parameters: NONE, namesakes: wrong } : made, entries, []);
+  const rest = wrong.length > 0 ? ', replacing its entries for these participants' : '';
+  if (!isBound) return newBindingLines(body, options);
+  return body.length === 0 ? [] : [`add to ${options.bindingFile}${rest}`, ...body.map((line) => `  ${line}`)];
+}
+
+const NONE: Scaffold['parameters'] = { parameters: [], instance: [], others: [] };

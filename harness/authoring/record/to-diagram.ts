@@ -1,0 +1,85 @@
+import { foldName } from '../../diagrams/contract/index.ts';
+import type { Diagram, Fragment, Item, Message, Participant } from '../../diagrams/diagram/index.ts';
+import { plural } from '../bind/index.ts';
+import { EXTERNAL_CALLER } from '../../traces/trace/index.ts';
+import { arrowsIn, isFragment, requestsIn, type FragmentBlock, type Sequence } from './blocks.ts';
+import { UNKNOWN_CALLER } from './discover.ts';
+
+const ACTORS: ReadonlyMap<string, string> = new Map([
+  [EXTERNAL_CALLER, 'Client'],
+  [UNKNOWN_CALLER, 'Unknown'],
+]);
+const at = { line: 1, column: 1 };
+const HEADS = { call: 'arrow', reply: 'arrow', self: 'arrow', async: 'open', lost: 'cross' } as const;
+
+/** Builds a diagram from simplified blocks. Its source locations mean nothing: print it and read it back. */
+export function toDiagram(blocks: Sequence, title: string, unit: 'request' | 'run'): Diagram {
+  const participants = participantsOf(blocks);
+  const idOf = (name: string): string => participants.get(name)?.id ?? name;
+  const [messages, fragments]: [Message[], Fragment[]] = [[], []];
+  const itemsOf = (sequence: Sequence): readonly Item[] =>
+    sequence.map((block) => {
+      if (isFragment(block)) {
+        const operands = block.operands.map((operand) => ({
+          guard: guardOf(block, operand, unit),
+          at,
+          items: itemsOf(operand),
+        }));
+        return {
+          fragment: fragments.push({ kind: block.kind === 'background' ? 'par' : block.kind, at, operands }) - 1,
+        };
+      }
+      const { kind, from, to, text } = block;
+      const line = kind === 'reply' ? 'dashed' : 'solid';
+      return { message: messages.push({ from: idOf(from), to: idOf(to), text, line, head: HEADS[kind], at }) - 1 };
+    });
+  const items = itemsOf(blocks);
+  return {
+    name: title,
+    title,
+    file: '',
+    dialect: 'mermaid',
+    participants: [...participants.values()],
+    messages,
+    fragments,
+    items,
+    notes: [],
+    activations: [],
+    steps: [],
+  };
+}
+
+/** Words that Mermaid does not accept as a participant's ID. */
+const KEYWORD =
+  /^(?:participant|actor|create|destroy|box|loop|rect|opt|alt|else|par|par_over|and|critical|option|break|end|links?|properties|details|over|note|(?:de)?activate|title|autonumber|off|as|sequenceDiagram|accTitle|accDescr)$/iu;
+
+function participantsOf(blocks: Sequence): ReadonlyMap<string, Participant> {
+  const names = new Set(arrowsIn(blocks).flatMap(({ from, to }) => [from, to]));
+  const participants = new Map<string, Participant>();
+  for (const name of names) {
+    const isExternal = ACTORS.has(name);
+    const word = ACTORS.get(name) ?? name.replace(/[^\p{L}\p{N}]+/gu, '_');
+    const base = /^\p{L}/u.test(word) && !KEYWORD.test(word) ? word : `p_${word}`;
+    const others = [...names, ...[...participants.values()].map(({ id }) => id)].filter((other) => other !== name);
+    let id = base;
+    for (let count = 2; others.some((other) => foldName(other) === foldName(id)); count += 1) id = `${base}${count}`;
+    participants.set(name, { id, label: isExternal ? id : name, kind: isExternal ? 'actor' : 'participant', at });
+  }
+  return participants;
+}
+
+/**
+ * The label of an operand. A trace does not record conditions, so a branch is named after its outcome and frequency.
+ */
+function guardOf({ kind, guard, operands }: FragmentBlock, operand: Sequence, unit: string): string {
+  if (kind === 'loop') return guard ?? 'repeated';
+  if (kind !== 'alt' && kind !== 'opt') return '';
+  const count = plural(requestsIn(operand).size, unit);
+  const outcomeOf = (blocks: Sequence): string | undefined => {
+    const last = blocks.at(-1);
+    return last?.kind === 'reply' ? last.text : undefined;
+  };
+  const outcome = outcomeOf(operand);
+  const isUnique = kind === 'alt' && operands.every((other) => other === operand || outcomeOf(other) !== outcome);
+  return outcome !== undefined && isUnique ? `${outcome}, seen in ${count}` : `seen in ${count}`;
+}

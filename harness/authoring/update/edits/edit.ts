@@ -1,0 +1,91 @@
+/** A candidate edit, and what the functions that propose one may read. */
+import type { Trace } from '../../../traces/trace/index.ts';
+import type { SpecVerdict } from '../../../checking/verdict/index.ts';
+import type { Deviation } from '../deviation.ts';
+import type { Draft } from '../draft.ts';
+import type { Lines, Splice } from '../text/lines.ts';
+import type { Outline } from '../text/outline.ts';
+import type { Syntax } from '../text/syntax.ts';
+
+/** A change that may bring the diagram closer to a request. Only the checker decides whether it does. */
+export interface Edit {
+  /** An instruction, such as `remove "GET /stock"`. */
+  readonly summary: string;
+  /**
+   * The arrows that the edit concerns. A request that takes one of them without needing the edit is evidence against
+   * the edit.
+   */
+  readonly arrows: readonly number[];
+  readonly splices: readonly Splice[];
+  /** Changes the binding's text, before its keys are adjusted to the splices. */
+  readonly rebind?: (text: string) => string;
+  /** It draws a server's failure, or an error in place of the drawn status. */
+  readonly isFailure?: boolean;
+  /** Lines of prose that the edit may have made wrong. */
+  readonly warnings?: readonly LineWarning[];
+}
+
+/** A warning about a line of the document before the edit. */
+export interface LineWarning {
+  readonly line: number;
+  readonly text: string;
+}
+
+/** One request that differs from the current version of the diagram. */
+export interface Context extends Deviation {
+  readonly draft: Draft;
+  /** Of the entire trace. */
+  readonly verdict: SpecVerdict;
+  /** The deviations that are looked at together, including this one. */
+  readonly all: readonly Deviation[];
+  /** The requests that candidates are tried on. */
+  readonly trace: Trace;
+  readonly lines: Lines;
+  readonly outline: Outline;
+  readonly syntax: Syntax;
+}
+
+/** Proposes edits of one kind. Of two equally good ones, the first wins. */
+export type Proposer = (context: Context) => readonly Edit[];
+
+const NAMED_MAX = 3;
+
+/** The labels of some arrows, for a summary. Replies are left out if there is anything else. */
+export function nameArrows({ draft: { contract } }: Context, arrows: readonly number[]): string {
+  const drawn = [...new Set(arrows)].flatMap((arrow) => contract.drawn[arrow] ?? []);
+  const requests = drawn.filter(({ style }) => style !== 'dashed');
+  return nameLabels((requests.length > 0 ? requests : drawn).map(({ from, to, text }) => text || `${from} → ${to}`));
+}
+
+/** Quotes the first few labels. */
+export function nameLabels(labels: readonly string[]): string {
+  const distinct = [...new Set(labels)];
+  const more = distinct.length > NAMED_MAX ? ` and ${distinct.length - NAMED_MAX} more` : '';
+  return `"${distinct.slice(0, NAMED_MAX).join('", "')}"${more}`;
+}
+
+/** The call that an arrow replies to. */
+export function callOf({ draft: { contract } }: Pick<Context, 'draft'>, arrow: number): number | undefined {
+  const reply = contract.messages.find(({ drawn }) => drawn === arrow);
+  return contract.messages[reply?.replyOf ?? -1]?.drawn;
+}
+
+/** These arrows and the replies to them, in drawn order. */
+export const withReplies = (context: Context, arrows: readonly number[]): number[] =>
+  context.draft.contract.drawn.flatMap(({ index }) =>
+    arrows.includes(index) || arrows.includes(callOf(context, index) ?? -1) ? [index] : [],
+  );
+
+/**
+ * The missing arrows that an edit may drop. The first arrow is kept, because it selects the requests. So is a reply
+ * whose call occurred, because its absence means that the trace was cut off.
+ */
+export const droppable = (context: Context): number[] =>
+  context.missing.filter((arrow) => arrow > 0 && context.missing.includes(callOf(context, arrow) ?? arrow));
+
+/** The droppable arrows that no request took. */
+export function neverTaken(context: Context): number[] {
+  const isUnseen = (arrow: number): boolean => context.verdict.arrows[arrow]?.events === 0;
+  const calls = droppable(context).filter((arrow) => callOf(context, arrow) === undefined && isUnseen(arrow));
+  return withReplies(context, calls);
+}

@@ -1,0 +1,107 @@
+import { check as checkTrace, withoutCalls, type CheckOptions } from '../../checking/checker/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
+import { updateFromCalls } from './calls.ts';
+import { draftOf, type Subject, type Texts } from './draft.ts';
+import { isEditable } from './edits/labels.ts';
+import { RETRY_TIERS, tiersFor } from './edits/tiers.ts';
+
+import { refuseSize, refuseTrace, refuseViolation, type Refusal } from './refusals.ts';
+import { measure, recordedError, type Labeller } from './requests.ts';
+import { addedLines, hasBudget, improve, type Progress, type Search, type State } from './search.ts';
+import { Lines } from './text/lines.ts';
+import type { SupportedEdit, Update } from './update-types.ts';
+import { addWrites } from './writes.ts';
+
+/** Options for `updateDiagram`. */
+export interface UpdateOptions {
+  readonly check?: CheckOptions;
+  readonly labelOf?: Labeller;
+  /** Also draw the undrawn writes that the binding allows. Default: true. */
+  readonly writes?: boolean | undefined;
+  /** How many versions of the diagram may be checked. Default: 2,000. */
+  readonly candidatesMax?: number | undefined;
+  /** How many events those checks may read in total. Default: no limit. */
+  readonly eventsMax?: number;
+}
+
+/** Finds a small edit of a diagram, or of its binding, after which the trace conforms. The texts must compile. */
+export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, options: UpdateOptions = {}): Update {
+  const {
+    check = {},
+    writes = true,
+    candidatesMax = 2_000,
+    eventsMax = Infinity,
+    labelOf = (_: unknown, listed: string): string => listed,
+  } = options;
+  const draft = draftOf(subject, texts);
+  if (draft === null) throw new Error('The caller has compiled these texts.');
+  if (trace.calls !== undefined)
+    return checkTrace(draft.contract, trace, check).isOfCalls === true
+      ? updateFromCalls(subject, draft, trace, check)
+      : updateDiagram(subject, texts, withoutCalls(trace), options);
+  const budget = { checks: candidatesMax, events: eventsMax };
+  const search: Search = { subject, trace, check, budget, labelOf, tiers: tiersFor(draft) };
+  const start: State = { ...measure(draft.contract, trace, search), draft };
+  const refusal = refuseTrace(start, trace);
+  if (refusal !== null) return { kind: 'refused', refusal };
+  const linesMax = Math.max(ADDED_LINES_MIN, draft.contract.drawn.length);
+  let fixes = improve(search, start, linesMax);
+  if (isEditable(start) && fixes.length > 0 && fixes.at(-1)?.state.verdict.outcome !== 'conforms') {
+    const retried = improve({ ...search, tiers: RETRY_TIERS }, start, linesMax);
+    if (retried.at(-1)?.state.verdict.outcome === 'conforms') fixes = retried;
+  }
+  const fixed = fixes.at(-1)?.state ?? start;
+  if (fixed.verdict.outcome !== 'conforms') {
+    if (addedLines(start, fixed) > linesMax) return { kind: 'refused', refusal: refuseSize(linesMax) };
+    return {
+      kind: 'refused',
+      refusal: hasBudget(search) ? refuseViolation(start, fixed) : limitRefusal(candidatesMax),
+    };
+  }
+  const added = writes && isEditable(fixed) ? addWrites(search, fixed) : { steps: [], left: [] };
+  const steps = [...fixes, ...added.steps];
+  const last = steps.at(-1);
+  if (last === undefined) return { kind: 'current', writesLeft: added.left };
+  const edits = steps.map((step, at) =>
+    supportOf(step, lineWarningsOf(steps[at - 1]?.state ?? start, steps.slice(at))),
+  );
+  return { kind: 'edited', texts: last.state.draft.texts, edits, writesLeft: added.left };
+}
+
+/** The search stops when it has added more lines than this, and more than the diagram has arrows. */
+const ADDED_LINES_MIN = 30;
+
+const limitRefusal = (max: number): Refusal => ({
+  kind: 'limit',
+  reason: `no edit was found among the first ${max} candidates`,
+  hint: 'raise --max-candidates',
+});
+
+/** The warnings of the first of these steps, with the line numbers that result from all of them. */
+function lineWarningsOf(start: State, steps: readonly Progress[]): string[] {
+  let warnings = steps[0]?.edit.warnings ?? [];
+  for (const [at, { edit }] of steps.entries()) {
+    if (warnings.length === 0 || edit.splices.length === 0) continue;
+    const { origins } = new Lines((steps[at - 1]?.state ?? start).draft.texts.document).splice(edit.splices);
+    warnings = warnings.map(({ line, text }) => ({ line: origins.indexOf(line) + 1, text }));
+  }
+  return warnings.toSorted((a, b) => a.line - b.line).map(({ line, text }) => `line ${line} after the edit: ${text}`);
+}
+
+function supportOf({ edit, helped, others }: Progress, lineWarnings: readonly string[]): SupportedEdit {
+  const error = recordedError(helped.flatMap(({ runs }) => runs));
+  const warnings = [
+    ...(helped.length < others ? ['only a minority of the requests does this, which is often a bug'] : []),
+    ...(edit.isFailure === true ? ['the new status is an error; make sure that the system was healthy'] : []),
+    ...(error === undefined ? [] : [`these requests recorded an error, which is often a bug: ${error}`]),
+    ...lineWarnings,
+  ];
+  return { summary: edit.summary, requests: helped.length, reached: helped.length + others, warnings };
+}
+
+/** One line for each edit, and one for each of its warnings. */
+export const editLines = (edits: readonly SupportedEdit[]): string[] =>
+  edits.flatMap(({ summary, requests, reached, warnings }) => [
+    `${summary} (${requests} of ${reached} request${reached === 1 ? '' : 's'})`,
+    ...warnings.map((warning) => `  warning: ${warning}`),
+  ]);

@@ -1,0 +1,45 @@
+/** The types that the fitting passes share. */
+import type { SourcedEvent, SpanEnd, TraceEvent } from '../../../../traces/trace/index.ts';
+
+/**
+ * What the fitting passes (passes.ts) need to know about a diagram. The `check` command looks this up in the contract,
+ * and the `bind` command guesses it from similar names.
+ */
+export interface Drawing {
+  /** The first of these names that a participant of the diagram has. */
+  readonly nameOf: (names: readonly string[]) => string | undefined;
+  /** Whether two different names stand for one participant of the diagram. */
+  readonly isSameParticipant: (one: string, other: string) => boolean;
+  /** If an arrow from `from` to another participant matches the event's label, the name of that participant. */
+  readonly receiverOf: (event: TraceEvent, from: string) => string | undefined;
+  /** Whether an arrow between these participants matches the event. Null stands for any participant. */
+  readonly hasArrow: (event: TraceEvent, from: string | null, to: string | null) => boolean;
+}
+
+/** An event returned by `fitEvents`. If a pass rewrote it, `original` is the event as it was recorded. */
+export type FittedEvent = SourcedEvent & { readonly original?: SourcedEvent };
+
+/**
+ * Rewrites the events of complete traces, in which each event is listed after its cause. Returns the same array if
+ * there is nothing to change.
+ */
+export type FittingPass = (drawing: Drawing, events: readonly FittedEvent[]) => readonly FittedEvent[];
+
+/** Replaces the event, and keeps the reference to the recorded one. */
+export const rewritten = (sourced: FittedEvent, event: TraceEvent): FittedEvent => ({
+  event,
+  source: sourced.source,
+  line: sourced.line,
+  original: sourced.original ?? sourced,
+});
+
+/** A copy of the event with another parent, or with none. */
+export function withParent(event: TraceEvent, parent: string | undefined): TraceEvent {
+  const copy: { -readonly [Key in keyof TraceEvent]: TraceEvent[Key] } = { ...event };
+  if (parent === undefined) delete copy.parent;
+  else copy.parent = parent;
+  return copy;
+}
+
+/** Every name of one end of an event. */
+export const namesOf = (name: string, end: SpanEnd | undefined): readonly string[] => [name, ...(end?.aliases ?? [])];

@@ -1,0 +1,173 @@
+/** Adapts the events of a partition to a plan, before they are matched. */
+import type { SourcedEvent } from '../../../traces/trace/index.ts';
+import { groupBy } from '../base/group-by.ts';
+import { Warnings } from '../summary/counted.ts';
+import { arrowIndexOf } from './arrow-index.ts';
+import type { Batch, Draft } from './batch.ts';
+import { fitBrowser } from './browser.ts';
+import { withDomainsIfNeeded } from './clock-domains.ts';
+import { applyExplicitEntries } from './explicit-entries.ts';
+import { fitEvents } from './fitting/passes.ts';
+import { findGaps } from './gaps.ts';
+import { delayHandOffs } from './hand-offs.ts';
+import { markOmissions, markUntimedMessages } from './omissions.ts';
+import type { Presence } from './participants.ts';
+import type { CheckPlan } from './plan.ts';
+import { addGap } from './reach.ts';
+import { draftsOf } from './rename.ts';
+import { markRetriedWrites } from './retried-writes.ts';
+import { groupByRun, isUnjoined, noteUncertainRuns, type RunDrafts } from './runs.ts';
+import { scopeSpans, scopeTraces } from './scope.ts';
+import { noteStatedGaps } from './stated-gaps.ts';
+import { delayStreamReplies, excludeStreamHeaders } from './streams.ts';
+import { resequence } from './tie-order.ts';
+import { adjustTimes } from './ties.ts';
+
+/** The events to check, and what `reviewFindings` needs to know about them. */
+export interface Prepared extends Batch {
+  /** Adapting may drop or reorder span events. `original` is the event as it was passed in. */
+  readonly events: readonly (SourcedEvent & { readonly original?: SourcedEvent })[];
+}
+
+/** Renames, scopes and orders events. They must include every event of each of their trace IDs. */
+export function prepareEvents(plan: CheckPlan, events: readonly SourcedEvent[], statesMax?: number): Prepared {
+  const batch = newBatch(plan, statesMax);
+  if (plan.spans !== null)
+    return { events: (plan.joining === undefined ? prepareSpans : prepareRuns)(batch, plan.spans, events), ...batch };
+  if (plan.shape === 'flow') return { events, ...batch };
+  const traced = inheritTraceIds(events);
+  return { ...batch, events: plan.shape === 'tree' ? scopeTraces(batch, traced) : traced };
+}
+
+/** A batch without warnings and gaps. */
+export const newBatch = (plan: CheckPlan, statesMax: number | undefined): Batch => ({
+  plan,
+  statesMax,
+  warnings: new Warnings(),
+  gaps: new Map(),
+});
+
+/** Whether the events of different traces are put into one order. */
+export const isAcrossTraces = ({ shape, contract }: CheckPlan): boolean =>
+  shape === 'flow' || contract.exclusive === true || contract.standing.length > 0;
+
+function prepareSpans(batch: Batch, presence: Presence, events: readonly SourcedEvent[]): readonly Draft[] {
+  const { contract, shape } = batch.plan;
+  const isMerged = isAcrossTraces(batch.plan);
+  const prepared = [...groupBy(events, ({ event }) => event.traceId).values()].flatMap((trace) => {
+    const scoped = scopeTrace(batch, presence, trace);
+    if (scoped.isInScope && !isMerged) return withDomainsIfNeeded(batch, orderTrace(batch, scoped));
+    if (scoped.isInScope) correctTimes(batch, scoped.drafts);
+    return scoped.drafts;
+  });
+  if (!isMerged) return prepared;
+  markUntimedMessages(prepared);
+  const merged = withDomainsIfNeeded(batch, resequence(batch, prepared));
+  // Without a key, the checker uses trace IDs as instances. They are removed so that the flow stays one instance.
+  if (shape === 'flow' && contract.key.length === 0) for (const { event } of merged) delete event.traceId;
+  return merged;
+}
+
+/** The drafts of one trace, before their times are corrected. */
+export interface ScopedTrace {
+  readonly drafts: readonly Draft[];
+  /** `fitEvents` rewrote at least one of the events. */
+  readonly isRewritten: boolean;
+  /** Some of its events belong to an entry request. */
+  readonly isInScope: boolean;
+}
+
+/**
+ * Adapts the events of one trace: applies `fitEvents`, gives participants the diagram's names, and marks what is out of
+ * scope.
+ */
+export function scopeTrace(batch: Batch, presence: Presence, trace: readonly SourcedEvent[]): ScopedTrace {
+  const fitted = fitEvents(batch.plan.drawing, trace);
+  const drafts = draftsOf(arrowIndexOf(batch.plan.contract), presence, fitted);
+  const isRewritten = fitted.some(({ original }) => original !== undefined);
+  return { drafts, isRewritten, isInScope: inspect(batch, presence, drafts) };
+}
+
+/** Corrects the times of a trace that is in scope, and returns its events in their final order. */
+export function orderTrace(batch: Batch, { drafts, isRewritten }: ScopedTrace): readonly Draft[] {
+  return correctTimes(batch, drafts) || isRewritten ? resequence(batch, drafts) : drafts;
+}
+
+/** Scopes the drafts of one trace or run, and notes their gaps and retries. Returns whether any of them is in scope. */
+function inspect(batch: Batch, presence: Presence, drafts: readonly Draft[]): boolean {
+  scopeSpans(batch, drafts);
+  applyExplicitEntries(batch, presence, drafts);
+  markOmissions(batch.plan.contract, drafts, batch.warnings);
+  if (drafts.every(({ entry }) => entry === undefined)) return false;
+  excludeStreamHeaders(batch, drafts);
+  markUntimedMessages(drafts);
+  findGaps(batch, drafts);
+  noteStatedGaps(batch, drafts);
+  markRetriedWrites(batch, drafts);
+  return true;
+}
+
+/**
+ * Moves replies and receipts whose recorded time is misleading. Returns whether the events must be sorted again
+ * (`resequence`).
+ */
+function correctTimes(batch: Batch, drafts: readonly Draft[]): boolean {
+  const isDelayed = delayStreamReplies(drafts);
+  const isHandedOff = delayHandOffs(batch, drafts);
+  return adjustTimes(batch, drafts) || isDelayed || isHandedOff;
+}
+
+/** The drafts of each trace. */
+export function draftsByTrace(plan: CheckPlan, presence: Presence, events: readonly SourcedEvent[]): Draft[][] {
+  return [...groupBy(events, ({ event }) => event.traceId).values()].map((trace) =>
+    draftsOf(arrowIndexOf(plan.contract), presence, fitEvents(plan.drawing, trace)),
+  );
+}
+
+/**
+ * Joins traces into runs, and prepares each run as if it were one trace. Runs share no events, so each is sorted on its
+ * own.
+ */
+function prepareRuns(batch: Batch, presence: Presence, events: readonly SourcedEvent[]): readonly Draft[] {
+  const { runs, others } = groupByRun(batch, draftsByTrace(batch.plan, presence, events));
+  noteUncertainRuns(batch, runs);
+  for (const drafts of others) inspect(batch, presence, drafts);
+  let seq = 1;
+  const renumbered = (drafts: readonly Draft[]): readonly Draft[] => {
+    const shift = seq - (drafts[0]?.event.seq ?? 0);
+    for (const { event } of drafts) {
+      event.seq += shift;
+      if (event.receivedSeq !== undefined) event.receivedSeq += shift;
+      seq = Math.max(seq, (event.receivedSeq ?? 0) + 1, event.seq + 1);
+    }
+    return drafts;
+  };
+  return [...runs.map((run) => prepareRun(batch, presence, run)), ...others].flatMap(renumbered);
+}
+
+function prepareRun(batch: Batch, presence: Presence, { name, traces }: RunDrafts): readonly Draft[] {
+  const drafts = fitBrowser(batch, traces.flat());
+  if (!isUnjoined(name)) for (const { event } of drafts) event.traceId = name ?? '';
+  for (const part of groupBy(drafts, ({ event }) => event.traceId).values())
+    if (inspect(batch, presence, part)) correctTimes(batch, part);
+  markUntimedMessages(drafts);
+  const ordered = withDomainsIfNeeded(batch, resequence(batch, drafts));
+  for (const { event } of ordered) {
+    for (const gap of batch.gaps.get(event.traceId) ?? []) addGap(batch.gaps, name, gap);
+    if (name === undefined) delete event.traceId;
+    else event.traceId = name;
+  }
+  return ordered;
+}
+
+/** An event without a trace ID belongs to the trace of its call or parent. */
+function inheritTraceIds(events: readonly SourcedEvent[]): readonly SourcedEvent[] {
+  if (events.every(({ event }) => event.traceId !== undefined)) return events;
+  const traceIds = new Map<string | undefined, string | undefined>();
+  return events.map((sourced) => {
+    const { event } = sourced;
+    const traceId = event.traceId ?? traceIds.get(event.replyTo ?? event.parent);
+    if (event.id !== undefined) traceIds.set(event.id, traceId);
+    return traceId === undefined || traceId === event.traceId ? sourced : { ...sourced, event: { ...event, traceId } };
+  });
+}

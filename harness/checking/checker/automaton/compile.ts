@@ -1,0 +1,63 @@
+import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../../../diagrams/contract/index.ts';
+import { buildTerm } from '../algebra/build-term.ts';
+import { Deriver } from '../algebra/derivative.ts';
+import { pairConstraintsOf } from '../algebra/ordered-pairs.ts';
+import { relationsOf } from '../algebra/ordering.ts';
+import { LimitExceeded, TermTable } from '../algebra/terms.ts';
+import { NestedCalls } from '../matching/nested-calls.ts';
+import { Ambiguity } from './ambiguity.ts';
+import { constraintPlanOf } from './constraint-plan.ts';
+import type { Machine } from './step.ts';
+
+/** Compiles a contract once for all its instances. Throws `LimitExceeded`. */
+export function machineOf(
+  contract: Contract,
+  termsMax: number,
+  originals: ReadonlyMap<number, number> = new Map(),
+): Machine {
+  const terms = new TermTable(termsMax);
+  const constraints = pairConstraintsOf(contract, originals);
+  const relations = relationsOf(contract, constraints);
+  const deriver = new Deriver(terms, relations);
+  const initial = buildTerm(contract, terms, constraints);
+  const bases = contract.messages.map(({ index, entry }) => entry?.of ?? index);
+  return {
+    contract,
+    terms,
+    deriver,
+    relations,
+    initial,
+    recurring: messagesInLoops(contract.term),
+    inConcurrentLoop: new Set(
+      nodesOf(contract.term).flatMap((node) => (node.kind === 'concurrent' ? messagesIn(node) : [])),
+    ),
+    bases,
+    constraints: constraintPlanOf(contract, originals),
+    ambiguity: new Ambiguity(contract, bases),
+    nestedCalls: new NestedCalls(contract, relations),
+    originals,
+  };
+}
+
+/** The messages inside a loop that can repeat. */
+function messagesInLoops(root: Node): ReadonlySet<number> {
+  const found = new Set<number>();
+  const pending: { readonly node: Node; readonly inLoop: boolean }[] = [{ node: root, inLoop: false }];
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
+    const { node, inLoop } = next;
+    if (node.kind === 'message' && inLoop) found.add(node.message);
+    const isLoop = node.kind === 'concurrent' || (node.kind === 'loop' && node.max !== 1);
+    for (const child of childrenOf(node)) pending.push({ node: child, inLoop: inLoop || isLoop });
+  }
+  return found;
+}
+
+/** Returns the result of `compute`, or a message that names the limit it exceeded. */
+export function withinLimits<T>(compute: () => T): T | string {
+  try {
+    return compute();
+  } catch (error) {
+    if (!(error instanceof LimitExceeded)) throw error;
+    return `limit exceeded: ${error.bound}`;
+  }
+}

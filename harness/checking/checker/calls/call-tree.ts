@@ -1,0 +1,100 @@
+/** Rebuilds the nesting of recorded calls from their events, and finds whose code each call entered. */
+import { readCall, type RecordedCall } from '../../../traces/conventions/index.ts';
+import type { SourcedEvent, Trace } from '../../../traces/trace/index.ts';
+import { isUnsuccessful } from '../matching/outcome.ts';
+import { foldIdentifier } from './names.ts';
+import type { Participants } from './participants.ts';
+
+/** A call, with its reply unless it never ended. */
+export interface CallNode {
+  readonly start: SourcedEvent;
+  readonly call: RecordedCall;
+  end: SourcedEvent | undefined;
+  readonly children: CallNode[];
+}
+
+/** What a call is to one diagram. */
+export interface Callee {
+  readonly call: RecordedCall;
+  /** The function's name, without case and separators. */
+  readonly name: string;
+  /** The participant whose code ran. Without one, `standsFor` has the participants that the callee may stand for. */
+  readonly owner: number | undefined;
+  readonly standsFor: readonly number[];
+  /** The function is the owner's only because its class extends the owner's. */
+  readonly isInSubclass: boolean;
+}
+
+/** Whether `--calls` recorded the event. */
+export const isCallEvent = ({ event }: SourcedEvent): boolean => readCall(event.attributes ?? {}) !== undefined;
+
+/** A trace without its recorded calls, so with only a project's own spans and captured requests. */
+export const withoutCalls = ({ calls, ...trace }: Trace): Trace =>
+  calls === undefined ? trace : { ...trace, events: trace.events.filter((one) => !isCallEvent(one)) };
+
+/** The outermost calls among these events. A call whose parent is missing counts as one, and says so in its `gap`. */
+export function callTreesOf(events: readonly SourcedEvent[]): CallNode[] {
+  const nodes = new Map<string | undefined, CallNode>();
+  const roots: CallNode[] = [];
+  for (const sourced of events) {
+    const { id, parent, replyTo, attributes = {} } = sourced.event;
+    const call = readCall(attributes);
+    if (call === undefined) continue;
+    const ended = nodes.get(replyTo);
+    if (ended !== undefined) ended.end = sourced;
+    if (id === undefined) continue;
+    const outer = nodes.get(parent);
+    const gap = parent !== undefined && outer === undefined ? 'an enclosing call was not recorded' : undefined;
+    const node = { start: sourced, call: gap === undefined ? call : { ...call, gap }, end: undefined, children: [] };
+    nodes.set(id, node);
+    (outer?.children ?? roots).push(node);
+  }
+  return roots;
+}
+
+/** A call and all the calls inside it, each before its children. */
+export function callsIn(root: CallNode): CallNode[] {
+  const nodes = [root];
+  for (const { children } of nodes) for (const child of children) nodes.push(child);
+  return nodes;
+}
+
+/** Whether the recording shows what the callee did. It does not for a mock or a library. */
+export const hasBody = ({ call }: CallNode): boolean =>
+  call.role === 'request' || (call.file !== undefined && call.isMock !== true);
+
+/** Whether the call threw, was rejected, or got an error status. */
+export const hasFailed = ({ end }: CallNode): boolean => end !== undefined && isUnsuccessful(end.event);
+
+const CALLEES_MAX = 100_000;
+
+/**
+ * Returns a function that finds the callee of a call, once for each distinct function and call site. Only `receivers`
+ * can be stood for: a variable called `client` is not the Client who begins the diagram.
+ */
+export function calleeFinder(
+  participants: Participants,
+  receivers: ReadonlySet<number | null>,
+): (node: CallNode) => Callee {
+  const byCall = new WeakMap<RecordedCall, Callee>();
+  const byText = new Map<string, Omit<Callee, 'call'>>();
+  return ({ call, start }) => {
+    const known = byCall.get(call);
+    if (known !== undefined) return known;
+    const peers = start.event.span?.receiver.aliases ?? [];
+    const { name = '', file, owners, receiver, module, library, isMock } = call;
+    const key = JSON.stringify([name, file, owners, receiver, module, library, isMock, peers]);
+    let found = byText.get(key);
+    if (found === undefined) {
+      const owner = participants.ownerOf(call);
+      const standsFor =
+        owner === undefined ? participants.standsFor(call, peers).filter((one) => receivers.has(one)) : [];
+      const isInSubclass = owner !== participants.ownerOf({ ...call, owners: owners?.slice(0, 1) });
+      found = { name: foldIdentifier(name), owner, standsFor, isInSubclass };
+      if (byText.size < CALLEES_MAX) byText.set(key, found);
+    }
+    const callee = { ...found, call };
+    byCall.set(call, callee);
+    return callee;
+  };
+}

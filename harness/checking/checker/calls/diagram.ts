@@ -1,0 +1,127 @@
+/** A diagram as seen against one project's source: its participants, layers and call arrows. */
+import type { Contract } from '../../../diagrams/contract/index.ts';
+import type { CallsFacts } from '../../../traces/trace/index.ts';
+import { callArrowsOf, fitOf, type CallArrow, type Fit } from './arrows.ts';
+import { calleeFinder, type Callee, type CallNode } from './call-tree.ts';
+import { ancestorsOf, layersOf, type Layer } from './layers.ts';
+import { narrowing } from './narrowing.ts';
+import { Participants } from './participants.ts';
+import { returnsOf, type ReturnArrow } from './returns.ts';
+
+/** An arrow that a call fits. */
+export interface Candidate {
+  readonly arrow: CallArrow;
+  readonly fit: NonNullable<Fit>;
+}
+
+/** Where a run begins: at a drawn call, or in the diagram's first participant if no call to it is drawn. */
+export interface Entry {
+  readonly arrow: CallArrow | undefined;
+  readonly lifeline: number | null;
+  /** The entry and the messages that are drawn inside it. */
+  readonly scope: ReadonlySet<number>;
+  /** A test stands for the arrow's sender, so the run checks the arrow itself too. */
+  readonly isFromOutside: boolean;
+  /** Set if the label may not name the call, so that any function of the participant, or any request, may be it. */
+  readonly opensAt: 'function' | 'request' | undefined;
+}
+
+/** Everything about a diagram that does not depend on a run. */
+export class CallDiagram {
+  readonly contract: Contract;
+  readonly facts: CallsFacts;
+  readonly participants: Participants;
+  readonly layers: ReadonlyMap<number, Layer>;
+  readonly arrows: ReadonlyMap<number, CallArrow>;
+  /** By call: the messages that end it. */
+  readonly returns: ReadonlyMap<number | undefined, readonly ReturnArrow[]>;
+  readonly entries: readonly Entry[];
+  readonly calleeOf: (node: CallNode) => Callee;
+  /** The outermost calls that a recording for this diagram would have in place of this one. */
+  readonly narrow: (root: CallNode) => readonly CallNode[];
+  readonly #candidates = new WeakMap<object, readonly Candidate[]>();
+
+  constructor(contract: Contract, recorded: CallsFacts) {
+    const { facts, narrow } = narrowing(contract, recorded);
+    this.narrow = narrow;
+    this.contract = contract;
+    this.facts = facts;
+    this.participants = new Participants(contract.lifelines, facts.units);
+    this.layers = layersOf(contract);
+    this.arrows = callArrowsOf(contract, this.participants, facts);
+    this.returns = returnsOf(contract);
+    this.entries = [...this.#firstParticipant(), ...[...this.arrows.values()].flatMap((one) => this.#entryAt(one))];
+    this.calleeOf = calleeFinder(
+      this.participants,
+      new Set([...this.arrows.values()].map(({ message }) => message.to)),
+    );
+  }
+
+  /** The arrows that a call fits, whoever made it. `receiver` is the participant that its object is known to be. */
+  candidatesOf(node: CallNode, receiver?: number | null): readonly Candidate[] {
+    const { event } = node.start;
+    const callee = this.calleeOf(node);
+    const fitting = (one: Callee): Candidate[] =>
+      [...this.arrows.values()].flatMap((arrow) => {
+        const fit = fitOf(arrow, one, event, this.participants);
+        return fit === undefined ? [] : [{ arrow, fit }];
+      });
+    if (typeof receiver === 'number' && callee.owner === undefined && callee.standsFor.length === 0) {
+      const own = fitting({ ...callee, standsFor: [receiver] });
+      if (own.length > 0) return own;
+    }
+    const known = this.#candidates.get(event.attributes ?? event) ?? fitting(callee);
+    this.#candidates.set(event.attributes ?? event, known);
+    return known;
+  }
+
+  /** The index of a message's arrow. */
+  arrowOf(message: number | undefined): number {
+    return this.contract.messages[message ?? -1]?.drawn ?? -1;
+  }
+
+  /** The reason why a file of the arrow's participants could not be recorded, if there is one. */
+  gapOf({ message: { from, to } }: CallArrow): string | undefined {
+    const units = [from, to].flatMap((lifeline) => this.participants.unitsOf(lifeline));
+    return this.facts.gaps.find((gap) => units.some(({ file }) => file === gap.file))?.reason;
+  }
+
+  #entryAt(arrow: CallArrow): Entry[] {
+    const { index, from, to } = arrow.message;
+    const scope = new Set([...this.layers.keys()].filter((one) => ancestorsOf(this.layers, one).includes(index)));
+    const isFromOutside =
+      arrow.parent === undefined
+        ? !(this.participants.isMapped(from) && this.participants.isFound(from))
+        : !this.participants.isLikely(from);
+    const hasCalls = [...scope].some((message) => this.arrows.has(message));
+    const isServed = arrow.kind === 'request' || (arrow.kind === 'named' && this.participants.isFound(to));
+    if (from === to || !(hasCalls || (isServed && arrow.parent === undefined))) return [];
+    const isUnnamed =
+      !arrow.isBound &&
+      (arrow.kind === 'prose' || arrow.kind === 'stale' || (arrow.kind === 'named' && !arrow.isDeclared));
+    const inside = [...this.arrows.values()].filter(({ parent }) => parent === index);
+    const isServer = arrow.kind === 'prose' && this.participants.mayBeRemote(to) && !this.participants.isFound(to);
+    const place = this.participants.isFound(to) ? 'function' : isServer ? 'request' : undefined;
+    // A participant that passes the call on by HTTP is a client, such as a web page.
+    const opensAt =
+      isUnnamed && !(place === 'request' && inside.some(({ kind }) => kind === 'request')) ? place : undefined;
+    return [{ arrow, lifeline: to, scope: scope.add(index), isFromOutside, opensAt }];
+  }
+
+  #firstParticipant(): Entry[] {
+    const [first] = this.arrows.values();
+    const lifeline = first?.message.from ?? null;
+    if (!this.participants.isFound(lifeline)) return [];
+    const isOwn = (message: number): boolean =>
+      this.contract.messages[ancestorsOf(this.layers, message).at(-1) ?? message]?.from === lifeline;
+    return [
+      {
+        arrow: undefined,
+        lifeline,
+        scope: new Set([...this.layers.keys()].filter(isOwn)),
+        isFromOutside: true,
+        opensAt: 'function',
+      },
+    ];
+  }
+}

@@ -1,0 +1,204 @@
+/** Lists what happened inside one entry call, as far as the diagram draws it. */
+import type { SourcedEvent } from '../../../traces/trace/index.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
+import type { CallArrow } from './arrows.ts';
+import { hasBody, hasFailed, type CallNode } from './call-tree.ts';
+import type { CallDiagram, Candidate, Entry } from './diagram.ts';
+
+/** A call that fits at least one arrow of the run. */
+export interface DrawnCall {
+  readonly node: CallNode;
+  readonly messages: readonly number[];
+  /** It may also be an undrawn call, because only its participants fit or because its arrow may repeat. */
+  readonly isOptional: boolean;
+  /** The drawn call that its sender was handling. */
+  readonly sender: DrawnCall | undefined;
+  /** The position at which it handed the request on to a later participant, as middleware does. */
+  handsOnAt?: number;
+}
+
+/** The start or the end of a drawn call. */
+export interface Step {
+  readonly call: DrawnCall;
+  readonly isEnd: boolean;
+  readonly sourced: SourcedEvent;
+  readonly position: number;
+}
+
+/** One entry call of a test. `calls` and `steps` begin with the entry. */
+export interface Run {
+  readonly entry: Entry;
+  readonly calls: readonly DrawnCall[];
+  readonly steps: readonly Step[];
+  /** The project files that the test replaces as a whole. */
+  readonly mocked: readonly string[];
+  /** The participants that called a mock of unknown identity, and those that called a mock of their own method. */
+  readonly unknownMocks: ReadonlySet<number | null>;
+  readonly ownMocks: ReadonlySet<number | null>;
+  /** The names of the undrawn calls between two participants, by `SENDER RECEIVER`. */
+  readonly undrawn: ReadonlyMap<string, ReadonlySet<string>>;
+  /** The calls that failed, drawn or not, in the order of their ends. */
+  readonly failures: readonly CallNode[];
+}
+
+/** A participant that is executing. It has no `call` if it was entered through a call that is not drawn. */
+interface Frame {
+  readonly lifeline: number | null;
+  readonly file: string | undefined;
+  readonly call: DrawnCall | undefined;
+  readonly outer: Frame | undefined;
+  /** It was entered through a function that another arrow names. */
+  readonly isOtherCall?: boolean;
+}
+
+/** The participant that each object is, as a named arrow has shown. Other calls on the object go to it too. */
+type Objects = ReadonlyMap<string | undefined, number | null>;
+
+const objectOf = ({ call: { callerFile, receiver } }: CallNode): string | undefined =>
+  receiver && `${callerFile} ${receiver.join('.')}`;
+
+/** Walks the calls inside `root`. Undrawn code is transparent, but an undrawn call to a participant hides its inside. */
+export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked: readonly string[]): Run {
+  const messages = entry.arrow === undefined ? [] : [entry.arrow.message.index];
+  const first: DrawnCall = { node: root, messages, isOptional: false, sender: undefined };
+  const calls = [first];
+  const objects = new Map<string | undefined, number | null>();
+  const latest = new Map<number | null | undefined, DrawnCall>();
+  const [unknownMocks, ownMocks] = [new Set<number | null>(), new Set<number | null>()];
+  const undrawn = new Map<string, Set<string>>();
+  const failures = hasFailed(root) ? [root] : [];
+  const pending: { readonly node: CallNode; readonly frame: Frame }[] = [];
+  const enter = ({ children }: CallNode, frame: Frame): void => {
+    for (const node of children.toReversed()) pending.push({ node, frame });
+  };
+  enter(root, { lifeline: entry.lifeline, file: root.call.file, call: first, outer: undefined });
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
+    const { node, frame } = next;
+    const { owner, standsFor } = diagram.calleeOf(node);
+    const { file, isMock = false } = node.call;
+    if (hasFailed(node)) failures.push(node);
+    const { sender, candidates } = matchCall(diagram, { entry, mocked, objects }, node, frame);
+    const [best] = candidates;
+    if (best === undefined) {
+      for (const to of owner === undefined ? standsFor : [owner])
+        if (frame.call !== undefined)
+          getOrCompute(undrawn, `${frame.lifeline} ${to}`, () => new Set()).add(node.start.event.label);
+      if (isMock && standsFor.length === 0) unknownMocks.add(frame.lifeline);
+      if (isMock && standsFor.includes(frame.lifeline ?? -1) && declares(diagram, frame.lifeline, node))
+        ownMocks.add(frame.lifeline);
+      // A callback continues the call that its participant is still handling.
+      const active = framesOf(frame).find(({ lifeline }) => lifeline === owner)?.call;
+      // A framework may call back after the drawn call has returned, as an upload parser does.
+      const call = active ?? (frame.call?.node.call.role === 'request' ? latest.get(owner) : undefined);
+      // Code that only resembles a participant may be a helper of the caller.
+      const isHelper = owner === undefined || (!diagram.participants.isLikely(owner) && owner !== frame.lifeline);
+      const isOtherCall =
+        diagram.candidatesOf(node).some(({ fit }) => fit === 'label') ||
+        (owner === frame.lifeline && frame.isOtherCall === true);
+      enter(node, isHelper ? frame : { lifeline: owner, file, call, outer: frame, isOtherCall });
+      continue;
+    }
+    const { from, to } = best.arrow.message;
+    const isPart = from !== to && isPartOf(latest.get(to), node);
+    const call = {
+      node,
+      messages: candidates.map(({ arrow }) => arrow.message.index),
+      isOptional:
+        (isPart && !best.arrow.isBound) || candidates.some(({ arrow, fit }) => fit === 'ends' || arrow.mayRepeat),
+      sender: sender.call,
+    };
+    calls.push(call);
+    if (best.fit === 'label' && owner === undefined && from !== to) objects.set(objectOf(node), to);
+    if (from !== to && !isPart) latest.set(to, call);
+    if (node.call.callerFile === undefined) handOn(frame, sender, node);
+    enter(node, { lifeline: to, file, call: from === to ? sender.call : call, outer: frame });
+  }
+  failures.sort((one, other) => (one.end?.event.seq ?? 0) - (other.end?.event.seq ?? 0));
+  return { entry, calls, steps: stepsOf(calls), mocked, unknownMocks, ownMocks, undrawn, failures };
+}
+
+/** Whether a call was made within an open call to a library or mock, as a query is within `transaction(callback)`. */
+const isPartOf = (outer: DrawnCall | undefined, { call, end }: CallNode): boolean =>
+  outer !== undefined &&
+  !hasBody(outer.node) &&
+  outer.node.call.name !== call.name &&
+  (end?.event.seq ?? Infinity) < (outer.node.end?.event.seq ?? 0);
+
+const declares = ({ participants }: CallDiagram, lifeline: number | null, { call }: CallNode): boolean =>
+  participants.unitsOf(lifeline).some(({ functions }) => functions.includes(call.name ?? ''));
+
+function framesOf(innermost: Frame): Frame[] {
+  const frames: Frame[] = [];
+  for (let frame: Frame | undefined = innermost; frame !== undefined; frame = frame.outer) frames.push(frame);
+  return frames;
+}
+
+/**
+ * Finds the sender of a call and the arrows that it fits. The sender is the participant whose file has the call site, or
+ * else the innermost one. If a framework made the call, it may be any enclosing participant: a handler runs inside the
+ * `next()` of its middleware, although people draw it after that middleware.
+ */
+function matchCall(
+  diagram: CallDiagram,
+  { entry, mocked, objects }: Pick<Run, 'entry' | 'mocked'> & { readonly objects: Objects },
+  node: CallNode,
+  frame: Frame,
+): { readonly sender: Frame; readonly candidates: readonly Candidate[] } {
+  const object = objectOf(node);
+  const inScope = diagram
+    .candidatesOf(node, object === undefined ? undefined : objects.get(object))
+    .filter(({ arrow }) => entry.scope.has(arrow.message.index) && arrow !== entry.arrow);
+  if (inScope.length === 0) return { sender: frame, candidates: inScope };
+  const { callerFile, role } = node.call;
+  const frames = framesOf(frame);
+  const isServing = frames.at(-1)?.call?.node.call.role === 'request';
+  const isFromFramework = callerFile === undefined && isServing && role === 'function' && hasBody(node);
+  const isInside = diagram.calleeOf(node).owner === frame.lifeline;
+  const nearest = frames.find(({ file }) => file !== undefined && file === callerFile) ?? frame;
+  // A participant may reach its drawn function through an undrawn one, such as a cache in front of it.
+  const isWrapped = isInside && frame.call === undefined && frame.isOtherCall !== true;
+  const outside = frames.filter(({ lifeline }) => lifeline !== frame.lifeline).slice(0, 1);
+  for (const sender of isWrapped ? outside : isFromFramework && !isInside ? frames : [nearest]) {
+    const sent = inScope.filter(({ arrow }) => sendersOf(diagram, arrow, mocked).includes(sender.lifeline));
+    // A participant's call to its own code is a self-arrow or nothing.
+    const fitting = sent.filter(
+      ({ arrow: { message } }) => message.to !== sender.lifeline || message.from === message.to,
+    );
+    const named = fitting.filter(({ fit }) => fit === 'label');
+    if (sender.call === undefined || (isWrapped ? named : fitting).length === 0) continue;
+    return { sender, candidates: named.length > 0 ? named : fitting };
+  }
+  return { sender: frame, candidates: [] };
+}
+
+/** The arrow's sender and, if the recording may not show that participant, those that called it. */
+function sendersOf(diagram: CallDiagram, arrow: CallArrow, mocked: readonly string[]): (number | null)[] {
+  const { from } = arrow.message;
+  const parent = diagram.arrows.get(arrow.parent ?? -1);
+  const isVisible = diagram.participants.isCertain(from) && !isMocked(diagram, from, mocked);
+  return parent === undefined || isVisible ? [from] : [from, ...sendersOf(diagram, parent, mocked)];
+}
+
+/** Whether the test replaces a file of the participant. */
+export const isMocked = ({ participants }: CallDiagram, lifeline: number | null, mocked: readonly string[]): boolean =>
+  participants.unitsOf(lifeline).some(({ file }) => mocked.includes(file));
+
+function handOn(innermost: Frame, sender: Frame, { start }: CallNode): void {
+  for (const frame of framesOf(innermost)) {
+    if (frame.call === sender.call) return;
+    if (frame.call !== undefined) frame.call.handsOnAt ??= start.event.seq - 1;
+  }
+}
+
+const stepsOf = (calls: readonly DrawnCall[]): Step[] =>
+  calls
+    .flatMap((call): Step[] => {
+      const { start, end } = call.node;
+      const begin = { call, isEnd: false, sourced: start, position: start.event.seq };
+      if (end === undefined) return [begin];
+      return [
+        begin,
+        { call, isEnd: true, sourced: end, position: Math.min(end.event.seq, call.handsOnAt ?? Infinity) },
+      ];
+    })
+    .sort((one, other) => one.position - other.position);

@@ -1,0 +1,55 @@
+/** Applies the `tests` key of a binding. */
+import type { Contract } from '../../../diagrams/contract/index.ts';
+import type { ResultBuilder } from '../results/result-builder.ts';
+import { addWarning } from './facts.ts';
+
+/** Selects tests by name, and remembers which patterns matched. */
+export class TestSelection {
+  readonly #only: readonly string[] | undefined;
+  readonly #except: readonly string[];
+  readonly #used = new Set<string>();
+  readonly #leftOut = new Set<string>();
+
+  constructor(tests: Contract['tests']) {
+    this.#only = tests?.only;
+    this.#except = tests?.except ?? [];
+  }
+
+  selects(test = ''): boolean {
+    const hasMatch = (patterns: readonly string[]): boolean => {
+      const matching = patterns.filter((pattern) => matches(pattern, test));
+      for (const pattern of matching) this.#used.add(pattern);
+      return matching.length > 0;
+    };
+    if (this.#only !== undefined && !hasMatch(this.#only)) return false;
+    if (!hasMatch(this.#except)) return true;
+    this.#leftOut.add(test);
+    return false;
+  }
+
+  addWarnings(builder: ResultBuilder): void {
+    const { size } = this.#leftOut;
+    if (size > 0) addWarning(builder, `the binding leaves out ${size} ${size === 1 ? 'test' : 'tests'}`, false);
+    for (const pattern of [...(this.#only ?? []), ...this.#except])
+      if (!this.#used.has(pattern))
+        addWarning(
+          builder,
+          `no recorded test is named "${pattern}"; correct or remove it under "tests" in the binding`,
+          false,
+        );
+  }
+}
+
+/** `*` matches any text. */
+function matches(pattern: string, name: string): boolean {
+  const [first = '', ...parts] = pattern.split('*');
+  const last = parts.pop();
+  if (last === undefined || !name.startsWith(first)) return name === pattern;
+  let at = first.length;
+  for (const part of parts) {
+    const found = name.indexOf(part, at);
+    if (found < 0) return false;
+    at = found + part.length;
+  }
+  return name.slice(at).endsWith(last);
+}

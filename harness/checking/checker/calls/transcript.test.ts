@@ -1,0 +1,80 @@
+import { join } from 'node:path';
+import { expect } from '@jest/globals';
+import { compileContract, readBinding } from '../../../diagrams/contract/index.ts';
+import { readDocument } from '../../../diagrams/dialects/index.ts';
+import { firstBinding } from '../../../authoring/bind/index.ts';
+import { readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
+import { datadriven } from '../../../testing/index.ts';
+import { updateDiagram } from '../../../authoring/update/index.ts';
+import type { SpecVerdict } from '../../verdict/index.ts';
+import { check, wantedCalls } from '../index.ts';
+
+/**
+ * Runs the transcripts in testdata/, which specify by example how recorded calls are checked.
+ *
+ * - `draw`: a Mermaid diagram without its header line. `source=A.b,C.d` lists functions that no test calls.
+ * - `bind`: the binding for the current diagram.
+ * - `check`: checks the calls of testing/call-shorthand.ts. `absent=NAME` is missing from the source, `broken=FILE` could
+ *   not be recorded, `killed` loses a process, and `arrows` lists the arrows that were not checked.
+ * - `infer` and `update`: what `bind` and `update` make of those calls. Later checks use the inferred binding, which is
+ *   printed without its header and rules unless `whole` is given.
+ */
+datadriven(join(import.meta.dirname, 'testdata'), () => {
+  let [document, binding, source] = ['', '', ''];
+  return ({ command, input, args }) => {
+    if (command === 'draw') [document, binding, source] = [`sequenceDiagram\n${input}\n`, '', args.get('source') ?? ''];
+    if (command === 'bind') binding = input;
+    if (command === 'draw' || command === 'bind') return '';
+    const [diagram] = readDocument(document, 'd.mmd').value;
+    if (diagram === undefined) throw new Error('the diagram cannot be read');
+    const compiled = compileContract(diagram, binding === '' ? [] : readBinding(binding, 'b.yaml').value);
+    expect(compiled.diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
+    const { units, drawn, declared } = wantedCalls([compiled.value], unitsIn(`${source} ${input}`));
+    const trace = readCalls(input, {
+      units,
+      ...(command === 'infer' && { units: unitsIn(`${source} ${input}`), isBroad: true }),
+      functions: [...drawn, ...declared],
+      absent: [args.get('absent') ?? []].flat().map((name) => ({ name })),
+      gaps: [
+        ...[args.get('broken') ?? []].flat().map((file) => ({ file, reason: `${file} cannot be parsed` })),
+        ...(args.has('killed') ? [{ reason: 'a process was killed' }] : []),
+      ],
+    });
+    if (command === 'infer') {
+      binding = firstBinding(diagram, trace).text;
+      return binding
+        .replace(
+          /^(?:# (?:A first|Lines marked|REVIEW)|unawaited|errors|  # .* was found in).*\n/gmu,
+          args.has('whole') ? '$&' : '',
+        )
+        .trimEnd();
+    }
+    if (command === 'update') {
+      const subject = { file: 'd.mmd', name: diagram.name, bindingFile: 'b.yaml' };
+      const update = updateDiagram(subject, { document, binding: null }, trace);
+      if (update.kind !== 'edited')
+        return update.kind === 'refused' ? `refused: ${update.refusal.reason}` : update.kind;
+      return [...update.edits.map(({ summary }) => summary), update.texts.document.trimEnd()].join('\n');
+    }
+
+    return print(check(compiled.value, trace), args.has('arrows'));
+  };
+});
+
+function print({ outcome, reason, arrows, instances, remarks, unchecked }: SpecVerdict, listsArrows: boolean): string {
+  const checked = arrows.filter(({ events }) => events > 0).length;
+  return [
+    `${outcome}${reason === undefined ? '' : `: ${reason}`} (${checked} of ${arrows.length} checked${unchecked ? `, ${unchecked} unsure` : ''})`,
+    ...instances.flatMap(({ key, outcome: own, violations, reason: why, codeSites = [] }) =>
+      own === 'conforms'
+        ? []
+        : `[${Object.values(key).join()}] ${violations[0]?.text ?? why} ${codeSites[0]?.location ?? ''}`.trimEnd(),
+    ),
+    ...arrows.flatMap(({ line, status, events, reason: why }) =>
+      listsArrows && events === 0 ? `line ${line} ${status}: ${why ?? ''}`.trimEnd() : [],
+    ),
+    ...remarks.map((remark) => `note: ${remark}`),
+  ]
+    .join('\n')
+    .replaceAll('d.mmd:', 'line ');
+}

@@ -1,0 +1,174 @@
+/** Combines the runs of all tests into one verdict, in which each arrow may have been checked by another test. */
+import { childrenOf, messagesIn, type Contract, type Node } from '../../../diagrams/contract/index.ts';
+import { countCalls, lostArrows, type ArrowVerdict, type SpecVerdict } from '../../verdict/index.ts';
+import { removeMessages } from '../adaptation/remove-messages.ts';
+import type { LayerFact, PartitionResult } from '../results/partition-result.ts';
+import { verdictOfResult as verdictOfEvents } from '../results/result-verdict.ts';
+import { countedText } from '../summary/counted.ts';
+import { coverageOf } from '../summary/coverage.ts';
+
+const LISTED_MAX = 5;
+
+/**
+ * Turns a merged result into a verdict. Coverage, and whether nothing matched at all (`vacuous`), are decided here,
+ * over all partitions.
+ */
+export function verdictOfResult(contract: Contract, result: PartitionResult): SpecVerdict {
+  const { layers, warnings = [], unlisted = [] } = result.tables;
+  const base = verdictOfEvents(contract, result);
+  if (layers === undefined) return base;
+  const facts = layers.map(({ first }) => first);
+  const factOf = (kind: LayerFact['kind'], index: number): LayerFact | undefined =>
+    facts.find((fact) => fact.kind === kind && 'arrow' in fact && fact.arrow === index);
+  const arrows = base.arrows.map((arrow) => withReason(arrow, (kind) => factOf(kind, arrow.index)));
+  // A binding that lists the checked arrows accepts that no test reaches the others.
+  const required = contract.checked === undefined ? arrows : lostArrows(contract, arrows);
+  const unreached = unreachedIn(
+    contract,
+    contract.term,
+    arrows,
+    (arrow) =>
+      (factOf('doubtful', arrow.index) ?? (required.includes(arrow) ? factOf('expected', arrow.index) : undefined)) !==
+      undefined,
+  );
+  const listTests = (kind: LayerFact['kind'], text: string): string[] =>
+    testsText(
+      text,
+      facts.flatMap((fact) => (fact.kind === kind && 'test' in fact ? [fact.test] : [])),
+    );
+  const layered = arrows.filter(({ reason }) => reason === LAYERED);
+  const hidden = arrows.filter(({ status, index }) => status === 'unobservable' && factOf('unobservable', index));
+  const unrecorded = hidden.filter(({ index }) => factOf('from-code', index));
+  const notes = warnings.map(({ first }) => first);
+  const unsure = [
+    ...listTests('other-caller', 'took an undrawn path in a layer that undrawn code had called'),
+    ...guessesText(facts, arrows),
+    ...(unrecorded.length === 0 ? [] : [`${linesOf(unrecorded)}: ${UNRECORDED}`]),
+  ];
+  const remarks = [
+    ...unsure,
+    ...listTests('stopped', 'stopped with an error that the diagram does not draw'),
+    ...(layered.length === 0 ? [] : [`${linesOf(layered)}: ${LAYERED}`]),
+    ...notes.map(countedText),
+  ];
+  const unchecked = unsure.length + notes.filter(({ isUnchecked }) => isUnchecked).length;
+  const removed = new Map(
+    contract.messages.flatMap(({ index, drawn }) =>
+      hidden.some((arrow) => arrow.index === drawn) ? [[index, { reason: '' }] as const] : [],
+    ),
+  );
+  const counted = unlisted.map(({ first, count }) => ({ instance: first, count }));
+  const taken = arrows.reduce((sum, { events }) => sum + events, 0);
+  const { v, spec, binding, order, instances, omitted } = base;
+  return {
+    ...{ v, spec, binding, order },
+    ...outcomeOf({ ...base, arrows }, unreached, facts),
+    arrows,
+    coverage: coverageOf(removeMessages(contract, removed), arrows, instances, counted),
+    instances,
+    ...(base.unlisted !== undefined && { unlisted: base.unlisted }),
+    ...(omitted && { omitted }),
+    key: ['test'],
+    isOfCalls: true,
+    counts: { events: base.counts.events, taken, outside: Math.max(0, base.counts.events - taken) },
+    unmatched: [],
+    remarks,
+    ...(unchecked > 0 && { unchecked }),
+    ...(taken > 0 && countCalls(contract, arrows)),
+  };
+}
+
+const LAYERED = 'checked only layer by layer, by tests that begin inside the diagram';
+const UNRECORDED =
+  'not checked, because no recorded call fits; if the receiver is a file, class or library, name it under "participants" in the binding';
+const MOCKED = 'it is behind a mock';
+
+function withReason(arrow: ArrowVerdict, factOf: (kind: LayerFact['kind']) => LayerFact | undefined): ArrowVerdict {
+  if (arrow.status === 'conforms' && arrow.events > 0 && arrow.reason === undefined)
+    return factOf('whole') === undefined ? { ...arrow, reason: LAYERED } : arrow;
+  if (arrow.status === 'violates' && arrow.events === 0 && factOf('mocked') !== undefined)
+    return { ...arrow, reason: MOCKED };
+  if (arrow.status !== 'unseen') return arrow;
+  const fact = factOf('doubtful') ?? factOf('unobservable');
+  if (fact?.kind === 'unobservable') return { ...arrow, status: 'unobservable', reason: fact.reason };
+  if (fact?.kind === 'doubtful') return { ...arrow, reason: fact.reason };
+  if (factOf('mocked') !== undefined) return { ...arrow, reason: MOCKED };
+  const guess = factOf('uncalled');
+  return guess?.kind === 'uncalled' ? { ...arrow, reason: guess.reason } : arrow;
+}
+
+/** The fewest arrows that tests would still have to reach, so that together they go through the whole diagram. */
+function unreachedIn(
+  contract: Contract,
+  node: Node,
+  arrows: readonly ArrowVerdict[],
+  isNeeded: (arrow: ArrowVerdict) => boolean,
+): readonly ArrowVerdict[] {
+  const arrowsOf = (message: number): ArrowVerdict[] => [arrows[contract.messages[message]?.drawn ?? -1] ?? []].flat();
+  const isSeen = (message: number): boolean =>
+    arrowsOf(message).some(({ events, style }) => events > 0 && style !== 'dashed');
+  if (node.kind === 'message')
+    return arrowsOf(node.message).filter((arrow) => arrow.status === 'unseen' && isNeeded(arrow));
+  const isSkippable = node.kind === 'opt' || node.kind === 'break' || (node.kind === 'loop' && node.min === 0);
+  if (isSkippable || (node.kind === 'alt' && node.optional)) return [];
+  const children = node.kind === 'critical' ? [node.body] : childrenOf(node);
+  // A branch with nothing to check does not stand in for one that the tests begin.
+  const begun = node.kind === 'alt' ? children.filter((one) => messagesIn(one).some(isSeen)) : [];
+  const parts = (begun.length > 0 ? begun : children).map((one) => unreachedIn(contract, one, arrows, isNeeded));
+  return node.kind === 'alt' ? (parts.sort((one, other) => one.length - other.length)[0] ?? []) : parts.flat();
+}
+
+function outcomeOf(
+  { outcome, reason, arrows }: SpecVerdict,
+  unreached: readonly ArrowVerdict[],
+  facts: readonly LayerFact[],
+): Pick<SpecVerdict, 'outcome' | 'reason'> {
+  if (outcome === 'violates' || outcome === 'inconclusive') return { outcome, ...(reason !== undefined && { reason }) };
+  const doubts = facts.flatMap((fact) => (fact.kind === 'doubtful' ? [fact] : []));
+  const doubt = doubts.find(({ arrow }) => outcome !== 'vacuous' || unreached.some(({ index }) => index === arrow));
+  if (doubt !== undefined) return { outcome: 'inconclusive', reason: doubt.reason };
+  const lost = facts.find((fact) => fact.kind === 'lost');
+  if (lost !== undefined && arrows.some(({ status }) => status === 'unseen'))
+    return { outcome: 'inconclusive', reason: lost.reason };
+  if (outcome === 'vacuous' && facts.some(({ kind }) => kind === 'stopped'))
+    return { outcome: 'incomplete', reason: 'every run stopped with an error that the diagram does not draw' };
+  if (outcome === 'vacuous') return { outcome, reason: 'no test made a call that this diagram draws' };
+  const has = (wanted: LayerFact['kind']): boolean => facts.some(({ kind }) => kind === wanted);
+  if (unreached.length === 0 && has('inner') && !has('nested'))
+    return {
+      outcome: 'inconclusive',
+      reason: 'the tests enter the diagram, but no call that is drawn inside was recognized',
+    };
+  if (unreached.length === 0) return { outcome };
+  const guess = unreached.find((arrow) => (arrow.reason ?? MOCKED) !== MOCKED)?.reason;
+  const why = unreached.every((arrow) => arrow.reason === MOCKED)
+    ? ', because of mocks'
+    : guess === undefined
+      ? ''
+      : `; ${guess}`;
+  return { outcome: 'incomplete', reason: `no test reaches ${linesOf(unreached)}${why}` };
+}
+
+function linesOf(arrows: readonly Pick<ArrowVerdict, 'line'>[]): string {
+  const lines = [...new Set(arrows.map(({ line }) => line))];
+  return `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`;
+}
+
+/** Names the functions that prose was matched to, since any call between the two participants fits it. */
+function guessesText(facts: readonly LayerFact[], arrows: readonly ArrowVerdict[]): string[] {
+  const guesses = arrows.flatMap(({ index, line }) => {
+    const names = facts.flatMap((fact) => (fact.kind === 'by-ends' && fact.arrow === index ? fact.name : []));
+    return names.length === 0 ? [] : `line ${line} to ${names.slice(0, LISTED_MAX).join(' or ')}`;
+  });
+  return guesses.length === 0
+    ? []
+    : [
+        `matched only by their participants: ${guesses.join(', ')}; to be sure, name each function under "messages" in the binding`,
+      ];
+}
+
+function testsText(text: string, tests: readonly string[]): string[] {
+  const listed = tests.slice(0, LISTED_MAX).map((test) => `"${test}"`);
+  const more = tests.length > listed.length ? ` and ${tests.length - listed.length} more` : '';
+  return tests.length === 0 ? [] : [`${text}: ${listed.join(', ')}${more}`];
+}

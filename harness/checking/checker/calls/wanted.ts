@@ -1,0 +1,65 @@
+/** Works out what must be recorded to check some diagrams. */
+import type { Contract } from '../../../diagrams/contract/index.ts';
+import type { SourceUnit } from '../../../traces/trace/index.ts';
+import { layersOf } from './layers.ts';
+import { foldIdentifier, namesOf, textOfMessage, wordsOfName } from './names.ts';
+import { Participants } from './participants.ts';
+
+/** The code that the diagrams name. */
+export interface WantedCalls {
+  /** The source files of the participants. */
+  readonly units: readonly SourceUnit[];
+  /** The names that are drawn as calls, whether or not the source has them. */
+  readonly drawn: readonly string[];
+  /** The declared functions that other labels may mean. */
+  readonly declared: readonly string[];
+  /** Words of the participants' names, in lower case. */
+  readonly objects: readonly string[];
+}
+
+/** Finds the participants and functions of the diagrams among a project's source files. */
+export function wantedCalls(contracts: readonly Contract[], source: readonly SourceUnit[]): WantedCalls {
+  const [units, drawn, declared, objects] = [
+    new Set<SourceUnit>(),
+    new Set<string>(),
+    new Set<string>(),
+    new Set<string>(),
+  ];
+  const possible = new Set<string>();
+  for (const contract of contracts) {
+    const participants = new Participants(contract.lifelines, source);
+    for (const lifeline of contract.lifelines.keys())
+      for (const unit of participants.unitsOf(lifeline)) units.add(unit);
+    for (const name of participants.objectNames()) objects.add(name);
+    for (const message of contract.messages) {
+      const layer = layersOf(contract).get(message.index);
+      if (layer?.kind !== 'call') continue;
+      const names = namesOf(contract, message);
+      for (const name of names.certain) drawn.add(name);
+      for (const name of names.possible) possible.add(foldIdentifier(name));
+      if (names.certain.length > 0 || layer.parent !== undefined) continue;
+      // A command line such as `tool import FILE` may begin at `run_import()`, below `main()`.
+      const words = wordsOfName(textOfMessage(contract, message));
+      for (const name of participants.unitsOf(message.to).flatMap(({ functions }) => functions))
+        if (wordsOfName(name).some((word) => words.includes(word))) declared.add(name);
+    }
+  }
+  for (const { functions } of source)
+    for (const name of functions) if (possible.has(foldIdentifier(name))) declared.add(name);
+  return {
+    units: [...units],
+    drawn: [...drawn],
+    declared: [...declared],
+    objects: [...objects].filter((word) => word.length > 1),
+  };
+}
+
+/** Whether some arrow names a function of its receiver. */
+export function namesFunction(contract: Contract, source: readonly SourceUnit[]): boolean {
+  const participants = new Participants(contract.lifelines, source);
+  return contract.messages.some((message) =>
+    participants
+      .unitsOf(message.to)
+      .some(({ functions }) => namesOf(contract, message).certain.some((name) => functions.includes(name))),
+  );
+}

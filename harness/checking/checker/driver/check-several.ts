@@ -1,0 +1,26 @@
+import type { Contract } from '../../../diagrams/contract/index.ts';
+import type { Trace } from '../../../traces/trace/index.ts';
+import type { SpecVerdict } from '../../verdict/index.ts';
+import { planCheck } from '../adaptation/plan.ts';
+import { assemble } from '../summary/assemble.ts';
+import { findingsWithRepeats } from './routing/add-repeats.ts';
+import { splitterOf } from './batch-checker.ts';
+import { check, findingsOfPrepared } from './check.ts';
+import { ContractChecker, eventsOfNewShapes } from './contract-checker.ts';
+import type { PartitionOptions } from './options.ts';
+
+/**
+ * Gives the same verdicts as calling `check` for each contract, but faster: a trace of spans that is known not to enter
+ * a diagram is not adapted to it.
+ */
+export function checkSeveral(contracts: readonly Contract[], trace: Trace, options: PartitionOptions): SpecVerdict[] {
+  if (contracts.length < 2 || trace.events.some(({ event }) => event.span === undefined))
+    return contracts.map((contract) => check(contract, trace, options));
+  const batch = { ...trace, traces: splitterOf(contracts, options)(trace.events) };
+  return contracts.map((contract) => {
+    const checker = new ContractChecker(contract, options);
+    checker.plan = planCheck(contract, { ...trace, events: eventsOfNewShapes(contract, batch, new Set()) });
+    const routed = checker.createRouter(trace).route(batch.traces, []);
+    return assemble(findingsWithRepeats(findingsOfPrepared(routed.prepared, trace, options), routed));
+  });
+}

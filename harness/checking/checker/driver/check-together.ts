@@ -1,0 +1,33 @@
+import type { Contract } from '../../../diagrams/contract/index.ts';
+import type { Trace } from '../../../traces/trace/index.ts';
+import type { SpecVerdict } from '../../verdict/index.ts';
+import { matchEvents } from '../adaptation/event-arrows.ts';
+import { assemble } from '../summary/assemble.ts';
+import { withRelayHops } from '../summary/relay-hops.ts';
+import { isUndrawnWrite } from '../summary/undrawn-writes.ts';
+import { findingsOf } from './check.ts';
+import type { CheckOptions } from './options.ts';
+
+/**
+ * Checks one trace against diagrams that describe it together. A write that any of them draws is not listed as undrawn.
+ * The `skipped` contracts see no events.
+ */
+export function checkTogether(
+  contracts: readonly Contract[],
+  trace: Trace,
+  { skipped, ...options }: CheckOptions & { readonly skipped?: ReadonlySet<Contract> },
+): readonly SpecVerdict[] {
+  const traceOf = (contract: Contract): Trace => (skipped?.has(contract) === true ? { ...trace, events: [] } : trace);
+  const matches = contracts.map((contract) => matchEvents(contract, traceOf(contract)));
+  const placeOf = ({ source, line, event }: Trace['events'][number]): string => `${event.seq} ${line} ${source}`;
+  const drawn = new Set(
+    trace.events
+      .filter(({ event }, at) => isUndrawnWrite(event) && matches.some((all) => (all[at]?.messages.length ?? 0) > 0))
+      .map(placeOf),
+  );
+  return contracts.map((contract) => {
+    const findings = findingsOf(contract, traceOf(contract), options);
+    const unmatched = findings.unmatched.filter((sourced) => !drawn.has(placeOf(sourced)));
+    return withRelayHops(contract, trace, assemble({ ...findings, unmatched }));
+  });
+}

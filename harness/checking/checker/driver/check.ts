@@ -1,0 +1,72 @@
+import { ExpressionErrors, type Contract } from '../../../diagrams/contract/index.ts';
+import type { Trace } from '../../../traces/trace/index.ts';
+import type { SpecVerdict } from '../../verdict/index.ts';
+import { planCheck } from '../adaptation/plan.ts';
+import { prepareEvents, type Prepared } from '../adaptation/prepare.ts';
+import { withoutCalls } from '../calls/call-tree.ts';
+import { verdictOfResult } from '../calls/verdict.ts';
+import { TIMELINES_MAX, withoutTimeline } from '../results/result-builder.ts';
+import { assemble } from '../summary/assemble.ts';
+import { withExpressionErrors } from '../summary/expression-errors.ts';
+import type { Findings } from '../summary/findings.ts';
+import { withRelayHops } from '../summary/relay-hops.ts';
+import { createBatchChecker } from './batch-checker.ts';
+import { RecordingChecker } from './check-calls.ts';
+import { checkPartition } from './check-partition.ts';
+import type { CheckOptions } from './options.ts';
+
+/**
+ * Checks a trace that is in memory against a contract. It has no side effects, and does not throw for any contract from
+ * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
+ */
+export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
+  return (
+    checkCalls(contract, trace, options) ??
+    withRelayHops(contract, trace, assemble(findingsOf(contract, trace, options)))
+  );
+}
+
+/** Like `check`, without advisory notes and the table of unmatched events. For callers that discard most verdicts. */
+export function checkWithoutHints(contract: Contract, trace: Trace, options: CheckOptions): SpecVerdict {
+  return checkCalls(contract, trace, options) ?? assemble(findingsOf(contract, trace, options), { hints: false });
+}
+
+/** Like `checkWithoutHints`, with the events between the diagram's participants that match no arrow. */
+export function checkWithUnmatched(
+  contract: Contract,
+  trace: Trace,
+  options: CheckOptions,
+): { readonly verdict: SpecVerdict; readonly unmatched: Trace['events'] } {
+  const findings = findingsOf(contract, trace, options);
+  return { verdict: assemble(findings, { hints: false }), unmatched: findings.unmatched };
+}
+
+/** The verdict for a recording of calls. Undefined for any other trace. */
+function checkCalls(contract: Contract, trace: Trace, options: CheckOptions): SpecVerdict | undefined {
+  const { calls } = trace;
+  if (calls === undefined) return undefined;
+  const checker = new RecordingChecker([contract], calls, options);
+  checker.add(trace.events);
+  const others = withoutCalls(trace);
+  const [result] = checker.finish(createBatchChecker(checker.otherContracts, options).check(others), trace.losses);
+  return result && verdictOfResult(contract, result);
+}
+
+/** The results of a check, before they become a verdict. */
+export function findingsOf(contract: Contract, trace: Trace, options: CheckOptions): Findings {
+  const plan = planCheck(contract, trace);
+  return findingsOfPrepared(prepareEvents(plan, trace.events, options.orderStatesMax), trace, options);
+}
+
+/** The findings for events that `prepareEvents` has already adapted. */
+export function findingsOfPrepared(prepared: Prepared, trace: Omit<Trace, 'events'>, options: CheckOptions): Findings {
+  const errors = new ExpressionErrors();
+  const findings = errors.collect(() =>
+    checkPartition(prepared, { begun: trace.begun, complete: options.complete ?? trace.ended }, options),
+  );
+  let conforming = 0;
+  const instances = findings.instances.map((one) =>
+    one.outcome === 'conforms' && ++conforming > TIMELINES_MAX ? withoutTimeline(one) : one,
+  );
+  return withExpressionErrors({ ...findings, instances }, errors.remarks());
+}

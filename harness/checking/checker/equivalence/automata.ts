@@ -1,0 +1,121 @@
+import { holdsConcurrent, lateMessages, type Contract } from '../../../diagrams/contract/index.ts';
+import { buildTerm } from '../algebra/build-term.ts';
+import { Deriver } from '../algebra/derivative.ts';
+import { isReceipt, messageOf, receiptOf } from '../algebra/occurrence.ts';
+import { baseMessage, relationsOf } from '../algebra/ordering.ts';
+import { FAIL, TermTable, type Term } from '../algebra/terms.ts';
+import { overAlphabet, type SharedAlphabet } from './alphabet.ts';
+
+interface Automata {
+  /** Each contract over its own messages, for mapping letters back to arrows. */
+  readonly own: AutomatonPair;
+  /** The pair to search, which shares a term table if possible. */
+  readonly searched: AutomatonPair;
+}
+
+/** The automata of the first and the second contract. */
+export type AutomatonPair = readonly [ContractAutomaton, ContractAutomaton];
+
+/**
+ * Builds the automata. If order depends only on lifelines, both use the shared alphabet and one term table, so the
+ * search can skip equal terms. That is not possible with `causal`, overtaking or per-message settings such as
+ * `unordered`, which distinguish messages that have the same letter.
+ */
+export function automataOf(first: Contract, second: Contract, alphabet: SharedAlphabet, termsMax: number): Automata {
+  const own = [
+    automatonOf(first, alphabet.lettersBySide[0], termsMax),
+    automatonOf(second, alphabet.lettersBySide[1], termsMax),
+  ] as const;
+  const isPlain = ({ order, unordered, ordered, bridged, term, messages }: Contract): boolean =>
+    order !== 'causal' &&
+    unordered.length + bridged.length + (ordered?.length ?? 0) === 0 &&
+    !holdsConcurrent(term) &&
+    lateMessages({ term }).size === 0 &&
+    messages.every(({ entry, receipt }) => entry === undefined && receipt === undefined);
+  if (first.order !== second.order || !isPlain(first) || !isPlain(second)) return { own, searched: own };
+  const [one, other] = [
+    overAlphabet(first, alphabet.lettersBySide[0], alphabet),
+    overAlphabet(second, alphabet.lettersBySide[1], alphabet),
+  ];
+  const terms = new TermTable(termsMax);
+  const deriver = new Deriver(terms, relationsOf(one));
+  const identity = alphabet.messages.map((_, letter) => letter);
+  return {
+    own,
+    searched: [
+      new ContractAutomaton(one, identity, terms, deriver),
+      new ContractAutomaton(other, identity, terms, deriver),
+    ],
+  };
+}
+
+function automatonOf(contract: Contract, letters: readonly number[], termsMax: number): ContractAutomaton {
+  const terms = new TermTable(termsMax);
+  return new ContractAutomaton(contract, letters, terms, new Deriver(terms, relationsOf(contract)));
+}
+
+/** One contract as an automaton over letters. */
+class ContractAutomaton {
+  readonly contract: Contract;
+  readonly initial: Term;
+  readonly #terms: TermTable;
+  readonly #deriver: Deriver;
+  readonly #letters: readonly number[];
+
+  constructor(contract: Contract, letters: readonly number[], terms: TermTable, deriver: Deriver) {
+    this.contract = contract;
+    this.#letters = letters;
+    this.#terms = terms;
+    this.#deriver = deriver;
+    this.initial = buildTerm(contract, terms);
+  }
+
+  accepts(term: Term): boolean {
+    return this.#deriver.accepts(term);
+  }
+
+  /** The transitions from a state. Messages with the same letter lead to the choice of their derivatives. */
+  moves(term: Term, granularity: Granularity): ReadonlyMap<MoveKey, Move> {
+    const moves = new Map<MoveKey, Move>();
+    for (const { occurrence, end } of this.#steps(term, granularity)) {
+      const message = messageOf(occurrence);
+      let next = this.#deriver.after(term, occurrence);
+      if (end === 'both') next = this.#deriver.after(next, receiptOf(baseMessage(this.contract, message)));
+      if (next === FAIL) continue;
+      const key = 3 * (this.#letters[message] ?? 0) + ENDS.indexOf(end);
+      const existing = moves.get(key);
+      const drawn = this.contract.messages[message]?.drawn ?? 0;
+      moves.set(key, {
+        next: existing === undefined ? next : this.#terms.alt([existing.next, next]),
+        arrows: [...new Set([...(existing?.arrows ?? []), drawn])],
+      });
+    }
+    return moves;
+  }
+
+  #steps(term: Term, granularity: Granularity): { readonly occurrence: number; readonly end: (typeof ENDS)[number] }[] {
+    const occurrences = [...this.#deriver.alphabet(term)].sort((a, b) => a - b);
+    if (granularity === 'messages')
+      return occurrences
+        .filter((occurrence) => !isReceipt(occurrence))
+        .map((occurrence) => ({ occurrence, end: 'both' }));
+    return occurrences.map((occurrence) => ({ occurrence, end: isReceipt(occurrence) ? 'receive' : 'send' }));
+  }
+}
+
+/** Whether a step is a whole message, or a single send or receipt. */
+export type Granularity = 'messages' | 'ends';
+
+const ENDS = ['both', 'send', 'receive'] as const;
+
+/** A letter and an index into `ENDS`, packed into one number. */
+export type MoveKey = number;
+
+/** The end of the message that a move consumes. */
+export const endOf = (key: MoveKey): (typeof ENDS)[number] => ENDS[key % 3] ?? 'both';
+
+/** The target of a transition, and the arrows that it can represent. */
+export interface Move {
+  readonly next: Term;
+  readonly arrows: readonly number[];
+}

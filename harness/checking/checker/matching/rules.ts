@@ -1,0 +1,116 @@
+import type { Contract, ContractMessage, EventPattern, Guard } from '../../../diagrams/contract/index.ts';
+import type { TraceEvent } from '../../../traces/trace/index.ts';
+import { testOf, valueOf, type MatchResult, type Test, type Values } from './matcher.ts';
+import { EventMatcher } from './pattern.ts';
+import { perContract } from './per-contract.ts';
+import { NO_RULES } from './rule-match.ts';
+import { leadsToBranch } from './status.ts';
+
+/** The matcher for a contract's rules, or null if it has none. */
+export function rulesOf(contract: Contract): Rules | null {
+  const hasRules =
+    contract.forbidden !== undefined ||
+    contract.ends !== undefined ||
+    contract.exceptions !== undefined ||
+    contract.messages.some(({ entry }) => entry !== undefined);
+  return hasRules ? compiledRules(contract) : null;
+}
+
+const compiledRules = perContract((contract) => new Rules(contract));
+
+function guardTest({ when, unless = [], status }: Guard): (event: TraceEvent) => boolean {
+  const [test, others] = [testOf(when), unless.map(testOf)];
+  return (event) =>
+    test?.(event) === true &&
+    !others.some((other) => other?.(event) === true) &&
+    (status === undefined || leadsToBranch(status, event));
+}
+
+class Rules {
+  readonly #only: Test | null;
+  readonly #forbidden: readonly EventMatcher[];
+  readonly #ends: EventMatcher | null;
+  readonly #triggers: readonly { readonly exception: number; readonly matcher: EventMatcher }[];
+  readonly #guards: readonly ReturnType<typeof guardTest>[];
+  readonly #isDeciding: (copy: ContractMessage) => boolean;
+  readonly #entries = new Map<number, ContractMessage[]>();
+  readonly #lists = new Map<string, readonly number[]>();
+  readonly #parameters: readonly { readonly name: string; readonly valueOf: (event: TraceEvent) => string | null }[];
+
+  constructor(contract: Contract) {
+    const matcher = (pattern: EventPattern): EventMatcher => new EventMatcher(pattern);
+    this.#only = testOf(contract.only);
+    this.#forbidden = (contract.forbidden ?? []).map((pattern) => new EventMatcher(pattern, { seesRecorded: true }));
+    this.#ends = contract.ends === undefined ? null : matcher(contract.ends);
+    this.#triggers = (contract.exceptions ?? []).flatMap(({ after }, exception) =>
+      after.map((pattern) => ({ exception, matcher: matcher(pattern) })),
+    );
+    this.#guards = (contract.guards ?? []).map(guardTest);
+    this.#isDeciding = ({ entry }) => contract.guards?.[entry?.guards[0] ?? -1]?.reply !== undefined;
+    for (const message of contract.messages)
+      if (message.entry !== undefined)
+        this.#entries.set(message.entry.of, [...(this.#entries.get(message.entry.of) ?? []), message]);
+    this.#parameters = contract.parameters.flatMap(({ name, from }) =>
+      from === undefined ? [] : [{ name, valueOf: valueOf(from) }],
+    );
+  }
+
+  extend(label: MatchResult, event: TraceEvent): MatchResult {
+    if (this.#only !== null && !this.#only(event)) return label;
+    const { messages, denied } = this.#withEntries(label.messages, event);
+    const { messages: wrongStatus } = this.#withEntries(label.wrongStatus, event, true);
+    const captured = this.#forbidden.map((forbidden) => forbidden.match(event));
+    const ending = this.#ends?.match(event) ?? null;
+    const forbidden = captured.flatMap((found, index) => (found === null ? [] : [index]));
+    const exceptions: number[] = [];
+    for (const { exception, matcher } of this.#triggers) {
+      const values = matcher.match(event);
+      if (values === null || exceptions.includes(exception)) continue;
+      exceptions.push(exception);
+      captured.push(values);
+    }
+    const extended = this.#entries.size === 0 ? label : { ...label, messages, wrongStatus };
+    if (denied.length === 0 && forbidden.length === 0 && ending === null && exceptions.length === 0) return extended;
+    const rules = {
+      ...NO_RULES,
+      denied,
+      forbidden,
+      ends: ending !== null,
+      ...(exceptions.length > 0 && { exceptions }),
+    };
+    return { ...extended, rules, values: this.#values(label, [...captured, ending], event) };
+  }
+
+  /** Adds the copies of each message that enter a fragment, and separates those whose guard is false. */
+  #withEntries(
+    messages: readonly number[],
+    event: TraceEvent,
+    hasWrongStatus = false,
+  ): { readonly messages: readonly number[]; readonly denied: readonly number[] } {
+    if (this.#entries.size === 0 || messages.length === 0) return { messages, denied: [] };
+    const entries = messages.flatMap((message) => this.#entries.get(message) ?? []);
+    const isAllowed = (copy: ContractMessage): boolean =>
+      (hasWrongStatus && this.#isDeciding(copy)) ||
+      copy.entry?.guards.every((guard) => this.#guards[guard]?.(event) === true) === true;
+    const allowed = entries.filter(isAllowed).map(({ index }) => index);
+    const denied = entries.filter((entry) => !isAllowed(entry)).map(({ index }) => index);
+    return { messages: this.#list([...messages, ...allowed]), denied };
+  }
+
+  /** Equal lists are one object, as in `MatchResult.messages`. */
+  #list(messages: readonly number[]): readonly number[] {
+    const key = messages.join();
+    let list = this.#lists.get(key);
+    if (list === undefined) this.#lists.set(key, (list = messages));
+    return list;
+  }
+
+  /** An event without an arrow gets its key values from its attributes and from the patterns' captures. */
+  #values(label: MatchResult, captured: readonly (Values | null)[], event: TraceEvent): Values {
+    const own = this.#parameters.flatMap(({ name, valueOf: read }) => {
+      const value = read(event);
+      return value === null ? [] : [[name, value] as const];
+    });
+    return new Map([...captured.flatMap((values) => [...(values ?? [])]), ...own, ...label.values]);
+  }
+}

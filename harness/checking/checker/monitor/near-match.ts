@@ -1,0 +1,63 @@
+import { namesRead } from '../../../diagrams/contract/index.ts';
+import type { SourcedEvent } from '../../../traces/trace/index.ts';
+import type { Violation } from '../../verdict/index.ts';
+import { TRACE_KEY, type Slice } from '../slicing/slices.ts';
+import { quote } from '../violations/excerpt.ts';
+import { wrongReplyText, misdirectedText, missingJoinText, nameArrow, unmetText } from '../violations/messages.ts';
+import type { Misdirected } from '../violations/misdirected.ts';
+import { arrowOf } from './message-lookup.ts';
+import type { InstanceContext } from './trace-facts.ts';
+
+/**
+ * Refines a `missing` violation if an event matches the message except for a participant, status or condition.
+ * `used` collects these events, so that each explains only one violation of the instance.
+ */
+export function explainByNearMatch(context: InstanceContext, violation: Violation, used: Set<SourcedEvent>): Violation {
+  const { machine, slice, facts } = context;
+  const { arrow } = violation;
+  if (violation.kind !== 'missing' || arrow === null) return violation;
+  const match = facts
+    .misdirected?.()
+    .find((near) => arrowOf(machine, near.message) === arrow && !used.has(near.sourced) && belongsTo(slice, near));
+  if (match === undefined) return violation;
+  const { sourced, calls, unmet } = match;
+  used.add(sourced);
+  const { drawn } = machine.contract;
+  const [name, event] = [nameArrow(drawn, arrow), quote(sourced)];
+  if (match.lacksJoin)
+    return { ...violation, event, mustFollow: null, expected: [arrow], text: missingJoinText(name, sourced) };
+  if (match.difference !== undefined) {
+    const text = `${name} never happened as drawn: the message in line ${sourced.line} has ${match.difference}`;
+    return { ...violation, event, mustFollow: null, expected: [arrow], text };
+  }
+  if (unmet !== undefined) {
+    const kind = namesRead(unmet).some((field) => field.name === 'status') ? 'wrong-status' : 'missing';
+    return { ...violation, kind, event, mustFollow: null, text: unmetText(name, unmet, sourced) };
+  }
+  const call = calls === null ? undefined : findCall(slice, calls, sourced);
+  if (call !== undefined) {
+    const text = wrongReplyText(nameArrow(drawn, arrowOf(machine, call)), name, sourced);
+    return { ...violation, kind: 'wrong-status', event, mustFollow: null, text };
+  }
+  const kind = sourced.event.kind === 'lost' ? 'missing' : 'wrong-participant';
+  return { ...violation, kind, event, text: misdirectedText(name, drawn[arrow], sourced) };
+}
+
+function belongsTo(slice: Slice, { calls, values, sourced }: Misdirected): boolean {
+  if ([...slice.key].some(([name, value]) => (values.get(name) ?? value) !== value)) return false;
+  const { traceId } = sourced.event;
+  if (traceId !== undefined && (slice.key.get(TRACE_KEY) ?? traceId) !== traceId) return false;
+  if (calls === null) return true;
+  // A reply with neither `replyTo` nor the full key cannot be attributed to an instance.
+  const isCorrelated = sourced.event.replyTo !== undefined || [...slice.key.keys()].every((name) => values.has(name));
+  return isCorrelated && findCall(slice, calls, sourced) !== undefined;
+}
+
+/** The message, among `calls`, of the instance's event that this reply belongs to. */
+function findCall({ events }: Slice, calls: readonly number[], { event: reply }: SourcedEvent): number | undefined {
+  const call = events.find(({ messages, sourced: { event } }) => {
+    if (!messages.some((message) => calls.includes(message))) return false;
+    return reply.replyTo === undefined ? event.seq < reply.seq : event.id === reply.replyTo;
+  });
+  return call?.messages.find((message) => calls.includes(message));
+}

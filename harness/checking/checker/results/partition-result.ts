@@ -1,0 +1,82 @@
+import type { SourcedEvent } from '../../../traces/trace/index.ts';
+import type { InstanceVerdict, UndrawnWrite } from '../../verdict/index.ts';
+import type { Counted } from '../summary/counted.ts';
+import type { LatencyCounts } from './latency-histogram.ts';
+
+/** The first of `count` items that have the same key. */
+export interface Row<Item> {
+  readonly key: string;
+  readonly count: number;
+  readonly first: Item;
+}
+
+/** A matched event, with the names of the parameters that it carries. */
+export interface MatchedExample {
+  readonly sourced: SourcedEvent;
+  readonly messages: readonly number[];
+  readonly wrongStatus: readonly number[];
+  readonly parameters: readonly string[];
+  readonly isHandled?: true;
+}
+
+/** The item type of each table in a result. */
+export interface Items {
+  /** One event of each kind, for the warnings about names in the binding. */
+  readonly examples: SourcedEvent;
+  /** One event of each kind as it was before `prepareEvents`, from which the `CheckPlan` can be made again. */
+  readonly planned: SourcedEvent;
+  readonly unobservable: { readonly participant: string; readonly reason: string };
+  readonly matched: MatchedExample;
+  readonly unmatched: SourcedEvent;
+  readonly undrawnWrites: UndrawnWrite;
+  /** Uncorrelated events that no instance consumed. */
+  readonly ignored: MatchedExample;
+  readonly crossInstance: { readonly event: MatchedExample; readonly cause: MatchedExample };
+  readonly errorReplies: { readonly arrow: number; readonly status: number };
+  /** Arrows for which an instance used another instance's event. */
+  readonly shared: number;
+  /** Messages that are preconditions. */
+  readonly preconditions: number;
+  readonly warnings: Counted;
+  /** Warnings about IDs that name no event. */
+  readonly dangling: string;
+  /** Instances beyond the listing limits, without their events. */
+  readonly unlisted: InstanceVerdict;
+  /** Why the verdict cannot be a pass. */
+  readonly reasons: string;
+  readonly totals: Total;
+  /** With recorded calls: what is known about arrows and tests, beyond the instances. */
+  readonly layers: LayerFact;
+}
+
+/**
+ * - `expected`: the recorders can see the arrow, so a test must reach it.
+ * - `unobservable`, `doubtful`, `uncalled`: why the arrow was not seen, if no test reaches it.
+ * - `inner`: the arrow is a call inside another call. `nested`: a run has shown it there, and not only as its entry.
+ * - `by-ends`: the arrow is prose, and was matched by its participants to a call of this name.
+ * - `from-code`: the project's code sends the arrow to another participant, so `--sure` counts it if it is not seen.
+ * - `lost`: why the calls of some process are missing. They may have shown any arrow that was not seen.
+ * - `mocked`: a run did not reach the arrow because of a mock.
+ * - `whole`: a run that began at the top of the diagram checked the arrow.
+ * - `stopped`: a run of this test stopped with an error that the diagram does not draw.
+ * - `other-caller`: in this test, undrawn code called an inner layer, which then took an undrawn path.
+ */
+export type LayerFact =
+  | { readonly kind: 'expected' | 'inner' | 'nested' | 'from-code' | 'mocked' | 'whole'; readonly arrow: number }
+  | { readonly kind: 'unobservable' | 'doubtful' | 'uncalled'; readonly arrow: number; readonly reason: string }
+  | { readonly kind: 'lost'; readonly reason: string }
+  | { readonly kind: 'by-ends'; readonly arrow: number; readonly name: string }
+  | { readonly kind: 'stopped' | 'other-caller'; readonly test: string };
+
+/** `surplus`: matched events that no arrow consumed. `statusless`: replies whose status `errors: violate` could not check. */
+export type Total = 'events' | 'surplus' | 'statusless' | 'guessed' | 'begun';
+
+/** The result of checking part of a trace against one contract. It is plain JSON of bounded size, and can be merged. */
+export interface PartitionResult {
+  readonly instances: readonly InstanceVerdict[];
+  readonly tables: { readonly [Table in keyof Items]?: readonly Row<Items[Table]>[] };
+  readonly latencies: readonly LatencyCounts[];
+}
+
+/** The result of checking no events. */
+export const emptyResult = (): PartitionResult => ({ instances: [], tables: {}, latencies: [] });

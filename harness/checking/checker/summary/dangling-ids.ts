@@ -1,0 +1,39 @@
+import type { SourcedEvent, TraceEvent } from '../../../traces/trace/index.ts';
+
+/** The most IDs that one warning lists. */
+const REPORTED_MAX = 3;
+
+/** Warns about `replyTo` and `parent` values that refer to no event, because of a typo or an unrecorded event. */
+export function danglingIdWarnings(
+  suspects: readonly SourcedEvent[],
+  events: readonly SourcedEvent[],
+): readonly string[] {
+  const inOrder = [...suspects].sort((one, other) => one.line - other.line);
+  return [
+    ...danglingIn('replyTo', inOrder, events, ({ kind, replyTo }) => (kind === 'reply' ? replyTo : undefined)),
+    ...danglingIn('parent', inOrder, events, ({ parent }) => parent),
+  ];
+}
+
+function danglingIn(
+  field: string,
+  suspects: readonly SourcedEvent[],
+  events: readonly SourcedEvent[],
+  namedBy: (event: TraceEvent) => string | undefined,
+): readonly string[] {
+  const first = new Map<string, SourcedEvent>();
+  for (const sourced of suspects) {
+    const named = namedBy(sourced.event);
+    if (named !== undefined && !first.has(named)) first.set(named, sourced);
+  }
+  for (const { event } of events) {
+    if (first.size === 0) return [];
+    if (event.id !== undefined) first.delete(event.id);
+  }
+  const listed = [...first]
+    .slice(0, REPORTED_MAX)
+    .map(([id, { line }]) => `${JSON.stringify(id.slice(0, 60))} (line ${line})`);
+  if (listed.length === 0) return [];
+  const more = first.size > REPORTED_MAX ? ` and ${first.size - REPORTED_MAX} more` : '';
+  return [`${field} ${listed.join(', ')}${more} ${first.size === 1 ? 'names' : 'name'} no event of this trace`];
+}

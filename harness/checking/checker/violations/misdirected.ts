@@ -1,0 +1,77 @@
+import type { Contract, ContractMessage } from '../../../diagrams/contract/index.ts';
+import type { SourcedEvent, TraceEvent } from '../../../traces/trace/index.ts';
+import { compare, patternOf } from '../matching/compare.ts';
+import { frameDifference } from '../matching/frames.ts';
+import { contentOf, statusOf, testOf, valueOf, type Values } from '../matching/matcher.ts';
+import { perContract } from '../matching/per-contract.ts';
+
+/**
+ * An event that nearly matches a message. It has one wrong participant, was lost, fails the `when` condition `unmet`,
+ * lacks a drawn `JOIN`, or has the wrong status for a reply that is drawn as a solid arrow.
+ */
+export interface Misdirected {
+  readonly message: number;
+  /** For a reply: the calls that it may reply to. */
+  readonly calls: readonly number[] | null;
+  readonly unmet?: string;
+  readonly lacksJoin?: true;
+  /** How a stream message differs from the drawn JSON. */
+  readonly difference?: string;
+  readonly sourced: SourcedEvent;
+  readonly values: Values;
+}
+
+const compiledParts = perContract((contract) => ({
+  only: testOf(contract.only),
+  parameters: contract.parameters.flatMap(({ name, from }) =>
+    from === undefined ? [] : [{ name, read: valueOf(from) }],
+  ),
+  // Messages with no label or condition are left out, because every event would nearly match them.
+  candidates: contract.messages
+    .filter((message) => message.entry === undefined && (patternOf(message) ?? message.match.when) !== undefined)
+    .map((message) => ({ message, content: contentOf({ ...message.match, when: 'true' }) })),
+}));
+
+/** Finds the unmatched events that nearly match a message. */
+export function misdirectedEvents(contract: Contract, unmatched: readonly SourcedEvent[]): readonly Misdirected[] {
+  const { only, parameters, candidates } = compiledParts(contract);
+  return unmatched.flatMap((sourced): Misdirected[] => {
+    const { event } = sourced;
+    if (only !== null && !only(event)) return [];
+    const own = parameters.flatMap(({ name, read }) => {
+      const value = read(event);
+      return value === null ? [] : [[name, value] as const];
+    });
+    return candidates.flatMap(({ message, content }) => {
+      const found = differenceOf(contract, message, event);
+      return found
+        ? { message: message.index, ...found, sourced, values: new Map([...(content(event) ?? []), ...own]) }
+        : [];
+    });
+  });
+}
+
+function differenceOf(
+  contract: Contract,
+  message: ContractMessage,
+  event: TraceEvent,
+): Pick<Misdirected, 'calls' | 'unmet' | 'lacksJoin' | 'difference'> | undefined {
+  const { kind, replyOf, match } = message;
+  const parts = compare(contract, message, event);
+  const wrongEnds = parts.filter((part) => part === 'sender' || part === 'receiver').length;
+  if (event.kind === 'reply' && wrongEnds === 0 && match.orReply?.calls != null && match.status === undefined)
+    if (parts.includes('status') && statusOf(event) !== undefined) return { calls: match.orReply.calls };
+  if (wrongEnds > 1 || (kind === 'reply') !== (event.kind === 'reply')) return undefined;
+  const hasContent = !parts.includes('label') && !parts.includes('condition');
+  if (wrongEnds === 1 || event.kind === 'lost') return hasContent ? { calls: null } : undefined;
+  // Apart from its condition, a reply is identified by its call, and any other message by its label.
+  const isIdentified = !parts.includes('label') && (replyOf ?? patternOf(message)) !== undefined && !match.via;
+  if (match.when !== undefined && parts.includes('condition') && isIdentified)
+    return { calls: replyOf === undefined ? null : [replyOf], unmet: match.when };
+  const [statement, ...joins] = patternOf(message)?.split(/\sJOIN\s/iu, 2) ?? [];
+  if (parts.includes('label') && joins.length > 0 && match.when === undefined)
+    if (contentOf({ label: statement ?? '', inside: match.inside })(event) !== null)
+      return { calls: null, lacksJoin: true };
+  const difference = match.frame && frameDifference(match.frame, event);
+  return difference === undefined ? undefined : { calls: null, difference };
+}

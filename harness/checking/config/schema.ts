@@ -1,0 +1,137 @@
+import { BINDING_SCHEMA, type CompileOptions } from '../../diagrams/contract/index.ts';
+
+/** The file that `asdrawn check` looks for in the current folder. */
+export const CONFIG_FILE = 'asdrawn.config.yaml';
+
+/** The contents of a config file. `CONFIG_SCHEMA` describes each key. */
+export interface Config extends NonNullable<CompileOptions['rules']> {
+  readonly version: 1;
+  readonly specs?: string | readonly string[];
+  readonly exclude?: string | readonly string[];
+  readonly trace?: string | readonly string[];
+  readonly endpoint?: string;
+  readonly command?: string | readonly string[];
+  readonly calls?: boolean;
+  readonly capture?: boolean;
+  readonly proxy?: Readonly<Record<string, string>>;
+  readonly reports?: {
+    readonly html?: string;
+    readonly junit?: string;
+    readonly sarif?: string;
+    readonly markdown?: string;
+    readonly github?: boolean;
+    readonly traceUrl?: string;
+  };
+  readonly mask?: { readonly values?: readonly string[]; readonly attributes?: readonly string[] };
+  readonly minCoverage?: number;
+  readonly sure?: boolean;
+  readonly partial?: boolean;
+  readonly participants?: Readonly<Record<string, string | readonly string[]>>;
+  readonly allowUnexercised?: readonly string[];
+  readonly expectedFailures?: readonly { readonly diagram: string; readonly reason: string }[];
+  readonly alternatives?: readonly (readonly string[])[];
+}
+
+const TEXT = { type: 'string', minLength: 1, maxLength: 10_000 };
+const text = (description: string): object => ({ description, ...TEXT });
+const flag = (description: string): object => ({ description, type: 'boolean' });
+const list = (description: string, items: object): object => ({ description, type: 'array', items });
+const oneOrMore = (description: string): object => ({
+  ...text(description),
+  type: ['string', 'array'],
+  items: TEXT,
+  minItems: 1,
+});
+const mapping = (description: string, properties: object, required: readonly string[] = []): object => ({
+  description,
+  type: 'object',
+  additionalProperties: false,
+  required,
+  properties,
+});
+
+/** A key of bindings that the config sets for all diagrams. */
+function rule(key: keyof NonNullable<CompileOptions['rules']>, values: string): object {
+  const schema = BINDING_SCHEMA.properties[key];
+  return { ...schema, description: `${schema.description} ${values} A binding overrides it.` };
+}
+
+const DIAGRAM = text('A file, folder or glob, optionally followed by "#" and the name of one diagram.');
+
+/** The JSON Schema of the config file, published as `specs/config.schema.json`. */
+export const CONFIG_SCHEMA = {
+  $schema: 'http://json-schema.org/draft-07/schema#',
+  title: CONFIG_FILE,
+  ...mapping(
+    'Settings for "asdrawn check", as a mapping that starts with "version: 1". Paths are relative to this file.',
+    {
+      version: { description: 'The version of this format. This release of asdrawn reads version 1.', const: 1 },
+      specs: oneOrMore('Files, folders or globs that contain the diagrams.'),
+      exclude: { ...oneOrMore('Files, folders or globs to leave out, or FILE#NAME for one diagram.'), minItems: 0 },
+      trace: oneOrMore('Trace files or folders to check.'),
+      endpoint: text('The URL of the trace endpoint of a running system.'),
+      command: {
+        ...oneOrMore('A command whose OpenTelemetry spans are checked: a shell line, or a list of arguments.'),
+        items: { type: 'string' },
+      },
+      calls: flag('Record the function calls between the participants.'),
+      capture: flag("Record the HTTP requests of the command's Node.js processes."),
+      proxy: {
+        description: 'Maps a variable to a URL. The command gets the address of a recording proxy in that variable.',
+        type: 'object',
+        propertyNames: { description: 'The name of an environment variable.', pattern: '^[A-Za-z_][\\w.]*$' },
+        additionalProperties: {
+          ...text('A URL, such as http://localhost:8080.'),
+          pattern: '^[A-Za-z][A-Za-z\\d+.-]*://[^\\s/?#]\\S*$',
+        },
+      },
+      reports: mapping('The reports to write, for example "html: reports/asdrawn.html".', {
+        html: text('The path of the HTML report.'),
+        junit: text('The path of the JUnit XML report.'),
+        sarif: text('The path of the SARIF report.'),
+        markdown: text('The path of the Markdown summary.'),
+        github: flag('When running in GitHub Actions, print annotations and write the job summary.'),
+        traceUrl: {
+          ...text('A link to your trace viewer: an http or https URL that contains {traceId}.'),
+          pattern: '^https?://[^/{]+/.*\\{traceId\\}',
+        },
+      }),
+      mask: mapping('Further secrets to mask in reports and result files, as JavaScript regular expressions.', {
+        values: list('A list of expressions. Every match is masked.', TEXT),
+        attributes: list('A list of expressions. An attribute whose name contains a match is masked entirely.', TEXT),
+      }),
+      minCoverage: {
+        description: 'Fail if diagram coverage is below this percentage (0 to 100).',
+        type: 'integer',
+        minimum: 0,
+        maximum: 100,
+      },
+      sure: flag('Report inconclusive if a note says that something was not checked.'),
+      partial: flag('The trace may continue: report missing messages as incomplete.'),
+      participants: {
+        description: 'For all diagrams, maps a participant to its name in the trace. A binding overrides it.',
+        type: 'object',
+        additionalProperties: oneOrMore('The name in the trace, or a list of names.'),
+      },
+      errors: rule('errors', 'Write note or violate.'),
+      unawaited: rule('unawaited', 'Write warn, violate or allow.'),
+      retry: rule('retry', 'Write a number from 0 to 100.'),
+      retryOn: rule('retryOn', 'Write a list.'),
+      closed: rule('closed', 'Write it as in a binding.'),
+      allowUnexercised: list('A list of diagrams that may match no event.', DIAGRAM),
+      expectedFailures: list(
+        'A list of diagrams that are known to be violated. If one conforms, the run fails.',
+        mapping(
+          'Each entry has a "diagram" and a "reason".',
+          { diagram: DIAGRAM, reason: text('Why the failure is accepted. Reports show this text.') },
+          ['diagram', 'reason'],
+        ),
+      ),
+      alternatives: list('A list of groups of diagrams. A request must conform to one diagram of its group.', {
+        ...list('Each group is a list, for example [docs/success.md, docs/declined.md].', DIAGRAM),
+        minItems: 1,
+      }),
+    },
+    ['version'],
+  ),
+};

@@ -1,0 +1,53 @@
+/** How much of a diagram a verdict rests on. */
+import type { Contract } from '../../diagrams/contract/index.ts';
+import type { ArrowVerdict, SpecVerdict } from './types.ts';
+
+/** The calls among the arrows: those that are neither replies nor declared absent. */
+export function callsAmong({ messages }: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] {
+  const replies = new Set(
+    messages.flatMap(({ kind, match, drawn }) => (kind === 'reply' || match.orReply ? drawn : [])),
+  );
+  return arrows.filter(({ index, style, status }) => style === 'solid' && status !== 'absent' && !replies.has(index));
+}
+
+const isUnchecked = ({ status }: ArrowVerdict): boolean => status === 'unseen' || status === 'unobservable';
+
+/** The calls between the system's own participants, so without self-arrows and the arrows of actors. */
+export function ownCalls(contract: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] {
+  const own = new Set(contract.lifelines.flatMap(({ label, isActor }) => (isActor === true ? [] : label)));
+  return callsAmong(contract, arrows).filter(({ from, to }) => from !== to && own.has(from) && own.has(to));
+}
+
+/** The calls between the system's own participants that were not checked. */
+export const uncheckedCalls = (contract: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] =>
+  ownCalls(contract, arrows).filter(isUnchecked);
+
+/** The field `calls` of a verdict. */
+export function countCalls(contract: Contract, arrows: readonly ArrowVerdict[]): Pick<SpecVerdict, 'calls'> {
+  const [drawn, unchecked] = [ownCalls(contract, arrows).length, uncheckedCalls(contract, arrows).length];
+  return unchecked === 0 ? {} : { calls: { checked: drawn - unchecked, drawn } };
+}
+
+/** The arrows that the binding lists as `checked`, and that this trace did not check. */
+export function lostArrows({ checked = [] }: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] {
+  return checked.flatMap(({ arrows: alike, count }) => {
+    const unchecked = arrows.filter((arrow) => alike.includes(arrow.index) && isUnchecked(arrow));
+    return alike.length - unchecked.length < count ? unchecked : [];
+  });
+}
+
+/**
+ * Prevents a pass that checks fewer arrows than its binding lists. A trace that is only a part of the traffic
+ * (`isPart`) need not take every branch, but it must still be able to show them.
+ */
+export function withCheckedArrows(verdict: SpecVerdict, contract: Contract, isPart: boolean): SpecVerdict {
+  const lost = lostArrows(contract, verdict.arrows).filter(({ status }) => !isPart || status === 'unobservable');
+  // With recorded calls, the checker has already found that no test reaches them.
+  const isUnreached = verdict.outcome === 'incomplete' && verdict.isOfCalls === true;
+  if ((verdict.outcome !== 'conforms' && !isUnreached) || lost.length === 0) return verdict;
+  const lines = lost.map(({ line, reason }) => `line ${line} (${reason ?? 'never seen'})`).join(', ');
+  return { ...verdict, outcome: 'incomplete', reason: `${FEWER_ARROWS}: ${lines}` };
+}
+
+/** How the reason of such a verdict begins. */
+export const FEWER_ARROWS = 'this run checks fewer arrows than the binding lists under "checked"';

@@ -1,0 +1,56 @@
+import { expect, test } from '@jest/globals';
+import type { TraceEvent } from '../../../traces/trace/index.ts';
+import { awaitRunTrace } from './run-trace.ts';
+
+const SCOPE = { namespace: 'run', startMarker: 'start-1', endMarker: 'end-1' };
+const get = (namespace: string, name: string) => ({
+  id: name,
+  label: `GET /api/v1/namespaces/${namespace}/pods/${name}`,
+});
+const [START, END] = [get('run', 'start-1'), get('run', 'end-1')];
+
+/** Each read returns the next snapshot, and then the last one again. */
+async function awaited(snapshots: Partial<TraceEvent>[][], waitMaxMs = 30_000) {
+  const readTrace = () => {
+    const events = (snapshots.length > 1 ? snapshots.shift() : snapshots[0])!.map((event, seq) => ({
+      source: 'trace',
+      line: seq + 1,
+      event: { seq, from: 'A', to: 'B', kind: 'call' as const, label: '', ...event },
+    }));
+    return Promise.resolve({ value: { events, begun: false, ended: false }, diagnostics: [] });
+  };
+  const { value, diagnostics } = await awaitRunTrace(
+    SCOPE,
+    { readTrace, quietMs: 0, waitMaxMs },
+    new AbortController().signal,
+  );
+  return { ...value, diagnostics, ids: value.events.map(({ event }) => event.id) };
+}
+
+test('earlier runs and other namespaces are left out with their nested events, and open watches are kept', async () => {
+  const events = [
+    { id: 'watch' },
+    get('run', 'earlier'),
+    START,
+    get('other', 'x'),
+    { id: 'write', parent: 'x' },
+    { replyTo: 'write' },
+    END,
+  ];
+  expect((await awaited([events])).ids).toEqual(['watch', 'start-1', 'end-1']);
+});
+
+test('a buffered log is read until the last request is in it', async () => {
+  expect(await awaited([[], [], [START], [START], [START], [START, END]])).toMatchObject({
+    ids: ['start-1', 'end-1'],
+    ended: true,
+  });
+});
+
+test('a log that stops in the middle of the run has a loss', async () => {
+  expect(await awaited([[START]], 0)).toMatchObject({
+    ended: false,
+    losses: [expect.stringContaining('last request')],
+    diagnostics: [{ code: 'KUB208' }],
+  });
+});

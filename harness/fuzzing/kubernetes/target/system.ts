@@ -1,0 +1,46 @@
+import type { RunningSystem, SystemUnderTest } from '../../scenario-runner/index.ts';
+import type { Connection } from './connection.ts';
+import { awaitRunTrace, type TraceWaitOptions } from './run-trace.ts';
+import { Workspace } from './workspace.ts';
+
+export interface TargetSystemOptions extends TraceWaitOptions {
+  readonly connection: Connection;
+  /** An existing, empty namespace. Default: a new one for each run. */
+  readonly namespace?: string | undefined;
+  /** The image of new pods, and the image that rollouts switch to. */
+  readonly images: readonly [string, string];
+}
+
+/** A control plane that is already running. Starting it opens a namespace, and stopping it deletes the run's objects. */
+export function createTargetSystem(options: TargetSystemOptions): SystemUnderTest {
+  return { name: `the run on ${options.connection.server}`, external: true, start: () => start(options) };
+}
+
+async function start(options: TargetSystemOptions): Promise<RunningSystem> {
+  const workspace = new Workspace(options.connection, options.namespace);
+  const { namespace } = workspace;
+  let startMarker: string;
+  try {
+    await workspace.open();
+    startMarker = await workspace.mark('start');
+  } catch (error) {
+    await workspace.close();
+    throw error;
+  }
+  const cannotPause = (): Promise<never> =>
+    Promise.reject(new Error('its components cannot be paused through the API'));
+  return {
+    apiUrl: options.connection.server,
+    traceUrl: '',
+    namespace,
+    images: options.images,
+    fetch: (url, init) => workspace.fetch(url, init),
+    readTrace: async (signal) =>
+      awaitRunTrace({ namespace, startMarker, endMarker: await workspace.mark('end') }, options, signal),
+    pause: cannotPause,
+    resume: cannotPause,
+    // The target keeps running. `readTrace` waits until the namespace is quiet.
+    finish: () => Promise.resolve(),
+    stop: () => workspace.close(),
+  };
+}

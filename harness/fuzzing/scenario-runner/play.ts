@@ -1,0 +1,232 @@
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import { fetchTrace, type Trace } from '../../traces/trace/index.ts';
+import { probeApi } from './api-probe.ts';
+import { drive } from './drive.ts';
+import type { Fault } from './faults.ts';
+import {
+  INVARIANT_TABLE,
+  INVARIANTS,
+  type BrokenInvariant,
+  type InvariantName,
+  type NotChecked,
+} from './invariant-table.ts';
+import { busyLoops, checkHistory, isHistoryInvariant } from './invariants/index.ts';
+import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
+import { needsSimulation, type Scenario } from './scenario.ts';
+import { watchUncaughtErrors, type ErrorSource } from './uncaught-errors.ts';
+import type { RunningSystem, SystemUnderTest } from './types.ts';
+import { fieldAt } from './user-client.ts';
+
+export type Played =
+  | {
+      readonly kind: 'played';
+      readonly trace: Trace;
+      readonly diagnostics: readonly Diagnostic[];
+      /** Why the system did not reach an awaited state. */
+      readonly stuck: string | null;
+      /** The broken invariants, with the likely cause first. */
+      readonly broken: readonly BrokenInvariant[];
+      /** The invariants that could not be checked, because the run lacks the data that they need. */
+      readonly notChecked: readonly NotChecked[];
+      /** The invariants that were checked and are not broken. */
+      readonly held: readonly InvariantName[];
+      readonly firedFaults: readonly Fault[];
+    }
+  | {
+      readonly kind: 'failed';
+      readonly message: string;
+      readonly hint: string;
+      /** The system had started, so the steps may have caused the failure. */
+      readonly isDuringSteps?: true;
+    };
+
+export interface PlayOptions {
+  /** Aborts the run. The system is still stopped. */
+  readonly signal?: AbortSignal;
+  /** The time limit of one `await` or `settle` step. */
+  readonly awaitTimeoutMs?: number | undefined;
+  /** The steps are known to be valid, so a rejected request breaks an invariant and is not a mistake in the scenario. */
+  readonly areStepsValid?: boolean;
+  readonly timeouts?: Partial<Timeouts>;
+  /** Reports errors that the system throws outside of any call. Default: this process. */
+  readonly errorSource?: ErrorSource;
+}
+
+/** Starts the system, plays the scenario, and fetches the trace from its endpoint. Always stops the system. */
+export async function play(system: SystemUnderTest, scenario: Scenario, options: PlayOptions = {}): Promise<Played> {
+  if (needsSimulation(scenario) && system.simulated !== true)
+    return {
+      kind: 'failed',
+      message: `"${scenario.name}" has faults, cordons, latencies or delivery choices, which ${system.name} does not support`,
+      hint: 'run it on a simulated system, or remove the `fault`, `cordon` and `uncordon` steps, `latencyMs` and `choices`',
+    };
+  const timeouts: Timeouts = { ...TIMEOUTS, ...options.timeouts };
+  const uncaught = watchUncaughtErrors(options.errorSource ?? process);
+  const signals = [uncaught.signal, ...(options.signal === undefined ? [] : [options.signal])];
+  try {
+    const played = await playOnce(system, scenario, { ...options, timeouts, signal: AbortSignal.any(signals) });
+    const error = uncaught.first();
+    if (error === null) return played;
+    return {
+      kind: 'failed',
+      message: `${system.name} threw outside of any call: ${error.message}`,
+      hint: 'the system under test must catch the errors in its timers, sockets and promises',
+      isDuringSteps: true,
+    };
+  } finally {
+    uncaught.end();
+  }
+}
+
+interface RunOptions extends PlayOptions {
+  readonly timeouts: Timeouts;
+  readonly signal: AbortSignal;
+}
+
+async function playOnce(system: SystemUnderTest, scenario: Scenario, options: RunOptions): Promise<Played> {
+  const { timeouts } = options;
+  let started: unknown;
+  try {
+    started = await start(system, scenario, options);
+  } catch (error) {
+    return {
+      kind: 'failed',
+      message: `${system.name} did not start: ${asError(error).message}`,
+      hint: 'check the `start` part of the scenario',
+    };
+  }
+  const missing = findMissingMember(started);
+  if (missing !== null) {
+    await abandon(started, timeouts);
+    return notRunning(system, missing);
+  }
+  // findMissingMember has validated the shape.
+  const running = started as RunningSystem;
+  const played = await driveAndReadTrace(system, running, scenario, options);
+  const stopFailure = await stop(system, running, timeouts);
+  return played.kind === 'failed' || stopFailure === null ? played : stopFailure;
+}
+
+async function start(system: SystemUnderTest, scenario: Scenario, { timeouts, signal }: RunOptions): Promise<unknown> {
+  const cancelled = new AbortController();
+  let starting: Promise<unknown> | undefined;
+  try {
+    return await within(
+      timeouts.startMs,
+      'starting',
+      () => (starting = system.start(scenario.start, { signal: cancelled.signal })),
+      signal,
+    );
+  } catch (error) {
+    cancelled.abort();
+    // Stop the system once start() returns, because it may already have spawned processes, and only its result can stop
+    // them.
+    await abandon(starting, timeouts);
+    throw error;
+  }
+}
+
+/** Stops a system that will not be used. Errors are dropped, because the caller reports the one that came first. */
+async function abandon(starting: unknown, { stopMs }: Timeouts): Promise<void> {
+  const stopWhenStarted = async (): Promise<void> => {
+    const started: unknown = await starting;
+    const stopSystem = fieldAt(started, 'stop');
+    if (typeof stopSystem === 'function') await Reflect.apply(stopSystem, started, []);
+  };
+  await within(stopMs, 'stop()', stopWhenStarted).catch(() => undefined);
+}
+
+async function driveAndReadTrace(
+  system: SystemUnderTest,
+  running: RunningSystem,
+  scenario: Scenario,
+  options: RunOptions,
+): Promise<Played> {
+  const { timeouts, signal } = options;
+  try {
+    const driven = await drive(running, scenario, options);
+    if (driven.kind === 'refused' && options.areStepsValid !== true)
+      return {
+        kind: 'failed',
+        message: `step ${driven.step + 1} of "${scenario.name}": ${driven.message}`,
+        hint: 'correct the scenario',
+        isDuringSteps: true,
+      };
+    await within(timeouts.finishMs, 'finish()', () => running.finish(), signal);
+    const { value: trace, diagnostics } = await (running.readTrace?.(signal) ??
+      fetchTrace(running.traceUrl, { signal }));
+    const stuck = driven.kind === 'done' ? null : driven;
+    const history = checkHistory(scenario.steps, trace);
+    const asksForProbe = scenario.probesApi === true && stuck === null && history.broken.length === 0;
+    const isProbed = asksForProbe && running.followsKubernetes === true;
+    const probed = isProbed ? await probeApi(running, { requestMs: timeouts.requestMs, signal }) : [];
+    const spinning = running.simulation === undefined ? [] : busyLoops(trace);
+    const broken = [...history.broken, ...spinning, ...(stuck?.broken ?? []), ...probed];
+    const notChecked = [
+      ...(running.containers === undefined ? [{ name: 'containers-match', needs: ['containers()'] }] : []),
+      ...(driven.kind === 'done' ? driven.notChecked : []),
+      ...(asksForProbe && !isProbed ? [{ name: 'api-rules', needs: INVARIANT_TABLE['api-rules'].needs }] : []),
+      ...history.notChecked,
+    ];
+    const firedFaults = running.simulation?.firedFaults() ?? [];
+    // The model is compared only once the pods and all counts are right, so a difference from it is not slowness.
+    const isBehind = stuck !== null && stuck.broken.some(({ invariant }) => invariant !== 'matches-model');
+    const isSettled = stuck === null && scenario.steps.some((step) => step.do === 'settle');
+    const isChecked = (name: InvariantName): boolean => {
+      if (name === 'api-rules') return isProbed;
+      if (name === 'accepts-requests' || name === 'settles') return running.simulation !== undefined && stuck === null;
+      return (isSettled || isHistoryInvariant(name)) && !notChecked.some((one) => one.name === name);
+    };
+    const held = INVARIANTS.filter((name) => isChecked(name) && !broken.some(({ invariant }) => invariant === name));
+    return {
+      kind: 'played',
+      trace,
+      diagnostics,
+      stuck: isBehind ? stuck.message : null,
+      broken,
+      notChecked,
+      held,
+      firedFaults,
+    };
+  } catch (error) {
+    return {
+      kind: 'failed',
+      message: `${system.name}: ${asError(error).message}`,
+      hint: 'the system under test failed; see its output for the cause',
+      isDuringSteps: true,
+    };
+  }
+}
+
+async function stop(system: SystemUnderTest, running: RunningSystem, { stopMs }: Timeouts): Promise<Played | null> {
+  try {
+    // No abort signal is passed, because the system must also be stopped after an interruption.
+    await within(stopMs, 'stop()', () => running.stop());
+    return null;
+  } catch (error) {
+    return {
+      kind: 'failed',
+      message: `${system.name} could not be stopped: ${asError(error).message}`,
+      hint: 'its processes may still be running; find and stop them',
+    };
+  }
+}
+
+const URLS = ['apiUrl', 'traceUrl'];
+const FUNCTIONS = ['pause', 'resume', 'finish', 'stop'];
+
+/** Describes the first required member that the result of start() lacks, or returns null. */
+function findMissingMember(started: unknown): string | null {
+  if (typeof started !== 'object' || started === null) return 'start() did not return an object';
+  const typeOf = (name: string): string => typeof Reflect.get(started, name);
+  const url = URLS.find((name) => typeOf(name) !== 'string');
+  if (url !== undefined) return `the result of start() has no string "${url}"`;
+  const method = FUNCTIONS.find((name) => typeOf(name) !== 'function');
+  return method === undefined ? null : `the result of start() has no function "${method}"`;
+}
+
+const notRunning = (system: SystemUnderTest, missing: string): Played => ({
+  kind: 'failed',
+  message: `${system.name} did not start: ${missing}`,
+  hint: 'start() must return {apiUrl, traceUrl, pause, resume, finish, stop}; see the RunningSystem type',
+});

@@ -1,0 +1,39 @@
+import type { Read } from '../../base/diagnostics/index.ts';
+import { pollTrace, readTraceText, type PollTraceOptions, type Trace } from '../../traces/trace/index.ts';
+import { fieldAt } from './user-client.ts';
+
+const SOURCE = '<trace returned by play()>';
+const NO_EVENTS = 'TRC111';
+
+/** Reads the `{ endpoint }` or `{ trace }` that `play` returned. Returns undefined for any other result. */
+export async function readReturnedTrace(result: unknown, options: PollTraceOptions): Promise<Read<Trace> | undefined> {
+  const [endpoint, trace] = [fieldAt(result, 'endpoint'), isTrace(result) ? result : fieldAt(result, 'trace')];
+  if (endpoint === undefined) return trace === undefined ? undefined : allowEmpty(readTraceValue(trace));
+  const url = fieldAt(endpoint, 'href') ?? endpoint;
+  if (typeof url !== 'string') throw new Error('`endpoint` must be a URL');
+  return allowEmpty(await pollTrace(url, options));
+}
+
+function readTraceValue(trace: unknown): Read<Trace> {
+  if (isTrace(trace)) return { value: trace, diagnostics: [] };
+  if (typeof trace === 'string') return readTraceText(trace, SOURCE);
+  if (!Array.isArray(trace))
+    throw new Error("`trace` must be an array of events, NDJSON text, or the result of a recorder's trace()");
+  const { value, diagnostics } = readTraceText(trace.map((event) => JSON.stringify(event)).join('\n'), SOURCE);
+  return { value: { ...value, begun: true, ended: true }, diagnostics };
+}
+
+function isTrace(value: unknown): value is Trace {
+  const events = fieldAt(value, 'events');
+  return (
+    typeof fieldAt(value, 'ended') === 'boolean' &&
+    Array.isArray(events) &&
+    events.every((item) => typeof fieldAt(item, 'event', 'kind') === 'string')
+  );
+}
+
+/** A scenario may send nothing, for example an empty list of requests. Shrinking tries such scenarios first. */
+const allowEmpty = ({ value, diagnostics }: Read<Trace>): Read<Trace> => ({
+  value,
+  diagnostics: diagnostics.filter(({ code }) => code !== NO_EVENTS),
+});

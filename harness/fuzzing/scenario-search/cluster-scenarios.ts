@@ -1,0 +1,269 @@
+import fc from 'fast-check';
+import {
+  desiredState,
+  PLAIN_START,
+  type CreateStep,
+  type Fault,
+  type Kind,
+  type Scenario,
+  type Settings,
+  type StartOptions,
+  type Step,
+} from '../scenario-runner/index.ts';
+import { anyChannel, anyMs, between, weighted, type Theme, type Verb } from './themes.ts';
+
+/** What the generated scenarios may contain. */
+export interface ScenarioSpace {
+  readonly replicasMax: number;
+  readonly nodesMax: number;
+  /** Whether to generate reply and watch delays. */
+  readonly hasDelays: boolean;
+  /** Whether to generate faults, channel latencies and delivery choices. */
+  readonly hasFaults: boolean;
+  /**
+   * Whether to generate settings, forced deletions and rollouts with `restart`, which only the simulation must support.
+   */
+  readonly isSimulated: boolean;
+}
+
+const OPERATIONS_MAX = 7;
+/** After more failed requests in a row, a client's back-off would outlast the time that a run has to settle. */
+const FAILURES_MAX = 20;
+
+/** An operation whose target is an index, so that any list of them makes a valid scenario. */
+interface Operation {
+  readonly verb: Verb;
+  readonly kind: Kind;
+  readonly target: number;
+  readonly replicas: number;
+  readonly settings: Settings;
+  readonly isForced: boolean;
+  readonly faults: readonly Fault[];
+  readonly pause: readonly Step[];
+}
+
+/** Scenarios for a control plane. Each ends with a `settle` step, which checks the final state. */
+export function clusterScenarios(space: ScenarioSpace, theme: Theme): fc.Arbitrary<Scenario> {
+  const { operationsMax = OPERATIONS_MAX, nodesMax = Infinity } = theme;
+  const operations = fc.array(anyOperation(space, theme), { minLength: 2, maxLength: operationsMax });
+  return fc
+    .tuple(anyStart({ ...space, nodesMax: Math.min(space.nodesMax, nodesMax) }), operations)
+    .map(([start, list]) => ({ name: 'fuzzed', start, steps: toSteps(list, { ...space, nodesMax: start.nodes }) }));
+}
+
+/**
+ * Scenarios that create an object of each kind, scale up, and delete the pod once it runs. They reach every diagram and
+ * follow it to its end, so they need no exception.
+ */
+export function plainScenarios(space: ScenarioSpace): fc.Arbitrary<Scenario> {
+  const count = between(1, Math.min(3, space.replicasMax));
+  const workload = (kind: 'replicaset' | 'deployment', name: string): fc.Arbitrary<readonly [Step, Step]> =>
+    fc.tuple(count, fc.nat(2)).map(([replicas, more]) => [
+      { do: 'create', kind, name, replicas },
+      { do: 'scale', kind, name, replicas: Math.min(space.replicasMax, replicas + more) },
+    ]);
+  const pod = { kind: 'pod', name: 'bare-1' } as const;
+  return fc
+    .tuple(anyStart(space), workload('replicaset', 'shop-2'), workload('deployment', 'front-3'))
+    .map(([start, ...workloads]) => ({
+      name: 'fuzzed',
+      start,
+      ...(space.isSimulated && { probesApi: true }),
+      steps: [
+        { do: 'create', ...pod },
+        ...workloads.map(([create]) => create),
+        { do: 'settle' },
+        ...workloads.map(([, scale]) => scale),
+        { do: 'delete', ...pod },
+        { do: 'settle' },
+      ],
+    }));
+}
+
+function anyStart({ nodesMax, hasDelays, hasFaults }: ScenarioSpace): fc.Arbitrary<StartOptions> {
+  const delays = fc.oneof(fc.constant([]), fc.array(fc.nat(20), { maxLength: hasDelays ? 5 : 0 }));
+  return fc
+    .record({
+      nodes: weighted([3, between(1, Math.min(3, nodesMax))], [1, between(1, nodesMax)]),
+      replyDelaysMs: delays,
+      watchDelaysMs: delays,
+      latencies: fc.array(fc.tuple(anyChannel, anyMs), { maxLength: 3 }),
+      stopMs: fc.oneof(fc.constant(0), between(100, 3_000)),
+      choices: fc.array(fc.nat(7), { maxLength: 40, size: 'max' }),
+    })
+    .map(({ latencies, stopMs, choices, ...start }) => ({
+      ...PLAIN_START,
+      ...start,
+      ...(hasFaults && {
+        latencyMs: { ...Object.fromEntries(latencies), ...(stopMs > 0 && { 'runtime.stop': stopMs }) },
+        choices,
+      }),
+    }));
+}
+
+const ANY_REPLICAS = weighted([9, fc.nat(4)], [1, fc.nat(12)]);
+
+function anyOperation({ replicasMax, hasFaults, isSimulated }: ScenarioSpace, theme: Theme): fc.Arbitrary<Operation> {
+  return fc.record({
+    verb: fc.constantFrom(...theme.verbs),
+    kind: fc.constantFrom(...theme.kinds),
+    target: fc.nat(OPERATIONS_MAX),
+    replicas: (theme.replicas ?? ANY_REPLICAS).map((count) => Math.min(count, replicasMax)),
+    settings: (isSimulated ? theme.settings : undefined) ?? fc.constant({}),
+    isForced: fc.constantFrom(false, false, isSimulated),
+    faults: fc.array(theme.faults, { maxLength: hasFaults ? 2 : 0 }),
+    // Without a pause, or with a short one, the next operation meets pods that are still being scheduled.
+    pause: weighted<readonly Step[]>(
+      [2, fc.constant([])],
+      [3, anyMs.map((ms) => [{ do: 'wait', ms }])],
+      [1, between(200, 1_000).map((ms) => [{ do: 'wait', ms: isSimulated ? ms : 200 }])],
+      [3, fc.constant([{ do: 'settle' }])],
+    ),
+  });
+}
+
+const NAME_PREFIXES: Readonly<Record<Kind, string>> = { pod: 'bare', replicaset: 'shop', deployment: 'front' };
+
+function toSteps(operations: readonly Operation[], space: ScenarioSpace): readonly Step[] {
+  let live: readonly CreateStep[] = [];
+  let failuresLeft = FAILURES_MAX;
+  const faultStep = (fault: Fault): Step => {
+    if (fault.fault !== 'fail-request') return { do: 'fault', ...fault };
+    const times = Math.max(1, Math.min(fault.times ?? 1, failuresLeft));
+    failuresLeft -= times;
+    return { do: 'fault', ...fault, times };
+  };
+  const steps: Step[] = [];
+  for (const [index, operation] of operations.entries()) {
+    const { kind, faults, pause } = operation;
+    const target = live[operation.target % Math.max(1, live.length)];
+    const created = createStep(operation, kind, `${NAME_PREFIXES[kind]}-${index + 1}`);
+    const changes = target && changeSteps(operation, target, { index, space, open: openChanges(steps) });
+    if (changes === undefined) live = [...live, created];
+    else if (operation.verb === 'delete' || operation.verb === 'abandon') live = live.filter((one) => one !== target);
+    const after: readonly Step[] = index === operations.length - 1 ? [{ do: 'settle' }] : pause;
+    steps.push(...faults.map(faultStep), ...(changes ?? [created]), ...after);
+  }
+  // The cluster has settled with these changes in place. It must also recover when they are taken back.
+  const undoing = openChanges(steps);
+  return undoing.length === 0 ? steps : [...steps, ...undoing, { do: 'settle' }];
+}
+
+/** For each change that is still in effect, such as a cordon, the step that takes it back. */
+function openChanges(steps: readonly Step[]): readonly Step[] {
+  const nodes = new Set(steps.flatMap((step) => (step.do === 'cordon' ? [step.node] : [])));
+  const isCordoned = (node: number): boolean =>
+    steps.findLast((step) => 'node' in step && step.node === node)?.do === 'cordon';
+  return [
+    ...[...nodes].filter(isCordoned).map((node): Step => ({ do: 'uncordon', node })),
+    ...desiredState(steps)
+      .filter(({ isDeleted }) => !isDeleted)
+      .flatMap(({ name, isPaused, isUnschedulable }): Step[] => [
+        ...(isPaused ? [{ do: 'resume-rollout', kind: 'deployment', name } as const] : []),
+        ...(isUnschedulable === true ? [{ do: 'rollout', kind: 'deployment', name } as const] : []),
+      ]),
+  ];
+}
+
+function createStep({ replicas, settings }: Operation, kind: Kind, name: string): CreateStep {
+  const { cpu, memoryGi, toleration, graceSeconds, nodeSelector, restartPolicy, ...ofDeployment } = settings;
+  return {
+    do: 'create',
+    kind,
+    name,
+    ...(kind === 'pod' ? restartPolicy && { restartPolicy } : { replicas }),
+    ...(cpu !== undefined && { cpu }),
+    ...(memoryGi !== undefined && { memoryGi }),
+    ...(toleration !== undefined && { toleration }),
+    ...(graceSeconds !== undefined && { graceSeconds }),
+    ...(nodeSelector !== undefined && { nodeSelector }),
+    ...(kind === 'deployment' && ofDeployment),
+  };
+}
+
+/** The steps that change an existing object, or undefined if the operation should create a new one instead. */
+function changeSteps(
+  operation: Operation,
+  { kind, name }: CreateStep,
+  { index, space, open }: { readonly index: number; readonly space: ScenarioSpace; readonly open: readonly Step[] },
+): readonly Step[] | undefined {
+  const { verb, replicas, isForced, target, settings } = operation;
+  const force = { force: true } as const;
+  switch (verb) {
+    case 'create':
+      return undefined;
+    case 'update':
+      return [{ do: verb, kind, name }];
+    case 'delete':
+      return [{ do: verb, kind, name, ...(isForced && kind === 'pod' && force) }];
+    case 'replace':
+      return [...removalSteps(operation, { kind, name }, space), createStep(operation, kind, name)];
+    case 'abandon':
+      return [
+        { do: 'delete', kind, name },
+        { ...createStep(operation, 'pod', `stray-${index + 1}`), app: name },
+      ];
+    case 'bad-rollout':
+      if (kind !== 'deployment') return undefined;
+      return [{ do: 'rollout', kind, name, ...(space.isSimulated && { unschedulable: true }) }];
+    case 'spike':
+      if (kind === 'pod') return undefined;
+      return [
+        { do: 'settle' },
+        ...(space.hasFaults
+          ? [{ do: 'fault', fault: 'restart', component: 'scheduler', ms: 2_000, skip: 0 } as const]
+          : []),
+        { do: 'scale', kind, name, replicas: Math.min(space.replicasMax, replicas + 4) },
+        { do: 'wait', ms: 30 + 20 * target },
+        { do: 'scale', kind, name, replicas },
+      ];
+    case 'burst':
+      // The server restarts at the first reaction to one pod, so the watchers miss the other.
+      return [
+        { do: 'settle' },
+        ...(space.hasFaults ? [{ do: 'fault', fault: 'api-restart', ms: 30 + 20 * target, skip: 0 } as const] : []),
+        ...['first', 'second'].map((prefix) => createStep(operation, 'pod', `${prefix}-${index + 1}`)),
+      ];
+    case 'stray':
+      return [{ ...createStep(operation, 'pod', `stray-${index + 1}`), app: name }];
+    case 'cordon':
+      return [{ do: verb, node: target % space.nodesMax, ...((isForced || settings.toleration) && { taint: true }) }];
+    case 'pause-rollout':
+      return kind === 'deployment' ? [{ do: verb, kind, name }] : undefined;
+    case 'undo':
+      return open.length === 0 ? undefined : open.slice(target % open.length).slice(0, 1);
+    case 'evict':
+      return kind === 'pod' ? undefined : [{ do: verb, kind, name, ...(isForced && force) }];
+    case 'rollout':
+    case 'restart':
+    case 'scale':
+      if (kind === 'pod') return undefined;
+      if (verb === 'scale' || kind === 'replicaset') return [{ do: 'scale', kind, name, replicas }];
+      return [{ do: 'rollout', kind, name, ...(verb === 'restart' && space.isSimulated && { restart: true }) }];
+  }
+}
+
+/** The steps that free an object's name. A gracefully deleted pod keeps its name until it stops or is force-deleted. */
+function removalSteps(
+  { target }: Operation,
+  object: Pick<CreateStep, 'kind' | 'name'>,
+  { hasFaults }: ScenarioSpace,
+): readonly Step[] {
+  const [graceful, forced] = [
+    { do: 'delete', ...object },
+    { do: 'delete', ...object, force: true },
+  ] as const;
+  // Expire the watch, so that the watcher lists the objects again and sees only the new object, without the deletion of
+  // the old one.
+  const component = object.kind === 'pod' ? 'kubelet' : 'controller-manager';
+  const unseen: readonly Step[] = hasFaults
+    ? [{ do: 'settle' }, { do: 'fault', fault: 'expire-watch', component, skip: 0 }]
+    : [];
+  if (target % 4 === 1) return [...unseen, object.kind === 'pod' ? forced : graceful];
+  if (object.kind !== 'pod') return [graceful];
+  if (target === 0) return [graceful, { do: 'settle' }];
+  if (target === 4) return [forced];
+  // Delay the kubelet's next request about the old pod until the name belongs to the new one.
+  const slow: Step = { do: 'fault', fault: 'delay', channel: 'kubelet.request', ms: 1_000, skip: 0 };
+  return [...(hasFaults ? [slow] : []), graceful, { do: 'wait', ms: 50 * target }, forced];
+}

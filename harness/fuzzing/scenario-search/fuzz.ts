@@ -1,0 +1,159 @@
+import { asError, type NotChecked } from '../scenario-runner/index.ts';
+import { worstOf, type Outcome } from '../../checking/verdict/index.ts';
+import { ExplorationCounter } from './exploration.ts';
+import { createTarget, runScenario } from './run.ts';
+import { shrink, type CandidateRun } from './shrink.ts';
+import { Steering, STEERING_PERIOD } from './steering.ts';
+import type { Candidate, Target } from './target.ts';
+import type { Exploration, FuzzFailure, FuzzOptions, FuzzResult, FuzzRun } from './types.ts';
+import { validateOptions } from './validate.ts';
+
+/** Runs scenarios, in this process or in others. */
+export interface Executor {
+  /** How many scenarios may be submitted before the first one's result is needed. */
+  readonly lookahead: number;
+  run(scenario: unknown): Promise<FuzzRun>;
+  /** Drops the submitted scenarios that have not started, and returns their number. */
+  clear?(): number;
+  /** Stops the systems that the executor started. */
+  stop?(): Promise<void>;
+}
+
+export const DEFAULT_RUNS = 20;
+
+/**
+ * Searches for a scenario that violates a contract or an invariant, and shrinks it. The same seed generates the same scenarios.
+ * Rejects with `FuzzError` if the system cannot be run. The system is always stopped.
+ */
+export async function fuzz<Scenario = unknown>(options: FuzzOptions<Scenario>): Promise<FuzzResult<Scenario>> {
+  // The search treats scenarios as opaque JSON, and returns only those that the arbitrary or `examples` supplied.
+  const untyped = options as FuzzOptions;
+  validateOptions(untyped);
+  return (await fuzzWith(untyped)) as FuzzResult<Scenario>;
+}
+
+/** Like `fuzz`, on a pool of workers. Results are read in the order of the scenarios, so the pool's size does not affect them. */
+export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<FuzzResult> {
+  const { contracts, system, seed = 1 } = options;
+  const target = createTarget(options);
+  const executor = pool ?? { lookahead: 1, run: (scenario) => runScenario(target, contracts, scenario) };
+  const counter = new ExplorationCounter(contracts);
+  const steering = new Steering(target.themes ?? []);
+  const deadline = performance.now() + (options.timeMs ?? Infinity);
+  const isTimeUp = (): boolean => performance.now() >= deadline;
+  const stop = (): Promise<void> => target.stop().then(() => executor.stop?.());
+  const notChecked = new Map<string, NotChecked>();
+  let stopError: string | undefined;
+  let failure: FuzzFailure | undefined;
+  try {
+    for await (const { candidate, run } of runInOrder(
+      candidates(target, steering, options, isTimeUp),
+      executor,
+      isTimeUp,
+    )) {
+      const reached = counter.add(run);
+      if (candidate.theme !== undefined) steering.add(candidate.theme, reached);
+      for (const check of run.notChecked ?? []) notChecked.set(check.name, check);
+      await options.onRun?.(run, 'search');
+      if (run.findings.length === 0) continue;
+      executor.clear?.();
+      failure = await shrink({ candidate, run }, target, (scenario) => executor.run(scenario), options);
+      break;
+    }
+  } catch (error) {
+    if (options.signal?.aborted !== true) {
+      // After a failed start(), stop() often fails too. The first error is the useful one.
+      await stop().catch(() => undefined);
+      throw error;
+    }
+  }
+  await stop().catch((error: unknown) => {
+    if (failure === undefined && options.signal?.aborted !== true) throw error;
+    stopError = asError(error).message;
+  });
+  const explored = counter.summarize();
+  const outcome = failure
+    ? worstOf(failure.findings.map((finding) => finding.outcome))
+    : outcomeWithoutFailure(explored, notChecked, options);
+  return {
+    v: 1,
+    outcome,
+    system: system.name,
+    seed,
+    invariants: target.invariants.filter((name) => !notChecked.has(name)),
+    ...(notChecked.size > 0 && { notChecked: [...notChecked.values()] }),
+    explored,
+    ...(failure && { failure }),
+    ...(stopError !== undefined && { stopError }),
+  };
+}
+
+function outcomeWithoutFailure(
+  { instances, inconclusive, specs }: Exploration,
+  notChecked: ReadonlyMap<string, NotChecked>,
+  { inconclusivePercentMax = 0, signal }: FuzzOptions,
+): Outcome {
+  if (signal?.aborted === true) return 'incomplete';
+  if (inconclusive * 100 > instances * inconclusivePercentMax) return 'inconclusive';
+  const isUnused = specs.some((spec) => spec.instances === 0 && !notChecked.has(spec.name));
+  return instances === 0 || isUnused ? 'vacuous' : 'conforms';
+}
+
+/** A marker that waits for the results of all earlier candidates before the next one is generated. */
+const DRAIN = Symbol('drain');
+
+function* candidates(
+  target: Target,
+  steering: Steering,
+  { examples = [], seed = 1, timeMs, runs, signal }: FuzzOptions,
+  isTimeUp: () => boolean,
+): Generator<Candidate | typeof DRAIN> {
+  const count = runs ?? (timeMs === undefined ? DEFAULT_RUNS : Infinity);
+  for (const scenario of examples) yield { scenario };
+  for (let index = 0; index < count && !isTimeUp() && signal?.aborted !== true; index++) {
+    const own = scramble(scramble(seed) + index);
+    if (target.themes !== undefined && index > 0 && index % STEERING_PERIOD === 0) {
+      yield DRAIN;
+      steering.update();
+    }
+    const theme = target.fixedTheme?.(index) ?? steering.pick(index, (scramble(own) >>> 0) / 2 ** 32);
+    yield { scenario: target.generate(own, theme), seed: own, theme };
+  }
+}
+
+/** The finalizer of MurmurHash3, so that neighboring seeds generate unrelated scenarios. */
+function scramble(value: number): number {
+  const first = Math.imul(value ^ (value >>> 16), 0x85ebca6b);
+  const second = Math.imul(first ^ (first >>> 13), 0xc2b2ae35);
+  return second ^ (second >>> 16);
+}
+
+async function* runInOrder(
+  all: Iterable<Candidate | typeof DRAIN>,
+  executor: Executor,
+  isTimeUp: () => boolean,
+): AsyncGenerator<CandidateRun> {
+  const pending: Promise<CandidateRun>[] = [];
+  let generated = 0;
+  async function* drain(): AsyncGenerator<CandidateRun> {
+    for (let oldest = pending.shift(); oldest !== undefined; oldest = pending.shift()) {
+      yield await oldest;
+      // Queued scenarios would overrun the time limit. Examples come first and always run.
+      if (isTimeUp() && pending.length <= generated) pending.length -= executor.clear?.() ?? 0;
+    }
+  }
+  for (const candidate of all) {
+    if (candidate === DRAIN) {
+      yield* drain();
+      continue;
+    }
+    if (candidate.seed !== undefined) generated++;
+    const tried = executor.run(candidate.scenario).then((run) => ({ candidate, run }));
+    // A rejection is reported when its turn comes, or not at all if the search ends first.
+    tried.catch(() => undefined);
+    pending.push(tried);
+    const oldest = pending.length >= executor.lookahead ? pending.shift() : undefined;
+    if (oldest !== undefined) yield await oldest;
+  }
+  yield* drain();
+}

@@ -1,0 +1,59 @@
+import type { Contract } from '../../diagrams/contract/index.ts';
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import type { NotChecked } from '../scenario-runner/index.ts';
+import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
+import type { Sample } from './types.ts';
+
+/** The search cannot continue, for example because the system does not start. This is not a finding. */
+export class FuzzError extends Error {
+  override readonly name = 'FuzzError';
+  readonly hint: string;
+  /** The scenario that was being played, if any. */
+  readonly scenario: unknown;
+
+  constructor(message: string, hint: string, scenario?: unknown) {
+    super(message);
+    this.hint = hint;
+    this.scenario = scenario;
+  }
+}
+
+/** What playing a scenario produced. */
+export interface Observation {
+  readonly scenario: unknown;
+  readonly trace: Trace;
+  readonly diagnostics: readonly Diagnostic[];
+  readonly isComplete: boolean;
+  readonly broken: readonly {
+    readonly invariant: string;
+    readonly message: string;
+    readonly events?: readonly TraceEvent[];
+  }[];
+  readonly notChecked?: readonly NotChecked[];
+  /** The specs that cannot be checked, because the system does not record the attributes that they need. */
+  readonly skipped?: ReadonlySet<Contract>;
+  readonly samples: readonly Sample[];
+}
+
+/** A scenario, and the seed that generated it. An example has none. */
+export interface Candidate {
+  readonly scenario: unknown;
+  readonly seed?: number;
+  readonly theme?: string | undefined;
+}
+
+/** One kind of system, as the search sees it. */
+export interface Target {
+  readonly invariants: readonly string[];
+  readonly isDeterministic: boolean;
+  /** The kinds of scenario among which the search may choose. */
+  readonly themes?: readonly string[];
+  /** A theme that overrides steering for the run with this index, if the target has one. */
+  fixedTheme?(index: number): string | undefined;
+  generate(seed: number, theme?: string): unknown;
+  /** Throws `FuzzError` if the scenario cannot be played. */
+  play(scenario: unknown): Promise<Observation>;
+  /** Tries simpler scenarios. The last one for which `fails` is true is the result. */
+  shrink(failing: Candidate, fails: (scenario: unknown) => Promise<boolean>): Promise<void>;
+  stop(): Promise<void>;
+}

@@ -1,0 +1,260 @@
+/**
+ * The themes: kinds of scenario. Each uses only a few operations and faults, so that these hit the same object far more
+ * often than in a uniform mix (swarm testing: Groce et al., ISSTA 2012).
+ */
+import fc from 'fast-check';
+import {
+  CHANNELS,
+  COMPONENT_FAULTS,
+  COMPONENTS,
+  REQUEST_FAILURES,
+  TOLERATION_NAMES,
+  type ComponentName,
+  type Fault,
+  type Kind,
+  type Settings,
+} from '../scenario-runner/index.ts';
+
+/** `replace` deletes an object and creates another of the same name. `stray` creates a pod for a ReplicaSet to adopt,
+ * and `abandon` deletes the ReplicaSet just before that. `bad-rollout` switches to a template that cannot run.
+ * `spike` scales up and down again before the new pods run. `burst` creates two pods in a row while the API server restarts.
+ * `undo` takes back an earlier cordon, pause or bad rollout. */
+export type Verb =
+  | 'create'
+  | 'scale'
+  | 'rollout'
+  | 'update'
+  | 'evict'
+  | 'delete'
+  | 'restart'
+  | 'replace'
+  | 'stray'
+  | 'abandon'
+  | 'spike'
+  | 'burst'
+  | 'bad-rollout'
+  | 'cordon'
+  | 'pause-rollout'
+  | 'undo';
+
+/** The operations and faults of one kind of scenario. An entry that is repeated in a list is picked more often. */
+export interface Theme {
+  readonly kinds: readonly Kind[];
+  readonly verbs: readonly Verb[];
+  readonly faults: fc.Arbitrary<Fault>;
+  /** Settings are generated only for a simulation. Those that do not apply to an object's kind are dropped. */
+  readonly settings?: fc.Arbitrary<Settings>;
+  readonly replicas?: fc.Arbitrary<number>;
+  readonly nodesMax?: number;
+  readonly operationsMax?: number;
+  readonly needsSimulation?: true;
+}
+
+export const weighted = <T>(...options: readonly (readonly [number, fc.Arbitrary<T>])[]): fc.Arbitrary<T> =>
+  fc.oneof(...options.map(([weight, arbitrary]) => ({ weight, arbitrary })));
+
+export const between = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min: Math.min(min, max), max });
+
+export const anyMs = weighted([3, between(1, 30)], [1, between(30, 200)]);
+export const anyChannel = fc.constantFrom(...CHANNELS);
+
+const skip = weighted([3, fc.nat(1)], [2, fc.nat(5)], [1, fc.nat(20)]);
+const downtimeMs = weighted([2, anyMs], [2, between(200, 2_000)], [1, between(2_000, 30_000)]);
+
+function faultsOf(...components: readonly ComponentName[]): fc.Arbitrary<Fault> {
+  const component = fc.constantFrom(...components);
+  const channel = fc.constantFrom(...CHANNELS.filter((name) => components.some((one) => name.startsWith(one))));
+  const status = fc.constantFrom(...REQUEST_FAILURES);
+  const times = weighted([4, fc.constant(1)], [2, between(2, 4)], [1, between(5, 20)]);
+  return weighted<Fault>(
+    [6, fc.record({ fault: fc.constantFrom(...COMPONENT_FAULTS), component, skip })],
+    [1, fc.record({ fault: fc.constant('restart'), component, ms: downtimeMs, skip })],
+    [3, fc.record({ fault: fc.constant('fail-request'), component, status, times, skip })],
+    [2, fc.record({ fault: fc.constant('delay'), channel, ms: between(1, 400), skip })],
+  );
+}
+
+const containerExit: fc.Arbitrary<Fault> = fc.record({
+  fault: fc.constant('container-exit'),
+  ms: weighted([2, anyMs], [1, between(200, 2_000)]),
+  code: fc.constantFrom(0, 1),
+  times: fc.constantFrom(1, 1, 2, 3),
+  skip: weighted([3, fc.constant(0)], [1, skip]),
+});
+
+const nodeFault = weighted<Fault>(
+  [3, containerExit],
+  [2, fc.record({ fault: fc.constant('node-failure'), ms: downtimeMs, skip })],
+  [
+    2,
+    fc.record({ fault: fc.constant('restart'), component: fc.constant('kubelet'), ms: downtimeMs, skip: fc.nat(14) }),
+  ],
+  [1, fc.record({ fault: fc.constant('runtime-error'), skip })],
+);
+
+const serverFault = weighted<Fault>(
+  [2, fc.record({ fault: fc.constant('api-restart'), ms: downtimeMs, skip })],
+  [2, fc.record({ fault: fc.constant('write-conflict'), skip })],
+  [
+    1,
+    fc.record({
+      fault: fc.constant('delay'),
+      channel: fc.constantFrom('store', 'store.watch', 'runtime'),
+      ms: between(1, 200),
+      skip,
+    }),
+  ],
+);
+
+const anyFault = weighted([8, faultsOf(...COMPONENTS)], [2, nodeFault], [2, serverFault]);
+const mostly = (faults: fc.Arbitrary<Fault>): fc.Arbitrary<Fault> => weighted([4, faults], [1, anyFault]);
+
+const sometimes = <T extends Settings>(settings: fc.Arbitrary<T>): fc.Arbitrary<Settings> =>
+  fc.oneof(fc.constant({}), settings);
+const all = (...parts: readonly fc.Arbitrary<Settings>[]): fc.Arbitrary<Settings> =>
+  fc.tuple(...parts).map((list) => list.reduce((merged, part) => ({ ...merged, ...part })));
+
+const anyPolicy = sometimes(fc.record({ restartPolicy: fc.constantFrom('OnFailure', 'Never') }));
+const anyStrategy = weighted<Settings>(
+  [3, fc.constant({})],
+  [2, fc.constant({ strategy: 'Recreate' })],
+  [2, fc.record({ maxSurge: fc.constantFrom(1, 2, '10%', '50%'), maxUnavailable: fc.constantFrom(0, 1, '30%') })],
+  [1, fc.record({ maxSurge: fc.constant(0), maxUnavailable: fc.constantFrom(1, '10%', '50%') })],
+);
+
+/** The themes, in the order in which a search first tries them. To add a theme, add a row. */
+export const THEMES = {
+  mixed: {
+    kinds: ['pod', 'replicaset', 'replicaset', 'deployment', 'deployment'],
+    verbs: ['create', 'scale', 'scale', 'scale', 'rollout', 'rollout', 'update', 'evict', 'delete', 'delete'],
+    faults: anyFault,
+  },
+  scaling: {
+    kinds: ['replicaset'],
+    verbs: ['scale', 'scale', 'scale', 'spike', 'spike', 'evict', 'update', 'delete'],
+    faults: mostly(faultsOf('controller-manager')),
+    replicas: weighted([12, fc.nat(5)], [1, between(6, 20)]),
+  },
+  rollouts: {
+    kinds: ['deployment'],
+    verbs: ['rollout', 'rollout', 'rollout', 'restart', 'restart', 'bad-rollout', 'scale', 'evict'],
+    faults: mostly(faultsOf('deployment-controller', 'deployment-controller', 'controller-manager')),
+    settings: all(
+      anyStrategy,
+      weighted<Settings>([3, fc.constant({})], [1, fc.constant({ minReadySeconds: 10 })]),
+      weighted<Settings>([5, fc.constant({})], [1, fc.constant({ unschedulable: true })]),
+      sometimes(fc.record({ revisionHistoryLimit: fc.nat(1) })),
+    ),
+    replicas: between(1, 5),
+    operationsMax: 4,
+  },
+  containers: {
+    kinds: ['pod', 'pod', 'replicaset', 'deployment'],
+    verbs: ['create', 'create', 'update', 'scale', 'evict', 'delete'],
+    faults: weighted([3, nodeFault], [1, faultsOf('kubelet')]),
+    settings: all(anyPolicy, sometimes(fc.record({ graceSeconds: fc.constantFrom(5, 60) }))),
+    replicas: between(1, 3),
+    nodesMax: 2,
+  },
+  'failed starts': {
+    kinds: ['pod'],
+    verbs: ['create', 'create', 'create', 'delete'],
+    // Starting a pod takes about six messages to its kubelet, three of them from the runtime.
+    faults: weighted<Fault>(
+      [2, fc.record({ fault: fc.constant('runtime-error'), skip: fc.nat(3) })],
+      [2, fc.record({ fault: fc.constant('restart'), component: fc.constant('kubelet'), skip: fc.nat(6) })],
+      [1, fc.record({ fault: fc.constant('node-failure'), ms: downtimeMs, skip: fc.nat(6) })],
+      [
+        2,
+        fc.record({
+          fault: fc.constant('fail-request'),
+          component: fc.constantFrom('scheduler', 'scheduler', 'kubelet'),
+          status: fc.constantFrom(...REQUEST_FAILURES),
+          skip: fc.nat(2),
+        }),
+      ],
+      [2, fc.record({ fault: fc.constant('api-restart'), ms: anyMs, skip: fc.nat(4) })],
+      [3, containerExit],
+    ),
+    settings: fc.record({ restartPolicy: fc.constantFrom('Always', 'OnFailure', 'Never') }),
+    nodesMax: 1,
+    operationsMax: 4,
+    needsSimulation: true,
+  },
+  'reused names': {
+    kinds: ['pod', 'pod', 'replicaset', 'replicaset', 'deployment'],
+    verbs: ['replace', 'replace', 'replace', 'scale', 'delete'],
+    faults: mostly(faultsOf('kubelet', 'controller-manager', ...COMPONENTS)),
+    replicas: between(1, 3),
+    nodesMax: 2,
+    operationsMax: 5,
+    needsSimulation: true,
+  },
+  'missed changes': {
+    kinds: ['pod'],
+    verbs: ['replace', 'replace', 'replace', 'burst'],
+    faults: mostly(faultsOf('kubelet', 'scheduler')),
+    nodesMax: 1,
+    needsSimulation: true,
+  },
+  'full nodes': {
+    kinds: ['pod', 'replicaset', 'replicaset', 'deployment'],
+    verbs: ['create', 'create', 'scale', 'scale', 'evict', 'delete', 'cordon', 'undo'],
+    faults: weighted([4, faultsOf('scheduler')], [1, containerExit], [1, anyFault]),
+    settings: all(
+      weighted<Settings>(
+        [2, fc.record({ cpu: fc.constantFrom(16, 24, 32, 64) })],
+        [1, fc.record({ memoryGi: fc.constantFrom(64, 100, 256) })],
+      ),
+      anyPolicy,
+      weighted<Settings>([3, fc.constant({})], [1, fc.record({ nodeSelector: fc.constantFrom('node-1', 'node-2') })]),
+    ),
+    nodesMax: 2,
+    needsSimulation: true,
+  },
+  'closed nodes': {
+    kinds: ['pod', 'replicaset', 'deployment'],
+    verbs: ['cordon', 'cordon', 'cordon', 'create', 'create', 'evict', 'scale', 'undo'],
+    faults: mostly(faultsOf('scheduler')),
+    settings: sometimes(fc.record({ toleration: fc.constantFrom(...TOLERATION_NAMES) })),
+    replicas: between(1, 3),
+    nodesMax: 2,
+    needsSimulation: true,
+  },
+  'paused rollouts': {
+    kinds: ['deployment'],
+    verbs: ['pause-rollout', 'pause-rollout', 'pause-rollout', 'undo', 'rollout', 'rollout', 'scale', 'scale', 'scale'],
+    faults: mostly(faultsOf('deployment-controller')),
+    settings: anyStrategy,
+    replicas: between(1, 3),
+    operationsMax: 6,
+    needsSimulation: true,
+  },
+  adoption: {
+    kinds: ['replicaset'],
+    verbs: ['stray', 'stray', 'stray', 'abandon', 'abandon', 'abandon', 'scale', 'scale', 'evict', 'replace', 'delete'],
+    faults: weighted([3, faultsOf('controller-manager')], [1, containerExit], [1, anyFault]),
+    settings: anyPolicy,
+    replicas: fc.nat(3),
+    needsSimulation: true,
+  },
+  outages: {
+    kinds: ['pod', 'replicaset', 'replicaset', 'deployment'],
+    verbs: ['create', 'scale', 'scale', 'rollout', 'update', 'evict', 'delete', 'delete'],
+    faults: weighted([1, serverFault], [1, faultsOf(...COMPONENTS)]),
+    replicas: between(1, 3),
+    needsSimulation: true,
+  },
+} as const satisfies Record<string, Theme>;
+
+/**
+ * The theme with more than 50 replicas. Such a run costs as much as dozens of others, so it runs at fixed intervals
+ * instead of being picked by `Steering`.
+ */
+export const LARGE: Theme = {
+  kinds: ['replicaset', 'replicaset', 'deployment'],
+  verbs: ['create', 'scale'],
+  faults: anyFault,
+  replicas: weighted([3, between(51, 64)], [1, between(51, 100)]),
+  operationsMax: 2,
+};

@@ -1,0 +1,127 @@
+import type fc from 'fast-check';
+import type { Contract } from '../../diagrams/contract/index.ts';
+import type { NotChecked, PlayableSystem, StartOptions, SystemUnderTest } from '../scenario-runner/index.ts';
+import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
+import type { Outcome, SpecVerdict } from '../../checking/verdict/index.ts';
+
+/** Any system, with its own scenarios. They must be JSON data, so that they can be saved and replayed. */
+export interface CustomSystem<Scenario = unknown> extends PlayableSystem<Scenario> {
+  /** A fast-check arbitrary, or a function that builds one from the fast-check module. */
+  readonly scenarios: fc.Arbitrary<Scenario> | ((fastCheck: typeof fc) => fc.Arbitrary<Scenario>);
+}
+
+/** Options for `fuzz`. */
+export interface FuzzOptions<Scenario = unknown> {
+  readonly contracts: readonly Contract[];
+  readonly system: SystemUnderTest | CustomSystem<Scenario>;
+  /** Default: 1. */
+  readonly seed?: number | undefined;
+  /** The number of generated scenarios. Default: 20, or no limit with `timeMs`. */
+  readonly runs?: number | undefined;
+  /** No scenario is generated after this time. Shrinking may take longer. */
+  readonly timeMs?: number | undefined;
+  /** Scenarios that run before the generated ones, such as earlier failures. */
+  readonly examples?: readonly Scenario[] | undefined;
+  /** The most runs spent on shrinking. Default: 2,000 for a simulation, otherwise 60. */
+  readonly shrinkRunsMax?: number | undefined;
+  /** The time limit for a cluster to settle, or for one call of `play`. */
+  readonly waitTimeoutMs?: number | undefined;
+  /** The percentage of inconclusive instances that still passes. Default: 0. */
+  readonly inconclusivePercentMax?: number | undefined;
+  /** Control planes only. Default: 100, or 10 for an external system. */
+  readonly replicasMax?: number | undefined;
+  /** Control planes only. Default: 10. */
+  readonly nodesMax?: number | undefined;
+  /** Simulations only: false generates no faults, latencies or delivery choices. */
+  readonly faults?: boolean | undefined;
+  /** Control planes only: start options that override those of every scenario. */
+  readonly start?: Partial<StartOptions> | undefined;
+  /** Ends the search and stops the system. The result covers the runs so far. */
+  readonly signal?: AbortSignal | undefined;
+  /** Called after each run, in the order of the scenarios. */
+  readonly onRun?: ((run: FuzzRun<Scenario>, phase: 'search' | 'shrink') => unknown) | undefined;
+}
+
+/** A property that does not hold in a run. */
+export interface FuzzFinding {
+  readonly kind: 'spec' | 'invariant';
+  /** The name of the invariant, or the spec's file followed by the diagram's name if that differs. */
+  readonly name: string;
+  readonly outcome: 'violates' | 'incomplete';
+  readonly message: string;
+  /** The events that show a broken invariant, in trace order. */
+  readonly events?: readonly TraceEvent[];
+}
+
+/** One scenario, played and checked. */
+export interface FuzzRun<Scenario = unknown> {
+  readonly scenario: Scenario;
+  readonly trace: Trace;
+  /** Whether the trace was checked as complete. */
+  readonly isComplete: boolean;
+  /** One verdict for each contract. */
+  readonly verdicts: readonly SpecVerdict[];
+  /** The findings, with the likely cause first. */
+  readonly findings: readonly FuzzFinding[];
+  readonly notChecked?: readonly NotChecked[];
+  /** Named values that describe the scenario, such as `['replicas', 3]`. */
+  readonly samples: readonly Sample[];
+}
+
+export type Sample = readonly [name: string, value: number | string];
+
+/** The smallest failing run that was found. */
+export interface FuzzFailure<Scenario = unknown> extends FuzzRun<Scenario> {
+  readonly shrinkRuns: number;
+  /** False if shrinking ended early, or if a smaller scenario failed only sometimes. */
+  readonly isMinimal: boolean;
+  /** Whether the scenario failed again when it was repeated. */
+  readonly isReproduced: boolean;
+  /** The error or interruption that ended shrinking or repeating. */
+  readonly shrinkError?: string;
+}
+
+/** The coverage of one spec, over all runs. */
+export interface SpecExploration {
+  readonly name: string;
+  readonly instances: number;
+  readonly inconclusive: number;
+  /** The number of instances with each arrow, each branch of a fragment and each exception of the binding. */
+  readonly paths: readonly {
+    readonly kind: 'arrow' | 'branch' | 'exception';
+    readonly name: string;
+    readonly instances: number;
+  }[];
+}
+
+/** What the search covered. Shrinking is not included. */
+export interface Exploration {
+  readonly runs: number;
+  readonly events: number;
+  readonly instances: number;
+  readonly inconclusive: number;
+  readonly firstInconclusive?: { readonly reason: string; readonly scenario: unknown };
+  /** Runs without a finding in which no event matched any diagram. */
+  readonly vacuousRuns: number;
+  readonly firstVacuous?: { readonly scenario: unknown };
+  readonly ranges: Readonly<Record<string, { readonly min: number; readonly max: number }>>;
+  readonly counts: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  readonly specs: readonly SpecExploration[];
+}
+
+/** The result of `fuzz`. */
+export interface FuzzResult<Scenario = unknown> {
+  readonly v: 1;
+  /** `vacuous`: nothing failed, but some spec had no instance in any run. */
+  readonly outcome: Outcome;
+  readonly system: string;
+  readonly seed: number;
+  /** The invariants that were checked in addition to the specs. */
+  readonly invariants: readonly string[];
+  /** The checks that were skipped in at least one run, because the system did not provide the data that they need. */
+  readonly notChecked?: readonly NotChecked[];
+  readonly explored: Exploration;
+  readonly failure?: FuzzFailure<Scenario>;
+  /** An error from stopping the system after a failure or an interruption. */
+  readonly stopError?: string;
+}

@@ -1,0 +1,64 @@
+/** Decides what to record, from the diagrams and the project's source. */
+import { foldIdentifier, wantedCalls } from '../../checking/checker/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
+import type { CallDelay } from '../../traces/conventions/index.ts';
+import type { CallsFacts, SourceUnit } from '../../traces/trace/index.ts';
+import { historyOf } from './history.ts';
+import type { RecordingPlan } from './protocol.ts';
+import { FILES_MAX, languageOf, type ProjectSource } from './source.ts';
+
+/** What to record: the calls that these diagrams draw, or all calls between files and classes, and these functions. */
+export type CallsRequest =
+  /** `isForBinding`: record broadly, since any function may turn out to be the one that a label means. */
+  | { readonly contracts: readonly Contract[]; readonly isForBinding?: boolean; readonly delay?: CallDelay }
+  /** `hasAll`: also the calls within a file or class. */
+  | { readonly functions: readonly string[]; readonly hasAll?: boolean | undefined };
+
+/** Enough to show that a call repeats, and few enough that a computation keeps its speed. */
+const REPEATS_MAX = 20;
+
+/** The parts of the plan that depend on the request, and what the checker must know about them. */
+export function planCalls(
+  request: CallsRequest,
+  root: string,
+  { units: source, functions: identifiers, isCut }: ProjectSource,
+): Pick<RecordingPlan, 'files' | 'functions' | 'objects' | 'repeatsMax' | 'delay'> & { readonly facts: CallsFacts } {
+  const { units, drawn, declared, objects } =
+    'contracts' in request
+      ? wantedCalls(request.contracts, source)
+      : {
+          units: source,
+          drawn: [],
+          declared: request.hasAll === true ? source.flatMap((unit) => unit.functions) : request.functions,
+          objects: [],
+        };
+  const folded = new Set(drawn.map(foldIdentifier));
+  const present = [...identifiers].filter((name) => folded.has(foldIdentifier(name)));
+  const found = new Set(present.map(foldIdentifier));
+  const missing = isCut ? [] : drawn.filter((name) => !found.has(foldIdentifier(name)));
+  const absent = historyOf(root, missing, identifiers);
+  const functions = [
+    ...new Set([...present, ...missing, ...declared, ...absent.flatMap(({ renamedTo }) => renamedTo ?? [])]),
+  ];
+  const gaps = isCut
+    ? [{ reason: `only the first ${FILES_MAX} source files were read; run asdrawn in a subfolder` }]
+    : [];
+  const isBroad = 'contracts' in request && request.isForBinding === true;
+  const recorded = isBroad ? broadly(source, units) : units;
+  const facts = { units: recorded, functions, absent, gaps, ...(isBroad && { isBroad }) };
+  return {
+    files: recorded.map(({ file }) => file),
+    functions,
+    objects,
+    facts,
+    delay: 'contracts' in request ? request.delay : undefined,
+    ...(isBroad && { repeatsMax: REPEATS_MAX }),
+  };
+}
+
+/** Recording Java needs a download and a compiler, which is too much for the Android folder of a web project. */
+function broadly(source: readonly SourceUnit[], wanted: readonly SourceUnit[]): readonly SourceUnit[] {
+  const isJava = ({ file }: SourceUnit): boolean => languageOf(file) === 'java';
+  const others = source.filter((unit) => !isJava(unit));
+  return wanted.some(isJava) || others.length < source.length / 2 ? source : others;
+}

@@ -1,0 +1,152 @@
+/**
+ * What the CLI and the call recorders exchange. The CLI writes a `RecordingPlan` as JSON, and each recorded thread
+ * appends `CallsRecord`s as JSON lines to a file of its own. Both are temporary, so neither format is public.
+ */
+import type { CallDelay } from '../../traces/conventions/index.ts';
+
+/** The environment variable with the path of the plan. */
+export const PLAN_VARIABLE = 'ASDRAWN_CALLS';
+
+/**
+ * What to record. Paths in plans and records are relative to `root`, with forward slashes.
+ *
+ * A function of the project is recorded if it is in one of `files`, or if `functions` has its name. Unless `functions`
+ * has its name, it is left out when the enclosing recorded call has the same file and the same first owner.
+ *
+ * A call site is recorded only inside a recorded call, and never in test code. In any file, it is recorded if
+ * `functions` has the callee's name, or if a name in its receiver contains one of `objects`. In one of `files`, it is
+ * also recorded if the callee is a mock, is imported from one of `files` or from a library, or is given an SQL statement.
+ * Methods of the language's own strings and collections are never recorded: `tools.push()` is no call to Tools.
+ */
+export interface RecordingPlan {
+  /** The absolute path of the project, without symbolic links. */
+  readonly root: string;
+  /** The folder for the record files, whose names end in `.ndjson`. */
+  readonly folder: string;
+  /** The source files of the participants. */
+  readonly files: readonly string[];
+  /** The names of the functions that the diagrams may mean. A class name stands for its constructor. */
+  readonly functions: readonly string[];
+  /** Parts of participant names, in lower case. Receivers are compared in lower case, without `_`, `$` and `#`. */
+  readonly objects: readonly string[];
+  /** A regular expression for the paths of test code, which is valid in JavaScript and Python. */
+  readonly testPattern: string;
+  /** The most calls to record below one outermost call. */
+  readonly callsMax: number;
+  /**
+   * Set for a broad recording. It also has the calls within a file, but only this many from each function or call site
+   * that `functions` does not name: below each outermost call, and among the outermost calls of each test.
+   */
+  readonly repeatsMax?: number | undefined;
+  /** Set by `fuzz --calls`, also for its run without delays. */
+  readonly delay?: CallDelay | undefined;
+}
+
+/** One line of a record file. A `code` or `test` record comes before the first record that refers to it. */
+export type CallsRecord = ProcessRecord | CodeRecord | TestRecord | CallRecord | GapRecord;
+
+/** The first record of a file. */
+export interface ProcessRecord {
+  readonly kind: 'process';
+  /** `node`, `python` or `java`, or the language of a project's own spans. */
+  readonly language: string;
+  readonly pid: number;
+}
+
+/**
+ * Describes a callee and its call site, once for all calls that share them. If a recorded call site leads directly to a
+ * recorded function, they are one call, and this record has the fields of both.
+ */
+export interface CodeRecord {
+  readonly kind: 'code';
+  readonly id: number;
+  /** The function's name. For a constructor, the name of its class. */
+  readonly name: string;
+  /** Where the function is defined. Both are absent unless the project's own code ran. */
+  readonly file?: string;
+  readonly line?: number;
+  /**
+   * The class, object or factory function that defines it, then the class of `this` or `self` and its base classes.
+   * For a mock, the class that it imitates, if that is known.
+   */
+  readonly owners?: readonly string[];
+  /** Where the call was made, if a call site was recorded. */
+  readonly callerFile?: string;
+  readonly callerLine?: number;
+  /** The names before the function's at the call site, without `this` and `self`: `["prisma", "user"]`. */
+  readonly receiver?: readonly string[];
+  /** The project file from which the callee, or the first name of its receiver, was imported. */
+  readonly module?: string;
+  /** The package from which the callee or its receiver comes, such as `stripe` or `sqlite3`. */
+  readonly library?: string;
+  /** The callee is a mock or a fake, and the project's function did not run. */
+  readonly isMock?: true;
+}
+
+/** A test, or a stretch of set-up code: hooks, fixtures, and whatever a test runner executes outside its tests. */
+export interface TestRecord {
+  readonly kind: 'test';
+  readonly id: number;
+  /** With its suites, as the runner prints it: `POST /rooms > books a free slot`, `ImportTest.test_total`. */
+  readonly name: string;
+  readonly file?: string;
+  readonly isSetup?: true;
+  /** The project files that are replaced as a whole, as with `jest.mock()`. */
+  readonly mocked?: readonly string[];
+}
+
+/**
+ * A function call or an HTTP request, written when it ends. An asynchronous call ends when its promise settles. One
+ * that is still open when the process exits is written then, without `end`.
+ */
+export interface CallRecord {
+  readonly kind: 'call';
+  /** Unique in its file, and greater than 0. */
+  readonly id: number;
+  /** The enclosing call, and the outermost one. Both are absent for an outermost call. */
+  readonly parent?: number;
+  readonly root?: number;
+  /** Absent for an HTTP request. */
+  readonly code?: number;
+  /** For an outermost call: the test during which it began. Absent if the process runs no tests. */
+  readonly test?: number;
+  /** Whole microseconds since the epoch, on a clock that tests cannot fake. No two times in a file are equal. */
+  readonly start: number;
+  readonly end?: number;
+  /** The class name of the error that the call threw or was rejected with. */
+  readonly error?: string;
+  /** A library or mock ran a callback of the caller. The callback's calls belong to the caller. */
+  readonly ranCallback?: true;
+  /** If the plan has a `delay` and the call is asynchronous: how late it was to return, which may be 0. */
+  readonly delayMs?: number;
+  /**
+   * A request that this process served or sent. A served request ends when its response is complete. The CLI masks the
+   * URL.
+   */
+  readonly http?: {
+    readonly role: 'server' | 'client';
+    readonly method: string;
+    readonly url: string;
+    readonly status?: number;
+  };
+  /** The SQL text that the call was given. The CLI masks its literals. */
+  readonly statement?: string;
+}
+
+/** Something that could not be recorded: a `file`, the rest of the outermost call `root`, or else a whole process. */
+export interface GapRecord {
+  readonly kind: 'gap';
+  /** A clause for the user, such as `src/a.js cannot be parsed: Unexpected token (3:5)`. */
+  readonly reason: string;
+  readonly file?: string;
+  readonly root?: number;
+}
+
+/** How a language takes part in a recording. */
+export interface Recorder {
+  /** Adds the variables that make the command's processes load the recorder. `PLAN_VARIABLE` is already set. */
+  readonly environment: (env: Readonly<NodeJS.ProcessEnv>, plan: RecordingPlan) => NodeJS.ProcessEnv;
+}
+
+/** The paths of test code, in any language. */
+export const TEST_PATTERN = String.raw`(^|/)(tests?|__tests__|__mocks__|e2e|spec)/|[._-](test|spec)\.[^/.]+$|(^|/)(test_[^/]*|tests?|conftest)\.(py|[cm]?[jt]s)$`;

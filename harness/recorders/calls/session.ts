@@ -1,0 +1,134 @@
+/** One recording of calls: prepares the command's environment, and afterwards reads what its processes wrote. */
+import { mkdtemp, readdir, realpath, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import { callsDocument, encodeOtlpJson, type Span } from '../../traces/spans/index.ts';
+import type { CallsFacts } from '../../traces/trace/index.ts';
+import { startJavaRecorder } from './java/index.ts';
+import { nodeRecorder } from './node/index.ts';
+import { createSpanCopier } from './own-spans.ts';
+import { planCalls, type CallsRequest } from './plan.ts';
+import { PLAN_VARIABLE, TEST_PATTERN, type Recorder, type RecordingPlan } from './protocol.ts';
+import { pythonRecorder } from './python/index.ts';
+import { indexRecords, spansOf } from './record-file.ts';
+import { languageOf, readSource } from './source.ts';
+
+/** Options of `startCalls`. */
+export interface CallsOptions {
+  readonly request: CallsRequest;
+  /** The project's folder. */
+  readonly root: string;
+  readonly temporaryFolder: string | undefined;
+  /** The most calls below one outermost call. Default: 100,000. */
+  readonly callsMax: number | undefined;
+  /** Prints a line of progress. */
+  readonly err?: (text: string) => void;
+}
+
+/** A recording in progress. */
+export interface CallsSession {
+  readonly plan: RecordingPlan;
+  /** The languages that the project has source files in. */
+  readonly languages: ReadonlySet<string>;
+  readonly environment: (env: Readonly<NodeJS.ProcessEnv>) => NodeJS.ProcessEnv;
+  /** Takes a batch from the OTLP receiver. Returns true if it only carries calls, and so is no part of the trace. */
+  readonly claim: (spans: readonly Span[]) => boolean;
+  /** Passes the recording to `write` as OTLP/JSON documents. Call it after the command has ended. */
+  readonly finish: (write: (document: unknown) => Promise<void>) => Promise<CallsSummary>;
+  readonly dispose: () => Promise<void>;
+}
+
+/** What was recorded. `languages` are those of the processes that loaded a recorder. */
+export interface CallsSummary {
+  readonly callCount: number;
+  readonly languages: ReadonlySet<string>;
+  readonly facts: CallsFacts;
+}
+
+const RECORDERS: Readonly<Record<string, Recorder>> = { node: nodeRecorder, python: pythonRecorder };
+const CALLS_MAX = 100_000;
+const DOCUMENT_SPANS_MAX = 1_000;
+const CANNOT_DELAY: Diagnostic = {
+  ...{ code: 'CLI451', severity: 'error', file: '<command>', line: 1, column: 1 },
+  message: 'fuzz --calls does not support Java or other languages; it delays calls only in Node.js and Python',
+  hint: 'use --no-calls --proxy VARIABLE=URL to delay network calls, or run check --calls',
+};
+
+/** Writes the plan to a new temporary folder. */
+export async function startCalls({
+  request,
+  root: given,
+  temporaryFolder,
+  callsMax,
+  err,
+}: CallsOptions): Promise<CallsSession | { readonly problem: Diagnostic }> {
+  const root = await realpath(given);
+  const source = readSource(root);
+  const { facts, ...wanted } = planCalls(request, root, source);
+  const kinds = new Set(wanted.files.map(languageOf));
+  if (wanted.delay !== undefined && kinds.size > 0 && !kinds.has('node') && !kinds.has('python'))
+    return { problem: CANNOT_DELAY };
+  const folder = await mkdtemp(join(temporaryFolder ?? tmpdir(), 'asdrawn-calls-'));
+  const plan: RecordingPlan = { root, folder, ...wanted, testPattern: TEST_PATTERN, callsMax: callsMax ?? CALLS_MAX };
+  const planFile = join(folder, 'plan.json');
+  await writeFile(planFile, JSON.stringify(plan));
+  const languages = new Set(source.units.flatMap(({ file }) => languageOf(file) ?? []));
+  const recorders = [...languages].flatMap((language) => RECORDERS[language] ?? []);
+  const dispose = (): Promise<void> => rm(folder, { recursive: true, force: true });
+  const java = kinds.has('java') ? await startJavaRecorder(plan, { err }) : undefined;
+  if (java !== undefined && 'problem' in java) return dispose().then(() => java);
+  if (java !== undefined) recorders.push(java);
+  const copier = createSpanCopier(plan, source.units);
+  return {
+    plan,
+    languages,
+    environment: (env) =>
+      recorders.reduce<NodeJS.ProcessEnv>((all, one) => one.environment(all, plan), {
+        ...env,
+        [PLAN_VARIABLE]: planFile,
+      }),
+    claim: (spans) => {
+      const isClaimed = java?.claim(spans) === true;
+      if (!isClaimed) copier.add(spans);
+      return isClaimed;
+    },
+    finish: async (write) => {
+      await java?.finish();
+      await copier.finish();
+      return readRecording(plan, facts, write);
+    },
+    dispose,
+  };
+}
+
+async function readRecording(
+  plan: RecordingPlan,
+  planned: CallsFacts,
+  write: (document: unknown) => Promise<void>,
+): Promise<CallsSummary> {
+  const { folder } = plan;
+  const files = (await readdir(folder)).filter((name) => name.endsWith('.ndjson')).sort();
+  const [languages, executed] = [new Set<string>(), new Set<string | undefined>()];
+  const gaps = new Map(planned.gaps.map((gap) => [gap.reason, gap]));
+  let callCount = 0;
+  const batch: Span[] = [];
+  for (const [number, name] of files.entries()) {
+    const index = await indexRecords(join(folder, name));
+    if (index.process !== undefined) languages.add(index.process.language);
+    for (const { file } of [...index.codes.values(), ...index.gaps])
+      if (file !== undefined) executed.add(languageOf(file));
+    for (const { reason, file, root } of index.gaps)
+      if (root === undefined) gaps.set(`${reason} ${file}`, { reason, ...(file !== undefined && { file }) });
+    for await (const span of spansOf(join(folder, name), number, index, plan)) {
+      callCount++;
+      if (batch.push(span) === DOCUMENT_SPANS_MAX) await write(encodeOtlpJson(batch.splice(0)));
+    }
+  }
+  if (batch.length > 0) await write(encodeOtlpJson(batch));
+  // The tests of a Python server say nothing about the JavaScript of its web page.
+  const units = planned.units.filter(({ file }) => executed.size === 0 || executed.has(languageOf(file)));
+  const facts = { ...planned, units, gaps: [...gaps.values()] };
+  if (callCount > 0) await write(callsDocument(facts));
+  return { callCount, languages, facts };
+}

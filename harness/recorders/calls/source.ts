@@ -1,0 +1,114 @@
+/** Lists a project's source files and the names that they declare. Patterns are enough for that, in any language. */
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { extname, join } from 'node:path';
+import type { SourceUnit } from '../../traces/trace/index.ts';
+import { TEST_PATTERN } from './protocol.ts';
+
+/** The source of a project, without its tests and dependencies. */
+export interface ProjectSource {
+  readonly units: readonly SourceUnit[];
+  /** The names that are declared or called as functions in the files that people edit, so not in build output. */
+  readonly functions: ReadonlySet<string>;
+  readonly hasOpenTelemetry: boolean;
+  /** The search stopped at `FILES_MAX` files. */
+  readonly isCut: boolean;
+}
+
+/** The most source files that are read. */
+export const FILES_MAX = 50_000;
+/** A larger file is generated. */
+const FILE_BYTES_MAX = 1024 * 1024;
+
+const LANGUAGES: Readonly<Record<string, RegExp>> = {
+  node: /^\.(?:[cm]?[jt]sx?|vue|svelte)$/u,
+  python: /^\.py$/u,
+  java: /^\.(?:java|kt|scala|groovy)$/u,
+  other: /^\.(?:go|cs|rb|php|rs|swift|dart|c|cc|cpp|h|exs?)$/u,
+};
+const SKIPPED = /^(?:\..*|node_modules|site-packages|__pycache__|vendor|coverage|target|bower_components)$/u;
+const BUILD_OUTPUT = /(?:^|\/)(?:dist|build|out)\//u;
+const GENERATED = /\.(?:d\.[cm]?ts|min\.js)$/u;
+const TEST = new RegExp(TEST_PATTERN, 'u');
+
+const NAME = String.raw`([\p{L}_$][\p{L}\p{N}_$]*)`;
+const pattern = (source: string): RegExp => new RegExp(source, 'gmu');
+const CLASS = pattern(String.raw`^[ \t]*(?:[a-z]+ +)*(?:class|record|struct|object) +${NAME}|^type ${NAME} struct`);
+/** A Java interface has calls through its proxies. A TypeScript interface does not exist at run time. */
+const INTERFACE = pattern(String.raw`^[ \t]*(?:[a-z]+ +)*interface +${NAME}`);
+const TOP_LEVEL = pattern(
+  String.raw`^(?:[a-z]+ +)*(?:function\*?|def) +${NAME}|^(?:export +)?(?:const|let|var) +${NAME}[^=\n]*= *(?:\{|async\b|function\b|\()`,
+);
+const FUNCTION = pattern(
+  [
+    String.raw`\b(?:function\*?|def|fun|fn|func(?: \([^)\n]*\))?) +${NAME}`,
+    // A method in a language with braces, or in a Java interface.
+    String.raw`^[ \t]+(?:[\w<>\[\],.?@*]+ +){0,6}[#*]?${NAME}(?:<[^>\n]*>)?\((?:[^;\n]*(?:\{ *\}?|[(,])|)\r?$`,
+    String.raw`^[ \t]+(?!return|await|throw|new)(?:[\w<>\[\],.?]+ +){1,6}${NAME}\([^=\n]*\)[\w ,]*;`,
+    String.raw`(?<![\w$])${NAME}(?:: *[\w.<>]+)? *[=:] *(?:[\w.]+\( *)?(?:async\b|function\b|\([^()\n]*\)[^=;\n]*=>|\w+ *=>|\(\r?$)`,
+  ].join('|'),
+);
+const CALLED = /(?<![\w$])[A-Za-z_$][\w$]*(?=(?:\?\.|<[^<>()\n]{0,99}>)?\()/gu;
+const KEYWORD = /^(?:if|for|while|switch|catch|return|function|await|super|constructor)$/u;
+
+/** The language family of a source file, as a `ProcessRecord` names it. Undefined for any other file. */
+export const languageOf = (file: string): string | undefined =>
+  Object.keys(LANGUAGES).find((language) => LANGUAGES[language]?.test(extname(file)));
+
+/** Reads the source below `root`. Files and folders that cannot be read are left out. */
+export function readSource(root: string): ProjectSource {
+  const files = sourceFiles(root);
+  const functions = new Set<string>();
+  let hasOpenTelemetry = false;
+  const units = files.slice(0, FILES_MAX).flatMap((file): SourceUnit[] => {
+    const text = attempt(() =>
+      statSync(join(root, file)).size > FILE_BYTES_MAX ? '' : readFileSync(join(root, file), 'utf8'),
+    );
+    if (text === undefined || text === '') return [];
+    const unit = unitOf(file, text);
+    hasOpenTelemetry ||= text.includes('opentelemetry');
+    if (!BUILD_OUTPUT.test(file))
+      for (const name of [...unit.functions, ...(text.match(CALLED) ?? [])]) functions.add(name);
+    return [unit];
+  });
+  return { units, functions, hasOpenTelemetry, isCut: files.length > FILES_MAX };
+}
+
+/** The names that a file declares. A class counts as a function too, because its constructor is one. */
+export function unitOf(file: string, source: string): SourceUnit {
+  // Very long lines are data, and would make the patterns slow.
+  const text = source.replace(/^.{400,}$/gmu, '');
+  const namesOf = (found: RegExp): string[] =>
+    [...text.matchAll(found)]
+      .flatMap((match) => match.slice(1).find(Boolean) ?? [])
+      .filter((name) => !KEYWORD.test(name));
+  const classes = [...namesOf(CLASS), ...(languageOf(file) === 'java' ? namesOf(INTERFACE) : [])];
+  return {
+    file,
+    owners: [...new Set([...classes, ...namesOf(TOP_LEVEL)])],
+    functions: [...new Set([...classes, ...namesOf(FUNCTION)])],
+  };
+}
+
+function sourceFiles(root: string): string[] {
+  const files: string[] = [];
+  const folders = [''];
+  for (const folder of folders) {
+    if (files.length > FILES_MAX) break;
+    for (const entry of attempt(() => readdirSync(join(root, folder), { withFileTypes: true })) ?? []) {
+      const path = `${folder}${entry.name}`;
+      if (entry.isFile() && languageOf(path) !== undefined && !GENERATED.test(path) && !TEST.test(path))
+        files.push(path);
+      if (!entry.isDirectory() || SKIPPED.test(entry.name) || TEST.test(`${path}/`)) continue;
+      if (!['pyvenv.cfg', 'conda-meta'].some((mark) => existsSync(join(root, path, mark)))) folders.push(`${path}/`);
+    }
+  }
+  return files.sort();
+}
+
+function attempt<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}

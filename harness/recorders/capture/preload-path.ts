@@ -1,0 +1,11 @@
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+/** The bundle of `harness/recorders/<module>/preload/main.ts`. It is searched for, because this file's depth differs in a bundle. */
+export function preloadPath(module: string): string {
+  const file = join('dist', 'preload', `${module}.cjs`);
+  for (let folder = dirname(fileURLToPath(import.meta.url)); dirname(folder) !== folder; folder = dirname(folder))
+    if (existsSync(join(folder, file))) return join(folder, file);
+  throw new Error(`${file} is part of the package; in a clone, "npm run build" writes it`);
+}
