@@ -34,6 +34,17 @@ const mayOnlyUse = (r, ...allowed) =>
     { path: '^harness/', pathNot: [folder(r), ...allowed.map(folder), folder('secrets')] },
   );
 
+/** The call recorder asks the checker which functions the diagrams name, so that both read a label in the same way. */
+const PLANS_CALLS = '^harness/recorders/calls/(plan|fits)[.]ts$';
+const stageRules = STAGE_NAMES.slice(0, -1).map((stage, index) =>
+  rule(
+    `stage-${stage}`,
+    `harness/${stage} may import only from earlier stages. Move the shared code down.`,
+    { path: folder(stage), pathNot: [TEST, PLANS_CALLS] },
+    { path: STAGE_NAMES.slice(index + 1).map(folder) },
+  ),
+);
+
 /** The checker's folders, lowest first. Matching merges the attempts of a retried call, so those two share a layer. */
 const CHECKER_LAYERS = [
   'base',
