@@ -30,6 +30,11 @@ export const ROWS: Readonly<Record<string, Row>> = {
     baseline: (trial) => trial.parseOnly(),
     subject: (trial) => trial.check({ encoding: 'protobuf' }),
   },
+  varied: {
+    title: 'One diagram, correct requests that do not repeat',
+    baseline: (trial) => trial.parseOnly(0, 'varied'),
+    subject: (trial) => trial.check({ encoding: 'varied' }),
+  },
   folder: {
     title: `${DIAGRAMS} diagrams, of which one matches`,
     target: 4,
@@ -58,6 +63,8 @@ export const ROWS: Readonly<Record<string, Row>> = {
   },
 };
 
+const ENDINGS: Readonly<Record<Encoding, string>> = { json: '.jsonl', varied: '-varied.jsonl', protobuf: '.pb' };
+
 interface TrialOptions {
   readonly cli: string;
   readonly system: System;
@@ -70,7 +77,7 @@ interface TrialOptions {
 export class Trial {
   readonly #options: TrialOptions;
   readonly #files = new Set<string>();
-  readonly #baselines = new Map<number, Usage>();
+  readonly #baselines = new Map<string, Usage>();
 
   constructor(options: TrialOptions) {
     this.#options = options;
@@ -81,13 +88,12 @@ export class Trial {
     this.#baselines.clear();
   }
 
-  async parseOnly(violatingShare = 0): Promise<Usage> {
-    const file = await this.#file(violatingShare, 'json');
+  async parseOnly(violatingShare = 0, encoding: Encoding = 'json'): Promise<Usage> {
+    const file = await this.#file(violatingShare, encoding);
     const usage =
-      this.#baselines.get(violatingShare) ??
-      (await measure([join(import.meta.dirname, '../checker/baseline.mjs'), file]).usage);
+      this.#baselines.get(file) ?? (await measure([join(import.meta.dirname, '../checker/baseline.mjs'), file]).usage);
     if (usage.exitCode !== 0) throw new Error(`the baseline failed:\n${usage.output}`);
-    this.#baselines.set(violatingShare, usage);
+    this.#baselines.set(file, usage);
     return usage;
   }
 
@@ -121,7 +127,7 @@ export class Trial {
 
   async #file(violatingShare: number, encoding: Encoding): Promise<string> {
     const { prefix, system, size } = this.#options;
-    const file = `${prefix}${violatingShare === 0 ? '' : '-violations'}.${encoding === 'json' ? 'jsonl' : 'pb'}`;
+    const file = `${prefix}${violatingShare === 0 ? '' : '-violations'}${ENDINGS[encoding]}`;
     if (!this.#files.has(file)) await writeWorkload(file, planWorkload(system, size, violatingShare), encoding);
     this.#files.add(file);
     return file;

@@ -3,8 +3,10 @@ import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { toOtlpProtobuf } from '../../harness/testing/otlp.ts';
 import type { Recording, System } from './systems.ts';
+import { vary } from './varied.ts';
 
-export type Encoding = 'json' | 'protobuf';
+/** `varied` is JSON whose requests do not repeat (see `vary`). */
+export type Encoding = 'json' | 'varied' | 'protobuf';
 
 /** A sequence of recordings, each of which is written with its own IDs and times. */
 export interface Workload {
@@ -39,7 +41,7 @@ export async function writeWorkload(path: string, workload: Workload, encoding: 
 }
 
 function framed(request: Buffer, encoding: Encoding): Buffer[] {
-  if (encoding === 'json') return [request, Buffer.from('\n')];
+  if (encoding !== 'protobuf') return [request, Buffer.from('\n')];
   const length = Buffer.alloc(4);
   length.writeUInt32BE(request.length);
   return [length, request];
@@ -51,9 +53,10 @@ export async function* copiesOf({ copies }: Workload, encoding: Encoding): Async
   for (const [index, recording] of copies.entries()) {
     const requests =
       templates.get(recording) ??
-      (await Promise.all(markedRequests(recording).map(encoding === 'json' ? jsonTemplate : protobufTemplate)));
+      (await Promise.all(markedRequests(recording).map(encoding === 'protobuf' ? protobufTemplate : jsonTemplate)));
     templates.set(recording, requests);
-    yield requests.map((template) => template(index + 1));
+    const copy = requests.map((template) => template(index + 1));
+    yield encoding === 'varied' ? vary(copy, index + 1) : copy;
   }
 }
 
