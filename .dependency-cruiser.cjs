@@ -60,12 +60,12 @@ const CHECKER_LAYERS = [
   'correlation',
   'summary',
   'adaptation',
-  'partition',
   'results',
   'calls',
-  'fast-path',
   'separate-logs',
   'equivalence',
+  'in-memory',
+  'large-traces',
   'driver',
 ];
 const layerRules = CHECKER_LAYERS.map((layer, index) =>
@@ -125,6 +125,17 @@ module.exports = {
     ),
     ...stageRules,
     ...layerRules,
+    ...['partition', 'fast-path', 'routing'].map((part) =>
+      rule(
+        `large-traces-${part}`,
+        `Of large-traces, ${part} may use only partition. The files above these folders choose between the shortcuts.`,
+        { path: folder(`checker/large-traces/${part}`), pathNot: TEST },
+        {
+          path: folder('checker/large-traces'),
+          pathNot: [part, 'partition'].map((one) => folder(`checker/large-traces/${one}`)),
+        },
+      ),
+    ),
     mayOnlyUse('secrets'),
     mayOnlyUse('diagram'),
     mayOnlyUse('diagnostics'),

@@ -1,8 +1,8 @@
 export { check, checkWithoutHints, checkWithUnmatched } from './driver/check.ts';
 export { checkTogether } from './driver/check-together.ts';
 export { checkStream, type StreamedCheck, type StreamOptions } from './driver/check-stream.ts';
-export { createBatchChecker, type BatchChecker } from './driver/batch-checker.ts';
-export type { CheckOptions, PartitionOptions, Progress } from './driver/options.ts';
+export { createBatchChecker, type BatchChecker } from './large-traces/batch-checker.ts';
+export type { CheckOptions, PartitionOptions, Progress } from './in-memory/options.ts';
 export { emptyResult, type PartitionResult } from './results/partition-result.ts';
 export { mergeResults, ResultBuilder } from './results/result-builder.ts';
 export { verdictOfResult } from './calls/verdict.ts';

@@ -14,8 +14,8 @@ import type { PartitionResult } from '../results/partition-result.ts';
 import { ResultBuilder } from '../results/result-builder.ts';
 import { NO_PARENTS } from '../slicing/key-propagation.ts';
 import { uncorrelatedRetryableErrors } from '../correlation/ambiguous-retries.ts';
-import { checkInstances } from './check-instances.ts';
-import type { PartitionOptions } from './options.ts';
+import { checkInstances } from '../in-memory/check-instances.ts';
+import type { PartitionOptions } from '../in-memory/options.ts';
 
 /** Checks the calls a batch at a time, and says which contracts the other events must be checked against. */
 export class RecordingChecker {

@@ -3,11 +3,11 @@ import type { Trace } from '../../../traces/trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { planCheck } from '../adaptation/plan.ts';
 import { assemble } from '../summary/assemble.ts';
-import { findingsWithRepeats } from './routing/add-repeats.ts';
-import { splitterOf } from './batch-checker.ts';
+import { findingsWithRepeats } from '../large-traces/routing/add-repeats.ts';
+import { splitterOf } from '../large-traces/batch-checker.ts';
 import { check, findingsOfPrepared } from './check.ts';
-import { ContractChecker, eventsOfNewShapes } from './contract-checker.ts';
-import type { PartitionOptions } from './options.ts';
+import { ContractChecker, eventsOfNewShapes } from '../large-traces/contract-checker.ts';
+import type { PartitionOptions } from '../in-memory/options.ts';
 
 /**
  * Gives the same verdicts as calling `check` for each contract, but faster: a trace of spans that is known not to enter

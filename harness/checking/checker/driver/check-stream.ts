@@ -13,15 +13,15 @@ import {
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { isCallEvent } from '../calls/call-tree.ts';
 import { verdictOfResult } from '../calls/verdict.ts';
-import { projectionOf } from '../partition/projection.ts';
+import { projectionOf } from '../large-traces/partition/projection.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { restoreQuotes } from '../results/restore-quotes.ts';
-import { createBatchChecker } from './batch-checker.ts';
+import { createBatchChecker } from '../large-traces/batch-checker.ts';
 import { RecordingChecker } from './check-calls.ts';
 import { checkSeveral } from './check-several.ts';
-import { checkSpans } from './check-spans.ts';
-import { ContractChecker } from './contract-checker.ts';
-import { BATCH_EVENTS, PARTITION_EVENTS_MAX, type PartitionOptions } from './options.ts';
+import { checkSpans } from '../large-traces/check-spans.ts';
+import { ContractChecker } from '../large-traces/contract-checker.ts';
+import { BATCH_EVENTS, PARTITION_EVENTS_MAX, type PartitionOptions } from '../in-memory/options.ts';
 
 /** Options of `checkStream`. */
 export interface StreamOptions extends Omit<PartitionOptions, 'complete'>, TraceReadOptions {

@@ -6,7 +6,7 @@ import { assemble } from '../summary/assemble.ts';
 import { withRelayHops } from '../summary/relay-hops.ts';
 import { isUndrawnWrite } from '../summary/undrawn-writes.ts';
 import { findingsOf } from './check.ts';
-import type { CheckOptions } from './options.ts';
+import type { CheckOptions } from '../in-memory/options.ts';
 
 /**
  * Checks one trace against diagrams that describe it together. A write that any of them draws is not listed as undrawn.

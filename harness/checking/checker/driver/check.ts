@@ -10,10 +10,10 @@ import { assemble } from '../summary/assemble.ts';
 import { withExpressionErrors } from '../summary/expression-errors.ts';
 import type { Findings } from '../summary/findings.ts';
 import { withRelayHops } from '../summary/relay-hops.ts';
-import { createBatchChecker } from './batch-checker.ts';
+import { createBatchChecker } from '../large-traces/batch-checker.ts';
 import { RecordingChecker } from './check-calls.ts';
-import { checkPartition } from './check-partition.ts';
-import type { CheckOptions } from './options.ts';
+import { checkPartition } from '../in-memory/check-partition.ts';
+import type { CheckOptions } from '../in-memory/options.ts';
 
 /**
  * Checks a trace that is in memory against a contract. It has no side effects, and does not throw for any contract from
