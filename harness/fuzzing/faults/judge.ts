@@ -1,7 +1,7 @@
 /** Checks one run with faults against one diagram. This module is pure. */
 import { check } from '../../checking/checker/index.ts';
 import type { Crash } from '../../recorders/inject/index.ts';
-import type { SpanEnd, Trace } from '../../traces/trace/index.ts';
+import { EXTERNAL_CALLER, type SpanEnd, type Trace } from '../../traces/trace/index.ts';
 import type { InstanceVerdict } from '../../checking/verdict/index.ts';
 import { ancestorsOf, CallTree, isUnsuccessful, joinRequests, subtreeOf, type Call } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
@@ -71,14 +71,19 @@ export function judgeRun(
   const unanswered = new Map(strikes.map((strike) => [strike, judgeUnanswered(strike, drawing, timedOutAtMs)]));
   // If no request with a fault hung, any of the faults may have kept the command from finishing.
   const isStuck = timedOutAtMs !== undefined && [...unanswered.values()].every((one) => one === undefined);
-  const withProof = (decision: StrikeDecision): StrikeDecision =>
-    isStuck ? { status: 'inconclusive', reason: 'the run with this fault timed out' } : decision;
+  const withProof = (decision: StrikeDecision, { call, message }: Strike): StrikeDecision => {
+    if (isStuck) return { status: 'inconclusive', reason: 'the run with this fault timed out' };
+    // A proxy alone shows a retry, but not whether the caller reported the failure or ignored it.
+    if (call?.event.from !== EXTERNAL_CALLER || call.fault === 'delay' || 'superseded' in decision) return decision;
+    const reason = `${drawing.nameOf(message.from)} sends no spans, so what it did after the failure is not known`;
+    return { status: 'not-reached', reason };
+  };
   const judgements = own.flatMap((strike): Judgement[] => {
     const usually = deviations.find((one) => includes(one, strike));
     const deviation = (isInconclusive(usually) ? overtakingIn(timed, strike, drawing) : undefined) ?? usually;
     const isExcused = own.some((other) => deviation && includes(deviation, other) && isSettled(failures.get(other)));
     const byRule = judgeStrike(strike, { drawing, failure: failures.get(strike), deviation, isExcused });
-    const decision = byRule.status === 'violated' ? byRule : (unanswered.get(strike) ?? withProof(byRule));
+    const decision = byRule.status === 'violated' ? byRule : (unanswered.get(strike) ?? withProof(byRule, strike));
     if (decision.status === 'violated' && decision.kind === 'violation' && isDisturbed(strike, deviation, injected))
       return [];
     const culprit = decision.status === 'violated' ? decision.culprit?.call : undefined;

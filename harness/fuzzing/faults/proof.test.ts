@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { compileContract } from '../../diagrams/contract/index.ts';
 import { readDocument } from '../../diagrams/dialects/index.ts';
 import { simulateRun, type Handler, type Suite } from '../../testing/faulty-system.ts';
+import { EXTERNAL_CALLER } from '../../traces/trace/index.ts';
 import { coverageOf, readBaseline, searchFaults } from './index.ts';
 import type { FaultResult, FaultRun, SearchOptions } from './index.ts';
 
@@ -88,4 +89,15 @@ test.each([
   const unseen = { trace: { ...baseline.trace, events }, injection: { calls: [], plans: [], crashes: [] } };
   const { tables } = await search((run) => run, { baselines: readBaseline([contract], unseen, variables) });
   expect(coverageOf(tables)).toMatchObject({ tried: 0, possible: 4, options });
+});
+
+test('a failure has not held if its caller sends no spans, since it may have been ignored', async () => {
+  const result = await search(({ trace, injection }) => {
+    const events = trace.events.map((one) =>
+      one.event.to === 'stock' ? { ...one, event: { ...one.event, from: EXTERNAL_CALLER } } : one,
+    );
+    return { trace: { ...trace, events }, injection };
+  });
+  expect(statusesOf(result).slice(1)).toEqual(['not-reached', 'not-reached', 'not-reached']);
+  expect(result.tables[0]!.rows[0]!.cells[1]!.reason).toContain('Shop sends no spans');
 });
