@@ -94,7 +94,7 @@ test.each([
 test('a failure has not held if its caller sends no spans, since it may have been ignored', async () => {
   const result = await search(({ trace, injection }) => {
     const events = trace.events.map((one) =>
-      one.event.to === 'stock' ? { ...one, event: { ...one.event, from: EXTERNAL_CALLER } } : one,
+      one.event.label === 'GET /price' ? { ...one, event: { ...one.event, from: EXTERNAL_CALLER } } : one,
     );
     return { trace: { ...trace, events }, injection };
   });
