@@ -28,7 +28,7 @@ if (baseline === undefined) {
 const out = mkdtempSync(join(tmpdir(), 'asdrawn-bench-'));
 try {
   const { anyPlan, scenarioOf } = (await import(
-    pathToFileURL(resolve(baseline, 'harness/fuzzing/scenario-search/plan.ts')).href
+    pathToFileURL(resolve(baseline, 'harness/fuzz/plan.ts')).href
   )) as BaselinePlans;
   // The baseline generates the first of these plans itself. The current version cycles through the same workloads, as
   // saved scenarios, so the sizes are equal. Each run has new delays, because identical traces would favor its caches.

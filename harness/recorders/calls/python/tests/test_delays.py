@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-DIST = Path(os.environ.get("ASDRAWN_PYTHON_RECORDER") or Path(__file__).parents[4] / "dist/python").resolve().parent
+DIST = Path(os.environ.get("ASDRAWN_PYTHON_RECORDER") or Path(__file__).parents[5] / "dist/python").resolve().parent
 
 DIAGRAM = """sequenceDiagram
 actor Member
