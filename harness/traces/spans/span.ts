@@ -37,6 +37,8 @@ export interface Span {
   readonly startMs: number;
   /** Never less than `startMs`. */
   readonly endMs: number;
+  /** Set during conversion if the span may really have ended after `endMs`: the latest possible time. */
+  readonly latestEndMs?: number;
   readonly status: SpanStatus;
   readonly attributes: SpanAttributes;
   readonly links: readonly SpanLink[];
@@ -57,6 +59,16 @@ export const CLOCK = 'asdrawn.clock';
 
 /** Whether a span was made from a recorded HTTP exchange. */
 export const isExchange = ({ resource }: Span): boolean => resource.attributes[CLOCK] !== undefined;
+
+/** The machine or container of a process, if its resource names one. */
+export function hostOf({ attributes }: SpanResource): string | undefined {
+  const host = attributes['host.name'] ?? attributes['host.id'] ?? attributes['hostname'];
+  return host === undefined || host === 'localhost' ? undefined : String(host);
+}
+
+/** Whether the JavaScript SDK recorded the spans of a process. */
+export const isJavaScript = ({ attributes: { 'telemetry.sdk.language': language } }: SpanResource): boolean =>
+  language === 'nodejs' || language === 'webjs';
 
 const PROCESS_KEYS = [
   'service.namespace',

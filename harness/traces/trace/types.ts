@@ -208,6 +208,8 @@ export interface SpanEnd {
   readonly host?: string | undefined;
   /** The time on that clock, rounded down to its resolution. */
   readonly tickMs: number;
+  /** For the end of a span that a pause of its process may have made too early: the latest possible time. */
+  readonly latestTickMs?: number;
   /** Present only if the participant recorded no span here: other names that a diagram may use for it. */
   readonly aliases?: readonly string[];
 }

@@ -12,6 +12,7 @@ import { findGaps } from './gaps.ts';
 import { delayHandOffs } from './hand-offs.ts';
 import { markOmissions, markUntimedMessages } from './omissions.ts';
 import type { Presence } from './participants.ts';
+import { delayPausedReplies } from './paused-replies.ts';
 import type { CheckPlan } from './plan.ts';
 import { addGap } from './reach.ts';
 import { draftsOf } from './rename.ts';
@@ -114,7 +115,8 @@ function inspect(batch: Batch, presence: Presence, drafts: readonly Draft[]): bo
 function correctTimes(batch: Batch, drafts: readonly Draft[]): boolean {
   const isDelayed = delayStreamReplies(drafts);
   const isHandedOff = delayHandOffs(batch, drafts);
-  return adjustTimes(batch, drafts) || isDelayed || isHandedOff;
+  const isAdjusted = adjustTimes(batch, drafts);
+  return delayPausedReplies(batch, drafts) || isAdjusted || isDelayed || isHandedOff;
 }
 
 /** The drafts of each trace. */

@@ -15,6 +15,10 @@ const REPLY_LAG_MAX_MS = 200;
 
 const loopsOf = perContract(({ term }) => enclosingLoops(term));
 
+/** The loops around the first arrow that an event matches. */
+export const loopsAround = (contract: Contract, { messages }: Draft) =>
+  loopsOf(contract).get(messages[0]?.index ?? -1) ?? [];
+
 /** For each `par` and `alt`, the operand of each message in it. */
 const operandsOf = perContract(({ term }) =>
   nodesOf(term).flatMap((node) =>
@@ -29,7 +33,7 @@ const operandsOf = perContract(({ term }) =>
 );
 
 /** Whether the diagram can put the first event before the second, and never the second before the first. */
-function isDrawnBefore(contract: Contract, earlier: Draft, later: Draft): boolean {
+export function isDrawnBefore(contract: Contract, earlier: Draft, later: Draft): boolean {
   const precedes = ({ index: one }: ContractMessage, { index: other }: ContractMessage): boolean =>
     one < other &&
     operandsOf(contract).every(
@@ -42,12 +46,13 @@ function isDrawnBefore(contract: Contract, earlier: Draft, later: Draft): boolea
 
 /** Whether both events are in one parallel loop, so that they may belong to different iterations. */
 function shareParallelLoop(contract: Contract, one: Draft, other: Draft): boolean {
-  const loopsAround = ({ messages }: Draft) => loopsOf(contract).get(messages[0]?.index ?? -1) ?? [];
-  return loopsAround(one).some((loop) => loop.parallel === true && loopsAround(other).includes(loop));
+  return loopsAround(contract, one).some(
+    (loop) => loop.parallel === true && loopsAround(contract, other).includes(loop),
+  );
 }
 
 /** Whether the event is the call, or was caused by it. */
-function isPartOf(draft: Draft, call: Draft | undefined): boolean {
+export function isPartOf(draft: Draft, call: Draft | undefined): boolean {
   for (let next: Draft | undefined = draft; next !== undefined; next = next.cause) if (next === call) return true;
   return false;
 }

@@ -1,6 +1,6 @@
 /** Rounds span times to the resolution of the clock that recorded them. */
 import type { SpanEnd } from '../../trace/index.ts';
-import { isExchange, type Span, type SpanResource } from '../span.ts';
+import { hostOf, isExchange, isJavaScript, type Span } from '../span.ts';
 
 /** Epoch milliseconds in a double are exact to about a quarter of a microsecond. */
 const ROUNDING_MS = 0.0009;
@@ -20,10 +20,8 @@ export class Clocks {
       const { resource, startMs } = span;
       const origin = this.#origins.get(resource.process);
       if (origin === undefined) this.#origins.set(resource.process, startMs);
-      else if (origin !== null && Math.abs(startMs - origin - Math.round(startMs - origin)) > ROUNDING_MS) {
-        const language = resource.attributes['telemetry.sdk.language'];
-        this.#origins.set(resource.process, language === 'nodejs' || language === 'webjs' ? 0 : null);
-      }
+      else if (origin !== null && Math.abs(startMs - origin - Math.round(startMs - origin)) > ROUNDING_MS)
+        this.#origins.set(resource.process, isJavaScript(resource) ? 0 : null);
     }
   }
 
@@ -33,7 +31,8 @@ export class Clocks {
 
   /** A server span's end counts one tick later: a truncated start makes it seem to end before its last child. */
   end(span: Span): SpanEnd {
-    return this.at(span, span.endMs, span.kind === 'server' ? 1 : 0);
+    const end = this.at(span, span.endMs, span.kind === 'server' ? 1 : 0);
+    return span.latestEndMs === undefined ? end : { ...end, latestTickMs: this.at(span, span.latestEndMs, 1).tickMs };
   }
 
   /** Any time on the clock of the span's process. */
@@ -46,10 +45,4 @@ export class Clocks {
       tickMs: origin === null ? timeMs : origin + Math.floor(timeMs - origin + ROUNDING_MS) + extraTicks,
     };
   }
-}
-
-/** The machine or container of a process, if its resource names one. */
-export function hostOf({ attributes }: SpanResource): string | undefined {
-  const host = attributes['host.name'] ?? attributes['host.id'] ?? attributes['hostname'];
-  return host === undefined || host === 'localhost' ? undefined : String(host);
 }

@@ -3,8 +3,8 @@ import { messaging, other, type Convention } from '../../conventions/index.ts';
 import { EXTERNAL_CALLER, type SpanEvent, type SpanEnd, type SpanFacts } from '../../trace/index.ts';
 import { LATE_END_MS } from '../operations/late-ends.ts';
 import { isMessageEnd, isWithin, type SpanNode } from '../operations/span-tree.ts';
-import type { Span, SpanAttributes } from '../span.ts';
-import { hostOf, type Clocks } from './clocks.ts';
+import { hostOf, type Span, type SpanAttributes } from '../span.ts';
+import type { Clocks } from './clocks.ts';
 import { cancellationOf, codeSiteOf, firstCodeSiteOf } from './code-sites.ts';
 import {
   clientAttributes,

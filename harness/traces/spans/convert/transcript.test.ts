@@ -29,7 +29,7 @@ afterEach(async () => {
 /**
  * `draw` holds a Mermaid diagram and `bind` its binding. `events` converts spans, and `check OUTCOME` checks them.
  * A span is one line, indented under its parent: `service[/replica] kind start-end name [| key=value ...]`.
- * Besides attributes, the keys are `id`, `links`, `scope`, `host`, `error` and `lost` (the span is left out).
+ * Besides attributes, the keys are `id`, `links`, `scope`, `host`, `js` (from the JavaScript SDK), `error` and `lost` (the span is left out).
  * A name such as `GET /a 200` implies HTTP attributes, and the kinds `sql` and `redis` imply database attributes.
  */
 datadriven(join(import.meta.dirname, 'testdata'), () => {
@@ -85,6 +85,7 @@ function readSpans(text: string): Span[] {
       error,
       lost,
       host,
+      js,
       ...attributes
     } = Object.fromEntries(pairs.map((pair) => [pair.replace(/=.*/u, ''), pair.replace(/^[^=]*=?/u, '')]));
     const depth = row.search(/\S/u) / 2;
@@ -102,7 +103,12 @@ function readSpans(text: string): Span[] {
       status: error === undefined ? 'unset' : 'error',
       attributes: { ...implied(kind, words), ...attributes },
       links: (links?.split(',') ?? []).map((spanId) => ({ spanId, traceId: traceOf.get(spanId) ?? 'unknown' })),
-      resource: createResource({ 'service.name': service, 'process.pid': replica, ...(host && { 'host.name': host }) }),
+      resource: createResource({
+        'service.name': service,
+        'process.pid': replica,
+        ...(host && { 'host.name': host }),
+        ...(js !== undefined && { 'telemetry.sdk.language': 'nodejs' }),
+      }),
       scope,
       source: 'spans',
       line: index + 1,

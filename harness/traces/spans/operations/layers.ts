@@ -1,6 +1,7 @@
 /** Merges the spans that several instrumentation layers record for one operation. */
 import { http, other } from '../../conventions/index.ts';
 import { STATEMENT_EVENT } from '../span.ts';
+import { pausedAround } from './pauses.ts';
 import { isConnectionSetUp } from './roles.ts';
 import { isMessageEnd, isWithin, type SpanNode, type SpanTree } from './span-tree.ts';
 
@@ -86,16 +87,15 @@ export function mergeSiblingLayers({ nodes }: SpanTree): void {
   const calls = nodes.filter(({ role }) => role === 'client');
   if (new Set(calls.map(({ span }) => span.scope)).size < 2) return;
   let open: SpanNode[] = [];
-  for (const node of calls.sort(byProcessAndStart)) {
+  for (const [index, node] of calls.sort(byProcessAndStart).entries()) {
     const { span } = node;
     open = open.filter((one) => one.span.resource.process === span.resource.process && one.span.endMs > span.startMs);
-    const outer = open.findLast(
-      (one) =>
-        one.owner === node.owner &&
-        isWithin(span, one.span) &&
-        [one, ...one.layers].every((layer) => layer.span.scope !== span.scope) &&
-        isSameOperation(node, one),
-    );
+    const isTwin = (one: SpanNode): boolean =>
+      one.owner === node.owner &&
+      [one, ...one.layers].every((layer) => layer.span.scope !== span.scope) &&
+      isSameOperation(node, one);
+    const outer =
+      open.findLast((one) => isWithin(span, one.span) && isTwin(one)) ?? pausedAround(span, calls[index - 1], isTwin);
     if (outer === undefined) {
       if (node.convention.isSameOperation !== undefined) open.push(node);
       continue;

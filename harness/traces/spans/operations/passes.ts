@@ -11,12 +11,14 @@ import {
   mergeStatementEvents,
 } from './layers.ts';
 import { connectConsumers } from './messaging.ts';
+import { boundPauses } from './pauses.ts';
 import { separateAttempts } from './receivers.ts';
 import { inferCalls } from './service-links.ts';
 import { buildTree, type SpanNode, type SpanTree } from './span-tree.ts';
 import { joinTracedExchanges } from './traced-exchanges.ts';
 
 const PASSES: readonly ((tree: SpanTree) => void)[] = [
+  boundPauses,
   mergeStatementEvents,
   inferCalls,
   mergeNestedLayers,

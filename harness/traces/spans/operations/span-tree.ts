@@ -195,5 +195,5 @@ export const isSameService = (one: SpanNode, other: SpanNode): boolean =>
   one.span.resource.service === other.span.resource.service;
 
 /** Whether the first span ran during the second, in the same process. The JavaScript SDK may be 1 ms off. */
-export const isWithin = (inner: Span, outer: Span): boolean =>
-  inner.resource.process === outer.resource.process && inner.startMs < outer.endMs && inner.endMs <= outer.endMs + 1;
+export const isWithin = (inner: Span, { resource, endMs, latestEndMs = endMs }: Span): boolean =>
+  inner.resource.process === resource.process && inner.startMs < latestEndMs && inner.endMs <= latestEndMs + 1;
