@@ -15,7 +15,7 @@ const forbiddenOf = perContract(({ forbidden = [] }) =>
 );
 
 /** Call this with the events of one trace, after `draftsOf` has renamed them and `scopeSpans` has scoped them. */
-export function applyExplicitEntries(batch: Batch, presence: Presence, drafts: readonly Draft[]): void {
+export function applyExplicitEntries(batch: Batch, drafts: readonly Draft[], presence: Presence): void {
   const index = arrowIndexOf(batch.plan.contract);
   const assumed = new Map(
     drafts.flatMap((draft) => (draft.assumed?.[0] === undefined ? [] : [[peerKeyOf(draft), draft.event.to] as const])),

@@ -1,12 +1,11 @@
 /** Makes an instance inconclusive if its verdict depends on a part of an HTTP exchange that was not recorded. */
-import type { Contract, ContractMessage } from '../../../diagrams/contract/index.ts';
+import type { ContractMessage } from '../../../diagrams/contract/index.ts';
 import { describeOmission } from '../../../traces/trace/index.ts';
 import { instanceWithMissingEvidence, type InstanceVerdict } from '../../verdict/index.ts';
 import { countWhile } from '../base/binary-search.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
-import type { Warnings } from '../summary/counted.ts';
 import { arrowIndexOf } from './arrow-index.ts';
-import type { Draft } from './batch.ts';
+import type { Batch, Draft } from './batch.ts';
 import { doubtOf } from './omitted-parts.ts';
 import type { CheckPlan } from './plan.ts';
 import { mayExplain, withFragments } from './reach.ts';
@@ -15,7 +14,7 @@ import { mayExplain, withFragments } from './reach.ts';
  * If the check of any event depends on an unrecorded part, such as a body, sets `span.doubt` on all events of the
  * trace.
  */
-export function markOmissions(contract: Contract, drafts: readonly Draft[], warnings: Warnings): void {
+export function markOmissions({ plan: { contract }, warnings }: Batch, drafts: readonly Draft[]): void {
   if (drafts.every(({ event }) => event.span.omitted === undefined)) return;
   const requests = drafts.filter(({ event }) => event.span.stream !== 'message');
   const requested = new Set(requests.flatMap(({ messages }) => messages.map(({ index }) => index)));
@@ -35,7 +34,7 @@ const UNTIMED =
  * Sets `span.doubt` on a drawn stream message that has no time of its own, if another drawn event came while the stream
  * was open. The order of the two is then unknown.
  */
-export function markUntimedMessages(drafts: readonly Draft[]): void {
+export function markUntimedMessages(_batch: Batch, drafts: readonly Draft[]): void {
   const isUntimed = ({ event, messages }: Draft): boolean => event.span.latestMs !== undefined && messages.length > 0;
   if (!drafts.some(isUntimed)) return;
   const others = drafts.filter((draft) => draft.messages.length > 0 && !isUntimed(draft));

@@ -6,23 +6,16 @@ import { arrowIndexOf } from './arrow-index.ts';
 import type { Batch, Draft } from './batch.ts';
 import { fitBrowser } from './browser.ts';
 import { withDomainsIfNeeded } from './clock-domains.ts';
-import { applyExplicitEntries } from './explicit-entries.ts';
 import { fitEvents } from './fitting/passes.ts';
-import { findGaps } from './gaps.ts';
-import { delayHandOffs } from './hand-offs.ts';
-import { markOmissions, markUntimedMessages } from './omissions.ts';
+import { markUntimedMessages } from './omissions.ts';
 import type { Presence } from './participants.ts';
-import { delayPausedReplies } from './paused-replies.ts';
+import { correctTimes, inspect } from './passes.ts';
 import type { CheckPlan } from './plan.ts';
 import { addGap } from './reach.ts';
 import { draftsOf } from './rename.ts';
-import { markRetriedWrites } from './retried-writes.ts';
 import { groupByRun, isUnjoined, noteUncertainRuns, type RunDrafts } from './runs.ts';
-import { scopeSpans, scopeTraces } from './scope.ts';
-import { noteStatedGaps } from './stated-gaps.ts';
-import { delayStreamReplies, excludeStreamHeaders } from './streams.ts';
+import { scopeTraces } from './scope.ts';
 import { resequence } from './tie-order.ts';
-import { adjustTimes } from './ties.ts';
 
 /** The events to check, and what `reviewFindings` needs to know about them. */
 export interface Prepared extends Batch {
@@ -54,19 +47,23 @@ export const isAcrossTraces = ({ shape, contract }: CheckPlan): boolean =>
 
 function prepareSpans(batch: Batch, presence: Presence, events: readonly SourcedEvent[]): readonly Draft[] {
   const { contract, shape } = batch.plan;
-  const isMerged = isAcrossTraces(batch.plan);
-  const prepared = [...groupBy(events, ({ event }) => event.traceId).values()].flatMap((trace) => {
-    const scoped = scopeTrace(batch, presence, trace);
-    if (scoped.isInScope && !isMerged) return withDomainsIfNeeded(batch, orderTrace(batch, scoped));
-    if (scoped.isInScope) correctTimes(batch, scoped.drafts);
-    return scoped.drafts;
-  });
-  if (!isMerged) return prepared;
-  markUntimedMessages(prepared);
-  const merged = withDomainsIfNeeded(batch, resequence(batch, prepared));
+  if (!isAcrossTraces(batch.plan))
+    return [...groupBy(events, ({ event }) => event.traceId).values()].flatMap((trace) => {
+      const scoped = scopeTrace(batch, presence, trace);
+      return scoped.isInScope ? withDomainsIfNeeded(batch, orderTrace(batch, scoped)) : scoped.drafts;
+    });
+  const merged = prepareTogether(batch, presence, draftsByTrace(batch.plan, presence, events).flat());
   // Without a key, the checker uses trace IDs as instances. They are removed so that the flow stays one instance.
   if (shape === 'flow' && contract.key.length === 0) for (const { event } of merged) delete event.traceId;
   return merged;
+}
+
+/** Applies the passes to the drafts of each trace ID, and puts them all into one order. */
+function prepareTogether(batch: Batch, presence: Presence, drafts: readonly Draft[]): readonly Draft[] {
+  for (const part of groupBy(drafts, ({ event }) => event.traceId).values())
+    if (inspect(batch, presence, part)) correctTimes(batch, part);
+  markUntimedMessages(batch, drafts);
+  return withDomainsIfNeeded(batch, resequence(batch, drafts));
 }
 
 /** The drafts of one trace, before their times are corrected. */
@@ -92,31 +89,6 @@ export function scopeTrace(batch: Batch, presence: Presence, trace: readonly Sou
 /** Corrects the times of a trace that is in scope, and returns its events in their final order. */
 export function orderTrace(batch: Batch, { drafts, isRewritten }: ScopedTrace): readonly Draft[] {
   return correctTimes(batch, drafts) || isRewritten ? resequence(batch, drafts) : drafts;
-}
-
-/** Scopes the drafts of one trace or run, and notes their gaps and retries. Returns whether any of them is in scope. */
-function inspect(batch: Batch, presence: Presence, drafts: readonly Draft[]): boolean {
-  scopeSpans(batch, drafts);
-  applyExplicitEntries(batch, presence, drafts);
-  markOmissions(batch.plan.contract, drafts, batch.warnings);
-  if (drafts.every(({ entry }) => entry === undefined)) return false;
-  excludeStreamHeaders(batch, drafts);
-  markUntimedMessages(drafts);
-  findGaps(batch, drafts);
-  noteStatedGaps(batch, drafts);
-  markRetriedWrites(batch, drafts);
-  return true;
-}
-
-/**
- * Moves replies and receipts whose recorded time is misleading. Returns whether the events must be sorted again
- * (`resequence`).
- */
-function correctTimes(batch: Batch, drafts: readonly Draft[]): boolean {
-  const isDelayed = delayStreamReplies(drafts);
-  const isHandedOff = delayHandOffs(batch, drafts);
-  const isAdjusted = adjustTimes(batch, drafts);
-  return delayPausedReplies(batch, drafts) || isAdjusted || isDelayed || isHandedOff;
 }
 
 /** The drafts of each trace. */
@@ -150,10 +122,7 @@ function prepareRuns(batch: Batch, presence: Presence, events: readonly SourcedE
 function prepareRun(batch: Batch, presence: Presence, { name, traces }: RunDrafts): readonly Draft[] {
   const drafts = fitBrowser(batch, traces.flat());
   if (!isUnjoined(name)) for (const { event } of drafts) event.traceId = name ?? '';
-  for (const part of groupBy(drafts, ({ event }) => event.traceId).values())
-    if (inspect(batch, presence, part)) correctTimes(batch, part);
-  markUntimedMessages(drafts);
-  const ordered = withDomainsIfNeeded(batch, resequence(batch, drafts));
+  const ordered = prepareTogether(batch, presence, drafts);
   for (const { event } of ordered) {
     for (const gap of batch.gaps.get(event.traceId) ?? []) addGap(batch.gaps, name, gap);
     if (name === undefined) delete event.traceId;

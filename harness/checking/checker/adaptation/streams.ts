@@ -25,7 +25,7 @@ export function excludeStreamHeaders({ plan: { streamedCalls = [] } }: Batch, dr
  * stand for the entire stream, so this moves the reply after the calls that are drawn inside the request. Returns
  * whether a reply moved.
  */
-export function delayStreamReplies(drafts: readonly Draft[]): boolean {
+export function delayStreamReplies(_batch: Batch, drafts: readonly Draft[]): boolean {
   if (!drafts.some(({ event }) => event.span.stream === 'opening')) return false;
   const [lastMs, drawn] = [new Map<Draft | undefined, number>(), new Set<Draft | undefined>()];
   for (const { event, cause, messages, returnedMs } of drafts) {
