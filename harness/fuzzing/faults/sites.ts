@@ -1,4 +1,5 @@
 /** Finds where a run can be faulted: the drawn calls that the injector saw. */
+import { TOLERANCES } from '../../traces/trace/index.ts';
 import type { ContractMessage } from '../../diagrams/contract/index.ts';
 import type { Fault, FaultKind, ObservedCall, RequestTarget } from '../../recorders/inject/index.ts';
 import {
@@ -60,8 +61,6 @@ export interface Shot {
   readonly fault: Fault;
 }
 
-/** The JavaScript SDK starts spans on whole milliseconds. */
-const ROUNDING_MS = 2;
 const DELAY_FACTOR = 1.25;
 const DELAY_MARGIN_MS = 150;
 /** The longest delay to inject. A longer delay would mostly just make the user's tests time out. */
@@ -83,7 +82,7 @@ export function sitesIn(
     const { label, from: sender, time = 0 } = call.event;
     const gap = gapMs(call, message, drawing);
     const delayMs = Math.min(DELAY_MAX_MS, Math.ceil(gap * DELAY_FACTOR) + DELAY_MARGIN_MS);
-    const isOverlapped = time + gap + ROUNDING_MS < returnedMs(call);
+    const isOverlapped = time + gap + TOLERANCES.twoTicksMs < returnedMs(call);
     const times = timesMade(call);
     const isInSuccess = ![call, ...ancestorsOf(call)].some(isUnsuccessful);
     const site = { drawing, message, observed, label, sender, delayMs, times, isInSuccess, isOverlapped, ...placed };

@@ -1,4 +1,5 @@
 /** Pairs calls with responses that travel apart from them: later on a WebSocket, or in another exchange of a session. */
+import { TOLERANCES } from '../trace/index.ts';
 import type { Content } from './bodies.ts';
 import type { Operation } from './operation.ts';
 
@@ -17,9 +18,6 @@ export interface LooseResponse {
   /** The carrier stays a message, which counts only if an arrow names it. */
   readonly isAlsoMessage?: true | undefined;
 }
-
-/** Clocks that count whole milliseconds may put a fast response before its request. */
-const TOLERANCE_MS = 2;
 
 /** The calls and responses of one scope, by a key made of their session, direction and ID. */
 export class OpenCalls {
@@ -41,7 +39,7 @@ export class OpenCalls {
       calls.sort((one, other) => one.operation.startMs - other.operation.startMs);
       let next = 0;
       for (const [index, { operation, answer }] of calls.entries()) {
-        while ((responses[next]?.timeMs ?? Infinity) < operation.startMs - TOLERANCE_MS) next++;
+        while ((responses[next]?.timeMs ?? Infinity) < operation.startMs - TOLERANCES.twoTicksMs) next++;
         const isOwn =
           (responses[next]?.timeMs ?? Infinity) <= (calls[index + 1]?.operation.startMs ?? Number.MAX_VALUE);
         answer(isOwn ? responses[next++] : undefined);

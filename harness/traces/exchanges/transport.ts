@@ -1,4 +1,5 @@
 /** Reads the HTTP level of an exchange. */
+import { TOLERANCES } from '../trace/index.ts';
 import type { AttributeWriter } from './attribute-writer.ts';
 import { contentOf, eventsOfStream, fieldsOf, parseJson, type Content, type Fields } from './bodies.ts';
 import type { Transport } from './conversation.ts';
@@ -13,7 +14,6 @@ export const ASSET_TYPE = /^(?:image|font|audio|video)\/|^(?:text|application)\/
 export const ASSET_PATH = /\.(?:m?js|css|map|ico|png|jpe?g|gif|svg|webp|avif|woff2?|[ot]tf|wasm|webmanifest)$/iu;
 /** The limit on a stream's messages grows with the limit on a body's size: 1 MiB allows 65,536. */
 const BYTES_PER_MESSAGE = 16;
-const INSTANT_MS = 0.001;
 const NOTHING: Content = { value: undefined };
 
 /** Converts the URL, headers and status, and parses the bodies and messages. */
@@ -33,7 +33,7 @@ export function transportOf(exchange: Exchange, url: URL, writer: AttributeWrite
   if (stream !== undefined && response !== undefined)
     http.endMs = Math.max(
       startMs,
-      Math.min(response.startMs ?? Infinity, (messages[0]?.timeMs ?? startMs) - INSTANT_MS),
+      Math.min(response.startMs ?? Infinity, (messages[0]?.timeMs ?? startMs) - TOLERANCES.instantMs),
     );
   if (isPoll || isHousekeeping(http, responseType)) http.attributes[HOUSEKEEPING] = true;
   const read = isSocketIo(url) ? socketIoPayloadOf : payloadOf;
@@ -112,10 +112,10 @@ function messagesOf(
 function inOrder(messages: readonly StreamMessage[], startMs: number): readonly StreamMessage[] {
   const times = messages.map(({ timeMs }) => timeMs);
   for (let at = times.length - 2; at >= 0; at--)
-    if (messages[at]?.timeMs === messages[at + 1]?.timeMs) times[at] = (times[at + 1] ?? 0) - INSTANT_MS;
-  let previousMs = startMs + INSTANT_MS;
+    if (messages[at]?.timeMs === messages[at + 1]?.timeMs) times[at] = (times[at + 1] ?? 0) - TOLERANCES.instantMs;
+  let previousMs = startMs + TOLERANCES.instantMs;
   return messages.map((message, at) => {
-    previousMs = Math.max(times[at] ?? 0, previousMs + INSTANT_MS);
+    previousMs = Math.max(times[at] ?? 0, previousMs + TOLERANCES.instantMs);
     return { ...message, timeMs: previousMs };
   });
 }

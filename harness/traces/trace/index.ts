@@ -2,6 +2,7 @@ export type * from './types.ts';
 export { CAPTURE_SOURCE, describeOmission } from './omissions.ts';
 export { createTraceReader, readTraceText } from './read-trace.ts';
 export type { TraceLimits, TraceReader, TraceReadOptions } from './read-trace.ts';
+export { TOLERANCES } from './tolerances.ts';
 export type { TimeUnit } from './time-units.ts';
 export { fetchTrace, pollRecords, pollTrace } from './endpoint/index.ts';
 export type { Clock, FetchTraceOptions, PolledRecords, PollTraceOptions, RecordKeeper } from './endpoint/index.ts';

@@ -1,4 +1,5 @@
 /** Finds the attempts of retried calls among span events, from their times. */
+import { TOLERANCES } from '../../../traces/trace/index.ts';
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import { groupBy } from '../base/group-by.ts';
 import { repeatsWithin } from '../matching/arrow-places.ts';
@@ -8,9 +9,6 @@ import type { Draft } from './batch.ts';
 
 /** The limit on failed calls that are waiting for a retry at the same time. */
 const WAITING_MAX = 100;
-
-/** A client span may end this much later than the moment when its caller saw the failure. */
-const LATE_END_MAX_MS = 20;
 
 /** For each failed call that was retried, the next attempt. */
 export function nextAttempts(contract: Contract, drafts: readonly Draft[]): ReadonlyMap<Draft, Draft> {
@@ -64,7 +62,7 @@ const latenessOf = ({ returnedMs = Infinity }: Draft, later: Draft): number => r
  */
 function hasEndedLate(contract: Contract, earlier: Draft, later: Draft): boolean {
   const [lateMs, arrows] = [latenessOf(earlier, later), later.messages.map(({ index }) => index)];
-  if (lateMs > LATE_END_MAX_MS) return false;
+  if (lateMs > TOLERANCES.lateFailureMs) return false;
   const isDrawnOnce = arrows.length === 1 && enclosingOf(later) !== undefined && !repeatsWithin(contract, arrows, []);
   return isDrawnOnce || lateMs <= startOf(later) - startOf(earlier);
 }

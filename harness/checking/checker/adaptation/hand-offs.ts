@@ -1,11 +1,9 @@
 /** Delays the reply of a span that only marks the start of its work, as a durable workflow's does. */
+import { TOLERANCES } from '../../../traces/trace/index.ts';
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import { conventionOf, other } from '../../../traces/conventions/index.ts';
 import { groupBy } from '../base/group-by.ts';
 import type { Batch, Draft } from './batch.ts';
-
-/** Shorter than any clock tick. */
-const EPSILON_MS = 0.0005;
 
 /**
  * Moves such a reply to the end of the work that is drawn before it, and returns whether any moved. A span of a known
@@ -46,12 +44,12 @@ function delay(
     .filter(isDrawnBefore)
     .flatMap(({ event: { span } }) => [span.sender, span.receiver])
     .flatMap(({ clock, tickMs }) => (clock === sender.clock ? tickMs : []));
-  const endMs = times.reduce((latest, time) => Math.max(latest, time), -Infinity) + EPSILON_MS;
+  const endMs = times.reduce((latest, time) => Math.max(latest, time), -Infinity) + TOLERANCES.tieBreakMs;
   if (endMs < sender.tickMs || times.some((time) => time < sender.tickMs)) return false;
   // The work cannot have begun before it was asked for, so on another clock its duration gives the earliest receipt.
   const { sender: asked, receiver: begun } = call.event.span;
   const isSameClock = sender.clock === receiver.clock || (sender.host !== undefined && sender.host === receiver.host);
-  const receivedMs = isSameClock ? endMs + EPSILON_MS : asked.tickMs + (endMs - begun.tickMs);
+  const receivedMs = isSameClock ? endMs + TOLERANCES.tieBreakMs : asked.tickMs + (endMs - begun.tickMs);
   call.returnedMs = Math.max(receiver.tickMs, receivedMs);
   // The span ended before the outcome was known.
   const failed = event.span.failed === true || undefined;

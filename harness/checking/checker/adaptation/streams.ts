@@ -1,4 +1,5 @@
 /** Adapts the HTTP response that opens a stream to the way that the diagram draws the stream. */
+import { TOLERANCES } from '../../../traces/trace/index.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
 import { statusFits } from '../matching/status.ts';
 import type { Batch, Draft } from './batch.ts';
@@ -37,7 +38,7 @@ export function delayStreamReplies(_batch: Batch, drafts: readonly Draft[]): boo
   let isChanged = false;
   for (const { event, cause } of drafts) {
     const { sender, receiver } = event.span;
-    const tickMs = (lastMs.get(cause) ?? -Infinity) + INSTANT_MS;
+    const tickMs = (lastMs.get(cause) ?? -Infinity) + TOLERANCES.instantMs;
     if (event.kind !== 'reply' || cause?.event.span.stream !== 'opening' || drawn.has(cause) || tickMs <= sender.tickMs)
       continue;
     event.span = { ...event.span, sender: { ...sender, tickMs }, receiver: { ...receiver, tickMs } };
@@ -45,5 +46,3 @@ export function delayStreamReplies(_batch: Batch, drafts: readonly Draft[]): boo
   }
   return isChanged;
 }
-
-const INSTANT_MS = 0.001;

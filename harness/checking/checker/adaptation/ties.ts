@@ -1,4 +1,5 @@
 /** Finds span events whose timestamps are too close to prove an order. */
+import { TOLERANCES } from '../../../traces/trace/index.ts';
 import { messagesIn, nodesOf, type Contract, type ContractMessage } from '../../../diagrams/contract/index.ts';
 import { enclosingLoops } from '../algebra/lifetimes.ts';
 import { groupBy } from '../base/group-by.ts';
@@ -7,11 +8,6 @@ import { messageText } from '../summary/arrow-names.ts';
 import { endFailedAttempts } from './attempts.ts';
 import type { Batch, Draft } from './batch.ts';
 import { matchedEnds, type MatchedEnd } from './matched-ends.ts';
-
-/** A server span ends after the reply was written. This much of a delay is normal. */
-const REPLY_LAG_MS = 5;
-/** Under load the span can end this much later. That is assumed only if a call was still open when the span ended. */
-const REPLY_LAG_MAX_MS = 200;
 
 const loopsOf = perContract(({ term }) => enclosingLoops(term));
 
@@ -73,9 +69,6 @@ export function adjustTimes(batch: Batch, drafts: readonly Draft[]): boolean {
   return isChanged;
 }
 
-/** Shorter than any clock tick, so shifting a time by it breaks a tie without passing another event. */
-const EPSILON_MS = 0.0005;
-
 /**
  * Concurrent calls of one arrow in a loop may arrive in any order, and that is no fault. This changes their receipt
  * times to the order of their sends, and returns whether any time changed.
@@ -93,7 +86,7 @@ function orderConcurrentArrivals(contract: Contract, drafts: readonly Draft[]): 
       const { span } = call.event;
       const { sender, receiver } = later.event.span;
       if ((call.returnedMs ?? -Infinity) <= sender.tickMs || span.receiver.tickMs <= receiver.tickMs) return call;
-      call.event.span = { ...span, receiver: { ...span.receiver, tickMs: receiver.tickMs - EPSILON_MS } };
+      call.event.span = { ...span, receiver: { ...span.receiver, tickMs: receiver.tickMs - TOLERANCES.tieBreakMs } };
       isChanged = true;
       return call;
     });
@@ -133,12 +126,12 @@ function advanceReply(
   ends: readonly MatchedEnd[],
   index: number,
 ): boolean {
-  let tickMs = at.tickMs - REPLY_LAG_MS;
+  let tickMs = at.tickMs - TOLERANCES.replyLagMs;
   let passed: Draft | undefined;
   let hasMoved = false;
   for (let before = index - 1; before >= 0; before--) {
     const end = ends[before];
-    if (end === undefined || end.at.tickMs < at.tickMs - REPLY_LAG_MAX_MS) break;
+    if (end === undefined || end.at.tickMs < at.tickMs - TOLERANCES.replyLagMaxMs) break;
     if (end.draft.entry !== draft.entry) continue;
     if (shareParallelLoop(contract, draft, end.draft) && !isPartOf(end.draft, draft.cause)) {
       // An event of another iteration of a parallel loop may overlap with the reply. It does not limit how far the
@@ -170,5 +163,5 @@ function advanceReply(
 /** Whether an event that precedes the end of a server span may still have followed the reply. */
 function mayFollowReply({ draft: { returnedMs }, at }: MatchedEnd, spanEndMs: number): boolean {
   const isInstant = returnedMs === undefined || returnedMs === at.tickMs;
-  return isInstant ? at.tickMs >= spanEndMs - REPLY_LAG_MS : returnedMs >= spanEndMs;
+  return isInstant ? at.tickMs >= spanEndMs - TOLERANCES.replyLagMs : returnedMs >= spanEndMs;
 }

@@ -1,6 +1,6 @@
 /** Finds a missing `await` that the diagram cannot reveal, because the call has no reply arrow. */
 import type { Contract } from '../../../diagrams/contract/index.ts';
-import { receivedDomainOf, type SourcedEvent, type TraceEvent } from '../../../traces/trace/index.ts';
+import { receivedDomainOf, TOLERANCES, type SourcedEvent, type TraceEvent } from '../../../traces/trace/index.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
@@ -101,7 +101,7 @@ export function isSentBeforeReceipt(reply: TraceEvent, result: TraceEvent): bool
   if (reply.span !== undefined && result.span !== undefined)
     return (
       reply.span.sender.clock === result.span.receiver.clock &&
-      (reply.time ?? Infinity) + 1 < result.span.receiver.tickMs
+      (reply.time ?? Infinity) + TOLERANCES.tickMs < result.span.receiver.tickMs
     );
   return (
     reply.point !== 'receive' &&

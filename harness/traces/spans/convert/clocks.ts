@@ -1,9 +1,6 @@
 /** Rounds span times to the resolution of the clock that recorded them. */
-import type { SpanEnd } from '../../trace/index.ts';
+import { TOLERANCES, type SpanEnd } from '../../trace/index.ts';
 import { hostOf, isExchange, isJavaScript, type Span } from '../span.ts';
-
-/** Epoch milliseconds in a double are exact to about a quarter of a microsecond. */
-const ROUNDING_MS = 0.0009;
 
 /**
  * The clocks of one trace. The JavaScript SDK starts spans on whole milliseconds but ends them on fractions, so with raw
@@ -20,7 +17,7 @@ export class Clocks {
       const { resource, startMs } = span;
       const origin = this.#origins.get(resource.process);
       if (origin === undefined) this.#origins.set(resource.process, startMs);
-      else if (origin !== null && Math.abs(startMs - origin - Math.round(startMs - origin)) > ROUNDING_MS)
+      else if (origin !== null && Math.abs(startMs - origin - Math.round(startMs - origin)) > TOLERANCES.roundingMs)
         this.#origins.set(resource.process, isJavaScript(resource) ? 0 : null);
     }
   }
@@ -42,7 +39,7 @@ export class Clocks {
     return {
       clock,
       host: hostOf(resource),
-      tickMs: origin === null ? timeMs : origin + Math.floor(timeMs - origin + ROUNDING_MS) + extraTicks,
+      tickMs: origin === null ? timeMs : origin + Math.floor(timeMs - origin + TOLERANCES.roundingMs) + extraTicks,
     };
   }
 }

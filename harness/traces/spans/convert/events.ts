@@ -1,7 +1,6 @@
 /** Creates the events of one message from its spans. Positions are assigned later. */
 import { messaging, other, type Convention } from '../../conventions/index.ts';
-import { EXTERNAL_CALLER, type SpanEvent, type SpanEnd, type SpanFacts } from '../../trace/index.ts';
-import { LATE_END_MS } from '../operations/late-ends.ts';
+import { EXTERNAL_CALLER, TOLERANCES, type SpanEvent, type SpanEnd, type SpanFacts } from '../../trace/index.ts';
 import { isMessageEnd, isWithin, type SpanNode } from '../operations/span-tree.ts';
 import { hostOf, type Span, type SpanAttributes } from '../span.ts';
 import type { Clocks } from './clocks.ts';
@@ -158,9 +157,11 @@ function borrowedEnds(
   caller: Span,
   clocks: Clocks,
 ): { sent: SpanEnd; received: SpanEnd; mayBeSkewed: boolean } | undefined {
-  if (caller.kind === 'producer' || startMs < caller.startMs - 1 || startMs > caller.endMs) return undefined;
+  if (caller.kind === 'producer' || startMs < caller.startMs - TOLERANCES.tickMs || startMs > caller.endMs)
+    return undefined;
   const sentMs = Math.max(startMs, caller.startMs);
-  const receivedMs = endMs > caller.endMs + LATE_END_MS ? endMs : Math.max(sentMs, Math.min(endMs, caller.endMs));
+  const receivedMs =
+    endMs > caller.endMs + TOLERANCES.lateEndMs ? endMs : Math.max(sentMs, Math.min(endMs, caller.endMs));
   const host = hostOf(resource);
   return {
     sent: clocks.at(caller, sentMs),

@@ -1,14 +1,12 @@
 /** Decides whether a client span received a response. */
 import { http, recognize, rpc } from '../../conventions/index.ts';
-import type { SpanFacts } from '../../trace/index.ts';
+import { TOLERANCES, type SpanFacts } from '../../trace/index.ts';
 import type { SpanNode } from '../operations/span-tree.ts';
 import type { Span } from '../span.ts';
 
 /** These libraries always record the status that they receive. Node's `http` records none for a WebSocket upgrade. */
 const RECORDS_STATUS =
   /^(?!@opentelemetry\/instrumentation-http$)(?:.*(?:opentelemetry[./]|contrib\/)instrumentation|io\.opentelemetry\.|System\.Net\.Http$)/u;
-/** A server span may end this much later than its client's, although the client got the response. */
-const OUTLASTS_MS = 5;
 
 /** Some Go libraries mark a span as failed if it finds no row or key. */
 const MISS =
@@ -36,6 +34,6 @@ export function noResponseOf({ span, convention, layers }: SpanNode, server?: Sp
   const isSuspect =
     server === undefined
       ? (attributes['http.method'] ?? attributes['method']) === undefined && !scope.startsWith('@opentelemetry/')
-      : server.endMs - server.startMs > span.endMs - span.startMs + OUTLASTS_MS;
+      : server.endMs - server.startMs > span.endMs - span.startMs + TOLERANCES.replyLagMs;
   return isSuspect ? 'presumed' : undefined;
 }

@@ -1,4 +1,5 @@
 /** Marks the calls that libraries make on their own. Such a call counts only if an arrow names it. */
+import { TOLERANCES } from '../../trace/index.ts';
 import { isCache, memoizeShared, type Convention } from '../../conventions/index.ts';
 import { HOUSEKEEPING } from '../../exchanges/index.ts';
 import type { SpanAttributes } from '../span.ts';
@@ -20,5 +21,5 @@ const isUpkeep = memoizeShared(
 
 /** A cache command that is part of a publish, or that belongs to no request at all, as a worker's polls do. */
 const isBrokerTraffic = ({ span, owner }: SpanNode): boolean =>
-  (owner?.role === 'publish' ? span.endMs <= owner.span.endMs + 1 : span.parentSpanId === undefined) &&
+  (owner?.role === 'publish' ? span.endMs <= owner.span.endMs + TOLERANCES.tickMs : span.parentSpanId === undefined) &&
   isCache(span.attributes);

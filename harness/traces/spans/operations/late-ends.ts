@@ -1,9 +1,7 @@
 /** Corrects spans that end later than the operation that they record. */
+import { TOLERANCES } from '../../trace/index.ts';
 import { isExchange } from '../span.ts';
 import type { SpanNode, SpanTree } from './span-tree.ts';
-
-/** Libraries end a client span in a callback, which may run just after the handler has returned. */
-export const LATE_END_MS = 2;
 
 /** Moves end times so that replies come when their callers received them. */
 export function correctLateEnds({ nodes }: SpanTree): void {
@@ -22,7 +20,7 @@ function coverLateChild(server: SpanNode, { span }: SpanNode): void {
   // A capture records the moment at which a response arrives, and not a later callback.
   if (isExchange(span) && isExchange(server.span)) return;
   const lateMs = span.endMs - endMs;
-  if (lateMs <= 0 || lateMs > LATE_END_MS || resource.process !== span.resource.process) return;
+  if (lateMs <= 0 || lateMs > TOLERANCES.lateEndMs || resource.process !== span.resource.process) return;
   if (3 * lateMs <= endMs - span.startMs) server.span = { ...server.span, endMs: span.endMs };
 }
 

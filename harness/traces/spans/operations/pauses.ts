@@ -3,6 +3,7 @@
  * and measures its length from a `performance.now()` that it reads next. If the process is paused between the two readings,
  * the span's end is too early by the length of the pause. The start is never too late, and neither is the end.
  */
+import { TOLERANCES } from '../../trace/index.ts';
 import { hostOf, isExchange, isJavaScript, type Span } from '../span.ts';
 import type { SpanNode, SpanTree } from './span-tree.ts';
 
@@ -10,7 +11,7 @@ import type { SpanNode, SpanTree } from './span-tree.ts';
 export function boundPauses({ nodes }: SpanTree): void {
   const outlasted = new Set<SpanNode>();
   for (const { span, parent } of nodes)
-    for (let outer = parent; outer !== undefined && span.endMs > outer.span.endMs + 1; outer = outer.parent) {
+    for (let outer = parent; outer !== undefined && outlasts(span, outer.span); outer = outer.parent) {
       if (isJavaScript(outer.span.resource) && !isExchange(outer.span)) outlasted.add(outer);
       if (outer.span.kind !== 'internal') break;
     }
@@ -47,6 +48,8 @@ export function pausedAround(
   previous.span = { ...previous.span, endMs: span.endMs };
   return previous;
 }
+
+const outlasts = (inner: Span, outer: Span): boolean => inner.endMs > outer.endMs + TOLERANCES.tickMs;
 
 const durationOf = ({ startMs, endMs }: Span): number => endMs - startMs;
 

@@ -1,4 +1,5 @@
 /** Builds the tree of a trace's spans. */
+import { TOLERANCES } from '../../trace/index.ts';
 import {
   memoizeShared,
   normalizeAttributes,
@@ -194,6 +195,8 @@ export const isMessageEnd = ({ role }: SpanNode): boolean =>
 export const isSameService = (one: SpanNode, other: SpanNode): boolean =>
   one.span.resource.service === other.span.resource.service;
 
-/** Whether the first span ran during the second, in the same process. The JavaScript SDK may be 1 ms off. */
+/** Whether the first span ran during the second, in the same process. */
 export const isWithin = (inner: Span, { resource, endMs, latestEndMs = endMs }: Span): boolean =>
-  inner.resource.process === resource.process && inner.startMs < latestEndMs && inner.endMs <= latestEndMs + 1;
+  inner.resource.process === resource.process &&
+  inner.startMs < latestEndMs &&
+  inner.endMs <= latestEndMs + TOLERANCES.tickMs;
