@@ -3,7 +3,7 @@ import type { SourcedEvent, SpanEvent, TraceEvent } from '../../../traces/trace/
 import type { ScopedEvent } from '../matching/match-result.ts';
 import type { Warnings } from '../summary/counted.ts';
 import type { CheckPlan } from './plan.ts';
-import type { Gap } from './reach.ts';
+import type { Gap } from './scope/reach.ts';
 
 /** The state that the steps of `prepareEvents` share. */
 export interface Batch {

@@ -3,13 +3,13 @@ import { effectOf } from '../../../traces/conventions/index.ts';
 import { CAPTURE_SOURCE, type TraceEvent } from '../../../traces/trace/index.ts';
 import type { ScopedEvent } from '../matching/matcher.ts';
 import type { ArrowIndex } from './arrow-index.ts';
-import { rankOf } from './best-fits.ts';
-import { doubtOf } from './omitted-parts.ts';
-import { spanArrowsOf } from './span-arrows.ts';
-import { gapsOfRecording } from './hidden-arrows.ts';
-import { isBareAddress, isUnreachable } from './participants.ts';
-import { isFromBrowser, isRedirect } from './http-clients.ts';
-import { isServiceRequest } from './unnamed-servers.ts';
+import { rankOf } from './fitting/best-fits.ts';
+import { doubtOf } from './scope/omitted-parts.ts';
+import { spanArrowsOf } from './fitting/span-arrows.ts';
+import { gapsOfRecording } from './scope/hidden-arrows.ts';
+import { isBareAddress, isUnreachable } from './fitting/participants.ts';
+import { isFromBrowser, isRedirect } from './fitting/http-clients.ts';
+import { isServiceRequest } from './fitting/unnamed-servers.ts';
 
 /**
  * Equal for two events that `planCheck` cannot tell apart, after `fitEvents`. All participant names that the diagram

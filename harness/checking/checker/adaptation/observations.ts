@@ -5,15 +5,15 @@
 import { conventionOf } from '../../../traces/conventions/index.ts';
 import { CAPTURE_SOURCE, type SourcedEvent, type TraceEvent } from '../../../traces/trace/index.ts';
 import type { ArrowIndex } from './arrow-index.ts';
-import { rankOf } from './best-fits.ts';
-import { doubtOf } from './omitted-parts.ts';
-import { isFromBrowser } from './http-clients.ts';
-import { presenceOf, type Presence } from './participants.ts';
-import { addGap, type Gap } from './reach.ts';
-import { spanArrowsOf } from './span-arrows.ts';
-import { gapsOfRecording } from './hidden-arrows.ts';
-import { resolveEnds } from './stream-ends.ts';
-import { isServiceRequest, unmappedServers, type Request } from './unnamed-servers.ts';
+import { rankOf } from './fitting/best-fits.ts';
+import { doubtOf } from './scope/omitted-parts.ts';
+import { isFromBrowser } from './fitting/http-clients.ts';
+import { presenceOf, type Presence } from './fitting/participants.ts';
+import { addGap, type Gap } from './scope/reach.ts';
+import { spanArrowsOf } from './fitting/span-arrows.ts';
+import { gapsOfRecording } from './scope/hidden-arrows.ts';
+import { resolveEnds } from './fitting/stream-ends.ts';
+import { isServiceRequest, unmappedServers, type Request } from './fitting/unnamed-servers.ts';
 
 /** Which lifelines and messages occur in a trace, and how. */
 export interface Observations extends Presence {

@@ -3,17 +3,17 @@
  * and the renaming of participants.
  */
 import type { Batch, Draft } from './batch.ts';
-import { applyExplicitEntries } from './explicit-entries.ts';
-import { findGaps } from './gaps.ts';
-import { delayHandOffs } from './hand-offs.ts';
-import { markOmissions, markUntimedMessages } from './omissions.ts';
-import type { Presence } from './participants.ts';
-import { delayPausedReplies } from './paused-replies.ts';
-import { markRetriedWrites } from './retried-writes.ts';
-import { scopeSpans } from './scope.ts';
-import { noteStatedGaps } from './stated-gaps.ts';
-import { delayStreamReplies, excludeStreamHeaders } from './streams.ts';
-import { adjustTimes } from './ties.ts';
+import { applyExplicitEntries } from './scope/explicit-entries.ts';
+import { findGaps } from './scope/gaps.ts';
+import { delayHandOffs } from './time/hand-offs.ts';
+import { markOmissions, markUntimedMessages } from './scope/omissions.ts';
+import type { Presence } from './fitting/participants.ts';
+import { delayPausedReplies } from './time/paused-replies.ts';
+import { markRetriedWrites } from './scope/retried-writes.ts';
+import { scopeSpans } from './scope/scope.ts';
+import { noteStatedGaps } from './scope/stated-gaps.ts';
+import { delayStreamReplies, excludeStreamHeaders } from './time/streams.ts';
+import { adjustTimes } from './time/ties.ts';
 
 type ScopePass = (batch: Batch, drafts: readonly Draft[], presence: Presence) => void;
 /** Returns whether it moved an event. */

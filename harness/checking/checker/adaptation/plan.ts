@@ -7,17 +7,17 @@ import { maxOccurrences } from '../matching/reply-limits.ts';
 import { statusFits } from '../matching/status.ts';
 import type { RunAssignment } from '../runs/types.ts';
 import { arrowIndexOf } from './arrow-index.ts';
-import { withBestFits } from './best-fits.ts';
-import { withOuterReplies } from './outer-replies.ts';
+import { withBestFits } from './fitting/best-fits.ts';
+import { withOuterReplies } from './fitting/outer-replies.ts';
 import type { Drawing } from './fitting/drawing.ts';
 import { drawingOf, fitEvents } from './fitting/passes.ts';
 import { observe, type Observations } from './observations.ts';
-import type { Presence } from './participants.ts';
-import type { Gap } from './reach.ts';
-import { removeMessages } from './remove-messages.ts';
-import { findSolidReplies, withSolidReplies } from './solid-replies.ts';
-import { findStreamedReplies, withStreamedReplies } from './streamed-replies.ts';
-import { declaredUnobservable, unobservableInSpans, type Unobservable } from './unobservable.ts';
+import type { Presence } from './fitting/participants.ts';
+import type { Gap } from './scope/reach.ts';
+import { removeMessages } from './scope/remove-messages.ts';
+import { findSolidReplies, withSolidReplies } from './fitting/solid-replies.ts';
+import { findStreamedReplies, withStreamedReplies } from './fitting/streamed-replies.ts';
+import { declaredUnobservable, unobservableInSpans, type Unobservable } from './scope/unobservable.ts';
 
 /** How a contract is checked against one trace. It applies to every partition of that trace. */
 export interface CheckPlan {

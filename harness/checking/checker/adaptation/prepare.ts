@@ -4,18 +4,18 @@ import { groupBy } from '../base/group-by.ts';
 import { Warnings } from '../summary/counted.ts';
 import { arrowIndexOf } from './arrow-index.ts';
 import type { Batch, Draft } from './batch.ts';
-import { fitBrowser } from './browser.ts';
-import { withDomainsIfNeeded } from './clock-domains.ts';
+import { fitBrowser } from './fitting/browser.ts';
+import { withDomainsIfNeeded } from './time/clock-domains.ts';
 import { fitEvents } from './fitting/passes.ts';
-import { markUntimedMessages } from './omissions.ts';
-import type { Presence } from './participants.ts';
+import { markUntimedMessages } from './scope/omissions.ts';
+import type { Presence } from './fitting/participants.ts';
 import { correctTimes, inspect } from './passes.ts';
 import type { CheckPlan } from './plan.ts';
-import { addGap } from './reach.ts';
-import { draftsOf } from './rename.ts';
-import { groupByRun, isUnjoined, noteUncertainRuns, type RunDrafts } from './runs.ts';
-import { scopeTraces } from './scope.ts';
-import { resequence } from './tie-order.ts';
+import { addGap } from './scope/reach.ts';
+import { draftsOf } from './fitting/rename.ts';
+import { groupByRun, isUnjoined, noteUncertainRuns, type RunDrafts } from './scope/runs.ts';
+import { scopeTraces } from './scope/scope.ts';
+import { resequence } from './time/tie-order.ts';
 
 /** The events to check, and what `reviewFindings` needs to know about them. */
 export interface Prepared extends Batch {

@@ -1,7 +1,7 @@
 /** Combines the runs of all tests into one verdict, in which each arrow may have been checked by another test. */
 import { childrenOf, messagesIn, type Contract, type Node } from '../../../diagrams/contract/index.ts';
 import { countCalls, lostArrows, type ArrowVerdict, type SpecVerdict } from '../../verdict/index.ts';
-import { removeMessages } from '../adaptation/remove-messages.ts';
+import { removeMessages } from '../adaptation/scope/remove-messages.ts';
 import type { LayerFact, PartitionResult } from '../results/partition-result.ts';
 import { verdictOfResult as verdictOfEvents } from '../results/result-verdict.ts';
 import { countedText } from '../summary/counted.ts';

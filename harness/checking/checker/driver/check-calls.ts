@@ -1,7 +1,7 @@
 /** Checks a recording of function calls, which may also hold a project's own spans and captured requests. */
 import type { Contract, ContractMessage } from '../../../diagrams/contract/index.ts';
 import type { CallsFacts, SourcedEvent, Trace } from '../../../traces/trace/index.ts';
-import { removeMessages } from '../adaptation/remove-messages.ts';
+import { removeMessages } from '../adaptation/scope/remove-messages.ts';
 import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
 import { callTreesOf, isCallEvent } from '../calls/call-tree.ts';

@@ -2,7 +2,7 @@ import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import type { Prepared } from '../adaptation/prepare.ts';
-import { reviewFindings } from '../adaptation/review.ts';
+import { reviewFindings } from '../adaptation/review/review.ts';
 import { uncorrelatedRetryableErrors } from '../correlation/ambiguous-retries.ts';
 import { markDuplicateReplies } from '../matching/duplicate-replies.ts';
 import { answers } from '../matching/error-replies.ts';

@@ -2,7 +2,7 @@
 import type { Trace } from '../../../traces/trace/index.ts';
 import type { CheckPlan } from '../adaptation/plan.ts';
 import { draftsByTrace, prepareEvents } from '../adaptation/prepare.ts';
-import { assignRuns, summarize } from '../adaptation/runs.ts';
+import { assignRuns, summarize } from '../adaptation/scope/runs.ts';
 import { DisjointSets } from './partition/disjoint-sets.ts';
 import type { RequestSummary } from '../runs/types.ts';
 import type { ShapedTrace } from './routing/trace-shapes.ts';

@@ -6,7 +6,7 @@ import type { Contract } from '../../../../diagrams/contract/index.ts';
 import type { SourcedEvent } from '../../../../traces/trace/index.ts';
 import { perContract } from '../../matching/per-contract.ts';
 import { arrowIndexOf } from '../arrow-index.ts';
-import { hasContent, tracedName } from '../participants.ts';
+import { hasContent, tracedName } from './participants.ts';
 import { collapseBrokers } from './brokers.ts';
 import { expandComponents } from './components.ts';
 import type { Drawing, FittedEvent, FittingPass } from './drawing.ts';

@@ -1,7 +1,7 @@
 /** Numbers the contents of span events: their labels, and the attributes that the checker reads without an expression. */
 import { effectOf, isUndo } from '../../../../traces/conventions/index.ts';
 import type { TraceEvent } from '../../../../traces/trace/index.ts';
-import { isFromBrowser } from '../../adaptation/http-clients.ts';
+import { isFromBrowser } from '../../adaptation/fitting/http-clients.ts';
 import { STATUS_ATTRIBUTES } from '../../matching/status.ts';
 import type { Vocabulary } from './vocabulary.ts';
 

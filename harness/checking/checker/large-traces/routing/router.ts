@@ -5,8 +5,8 @@
 import type { SourcedEvent } from '../../../../traces/trace/index.ts';
 import type { Outcome } from '../../../verdict/index.ts';
 import type { Batch, Draft } from '../../adaptation/batch.ts';
-import { needsDomains, withClockDomains, withDomainsIfNeeded } from '../../adaptation/clock-domains.ts';
-import type { Presence } from '../../adaptation/participants.ts';
+import { needsDomains, withClockDomains, withDomainsIfNeeded } from '../../adaptation/time/clock-domains.ts';
+import type { Presence } from '../../adaptation/fitting/participants.ts';
 import type { CheckPlan } from '../../adaptation/plan.ts';
 import {
   isAcrossTraces,
@@ -17,7 +17,7 @@ import {
   type Prepared,
   type ScopedTrace,
 } from '../../adaptation/prepare.ts';
-import { scopeLike, templateOf, type ScopeTemplate } from '../../adaptation/scope-template.ts';
+import { scopeLike, templateOf, type ScopeTemplate } from '../../adaptation/scope/scope-template.ts';
 import { getOrCompute } from '../../base/get-or-compute.ts';
 import type { ShapeKey } from './shape-key.ts';
 import type { Shape, ShapedTrace } from './trace-shapes.ts';
