@@ -1,10 +1,11 @@
 /** Checks one run with faults against one diagram. This module is pure. */
 import { check } from '../../checking/checker/index.ts';
-import type { Crash } from '../../recorders/inject/index.ts';
+import { INJECTED, type Crash } from '../../recorders/inject/index.ts';
 import { EXTERNAL_CALLER, type SpanEnd, type Trace } from '../../traces/trace/index.ts';
 import type { InstanceVerdict } from '../../checking/verdict/index.ts';
-import { ancestorsOf, CallTree, isUnsuccessful, joinRequests, subtreeOf, type Call } from './call-tree.ts';
+import { ancestorsOf, CallTree, isUnsuccessful, joinRequests, returnedMs, subtreeOf, type Call } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
+import { assumedSafeIn } from './repeats.ts';
 import { repeated, type Decision, type RuleContext } from './rule.ts';
 import { shapeKey, type Site } from './sites.ts';
 import {
@@ -21,6 +22,8 @@ import type { Deviation, Injected, Strike, StrikeDecision } from './strike.ts';
 import { surplusAfter, type Runs } from './surplus.ts';
 import type { FaultRun } from './types.ts';
 import { judgeUnanswered } from './unanswered.ts';
+
+const SAME_KEY = 'which is safe only if both requests give it the same key; send an Idempotency-Key to show that';
 
 export interface Judgement {
   readonly drawing: Drawing;
@@ -58,7 +61,8 @@ export function judgeRun(
     usualTimes: ({ observed }) => (observed && usual.get(shapeKey(observed.request, observed.call))?.times) ?? 1,
   };
   const [crash] = injection.crashes;
-  if (crash !== undefined) return { tree, judgements: judgeCrash(crash, injected, strikes, context) };
+  if (crash !== undefined)
+    return { tree, judgements: judgeCrash(crash, injected, strikes, { ...context, usualCalls }) };
   const touched = new Set(injected.flatMap(({ touchedTraceIds }) => touchedTraceIds));
   const own = strikes.filter((strike) => !touched.has(strike.injected.at.traceId ?? ''));
   const failures = new Map(
@@ -73,6 +77,8 @@ export function judgeRun(
   const isStuck = timedOutAtMs !== undefined && [...unanswered.values()].every((one) => one === undefined);
   const withProof = (decision: StrikeDecision, { call, message }: Strike): StrikeDecision => {
     if (isStuck) return { status: 'inconclusive', reason: 'the run with this fault timed out' };
+    const assumed = decision.status === 'held' && call !== undefined ? assumedSafeIn(call) : undefined;
+    if (assumed !== undefined) return { status: 'warning', reason: `${drawing.quote(assumed)} ran twice, ${SAME_KEY}` };
     // A proxy alone shows a retry, but not whether the caller reported the failure or ignored it.
     if (call?.event.from !== EXTERNAL_CALLER || call.fault === 'delay' || 'superseded' in decision) return decision;
     const reason = `${drawing.nameOf(message.from)} sends no spans, so what it did after the failure is not known`;
@@ -157,10 +163,10 @@ function isDisturbed(
     isUnsuccessful(call) &&
     call.replyMessages.length === 0 &&
     subtreeOf(call).every(({ fault }) => (fault ?? 'delay') === 'delay');
-  return (
-    all.some((other) => other.fault.kind !== 'delay' && other.at.traceId !== at.traceId && other.at.atMs < at.atMs) &&
-    [...(deviation?.calls ?? [])].some(isUnexplained)
-  );
+  // The other failure may come later than this request's own fault: its test then stops the services under this request.
+  const isBefore = ({ fault, at: other }: Injected, call: Call): boolean =>
+    fault.kind !== 'delay' && other.traceId !== at.traceId && other.atMs < Math.max(at.atMs, returnedMs(call));
+  return [...(deviation?.calls ?? [])].some((call) => isUnexplained(call) && all.some((one) => isBefore(one, call)));
 }
 
 /**
@@ -187,7 +193,7 @@ function judgeCrash(
   crash: Crash,
   all: readonly Injected[],
   strikes: readonly Strike[],
-  context: RuleContext,
+  context: RuleContext & { readonly usualCalls: readonly Call[] },
 ): Judgement[] {
   const [last] = all.filter(({ at }) => at.atMs <= crash.atMs).sort((a, b) => b.at.atMs - a.at.atMs);
   const strike = strikes.find(({ injected }) => injected === last);
@@ -195,11 +201,18 @@ function judgeCrash(
   const { call } = strike;
   const reason = `${crash.service} crashed (${crash.message})`;
   const failure = judgeIfFailed(strike, context);
-  const decision: Judgement['decision'] = !isRecorded(call)
-    ? { status: 'inconclusive', reason: `${reason} and lost the request's spans` }
-    : failure?.status === 'violated'
-      ? failure
-      : { status: 'inconclusive', reason };
+  // Any other error may be that of a test, which runs in the service's process or is itself the client.
+  const isOwn = crash.message.includes(INJECTED) && context.usualCalls.some(({ event }) => event.to === crash.service);
+  const byCrash: StrikeDecision = isOwn
+    ? {
+        status: 'violated',
+        kind: 'crashed',
+        reason: `${crash.service} crashed after ${context.drawing.quote(strike.message)} failed: ${crash.message}`,
+        hint: 'catch the error, or listen for the "error" event of the connection',
+        cause: { problem: `crash of ${crash.service}`, arrow: null },
+      }
+    : { status: 'inconclusive', reason: isRecorded(call) ? reason : `${reason} and lost the request's spans` };
+  const decision = failure?.status === 'violated' ? failure : byCrash;
   return [
     { drawing: context.drawing, strike, decision, calls: call ? subtreeOf(ancestorsOf(call).at(-1) ?? call) : [] },
   ];

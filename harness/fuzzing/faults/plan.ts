@@ -12,6 +12,8 @@ export interface Aim {
 
 /** The delays of one run add up to at most this. */
 const DELAYS_MAX_MS = 20_000;
+/** Longer than a timeout of one second, and shorter than Mocha's limit of two for a test. */
+const SLOW_MS = 1500;
 
 /**
  * Assigns a request to as many untried cells (see `Cell`) as possible. Many tests stop at their first failed assertion,
@@ -59,6 +61,19 @@ function usableSites({ sites, kind }: Cell): readonly Site[] {
     Number(!isUndecided) + 2 * Number(kind === 'delay' ? isUndecided && isOverlapped : isInSuccess);
   const best = sites.reduce((most, site) => Math.max(most, worth(site)), 0);
   return sites.filter((site) => worth(site) === best);
+}
+
+/**
+ * A long delay for one call of each request, and another call each time. The usual delay lets the next call overtake,
+ * but is too short to show what a caller does when it stops waiting.
+ */
+export function slowCalls(sites: readonly Site[]): readonly Shot[] {
+  const chosen = new Map<number, Site>();
+  for (const site of sites.filter(({ observed, variant }) => observed.kinds.includes('delay') && !variant))
+    if (!chosen.has(site.slot) && [...chosen.values()].every(({ message }) => message !== site.message))
+      chosen.set(site.slot, site);
+  const slow = [...chosen.values()].slice(0, Math.floor(DELAYS_MAX_MS / SLOW_MS));
+  return slow.flatMap((site) => shotsAt({ ...site, delayMs: Math.max(site.delayMs, SLOW_MS) }, 'delay'));
 }
 
 /** Random faults for each request: up to three calls, each of which may fail several times. */

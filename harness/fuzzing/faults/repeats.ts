@@ -1,6 +1,7 @@
 /** Finds the retries of a failed call, and the writes that they repeat. */
 import { compareWrites, isIdempotent, isSameCall, tookEffect, undoes } from '../../checking/checker/index.ts';
-import { effectOf, isUndo } from '../../traces/conventions/index.ts';
+import type { ContractMessage } from '../../diagrams/contract/index.ts';
+import { effectOf, isConditionalWrite, isUndo } from '../../traces/conventions/index.ts';
 import { ancestorsOf, hasFailed, isDrawn, isUnsuccessful, laterSiblings, subtreeOf, type Call } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
 
@@ -65,6 +66,22 @@ export function repeatBetween(first: Call, second: Call, drawing: Drawing): Repe
   return isTwice && !isSafeToRepeat(first, second) && !wasRecognized(first, second, drawing)
     ? { first, second }
     : undefined;
+}
+
+/**
+ * The arrow of a conditional write, such as `INSERT … ON CONFLICT DO NOTHING`, that a callee made for this request and
+ * for its retry. If the requests share no key, the callee may generate a new one each time, and no span shows that.
+ */
+export function assumedSafeIn(first: Call): ContractMessage | undefined {
+  const second = laterSiblings(first).find((one) => isSameCall(first, one));
+  const isDeclared = first.messages.some(({ idempotent }) => idempotent === true);
+  if (first.fault !== 'lose-reply' || second === undefined || isDeclared || isSafeToRepeat(first, second))
+    return undefined;
+  const writesOf = (call: Call): Call[] =>
+    call.children.filter((one) => isDrawn(one) && isConditionalWrite(one.event) && tookEffect(one));
+  const [message] =
+    writesOf(first).find((one) => writesOf(second).some((other) => isSameCall(one, other)))?.messages ?? [];
+  return message?.idempotent === true ? undefined : message;
 }
 
 export const isDrawnWrite = (call: Call): boolean => isDrawn(call) && effectOf(call.event) !== 'read';

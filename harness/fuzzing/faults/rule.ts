@@ -7,7 +7,16 @@ import { tookEffect, undoes } from '../../checking/checker/index.ts';
 import type { ContractMessage } from '../../diagrams/contract/index.ts';
 import { effectOf, isCache } from '../../traces/conventions/index.ts';
 import { EXTERNAL_CALLER } from '../../traces/trace/index.ts';
-import { ancestorsOf, hasFailed, isDrawn, isUnsuccessful, laterSiblings, subtreeOf, type Call } from './call-tree.ts';
+import {
+  ancestorsOf,
+  hasFailed,
+  isDrawn,
+  isUnsuccessful,
+  laterSiblings,
+  returnedMs,
+  subtreeOf,
+  type Call,
+} from './call-tree.ts';
 import { namesFailureStatus, type Branch, type Drawing } from './drawing.ts';
 import { attemptsOf, isUndoing, redoneWith, repeatIn, type Repeat } from './repeats.ts';
 import { writeCommittedBy } from './sites.ts';
@@ -38,6 +47,18 @@ export const ignored = (call: ContractMessage | undefined): Breach['cause'] => (
   problem: 'ignored',
   arrow: call?.drawn ?? null,
 });
+
+/** The decision for a request that never replied after this call failed or was late. */
+export const hung = (call: ContractMessage | undefined, reason: string): Breach => ({
+  status: 'violated',
+  kind: 'hung',
+  reason,
+  hint: 'reply with an error on every path that follows a failed call',
+  cause: { problem: 'hung', arrow: call?.drawn ?? null },
+});
+
+/** When a client gives up, the server's span ends with its default status, 200. After such a silence it was no reply. */
+const ABANDONED_MS = 4000;
 
 export interface RuleContext {
   readonly drawing: Drawing;
@@ -103,6 +124,12 @@ function judgeCaller(call: Call, context: RuleContext): Decision {
   if (!isAnswered) return { status: 'held', reason: `${sender} stopped, and no reply depends on the call` };
   if (Math.floor((parent.reply?.status ?? 0) / 100) === 3)
     return { status: 'warning', reason: `${sender} stopped and redirected, which may or may not report the failure` };
+  const silenceMs = (parent.reply?.time ?? 0) - Math.max(...parent.children.map(returnedMs));
+  if (silenceMs > ABANDONED_MS)
+    return hung(
+      call.messages[0],
+      `${sender} was silent for ${Math.round(silenceMs / 1000)} s after ${nameOf(call, drawing)} failed`,
+    );
   const culprit = { call: parent, isReply: true, mark: 'reports success' };
   return continued(call, drawing, `${sender} ${endOf(parent)}`, culprit);
 }
@@ -243,7 +270,11 @@ function stopped(request: Call, drawing: Drawing, reason: string): Decision {
   const effective = calls.filter((one) => effectOf(one.event) !== 'read' && tookEffect(one));
   // A call that undoes a write counts even if it is not drawn, because few diagrams draw their clean-up.
   const compensations = effective.filter(
-    (one) => isUndoing(one, drawing) || (isDrawn(one) && one.messages.every((each) => drawing.isOnErrorPath(each))),
+    (one) =>
+      isUndoing(one, drawing) ||
+      (isDrawn(one) && one.messages.every((each) => drawing.isOnErrorPath(each))) ||
+      // After a failure, a second UPDATE of a table usually restores what the first one changed.
+      (/^UPDATE\b/iu.test(one.event.label) && one.siblings.slice(0, one.siblings.indexOf(one)).some(isUnsuccessful)),
   );
   const isUndone = ({ event: write }: Call): boolean =>
     compensations.some(({ event }) => event.seq > write.seq && undoes(event, write, { isCompensation: true }));

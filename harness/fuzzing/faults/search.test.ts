@@ -432,6 +432,116 @@ test('a crash is neither a finding nor a pass, and the faults that it prevented 
   ]);
 });
 
+test('a crash from the injected error is one finding', async () => {
+  const suite = times(4, (s) => (s.ok(PRICE) ? 201 : s.crash()));
+  const play: SearchOptions['play'] = (plans) => {
+    const { trace, injection } = simulateRun(suite, plans);
+    const crashes = injection.crashes.map((crash) => ({ ...crash, message: 'read ECONNRESET (injected by asdrawn)' }));
+    return Promise.resolve({ trace, injection: { ...injection, crashes } });
+  };
+  const result = await search([contractOf(price)], suite, { play });
+  expect([gridOf(result), result.findings]).toMatchObject(['hvvv', [{ kind: 'crashed', isConfirmed: true }]]);
+});
+
+test.each([
+  [60_000, 'hung'],
+  [500, 'continued'],
+])('a success %i ms after a failure is a finding of the kind %s', async (silenceMs, kind) => {
+  const handler: Handler = (s) => (s.ok(PRICE) || s.sleep(silenceMs), 201);
+  expect((await search([contractOf(price)], times(4, handler))).findings).toMatchObject([{ kind }]);
+});
+
+test.each([
+  ['carries on', 'violates', 201],
+  ['reports a timeout', 'conforms', 504],
+])('a caller that stops waiting after 800 ms and %s %s', async (_name, outcome, status) => {
+  const handler: Handler = (s) => {
+    const limitMs = s.nowMs + 800;
+    const isOk = s.ok(PRICE);
+    if (s.nowMs <= limitMs) return reply(isOk);
+    s.nowMs = limitMs;
+    return status;
+  };
+  const result = await search([contractOf(price)], times(4, handler), { mayRun: (runs) => runs < 2 });
+  expect(result.outcome).toBe(outcome);
+});
+
+test.each([
+  [undefined, 'warning'],
+  ['k', 'held'],
+])("with the key %s, a retry that repeats the callee's conditional insert is %s", async (key, status) => {
+  const serve: Handler = (s) => (s.ok(`${INSERT} ON CONFLICT DO NOTHING`) ? 200 : 500);
+  const handler: Handler = (s) => reply(twice(() => s.ok(CHARGE, { serve, ...(key && { key }) })));
+  const { tables } = await search([contractOf(booked)], times(4, handler));
+  expect(tables[0]?.rows[0]?.cells[3]).toMatchObject({ fault: 'lose-reply', status });
+});
+
+test.each([
+  [true, 'held'],
+  [false, 'warning'],
+])('if a second UPDATE follows a failure (%s), the first one is %s', async (restores, status) => {
+  const UPDATE = 'sql UPDATE bikes SET rental = 1';
+  const handler: Handler = (s) => (s.ok(UPDATE) && s.ok(PRICE) ? 201 : (restores && s.call(UPDATE), 502));
+  const { tables } = await search([contractOf(`Shop->>DB: UPDATE bikes; DB-->>Shop: ok; ${price}`)], times(4, handler));
+  expect(tables[0]?.rows[1]?.cells[1]).toMatchObject({ fault: 'refuse', status });
+});
+
+describe('after a failure that skips a call', () => {
+  const contracts = [contractOf(`${price}; ${insert}; Shop->>Stock: DELETE /holds/{id}; Stock-->>Shop: 200`)];
+  const request = { entry: 'shop POST /buy', ordinal: 1 };
+  const call = (label: string) => ({ service: 'shop', protocol: 'http', label, occurrence: 1 }) as const;
+  const faults = [
+    { kind: 'refuse', call: call('GET /price') },
+    { kind: 'delay', delayMs: 500, call: call('DELETE /holds/*') },
+  ] as const;
+
+  test.each([
+    ['is reported', 'conforms', 502],
+    ['is ignored', 'violates', 201],
+  ])('a delayed clean-up overtakes nothing, so a failure that %s %s', async (_name, outcome, status) => {
+    const handler: Handler = (s) => {
+      const isOk = s.ok(PRICE) && s.ok(INSERT);
+      return s.ok(RELEASE) && isOk ? 201 : status;
+    };
+    const result = await search(contracts, times(1, handler), { saved: [[{ request, faults }]], mayRun: () => false });
+    expect(result.outcome).toBe(outcome);
+  });
+});
+
+test.each([
+  ['before it ended', 'conforms', 100],
+  ['after it ended', 'violates', 50_000],
+])('a delayed request that fails, when another one had a failure %s, %s', async (_name, outcome, laterMs) => {
+  const call = { service: 'shop', protocol: 'http', label: 'GET /price', occurrence: 1 } as const;
+  const faults = [
+    { kind: 'delay', delayMs: 500, call },
+    { kind: 'refuse', call },
+  ] as const;
+  const plans = faults.map((fault, at) => ({ request: { entry: 'shop POST /buy', ordinal: at + 1 }, faults: [fault] }));
+  // A test that fails stops the services, so a slow request that is still running loses its database.
+  const suite = times(2, (s) => {
+    const startMs = s.nowMs;
+    return s.ok(PRICE) && s.nowMs - startMs < 400 ? reply(s.ok(INSERT)) : 500;
+  });
+  const play: SearchOptions['play'] = (planned) => {
+    const { trace, injection } = simulateRun(suite, planned);
+    const atMs = (injection.calls[0]?.atMs ?? 0) + laterMs;
+    const results = injection.plans.map((own, at) =>
+      own.map((one) => (at === 1 && one.status === 'injected' ? { ...one, at: { ...one.at, atMs } } : one)),
+    );
+    return Promise.resolve({ trace, injection: { ...injection, plans: results } });
+  };
+  const options = { play, saved: [plans], mayRun: () => false, shrinkRunsMax: 0 };
+  expect((await search([contractOf(`${price}; ${insert}`)], suite, options)).outcome).toBe(outcome);
+});
+
+test('the replay of a fault that is now retried has held', async () => {
+  const call = { service: 'shop', protocol: 'http', label: 'GET /price', occurrence: 1 } as const;
+  const saved = [[{ request: { entry: 'shop POST /buy', ordinal: 1 }, faults: [{ kind: 'refuse', call } as const] }]];
+  const suite = times(1, (s) => reply(twice(() => s.ok(PRICE))));
+  expect(gridOf(await search([contractOf(price)], suite, { saved, mayRun: () => false }))).toBe('nhnn');
+});
+
 test('a request that fails because of an earlier fault is a warning', async () => {
   let isOpen = false;
   const breaker: Handler = (s) => ((isOpen ||= !s.ok(PRICE)) ? 503 : 201);

@@ -7,7 +7,7 @@ import type { CallTree } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
 import { findingOf, isViolated, type Sighting } from './finding.ts';
 import { judgeRun, type Judgement } from './judge.ts';
-import { aimAt, combination, plansOf, shotsOf, type Aim } from './plan.ts';
+import { aimAt, combination, plansOf, shotsOf, slowCalls, type Aim } from './plan.ts';
 import { clearest, shrink, signatureOf } from './shrink.ts';
 import { callKey, everyAttemptAt, requestKey, shotsAt, sitesIn, type Shot, type Site } from './sites.ts';
 import { wasRetried, whyUndecided } from './strike.ts';
@@ -107,15 +107,17 @@ class Search {
       if (tries() === before) for (const aim of aims.slice(0, 1)) this.#board.record(aim.cell, missed(aim, played));
       this.#discoverSites(played, aims);
     }
-    // Each run gives at least one of the remaining faults a result or a miss.
-    const { open } = this.#board;
+    // Each run gives at least one of the remaining faults a result or a miss. A replay is not meant to try them.
+    const open = this.#runs.single === 0 && this.#runs.saved > 0 ? [] : this.#board.open;
     for (const cell of open) cell.options = [`--runs ${this.#runs.single + open.length}`];
   }
 
   /** Tries combinations of faults, but only while no violation is known, since it would mask most of them. */
   async tryCombinations(): Promise<void> {
     while (this.#sightings.size === 0 && this.#injected > 0 && this.#mayRun(this.#runs.combined < COMBINED_RUNS)) {
-      const played = await this.#play('combined', combination(this.#board.sites, this.#nextSeed()));
+      const { sites } = this.#board;
+      const isFirst = this.#runs.combined === 0;
+      const played = await this.#play('combined', isFirst ? slowCalls(sites) : combination(sites, this.#nextSeed()));
       if (played !== undefined) this.#record(played, (status) => status === 'violated');
     }
   }

@@ -242,14 +242,22 @@ export const arrowsOf = (calls: readonly Call[], drawing: Drawing): readonly (nu
     .flatMap(({ messages }) => messages.flatMap((one) => [one, ...drawing.repliesTo(one)]))
     .map(({ drawn }) => drawn);
 
-function isRelevant({ arrow, mustFollow }: Violation, call: Call, { drawing, failure, isExcused }: Evidence): boolean {
+function isRelevant(
+  { kind, arrow, mustFollow }: Violation,
+  call: Call,
+  { drawing, failure, isExcused }: Evidence,
+): boolean {
   // Excuse violations on the arrows of the failed attempts: the retry may get another status, and need not repeat what
   // the first attempt did.
   if (failure?.status === 'held') return !isExcused && !arrowsOf(failure.superseded ?? [], drawing).includes(arrow);
   if (call.fault !== 'delay') return !isExcused;
   const own = arrowsOf([call], drawing);
   const isOvertaken = own.includes(mustFollow);
-  return (isOvertaken || !isExcused) && !(mayBeSkipped(call, drawing) && (isOvertaken || own.includes(arrow)));
+  // A call that a failure skipped is missing before the delayed one, but has not overtaken it.
+  return (
+    ((isOvertaken && kind !== 'missing') || !isExcused) &&
+    !(mayBeSkipped(call, drawing) && (isOvertaken || own.includes(arrow)))
+  );
 }
 
 /** Builds the decision for a violation after a delay, naming the missing wait if that is the cause. */

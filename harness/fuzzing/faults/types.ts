@@ -15,10 +15,11 @@ export interface FaultRun {
 /**
  * - `continued`: the caller went on as if the failed call had succeeded.
  * - `repeated-write`: a retry made a drawn write take effect twice.
+ * - `crashed`: the injected error ended a service's process.
  * - `hung`: the request never replied.
  * - `violation`: the request broke the diagram in a way that `check` reports.
  */
-export type ProblemKind = 'continued' | 'repeated-write' | 'hung' | 'violation';
+export type ProblemKind = 'continued' | 'repeated-write' | 'crashed' | 'hung' | 'violation';
 
 /** From best to worst. `inconclusive`: the fault was injected, but the spans do not show what followed. */
 export type CellStatus = 'not-reached' | 'inconclusive' | 'held' | 'warning' | 'violated';

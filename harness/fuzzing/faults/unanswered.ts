@@ -1,7 +1,7 @@
 /** Decides a fault whose request got no reply. Such a request has not held, whatever it did before. */
 import { ancestorsOf, returnedMs, subtreeOf, type Call } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
-import { receiverOf, senderOf } from './rule.ts';
+import { hung, receiverOf, senderOf } from './rule.ts';
 import { isRecorded, type Strike, type StrikeDecision } from './strike.ts';
 
 /** A request that is idle for this long has hung. A shorter silence may be the pause before a retry. */
@@ -34,14 +34,8 @@ export function judgeUnanswered(
       status: 'inconclusive',
       reason: `${service} had not replied after ${cause} when its caller stopped waiting; it may hang`,
     };
-  return {
-    status: 'violated',
-    kind: 'hung',
-    reason: `${service} never replied after ${cause}`,
-    hint: 'reply with an error on every path that follows a failed call',
-    cause: { problem: 'hung', arrow: message.drawn },
-    culprit: silent && { call: silent, isReply: false, mark: 'never answered' },
-  };
+  const culprit = silent && { call: silent, isReply: false, mark: 'never answered' };
+  return { ...hung(message, `${service} never replied after ${cause}`), culprit };
 }
 
 /** An HTTP request whose connection ended, or stayed open, without a status. An injected fault does not count. */

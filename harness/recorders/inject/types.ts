@@ -10,6 +10,9 @@ export type FaultKind = 'delay' | 'refuse' | 'unavailable' | 'lose-reply';
 
 export const FAULT_KINDS: readonly FaultKind[] = ['delay', 'refuse', 'unavailable', 'lose-reply'];
 
+/** Part of the message of every injected error. */
+export const INJECTED = 'injected by asdrawn';
+
 /** What happens to a call. */
 export type FaultAction =
   | { readonly kind: 'delay'; readonly delayMs: number }

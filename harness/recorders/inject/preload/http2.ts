@@ -10,6 +10,7 @@ import http2, {
 } from 'node:http2';
 import type { Duplex } from 'node:stream';
 import stream from 'node:stream';
+import { INJECTED } from '../types.ts';
 import { isGrpc, UNAVAILABLE_BODY, type HttpHead } from '../http-call.ts';
 import type { FaultAction } from '../types.ts';
 import type { ProcessState } from './process-state.ts';
@@ -19,7 +20,7 @@ import { setTimeout } from './real-time.ts';
 const { connect, constants } = http2;
 /** `duplexPair` is in Node 20.17, but not in that version's type declarations. */
 const { duplexPair } = stream as unknown as { duplexPair: () => [Duplex, Duplex] };
-const GRPC_UNAVAILABLE = { 'grpc-status': '14', 'grpc-message': 'injected by asdrawn' };
+const GRPC_UNAVAILABLE = { 'grpc-status': '14', 'grpc-message': INJECTED };
 const ignore = (): void => undefined;
 
 type Request = ClientHttp2Session['request'];

@@ -3,6 +3,7 @@
  * instrumentation, so a client span includes the fault, and above TLS, so the bytes are readable.
  */
 import { Socket } from 'node:net';
+import { INJECTED } from '../types.ts';
 import { setImmediate, setTimeout } from './real-time.ts';
 
 /** After the first bytes of a lost reply, the callee gets this long to finish. */
@@ -107,7 +108,7 @@ function bytesOf(chunks: Chunks, sizeMax = Infinity): Buffer {
 /** The error that Node gives for a failed connection. */
 export const networkError = (code: 'ECONNREFUSED' | 'ECONNRESET'): Error => {
   const syscall = code === 'ECONNREFUSED' ? 'connect' : 'read';
-  return Object.assign(new Error(`${syscall} ${code} (injected by asdrawn)`), { code, syscall });
+  return Object.assign(new Error(`${syscall} ${code} (${INJECTED})`), { code, syscall });
 };
 
 /** Drops the write and fails its connection. */
