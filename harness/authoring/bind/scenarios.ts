@@ -1,6 +1,6 @@
 /** Decides whether a diagram holds several scenarios that run independently, or the phases of one flow. */
 import { valuesOf } from '../../checking/checker/index.ts';
-import { compileContract, cutScenarios, storiesOf, type Story } from '../../diagrams/contract/index.ts';
+import { compileContract, cutScenarios, ownStartsOf, storiesOf, type Story } from '../../diagrams/contract/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import { callsOf, checkRuns } from '../../checking/strength/index.ts';
 import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
@@ -36,7 +36,11 @@ export function bindScenarios(diagram: Diagram, trace: Trace, bind: (part: Diagr
     if (parts.length > 0 && !parts.some(hasViolations)) return parts;
     // A function that two stories draw in different ways conforms only if they stay together.
     const whole = bindWhole();
-    return parts.length > 0 && hasViolations(whole) ? parts : [whole];
+    if (parts.length > 0) return hasViolations(whole) ? parts : [whole];
+    const starts = ownStartsOf(diagram);
+    const separate = starts.length > 1 ? bindParts(starts) : [];
+    const isBetter = separate.reduce((sum, { binding }) => sum + binding.matched, 0) > whole.binding.matched;
+    return isBetter && !separate.some(isViolated) ? separate : [whole];
   }
   const whole = bindWhole();
   const { sample, open, unobservable = [], matched } = whole.binding;
@@ -84,8 +88,8 @@ function withOwnRuns(parts: readonly Bound[], trace: Trace): Bound[] {
   );
 }
 
-const hasViolations = ({ binding: { sample, testsLeftOut = 0 } }: Bound): boolean =>
-  sample?.outcome === 'violates' || testsLeftOut > 0;
+const isViolated = ({ binding }: Bound): boolean => binding.sample?.outcome === 'violates';
+const hasViolations = (part: Bound): boolean => isViolated(part) || (part.binding.testsLeftOut ?? 0) > 0;
 
 /** The calls of each run of a scenario. */
 function runsOf({ diagram, binding }: Bound, trace: Trace): TraceEvent[][] {

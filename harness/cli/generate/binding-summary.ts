@@ -79,7 +79,9 @@ export function reviewNotes(binding: BindingText): readonly string[] {
 /** `strengthText` as a line that is safe to print. */
 export function strengthLine(bound: readonly Measured[]): string {
   const text = strengthText(bound);
-  return text && paragraph(text, []);
+  const checked = bound.reduce((sum, { strength }) => sum + (strength?.calls.checked ?? 0), 0);
+  const drawn = bound.reduce((sum, { strength }) => sum + (strength?.calls.drawn ?? 0), 0);
+  return text && paragraph(text + (checked < drawn ? ` (${checked} of ${drawn} calls checked)` : ''), []);
 }
 
 type Measured = Pick<Completed, 'diagram' | 'strength'>;
@@ -98,7 +100,6 @@ export function strengthText(bound: readonly Measured[]): string {
     .slice(0, PLACES_MAX)
     .map(({ file, line }, at, all) => `${line}${isOneFile || all[at + 1]?.file === file ? '' : ` of ${file}`}`);
   const listed = shown.join(', ') + (places.length > PLACES_MAX ? ` and ${places.length - PLACES_MAX} more` : '');
-  const [checked, drawn] = [sum(({ calls }) => calls.checked), sum(({ calls }) => calls.drawn)];
   const omitted = sum((one) => one.omitted);
   const parts = [
     `catches ${caught} of ${plural(caught + missed, 'planted fault')}`,
@@ -107,7 +108,7 @@ export function strengthText(bound: readonly Measured[]): string {
       ? []
       : [places.length === 1 ? `line ${listed} is not protected` : `lines ${listed} are not protected`]),
   ];
-  return parts.join('; ') + (checked < drawn ? ` (${checked} of ${drawn} calls checked)` : '');
+  return parts.join('; ');
 }
 
 const PLACES_MAX = 12;

@@ -47,8 +47,9 @@ function rowOf(plan: Plan): Row {
   if (outcome === 'vacuous' || isUntested)
     return { result: '○ not reached', name, details: advice === undefined ? ['no test runs it'] : [advice] };
   if (outcome !== 'conforms') return { result: '? inconclusive', name, details: [problem, ...notes] };
-  const strength = strengthText([plan]) || (calls && `${calls.checked} of ${calls.drawn} calls checked`);
-  const summary = [plural(instances, 'run'), strength ?? []].flat().join('; ');
+  // The share of checked calls comes first: faults are planted only in those.
+  const checked = calls === undefined ? [] : `only ${calls.checked} of ${calls.drawn} calls checked`;
+  const summary = [checked, plural(instances, 'run'), strengthText([plan]) || []].flat().join('; ');
   return { result: calls === undefined ? '✓ holds' : '◐ holds in part', name, details: [summary, ...notes] };
 }
 

@@ -36,4 +36,4 @@ export { AMBIGUOUS_REPLY } from './compile/arrow-plans.ts';
 export { addressesOf, addressOf, type Addresses } from './arrows/addresses.ts';
 export { partsOfName, readClauses, type Clause, type LabelWord } from './patterns/label.ts';
 export { describesRefusal, mentionsSilence, suggestsError } from './patterns/error-words.ts';
-export { cutScenarios, scenariosOf, storiesOf, type Story } from './arrows/scenarios.ts';
+export { cutScenarios, ownStartsOf, scenariosOf, storiesOf, type Story } from './arrows/scenarios.ts';

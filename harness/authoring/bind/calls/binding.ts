@@ -16,9 +16,10 @@ import { REVIEW } from '../rules/rule.ts';
 import { bestPaths, decisionsOf } from '../search/beam.ts';
 import { compileLines } from '../verify.ts';
 import { comment, scalar } from '../yaml-text.ts';
-import { draftLines, type Draft, type Entry } from './draft.ts';
+import { draftLines, isSure, type Draft, type Entry } from './draft.ts';
 import { CallMoves, type Choice } from './moves.ts';
 import { Operations, shapeOf } from './operations.ts';
+import { proposeOwnStart } from './own-start.ts';
 import { CHECKS_MAX, JUDGING, repair } from './repair.ts';
 import { undrawnPaths } from './undrawn-paths.ts';
 
@@ -55,7 +56,7 @@ export function bindCalls(diagram: Diagram, trace: Recording): CallsBinding | un
   const calls = new CallDiagram(unbound, trace.calls);
   // A function that was not recorded by name cannot be required later.
   const isBroad = trace.calls.isBroad === true;
-  const proposal = isBroad ? propose(calls, operations) : new Map<CallArrow, Entry>();
+  const proposal = isBroad ? bestProposal(diagram, calls, operations) : new Map<CallArrow, Entry>();
   const { draft, isCut } = repair({ diagram, calls, sample: sampleFor(calls, proposal, operations, trace) }, proposal);
   const verdictOf = (lines: readonly string[]): SpecVerdict =>
     check(compileLines(diagram, ['order: lifeline', ...draftLines(calls, draft), ...lines]) ?? unbound, trace, JUDGING);
@@ -90,6 +91,14 @@ export function bindCalls(diagram: Diagram, trace: Recording): CallsBinding | un
 
 const resultOf = ({ outcome, arrows }: SpecVerdict): string =>
   JSON.stringify([outcome, arrows.map(({ status, events, violations }) => [status, events, violations])]);
+
+/** The first sender may be a client, whose arrows are separate entries, or code that makes these calls itself. */
+function bestProposal(diagram: Diagram, calls: CallDiagram, operations: Operations): Draft {
+  const asClient = propose(calls, operations);
+  const asCode = proposeOwnStart(diagram, calls, (one) => propose(one, operations));
+  const sureCount = (draft: Draft): number => [...draft.values()].filter(isSure).length;
+  return sureCount(asCode) > sureCount(asClient) ? asCode : asClient;
+}
 
 /** The mapping with the most evidence. */
 function propose(calls: CallDiagram, operations: Operations): Draft {

@@ -76,11 +76,14 @@ function participantLines(
   draft: Draft,
   events: readonly number[],
 ): readonly string[] {
-  const code = [...draft].flatMap(([{ message }, entry]) =>
-    entry.kind === 'unobservable' || entry.operation.file === undefined || message.from === message.to
-      ? []
-      : { ...entry.operation, sender: message.from, lifeline: message.to },
-  );
+  const code = [...draft]
+    .flatMap(([{ message }, entry]) => {
+      if (entry.kind === 'unobservable') return [];
+      const { from, to } = message;
+      const callee = from === to ? [] : [{ ...entry.operation, sender: from, lifeline: to }];
+      return entry.caller === undefined ? callee : [...callee, { ...entry.caller, sender: null, lifeline: from }];
+    })
+    .filter(({ file }) => file !== undefined);
   const [entries, notes]: [string[], string[]] = [[], []];
   for (const [lifeline, { id, label, isActor }] of contract.lifelines.entries()) {
     const isSenders = ({ place, sender, first }: (typeof code)[number]): boolean =>

@@ -68,6 +68,8 @@ export interface Mapped {
   readonly likeness: number;
   /** `check` matches the operation by the label, without a binding. */
   readonly isNamed?: boolean | undefined;
+  /** The sender's function that makes the call, if no arrow calls the sender. */
+  readonly caller?: Operation | undefined;
 }
 
 /** The evidence for a mapping that does not depend on the other arrows. */
@@ -149,6 +151,10 @@ export class Evidence {
     const naming = this.#diagram.candidatesOf(first).flatMap((one) => (one.fit === 'label' ? one.arrow : []));
     const isNamed = naming.includes(arrow);
     if (!isNamed && (isActor === true || !mayMean(arrow, text, operation))) return undefined;
+    // "Simulate payment" shares a word with the constructor of Payment, but the participant is other code.
+    const isOtherClass =
+      pattern === className && participants.isFound(to) && this.#diagram.calleeOf(first).owner !== to;
+    if (!isNamed && isOtherClass) return undefined;
     const likeness = isNamed
       ? 1
       : Math.max(labelLikeness(text, operation), arrow.kind === 'prose' ? 0 : SURE_LIKENESS + 0.1);

@@ -44,14 +44,31 @@ export function repair(subject: Subject, proposal: Draft): { readonly draft: Dra
   const plain = proposal.size === 0 ? undefined : judge(subject, new Map(), undefined);
   const start = plain && judge(subject, proposal, plain);
   if (plain === undefined || start === undefined) return { draft: new Map(), isCut: false };
-  const { best, isCut } = improve(start, {
-    judge: (draft: Draft) => judge(subject, draft, plain),
-    editsOf: (result) => editsOf(subject.calls, result),
-    checksMax: CHECKS_MAX,
-  });
+  const improved = (first: Result): { readonly best: Result; readonly isCut: boolean } =>
+    improve(first, {
+      judge: (draft: Draft) => judge(subject, draft, plain),
+      editsOf: (result) => editsOf(subject.calls, result),
+      checksMax: CHECKS_MAX,
+    });
+  const full = improved(start);
+  // Wrong guesses in a row each hide the next one's violation, so no single edit helps. Start again without them.
+  const cautious =
+    full.best.blamed.size === 0 ? undefined : judge(subject, withoutGuesses(subject.calls, proposal), plain);
+  const second = cautious && improved(cautious);
+  const { best, isCut } = second !== undefined && second.best.blamed.size < full.best.blamed.size ? second : full;
   const unbound = plain.violations.length === 0 ? plain : (judge(subject, plain.draft, plain) ?? plain);
   return { draft: best.blamed.size > unbound.blamed.size || isBetter(unbound, best) ? plain.draft : best.draft, isCut };
 }
+
+/** Leaves unchecked each call to a participant without code, such as a database, that its label does not single out. */
+const withoutGuesses = ({ participants }: CallDiagram, draft: Draft): Draft =>
+  new Map(
+    [...draft].map(([arrow, entry]) => {
+      const isInner = arrow.parent !== undefined || (entry.kind === 'mapped' && entry.caller !== undefined);
+      const isKept = !isInner || arrow.kind !== 'prose' || isSure(entry) || participants.isFound(arrow.message.to);
+      return [arrow, isKept ? entry : { kind: 'unobservable' }];
+    }),
+  );
 
 function judge({ diagram, calls, sample }: Subject, draft: Draft, plain: Result | undefined): Result | undefined {
   const contract = compileLines(diagram, ['order: lifeline', ...draftLines(calls, draft)]);

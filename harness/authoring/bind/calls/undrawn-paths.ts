@@ -39,6 +39,8 @@ export function undrawnPaths({ instances }: SpecVerdict): UndrawnPaths {
     const undrawn = violations.find((violation) => events > 0 && holds(closest, violation));
     if (test !== undefined && undrawn !== undefined && !tests.has(test)) tests.set(test, undrawn.text);
   }
+  // A test that takes both paths may be the only one to take the drawn path. Without it, nothing would be checked.
+  if (instances.every(({ key: { test = '' }, events }) => events === 0 || tests.has(test))) tests.clear();
   const kept = instances.filter(({ key: { test = '' }, events }) => events === 0 || !tests.has(test));
   const taken = new Set(kept.flatMap((one) => Object.keys(one.taken).map(Number)));
   const excused = instances.filter(({ key: { test = '' } }) => tests.has(test)).flatMap(({ violations }) => violations);

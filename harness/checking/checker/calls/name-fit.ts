@@ -60,8 +60,10 @@ export function fitOf(
   const specific = secondNames.filter(({ words }) => !words.every((word) => KIND.test(word)));
   const second = Math.min(...specific.map((name) => nameFit(name, place)));
   const core = (words: readonly string[]): readonly string[] => words.filter((word) => !KIND.test(word));
-  // `AI` may be the file aiService.js.
-  const isCore = [...names, ...secondNames].some(({ words }) => isSame(core(words), core(place.stem)));
+  // `AI` may be the file aiService.js, and `Payment` the class PaymentService.
+  const isCore =
+    [...names, ...secondNames].some(({ words }) => isSame(core(words), core(place.stem))) ||
+    names.some(({ words }) => place.owners.some((owner) => isSame(words, core(owner))));
   // "Shop backend API" may be the folder backend/.
   const isFolder = names.some(({ words }) => place.folders.slice(0, 2).some((folder) => core(words).at(-1) === folder));
   return Math.min(

@@ -5,23 +5,40 @@ import type { SourceUnit } from '../../../traces/trace/index.ts';
 import { FIT, fitOf, objectFit, participantOf, type Name, type Participant } from './name-fit.ts';
 import { wordsOfName } from './names.ts';
 
+/** The code of one participant. */
+interface Found {
+  /** The worst fit that still counts, and the units that have it. */
+  readonly limit: number;
+  readonly units: readonly SourceUnit[];
+  /** Files that fit by name, but declare only classes without methods. */
+  readonly records: readonly string[];
+}
+
 /** The participants of one diagram, in the source of one project. */
 export class Participants {
   readonly #participants: readonly Participant[];
-  /** By lifeline: the worst fit that still counts, and the units that have it. */
-  readonly #found: readonly { readonly limit: number; readonly units: readonly SourceUnit[] }[];
+  readonly #found: readonly Found[];
 
   constructor(lifelines: readonly Lifeline[], units: readonly SourceUnit[]) {
     this.#participants = lifelines.map(participantOf);
     const code = units.filter(({ functions }) => functions.length > 0);
+    const isData = code.map(({ functions, owners }) =>
+      functions.every((name) => isClassName(name) && owners.includes(name)),
+    );
     const fits = this.#participants.map((one) => code.map((unit) => fitOf(one, unit.file, unit.owners)));
-    this.#found = fits.map((row) => {
+    this.#found = fits.map((row, lifeline) => {
       // A loose name never takes the code that another participant has by its exact name.
       const isTaken = (at: number): boolean => fits.some((other) => (other[at] ?? FIT.none) < FIT.secondName);
-      const own = row.map((fit, at) => (fit >= FIT.secondName && isTaken(at) ? FIT.none : fit));
+      const free = row.map((fit, at) => (fit >= FIT.secondName && isTaken(at) ? FIT.none : fit));
+      // Nothing calls the record Payment, so the participant is rather PaymentService.
+      const isOneWord = this.#participants[lifeline]?.names.every(({ words }) => words.length === 1) === true;
+      const hasMethods =
+        isOneWord && !this.isMapped(lifeline) && free.some((fit, at) => fit <= FIT.someWords && !isData[at]);
+      const own = free.map((fit, at) => (hasMethods && isData[at] === true ? FIT.none : fit));
       const best = own.reduce((least, fit) => Math.min(least, fit), FIT.none);
       const limit = Math.max(FIT.implementation, best === FIT.none ? 0 : best);
-      return { limit, units: code.filter((_, at) => (own[at] ?? FIT.none) <= limit) };
+      const records = code.filter((_, at) => own[at] !== free[at]).map(({ file }) => file);
+      return { limit, records, units: code.filter((_, at) => (own[at] ?? FIT.none) <= limit) };
     });
   }
 
@@ -81,7 +98,8 @@ export class Participants {
     const [defining = name ?? '', ...inherited] = owners;
     const fits = this.#participants.map((one, lifeline) => {
       const fit = Math.min(fitOf(one, file, [defining]), fitOf(one, '', inherited) + 0.5);
-      return Math.floor(fit) <= (this.#found[lifeline]?.limit ?? 0) ? fit : FIT.none;
+      const { limit = 0, records } = this.#found[lifeline] ?? {};
+      return Math.floor(fit) <= limit && records?.includes(file) !== true ? fit : FIT.none;
     });
     return bestOf(fits)[0];
   }
@@ -116,6 +134,8 @@ export class Participants {
     return [...names, ...secondNames];
   }
 }
+
+const isClassName = (name: string): boolean => /^\p{Lu}/u.test(name);
 
 const isStoreWord = (word: string): boolean =>
   storeNamed(word) !== undefined || /^(?:storage|queue|broker)$/u.test(word);

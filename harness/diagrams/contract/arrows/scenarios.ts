@@ -159,3 +159,14 @@ export function storiesOf(diagram: Diagram): readonly Story[] {
   const labels = new Set(stories.map(({ message }) => foldLabel(addressOf(diagram, message))));
   return stories.length > 1 && labels.size === stories.length ? stories : [];
 }
+
+/** The first arrow, and each top-level arrow whose sender appears there for the first time, as a queue's worker does. */
+export function ownStartsOf(diagram: Diagram): readonly Story[] {
+  const { messages } = diagram;
+  return scenarioStarts(diagram).flatMap((start) => {
+    const sender = messages[start.message]?.from;
+    const isNew = messages.slice(0, start.message).every(({ from, to }) => from !== sender && to !== sender);
+    const key = addressOf(diagram, start.message);
+    return isNew && findStart(diagram, key)?.item === start.item ? { ...start, key, isMarked: false } : [];
+  });
+}
