@@ -1,7 +1,11 @@
+import { existsSync } from 'node:fs';
 import { relative, sep } from 'node:path';
 import { Document } from 'yaml';
 import { hasSecret } from '../../base/secrets/index.ts';
 import type { SampleOptions } from './sample-input.ts';
+
+/** A global installation leaves no schema in the project. */
+const SCHEMA = 'node_modules/asdrawn/specs/config.schema.json';
 
 /** A path as the config writes it: relative to the working directory, with forward slashes. */
 export const configPath = (path: string): string => relative('.', path).split(sep).join('/') || '.';
@@ -28,7 +32,7 @@ export function configText(
   const yaml = (content: object): string => new Document(content).toString({ lineWidth: 0 });
   const source = sourceSetting(options);
   return [
-    '# yaml-language-server: $schema=node_modules/asdrawn/specs/config.schema.json\n',
+    existsSync(SCHEMA) ? `# yaml-language-server: $schema=${SCHEMA}\n` : '',
     yaml({ version: 1, specs }),
     exclude.length === 0
       ? ''

@@ -17,7 +17,8 @@ export class TestSelection {
 
   selects(test = ''): boolean {
     const hasMatch = (patterns: readonly string[]): boolean => {
-      const matching = patterns.filter((pattern) => matches(pattern, test));
+      // A report calls the second run in a test `NAME run 2`, and users paste that.
+      const matching = patterns.filter((one) => matches(one, test) || matches(one.replace(/ run \d+$/u, ''), test));
       for (const pattern of matching) this.#used.add(pattern);
       return matching.length > 0;
     };
