@@ -8,7 +8,7 @@ const all = Array.from({ length: 41 }, (_, ordinal): Shot => ({
   request: { entry: 'shop POST /buy', ordinal },
   fault: { kind: 'refuse', call },
 }));
-const violated = { drawing: { contract: { spec: {} } }, decision: { cause: {} } } as Sighting['violated'];
+const violated = { drawing: { contract: { spec: {} } }, decision: { cause: {} } } as unknown as Sighting['violated'];
 
 test.each([
   [[0], 14],

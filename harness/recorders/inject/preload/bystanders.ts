@@ -1,6 +1,5 @@
 /** Records the other requests that a fault may affect because they share its connection. It errs towards listing them. */
 import type { Socket } from 'node:net';
-import { performance } from 'node:perf_hooks';
 import type { Decider } from '../decider.ts';
 import { isPlain, type OpenCall, type OpenCalls } from './open-calls.ts';
 import { STATUS_ERROR } from './tracer-hook.ts';

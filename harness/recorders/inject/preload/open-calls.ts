@@ -1,7 +1,6 @@
 /** The client spans that are open in this process, and the writes that send them. */
 import type { Socket } from 'node:net';
 import { basename } from 'node:path';
-import { performance } from 'node:perf_hooks';
 import { firstText, normalizeAttributes } from '../../../traces/conventions/index.ts';
 import { peerPortOf, shapeOfSpan } from '../shapes.ts';
 import type { CallShape } from '../types.ts';
