@@ -92,7 +92,10 @@ async function loadTarget(
   const { targetSystem } = await import('../target/target-system.ts');
   const target = await targetSystem(io, options, contracts);
   if (target === undefined)
-    throw new FuzzError('no system to fuzz was given', 'add --system MODULE, --target URL or --kubeconfig FILE');
+    throw new FuzzError(
+      'no system to fuzz was given',
+      'add --system MODULE, --target URL or --kubeconfig FILE; for your own tests, use fuzz SPEC -- COMMAND',
+    );
   if ('problem' in target) throw toFuzzError(target);
   if (options.jobs > 1) throw new FuzzError('parallel jobs would share one cluster and its trace', 'remove --jobs');
   return target;
