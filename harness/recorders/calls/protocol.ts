@@ -43,7 +43,7 @@ export interface RecordingPlan {
 }
 
 /** One line of a record file. A `code` or `test` record comes before the first record that refers to it. */
-export type CallsRecord = ProcessRecord | CodeRecord | TestRecord | CallRecord | GapRecord;
+export type CallsRecord = ProcessRecord | CodeRecord | TestRecord | CallRecord | AwaitRecord | GapRecord;
 
 /** The first record of a file. */
 export interface ProcessRecord {
@@ -113,6 +113,10 @@ export interface CallRecord {
   /** Whole microseconds since the epoch, on a clock that tests cannot fake. No two times in a file are equal. */
   readonly start: number;
   readonly end?: number;
+  /** If a queue, timer, task or thread pool started the call later: when its caller handed that work over. */
+  readonly handedOff?: number;
+  /** It only built lazy work, such as a query or a coroutine, which nothing ever started. */
+  readonly isUnsent?: true;
   /** The class name of the error that the call threw or was rejected with. */
   readonly error?: string;
   /** A library or mock ran a callback of the caller. The callback's calls belong to the caller. */
@@ -133,13 +137,30 @@ export interface CallRecord {
   readonly statement?: string;
 }
 
-/** Something that could not be recorded: a `file`, the rest of the outermost call `root`, or else a whole process. */
+/**
+ * A call whose promise, task or future was not consumed at once. To consume is to await it, to add a handler for its
+ * value, or to return it. This record may come before or after that of its call.
+ */
+export interface AwaitRecord {
+  readonly kind: 'await';
+  readonly call: number;
+  /** When it was first consumed. Absent if that had not happened when its outermost call ended. */
+  readonly at?: number;
+}
+
+/**
+ * Something that could not be recorded: a `file`, calls of the function `name` inside `call`, the rest of the outermost
+ * call `root`, or else a whole process.
+ */
 export interface GapRecord {
   readonly kind: 'gap';
   /** A clause for the user, such as `src/a.js cannot be parsed: Unexpected token (3:5)`. */
   readonly reason: string;
   readonly file?: string;
   readonly root?: number;
+  /** These two come together: the code of `call` reached a use of the drawn function `name` that cannot be followed. */
+  readonly call?: number;
+  readonly name?: string;
 }
 
 /** How a language takes part in a recording. */

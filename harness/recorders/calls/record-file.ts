@@ -1,10 +1,11 @@
 /** Turns the file of one recorded thread into spans. */
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { storesOf, writeCall } from '../../traces/conventions/index.ts';
+import { storesOf, writeCall, type RecordedCall } from '../../traces/conventions/index.ts';
 import { maskText } from '../../base/secrets/index.ts';
 import { createResource, type Span, type SpanAttributes } from '../../traces/spans/index.ts';
 import type {
+  AwaitRecord,
   CallRecord,
   CallsRecord,
   CodeRecord,
@@ -20,6 +21,9 @@ export interface RecordIndex {
   readonly codes: Map<number, CodeRecord>;
   readonly tests: Map<number, TestRecord>;
   readonly gaps: GapRecord[];
+  /** By call. */
+  readonly awaits: Map<number, AwaitRecord>;
+  readonly unfollowed: Map<number, GapRecord[]>;
   /** The outermost calls of set-up code. They and the calls inside them are no runs. */
   readonly setupRoots: Set<number>;
   /** The calls that have others inside. */
@@ -35,6 +39,8 @@ export async function indexRecords(file: string): Promise<RecordIndex> {
     codes: new Map(),
     tests: new Map(),
     gaps: [],
+    awaits: new Map(),
+    unfollowed: new Map(),
     setupRoots: new Set(),
     parents: new Set(),
   };
@@ -42,11 +48,18 @@ export async function indexRecords(file: string): Promise<RecordIndex> {
     if (record.kind === 'process') index.process = record;
     else if (record.kind === 'code') index.codes.set(record.id, record);
     else if (record.kind === 'test') index.tests.set(record.id, record);
-    else if (record.kind === 'gap') index.gaps.push(record);
+    else if (record.kind === 'await') index.awaits.set(record.call, record);
+    else if (record.kind === 'gap') addGap(index, record);
     else if (record.parent !== undefined) index.parents.add(record.parent);
     else if (index.tests.get(record.test ?? -1)?.isSetup === true) index.setupRoots.add(record.id);
   }
   return index;
+}
+
+function addGap({ gaps, unfollowed }: RecordIndex, gap: GapRecord): void {
+  if (gap.call === undefined) gaps.push(gap);
+  else if (unfollowed.get(gap.call)?.some(({ name }) => name === gap.name) !== true)
+    unfollowed.set(gap.call, [...(unfollowed.get(gap.call) ?? []), gap]);
 }
 
 /**
@@ -80,6 +93,9 @@ export async function* spansOf(
       test: test?.name,
       mocked: test?.mocked,
       gap: gaps.get(id),
+      unfollowed: index.unfollowed.get(id)?.flatMap(({ name }) => name ?? []),
+      unfollowedReason: index.unfollowed.get(id)?.[0]?.reason,
+      ...timingOf(call, index.awaits.get(id)),
     };
     yield {
       traceId: `${hex(number + 1)}${hex(root)}`,
@@ -92,6 +108,15 @@ export async function* spansOf(
       ...{ links: [], resource, scope: 'asdrawn', source: file, line: 1 },
     };
   }
+}
+
+function timingOf({ start, handedOff, isUnsent }: CallRecord, awaited: AwaitRecord | undefined): Partial<RecordedCall> {
+  return {
+    isUnsent,
+    queuedMs: handedOff === undefined ? undefined : (start - handedOff) / 1000,
+    awaitedAfterMs: awaited?.at === undefined ? undefined : (awaited.at - start) / 1000,
+    isUnawaited: awaited !== undefined && awaited.at === undefined,
+  };
 }
 
 function isUndrawnLibrary(

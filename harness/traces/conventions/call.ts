@@ -25,6 +25,17 @@ export interface RecordedCall {
   readonly isOpen?: boolean | undefined;
   /** It ran a callback of its caller, whose calls are recorded beside it. */
   readonly ranCallback?: boolean | undefined;
+  /** How long before its start its caller handed the work to a queue, timer, task or thread. */
+  readonly queuedMs?: number | undefined;
+  /** How long after its start its result was first awaited, unless that happened at once. */
+  readonly awaitedAfterMs?: number | undefined;
+  /** Nothing awaited its result. */
+  readonly isUnawaited?: boolean | undefined;
+  /** It only built lazy work, such as a query, which nothing started. */
+  readonly isUnsent?: boolean | undefined;
+  /** The functions that its code may have called unseen, and why the recorder could not follow the first. */
+  readonly unfollowed?: readonly string[] | undefined;
+  readonly unfollowedReason?: string | undefined;
   /** Only under `fuzz --calls`, for an asynchronous call: how late it was to return, which may be 0. */
   readonly delayMs?: number | undefined;
   /** On an outermost call: its test, the files that the test replaces, and why calls below it are missing. */
@@ -54,6 +65,12 @@ const ATTRIBUTES = {
   isMock: ['asdrawn.call.mock', 'boolean'],
   isOpen: ['asdrawn.call.open', 'boolean'],
   ranCallback: ['asdrawn.call.callback', 'boolean'],
+  queuedMs: ['asdrawn.call.queued_ms', 'number'],
+  awaitedAfterMs: ['asdrawn.call.awaited_after_ms', 'number'],
+  isUnawaited: ['asdrawn.call.unawaited', 'boolean'],
+  isUnsent: ['asdrawn.call.unsent', 'boolean'],
+  unfollowed: ['asdrawn.call.unfollowed', 'list'],
+  unfollowedReason: ['asdrawn.call.unfollowed.reason', 'string'],
   delayMs: ['asdrawn.call.delay_ms', 'number'],
   test: ['test.case.name', 'string'],
   mocked: ['asdrawn.call.mocked', 'list'],
