@@ -25,8 +25,10 @@ export function withCodeSite(instance: InstanceVerdict, run: Run, diagram: CallD
   const node = (blamed?.call ?? sender)?.node;
   const places = blamed?.isEnd === false ? (['call', 'definition'] as const) : (['definition', 'call'] as const);
   const site = places.map((place) => siteOf(node, place)).find((one) => one !== undefined);
-  const others =
-    isMissing && diagram.arrows.get(index)?.kind === 'named' ? [...(run.undrawn.get(`${from} ${to}`) ?? [])] : [];
+  const undrawn = isMissing && diagram.arrows.get(index)?.kind === 'named' ? run.undrawn : [];
+  const others = [
+    ...new Set(undrawn.flatMap((one) => (one.from === from && one.to === to ? one.node.start.event.label : []))),
+  ];
   const hint =
     others.length === 0 ? '' : `; undrawn calls between these participants: ${others.slice(0, NAMED_MAX).join(', ')}`;
   const text =

@@ -1,6 +1,5 @@
 /** Lists what happened inside one entry call, as far as the diagram draws it. */
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
 import type { CallArrow } from './arrows.ts';
 import { hasBody, hasFailed, type CallNode } from './call-tree.ts';
 import type { CallDiagram, Candidate, Entry } from './diagram.ts';
@@ -15,6 +14,13 @@ export interface DrawnCall {
   readonly sender: DrawnCall | undefined;
   /** The position at which it handed the request on to a later participant, as middleware does. */
   handsOnAt?: number;
+}
+
+/** A call to a participant that fits no arrow of the run. */
+export interface UndrawnCall {
+  readonly node: CallNode;
+  readonly from: number | null;
+  readonly to: number;
 }
 
 /** The start or the end of a drawn call. */
@@ -35,8 +41,7 @@ export interface Run {
   /** The participants that called a mock of unknown identity, and those that called a mock of their own method. */
   readonly unknownMocks: ReadonlySet<number | null>;
   readonly ownMocks: ReadonlySet<number | null>;
-  /** The names of the undrawn calls between two participants, by `SENDER RECEIVER`. */
-  readonly undrawn: ReadonlyMap<string, ReadonlySet<string>>;
+  readonly undrawn: readonly UndrawnCall[];
   /** The calls that failed, drawn or not, in the order of their ends. */
   readonly failures: readonly CallNode[];
 }
@@ -65,7 +70,7 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
   const objects = new Map<string | undefined, number | null>();
   const latest = new Map<number | null | undefined, DrawnCall>();
   const [unknownMocks, ownMocks] = [new Set<number | null>(), new Set<number | null>()];
-  const undrawn = new Map<string, Set<string>>();
+  const undrawn: UndrawnCall[] = [];
   const failures = hasFailed(root) ? [root] : [];
   const pending: { readonly node: CallNode; readonly frame: Frame }[] = [];
   const enter = ({ children }: CallNode, frame: Frame): void => {
@@ -81,8 +86,7 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
     const [best] = candidates;
     if (best === undefined) {
       for (const to of owner === undefined ? standsFor : [owner])
-        if (frame.call !== undefined)
-          getOrCompute(undrawn, `${frame.lifeline} ${to}`, () => new Set()).add(node.start.event.label);
+        if (frame.call !== undefined) undrawn.push({ node, from: frame.lifeline, to });
       if (isMock && standsFor.length === 0) unknownMocks.add(frame.lifeline);
       if (isMock && standsFor.includes(frame.lifeline ?? -1) && declares(diagram, frame.lifeline, node))
         ownMocks.add(frame.lifeline);
