@@ -88,15 +88,45 @@ test('a rejection that nothing handles still ends the process', async () => {
   expect([status, stderr]).toEqual([1, expect.stringContaining('Error: lost')]);
 });
 
-test('a function for a browser does not call the recorder', async () => {
+const TEXTS = `class Theme { static pick(hour) { return hour / Math.abs(2) > 9 ? 'dark' : 'light'; } }
+const twice = (text) => text.repeat(2), wrapped = async (list) => await list?.at(0);
+function* steps() { try { yield twice; } finally { return (1, /a/) } }
+exports.run = () => {
+  const inner = [1].map(() => (text) => text.concat(text))[0];
+  const scripts = ['(' + twice + ')("a")', \`(\${inner})("b")\`, '(' + Theme.toString() + ').pick(20)'];
+  return JSON.stringify([scripts.map((script) => require('vm').runInNewContext(script)), String(wrapped), String(steps)]);
+};
+exports.inWorker = () => new (require('worker_threads').Worker)('console.log((' + twice + ')("w"))', { eval: true });`;
+
+test.each([
+  ['Node', `node -e "const a = require('./src/a.js'); console.log(a.run()); a.inWorker()"`],
+  ['Jest', 'jest --transform {}'],
+])('under %s, a function has its original text, which runs elsewhere', async (_, command) => {
   const { stdout } = await compared({
-    files: {
-      'src/a.js': `const page = { evaluate: (run) => require('vm').runInNewContext('(' + run + ')()') };
-      console.log(page.evaluate(() => 'a'.repeat(2)));`,
-    },
-    command: 'node src/a.js',
+    files: { 'src/a.js': TEXTS, 'a.test.js': `test('a', () => void process.stdout.write(require('./src/a').run()));` },
+    command,
+    plan: { functions: ['repeat', 'concat', 'at'] },
   });
-  expect(stdout).toBe('aa\n');
+  expect(stdout).toContain('[["aa","bb","dark"],"async (list) => await list?.at(0)"');
+});
+
+const HOOKS = `export const load = (url, context, next) => next(url, context);`;
+
+test.each([
+  ['no hooks', ''],
+  ['tsx', '--import tsx'],
+  ['hooks of its own', '--import ./register.mjs'],
+])('an imported CommonJS module has the same require in a project with %s', async (_, options) => {
+  await compared({
+    files: {
+      'hooks.mjs': HOOKS,
+      'register.mjs': `import { register } from 'node:module';\nregister('./hooks.mjs', import.meta.url);`,
+      'src/a.cjs': `exports.keys = () => Object.keys(require).sort().join();`,
+      'src/b.mjs': `import { keys } from './a.cjs';\nexport const show = () => console.log(keys());`,
+      'main.mjs': `import { show } from './src/b.mjs';\nshow();`,
+    },
+    command: `node ${options} main.mjs`,
+  });
 });
 
 test('a source file that is read as data is the original', async () => {

@@ -3,6 +3,9 @@
 /** The global through which rewritten code calls the preload. */
 export const RUNTIME = '__asdrawn';
 
+/** Each insertion stands between these comments, so that a function's original text can be restored from its own. */
+export const [INSERTION_START, INSERTION_END] = [' /*<@*/', '/*@>*/'];
+
 /** A function whose body is recorded. */
 export interface FunctionInfo {
   readonly name: string;

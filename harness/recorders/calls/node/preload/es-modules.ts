@@ -12,11 +12,27 @@ import { receiveModules } from './runtime.ts';
 import type { Callable } from './tests.ts';
 import { wrap } from './wrap.ts';
 
+/**
+ * By major version: the first release with a working `registerHooks`. In earlier ones, a single hook makes an imported
+ * CommonJS module lose `require.cache`, and crashes the hooks of `module.register`.
+ */
+const SOUND_HOOKS_SINCE: Readonly<Record<string, string>> = { 22: '22.22.3', 23: '24', 24: '24.11.1', 25: '25.2' };
+
+let lastHooks: { deregister: () => void } | undefined;
+
 export function observeEsModules(): void {
-  if ('registerHooks' in Module) staysLast('registerHooks', registerInThread);
-  else observeLoaderReads();
   const registerOurs = staysLast('register', registerInHooksThread);
   if (/--(?:experimental-)?loader\b/.test([process.env['NODE_OPTIONS'], ...process.execArgv].join(' '))) registerOurs();
+  // A project that calls `registerHooks` itself has its faults already.
+  const registerSync = 'registerHooks' in Module ? staysLast('registerHooks', registerInThread) : undefined;
+  if (registerSync !== undefined && hasSoundHooks(process.versions.node)) registerSync();
+  else observeLoaderReads();
+}
+
+function hasSoundHooks(version: string): boolean {
+  const rankOf = (text: string): number =>
+    text.split('.').reduce((rank, part, index) => rank + parseInt(part) / 1000 ** index, 0);
+  return rankOf(version) >= rankOf(SOUND_HOOKS_SINCE[parseInt(version)] ?? '0');
 }
 
 /** Registers our hook again after each of the project's, because the last hook gets the others' results. */
@@ -27,13 +43,10 @@ function staysLast(name: string, registerOurs: (register: Callable) => void): ()
     registerOurs(register);
     return result;
   });
-  if (name === 'registerHooks') registerOurs(register);
   return () => {
     registerOurs(register);
   };
 }
-
-let lastHooks: { deregister: () => void } | undefined;
 
 function registerInThread(registerHooks: Callable): void {
   lastHooks?.deregister();
@@ -55,7 +68,7 @@ function registerInHooksThread(register: Callable): void {
 }
 
 /**
- * Before Node 22.15, a hook costs every process a thread, and misses the imports of a required ES module. Node's
+ * A hook of `module.register` costs every process a thread, and misses the imports of a required ES module. Node's
  * loader reads through these two functions, though. Any other reader gets the file as it is.
  */
 function observeLoaderReads(): void {
@@ -71,6 +84,7 @@ function observeLoaderReads(): void {
 }
 
 function isLoaderRead([url, options]: unknown[]): boolean {
+  if (lastHooks !== undefined) return false;
   if (!(url instanceof URL) || options !== undefined || !isOfInterest(toPath(url.href))) return false;
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 8;

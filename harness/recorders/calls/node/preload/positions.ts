@@ -1,7 +1,7 @@
-/** Gives stack traces the positions that the code had before the insertions. */
+/** Hides the insertions from stack traces and from the text of functions. */
 import { SourceMap } from 'node:module';
 import { toPath } from '../paths.ts';
-import type { Insertion, Rewritten } from '../rewritten.ts';
+import { INSERTION_END, INSERTION_START, type Insertion, type Rewritten } from '../rewritten.ts';
 import type { Callable } from './tests.ts';
 import { wrap } from './wrap.ts';
 
@@ -17,6 +17,16 @@ export function trackPositions({ path, sourcePath, insertions }: Rewritten): voi
 
 export const insertionsIn = (url: string): readonly Insertion[] | undefined => byPath.get(toPath(url));
 export const hasInsertions = (): boolean => byPath.size > 0;
+
+/** A function's text may be sent to `vm`, a worker or a browser, where the recorder and the enclosing frames are missing. */
+export function restoreFunctionTexts({ prototype }: FunctionConstructor): void {
+  // The text of an arrow function may end inside an insertion.
+  const afterInsertion = (part: string): string => part.split(INSERTION_END)[1] ?? '';
+  wrap(prototype, 'toString', (toString, self) => {
+    const [start = '', ...rest] = String(toString.call(self)).split(INSERTION_START);
+    return start + rest.map(afterInsertion).join('');
+  });
+}
 
 /** Call it when the positions that are looked up in source maps have already been corrected. */
 export function leaveSourceMaps(): void {

@@ -4,7 +4,7 @@ import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
 import { RUNTIME, type FunctionInfo, type LoadedModule, type SiteInfo } from '../rewritten.ts';
 import { enter } from './frame.ts';
 import { isUnserved, observeClients, serve, serveFetch } from './http.ts';
-import { correctStacks, hasInsertions, trackPositions } from './positions.ts';
+import { correctStacks, hasInsertions, restoreFunctionTexts, trackPositions } from './positions.ts';
 import { NODE_TEST_IMPORT } from './prepare.ts';
 import { trackPromises } from './promises.ts';
 import { observeNodeTest, runners } from './runners.ts';
@@ -13,9 +13,10 @@ import type { Callable } from './tests.ts';
 import { addTestText } from './values.ts';
 import { flush, write } from './writer.ts';
 
-/** The error classes of a context. Jest runs each test file in a context of its own. */
+/** The classes of a context. Jest runs each test file in a context of its own. */
 interface Realm {
   readonly Error: ErrorConstructor;
+  readonly Function: FunctionConstructor;
   readonly TypeError: TypeErrorConstructor;
 }
 
@@ -30,11 +31,12 @@ const ports: MessagePort[] = [];
 export function exposeRuntime(context: object = globalThis): void {
   let realm = realms.get(context);
   if (realm === undefined) {
-    const code = `let ${RUNTIME}; ({ Error, TypeError, set(value) { ${RUNTIME} = value; } })`;
+    const code = `let ${RUNTIME}; ({ Error, Function, TypeError, set(value) { ${RUNTIME} = value; } })`;
     const declared = (context === globalThis ? runInThisContext(code) : runInContext(code, context)) as Realm & {
       set: Callable;
     };
     declared.set(runtimeFor(declared));
+    restoreFunctionTexts(declared.Function);
     realms.set(context, declared);
     realm = declared;
   }

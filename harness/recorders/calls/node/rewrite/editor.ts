@@ -1,6 +1,6 @@
 /** Collects text to insert around nodes. */
 import type { Node } from '@babel/types';
-import type { Insertion } from '../rewritten.ts';
+import { INSERTION_END, INSERTION_START, type Insertion } from '../rewritten.ts';
 import type { Position } from './source.ts';
 import { isMember } from './syntax.ts';
 
@@ -15,7 +15,7 @@ export class Editor {
 
   /** Inserts before a node, or `shift` characters into it. */
   before({ start, loc }: Node, text: string, shift = 0): void {
-    this.#edits.push({ ...placeOf(start, loc?.start, shift), text: ` ${text}` });
+    this.#edits.push({ ...placeOf(start, loc?.start, shift), text });
   }
 
   /** Inserts after a node, or `-shift` characters before its end. */
@@ -40,7 +40,9 @@ export class Editor {
 
   apply(): { code: string; insertions: Insertion[] } {
     const original = this.#original;
-    const edits = this.#edits.sort((a, b) => a.offset - b.offset);
+    const edits = this.#edits
+      .sort((a, b) => a.offset - b.offset)
+      .map((edit) => ({ ...edit, text: INSERTION_START + edit.text + INSERTION_END }));
     const pieces = edits.map(({ offset, text }, index) => original.slice(edits[index - 1]?.offset ?? 0, offset) + text);
     return {
       code: pieces.join('') + original.slice(edits.at(-1)?.offset ?? 0),

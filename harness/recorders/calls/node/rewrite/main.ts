@@ -14,11 +14,8 @@ import { findOrigins } from './imports.ts';
 import { isFunction, type Path } from './naming.ts';
 import { recordSite } from './sites.ts';
 import { sourceOf } from './source.ts';
-import { chainOf, childrenOf, isCall, nameOf } from './syntax.ts';
+import { chainOf, childrenOf, isCall } from './syntax.ts';
 import type { Unit } from './unit.ts';
-
-const BROWSER_CALL =
-  /^(?:evaluate(?:Handle|All|OnNewDocument)?|\$\$?eval|waitForFunction|addInitScript|executeScript)$/;
 
 export interface RewriteRequest {
   readonly plan: RecordingPlan;
@@ -78,7 +75,7 @@ function firstFunction(node: Node): FunctionNode | undefined {
 
 function visit(path: Path, isRecorded: boolean, origins: ReadonlyMap<string, Origin>, unit: Unit): void {
   const { node } = path;
-  if (definesExports(node, unit) || runsInBrowser(path)) return;
+  if (definesExports(node, unit)) return;
   const info = isFunction(node) ? describeFunction({ ...path, node }, unit) : undefined;
   if (info && isFunction(node) && !fitsInBlock(node))
     throw new Error(`${info.name} declares a function's name twice (${info.line}:0)`);
@@ -100,9 +97,4 @@ function definesExports(node: Node, { source }: Unit): boolean {
   const name = chainOf(node.callee).at(-1) ?? '';
   const target = name === 'defineProperty' && node.arguments[0] ? chainOf(node.arguments[0]).join() : name;
   return /export/i.test(target) && !source.isWritten(name);
-}
-
-/** Whether a function's text is sent to a browser, as by Playwright's `page.evaluate`. The recorder does not exist there. */
-function runsInBrowser({ node, parent }: Path): boolean {
-  return isFunction(node) && !!parent && isCall(parent.node) && BROWSER_CALL.test(nameOf(parent.node.callee) ?? '');
 }
