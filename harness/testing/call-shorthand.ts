@@ -7,7 +7,11 @@
  * - `POST /path 201`: a served request. `> POST http://host/path 200`: a sent one. `sql SELECT …`: a query.
  *
  * A call may end in `!Error` (it throws), `&` (it ends after everything else), `^` (a framework makes it) or `cut` (its
- * inside exceeded the limit).
+ * inside exceeded the limit). Further marks:
+ *
+ * - `dropped`: nothing awaits it. `awaited=N`: it is awaited N steps after its start. `unsent`: it is lazy and never starts.
+ * - `late`: it starts after everything else. `queued`: the same, but it is known to have been handed off at its place.
+ * - `loses=NAME`: its code uses NAME in a way that the recorder cannot follow.
  */
 import { writeCall, type RecordedCall } from '../traces/conventions/index.ts';
 import { createResource, traceOfSpans, type Span, type SpanAttributes } from '../traces/spans/index.ts';
@@ -20,12 +24,13 @@ interface Line {
 }
 
 const fileOf = (owner: string): string => `src/${owner}.js`;
-const MARK = /^(?:!\w+|&|\^|cut)$/u;
+const MARK = /^(?:!\w+|&|\^|cut|dropped|unsent|late|queued|(?:awaited|loses)=\w+)$/u;
+const LATE_MS = 1000;
 
 /** The source files that declare each `Class.method` of a text. */
 export function unitsIn(text: string): SourceUnit[] {
   const functions = new Map<string, string[]>();
-  for (const [, owner = '', name = ''] of text.matchAll(/(?<![~@\w/.<])([\w-]+)(?:<\w+)?\.(\w+)/gu))
+  for (const [, owner = '', name = ''] of text.matchAll(/(?<![~@\w/.<])([\w-]+)(?:<\w+)*\.(\w+)/gu))
     functions.set(owner, [...(functions.get(owner) ?? []), name]);
   return [...functions].map(([owner, names]) => ({ file: fileOf(owner), owners: [owner], functions: names }));
 }
@@ -45,6 +50,8 @@ export function readCalls(outline: string, calls: CallsFacts): Trace {
     const site = line.marks.includes('^') || callerFile === undefined ? {} : { callerFile, callerLine: clock + 1 };
     const gap = line.marks.includes('cut') ? { gap: 'too many calls' } : {};
     const id = (++clock).toString(16);
+    const isLate = line.marks.includes('late') || line.marks.includes('queued');
+    if (isLate) clock += LATE_MS;
     const span: Span = {
       traceId: parent?.traceId ?? id.padStart(32, '0'),
       spanId: id.padStart(16, '0'),
@@ -55,7 +62,7 @@ export function readCalls(outline: string, calls: CallsFacts): Trace {
       endMs: clock,
       status: error === undefined ? 'unset' : 'error',
       attributes: {
-        ...writeCall({ ...call, ...site, ...test, ...gap }),
+        ...writeCall({ ...call, ...site, ...test, ...gap, ...markedIn(line.marks) }),
         ...attributes,
         ...(error && { 'error.type': error }),
       },
@@ -67,12 +74,26 @@ export function readCalls(outline: string, calls: CallsFacts): Trace {
     };
     for (const child of line.children) add(child, span, call.file ?? callerFile, {});
     spans.push({ ...span, endMs: ++clock + (line.marks.includes('&') ? 1_000_000 : 0) });
+    if (isLate) clock -= LATE_MS;
   };
   for (const { text, children } of linesOf(outline)) {
     const [test = '', mocked] = text.replace(/^test /u, '').split(' mocks=');
     for (const line of children) add(line, undefined, undefined, { test, mocked: mocked?.split(',').map(fileOf) });
   }
   return { ...traceOfSpans(spans), calls };
+}
+
+function markedIn(marks: readonly string[]): Partial<RecordedCall> {
+  const [awaited, lost] = ['awaited=', 'loses='].map((key) =>
+    marks.find((mark) => mark.startsWith(key))?.slice(key.length),
+  );
+  return {
+    isUnawaited: marks.includes('dropped'),
+    isUnsent: marks.includes('unsent'),
+    ...(marks.includes('queued') && { queuedMs: LATE_MS }),
+    ...(awaited !== undefined && { awaitedAfterMs: Number(awaited) + 0.5 }),
+    ...(lost !== undefined && { unfollowed: [lost], unfollowedReason: `${lost} is passed on as a value` }),
+  };
 }
 
 function linesOf(outline: string): Line[] {

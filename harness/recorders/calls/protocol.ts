@@ -139,7 +139,7 @@ export interface CallRecord {
 
 /**
  * A call whose promise, task or future was not consumed at once. To consume is to await it, to add a handler for its
- * value, or to return it. This record may come before or after that of its call.
+ * value, or to return it. This record may come before or after that of its call, and replaces an earlier one.
  */
 export interface AwaitRecord {
   readonly kind: 'await';

@@ -5,6 +5,7 @@
 import type { Batch, Draft } from './batch.ts';
 import { applyExplicitEntries } from './scope/explicit-entries.ts';
 import { findGaps } from './scope/gaps.ts';
+import { advanceBackgroundSends } from './time/background-sends.ts';
 import { delayHandOffs } from './time/hand-offs.ts';
 import { markOmissions, markUntimedMessages } from './scope/omissions.ts';
 import type { Presence } from './fitting/participants.ts';
@@ -28,7 +29,13 @@ const GAP_PASSES: readonly ScopePass[] = [
   noteStatedGaps,
   markRetriedWrites,
 ];
-const TIME_PASSES: readonly TimePass[] = [delayStreamReplies, delayHandOffs, adjustTimes, delayPausedReplies];
+const TIME_PASSES: readonly TimePass[] = [
+  delayStreamReplies,
+  delayHandOffs,
+  advanceBackgroundSends,
+  adjustTimes,
+  delayPausedReplies,
+];
 
 /** Scopes the drafts, and notes their gaps and retries. Returns whether any of them is in scope. */
 export function inspect(batch: Batch, presence: Presence, drafts: readonly Draft[]): boolean {

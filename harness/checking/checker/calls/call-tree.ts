@@ -11,6 +11,8 @@ export interface CallNode {
   readonly call: RecordedCall;
   end: SourcedEvent | undefined;
   readonly children: CallNode[];
+  /** The override that made this call through `super`. */
+  readonly override?: CallNode | undefined;
 }
 
 /** What a call is to one diagram. */
@@ -45,11 +47,24 @@ export function callTreesOf(events: readonly SourcedEvent[]): CallNode[] {
     if (id === undefined) continue;
     const outer = nodes.get(parent);
     const gap = parent !== undefined && outer === undefined ? 'an enclosing call was not recorded' : undefined;
-    const node = { start: sourced, call: gap === undefined ? call : { ...call, gap }, end: undefined, children: [] };
+    const override = outer !== undefined && isSuperCall(call, outer.call) ? outer : undefined;
+    const own = gap === undefined ? call : { ...call, gap };
+    const node = { start: sourced, call: own, end: undefined, children: [], override };
     nodes.set(id, node);
     (outer?.children ?? roots).push(node);
   }
   return roots;
+}
+
+/**
+ * Whether a method runs on the same object as its override. A delegate is held in a variable, and the decorator's class
+ * is not one of its classes.
+ */
+function isSuperCall({ name, owners = [], receiver = [] }: RecordedCall, outer: RecordedCall): boolean {
+  if (name !== outer.name || outer.file === undefined) return false;
+  const [[base = ''], [derived = '', ...inherited]] = [owners, outer.owners ?? []];
+  const isOnSelf = receiver.every((part) => part === 'super' || part === base || part === 'prototype');
+  return isOnSelf && inherited.includes(base) && owners.includes(derived, 1);
 }
 
 /** A call and all the calls inside it, each before its children. */

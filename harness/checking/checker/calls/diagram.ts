@@ -59,6 +59,13 @@ export class CallDiagram {
 
   /** The arrows that a call fits, whoever made it. `receiver` is the participant that its object is known to be. */
   candidatesOf(node: CallNode, receiver?: number | null): readonly Candidate[] {
+    if (node.override === undefined) return this.#fitting(node, receiver);
+    // An override and its `super` call are one call, unless the diagram has an arrow for each.
+    const shared = this.#fitting(node.override).map(({ arrow }) => arrow);
+    return this.#fitting(node).filter(({ arrow }) => !shared.includes(arrow));
+  }
+
+  #fitting(node: CallNode, receiver?: number | null): readonly Candidate[] {
     const { event } = node.start;
     const callee = this.calleeOf(node);
     const fitting = (one: Callee): Candidate[] =>

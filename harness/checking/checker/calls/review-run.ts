@@ -5,10 +5,13 @@ import { quote } from '../violations/excerpt.ts';
 import { nameArrow } from '../violations/messages.ts';
 import { nodesOf, messagesIn } from '../../../diagrams/contract/index.ts';
 import { perContract } from '../matching/per-contract.ts';
+import { callsIn } from './call-tree.ts';
 import { inconclusive, type CheckedRun } from './check-run.ts';
 import { siteOf } from './code-sites.ts';
 import type { CallDiagram } from './diagram.ts';
 import { addWarning } from './facts.ts';
+import { ancestorsOf } from './layers.ts';
+import { foldIdentifier } from './names.ts';
 import type { DrawnCall } from './steps.ts';
 
 interface Finding {
@@ -34,7 +37,7 @@ export function reviewRun(
 ): InstanceVerdict {
   if (checked.instance === undefined || gap !== undefined) return inconclusive(gap ?? '');
   const instance = withoutInnerEntry(diagram, checked, checked.instance);
-  if (instance.outcome !== 'conforms') return instance;
+  if (instance.outcome !== 'conforms') return withoutUnfollowed(diagram, checked, instance);
   const findings = [...unawaitedCalls(diagram, checked), ...ignoredErrors(diagram, checked)];
   for (const { text, rule, isViolation } of findings)
     if (!isViolation) addWarning(builder, `${text}; to make this a violation, set ${rule} in the binding`, true);
@@ -69,34 +72,64 @@ function withoutInnerEntry(
   };
 }
 
-/** The solid calls without a reply arrow that were still open when their sender made its next drawn call, or returned. */
+/** A call that the recorder could not follow is not known to be missing, and neither are the arrows inside it. */
+function withoutUnfollowed(diagram: CallDiagram, { run }: CheckedRun, instance: InstanceVerdict): InstanceVerdict {
+  const gaps = run.calls.slice(0, 1).flatMap(({ node }) => callsIn(node).filter(({ call }) => call.unfollowed));
+  const reasonFor = ({ kind, arrow }: Violation): string | undefined => {
+    const { index = -1 } = diagram.contract.messages.find(({ drawn }) => drawn === arrow) ?? {};
+    const names = [index, ...ancestorsOf(diagram.layers, index)].flatMap((one) => diagram.arrows.get(one)?.names ?? []);
+    const seen = run.calls.flatMap(({ messages }) => (messages.includes(index) ? [] : messages));
+    const unseen = names.filter((name) => !seen.some((one) => diagram.arrows.get(one)?.names.includes(name)));
+    const gap = gaps.find(({ call }) => call.unfollowed?.some((name) => unseen.includes(foldIdentifier(name))));
+    return kind === 'missing' ? gap?.call.unfollowedReason : undefined;
+  };
+  const [reason] = instance.violations.flatMap((violation) => reasonFor(violation) ?? []);
+  if (reason === undefined) return instance;
+  const violations = instance.violations.filter((violation) => reasonFor(violation) === undefined);
+  return violations.length === 0 ? inconclusive(reason) : { ...instance, violations };
+}
+
+/** The calls that their senders should have waited for, the earliest first. */
 function unawaitedCalls({ contract, returns }: CallDiagram, { taken }: CheckedRun): Finding[] {
-  if (contract.unawaited === 'allow') return [];
-  const findings: Finding[] = [];
-  const nextCalls = new Map<DrawnCall | undefined, number>();
-  for (const [call, index] of [...taken].sort(
-    ([one], [other]) => other.node.start.event.seq - one.node.start.event.seq,
-  )) {
+  const calls = [...taken].sort(([one], [other]) => one.node.start.event.seq - other.node.start.event.seq);
+  return calls.flatMap(([call, index], position): Finding[] => {
     const { node, sender } = call;
     const message = contract.messages[index];
-    // The calls of a callback, as in `transaction(callback)`, are made while the call is open.
-    const mayOverlap = overlapping(contract).some((group) => group.includes(index));
-    const next = mayOverlap || node.call.ranCallback === true ? undefined : nextCalls.get(sender);
-    nextCalls.set(sender, node.start.event.seq);
-    if (message === undefined || message.oneWay === true || message.from === message.to || returns.has(index)) continue;
-    if (contract.drawn[message.drawn]?.style !== 'solid' || node.call.callerFile === undefined) continue;
-    const goesOn = Math.min(next ?? Infinity, sender?.node.end?.event.seq ?? Infinity);
-    if ((node.end?.event.seq ?? Infinity) <= goesOn) continue;
-    const text = `${nameArrow(contract.drawn, message.drawn)} had not returned when its caller went on, as if an await were missing`;
-    findings.push({
-      call,
-      kind: 'out-of-order',
-      text,
-      rule: 'unawaited: violate',
-      isViolation: contract.unawaited === 'violate',
-    });
-  }
-  return findings;
+    if (message === undefined || sender === undefined || node.call.callerFile === undefined) return [];
+    const finding = (problem: string, isCertain: boolean): Finding[] => {
+      const text = `${nameArrow(contract.drawn, message.drawn)} ${problem}`;
+      const isViolation = isCertain || contract.unawaited === 'violate';
+      return [{ call, kind: 'out-of-order', text, rule: 'unawaited: violate', isViolation }];
+    };
+    if (node.call.isUnsent === true) return finding('was never sent: it is lazy, and nothing awaited it', true);
+    if (contract.unawaited === 'allow' || message.oneWay === true) return [];
+    if (contract.drawn[message.drawn]?.style !== 'solid') return [];
+    const concurrent = overlapping(contract).flatMap((group) => (group.includes(index) ? group : []));
+    const hasReply = returns.has(index);
+    // The calls of a self-arrow or of a callback, as in `transaction(callback)`, are made while the call is open. So are
+    // those that are drawn above its reply.
+    const hasCallsInside = hasReply || message.from === message.to || node.call.ranCallback === true;
+    const from = (hasCallsInside ? node.end : node.start)?.event.seq ?? Infinity;
+    const next = firstAfter(
+      calls,
+      position,
+      ([one, its]) => one.sender === sender && one.node.start.event.seq > from && !concurrent.includes(its),
+    );
+    const goesOn = [next?.[0].node.start, sender.node.end].flatMap((step) => step?.event ?? []);
+    const { isUnawaited, awaitedAfterMs = -Infinity } = node.call;
+    const awaitedMs = isUnawaited === true ? Infinity : (node.start.event.time ?? 0) + awaitedAfterMs;
+    const waitsFor = concurrent.length > 0 ? [sender.node.end?.event ?? []].flat() : goesOn;
+    if (!hasReply && waitsFor.some(({ seq }) => seq < (node.end?.event.seq ?? Infinity)))
+      return finding('had not returned when its caller went on, as if an await were missing', false);
+    return goesOn.some(({ time = 0 }) => time < awaitedMs)
+      ? finding('had not been awaited when its caller went on', hasReply)
+      : [];
+  });
+}
+
+function firstAfter<T>(items: readonly T[], position: number, test: (item: T) => boolean): T | undefined {
+  for (let at = position + 1, item = items[at]; item !== undefined; item = items[++at]) if (test(item)) return item;
+  return undefined;
 }
 
 function ignoredErrors({ contract }: CallDiagram, { undrawnFailures, taken }: CheckedRun): Finding[] {

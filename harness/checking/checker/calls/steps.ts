@@ -1,34 +1,16 @@
 /** Lists what happened inside one entry call, as far as the diagram draws it. */
-import type { SourcedEvent } from '../../../traces/trace/index.ts';
 import type { CallArrow } from './arrows.ts';
 import { hasBody, hasFailed, type CallNode } from './call-tree.ts';
 import type { CallDiagram, Candidate, Entry } from './diagram.ts';
+import { stepsOf, type DrawnCall, type Step } from './step-order.ts';
 
-/** A call that fits at least one arrow of the run. */
-export interface DrawnCall {
-  readonly node: CallNode;
-  readonly messages: readonly number[];
-  /** It may also be an undrawn call, because only its participants fit or because its arrow may repeat. */
-  readonly isOptional: boolean;
-  /** The drawn call that its sender was handling. */
-  readonly sender: DrawnCall | undefined;
-  /** The position at which it handed the request on to a later participant, as middleware does. */
-  handsOnAt?: number;
-}
+export type { DrawnCall, Step };
 
 /** A call to a participant that fits no arrow of the run. */
 export interface UndrawnCall {
   readonly node: CallNode;
   readonly from: number | null;
   readonly to: number;
-}
-
-/** The start or the end of a drawn call. */
-export interface Step {
-  readonly call: DrawnCall;
-  readonly isEnd: boolean;
-  readonly sourced: SourcedEvent;
-  readonly position: number;
 }
 
 /** One entry call of a test. `calls` and `steps` begin with the entry. */
@@ -118,7 +100,7 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
     enter(node, { lifeline: to, file, call: from === to ? sender.call : call, outer: frame });
   }
   failures.sort((one, other) => (one.end?.event.seq ?? 0) - (other.end?.event.seq ?? 0));
-  return { entry, calls, steps: stepsOf(calls), mocked, unknownMocks, ownMocks, undrawn, failures };
+  return { entry, calls, steps: stepsOf(diagram, calls), mocked, unknownMocks, ownMocks, undrawn, failures };
 }
 
 /** Whether a call was made within an open call to a library or mock, as a query is within `transaction(callback)`. */
@@ -193,16 +175,3 @@ function handOn(innermost: Frame, sender: Frame, { start }: CallNode): void {
     if (frame.call !== undefined) frame.call.handsOnAt ??= start.event.seq - 1;
   }
 }
-
-const stepsOf = (calls: readonly DrawnCall[]): Step[] =>
-  calls
-    .flatMap((call): Step[] => {
-      const { start, end } = call.node;
-      const begin = { call, isEnd: false, sourced: start, position: start.event.seq };
-      if (end === undefined) return [begin];
-      return [
-        begin,
-        { call, isEnd: true, sourced: end, position: Math.min(end.event.seq, call.handsOnAt ?? Infinity) },
-      ];
-    })
-    .sort((one, other) => one.position - other.position);
