@@ -1,7 +1,9 @@
 /** Starts the recording of `--calls`, and explains why it is empty. */
+import { readdir } from 'node:fs/promises';
 import type { CallsSession, CallsSummary } from '../../recorders/calls/index.ts';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { problem, reasonOf, warning, type Problem } from '../files.ts';
+import { unsupportedLanguage } from './sdk-hints.ts';
 import { COMMAND_SOURCE, type OpenContext } from './types.ts';
 
 /** Starts to record calls, if the options ask for it. */
@@ -25,16 +27,16 @@ export async function openCalls({ io, options, own }: OpenContext): Promise<Call
 }
 
 /** Names what could not be recorded. Recording no call at all is an error, unless the command sent spans. */
-export function callsDiagnostics(
+export async function callsDiagnostics(
   session: CallsSession,
   summary: CallsSummary,
-  hasSpans: boolean,
-): readonly Diagnostic[] {
+  { hasSpans, command }: { readonly hasSpans: boolean; readonly command: readonly string[] },
+): Promise<readonly Diagnostic[]> {
   const gaps = [...new Set(summary.facts.gaps.map(({ reason }) => reason))].map((reason) =>
     warning('CLI453', COMMAND_SOURCE, `not recorded: ${reason}`, 'the arrows that depend on it are inconclusive'),
   );
   if (summary.callCount > 0) return gaps;
-  const [why, hint] = whyEmpty(session, summary);
+  const [why, hint] = unsupportedLanguage(command, await readdir('.').catch(() => [])) ?? whyEmpty(session, summary);
   const message = `--calls recorded nothing, because ${why}`;
   return [
     ...gaps,

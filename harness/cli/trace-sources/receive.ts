@@ -18,6 +18,7 @@ import { printDiagnostics } from '../print-diagnostics.ts';
 import { callsDiagnostics, openCalls } from './command-calls.ts';
 import { captureEnvironment, captureProblems, joinedDocuments, openCapture } from './command-capture.ts';
 import { commandEnvironment } from './command-environment.ts';
+import { compareWithoutRecording, type CommandFailure } from './failed-command.ts';
 import { openReceiver } from './open-receiver.ts';
 import { runCommand } from './run-command.ts';
 import { noSpansHint } from './sdk-hints.ts';
@@ -37,6 +38,8 @@ class Recording {
   refusedOrigin: string | undefined;
   capture: Capture | undefined;
   calls: CallsSession | undefined;
+  /** The recorded run is over. A second run still exports to the receiver, so that it reaches no real backend. */
+  isClosed = false;
   spool: Spool;
 
   constructor(spool: Spool) {
@@ -56,7 +59,7 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
   const recording = new Recording(own(new Spool(io.temporaryFolder)));
   const receiver = await openReceiver(options, {
     onSpans: (spans, document) => {
-      if (recording.calls?.claim(spans) === true) return undefined;
+      if (recording.isClosed || recording.calls?.claim(spans) === true) return undefined;
       recording.spanCount += spans.length;
       if (recording.capture !== undefined) return recording.write(recording.capture.addSpans(spans, document));
       options.trial?.onSpans(spans);
@@ -137,14 +140,20 @@ async function record(
   });
   if ('problem' in ended) return ended;
   const diagnostics = ended.survivors.length === 0 ? [] : [survivorWarning(ended.survivors)];
-  trial?.onEnd({ failure: ended.failure, timedOutAtMs: ended.timedOutAtMs, isPrompt });
-  if (ended.failure === null || trial !== undefined) return { diagnostics };
+  const explain = async (message: string): Promise<CommandFailure> => {
+    // Under an injected delay, a failure says nothing about the recorder.
+    if (calls === undefined || (calls.plan.delay?.sites.length ?? 0) > 0)
+      return { message, hint: "see the command's output; the run fails even if the spans conform" };
+    recording.isClosed = true;
+    const direct = Object.fromEntries((options.proxy ?? []).map(({ variable, url }) => [variable, url]));
+    const alone = { env: { ...exporting, ...direct }, interruption, timeoutMs, err: io.err };
+    return compareWithoutRecording(command, message, alone);
+  };
+  const failure = ended.failure === null ? undefined : await explain(ended.failure);
+  trial?.onEnd({ failure: failure?.message ?? null, timedOutAtMs: ended.timedOutAtMs, isPrompt });
+  if (failure === undefined || trial !== undefined) return { diagnostics };
   await recording.write(lossDocument(`${ended.failure}, so ${calls === undefined ? 'spans' : 'calls'} may be missing`));
-  const hint =
-    calls === undefined
-      ? "see the command's output; the run fails even if the spans conform"
-      : "see the command's output; no diagram passes until the failing tests are fixed or deselected";
-  const error = problem('CLI415', COMMAND_SOURCE, ended.failure, hint).problem;
+  const error = problem('CLI415', COMMAND_SOURCE, failure.message, failure.hint).problem;
   return { diagnostics, failure: { error, exitCode: interruption.code() ?? EXIT_AUTHOR_ERROR } };
 }
 
@@ -158,7 +167,7 @@ async function addRecorded(recording: Recording, context: OpenContext): Promise<
   const isIdle = ({ code }: Diagnostic): boolean => code === 'CLI440' && summary.callCount > 0;
   return [
     ...captured.map((one): Diagnostic => (isIdle(one) ? { ...one, severity: 'warning' } : one)),
-    ...callsDiagnostics(recording.calls, summary, hasSpans),
+    ...(await callsDiagnostics(recording.calls, summary, { hasSpans, command: context.options.command ?? [] })),
   ];
 }
 

@@ -163,7 +163,7 @@ async function failedWithoutFaults({ io, options }: Context, failure: string): P
   const log = logOf(options, 'baseline');
   const lines = (await readFile(log, 'utf8')).trimEnd().split('\n').slice(-LOG_LINES_SHOWN);
   if (lines.join('') !== '') io.err(printableLines(`${lines.join('\n')}\n`));
-  return new FuzzError(`without any fault, ${failure}`, `make the tests pass first; their output is in ${log}`);
+  return new FuzzError(`without any fault, ${failure}`, `the search needs a run that passes; the output is in ${log}`);
 }
 
 function violatedWithoutFaults({ io, paths, options }: Context, violated: readonly Baseline[]): FaultResult {
