@@ -30,10 +30,12 @@ class Recording:
 
     def read(self, records):
         assert records[0]["kind"] == "process"
-        known, calls = {None: {}}, {}
+        known, calls, awaits = {None: {}}, {}, {}
         for record in records:
             if record["kind"] == "gap":
                 self.gaps.append(record)
+            elif record["kind"] == "await":
+                awaits[record["call"]] = record.get("at")
             elif record["kind"] == "call":
                 test = known[record.get("test")]
                 calls[record["id"]] = {**known[record.get("code")], **record, "test": test, "children": []}
@@ -41,6 +43,11 @@ class Recording:
                 known[record["id"]] = record
         for call in calls.values():
             call["parent"] = calls[call["parent"]] if "parent" in call else None
+        for call, time in awaits.items():
+            calls[call]["awaited"] = time
+        for gap in records:
+            if gap["kind"] == "gap" and "call" in gap:
+                gap["call"] = calls[gap["call"]]["name"]
         times = [call[key] for call in calls.values() for key in ("start", "end") if key in call]
         assert len(set(times)) == len(times)
         self.calls += calls.values()
@@ -54,8 +61,12 @@ class Recording:
 
     @property
     def tree(self):
-        """Such as `a(b~ c!KeyError)`, where `~` marks a mock, `!` an error and `...` a call without an end."""
+        """Such as `a(b~ c!KeyError)`, where `~` marks a mock, `!` an error, `?` an unsent and `...` an open call."""
         return " ".join(map(outline, self.roots))
+
+    @property
+    def unfollowed(self):
+        return [f"{gap['call']} {gap['name']}" for gap in self.gaps if "call" in gap]
 
     @property
     def tests(self):
@@ -65,7 +76,7 @@ class Recording:
 def outline(call):
     text = call.get("name") or "[{}]".format(" ".join(map(str, call["http"].values())))
     text += "~" * call.get("isMock", False) + (f"!{call['error']}" if "error" in call else "")
-    text += "" if "end" in call else "..."
+    text += "?" if call.get("isUnsent") else "" if "end" in call else "..."
     return text + (f"({' '.join(map(outline, call['children']))})" if call["children"] else "")
 
 
@@ -78,7 +89,7 @@ class Project:
     def write(self, **modules):
         for name, text in modules.items():
             path = self.root / f"{name.replace('__', '/')}.py"
-            path.parent.mkdir(exist_ok=True)
+            path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(dedent(text).lstrip("\n"))
 
     def run(self, *args, **env):

@@ -82,7 +82,7 @@ def test_a_drawn_mock_that_a_library_calls_is_recorded_once(project):
     )
     recording = project.record(functions="save")
     assert recording.tree == "run(save~ save~)"
-    assert recording["save"]["receiver"] == ["store"]
+    assert recording["save"]["receiver"] == ["app", "store"]
 
 
 def test_spies_and_decorated_functions_are_one_real_call(project):
@@ -262,7 +262,7 @@ def test_a_missing_await_shows_in_the_times(project):
         """,
     )
     recording = project.record(files="app store")
-    assert recording.tree == "run(save(write~) late never... next~ bad~!KeyError rows(read~) use~)"
+    assert recording.tree == "run(save(write~) late never? next~ bad~!KeyError rows(read~) use~)"
     assert recording["save"]["end"] < recording["late"]["start"] < recording["next"]["end"] < recording["late"]["end"]
     assert recording.process.stderr == project.run("test_app.py").stderr != ""
 

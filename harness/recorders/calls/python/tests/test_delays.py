@@ -29,6 +29,7 @@ Renewals-->>Member: due date
 RENEWALS = """
 import asyncio
 import os
+import threading
 
 BUG = os.environ["BUG"]
 
@@ -39,14 +40,18 @@ class Renewals:
     async def renew(self, loan):
         await self.loans.lock_loan(loan)
         due, _ = await asyncio.gather(self.loans.find_loan(loan), self.holds.count_holds(loan))
-        extending = asyncio.create_task(self.loans.extend_loan(loan))
-        if BUG != "unawaited-task":
-            await extending
+        self.extending = asyncio.create_task(self.loans.extend_loan(loan))
         await asyncio.sleep(0)
+        # Stands for a loaded machine: every run but the first is paused for longer than any delay.
+        if "paused" in BUG and os.path.exists("ran"):
+            threading.Event().wait(0.6)
+        open("ran", "w").close()
+        for _ in range(5):
+            await asyncio.sleep(0)
+        if "unawaited" not in BUG:
+            await self.extending
         self.receipt = asyncio.ensure_future(self.mailer.send_receipt(loan))
-        entry = self.ledger.add_entry(loan)
-        if BUG != "unawaited-coroutine":
-            await entry
+        await self.ledger.add_entry(loan)
         return due + 14
 """
 
@@ -68,8 +73,9 @@ class RenewalsTest(unittest.IsolatedAsyncioTestCase):
 @pytest.mark.parametrize(
     ("bug", "statuses"),
     [
-        ("unawaited-task", ["held", "held", "held", "violated", "held"]),
-        ("unawaited-coroutine", ["held", "held", "held", "held", "violated"]),
+        ("unawaited", ["held", "held", "held", "violated", "held"]),
+        ("unawaited, paused", ["held", "held", "held", "violated", "held"]),
+        ("paused", ["held"] * 5),
     ],
 )
 def test_a_missing_await_that_check_passes_is_found_with_a_frozen_clock(project, bug, statuses):
@@ -82,6 +88,7 @@ def test_a_missing_await_that_check_passes_is_found_with_a_frozen_clock(project,
         return subprocess.run([*command, "-m", "unittest"], cwd=project.root, env=env, capture_output=True, timeout=120)
 
     assert run("check").returncode == 0
+    (project.root / "ran").unlink()
     report = json.loads(run("fuzz").stdout)
     assert [row["cells"][0]["status"] for row in report["tables"][0]["rows"]] == statuses
-    assert (report["exitCode"], len(report["findings"])) == (1, 1)
+    assert (report["exitCode"], len(report["findings"])) == (statuses.count("violated"),) * 2

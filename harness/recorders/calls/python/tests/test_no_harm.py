@@ -199,9 +199,69 @@ def test_bytecode_files_neither_bypass_recording_nor_keep_it(project):
     assert not any(b"asdrawn" in path.read_bytes() for path in project.root.rglob("*.*"))
 
 
-def test_a_closure_can_be_sent_to_another_process(project):
+@pytest.mark.parametrize(
+    ("dump", "load"),
+    [
+        ("cloudpickle.dumps(job)", "pickle.loads(data)"),
+        ("marshal.dumps(job.__code__)", "types.FunctionType(marshal.loads(data), {})"),
+        ("textwrap.dedent(inspect.getsource(job)).encode()", "exec(data, globals()) or job"),
+    ],
+    ids=["cloudpickle", "marshal", "source"],
+)
+def test_a_function_runs_in_a_process_without_the_recorder(project, dump, load):
     project.write(
-        app="def make():\n    def job(items): return items.pop()\n    return job",
-        test_app="import app, cloudpickle, pickle; assert pickle.loads(cloudpickle.dumps(app.make()))([1]) == 1",
+        app="""
+        def make():
+            job = lambda items: [items.pop()]
+            return job
+        def make_def():
+            def job(items):
+                def inner(): yield items.pop()
+                return [*inner(), *map(lambda text: text.upper(), [items.pop() for _ in "ab"])]
+            return job
+        """,
+        test_app=f"""
+        import app, cloudpickle, inspect, marshal, subprocess, sys, textwrap
+        worker = "import marshal, pickle, sys, types; data = sys.stdin.buffer.read(); print(({load})([*'abc']))"
+        for job in app.make(), app.make_def():
+            subprocess.run([sys.executable, "-I", "-c", worker], input={dump}, check=True)
+        """,
     )
-    assert project.record().tree == "make job"
+    recording = project.record(functions="pop")
+    assert (recording.tree, recording.process.stdout) == ("make make_def", "['c']\n['c', 'B', 'A']\n")
+
+
+def test_long_and_deep_statements_are_recorded(project):
+    branches = "".join(f"    elif db.is_{number}(): pass\n" for number in range(100))
+    loops = "".join(f"{'    ' * depth}for _ in db.rows():\n" for depth in range(1, 16))
+    chain = "db" + ".next()" * 40
+    project.write(
+        app=f"def run(db):\n    if not db: pass\n{branches}{loops}{'    ' * 16}{chain}",
+        test_app="import app, unittest.mock; app.run(unittest.mock.MagicMock())",
+    )
+    recording = project.record()
+    assert (recording.tree, recording.gaps) == ("run(is_0~ rows~)", [])
+
+
+def test_declarations_keep_their_meaning_in_both_copies_of_a_body(project):
+    project.write(
+        app="""
+        total = 0
+        def run(db):
+            count = 0
+            def step():
+                nonlocal count
+                if db:
+                    global total
+                count += db.one(); total += db.one()
+            for _ in range(3000): step()
+            return count
+        """,
+        test_app="""
+        import app
+        class Fake:
+            def one(self): return 1
+        assert app.run(Fake()) == app.total == 3000
+        """,
+    )
+    assert project.record().tree.startswith("run(step(one~ one~) ")

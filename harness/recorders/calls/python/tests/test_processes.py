@@ -114,7 +114,7 @@ def test_files_that_cannot_be_recorded_are_gaps(project):
         try: import broken
         except SyntaxError: pass
         class Loader(importlib.machinery.SourceFileLoader):
-            def source_to_code(self, data, path): return compile(data, path, "exec")
+            def source_to_code(self, data, path): return compile(data, path, "exec").replace(co_name="own")
         spec = importlib.util.spec_from_loader("app", Loader("app", "app.py"))
         sys.modules["app"] = importlib.util.module_from_spec(spec)
         spec.loader.exec_module(sys.modules["app"])

@@ -6,12 +6,14 @@ import sys
 from types import FrameType, TracebackType
 from typing import Any
 
-from .calls import Call, Code, current, enclosing_call, has_repeated_enough, has_room
+from .calls import Call, Code, current, enclosing_call, has_repeated_enough, has_room, turn_off_if_hot
+from .handoffs import awaited_functions, fulfil
 from .identity_cache import IdentityCache
+from .links import USES_PER_CHECK, Link
+from .patching import COROUTINE_FLAG
 from .plan import DELAY, FUNCTIONS, REPEATS_MAX
 
 CONSTRUCTORS = ("__init__", "__post_init__")
-_CO_COROUTINE = 0x80
 
 
 class Skipped:
@@ -27,16 +29,14 @@ def class_names(cls: type | None) -> list[str]:
     return [base.__name__ for base in cls.__mro__[:-1]] if cls else []
 
 
-class Body:
-    """A function of the project."""
+class Body(Link):
+    """A function of the project. `callees` are the drawn functions that it calls, and "" for a statement or request."""
 
-    def __init__(self, name: str, file: str, line: int, owner: str | None) -> None:
-        self.name, self.file, self.line, self.owner = name, file, line, owner
+    def __init__(self, name: str, file: str, line: int, owner: str | None, callees: list[str]) -> None:
+        super().__init__()
+        self.name, self.file, self.line, self.owner, self.callees = name, file, line, owner, callees
         self.is_constructor = name == "__init__" or (name in CONSTRUCTORS and name not in FUNCTIONS)
         self.codes = IdentityCache()
-
-    def __reduce__(self) -> tuple[type, tuple[object, ...]]:
-        return type(self), (self.name, self.file, self.line, self.owner)
 
     def describe(self, cls: type | None) -> Code:
         owners = list(dict.fromkeys([self.owner, *class_names(cls)])) if self.owner else []
@@ -48,19 +48,31 @@ class Body:
         cls = None if subject is None else subject if issubclass(type(subject), type) else type(subject)
         code = self.codes.get(id(cls)) or self.codes.add(id(cls), self.describe(cls), cls)
         parent = enclosing_call()
+        self.uses += 1
+        if self.uses >= USES_PER_CHECK:
+            turn_off_if_hot(self, code.is_drawn or bool(self.callees))
         if parent is not None:
+            if parent.is_full:
+                return SKIPPED
+            if awaited_functions and not code.is_drawn:
+                fulfil(self.name, parent)
             if not parent.is_in_body and code.name in parent.code.body_names:
                 parent.code = parent.code.with_body(code)
                 parent.instance = id(subject) if self.is_constructor else 0
                 return SiteBody(parent)
-            is_internal = code.participant == parent.code.participant and code.name not in FUNCTIONS
+            is_internal = code.participant == parent.code.participant and not code.is_drawn
             if (is_internal and REPEATS_MAX is None) or (self.is_constructor and parent.instance == id(subject)):
                 return SKIPPED
-        if has_repeated_enough(code, parent) or (parent is not None and not has_room(parent)):
+        is_spare = has_repeated_enough(code, parent)
+        # A drawn call needs its sender as its parent.
+        if is_spare and not (parent and self.callees):
+            self.strip = self.strip or bool(parent and code.usage and code.usage.is_utility)
             return SKIPPED
-        call = Call(code, parent)
+        if parent and not is_spare and not has_room(parent):
+            return SKIPPED
+        call = Call(code, parent, is_spare)
         call.is_in_body = True
-        if DELAY and sys._getframe(1).f_code.co_flags & _CO_COROUTINE:
+        if DELAY and sys._getframe(1).f_code.co_flags & COROUTINE_FLAG:
             call.delay_ms = 0
         if self.is_constructor:
             call.instance = id(subject)

@@ -18,7 +18,7 @@ _OUTSIDE = re.compile(
     r"(dbm|ftplib|http|imaplib|io|os(?!\.(path|environ|getenv|fspath))|pathlib|poplib|shelve|shutil|smtplib|socket"
     r"|sqlite3|ssl|subprocess|tarfile|tempfile|urllib(?!\.parse)|webbrowser|xmlrpc|zipfile)\b"
 )
-_GENERATOR_FLAGS = 0x20 | 0x200
+GENERATOR_FLAGS = 0x20 | 0x200
 # Strings, collections, the recorder itself, and paths as long as they are only names.
 _PLAIN = re.compile(
     r"(builtins|array|asdrawn_calls.*|collections(\.abc)?):|_io:(String|Bytes)IO|pathlib[\w.]*:(Pure|\w*Path$)"
@@ -160,7 +160,7 @@ def _describe_function(function: FunctionType, cls: type | None) -> Callee:
     # A nested function may be a decorator's wrapper, whose name nobody draws.
     name = None if scopes[-1:] == ["<locals>"] or code.co_name in ("<lambda>", "__call__") else code.co_name
     if file:
-        return Callee(name, file, code.co_firstlineno, owners, is_generator=code.co_flags & _GENERATOR_FLAGS > 0)
+        return Callee(name, file, code.co_firstlineno, owners, is_generator=code.co_flags & GENERATOR_FLAGS > 0)
     library = (library_of(cls.__module__) if cls else None) or library_of(function.__module__)
     return Callee(name, owners=owners, library=library, is_plain=_is_plain(function))
 

@@ -7,12 +7,16 @@ from types import FrameType, TracebackType
 from typing import Any
 
 from .current_test import Test, current_test
+from .handoffs import awaited_functions, fulfil, handoff, report_unfollowed
+from .links import Link, stretch
 from .output import LINES_MAX, next_id, output, to_json
 from .plan import CALLS_MAX, FUNCTIONS, REPEATS_MAX
+from .utilities import usage_of
 
 current: ContextVar[Call | None] = ContextVar("asdrawn_call", default=None)
-current_call = current.get
 open_calls: dict[int, Call] = {}
+# A prose arrow may mean any call, so an undrawn one is recorded this often between two drawn events.
+_UNDRAWN_REPEATS_MAX = 20
 
 
 class Code:
@@ -20,12 +24,14 @@ class Code:
 
     def __init__(self, name: str, **fields: Any) -> None:
         self.name = name
+        self.is_drawn = name in FUNCTIONS
         self.fields: dict[str, Any] = {"name": name, **fields}
         self.participant = (fields.get("file"), *fields.get("owners", ())[:1])
+        self.usage = usage_of(name, fields.get("file"), fields.get("callerFile"))
         # For a call site: the names of the bodies that are this same call, and the code once one of them has run.
         self.body_names: tuple[str, ...] = ()
         self.merged: dict[Code, Code] = {}
-        # The outermost call or the test in which it last ran, and how often it ran there.
+        # The stretch, outermost call or test in which it last ran, and how often it ran there.
         self.scope: object = None
         self.repeats = 0
 
@@ -41,6 +47,7 @@ class Code:
 
 
 REQUEST = Code("")
+REQUEST.is_drawn = True
 
 
 class Call:
@@ -54,22 +61,58 @@ class Call:
     http: dict[str, object] | None = None
     statement: str | None = None
     delay_ms: int | None = None
-    has_ended = False
+    has_ended = has_children = False
     descendants = 0
-    # Whether no more calls fit below this one.
+    # Whether nothing more is recorded below this call.
     is_full = False
+    # A spare call is written only if it turns out to be the parent of another.
+    is_spare = False
+    # When its thread, task or job was handed off.
+    handed_off = 0
+    # For a coroutine that nothing has started: when its call site returned.
+    unsent_end = 0
+    # The statement that this call prepares, and does not run.
+    prepares: str | None = None
 
-    def __init__(self, code: Code, parent: Call | None) -> None:
+    def __init__(self, code: Code, parent: Call | None, is_spare: bool = False) -> None:
         self.id = next_id()
         self.code = code
-        self.outer = parent
-        self.parent_id = parent.id if parent else 0
+        self.outer = self.parent = parent
         self.root: Call = parent.root if parent else self
         # The innermost HTTP request that this call is part of.
         self.request: Call | None = parent.request if parent else None
         self.test: Test | None = parent.test if parent else current_test.get()
+        if parent is None:
+            self.is_full = self.test is not None and self.test.isSetup
+        elif is_spare:
+            self.is_spare = True
+        else:
+            if not parent.has_children:
+                parent.keep()
+            if (work := handoff.get()).call is parent:
+                self.handed_off = work.time
+        if code.is_drawn or parent is None:
+            stretch.end()
+            if awaited_functions and code.is_drawn:
+                fulfil(code.name, parent)
         self.start = output.now()
         open_calls[self.id] = self
+
+    def keep(self) -> None:
+        """Notes that another record refers to this call."""
+        self.has_children = True
+        if self.is_spare and self.parent:
+            self.is_spare = False
+            self.parent.keep()
+            if self.has_ended:
+                open_calls[self.id] = self
+                self.end()
+
+    def send(self) -> None:
+        """A coroutine's call begins when something starts the coroutine."""
+        if self.unsent_end and not self.has_children:
+            self.start = output.now()
+        self.unsent_end = 0
 
     def __enter__(self) -> Any:
         current.set(self)
@@ -89,16 +132,24 @@ class Call:
     def end(self, error: BaseException | None = None) -> None:
         self.has_ended = True
         self.frame = None
+        if self.code.is_drawn or self.parent is None:
+            stretch.end()
         fields = f',"end":{output.now()}'
         if error is not None and _is_failure(error):
             fields += f',"error":{to_json(type(error).__name__)}'
         self.write(fields)
 
     def write(self, fields: str = "") -> None:
-        if open_calls.pop(self.id, None) is None:
+        if open_calls.pop(self.id, None) is None or self.is_spare:
             return
-        if self.parent_id:
-            fields += f',"parent":{self.parent_id},"root":{self.root.id}'
+        if self.unsent_end:
+            fields = f',"end":{self.unsent_end},"isUnsent":true'
+        if self.handed_off:
+            fields += f',"handedOff":{self.handed_off}'
+        if self.parent:
+            if self.parent.code.usage and (self.statement or not self.code.fields.get("file")):
+                self.parent.code.usage.reaches_outside = True
+            fields += f',"parent":{self.parent.id},"root":{self.root.id}'
         elif self.test:
             fields += f',"test":{output.ids.get(self.test) or output.define(self.test, "test", self.test._asdict())}'
         if self.http:
@@ -129,6 +180,8 @@ def enclosing_call() -> Call | None:
 
 def has_room(parent: Call) -> bool:
     """Counts one more call below the parent's outermost call, and reports the first one that exceeds the limit."""
+    if parent.is_full:
+        return False
     root = parent.root
     root.descendants += 1
     if root.descendants == CALLS_MAX + 1:
@@ -139,24 +192,47 @@ def has_room(parent: Call) -> bool:
 
 
 def has_repeated_enough(code: Code, parent: Call | None) -> bool:
-    """Counts one more call of the code in a broad recording."""
-    if REPEATS_MAX is None or code.name in FUNCTIONS:
+    """Counts one more call of undrawn code. A broad recording has so much of it that it counts per outermost call."""
+    if code.is_drawn or (parent is None and REPEATS_MAX is None):
         return False
-    scope = parent.root.id if parent else current_test.get()
+    if code.usage and parent and code.usage.is_utility:
+        return True
+    scope = current_test.get() if parent is None else stretch.number if REPEATS_MAX is None else parent.root.id
     code.repeats = code.repeats + 1 if code.scope == scope else 1
     code.scope = scope
-    return code.repeats > REPEATS_MAX
+    if code.repeats > (REPEATS_MAX or _UNDRAWN_REPEATS_MAX):
+        return True
+    if code.usage and parent:
+        code.usage.count(parent.root.id)
+    return False
+
+
+def turn_off_if_hot(link: Link, is_needed: bool) -> None:
+    """Lets hot code run at its own speed. Code that `is_needed` goes on until its outermost call is over the limit."""
+    if not link.is_hot():
+        return
+    call, test = enclosing_call(), current_test.get()
+    root = call.root if call else None
+    if is_needed and (root is None or root.descendants <= CALLS_MAX):
+        return
+    # The switch is shared, so it stays on while another outermost call may still need its first calls.
+    others = (other for other in list(open_calls.values()) if other.parent is None and other is not root)
+    if (root is None or root.test == test) and not any(other.test == test for other in others):
+        link.turn_off()
 
 
 def write_open_calls() -> None:
     for call in list(open_calls.values()):
         call.write()
+    report_unfollowed()
     output.flush()
 
 
 def restart_after_fork() -> None:
     """IDs are valid in one file only, so the calls of a forked process are outermost calls."""
     open_calls.clear()
+    awaited_functions.clear()
+    stretch.end()
     current.set(None)
     current_test.own = None
     output.restart()

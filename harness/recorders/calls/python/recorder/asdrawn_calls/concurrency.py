@@ -1,11 +1,16 @@
-"""Carries the current call into threads, and the recorder into subprocesses. asyncio tasks inherit it by themselves."""
+"""Carries the current call into threads, tasks and callbacks, and the recorder into subprocesses."""
 
 import os
 import re
+from contextvars import Context, copy_context
+from types import SimpleNamespace
 from typing import Any
 
+from . import queues
 from .calls import current
+from .coroutines import schedule
 from .current_test import TEST_VARIABLE, current_test
+from .handoffs import hand_off, handoff
 from .output import output
 from .patching import Advice, around
 from .plan import PLAN_PATH, PLAN_VARIABLE
@@ -18,17 +23,44 @@ _ISOLATING_OPTION = re.compile(r"-[bBdOPqsuv]*[EIS]")
 
 def _remember_parent(job: object, *_args: object, **_kwargs: object) -> Advice:
     if call := current.get():
-        vars(job)["_asdrawn_parent"] = call
+        vars(job)["_asdrawn_parent"] = hand_off(call)
     yield
 
 
 def _adopt_parent(job: Any, *_args: object, **_kwargs: object) -> Advice:
-    parent = vars(job).pop("_asdrawn_parent", None)
-    current.set(parent)
-    context = vars(job).get("_context")  # From Python 3.14, a thread runs in a context of its own.
-    if parent and type(context).__name__ == "Context":
-        job._context.run(current.set, parent)
+    work = vars(job).pop("_asdrawn_parent", None)
+    current.set(work and work.call)
+    if work:
+        handoff.set(work)
+        context = vars(job).get("_context")  # From Python 3.14, a thread runs in a context of its own.
+        if type(context) is Context:
+            context.run(current.set, work.call)
+            context.run(handoff.set, work)
     yield
+
+
+def _create_task(_loop: object, coro: object, **_kwargs: object) -> Advice:
+    """A task copies the context, which has the current call."""
+    token = handoff.set(hand_off(current.get()))
+    schedule(coro)
+    yield
+    handoff.reset(token)
+
+
+def _callback_context() -> Context:
+    context = copy_context()
+    if call := current.get():
+        context.run(handoff.set, hand_off(call))
+    return context
+
+
+def patch_asyncio(module: Any) -> None:
+    around(module.BaseEventLoop, "create_task", _create_task)
+    # `call_soon` and `call_later` copy the context through this name.
+    module.events.contextvars = SimpleNamespace(
+        **{**vars(module.events.contextvars), "copy_context": _callback_context}
+    )
+    queues.patch_asyncio_queue(module)
 
 
 def patch_threading(module: Any) -> None:

@@ -9,6 +9,7 @@ from typing import Any
 from .calls import Call
 from .plan import DELAY
 
+_STEPS = 10
 _counts_by_test: Counter[object] = Counter()
 
 
@@ -24,16 +25,21 @@ def delayed(call: Call, awaitable: Any) -> Any:
 
 
 async def _return_late(awaitable: Any, delay_ms: int) -> object:
-    """Waits in a thread, because tests may freeze the loop's clock or replace `sleep`. Works only under asyncio."""
+    """Waits in a thread, because tests may freeze the loop's clock or replace `sleep`. Works only under asyncio.
+
+    The delay passes in steps, and each needs a turn of the loop. So a pause of the process uses up only one step, and
+    the caller still gets its turn.
+    """
     result = await awaitable
     if "asyncio" in sys.modules and (loop := sys.modules["asyncio"]._get_running_loop()):
-        future = loop.create_future()
-        start_new_thread(_resolve_later, (loop, future, delay_ms))
-        await future
+        for _ in range(_STEPS):
+            future = loop.create_future()
+            start_new_thread(_resolve_later, (loop, future, delay_ms / _STEPS))
+            await future
     return result
 
 
-def _resolve_later(loop: Any, future: Any, delay_ms: int) -> None:
+def _resolve_later(loop: Any, future: Any, delay_ms: float) -> None:
     lock = allocate_lock()
     lock.acquire()
     lock.acquire(timeout=delay_ms / 1000)

@@ -1,6 +1,7 @@
 """Makes Python run the rewritten code of the project's modules and main script, and patches libraries as they load."""
 
 import ast
+import builtins
 import marshal
 import os
 import re
@@ -8,20 +9,23 @@ import runpy
 import sys
 import warnings
 from _imp import source_hash
+from _thread import RLock
 from collections.abc import Callable
 from functools import partial
 from importlib.machinery import SourceFileLoader
 from types import CodeType
 from typing import Any
 
-from . import calls, sites, web
+from . import coroutines, sites, web
 from .bodies import Body, GeneratorBody
 from .callees import attributes
 from .line_table import erase_hidden_lines
-from .output import from_json, open_file, output, process_id
-from .patching import hide_frame
-from .plan import FILES, FOLDER, FUNCTIONS, is_test_code, names_object, project_file
-from .rewrite import PLACEHOLDER, Rewriter, application_protocol, rewrite_applications
+from .links import Link
+from .nodes import PLACEHOLDER
+from .output import open_file, output, process_id
+from .patching import Advice, around, hide_frame
+from .plan import FILES, FOLDER, FUNCTIONS, ROOT, is_test_code, names_object, project_file
+from .rewrite import Rewriter, application_protocol, rewrite_applications
 
 Patch = Callable[[Any], None]
 
@@ -30,18 +34,25 @@ _LINKS: dict[str, Callable[..., object]] = {
     "body": Body,
     "generator": GeneratorBody,
     "site": sites.Site,
-    "calls": lambda: calls,
-    "sites": lambda: sites,
-    "web": lambda: web,
+    "switch": Link,
+    "recorder": partial(
+        Link,
+        fail=sites.fail,
+        spawned=coroutines.spawned,
+        used=coroutines.used,
+        serve_wsgi=web.serve_wsgi,
+        serve_asgi=web.serve_asgi,
+    ),
 }
 _WORD = re.compile(r"\w+")
-_LOAD_AND_PATCH = compile(f"{PLACEHOLDER!r}.__call__(globals())", hide_frame.__code__.co_filename, "exec")
+_LOAD_AND_PATCH = compile(f"{PLACEHOLDER + '0'!r}.__call__(globals())", hide_frame.__code__.co_filename, "exec")
 _rename = partial(os.replace)
 _seen_files: set[str] = set()
+_compile_lock = RLock()
 
 
-def instrument(code: CodeType, path: str) -> CodeType:
-    """Returns the code to run in place of a module's own."""
+def instrument(code: CodeType, path: str, source_of: Callable[[], Any] | None = None) -> CodeType:
+    """Returns the code to run in place of a module's own. `source_of` returns the text or tree that was compiled."""
     file = project_file(path)
     if is_test_code(file):
         file = None
@@ -51,14 +62,38 @@ def instrument(code: CodeType, path: str) -> CodeType:
         _seen_files.add(file)
     try:
         with open_file(path) as stream:
-            source = stream.readall()
-        if file and file not in FILES and not _mentions_plan(source.decode(errors="replace")):
+            text = stream.readall()
+        if file and file not in FILES and not _mentions_plan(text.decode(errors="replace")):
             return code
-        return _link(_cached_code(source, path, file), {})
+        # Python has already given this file's warnings, when it compiled the original.
+        with _compile_lock, warnings.catch_warnings():
+            warnings.simplefilter("ignore")
+            source = source_of() if source_of else text
+            code, links = (_cached if source == text else _rewrite)(source, path, file)
+        return _link(code, [_LINKS[kind](*fields) for kind, *fields in links])
     except Exception as error:
         if file:
             output.gap(f"{file} cannot be recorded: {type(error).__name__}: {error}", file)
         return code
+
+
+def _compiled_source(build: Callable[[], object]) -> Any:
+    """Returns what another library's import hook passes to `compile`, so that its changes are kept."""
+    original, inputs = builtins.compile, []
+
+    def spy(source: Any, *args: Any, **kwargs: Any) -> Any:
+        inputs.append((result := original(source, *args, **kwargs), source))
+        return result
+
+    builtins.compile = spy
+    try:
+        code = build()
+    finally:
+        builtins.compile = original
+    for result, source in inputs:
+        if result is code:
+            return source
+    raise ImportError("its import hook makes the bytecode by itself")
 
 
 def _mentions_plan(text: str) -> bool:
@@ -76,42 +111,37 @@ def _has_application(module: CodeType) -> bool:
     return False
 
 
-def _cached_code(source: bytes, path: str, file: str | None) -> Any:
-    """Compiles a file once for all the processes of a recording."""
+def _rewrite(source: Any, path: str, file: str | None) -> tuple[CodeType, list[list[Any]]]:
+    """Returns the new code, and a description of the link for each of its placeholders."""
+    tree = source if isinstance(source, ast.Module) else ast.parse(source, path)
+    tree, links = Rewriter(file, tree).rewrite() if file else rewrite_applications(tree)
+    return erase_hidden_lines(compile(tree, path, "exec", dont_inherit=True)), links
+
+
+def _cached(source: bytes, path: str, file: str | None) -> Any:
+    """Rewrites a file once for all the processes of a recording."""
     cache = _CACHE_PREFIX + source_hash(0, ascii(path).encode() + source).hex()
     try:
         with open_file(cache) as stream:
             return marshal.loads(stream.readall())
     except OSError:
         pass
-    # Python has already given this file's warnings, when it compiled the original.
-    with warnings.catch_warnings():
-        warnings.simplefilter("ignore")
-        tree = ast.parse(source, path)
-        if file:
-            Rewriter(file, ast.parse(source, path)).visit(tree)
-        else:
-            rewrite_applications(tree)
-        code = erase_hidden_lines(compile(tree, path, "exec", dont_inherit=True))
+    rewritten = _rewrite(source, path, file)
     draft = f"{cache}-{process_id()}-{output.now()}"
     with open_file(draft, "w") as stream:
-        stream.write(marshal.dumps(code))
+        stream.write(marshal.dumps(rewritten))
     _rename(draft, cache)
-    return code
+    return rewritten
 
 
-def _link(code: CodeType, links: dict[str, object]) -> CodeType:
+def _link(code: CodeType, links: list[object]) -> CodeType:
     """Replaces placeholders with objects. Constants, unlike names, still exist while the interpreter shuts down."""
 
     def replace(constant: object) -> object:
         if type(constant) is CodeType:
             return _link(constant, links)
-        if type(constant) is not str or not constant.startswith(PLACEHOLDER):
-            return constant
-        if constant not in links:
-            kind, *fields = from_json(constant[len(PLACEHOLDER) :])
-            links[constant] = _LINKS[kind](*fields)
-        return links[constant]
+        is_placeholder = type(constant) is str and constant.startswith(PLACEHOLDER)
+        return links[int(str(constant)[len(PLACEHOLDER) :])] if is_placeholder else constant
 
     return code.replace(co_consts=tuple(map(replace, code.co_consts)))
 
@@ -128,13 +158,16 @@ def watch_imports(patches: dict[str, Patch]) -> None:
                 output.gap(f"{file} cannot be parsed: {error.msg} (line {error.lineno})", file)
             hide_frame(error)
             raise
-        # A loader that compiles in its own way, such as a type checker's, must keep its code.
-        if code is None or type(loader).source_to_code is not SourceFileLoader.source_to_code:
+        if code is None:
             return code
-        if fullname not in patches:
+        if fullname in patches:
+            return _link(_LOAD_AND_PATCH, [partial(_load_and_patch, code, patches[fullname])])
+        if type(loader) is SourceFileLoader:
             return instrument(code, loader.path)
-        load = partial(_load_and_patch, code, patches[fullname])
-        return _link(_LOAD_AND_PATCH, {PLACEHOLDER: load})
+        path = loader.path
+        return instrument(
+            code, path, lambda: _compiled_source(lambda: loader.source_to_code(loader.get_data(path), path))
+        )
 
     SourceFileLoader.get_code = get_code  # type: ignore[method-assign, assignment]
     for name in patches.keys() & sys.modules.keys():
@@ -149,13 +182,37 @@ def _load_and_patch(code: CodeType, patch: Patch, namespace: dict[str, Any]) -> 
         output.gap(f"this version of {namespace['__name__']} is not supported: {error}")
 
 
-def patch_script_runner(module: Any) -> None:
-    """runpy, which multiprocessing uses, and coverage.py compile scripts by themselves."""
+def patch_compile(module: Any) -> None:
+    """runpy, which multiprocessing uses, and coverage.py compile scripts by themselves, and typeguard functions."""
 
-    def compile_script(source: Any, path: Any, *args: Any, **kwargs: Any) -> CodeType:
-        return instrument(compile(source, path, *args, **kwargs), str(path))
+    def compile_and_instrument(source: Any, path: Any, *args: Any, **kwargs: Any) -> CodeType:
+        code = compile(source, path, *args, **kwargs)
+        return instrument(code, str(path), (lambda: source) if isinstance(source, ast.Module) else None)
 
-    module.compile = compile_script
+    module.compile = compile_and_instrument
+
+
+def patch_assertion_rewriter(module: Any) -> None:
+    """pytest compiles plugins by itself. Their recorded code comes from what it takes for its cache."""
+    read_cache = module._read_pyc
+    configs: list[object] = []
+
+    def remember(_hook: object, config: object) -> Advice:
+        configs[:] = [config]
+        yield
+
+    def read(path: Any, *args: object) -> Any:
+        file = project_file(str(path))
+        if file is None or is_test_code(file):
+            return read_cache(path, *args)
+
+        def build() -> Any:
+            return module._rewrite_test(path, configs[0])[1]
+
+        return instrument(build(), str(path), partial(_compiled_source, build))
+
+    around(module.AssertionRewritingHook, "__init__", remember)
+    module._read_pyc = read
 
 
 def watch_main_script() -> None:
@@ -200,14 +257,36 @@ def _run_script(code: CodeType, run_module: object, *_args: object) -> None:
 
 def report_unrecorded_files() -> None:
     """Names the participants' files that ran without passing through `instrument`."""
-    for name, module in list(sys.modules.items()):
-        path = attributes(module).get("__file__")
+    modules = [attributes(module) for module in list(sys.modules.values())]
+    # A namespace package has no `__init__.py`, but the name of a loaded module shows which folders are packages.
+    packages = {
+        file.rsplit("/", depth)[0]
+        for module in modules
+        if type(path := module.get("__file__")) is str and (file := project_file(path))
+        for depth in range(1, str(module.get("__package__") or "").count(".") + 2)
+        if module.get("__package__")
+    }
+    candidates: dict[str, list[str]] = {}
+    for file in FILES - _seen_files:
+        candidates.setdefault(file.rpartition("/")[2], []).append(file)
+    for module in modules:
+        path = module.get("__file__")
         if type(path) is not str or not path.endswith(".py"):
             continue
         file = project_file(path)
         if file in FILES and file not in _seen_files:
             output.gap(f"{file} was loaded by an import hook that bypasses recording", file)
-        elif file is None and "." in name and (installed := path.replace(os.sep, "/").partition("-packages/")[2]):
-            for file in FILES:
-                if f"/{file}".endswith(f"/{installed}"):
+        elif file is None and (installed := path.replace(os.sep, "/").partition("-packages/")[2]):
+            for file in candidates.get(installed.rpartition("/")[2], ()):
+                if _is_installed_as(file, installed, packages):
                     output.gap(f"an installed copy of {file} ran. Install the project with `pip install -e`", file)
+
+
+def _is_installed_as(file: str, installed: str, packages: set[str]) -> bool:
+    """Whether a file that did not run has the import name of an installed one."""
+    if not f"/{file}".endswith(f"/{installed}"):
+        return False
+    folder = file[: -len(installed)]
+    if "/" not in installed:
+        return folder in ("", "src/")
+    return not folder or not (folder[:-1] in packages or os.path.exists(f"{ROOT}{folder}__init__.py"))

@@ -10,7 +10,7 @@ __unittest = __tracebackhide__ = True
 
 Advice = Generator[Any, Any, None]
 
-_COROUTINE_FLAG = 0x80
+COROUTINE_FLAG = 0x80
 
 
 def hide_frame(error: BaseException) -> None:
@@ -51,7 +51,7 @@ def around(owner: Any, name: str, advice: Callable[..., Any]) -> None:
             raise
         return steps.send((result, None))
 
-    is_async = hasattr(original, "__code__") and original.__code__.co_flags & _COROUTINE_FLAG
+    is_async = hasattr(original, "__code__") and original.__code__.co_flags & COROUTINE_FLAG
     setattr(owner, name, wraps(original)(async_wrapper if is_async else wrapper))
 
 

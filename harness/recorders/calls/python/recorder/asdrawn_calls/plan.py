@@ -3,7 +3,8 @@
 import json
 import os
 import re
-from functools import cache
+from contextlib import suppress
+from functools import cache, partial
 from typing import Any
 
 PLAN_VARIABLE = "ASDRAWN_CALLS"
@@ -19,12 +20,14 @@ FUNCTIONS: frozenset[str] = frozenset(_plan["functions"])
 OBJECTS: tuple[str, ...] = tuple(_plan["objects"])
 CALLS_MAX: int = _plan["callsMax"]
 REPEATS_MAX: int | None = _plan.get("repeatsMax")
+PARTICIPANTS: frozenset[str] | None = frozenset(_plan["participants"]) if "participants" in _plan else None
 DELAY: dict[str, Any] = _plan.get("delay", {})
 
 _TEST_CODE = re.compile(_plan["testPattern"])
 _INSTALLED = re.compile(r"(^|/)(site-packages|dist-packages|node_modules)/")
 _STANDARD_LIBRARY = os.path.join(os.path.dirname(os.__file__), "")
 _real_folder = cache(os.path.realpath)
+_read_link = partial(os.readlink)
 
 
 @cache
@@ -32,9 +35,12 @@ def project_file(path: str | None) -> str | None:
     """Returns the path relative to the root, or None unless the file is the project's own."""
     if not path or path.startswith(("<", _STANDARD_LIBRARY)):
         return None
-    if not path.startswith(ROOT) or ".." in path or "/./" in path:
-        folder, name = os.path.split(path)
-        path = os.path.join(_real_folder(folder), name)
+    # An editable install may consist of links in `site-packages`, to the project's folders or files.
+    folder, name = os.path.split(path)
+    path = os.path.join(_real_folder(folder), name)
+    with suppress(OSError, ValueError):
+        _read_link(path)
+        path = os.path.realpath(path)
     relative = path[len(ROOT) :].replace(os.sep, "/")
     return relative if path.startswith(ROOT) and not _INSTALLED.search(relative) else None
 

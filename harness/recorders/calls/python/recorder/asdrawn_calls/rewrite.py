@@ -1,34 +1,42 @@
-"""Adds recording to a module's syntax tree.
-
-The new code adds no names and no frames, and its statements have no line number, so coverage tools do not see them.
-It refers to the recorder through placeholder strings, which loading.py replaces in the compiled code.
-"""
+"""Adds recording to a module's syntax tree. Each changed function keeps its original body, behind a link's switch."""
 
 import ast
 import builtins
 import re
 import sys
 from collections.abc import Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from .bodies import CONSTRUCTORS
 from .callees import library_of
-from .line_table import HIDDEN_LINE
-from .output import to_json
+from .nodes import HIDDEN, body_start, changed, enclosed, entering, invoke, location_of, member, on_error, switched
 from .plan import DELAY, FILES, FUNCTIONS, is_named_call
-from .syntax import Function, Source, call_location, has_yield, name_chain, own_nodes, parameter_names
+from .statements import is_statement
+from .syntax import Function, Source, call_location, name_chain, own_nodes, parameter_names
 
-PLACEHOLDER = "\0asdrawn"
+# The kind of each link, and the arguments of its class. The first has the recorder's functions, and is never off.
+Links = list[list[Any]]
+_RECORDER = 0
 
-Node = TypeVar("Node", bound=ast.AST)
-
-_HIDDEN = ast.Pass(lineno=HIDDEN_LINE, end_lineno=HIDDEN_LINE, col_offset=-1, end_col_offset=-1)
-# A copy of these would repeat a declaration, or leave an unrecorded function behind.
-_NOT_COPIED = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef, ast.Global, ast.Nonlocal)
 # These decorators compile the function's bytecode, and would reject ours.
 _COMPILERS = re.compile(r"jit\b|vectorize|\bcfunc\b|\bstencil\b|\btorch\.compile\b")
 _PROPERTIES = re.compile(r"property\b|\.(setter|deleter)\b")
-_UNEVALUATED_FIELDS = ("annotation", "returns", "type_params")
+_SPAWNERS = ("create_task", "ensure_future")
+_SKIPPED_FIELDS = {"annotation", "returns", "type_params", "pattern", "ctx", "op", "ops"}
+_LOOPS = (ast.For, ast.AsyncFor, ast.While, ast.ListComp, ast.SetComp, ast.DictComp, ast.GeneratorExp)
+# The fields in which a function is passed on as a value.
+_VALUE_FIELDS = {
+    *[(ast.Call, "args"), (ast.keyword, "value"), (ast.Assign, "value"), (ast.AnnAssign, "value")],
+    *[(ast.Tuple, "elts"), (ast.List, "elts"), (ast.Dict, "values")],
+}
+# The blocks after which an error may be caught. An expression cannot catch one, so these blocks end its call.
+_GUARDED_BLOCKS = {
+    "Try": ("body", "orelse"),
+    "TryStar": ("body", "orelse"),
+    "ExceptHandler": ("body",),
+    "With": ("body",),
+    "AsyncWith": ("body",),
+}
 
 
 def application_protocol(parameters: Sequence[str]) -> str | None:
@@ -38,240 +46,306 @@ def application_protocol(parameters: Sequence[str]) -> str | None:
     return "wsgi" if tuple(parameters[-2:]) in (("environ", "start_response"), ("env", "start_response")) else None
 
 
-def rewrite_applications(tree: ast.Module) -> None:
+def rewrite_applications(tree: ast.Module) -> tuple[ast.Module, Links]:
     """Rewrites only the WSGI and ASGI applications, for a library or test code."""
     scopes: list[Any] = [tree]
     for scope in scopes:
         scopes.extend(node for node in scope.body if isinstance(node, Function | ast.ClassDef))
         if isinstance(scope, Function):
-            _record_requests(scope)
+            scope.body[body_start(scope) :] = _with_requests(scope, scope.body[body_start(scope) :])
+    return tree, [["recorder"]]
 
 
-class Rewriter(ast.NodeTransformer):
+def _with_requests(function: Function, block: list[ast.stmt]) -> list[ast.stmt]:
+    parameters = parameter_names(function)
+    protocol = application_protocol(parameters)
+    is_async = isinstance(function, ast.AsyncFunctionDef)
+    if not protocol or is_async != (protocol == "asgi"):
+        return block
+    if any(isinstance(node, ast.Yield | ast.YieldFrom) for node in own_nodes(function)):
+        return block
+    request, responder = parameters[-3 if is_async else -2], parameters[-1]
+    return enclosed(block, entering(function, _RECORDER, f"serve_{protocol}", [request, responder]), responder)
+
+
+class Scope:
+    """What the rewriter knows about the function that it is in. `link` is that of its body, if that is recorded."""
+
+    def __init__(self, link: int | None, tasks: frozenset[str]) -> None:
+        self.link = link
+        # The variables that hold a new task, and those that were found to.
+        self.tasks, self.found_tasks = tasks, set[str]()
+        self.declared: set[str] = set()
+        self.sites = self.yields = self.loops = 0
+        self.is_in_lambda = False
+
+
+class Rewriter:
     """Rewrites the function bodies and call sites of a project file that the plan may want."""
 
-    def __init__(self, file: str, original: ast.Module) -> None:
-        """`original` is a second tree of the same source, which is not changed."""
-        self.file = file
-        self.source = Source(original)
-        self.scopes: list[Function | ast.ClassDef] = []
-        self.is_in_lambda = False
-        # What the current statement contains, apart from the statements nested in it.
-        self.has_site = self.has_yield = False
-        self.sites = 0
-        self.generator: tuple[object, ...] | None = None
+    def __init__(self, file: str, tree: ast.Module) -> None:
+        self.file, self.tree = file, tree
+        self.source = Source(tree)
+        self.links: Links = [["recorder"]]
+        self.owners: list[Function | ast.ClassDef] = []
+        self.scope: Scope | None = None
+        # The drawn functions of the sites so far, and "" for each statement or application.
+        self.callees: list[str] = []
 
-    def generic_visit(self, node: ast.AST) -> ast.AST:
-        for field, value in ast.iter_fields(node):
-            if isinstance(value, list) and field not in _UNEVALUATED_FIELDS:
-                value[:] = [self.visit_child(item) for item in value]
-            elif isinstance(value, ast.AST) and field not in _UNEVALUATED_FIELDS:
-                setattr(node, field, self.visit(value))
-        return node
+    def rewrite(self) -> tuple[ast.Module, Links]:
+        return self.visit(self.tree, None), self.links
 
-    def visit_child(self, node: object) -> object:
-        if not isinstance(node, ast.stmt):
-            return self.visit(node) if isinstance(node, ast.AST) else node
-        outer = self.has_site, self.has_yield
-        self.has_site = self.has_yield = False
-        statement = self.visit(node)
-        # An expression cannot catch an error, so its statement does: `try: ... except: fail(); raise`.
-        steps = [_invoke(("sites",), "fail")] if self.has_site else []
-        if self.has_yield and self.generator:
-            steps.append(_invoke(self.generator, "resume"))
-        self.has_site, self.has_yield = outer
-        if not steps:
-            return statement
-        handler = ast.ExceptHandler(None, None, [*map(ast.Expr, steps), ast.Raise(None, None)])
-        return _locate(ast.Try([statement], [handler], [], []), _HIDDEN)
+    def link(self, *description: object) -> int:
+        self.links.append([*description])
+        return len(self.links) - 1
 
-    def visit_Constant(self, node: ast.Constant) -> ast.AST:
-        return node
+    def visit(self, node: Any, place: tuple[type, str] | None) -> Any:
+        """Returns the node itself if nothing in it changes. `place` is the type and field of its parent."""
+        method = _VISITORS.get(type(node))
+        return method(self, node, place) if method else self.visit_fields(node)
 
-    def visit_ClassDef(self, node: ast.ClassDef) -> ast.AST:
-        self.scopes.append(node)
-        self.generic_visit(node)
-        self.scopes.pop()
-        return node
+    def visit_fields(self, node: Any, *fields: str) -> Any:
+        kind, scope = type(node), self.scope
+        changes = {}
+        if scope and kind in _LOOPS:
+            scope.loops += 1
+        for field in fields or node._fields:
+            old = getattr(node, field, None)
+            if type(old) is list and old and field not in _SKIPPED_FIELDS:
+                is_guarded = field in _GUARDED_BLOCKS.get(kind.__name__, ())
+                if (new := self.visit_list(old, (kind, field), is_guarded)) != old:
+                    changes[field] = new
+            elif isinstance(old, ast.AST) and field not in _SKIPPED_FIELDS:
+                if (new := self.visit(old, (kind, field))) is not old:
+                    changes[field] = new
+        if scope and kind in _LOOPS:
+            scope.loops -= 1
+        return changed(node, **changes) if changes else node
 
-    def visit_FunctionDef(self, node: Function) -> ast.AST:
+    def visit_list(self, items: list[Any], place: tuple[type, str], is_guarded: bool) -> list[Any]:
+        scope = self.scope
+        sites, yields = (scope.sites, scope.yields) if scope else (0, 0)
+        block = [self.visit(item, place) if isinstance(item, ast.AST) else item for item in items]
+        if not is_guarded or scope is None:
+            return block
+        steps = [(_RECORDER, "fail")] if scope.sites > sites else []
+        if scope.yields > yields and scope.link:
+            steps.append((scope.link, "resume"))
+        return on_error(block, steps) if steps else block
+
+    def visit_class(self, node: ast.ClassDef, _place: object) -> Any:
+        outer, self.scope = self.scope, None
+        self.owners.append(node)
+        rewritten = self.visit_fields(node, "body")
+        self.owners.pop()
+        self.scope = outer
+        return rewritten
+
+    def visit_function(self, node: Function, _place: object) -> Any:
         decorators = " ".join(".".join(name_chain(decorator)) for decorator in node.decorator_list)
         if _COMPILERS.search(decorators):
             return node
-        owner = self.scopes[-1] if self.scopes else None
-        is_method = isinstance(owner, ast.ClassDef)
+        owner = self.owners[-1] if self.owners else None
         is_named = node.name in FUNCTIONS or bool(owner and node.name in CONSTRUCTORS and owner.name in FUNCTIONS)
         is_wanted = is_named or (self.file in FILES and not self.is_decorator_wrapper(node))
-        is_generator = has_yield(node)
-        body = ("generator" if is_generator else "body", node.name, self.file, node.lineno, owner and owner.name)
-
-        outer_generator, sites_before = self.generator, self.sites
-        self.generator = body if is_generator and is_wanted else None
-        self.scopes.append(node)
-        node.body = [self.visit_child(statement) for statement in node.body]  # type: ignore[misc]
-        self.scopes.pop()
-        self.generator = outer_generator
+        link, callees = self.link("switch"), len(self.callees)
+        start = body_start(node)
+        block, scope = self.visit_body(
+            node, link if is_wanted else None, self.scope.tasks if self.scope else frozenset()
+        )
+        has_links = len(self.links) > link + 1
 
         # Nobody draws a property or an operator that calls nothing.
         is_operator = node.name.startswith("__") and node.name.endswith("__")
         is_implicit = (is_operator and node.name not in (*CONSTRUCTORS, "__call__")) or _PROPERTIES.search(decorators)
-        if is_named or (is_wanted and (self.sites > sites_before or not is_implicit)):
-            subject = parameter_names(node)[:1] if is_method and "staticmethod" not in decorators else []
-            _enclose(node, _invoke(body, "enter", *map(_load, subject)))
-            if not is_generator:
-                _add_shortcut(node, self.source.functions[node.lineno])
-        _record_requests(node)
-        return node
+        is_recorded = is_named or (is_wanted and (has_links or scope.yields > 0 or not is_implicit))
+        if is_recorded:
+            is_method = isinstance(owner, ast.ClassDef) and "staticmethod" not in decorators
+            block = enclosed(block, entering(node, link, "enter", parameter_names(node)[:1] if is_method else []))
+        if (served := _with_requests(node, block)) is not block:
+            self.callees.append("")
+        elif not (is_recorded or has_links or scope.tasks):
+            self.links.pop()
+            return node
+        if is_recorded:
+            kind, drawn = "generator" if scope.yields else "body", sorted(set(self.callees[callees:]))
+            self.links[link] = [kind, node.name, self.file, node.lineno, owner and owner.name, drawn]
+        if is_named:
+            self.callees.append("")
+        original = node.body[start:] or [ast.Pass(**HIDDEN)]
+        return changed(
+            node, body=[*node.body[:start], ast.If(member(link, "strip", HIDDEN), original, served, **HIDDEN)]
+        )
 
-    visit_AsyncFunctionDef = visit_FunctionDef
+    def visit_body(self, node: Function, link: int | None, tasks: frozenset[str]) -> tuple[list[ast.stmt], Scope]:
+        outer, scope = self.scope, Scope(link, tasks)
+        self.scope = scope
+        self.owners.append(node)
+        block = self.visit_list(node.body[body_start(node) :], (type(node), "body"), True)
+        self.owners.pop()
+        self.scope = outer
+        # A loop may read the variable of a task above its assignment.
+        return (block, scope) if scope.found_tasks <= tasks else self.visit_body(node, link, tasks | scope.found_tasks)
+
+    def visit_declaration(self, node: ast.Global | ast.Nonlocal, _place: object) -> Any:
+        """The original body comes first, and Python rejects a second declaration."""
+        if self.scope is None:
+            return node
+        self.scope.declared.update(node.names)
+        return ast.Pass(**HIDDEN)
 
     def is_decorator_wrapper(self, function: Function) -> bool:
-        return bool(self.scopes) and any(self.is_forwarding(node, self.scopes) for node in own_nodes(function))
+        is_nested = any(isinstance(owner, Function) for owner in self.owners)
+        return is_nested and any(self.is_forwarding(node, self.owners) for node in own_nodes(function))
 
-    def is_forwarding(self, node: ast.AST, scopes: Sequence[ast.AST]) -> bool:
+    def is_forwarding(self, node: ast.AST, owners: Sequence[ast.AST]) -> bool:
         """Whether this is the `function(*args)` with which a decorator calls the function that it was given."""
         if not isinstance(node, ast.Call) or not isinstance(node.func, ast.Name):
             return False
-        return any(isinstance(argument, ast.Starred) for argument in node.args) and _is_parameter(node.func.id, scopes)
+        return any(isinstance(argument, ast.Starred) for argument in node.args) and _is_parameter(node.func.id, owners)
 
-    def visit_Lambda(self, node: ast.Lambda | ast.GeneratorExp) -> ast.AST:
-        outer = self.is_in_lambda, self.generator
-        self.is_in_lambda, self.generator = True, None
-        self.generic_visit(node)
-        self.is_in_lambda, self.generator = outer
+    def visit_lambda(self, node: ast.Lambda, _place: object) -> Any:
+        outer, self.scope = self.scope, Scope(None, self.scope.tasks if self.scope else frozenset())
+        self.scope.is_in_lambda = True
+        first = len(self.links)
+        body = self.visit(node.body, (ast.Lambda, "body"))
+        self.scope = outer
+        if body is node.body:
+            return node
+        function: ast.expr = changed(node, body=switched(_RECORDER, node.body, body))
+        for link in range(first, len(self.links)) if outer else ():
+            if self.links[link][0] == "site" and self.links[link][1][-1] in FUNCTIONS:
+                function = invoke(link, "enclosed", [function], location_of(node))
+        return function
+
+    def visit_generator(self, node: ast.GeneratorExp, _place: object) -> Any:
+        if (scope := self.scope) is None:
+            return node
+        outer, scope.is_in_lambda = scope.is_in_lambda, True
+        rewritten = self.visit_fields(node)
+        scope.is_in_lambda = outer
+        return rewritten
+
+    def visit_yield(self, node: ast.Yield | ast.YieldFrom, _place: object) -> Any:
+        node, scope, at = self.visit_fields(node), self.scope, location_of(node)
+        if scope is None or scope.link is None:
+            return node
+        scope.yields += 1
+        suspended = changed(node, value=invoke(scope.link, "suspend", [node.value] if node.value else [], at))
+        return invoke(scope.link, "resume", [suspended], at)
+
+    def visit_constant(self, node: ast.Constant, _place: object) -> Any:
+        if self.scope and type(node.value) is str and is_statement(node.value):
+            self.callees.append("")
         return node
 
-    visit_GeneratorExp = visit_Lambda
+    def visit_name(self, node: ast.Name | ast.Attribute, place: object) -> Any:
+        """Reports a use of a task, and a function that is passed on."""
+        name, rewritten = (
+            (node.id, node) if isinstance(node, ast.Name) else (node.attr, self.visit_fields(node, "value"))
+        )
+        if self.scope is None or type(node.ctx) is not ast.Load:
+            return rewritten
+        if name in self.scope.tasks and rewritten is node:
+            return invoke(_RECORDER, "used", [node], location_of(node))
+        if place not in _VALUE_FIELDS:
+            return rewritten
+        names, origin = self.names_of(node)
+        if names[-1] not in FUNCTIONS and name not in self.source.functions:
+            return rewritten
+        return invoke(self.site(names, node, origin, True), "passed", [rewritten], location_of(node))
 
-    def visit_Yield(self, node: ast.Yield | ast.YieldFrom) -> ast.AST:
-        self.generic_visit(node)
-        if self.generator is None:
-            return node
-        self.has_yield = True
-        node.value = _locate(_invoke(self.generator, "suspend", *filter(None, [node.value])), node)
-        return _locate(_invoke(self.generator, "resume", node), node)
+    def visit_statement(self, node: ast.Expr | ast.Assign, _place: object) -> Any:
+        """Reports a new task that is discarded, or assigned to a local variable."""
+        rewritten, scope, value = self.visit_fields(node), self.scope, node.value
+        if scope is None or rewritten is node or type(value) is not ast.Call:
+            return rewritten
+        if not any(name in _SPAWNERS for name in name_chain(value)[-1:]):
+            return rewritten
+        for target in getattr(node, "targets", ()):
+            if type(target) is not ast.Name or target.id in scope.declared:
+                return rewritten
+            scope.found_tasks.add(target.id)
+        return changed(rewritten, value=invoke(_RECORDER, "spawned", [rewritten.value], location_of(value)))
 
-    visit_YieldFrom = visit_Yield
+    def visit_await(self, node: ast.Await, place: tuple[type, str]) -> Any:
+        return self.visit_call(node.value, place, node) if type(node.value) is ast.Call else self.visit_fields(node)
 
-    def visit_Await(self, node: ast.Await) -> ast.AST:
-        if isinstance(node.value, ast.Call):
-            return self.visit_Call(node.value, node)
-        return self.generic_visit(node)
-
-    def visit_Call(self, node: ast.Call, awaiting: ast.Await | None = None) -> ast.AST:
-        site = self.site(node)
-        location = call_location(node)
-        self.generic_visit(node)
-        if site is None:
-            return awaiting or node
-        self.sites += 1
-        begin = _invoke(site, "wrap" if self.is_in_lambda else "begin", node.func, *node.args)
-        begin.keywords = node.keywords
-        call: ast.expr = ast.copy_location(ast.Call(_locate(begin, node), [], []), location)
-        if awaiting and DELAY and not self.is_in_lambda:
-            call = _locate(_invoke(site, "delay", call), location)
+    def visit_call(self, node: ast.Call, place: tuple[type, str], awaiting: ast.Await | None = None) -> Any:
+        scope, described = self.scope, self.describe(node)
+        inner = self.visit_fields(node)
+        if scope is None or described is None:
+            return inner if awaiting is None else awaiting if inner is node else changed(awaiting, value=inner)
+        is_passed_on = place[0] in (ast.Call, ast.keyword, ast.Return, ast.Yield)
+        site, at = self.site(described[0], node.func, described[1], is_passed_on), location_of(call_location(node))
+        begin = invoke(site, "wrap" if scope.is_in_lambda else "begin", [inner.func, *inner.args], location_of(node))
+        begin.keywords = inner.keywords
+        call: ast.expr = ast.Call(begin, [], [], **at)
+        if awaiting and DELAY and not scope.is_in_lambda:
+            call = invoke(site, "delay", [call], at)
         if awaiting:
-            awaiting.value, call = call, awaiting
-        if self.is_in_lambda:
-            return call
-        self.has_site = True
-        return _locate(_invoke(site, "finish", call), location)
+            call = changed(awaiting, value=call)
+        if not scope.is_in_lambda:
+            scope.sites += 1
+            call = invoke(site, "finish", [call], at)
+        # The function around a hot loop is entered only once, so the sites in the loop need switches of their own.
+        return switched(site, awaiting or node, call) if scope.loops and inner is node else call
 
-    def site(self, node: ast.Call) -> tuple[object, ...] | None:
-        """Describes the call site, or returns None if the source shows that it is never recorded."""
-        is_in_function = self.is_in_lambda or (self.scopes and isinstance(self.scopes[-1], Function))
-        if not is_in_function or not isinstance(node.func, ast.Name | ast.Attribute):
-            return None
-        names = name_chain(node.func)
+    def site(self, names: list[str], node: ast.expr, origin: str | None, is_passed_on: bool) -> int:
+        if names[-1] in FUNCTIONS:
+            self.callees.append(names[-1])
+        return self.link("site", names, self.file, node.end_lineno, origin, is_passed_on)
+
+    def names_of(self, node: ast.Name | ast.Attribute) -> tuple[list[str], str | None]:
+        """Returns the names in a callee, and the dotted name from which the first was imported."""
+        names = name_chain(node)
         origin = self.source.imports.get(names[0])
+        if isinstance(node, ast.Name):
+            names = [(origin or node.id).rpartition(".")[2]]
+        if origin and origin.partition(".")[0] in sys.stdlib_module_names:
+            origin = ".".join([origin, *names[1:]])
+        return names, origin
+
+    def describe(self, node: ast.Call) -> tuple[list[str], str | None] | None:
+        """Like `names_of`, but returns None if the source shows that the call is never recorded."""
+        if self.scope is None or not isinstance(node.func, ast.Name | ast.Attribute):
+            return None
+        names, origin = self.names_of(node.func)
         if isinstance(node.func, ast.Name):
-            if self.is_forwarding(node, self.scopes[:-1]):
+            if self.is_forwarding(node, self.owners[:-1]):
                 return None
             if self.is_builtin(node.func.id):
                 if names != ["open"]:
                     return None
                 origin = "io.open"
-            names = [(origin or node.func.id).rpartition(".")[2]]
-        elif isinstance(node.func.value, ast.Constant | ast.JoinedStr):
+        # pytest's own calls in an assertion have names that no source can have.
+        elif isinstance(node.func.value, ast.Constant | ast.JoinedStr) or names[0].startswith("@py"):
             return None
-        if origin and origin.partition(".")[0] in sys.stdlib_module_names:
-            origin = ".".join([origin, *names[1:]])
-        if is_named_call(names) or (self.file in FILES and not (origin and _is_language(origin))):
-            return ("site", names, self.file, node.func.end_lineno, origin)
-        return None
+        is_wanted = is_named_call(names) or (self.file in FILES and not (origin and _is_language(origin)))
+        return (names, origin) if is_wanted else None
 
     def is_builtin(self, name: str) -> bool:
-        return name in vars(builtins) and name not in self.source.bound_names and not _is_parameter(name, self.scopes)
+        return name in vars(builtins) and name not in self.source.bound_names and not _is_parameter(name, self.owners)
 
 
-def _is_parameter(name: str, scopes: Sequence[ast.AST]) -> bool:
-    return any(isinstance(scope, Function) and name in parameter_names(scope) for scope in scopes)
+_VISITORS: dict[type, Any] = {
+    **dict.fromkeys([ast.FunctionDef, ast.AsyncFunctionDef], Rewriter.visit_function),
+    **dict.fromkeys([ast.Global, ast.Nonlocal], Rewriter.visit_declaration),
+    **dict.fromkeys([ast.Yield, ast.YieldFrom], Rewriter.visit_yield),
+    **dict.fromkeys([ast.Name, ast.Attribute], Rewriter.visit_name),
+    **dict.fromkeys([ast.Expr, ast.Assign], Rewriter.visit_statement),
+    ast.ClassDef: Rewriter.visit_class,
+    ast.Lambda: Rewriter.visit_lambda,
+    ast.GeneratorExp: Rewriter.visit_generator,
+    ast.Constant: Rewriter.visit_constant,
+    ast.Await: Rewriter.visit_await,
+    ast.Call: Rewriter.visit_call,
+}
+
+
+def _is_parameter(name: str, owners: Sequence[ast.AST]) -> bool:
+    return any(isinstance(owner, Function) and name in parameter_names(owner) for owner in owners)
 
 
 def _is_language(origin: str) -> bool:
     return origin.partition(".")[0] in sys.stdlib_module_names and library_of(origin) is None
-
-
-def _record_requests(function: Function) -> None:
-    parameters = parameter_names(function)
-    protocol = application_protocol(parameters)
-    is_async = isinstance(function, ast.AsyncFunctionDef)
-    if protocol and is_async == (protocol == "asgi") and not has_yield(function):
-        request, responder = parameters[-3 if is_async else -2], parameters[-1]
-        _enclose(function, _invoke(("web",), f"serve_{protocol}", _load(request), _load(responder)), responder)
-
-
-def _enclose(function: Function, manager: ast.expr, target: str | None = None) -> None:
-    """Puts the function's body, without its docstring, inside a `with` statement."""
-    start = _body_start(function)
-    # Leaving a `with` counts as a visit to the line of its expression, so the visible call sits inside a hidden one.
-    expression = ast.IfExp(ast.Constant(True), _locate(manager, _first_line(function)), ast.Constant(None))
-    item = ast.withitem(expression, ast.Name(target, ast.Store()) if target else None)
-    function.body[start:] = [_locate(ast.With([item], function.body[start:] or [ast.Pass()]), _HIDDEN)]
-
-
-def _add_shortcut(function: Function, original: Function) -> None:
-    """Runs the original body once the limit of calls is exceeded, so that a long computation keeps its speed."""
-    start = _body_start(function)
-    if original.body[start:] and not any(isinstance(node, _NOT_COPIED) for node in own_nodes(original)):
-        call = _locate(_invoke(("calls",), "current_call"), _first_line(function))
-        default = ast.Attribute(_placeholder(("calls",)), "Call", ast.Load())
-        is_full = ast.Attribute(ast.BoolOp(ast.Or(), [call, default]), "is_full", ast.Load())
-        function.body[start:] = [_locate(ast.If(is_full, original.body[start:], function.body[start:]), _HIDDEN)]
-
-
-def _body_start(function: Function) -> int:
-    return 0 if ast.get_docstring(function, clean=False) is None else 1
-
-
-def _first_line(function: Function) -> ast.AST:
-    """Entering a body can raise a RecursionError, whose traceback needs a line. This one runs next anyway."""
-    body = function.body[_body_start(function) :]
-    first = next((node for node in body if not isinstance(node, ast.Global | ast.Nonlocal)), function)
-    while first.lineno == HIDDEN_LINE and isinstance(first, ast.Try | ast.With | ast.If):
-        first = first.body[0]
-    return ast.Pass(lineno=first.lineno, end_lineno=first.lineno, col_offset=0, end_col_offset=0)
-
-
-def _placeholder(description: tuple[object, ...]) -> ast.Constant:
-    return ast.Constant(PLACEHOLDER + to_json(description))
-
-
-def _invoke(description: tuple[object, ...], method: str, *args: ast.expr) -> ast.Call:
-    return ast.Call(ast.Attribute(_placeholder(description), method, ast.Load()), [*args], [])
-
-
-def _load(name: str) -> ast.Name:
-    return ast.Name(name, ast.Load())
-
-
-def _locate(node: Node, source: Any) -> Node:
-    """Gives the new nodes in a tree the location of `source`. Attributes get one line, or Python would move them."""
-    if not hasattr(node, "lineno"):
-        if "lineno" in node._attributes:
-            ast.copy_location(node, source)
-        if isinstance(node, ast.Attribute):
-            node.end_lineno, node.end_col_offset = node.lineno, node.col_offset
-        for child in ast.iter_child_nodes(node):
-            _locate(child, source)
-    return node

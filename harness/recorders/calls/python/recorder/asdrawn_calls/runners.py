@@ -5,6 +5,8 @@ from typing import Any
 
 from .callees import module_file
 from .current_test import Test, current_test
+from .handoffs import report_unfollowed
+from .links import stretch
 from .patching import Advice, around
 from .plan import project_file
 
@@ -19,8 +21,10 @@ def _start_runner(*_args: object, **_kwargs: object) -> Advice:
 
 def _during(test: Test) -> Advice:
     before = current_test.own or OUTSIDE_TESTS
+    stretch.end()
     current_test.set(test)
     yield
+    report_unfollowed()
     current_test.set(before)
 
 

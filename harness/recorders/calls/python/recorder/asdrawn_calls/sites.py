@@ -5,44 +5,42 @@
 
 from __future__ import annotations
 
-import re
 import sys
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable
 from functools import partial
-from types import BuiltinFunctionType, CoroutineType, FrameType, FunctionType
+from types import BuiltinFunctionType, FrameType, FunctionType
 from typing import Any
 
-from .bodies import class_names
+from . import mocks
+from .bodies import Body, class_names
 from .callees import Callee, attributes, describe, identify, library_of, module_file, receiver_class
-from .calls import Call, Code, current, enclosing_call, has_repeated_enough, has_room
+from .calls import Call, Code, current, enclosing_call, has_repeated_enough, has_room, turn_off_if_hot
+from .coroutines import settle
 from .delays import delayed
+from .handoffs import expect
 from .identity_cache import IdentityCache
+from .links import USES_PER_CHECK, Link, stretch
 from .patching import hide_frame
-from .plan import DELAY, FILES, FUNCTIONS, is_named_call, receiver_names
+from .plan import FILES, FUNCTIONS, REPEATS_MAX, is_named_call, receiver_names
+from .statements import PREPARES, statement_of
 
 __tracebackhide__ = True
 
-STATEMENT_LENGTH_MAX = 4000
 _PLAIN_TYPES = (list, dict, str, set, bytes, tuple)
-_SQL = re.compile(
-    r"\s*(select\s.*\bfrom\s|insert\s+(or\s+\w+\s+)?into\s|update\s+\S+\s+set\s|delete\s+from\s|replace\s+into\s"
-    r"|with\s+\w+\s+as\s*\(|(create|drop|alter|truncate)\s+(unique\s+)?(table|index|view)\s"
-    r"|(?-i:SELECT\s|(BEGIN|COMMIT|ROLLBACK)\b))",
-    re.IGNORECASE | re.DOTALL,
-)
 
 
-class Site:
-    """A call in the project's source. `origin` is the dotted name from which the first of `names` was imported."""
+class Site(Link):
+    """A call in the project's source, or a function that it passes on as a value.
 
-    def __init__(self, names: list[str], file: str, line: int, origin: str | None) -> None:
-        self.names, self.file, self.line, self.origin = names, file, line, origin
-        self.name, self.receiver = names[-1], receiver_names(names)
-        self.is_named = is_named_call(names)
+    `origin` is the dotted name from which the first of `names` was imported. The call's result `is_passed_on` if it is
+    an argument or is returned.
+    """
+
+    def __init__(self, names: list[str], file: str, line: int, origin: str | None, is_passed_on: bool) -> None:
+        super().__init__()
+        self.names, self.file, self.line, self.origin, self.is_passed_on = names, file, line, origin, is_passed_on
+        self.name = names[-1]
         self.callees = IdentityCache()
-
-    def __reduce__(self) -> tuple[type, tuple[object, ...]]:
-        return type(self), (self.names, self.file, self.line, self.origin)
 
     def begin(self, callee: Any, /, *args: Any, **kwargs: Any) -> Any:
         if not callable(callee):
@@ -56,7 +54,7 @@ class Site:
         call = current.get()
         if call is None or call.is_in_body or call.frame is not sys._getframe(1):
             return result
-        return _settle(call, result)
+        return settle(call, result, self.is_passed_on)
 
     def delay(self, awaitable: Any) -> Any:
         """Under `fuzz --calls`, this receives the result of a call that is awaited at once."""
@@ -71,35 +69,76 @@ class Site:
         call = self.open(callee, args)
         return partial(_run, call, bound) if call else bound
 
+    def passed(self, value: Any) -> Any:
+        """Receives a function that is an argument, an item or the value of an assignment."""
+        if not callable(value) or issubclass(type(value), type):
+            return value
+        parent = enclosing_call()
+        if parent is None or parent.is_full:
+            return value
+        reason = f"{self.file}:{self.line} passes {self.name} on as a value, and the recorder did not see who calls it"
+        if self.name in FUNCTIONS:
+            expect(self.name, parent, [self.name], reason)
+            code, _ = self.code_of(value, sys._getframe(1))
+            if code and code.fields["isMock"]:
+                mocks.watch(value, code)
+        elif type(function := identify(value)[0]) is FunctionType:
+            for body in function.__code__.co_consts:
+                if type(body) is Body and any(body.callees):
+                    expect(body.name, parent, [name for name in body.callees if name], reason)
+        return value
+
+    def enclosed(self, function: object) -> object:
+        """Receives a lambda that has this call site."""
+        if (parent := enclosing_call()) and not parent.is_full:
+            reason = f"{self.file}:{self.line} calls {self.name} in a lambda, and the recorder did not see who runs it"
+            expect(self.name, parent, [self.name], reason)
+        return function
+
     def open(self, callee: Any, args: tuple[Any, ...]) -> Call | None:
+        self.uses += 1
+        if self.uses >= USES_PER_CHECK:
+            turn_off_if_hot(self, self.name in FUNCTIONS)
         if type(callee) is BuiltinFunctionType and type(callee.__self__) in _PLAIN_TYPES:
             if callee.__name__ == self.name:
                 return None
         parent = enclosing_call()
         if parent is None or parent.is_full:
             return None
+        code, is_wanted = self.code_of(callee, sys._getframe(2))
+        if code is None:
+            return None
+        # A helper knows a drawn function only by the name of its own parameter.
+        if code.fields["isMock"] and not code.is_drawn:
+            code = mocks.drawn_code(callee) or code
+        statement = statement_of(self.name, callee, args)
+        if statement and REPEATS_MAX is None:
+            stretch.end()
+        if not (is_wanted or statement) or has_repeated_enough(code, parent) or not has_room(parent):
+            return None
+        call = Call(code, parent)
+        if statement and PREPARES.match(self.name):
+            call.prepares = statement
+        else:
+            call.statement = statement
+        return call
+
+    def code_of(self, callee: Any, frame: FrameType) -> tuple[Code | None, bool]:
         target, cls = identify(callee)
         identity = target.__code__ if type(target) is FunctionType else target
         key = (id(identity), id(cls))
         code, is_wanted = self.callees.get(key) or self.callees.add(
-            key, self.classify(target, cls, sys._getframe(2)), identity, cls
+            key, self.classify(target, cls, frame), identity, cls
         )
-        if code is None:
-            return None
-        if code.fields["isMock"] and (cls := receiver_class(self.names, sys._getframe(2))):
+        if code and code.fields["isMock"] and (cls := receiver_class(self.names, frame)):
             code = self.on_real_object(code, cls)
-        statement = _statement(args[0]) if args else None
-        if not (is_wanted or statement) or has_repeated_enough(code, parent) or not has_room(parent):
-            return None
-        call = Call(code, parent)
-        call.statement = statement
-        return call
+        return code, is_wanted
 
     def classify(self, target: object, cls: type | None, frame: FrameType) -> tuple[Code | None, bool]:
         """Returns the code, if the call can be recorded, and whether to record it even without an SQL statement."""
-        callee = describe(target, cls)
+        callee, receiver = describe(target, cls), receiver_names(self.names)
         module, imported_library = _resolve(self.origin, frame.f_globals.get("__package__"))
-        if callee.is_plain and target is None and (self.receiver or module) and not hasattr(cls, self.name):
+        if callee.is_plain and target is None and (receiver or module) and not hasattr(cls, self.name):
             callee = Callee(is_mock=True)  # A fake such as `send=messages.append`.
         has_body = callee.file is not None and (callee.file in FILES or callee.name in FUNCTIONS)
         # A generator's body starts after its call site has returned, and records the call itself.
@@ -114,7 +153,7 @@ class Site:
             owners=callee.owners,
             callerFile=self.file,
             callerLine=self.line,
-            receiver=self.receiver,
+            receiver=receiver,
             module=module,
             library=library,
             isMock=callee.is_mock,
@@ -123,7 +162,7 @@ class Site:
         if has_body or callee.name != name or type(target) is not FunctionType:
             code.body_names = (name, self.name, "__call__" if cls and not callee.name else "")
         is_participant = module in FILES or (callee.file in FILES and callee.file != self.file)
-        return code, self.is_named or callee.is_mock or is_participant or library is not None
+        return code, is_named_call(self.names) or callee.is_mock or is_participant or library is not None
 
     def on_real_object(self, mock: Code, cls: type) -> Code:
         key = (id(mock), id(cls))
@@ -161,51 +200,11 @@ def _resolve(origin: str | None, package: str | None) -> tuple[str | None, str |
     return file, None if file or level else library_of(origin)
 
 
-def _statement(argument: object) -> str | None:
-    if type(argument).__name__ == "TextClause":  # SQLAlchemy's `text()`
-        argument = attributes(argument).get("text")
-    if type(argument) is str and _SQL.match(argument, 0, STATEMENT_LENGTH_MAX):
-        return argument[:STATEMENT_LENGTH_MAX]
-    return None
-
-
 def _run(call: Call, bound: Callable[[], object]) -> object:
     current.set(call)
     try:
-        return _settle(call, bound())
+        return settle(call, bound(), is_passed_on=True)
     except BaseException as error:
         call.__exit__(None, error, None)
-        hide_frame(error)
-        raise
-
-
-def _settle(call: Call, result: object) -> object:
-    call.leave()
-    if type(result) is not CoroutineType or result.cr_frame is None:
-        call.end()
-        return result
-    call.frame = None
-    follower: Any = _follow(call, _Unstarted(delayed(call, result) if DELAY else result))
-    follower.__name__, follower.__qualname__ = result.__name__, result.__qualname__
-    return follower
-
-
-class _Unstarted:
-    """Closes a coroutine that is never awaited, so that only its follower, which has the same name, warns."""
-
-    def __init__(self, coroutine: Coroutine[Any, Any, object]) -> None:
-        self.coroutine = coroutine
-
-    def __del__(self) -> None:
-        self.coroutine.close()
-
-
-async def _follow(call: Call, unstarted: _Unstarted) -> object:
-    """Ends a call when its coroutine does, wherever that is awaited."""
-    call.outer = current.get()
-    try:
-        with call:
-            return await unstarted.coroutine
-    except BaseException as error:
         hide_frame(error)
         raise

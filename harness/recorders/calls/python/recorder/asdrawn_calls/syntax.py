@@ -10,10 +10,10 @@ _SCOPES = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda, ast.ClassDef)
 
 
 class Source:
-    """A module's functions by line, the dotted origin of each imported name, and the names that may hide built-ins."""
+    """A module's function names, the dotted origin of each imported name, and the names that may hide built-ins."""
 
     def __init__(self, tree: ast.Module) -> None:
-        self.functions: dict[int, Function] = {}
+        self.functions: set[str] = set()
         self.imports: dict[str, str] = {}
         self.bound_names = {node.name for node in tree.body if isinstance(node, Function | ast.ClassDef)}
         statements: list[ast.AST] = [tree]
@@ -25,7 +25,7 @@ class Source:
 
     def add(self, node: ast.AST) -> None:
         if isinstance(node, Function):
-            self.functions[node.lineno] = node
+            self.functions.add(node.name)
         elif isinstance(node, ast.Import):
             for alias in node.names:
                 package = alias.name.partition(".")[0]
@@ -56,10 +56,6 @@ def own_nodes(function: Function) -> Iterator[ast.AST]:
         yield node
         if not isinstance(node, _SCOPES):
             nodes.extend(ast.iter_child_nodes(node))
-
-
-def has_yield(function: Function) -> bool:
-    return any(isinstance(node, ast.Yield | ast.YieldFrom) for node in own_nodes(function))
 
 
 def call_location(node: ast.Call) -> ast.AST:
