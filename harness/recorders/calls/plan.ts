@@ -22,8 +22,8 @@ export function planCalls(
   request: CallsRequest,
   root: string,
   { units: source, functions: identifiers, isCut }: ProjectSource,
-): Pick<RecordingPlan, 'files' | 'functions' | 'objects' | 'repeatsMax' | 'delay'> & { readonly facts: CallsFacts } {
-  const { units, drawn, declared, objects } =
+): Omit<RecordingPlan, 'root' | 'folder' | 'testPattern' | 'callsMax'> & { readonly facts: CallsFacts } {
+  const { units, drawn, declared, objects, isNamed } =
     'contracts' in request
       ? wantedCalls(request.contracts, source)
       : {
@@ -31,6 +31,7 @@ export function planCalls(
           drawn: [],
           declared: request.hasAll === true ? source.flatMap((unit) => unit.functions) : request.functions,
           objects: [],
+          isNamed: false,
         };
   const folded = new Set(drawn.map(foldIdentifier));
   const present = [...identifiers].filter((name) => folded.has(foldIdentifier(name)));
@@ -44,7 +45,9 @@ export function planCalls(
     ? [{ reason: `only the first ${FILES_MAX} source files were read; run asdrawn in a subfolder` }]
     : [];
   const isBroad = 'contracts' in request && request.isForBinding === true;
-  const recorded = isBroad ? broadly(source, units) : units;
+  // If every arrow is named, a broad recording would add nothing to choose from.
+  const isOpen = isBroad && !isNamed;
+  const recorded = isOpen ? broadly(source, units) : units;
   const facts = { units: recorded, functions, absent, gaps, ...(isBroad && { isBroad }) };
   return {
     files: recorded.map(({ file }) => file),
@@ -52,7 +55,8 @@ export function planCalls(
     objects,
     facts,
     delay: 'contracts' in request ? request.delay : undefined,
-    ...(isBroad && { repeatsMax: REPEATS_MAX }),
+    isNamed,
+    ...(isOpen && { repeatsMax: REPEATS_MAX, participants: units.map(({ file }) => file) }),
   };
 }
 

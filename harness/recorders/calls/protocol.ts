@@ -38,6 +38,14 @@ export interface RecordingPlan {
    * that `functions` does not name: below each outermost call, and among the outermost calls of each test.
    */
   readonly repeatsMax?: number | undefined;
+  /**
+   * Set for a broad recording: the files that the diagrams name. A function that is neither in one nor called from one,
+   * nor in `functions`, is a utility once it has 500 calls and two for each outermost call that used it. Unless it calls
+   * a mock or a library, the CLI drops all its calls, so a recorder may stop recording it.
+   */
+  readonly participants?: readonly string[] | undefined;
+  /** Every arrow names a function or route. The CLI then drops the outermost calls that have none of these inside. */
+  readonly isNamed?: boolean | undefined;
   /** Set by `fuzz --calls`, also for its run without delays. */
   readonly delay?: CallDelay | undefined;
 }

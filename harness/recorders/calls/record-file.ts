@@ -1,7 +1,6 @@
 /** Turns the file of one recorded thread into spans. */
 import { createReadStream } from 'node:fs';
-import { createInterface } from 'node:readline';
-import { storesOf, writeCall, type RecordedCall } from '../../traces/conventions/index.ts';
+import { writeCall, type RecordedCall } from '../../traces/conventions/index.ts';
 import { maskText } from '../../base/secrets/index.ts';
 import { createResource, type Span, type SpanAttributes } from '../../traces/spans/index.ts';
 import type {
@@ -14,6 +13,7 @@ import type {
   RecordingPlan,
   TestRecord,
 } from './protocol.ts';
+import { Pruning } from './pruning.ts';
 
 /** Everything in a record file but its calls. */
 export interface RecordIndex {
@@ -26,14 +26,14 @@ export interface RecordIndex {
   readonly unfollowed: Map<number, GapRecord[]>;
   /** The outermost calls of set-up code. They and the calls inside them are no runs. */
   readonly setupRoots: Set<number>;
-  /** The calls that have others inside. */
-  readonly parents: Set<number>;
+  readonly pruning: Pruning;
 }
 
 const STATEMENT_CHARS_MAX = 2_000;
+const PLAIN_FIELDS: ReadonlySet<string> = new Set(['kind', 'id', 'parent', 'root', 'code', 'start', 'end']);
 
 /** Reads a file once. An outermost call is written after the calls inside it, so this must precede `spansOf`. */
-export async function indexRecords(file: string): Promise<RecordIndex> {
+export async function indexRecords(file: string, plan: RecordingPlan): Promise<RecordIndex> {
   const index: RecordIndex = {
     process: undefined,
     codes: new Map(),
@@ -42,48 +42,70 @@ export async function indexRecords(file: string): Promise<RecordIndex> {
     awaits: new Map(),
     unfollowed: new Map(),
     setupRoots: new Set(),
-    parents: new Set(),
+    pruning: new Pruning(plan),
   };
-  for await (const record of recordsOf(file)) {
-    if (record.kind === 'process') index.process = record;
-    else if (record.kind === 'code') index.codes.set(record.id, record);
-    else if (record.kind === 'test') index.tests.set(record.id, record);
-    else if (record.kind === 'await') index.awaits.set(record.call, record);
-    else if (record.kind === 'gap') addGap(index, record);
-    else if (record.parent !== undefined) index.parents.add(record.parent);
-    else if (index.tests.get(record.test ?? -1)?.isSetup === true) index.setupRoots.add(record.id);
-  }
+  for await (const records of recordsOf(file)) for (const record of records) addRecord(index, record);
   return index;
 }
 
-function addGap({ gaps, unfollowed }: RecordIndex, gap: GapRecord): void {
+function addRecord(index: RecordIndex, record: CallsRecord): void {
+  if (record.kind === 'process') index.process = record;
+  else if (record.kind === 'test') index.tests.set(record.id, record);
+  else if (record.kind === 'await') index.awaits.set(record.call, record);
+  else if (record.kind === 'gap') addGap(index, record);
+  else if (record.kind === 'code') {
+    index.codes.set(record.id, record);
+    index.pruning.addCode(record);
+  } else if (record.parent === undefined && index.tests.get(record.test ?? -1)?.isSetup === true)
+    index.setupRoots.add(record.id);
+  else index.pruning.addCall(record);
+}
+
+function addGap({ gaps, unfollowed, pruning }: RecordIndex, gap: GapRecord): void {
+  pruning.keep(gap.call ?? gap.root ?? 0);
   if (gap.call === undefined) gaps.push(gap);
   else if (unfollowed.get(gap.call)?.some(({ name }) => name === gap.name) !== true)
     unfollowed.set(gap.call, [...(unfollowed.get(gap.call) ?? []), gap]);
 }
 
-/**
- * The spans of a file's calls. `number` makes their trace IDs differ from those of other files. A library call that
- * succeeded and has nothing inside is left out unless the plan names it or is broad: such calls are most of a recording.
- */
-export async function* spansOf(
-  file: string,
-  number: number,
-  index: RecordIndex,
-  plan: RecordingPlan,
-): AsyncGenerator<Span> {
-  const undrawn = new Set([...index.codes.values()].filter((code) => isUndrawnLibrary(code, plan)));
+/** The spans of a file's calls, in batches. `number` makes their trace IDs differ from those of other files. */
+export async function* spansOf(file: string, number: number, index: RecordIndex): AsyncGenerator<Span[]> {
   const resource = createResource({
     'service.name': index.process?.language ?? 'process',
     'process.pid': index.process?.pid ?? 0,
   });
+  const attributesOf = attributeWriter(index);
+  const spanOf = (call: CallRecord): Span => {
+    const { id, root = id, start, end = start, http, error } = call;
+    const parent = index.pruning.parentOf(call);
+    return {
+      traceId: `${hex(number + 1)}${hex(root)}`,
+      spanId: hex(id),
+      parentSpanId: parent === undefined ? undefined : hex(parent),
+      name: index.codes.get(call.code ?? -1)?.name ?? http?.method ?? 'call',
+      kind: http?.role ?? 'internal',
+      startMs: start / 1000,
+      endMs: end / 1000,
+      status: error === undefined ? 'unset' : 'error',
+      attributes: attributesOf(call),
+      links: [],
+      resource,
+      scope: 'asdrawn',
+      source: file,
+      line: 1,
+    };
+  };
+  const isKept = (record: CallsRecord): record is CallRecord =>
+    record.kind === 'call' && !index.setupRoots.has(record.root ?? record.id) && index.pruning.isKept(record);
+  for await (const records of recordsOf(file)) yield records.filter(isKept).map(spanOf);
+}
+
+/** Most calls have only the attributes of their code, and share them. */
+function attributeWriter(index: RecordIndex): (call: CallRecord) => SpanAttributes {
   const gaps = new Map(index.gaps.map(({ root, reason }) => [root, reason]));
-  for await (const call of recordsOf(file)) {
-    if (call.kind !== 'call' || index.setupRoots.has(call.root ?? call.id)) continue;
-    const { id, parent, root = id, start, end = start, http, error, ranCallback, delayMs } = call;
-    const code = index.codes.get(call.code ?? -1);
-    const isLeaf = !index.parents.has(id) && error === undefined && call.statement === undefined;
-    if (code !== undefined && undrawn.has(code) && isLeaf) continue;
+  const shared = new Map<number | undefined, SpanAttributes>();
+  const write = (call: CallRecord): SpanAttributes => {
+    const { id, http, ranCallback, delayMs } = call;
     const test = index.tests.get(call.test ?? -1);
     const role = http === undefined ? 'function' : http.role === 'server' ? 'request' : 'outgoing';
     const own = {
@@ -97,17 +119,15 @@ export async function* spansOf(
       unfollowedReason: index.unfollowed.get(id)?.[0]?.reason,
       ...timingOf(call, index.awaits.get(id)),
     };
-    yield {
-      traceId: `${hex(number + 1)}${hex(root)}`,
-      spanId: hex(id),
-      parentSpanId: parent === undefined ? undefined : hex(parent),
-      name: code?.name ?? http?.method ?? 'call',
-      kind: role === 'function' ? 'internal' : (http?.role ?? 'client'),
-      ...{ startMs: start / 1000, endMs: end / 1000, status: error === undefined ? 'unset' : 'error' },
-      attributes: { ...writeCall({ ...code, ...own, role }), ...operationAttributes(call) },
-      ...{ links: [], resource, scope: 'asdrawn', source: file, line: 1 },
-    };
-  }
+    return { ...writeCall({ ...index.codes.get(call.code ?? -1), ...own, role }), ...operationAttributes(call) };
+  };
+  return (call) => {
+    const isPlain = call.end !== undefined && Object.keys(call).every((field) => PLAIN_FIELDS.has(field));
+    if (!isPlain || gaps.has(call.id) || index.unfollowed.has(call.id) || index.awaits.has(call.id)) return write(call);
+    const attributes = shared.get(call.code) ?? Object.freeze(write(call));
+    shared.set(call.code, attributes);
+    return attributes;
+  };
 }
 
 function timingOf({ start, handedOff, isUnsent }: CallRecord, awaited: AwaitRecord | undefined): Partial<RecordedCall> {
@@ -117,16 +137,6 @@ function timingOf({ start, handedOff, isUnsent }: CallRecord, awaited: AwaitReco
     awaitedAfterMs: awaited?.at === undefined ? undefined : (awaited.at - start) / 1000,
     isUnawaited: awaited !== undefined && awaited.at === undefined,
   };
-}
-
-function isUndrawnLibrary(
-  { name, library, module, isMock, owners = [], receiver = [] }: CodeRecord,
-  plan: RecordingPlan,
-): boolean {
-  const names = [library, owners[0], ...receiver, ...storesOf({ library, receiver })].join(' ').toLowerCase();
-  const isDrawn =
-    plan.repeatsMax !== undefined || plan.functions.includes(name) || plan.objects.some((word) => names.includes(word));
-  return library !== undefined && module === undefined && isMock !== true && !isDrawn;
 }
 
 const hex = (id: number): string => id.toString(16).padStart(16, '0');
@@ -150,14 +160,21 @@ export const maskLiterals = (statement: string): string =>
     )
     .replace(/(?<=\bVALUES\s*\(.*|[=<>]\s*|\bLIKE\s+)"[^"]*"(?!\.)|(?<![\w$.?:"])\d[\w.]*/gisu, '?');
 
+async function* recordsOf(file: string): AsyncGenerator<CallsRecord[]> {
+  let rest = '';
+  for await (const chunk of createReadStream(file, 'utf8')) {
+    const lines = `${rest}${String(chunk)}`.split('\n');
+    rest = lines.pop() ?? '';
+    yield lines.filter((line) => line !== '').map(parseRecord);
+  }
+  if (rest !== '') yield [parseRecord(rest)];
+}
+
 /** A process that is killed may leave half a line, which becomes a gap. */
-async function* recordsOf(file: string): AsyncGenerator<CallsRecord> {
-  for await (const line of createInterface({ input: createReadStream(file), crlfDelay: Infinity })) {
-    if (line === '') continue;
-    try {
-      yield JSON.parse(line) as CallsRecord;
-    } catch {
-      yield { kind: 'gap', reason: 'a process ended while it was writing its calls' };
-    }
+function parseRecord(line: string): CallsRecord {
+  try {
+    return JSON.parse(line) as CallsRecord;
+  } catch {
+    return { kind: 'gap', reason: 'a process ended while it was writing its calls' };
   }
 }

@@ -114,15 +114,15 @@ async function readRecording(
   let callCount = 0;
   const batch: Span[] = [];
   for (const [number, name] of files.entries()) {
-    const index = await indexRecords(join(folder, name));
+    const index = await indexRecords(join(folder, name), plan);
     if (index.process !== undefined) languages.add(index.process.language);
     for (const { file } of [...index.codes.values(), ...index.gaps])
       if (file !== undefined) executed.add(languageOf(file));
     for (const { reason, file, root } of index.gaps)
       if (root === undefined) gaps.set(`${reason} ${file}`, { reason, ...(file !== undefined && { file }) });
-    for await (const span of spansOf(join(folder, name), number, index, plan)) {
-      callCount++;
-      if (batch.push(span) === DOCUMENT_SPANS_MAX) await write(encodeOtlpJson(batch.splice(0)));
+    for await (const spans of spansOf(join(folder, name), number, index)) {
+      callCount += spans.length;
+      if (batch.push(...spans) >= DOCUMENT_SPANS_MAX) await write(encodeOtlpJson(batch.splice(0)));
     }
   }
   if (batch.length > 0) await write(encodeOtlpJson(batch));

@@ -1,7 +1,7 @@
 /** Works out what must be recorded to check some diagrams. */
-import type { Contract } from '../../../diagrams/contract/index.ts';
+import type { Contract, ContractMessage } from '../../../diagrams/contract/index.ts';
 import type { SourceUnit } from '../../../traces/trace/index.ts';
-import { layersOf } from './layers.ts';
+import { ancestorsOf, layersOf } from './layers.ts';
 import { foldIdentifier, namesOf, textOfMessage, wordsOfName } from './names.ts';
 import { Participants } from './participants.ts';
 
@@ -15,6 +15,8 @@ export interface WantedCalls {
   readonly declared: readonly string[];
   /** Words of the participants' names, in lower case. */
   readonly objects: readonly string[];
+  /** Every run begins at a drawn function or route, and no arrow's meaning is left to infer. */
+  readonly isNamed: boolean;
 }
 
 /** Finds the participants and functions of the diagrams among a project's source files. */
@@ -26,11 +28,15 @@ export function wantedCalls(contracts: readonly Contract[], source: readonly Sou
     new Set<string>(),
   ];
   const possible = new Set<string>();
+  let isNamed = true;
   for (const contract of contracts) {
     const participants = new Participants(contract.lifelines, source);
     for (const lifeline of contract.lifelines.keys())
       for (const unit of participants.unitsOf(lifeline)) units.add(unit);
-    for (const name of participants.objectNames()) objects.add(name);
+    // Only an arrow that names no function needs the other calls on a participant's object.
+    if (callsOf(contract).some((message) => namesOf(contract, message).certain.length === 0))
+      for (const name of participants.objectNames()) objects.add(name);
+    isNamed &&= isFullyNamed(contract, participants);
     for (const message of contract.messages) {
       const layer = layersOf(contract).get(message.index);
       if (layer?.kind !== 'call') continue;
@@ -51,15 +57,35 @@ export function wantedCalls(contracts: readonly Contract[], source: readonly Sou
     drawn: [...drawn],
     declared: [...declared],
     objects: [...objects].filter((word) => word.length > 1),
+    isNamed,
   };
+}
+
+const callsOf = (contract: Contract): ContractMessage[] =>
+  contract.messages.filter(({ index }) => layersOf(contract).get(index)?.kind === 'call');
+
+function isFullyNamed(contract: Contract, participants: Participants): boolean {
+  const calls = callsOf(contract);
+  const outermost = calls.filter(({ index }) => ancestorsOf(layersOf(contract), index).length === 0);
+  // A sender that is code, or may turn out to be, begins its runs in a function that no arrow names.
+  const isFromOutside = ({ from }: ContractMessage): boolean =>
+    !participants.isFound(from) && (outermost.length === 1 || contract.lifelines[from ?? -1]?.isActor === true);
+  return (
+    outermost.every(isFromOutside) &&
+    calls.every(
+      (one) =>
+        participants.isCertain(one.to) && (one.match.template !== undefined || isDeclared(contract, participants, one)),
+    )
+  );
 }
 
 /** Whether some arrow names a function of its receiver. */
 export function namesFunction(contract: Contract, source: readonly SourceUnit[]): boolean {
   const participants = new Participants(contract.lifelines, source);
-  return contract.messages.some((message) =>
-    participants
-      .unitsOf(message.to)
-      .some(({ functions }) => namesOf(contract, message).certain.some((name) => functions.includes(name))),
-  );
+  return contract.messages.some((message) => isDeclared(contract, participants, message));
 }
+
+const isDeclared = (contract: Contract, participants: Participants, message: ContractMessage): boolean =>
+  participants
+    .unitsOf(message.to)
+    .some(({ functions }) => namesOf(contract, message).certain.some((name) => functions.includes(name)));

@@ -1,4 +1,5 @@
 /** Writes spans as OTLP/JSON, and edits spans in documents without touching their other fields. */
+import { memoizeShared } from '../../conventions/index.ts';
 import type { Attribute } from '../../trace/index.ts';
 import type { Span, SpanAttributes, SpanResource } from '../span.ts';
 import { idOf, isObject, SPAN_ID_DIGITS, textOf, TRACE_ID_DIGITS, type JsonObject } from './fields.ts';
@@ -95,8 +96,9 @@ const encodeSpan = (span: Span): JsonObject => ({
 
 const nanosecondsOf = (timeMs: number): string => `${Math.round(timeMs * 1000)}000`;
 
-const encodeAttributes = (attributes: SpanAttributes): readonly JsonObject[] =>
-  Object.entries(attributes).map(([key, value]) => ({ key, value: encodeValue(value) }));
+const encodeAttributes = memoizeShared((attributes: SpanAttributes): readonly JsonObject[] =>
+  Object.entries(attributes).map(([key, value]) => ({ key, value: encodeValue(value) })),
+);
 
 function encodeValue(value: Attribute): JsonObject {
   if (typeof value === 'string') return { stringValue: value };
