@@ -1,0 +1,5 @@
+name: hot-loop
+packages:
+  - path: planner
+  - path: atlas
+  - path: .

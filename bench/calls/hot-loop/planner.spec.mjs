@@ -1,0 +1,8 @@
+import assert from 'node:assert';
+import { test } from 'node:test';
+import { Atlas } from './atlas.mjs';
+import { Planner } from './planner.mjs';
+
+test('shortens routes', () => {
+  for (let stops = 3000; stops < 3030; stops++) assert(new Planner(new Atlas()).plan(stops) < 200 * stops);
+});
