@@ -5,15 +5,17 @@ import {
   bindingFor,
   bindScenarios,
   completeBinding,
+  judgeTogether,
   mergeBindings,
   plural,
   sampleOf,
-  type BindingTextOptions,
+  type Bound,
   type Completed,
   type Sample,
 } from '../authoring/bind/index.ts';
 import { bindingFileOf, findBindingFile } from './binding-file.ts';
 import { exists, outputProblem, problem, readText, type Problem } from './files.ts';
+import { addToLock, type NewEntry } from './gate/write-lock.ts';
 import { writeWithBackup } from './generate/backup.ts';
 import { bindingSummary, strengthLine } from './generate/binding-summary.ts';
 import { emptySample, fail, withSample, type SampleOptions } from './generate/sample-input.ts';
@@ -70,10 +72,22 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
         return fail(io, emptySample([...outputs.values()].join(', ')));
       const sample = sampleOf(trace, options.sampleEvents);
       const written: Completed[] = [];
+      const entries: NewEntry[] = [];
+      const drafts = await draftBindings(
+        io,
+        inlined.map(({ value }) => value),
+        sample,
+        options,
+      );
+      const judged = judgeTogether(drafts, sample.withCalls ?? sample.trace);
       for (const [file, out] of outputs) {
         const own = inlined.map(({ value }) => value).filter((diagram) => diagram.file === file);
         const count = all.filter((diagram) => diagram.file === file).length;
-        const bound = await bindDiagrams(io, own, sample, { ...options, isOneOfSeveral: count > 1 });
+        const bound = drafts.flatMap((draft, at) =>
+          draft.diagram.file === file
+            ? completeBinding(draft, sample.withCalls ?? sample.trace, count > 1, judged[at]?.verdict)
+            : [],
+        );
         const summary = bound.map(({ diagram, binding }) => bindingSummary(diagram.name, binding)).join('');
         if (out === '-') {
           print(joined(bound));
@@ -91,7 +105,12 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
         if (failed !== null) return fail(io, failed);
         io.out(`written: ${printable(out)}\n`);
         written.push(...bound);
+        for (const { contract, verdict } of judged)
+          if (contract.spec.file === file && verdict?.paths !== undefined)
+            entries.push({ contract, entry: verdict.paths.entry });
       }
+      const unlocked = await addToLock(io, entries);
+      if (unlocked !== null) return fail(io, unlocked);
       const flags = [
         ...(options.out === undefined || options.out === (await usualFileOf(files[0] ?? spec))
           ? []
@@ -110,12 +129,7 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
 
 const usualFileOf = async (file: string): Promise<string> => (await findBindingFile(file)) ?? bindingFileOf(file);
 
-function bindDiagrams(
-  io: Io,
-  diagrams: readonly Diagram[],
-  sample: Sample,
-  options: BindingTextOptions,
-): Promise<Completed[]> {
+function draftBindings(io: Io, diagrams: readonly Diagram[], sample: Sample, options: BindOptions): Promise<Bound[]> {
   return withProgress(io, (show) =>
     Promise.resolve(
       diagrams.flatMap((diagram) => {
@@ -123,16 +137,11 @@ function bindDiagrams(
         const onCheck = (): void => {
           show(`binding ${diagram.name.slice(-50)}: ${plural(++checks, 'candidate')} checked`);
         };
-        return bindDiagram(diagram, sample, { ...options, onCheck });
+        return bindScenarios(diagram, sample.withCalls ?? sample.trace, (part) =>
+          bindingFor(part, sample, { ...options, onCheck, isOneOfSeveral: false }),
+        );
       }),
     ),
-  );
-}
-
-function bindDiagram(diagram: Diagram, sample: Sample, options: BindingTextOptions): readonly Completed[] {
-  const trace = sample.withCalls ?? sample.trace;
-  return bindScenarios(diagram, trace, (part) => bindingFor(part, sample, { ...options, isOneOfSeveral: false })).map(
-    (bound) => completeBinding(bound, trace, options.isOneOfSeveral),
   );
 }
 
@@ -152,7 +161,8 @@ function withoutProse(diagrams: readonly Diagram[]): readonly Diagram[] {
 async function refusalOf(out: string, { force }: BindOptions, inputs: readonly string[]): Promise<Problem | null> {
   if (out === '-') return null;
   if (force === true || !(await exists(out))) return outputProblem([out], inputs, { replaces: 'binding' });
-  const hint = 'add --force to replace a binding and keep a backup, or use --out FILE, or --out - to print';
+  const hint =
+    'edit it, or compare it with a new one from --out FILE or --out -; with --force, its hand edits stay only in a backup';
   return problem('CLI123', out, 'this file already exists', hint);
 }
 

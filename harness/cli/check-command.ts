@@ -64,6 +64,16 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
     const gate = { ...options, ...(options.configParticipantsOnly === true && { partial: true }) };
     const code = await conclude(io, loaded, conclusion, gate);
     for (const hint of limitHints(verdicts)) io.err(hint);
+    // The calls of a command that failed may be incomplete.
+    if (options.updateLock === true && loaded.lock !== undefined && opened.errors.length === 0) {
+      const { updateLock } = await import('./gate/write-lock.ts');
+      const [print, isWhole] = [
+        options.json === true ? io.err : io.out,
+        options.diagram === undefined && !hasSpecErrors,
+      ];
+      const failed = await updateLock(print, { specs: loaded.specs, lock: loaded.lock }, verdicts, isWhole);
+      if (failed !== null && printDiagnostics(io, [failed.problem], sources)) return EXIT_AUTHOR_ERROR;
+    }
     return hasSpecErrors ? EXIT_AUTHOR_ERROR : code;
   });
 }

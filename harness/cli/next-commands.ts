@@ -10,7 +10,7 @@ import { traceArguments, type TraceOptions } from './trace-input.ts';
 
 type Options = SpecOptions &
   TraceOptions &
-  NativeTraceFlags & { readonly logs?: readonly string[]; readonly partial?: boolean };
+  NativeTraceFlags & { readonly isFromConfig?: boolean; readonly logs?: readonly string[]; readonly partial?: boolean };
 
 /** The commands that a report offers for a diagram. They select the same diagram, binding and trace as this run. */
 export function nextCommands(
@@ -45,6 +45,9 @@ export function nextCommands(
     const canUpdate = dialect !== 'steps' && (options.logs ?? []).length === 0;
     return {
       ...(canUpdate && { update: `${io.command} update ${selection} ${trace}` }),
+      accept: [io.command, 'check --update-lock', ...(options.isFromConfig === true ? [] : [selection, trace])].join(
+        ' ',
+      ),
       bind: `${io.command} bind ${[shellWord(file), source].join(' ')}`,
       explain: `${io.command} explain ${selection}`,
       stories,

@@ -10,12 +10,13 @@ import {
 import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
 import type { Diagram } from '../diagrams/diagram/index.ts';
 import { problem } from './files.ts';
+import { entriesFor, loadLock, type Lock, type LockOptions } from './gate/load-lock.ts';
 import { BindingFiles, type BindingOptions, type BindingsRead } from './input/binding-files.ts';
 import { findSpecs, type FoundDiagram, type SearchOptions } from './input/find-specs.ts';
 import { withoutPrivateText } from './input/project.ts';
 
 /** Options that select diagrams and say how to compile them. */
-export interface SpecOptions extends BindingOptions, SearchOptions, CompileOptions {
+export interface SpecOptions extends BindingOptions, SearchOptions, CompileOptions, LockOptions {
   /** Use only the diagram with this name. */
   readonly diagram?: string;
   /** The config file, or false to ignore the default one. */
@@ -41,6 +42,7 @@ export interface LoadedSpecs {
   readonly passedOver: readonly string[];
   /** The text of each file that a diagnostic or report may quote. */
   readonly sources: ReadonlyMap<string, string>;
+  readonly lock?: Lock;
 }
 
 /** Diagrams as they were parsed, before compilation. */
@@ -71,14 +73,36 @@ export async function loadSpecs(paths: readonly string[], options: SpecOptions):
     const { value = [], diagnostics: own = [] } = compiled[index] ?? {};
     return value.length > 0 ? [] : [[entry.value, [...entry.diagnostics, ...own]] as const];
   });
+  const lock = await loadLock(options);
+  if (lock.text !== undefined) sources.set(lock.file, lock.text);
+  diagnostics.push(...lock.diagnostics);
   return {
     refused: new Map(refused),
-    specs: compiled.flatMap(({ value }) => value),
+    specs:
+      lock.diagnostics.length > 0
+        ? []
+        : withLock(
+            compiled.flatMap(({ value }) => value),
+            lock,
+            options,
+          ),
+    lock,
     diagrams: wanted.map(({ value }) => value),
     diagnostics: unique(withoutPrivateText([...diagnostics, ...compiled.flatMap((read) => read.diagnostics)])),
     passedOver,
     sources,
   };
+}
+
+function withLock(specs: readonly LoadedSpec[], lock: Lock, { updateLock = false }: LockOptions): LoadedSpec[] {
+  const entries = entriesFor(
+    lock,
+    specs.map(({ contract }) => contract),
+  );
+  return specs.map((spec, at) => {
+    const state = { entry: entries[at], acceptsChanges: updateLock };
+    return state.entry === undefined && !updateLock ? spec : { ...spec, contract: { ...spec.contract, lock: state } };
+  });
 }
 
 /** Finds and parses the diagrams in the given files and folders. */

@@ -1,12 +1,12 @@
-/** Which of three things to do about a violation: fix the code, update the diagram, or bind. */
-import type { SpecVerdict, ViolationKind } from '../checking/verdict/index.ts';
+/** What to do about a violation: fix the code, update the diagram, bind, or accept the path. */
+import { mayBeAccepted, type SpecVerdict, type ViolationKind } from '../checking/verdict/index.ts';
 import type { Cause } from './causes.ts';
 import { unmatchedTraffic } from './summary.ts';
 
 /** A sentence of advice, and the command that follows it. */
 export interface Remedy {
   readonly text: string;
-  readonly command?: 'update' | 'bind' | 'review';
+  readonly command?: 'update' | 'bind' | 'review' | 'accept';
 }
 
 /** Violations of a rule in the binding or the topology, which a change to the arrows cannot fix. */
@@ -27,26 +27,19 @@ const REMEDIES = {
     text: 'the binding was guessed, and may be wrong here; correct its entry, or else fix the code or update the diagram',
     command: 'review',
   },
-  test: {
-    text: 'other tests follow the diagram here; fix the code or, if this test takes an undrawn path on purpose, list such tests in a binding',
-    command: 'bind',
-  },
-  boundTest: {
-    text: 'fix the code or, if the test takes an undrawn path on purpose, add it to "tests: except" in the binding; otherwise update the diagram',
-    command: 'update',
+  path: {
+    text: 'other tests take this arrow; fix the code, draw the other path or, if this test takes it on purpose, accept it',
+    command: 'accept',
   },
 } as const satisfies Record<string, Remedy>;
 
 /** The most likely remedy. With a binding that once passed, a violation is taken to be a change in the code. */
-export function remedyOf(
-  spec: SpecVerdict,
-  { arrow, instances: [{ events, violations }] }: Cause,
-  isUnproven: boolean,
-): Remedy {
+export function remedyOf(spec: SpecVerdict, { arrow, instances: [first] }: Cause, isUnproven: boolean): Remedy {
+  const { events, violations } = first;
   const kind = violations[0]?.kind;
   if (RULE_KINDS.has(kind)) return REMEDIES.rule;
   const holds = spec.instances.some(({ outcome, taken }) => outcome === 'conforms' && (arrow?.index ?? -1) in taken);
-  if (spec.isOfCalls === true && events > 0 && holds) return spec.binding === null ? REMEDIES.test : REMEDIES.boundTest;
+  if (mayBeAccepted(first, spec.instances)) return REMEDIES.path;
   if (isUnproven && events > 0 && !holds) return REMEDIES.guess;
   if (spec.binding !== null || arrow === undefined || holds) return REMEDIES.code;
   const isUnmatched = arrow.events === 0 && spec.isOfCalls !== true && arrow.style !== 'dashed';

@@ -31,13 +31,13 @@ const masked =
   (input: ReportInput) =>
     render(maskSecrets(withoutTimelines(input)));
 
-/** Only the HTML report shows timelines. */
+/** Only the HTML report shows timelines, and only the lock has the paths of the tests. */
 function withoutTimelines(input: ReportInput): ReportInput {
   const strip = (instance: InstanceVerdict): InstanceVerdict => {
     const { timeline, ...rest } = instance;
     return timeline === undefined ? instance : rest;
   };
-  const specs = input.run.specs.map((spec) => ({ ...spec, instances: spec.instances.map(strip) }));
+  const specs = input.run.specs.map(({ paths, ...spec }) => ({ ...spec, instances: spec.instances.map(strip) }));
   return { ...input, run: { ...input.run, specs } };
 }
 

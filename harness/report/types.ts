@@ -39,6 +39,8 @@ export interface TextOptions {
   readonly commandsFor?: (spec: SpecVerdict) => {
     readonly update?: string;
     readonly bind?: string;
+    /** Accepts the paths of the tests in the lock. */
+    readonly accept?: string;
     readonly explain?: string;
     /** Shows what each arrow matches. Present if the binding did not fit the sample that it was inferred from. */
     readonly review?: string;

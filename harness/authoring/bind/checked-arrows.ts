@@ -1,8 +1,9 @@
 /** Completes an inferred binding: names its scenario, lists the arrows that the sample checked, and measures its strength. */
-import { addressOf } from '../../diagrams/contract/index.ts';
+import { addressOf, compileContract, type Contract } from '../../diagrams/contract/index.ts';
+import { checkCalls } from '../../checking/checker/index.ts';
 import { checkRuns, strengthOf, type Strength } from '../../checking/strength/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
-import { callsAmong } from '../../checking/verdict/index.ts';
+import { callsAmong, type SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Bound } from './scenarios.ts';
 import { compileLines, describeSample, sampleCheckOf } from './verify.ts';
 import { comment, scalar } from './yaml-text.ts';
@@ -12,8 +13,33 @@ export interface Completed extends Bound {
   readonly strength?: Strength | undefined;
 }
 
-/** `binding` must not name its diagram yet. With `checked`, a later run that checks fewer arrows does not pass. */
-export function completeBinding({ diagram, binding }: Bound, trace: Trace, isOneOfSeveral: boolean): Completed {
+/** A contract, and its verdict on recorded calls. */
+export interface Judged {
+  readonly contract: Contract;
+  readonly verdict: SpecVerdict | undefined;
+}
+
+/** Checks recorded calls against all diagrams at once, since a run may belong to another diagram of its entry point. */
+export function judgeTogether(diagrams: readonly (Bound | Contract)[], trace: Trace): Judged[] {
+  const contracts = diagrams.map((one) =>
+    'diagram' in one
+      ? (compileLines(one.diagram, [one.binding.text, 'checked: []']) ?? compileContract(one.diagram, []).value)
+      : { lock: {}, ...one },
+  );
+  const verdicts = checkCalls(contracts, trace, { timelines: true });
+  return contracts.map((contract, at) => ({ contract, verdict: verdicts?.[at] }));
+}
+
+/**
+ * `binding` must not name its diagram yet. With `checked`, a later run that checks fewer arrows does not pass. `ofCalls`
+ * is the verdict from `judgeTogether`.
+ */
+export function completeBinding(
+  { diagram, binding }: Bound,
+  trace: Trace,
+  isOneOfSeveral: boolean,
+  ofCalls?: SpecVerdict,
+): Completed {
   const { whole = diagram, own = [] } = diagram.scenario ?? {};
   const head = [
     ...(isOneOfSeveral ? [`diagram: ${scalar(whole.name)}`] : []),
@@ -26,18 +52,22 @@ export function completeBinding({ diagram, binding }: Bound, trace: Trace, isOne
     (title) => title + head.map((line) => `${line}\n`).join(''),
   );
   const contract = diagram.dialect === 'steps' ? null : compileLines(diagram, [text, 'checked: []']);
-  const verdict = contract && checkRuns(contract, trace);
+  const verdict = contract && (ofCalls ?? checkRuns(contract, trace));
   const calls = contract && verdict ? callsAmong(contract, verdict.arrows).filter(({ events }) => events > 0) : [];
+  if (contract === null || verdict === null) return { diagram, binding: { ...binding, text } };
+  const sample = sampleCheckOf(verdict);
+  const updated = text.replace(describeSample(binding.sample ?? sample), describeSample(sample));
   // An empty list lets a scenario stay untested, but says nothing about a whole diagram.
-  if (contract === null || verdict === null || (calls.length === 0 && whole === diagram))
-    return { diagram, binding: { ...binding, text } };
+  if (calls.length === 0 && whole === diagram)
+    return {
+      diagram,
+      binding: ofCalls?.isOfCalls === true ? { ...binding, text: updated, sample } : { ...binding, text },
+    };
   const lines = [
     comment('The sample checked these calls. A run that checks fewer does not pass.'),
     calls.length === 0 ? 'checked: []' : 'checked:',
     ...calls.map(({ index }) => `  - ${scalar(addressOf(diagram, index))}`),
   ];
-  const sample = sampleCheckOf(verdict);
-  const updated = text.replace(describeSample(binding.sample ?? sample), describeSample(sample));
   return {
     diagram,
     binding: { ...binding, text: `${updated}${lines.join('\n')}\n`, sample },

@@ -72,8 +72,8 @@ export interface BindingText {
   readonly races?: readonly number[];
   /** Only failed requests violate the diagram. The text suggests an `entryStatus` line in a comment. */
   readonly isHappyPath?: boolean;
-  /** With recorded calls: how many tests the binding leaves out, because they take a path that is not drawn. */
-  readonly testsLeftOut?: number;
+  /** The sample has recorded calls, whose arrows may be unobservable without a line in the binding. */
+  readonly isOfCalls?: true;
   /** The result of checking the sample with this binding. Absent for a numbered list. */
   readonly sample?: SampleCheck;
 }
@@ -151,7 +151,7 @@ export function callsBindingFor(
 ): BindingText | undefined {
   const bound = withCalls?.calls && bindCalls(diagram, { ...withCalls, calls: withCalls.calls });
   if (bound === undefined) return undefined;
-  const { lines, verdict, leftOut, rules } = bound;
+  const { lines, verdict, rules } = bound;
   const sample = sampleCheckOf(verdict);
   const linesOf = (wanted: string): number[] =>
     verdict.arrows.flatMap(({ status, line }) => (status === wanted ? [line] : []));
@@ -160,7 +160,7 @@ export function callsBindingFor(
     arrows: verdict.arrows.length,
     matched: verdict.arrows.filter(({ events }) => events > 0).length,
     ...{ open: [], unseen: linesOf('unseen'), unobservable: linesOf('unobservable') },
-    ...{ sample, rules, testsLeftOut: leftOut },
+    ...{ sample, rules, isOfCalls: true },
   };
 }
 
@@ -260,7 +260,7 @@ function commentedOut(verified: Verified, { lines }: Inferred, advice: string): 
   };
 }
 
-type Summary = Required<Omit<BindingText, 'text' | 'races' | 'isHappyPath' | keyof Flags | 'testsLeftOut'>>;
+type Summary = Required<Omit<BindingText, 'text' | 'races' | 'isHappyPath' | keyof Flags | 'isOfCalls'>>;
 
 function summarize(inferred: Inferred): Summary {
   const { lines, contract, open, orderOnly, sample, isShapeOnly = false, areRunsMixed = false } = inferred;

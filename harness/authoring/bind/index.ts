@@ -15,5 +15,5 @@ export { isHealthCheck } from './align/scoring.ts';
 export { bindAdvice, unmatchedText, type UnmatchedOptions } from './unmatched-text.ts';
 export { arrowsReached, describeSample, hasSpanArrows, sampleCheckOf, verify, type SampleCheck } from './verify.ts';
 export { plural, scalar } from './yaml-text.ts';
-export { completeBinding, type Completed } from './checked-arrows.ts';
-export { bindScenarios, emptyBinding } from './scenarios.ts';
+export { completeBinding, judgeTogether, type Completed, type Judged } from './checked-arrows.ts';
+export { bindScenarios, emptyBinding, type Bound } from './scenarios.ts';

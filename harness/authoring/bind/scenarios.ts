@@ -33,10 +33,10 @@ export function bindScenarios(diagram: Diagram, trace: Trace, bind: (part: Diagr
   // The calls that tests make from outside are never ordered, so only a mark can tell that they are separate stories.
   if (trace.calls !== undefined) {
     const parts = stories[1]?.isMarked === true ? bindParts(stories) : [];
-    if (parts.length > 0 && !parts.some(hasViolations)) return parts;
+    if (parts.length > 0 && !parts.some(isViolated)) return parts;
     // A function that two stories draw in different ways conforms only if they stay together.
     const whole = bindWhole();
-    if (parts.length > 0) return hasViolations(whole) ? parts : [whole];
+    if (parts.length > 0) return isViolated(whole) ? parts : [whole];
     const starts = ownStartsOf(diagram);
     const separate = starts.length > 1 ? bindParts(starts) : [];
     const isBetter = separate.reduce((sum, { binding }) => sum + binding.matched, 0) > whole.binding.matched;
@@ -89,7 +89,6 @@ function withOwnRuns(parts: readonly Bound[], trace: Trace): Bound[] {
 }
 
 const isViolated = ({ binding }: Bound): boolean => binding.sample?.outcome === 'violates';
-const hasViolations = (part: Bound): boolean => isViolated(part) || (part.binding.testsLeftOut ?? 0) > 0;
 
 /** The calls of each run of a scenario. */
 function runsOf({ diagram, binding }: Bound, trace: Trace): TraceEvent[][] {

@@ -3,6 +3,7 @@ import { compileContract, readBinding, type Contract } from '../../diagrams/cont
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import { maskData } from '../../base/secrets/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
+import { mayBeAccepted } from '../../checking/verdict/index.ts';
 import type { InstanceVerdict, Outcome, SpecVerdict, Violation } from '../../checking/verdict/index.ts';
 
 /** The result of checking the sample against the binding or diagram that was inferred from it. */
@@ -14,6 +15,8 @@ export interface SampleCheck {
   readonly problem?: string;
   /** The lines of the arrows that the first violation of each run is about. */
   readonly lines?: readonly number[];
+  /** A run only leaves out a call that other runs make, so the lock can accept it. */
+  readonly isAcceptable?: true;
   /** Present if some calls were not checked. */
   readonly calls?: SpecVerdict['calls'];
 }
@@ -46,14 +49,14 @@ export interface Inferred extends Verified {
 
 const FILE = 'inferred.bindings.yaml';
 
-/** Compiles a diagram with the lines of a binding, and returns the numbers of the lines that have errors. */
+/** Compiles a diagram with the lines of a binding, as for its first entry in the lock, and returns the numbers of the lines that have errors. */
 export function compileChecked(
   diagram: Diagram,
   lines: readonly string[],
 ): { readonly contract: Contract; readonly errors: readonly number[] } {
   const read = readBinding(`${lines.join('\n')}\n`, FILE);
   const isValid = read.diagnostics.every(({ severity }) => severity !== 'error');
-  const compiled = compileContract(diagram, isValid ? read.value : []);
+  const compiled = compileContract(diagram, isValid ? read.value : [], { lock: {} });
   const errors = [...read.diagnostics, ...compiled.diagnostics].filter(
     ({ file, severity }) => file === FILE && severity === 'error',
   );
@@ -93,6 +96,7 @@ export function sampleCheckOf({ outcome, instances, unlisted = 0, reason, calls,
     conforming: total - failed.length,
     ...(problem === undefined ? {} : { problem }),
     ...(lines.length > 0 && { lines: [...new Set(lines)] }),
+    ...(failed.some((one) => mayBeAccepted(one, instances)) && { isAcceptable: true }),
     ...(calls && { calls }),
   };
 }

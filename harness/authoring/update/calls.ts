@@ -1,46 +1,97 @@
-/** Updates a diagram from recorded calls: renames stale functions, and removes the calls that the code no longer makes. */
-import { check, drawnInside, type CheckOptions } from '../../checking/checker/index.ts';
+/** Updates a diagram from recorded calls: renames, removes, moves and adds arrows, and makes skipped ones optional. */
+import { checkCalls, drawnInside, type CheckOptions } from '../../checking/checker/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
-import type { SpecVerdict } from '../../checking/verdict/index.ts';
+import { mayBeAccepted, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { applyEdit } from './apply.ts';
+import { structuralEdits } from './call-edits.ts';
 import type { Draft, Subject } from './draft.ts';
 import type { Edit } from './edits/edit.ts';
 import { Lines } from './text/lines.ts';
 import { withLabel } from './text/syntax.ts';
 import type { SupportedEdit, Update } from './update-types.ts';
 
-/** Applies each edit that leaves fewer violations. Other differences stay, and the result names the first of them. */
-export function updateFromCalls(subject: Subject, start: Draft, recorded: Trace, options: CheckOptions): Update {
-  let [draft, verdict] = [start, check(start.contract, recorded, options)];
+/** The options of the check, and the diagrams that may describe some of the runs instead. */
+export interface CallOptions {
+  readonly check: CheckOptions;
+  readonly alternatives: readonly Contract[];
+}
+
+/** Applies each edit that leaves fewer differences. Others stay, and the result names the first of them. */
+export function updateFromCalls(subject: Subject, start: Draft, recorded: Trace, options: CallOptions): Update {
+  let [draft, verdict] = [start, verdictOf(withoutTests(start.contract), recorded, options)];
   const trace = withRecordedNames(recorded, verdict);
   const edits: SupportedEdit[] = [];
   for (let isImproved = true; isImproved;) {
     isImproved = false;
-    for (const edit of [...renames(draft, verdict, trace), ...removals(draft, verdict)]) {
+    for (const edit of [
+      ...renames(draft, verdict, trace),
+      ...removals(draft, verdict),
+      ...structuralEdits(draft, verdict, trace),
+    ]) {
       const next = applyEdit(subject, draft, edit);
-      const result = next && check(next.contract, trace, options);
-      if (next === null || result === null || violationCount(result) >= violationCount(verdict)) continue;
-      const { instances = 0, violations = 0 } = verdict.arrows[edit.arrows[0] ?? -1] ?? {};
-      const requests = Math.max(instances, violations);
-      edits.push({ summary: edit.summary, requests, reached: requests, warnings: [] });
+      const result = next && verdictOf(withoutTests(next.contract), trace, options);
+      if (next === null || result === null || !isBetter(result, verdict)) continue;
+      edits.push(supportOf(edit, verdict, result));
       [draft, verdict, isImproved] = [next, result, true];
       break;
     }
   }
-  const violation = verdict.instances.find(({ outcome }) => outcome === 'violates')?.violations[0];
+  if (draft.contract.lock?.entry !== undefined) verdict = verdictOf(draft.contract, trace, options);
+  const failed = verdict.instances.find(({ outcome }) => outcome === 'violates');
+  const violation = failed?.violations[0];
   const remaining = verdict.outcome === 'conforms' ? undefined : (violation?.text ?? verdict.reason);
-  if (edits.length > 0) return { kind: 'edited', texts: draft.texts, edits, writesLeft: [], remaining };
-  if (remaining === undefined) return { kind: 'current', writesLeft: [] };
+  const writesLeft = (verdict.paths?.newSteps ?? []).map(({ text }) => text);
+  if (edits.length > 0) return { kind: 'edited', texts: draft.texts, edits, writesLeft, remaining };
+  if (remaining === undefined) return { kind: 'current', writesLeft };
   const line = verdict.arrows[violation?.arrow ?? -1]?.line;
   const kind = verdict.outcome === 'vacuous' ? 'no-match' : violation === undefined ? 'incomplete' : 'no-edit';
   const hint =
-    violation === undefined
+    failed === undefined
       ? 'add a test that reaches these arrows; an arrow is never removed because the tests do not reach it'
-      : 'from calls, update only renames and removes arrows: edit the diagram by hand, or run bind if the test takes an undrawn path on purpose';
+      : mayBeAccepted(failed, verdict.instances)
+        ? 'the diagram still holds for other tests: fix the code or, if this test takes another path on purpose, run "check --update-lock"'
+        : 'fix the code, or edit the diagram by hand';
   return { kind: 'refused', refusal: { kind, reason: remaining, hint, ...(line !== undefined && { line }) } };
 }
 
+/** The runs that need an edit are those that it makes conform, or those that take its new arrow. */
+function supportOf({ summary, arrows }: Edit, before: SpecVerdict, after: SpecVerdict): SupportedEdit {
+  const takenIn = (verdict: SpecVerdict): number => verdict.arrows.reduce((sum, arrow) => sum + arrow.instances, 0);
+  const { instances = 0, violations = 0 } = before.arrows[arrows[0] ?? -1] ?? {};
+  const gains = [conformingCount(after) - conformingCount(before), takenIn(after) - takenIn(before)];
+  const requests = gains.find((gain) => gain > 0) ?? Math.max(instances, violations);
+  return { summary, requests, reached: Math.max(requests, conformingCount(after)), warnings: [] };
+}
+
+function verdictOf(contract: Contract, trace: Trace, { check, alternatives }: CallOptions): SpecVerdict {
+  const [verdict] = checkCalls([contract, ...alternatives], trace, { ...check, timelines: true }) ?? [];
+  if (verdict === undefined) throw new Error('The caller has found recorded calls in this trace.');
+  return verdict;
+}
+
+/** No edit of the diagram brings back a call that a test in the lock has lost, so edits are compared without those. */
+function withoutTests(contract: Contract): Contract {
+  const { entry } = contract.lock ?? {};
+  const paths = entry?.paths.map((path) => ({ ...path, tests: [] })) ?? [];
+  return entry === undefined ? contract : { ...contract, lock: { entry: { ...entry, paths } } };
+}
+
 const violationCount = ({ arrows }: SpecVerdict): number => arrows.reduce((sum, { violations }) => sum + violations, 0);
+const conformingCount = ({ instances }: SpecVerdict): number =>
+  instances.filter(({ outcome }) => outcome === 'conforms').length;
+const newStepCount = ({ paths }: SpecVerdict): number => paths?.newSteps.length ?? 0;
+
+/** A new arrow must leave the runs that followed the diagram following it, and not make them stop early. */
+const isBetter = (after: SpecVerdict, before: SpecVerdict): boolean =>
+  violationCount(after) < violationCount(before) ||
+  (violationCount(after) === violationCount(before) &&
+    newStepCount(after) < newStepCount(before) &&
+    after.outcome === before.outcome &&
+    followers(after) >= followers(before));
+
+const followers = ({ paths }: SpecVerdict): number =>
+  paths?.entry.paths.flatMap(({ run, tests }) => (run === 'follows' ? tests : [])).length ?? 0;
 
 /** The calls that replaced stale names, by arrow. */
 const replacementsIn = ({ instances }: SpecVerdict): (readonly [arrow: number, name: string])[] =>
@@ -51,7 +102,10 @@ const replacementsIn = ({ instances }: SpecVerdict): (readonly [arrow: number, n
 
 /** The recording was not planned for the new names, but it has their calls. */
 function withRecordedNames(trace: Trace, verdict: SpecVerdict): Trace {
-  const names = replacementsIn(verdict).map(([, name]) => name);
+  const names = [
+    ...replacementsIn(verdict).map(([, name]) => name),
+    ...(verdict.paths?.newSteps ?? []).map(({ event }) => event.label),
+  ];
   return {
     ...trace,
     ...(trace.calls && { calls: { ...trace.calls, functions: [...trace.calls.functions, ...names] } }),

@@ -24,7 +24,7 @@ export interface Deviation {
 }
 
 /** Describes the first run of a request that violates the diagram, or else the first that has an undrawn message. */
-export function deviationOf({ runs, undrawn: all }: Request): Deviation {
+export function deviationOf({ runs, undrawn: all }: Pick<Request, 'runs' | 'undrawn'>): Deviation {
   const wanted = all.find(({ isWanted }) => isWanted)?.event.seq ?? 0;
   const run =
     runs.find(({ outcome }) => outcome === 'violates') ?? runs.findLast((one) => startOf(one) < wanted) ?? runs[0];

@@ -1,4 +1,5 @@
 import { check as checkTrace, withoutCalls, type CheckOptions } from '../../checking/checker/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { updateFromCalls } from './calls.ts';
 import { draftOf, type Subject, type Texts } from './draft.ts';
@@ -16,6 +17,8 @@ import { addWrites } from './writes.ts';
 export interface UpdateOptions {
   readonly check?: CheckOptions;
   readonly labelOf?: Labeller;
+  /** With recorded calls: the other diagrams, which may describe some of the runs. */
+  readonly alternatives?: readonly Contract[];
   /** Also draw the undrawn writes that the binding allows. Default: true. */
   readonly writes?: boolean | undefined;
   /** How many versions of the diagram may be checked. Default: 2,000. */
@@ -37,7 +40,7 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
   if (draft === null) throw new Error('The caller has compiled these texts.');
   if (trace.calls !== undefined)
     return checkTrace(draft.contract, trace, check).isOfCalls === true
-      ? updateFromCalls(subject, draft, trace, check)
+      ? updateFromCalls(subject, draft, trace, { check, alternatives: options.alternatives ?? [] })
       : updateDiagram(subject, texts, withoutCalls(trace), options);
   const budget = { checks: candidatesMax, events: eventsMax };
   const search: Search = { subject, trace, check, budget, labelOf, tiers: tiersFor(draft) };

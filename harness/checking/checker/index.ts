@@ -1,4 +1,4 @@
-export { check, checkWithoutHints, checkWithUnmatched } from './driver/check.ts';
+export { check, checkCalls, checkWithoutHints, checkWithUnmatched } from './driver/check.ts';
 export { checkTogether } from './driver/check-together.ts';
 export { checkStream, type StreamedCheck, type StreamOptions } from './driver/check-stream.ts';
 export { createBatchChecker, type BatchChecker } from './large-traces/batch-checker.ts';

@@ -4,3 +4,4 @@ export type { ConfigFile } from './read-config.ts';
 export { CONFIG_FILE, CONFIG_SCHEMA } from './schema.ts';
 export type { Config } from './schema.ts';
 export { pathMatcher } from './path-matcher.ts';
+export { lockText, NEWER_LOCK, readLock, type LockedDiagram } from './lock-file.ts';

@@ -1,6 +1,6 @@
 /** How much of a diagram a verdict rests on. */
-import type { Contract } from '../../diagrams/contract/index.ts';
-import type { ArrowVerdict, SpecVerdict } from './types.ts';
+import { lockedCalls, type Contract } from '../../diagrams/contract/index.ts';
+import type { ArrowVerdict, InstanceVerdict, SpecVerdict } from './types.ts';
 
 /** The calls among the arrows: those that are neither replies nor declared absent. */
 export function callsAmong({ messages }: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] {
@@ -29,7 +29,10 @@ export function countCalls(contract: Contract, arrows: readonly ArrowVerdict[]):
 }
 
 /** The arrows that the binding lists as `checked`, and that this trace did not check. */
-export function lostArrows({ checked = [] }: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] {
+export function lostArrows(
+  { checked = [] }: Pick<Contract, 'checked'>,
+  arrows: readonly ArrowVerdict[],
+): readonly ArrowVerdict[] {
   return checked.flatMap(({ arrows: alike, count }) => {
     const unchecked = arrows.filter((arrow) => alike.includes(arrow.index) && isUnchecked(arrow));
     return alike.length - unchecked.length < count ? unchecked : [];
@@ -37,17 +40,37 @@ export function lostArrows({ checked = [] }: Contract, arrows: readonly ArrowVer
 }
 
 /**
- * Prevents a pass that checks fewer arrows than its binding lists. A trace that is only a part of the traffic
- * (`isPart`) need not take every branch, but it must still be able to show them.
+ * Prevents a pass that checks fewer arrows than its binding or its lock lists. A trace that is only a part of the
+ * traffic (`isPart`) need not take every branch, but it must still be able to show them.
  */
 export function withCheckedArrows(verdict: SpecVerdict, contract: Contract, isPart: boolean): SpecVerdict {
-  const lost = lostArrows(contract, verdict.arrows).filter(({ status }) => !isPart || status === 'unobservable');
+  const { outcome, arrows, isOfCalls = false } = verdict;
+  const lostFrom = (list: Pick<Contract, 'checked'>): readonly ArrowVerdict[] =>
+    lostArrows(list, arrows).filter(({ status }) => !isPart || status === 'unobservable');
+  const locked = isOfCalls ? lockedCalls(contract).filter((group) => group.arrows.length > 0) : [];
+  const [listed, unreached] = [lostFrom(contract), lostFrom({ checked: locked })];
   // With recorded calls, the checker has already found that no test reaches them.
-  const isUnreached = verdict.outcome === 'incomplete' && verdict.isOfCalls === true;
-  if ((verdict.outcome !== 'conforms' && !isUnreached) || lost.length === 0) return verdict;
+  const mayPass = outcome === 'conforms' || (isOfCalls && outcome === 'incomplete');
+  const isLocked = unreached.length > 0 && (mayPass || outcome === 'vacuous');
+  if (!isLocked && (!mayPass || listed.length === 0)) return verdict;
+  const lost = arrows.filter((arrow) => listed.includes(arrow) || unreached.includes(arrow));
   const lines = lost.map(({ line, reason }) => `line ${line} (${reason ?? 'never seen'})`).join(', ');
-  return { ...verdict, outcome: 'incomplete', reason: `${FEWER_ARROWS}: ${lines}` };
+  const { waiver, ...rest } = verdict;
+  const source = listed.length > 0 ? 'the binding lists under "checked"' : 'the lock lists';
+  return {
+    ...(outcome === 'vacuous' ? rest : verdict),
+    outcome: 'incomplete',
+    reason: `${FEWER_ARROWS} ${source}: ${lines}`,
+  };
 }
 
 /** How the reason of such a verdict begins. */
-export const FEWER_ARROWS = 'this run checks fewer arrows than the binding lists under "checked"';
+export const FEWER_ARROWS = 'this run checks fewer arrows than';
+
+/** Whether `check --update-lock` would accept a run: it only leaves out an arrow that a conforming run takes. */
+export const mayBeAccepted = (
+  { isAcceptable, violations }: InstanceVerdict,
+  runs: readonly InstanceVerdict[],
+): boolean =>
+  isAcceptable === true &&
+  runs.some(({ outcome, taken }) => outcome === 'conforms' && (violations[0]?.arrow ?? -1) in taken);

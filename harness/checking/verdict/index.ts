@@ -14,6 +14,7 @@ export {
   countCalls,
   FEWER_ARROWS,
   lostArrows,
+  mayBeAccepted,
   ownCalls,
   uncheckedCalls,
   withCheckedArrows,

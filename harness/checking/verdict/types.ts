@@ -1,4 +1,4 @@
-import type { Contract, DrawnArrow, Order } from '../../diagrams/contract/index.ts';
+import type { Contract, DrawnArrow, LockEntry, Order } from '../../diagrams/contract/index.ts';
 import type { CodeSite, Attribute } from '../../traces/trace/index.ts';
 
 /**
@@ -106,6 +106,8 @@ export interface InstanceVerdict {
   readonly run: number;
   /** The contract has a key, but no event of this run carries it. */
   readonly isUnnamed?: true;
+  /** With recorded calls: the run only leaves out drawn calls, which the lock can accept if other runs make them. */
+  readonly isAcceptable?: true;
   readonly outcome: Outcome;
   /** Explains the outcome, for example that the run began before the trace or that a limit was exceeded. */
   readonly reason?: string;
@@ -246,8 +248,24 @@ export interface SpecVerdict {
   readonly unchecked?: number;
   /** Present if a call between two participants that are not actors was not checked. A pass then conforms only in part. */
   readonly calls?: { readonly checked: number; readonly drawn: number };
+  /** With recorded calls: the paths of the tests. Left out of JSON. */
+  readonly paths?: PathReport;
   /** Present when this spec counts towards the exit code differently from its `outcome`. */
   readonly waiver?: Waiver;
+}
+
+/** The lock entry that describes the recorded calls, and the calls that are in neither the diagram nor the lock. */
+export interface PathReport {
+  readonly entry: LockEntry;
+  readonly newSteps: readonly NewStep[];
+}
+
+/** An undrawn call between two participants, with a label for its arrow and a run that made it. */
+export interface NewStep {
+  readonly text: string;
+  readonly event: QuotedEvent;
+  readonly location: string | undefined;
+  readonly run: InstanceVerdict;
 }
 
 /**

@@ -31,6 +31,7 @@ export function addCheckCommand(program: Command, { io, exitWith }: CommandConte
   addResultOption(command);
   addLimitOptions(command);
   command
+    .option('-u, --update-lock', 'with recorded calls: accept the paths that the tests take now, in asdrawn.lock')
     .option('--partial', 'the trace may continue: report missing messages as incomplete, not as violations')
     .option('--finish', 'for incomplete instances, show the shortest sequence of messages that would complete them')
     .option('--sure', 'report inconclusive if a note says that something was not checked')

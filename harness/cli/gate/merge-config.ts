@@ -40,6 +40,7 @@ export function mergeConfig(
     ...(partial === undefined || hasLogs ? {} : { partial }),
     ...compileOptionsOf(loaded.config),
     ...(alternatives.length === 0 ? {} : { listAll: true }),
+    isFromConfig: named.length === 0 && !hasSource && typeof flags.config !== 'string',
     includesFile,
     includesDiagram: diagramFilter(loaded, flags),
     policy,

@@ -61,12 +61,7 @@ export function reviewNotes(binding: BindingText): readonly string[] {
       (line) => `${line}; if that is a bug, fix it and bind again, or the binding will hide it`,
     ),
     ...listLines('mapped by order alone, please review', orderOnly),
-    ...((binding.testsLeftOut ?? 0) === 0
-      ? []
-      : [
-          `left out ${plural(binding.testsLeftOut ?? 0, 'test')} with a path that is not drawn: review "tests" in the binding`,
-        ]),
-    ...listLines(`${binding.testsLeftOut === undefined ? 'marked ' : ''}unobservable, so not checked`, unobservable),
+    ...listLines(`${binding.isOfCalls === true ? '' : 'marked '}unobservable, so not checked`, unobservable),
     ...(binding.isShapeOnly === true
       ? ['few labels resemble their events: make sure that the sample shows this flow']
       : []),

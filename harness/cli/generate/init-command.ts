@@ -1,10 +1,11 @@
 import { writeFile } from 'node:fs/promises';
 import { withoutCalls } from '../../checking/checker/index.ts';
 import { CONFIG_FILE } from '../../checking/config/index.ts';
-import { printable } from '../../base/diagnostics/index.ts';
+import { hasErrors as hasErrorsIn, printable } from '../../base/diagnostics/index.ts';
 import { plural, sampleOf } from '../../authoring/bind/index.ts';
 import { bindingFileOf } from '../binding-file.ts';
 import { exists, problem, reasonOf, type Problem } from '../files.ts';
+import { addToLock } from '../gate/write-lock.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { loadSpecs } from '../specs.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
@@ -24,6 +25,7 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
   const { unreadable, others } = findUnreadable(loaded);
   const hasTable = found.length > 0 && hasTraceSource(options);
   const hasErrors = printDiagnostics(io, hasTable ? others : loaded.diagnostics, loaded.sources);
+  if (hasErrorsIn(loaded.lock?.diagnostics ?? [])) return EXIT_AUTHOR_ERROR;
   if (found.length === 0) {
     io.err(
       `No usable diagram was found. To create some from a run: ${io.command} record --out docs/flows -- npm test\n`,
@@ -63,7 +65,7 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
       io.out('The command sent no spans, so its function calls are checked instead (--calls).\n');
     if (trace.events.length === 0) return fail(io, emptySample(CONFIG_FILE));
     const input = sampleOf(trace, options.sampleEvents);
-    const plans = (await Promise.all(found.map((spec) => plansFor(spec, input)))).flat();
+    const plans = await plansFor(found, input);
     io.out(initTable(plans, unreadable));
     const isConfigKept = await exists(CONFIG_FILE);
     const exclude = unreadable.map(({ address }) => address);
@@ -71,6 +73,11 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
       const failed = await create(io, file, text);
       if (failed !== null) return fail(io, failed);
     }
+    const unlocked = await addToLock(
+      io,
+      plans.flatMap(({ locked }) => locked ?? []),
+    );
+    if (unlocked !== null) return fail(io, unlocked);
     if (exclude.length > 0)
       io.out(
         isConfigKept
@@ -134,7 +141,9 @@ function closingAdvice(io: Io, plans: readonly Plan[], hasErrors: boolean, optio
     stale !== undefined &&
       `The check will fail. If the code is right, edit the diagram, or try: ${io.command} update ${shellWord(configPath(stale.diagram.file))}`,
     stale !== undefined && 'To decide later, list the diagram under "expectedFailures" in the config.',
-    outcomes.filter((outcome) => outcome === 'violates').length > 1 &&
+    plans.some(({ sample }) => sample.isAcceptable === true) &&
+      `A test skips a drawn call that others make. If it does so on purpose, accept its path: ${io.command} check --update-lock`,
+    plans.filter(({ sample, locked }) => sample.outcome === 'violates' && locked === undefined).length > 1 &&
       'If several diagrams show outcomes of one request, such as success and error, group them under "alternatives".',
     outcomes.every((outcome) => outcome === 'vacuous') &&
       'The check will fail until the trace exercises at least one diagram.',

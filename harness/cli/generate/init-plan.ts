@@ -1,4 +1,7 @@
 /** Decides for each diagram whether `init` writes a binding, and checks the sample with the result. */
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
+import { UNTESTED, type NewEntry } from '../gate/write-lock.ts';
 import { compileContract } from '../../diagrams/contract/index.ts';
 import {
   arrowsReached,
@@ -7,7 +10,10 @@ import {
   callsBindingFor,
   completeBinding,
   emptyBinding,
+  judgeTogether,
   rulesFor,
+  sampleCheckOf,
+  type Bound,
   verify,
   type BindingText,
   type Completed,
@@ -32,6 +38,8 @@ export interface Plan extends Found {
   readonly advice?: string;
   /** No test runs it, although it may violate by a stale name. */
   readonly isUntested?: boolean;
+  /** With recorded calls: its first entry in the lock. */
+  readonly locked?: NewEntry;
 }
 
 export function withAddress(spec: LoadedSpec, { diagrams }: LoadedSpecs): Found {
@@ -40,11 +48,36 @@ export function withAddress(spec: LoadedSpec, { diagrams }: LoadedSpecs): Found 
   return { ...spec, isOneOfSeveral, address: `${configPath(file)}${isOneOfSeveral ? `#${name}` : ''}` };
 }
 
-/** The plan for a diagram, or for each of its scenarios. */
-export async function plansFor(spec: Found, input: Sample): Promise<readonly Plan[]> {
+/** A plan before its binding is completed. One for a diagram that has a binding already has no `part`. */
+interface Draft {
+  readonly plan: Plan;
+  readonly part?: Bound;
+  /** For a scenario: whether the sample runs any scenario of its diagram. */
+  readonly isExercised?: boolean;
+}
+
+/** The plan for each diagram, or for each of its scenarios. */
+export async function plansFor(specs: readonly Found[], input: Sample): Promise<readonly Plan[]> {
+  const trace = input.withCalls ?? input.trace;
+  const drafts = (await Promise.all(specs.map((spec) => draftsFor(spec, input)))).flat();
+  const judged = judgeTogether(
+    drafts.map(({ plan, part }) => part ?? plan.contract),
+    trace,
+  );
+  return drafts.map((draft, at) => {
+    const { contract = draft.plan.contract, verdict } = judged[at] ?? {};
+    const plan = completed(draft, trace, verdict);
+    const entry =
+      verdict?.paths && (plan.isUntested === true || verdict.outcome === 'vacuous' ? UNTESTED : verdict.paths.entry);
+    return entry === undefined ? plan : { ...plan, locked: { contract, entry } };
+  });
+}
+
+async function draftsFor(spec: Found, input: Sample): Promise<readonly Draft[]> {
   const trace = input.withCalls ?? input.trace;
   const existing = await findBindingFile(spec.diagram.file);
-  if (existing !== null) return [{ ...spec, sample: verify(spec.contract, trace).sample, advice: `kept ${existing}` }];
+  if (existing !== null)
+    return [{ plan: { ...spec, sample: verify(spec.contract, trace).sample, advice: `kept ${existing}` } }];
   const plans = new Map<BindingText, Plan>();
   const parts = bindScenarios(spec.diagram, trace, (diagram) => {
     const contract = diagram === spec.diagram ? spec.contract : compileContract(diagram, []).value;
@@ -54,19 +87,20 @@ export async function plansFor(spec: Found, input: Sample): Promise<readonly Pla
     return binding;
   });
   const isExercised = parts.some(({ binding }) => binding.matched > 0);
-  return parts.map((part) => {
-    const plan = plans.get(part.binding) ?? {
-      ...spec,
-      diagram: part.diagram,
-      sample: verify(spec.contract, trace).sample,
-    };
-    const { binding, strength } = completeBinding(part, trace, spec.isOneOfSeveral);
-    const { sample = plan.sample } = binding;
-    // Any binding stops a drawn placeholder from being the instance key, so one that only lists arrows may do harm.
-    const isHarmless = sample.outcome === 'conforms' && sample.instances === plan.sample.instances;
-    const isWritten = parts.length > 1 ? isExercised : plan.binding !== undefined || isHarmless;
-    return isWritten ? { ...plan, sample, binding, strength } : plan;
-  });
+  return parts.map((part) => ({
+    plan: plans.get(part.binding) ?? { ...spec, diagram: part.diagram, sample: verify(spec.contract, trace).sample },
+    part,
+    ...(parts.length > 1 && { isExercised }),
+  }));
+}
+
+function completed({ plan, part, isExercised }: Draft, trace: Trace, verdict: SpecVerdict | undefined): Plan {
+  if (part === undefined) return verdict === undefined ? plan : { ...plan, sample: sampleCheckOf(verdict) };
+  const { binding, strength } = completeBinding(part, trace, plan.isOneOfSeveral, verdict);
+  const { sample = plan.sample } = binding;
+  // Any binding stops a drawn placeholder from being the instance key, so one that only lists arrows may do harm.
+  const isHarmless = sample.outcome === 'conforms' && sample.instances === plan.sample.instances;
+  return (isExercised ?? (plan.binding !== undefined || isHarmless)) ? { ...plan, sample, binding, strength } : plan;
 }
 
 /** A project has many diagrams that the trace does not exercise, so this is stricter than `bind` about accepting a mapping. */

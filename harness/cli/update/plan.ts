@@ -1,6 +1,7 @@
 /** Updates the loaded diagrams one after the other, in memory. Several may share a document or a binding file. */
 import { isAbsolute, relative } from 'node:path';
-import { check } from '../../checking/checker/index.ts';
+import { check, checkCalls } from '../../checking/checker/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import {
   draftOf,
@@ -49,9 +50,20 @@ export async function planUpdates(loaded: LoadedSpecs, trace: Trace, options: Pl
     document: files.get(file) ?? '',
     binding: files.get(bindingFile) ?? null,
   });
-  const traces = tracesOf(loaded, trace, options);
   const planned: PlannedUpdate[] = [];
   const labelOf = labellerOf(trace);
+  const contracts = loaded.specs.map(({ contract }) => contract);
+  const together = checkCalls(contracts, trace, options.update.check);
+  const traces = tracesOf(loaded, trace, options, together);
+  // Each candidate is checked with these, so they are left out where they make no difference.
+  const alternativesOf = ({ contract }: LoadedSpec): Contract[] => {
+    const runsIn = (verdict: SpecVerdict | undefined): string =>
+      JSON.stringify([verdict?.counts, verdict?.paths?.entry]);
+    const isAlone =
+      together === undefined ||
+      runsIn(together[contracts.indexOf(contract)]) === runsIn(check(contract, trace, options.update.check));
+    return isAlone ? [] : contracts.filter((other) => other !== contract);
+  };
   let library = loaded.diagrams;
   // A diagram that others refer to comes first, so that they see its new version.
   const references = ({ contract }: LoadedSpec): number => contract.inlined?.length ?? 0;
@@ -62,7 +74,7 @@ export async function planUpdates(loaded: LoadedSpecs, trace: Trace, options: Pl
     const update =
       draftOf(subject, texts) === null
         ? AFFECTED
-        : updateDiagram(subject, texts, requests, { ...options.update, labelOf });
+        : updateDiagram(subject, texts, requests, { ...options.update, labelOf, alternatives: alternativesOf(spec) });
     if (update.kind === 'refused' && spec.isOptional === true && update.refusal.kind === 'no-match') continue;
     const changes = update.kind === 'edited' ? changesOf(subject, texts, update.texts) : [];
     const changed = (file: string): string | undefined =>
@@ -112,7 +124,7 @@ async function subjectOf(
     scenario,
     bindingFile,
     include: createIncludeResolver(file, new Map()),
-    compileOptions: options,
+    compileOptions: { ...options, lock: contract.lock },
   };
 }
 
@@ -123,9 +135,14 @@ const changesOf = ({ file, bindingFile }: Subject, before: Texts, after: Texts):
   ].filter((change) => (change.before ?? '') !== change.after);
 
 /** The trace for each diagram, without the requests that the config gives to an alternative diagram. */
-function tracesOf({ specs }: LoadedSpecs, trace: Trace, { policy, update }: PlanOptions): Map<LoadedSpec, Trace> {
+function tracesOf(
+  { specs }: LoadedSpecs,
+  trace: Trace,
+  { policy, update }: PlanOptions,
+  together: readonly SpecVerdict[] | undefined,
+): Map<LoadedSpec, Trace> {
   if (policy === undefined) return new Map(specs.map((spec) => [spec, trace]));
-  const verdicts = specs.map(({ contract }) => check(contract, trace, update.check));
+  const verdicts = together ?? specs.map(({ contract }) => check(contract, trace, update.check));
   const gated = policy(verdicts, true).value;
   const idsOf = (verdict: SpecVerdict | undefined): Set<string | undefined> =>
     new Set(verdict?.instances.map(({ key }) => key['trace']));

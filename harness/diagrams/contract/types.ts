@@ -4,6 +4,7 @@
  */
 
 import type { Diagram, FragmentKind } from '../diagram/index.ts';
+import type { LockState } from './lock-types.ts';
 
 /** The ordering mode, which decides which messages must occur in diagram order. See docs/reference/semantics.md. */
 export type Order = 'strict' | 'lifeline' | 'causal';
@@ -37,6 +38,8 @@ export interface DrawnOperand {
   readonly line: number;
   readonly column: number;
   readonly arrows: readonly number[];
+  /** The ID of the participant whose call ends here, as a last note such as "returns here" says. */
+  readonly exitOf?: string;
 }
 
 /** A reference to another diagram. `file` is set if the reference is not in the spec's own file. */
@@ -191,6 +194,8 @@ export interface ContractMessage {
   readonly receipt?: 'free' | 'never';
   /** The call may be retried `max` times, after no reply or one of the statuses in `on`. */
   readonly retry?: { readonly max: number; readonly on: readonly number[] };
+  /** The binding says `retry: 0`. Recorded calls may otherwise be retried. */
+  readonly isNeverRetried?: true;
   /** A retry of an enclosing call may repeat this write. */
   readonly idempotent?: true;
   /** Why the caller may carry on after an injected failure of this call. */
@@ -433,6 +438,8 @@ export interface Contract {
   readonly entryStatus?: StatusRule;
   /** With recorded calls: the names of the tests to check, and of those to leave out. `*` matches any text. */
   readonly tests?: { readonly only?: readonly string[]; readonly except?: readonly string[] };
+  /** With recorded calls: what the lock file says. A contract with a binding and without this allows only drawn paths. */
+  readonly lock?: LockState;
   /** The binding's `checked`: of each group of arrows with one address, at least `count` must be checked. */
   readonly checked?: readonly { readonly arrows: readonly number[]; readonly count: number }[];
   /** How to report a reply that is sent while a call without a reply arrow is still open. The default is a warning. */

@@ -98,6 +98,7 @@ test('init chooses --calls, and the check then needs no arguments and writes not
   expect((await run('check')).status).toBe(0);
   expect(readdirSync(cwd).sort()).toEqual([
     'asdrawn.config.yaml',
+    'asdrawn.lock',
     'docs',
     'orders.js',
     'reports',

@@ -42,7 +42,9 @@ export function nextStep(spec: SpecVerdict, causes: readonly Cause[], { options 
     case 'incomplete':
       if (spec.reason?.startsWith(FEWER_ARROWS) === true)
         return step(
-          'the code may have dropped this call; restore it, its test or its recording, or else remove it from "checked" in the binding',
+          spec.isOfCalls === true
+            ? 'the code may have dropped this call; restore it or its test, or else remove its arrow from the diagram'
+            : 'the code may have dropped this call; restore it, its test or its recording, or else remove it from "checked" in the binding',
         );
       return step(
         spec.isOfCalls === true

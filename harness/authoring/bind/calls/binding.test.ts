@@ -59,10 +59,10 @@ describe.each(['feature-flags', 'room-booking', 'statement-import'])('%s, with n
     fc.assert(
       fc.property(fc.noBias(fc.array(fc.boolean(), { minLength: 20, maxLength: 20 })), (replaced) => {
         const diagram = diagramOf(project, (index) => replaced[index] === true);
-        const contractOf = (text: string) => compileContract(diagram, readBinding(text, 'b.yaml').value).value;
+        const contractOf = (text: string) =>
+          compileContract(diagram, readBinding(text, 'b.yaml').value, { lock: {} }).value;
         const { text } = firstBinding(diagram, trace);
-        // These projects have negative tests, which plain check must leave out too.
-        const [plain, bound] = [contractOf(/^tests:.*/msu.exec(text)?.[0] ?? 'order: lifeline'), contractOf(text)];
+        const [plain, bound] = [contractOf('order: lifeline'), contractOf(text)];
         expect(check(bound, trace).outcome).not.toBe('violates');
         fc.pre(check(plain, trace).outcome === 'conforms');
         expect(check(bound, trace).outcome).toBe('conforms');

@@ -1,4 +1,4 @@
-/** Writes a first binding from recorded calls: code for prose, the tests to leave out, and the strict rules that hold. */
+/** Writes a first binding from recorded calls: code for prose, and the strict rules that hold. */
 import {
   CallDiagram,
   callsIn,
@@ -9,25 +9,22 @@ import {
 } from '../../../checking/checker/index.ts';
 import { compileContract } from '../../../diagrams/contract/index.ts';
 import type { Diagram } from '../../../diagrams/diagram/index.ts';
-import { MASK, maskText } from '../../../base/secrets/index.ts';
 import type { CallsFacts, Trace } from '../../../traces/trace/index.ts';
 import type { SpecVerdict } from '../../../checking/verdict/index.ts';
 import { REVIEW } from '../rules/rule.ts';
 import { bestPaths, decisionsOf } from '../search/beam.ts';
 import { compileLines } from '../verify.ts';
-import { comment, scalar } from '../yaml-text.ts';
+import { comment } from '../yaml-text.ts';
 import { draftLines, isSure, type Draft, type Entry } from './draft.ts';
 import { CallMoves, type Choice } from './moves.ts';
 import { Operations, shapeOf } from './operations.ts';
 import { proposeOwnStart } from './own-start.ts';
 import { CHECKS_MAX, JUDGING, repair } from './repair.ts';
-import { undrawnPaths } from './undrawn-paths.ts';
 
 /** The lines of a binding, and the verdict of the sample with them. */
 export interface CallsBinding {
   readonly lines: readonly string[];
   readonly verdict: SpecVerdict;
-  readonly leftOut: number;
   readonly rules: number;
 }
 
@@ -60,17 +57,9 @@ export function bindCalls(diagram: Diagram, trace: Recording): CallsBinding | un
   const { draft, isCut } = repair({ diagram, calls, sample: sampleFor(calls, proposal, operations, trace) }, proposal);
   const verdictOf = (lines: readonly string[]): SpecVerdict =>
     check(compileLines(diagram, ['order: lifeline', ...draftLines(calls, draft), ...lines]) ?? unbound, trace, JUDGING);
-  const first = verdictOf([]);
-  const undrawn = undrawnPaths(first).tests;
-  const tests = [...undrawn].flatMap(([test, why]) => [
-    comment(`${REVIEW}: ${maskText(why)}`, 4),
-    `    - ${scalar(maskText(test).replaceAll(MASK, '*'))}`,
-  ]);
-  const intro = comment('These tests take a path that is not drawn. Remove a test here if it shows a bug.');
-  const selection = tests.length === 0 ? [] : [intro, 'tests:', '  except:', ...tests];
-  const verdict = tests.length === 0 ? first : verdictOf(selection);
+  const verdict = verdictOf([]);
   const keepResult = (rules: readonly (typeof RULES)[number][]): boolean =>
-    resultOf(verdictOf([...selection, ...rules.map(([rule]) => rule)])) === resultOf(verdict);
+    resultOf(verdictOf(rules.map(([rule]) => rule))) === resultOf(verdict);
   const rules =
     verdict.outcome === 'vacuous' ? [] : keepResult(RULES) ? RULES : RULES.filter((rule) => keepResult([rule]));
   const lines = [
@@ -84,9 +73,8 @@ export function bindCalls(diagram: Diagram, trace: Recording): CallsBinding | un
       draft,
       verdict.arrows.map(({ events }) => events),
     ),
-    ...selection,
   ];
-  return { lines, verdict, leftOut: undrawn.size, rules: rules.length };
+  return { lines, verdict, rules: rules.length };
 }
 
 const resultOf = ({ outcome, arrows }: SpecVerdict): string =>

@@ -73,7 +73,9 @@ const withoutGuesses = ({ participants }: CallDiagram, draft: Draft): Draft =>
 function judge({ diagram, calls, sample }: Subject, draft: Draft, plain: Result | undefined): Result | undefined {
   const contract = compileLines(diagram, ['order: lifeline', ...draftLines(calls, draft)]);
   if (contract === null) return undefined;
-  const verdict = check(contract, sample, JUDGING);
+  // Without a lock, every run that leaves the diagram is listed, and counts against the guess that it leaves out.
+  const { lock, ...withoutLock } = contract;
+  const verdict = check(withoutLock, sample, JUDGING);
   const { tests, violations, excused, taken } = undrawnPaths(verdict);
   const arrows = new Map<number | null, CallArrow>([...calls.arrows.values()].map((one) => [one.message.drawn, one]));
   const isReal = (violation: Violation): boolean => {

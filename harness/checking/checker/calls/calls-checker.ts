@@ -2,14 +2,17 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { CallsFacts } from '../../../traces/trace/index.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
+import { statusFits } from '../matching/status.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { ResultBuilder } from '../results/result-builder.ts';
 import { hasBody, hasFailed, type CallNode } from './call-tree.ts';
 import { RunChecker, type CheckedRun, type Monitor } from './check-run.ts';
 import { CallDiagram, type Entry } from './diagram.ts';
 import { addDiagramFacts, addFact, addWarning } from './facts.ts';
+import { describesBetter, descriptionOf, rankOf, type Description } from './paths/alternatives.ts';
 import { Readings, type Reading } from './readings.ts';
-import { reviewRun } from './review-run.ts';
+import { unappliedRules } from './rules.ts';
+import { RunResults } from './run-results.ts';
 import { StaleNames } from './stale-names.ts';
 import { runOf } from './steps.ts';
 import { TestSelection } from './test-selection.ts';
@@ -29,12 +32,23 @@ interface Conditions {
 
 /** The results of the runs with the same conditions. */
 interface Bucket extends Conditions {
-  readonly builder: ResultBuilder;
-  /** The arrows that its conforming runs took, and the number of runs of each test. */
-  readonly held: Set<number>;
-  readonly tests: Map<string | undefined, number>;
+  readonly results: RunResults;
   readonly timed: TimedRun[];
 }
+
+/** A checked run, before it is compared with the other diagrams. */
+export interface FoundRun {
+  readonly checked: CheckedRun;
+  readonly description: Description;
+  /** The call at which it begins, and the outermost call around that. */
+  readonly node: CallNode;
+  readonly root: CallNode;
+  readonly conditions: Conditions;
+  /** Another entry of the same diagram describes it better. */
+  readonly isElsewhere: boolean;
+}
+
+type Begun = Pick<FoundRun, 'checked' | 'description' | 'isElsewhere'> & { readonly reading?: Reading };
 
 /** A call, and its place among the calls around it. */
 interface Visit {
@@ -79,8 +93,9 @@ export class CallsChecker {
   }
 
   /** Checks the runs inside one outermost call. A call that an enclosing run has checked starts no run of its own. */
-  add(root: CallNode): void {
-    if (this.diagram.entries.length === 0 || !this.#tests.selects(root.call.test)) return;
+  runsIn(root: CallNode): FoundRun[] {
+    if (this.diagram.entries.length === 0 || !this.#tests.selects(root.call.test)) return [];
+    const found: FoundRun[] = [];
     const covered = new Map<CallNode, (Reading | undefined)[]>();
     const pending: Visit[] = [{ node: root, owner: this.diagram.calleeOf(root).owner, depth: 0, isInFailure: false }];
     let runsLeft = root.call.gap === undefined ? Infinity : CUT_RUNS_MAX;
@@ -90,22 +105,57 @@ export class CallsChecker {
       const covering = covered.get(node) ?? [];
       const runs = hasBody(node) && !covering.includes(undefined) ? this.#runsAt(visit, root) : [];
       runsLeft -= runs.length;
-      for (const [checked, reading] of runs) {
+      for (const { reading, ...run } of runs) {
+        const { checked, isElsewhere } = run;
         const violation = checked.instance?.violations[0];
         if (violation !== undefined && visit.isInFailure) continue;
         const isCalledByCode = node !== root && checked.run.entry.arrow?.parent !== undefined;
+        const isDisputed = isCalledByCode && !(checked.kind === 'stops' && this.diagram.isExample);
         const unless = covering.filter((one) => one !== undefined);
-        this.#record(checked, root, { reading, unless, disputed: isCalledByCode ? violation?.arrow : undefined });
-        for (const call of checked.instance === undefined ? [] : checked.run.calls.slice(1))
+        found.push({
+          ...run,
+          node,
+          root,
+          conditions: { reading, unless, disputed: isDisputed ? violation?.arrow : undefined },
+        });
+        for (const call of checked.instance === undefined || isElsewhere ? [] : checked.run.calls.slice(1))
           if (!call.isOptional || checked.taken.has(call)) getOrCompute(covered, call.node, () => []).push(reading);
       }
-      const hasStopped = runs.some(([{ instance }]) => instance === undefined);
+      const hasStopped = runs.some(({ checked, isElsewhere }) => checked.instance === undefined && !isElsewhere);
       const isInFailure = visit.isInFailure || hasFailed(node) || hasStopped;
       for (const child of node.children.toReversed()) {
         const owner = this.diagram.calleeOf(child).owner ?? visit.owner;
         pending.push({ node: child, owner, depth: owner === visit.owner ? depth + 1 : 0, isInFailure });
       }
     }
+    return found;
+  }
+
+  /** Adds a run to the result. `alternatives` are the runs of other diagrams that begin at the same call. */
+  add(
+    { checked, description, node, root, conditions, ...run }: FoundRun,
+    alternatives: readonly Description[] = [],
+  ): void {
+    const isElsewhere = run.isElsewhere || alternatives.some((other) => describesBetter(other, description));
+    const { test, gap } = root.call;
+    const { reading, unless } = conditions;
+    const disputed = isElsewhere ? undefined : conditions.disputed;
+    const key = `${reading?.id} ${[...new Set(unless.map(({ id }) => id))].join()} ${disputed}`;
+    const { results, timed } = getOrCompute(this.#buckets, key, (): Bucket => {
+      return { reading, unless, disputed, results: new RunResults(this.diagram, this.#listsAll), timed: [] };
+    });
+    this.#hasFunctions ||= [...checked.taken.keys()].some((call) => call.node.start.event.span?.protocol === 'other');
+    const { entryStatus: status } = this.diagram.contract;
+    const reply = checked.run.entry.isFromOutside ? node.end?.event : undefined;
+    if (status !== undefined && reply?.status !== undefined && !statusFits({ status, inside: { kind: 'free' } }, reply))
+      return;
+    results.add(checked, root, {
+      isElsewhere,
+      draw: ({ start }) => alternatives.some(({ calls }) => calls.has(start)),
+    });
+    if (isElsewhere) return;
+    if (this.#keepsTimings && gap === undefined) timed.push(timedRunOf(this.diagram, checked, test));
+    this.#stale.observe(checked, test);
   }
 
   /** The result of all runs so far. `eventCount` is the number of recorded events. */
@@ -113,15 +163,19 @@ export class CallsChecker {
     const builder = new ResultBuilder(this.#listsAll);
     const { chosen, buckets } = this.#choose();
     for (const instance of this.#stale.violations(chosen)) builder.addInstance(instance);
-    for (const { disputed, builder: part, tests } of buckets)
-      if (typeof disputed !== 'number' || !buckets.some(({ held }) => held.has(disputed))) builder.add(part.build());
-      else for (const test of tests.keys()) addFact(builder, { kind: 'other-caller', test: test ?? 'the command' });
+    for (const { disputed, results } of buckets)
+      if (typeof disputed !== 'number' || !buckets.some((other) => other.results.held.has(disputed)))
+        builder.add(results.builder.build());
+      else
+        for (const test of results.tests.keys())
+          addFact(builder, { kind: 'other-caller', test: test ?? 'the command' });
     for (const { entry, name } of chosen) {
       const line = this.diagram.contract.drawn[entry.arrow?.message.drawn ?? -1]?.line;
       const subject = line === undefined ? 'the diagram' : `the arrow in line ${line}`;
       addWarning(builder, `${subject} was taken to begin at ${name}, whose calls fit it best`, false);
     }
     addDiagramFacts(builder, this.diagram);
+    for (const reason of unappliedRules(this.diagram)) addFact(builder, { kind: 'unapplied', reason });
     this.#tests.addWarnings(builder);
     builder.addTotal('events', eventCount);
     return builder.build();
@@ -130,7 +184,7 @@ export class CallsChecker {
   /** Adds these outermost calls, and returns their runs instead of a result. */
   time(roots: readonly CallNode[]): TimedRun[] {
     this.#keepsTimings = true;
-    for (const root of roots) this.add(root);
+    for (const root of roots) for (const run of this.runsIn(root)) this.add(run);
     return this.#choose().buckets.flatMap(({ timed }) => timed);
   }
 
@@ -143,20 +197,26 @@ export class CallsChecker {
     return { chosen, buckets };
   }
 
-  /** The runs that begin at a call. If several arrows name it, those that it conforms to count, or else the closest. */
-  #runsAt({ node, depth }: Visit, root: CallNode): (readonly [CheckedRun, Reading | undefined])[] {
+  /** The runs that begin at a call. If several arrows name it, those that it follows count, and the closest other one. */
+  #runsAt({ node, depth }: Visit, root: CallNode): Begun[] {
     const { diagram } = this;
     const candidates = diagram.candidatesOf(node);
-    const check = (entry: Entry): CheckedRun => this.#runs.check(runOf(diagram, entry, node, root.call.mocked ?? []));
+    const check = (entry: Entry): Begun => {
+      const checked = this.#runs.check(runOf(diagram, entry, node, root.call.mocked ?? []));
+      return { checked, description: descriptionOf(diagram, checked), isElsewhere: false };
+    };
     const named = diagram.entries
       .filter((entry) => candidates.some(({ arrow, fit }) => arrow === entry.arrow && fit === 'label'))
       .map(check);
-    const [best] = named.sort((one, other) => rankOf(one) - rankOf(other) || other.taken.size - one.taken.size);
+    const isExplained = ({ description }: Begun): boolean =>
+      named.some((other) => describesBetter(other.description, description));
+    const [closest] = named.filter((one) => one.checked.kind !== 'follows' && !isExplained(one)).sort(byCloseness);
+    const counts = (one: Begun): boolean => (one.checked.kind === 'follows' ? !isExplained(one) : one === closest);
     // An inner layer in which everything drawn is hidden has checked nothing.
-    const isEmpty = (one: CheckedRun): boolean =>
-      rankOf(one) === 0 && !one.run.entry.isFromOutside && one.taken.size < 2;
-    if (best !== undefined)
-      return named.filter((one) => (one === best || rankOf(one) === 0) && !isEmpty(one)).map((one) => [one, undefined]);
+    const isEmpty = ({ checked: { kind, run, taken } }: Begun): boolean =>
+      kind === 'follows' && !run.entry.isFromOutside && taken.size < 2;
+    if (named.length > 0)
+      return named.filter((one) => !isEmpty(one)).map((one) => ({ ...one, isElsewhere: !counts(one) }));
     const { owner } = diagram.calleeOf(node);
     const mayBegin = (entry: Entry): boolean =>
       node.call.role === 'request'
@@ -165,50 +225,12 @@ export class CallsChecker {
     return diagram.entries
       .filter(mayBegin)
       .map(check)
-      .map((one) => [one, this.#readings.add(one, node, root.call.test)]);
-  }
-
-  #record(checked: CheckedRun, { call: { test, gap }, start }: CallNode, conditions: Conditions): void {
-    const { reading, unless, disputed } = conditions;
-    const key = `${reading?.id} ${[...new Set(unless.map(({ id }) => id))].join()} ${disputed}`;
-    const { builder, held, tests, timed } = getOrCompute(this.#buckets, key, (): Bucket => {
-      return {
-        ...conditions,
-        builder: new ResultBuilder(this.#listsAll),
-        held: new Set(),
-        tests: new Map(),
-        timed: [],
-      };
-    });
-    if (this.#keepsTimings && gap === undefined) timed.push(timedRunOf(this.diagram, checked, test));
-    this.#hasFunctions ||= [...checked.taken.keys()].some(({ node }) => node.start.event.span?.protocol === 'other');
-    this.#stale.observe(checked, test);
-    for (const [message, demand] of checked.demands)
-      if (demand === 'mocked') addFact(builder, { kind: 'mocked', arrow: this.diagram.arrowOf(message) });
-    if (checked.instance === undefined && gap === undefined) {
-      addFact(builder, { kind: 'stopped', test: test ?? start.event.label });
-      return;
-    }
-    for (const [{ node, isOptional }, message] of checked.taken)
-      if (
-        isOptional &&
-        this.diagram.arrows.get(message)?.kind === 'prose' &&
-        node.start.event.span?.protocol === 'other'
-      )
-        addFact(builder, { kind: 'by-ends', arrow: this.diagram.arrowOf(message), name: node.start.event.label });
-    for (const [{ sender }, message] of checked.taken)
-      if (sender !== undefined) addFact(builder, { kind: 'nested', arrow: this.diagram.arrowOf(message) });
-    const run = (tests.get(test) ?? 0) + 1;
-    tests.set(test, run);
-    const instance = reviewRun(this.diagram, checked, { gap, builder });
-    builder.addInstance({ ...instance, key: test === undefined ? {} : { test }, run });
-    for (const arrow of Object.keys(instance.taken).map(Number)) {
-      if (instance.outcome === 'conforms') held.add(arrow);
-      if (checked.run.entry.isFromOutside) addFact(builder, { kind: 'whole', arrow });
-    }
+      .map((one) => ({ ...one, reading: this.#readings.add(one.checked, node, root.call.test) }));
   }
 }
 
-/** A run that conforms is best, then one that stopped, and then the one with the fewest violations. */
-const rankOf = ({ instance }: CheckedRun): number =>
-  instance === undefined ? 1 : instance.outcome === 'conforms' ? 0 : 2 + instance.violations.length;
+/** The entry that draws the most of a run's calls is closest, and then the one with the mildest difference. */
+const byCloseness = (one: Begun, other: Begun): number =>
+  other.description.calls.size - one.description.calls.size ||
+  rankOf(one.checked.kind) - rankOf(other.checked.kind) ||
+  (one.checked.instance?.violations.length ?? 0) - (other.checked.instance?.violations.length ?? 0);

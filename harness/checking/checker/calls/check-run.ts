@@ -1,26 +1,40 @@
-/** Checks one run against the contract of its layer. */
-import type { Contract } from '../../../diagrams/contract/index.ts';
+/** Checks one run against the contract of its layer, and finds out which kind of path it took. */
+import type { Contract, PathKind } from '../../../diagrams/contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
+import type { Machine } from '../automaton/step.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
-import type { CallNode } from './call-tree.ts';
-import { withCodeSite } from './code-sites.ts';
+import { callsIn, type CallNode } from './call-tree.ts';
+import { emptyRun, violatedAt, withCodeSite } from './code-sites.ts';
 import type { CallDiagram } from './diagram.ts';
-import { demandsOf, type Demands } from './demands.ts';
+import { demandsOf, type Demand, type Demands } from './demands.ts';
 import { layerContract } from './layer-contract.ts';
+import { rankOf } from './paths/alternatives.ts';
+import { drawnFailuresIn } from './paths/failure-paths.ts';
+import { isInside, retriesIn } from './paths/retries.ts';
 import { CHOICES_MAX, selectSteps } from './select.ts';
 import { ShownSteps } from './shown-steps.ts';
 import type { DrawnCall, Run, Step } from './steps.ts';
 
-/** The full checker, for events that are already matched and that form one instance. */
-export type Monitor = (contract: Contract, events: readonly MatchedEvent[], isComplete: boolean) => InstanceVerdict;
+/**
+ * The full checker, for events that are already matched and that form one instance. Unless `explains` is set, it does not
+ * search for the smallest fix, which only some of the runs get.
+ */
+export type Monitor = (
+  contract: Contract,
+  events: readonly MatchedEvent[],
+  options: { readonly isComplete: boolean; readonly explains: boolean },
+) => InstanceVerdict;
 
 /** The result of a run. It has no `instance` if it stopped with an error that the diagram does not draw. */
 export interface CheckedRun {
   readonly run: Run;
+  readonly kind: PathKind;
   readonly instance: InstanceVerdict | undefined;
+  /** For a run that stops: the result of what it did until then. */
+  readonly prefix?: InstanceVerdict;
   readonly demands: Demands;
   /** The message of each call that an arrow consumed. */
   readonly taken: ReadonlyMap<DrawnCall, number>;
@@ -31,6 +45,8 @@ export interface CheckedRun {
 interface Monitored {
   readonly selected: ReadonlyMap<Step, number>;
   readonly instance: InstanceVerdict;
+  /** The violations without the search for the smallest fix, so the same for every run of this shape. */
+  readonly faults: () => InstanceVerdict['violations'];
 }
 
 const TOO_MANY_CHOICES = `limit exceeded: ${CHOICES_MAX} ways to match calls to prose arrows; name their functions in the binding`;
@@ -47,14 +63,46 @@ export class RunChecker {
   }
 
   check(run: Run): CheckedRun {
-    const demands = demandsOf(this.#diagram, run);
-    const checked = withinLimits(() => this.#check(run, demands));
+    const checked = withinLimits(() => this.#withFailures(run));
     if (typeof checked !== 'string') return checked;
-    return { run, demands, instance: inconclusive(checked), taken: new Map(), undrawnFailures: [] };
+    const demands = demandsOf(this.#diagram, run);
+    return { run, demands, kind: 'differs', instance: inconclusive(checked), taken: new Map(), undrawnFailures: [] };
+  }
+
+  /** A run whose failures do not fit as they are may have retried them, or may have taken a drawn error branch. */
+  #withFailures(run: Run): CheckedRun {
+    const diagram = this.#diagram;
+    const plain = this.#check(run, demandsOf(diagram, run));
+    if (run.failures.length === 0 || (plain.kind === 'follows' && plain.undrawnFailures.length === 0)) return plain;
+    const { attempts, fault } = retriesIn(diagram, run);
+    const merged = without(
+      run,
+      attempts,
+      attempts.flatMap(({ node }) => callsIn(node)),
+    );
+    const retried = attempts.length === 0 ? plain : this.#check(merged, demandsOf(diagram, merged));
+    if (fault !== undefined) {
+      const instance = violatedAt(
+        fault.call.node,
+        { kind: fault.kind, text: fault.text, arrow: diagram.arrowOf(fault.call.messages[0]) },
+        retried.instance,
+      );
+      return { ...retried, kind: 'differs', instance };
+    }
+    const drawn = drawnFailuresIn(diagram, merged);
+    if (drawn === undefined || isWrong(this.#monitored(merged, retried.demands, drawn.firstAt).instance))
+      return retried;
+    const handled = without(merged, drawn.abandoned, drawn.handled);
+    const branched = this.#check(
+      handled,
+      loosened(demandsOf(diagram, handled), (one) => drawn.passed.includes(one)),
+    );
+    return rankOf(branched.kind) <= rankOf(retried.kind) ? branched : retried;
   }
 
   #check(run: Run, demands: Demands): CheckedRun {
-    const { selected, instance } = this.#monitored(run, demands, Infinity);
+    const whole = this.#monitored(run, demands, Infinity);
+    const { selected, instance } = whole;
     const taken = new Map([...selected].flatMap(([{ call, isEnd }, one]) => (isEnd ? [] : [[call, one] as const])));
     const hasDrawnEnd = new Set([...selected.keys()].flatMap(({ call, isEnd }) => (isEnd ? [call.node] : [])));
     const failures = new Set(run.failures.filter((node) => !hasDrawnEnd.has(node)));
@@ -63,11 +111,42 @@ export class RunChecker {
     const ignored = new Set(run.failures.slice(lastDrawn + 1));
     const result = { run, demands, taken, undrawnFailures: [...taken.keys()].filter(({ node }) => ignored.has(node)) };
     const stoppedAt = stopOf(run, failures, instance.outcome === 'conforms');
-    if (stoppedAt === undefined) return { ...result, instance };
-    const before = this.#monitored(run, demands, stoppedAt).instance;
-    // A call that is missing before an error may have been skipped because of what then caused the error.
-    const isWrong = before.violations.some(({ kind }) => kind !== 'missing');
-    return { ...result, instance: isWrong ? before : undefined };
+    if (stoppedAt === undefined) return { ...result, instance, ...this.#kindOf(result, whole) };
+    const prefix = this.#monitored(run, demands, stoppedAt).instance;
+    if (isWrong(prefix)) return { ...result, instance: prefix, kind: 'differs' };
+    return {
+      ...result,
+      undrawnFailures: [],
+      instance: undefined,
+      kind: 'stops',
+      ...(prefix.outcome !== 'violates' && { prefix }),
+    };
+  }
+
+  /** The kind of a run that did not stop with an error. */
+  #kindOf(
+    { run, demands, taken }: Pick<CheckedRun, 'run' | 'demands' | 'taken'>,
+    { instance, faults }: Monitored,
+  ): Pick<CheckedRun, 'kind' | 'prefix'> {
+    if (instance.outcome !== 'violates') return { kind: instance.outcome === 'conforms' ? 'follows' : 'differs' };
+    const isReached = ({ sender }: DrawnCall): boolean =>
+      sender === run.calls[0] || (sender !== undefined && taken.has(sender));
+    const isUnplaced = (call: DrawnCall): boolean => !call.isOptional && !taken.has(call) && isReached(call);
+    if (run.calls.some(isUnplaced) || faults().some(({ kind }) => kind === 'out-of-order' || kind === 'repeated'))
+      return { kind: 'differs' };
+    const last = [...taken.keys()].reduce((latest, { node }) => Math.max(latest, node.start.event.seq), 0);
+    const prefix = this.#monitored(run, demands, last + 1).instance;
+    if (prefix.outcome === 'violates') return { kind: 'skips' };
+    // A run that makes every call and only ends in another way has not stopped early.
+    const anyEnd = loosened(demands, (message) => !this.#diagram.arrows.has(message));
+    const steps = run.steps.filter(({ call }) => call.messages.length > 0);
+    const { chosen } = selectSteps(
+      this.#machineFor(run, anyEnd),
+      steps,
+      new ShownSteps(this.#diagram, steps).messagesOf,
+      false,
+    );
+    return chosen === undefined ? { kind: 'stops', prefix } : { kind: 'skips' };
   }
 
   /** Checks the steps before the position `end`. */
@@ -75,16 +154,21 @@ export class RunChecker {
     const steps = run.steps.filter(({ call, position }) => call.messages.length > 0 && position < end);
     const contract = this.#contractFor(run, demands);
     const shown = new ShownSteps(this.#diagram, steps);
-    const monitor = (): InstanceVerdict => this.#monitor(contract, shown.events(), end === Infinity);
-    const strict = selectSteps(cachedMachine(contract, 'select'), steps, shown.messagesOf, false);
+    const isComplete = end === Infinity;
+    const monitor = (explains = true): InstanceVerdict =>
+      this.#monitor(contract, shown.events(), { isComplete, explains });
+    const faults = (): InstanceVerdict['violations'] => withCodeSite(monitor(false), run, this.#diagram).violations;
+    const strict = selectSteps(this.#machineFor(run, demands), steps, shown.messagesOf, false);
     if (strict.chosen !== undefined) {
       shown.showExactly(strict.chosen);
-      return { selected: strict.chosen, instance: monitor() };
+      return { selected: strict.chosen, instance: monitor(), faults };
     }
     // No selection conforms. The closest one, with every named call, shows the monitor what is wrong.
-    const relaxed: Demands = new Map([...demands].map(([one, is]) => [one, is === 'required' ? 'optional' : is]));
     const closest = selectSteps(
-      cachedMachine(this.#contractFor(run, relaxed), 'select'),
+      this.#machineFor(
+        run,
+        loosened(demands, () => true),
+      ),
       steps,
       shown.messagesOf,
       true,
@@ -93,8 +177,13 @@ export class RunChecker {
     shown.showWithNamedCalls(selected);
     const first = monitor();
     const instance = shown.addMissing(first.violations) ? monitor() : first;
-    if (strict.isCut && instance.outcome === 'violates') return { selected, instance: inconclusive(TOO_MANY_CHOICES) };
-    return { selected, instance: withCodeSite(instance, run, this.#diagram) };
+    if (strict.isCut && instance.outcome === 'violates')
+      return { selected, instance: inconclusive(TOO_MANY_CHOICES), faults };
+    return { selected, instance: withCodeSite(instance, run, this.#diagram), faults };
+  }
+
+  #machineFor(run: Run, demands: Demands): Machine {
+    return cachedMachine(this.#contractFor(run, demands), 'select');
   }
 
   #contractFor({ entry }: Run, demands: Demands): Contract {
@@ -102,6 +191,26 @@ export class RunChecker {
     const key = `${first} ${entry.lifeline} ${[...demands.values()].map((demand) => demand[0]).join('')}`;
     return getOrCompute(this.#contracts, key, () => layerContract(this.#diagram, first, demands));
   }
+}
+
+/** A call that is missing before an error may have been skipped because of what then caused the error. */
+const isWrong = ({ violations }: InstanceVerdict): boolean => violations.some(({ kind }) => kind !== 'missing');
+
+/** Makes some of the required messages optional. */
+const loosened = (demands: Demands, isLoose: (message: number) => boolean): Demands =>
+  new Map(
+    [...demands].map(([one, is]): [number, Demand] => [one, is === 'required' && isLoose(one) ? 'optional' : is]),
+  );
+
+/** A run without these calls and the calls inside them, and without these failures. */
+function without(run: Run, calls: readonly DrawnCall[], failures: readonly CallNode[]): Run {
+  const isKept = (call: DrawnCall): boolean => !calls.some((outer) => call === outer || isInside(call, outer));
+  return {
+    ...run,
+    calls: run.calls.filter(isKept),
+    steps: run.steps.filter(({ call }) => isKept(call)),
+    failures: run.failures.filter((node) => !failures.includes(node)),
+  };
 }
 
 /**
@@ -118,14 +227,4 @@ function stopOf({ calls, failures }: Run, undrawn: ReadonlySet<CallNode>, confor
 }
 
 /** The verdict of a run that could not be checked. */
-export const inconclusive = (reason: string): InstanceVerdict => ({
-  key: {},
-  run: 1,
-  outcome: 'inconclusive',
-  reason,
-  events: 0,
-  violations: [],
-  expected: [],
-  excerpt: [],
-  taken: {},
-});
+export const inconclusive = (reason: string): InstanceVerdict => ({ ...emptyRun('inconclusive'), reason });

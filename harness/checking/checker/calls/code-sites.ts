@@ -2,10 +2,11 @@
 import { messagesIn, nodesOf } from '../../../diagrams/contract/index.ts';
 import type { CodeSite } from '../../../traces/trace/index.ts';
 import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
+import { quote } from '../violations/excerpt.ts';
 import { describeViolation, nameArrow } from '../violations/messages.ts';
 import { hasFailed, type CallNode } from './call-tree.ts';
 import type { CallDiagram } from './diagram.ts';
-import type { Run } from './steps.ts';
+import type { DrawnCall, Run } from './steps.ts';
 
 const NAMED_MAX = 3;
 
@@ -58,6 +59,34 @@ function asRepeated(violation: Violation, run: Run, { contract, layers }: CallDi
   const repeated = { ...violation, kind: 'repeated', arrow, mustFollow: null, text: '' } as const;
   return { ...repeated, text: describeViolation(repeated, contract.drawn) };
 }
+
+/** A call that breaks a rule, although the order of the arrows allows it. */
+export interface Fault extends Pick<Violation, 'kind' | 'text'> {
+  readonly call: DrawnCall;
+}
+
+/** The verdict of a run whose only violation is this call. */
+export function violatedAt(
+  node: CallNode,
+  violation: Pick<Violation, 'kind' | 'arrow' | 'text'>,
+  instance = emptyRun('violates'),
+): InstanceVerdict {
+  const event = quote(node.start);
+  const site = siteOf(node, 'call') ?? siteOf(node, 'definition');
+  return {
+    ...instance,
+    outcome: 'violates',
+    violations: [{ ...violation, event, mustFollow: null, expected: [] }],
+    excerpt: [{ event, arrow: violation.arrow, violating: true }],
+    ...(site && { codeSites: [site] }),
+  };
+}
+
+/** A run without events. */
+export const emptyRun = (outcome: InstanceVerdict['outcome']): InstanceVerdict => ({
+  ...{ key: {}, run: 1, outcome, events: 0 },
+  ...{ violations: [], expected: [], excerpt: [], taken: {} },
+});
 
 /** A function has no status. It returns or throws. */
 function endText(node: CallNode, arrow: string): string {

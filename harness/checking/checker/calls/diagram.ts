@@ -1,6 +1,7 @@
 /** A diagram as seen against one project's source: its participants, layers and call arrows. */
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { CallsFacts } from '../../../traces/trace/index.ts';
+import { testOf } from '../matching/selectors.ts';
 import { callArrowsOf, fitOf, type CallArrow, type Fit } from './arrows.ts';
 import { calleeFinder, type Callee, type CallNode } from './call-tree.ts';
 import { ancestorsOf, layersOf, type Layer } from './layers.ts';
@@ -39,6 +40,13 @@ export class CallDiagram {
   readonly calleeOf: (node: CallNode) => Callee;
   /** The outermost calls that a recording for this diagram would have in place of this one. */
   readonly narrow: (root: CallNode) => readonly CallNode[];
+  /**
+   * Runs may take paths that are not drawn. Not so for a binding without an entry in the lock: nothing would remember
+   * which tests followed the diagram, and that binding was written to require it of all.
+   */
+  readonly isExample: boolean;
+  /** Whether a call meets the binding's `only`. */
+  readonly isInScope: (node: CallNode) => boolean;
   readonly #candidates = new WeakMap<object, readonly Candidate[]>();
 
   constructor(contract: Contract, recorded: CallsFacts) {
@@ -46,6 +54,9 @@ export class CallDiagram {
     this.narrow = narrow;
     this.contract = contract;
     this.facts = facts;
+    this.isExample = contract.lock !== undefined || contract.binding === null;
+    const only = testOf(contract.only);
+    this.isInScope = ({ start }) => only?.(start.event) ?? true;
     this.participants = new Participants(contract.lifelines, facts.units);
     this.layers = layersOf(contract);
     this.arrows = callArrowsOf(contract, this.participants, facts);
@@ -59,6 +70,7 @@ export class CallDiagram {
 
   /** The arrows that a call fits, whoever made it. `receiver` is the participant that its object is known to be. */
   candidatesOf(node: CallNode, receiver?: number | null): readonly Candidate[] {
+    if (!this.isInScope(node)) return [];
     if (node.override === undefined) return this.#fitting(node, receiver);
     // An override and its `super` call are one call, unless the diagram has an arrow for each.
     const shared = this.#fitting(node.override).map(({ arrow }) => arrow);

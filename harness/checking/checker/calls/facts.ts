@@ -1,23 +1,9 @@
 /** Records what the verdict needs to know about a diagram's arrows, apart from its runs. */
-import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { LayerFact } from '../results/partition-result.ts';
 import type { ResultBuilder } from '../results/result-builder.ts';
 import type { CallArrow } from './arrows.ts';
 import type { CallDiagram } from './diagram.ts';
 import { ancestorsOf } from './layers.ts';
-
-/** The binding rules that need values or every message, neither of which a recording of calls has. */
-const UNCHECKED_RULES: readonly (readonly [key: string, isSet: (contract: Contract) => boolean])[] = [
-  ['guards', ({ guards = [] }) => guards.some(({ when }) => when !== 'true')],
-  ['within', ({ timings }) => timings !== undefined],
-  ['forbid', ({ forbidden }) => forbidden !== undefined],
-  ['closed', ({ closed, closedToWrites }) => closed || closedToWrites === true],
-  ['exceptions', ({ exceptions }) => exceptions !== undefined],
-  ['ordered', ({ ordered }) => ordered !== undefined],
-  ['only', ({ only }) => only !== undefined],
-  ['exclusive', ({ exclusive }) => exclusive === true],
-  ['retry', ({ messages }) => messages.some(({ retry }) => retry !== undefined)],
-];
 
 /** Adds a fact to the result, once. */
 export function addFact(builder: ResultBuilder, fact: LayerFact): void {
@@ -56,8 +42,6 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): v
     addWarning(builder, `calls may be missing: ${reason}`, true);
     addFact(builder, { kind: 'lost', reason });
   }
-  for (const [key, isSet] of contract.binding === null ? [] : UNCHECKED_RULES)
-    if (isSet(contract)) addWarning(builder, `"${key}" in the binding is not checked on recorded calls`, true);
   const { length } = diagram.entries.filter(({ arrow }) => arrow !== undefined && arrow.parent === undefined);
   if (length > 1 && diagram.entries[0]?.arrow !== undefined)
     addWarning(builder, `the ${length} calls from outside were checked one by one, but not their order`, true);

@@ -9,13 +9,15 @@ const EMPTY: Node = { kind: 'seq', items: [] };
 /** The contract for these demands. Its messages are matched beforehand, so they keep only their place and their ends. */
 export function layerContract(diagram: CallDiagram, entry: number | undefined, demands: Demands): Contract {
   const { v, spec, binding, order, lifelines, drawn, fragments, messages, term, unordered, bridged } = diagram.contract;
+  const isShown = (message: number): boolean => ['required', 'optional'].includes(demands.get(message) ?? '');
+  const ordered = diagram.contract.ordered?.filter((pair) => pair.every(isShown)) ?? [];
   const leaf = (node: Node & { readonly kind: 'message' }): Node => {
     const demand = demands.get(node.message);
     return demand === 'required' ? node : demand === 'optional' ? optional(node) : EMPTY;
   };
   return {
     ...{ v, spec, binding, order, lifelines, drawn, unordered, bridged, ...(fragments && { fragments }) },
-    ...{ parameters: [], key: [], standing: [], notes: [], closed: false },
+    ...{ parameters: [], key: [], standing: [], notes: [], closed: false, ...(ordered.length > 0 && { ordered }) },
     messages: messages.map(({ index, drawn: arrow, from, to }) => ({
       ...{ index, drawn: arrow, from, to, keyed: false },
       ...({ kind: 'send', match: { inside: { kind: 'free' } } } as const),
@@ -35,7 +37,10 @@ function startingAt(node: Node, entry: number): Node {
   return mapChildren(node, (child) => (child === inner ? started : child));
 }
 
-/** A branch that ends a call leaves out what that call does below the fragment, if the call has a later end too. */
+/**
+ * A branch that ends a call leaves out what that call does below the fragment. A note may say that it does. So does a
+ * reply, if the call has a later reply too.
+ */
 function withEarlyExits(diagram: CallDiagram, node: Node): Node {
   const { layers } = diagram;
   const endedIn = (part: Node): number[] =>
@@ -48,8 +53,10 @@ function withEarlyExits(diagram: CallDiagram, node: Node): Node {
     if (item.kind !== 'alt' && item.kind !== 'opt') continue;
     const rest: Node = { kind: 'seq', items: items.slice(at + 1) };
     const endedLater = messagesIn(rest).filter((one) => layers.get(one)?.kind === 'return');
-    const exitsOf = (branch: Node): number[] =>
-      endedIn(branch).filter((call) => endedLater.some((one) => layers.get(one)?.parent === call));
+    const exitsOf = (branch: Node): number[] => [
+      ...endedIn(branch).filter((call) => endedLater.some((one) => layers.get(one)?.parent === call)),
+      ...endedByNote(diagram, item.fragment, branch),
+    ];
     const exits = childrenOf(item).filter((branch) => exitsOf(branch).length > 0);
     if (exits.length === 0) continue;
     const others = childrenOf(item).filter((branch) => !exits.includes(branch));
@@ -67,6 +74,14 @@ function withEarlyExits(diagram: CallDiagram, node: Node): Node {
     return { kind: 'seq', items: [...before, fragment] };
   }
   return mapChildren(node, (child) => withEarlyExits(diagram, child));
+}
+
+/** The call that the participant of a guard's last note is handling. */
+function endedByNote({ contract, layers }: CallDiagram, fragment: number, branch: Node): number[] {
+  const { fragments = [], lifelines, messages } = contract;
+  const id = fragments[fragment]?.operands[0]?.exitOf;
+  const open = id === undefined ? [] : ancestorsOf(layers, messagesIn(branch).at(-1));
+  return open.filter((call) => lifelines[messages[call]?.to ?? -1]?.id === id).slice(0, 1);
 }
 
 /** Replaces each message, and removes the conditions on values, which calls do not record. */

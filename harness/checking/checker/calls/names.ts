@@ -1,5 +1,5 @@
 /** Compares the names in a diagram with those in code, and finds the function that a label names. */
-import { plainLabel, type Contract, type ContractMessage } from '../../../diagrams/contract/index.ts';
+import { plainLabel, type Contract, type ContractMessage, type Forbidden } from '../../../diagrams/contract/index.ts';
 
 /** A name without case and separators: `get_user`, `getUser` and `Get user` are the same. */
 export const foldIdentifier = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
@@ -69,3 +69,7 @@ function withoutArguments(text: string): string {
   }
   return depth === 0 ? bare : `${bare})`;
 }
+
+/** The function that a `forbid` rule names, if it names one. */
+export const forbiddenName = ({ match: { label = '' } }: Forbidden): string | undefined =>
+  SQL.test(label) ? undefined : /^(?:[\w$]+\.)*([\w$]+)$/u.exec(label)?.[1];

@@ -2,44 +2,12 @@ import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { compileContract } from '../../../diagrams/contract/index.ts';
 import { readDocument } from '../../../diagrams/dialects/index.ts';
+import { allCalls, arrowsOf, CLASSES, drawCalls, picks, type Call, type Pick } from '../../../testing/call-programs.ts';
 import { readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
 import { caseCount } from '../../../testing/case-count.ts';
 import { check } from '../index.ts';
 
-const CLASSES = ['Shop', 'Orders', 'Stock', 'Ledger', 'Audit'];
 const RUNS = caseCount(100, 3_000);
-
-interface Call {
-  readonly name: string;
-  readonly to: number;
-  readonly hasReply: boolean;
-  readonly fragment: 'opt' | 'loop' | undefined;
-  readonly inside: readonly Call[];
-}
-
-type Pick = (below: number) => number;
-
-/** A tree of calls with distinct names, in which each class calls only later ones. */
-function drawCalls(pick: Pick): Call {
-  let count = 0;
-  const call = (to: number, isRoot: boolean): Call => ({
-    name: `step${String.fromCharCode(97 + (count % 26), 97 + Math.floor(count++ / 26))}`,
-    to,
-    hasReply: pick(2) === 0,
-    fragment: isRoot ? undefined : ([undefined, undefined, undefined, 'opt', 'loop'] as const)[pick(5)],
-    inside: Array.from({ length: to === CLASSES.length - 1 ? 0 : pick(3) + Number(isRoot) }, () =>
-      call(to + 1 + pick(CLASSES.length - 1 - to), false),
-    ),
-  });
-  return call(0, true);
-}
-
-function arrowsOf({ name, to, hasReply, fragment, inside }: Call, from: string): string[] {
-  const callee = CLASSES[to] ?? '';
-  const lines = [`${from}->>${callee}: ${name}()`, ...inside.flatMap((one) => arrowsOf(one, callee))];
-  if (hasReply) lines.push(`${callee}-->>${from}: result`);
-  return fragment === undefined ? lines : [`${fragment} some`, ...lines, 'end'];
-}
 
 /**
  * Tests that together make every call. Each call with an inside may be a mock, which then gets a test of its own.
@@ -64,8 +32,6 @@ function testsOf(root: Call, pick: Pick, fault?: { readonly call: Call; readonly
   return lines.join('\n');
 }
 
-const allCalls = (call: Call): Call[] => [call, ...call.inside.flatMap(allCalls)];
-
 function verdictOf(root: Call, tests: string) {
   const [diagram] = readDocument(
     ['sequenceDiagram', 'actor User', ...arrowsOf(root, 'User')].join('\n'),
@@ -77,12 +43,6 @@ function verdictOf(root: Call, tests: string) {
   const facts = { units, functions: calls.map(({ name }) => name), absent: [], gaps: [] };
   return check(compileContract(diagram, []).value, readCalls(tests, facts));
 }
-
-const picks = fc.infiniteStream(fc.nat()).map(
-  (stream): Pick =>
-    (below) =>
-      Number(stream.next().value) % below,
-);
 
 test('tests that follow a diagram check all of it, wherever they put their mocks', () => {
   fc.assert(

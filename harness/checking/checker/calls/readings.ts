@@ -33,7 +33,7 @@ export class Readings {
   }
 
   /** Counts a run towards the reading of its entry call. */
-  add({ run: { entry }, instance, taken }: CheckedRun, node: CallNode, test: string | undefined): Reading {
+  add({ run: { entry }, kind, instance, taken }: CheckedRun, node: CallNode, test: string | undefined): Reading {
     const { role, owners = [], name: own } = node.call;
     const request = node.start.event.label.replace(/(?<=\/)[^/]*\d[^/]*/gu, '*');
     const name = role === 'request' ? request : `${[...owners.slice(0, 1), own].join('.')}()`;
@@ -43,6 +43,8 @@ export class Readings {
       return { id: this.#count++, entry, name, first, messages: new Set(), violating: 0, runs: 0 };
     });
     for (const [{ sender }, message] of taken) if (sender !== undefined) reading.messages.add(message);
+    // A test that leaves early says nothing about how well the function fits.
+    if (kind === 'stops' && this.#diagram.isExample) return reading;
     reading.runs++;
     reading.violating += Number(instance?.outcome === 'violates');
     return reading;
@@ -75,7 +77,9 @@ export class Readings {
     if (messages.size === 0) return false;
     const isSmall = participants.isCertain(entry.lifeline) && participants.unitsOf(entry.lifeline).length <= FILES_MAX;
     if (isSmall || [...messages].some((message) => arrows.get(message)?.kind !== 'prose')) return true;
-    return this.#sharedWords(reading) > 0 && violating < (participants.isCertain(entry.lifeline) ? runs : 1);
+    return (
+      this.#sharedWords(reading) > 0 && violating < (participants.isCertain(entry.lifeline) ? runs : Math.min(runs, 1))
+    );
   }
 
   #sharedWords({ entry: { arrow }, name }: Reading): number {

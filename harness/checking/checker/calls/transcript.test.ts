@@ -1,19 +1,22 @@
 import { join } from 'node:path';
 import { expect } from '@jest/globals';
-import { compileContract, readBinding } from '../../../diagrams/contract/index.ts';
+import { compileContract, readBinding, type LockEntry } from '../../../diagrams/contract/index.ts';
 import { readDocument } from '../../../diagrams/dialects/index.ts';
 import { firstBinding } from '../../../authoring/bind/index.ts';
 import { readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
 import { datadriven } from '../../../testing/index.ts';
 import { updateDiagram } from '../../../authoring/update/index.ts';
-import type { SpecVerdict } from '../../verdict/index.ts';
-import { check, wantedCalls } from '../index.ts';
+import { withCheckedArrows, type SpecVerdict } from '../../verdict/index.ts';
+import { checkCalls, wantedCalls } from '../index.ts';
 
 /**
  * Runs the transcripts in testdata/, which specify by example how recorded calls are checked.
  *
- * - `draw`: a Mermaid diagram without its header line. `source=A.b,C.d` lists functions that no test calls.
+ * - `draw`: a Mermaid diagram without its header line. `source=A.b,C.d` lists functions that no test calls, and
+ *   `edited` keeps the lock.
+ * - `also`: a second diagram, which later checks print below the first.
  * - `bind`: the binding for the current diagram.
+ * - `lock` and `accept`: like `check`, and they keep and print the lock, as `init` and `check --update-lock` do.
  * - `check`: checks the calls of testing/call-shorthand.ts. `absent=NAME` is missing from the source, `broken=FILE` could
  *   not be recorded, `killed` loses a process, and `arrows` lists the arrows that were not checked.
  * - `infer` and `update`: what `bind` and `update` make of those calls. Later checks use the inferred binding, which is
@@ -21,15 +24,26 @@ import { check, wantedCalls } from '../index.ts';
  */
 datadriven(join(import.meta.dirname, 'testdata'), () => {
   let [document, binding, source] = ['', '', ''];
+  let second: string | undefined;
+  let entries: readonly (LockEntry | undefined)[] = [];
   return ({ command, input, args }) => {
+    if (command === 'draw' && !args.has('edited')) [second, entries] = [undefined, []];
+    if (command === 'also') second = `sequenceDiagram\n${input}\n`;
     if (command === 'draw') [document, binding, source] = [`sequenceDiagram\n${input}\n`, '', args.get('source') ?? ''];
     if (command === 'bind') binding = input;
-    if (command === 'draw' || command === 'bind') return '';
+    if (command === 'draw' || command === 'bind' || command === 'also') return '';
     const [diagram] = readDocument(document, 'd.mmd').value;
     if (diagram === undefined) throw new Error('the diagram cannot be read');
-    const compiled = compileContract(diagram, binding === '' ? [] : readBinding(binding, 'b.yaml').value);
-    expect(compiled.diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
-    const { units, drawn, declared } = wantedCalls([compiled.value], unitsIn(`${source} ${input}`));
+    const read = binding === '' ? { value: [], diagnostics: [] } : readBinding(binding, 'b.yaml');
+    const compiled = compileContract(diagram, read.value);
+    expect([...read.diagnostics, ...compiled.diagnostics].filter(({ severity }) => severity === 'error')).toEqual([]);
+    const others = second === undefined ? [] : [compileContract(readDocument(second, 'e.mmd').value[0]!, []).value];
+    const writesLock = command === 'lock' || command === 'accept';
+    const contracts = [compiled.value, ...others].map((contract, at) => {
+      const lock = { entry: command === 'lock' ? undefined : entries[at], acceptsChanges: command === 'accept' };
+      return writesLock || lock.entry !== undefined ? { ...contract, lock } : contract;
+    });
+    const { units, drawn, declared } = wantedCalls(contracts, unitsIn(`${source} ${input}`));
     const trace = readCalls(input, {
       units,
       ...(command === 'infer' && { units: unitsIn(`${source} ${input}`), isBroad: true }),
@@ -50,16 +64,46 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
         .trimEnd();
     }
     if (command === 'update') {
-      const subject = { file: 'd.mmd', name: diagram.name, bindingFile: 'b.yaml' };
-      const update = updateDiagram(subject, { document, binding: null }, trace);
+      const subject = {
+        file: 'd.mmd',
+        name: diagram.name,
+        bindingFile: 'b.yaml',
+        compileOptions: { lock: contracts[0]!.lock },
+      };
+      const update = updateDiagram(subject, { document, binding: null }, trace, { alternatives: contracts.slice(1) });
       if (update.kind !== 'edited')
         return update.kind === 'refused' ? `refused: ${update.refusal.reason}` : update.kind;
       return [...update.edits.map(({ summary }) => summary), update.texts.document.trimEnd()].join('\n');
     }
 
-    return print(check(compiled.value, trace), args.has('arrows'));
+    const verdicts = checkCalls(contracts, trace)!.map((verdict, at) =>
+      withCheckedArrows(verdict, contracts[at]!, false),
+    );
+    const isKept = (verdict: SpecVerdict): boolean =>
+      command === 'lock' || (writesLock && verdict.outcome === 'conforms');
+    entries = verdicts.map((verdict, at) =>
+      !isKept(verdict)
+        ? entries[at]
+        : verdict.outcome === 'vacuous'
+          ? { paths: [], undrawn: [] }
+          : verdict.paths?.entry,
+    );
+    return verdicts
+      .flatMap((verdict, at) => [
+        print(verdict, args.has('arrows')),
+        ...(isKept(verdict) ? printEntry(entries[at]!) : []),
+      ])
+      .join('\n');
   };
 });
+
+const printEntry = ({ paths, undrawn }: LockEntry): string[] => [
+  ...paths.map(
+    ({ run, calls, failed = [], tests }) =>
+      `lock: ${run} [${calls.map((call) => call.split(': ')[1]! + (failed.includes(call) ? ' failed' : '')).join(', ')}] ${tests.join(', ')}`,
+  ),
+  ...undrawn.map((call) => `lock: undrawn ${call}`),
+];
 
 function print({ outcome, reason, arrows, instances, remarks, unchecked }: SpecVerdict, listsArrows: boolean): string {
   const checked = arrows.filter(({ events }) => events > 0).length;

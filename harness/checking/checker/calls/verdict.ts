@@ -1,11 +1,13 @@
 /** Combines the runs of all tests into one verdict, in which each arrow may have been checked by another test. */
 import { childrenOf, messagesIn, type Contract, type Node } from '../../../diagrams/contract/index.ts';
 import { countCalls, lostArrows, type ArrowVerdict, type SpecVerdict } from '../../verdict/index.ts';
+import type { InstanceVerdict, NewStep } from '../../verdict/index.ts';
 import { removeMessages } from '../adaptation/scope/remove-messages.ts';
-import type { LayerFact, PartitionResult } from '../results/partition-result.ts';
+import type { LayerFact, PartitionResult, TakenPath } from '../results/partition-result.ts';
 import { verdictOfResult as verdictOfEvents } from '../results/result-verdict.ts';
 import { countedText } from '../summary/counted.ts';
 import { coverageOf } from '../summary/coverage.ts';
+import { compareWithLock, type Comparison } from './paths/compare-with-lock.ts';
 
 const LISTED_MAX = 5;
 
@@ -14,9 +16,26 @@ const LISTED_MAX = 5;
  * over all partitions.
  */
 export function verdictOfResult(contract: Contract, result: PartitionResult): SpecVerdict {
-  const { layers, warnings = [], unlisted = [] } = result.tables;
+  if (result.tables.layers === undefined) return verdictOfEvents(contract, result);
+  const comparison = compareWithLock(contract, result);
+  const verdictWith = (instances: readonly InstanceVerdict[]): SpecVerdict =>
+    verdictOfRuns(contract, { ...result, instances: [...result.instances, ...instances] }, comparison);
+  const verdict = verdictWith(comparison.violations);
+  // A run that stops early cannot make a diagram pass, but it does check the calls of the guard that stopped it.
+  const stopped = comparison.otherPaths.flatMap(({ prefix }) =>
+    prefix !== undefined && verdict.arrows.some(({ index, events }) => events === 0 && index in prefix.taken)
+      ? prefix
+      : [],
+  );
+  const fuller = verdict.outcome === 'conforms' && stopped.length > 0 ? verdictWith(stopped) : verdict;
+  return fuller.outcome === verdict.outcome ? fuller : verdict;
+}
+
+function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: Comparison): SpecVerdict {
+  const { layers = [], warnings = [], unlisted = [] } = result.tables;
   const base = verdictOfEvents(contract, result);
-  if (layers === undefined) return base;
+  const { entry, newSteps, newTests, otherPaths } = comparison;
+  const locked = contract.lock?.entry;
   const facts = layers.map(({ first }) => first);
   const factOf = (kind: LayerFact['kind'], index: number): LayerFact | undefined =>
     facts.find((fact) => fact.kind === kind && 'arrow' in fact && fact.arrow === index);
@@ -42,12 +61,24 @@ export function verdictOfResult(contract: Contract, result: PartitionResult): Sp
   const notes = warnings.map(({ first }) => first);
   const unsure = [
     ...listTests('other-caller', 'took an undrawn path in a layer that undrawn code had called'),
+    ...testsText(
+      NO_LOCK,
+      contract.lock === undefined
+        ? [...new Set(otherPaths.flatMap(({ test, violation }) => (violation === undefined ? [] : test)))]
+        : [],
+    ),
     ...guessesText(facts, arrows),
     ...(unrecorded.length === 0 ? [] : [`${linesOf(unrecorded)}: ${UNRECORDED}`]),
   ];
   const remarks = [
     ...unsure,
-    ...listTests('stopped', 'stopped with an error that the diagram does not draw'),
+    ...(locked === undefined ? listTests('stopped', 'stopped with an error that the diagram does not draw') : []),
+    ...(contract.lock?.acceptsChanges === true
+      ? []
+      : [
+          ...newSteps.map(newStepText),
+          ...testsText(NOT_LOCKED, locked === undefined || base.outcome !== 'conforms' ? [] : newTests),
+        ]),
     ...(layered.length === 0 ? [] : [`${linesOf(layered)}: ${LAYERED}`]),
     ...notes.map(countedText),
   ];
@@ -62,7 +93,8 @@ export function verdictOfResult(contract: Contract, result: PartitionResult): Sp
   const { v, spec, binding, order, instances, omitted } = base;
   return {
     ...{ v, spec, binding, order },
-    ...outcomeOf({ ...base, arrows }, unreached, facts),
+    // A diagram that no test ran when the lock was written is still untested if a new test only begins it.
+    ...outcomeOf({ ...base, arrows }, unreached, facts, locked?.paths.length === 0 ? [] : otherPaths),
     arrows,
     coverage: coverageOf(removeMessages(contract, removed), arrows, instances, counted),
     instances,
@@ -75,12 +107,16 @@ export function verdictOfResult(contract: Contract, result: PartitionResult): Sp
     remarks,
     ...(unchecked > 0 && { unchecked }),
     ...(taken > 0 && countCalls(contract, arrows)),
+    ...(contract.lock !== undefined && { paths: { entry, newSteps } }),
   };
 }
 
 const LAYERED = 'checked only layer by layer, by tests that begin inside the diagram';
 const UNRECORDED =
   'not checked, because no recorded call fits; if the receiver is a file, class or library, name it under "participants" in the binding';
+const NO_LOCK =
+  'stopped early, and without a lock it is not known whether they always did ("check --update-lock" writes one)';
+const NOT_LOCKED = 'not in the lock yet, so an early return would go unnoticed ("check --update-lock" adds them)';
 const MOCKED = 'it is behind a mock';
 
 function withReason(arrow: ArrowVerdict, factOf: (kind: LayerFact['kind']) => LayerFact | undefined): ArrowVerdict {
@@ -122,15 +158,20 @@ function outcomeOf(
   { outcome, reason, arrows }: SpecVerdict,
   unreached: readonly ArrowVerdict[],
   facts: readonly LayerFact[],
+  otherPaths: readonly TakenPath[],
 ): Pick<SpecVerdict, 'outcome' | 'reason'> {
   if (outcome === 'violates' || outcome === 'inconclusive') return { outcome, ...(reason !== undefined && { reason }) };
+  const unapplied = facts.flatMap((fact) => (fact.kind === 'unapplied' ? fact.reason : []));
+  if (unapplied.length > 0 && outcome !== 'vacuous') return { outcome: 'inconclusive', reason: unapplied.join('; ') };
   const doubts = facts.flatMap((fact) => (fact.kind === 'doubtful' ? [fact] : []));
   const doubt = doubts.find(({ arrow }) => outcome !== 'vacuous' || unreached.some(({ index }) => index === arrow));
   if (doubt !== undefined) return { outcome: 'inconclusive', reason: doubt.reason };
   const lost = facts.find((fact) => fact.kind === 'lost');
-  if (lost !== undefined && arrows.some(({ status }) => status === 'unseen'))
+  if (lost?.kind === 'lost' && arrows.some(({ status }) => status === 'unseen'))
     return { outcome: 'inconclusive', reason: lost.reason };
-  if (outcome === 'vacuous' && facts.some(({ kind }) => kind === 'stopped'))
+  if (outcome === 'vacuous' && otherPaths.some(({ violation }) => violation !== undefined))
+    return { outcome: 'incomplete', reason: 'no run follows the diagram to its end' };
+  if (outcome === 'vacuous' && otherPaths.length > 0)
     return { outcome: 'incomplete', reason: 'every run stopped with an error that the diagram does not draw' };
   if (outcome === 'vacuous') return { outcome, reason: 'no test made a call that this diagram draws' };
   const has = (wanted: LayerFact['kind']): boolean => facts.some(({ kind }) => kind === wanted);
@@ -166,6 +207,9 @@ function guessesText(facts: readonly LayerFact[], arrows: readonly ArrowVerdict[
         `matched only by their participants: ${guesses.join(', ')}; to be sure, name each function under "messages" in the binding`,
       ];
 }
+
+const newStepText = ({ event: { from, to }, text, location }: NewStep): string =>
+  `new step: ${from} -> ${to}: ${text}${location === undefined ? '' : ` at ${location}`} is in neither the diagram nor the lock; "update" draws it, and "check --update-lock" leaves it undrawn`;
 
 function testsText(text: string, tests: readonly string[]): string[] {
   const listed = tests.slice(0, LISTED_MAX).map((test) => `"${test}"`);

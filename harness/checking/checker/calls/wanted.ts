@@ -1,8 +1,8 @@
 /** Works out what must be recorded to check some diagrams. */
-import type { Contract, ContractMessage } from '../../../diagrams/contract/index.ts';
+import { wordsMatcher, type Contract, type ContractMessage } from '../../../diagrams/contract/index.ts';
 import type { SourceUnit } from '../../../traces/trace/index.ts';
 import { ancestorsOf, layersOf } from './layers.ts';
-import { foldIdentifier, namesOf, textOfMessage, wordsOfName } from './names.ts';
+import { foldIdentifier, forbiddenName, namesOf, textOfMessage, wordsOfName } from './names.ts';
 import { Participants } from './participants.ts';
 
 /** The code that the diagrams name. */
@@ -33,10 +33,12 @@ export function wantedCalls(contracts: readonly Contract[], source: readonly Sou
     const participants = new Participants(contract.lifelines, source);
     for (const lifeline of contract.lifelines.keys())
       for (const unit of participants.unitsOf(lifeline)) units.add(unit);
-    // Only an arrow that names no function needs the other calls on a participant's object.
-    if (callsOf(contract).some((message) => namesOf(contract, message).certain.length === 0))
+    // Only `closed`, and an arrow that names no function, need the other calls on a participant's object.
+    const isClosed = contract.closed || contract.closedToWrites === true;
+    if (isClosed || callsOf(contract).some((message) => namesOf(contract, message).certain.length === 0))
       for (const name of participants.objectNames()) objects.add(name);
     isNamed &&= isFullyNamed(contract, participants);
+    for (const name of forbiddenFunctions(contract, source)) declared.add(name);
     for (const message of contract.messages) {
       const layer = layersOf(contract).get(message.index);
       if (layer?.kind !== 'call') continue;
@@ -77,6 +79,19 @@ function isFullyNamed(contract: Contract, participants: Participants): boolean {
         participants.isCertain(one.to) && (one.match.template !== undefined || isDeclared(contract, participants, one)),
     )
   );
+}
+
+/** The functions that `forbid` may mean, whether or not they belong to a participant. */
+function forbiddenFunctions({ forbidden = [] }: Contract, source: readonly SourceUnit[]): string[] {
+  return forbidden.flatMap((rule) => {
+    const matches = rule.match.words && wordsMatcher(rule.match.words);
+    if (matches === undefined) return forbiddenName(rule) ?? [];
+    return source.flatMap(({ owners, functions }) =>
+      functions.filter((name) =>
+        [name, ...owners.map((owner) => `${owner}.${name}`)].some((one) => matches(one) !== null),
+      ),
+    );
+  });
 }
 
 /** Whether some arrow names a function of its receiver. */

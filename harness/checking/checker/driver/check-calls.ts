@@ -4,6 +4,7 @@ import type { CallsFacts, SourcedEvent, Trace } from '../../../traces/trace/inde
 import { removeMessages } from '../adaptation/scope/remove-messages.ts';
 import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
+import { groupBy } from '../base/group-by.ts';
 import { callTreesOf, isCallEvent } from '../calls/call-tree.ts';
 import { CallsChecker } from '../calls/calls-checker.ts';
 import { inconclusive, type Monitor } from '../calls/check-run.ts';
@@ -35,8 +36,21 @@ export class RecordingChecker {
     const calls = events.filter(isCallEvent);
     this.#callEvents += calls.length;
     this.#otherEvents += events.length - calls.length;
-    for (const root of callTreesOf(calls))
-      for (const checker of this.#checkers) for (const narrowed of checker.diagram.narrow(root)) checker.add(narrowed);
+    for (const root of callTreesOf(calls)) {
+      const runs = this.#checkers.flatMap((checker) =>
+        checker.diagram.narrow(root).flatMap((narrowed) => checker.runsIn(narrowed).map((run) => ({ checker, run }))),
+      );
+      // A diagram whose entry was only guessed excuses no run of another.
+      const certain = runs.filter(({ run }) => run.conditions.reading === undefined);
+      const byEntry = groupBy(certain, ({ run }) => run.node.start);
+      for (const { checker, run } of runs) {
+        const others = (byEntry.get(run.node.start) ?? []).filter((other) => other.checker !== checker);
+        checker.add(
+          run,
+          others.map((other) => other.run.description),
+        );
+      }
+    }
   }
 
   /** The contracts for the events that are not calls. */
@@ -117,7 +131,7 @@ export function timedRunsOf(
 function monitorOf(options: PartitionOptions): Monitor {
   const { alignment = ALIGNMENT_BOUNDS } = options;
   const failures = new Map<Contract, Map<string, number>>();
-  return (contract, matched, complete) => {
+  return (contract, matched, { isComplete: complete, explains }) => {
     const facts = {
       ...{ begun: true, complete, order: null, preconditions: new Map() },
       eventAt: (index: number) => matched[index]?.sourced,
@@ -128,14 +142,14 @@ function monitorOf(options: PartitionOptions): Monitor {
     const counts = getOrCompute(failures, contract, () => new Map<string, number>());
     const shape = matched.map(({ messages }) => messages.join()).join(' ');
     const count = counts.get(shape) ?? 0;
-    const isAligned = count < alignment.instancesMax;
+    const isAligned = explains && count < alignment.instancesMax;
     const { instances, reason } = checkInstances(
       input,
       isAligned ? options : { ...options, alignment: { ...alignment, instancesMax: 0 } },
     );
     const worst = instances.find(({ outcome }) => outcome !== 'conforms') ?? instances[0];
     if (reason !== null || worst === undefined) return inconclusive(reason ?? 'no drawn call was made');
-    if (worst.outcome === 'violates') counts.set(shape, count + 1);
+    if (isAligned && worst.outcome === 'violates') counts.set(shape, count + 1);
     return worst;
   };
 }

@@ -21,14 +21,16 @@ import type { CheckOptions } from '../in-memory/options.ts';
  */
 export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
   return (
-    checkCalls(contract, trace, options) ??
+    checkCalls([contract], trace, options)?.[0] ??
     withRelayHops(contract, trace, assemble(findingsOf(contract, trace, options)))
   );
 }
 
 /** Like `check`, without advisory notes and the table of unmatched events. For callers that discard most verdicts. */
 export function checkWithoutHints(contract: Contract, trace: Trace, options: CheckOptions): SpecVerdict {
-  return checkCalls(contract, trace, options) ?? assemble(findingsOf(contract, trace, options), { hints: false });
+  return (
+    checkCalls([contract], trace, options)?.[0] ?? assemble(findingsOf(contract, trace, options), { hints: false })
+  );
 }
 
 /** Like `checkWithoutHints`, with the events between the diagram's participants that match no arrow. */
@@ -41,15 +43,22 @@ export function checkWithUnmatched(
   return { verdict: assemble(findings, { hints: false }), unmatched: findings.unmatched };
 }
 
-/** The verdict for a recording of calls. Undefined for any other trace. */
-function checkCalls(contract: Contract, trace: Trace, options: CheckOptions): SpecVerdict | undefined {
+/**
+ * The verdicts for a recording of calls, in which diagrams with the same entry point are alternatives. Undefined for any
+ * other trace.
+ */
+export function checkCalls(
+  contracts: readonly Contract[],
+  trace: Trace,
+  options: CheckOptions = {},
+): SpecVerdict[] | undefined {
   const { calls } = trace;
   if (calls === undefined) return undefined;
-  const checker = new RecordingChecker([contract], calls, options);
+  const checker = new RecordingChecker(contracts, calls, options);
   checker.add(trace.events);
   const others = withoutCalls(trace);
-  const [result] = checker.finish(createBatchChecker(checker.otherContracts, options).check(others), trace.losses);
-  return result && verdictOfResult(contract, result);
+  const results = checker.finish(createBatchChecker(checker.otherContracts, options).check(others), trace.losses);
+  return contracts.flatMap((contract, at) => (results[at] === undefined ? [] : verdictOfResult(contract, results[at])));
 }
 
 /** The results of a check, before they become a verdict. */

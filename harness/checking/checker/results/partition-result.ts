@@ -1,5 +1,6 @@
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
-import type { InstanceVerdict, UndrawnWrite } from '../../verdict/index.ts';
+import type { PathKind } from '../../../diagrams/contract/index.ts';
+import type { InstanceVerdict, NewStep, UndrawnWrite } from '../../verdict/index.ts';
 import type { Counted } from '../summary/counted.ts';
 import type { LatencyCounts } from './latency-histogram.ts';
 
@@ -47,6 +48,27 @@ export interface Items {
   readonly totals: Total;
   /** With recorded calls: what is known about arrows and tests, beyond the instances. */
   readonly layers: LayerFact;
+  /** With recorded calls: the distinct paths of each test, and one of each undrawn call. */
+  readonly paths: TakenPath;
+  readonly undrawnCalls: NewStep;
+}
+
+/** The runs of one test that make the same drawn calls. Arrows are listed by index. */
+export interface TakenPath {
+  readonly test: string;
+  readonly kind: PathKind;
+  /** Another diagram, or another branch with the same entry, describes the run better. */
+  readonly isElsewhere: boolean;
+  readonly calls: readonly number[];
+  /** The calls that failed while the run went on. */
+  readonly failed: readonly number[];
+  /** The arrows that the run would have shown, had it made them. */
+  readonly visible: readonly number[];
+  /** An instance without events, which names the test and the function. */
+  readonly place: InstanceVerdict;
+  /** For a run that leaves the diagram: the violation that it would be, and the part of it that follows the diagram. */
+  readonly violation?: InstanceVerdict | undefined;
+  readonly prefix?: InstanceVerdict | undefined;
 }
 
 /**
@@ -56,6 +78,7 @@ export interface Items {
  * - `by-ends`: the arrow is prose, and was matched by its participants to a call of this name.
  * - `from-code`: the project's code sends the arrow to another participant, so `--sure` counts it if it is not seen.
  * - `lost`: why the calls of some process are missing. They may have shown any arrow that was not seen.
+ * - `unapplied`: why a rule of the binding cannot be checked.
  * - `mocked`: a run did not reach the arrow because of a mock.
  * - `whole`: a run that began at the top of the diagram checked the arrow.
  * - `stopped`: a run of this test stopped with an error that the diagram does not draw.
@@ -64,7 +87,7 @@ export interface Items {
 export type LayerFact =
   | { readonly kind: 'expected' | 'inner' | 'nested' | 'from-code' | 'mocked' | 'whole'; readonly arrow: number }
   | { readonly kind: 'unobservable' | 'doubtful' | 'uncalled'; readonly arrow: number; readonly reason: string }
-  | { readonly kind: 'lost'; readonly reason: string }
+  | { readonly kind: 'lost' | 'unapplied'; readonly reason: string }
   | { readonly kind: 'by-ends'; readonly arrow: number; readonly name: string }
   | { readonly kind: 'stopped' | 'other-caller'; readonly test: string };
 

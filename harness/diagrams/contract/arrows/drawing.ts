@@ -1,4 +1,4 @@
-import type { Diagram, Message, Place } from '../../diagram/index.ts';
+import type { Diagram, Message, Operand, Place } from '../../diagram/index.ts';
 import { foldName, onOneLine } from '../patterns/names.ts';
 import type { DrawnArrow, DrawnFragment, Lifeline } from '../types.ts';
 
@@ -89,7 +89,8 @@ export function drawingOf(diagram: Diagram): Drawing {
 }
 
 /** Lists a diagram's fragments with their source locations and enclosing operands. */
-export function drawnFragments({ file, fragments }: Diagram): DrawnFragment[] {
+export function drawnFragments(diagram: Diagram): DrawnFragment[] {
+  const { file, fragments } = diagram;
   const outer = new Map<number, NonNullable<DrawnFragment['outer']>>();
   for (const [fragment, { operands }] of fragments.entries())
     for (const [operand, { items }] of operands.entries())
@@ -105,8 +106,20 @@ export function drawnFragments({ file, fragments }: Diagram): DrawnFragment[] {
       line: operand.at.line,
       column: operand.at.column,
       arrows: operand.items.flatMap((item) => ('message' in item ? [item.message] : [])),
+      ...(operands.length === 1 && (kind === 'alt' || kind === 'opt') && exitOf(diagram, operand)),
     })),
   }));
+}
+
+const EXITS = /^\W*(?:early[ -])?(?:return|exit|abort|throw|raise)s?\b/iu;
+
+/** Reads the note below the last arrow of a guard, which is a branch without an `else`. */
+function exitOf({ notes }: Diagram, { items }: Operand): { readonly exitOf: string } | undefined {
+  const last = items.at(-1);
+  const below = last !== undefined && 'message' in last ? last.message + 1 : undefined;
+  const note = notes.findLast(({ before, borders = 0 }) => before === below && borders === 0);
+  const [participant] = note !== undefined && EXITS.test(note.text) ? note.participants : [];
+  return participant === undefined ? undefined : { exitOf: participant };
 }
 
 const isOneWay = ({ head }: Message): boolean => head === 'cross' || head === 'open';

@@ -107,8 +107,8 @@ function retryOf(
       message: 'retry can be used only on a call',
       hint: 'move retry to the entry of the call',
     });
-  const max = own ?? retry ?? 0;
-  if (max === 0 || !isCall || entry?.details.lost === true) return null;
+  const max = own ?? retry;
+  if (max === undefined || !isCall || entry?.details.lost === true) return null;
   return { max, on: entry?.details.retryOn ?? retryOn ?? RETRY_ON };
 }
 

@@ -61,6 +61,8 @@ export interface CompileOptions {
   readonly participants?: BindingContent['participants'];
   /** Defaults for the rules that the binding does not set. */
   readonly rules?: Pick<BindingContent, 'errors' | 'unawaited' | 'retry' | 'retryOn' | 'closed'>;
+  /** What the lock file says about the diagram. */
+  readonly lock?: Contract['lock'] | undefined;
 }
 
 /**
@@ -180,6 +182,7 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
     ...entryStatusOf(content, findings),
     ...(content.unawaited === undefined || content.unawaited === 'warn' ? {} : { unawaited: content.unawaited }),
     ...(content.tests === undefined ? {} : { tests: content.tests }),
+    ...(options.lock && { lock: options.lock }),
     ...checkedArrows(content, addresses, findings),
     ...(content.only === undefined ? {} : { only: content.only }),
     unordered: unorderedPairs(plans, unordered, overtaken),

@@ -56,7 +56,7 @@ function draftsOf(plan: ArrowPlan, sources: MessageSources): Draft[] {
     ...(call === undefined ? {} : { replyOf: call }),
     ...(arrow.isOneWay && kind === 'send' ? { oneWay: true as const } : {}),
     ...receiptOf(plan),
-    ...(plan.retry === null ? {} : { retry: plan.retry }),
+    ...(plan.retry === null ? {} : plan.retry.max === 0 ? { isNeverRetried: true as const } : { retry: plan.retry }),
     ...(bound?.details.idempotent === true ? { idempotent: true as const } : {}),
     ...(bound?.details.mayFail === undefined ? {} : { mayFail: bound.details.mayFail }),
     match: withBoundStatus(

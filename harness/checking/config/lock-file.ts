@@ -1,0 +1,113 @@
+/** Reads and writes the text of `asdrawn.lock`. */
+import { Document, LineCounter, parseDocument } from 'yaml';
+import type { Diagnostic, Read } from '../../base/diagnostics/index.ts';
+import { PATH_KINDS, type LockedPath, type LockEntry } from '../../diagrams/contract/index.ts';
+
+/** The entry of one diagram. `file` is relative to the lock, with forward slashes. */
+export interface LockedDiagram extends LockEntry {
+  readonly file: string;
+  readonly name: string;
+}
+
+/** The code of the one error that rewriting the lock must not repair. */
+export const NEWER_LOCK = 'CFG110';
+
+const VERSION = 1;
+const HEADER = `# The paths that the tests take through each diagram. Commit this file.
+# "asdrawn check --update-lock" rewrites it, also after a merge conflict.
+`;
+const REPAIR = 'run "asdrawn check --update-lock", which rewrites it from the tests';
+const CONFLICT = /^<{7}.*\n([^]*?)(?:^\|{7}.*\n[^]*?)?^={7}\n([^]*?)^>{7}.*(?:\n|$)/gmu;
+
+/** The same diagrams give the same text on every machine. */
+export function lockText(diagrams: readonly LockedDiagram[]): string {
+  const keyOf = ({ file, name }: LockedDiagram): string => `${file}\0${name}`;
+  const sorted = diagrams
+    .toSorted((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1))
+    .map(({ file, name, paths, undrawn }) => ({ file, name, paths, ...(undrawn.length > 0 && { undrawn }) }));
+  const document = new Document({ version: VERSION, diagrams: sorted }, { aliasDuplicateObjects: false });
+  return HEADER + document.toString({ lineWidth: 0, blockQuote: false });
+}
+
+/** With a merge conflict, the result has an error, and the entries of both sides. */
+export function readLock(source: string, file: string): Read<readonly LockedDiagram[]> {
+  const text = source.replaceAll('\r\n', '\n');
+  const marker = text.split('\n').findIndex((line) => /^(?:<{7}|={7}|>{7})(?: |$)/u.test(line));
+  if (marker < 0) return readVersion(text, file);
+  const sides = ['$1', '$2'].map((side) => readVersion(text.replace(CONFLICT, side), file));
+  const newer = sides.flatMap(({ diagnostics }) => diagnostics).filter(({ code }) => code === NEWER_LOCK);
+  const conflict = errorAt(file, marker + 1, {
+    code: 'CFG108',
+    message: 'the lock has a merge conflict',
+    hint: REPAIR,
+  });
+  return { value: merged(sides.flatMap(({ value }) => value)), diagnostics: [conflict, ...newer.slice(0, 1)] };
+}
+
+function readVersion(text: string, file: string): Read<readonly LockedDiagram[]> {
+  const lineCounter = new LineCounter();
+  const document = parseDocument(text, { lineCounter, prettyErrors: false });
+  const invalid = (offset: number, message: string): Diagnostic =>
+    errorAt(file, lineCounter.linePos(offset).line, {
+      code: 'CFG109',
+      message: `the lock is damaged: ${message}`,
+      hint: REPAIR,
+    });
+  const [error] = document.errors;
+  if (error !== undefined) return { value: [], diagnostics: [invalid(error.pos[0], error.message)] };
+  const { version, diagrams } = fieldsOf(plainValueOf(document));
+  if (typeof version === 'number' && version > VERSION) {
+    const message = `the lock has version ${version}, but this release reads only version ${VERSION}`;
+    return { value: [], diagnostics: [errorAt(file, 1, { code: NEWER_LOCK, message, hint: 'upgrade asdrawn' })] };
+  }
+  if (version !== VERSION || !Array.isArray(diagrams))
+    return { value: [], diagnostics: [invalid(0, 'it needs "version: 1" and a list of "diagrams"')] };
+  const entries = diagrams.map(diagramOf);
+  const bad = entries.indexOf(undefined);
+  const [offset] = [fieldsOf(document.getIn(['diagrams', bad], true))['range']].flat();
+  const message = 'a diagram needs "file", "name" and "paths", and a path needs "run", "calls" and "tests"';
+  return {
+    value: merged(entries.filter((entry) => entry !== undefined)),
+    diagnostics: bad < 0 ? [] : [invalid(typeof offset === 'number' ? offset : 0, message)],
+  };
+}
+
+/** Undefined if the document's aliases expand beyond the parser's limit. */
+function plainValueOf(document: Document): unknown {
+  try {
+    return document.toJS();
+  } catch {
+    return undefined;
+  }
+}
+
+const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => (typeof value === 'object' ? { ...value } : {});
+const isTexts = (value: unknown): value is readonly string[] =>
+  Array.isArray(value) && value.every((item) => typeof item === 'string');
+
+function diagramOf(value: unknown): LockedDiagram | undefined {
+  const { file, name, paths, undrawn = [] } = fieldsOf(value);
+  const isPath = (path: unknown): path is LockedPath => {
+    const { run, calls, failed = [], tests } = fieldsOf(path);
+    return PATH_KINDS.some((kind) => kind === run) && [calls, failed, tests].every(isTexts);
+  };
+  const isValid = typeof file === 'string' && typeof name === 'string' && Array.isArray(paths) && paths.every(isPath);
+  return isValid && isTexts(undrawn) ? { file, name, paths, undrawn } : undefined;
+}
+
+/** One entry for each diagram. A merge may leave two, with or without a conflict. */
+function merged(diagrams: readonly LockedDiagram[]): LockedDiagram[] {
+  const byName = new Map<string, LockedDiagram>();
+  for (const one of diagrams) {
+    const key = `${one.file}\0${one.name}`;
+    const { paths = [], undrawn = [] } = byName.get(key) ?? {};
+    const distinct = new Map([...paths, ...one.paths].map((path) => [JSON.stringify(path), path]));
+    byName.set(key, { ...one, paths: [...distinct.values()], undrawn: [...new Set([...undrawn, ...one.undrawn])] });
+  }
+  return [...byName.values()];
+}
+
+const errorAt = (file: string, line: number, problem: Pick<Diagnostic, 'code' | 'message' | 'hint'>): Diagnostic => ({
+  ...problem,
+  ...{ severity: 'error', file, line, column: 1 },
+});

@@ -1,0 +1,40 @@
+/** Says what a new entry of the lock no longer checks. */
+import type { LockedPath, LockEntry } from '../../diagrams/contract/index.ts';
+
+const LISTED_MAX = 5;
+
+/** One line for each change. Tests with the same change share a line. */
+export function lockChanges(before: LockEntry | undefined, after: LockEntry): string[] {
+  const [old, now] = [callsByTest(before), callsByTest(after)];
+  const changes = new Map<string, string[]>();
+  const add = (change: string, test: string): void => void changes.set(change, [...(changes.get(change) ?? []), test]);
+  for (const [test, calls] of old) {
+    if (!now.has(test)) add('no longer checked, because they did not run this diagram', test);
+    else for (const call of calls) if (now.get(test)?.has(call) !== true) add(`no longer checked: ${call}`, test);
+  }
+  const accepted = new Set(before?.paths.filter(({ run }) => run === 'skips').map(pathText));
+  for (const path of after.paths)
+    for (const test of path.tests)
+      if (path.run === 'skips' && !accepted.has(pathText(path))) add(`accepted for any test: ${pathText(path)}`, test);
+      else if (!old.has(test)) add(path.run === 'stops' ? 'added, stopping early' : 'added', test);
+  const undrawn = after.undrawn.filter((call) => before?.undrawn.includes(call) === false);
+  return [
+    ...[...changes].map(([change, tests]) => `${change} (${testsText([...new Set(tests)])})`),
+    ...undrawn.map((call) => `left undrawn: ${call}`),
+  ];
+}
+
+function callsByTest(entry: LockEntry | undefined): Map<string, Set<string>> {
+  const byTest = new Map<string, Set<string>>();
+  for (const { calls, tests } of entry?.paths ?? [])
+    for (const test of tests) byTest.set(test, new Set([...(byTest.get(test) ?? []), ...calls]));
+  return byTest;
+}
+
+const pathText = ({ calls, failed = [] }: LockedPath): string =>
+  `the undrawn path ${calls.map((call) => call.replace(/^.*?: /u, '') + (failed.includes(call) ? ' (failed)' : '')).join(', ')}`;
+
+function testsText(tests: readonly string[]): string {
+  const more = tests.length > LISTED_MAX ? ` and ${tests.length - LISTED_MAX} more` : '';
+  return `"${tests.slice(0, LISTED_MAX).join('", "')}"${more}`;
+}

@@ -1,0 +1,81 @@
+/** Writes `asdrawn.lock`: its first entries for `init` and `bind`, and all of them for `check --update-lock`. */
+import { printable } from '../../base/diagnostics/index.ts';
+import { lockText, type LockedDiagram } from '../../checking/config/index.ts';
+import { withCheckedArrows, type SpecVerdict } from '../../checking/verdict/index.ts';
+import type { Contract, LockEntry } from '../../diagrams/contract/index.ts';
+import { writeText, type Problem } from '../files.ts';
+import type { Io } from '../io.ts';
+import type { LoadedSpecs } from '../specs.ts';
+import { addressIn, entriesFor, hasLostFile, loadLock, type Lock, type LockOptions } from './load-lock.ts';
+import { lockChanges } from './lock-changes.ts';
+
+/** The entry of a diagram that no test runs. */
+export const UNTESTED: LockEntry = { paths: [], undrawn: [] };
+
+/** The first entry for a diagram. */
+export interface NewEntry {
+  readonly contract: Contract;
+  readonly entry: LockEntry;
+}
+
+/** Adds entries for the diagrams that have none. An existing entry stays, since replacing it would accept every change. */
+export async function addToLock(
+  io: Io,
+  diagrams: readonly NewEntry[],
+  options: LockOptions = {},
+): Promise<Problem | null> {
+  if (diagrams.length === 0) return null;
+  const lock = await loadLock(options);
+  const [problem] = lock.diagnostics;
+  if (problem !== undefined) return { problem };
+  const known = entriesFor(
+    lock,
+    diagrams.map(({ contract }) => contract),
+  );
+  const added = diagrams.flatMap(({ contract, entry }, at) =>
+    known[at] === undefined ? { ...addressIn(lock, contract.spec), ...entry } : [],
+  );
+  const failed = added.length === 0 ? null : await writeText(lock.file, lockText([...lock.diagrams, ...added]));
+  if (failed === null) io.out(`${added.length === 0 ? 'kept, already exists' : 'written'}: ${printable(lock.file)}\n`);
+  return failed;
+}
+
+/**
+ * Rewrites the entries of the diagrams that pass with their changes accepted, and prints what is no longer checked.
+ * `isWhole`: every diagram of the loaded documents was checked, so any other entry for them is obsolete.
+ */
+export async function updateLock(
+  print: Io['out'],
+  { specs, lock }: Pick<LoadedSpecs, 'specs'> & { readonly lock: Lock },
+  verdicts: readonly SpecVerdict[],
+  isWhole: boolean,
+): Promise<Problem | null> {
+  const contracts = specs.map(({ contract }) => contract);
+  const previous = entriesFor(lock, contracts);
+  const files = new Set(contracts.map(({ spec }) => addressIn(lock, spec).file));
+  const unclaimed = lock.diagrams.filter((one) => !previous.includes(one));
+  const obsolete = unclaimed.filter((one) => isWhole && (files.has(one.file) || hasLostFile(lock, one)));
+  const lines = obsolete.map(({ file, name }) => `${file}#${name}: no longer checked, because the diagram is gone`);
+  const diagrams = contracts.flatMap((contract, at): LockedDiagram[] => {
+    const [address, before, verdict] = [addressIn(lock, contract.spec), previous[at], verdicts[at]];
+    const entry = verdict && acceptedEntry(withCheckedArrows(verdict, contract, false));
+    const changes = entry === undefined ? ['not updated, because it does not pass'] : lockChanges(before, entry);
+    if (verdict?.paths !== undefined && changes.length > 0)
+      lines.push(`${address.file}#${address.name}:`, ...changes.map((change) => `  ${change}`));
+    const kept = entry ?? before;
+    return kept === undefined ? [] : [{ ...kept, ...address }];
+  });
+  const all = [...diagrams, ...unclaimed.filter((one) => !obsolete.includes(one))];
+  const text = lockText(all);
+  const isSame = text === lock.text?.replaceAll('\r\n', '\n') || (lock.text === undefined && all.length === 0);
+  const failed = isSame ? null : await writeText(lock.file, text);
+  const hasCalls = verdicts.some(({ paths }) => paths !== undefined);
+  const result = isSame
+    ? `unchanged: ${lock.file}${hasCalls ? '' : ' (it holds only recorded function calls)'}`
+    : `written: ${lock.file}`;
+  if (failed === null) for (const line of [...lines, result]) print(`${printable(line)}\n`);
+  return failed;
+}
+
+const acceptedEntry = ({ outcome, paths }: SpecVerdict): LockEntry | undefined =>
+  outcome === 'conforms' ? paths?.entry : outcome === 'vacuous' && paths !== undefined ? UNTESTED : undefined;

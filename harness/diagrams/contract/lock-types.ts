@@ -1,0 +1,35 @@
+/** What the lock file remembers about a diagram: the paths that the tests took through it. */
+
+/**
+ * How a run of recorded calls relates to its diagram, from the closest to the furthest.
+ *
+ * - `follows`: it conforms.
+ * - `stops`: it follows a drawn path and ends early, with or without an error.
+ * - `skips`: it goes on without a drawn call or reply. In a lock, this means that the path is accepted.
+ * - `differs`: it has a violation that cannot be accepted, such as a wrong order. In a lock, also an unaccepted skip.
+ */
+export type PathKind = 'follows' | 'stops' | 'skips' | 'differs';
+
+/** A distinct path. Its arrows are named by `lockedName` and listed in diagram order, however often they ran. */
+export interface LockedPath {
+  readonly run: PathKind;
+  readonly calls: readonly string[];
+  /** The calls that failed while the run went on. */
+  readonly failed?: readonly string[];
+  readonly tests: readonly string[];
+}
+
+/** The lock's entry for one diagram. */
+export interface LockEntry {
+  readonly paths: readonly LockedPath[];
+  /** The calls between its participants that no arrow draws. */
+  readonly undrawn: readonly string[];
+}
+
+/** How recorded calls are compared with the lock. */
+export interface LockState {
+  /** Absent while the first entry is made. */
+  readonly entry?: LockEntry | undefined;
+  /** The changes that can be accepted are no violations, as with `check --update-lock`. */
+  readonly acceptsChanges?: boolean;
+}
