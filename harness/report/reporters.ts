@@ -37,7 +37,7 @@ function withoutTimelines(input: ReportInput): ReportInput {
     const { timeline, ...rest } = instance;
     return timeline === undefined ? instance : rest;
   };
-  const specs = input.run.specs.map(({ paths, ...spec }) => ({ ...spec, instances: spec.instances.map(strip) }));
+  const specs = input.run.specs.map((spec) => ({ ...spec, paths: undefined, instances: spec.instances.map(strip) }));
   return { ...input, run: { ...input.run, specs } };
 }
 

@@ -55,13 +55,11 @@ export function withCheckedArrows(verdict: SpecVerdict, contract: Contract, isPa
   if (!isLocked && (!mayPass || listed.length === 0)) return verdict;
   const lost = arrows.filter((arrow) => listed.includes(arrow) || unreached.includes(arrow));
   const lines = lost.map(({ line, reason }) => `line ${line} (${reason ?? 'never seen'})`).join(', ');
-  const { waiver, ...rest } = verdict;
   const source = listed.length > 0 ? 'the binding lists under "checked"' : 'the lock lists';
-  return {
-    ...(outcome === 'vacuous' ? rest : verdict),
-    outcome: 'incomplete',
-    reason: `${FEWER_ARROWS} ${source}: ${lines}`,
-  };
+  const result = { ...verdict, outcome: 'incomplete' as const, reason: `${FEWER_ARROWS} ${source}: ${lines}` };
+  // A diagram that tests once followed may not become unexercised.
+  if (outcome === 'vacuous') delete result.waiver;
+  return result;
 }
 
 /** How the reason of such a verdict begins. */

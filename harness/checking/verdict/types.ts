@@ -249,7 +249,7 @@ export interface SpecVerdict {
   /** Present if a call between two participants that are not actors was not checked. A pass then conforms only in part. */
   readonly calls?: { readonly checked: number; readonly drawn: number };
   /** With recorded calls: the paths of the tests. Left out of JSON. */
-  readonly paths?: PathReport;
+  readonly paths?: PathReport | undefined;
   /** Present when this spec counts towards the exit code differently from its `outcome`. */
   readonly waiver?: Waiver;
 }
@@ -258,6 +258,8 @@ export interface SpecVerdict {
 export interface PathReport {
   readonly entry: LockEntry;
   readonly newSteps: readonly NewStep[];
+  /** What is missing from the runs that stop early without an error. */
+  readonly earlyExits: readonly Violation[];
 }
 
 /** An undrawn call between two participants, with a label for its arrow and a run that made it. */

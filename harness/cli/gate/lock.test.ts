@@ -175,7 +175,11 @@ describe('a gate that init has set up', () => {
     for (const end of ['md', 'bindings.yaml'])
       renameSync(join(cwd, `docs/dispatch.${end}`), join(cwd, `docs/send.${end}`));
     const { status, said } = run('check');
-    expect([status, said.includes('the lock shows'), said.includes('test=counter > refuses')]).toEqual([1, true, false]);
+    expect([status, said.includes('the lock shows'), said.includes('test=counter > refuses')]).toEqual([
+      1,
+      true,
+      false,
+    ]);
   });
 
   test('notes a new step with its line of code, and update draws it', () => {

@@ -38,4 +38,4 @@ export { partsOfName, readClauses, type Clause, type LabelWord } from './pattern
 export { describesRefusal, mentionsSilence, suggestsError } from './patterns/error-words.ts';
 export { cutScenarios, ownStartsOf, scenariosOf, storiesOf, type Story } from './arrows/scenarios.ts';
 export type * from './lock-types.ts';
-export { lockedCalls, lockedName, PATH_KINDS } from './lock.ts';
+export { lockedCalls, lockedName, PATH_KINDS, rankOfPath } from './lock.ts';

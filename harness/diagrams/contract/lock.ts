@@ -5,6 +5,8 @@ import type { Contract, DrawnArrow } from './types.ts';
 /** From the closest to the diagram to the furthest. */
 export const PATH_KINDS: readonly PathKind[] = ['follows', 'stops', 'skips', 'differs'];
 
+export const rankOfPath = (kind: PathKind): number => PATH_KINDS.indexOf(kind);
+
 /** The name of an arrow in the lock. It has no line number and no arguments, so it survives most edits of the diagram. */
 export const lockedName = ({ from, to, text }: Pick<DrawnArrow, 'from' | 'to' | 'text'>): string =>
   `${from} -> ${to}: ${text.replace(/(?<=\w)\(.*\)/su, '()').replace(/\s+/gu, ' ')}`;

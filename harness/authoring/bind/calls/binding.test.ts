@@ -62,7 +62,8 @@ describe.each(['feature-flags', 'room-booking', 'statement-import'])('%s, with n
         const contractOf = (text: string) =>
           compileContract(diagram, readBinding(text, 'b.yaml').value, { lock: {} }).value;
         const { text } = firstBinding(diagram, trace);
-        const [plain, bound] = [contractOf('order: lifeline'), contractOf(text)];
+        // One test runs another command of the program, which plain check takes for the same entry.
+        const [plain, bound] = [contractOf('tests: { except: ["*test_total"] }'), contractOf(text)];
         expect(check(bound, trace).outcome).not.toBe('violates');
         fc.pre(check(plain, trace).outcome === 'conforms');
         expect(check(bound, trace).outcome).toBe('conforms');

@@ -7,7 +7,6 @@ import { improve, isBetter, type Judged } from '../search/improve.ts';
 import { compileLines } from '../verify.ts';
 import { draftLines, isSure, type Draft, type Entry } from './draft.ts';
 import { effectOf } from './resemblance.ts';
-import { undrawnPaths } from './undrawn-paths.ts';
 
 /** What to repair a draft against. */
 export interface Subject {
@@ -20,6 +19,7 @@ interface Result extends Judged {
   readonly draft: Draft;
   readonly taken: ReadonlySet<number>;
   readonly violations: readonly Violation[];
+  /** The arrows before which runs stop early. */
   readonly excused: readonly Violation[];
   /** The arrows of the violations that are not real differences. */
   readonly blamed: ReadonlySet<number | null>;
@@ -34,9 +34,9 @@ export const CHECKS_MAX = 120;
 /**
  * The share of a call's planted faults that an arrow catches. One that is matched only by its participants takes any
  * other call in place of a missing one, and ignores a second. A guess loses worth with each run
- * that must be left out for it, and a false violation costs more than any arrow is worth.
+ * that stops before it, and a false violation costs more than any arrow is worth.
  */
-const WORTH = { named: 1, '1+': 0.75, '0..1': 0.6, byEnds: 0.4, leftOutTest: -0.15, falseViolation: -2 };
+const WORTH = { named: 1, '1+': 0.75, '0..1': 0.6, byEnds: 0.4, earlyExit: -0.15, falseViolation: -2 };
 const PLURAL = /\b(?:all|each|every)\b|^\S+.* \S*[^su\s]s\b/iu;
 
 /** The best draft that small edits reach from the proposal, or the empty one if that is better. */
@@ -73,10 +73,10 @@ const withoutGuesses = ({ participants }: CallDiagram, draft: Draft): Draft =>
 function judge({ diagram, calls, sample }: Subject, draft: Draft, plain: Result | undefined): Result | undefined {
   const contract = compileLines(diagram, ['order: lifeline', ...draftLines(calls, draft)]);
   if (contract === null) return undefined;
-  // Without a lock, every run that leaves the diagram is listed, and counts against the guess that it leaves out.
-  const { lock, ...withoutLock } = contract;
-  const verdict = check(withoutLock, sample, JUDGING);
-  const { tests, violations, excused, taken } = undrawnPaths(verdict);
+  const verdict = check(contract, sample, JUDGING);
+  const violations = verdict.instances.flatMap((run) => run.violations);
+  const taken = new Set(verdict.arrows.flatMap(({ index, events }) => (events > 0 ? index : [])));
+  const excused = verdict.paths?.earlyExits ?? [];
   const arrows = new Map<number | null, CallArrow>([...calls.arrows.values()].map((one) => [one.message.drawn, one]));
   const isReal = (violation: Violation): boolean => {
     const [arrow, earlier] = [arrows.get(violation.arrow), arrows.get(violation.mustFollow)];
@@ -96,12 +96,11 @@ function judge({ diagram, calls, sample }: Subject, draft: Draft, plain: Result 
         : arrow.kind === 'prose' || arrow.kind === 'stale'
           ? 'byEnds'
           : 'named';
-    const leftOut =
-      entry?.kind === 'mapped' && !isSure(entry) ? excused.filter((one) => one.arrow === index).length : 0;
+    const stops = entry?.kind === 'mapped' && !isSure(entry) ? excused.filter((one) => one.arrow === index).length : 0;
     const isChecked = taken.has(index) || violations.some((one) => one.arrow === index);
-    return sum + (isChecked ? Math.max(0, WORTH[own] + WORTH.leftOutTest * leftOut) : 0);
+    return sum + (isChecked ? Math.max(0, WORTH[own] + WORTH.earlyExit * stops) : 0);
   }, 0);
-  const merit = [Math.round(100 * (worth + WORTH.falseViolation * blamed.size)), -tests.size, -draft.size];
+  const merit = [Math.round(100 * (worth + WORTH.falseViolation * blamed.size)), -excused.length, -draft.size];
   return { draft, taken, violations, excused, blamed, merit };
 }
 
@@ -138,7 +137,7 @@ function* editsOf(calls: CallDiagram, { draft, taken, violations, excused, blame
   };
   const idle = all.filter((one) => draft.get(one)?.kind === 'mapped' && !taken.has(one.message.drawn));
   const own = violations.filter(({ arrow }) => blamed.has(arrow));
-  // A wrong entry may also show as tests that are left out.
+  // A wrong entry may also show as runs that stop early.
   const wrong = own.length === 0 ? excused : own;
   const mayWeaken = own.length > 0 || idle.length > 0;
   const isOpen = (one: CallArrow): boolean =>

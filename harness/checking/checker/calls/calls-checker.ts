@@ -1,5 +1,5 @@
 /** Finds the runs of a diagram in recorded calls, and collects their results. */
-import type { Contract } from '../../../diagrams/contract/index.ts';
+import { rankOfPath, type Contract } from '../../../diagrams/contract/index.ts';
 import type { CallsFacts } from '../../../traces/trace/index.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
 import { statusFits } from '../matching/status.ts';
@@ -9,7 +9,7 @@ import { hasBody, hasFailed, type CallNode } from './call-tree.ts';
 import { RunChecker, type CheckedRun, type Monitor } from './check-run.ts';
 import { CallDiagram, type Entry } from './diagram.ts';
 import { addDiagramFacts, addFact, addWarning } from './facts.ts';
-import { describesBetter, descriptionOf, rankOf, type Description } from './paths/alternatives.ts';
+import { describesBetter, descriptionOf, type Description } from './paths/alternatives.ts';
 import { Readings, type Reading } from './readings.ts';
 import { unappliedRules } from './rules.ts';
 import { RunResults } from './run-results.ts';
@@ -232,5 +232,5 @@ export class CallsChecker {
 /** The entry that draws the most of a run's calls is closest, and then the one with the mildest difference. */
 const byCloseness = (one: Begun, other: Begun): number =>
   other.description.calls.size - one.description.calls.size ||
-  rankOf(one.checked.kind) - rankOf(other.checked.kind) ||
+  rankOfPath(one.checked.kind) - rankOfPath(other.checked.kind) ||
   (one.checked.instance?.violations.length ?? 0) - (other.checked.instance?.violations.length ?? 0);

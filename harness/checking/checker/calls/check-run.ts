@@ -1,5 +1,5 @@
 /** Checks one run against the contract of its layer, and finds out which kind of path it took. */
-import type { Contract, PathKind } from '../../../diagrams/contract/index.ts';
+import { rankOfPath, type Contract, type PathKind } from '../../../diagrams/contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
@@ -11,7 +11,6 @@ import { emptyRun, violatedAt, withCodeSite } from './code-sites.ts';
 import type { CallDiagram } from './diagram.ts';
 import { demandsOf, type Demand, type Demands } from './demands.ts';
 import { layerContract } from './layer-contract.ts';
-import { rankOf } from './paths/alternatives.ts';
 import { drawnFailuresIn } from './paths/failure-paths.ts';
 import { isInside, retriesIn } from './paths/retries.ts';
 import { CHOICES_MAX, selectSteps } from './select.ts';
@@ -97,7 +96,7 @@ export class RunChecker {
       handled,
       loosened(demandsOf(diagram, handled), (one) => drawn.passed.includes(one)),
     );
-    return rankOf(branched.kind) <= rankOf(retried.kind) ? branched : retried;
+    return rankOfPath(branched.kind) <= rankOfPath(retried.kind) ? branched : retried;
   }
 
   #check(run: Run, demands: Demands): CheckedRun {

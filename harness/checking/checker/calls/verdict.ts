@@ -34,7 +34,7 @@ export function verdictOfResult(contract: Contract, result: PartitionResult): Sp
 function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: Comparison): SpecVerdict {
   const { layers = [], warnings = [], unlisted = [] } = result.tables;
   const base = verdictOfEvents(contract, result);
-  const { entry, newSteps, newTests, otherPaths } = comparison;
+  const { entry, newSteps, earlyExits, newTests, otherPaths } = comparison;
   const locked = contract.lock?.entry;
   const facts = layers.map(({ first }) => first);
   const factOf = (kind: LayerFact['kind'], index: number): LayerFact | undefined =>
@@ -107,7 +107,7 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
     remarks,
     ...(unchecked > 0 && { unchecked }),
     ...(taken > 0 && countCalls(contract, arrows)),
-    ...(contract.lock !== undefined && { paths: { entry, newSteps } }),
+    ...(contract.lock !== undefined && { paths: { entry, newSteps, earlyExits } }),
   };
 }
 

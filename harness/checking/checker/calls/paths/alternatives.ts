@@ -1,5 +1,5 @@
 /** Decides between the diagrams, or the branches of one diagram, that begin at the same call. */
-import { PATH_KINDS, type PathKind } from '../../../../diagrams/contract/index.ts';
+import { rankOfPath, type PathKind } from '../../../../diagrams/contract/index.ts';
 import type { SourcedEvent } from '../../../../traces/trace/index.ts';
 import type { CheckedRun } from '../check-run.ts';
 import type { CallDiagram } from '../diagram.ts';
@@ -36,21 +36,18 @@ export function descriptionOf(diagram: CallDiagram, { run, taken, kind }: Checke
   };
 }
 
-/** The rank of a kind: the lower, the closer to the diagram. */
-export const rankOf = (kind: PathKind): number => PATH_KINDS.indexOf(kind);
-
 /**
  * Whether a run belongs to `other` rather than to `own`. Any run follows a diagram that draws too little to contradict
  * it, so `other` must draw all of the calls that `own` does. If `own` only lacks a call, one call that it does not draw
  * is enough.
  */
 export function describesBetter(other: Description, own: Description): boolean {
-  if (rankOf(other.kind) > rankOf('stops')) return false;
+  if (rankOfPath(other.kind) > rankOfPath('stops')) return false;
   const shared = [...own.calls].filter((call) => other.calls.has(call)).length;
   const drawsMore = other.calls.size > shared;
   // A scenario that ends early, such as a refusal, gets no credit for a run that goes on as another scenario.
   const goesOn = other.kind === 'follows' && shared === own.calls.size && other.lastCall > own.lastCall;
   if (own.kind === 'follows') return goesOn && own.scenario !== '' && own.scenario !== other.scenario;
-  if (shared === own.calls.size) return drawsMore || rankOf(other.kind) < rankOf(own.kind);
+  if (shared === own.calls.size) return drawsMore || rankOfPath(other.kind) < rankOfPath(own.kind);
   return drawsMore && other.kind === 'follows' && own.kind !== 'differs';
 }

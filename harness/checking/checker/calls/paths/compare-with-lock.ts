@@ -1,11 +1,16 @@
 /** Compares the paths of all tests with each other and with the lock. This can be done only after the last test. */
 import { maskText } from '../../../../base/secrets/index.ts';
-import { lockedName, type Contract, type LockedPath, type LockEntry } from '../../../../diagrams/contract/index.ts';
+import {
+  lockedName,
+  rankOfPath,
+  type Contract,
+  type LockedPath,
+  type LockEntry,
+} from '../../../../diagrams/contract/index.ts';
 import type { InstanceVerdict, PathReport } from '../../../verdict/index.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { PartitionResult, TakenPath } from '../../results/partition-result.ts';
 import { nameArrow } from '../../violations/messages.ts';
-import { rankOf } from './alternatives.ts';
 import { lockedNames } from './taken-paths.ts';
 
 /** What the paths add to a verdict. */
@@ -39,11 +44,13 @@ export function compareWithLock(contract: Contract, { instances, tables }: Parti
   const known = new Set(previous?.paths.flatMap(({ tests }) => tests));
   const isNew = ({ name, step }: (typeof undrawn)[number]): boolean =>
     previous?.undrawn.includes(name) === false && step.run.outcome === 'conforms';
+  const otherPaths = judged.filter(({ kind, isElsewhere }) => (kind === 'stops' || kind === 'skips') && !isElsewhere);
   return {
     entry,
+    earlyExits: otherPaths.flatMap(({ violation }) => violation?.violations.slice(0, 1) ?? []),
     newSteps: undrawn.filter(isNew).map(({ step }) => step),
     violations: [...[...unexplained].flatMap(({ violation }) => violation ?? []), ...lostCalls(contract, judged, made)],
-    otherPaths: judged.filter(({ kind, isElsewhere }) => (kind === 'stops' || kind === 'skips') && !isElsewhere),
+    otherPaths,
     newTests: [...new Set(entry.paths.flatMap(({ tests }) => tests))].filter((test) => !known.has(test)),
   };
 }
@@ -110,7 +117,7 @@ function entryOf(contract: Contract, paths: readonly TakenPath[], undrawn: reado
   const listed = paths.filter(({ kind, isElsewhere }) => !isElsewhere || kind === 'skips');
   const keyOf = ({ kind, calls, failed }: TakenPath): string =>
     [
-      rankOf(kind),
+      rankOfPath(kind),
       String(1e6 - calls.length),
       ...lockedNames(contract, calls),
       '',
