@@ -35,6 +35,8 @@ export type RecordedCall = Omit<CallRecord, 'code' | 'test'> & {
   readonly code: CodeRecord | undefined;
   readonly test: TestRecord | undefined;
   readonly depth: number;
+  /** Set if its promise was not consumed at once. */
+  readonly awaited: number | undefined;
 };
 
 export interface ProjectRun {
@@ -100,6 +102,7 @@ export async function runProject({ files, command, plan }: Project, { isRecorded
 
 function callsOf(records: readonly CallsRecord[]): RecordedCall[] {
   const calls = records.filter((record) => record.kind === 'call');
+  const awaits = new Map(records.flatMap((one) => (one.kind === 'await' ? [[one.call, one.at ?? Infinity]] : [])));
   const depthOf = (call: CallRecord | undefined): number =>
     call === undefined ? -1 : 1 + depthOf(calls.find(({ id }) => id === call.parent));
   return calls.map((call) => ({
@@ -107,12 +110,13 @@ function callsOf(records: readonly CallsRecord[]): RecordedCall[] {
     code: records.filter((record) => record.kind === 'code').find(({ id }) => id === call.code),
     test: records.filter((record) => record.kind === 'test').find(({ id }) => id === call.test),
     depth: depthOf(call),
+    awaited: awaits.get(call.id),
   }));
 }
 
 /** One indented line for each call, such as `Service.book (mock) !TypeError`. */
 export function outline({ calls }: ProjectRun): string[] {
-  return calls.map(({ code, http, test, error, end, depth }) => {
+  return calls.map(({ code, http, test, error, end, depth, isUnsent }) => {
     const request = http && `${http.role} ${http.method} ${http.url.replace(/:\d+/, '')} ${http.status ?? '-'}`;
     const name = request ?? [code?.owners?.[0] ?? code?.receiver?.join('.'), code?.name].filter(Boolean).join('.');
     const parts = [
@@ -121,6 +125,7 @@ export function outline({ calls }: ProjectRun): string[] {
       code?.isMock && '(mock)',
       error && `!${error}`,
       end === undefined && '(open)',
+      isUnsent && '(unsent)',
     ];
     return '  '.repeat(depth) + parts.filter(Boolean).join(' ');
   });

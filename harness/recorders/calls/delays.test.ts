@@ -32,11 +32,11 @@ const statusesOf = ({ tables }: FaultReport) =>
   Object.fromEntries(tables.flatMap(({ rows }) => rows.map(({ arrow, cells }) => [arrow.text, cells[0]?.status])));
 
 test(
-  'a missing await that check passes is found under fake timers, and replays until it is fixed',
+  'a missing await is found under fake timers, and replays until it is fixed',
   async () => {
     const { run, fuzz } = project({ 'asdrawn.config.yaml': 'version: 1\ncalls: true\n' }, 'sign-up');
     const tests = 'diagram.md -- node test/signup.test.js';
-    expect((await run(`check ${tests}`, 'unawaited-save')).status).toBe(0);
+    expect((await run(`check ${tests}`, 'unawaited-save')).status).toBe(1);
     const report = await fuzz(tests, 'unawaited-save');
     expect(statusesOf(report)).toEqual({
       'normalize(email)': 'not-reached',
@@ -70,8 +70,22 @@ const COMMAND = 'order.mmd --calls -- node test.js';
 const RESERVE = 'Orders->>Stock: reserve()';
 const BOTH = `${RESERVE}\nOrders->>Stock: ship()`;
 const PAUSE = 'await new Promise((resolve) => setTimeout(resolve, 60));';
+/** Stands for a loaded machine: every run but the first is paused for longer than its delay. */
+const LOAD = `for (let turn = 0; turn < 20; turn++) await null;
+if (require('fs').existsSync('ran')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200);
+require('fs').writeFileSync('ran', '');
+await new Promise((done) => setTimeout(done, 1));
+await new Promise((done) => setImmediate(done));`;
 
 test.each([
+  ['a dropped call before a pause', 'violated', BOTH, `stock.reserve(); ${LOAD} await stock.ship();`],
+  ['a handled call before a pause', 'violated', BOTH, `stock.reserve().then(String); ${LOAD} await stock.ship();`],
+  [
+    'a call that is awaited after a pause',
+    'held',
+    BOTH,
+    `const a = stock.reserve(); ${LOAD} await a; await stock.ship();`,
+  ],
   ['a call that nothing awaits', 'violated', RESERVE, 'stock.reserve();'],
   [
     'a call that a slow step hides',
@@ -109,7 +123,7 @@ test(
   async () => {
     const { fuzz, read } = shop(
       'Orders->>Stock: query()\nOrders->>Stock: load()\nStock-->>Orders: item or error',
-      `stock.query();
+      `stock.kept = stock.query();
       const loading = stock.load();
       const facts = [loading === stock.last, loading.cancel, loading.constructor.name, Object.keys(loading)];
       return [...facts, await loading.catch((error) => error.message)].join();`,

@@ -27,6 +27,8 @@ export interface RecordIndex {
   /** The outermost calls of set-up code. They and the calls inside them are no runs. */
   readonly setupRoots: Set<number>;
   readonly pruning: Pruning;
+  /** `fuzz --calls` finds a missing `await` by delaying that call, so that its finding can be replayed. */
+  readonly isSearch: boolean;
 }
 
 const STATEMENT_CHARS_MAX = 2_000;
@@ -43,6 +45,7 @@ export async function indexRecords(file: string, plan: RecordingPlan): Promise<R
     unfollowed: new Map(),
     setupRoots: new Set(),
     pruning: new Pruning(plan),
+    isSearch: plan.delay !== undefined,
   };
   for await (const records of recordsOf(file)) for (const record of records) addRecord(index, record);
   return index;
@@ -117,7 +120,7 @@ function attributeWriter(index: RecordIndex): (call: CallRecord) => SpanAttribut
       gap: gaps.get(id),
       unfollowed: index.unfollowed.get(id)?.flatMap(({ name }) => name ?? []),
       unfollowedReason: index.unfollowed.get(id)?.[0]?.reason,
-      ...timingOf(call, index.awaits.get(id)),
+      ...timingOf(call, index.isSearch && (delayMs ?? 0) === 0 ? undefined : index.awaits.get(id)),
     };
     return { ...writeCall({ ...index.codes.get(call.code ?? -1), ...own, role }), ...operationAttributes(call) };
   };

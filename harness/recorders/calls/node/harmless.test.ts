@@ -31,6 +31,7 @@ async function main() {
   attempt(() => [box.own(), (box.own)(), (0, box.own)(), box?.own(), box.own?.(), box['own']()]);
   attempt(() => [box.nothing?.a.b(log.push('never')).c, box.inner.none?.(), box.nothing?.()?.b(), box.nothing?.[0].b()]);
   attempt(() => box.nothing());
+  for (const key of ['own', 'nothing']) attempt(() => [box[key](), strict.call(1), [2].map(strict)]);
   attempt(() => box.nothing.deeper());
   attempt(() => box?.nothing.deeper());
   attempt(() => [new Child().kind, new Child().hello(), new Child, strict(1, 2)]);

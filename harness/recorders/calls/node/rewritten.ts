@@ -16,10 +16,21 @@ export interface FunctionInfo {
   readonly isLocal: boolean;
   /** `own` if it is an async function, and its promise is the last one created before its body starts. */
   readonly promise?: 'own' | 'unknown';
+  /** It is an argument of a call whose result is not kept, as in `queue.push(() => …)`. */
+  readonly isJob?: boolean;
+  /** The parameter that `enter` is given: a callback for its reply, or the error of a reply that it receives. */
+  readonly parameter?: 'callback' | 'error' | undefined;
 }
 
-/** A call site that may be recorded. */
+/**
+ * What the code does with a call's result. `dropped`: nothing. `caught`: it only adds `catch` or `finally`. `chained`:
+ * it calls a method of it, in a chain whose last result is dropped.
+ */
+export type ResultUse = 'awaited' | 'dropped' | 'caught' | 'chained';
+
+/** A call site that may be recorded, or a place that passes a drawn function on as a value. */
 export interface SiteInfo {
+  /** Empty for `a[key]()`. */
   readonly name: string;
   readonly file: string;
   readonly line: number;
@@ -29,6 +40,11 @@ export interface SiteInfo {
   /** If false, the call is recorded only when its callee is a mock or it is given an SQL statement. */
   readonly isWanted: boolean;
   readonly mayTakeSql: boolean;
+  readonly use?: ResultUse | undefined;
+  /** The receiver is the result of another call. */
+  readonly isOnResult?: boolean;
+  /** In Node's callback style: its last argument is to get the reply, or its callee is such an argument. */
+  readonly callback?: 'passes' | 'calls' | undefined;
   readonly isNew: boolean;
   /** The call is written `f?.()`. */
   readonly isOptional: boolean;

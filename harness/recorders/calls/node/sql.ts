@@ -7,4 +7,10 @@ const STATEMENT =
 export const QUERY_FUNCTION =
   /query|exec|sql|raw|prepare|^(?:db)?(?:run|get|all|each|one|many|any|none|unsafe)(?:async)?$/i;
 
+/** The functions that prepare a statement, and the methods that run it. */
+export const PREPARE_FUNCTION = /^prepare/;
+export const RUN_METHOD = /^(?:run|get|all|each|first|iterate|exec|execute|step)$/;
+/** The methods that return a statement with other arguments or another form of result. */
+export const BIND_METHOD = /^(?:bind|pluck|raw|expand|safeIntegers)$/;
+
 export const isSql = (text: string): boolean => STATEMENT.test(text);

@@ -1,12 +1,11 @@
 /** Opens and ends calls, and tracks the call that the running code belongs to. */
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { types } from 'node:util';
 import type { CallRecord } from '../../protocol.ts';
 import type { FunctionInfo, SiteInfo } from '../rewritten.ts';
-import { delayResult } from './delays.ts';
-import { plan } from './plan.ts';
-import { whenSettled } from './promises.ts';
+import { drawnNames, plan } from './plan.ts';
+import { isRepeatedTooOften, noteDrawnCall } from './repeats.ts';
 import { currentTestId, isInTest } from './tests.ts';
+import { describeCallee } from './values.ts';
 import { flush, now, write } from './writer.ts';
 
 /** What a call is. A call site learns its `body` when that starts. */
@@ -19,7 +18,12 @@ export interface CallDetails {
   readonly bodyId?: string | undefined;
   readonly isMock?: boolean;
   readonly statement?: string | undefined;
+  /** The function that is to get the reply. */
+  callback?: object | undefined;
   ranCallback?: true;
+  isUnsent?: true;
+  /** Its promise is being watched, and nothing has consumed it yet. */
+  isUnawaited?: boolean;
   delayMs?: number | undefined;
   http?: NonNullable<CallRecord['http']>;
 }
@@ -28,21 +32,29 @@ export interface Call {
   readonly id: number;
   readonly parent: Call | undefined;
   readonly root: Call | undefined;
+  /** The test of its outermost call. */
   readonly test: number | undefined;
-  readonly start: number;
+  readonly handedOff: number | undefined;
   readonly details: CallDetails;
+  start: number;
+  /** It has returned, but stays open for a callback or lazy work. It ends at this time unless that is seen. */
+  lastSeen: number | undefined;
   /** For an outermost call, the number of calls below it. */
   descendants: number;
-  repeats?: Repeats;
 }
 
-/** How often each function or call site was reached. */
-type Repeats = Map<FunctionInfo | SiteInfo, number>;
+/** The work that is running was handed off by this call, at this time. */
+export interface HandOff {
+  readonly call: Call;
+  readonly time: number;
+}
 
 const storage = new AsyncLocalStorage<Call | undefined>();
 const openCalls = new Set<Call>();
+/** The open calls with `lastSeen`. */
+const lingering = new Set<Call>();
 const codeIds = new Map<FunctionInfo | SiteInfo, { details: CallDetails; id: number }[]>();
-let outermost: { readonly test: number | undefined; readonly repeats: Repeats } | undefined;
+let handOff: HandOff | undefined;
 let lastCallId = 0;
 let lastCodeId = 0;
 
@@ -57,10 +69,31 @@ export function switchTo(call: Call | undefined): void {
 /** Runs a function as part of a call. */
 export const within = <T>(call: Call | undefined, run: () => T): T => storage.run(call, run);
 
-/** Starts a call. Returns undefined if its outermost call already has too many. */
+/** Sets the hand-off of the running code, and returns the previous one. */
+export function swapHandOff(next: HandOff | undefined): HandOff | undefined {
+  const previous = handOff;
+  handOff = next;
+  return previous;
+}
+
+/** A call and the calls around it, the innermost first. */
+export function enclosingCalls(innermost: Call | undefined): Call[] {
+  const calls = [];
+  for (let call = innermost; call !== undefined; call = call.parent) calls.push(call);
+  return calls;
+}
+
+/** Whether a diagram may name the call. */
+export const isDrawn = ({ site, body, http, statement }: CallDetails): boolean =>
+  (http ?? statement) !== undefined || drawnNames.has(site?.name ?? '') || drawnNames.has(body?.name ?? '');
+
+/** Starts a call. Returns undefined if it is repeated too often, or if its outermost call already has too many. */
 export function openCall(parent: Call | undefined, details: CallDetails): Call | undefined {
   const root = parent?.root ?? parent;
-  if (hasRepeatedEnough(root, details)) return undefined;
+  const test = parent === undefined ? currentTestId() : parent.test;
+  const code = details.site ?? details.body;
+  if (code === undefined || isDrawn(details)) noteDrawnCall(root, parent);
+  else if (isRepeatedTooOften(code, root, test)) return undefined;
   if (root !== undefined && ++root.descendants > plan.callsMax) {
     if (root.descendants === plan.callsMax + 1)
       write({
@@ -70,38 +103,42 @@ export function openCall(parent: Call | undefined, details: CallDetails): Call |
       });
     return undefined;
   }
-  const test = parent === undefined ? currentTestId() : undefined;
-  const call = { id: ++lastCallId, parent, root, test, start: now(), details, descendants: 0 };
+  const handedOff = handOff?.call === parent ? handOff?.time : undefined;
+  const id = ++lastCallId;
+  const call = { id, parent, root, test, handedOff, details, start: now(), lastSeen: undefined, descendants: 0 };
   openCalls.add(call);
   return call;
 }
 
-function hasRepeatedEnough(root: Call | undefined, { site, body }: CallDetails): boolean {
-  const info = site ?? body;
-  if (plan.repeatsMax === undefined || info === undefined || plan.functions.includes(info.name)) return false;
-  const test = root === undefined ? currentTestId() : outermost?.test;
-  if (outermost === undefined || outermost.test !== test) outermost = { test, repeats: new Map() };
-  const repeats = root === undefined ? outermost.repeats : (root.repeats ??= new Map() as Repeats);
-  const count = (repeats.get(info) ?? 0) + 1;
-  repeats.set(info, count);
-  return count > plan.repeatsMax;
-}
-
-/** Ends a call now, or when the promise that it returned settles. A mere thenable may be lazy, and is left alone. */
-export function endWithResult(call: Call, result: unknown): void {
-  call.details.delayMs = delayResult(result, call.root?.test, call.details.site, call.details.body);
-  if (!types.isPromise(result)) endCall(call);
-  else
-    whenSettled(result, (error) => {
-      endCall(call, error);
-    });
-}
-
 export function endCall(call: Call, error?: string): void {
   if (!openCalls.delete(call)) return;
+  lingering.delete(call);
   writeCall(call, now(), error);
+  extendCallers(call);
   // A test flushes when it ends. Other processes, such as a server that a test has started, may be killed at any time.
-  if (!isInTest() && !openCalls.has(call.root ?? call)) flush();
+  if (isInTest() || openCalls.has(call.root ?? call)) return;
+  const staysUnseen = ({ details: { callback } }: Call): boolean => !callback || !describeCallee(callback).bodyId;
+  for (const other of lingering) if (other.root === call && staysUnseen(other)) endAsLastSeen(other);
+  flush();
+}
+
+/** Keeps a call open after its return. */
+export function linger(call: Call): void {
+  call.lastSeen = now();
+  lingering.add(call);
+  extendCallers(call);
+}
+
+/** A callback that is called unseen comes after the calls that were made on the way to it. */
+function extendCallers({ parent }: Call): void {
+  for (const call of lingering.size === 0 ? [] : enclosingCalls(parent))
+    if (lingering.has(call) && call.details.callback !== undefined && openCalls.has(call.parent ?? call))
+      call.lastSeen = now();
+}
+
+export function endAsLastSeen(call: Call): void {
+  lingering.delete(call);
+  if (openCalls.delete(call)) writeCall(call, call.lastSeen, undefined);
 }
 
 /** Forgets a call that nothing refers to. */
@@ -111,26 +148,27 @@ export function dropCall(call: Call): void {
 
 /** Writes the calls that have not ended, because this thread may now exit or be killed. */
 export function writeOpenCalls(): void {
-  for (const call of openCalls) writeCall(call, undefined, undefined);
-  openCalls.clear();
+  for (const call of openCalls) endAsLastSeen(call);
   flush();
 }
 
 function writeCall(
-  { id, parent, root, test, start, details }: Call,
+  { id, parent, root, test, handedOff, start, details }: Call,
   end: number | undefined,
   error: string | undefined,
 ): void {
-  const { http, statement, ranCallback, delayMs } = details;
+  const { http, statement, ranCallback, isUnsent, delayMs } = details;
   const record = {
     kind: 'call',
     id,
     parent: parent?.id,
     root: root?.id,
     code: codeIdOf(details),
-    test,
+    test: parent === undefined ? test : undefined,
     start,
     end,
+    handedOff,
+    isUnsent,
     error,
     ranCallback,
     delayMs,
@@ -139,6 +177,7 @@ function writeCall(
   };
   // JSON leaves out the undefined fields.
   write(record as CallRecord);
+  if (details.isUnawaited === true) write({ kind: 'await', call: id });
 }
 
 function codeIdOf(details: CallDetails): number | undefined {
@@ -157,7 +196,7 @@ function codeIdOf(details: CallDetails): number | undefined {
     kind: 'code',
     id,
     // A function may be called under another name than its own. The diagram's name wins.
-    name: body !== undefined && plan.functions.includes(body.name) ? body.name : info.name,
+    name: body !== undefined && drawnNames.has(body.name) ? body.name : info.name,
     ...(body && { file: body.file, line: body.line }),
     ...(owners.length > 0 && { owners }),
     ...(site && { callerFile: site.file, callerLine: site.line }),

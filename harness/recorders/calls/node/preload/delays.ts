@@ -1,22 +1,18 @@
 /** Makes calls return late, for `fuzz --calls`. */
-import { types } from 'node:util';
 import type { FunctionInfo, SiteInfo } from '../rewritten.ts';
 import { plan } from './plan.ts';
-import { delaySettling } from './promises.ts';
-import { classesOf } from './values.ts';
+import { delaySettling, isPlainPromise } from './promises.ts';
 
 const countsByTest = new Map<number | undefined, number>();
 
-/** Delays a call's result as planned, and returns `CallRecord.delayMs`. A thenable or a subclass may be lazy, and is left alone. */
+/** Delays a call's result as planned, and returns `CallRecord.delayMs`. */
 export function delayResult(
-  result: unknown,
+  result: Promise<unknown>,
   test: number | undefined,
   site?: SiteInfo,
   body?: FunctionInfo,
 ): number | undefined {
-  if (plan.delay === undefined || !types.isPromise(result)) return undefined;
-  if (classesOf(result)[0] !== 'Promise' || !Object.isExtensible(result) || Object.hasOwn(result, 'then'))
-    return undefined;
+  if (plan.delay === undefined || !isPlainPromise(result)) return undefined;
   const { sites, delayMs, callsMax } = plan.delay;
   const count = countsByTest.get(test) ?? 0;
   const isPlanned = sites.some(

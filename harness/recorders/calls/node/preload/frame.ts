@@ -1,29 +1,53 @@
 /** The object through which a running function body reports what it does. See rewrite/bodies.ts for the callers. */
 import { types } from 'node:util';
 import type { FunctionInfo } from '../rewritten.ts';
-import { currentCall, endCall, endWithResult, isOpen, openCall, switchTo, type Call } from './calls.ts';
-import { plan } from './plan.ts';
+import { enterCallback, expectCallback } from './callbacks.ts';
+import { currentCall, enclosingCalls, endCall, isOpen, openCall, swapHandOff, switchTo } from './calls.ts';
+import type { Call, HandOff } from './calls.ts';
+import { awaitQuery } from './lazy.ts';
+import { askerOf, runsForCreator } from './owners.ts';
+import { drawnNames, plan } from './plan.ts';
 import { newestPromise, soon } from './promises.ts';
+import { endWithResult } from './results.ts';
 import type { Callable } from './tests.ts';
 import { classesOf, errorName } from './values.ts';
+import { now } from './writer.ts';
 
-const drawnNames = new Set(plan.functions);
+/** A recorded function. */
+export interface Body {
+  readonly id: string;
+  readonly info: FunctionInfo;
+}
 
-/** Starts a body. It is a call of its own, the rest of the call that a site has opened, or part of its caller. */
-export function enter(id: string, body: FunctionInfo | undefined, self: unknown): Frame {
-  const promise = body?.promise === 'own' ? newestPromise() : undefined;
+/** A frame remembers this many hand-offs of one function, which may never run. */
+const HAND_OFFS_MAX = 1000;
+
+/**
+ * Starts a body. It is a call of its own, the rest of the call that a site has opened, or part of its caller. `outer`
+ * is the frame that created the function, and `argument` is described by `FunctionInfo.parameter`.
+ */
+export function enter({ id, info }: Body, self: unknown, outer: Frame | undefined, argument: unknown): Frame {
+  const promise = info.promise === 'own' ? newestPromise() : undefined;
   const current = currentCall();
-  if (body === undefined) return new Frame(undefined, undefined);
-  if (current !== undefined && leadsTo(current, id, body)) {
-    current.details.body = body;
+  if (current !== undefined && leadsTo(current, id, info)) {
+    current.details.body = info;
     if (classesOf(self).length > 0) current.details.classes = classesOf(self);
-    return new Frame(undefined, undefined);
+    if (info.parameter === 'callback') expectCallback(current, argument);
+    return new Frame(current);
   }
-  const parent = enclosingCall(current, body.file);
-  if (parent !== undefined && !drawnNames.has(body.name) && isHelper(body, parent))
-    return new Frame(parent === current ? undefined : parent, undefined);
-  const call = openCall(parent, { body, classes: classesOf(self) });
-  return new Frame(call, call, promise);
+  const creator = outer?.owner;
+  const time = outer?.takeHandOff(id);
+  const around = creator === undefined ? [] : enclosingCalls(current);
+  const error = info.parameter === 'error' ? { value: argument } : undefined;
+  const isReply = creator !== undefined && enterCallback(id, creator, around, error);
+  const isForCreator = isReply || (creator !== undefined && runsForCreator(info, creator, around));
+  const parent = isForCreator ? creator : enclosingCall(askerOf(id, current), info.file);
+  const isPart = parent !== undefined && !drawnNames.has(info.name) && isHelper(info, parent);
+  const handOff = time === undefined || isReply || creator === undefined ? undefined : { call: creator, time };
+  const call = isPart ? undefined : openCall(parent, { body: info, classes: classesOf(self) });
+  if (call !== undefined && info.parameter === 'callback') expectCallback(call, argument);
+  const owner = call ?? parent;
+  return owner === current && handOff === undefined ? new Frame(owner) : new Frame(owner, { call, promise, handOff });
 }
 
 /**
@@ -48,40 +72,65 @@ function isHelper({ file, owners: [owner], isLocal }: FunctionInfo, parent: Call
   return outer?.file === file && (isLocal || (plan.repeatsMax === undefined && owner === outer.owners[0]));
 }
 
+/** What a body does that has a context of its own. It ends `call`, if it has one. */
+interface Activity {
+  readonly call: Call | undefined;
+  readonly promise: Promise<unknown> | undefined;
+  readonly handOff: HandOff | undefined;
+}
+
 export class Frame {
-  readonly #context: Call | undefined;
-  readonly #call: Call | undefined;
-  readonly #promise: Promise<unknown> | undefined;
+  /** The call that the body is part of. */
+  readonly owner: Call | undefined;
+  readonly #activity: Activity | undefined;
   #outer: Call | undefined;
+  #outerHandOff: HandOff | undefined;
+  #handOffs: Map<string, number[]> | undefined;
   #isRunning = false;
   #result: unknown;
   #error: string | undefined;
 
-  /** The body runs as part of `context`, and ends `call`. Without them, the frame does nothing. */
-  constructor(context: Call | undefined, call: Call | undefined, promise?: Promise<unknown>) {
-    this.#context = context;
-    this.#call = call;
-    this.#promise = promise;
+  /** Without an `activity`, the body runs in its caller's context. */
+  constructor(owner: Call | undefined, activity?: Activity) {
+    this.owner = owner;
+    this.#activity = activity;
     this.resume(undefined);
   }
 
   resume<T>(value: T): T {
-    if (this.#isRunning || this.#context === undefined) return value;
+    if (this.#isRunning || this.#activity === undefined) return value;
     this.#isRunning = true;
     this.#outer = currentCall();
-    switchTo(this.#context);
+    this.#outerHandOff = swapHandOff(this.#activity.handOff);
+    switchTo(this.owner);
     return value;
   }
 
   pause<T>(value: T): T {
-    if (this.#isRunning) switchTo(this.#outer);
+    awaitQuery(value);
+    if (!this.#isRunning) return value;
     this.#isRunning = false;
+    switchTo(this.#outer);
+    swapHandOff(this.#outerHandOff);
     return value;
+  }
+
+  /** Notes the time at which the body gives one of its functions to other code. */
+  handOff<T>(id: string, job: T): T {
+    if (this.owner === undefined) return job;
+    const times = (this.#handOffs ??= new Map<string, number[]>()).get(id) ?? [];
+    if (times.length < HAND_OFFS_MAX) times.push(now());
+    this.#handOffs.set(id, times);
+    return job;
+  }
+
+  takeHandOff(id: string): number | undefined {
+    return this.#handOffs?.get(id)?.shift();
   }
 
   /** Wraps the iterable of `for await` or `yield*`, which suspend the body after each step. */
   iterate(iterable: unknown): unknown {
-    if (this.#context === undefined || iterable === undefined || iterable === null) return iterable;
+    if (this.#activity === undefined || iterable === undefined || iterable === null) return iterable;
     const key = Symbol.asyncIterator in Object(iterable) ? Symbol.asyncIterator : Symbol.iterator;
     const open = (iterable as Record<symbol, unknown>)[key];
     if (typeof open !== 'function') return iterable;
@@ -105,10 +154,11 @@ export class Frame {
   }
 
   exit(): void {
+    if (this.#activity === undefined) return;
     this.pause(undefined);
-    const call = this.#call;
+    const { call, promise } = this.#activity;
     if (call === undefined) return;
-    const result = this.#promise ?? this.#result;
+    const result = promise ?? this.#result;
     if (call.details.body?.promise === 'unknown' && !types.isPromise(result))
       soon(() => {
         endCall(call, this.#error);

@@ -1,9 +1,10 @@
 /** The object that rewritten code calls, and the modules that it knows. */
 import vm from 'node:vm';
 import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
-import { RUNTIME, type FunctionInfo, type LoadedModule, type SiteInfo } from '../rewritten.ts';
-import { enter } from './frame.ts';
+import { RUNTIME, type LoadedModule, type SiteInfo } from '../rewritten.ts';
+import { enter, Frame, type Body } from './frame.ts';
 import { isUnserved, observeClients, serve, serveFetch } from './http.ts';
+import { noteReference } from './owners.ts';
 import { correctStacks, hasInsertions, restoreFunctionTexts, trackPositions } from './positions.ts';
 import { NODE_TEST_IMPORT } from './prepare.ts';
 import { trackPromises } from './promises.ts';
@@ -21,7 +22,7 @@ interface Realm {
 }
 
 const { runInContext, runInThisContext } = vm;
-const functions = new Map<string, FunctionInfo>();
+const functions = new Map<string, Body>();
 const sites = new Map<string, SiteInfo>();
 const realms = new WeakMap<object, Realm>();
 const known = new WeakSet<LoadedModule>();
@@ -58,7 +59,7 @@ export function addModule(module: LoadedModule | undefined): void {
     trackPromises();
     if (!hasInsertions()) observeClients();
     trackPositions(module);
-    for (const [id, info] of Object.entries(module.functions)) functions.set(id, info);
+    for (const [id, info] of Object.entries(module.functions)) functions.set(id, { id, info });
     for (const [id, info] of Object.entries(module.sites)) sites.set(id, info);
   }
 }
@@ -103,7 +104,15 @@ function runtimeFor(realm: Realm): object {
       isChainBroken = object === undefined || object === null;
       return object;
     },
-    enter: (id: string, self: unknown) => enter(id, lookUp(functions, id), self),
+    enter(id: string, self: unknown, outer: Frame | undefined, argument: unknown): Frame {
+      const body = lookUp(functions, id);
+      return body === undefined ? new Frame(undefined) : enter(body, self, outer, argument);
+    },
+    refer(id: string, value: unknown): unknown {
+      const site = lookUp(sites, id);
+      if (site !== undefined) noteReference(site, value);
+      return value;
+    },
     site(id: string, self: unknown, callee: unknown): unknown {
       runtime.held = undefined;
       const site = lookUp(sites, id);

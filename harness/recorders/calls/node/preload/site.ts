@@ -1,58 +1,88 @@
 /** Decides whether a call site's call is recorded, and makes it. See rewrite/sites.ts for the callers. */
 import { types } from 'node:util';
 import type { SiteInfo } from '../rewritten.ts';
-import { isSql } from '../sql.ts';
-import { currentCall, dropCall, endCall, endWithResult, openCall, switchTo } from './calls.ts';
+import { BIND_METHOD, PREPARE_FUNCTION } from '../sql.ts';
+import { callBack, expectCallback } from './callbacks.ts';
+import { currentCall, dropCall, endCall, openCall, switchTo, type Call } from './calls.ts';
 import { enclosingCall } from './frame.ts';
+import { followChain, mayDropQuery } from './lazy.ts';
+import { drawnNames } from './plan.ts';
+import { endWithResult } from './results.ts';
+import { notePrepared, preparedOf, runSiteOf, statementOf } from './statements.ts';
 import type { Callable } from './tests.ts';
-import { classesOf, describeCallee, errorName, isBuiltIn } from './values.ts';
+import { classesOf, describeCallee, errorName, isBuiltIn, methodOf } from './values.ts';
 
 /** Stands for the receiver in an optional chain that has stopped. */
 export const MISSING: object = {};
 
 const { apply, construct } = Reflect;
 const { bind } = Function.prototype as { bind: Callable };
+const namedSites = new WeakMap<SiteInfo, Map<string, SiteInfo>>();
 
 /** Returns the function for a site to call. If the call is not recorded, that function adds no stack frame. */
-export function calleeFor(site: SiteInfo, self: unknown, callee: Callable): unknown {
+export function calleeFor(written: SiteInfo, self: unknown, callee: Callable): unknown {
   const { isMock, isNative, bodyId } = describeCallee(callee);
-  const mayRecord = currentCall() !== undefined && (site.isWanted || isMock || site.mayTakeSql);
-  if (!mayRecord || (isNative && isBuiltIn(self))) {
-    if (self === undefined) return callee;
-    // `bind` would read properties of a proxy.
-    return types.isProxy(callee) ? (...args: unknown[]) => apply(callee, self, args) : apply(bind, callee, [self]);
-  }
+  const site = written.name === '' && isMock ? namedSite(written, self, callee) : written;
+  const mayRecord =
+    currentCall() !== undefined && (site.isWanted || isMock || site.mayTakeSql || site.callback === 'calls');
+  const isFollowed =
+    mayDropQuery(site, self) ||
+    preparedOf(site, self) !== undefined ||
+    (site.mayTakeSql && PREPARE_FUNCTION.test(site.name));
+  if (!isFollowed && (!mayRecord || (isNative && isBuiltIn(self)))) return withReceiver(callee, self);
   return function recordedCall(this: unknown, ...args: unknown[]): unknown {
     // A compiled optional call supplies its receiver through `call`.
     const receiver = self === undefined ? this : self;
     const outer = currentCall();
-    const statement = site.mayTakeSql ? statementOf(args[0]) : undefined;
-    const isRecorded = site.isWanted || isMock || statement !== undefined;
-    const classes = classesOf(site.isNew ? callee : receiver);
-    const details = { site, classes, isMock, bodyId, statement };
-    const call = isRecorded ? openCall(enclosingCall(outer, site.file), details) : undefined;
-    if (call === undefined) return site.isNew ? construct(callee, args) : apply(callee, receiver, args);
-    switchTo(call);
+    const context = site.callback === 'calls' && !drawnNames.has(site.name) ? callBack(outer, callee, args) : outer;
+    const prepared = preparedOf(site, receiver);
+    const sql = site.mayTakeSql ? statementOf(args[0]) : undefined;
+    // The project's own `prepare…` function may do anything with a statement.
+    const isPreparing = sql !== undefined && bodyId === undefined && PREPARE_FUNCTION.test(site.name);
+    const pending = isPreparing ? { statement: sql, site } : BIND_METHOD.test(site.name) ? prepared : undefined;
+    const statement = pending === undefined ? (prepared?.statement ?? sql) : undefined;
+    const isRecorded =
+      pending === undefined ? site.isWanted || isMock || statement !== undefined : drawnNames.has(site.name);
+    const own = prepared === undefined || pending !== undefined ? site : runSiteOf(site, prepared);
+    const details = { site: own, classes: classesOf(site.isNew ? callee : receiver), isMock, bodyId, statement };
+    const isCall = isRecorded && outer !== undefined && context === outer;
+    const call = isCall ? openCall(enclosingCall(outer, site.file), details) : undefined;
+    if (call !== undefined && site.callback === 'passes') expectCallback(call, args.at(-1));
+    const isSwitched = (call ?? context) !== outer;
+    if (isSwitched) switchTo(call ?? context);
     try {
       const result: unknown = site.isNew ? construct(callee, args) : apply(callee, receiver, args);
-      // A generator's body has not started yet. It will be a call of its own.
-      if (bodyId !== undefined && call.details.body === undefined && types.isGeneratorObject(result)) dropCall(call);
-      else endWithResult(call, result);
+      if (call !== undefined) returnFrom(call, result);
+      if (pending !== undefined) notePrepared(result, pending);
+      followChain(site, receiver, args, result);
       return result;
     } catch (error) {
-      endCall(call, errorName(error));
+      if (call !== undefined) endCall(call, errorName(error));
       throw error;
     } finally {
-      switchTo(outer);
+      if (isSwitched) switchTo(outer);
     }
   };
 }
 
-/** The SQL in a string, the parts of a tagged template, or the `text` or `sql` of a query object. */
-function statementOf(argument: unknown): string | undefined {
-  if (typeof argument === 'string') return isSql(argument) ? argument : undefined;
-  if (typeof argument !== 'object' || argument === null || types.isProxy(argument)) return undefined;
-  if (Array.isArray(argument)) return 'raw' in argument ? statementOf(argument.join('?')) : undefined;
-  const texts = ['text', 'sql'].map((key): unknown => Object.getOwnPropertyDescriptor(argument, key)?.value);
-  return statementOf(texts.find((text) => typeof text === 'string'));
+/** Gives `a[key]()` the name under which the receiver has this mock, if a diagram has that name. */
+function namedSite(site: SiteInfo, self: unknown, callee: Callable): SiteInfo {
+  const name = [...drawnNames].find((drawn) => methodOf(self, drawn) === callee) ?? '<computed>';
+  const variants = namedSites.get(site) ?? new Map<string, SiteInfo>();
+  const named = variants.get(name) ?? { ...site, name };
+  namedSites.set(site, variants.set(name, named));
+  return named;
+}
+
+export function withReceiver(callee: Callable, self: unknown): unknown {
+  if (self === undefined) return callee;
+  // `bind` would read properties of a proxy.
+  return types.isProxy(callee) ? (...args: unknown[]) => apply(callee, self, args) : apply(bind, callee, [self]);
+}
+
+function returnFrom(call: Call, result: unknown): void {
+  const { bodyId, body } = call.details;
+  // A generator's body has not started yet. It will be a call of its own.
+  if (bodyId !== undefined && body === undefined && types.isGeneratorObject(result)) dropCall(call);
+  else endWithResult(call, result);
 }

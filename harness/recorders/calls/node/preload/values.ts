@@ -13,6 +13,7 @@ export interface Callee {
   readonly isMock: boolean;
   /** A function of the engine or of an addon. Bound functions and proxies do not count. */
   readonly isNative: boolean;
+  readonly isBound: boolean;
   /** The ID of the first recorded body in its text. */
   readonly bodyId: string | undefined;
 }
@@ -22,10 +23,19 @@ const callees = new WeakMap<object, Callee>();
 const testTexts = new Map<string, string>();
 const fakeTexts = new Map<string, boolean>();
 
-const isObject = (value: unknown): value is object =>
+export const isObject = (value: unknown): value is object =>
   typeof value === 'function' || (typeof value === 'object' && value !== null);
 
-const ownValue = (target: object, key: string): unknown => Object.getOwnPropertyDescriptor(target, key)?.value;
+export const ownValue = (target: object, key: string): unknown => Object.getOwnPropertyDescriptor(target, key)?.value;
+
+/** An object's own or inherited method. */
+export function methodOf(value: unknown, key: string): object | undefined {
+  for (let holder = value; isObject(holder); holder = Object.getPrototypeOf(holder)) {
+    const method = ownValue(holder, key);
+    if (method !== undefined) return typeof method === 'function' ? method : undefined;
+  }
+  return undefined;
+}
 
 /** The names of an object's class and its base classes, without `Object`. A class stands for its instances. */
 export function classesOf(value: unknown): readonly string[] {
@@ -64,7 +74,8 @@ export function describeCallee(callee: object): Callee {
   if (known === undefined) {
     const text = toString.call(callee);
     const isNative = /^function \w+\(\) \{ \[native code/.test(text);
-    known = { isNative, isMock: isLibraryMock(callee) || isFake(text), bodyId: BODY_ID.exec(text)?.[1] };
+    const isBound = text === 'function () { [native code] }';
+    known = { isNative, isBound, isMock: isLibraryMock(callee) || isFake(text), bodyId: BODY_ID.exec(text)?.[1] };
     callees.set(callee, known);
   }
   return known;

@@ -25,6 +25,9 @@ export function now(): number {
   return lastTime;
 }
 
+/** The last result of `now`. It changes whenever a call starts or ends. */
+export const latestTime = (): number => lastTime;
+
 export function write(record: CallsRecord): void {
   if (!isStarted) {
     isStarted = true;

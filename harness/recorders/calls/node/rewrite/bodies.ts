@@ -16,11 +16,14 @@ import {
 } from './naming.ts';
 import { chainOf, childrenOf, contains, isCall, nameOf, unwrap } from './syntax.ts';
 import type { Closer, Unit } from './unit.ts';
+import { callAround, isCallbackName, isListening, takesError, useOf } from './usage.ts';
 
-const FRAME = `${RUNTIME}_call`;
 const ERROR = `${RUNTIME}_error`;
 /** The name of a function that has none. */
 const ANONYMOUS = '<anonymous>';
+
+/** The variable that holds the frame of a recorded function, inside this many others. */
+const frameAt = (depth: number): string => `${RUNTIME}_call${depth}`;
 
 /** Describes a function, unless it is not to be recorded. */
 export function describeFunction(path: Path<FunctionNode>, unit: Unit): FunctionInfo | undefined {
@@ -34,8 +37,14 @@ export function describeFunction(path: Path<FunctionNode>, unit: Unit): Function
   const position = source.positionOf('key' in node ? node.key : node) ?? source.positionOf(node.body);
   if (position === undefined) return undefined;
   const isLocal = name === undefined || isLocalFunction(path, source);
-  const info = { name: name ?? ANONYMOUS, file, line: position.line, owners: ownersOf(path, source), isLocal };
-  if (!node.async || node.generator === true) return info;
+  const given = callAround(path);
+  const isJob = given !== undefined && !isListening(given.name) && useOf(given.path) !== undefined;
+  const owners = ownersOf(path, source);
+  const info = { name: name ?? ANONYMOUS, file, line: position.line, owners, isLocal, isJob };
+  if (node.generator === true) return info;
+  const repliesByCallback = !node.async && isCallbackName(node.params.at(-1)) && !isListening(name);
+  if (!node.async)
+    return { ...info, parameter: takesError(node) ? 'error' : repliesByCallback ? 'callback' : undefined };
   return { ...info, promise: node.params.some((parameter) => contains(parameter, isCall)) ? 'unknown' : 'own' };
 }
 
@@ -52,28 +61,32 @@ function isHandler(path: Path<FunctionNode>, { source }: Unit): boolean {
   return !callee.startsWith('_') || callee === '__name' || source.isWritten(callee);
 }
 
-/** Wraps a function's body in `try`. */
-export function recordBody(path: Path<FunctionNode>, info: FunctionInfo, unit: Unit): Closer {
+/** Wraps a function's body in `try`. `depth` is the number of recorded functions around it. */
+export function recordBody(path: Path<FunctionNode>, info: FunctionInfo, depth: number, unit: Unit): Closer {
   const { editor, source } = unit;
   const { node } = path;
   const id = unit.newId();
   unit.functions[id] = info;
-  const enter = `const ${FRAME}=${RUNTIME}.enter("${id}",${selfOf(path, isField(path, source))});try{`;
+  const frame = frameAt(depth);
+  const given = callAround(path);
+  const creator = depth === 0 || isListening(given?.name) ? undefined : frameAt(depth - 1);
+  const isHandedOff = creator !== undefined && given !== undefined && source.isWritten(given.name);
+  if (isHandedOff) editor.before(node, `${creator}.handOff("${id}",`);
+  const parameter = info.parameter && nameOf(node.params.at(info.parameter === 'error' ? 0 : -1));
+  const args = [selfOf(path, isField(path, source)), creator ?? 'void 0', parameter ?? 'void 0'];
+  const enter = `const ${frame}=${RUNTIME}.enter("${id}",${args.join()});try{`;
   // An async function's promise has its error. Catching it would change where Node says that it was thrown.
-  const failure = info.promise === 'own' ? '' : `catch(${ERROR}){throw ${FRAME}.fail(${ERROR})}`;
-  const exit = `}${failure}finally{${FRAME}.exit()}`;
+  const failure = info.promise === 'own' ? '' : `catch(${ERROR}){throw ${frame}.fail(${ERROR})}`;
+  const exit = `}${failure}finally{${frame}.exit()}`;
   const { body } = node;
-  if (body.type !== 'BlockStatement') {
-    editor.before(body, `{${enter}return ${FRAME}.returns(`);
-    return () => {
-      editor.after(body, `)${exit}}`);
-    };
-  }
-  const directive = body.directives.at(-1);
-  if (directive === undefined) editor.before(body, enter, 1);
+  const directive = body.type === 'BlockStatement' ? body.directives.at(-1) : undefined;
+  if (body.type !== 'BlockStatement') editor.before(body, `{${enter}return ${frame}.returns(`);
+  else if (directive === undefined) editor.before(body, enter, 1);
   else editor.after(directive, `;${enter}`);
   return () => {
-    editor.after(body, exit, -1);
+    if (body.type === 'BlockStatement') editor.after(body, exit, -1);
+    else editor.after(body, `)${exit}}`);
+    if (isHandedOff) editor.after(node, ')');
   };
 }
 
@@ -95,7 +108,8 @@ export function fitsInBlock({ body }: FunctionNode): boolean {
 }
 
 /** Rewrites the places where a recorded body returns, is suspended or is resumed. */
-export function recordControlFlow(path: Path, { editor }: Unit): Closer {
+export function recordControlFlow(path: Path, depth: number, { editor }: Unit): Closer {
+  const frame = frameAt(depth);
   const { node } = path;
   const around = (inner: Node, open: string, close: string): (() => void) => {
     editor.before(inner, open);
@@ -106,14 +120,14 @@ export function recordControlFlow(path: Path, { editor }: Unit): Closer {
   if (node.type === 'ReturnStatement' && node.argument) {
     // V8 compiles a function in parentheses at once, which would change its coverage.
     const [open, close] = node.argument.type === 'SequenceExpression' ? ['((', '))'] : ['(', ')'];
-    return around(node.argument, `${FRAME}.returns${open}`, close);
+    return around(node.argument, `${frame}.returns${open}`, close);
   }
   if (node.type === 'AwaitExpression' || node.type === 'YieldExpression') {
     const suspend = node.type === 'YieldExpression' && node.delegate ? 'iterate' : 'pause';
-    editor.before(node, `${FRAME}.resume(`);
-    if (node.argument) editor.before(node.argument, `${FRAME}.${suspend}(`);
+    editor.before(node, `${frame}.resume(`);
+    if (node.argument) editor.before(node.argument, `${frame}.${suspend}(`);
     return () => {
-      editor.after(node, node.argument ? ')' : ` ${FRAME}.pause()`);
+      editor.after(node, node.argument ? ')' : ` ${frame}.pause()`);
       editor.afterSuspension(node, ')');
     };
   }
@@ -121,9 +135,9 @@ export function recordControlFlow(path: Path, { editor }: Unit): Closer {
     let statement = path;
     while (statement.parent?.node.type === 'LabeledStatement') statement = statement.parent;
     const closers = [
-      around(statement.node, '{', `;${FRAME}.resume()}`),
-      around(node.right, `${FRAME}.iterate(`, ')'),
-      around(node.body, `{${FRAME}.resume();`, '}'),
+      around(statement.node, '{', `;${frame}.resume()}`),
+      around(node.right, `${frame}.iterate(`, ')'),
+      around(node.body, `{${frame}.resume();`, '}'),
     ];
     return () => {
       for (const close of closers.reverse()) close();
@@ -131,6 +145,6 @@ export function recordControlFlow(path: Path, { editor }: Unit): Closer {
   }
   // A rejected `await` skips the `resume` around it.
   if (node.type === 'TryStatement')
-    for (const block of [node.handler?.body, node.finalizer]) if (block) editor.before(block, `${FRAME}.resume();`, 1);
+    for (const block of [node.handler?.body, node.finalizer]) if (block) editor.before(block, `${frame}.resume();`, 1);
   return undefined;
 }

@@ -12,7 +12,7 @@ import { describeFunction, fitsInBlock, recordBody, recordControlFlow } from './
 import { Editor } from './editor.ts';
 import { findOrigins } from './imports.ts';
 import { isFunction, type Path } from './naming.ts';
-import { recordSite } from './sites.ts';
+import { recordReference, recordSite } from './sites.ts';
 import { sourceOf } from './source.ts';
 import { chainOf, childrenOf, isCall } from './syntax.ts';
 import type { Unit } from './unit.ts';
@@ -44,7 +44,7 @@ export function rewrite({ plan, code, path, key, wrapperLength }: RewriteRequest
   };
   const program = parseProgram(code, path);
   const top = wrapperLength === undefined ? program : (firstFunction(program)?.body ?? program);
-  visit({ node: top }, false, findOrigins(top, unit), unit);
+  visit({ node: top }, { depth: 0, isRecorded: false }, findOrigins(top, unit), unit);
   const { functions, sites, editor } = unit;
   return { kind: 'rewritten', path, sourcePath: source.path, functions, sites, ...editor.apply() };
 }
@@ -73,22 +73,28 @@ function firstFunction(node: Node): FunctionNode | undefined {
   return isFunction(node) ? node : childrenOf(node).map(firstFunction).find(Boolean);
 }
 
-function visit(path: Path, isRecorded: boolean, origins: ReadonlyMap<string, Origin>, unit: Unit): void {
+/** The number of recorded functions around a node, and whether the innermost function is one of them. */
+interface Scope {
+  readonly depth: number;
+  readonly isRecorded: boolean;
+}
+
+function visit(path: Path, scope: Scope, origins: ReadonlyMap<string, Origin>, unit: Unit): void {
   const { node } = path;
   if (definesExports(node, unit)) return;
-  const info = isFunction(node) ? describeFunction({ ...path, node }, unit) : undefined;
-  if (info && isFunction(node) && !fitsInBlock(node))
-    throw new Error(`${info.name} declares a function's name twice (${info.line}:0)`);
-  const closeBody = info && isFunction(node) ? recordBody({ ...path, node }, info, unit) : undefined;
-  const closeFlow = isRecorded ? recordControlFlow(path, unit) : undefined;
-  const closeSite = recordSite(path, origins, unit);
-  for (const child of childrenOf(node)) {
-    const isInRecorded = isFunction(node) && child === node.body ? info !== undefined : isRecorded;
-    visit({ node: child, parent: path }, isInRecorded, origins, unit);
+  const closers = [recordReference(path, unit)];
+  let inner = scope;
+  if (isFunction(node)) {
+    const info = describeFunction({ ...path, node }, unit);
+    if (info && !fitsInBlock(node)) throw new Error(`${info.name} declares a function's name twice (${info.line}:0)`);
+    closers.push(info && recordBody({ ...path, node }, info, scope.depth, unit));
+    inner = { depth: scope.depth + (info ? 1 : 0), isRecorded: info !== undefined };
   }
-  closeSite?.();
-  closeFlow?.();
-  closeBody?.();
+  if (scope.isRecorded) closers.push(recordControlFlow(path, scope.depth - 1, unit));
+  closers.push(recordSite(path, origins, unit));
+  for (const child of childrenOf(node))
+    visit({ node: child, parent: path }, 'body' in node && child === node.body ? inner : scope, origins, unit);
+  for (const close of closers.reverse()) close?.();
 }
 
 /** Whether this is a compiler's code for `export`. Its getters have the names of the exported functions. */

@@ -29,6 +29,7 @@ export const closest = ({ parent }: Path, test: (node: Node) => boolean): Path |
 /** Whether a function is an argument of `map`, `then`, `new Promise` or the like, and so is part of its caller. */
 export function isInlineCallback({ parent }: Path): boolean {
   const name = parent && isCall(parent.node) ? nameOf(unwrap(parent.node.callee)) : undefined;
+  if (name === 'push' || name === 'unshift') return false;
   return name !== undefined && [[], '', Promise.prototype, { Promise, from: 0 }].some((host) => name in Object(host));
 }
 

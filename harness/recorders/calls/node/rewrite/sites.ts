@@ -5,15 +5,18 @@
 import type { Node } from '@babel/types';
 import type { Origin } from '../paths.ts';
 import { RUNTIME, type SiteInfo } from '../rewritten.ts';
-import { isSql, QUERY_FUNCTION } from '../sql.ts';
+import { isSql, PREPARE_FUNCTION, QUERY_FUNCTION } from '../sql.ts';
 import { rootOf, targetNames } from './imports.ts';
 import { closest, isFunction, type Path } from './naming.ts';
-import { chainOf, childrenOf, isCall, isMember, isTransparent, nameOf, unwrap } from './syntax.ts';
+import { chainOf, childrenOf, contains, isCall, isMember, isTransparent, nameOf, unwrap } from './syntax.ts';
 import type { Closer, Unit } from './unit.ts';
+import { callAround, isCallbackName, isListening, methodCallOn, takesError, useOf } from './usage.ts';
 
 /** Names that the language or a module system gives a meaning. Some would lose it if they were called indirectly. */
 const RESERVED =
   /^(?:eval|require|Math|JSON|Object|Array|Number|String|Boolean|Symbol|BigInt|Date|Promise|Reflect|console|__vite_ssr_(?:dynamic_)?import__)$/;
+
+const PLAIN_SITE = { receiver: [], isWanted: false, mayTakeSql: false, isNew: false, isOptional: false, text: '' };
 
 /** Rewrites a call, a `new` expression or a tagged template, if it may have to be recorded. */
 export function recordSite(path: Path, origins: ReadonlyMap<string, Origin>, unit: Unit): Closer {
@@ -58,7 +61,10 @@ function describeSite(
   const target = unwrap(callee);
   const compiled = chainOf(target);
   const root = rootOf(compiled);
-  if (nameOf(target) === undefined || RESERVED.test(root) || !closest(path, isFunction)) return undefined;
+  if (RESERVED.test(root)) return undefined;
+  if (nameOf(target) === undefined) return describeComputedSite(path, callee, unit);
+  // A module may prepare its statements while it loads.
+  if (!closest(path, isFunction) && !PREPARE_FUNCTION.test(nameOf(target) ?? '')) return undefined;
   const origin = isParameter(path, root) ? undefined : origins.get(root);
   const written = writtenChain(callee, origin !== undefined, unit);
   const name = written?.names.at(-1);
@@ -78,11 +84,60 @@ function describeSite(
     ...origin,
     isWanted: isNamed || isImported,
     mayTakeSql: QUERY_FUNCTION.test(name) || startsWithSql(node),
+    use: useOf(path),
+    isOnResult: isMember(target) && isCall(unwrap(target.object)),
+    callback: isCallbackName(target) ? 'calls' : passesCallback(node) && !isListening(name) ? 'passes' : undefined,
     isNew,
     isOptional: node.type === 'OptionalCallExpression' && node.optional,
     text: (compiled.every(source.isWritten) ? written.names : compiled).join('.'),
   };
 }
+
+function passesCallback(node: Node): boolean {
+  const last = isCall(node) ? node.arguments.at(-1) : undefined;
+  return last !== undefined && (isCallbackName(last) || takesError(last));
+}
+
+/** Reports a drawn function that is used without a call site of its own: `retry(api.load)` or `api.load.call(api)`. */
+export function recordReference(path: Path, unit: Unit): Closer {
+  const { node, parent } = path;
+  const name = node.type === 'MemberExpression' || node.type === 'Identifier' ? nameOf(node) : undefined;
+  if (name === undefined || !unit.isParticipant || !unit.plan.functions.includes(name)) return undefined;
+  const given = callAround(path);
+  const isAlias = parent?.node.type === 'VariableDeclarator' && parent.node.init === node;
+  const isUsed = given ? !isListening(given.name) : /^(?:call|apply|bind)$/.test(methodCallOn(path)?.name ?? '');
+  const line = unit.source.positionOf(node)?.line;
+  if (!(isAlias || isUsed) || line === undefined) return undefined;
+  const id = unit.newId();
+  unit.sites[id] = { ...PLAIN_SITE, name, file: unit.file, line };
+  unit.editor.before(node, `${RUNTIME}.refer("${id}",`);
+  return () => {
+    unit.editor.after(node, ')');
+  };
+}
+
+/** The site of `a.b[key]()`, whose name is found when it calls a mock. */
+function describeComputedSite(path: Path, callee: Node, { source, file, isParticipant }: Unit): SiteInfo | undefined {
+  if (!isParticipant || path.node.type !== 'CallExpression' || callee.type !== 'MemberExpression') return undefined;
+  const [object, key] = [chainOf(callee.object), chainOf(callee.property)];
+  const line = source.positionOf(callee.property)?.line;
+  // Only for plain names is it known how V8 would print the callee in an error.
+  if (line === undefined || key.length === 0 || contains(callee, (node) => node !== callee && !isPlain(node)))
+    return undefined;
+  const receiver = object.filter((part) => part !== 'this');
+  return {
+    ...PLAIN_SITE,
+    name: '',
+    file,
+    line,
+    receiver,
+    use: useOf(path),
+    text: `${object.join('.')}[${key.join('.')}]`,
+  };
+}
+
+const isPlain = (node: Node): boolean =>
+  node.type === 'Identifier' || node.type === 'ThisExpression' || (node.type === 'MemberExpression' && !node.computed);
 
 /** The callee's names as the author wrote them. Compilers turn `prisma.user.find` into `db_1.default.user.find`. */
 function writtenChain(

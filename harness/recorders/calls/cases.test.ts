@@ -1,0 +1,26 @@
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import { BUILT_CLI } from '../../testing/built-cli.ts';
+
+const CASES = join(import.meta.dirname, 'testdata/cases');
+const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-cases-'));
+afterAll(() => {
+  rmSync(scratch, { recursive: true });
+});
+
+// Each folder is a project with a case.json, as in testing/cases.ts. The results are model-labelled.
+test.each(readdirSync(CASES))('%s gets its correct result', (name) => {
+  const cwd = mkdtempSync(join(scratch, 'project-'));
+  cpSync(join(CASES, name), cwd, { recursive: true });
+  const own = JSON.parse(readFileSync(join(cwd, 'case.json'), 'utf8')) as {
+    args: string[];
+    exit: number | number[];
+    says?: string;
+  };
+  const { status, stdout, stderr } = spawnSync(process.execPath, [BUILT_CLI, ...own.args], { cwd, encoding: 'utf8' });
+  expect(`exit ${status}\n${stdout}${stderr}`).toMatch(new RegExp(`^exit [${[own.exit].flat().join('')}]\n`));
+  expect(stdout + stderr).toMatch(new RegExp(own.says ?? ''));
+});
