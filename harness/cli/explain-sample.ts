@@ -2,6 +2,7 @@
 import { printableJson } from '../base/diagnostics/index.ts';
 import { describeSample, sampleCheckOf } from '../authoring/bind/index.ts';
 import { maskData } from '../base/secrets/index.ts';
+import { checkCalls } from '../checking/checker/index.ts';
 import { explainSample, type ExplainedArrow, type SampleOperation } from '../checking/strength/index.ts';
 import { paragraph, strengthLine } from './generate/binding-summary.ts';
 import { shouldRecordCalls, withSample, type SampleOptions } from './generate/sample-input.ts';
@@ -18,7 +19,11 @@ export async function explainWithSample(
   const calls = options.calls ?? (await shouldRecordCalls(contracts, options)) === 'yes';
   const recording = { ...options, ...(calls && { calls }), callsRequest: { contracts, isForBinding: true } };
   return withSample(io, recording, loaded.sources.keys(), (trace) => {
-    const all = loaded.specs.map(({ diagram, contract }) => ({ diagram, ...explainSample(diagram, contract, trace) }));
+    const ofCalls = checkCalls(contracts, trace, { timelines: true });
+    const all = loaded.specs.map(({ diagram, contract }, at) => ({
+      diagram,
+      ...explainSample(diagram, contract, trace, ofCalls?.[at]),
+    }));
     const specs = maskData(
       all.map(
         ({

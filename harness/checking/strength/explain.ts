@@ -38,8 +38,12 @@ export interface Explanation {
 const NEAREST_MAX = 3;
 
 /** Checks a sample, plants faults in it, and compares each arrow with the operations that are left over. */
-export function explainSample(diagram: Diagram, contract: Contract, trace: Trace): Explanation {
-  const verdict = checkRuns(contract, trace);
+export function explainSample(
+  diagram: Diagram,
+  contract: Contract,
+  trace: Trace,
+  verdict = checkRuns(contract, trace),
+): Explanation {
   const strength = strengthOf(diagram, contract, trace, verdict);
   const taken = verdict.instances.flatMap((instance) => callsOf(instance, trace.events));
   const rows = verdict.instances.flatMap(({ timeline = [] }) => timeline.filter(({ event }) => event.kind === 'reply'));

@@ -1,5 +1,5 @@
 /** Reads the run without faults. */
-import { check } from '../../checking/checker/index.ts';
+import { check, checkCalls } from '../../checking/checker/index.ts';
 import type { Contract, ContractMessage } from '../../diagrams/contract/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../checking/verdict/index.ts';
 import { CallTree, type Call } from './call-tree.ts';
@@ -32,10 +32,12 @@ export function readBaseline(
 ): readonly Baseline[] {
   const traceIds = [...new Set(injection.calls.map(({ traceId }) => traceId))];
   const slots = new Map(traceIds.map((traceId, slot) => [traceId, slot]));
-  return contracts.map((contract) => {
+  const options = { complete: true, timelines: true };
+  const ofCalls = checkCalls(contracts, trace, options);
+  return contracts.map((contract, at) => {
     const drawing = new Drawing(contract);
     const tree = new CallTree(contract, trace, injection.calls);
-    const verdict = check(contract, trace, { complete: true, timelines: true });
+    const verdict = ofCalls?.[at] ?? check(contract, trace, options);
     const doubts = new Map<Call, string>();
     const places = new Map<Call, Place>();
     for (const instance of verdict.instances) {

@@ -133,8 +133,7 @@ export class RunChecker {
     const isUnplaced = (call: DrawnCall): boolean => !call.isOptional && !taken.has(call) && isReached(call);
     if (run.calls.some(isUnplaced) || faults().some(({ kind }) => kind === 'out-of-order' || kind === 'repeated'))
       return { kind: 'differs' };
-    const last = [...taken.keys()].reduce((latest, { node }) => Math.max(latest, node.start.event.seq), 0);
-    const prefix = this.#monitored(run, demands, last + 1).instance;
+    const prefix = this.#monitored(run, demands, lastCallOf({ taken }) + 1).instance;
     if (prefix.outcome === 'violates') return { kind: 'skips' };
     // A run that makes every call and only ends in another way has not stopped early.
     const anyEnd = loosened(demands, (message) => !this.#diagram.arrows.has(message));
@@ -191,6 +190,10 @@ export class RunChecker {
     return getOrCompute(this.#contracts, key, () => layerContract(this.#diagram, first, demands));
   }
 }
+
+/** The position of the last call that an arrow consumed. */
+export const lastCallOf = ({ taken }: Pick<CheckedRun, 'taken'>): number =>
+  [...taken.keys()].reduce((last, { node }) => Math.max(last, node.start.event.seq), 0);
 
 /** A call that is missing before an error may have been skipped because of what then caused the error. */
 const isWrong = ({ violations }: InstanceVerdict): boolean => violations.some(({ kind }) => kind !== 'missing');

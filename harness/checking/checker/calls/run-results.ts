@@ -7,7 +7,7 @@ import type { CheckedRun } from './check-run.ts';
 import { emptyRun, siteOf } from './code-sites.ts';
 import type { CallDiagram } from './diagram.ts';
 import { addFact } from './facts.ts';
-import { arrowsOfRun, isAccepted, stepOf, undrawnCallsOf } from './paths/taken-paths.ts';
+import { arrowsOfRun, isAllowed, stepOf, undrawnCallsOf } from './paths/taken-paths.ts';
 import { reviewRun } from './review-run.ts';
 import { forbiddenCall, unexpectedCall } from './rules.ts';
 
@@ -44,45 +44,43 @@ export class RunResults {
   add(checked: CheckedRun, root: CallNode, { isElsewhere, draw }: Alternatives): void {
     const [diagram, { builder }] = [this.#diagram, this];
     const { test, gap } = root.call;
-    const arrows = arrowsOfRun(diagram, checked);
+    const name = { key: test === undefined ? {} : { test }, run: (this.tests.get(test) ?? 0) + 1 };
     const undrawn = isElsewhere ? [] : undrawnCallsOf(diagram, checked).filter(({ node }) => !draw(node));
     const broken = forbiddenCall(diagram, checked.run) ?? unexpectedCall(diagram, undrawn);
-    const { kind, instance, prefix } = isElsewhere ? { ...checked, prefix: undefined } : this.#review(checked, gap);
-    const isTolerated = kind === 'stops' || (kind === 'skips' && isAccepted(diagram.contract, arrows));
-    const counts = !isElsewhere && instance !== undefined && !(diagram.isExample && isTolerated);
-    const run = (this.tests.get(test) ?? 0) + 1;
-    const name = { key: test === undefined ? {} : { test }, run };
-    const mayAccept = kind === 'stops' || kind === 'skips';
-    const named = instance && { ...instance, ...name, ...(mayAccept && { isAcceptable: true as const }) };
-    if (counts || broken !== undefined) this.tests.set(test, run);
-    if (broken !== undefined) builder.addInstance({ ...broken, ...name });
-    if (counts && named !== undefined) builder.addInstance(named);
-    if (counts && named?.outcome === 'conforms')
-      for (const arrow of Object.keys(named.taken)) this.held.add(Number(arrow));
-    if (!isElsewhere) this.#addFacts(checked, named ?? (diagram.isExample ? prefix : undefined));
+    if (broken !== undefined) this.#addInstance({ ...broken, ...name }, test);
+    const reviewed: Reviewed = isElsewhere ? { kind: checked.kind, instance: undefined } : this.#review(checked, gap);
+    const path = { test: test ?? NO_TEST, kind: reviewed.kind, isElsewhere, ...arrowsOfRun(diagram, checked) };
+    const mayAccept = path.kind === 'stops' || path.kind === 'skips';
+    const instance = reviewed.instance && {
+      ...reviewed.instance,
+      ...name,
+      ...(mayAccept && { isAcceptable: true as const }),
+    };
+    const prefix = diagram.isExample ? reviewed.prefix && { ...reviewed.prefix, ...name } : undefined;
+    const counts = instance !== undefined && !(diagram.isExample && isAllowed(diagram.contract, checked, path));
+    if (counts) this.#addInstance(instance, test);
+    if (!isElsewhere) this.#addFacts(checked, instance ?? prefix);
     if (!isElsewhere && instance === undefined)
       addFact(builder, { kind: 'stopped', test: test ?? root.start.event.label });
-    if (!diagram.isExample && (counts || isElsewhere)) return;
+    if (!diagram.isExample) return;
     const site = siteOf(checked.run.calls[0]?.node, 'definition');
-    const place = { ...emptyRun('conforms'), ...name, ...(site && { codeSites: [site] }) };
-    const path = {
-      test: test ?? NO_TEST,
-      kind: counts && kind !== 'follows' ? 'differs' : kind,
-      isElsewhere,
-      ...arrows,
-    } as const;
-    const details = counts
-      ? {}
-      : { violation: named, prefix: diagram.isExample ? prefix && { ...prefix, ...name } : undefined };
-    builder.count('paths', JSON.stringify(path), { ...path, place, ...details });
+    const place = { ...emptyRun('incomplete'), ...name, ...(site && { codeSites: [site] }) };
+    const listed = counts && mayAccept ? { ...path, kind: 'differs' as const } : path;
+    builder.count('paths', JSON.stringify(listed), {
+      ...listed,
+      place,
+      ...(!counts && { violation: instance, prefix }),
+    });
     for (const call of undrawn) {
-      const step = stepOf(
-        diagram,
-        call,
-        kind === 'follows' && named !== undefined ? named : { ...place, outcome: 'incomplete' },
-      );
+      const step = stepOf(diagram, call, instance?.outcome === 'conforms' ? instance : place);
       builder.count('undrawnCalls', [call.from, call.to, step.text, step.run.outcome].join(), step);
     }
+  }
+
+  #addInstance(instance: InstanceVerdict, test: string | undefined): void {
+    this.tests.set(test, instance.run);
+    this.builder.addInstance(instance);
+    if (instance.outcome === 'conforms') for (const arrow of Object.keys(instance.taken)) this.held.add(Number(arrow));
   }
 
   /** A missing `await` is a violation on any path. Going on after an error is a path that the lock can accept. */

@@ -93,8 +93,12 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
   const { v, spec, binding, order, instances, omitted } = base;
   return {
     ...{ v, spec, binding, order },
-    // A diagram that no test ran when the lock was written is still untested if a new test only begins it.
-    ...outcomeOf({ ...base, arrows }, unreached, facts, locked?.paths.length === 0 ? [] : otherPaths),
+    ...outcomeOf(
+      { ...base, arrows },
+      unreached,
+      facts,
+      locked?.paths.length === 0 ? undefined : whyUnfinished(facts, otherPaths),
+    ),
     arrows,
     coverage: coverageOf(removeMessages(contract, removed), arrows, instances, counted),
     instances,
@@ -154,11 +158,21 @@ function unreachedIn(
   return node.kind === 'alt' ? (parts.sort((one, other) => one.length - other.length)[0] ?? []) : parts.flat();
 }
 
+/**
+ * Why the runs that began a diagram do not count, if there are any. It does not apply to a diagram that no test ran when
+ * the lock was written: that one is still untested if a new test only begins it.
+ */
+function whyUnfinished(facts: readonly LayerFact[], otherPaths: readonly TakenPath[]): string | undefined {
+  if (otherPaths.some(({ violation }) => violation !== undefined)) return 'no run follows the diagram to its end';
+  const hasStopped = facts.some(({ kind }) => kind === 'stopped');
+  return hasStopped ? 'every run stopped with an error that the diagram does not draw' : undefined;
+}
+
 function outcomeOf(
   { outcome, reason, arrows }: SpecVerdict,
   unreached: readonly ArrowVerdict[],
   facts: readonly LayerFact[],
-  otherPaths: readonly TakenPath[],
+  unfinished: string | undefined,
 ): Pick<SpecVerdict, 'outcome' | 'reason'> {
   if (outcome === 'violates' || outcome === 'inconclusive') return { outcome, ...(reason !== undefined && { reason }) };
   const unapplied = facts.flatMap((fact) => (fact.kind === 'unapplied' ? fact.reason : []));
@@ -169,10 +183,7 @@ function outcomeOf(
   const lost = facts.find((fact) => fact.kind === 'lost');
   if (lost?.kind === 'lost' && arrows.some(({ status }) => status === 'unseen'))
     return { outcome: 'inconclusive', reason: lost.reason };
-  if (outcome === 'vacuous' && otherPaths.some(({ violation }) => violation !== undefined))
-    return { outcome: 'incomplete', reason: 'no run follows the diagram to its end' };
-  if (outcome === 'vacuous' && otherPaths.length > 0)
-    return { outcome: 'incomplete', reason: 'every run stopped with an error that the diagram does not draw' };
+  if (outcome === 'vacuous' && unfinished !== undefined) return { outcome: 'incomplete', reason: unfinished };
   if (outcome === 'vacuous') return { outcome, reason: 'no test made a call that this diagram draws' };
   const has = (wanted: LayerFact['kind']): boolean => facts.some(({ kind }) => kind === wanted);
   if (unreached.length === 0 && has('inner') && !has('nested'))

@@ -1,9 +1,10 @@
 /** Describes the path that a run took, for the comparison with the lock. */
-import { lockedName, type Contract, type LockedPath } from '../../../../diagrams/contract/index.ts';
+import { maskText } from '../../../../base/secrets/index.ts';
+import { lockedName, type Contract, type LockedPath, type LockEntry } from '../../../../diagrams/contract/index.ts';
 import type { InstanceVerdict, NewStep } from '../../../verdict/index.ts';
 import type { TakenPath } from '../../results/partition-result.ts';
 import { quote } from '../../violations/excerpt.ts';
-import type { CheckedRun } from '../check-run.ts';
+import { lastCallOf, type CheckedRun } from '../check-run.ts';
 import { siteOf } from '../code-sites.ts';
 import type { CallDiagram } from '../diagram.ts';
 import type { DrawnCall, UndrawnCall } from '../steps.ts';
@@ -29,11 +30,23 @@ export function arrowsOfRun(
 export const lockedNames = ({ drawn }: Contract, arrows: readonly number[]): string[] =>
   arrows.flatMap((index) => (drawn[index] === undefined ? [] : lockedName(drawn[index])));
 
-/** Whether the lock accepts a run that skips a call: it takes an accepted path, or the beginning of one. */
-export function isAccepted(contract: Contract, path: Pick<TakenPath, 'calls' | 'failed'>): boolean {
+/** Whether a run may leave the diagram as it does. */
+export function isAllowed(contract: Contract, checked: CheckedRun, path: Omit<TakenPath, 'place'>): boolean {
+  if (path.kind !== 'skips') return path.kind === 'stops';
   const { entry, acceptsChanges = false } = contract.lock ?? {};
+  if (entry === undefined || acceptsChanges) return acceptsChanges;
+  // A run that makes no call after an ignored error has stopped. Only a test in the lock shows that this is a change.
+  const lastCall = lastCallOf(checked);
+  const hasStopped =
+    checked.kind === 'follows' && checked.undrawnFailures.every(({ node }) => lastCall < (node.end?.event.seq ?? 0));
+  const isNew = (): boolean => !entry.paths.some(({ tests }) => tests.includes(maskText(path.test)));
+  return (hasStopped && isNew()) || isAccepted(contract, entry, path);
+}
+
+/** Whether a run that skips a call takes an accepted path, or the beginning of one. */
+function isAccepted(contract: Contract, entry: LockEntry, path: Pick<TakenPath, 'calls' | 'failed'>): boolean {
   // Arrows that were added, renamed or removed since the lock was written do not count.
-  const locked = new Set(entry?.paths.flatMap(({ calls }) => calls));
+  const locked = new Set(entry.paths.flatMap(({ calls }) => calls));
   const drawn = new Set(contract.drawn.map(lockedName));
   const own = lockedNames(contract, path.calls).filter((name) => locked.has(name));
   const fits = ({ run, calls, failed = [] }: LockedPath): boolean =>
@@ -43,7 +56,7 @@ export function isAccepted(contract: Contract, path: Pick<TakenPath, 'calls' | '
       .slice(0, own.length)
       .join('\n') === own.join('\n') &&
     lockedNames(contract, path.failed).every((name) => failed.includes(name));
-  return acceptsChanges || entry?.paths.some(fits) === true;
+  return entry.paths.some(fits);
 }
 
 /** The calls between two drawn participants that no arrow names. */
