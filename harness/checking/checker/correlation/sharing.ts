@@ -1,3 +1,4 @@
+import type { Violation } from '../../verdict/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { valuesOf } from '../runs/values.ts';
 import { hasAnyKeyValue, withEvents, type Slice } from '../slicing/slices.ts';
@@ -42,10 +43,14 @@ function chooseTrial(
   }
   // In a partial trace, an unfinished run is better than a violation.
   if (alone.verdicts.some(violates) && sharing.verdicts.every(conformsSoFar)) return sharing;
-  // Never report a shareable event as missing, even if sharing it reveals more violations.
+  // Never report a shareable event as missing, even if sharing it reveals more violations. In a partial trace, a missing
+  // event is reported as one that has not come yet.
+  const consumed = consumedArrows(alone.verdicts);
+  const lackedArrow = ({ kind, arrow, mustFollow }: Violation): number | null =>
+    kind === 'missing' ? arrow : kind === 'out-of-order' && !consumed.has(mustFollow ?? -1) ? mustFollow : null;
   const arrows = new Set(shared.flatMap((event) => context.arrowsOf(event)));
   const missesSharedEvent = alone.verdicts.some(({ violations }) =>
-    violations.some(({ kind, arrow }) => kind === 'missing' && arrow !== null && arrows.has(arrow)),
+    violations.some((violation) => arrows.has(lackedArrow(violation) ?? -1)),
   );
   // If the run alone is inconclusive because its events are unordered, the shared events are used only if they leave no
   // fault. Events of other instances must not turn it into a violation.
