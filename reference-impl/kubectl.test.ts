@@ -60,6 +60,19 @@ test.each([
   expect(body.columnDefinitions).toHaveLength(cells.length);
 });
 
+test('a deployment records its revision, which a rollback needs, and an empty strategy gets its defaults', async () => {
+  await eventually(`${DEPLOYMENTS}/web`, /"deployment.kubernetes.io\/revision":"1"/);
+  const { spec } = deploymentNamed('idle') as { spec: object };
+  const { body } = await api
+    .post(DEPLOYMENTS)
+    .send({ metadata: { name: 'idle' }, spec: { ...spec, replicas: 0, strategy: {} } });
+  expect(body.spec.strategy).toEqual({
+    type: 'RollingUpdate',
+    rollingUpdate: { maxSurge: '25%', maxUnavailable: '25%' },
+  });
+  await api.delete(`${DEPLOYMENTS}/idle`).expect(200);
+});
+
 test('a watch sends table rows on request', async () => {
   const watch = await TestWatch.open(`${cluster.apiUrl}${DEPLOYMENTS}?watch=true`, TABLE);
   await watch.lines(1);
@@ -133,7 +146,7 @@ test('a server-side dry run is rejected and changes nothing', async () => {
 });
 
 (findProgram('kubectl') === undefined ? test.skip : test)(
-  'kubectl creates and lists a deployment (needs kubectl on PATH)',
+  'kubectl runs the commands that the manual lists (needs kubectl on PATH)',
   async () => {
     const dir = mkdtempSync(join(tmpdir(), 'kubectl-'));
     writeFileSync(join(dir, 'config'), '');
@@ -144,9 +157,36 @@ test('a server-side dry run is rejected and changes nothing', async () => {
     try {
       await kubectl('create deployment api --image pause --replicas 2 --port 80');
       await eventually(`${DEPLOYMENTS}/api`, /"availableReplicas":2/);
-      expect(await kubectl('get all')).toMatch(/deployment.apps\/api +2\/2/);
+      writeFileSync(join(dir, 'pod.json'), JSON.stringify({ apiVersion: 'v1', kind: 'Pod', ...podNamed('applied') }));
+      const transcript: [string, RegExp][] = [
+        ['get all', /deployment.apps\/api +2\/2/],
+        ['set image deployment/api *=pause:2', /image updated/],
+        ['rollout status deployment/api', /successfully rolled out/],
+        ['annotate deployment/api kubernetes.io/change-cause=upgrade', /annotated/],
+        ['describe deployment/api', /revision: 2[^]*StrategyType: +RollingUpdate/],
+        ['rollout history deployment/api', /^1 +<none>\n2 +upgrade/m],
+        ['rollout undo deployment/api', /rolled back/],
+        ['rollout status deployment/api', /successfully rolled out/],
+        ['rollout history deployment/api', /^2 +upgrade\n3 +<none>/m],
+        ['get deployment/api -o wide', / pause +app=api/],
+        ['rollout pause deployment/api', /paused/],
+        ['scale deployment/api --replicas 1', /scaled/],
+        ['rollout resume deployment/api', /resumed/],
+        ['rollout restart deployment/api', /restarted/],
+        [`apply -f ${join(dir, 'pod.json')}`, /pod\/applied created/],
+        ['run hello --image asdrawn/hello', /pod\/hello created/],
+        ['wait --for=condition=Ready pod/hello', /condition met/],
+        ['label pod/hello tier=front', /labeled/],
+        ['events', /Started/],
+        ['logs hello', /./],
+        ['cordon node-1', /cordoned/],
+        ['delete pod/hello', /deleted/],
+      ];
+      for (const [line, expected] of transcript)
+        expect(`${line}\n${await kubectl(line)}`).toMatch(new RegExp(`\n[^]*${expected.source}`, expected.flags));
     } finally {
       rmSync(dir, { recursive: true });
     }
   },
+  120_000,
 );

@@ -30,12 +30,14 @@ async function cli(...args: string[]) {
   return { code: await runProgram(io, args, '0'), out: io.printed(), err: io.complained() };
 }
 
-test(
-  'the unmutated control plane passes a seeded fuzz',
-  async () => {
-    const { outcome, failure } = await fuzz({ contracts, system, runs: caseCount(8, 500) });
+test.each(isDeepRun ? [1, 2, 3, 4, 5] : [1])(
+  'the unmutated control plane passes the search with seed %i',
+  async (seed) => {
+    const { outcome, failure, explored } = await fuzz({ contracts, system, seed, runs: isDeepRun ? undefined : 8 });
     expect(failure?.findings).toBeUndefined();
     expect(outcome).toBe('conforms');
+    // The default number of runs reaches every condition of interest, and 8 runs cannot.
+    expect(explored.conditions!.every(({ runs }) => runs > 0)).toBe(isDeepRun);
   },
   TIMEOUT_MS,
 );
@@ -160,6 +162,24 @@ describe('asdrawn fuzz', () => {
       for (const file of [html, junit, join(folder, 'index.html')])
         expect(readFileSync(file, 'utf8')).not.toMatch(/<script|hunter2/);
       expect(existsSync(join(folder, 'failures/-script-'))).toBe(true);
+    },
+    TIMEOUT_MS,
+  );
+
+  test(
+    'the conditions of interest that no run reached are reported, with the invariants that were not put to the test',
+    async () => {
+      const [html, junit] = [join(folder, 'c.html'), join(folder, 'c.xml')];
+      const flags = ['--runs=1', '--seed=19876543210', '--no-saved', '--out', folder, '--html', html, '--junit', junit];
+      const { code, out } = await cli(...CREATE_POD, ...flags);
+      expect(code).toBe(0);
+      expect(out).toMatch(
+        /^conditions of interest: \d+ of \d+ reached; never reached:\n(?: {2}[a-z-]+: .*\n){10} {2}and \d+ more/m,
+      );
+      const page = readFileSync(html, 'utf8').replace(/<[^>]*>|\s+/g, '');
+      expect(page).toContain('node-fitsapodwaitedforcapacityneverreached');
+      expect(page).toMatch(/recreate-exclusive○notputtothetest.*containers-stopped✓held/);
+      expect(readFileSync(junit, 'utf8')).toContain('name="pause-holds"><skipped message="not put to the test"/>');
     },
     TIMEOUT_MS,
   );

@@ -52,6 +52,8 @@ test('the attributes are those that the bindings and the invariants read', () =>
   ).toEqual([...used].sort());
 });
 
+const NO_VERSION = 'a gitVersion at GET /version';
+
 function withDocumentedAttributes(line: string): string {
   const { attributes = {}, ...event } = JSON.parse(line) as { attributes?: object };
   const kept = Object.entries(attributes).filter(([name]) => ATTRIBUTES.includes(name));
@@ -68,6 +70,8 @@ function proxyFor({ apiUrl, traceUrl }: Cluster, requests: Set<string>) {
       .replace(/(pods|replicasets|deployments)\/[^/]+/, '$1/NAME')
       .replace(/%3D.*/, '%3DNAME');
     if (!isTrace) requests.add(`${method!} ${pattern}`);
+    // The table is what a target needs that does not claim to be Kubernetes.
+    if (url === '/version') return void response.writeHead(404).end();
     const forwarded = request((isTrace ? traceUrl : apiUrl) + url, { method, headers }, (reply) => {
       void text(reply).then((body) => {
         response.writeHead(reply.statusCode!).end(isTrace ? body.replace(/^.+$/gm, withDocumentedAttributes) : body);
@@ -102,7 +106,7 @@ test('conformance makes exactly the listed requests, and the listed attributes a
   const { outcome, notChecked = [] } = JSON.parse(io.printed()) as RunVerdict;
   expect({ outcome, needs: notChecked.flatMap(({ needs }) => needs) }).toEqual({
     outcome: 'conforms',
-    needs: ['containers()'],
+    needs: ['containers() in a --system module', NO_VERSION, NO_VERSION, 'a simulation'],
   });
   expect([...requests].sort()).toEqual(firstColumn('API requests').flatMap(expand).sort());
 }, 60_000);

@@ -58,7 +58,11 @@ test('a missing field is not checked, unless the system claims to follow Kuberne
   const edit = [/"hostIP"/g, '"other"'] as const;
   expect(await playEdited(edit, { follows: false, probesApi: true })).toMatchObject({
     broken: [],
-    notChecked: [{ needs: ['the fields status.hostIP'] }, { name: 'api-rules' }],
+    notChecked: [
+      { needs: ['the fields status.hostIP'] },
+      { name: 'api-rules' },
+      { name: 'the nodes in matches-model' },
+    ],
   });
   expect((await playEdited(edit)).broken).toMatchObject([{ message: expect.stringContaining('hostIP is missing') }]);
 });
@@ -85,6 +89,20 @@ test('a wrong reply breaks the API rules', async () => {
       message: expect.stringMatching(/^the API must refuse a name that is taken: .*"Conflict"/),
     },
   ]);
+});
+
+test.each<[RegExp, string, string]>([
+  [
+    /"field":"metadata.name"/,
+    '"field":"spec"',
+    'details.causes is a list of 1 (spec), but should be a list that names metadata.name',
+  ],
+  [/"type":"MODIFIED"/, '"type":"ADDED"', '1.type is "ADDED", but should be "MODIFIED"'],
+  [/"items":\[\]/, '"items":[{"metadata":{"name":"x"}}]', 'items is a list of 1 (x), but should be an empty list'],
+  [/is invalid/, 'is bad', 'but should be a text like "is invalid: …metadata.name"'],
+])('a broken API rule states the expected and the observed in words: %s', async (from, to, words) => {
+  const { broken } = await playEdited([from, to], { probesApi: true });
+  expect(broken).toEqual([{ invariant: 'api-rules', message: expect.stringContaining(words) }]);
 });
 
 test.each([

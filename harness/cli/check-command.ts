@@ -11,6 +11,7 @@ import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
 import { frameSources } from './streaming/code-frames.ts';
 import { withLimitedHeapGrowth } from './streaming/heap-growth.ts';
 import { withProgress } from './streaming/progress-line.ts';
+import { isShippedSpec } from './target/shipped-specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 import { withTrace, type OpenedTrace, type TraceOptions } from './trace-input.ts';
 import { noteSurvivors } from './trace-sources/survivors.ts';
@@ -40,8 +41,13 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
   if (await isBlocked([options.saveTrace], taken, { replaces: 'trace' })) return EXIT_AUTHOR_ERROR;
   const contracts = loaded.specs.map(({ contract }) => contract);
   const readOptions = { ...traceReadOptions(options, contracts), ...limitOptions(options) };
-  return withTrace(io, { ...options, readOptions, callsRequest: { contracts } }, async (opened) => {
-    if (await isBlocked(reports, opened.files)) return EXIT_AUTHOR_ERROR;
+  return withTrace(io, { ...options, readOptions, callsRequest: { contracts } }, async (whole) => {
+    if (await isBlocked(reports, whole.files)) return EXIT_AUTHOR_ERROR;
+    const isOfPlane = contracts.some(({ spec }) => isShippedSpec(spec.file));
+    const plane = isOfPlane
+      ? await (await import('./target/recorded-plane.ts')).recordedPlane(whole, options)
+      : undefined;
+    const opened = plane?.opened ?? whole;
     const checked = await checkOpened(io, loaded, opened, options);
     const { diagnostics } = checked.summary;
     const sources = new Map([...loaded.sources, ...opened.sources]);
@@ -59,7 +65,14 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
     }
     const proposeUpdates = async (run: RunVerdict): Promise<readonly (ProposedUpdate | null)[]> =>
       (await import('./update/report-diffs.ts')).reportDiffs(run, loaded, opened, options);
-    const conclusion = { verdicts, sources, errors, proposeUpdates, ...(needsSample && { example }) };
+    const conclusion = {
+      verdicts,
+      sources,
+      errors,
+      proposeUpdates,
+      addInvariants: plane?.addInvariants,
+      ...(needsSample && { example }),
+    };
     // The test matcher checks the spans of one test.
     const gate = { ...options, ...(options.configParticipantsOnly === true && { partial: true }) };
     const code = await conclude(io, loaded, conclusion, gate);

@@ -6,24 +6,20 @@ import {
   loadSystem,
   play,
   readScenario,
+  skippedChecks,
   uncheckedParts,
   type Played,
   type Scenario,
   type SystemUnderTest,
 } from '../fuzzing/scenario-runner/index.ts';
-import {
-  judgeRun,
-  specWithMissingEvidence,
-  withUncheckedNotes,
-  type RunVerdict,
-  type SpecVerdict,
-} from '../checking/verdict/index.ts';
-import { outputProblem, readText, type Problem } from './files.ts';
+import { judgeRun, specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../checking/verdict/index.ts';
+import { toNdjson } from '../traces/trace/index.ts';
+import { outputProblem, readText, writeText, type Problem } from './files.ts';
 import { applySure } from './gate/sure.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
 import { interruptible } from './interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
-import { failedInvariant, scenarioView } from './scenario-view.ts';
+import { heldInvariants, scenarioView, withInvariants } from './scenario-view.ts';
 import { shellWord } from './shell-word.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
 import { endpointHints, requestHint } from './target/hints.ts';
@@ -36,6 +32,7 @@ import { report, reportFiles, type Gate, type ReportFiles } from './write-report
 export interface ConformanceOptions extends SpecOptions, TargetOptions, ReportFiles, Gate {
   readonly system?: string;
   readonly scenario?: string;
+  readonly saveTrace?: string;
   /** In milliseconds. */
   readonly waitTimeout?: number;
 }
@@ -62,7 +59,11 @@ export async function conformanceCommand(io: Io, specs: readonly string[], flags
   const written = await loadScenario(options.scenario);
   if (!('steps' in written)) return fail(io, written);
   const inputs = [...loaded.sources.keys(), options.scenario, ...targetFiles(options)];
-  const system = (await outputProblem(reportFiles(options), inputs)) ?? (await chooseSystem(io, loaded, options));
+  const reports = reportFiles(options);
+  const system =
+    (await outputProblem(reports, inputs)) ??
+    (await outputProblem([options.saveTrace], [...inputs, ...reports, options.system ?? ''], { replaces: 'trace' })) ??
+    (await chooseSystem(io, loaded, options));
   if (!('start' in system)) return fail(io, system);
 
   const { scenario, omissions } =
@@ -79,6 +80,8 @@ export async function conformanceCommand(io: Io, specs: readonly string[], flags
   }
   if (played.kind === 'failed')
     return fail(io, system.external === true ? { ...played, hint: requestHint(played.message) } : played);
+  const unsaved = options.saveTrace === undefined ? null : await writeText(options.saveTrace, toNdjson(played.trace));
+  if (unsaved !== null) return fail(io, unsaved);
   if (printDiagnostics(io, played.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   return checkAndReport(
     io,
@@ -126,11 +129,12 @@ async function checkAndReport(
   const { verdicts, diagrams } = settleVerdicts(io, loaded, checked, diagnostics);
   for (const line of omissions) io.err(`${printable(line)}\n`);
   const noted = verdicts.map((verdict) => withRunNotes(verdict, omissions, stuck));
-  const run = withInvariants(judgeRun(applySure(noted, loaded, options), replay, options.minCoverage), {
-    ...played,
-    notChecked: [...played.notChecked, ...parts.notChecked],
-  });
-  const view = { ...scenarioView(scenario, scenario.name, omissions), held: played.held };
+  // A stuck system may only be slow, so its final state does not count as a violation. Events always do.
+  const broken = played.broken.filter(({ events }) => stuck === null || events !== undefined);
+  const notChecked = [...(played.broken.length === 0 ? skippedChecks(played) : played.notChecked), ...parts.notChecked];
+  const judged = judgeRun(applySure(noted, loaded, options), replay, options.minCoverage);
+  const run = { ...withInvariants(judged, { broken, notChecked }, trace), ...(stuck !== null && { stuck }) };
+  const view = { ...scenarioView(scenario, scenario.name, omissions), ...heldInvariants(played) };
   const code = await report(io, { run, diagrams, sources: loaded.sources, scenario: view }, options);
   const isAuditLog = trace.events[0]?.event.attributes?.['k8s.audit.id'] !== undefined;
   if (code !== 0 && isAuditLog && (options.bindings ?? options.binding) === undefined) {
@@ -138,7 +142,7 @@ async function checkAndReport(
   }
   // A reply that was a refusal is not missing from the trace.
   const isRefusal = played.broken.some(({ invariant }) => invariant === 'failures-respected');
-  if (code !== 0 && options.endpoint !== undefined && !isRefusal) {
+  if ((judged.exitCode !== 0 || stuck !== null) && options.endpoint !== undefined && !isRefusal) {
     for (const hint of maskData(endpointHints(io.command, contracts, played))) io.err(`hint: ${printable(hint)}\n`);
   }
   return code;
@@ -149,22 +153,6 @@ function withRunNotes(verdict: SpecVerdict, omissions: readonly string[], stuck:
   const noted = withUncheckedNotes(verdict, omissions.length === 0 ? [] : [omissions.join('; ')]);
   if (stuck === null || verdict.outcome !== 'conforms') return noted;
   return specWithMissingEvidence(noted, `the scenario got stuck: ${stuck}`);
-}
-
-/**
- * Adds the broken invariants to the verdict. A stuck system may only be slow, so its final state does not count as a
- * violation. Events that break an invariant always do.
- */
-function withInvariants(run: RunVerdict, { trace, stuck, broken, notChecked }: Run['played']): RunVerdict {
-  const failedInvariants = broken
-    .filter(({ events }) => stuck === null || events !== undefined)
-    .map((one) => failedInvariant({ ...one, name: one.invariant }, trace));
-  return {
-    ...run,
-    ...(failedInvariants.length > 0 && { outcome: 'violates', exitCode: 1, failedInvariants }),
-    ...(stuck !== null && { stuck }),
-    ...(notChecked.length > 0 && { notChecked }),
-  };
 }
 
 function replayCommand(io: Io, paths: readonly string[], options: ConformanceOptions): string {

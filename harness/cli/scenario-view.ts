@@ -5,15 +5,36 @@ import {
   INVARIANT_TABLE,
   readScenario,
   type Fault,
+  type InvariantResults,
   type StartOptions,
   type Step,
 } from '../fuzzing/scenario-runner/index.ts';
 import type { Trace, TraceEvent } from '../traces/trace/index.ts';
-import type { FailedInvariant, QuotedEvent } from '../checking/verdict/index.ts';
+import type { FailedInvariant, QuotedEvent, RunVerdict } from '../checking/verdict/index.ts';
 
 /** What an invariant requires. Undefined for the assertions of a custom system. */
 export const requirementOf = (name: string): string | undefined =>
   Object.entries(INVARIANT_TABLE).find(([known]) => known === name)?.[1].requirement;
+
+/** The invariants that held, and those of them whose conditions of interest never arose. */
+export const heldInvariants = ({ held, reached }: InvariantResults): Pick<ScenarioView, 'held' | 'untested'> => ({
+  held,
+  untested: held.filter((name) => !reached.some(({ invariant }) => invariant === name)),
+});
+
+/** Adds the broken invariants to the verdict, and the checks that were skipped. */
+export function withInvariants(
+  run: RunVerdict,
+  { broken, notChecked }: Pick<InvariantResults, 'broken' | 'notChecked'>,
+  trace: Trace,
+): RunVerdict {
+  const failedInvariants = broken.map((one) => failedInvariant({ ...one, name: one.invariant }, trace));
+  return {
+    ...run,
+    ...(failedInvariants.length > 0 && { outcome: 'violates', exitCode: 1, failedInvariants }),
+    ...(notChecked.length > 0 && { notChecked }),
+  };
+}
 
 /** A failed invariant as verdicts list it, with the location of each event in the trace. */
 export function failedInvariant(

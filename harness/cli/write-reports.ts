@@ -55,6 +55,8 @@ interface Conclusion {
   readonly example?: () => Promise<Trace>;
   /** Computes the diffs for the HTML and Markdown reports. */
   readonly proposeUpdates?: (run: RunVerdict) => Promise<readonly (ProposedUpdate | null)[]>;
+  /** For the trace of a control plane. */
+  readonly addInvariants?: ((run: RunVerdict) => Pick<ReportInput, 'run' | 'scenario'>) | undefined;
   /** Errors other than those in the specs, already printed. They make the exit code 2. */
   readonly errors?: readonly Diagnostic[];
 }
@@ -63,7 +65,7 @@ interface Conclusion {
 export async function conclude(
   io: Io,
   loaded: LoadedSpecs,
-  { verdicts, sources, example, proposeUpdates, errors: otherErrors = [] }: Conclusion,
+  { verdicts, sources, example, proposeUpdates, addInvariants, errors: otherErrors = [] }: Conclusion,
   options: SpecOptions & TraceOptions & ReportFiles & Gate,
 ): Promise<number> {
   const specErrors = loaded.diagnostics.filter(({ severity }) => severity === 'error');
@@ -85,7 +87,11 @@ export async function conclude(
   const showsDiffs = (options.html ?? options.markdown) !== undefined || options.github === true;
   const updates =
     showsDiffs && run.outcome === 'violates' && errors.length === 0 ? await proposeUpdates?.(run) : undefined;
-  return report(io, { run, diagrams, sources, errors, text, ...(updates && { updates }) }, options);
+  return report(
+    io,
+    { run, diagrams, sources, errors, text, ...(updates && { updates }), ...addInvariants?.(run) },
+    options,
+  );
 }
 
 async function suggestionsFor(

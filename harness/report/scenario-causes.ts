@@ -54,9 +54,13 @@ export function scenarioCauses({ run }: Pick<ReportInput, 'run'>): readonly Scen
 export const causeHeading = ({ kind, outcome, subject }: ScenarioCause): string =>
   kind === 'stuck' ? 'the scenario got stuck' : `${outcome === 'violates' ? 'failed' : outcome} ${kind} ${subject}`;
 
-/** `not checked: containers-match, which needs containers()`. */
-export const notCheckedLines = ({ notChecked = [] }: Pick<RunVerdict, 'notChecked'>): readonly string[] =>
-  notChecked.map(({ name, needs }) => `not checked: ${name}, which needs ${needs.join(' and ')}`);
+/** `not checked: settles, which needs a simulation`. Checks that need the same share a line. */
+export function notCheckedLines({ notChecked = [] }: Pick<RunVerdict, 'notChecked'>): readonly string[] {
+  return [...new Set(notChecked.map(({ needs }) => needs.join(' and ')))].map((needed) => {
+    const names = notChecked.filter(({ needs }) => needs.join(' and ') === needed).map(({ name }) => name);
+    return `not checked: ${names.join(', ')}, which ${names.length === 1 ? 'needs' : 'need'} ${needed}`;
+  });
+}
 
 const invariantCause = ({ name, message, requirement, events }: FailedInvariant): ScenarioCause => ({
   kind: 'invariant',

@@ -79,6 +79,8 @@ export interface ScenarioView {
   readonly settings: readonly (readonly [name: string, value: string])[];
   /** The invariants that were checked and held. */
   readonly held?: readonly string[];
+  /** Those of them that no situation in the run could have broken. */
+  readonly untested?: readonly string[];
   /** Only a fault has an `effect`. */
   readonly steps: readonly { readonly text: string; readonly effect?: string }[];
 }

@@ -111,10 +111,14 @@ export function updatedObject(target: Target, current: JsonObject, desired: Json
   return specChanged && countsGenerations(resource) ? nextGeneration(object) : object;
 }
 
-/** The object after an update of its status: nothing else changes. */
+/** The object after an update of its status. Nothing else changes, except the annotations that a Deployment's controller writes with it. */
 export function withStatusOf(target: Target, current: JsonObject, desired: JsonObject): JsonObject {
   checkUid(target, current, desired);
-  return withProperty(current, 'status', own(desired, 'status'));
+  const object = withProperty(current, 'status', own(desired, 'status'));
+  const annotations = at(desired, 'metadata', 'annotations');
+  return target.resource.kind === 'Deployment' && isJsonObject(annotations)
+    ? withValueAt(object, ['metadata', 'annotations'], annotations)
+    : object;
 }
 
 /** Increments the generation, after a change to the spec. */
@@ -175,7 +179,7 @@ function withDefaults(resource: Resource, object: JsonObject): JsonObject {
     case 'ReplicaSet':
       return withWorkloadDefaults(object, { replicas: 0 }, {});
     case 'Deployment':
-      return withWorkloadDefaults(object, {}, DEPLOYMENT_DEFAULTS);
+      return withStrategyDefaults(withWorkloadDefaults(object, {}, DEPLOYMENT_DEFAULTS));
     case 'Namespace':
       return { status: { phase: 'Active' }, ...object };
     default:
@@ -183,11 +187,16 @@ function withDefaults(resource: Resource, object: JsonObject): JsonObject {
   }
 }
 
-const DEPLOYMENT_DEFAULTS: JsonObject = {
-  strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: '25%', maxSurge: '25%' } },
-  revisionHistoryLimit: 10,
-  progressDeadlineSeconds: 600,
-};
+const DEPLOYMENT_DEFAULTS: JsonObject = { strategy: {}, revisionHistoryLimit: 10, progressDeadlineSeconds: 600 };
+
+/** Each field has its own default, because `kubectl create deployment` sends an empty strategy. */
+function withStrategyDefaults(deployment: JsonObject): JsonObject {
+  const strategy = at(deployment, 'spec', 'strategy');
+  if (!isJsonObject(strategy) || textAt(strategy, 'type') === 'Recreate') return deployment;
+  const given = own(strategy, 'rollingUpdate');
+  const rollingUpdate = { maxUnavailable: '25%', maxSurge: '25%', ...(isJsonObject(given) && given) };
+  return withValueAt(deployment, ['spec', 'strategy'], { type: 'RollingUpdate', ...strategy, rollingUpdate });
+}
 
 /** Sets defaults, and discards any status that the client sent. */
 function withPodDefaults(pod: JsonObject): JsonObject {

@@ -16,4 +16,7 @@ export const CONTROLLER_MUTANTS = [
   { name: 'scale-down-kills-running', does: 'picks the pods to delete regardless of their state' },
   { name: 'expectations-outlive-owner', does: "lets a recreated ReplicaSet inherit its predecessor's expectations" },
   { name: 'deleted-owner-adopts', does: 'adopts a pod without confirming that the ReplicaSet still exists' },
+  { name: 'prune-newest-revisions', does: 'deletes the newest old ReplicaSets instead of the oldest' },
+  { name: 'recreate-waits-for-ended-pods', does: 'counts a pod that has ended as one that is still terminating' },
+  { name: 'ended-pods-deleted', does: 'deletes the pods of a ReplicaSet that have ended' },
 ] as const;

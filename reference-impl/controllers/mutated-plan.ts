@@ -1,5 +1,5 @@
-import type { Deployment, ReplicaSet } from '../api/index.ts';
-import { type Generations, planScaling, type Scaling } from './deployment-plan.ts';
+import type { Deployment, Pod, ReplicaSet } from '../api/index.ts';
+import { type Generations, outdated, planScaling, revisionOf, type Scaling } from './deployment-plan.ts';
 
 /** `planScaling`, with the mutants that distort its input or its result. */
 export function mutatedPlan(
@@ -19,6 +19,18 @@ export function mutatedPlan(
   return scalings.filter(({ replicaSet }) => replicaSet === current || (replicaSet.status?.availableReplicas ?? 0) > 0);
 }
 
+/** `outdated`, with the mutant that picks from the wrong end of the history. */
+export function mutatedOutdated(
+  deployment: Deployment,
+  old: readonly ReplicaSet[],
+  mutants: ReadonlySet<string> = new Set(),
+): readonly ReplicaSet[] {
+  const pruned = outdated(deployment, old);
+  if (!mutants.has('prune-newest-revisions')) return pruned;
+  const idle = outdated({ ...deployment, spec: { ...deployment.spec, revisionHistoryLimit: 0 } }, old);
+  return idle.toSorted((left, right) => revisionOf(right) - revisionOf(left)).slice(0, pruned.length);
+}
+
 function withoutMinimum(deployment: Deployment): Deployment {
   const { spec } = deployment;
   const rollingUpdate = { ...spec.strategy?.rollingUpdate, maxUnavailable: '100%' };
@@ -28,4 +40,11 @@ function withoutMinimum(deployment: Deployment): Deployment {
 const withoutTerminating = (replicaSet: ReplicaSet): ReplicaSet => ({
   ...replicaSet,
   status: { replicas: 0, ...replicaSet.status, terminatingReplicas: 0 },
+});
+
+/** The pod as if its containers were still being stopped. */
+export const asTerminating = (pod: Pod): Pod => ({
+  ...pod,
+  metadata: { ...pod.metadata, deletionTimestamp: pod.metadata.creationTimestamp },
+  status: {},
 });

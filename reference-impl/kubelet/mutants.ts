@@ -12,4 +12,6 @@ export const KUBELET_MUTANTS = [
   { name: 'final-delete-without-uid', does: 'deletes a terminated pod by name alone' },
   { name: 'created-container-never-started', does: 'does not retry a failed start if the restart policy is Never' },
   { name: 'orphan-containers-kept', does: 'keeps the containers of pods that were deleted while it was down' },
+  { name: 'ended-pod-keeps-running', does: 'does not stop the container of a pod that another client has ended' },
+  { name: 'unknown-phase-kept', does: 'does not report a pod again that was marked as Unknown' },
 ] as const;

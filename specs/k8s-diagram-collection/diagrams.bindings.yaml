@@ -95,6 +95,10 @@ exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/
   the container exited and was restarted:
     after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
     repeat: [create container, start container, update pod status, update pod status]
+  another client ended the pod, or marked it as Unknown:
+    after: ["User -> ApiServer: PATCH /api/v1/namespaces/*/pods/{pod}/status"]
+    stop: true
+    repeat: [update pod status]
   the controller synced after listing or after a failed sync:
     after:
       - match: "ControllerManager -> ControllerManager: FoundByList"
@@ -197,3 +201,7 @@ exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/
   the container exited and was restarted:
     after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
     repeat: [docker run, update pod status, update pod status]
+  another client ended the pod, or marked it as Unknown:
+    after: ["User -> ApiServer: PATCH /api/v1/namespaces/*/pods/{pod}/status"]
+    stop: true
+    repeat: [update pod status]

@@ -1,7 +1,14 @@
 /** Confirms the models of the settled state and of the API on real Kubernetes, where no field may be missing. */
 import { createTarget } from '../../harness/fuzzing/scenario-search/index.ts';
 import { loadTarget } from '../../harness/fuzzing/kubernetes/index.ts';
-import { drive, PLAIN_START, probeApi, type Scenario, type Step } from '../../harness/fuzzing/scenario-runner/index.ts';
+import {
+  DISRUPTIONS,
+  drive,
+  PLAIN_START,
+  probeApi,
+  type Scenario,
+  type Step,
+} from '../../harness/fuzzing/scenario-runner/index.ts';
 import { system as simulation } from '../../reference-impl/simulation/index.ts';
 
 const ROUNDS = 2;
@@ -23,6 +30,15 @@ const ALL_NODES_CLOSED: readonly Step[] = [
   { do: 'settle' },
 ];
 
+const FRONT = { kind: 'deployment', name: 'front' } as const;
+/** Seven pods of half a node, so that one is always pending. */
+const EACH_DISRUPTION: readonly Step[] = [
+  { do: 'create', ...FRONT, replicas: 7, cpu: 32, strategy: 'Recreate', revisionHistoryLimit: 1 },
+  ...DISRUPTIONS.flatMap((by): Step[] => [{ do: 'settle' }, { do: 'disrupt', ...FRONT, by }]),
+  ...[1, 2, 3].flatMap((): Step[] => [{ do: 'settle' }, { do: 'rollout', ...FRONT, restart: true }]),
+  { do: 'settle' },
+];
+
 /** Plays scenarios of every theme, without their faults, and probes the API. Returns the exit code. */
 export async function confirmModel(kubeconfig: string, signal: AbortSignal): Promise<number> {
   const { createTargetSystem, readKubeconfig } = await loadTarget();
@@ -33,11 +49,12 @@ export async function confirmModel(kubeconfig: string, signal: AbortSignal): Pro
   });
   let failures = 0;
   for (const scenario of scenarios()) {
-    const running = { ...(await cluster.start(PLAIN_START)), followsKubernetes: true } as const;
+    const running = await cluster.start(PLAIN_START);
     try {
       const driven = await drive(running, scenario, { awaitTimeoutMs: WAIT_MS, signal });
-      const probed = scenario.probesApi ? await probeApi(running, { signal }) : [];
-      const broken = [...(driven.kind === 'done' ? [] : driven.broken), ...probed];
+      const probed = scenario.probesApi ? await probeApi(running, { signal }) : { broken: [] };
+      if (probed.needs !== undefined) throw new Error(`the API rules need ${probed.needs}`);
+      const broken = [...(driven.kind === 'done' ? [] : driven.broken), ...probed.broken];
       console.log(`${broken.length === 0 ? '✓' : '✗'} ${scenario.name}`);
       for (const { invariant, message } of broken)
         console.log(`  ${invariant}: ${message}\n  ${JSON.stringify(scenario.steps)}`);
@@ -52,6 +69,7 @@ export async function confirmModel(kubeconfig: string, signal: AbortSignal): Pro
 function* scenarios(): Generator<Scenario> {
   yield { name: 'API rules', start: PLAIN_START, steps: [], probesApi: true };
   yield { name: 'all nodes closed', start: PLAIN_START, steps: ALL_NODES_CLOSED };
+  yield { name: 'each disruption', start: PLAIN_START, steps: EACH_DISRUPTION };
   const target = createTarget({ contracts: [], system: simulation, faults: false, replicasMax: 4 });
   for (let seed = 1; seed <= ROUNDS; seed++)
     for (const theme of target.themes ?? [])

@@ -32,5 +32,6 @@ exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/
     after:
       - "User -> ApiServer: k8s.deletion.grace_seconds == 0"
       - 'Kubelet -> ApiServer: k8s.pod.phase in ["Succeeded", "Failed"]'
+      - 'User -> ApiServer: k8s.pod.phase in ["Succeeded", "Failed"]'
     omit: [set deletionTimestamp, pod is terminating, delete pod, remove pod]
     fail: [404, 409]

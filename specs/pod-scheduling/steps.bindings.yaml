@@ -92,3 +92,7 @@ exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/
   the controller found the deployment by listing, after a restart or an expired watch:
     after: ["DeploymentController -> DeploymentController: FoundByList"]
     omit: [ApiServer -> DeploymentController]
+  another client ended the pod, or marked it as Unknown:
+    after: ["User -> ApiServer: PATCH /api/v1/namespaces/*/pods/{pod}/status"]
+    stop: true
+    repeat: ["Kubelet -> ApiServer: PATCH"]

@@ -21,7 +21,10 @@ export function addCheckCommand(program: Command, { io, exitWith }: CommandConte
   const command = program
     .command('check')
     .description('check a trace against diagrams')
-    .argument('[spec...]', `${SPECS_HELP} (default: "specs" in the config)`)
+    .argument(
+      '[spec...]',
+      `${SPECS_HELP} (default: "specs" in the config; with --endpoint, the Kubernetes diagrams in this package)`,
+    )
     .option('--config <file>', 'config file (default: asdrawn.config.yaml, if it exists)', once)
     .option('--no-config', 'ignore asdrawn.config.yaml')
     .addOption(new Option('--config-participants-only').hideHelp());

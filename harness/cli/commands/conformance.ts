@@ -22,6 +22,7 @@ export function addConformanceCommand(program: Command, { io, exitWith }: Comman
       'scenario to run (default: specs/conformance.scenario.json, or the one in this package)',
     )
     .option('--wait-timeout <duration>', 'time limit of each step that waits for pods (default: 20s)', duration)
+    .option('--save-trace <file>', "save the run's trace, for `check --trace`", once)
     .option('--sure', 'report inconclusive if a step was not performed or something was not checked');
   addTargetOptions(command)
     .addHelpText(

@@ -20,11 +20,11 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
   addConfigOptions(addSpecOptions(command))
     .option(
       '--runs <n>',
-      'number of scenarios, or of runs with faults (default: 20; with -- command, all single faults and 3 more runs; no limit with --time)',
+      'number of scenarios, or of runs with faults (default: 20; simulated: 400; with -- command, all single faults and 3 more runs; no limit with --time)',
       count,
     )
     .option('--time <duration>', 'stop generating scenarios after this long, for example 60s', duration)
-    .option('--seed <n>', 'random seed', count, 1)
+    .option('--seed <n>', 'random seed', integerBetween(0, Number.MAX_SAFE_INTEGER), 1)
     .option('--jobs <n>', 'number of processes that run scenarios', integerBetween(1, 256), 1)
     .addOption(
       new Option('--replay <file>', 'run only this saved scenario or finding')

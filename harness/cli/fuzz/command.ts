@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import { printable, printableLines } from '../../base/diagnostics/index.ts';
 import {
   checkAfresh,
-  DEFAULT_RUNS,
   FuzzError,
   fuzzWith,
+  runCount,
   type FuzzFailure,
   type FuzzOptions,
   type FuzzResult,
@@ -100,7 +100,7 @@ async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzRes
   const { jobs, json, keepTraces, out } = invocation.options;
   const saved = await readExamples(context);
   const examples = [...saved.values()];
-  const runs = search.runs ?? (search.timeMs === undefined ? DEFAULT_RUNS : Infinity);
+  const runs = runCount(search);
   if (json !== true) io.out(heading(context, runs, examples.length));
   const progress = createFuzzProgress(io, runs + examples.length, () => performance.now());
   let kept = 0;

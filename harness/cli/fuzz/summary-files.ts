@@ -1,8 +1,9 @@
 import { dirname, relative, sep } from 'node:path';
-import type { FuzzFinding, SpecExploration } from '../../fuzzing/scenario-search/index.ts';
+import type { Exploration, FuzzFinding, SpecExploration } from '../../fuzzing/scenario-search/index.ts';
 import { escapeText, renderSummaryPage, type ReportInput, type SummaryTable } from '../../report/index.ts';
 import { requirementOf, scenarioView } from '../scenario-view.ts';
 import {
+  conditionTotals,
   failingRun,
   failureLines,
   rangeRows,
@@ -36,6 +37,7 @@ export function summaryHtml(summary: Summary, file: string): string {
       { title: 'Ranges explored', note: '', isOpen: true, headings: ['Quantity', 'Values'], rows: rangeRows(explored) },
       ...explored.specs.map(specTable),
       invariantTable(summary),
+      ...(explored.conditions === undefined ? [] : [conditionTable(explored)]),
     ],
   });
 }
@@ -69,7 +71,22 @@ const specTable = (spec: SpecExploration): SummaryTable => ({
   ]),
 });
 
-function invariantTable({ invariants, notChecked = [], failure }: Summary): SummaryTable {
+/** Those that were never reached come first. */
+const conditionTable = (explored: Exploration): SummaryTable => ({
+  title: 'Conditions of interest',
+  note: conditionTotals(explored),
+  isOpen: explored.conditions?.some(({ runs }) => runs === 0) === true,
+  headings: ['Invariant', 'Condition', '#Runs'],
+  rows: (explored.conditions ?? [])
+    .toSorted((a, b) => Math.sign(a.runs) - Math.sign(b.runs))
+    .map(({ invariant, name, runs }) => [invariant, name, runs === 0 ? 'never reached' : String(runs)]),
+});
+
+/** Whether none of the invariant's conditions of interest arose. */
+const isUntested = (name: string, { conditions }: Exploration): boolean =>
+  conditions?.every(({ invariant, runs }) => invariant !== name || runs === 0) === true;
+
+function invariantTable({ invariants, notChecked = [], failure, explored }: Summary): SummaryTable {
   const hasFailed = (name: string): boolean =>
     failure?.findings.some((finding) => finding.kind === 'invariant' && finding.name === name) === true;
   return {
@@ -78,7 +95,11 @@ function invariantTable({ invariants, notChecked = [], failure }: Summary): Summ
     isOpen: true,
     headings: ['Name', 'Result', 'Requirement'],
     rows: [
-      ...invariants.map((name) => [name, hasFailed(name) ? '✗ failed' : '✓ held', requirementOf(name) ?? '']),
+      ...invariants.map((name) => [
+        name,
+        hasFailed(name) ? '✗ failed' : isUntested(name, explored) ? '○ not put to the test' : '✓ held',
+        requirementOf(name) ?? '',
+      ]),
       ...notChecked.map(({ name, needs }) => [
         name,
         `○ not checked: needs ${needs.join(' and ')}`,
@@ -107,7 +128,13 @@ export function summaryJunit(summary: Summary): string {
         `${result}<system-out>${escapeLines([specLine(spec), ...paths])}</system-out>`,
       );
     }),
-    ...invariants.map((name) => testCase('invariant', name, resultOf('invariant', name) ?? '')),
+    ...invariants.map((name) =>
+      testCase(
+        'invariant',
+        name,
+        resultOf('invariant', name) ?? (isUntested(name, explored) ? '<skipped message="not put to the test"/>' : ''),
+      ),
+    ),
     ...notChecked.map(({ name, needs }) =>
       testCase('invariant', name, `<skipped message="needs ${escapeText(needs.join(' and '))}"/>`),
     ),

@@ -26,6 +26,7 @@ export function summaryText(summary: Summary, options: FuzzCommandOptions, colou
   const showsExplored = replay === undefined && (failure === undefined || verbose);
   const lines = [
     ...(showsExplored ? ['explored:', ...indent([...ranges, ...explored.specs.map(specLine)])] : []),
+    ...(showsExplored ? conditionLines(explored, verbose) : []),
     ...notCheckedLines(summary),
     `${summary.outcome}: ${totals(summary)}`,
     ...warningLines(summary),
@@ -117,6 +118,24 @@ export function rangeRows({ ranges, counts }: Exploration): (readonly [string, s
       ([name, { min, max }]) => [name, min === max ? String(min) : `${min} to ${max}`] as const,
     ),
     ...Object.entries(counts).map(([name, values]) => [name, listCounts(values)] as const),
+  ];
+}
+
+const UNREACHED_MAX = 10;
+
+/** `96 of 99 reached`. */
+export const conditionTotals = ({ conditions = [] }: Exploration): string =>
+  `${conditions.filter(({ runs }) => runs > 0).length} of ${conditions.length} reached`;
+
+/** The conditions of interest that no run reached. */
+function conditionLines(explored: Exploration, verbose: boolean): string[] {
+  if (explored.conditions === undefined) return [];
+  const unreached = explored.conditions.filter(({ runs }) => runs === 0);
+  const listed = verbose ? unreached : unreached.slice(0, UNREACHED_MAX);
+  return [
+    `conditions of interest: ${conditionTotals(explored)}${unreached.length === 0 ? '' : '; never reached:'}`,
+    ...indent(listed.map(({ invariant, name }) => `${invariant}: ${name}`)),
+    ...(listed.length < unreached.length ? [`  and ${unreached.length - listed.length} more (use --verbose)`] : []),
   ];
 }
 

@@ -1,4 +1,5 @@
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
+import { shippedSpecs } from '../target/shipped-specs.ts';
 import type { CheckFlags } from './check-flags.ts';
 import { findConfig, loadConfig } from './load-config.ts';
 import { compileOptionsOf } from './project-settings.ts';
@@ -20,7 +21,8 @@ export async function runCheck(io: Io, named: readonly string[], flags: CheckFla
   return dispatch(io, paths, options);
 }
 
-async function dispatch(io: Io, paths: readonly string[], options: CheckFlags): Promise<number> {
+async function dispatch(io: Io, named: readonly string[], options: CheckFlags): Promise<number> {
+  const paths = named.length === 0 && options.endpoint !== undefined ? [shippedSpecs()] : named;
   if (paths.length === 0) {
     io.err(
       "asdrawn check: missing required argument 'spec'\n" +

@@ -1,5 +1,5 @@
-import { existsSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { existsSync, realpathSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { SpecOptions } from '../specs.ts';
 import type { TargetOptions } from './options.ts';
@@ -11,6 +11,12 @@ export const defaultScenario = (): string => (existsSync(SCENARIO) ? SCENARIO : 
 
 /** The folder of the Kubernetes diagrams in the package. */
 export const shippedSpecs = (): string => dirname(shippedScenario());
+
+/** Whether the file is one of the Kubernetes diagrams in the package. Only those have invariants. */
+export function isShippedSpec(file: string): boolean {
+  const hasAuditBinding = existsSync(file.replace(/\.\w+$|$/, '.audit.bindings.yaml'));
+  return hasAuditBinding && resolve(realpathSync(file), '../..') === realpathSync(shippedSpecs());
+}
 
 /**
  * Without spec arguments, selects the Kubernetes diagrams in the package. For a cluster with trace files, it also selects

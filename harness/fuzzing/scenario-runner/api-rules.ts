@@ -55,16 +55,18 @@ const pod = (name: string, metadata?: object): object => ({
 const named = (...names: readonly string[]): Shape => names.map((name) => ({ metadata: { name } }));
 const versionOf = (object: unknown): string => String(fieldAt(object, 'metadata', 'resourceVersion'));
 const other = (value: unknown): Rule =>
-  new Rule(`another than ${String(value)}`, (one) => TEXT.accepts(one) && one !== value);
+  new Rule(`other than "${String(value)}"`, (one) => TEXT.accepts(one) && one !== value);
 const invalid = (field: string): Fields => ({
   message: new RegExp(`is invalid: .*${field}`),
   details: {
-    causes: new Rule(`about ${field}`, (causes) => JSON.stringify(causes ?? []).includes(`"field":"${field}`)),
+    causes: new Rule(`a list that names ${field}`, (causes) =>
+      JSON.stringify(causes ?? []).includes(`"field":"${field}`),
+    ),
   },
 });
 
 /** The rules, in the order in which they must be tried. They remove the objects that they create. */
-export function* apiRules(client: UserClient, namespace: string): Rules {
+export function* apiRules(client: UserClient): Rules {
   const pods = client.path('pod');
   const before = yield accepts('a list has a version', ['GET', `${pods}?labelSelector=probe`], {
     kind: 'PodList',
@@ -72,7 +74,7 @@ export function* apiRules(client: UserClient, namespace: string): Rules {
     metadata: { resourceVersion: TEXT },
     items: [],
   });
-  yield* creationRules(pods, namespace);
+  yield* creationRules(pods, client.namespace);
   yield* listRules(pods);
   yield* updateRules(`${pods}/${A}`);
   yield* deletionRules(pods);
@@ -85,6 +87,12 @@ export function* apiRules(client: UserClient, namespace: string): Rules {
   yield* workloadRules(client.path('deployment'));
 }
 
+/** Removes the pods that the rules leave if they end early. One has a finalizer, and one is bound to no real node. */
+export const cleanUpRequests = (client: UserClient): readonly ApiRule['request'][] => [
+  ['PATCH', client.path('pod', C), { metadata: { finalizers: null } }],
+  ['DELETE', client.path('pod', A), { gracePeriodSeconds: 0 }],
+];
+
 function* creationRules(pods: string, namespace: string): Rules {
   const post = (body: unknown, type?: string): ApiRule['request'] => ['POST', pods, body, type];
   yield accepts(
@@ -94,7 +102,7 @@ function* creationRules(pods: string, namespace: string): Rules {
       kind: 'Pod',
       apiVersion: 'v1',
       metadata: { name: A, namespace, uid: other('mine'), resourceVersion: TEXT, creationTimestamp: TIME },
-      spec: { restartPolicy: 'Always', containers: [{ imagePullPolicy: 'IfNotPresent' }] },
+      spec: { restartPolicy: 'Always', containers: { main: { imagePullPolicy: oneOf('IfNotPresent', 'Always') } } },
       status: { phase: 'Pending' },
     },
   );
@@ -126,8 +134,8 @@ function* creationRules(pods: string, namespace: string): Rules {
   yield refuses('an unknown media type', post(pod('probe-x'), 'text/plain'), 415, {
     message: /unknown format.*application\/json/,
   });
-  yield refuses('a missing namespace', ['POST', '/api/v1/namespaces/probe-x/pods', pod('probe-x')], 404, {
-    message: 'namespaces "probe-x" not found',
+  yield refuses('a missing namespace', ['POST', `/api/v1/namespaces/${namespace}-missing/pods`, pod('probe-x')], 404, {
+    message: `namespaces "${namespace}-missing" not found`,
   });
   yield refuses('a missing object', ['GET', `${pods}/probe-x`], 404, {
     message: 'pods "probe-x" not found',
@@ -255,7 +263,7 @@ function* deletionRules(pods: string): Rules {
   });
   for (const key of ['uid', 'resourceVersion'])
     yield refuses(`a deletion for another ${key}`, ['DELETE', path, { preconditions: { [key]: '1' } }], 409, {
-      message: /[Pp]recondition/,
+      message: /precondition/i,
     });
   const createdMs = Date.parse(String(fieldAt(bound, 'metadata', 'creationTimestamp')));
   const later = new Rule('at least 30 s after the creation', (time) => Date.parse(String(time)) >= createdMs + 30_000);

@@ -24,16 +24,33 @@ export interface Workload {
   readonly creationsMax: number;
   /** Whether the pod template has a node selector that matches no node. Undefined if it never had one. */
   readonly isUnschedulable: boolean | undefined;
+  /** The templates that it had before the current one, oldest first, with repetitions. */
+  readonly earlier: readonly Template[];
+  /** Whether the cluster has settled on the current template. Otherwise, the controller may never see it. */
+  readonly isRolledOut: boolean;
   readonly isPaused: boolean;
   readonly isDeleted: boolean;
 }
 
-const NEW = { image: 0, counter: 0, restarts: 0, generation: 1, isPaused: false, isDeleted: false } as const;
+export type Template = Pick<Workload, 'created' | 'image' | 'restarts' | 'isUnschedulable' | 'isRolledOut'>;
+
+const NEW = {
+  earlier: [],
+  isRolledOut: false,
+  image: 0,
+  counter: 0,
+  restarts: 0,
+  generation: 1,
+  isPaused: false,
+  isDeleted: false,
+} as const;
 
 /** The model of the cluster: every workload that the steps create, in its last requested state. */
 export function desiredState(steps: readonly Step[]): readonly Workload[] {
   const workloads = new Map<string, Workload>();
   for (const step of steps) {
+    if (step.do === 'settle')
+      for (const [key, one] of workloads) if (!one.isPaused) workloads.set(key, { ...one, isRolledOut: true });
     if (!('kind' in step)) continue;
     const { kind, name } = step;
     const key = `${kind}/${name}`;
@@ -54,10 +71,8 @@ export function desiredState(steps: readonly Step[]): readonly Workload[] {
   return [...workloads.values()];
 }
 
-function changeOf(
-  { replicas, image, counter, creationsMax, restarts, generation, isPaused, isUnschedulable }: Workload,
-  step: Extract<Step, { kind: Kind }>,
-): Partial<Workload> {
+function changeOf(workload: Workload, step: Extract<Step, { kind: Kind }>): Partial<Workload> {
+  const { replicas, image, counter, creationsMax, restarts, generation, isPaused, isUnschedulable } = workload;
   switch (step.do) {
     case 'scale':
       return {
@@ -67,6 +82,8 @@ function changeOf(
       };
     case 'rollout':
       return {
+        earlier: [...workload.earlier, workload],
+        isRolledOut: false,
         generation: generation + 1,
         isUnschedulable: step.unschedulable ?? (isUnschedulable === undefined ? undefined : false),
         ...(step.restart ? { restarts: restarts + 1 } : { image: image === 0 ? 1 : 0 }),
@@ -77,6 +94,9 @@ function changeOf(
       return { isPaused: false, generation: generation + Number(isPaused) };
     case 'evict':
       return { creationsMax: creationsMax + 1 };
+    case 'disrupt':
+      // A rejection deletes one pod, and ends its replacement.
+      return { creationsMax: creationsMax + Number(step.by !== 'lost-contact') + Number(step.by === 'rejection') };
     case 'update':
       return { counter: counter + UPDATERS };
     case 'delete':

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { COUNTER, desiredState, UPDATERS } from './desired-state.ts';
 import type { BrokenInvariant, NotChecked } from './invariant-table.ts';
-import { checkState, uncheckedInState, type Snapshot } from './invariants/index.ts';
-import { manifestOf, TAINT, templatePatchOf } from './manifest.ts';
+import { checkState, hasEnded, isLive, nameOf, uncheckedInState, type Snapshot } from './invariants/index.ts';
+import { disruptionPatchOf, manifestOf, TAINT, templatePatchOf } from './manifest.ts';
 import { TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { Kind, Scenario, Step } from './scenario.ts';
 import type { RunningSystem } from './types.ts';
@@ -54,9 +54,11 @@ export async function drive(system: RunningSystem, { steps }: Scenario, options:
         await perform(driver, step, history);
         continue;
       }
+      const earlier = settled?.snapshot.objects.pod;
       const broken = await waitUntilValid(driver, async () => {
         if (step.do === 'await') return checkPodCount(client, step);
-        settled = { history, snapshot: await readCluster(driver, history, index === steps.length - 1) };
+        const snapshot = await readCluster(driver, history, index === steps.length - 1);
+        settled = { history, snapshot: { ...snapshot, earlierPods: earlier } };
         return checkState(history, settled.snapshot);
       });
       if (broken.length > 0)
@@ -116,6 +118,8 @@ async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history
       return raceUpdates(driver, client.path(step.kind, step.name));
     case 'evict':
       return evict(client, step);
+    case 'disrupt':
+      return disrupt(driver, step);
     case 'delete':
       return client.send('DELETE', client.path(step.kind, step.name), deleteOptions(step)).catch((error: unknown) => {
         // The pod may already be gone when a forced deletion follows a graceful one.
@@ -155,13 +159,34 @@ async function increment(driver: Driver, path: string, object: unknown, backoffM
 }
 
 async function evict(client: UserClient, target: Target & Forced): Promise<void> {
-  const name = fieldAt(await podsOf(client, target), 0, 'metadata', 'name');
+  const pod = (await podsOf(client, target)).find((one) => !hasEnded(one));
+  const name = fieldAt(pod, 'metadata', 'name');
   try {
     if (typeof name === 'string') await client.send('DELETE', client.path('pod', name), deleteOptions(target));
   } catch (error) {
     // Ignore a 404, because the pod's controller may have deleted the pod first.
     if (!hasStatus(error, 404)) throw error;
   }
+}
+
+/**
+ * Writes the status in place of the pod's node. A report of the kubelet that is in flight would overwrite it, so the pod
+ * must be at rest. For a rejection, a simulation's kubelets wait until a new pod is bound.
+ */
+async function disrupt({ system, client, timeoutMs }: Driver, step: Extract<Step, { do: 'disrupt' }>): Promise<void> {
+  const { simulation } = system;
+  const isRejection = step.by === 'rejection';
+  await simulation?.runUntilIdle(timeoutMs);
+  if (isRejection && simulation !== undefined) {
+    await system.pause('kubelet');
+    await evict(client, step);
+    await simulation.runUntilIdle(timeoutMs);
+  }
+  const phase = isRejection ? 'Pending' : 'Running';
+  const pod = (await podsOf(client, step)).find((one) => isLive(one) && fieldAt(one, 'status', 'phase') === phase);
+  if (pod !== undefined)
+    await client.send('PATCH', `${client.path('pod', nameOf(pod))}/status`, disruptionPatchOf(step.by, pod));
+  if (isRejection && simulation !== undefined) await system.resume('kubelet');
 }
 
 const deleteOptions = ({ force }: Forced): object | undefined => force && { gracePeriodSeconds: 0 };
@@ -221,8 +246,19 @@ async function readCluster({ system, client }: Driver, history: readonly Step[],
   const needsNodes = history.some((step) =>
     ['cpu', 'memoryGi', 'nodeSelector', 'unschedulable', 'node'].some((key) => key in step),
   );
-  const nodes = needsNodes || (isLast && followsKubernetes) ? await client.list('node') : [];
-  return { objects, nodes, images: client.images, followsKubernetes, containers: await system.containers?.() };
+  const ifAllowed = (error: unknown): undefined => {
+    if (needsNodes || !hasStatus(error, 403)) throw error;
+  };
+  const nodes = needsNodes || (isLast && followsKubernetes) ? await client.list('node').catch(ifAllowed) : [];
+  const isShared = system.shared !== undefined;
+  return {
+    objects,
+    nodes,
+    images: client.images,
+    followsKubernetes,
+    isShared,
+    containers: await system.containers?.(),
+  };
 }
 
 function podsOf(client: UserClient, { kind, name }: Target): Promise<readonly unknown[]> {

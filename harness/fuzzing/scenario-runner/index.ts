@@ -1,20 +1,23 @@
 export type * from './types.ts';
 export {
+  DISRUPTIONS,
   PLAIN_START,
   readScenario,
   STEPS_MAX,
   TOLERATION_NAMES,
   type CreateStep,
+  type Disruption,
   type Kind,
   type Settings,
   type Scenario,
   type Step,
 } from './scenario.ts';
 export { probeApi } from './api-probe.ts';
+export { checkRecording, hasScenarioEvents, namespaceOf, withoutProbes, type InvariantResults } from './recording.ts';
 export { drive, type Driven, type DriveOptions } from './drive.ts';
 export { importSystem, loadSystem } from './load.ts';
 export { asError, TimeoutError, TIMEOUTS, type Timeouts } from './timeouts.ts';
-export { play, type Played, type PlayOptions } from './play.ts';
+export { play, skippedChecks, type Played, type PlayOptions } from './play.ts';
 export {
   CHANNELS,
   COMPONENT_FAULTS,
@@ -34,5 +37,5 @@ export {
 export { desiredState } from './desired-state.ts';
 export { CustomPlayer, type PlayableSystem, type PlayContext } from './custom-player.ts';
 export { fieldAt } from './user-client.ts';
-export { checkHistory } from './invariants/index.ts';
+export { checkHistory, CONDITIONS, type Condition } from './invariants/index.ts';
 export { specName, uncheckedParts } from './recorded-attributes.ts';

@@ -9,7 +9,7 @@ export interface InvariantRow {
 
 /** The properties of a control plane that diagrams cannot express. See docs/kubernetes/fuzzing.md. */
 export const INVARIANT_TABLE = {
-  'accepts-requests': { requirement: 'The API accepts every generated operation.', needs: ['a simulation'] },
+  'accepts-requests': { requirement: 'The API accepts every operation of the scenario.', needs: [] },
   settles: {
     requirement: 'The system becomes idle, and no component repeats a read 100 times while nothing is written.',
     needs: ['a simulation'],
@@ -31,7 +31,7 @@ export const INVARIANT_TABLE = {
   },
   'revisions-tracked': {
     requirement:
-      'A Deployment has one ReplicaSet per template. The current one has the highest revision, and the old ones are empty and within the history limit.',
+      'A Deployment has one ReplicaSet per template. The current one has the highest revision, and the old ones are empty. The newest of them remain, up to the history limit.',
     needs: ['revision annotations'],
   },
   'matches-model': {
@@ -103,7 +103,7 @@ export const INVARIANT_TABLE = {
     needs: ['runtime calls'],
   },
   'one-container': {
-    requirement: 'A pod runs one container at a time, on the node that it is bound to.',
+    requirement: 'A pod runs one container at a time, on the node that it is bound to, and none once it has ended.',
     needs: ['runtime calls'],
   },
   'containers-kept': {

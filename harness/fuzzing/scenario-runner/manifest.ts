@@ -1,5 +1,6 @@
 import { RESTARTS, type Workload } from './desired-state.ts';
-import type { CreateStep } from './scenario.ts';
+import type { CreateStep, Disruption } from './scenario.ts';
+import { fieldAt } from './user-client.ts';
 
 /** The node label whose value is the node's name. */
 export const HOSTNAME_LABEL = 'kubernetes.io/hostname';
@@ -15,6 +16,27 @@ export const TOLERATIONS = {
   'other-value': { tolerates: false, toleration: { ...TAINT, operator: 'Equal', value: 'other' } },
   'other-effect': { tolerates: false, toleration: { ...TAINT, effect: 'NoExecute' } },
 } as const;
+
+/** The status of a pod after each disruption. */
+export const DISRUPTED = {
+  'node-pressure': { phase: 'Failed', reason: 'Evicted' },
+  shutdown: { phase: 'Succeeded', reason: 'Terminated' },
+  rejection: { phase: 'Failed', reason: 'OutOfcpu' },
+  'lost-contact': { phase: 'Unknown' },
+} as const satisfies Record<Disruption, object>;
+
+/** The status message of a pod that a `disrupt` step has ended. No other pod of a workload may end. */
+export const ENDED_BY_STEP = 'ended by the scenario';
+
+/** The merge patch of a pod's status for a disruption. It replaces the list of conditions, so it repeats the others. */
+export function disruptionPatchOf(by: Disruption, pod: unknown): unknown {
+  const given = fieldAt(pod, 'status', 'conditions');
+  const conditions = (Array.isArray(given) ? given : []).map((one: object) =>
+    fieldAt(one, 'type') === 'Ready' ? { ...one, status: 'False' } : one,
+  );
+  const message = by === 'lost-contact' ? undefined : ENDED_BY_STEP;
+  return { status: { ...DISRUPTED[by], message, conditions } };
+}
 
 /** The body of the request that creates the step's object. Undefined fields are left out when it is sent. */
 export function manifestOf(step: CreateStep, image: string): unknown {

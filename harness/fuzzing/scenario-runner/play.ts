@@ -3,35 +3,24 @@ import { fetchTrace, type Trace } from '../../traces/trace/index.ts';
 import { probeApi } from './api-probe.ts';
 import { drive } from './drive.ts';
 import type { Fault } from './faults.ts';
-import {
-  INVARIANT_TABLE,
-  INVARIANTS,
-  type BrokenInvariant,
-  type InvariantName,
-  type NotChecked,
-} from './invariant-table.ts';
-import { busyLoops, checkHistory, isHistoryInvariant } from './invariants/index.ts';
+import { INVARIANTS, type InvariantName, type NotChecked } from './invariant-table.ts';
+import { busyLoops, checkHistory, conditionsIn, isHistoryInvariant, readHistory } from './invariants/index.ts';
 import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
+import type { InvariantResults } from './recording.ts';
 import { needsSimulation, type Scenario } from './scenario.ts';
 import { watchUncaughtErrors, type ErrorSource } from './uncaught-errors.ts';
 import type { RunningSystem, SystemUnderTest } from './types.ts';
 import { fieldAt } from './user-client.ts';
 
 export type Played =
-  | {
+  | (InvariantResults & {
       readonly kind: 'played';
       readonly trace: Trace;
       readonly diagnostics: readonly Diagnostic[];
       /** Why the system did not reach an awaited state. */
       readonly stuck: string | null;
-      /** The broken invariants, with the likely cause first. */
-      readonly broken: readonly BrokenInvariant[];
-      /** The invariants that could not be checked, because the run lacks the data that they need. */
-      readonly notChecked: readonly NotChecked[];
-      /** The invariants that were checked and are not broken. */
-      readonly held: readonly InvariantName[];
       readonly firedFaults: readonly Fault[];
-    }
+    })
   | {
       readonly kind: 'failed';
       readonly message: string;
@@ -76,6 +65,16 @@ export async function play(system: SystemUnderTest, scenario: Scenario, options:
   } finally {
     uncaught.end();
   }
+}
+
+/** The invariants that a run which broke none has not checked, including those that its scenario did not ask for. */
+export function skippedChecks({ held, notChecked }: InvariantResults): readonly NotChecked[] {
+  const needs: Partial<Record<InvariantName, string>> = {
+    settles: 'a simulation',
+    'api-rules': '"probesApi": true in the scenario',
+  };
+  const others = INVARIANTS.filter((name) => !held.includes(name) && !notChecked.some((one) => one.name === name));
+  return [...notChecked, ...others.map((name) => ({ name, needs: [needs[name] ?? 'a settle step in the scenario'] }))];
 }
 
 interface RunOptions extends PlayOptions {
@@ -156,16 +155,23 @@ async function driveAndReadTrace(
     const { value: trace, diagnostics } = await (running.readTrace?.(signal) ??
       fetchTrace(running.traceUrl, { signal }));
     const stuck = driven.kind === 'done' ? null : driven;
-    const history = checkHistory(scenario.steps, trace);
+    const writes = readHistory(scenario.steps, trace);
+    const history = checkHistory(scenario.steps, trace, writes);
     const asksForProbe = scenario.probesApi === true && stuck === null && history.broken.length === 0;
-    const isProbed = asksForProbe && running.followsKubernetes === true;
-    const probed = isProbed ? await probeApi(running, { requestMs: timeouts.requestMs, signal }) : [];
+    const follows = system.external === true ? 'a gitVersion at GET /version' : 'followsKubernetes';
+    const probed =
+      asksForProbe && running.followsKubernetes === true
+        ? await probeApi(running, { requestMs: timeouts.requestMs, signal })
+        : { broken: [], ...(asksForProbe && { needs: follows }) };
     const spinning = running.simulation === undefined ? [] : busyLoops(trace);
-    const broken = [...history.broken, ...spinning, ...(stuck?.broken ?? []), ...probed];
+    const broken = [...history.broken, ...spinning, ...(stuck?.broken ?? []), ...probed.broken];
     const notChecked = [
-      ...(running.containers === undefined ? [{ name: 'containers-match', needs: ['containers()'] }] : []),
+      ...(running.containers === undefined
+        ? [{ name: 'containers-match', needs: ['containers() in a --system module'] }]
+        : []),
       ...(driven.kind === 'done' ? driven.notChecked : []),
-      ...(asksForProbe && !isProbed ? [{ name: 'api-rules', needs: INVARIANT_TABLE['api-rules'].needs }] : []),
+      ...(probed.needs === undefined ? [] : [{ name: 'api-rules', needs: [probed.needs] }]),
+      ...(probed.needs === follows ? [{ name: 'the nodes in matches-model', needs: [follows] }] : []),
       ...history.notChecked,
     ];
     const firedFaults = running.simulation?.firedFaults() ?? [];
@@ -173,8 +179,9 @@ async function driveAndReadTrace(
     const isBehind = stuck !== null && stuck.broken.some(({ invariant }) => invariant !== 'matches-model');
     const isSettled = stuck === null && scenario.steps.some((step) => step.do === 'settle');
     const isChecked = (name: InvariantName): boolean => {
-      if (name === 'api-rules') return isProbed;
-      if (name === 'accepts-requests' || name === 'settles') return running.simulation !== undefined && stuck === null;
+      if (name === 'api-rules') return asksForProbe && probed.needs === undefined;
+      if (name === 'accepts-requests') return stuck === null;
+      if (name === 'settles') return running.simulation !== undefined && stuck === null;
       return (isSettled || isHistoryInvariant(name)) && !notChecked.some((one) => one.name === name);
     };
     const held = INVARIANTS.filter((name) => isChecked(name) && !broken.some(({ invariant }) => invariant === name));
@@ -186,6 +193,7 @@ async function driveAndReadTrace(
       broken,
       notChecked,
       held,
+      reached: conditionsIn(writes, held),
       firedFaults,
     };
   } catch (error) {

@@ -5,6 +5,10 @@ export type Kind = 'pod' | 'replicaset' | 'deployment';
 
 export const TOLERATION_NAMES = ['key', 'value', 'other-key', 'other-value', 'other-effect'] as const;
 
+/** How the node of a pod can end it, or lose it. See docs/kubernetes/scenarios.md. */
+export const DISRUPTIONS = ['node-pressure', 'shutdown', 'rejection', 'lost-contact'] as const;
+export type Disruption = (typeof DISRUPTIONS)[number];
+
 /** What a `create` step may set besides the replica count. Kubernetes' defaults apply otherwise. */
 export interface Settings {
   /** Whole processors that each pod requests. */
@@ -59,6 +63,13 @@ export type Step =
     }
   /** Deletes one pod of the workload, if it has any. */
   | { readonly do: 'evict'; readonly kind: 'replicaset' | 'deployment'; readonly name: string; readonly force?: true }
+  /** Gives one pod of the workload the status that it has after this event on its node. */
+  | {
+      readonly do: 'disrupt';
+      readonly kind: 'replicaset' | 'deployment';
+      readonly name: string;
+      readonly by: Disruption;
+    }
   /** `node` counts from 0, and wraps around. With `taint`, a NoSchedule taint closes the node. */
   | { readonly do: 'cordon' | 'uncordon'; readonly node: number; readonly taint?: true }
   | { readonly do: 'pause-rollout' | 'resume-rollout'; readonly kind: 'deployment'; readonly name: string }
@@ -155,7 +166,7 @@ function readStart(value: unknown): StartOptions | string {
 
 function readStep(value: unknown): Step | string {
   if (!isRecord(value)) return 'a step is an object {do, …}';
-  const { kind, name, replicas, component, pods, running, node } = value;
+  const { kind, name, replicas, component, pods, running, node, by } = value;
   const flag = ['force', 'restart', 'taint', 'unschedulable'].find((key) => typeof (value[key] ?? false) !== 'boolean');
   if (flag !== undefined) return `${flag}: expected true or false`;
   const force = value['force'] === true && ({ force: true } as const);
@@ -203,6 +214,12 @@ function readStep(value: unknown): Step | string {
       return isKind(kind) && kind !== 'pod' && isText(name)
         ? { do: 'evict', kind, name, ...force }
         : 'evict needs kind (replicaset, deployment) and name';
+    case 'disrupt':
+      if (!isKind(kind) || kind === 'pod' || !isText(name))
+        return 'disrupt needs kind (replicaset, deployment) and name';
+      return isOneOf(by, DISRUPTIONS)
+        ? { do: 'disrupt', kind, name, by }
+        : `by: expected one of ${DISRUPTIONS.join(', ')}`;
     case 'update':
       return isKind(kind) && isText(name) ? { do: 'update', kind, name } : 'update needs kind and name';
     case 'wait':
@@ -212,7 +229,7 @@ function readStep(value: unknown): Step | string {
     case 'fault':
       return readFault(value);
     default:
-      return 'do: expected one of create, scale, rollout, pause-rollout, resume-rollout, update, evict, delete, cordon, uncordon, pause, resume, wait, await, settle, fault';
+      return 'do: expected one of create, scale, rollout, pause-rollout, resume-rollout, update, evict, disrupt, delete, cordon, uncordon, pause, resume, wait, await, settle, fault';
   }
 }
 

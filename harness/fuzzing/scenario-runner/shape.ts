@@ -40,23 +40,49 @@ export interface Difference {
   readonly text: string;
 }
 
+const LISTED_MAX = 5;
+const TEXT_MAX = 200;
+
+/** Describes a value or a shape by what identifies it, so that a message never shows a piece of JSON. */
+export function inWords(value: unknown): string {
+  if (value === undefined || value === null) return 'missing';
+  if (typeof value === 'string' && value.length > TEXT_MAX)
+    return `a text of ${value.length} characters that starts with ${JSON.stringify(value.slice(0, TEXT_MAX / 2))}`;
+  if (typeof value !== 'object') return JSON.stringify(value);
+  const entries = Array.isArray(value) ? value.map(identityOf) : Object.keys(value);
+  const more = entries.length > LISTED_MAX ? ` and ${entries.length - LISTED_MAX} more` : '';
+  const listed = entries.slice(0, LISTED_MAX).join(', ') + more;
+  if (!Array.isArray(value)) return entries.length === 0 ? 'an empty object' : `an object with the fields ${listed}`;
+  if (entries.length === 0) return 'an empty list';
+  return `a list of ${entries.length}${entries.includes('') ? '' : ` (${listed})`}`;
+}
+
+/** `ADDED web` for a watch event, `web` for an object, and the field for the cause of an error. */
+const identityOf = (entry: unknown): string =>
+  [['type'], ['object', 'metadata', 'name'], ['metadata', 'name'], ['name'], ['field'], []]
+    .map((path) => fieldAt(entry, ...path))
+    .filter((part) => typeof part === 'string')
+    .join(' ');
+
+const patternInWords = ({ source }: RegExp): string => source.replaceAll('.*', '…').replaceAll('\\/', '/');
+
 /** The fields of the value that do not have their shape. */
 export function differences(value: unknown, shape: Shape | null, path = ''): readonly Difference[] {
   const unless = (isRight: boolean, wanted: string): Difference[] => {
     if (isRight) return [];
     const isMissing = ABSENT.accepts(value);
-    const found = isMissing ? 'missing' : JSON.stringify(value).slice(0, 200);
-    return [{ path, isMissing, text: `${path || 'it'} is ${found}, but should be ${wanted}` }];
+    return [{ path, isMissing, text: `${path || 'the body'} is ${inWords(value)}, but should be ${wanted}` }];
   };
   if (shape === undefined || shape === null) return [];
   if (shape instanceof Rule) return unless(shape.accepts(value), shape.wanted);
-  if (shape instanceof RegExp) return unless(typeof value === 'string' && shape.test(value), `like ${String(shape)}`);
+  if (shape instanceof RegExp)
+    return unless(typeof value === 'string' && shape.test(value), `a text like "${patternInWords(shape)}"`);
   // Kubernetes leaves out a field that is 0, false or empty.
   if (typeof shape !== 'object')
     return unless(value === shape || (value === undefined && !shape), JSON.stringify(shape));
   const entries = Object.entries<Shape>(shape as Fields);
   if (Array.isArray(shape) && (!Array.isArray(value) || value.length !== shape.length))
-    return unless(false, `a list of ${shape.length}`);
+    return unless(false, inWords(shape));
   const partOf = (key: string): unknown =>
     Array.isArray(value) && !Array.isArray(shape)
       ? value.find((one) => (fieldAt(one, 'type') ?? fieldAt(one, 'name')) === key)

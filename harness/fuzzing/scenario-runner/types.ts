@@ -51,6 +51,11 @@ export interface RunningSystem {
    * that it leaves out is listed as not checked, and its API is not probed.
    */
   readonly followsKubernetes?: true;
+  /** The cluster has other users and its own configuration, so the model allows for admission plugins and other nodes. */
+  readonly shared?: {
+    /** Creates a namespace for the API rules, which `stop` deletes. Undefined if the run may not create one. */
+    openProbeNamespace(): Promise<string | undefined>;
+  };
   readonly simulation?: Simulation;
   /** Replaces the global `fetch` for API requests, for example to add credentials. */
   fetch?(url: string, init: RequestInit): Promise<Response>;

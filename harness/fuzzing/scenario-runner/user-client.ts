@@ -2,7 +2,7 @@ import { within } from './timeouts.ts';
 import type { Kind } from './scenario.ts';
 import type { RunningSystem } from './types.ts';
 
-const USER_AGENT = 'asdrawn-driver';
+export const USER_AGENT = 'asdrawn-driver';
 const DEFAULT_IMAGES = ['pause', 'pause:2'] as const;
 
 /** The API replied with an error status. */
@@ -10,9 +10,15 @@ export class RejectedRequest extends Error {
   readonly status: number;
 
   constructor(request: string, status: number, body: string) {
-    super(`${request} returned ${status}: ${body.slice(0, 300)}`);
+    super(`${request} returned ${status}: ${reasonIn(body)}`);
     this.status = status;
   }
+}
+
+/** The message of a `Status` object, or the start of any other body. */
+export function reasonIn(body: string): string {
+  const [, message] = /"message"\s*:\s*"((?:[^"\\]|\\.)*)"/.exec(body) ?? [];
+  return (message?.replaceAll('\\"', '"') ?? body).slice(0, 300);
 }
 
 interface Reply {
@@ -23,11 +29,13 @@ interface Reply {
 /** Sends Kubernetes API requests as the participant User, with limits on time and response size. */
 export class UserClient {
   readonly images: readonly [string, string];
+  readonly namespace: string;
   readonly #system: RunningSystem;
   readonly #timeoutMs: number;
   readonly #signal: AbortSignal | undefined;
 
-  constructor(system: RunningSystem, timeoutMs: number, signal?: AbortSignal) {
+  constructor(system: RunningSystem, timeoutMs: number, signal?: AbortSignal, namespace = system.namespace) {
+    this.namespace = namespace ?? 'default';
     this.images = system.images ?? DEFAULT_IMAGES;
     this.#system = system;
     this.#timeoutMs = timeoutMs;
@@ -39,7 +47,7 @@ export class UserClient {
     const collection =
       kind === 'node'
         ? '/api/v1/nodes'
-        : `/${kind === 'pod' ? 'api' : 'apis/apps'}/v1/namespaces/${this.#system.namespace ?? 'default'}/${kind}s`;
+        : `/${kind === 'pod' ? 'api' : 'apis/apps'}/v1/namespaces/${this.namespace}/${kind}s`;
     return name === undefined ? collection : `${collection}/${encodeURIComponent(name)}`;
   }
 

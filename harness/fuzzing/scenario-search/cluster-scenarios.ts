@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import {
   desiredState,
+  DISRUPTIONS,
   PLAIN_START,
   type CreateStep,
   type Fault,
@@ -30,6 +31,8 @@ const OPERATIONS_MAX = 7;
 /** After more failed requests in a row, a client's back-off would outlast the time that a run has to settle. */
 const FAILURES_MAX = 20;
 
+const ENDINGS = [...DISRUPTIONS, 'eviction', 'force', 'crash'] as const;
+
 /** An operation whose target is an index, so that any list of them makes a valid scenario. */
 interface Operation {
   readonly verb: Verb;
@@ -42,20 +45,49 @@ interface Operation {
   readonly pause: readonly Step[];
 }
 
-/** Scenarios for a control plane. Each ends with a `settle` step, which checks the final state. */
-export function clusterScenarios(space: ScenarioSpace, theme: Theme): fc.Arbitrary<Scenario> {
+/** One in this many parts of a scenario is drawn again in a variation. */
+const VARIED = 5;
+
+const sample = <T>(arbitrary: fc.Arbitrary<T>, seed: number): T =>
+  // One run gives one value.
+  fc.sample(fc.noBias(arbitrary), { seed, numRuns: 1 })[0] as T;
+
+/**
+ * A scenario for a control plane. It ends with a `settle` step, which checks the final state. The first seed draws it,
+ * and each further seed draws some of its parts again.
+ */
+export function clusterScenario(space: ScenarioSpace, theme: Theme, seeds: readonly number[]): Scenario {
   const { operationsMax = OPERATIONS_MAX, nodesMax = Infinity } = theme;
-  const operations = fc.array(anyOperation(space, theme), { minLength: 2, maxLength: operationsMax });
-  return fc
-    .tuple(anyStart({ ...space, nodesMax: Math.min(space.nodesMax, nodesMax) }), operations)
-    .map(([start, list]) => ({ name: 'fuzzed', start, steps: toSteps(list, { ...space, nodesMax: start.nodes }) }));
+  const listOf = <T>(item: fc.Arbitrary<T>, length: number): fc.Arbitrary<T[]> =>
+    fc.array(item, { minLength: length, maxLength: length });
+  const drafts = fc.record({
+    start: anyStart({ ...space, nodesMax: Math.min(space.nodesMax, nodesMax) }),
+    length: between(space.isSimulated ? 4 : 2, operationsMax),
+    operations: listOf(anyOperation(space, theme), operationsMax),
+    dice: listOf(fc.nat(VARIED - 1), 10 * operationsMax),
+  });
+  const { start, length, operations } = seeds
+    .map((seed) => sample(drafts, seed))
+    .reduce((base, { dice, ...fresh }) => {
+      const vary = <T extends object>(old: T, other = old): T => ({
+        ...old,
+        ...Object.fromEntries(Object.entries(other).filter(() => dice.pop() === 0)),
+      });
+      return {
+        dice,
+        start: vary(base.start, fresh.start),
+        length: Math.max(base.length, Math.min(fresh.length, base.length + 1)),
+        operations: base.operations.map((operation, index) => vary(operation, fresh.operations[index])),
+      };
+    });
+  return { name: 'fuzzed', start, steps: toSteps(operations.slice(0, length), { ...space, nodesMax: start.nodes }) };
 }
 
 /**
- * Scenarios that create an object of each kind, scale up, and delete the pod once it runs. They reach every diagram and
- * follow it to its end, so they need no exception.
+ * A scenario that creates an object of each kind, scales up, and deletes the pod once it runs. It reaches every diagram and
+ * follows it to its end, so it needs no exception.
  */
-export function plainScenarios(space: ScenarioSpace): fc.Arbitrary<Scenario> {
+export function plainScenario(space: ScenarioSpace, seed: number): Scenario {
   const count = between(1, Math.min(3, space.replicasMax));
   const workload = (kind: 'replicaset' | 'deployment', name: string): fc.Arbitrary<readonly [Step, Step]> =>
     fc.tuple(count, fc.nat(2)).map(([replicas, more]) => [
@@ -63,21 +95,21 @@ export function plainScenarios(space: ScenarioSpace): fc.Arbitrary<Scenario> {
       { do: 'scale', kind, name, replicas: Math.min(space.replicasMax, replicas + more) },
     ]);
   const pod = { kind: 'pod', name: 'bare-1' } as const;
-  return fc
-    .tuple(anyStart(space), workload('replicaset', 'shop-2'), workload('deployment', 'front-3'))
-    .map(([start, ...workloads]) => ({
-      name: 'fuzzed',
-      start,
-      ...(space.isSimulated && { probesApi: true }),
-      steps: [
-        { do: 'create', ...pod },
-        ...workloads.map(([create]) => create),
-        { do: 'settle' },
-        ...workloads.map(([, scale]) => scale),
-        { do: 'delete', ...pod },
-        { do: 'settle' },
-      ],
-    }));
+  const parts = fc.tuple(anyStart(space), workload('replicaset', 'shop-2'), workload('deployment', 'front-3'));
+  const [start, ...workloads] = sample(parts, seed);
+  return {
+    name: 'fuzzed',
+    start,
+    probesApi: true,
+    steps: [
+      { do: 'create', ...pod },
+      ...workloads.map(([create]) => create),
+      { do: 'settle' },
+      ...workloads.map(([, scale]) => scale),
+      { do: 'delete', ...pod },
+      { do: 'settle' },
+    ],
+  };
 }
 
 function anyStart({ nodesMax, hasDelays, hasFaults }: ScenarioSpace): fc.Arbitrary<StartOptions> {
@@ -138,9 +170,12 @@ function toSteps(operations: readonly Operation[], space: ScenarioSpace): readon
     const { kind, faults, pause } = operation;
     const target = live[operation.target % Math.max(1, live.length)];
     const created = createStep(operation, kind, `${NAME_PREFIXES[kind]}-${index + 1}`);
-    const changes = target && changeSteps(operation, target, { index, space, open: openChanges(steps) });
+    // The endings take turns, so that a few scenarios have them all.
+    const ending = ENDINGS[((operations[0]?.target ?? 0) + index) % ENDINGS.length] ?? 'eviction';
+    const changes = target && changeSteps(operation, target, { index, space, ending, open: openChanges(steps) });
     if (changes === undefined) live = [...live, created];
-    else if (operation.verb === 'delete' || operation.verb === 'abandon') live = live.filter((one) => one !== target);
+    else if (['delete', 'unseen-delete', 'abandon'].includes(operation.verb))
+      live = live.filter((one) => one !== target);
     const after: readonly Step[] = index === operations.length - 1 ? [{ do: 'settle' }] : pause;
     steps.push(...faults.map(faultStep), ...(changes ?? [created]), ...after);
   }
@@ -181,14 +216,24 @@ function createStep({ replicas, settings }: Operation, kind: Kind, name: string)
   };
 }
 
+/** Where in its scenario an operation is. */
+interface Position {
+  readonly index: number;
+  readonly space: ScenarioSpace;
+  readonly ending: (typeof ENDINGS)[number];
+  /** See `openChanges`. */
+  readonly open: readonly Step[];
+}
+
 /** The steps that change an existing object, or undefined if the operation should create a new one instead. */
 function changeSteps(
   operation: Operation,
   { kind, name }: CreateStep,
-  { index, space, open }: { readonly index: number; readonly space: ScenarioSpace; readonly open: readonly Step[] },
+  { index, space, ending, open }: Position,
 ): readonly Step[] | undefined {
   const { verb, replicas, isForced, target, settings } = operation;
   const force = { force: true } as const;
+  const faulty = (fault: Fault): Step[] => (space.hasFaults ? [{ do: 'fault', ...fault }] : []);
   switch (verb) {
     case 'create':
       return undefined;
@@ -196,10 +241,32 @@ function changeSteps(
       return [{ do: verb, kind, name }];
     case 'delete':
       return [{ do: verb, kind, name, ...(isForced && kind === 'pod' && force) }];
+    case 'late-delete':
+      // Delays the kubelet's next request about the old pod until the name belongs to the new one.
+      if (kind !== 'pod') return undefined;
+      return [
+        { do: 'settle' },
+        ...faulty({ fault: 'delay', channel: 'kubelet.request', ms: 4_000, skip: 0 }),
+        { do: 'delete', kind, name },
+        { do: 'wait', ms: 500 * target },
+        { do: 'delete', kind, name, force: true },
+        createStep(operation, kind, name),
+      ];
     case 'replace':
       return [...removalSteps(operation, { kind, name }, space), createStep(operation, kind, name)];
+    case 'replace-twice':
+      if (kind === 'pod') return undefined;
+      return [0, 1].flatMap((): Step[] => [
+        { do: 'delete', kind, name },
+        createStep(operation, kind, name),
+        { do: 'wait', ms: 3 * target },
+      ]);
     case 'abandon':
       return [
+        ...faulty({ fault: 'delay', channel: 'controller-manager.request', ms: 50, skip: 0 }),
+        ...(kind === 'pod'
+          ? []
+          : [{ do: 'scale', kind, name, replicas: replicas + 1 } as const, { do: 'wait', ms: 4 * target } as const]),
         { do: 'delete', kind, name },
         { ...createStep(operation, 'pod', `stray-${index + 1}`), app: name },
       ];
@@ -210,9 +277,7 @@ function changeSteps(
       if (kind === 'pod') return undefined;
       return [
         { do: 'settle' },
-        ...(space.hasFaults
-          ? [{ do: 'fault', fault: 'restart', component: 'scheduler', ms: 2_000, skip: 0 } as const]
-          : []),
+        ...faulty({ fault: 'restart', component: target % 2 === 0 ? 'scheduler' : 'kubelet', ms: 2_000, skip: 0 }),
         { do: 'scale', kind, name, replicas: Math.min(space.replicasMax, replicas + 4) },
         { do: 'wait', ms: 30 + 20 * target },
         { do: 'scale', kind, name, replicas },
@@ -221,7 +286,7 @@ function changeSteps(
       // The server restarts at the first reaction to one pod, so the watchers miss the other.
       return [
         { do: 'settle' },
-        ...(space.hasFaults ? [{ do: 'fault', fault: 'api-restart', ms: 30 + 20 * target, skip: 0 } as const] : []),
+        ...faulty({ fault: 'api-restart', ms: 30 + 20 * target, skip: 0 }),
         ...['first', 'second'].map((prefix) => createStep(operation, 'pod', `${prefix}-${index + 1}`)),
       ];
     case 'stray':
@@ -229,11 +294,47 @@ function changeSteps(
     case 'cordon':
       return [{ do: verb, node: target % space.nodesMax, ...((isForced || settings.toleration) && { taint: true }) }];
     case 'pause-rollout':
-      return kind === 'deployment' ? [{ do: verb, kind, name }] : undefined;
+      if (kind !== 'deployment') return undefined;
+      return [
+        { do: verb, kind, name },
+        target % 2 === 0 ? { do: 'scale', kind, name, replicas } : { do: 'rollout', kind, name },
+      ];
+    case 'bad-start':
+      // The third call for a new pod starts its container.
+      return [
+        { do: 'settle' },
+        ...faulty({ fault: 'runtime-error', skip: 2 }),
+        { ...createStep(operation, 'pod', `bare-${index + 1}`), restartPolicy: 'Never' },
+      ];
+    case 'exit':
+      return [
+        ...faulty({ fault: 'container-exit', ms: 100, code: target % 2, times: 2, skip: 0 }),
+        createStep(operation, 'pod', `bare-${index + 1}`),
+        { do: 'settle' },
+        ...faulty({ fault: 'restart', component: 'kubelet', skip: 0 }),
+      ];
+    case 'unseen-delete':
+      return [
+        { do: 'settle' },
+        ...faulty({ fault: 'restart', component: 'kubelet', skip: 0 }),
+        { do: 'delete', kind, name, ...(kind === 'pod' && force) },
+      ];
     case 'undo':
-      return open.length === 0 ? undefined : open.slice(target % open.length).slice(0, 1);
+      return open.slice(target % Math.max(1, open.length)).slice(0, 1);
     case 'evict':
       return kind === 'pod' ? undefined : [{ do: verb, kind, name, ...(isForced && force) }];
+    case 'end':
+      if (kind === 'pod') return undefined;
+      return [{ do: 'settle' }, ...endingSteps(ending, { kind, name }, space)];
+    case 'end-and-roll':
+      if (kind !== 'deployment') return undefined;
+      return [{ do: 'settle' }, ...endingSteps(ending, { kind, name }, space), { do: 'rollout', kind, name }];
+    case 'new-revisions':
+      if (kind !== 'deployment') return undefined;
+      return [undefined, true as const].flatMap((restart): Step[] => [
+        { do: 'settle' },
+        { do: 'rollout', kind, name, ...(restart && { restart }) },
+      ]);
     case 'rollout':
     case 'restart':
     case 'scale':
@@ -241,6 +342,19 @@ function changeSteps(
       if (verb === 'scale' || kind === 'replicaset') return [{ do: 'scale', kind, name, replicas }];
       return [{ do: 'rollout', kind, name, ...(verb === 'restart' && space.isSimulated && { restart: true }) }];
   }
+}
+
+/** The steps that end one pod of a settled workload. A container can only crash after its start, so its pod is replaced first. */
+function endingSteps(
+  ending: Position['ending'],
+  workload: { readonly kind: 'replicaset' | 'deployment'; readonly name: string },
+  { hasFaults }: ScenarioSpace,
+): readonly Step[] {
+  const evict = { do: 'evict', ...workload } as const;
+  if (ending === 'force') return [{ ...evict, force: true }];
+  if (ending === 'crash' && hasFaults)
+    return [{ do: 'fault', fault: 'container-exit', ms: 100, code: 137, skip: 0 }, evict, { do: 'settle' }];
+  return ending === 'eviction' || ending === 'crash' ? [evict] : [{ do: 'disrupt', ...workload, by: ending }];
 }
 
 /** The steps that free an object's name. A gracefully deleted pod keeps its name until it stops or is force-deleted. */
@@ -259,11 +373,7 @@ function removalSteps(
   const unseen: readonly Step[] = hasFaults
     ? [{ do: 'settle' }, { do: 'fault', fault: 'expire-watch', component, skip: 0 }]
     : [];
-  if (target % 4 === 1) return [...unseen, object.kind === 'pod' ? forced : graceful];
+  if (target % 3 === 1) return [...unseen, object.kind === 'pod' ? forced : graceful];
   if (object.kind !== 'pod') return [graceful];
-  if (target === 0) return [graceful, { do: 'settle' }];
-  if (target === 4) return [forced];
-  // Delay the kubelet's next request about the old pod until the name belongs to the new one.
-  const slow: Step = { do: 'fault', fault: 'delay', channel: 'kubelet.request', ms: 1_000, skip: 0 };
-  return [...(hasFaults ? [slow] : []), graceful, { do: 'wait', ms: 50 * target }, forced];
+  return target % 2 === 0 ? [graceful, { do: 'settle' }] : [graceful, { do: 'wait', ms: 10 * target }, forced];
 }

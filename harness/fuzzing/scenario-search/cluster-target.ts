@@ -1,5 +1,5 @@
-import fc from 'fast-check';
 import {
+  CONDITIONS,
   desiredState,
   INVARIANTS,
   play,
@@ -9,7 +9,7 @@ import {
   type Scenario,
   type SystemUnderTest,
 } from '../scenario-runner/index.ts';
-import { clusterScenarios, plainScenarios } from './cluster-scenarios.ts';
+import { clusterScenario, plainScenario } from './cluster-scenarios.ts';
 import { simplerScenarios, sizeOf } from './simplify.ts';
 import { FuzzError, type Target } from './target.ts';
 import { LARGE, THEMES, type Theme } from './themes.ts';
@@ -46,12 +46,10 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
   const isPlainOnly =
     !isSimulated && !isExternal && options.contracts.every(({ exceptions = [] }) => exceptions.length === 0);
   const themes = new Map(
-    Object.entries<Theme>(THEMES)
-      .filter(([, { needsSimulation }]) => !isPlainOnly && (isSimulated || needsSimulation !== true))
-      .map(([name, theme]) => [name, clusterScenarios(space, theme)]),
+    Object.entries<Theme>(THEMES).filter(
+      ([, { needsSimulation }]) => !isPlainOnly && (isSimulated || needsSimulation !== true),
+    ),
   );
-  const scenariosOf = (theme = ''): fc.Arbitrary<Scenario> =>
-    themes.get(theme) ?? (theme === 'large' ? clusterScenarios(space, LARGE) : plainScenarios(space));
   const prepare = (value: unknown): Scenario => {
     const scenario = readScenario(JSON.stringify(value));
     if (typeof scenario === 'string')
@@ -59,19 +57,20 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
     const nodes = Math.max(scenario.start.nodes, isSimulated || isExternal ? 1 : nodesNeeded(scenario));
     return { ...scenario, start: { ...scenario.start, nodes, ...options.start } };
   };
-  const unchecked = [
-    ...(isSimulated ? [] : ['settles', 'accepts-requests', 'api-rules']),
-    ...(isExternal ? ['containers-match'] : []),
-  ];
+  const unsettled = isSimulated ? [] : [{ name: 'settles', needs: ['a simulation'] }];
   return {
-    invariants: INVARIANTS.filter((name) => !unchecked.includes(name)),
+    invariants: INVARIANTS,
+    conditions: CONDITIONS,
     isDeterministic: isSimulated,
     themes: [...themes.keys()],
     fixedTheme: (index) => {
       if (index === 0 || isPlainOnly) return 'plain';
       return index % LARGE_PERIOD === FIRST_LARGE_RUN ? 'large' : undefined;
     },
-    generate: (seed, theme) => fc.sample(fc.noBias(scenariosOf(theme)), { seed, numRuns: 1 })[0],
+    generate: (seed, name = '', ancestors = []) => {
+      const theme = name === 'large' ? LARGE : themes.get(name);
+      return theme === undefined ? plainScenario(space, seed) : clusterScenario(space, theme, [...ancestors, seed]);
+    },
     play: async (value) => {
       const scenario = prepare(value);
       // Outside a simulation, a rejected request more likely means a missing permission or feature than a bug.
@@ -93,7 +92,7 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
         isComplete,
         samples,
         skipped,
-        notChecked: [...played.notChecked, ...notChecked, ...(isPlainOnly ? [NOT_PLAIN] : [])],
+        notChecked: [...unsettled, ...played.notChecked, ...notChecked, ...(isPlainOnly ? [NOT_PLAIN] : [])],
       };
     },
     shrink: ({ scenario }, fails) => shrinkGreedily(prepare(scenario), fails),

@@ -1,5 +1,5 @@
 import type { Contract } from '../../diagrams/contract/index.ts';
-import { specName } from '../scenario-runner/index.ts';
+import { specName, type Condition } from '../scenario-runner/index.ts';
 import type { ChoiceCoverage, SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Exploration, FuzzRun, Sample, SpecExploration } from './types.ts';
 
@@ -14,18 +14,21 @@ export class ExplorationCounter {
   readonly #ranges = new Map<string, { min: number; max: number }>();
   readonly #counts = new Map<string, Map<string, number>>();
   readonly #totals = { runs: 0, events: 0, vacuousRuns: 0 };
+  readonly #conditions: ReadonlyMap<string, Condition & { runs: number }>;
   #specs: readonly SpecExploration[];
   #firstVacuous: Exploration['firstVacuous'];
   #firstInconclusive: Exploration['firstInconclusive'];
 
-  constructor(contracts: readonly Contract[]) {
+  constructor(contracts: readonly Contract[], conditions: readonly Condition[] = []) {
+    this.#conditions = new Map(conditions.map((condition) => [conditionKey(condition), { ...condition, runs: 0 }]));
     this.#contracts = contracts;
     this.#specs = contracts.map(({ spec }) => ({ name: specName(spec), instances: 0, inconclusive: 0, paths: [] }));
   }
 
-  /** Returns the names of the paths that this run reached. */
-  add({ scenario, verdicts, findings, samples }: FuzzRun): readonly string[] {
-    const reached: string[] = [];
+  /** Returns the names of the conditions and paths that this run reached. */
+  add({ scenario, verdicts, findings, samples, reached: conditions = [] }: FuzzRun): readonly string[] {
+    const reached = conditions.map(conditionKey);
+    for (const total of reached.flatMap((key) => this.#conditions.get(key) ?? [])) total.runs++;
     this.#totals.runs++;
     this.#totals.events += Math.max(0, ...verdicts.map(({ counts }) => counts.events));
     if (findings.length === 0 && verdicts.every(({ outcome }) => outcome === 'vacuous')) {
@@ -53,7 +56,8 @@ export class ExplorationCounter {
     return reached;
   }
 
-  summarize(): Exploration {
+  summarize(invariants: readonly string[] = []): Exploration {
+    const conditions = [...this.#conditions.values()].filter(({ invariant }) => invariants.includes(invariant));
     const specs = this.#specs;
     return {
       ...this.#totals,
@@ -64,6 +68,7 @@ export class ExplorationCounter {
       ranges: Object.fromEntries(this.#ranges),
       counts: Object.fromEntries([...this.#counts].map(([name, values]) => [name, Object.fromEntries(values)])),
       specs,
+      ...(conditions.length > 0 && { conditions }),
     };
   }
 
@@ -80,6 +85,9 @@ export class ExplorationCounter {
     this.#counts.set(key, values.set(counted, (values.get(counted) ?? 0) + 1));
   }
 }
+
+/** The name of a condition among the goals of a search. */
+export const conditionKey = ({ invariant, name }: Condition): string => `${invariant}: ${name}`;
 
 const boundedKey = (map: ReadonlyMap<string, unknown>, key: string, sizeMax: number): string =>
   map.has(key) || map.size < sizeMax ? key : OTHER;

@@ -231,7 +231,7 @@ describe('control plane scenarios', () => {
     const replicas = replicasOf(scenarios).sort((a, b) => a - b);
     expect([replicas[0], replicas[replicas.length >> 1]]).toEqual([0, 2]);
     expect(new Set(scenarios.map(({ start }) => start.nodes)).size).toBe(10);
-    expect(new Set(steps.flatMap((step) => ('kind' in step || 'node' in step ? [step.do] : []))).size).toBe(10);
+    expect(new Set(steps.flatMap((step) => ('kind' in step || 'node' in step ? [step.do] : []))).size).toBe(11);
     expect(new Set(steps.flatMap((step) => ('fault' in step ? [step.fault] : []))).size).toBe(11);
   });
 
@@ -245,13 +245,25 @@ describe('control plane scenarios', () => {
   });
 });
 
-test('steering prefers the theme that reaches a rare path, and keeps trying the others', () => {
-  const steering = new Steering(['common', 'rare']);
-  for (let run = 0; run < 10; run++) {
-    steering.add('common', ['a']);
-    steering.add('rare', ['a', `only in run ${run}`]);
-  }
-  steering.update();
-  const picks = Array.from({ length: 100 }, (_, index) => steering.pick(index, index / 100));
-  expect(picks.filter((theme) => theme === 'common')).toHaveLength(28);
+describe('steering', () => {
+  const picksOf = (steering: Steering) => Array.from({ length: 8 }, (_, index) => steering.pick(index, 0));
+
+  test('varies the scenario that reached a rare goal, and takes the themes in turn in between', () => {
+    const steering = new Steering(['common', 'rare']);
+    for (let seed = 1; seed <= 10; seed++) steering.add({ theme: 'common' }, seed, ['a']);
+    steering.add({ theme: 'rare', ancestors: [11] }, 12, ['a', 'b']);
+    expect(picksOf(steering).filter(({ ancestors }) => ancestors)).toEqual([]);
+    steering.update();
+    const variation = { theme: 'rare', ancestors: [11, 12] };
+    const round = [{ theme: 'common' }, variation, { theme: 'rare' }, variation];
+    expect(picksOf(steering)).toEqual([...round, ...round]);
+  });
+
+  test('looks for a goal that was never reached near the one before it', () => {
+    const steering = new Steering(['one', 'two'], ['a', 'unreached', 'b']);
+    for (let seed = 1; seed <= 10; seed++) steering.add({ theme: 'one' }, seed, ['a']);
+    for (let seed = 1; seed <= 5; seed++) steering.add({ theme: 'two' }, seed, ['b']);
+    steering.update();
+    expect(steering.pick(1, 0)).toEqual({ theme: 'one', ancestors: [7] });
+  });
 });

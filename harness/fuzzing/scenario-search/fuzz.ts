@@ -1,6 +1,7 @@
 import { asError, type NotChecked } from '../scenario-runner/index.ts';
 import { worstOf, type Outcome } from '../../checking/verdict/index.ts';
-import { ExplorationCounter } from './exploration.ts';
+import { isCustomSystem } from './custom-target.ts';
+import { conditionKey, ExplorationCounter } from './exploration.ts';
 import { createTarget, runScenario } from './run.ts';
 import { shrink, type CandidateRun } from './shrink.ts';
 import { Steering, STEERING_PERIOD } from './steering.ts';
@@ -20,6 +21,14 @@ export interface Executor {
 }
 
 export const DEFAULT_RUNS = 20;
+/** A simulated run is fast, and this many reach every condition of interest. */
+const SIMULATED_RUNS = 400;
+
+/** How many scenarios a search generates, unless it ends early. */
+export function runCount({ runs, timeMs, system }: FuzzOptions): number {
+  if (runs !== undefined || timeMs !== undefined) return runs ?? Infinity;
+  return !isCustomSystem(system) && system.simulated === true ? SIMULATED_RUNS : DEFAULT_RUNS;
+}
 
 /**
  * Searches for a scenario that violates a contract or an invariant, and shrinks it. The same seed generates the same scenarios.
@@ -37,8 +46,8 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
   const { contracts, system, seed = 1 } = options;
   const target = createTarget(options);
   const executor = pool ?? { lookahead: 1, run: (scenario) => runScenario(target, contracts, scenario) };
-  const counter = new ExplorationCounter(contracts);
-  const steering = new Steering(target.themes ?? []);
+  const counter = new ExplorationCounter(contracts, target.conditions);
+  const steering = new Steering(target.themes ?? [], target.conditions?.map(conditionKey));
   const deadline = performance.now() + (options.timeMs ?? Infinity);
   const isTimeUp = (): boolean => performance.now() >= deadline;
   const stop = (): Promise<void> => target.stop().then(() => executor.stop?.());
@@ -52,7 +61,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
       isTimeUp,
     )) {
       const reached = counter.add(run);
-      if (candidate.theme !== undefined) steering.add(candidate.theme, reached);
+      if (candidate.seed !== undefined) steering.add(candidate, candidate.seed, reached);
       for (const check of run.notChecked ?? []) notChecked.set(check.name, check);
       await options.onRun?.(run, 'search');
       if (run.findings.length === 0) continue;
@@ -71,7 +80,8 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
     if (failure === undefined && options.signal?.aborted !== true) throw error;
     stopError = asError(error).message;
   });
-  const explored = counter.summarize();
+  const invariants = target.invariants.filter((name) => !notChecked.has(name));
+  const explored = counter.summarize(invariants);
   const outcome = failure
     ? worstOf(failure.findings.map((finding) => finding.outcome))
     : outcomeWithoutFailure(explored, notChecked, options);
@@ -80,7 +90,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
     outcome,
     system: system.name,
     seed,
-    invariants: target.invariants.filter((name) => !notChecked.has(name)),
+    invariants,
     ...(notChecked.size > 0 && { notChecked: [...notChecked.values()] }),
     explored,
     ...(failure && { failure }),
@@ -105,10 +115,11 @@ const DRAIN = Symbol('drain');
 function* candidates(
   target: Target,
   steering: Steering,
-  { examples = [], seed = 1, timeMs, runs, signal }: FuzzOptions,
+  options: FuzzOptions,
   isTimeUp: () => boolean,
 ): Generator<Candidate | typeof DRAIN> {
-  const count = runs ?? (timeMs === undefined ? DEFAULT_RUNS : Infinity);
+  const { examples = [], seed = 1, signal } = options;
+  const count = runCount(options);
   for (const scenario of examples) yield { scenario };
   for (let index = 0; index < count && !isTimeUp() && signal?.aborted !== true; index++) {
     const own = scramble(scramble(seed) + index);
@@ -116,8 +127,10 @@ function* candidates(
       yield DRAIN;
       steering.update();
     }
-    const theme = target.fixedTheme?.(index) ?? steering.pick(index, (scramble(own) >>> 0) / 2 ** 32);
-    yield { scenario: target.generate(own, theme), seed: own, theme };
+    const fixed = target.fixedTheme?.(index);
+    const { theme, ancestors } =
+      fixed === undefined ? steering.pick(index, (scramble(own) >>> 0) / 2 ** 32) : { theme: fixed };
+    yield { scenario: target.generate(own, theme, ancestors), seed: own, theme, ancestors };
   }
 }
 

@@ -25,6 +25,7 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
     isComplete,
     broken,
     notChecked = [],
+    reached,
     skipped,
     samples,
   } = await target.play(input);
@@ -45,7 +46,8 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
     message,
     ...(events && { events }),
   }));
-  return { scenario, trace, isComplete, verdicts, findings: allFindings(verdicts, invariants), notChecked, samples };
+  const findings = allFindings(verdicts, invariants);
+  return { scenario, trace, isComplete, verdicts, findings, notChecked, samples, ...(reached && { reached }) };
 }
 
 /** The same run with full explanations in its verdicts. */

@@ -1,51 +1,71 @@
 /**
- * The weights are updated once per this many runs, after all earlier runs have ended. That keeps the search the same
- * for any number of jobs.
+ * What the runs reached is taken into account once per this many runs, after all earlier runs have ended. That keeps the
+ * search the same for any number of jobs.
  */
-export const STEERING_PERIOD = 32;
+export const STEERING_PERIOD = 16;
 
-/** The fraction of runs whose theme is picked uniformly, which gives paths that no run has reached a chance. */
-const UNIFORM_SHARE = 0.5;
+/** The most generations of variations. Each one adds to the cost of generating a scenario. */
+const ANCESTORS_MAX = 8;
+/** The most recent scenarios that are kept for each goal. */
+const EXAMPLES_MAX = 4;
 
-/** Picks themes, and prefers those whose runs reach the branches and exceptions that few runs reach. */
+/** How to generate a scenario: from its theme alone, or as a variation of the scenario that `ancestors` gave. */
+export interface Recipe {
+  readonly theme?: string | undefined;
+  /** The seed of the first scenario, and of each variation since. */
+  readonly ancestors?: readonly number[] | undefined;
+}
+
+interface Goal {
+  /** The runs that reached it, and the variations that were made for it. */
+  readonly runs: number;
+  tries: number;
+  readonly examples: readonly Recipe[];
+}
+
+/**
+ * Steers a search toward the goals that few runs have reached: conditions of interest, branches and exceptions. Every
+ * second run varies a scenario that reached a rare goal, since its neighbors reach that goal in other ways, and related
+ * goals too. The other runs take the themes in turn.
+ */
 export class Steering {
   readonly #themes: readonly string[];
-  /** The paths that each run of a theme reached, added up. */
-  readonly #reached = new Map<string, { runs: number; readonly paths: Map<string, number> }>();
-  #weights: readonly number[] | undefined;
+  readonly #goals: Map<string, Goal>;
+  #pending: (readonly [examples: readonly Recipe[], goals: readonly string[]])[] = [];
+  #turn = 0;
 
-  constructor(themes: readonly string[]) {
+  /** A goal that no run has reached is looked for near the one before it in `goals`. */
+  constructor(themes: readonly string[], goals: readonly string[] = []) {
     this.#themes = themes;
+    this.#goals = new Map(goals.map((goal) => [goal, { runs: 0, tries: 0, examples: [] }]));
   }
 
-  /** `draw` is uniform in [0, 1). Until the first update, the themes take turns. */
-  pick(index: number, draw: number): string | undefined {
-    if (this.#weights === undefined) return this.#themes[index % this.#themes.length];
-    let left = draw;
-    return this.#themes[this.#weights.findIndex((weight) => (left -= weight) < 0)] ?? this.#themes[0];
+  /** `draw` is uniform in [0, 1). */
+  pick(index: number, draw: number): Recipe {
+    // Only a fixed theme has reached a goal that has runs and no examples.
+    const goals = [...this.#goals.values()].filter(({ runs, examples }) => runs === 0 || examples.length > 0);
+    // A goal that its variations keep missing must not take all the runs.
+    const effort = ({ runs, tries }: Goal): number => (runs + 1) * (tries + 1);
+    const [rarest] = goals.toSorted((a, b) => effort(a) - effort(b));
+    const nearest = rarest && goals.slice(0, goals.indexOf(rarest) + 1).findLast(({ runs }) => runs > 0);
+    if (rarest !== undefined && index % 2 === 1) rarest.tries++;
+    const example = index % 2 === 1 ? nearest?.examples[Math.floor(draw * nearest.examples.length)] : undefined;
+    return example ?? { theme: this.#themes[this.#turn++ % this.#themes.length] };
   }
 
-  /** Records the paths that one run reached. */
-  add(theme: string, paths: Iterable<string>): void {
-    const total = this.#reached.get(theme) ?? { runs: 0, paths: new Map<string, number>() };
-    total.runs++;
-    for (const path of paths) total.paths.set(path, (total.paths.get(path) ?? 0) + 1);
-    this.#reached.set(theme, total);
+  /** Records the goals that the run with this recipe and seed reached. */
+  add({ theme, ancestors = [] }: Recipe, seed: number, goals: readonly string[]): void {
+    const isVariable = this.#themes.includes(theme ?? '') && ancestors.length < ANCESTORS_MAX;
+    this.#pending.push([isVariable ? [{ theme, ancestors: [...ancestors, seed] }] : [], goals]);
   }
 
-  /**
-   * Recomputes the weights of the themes. A path (an arrow, branch or exception) is worth 1 divided by the number of
-   * runs that have reached it, and a theme's weight follows the mean worth of its runs.
-   */
+  /** Lets the recorded runs affect the next picks. */
   update(): void {
-    const runsWith = (path: string): number =>
-      [...this.#reached.values()].reduce((sum, { paths }) => sum + (paths.get(path) ?? 0), 0);
-    const worths = this.#themes.map((theme) => {
-      const { runs = 1, paths = [] } = this.#reached.get(theme) ?? {};
-      return [...paths].reduce((sum, [path, count]) => sum + count / runsWith(path), 0) / runs;
-    });
-    const total = worths.reduce((sum, worth) => sum + worth, 0);
-    const share = total === 0 ? 1 : UNIFORM_SHARE;
-    this.#weights = worths.map((worth) => share / worths.length + ((1 - share) * worth) / (total || 1));
+    for (const [added, goals] of this.#pending)
+      for (const goal of goals) {
+        const { runs = 0, tries = 0, examples = [] } = this.#goals.get(goal) ?? {};
+        this.#goals.set(goal, { runs: runs + 1, tries, examples: [...examples, ...added].slice(-EXAMPLES_MAX) });
+      }
+    this.#pending = [];
   }
 }

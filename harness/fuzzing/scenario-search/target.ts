@@ -1,7 +1,8 @@
 import type { Contract } from '../../diagrams/contract/index.ts';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
-import type { NotChecked } from '../scenario-runner/index.ts';
+import type { Condition, NotChecked } from '../scenario-runner/index.ts';
 import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
+import type { Recipe } from './steering.ts';
 import type { Sample } from './types.ts';
 
 /** The search cannot continue, for example because the system does not start. This is not a finding. */
@@ -30,27 +31,29 @@ export interface Observation {
     readonly events?: readonly TraceEvent[];
   }[];
   readonly notChecked?: readonly NotChecked[];
+  readonly reached?: readonly Condition[];
   /** The specs that cannot be checked, because the system does not record the attributes that they need. */
   readonly skipped?: ReadonlySet<Contract>;
   readonly samples: readonly Sample[];
 }
 
 /** A scenario, and the seed that generated it. An example has none. */
-export interface Candidate {
+export interface Candidate extends Recipe {
   readonly scenario: unknown;
   readonly seed?: number;
-  readonly theme?: string | undefined;
 }
 
 /** One kind of system, as the search sees it. */
 export interface Target {
   readonly invariants: readonly string[];
+  readonly conditions?: readonly Condition[];
   readonly isDeterministic: boolean;
   /** The kinds of scenario among which the search may choose. */
   readonly themes?: readonly string[];
   /** A theme that overrides steering for the run with this index, if the target has one. */
   fixedTheme?(index: number): string | undefined;
-  generate(seed: number, theme?: string): unknown;
+  /** With `ancestors`, the result is a variation of the scenario that they generated. */
+  generate(seed: number, theme?: string, ancestors?: readonly number[]): unknown;
   /** Throws `FuzzError` if the scenario cannot be played. */
   play(scenario: unknown): Promise<Observation>;
   /** Tries simpler scenarios. The last one for which `fails` is true is the result. */

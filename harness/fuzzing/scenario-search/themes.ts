@@ -15,10 +15,7 @@ import {
   type Settings,
 } from '../scenario-runner/index.ts';
 
-/** `replace` deletes an object and creates another of the same name. `stray` creates a pod for a ReplicaSet to adopt,
- * and `abandon` deletes the ReplicaSet just before that. `bad-rollout` switches to a template that cannot run.
- * `spike` scales up and down again before the new pods run. `burst` creates two pods in a row while the API server restarts.
- * `undo` takes back an earlier cordon, pause or bad rollout. */
+/** What an operation does. `cluster-scenarios.ts` has the steps of each. */
 export type Verb =
   | 'create'
   | 'scale'
@@ -26,18 +23,26 @@ export type Verb =
   | 'update'
   | 'evict'
   | 'delete'
-  | 'restart'
-  | 'replace'
-  | 'stray'
-  | 'abandon'
-  | 'spike'
-  | 'burst'
-  | 'bad-rollout'
   | 'cordon'
-  | 'pause-rollout'
-  | 'undo';
+  | 'restart' // rolls out a template that is new
+  | 'bad-rollout' // rolls out a template that cannot run
+  | 'new-revisions' // completes two rollouts
+  | 'pause-rollout' // pauses a deployment, and changes it
+  | 'undo' // takes back an earlier cordon, pause or bad rollout
+  | 'replace' // deletes an object, and creates another of the same name
+  | 'replace-twice' // does that again before the first successor has its pods
+  | 'late-delete' // replaces a pod before its kubelet has deleted it
+  | 'unseen-delete' // deletes an object while a kubelet is down
+  | 'stray' // creates a pod for a ReplicaSet to adopt
+  | 'abandon' // deletes the ReplicaSet just before that
+  | 'spike' // scales up, and down again before the new pods run
+  | 'burst' // creates two pods in a row while the API server restarts
+  | 'bad-start' // creates a pod whose container does not start
+  | 'exit' // creates a pod whose container exits
+  | 'end' // ends a pod of a settled workload
+  | 'end-and-roll'; // starts a rollout right after that
 
-/** The operations and faults of one kind of scenario. An entry that is repeated in a list is picked more often. */
+/** The operations and faults of one kind of scenario. `Steering` decides how often each is used. */
 export interface Theme {
   readonly kinds: readonly Kind[];
   readonly verbs: readonly Verb[];
@@ -122,23 +127,33 @@ const anyStrategy = weighted<Settings>(
   [1, fc.record({ maxSurge: fc.constant(0), maxUnavailable: fc.constantFrom(1, '10%', '50%') })],
 );
 
+const endedPods = (strategy: Settings): Theme => ({
+  kinds: ['deployment'],
+  verbs: ['end-and-roll'],
+  faults: anyFault,
+  settings: all(fc.constant(strategy), sometimes(fc.constant({ revisionHistoryLimit: 0 }))),
+  replicas: between(1, 2),
+  operationsMax: 5,
+  needsSimulation: true,
+});
+
 /** The themes, in the order in which a search first tries them. To add a theme, add a row. */
 export const THEMES = {
   mixed: {
-    kinds: ['pod', 'replicaset', 'replicaset', 'deployment', 'deployment'],
-    verbs: ['create', 'scale', 'scale', 'scale', 'rollout', 'rollout', 'update', 'evict', 'delete', 'delete'],
+    kinds: ['pod', 'replicaset', 'deployment'],
+    verbs: ['create', 'scale', 'rollout', 'update', 'evict', 'delete'],
     faults: anyFault,
   },
   scaling: {
     kinds: ['replicaset'],
-    verbs: ['scale', 'scale', 'scale', 'spike', 'spike', 'evict', 'update', 'delete'],
+    verbs: ['scale', 'spike', 'evict', 'update', 'delete'],
     faults: mostly(faultsOf('controller-manager')),
     replicas: weighted([12, fc.nat(5)], [1, between(6, 20)]),
   },
   rollouts: {
     kinds: ['deployment'],
-    verbs: ['rollout', 'rollout', 'rollout', 'restart', 'restart', 'bad-rollout', 'scale', 'evict'],
-    faults: mostly(faultsOf('deployment-controller', 'deployment-controller', 'controller-manager')),
+    verbs: ['rollout', 'restart', 'bad-rollout', 'scale', 'evict'],
+    faults: mostly(faultsOf('deployment-controller', 'controller-manager')),
     settings: all(
       anyStrategy,
       weighted<Settings>([3, fc.constant({})], [1, fc.constant({ minReadySeconds: 10 })]),
@@ -148,9 +163,29 @@ export const THEMES = {
     replicas: between(1, 5),
     operationsMax: 4,
   },
+  'ended pods in rolling updates': endedPods({}),
+  'ended pods in Recreate rollouts': endedPods({ strategy: 'Recreate' }),
+  'ended pods on full nodes': {
+    kinds: ['deployment'],
+    verbs: ['end', 'end-and-roll'],
+    faults: mostly(faultsOf('scheduler', 'kubelet')),
+    settings: all(anyStrategy, fc.constant({ cpu: 32 })),
+    replicas: fc.constant(3),
+    nodesMax: 1,
+    needsSimulation: true,
+  },
+  revisions: {
+    kinds: ['deployment'],
+    verbs: ['new-revisions', 'rollout'],
+    faults: mostly(faultsOf('deployment-controller')),
+    settings: all(anyStrategy, fc.record({ revisionHistoryLimit: between(1, 2) })),
+    replicas: fc.nat(1),
+    operationsMax: 4,
+    needsSimulation: true,
+  },
   containers: {
-    kinds: ['pod', 'pod', 'replicaset', 'deployment'],
-    verbs: ['create', 'create', 'update', 'scale', 'evict', 'delete'],
+    kinds: ['pod', 'replicaset', 'deployment'],
+    verbs: ['create', 'update', 'scale', 'evict', 'delete'],
     faults: weighted([3, nodeFault], [1, faultsOf('kubelet')]),
     settings: all(anyPolicy, sometimes(fc.record({ graceSeconds: fc.constantFrom(5, 60) }))),
     replicas: between(1, 3),
@@ -158,7 +193,7 @@ export const THEMES = {
   },
   'failed starts': {
     kinds: ['pod'],
-    verbs: ['create', 'create', 'create', 'delete'],
+    verbs: ['create', 'bad-start', 'exit', 'delete'],
     // Starting a pod takes about six messages to its kubelet, three of them from the runtime.
     faults: weighted<Fault>(
       [2, fc.record({ fault: fc.constant('runtime-error'), skip: fc.nat(3) })],
@@ -178,12 +213,11 @@ export const THEMES = {
     ),
     settings: fc.record({ restartPolicy: fc.constantFrom('Always', 'OnFailure', 'Never') }),
     nodesMax: 1,
-    operationsMax: 4,
     needsSimulation: true,
   },
   'reused names': {
-    kinds: ['pod', 'pod', 'replicaset', 'replicaset', 'deployment'],
-    verbs: ['replace', 'replace', 'replace', 'scale', 'delete'],
+    kinds: ['pod', 'replicaset', 'deployment'],
+    verbs: ['replace', 'replace-twice', 'scale', 'delete'],
     faults: mostly(faultsOf('kubelet', 'controller-manager', ...COMPONENTS)),
     replicas: between(1, 3),
     nodesMax: 2,
@@ -192,19 +226,19 @@ export const THEMES = {
   },
   'missed changes': {
     kinds: ['pod'],
-    verbs: ['replace', 'replace', 'replace', 'burst'],
+    verbs: ['replace', 'late-delete', 'unseen-delete', 'burst'],
     faults: mostly(faultsOf('kubelet', 'scheduler')),
     nodesMax: 1,
     needsSimulation: true,
   },
   'full nodes': {
-    kinds: ['pod', 'replicaset', 'replicaset', 'deployment'],
-    verbs: ['create', 'create', 'scale', 'scale', 'evict', 'delete', 'cordon', 'undo'],
+    kinds: ['pod', 'replicaset', 'deployment'],
+    verbs: ['create', 'scale', 'evict', 'delete', 'cordon', 'undo'],
     faults: weighted([4, faultsOf('scheduler')], [1, containerExit], [1, anyFault]),
     settings: all(
-      weighted<Settings>(
-        [2, fc.record({ cpu: fc.constantFrom(16, 24, 32, 64) })],
-        [1, fc.record({ memoryGi: fc.constantFrom(64, 100, 256) })],
+      fc.oneof(
+        fc.record({ cpu: fc.constantFrom(24, 32, 64) }),
+        fc.record({ memoryGi: fc.constantFrom(100, 128, 256) }),
       ),
       anyPolicy,
       weighted<Settings>([3, fc.constant({})], [1, fc.record({ nodeSelector: fc.constantFrom('node-1', 'node-2') })]),
@@ -214,7 +248,7 @@ export const THEMES = {
   },
   'closed nodes': {
     kinds: ['pod', 'replicaset', 'deployment'],
-    verbs: ['cordon', 'cordon', 'cordon', 'create', 'create', 'evict', 'scale', 'undo'],
+    verbs: ['cordon', 'create', 'evict', 'undo'],
     faults: mostly(faultsOf('scheduler')),
     settings: sometimes(fc.record({ toleration: fc.constantFrom(...TOLERATION_NAMES) })),
     replicas: between(1, 3),
@@ -223,7 +257,7 @@ export const THEMES = {
   },
   'paused rollouts': {
     kinds: ['deployment'],
-    verbs: ['pause-rollout', 'pause-rollout', 'pause-rollout', 'undo', 'rollout', 'rollout', 'scale', 'scale', 'scale'],
+    verbs: ['pause-rollout', 'undo', 'rollout', 'scale'],
     faults: mostly(faultsOf('deployment-controller')),
     settings: anyStrategy,
     replicas: between(1, 3),
@@ -232,15 +266,15 @@ export const THEMES = {
   },
   adoption: {
     kinds: ['replicaset'],
-    verbs: ['stray', 'stray', 'stray', 'abandon', 'abandon', 'abandon', 'scale', 'scale', 'evict', 'replace', 'delete'],
+    verbs: ['stray', 'abandon', 'scale', 'evict', 'replace'],
     faults: weighted([3, faultsOf('controller-manager')], [1, containerExit], [1, anyFault]),
     settings: anyPolicy,
     replicas: fc.nat(3),
     needsSimulation: true,
   },
   outages: {
-    kinds: ['pod', 'replicaset', 'replicaset', 'deployment'],
-    verbs: ['create', 'scale', 'scale', 'rollout', 'update', 'evict', 'delete', 'delete'],
+    kinds: ['pod', 'replicaset', 'deployment'],
+    verbs: ['create', 'scale', 'rollout', 'update', 'evict', 'delete'],
     faults: weighted([1, serverFault], [1, faultsOf(...COMPONENTS)]),
     replicas: between(1, 3),
     needsSimulation: true,
@@ -252,7 +286,7 @@ export const THEMES = {
  * instead of being picked by `Steering`.
  */
 export const LARGE: Theme = {
-  kinds: ['replicaset', 'replicaset', 'deployment'],
+  kinds: ['replicaset', 'deployment'],
   verbs: ['create', 'scale'],
   faults: anyFault,
   replicas: weighted([3, between(51, 64)], [1, between(51, 100)]),

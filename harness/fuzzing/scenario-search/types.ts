@@ -1,6 +1,6 @@
 import type fc from 'fast-check';
 import type { Contract } from '../../diagrams/contract/index.ts';
-import type { NotChecked, PlayableSystem, StartOptions, SystemUnderTest } from '../scenario-runner/index.ts';
+import type { Condition, NotChecked, PlayableSystem, StartOptions, SystemUnderTest } from '../scenario-runner/index.ts';
 import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
 import type { Outcome, SpecVerdict } from '../../checking/verdict/index.ts';
 
@@ -16,7 +16,7 @@ export interface FuzzOptions<Scenario = unknown> {
   readonly system: SystemUnderTest | CustomSystem<Scenario>;
   /** Default: 1. */
   readonly seed?: number | undefined;
-  /** The number of generated scenarios. Default: 20, or no limit with `timeMs`. */
+  /** The number of generated scenarios. Default: 20, or 400 for a simulation, or no limit with `timeMs`. */
   readonly runs?: number | undefined;
   /** No scenario is generated after this time. Shrinking may take longer. */
   readonly timeMs?: number | undefined;
@@ -64,6 +64,8 @@ export interface FuzzRun<Scenario = unknown> {
   /** The findings, with the likely cause first. */
   readonly findings: readonly FuzzFinding[];
   readonly notChecked?: readonly NotChecked[];
+  /** Control planes only: the conditions of interest that arose. */
+  readonly reached?: readonly Condition[];
   /** Named values that describe the scenario, such as `['replicas', 3]`. */
   readonly samples: readonly Sample[];
 }
@@ -107,6 +109,8 @@ export interface Exploration {
   readonly ranges: Readonly<Record<string, { readonly min: number; readonly max: number }>>;
   readonly counts: Readonly<Record<string, Readonly<Record<string, number>>>>;
   readonly specs: readonly SpecExploration[];
+  /** Control planes only: each condition of interest of the checked invariants, and the number of runs that reached it. */
+  readonly conditions?: readonly (Condition & { readonly runs: number })[];
 }
 
 /** The result of `fuzz`. */

@@ -41,7 +41,12 @@ export function scenarioCard({ scenario, run }: Pick<ReportInput, 'run' | 'scena
   if (scenario === undefined) return NOTHING;
   const held = scenario.held === undefined ? '' : ` · ${counted(scenario.held.length, 'invariant')} held`;
   const heading = { title: 'Scenario', note: scenario.note + held, isOpen: run.exitCode !== 0 };
-  const names = factList(scenario.held === undefined ? [] : [['Invariants that held', scenario.held.join(', ')]]);
+  const lists = { 'Invariants that held': scenario.held, 'Not put to the test': scenario.untested };
+  const names = factList(
+    Object.entries(lists).flatMap(([title, list = []]) =>
+      list.length === 0 ? [] : [[title, list.join(', ')] as const],
+    ),
+  );
   return html`<div class="card">${section(heading, html`${scenarioBody(scenario)}${names}`)}</div>`;
 }
 

@@ -40,7 +40,9 @@ export function renderText(input: ReportInput): string {
   const files = [...notCheckedLines(run), ...(text.footer ?? [])].map(printable);
   if (isPass && text.verbose !== true)
     return joinLines([...passLines(run.specs, paint), ...held, ...files, briefLastLine(input)]);
-  const names = (isPass ? (scenario.held ?? []) : []).map((name) => `  ${name}`);
+  const names = (isPass ? (scenario.held ?? []) : []).map(
+    (name) => `  ${name}${scenario?.untested?.includes(name) === true ? ' (not put to the test)' : ''}`,
+  );
   const isOrderRight = run.failedInvariants !== undefined && run.specs.every(({ outcome }) => outcome === 'conforms');
   const footer = [...(isOrderRight ? [INVARIANTS_ONLY] : []), ...held, ...names, ...files, ...replay.map(printable)];
   return fitted({ ...input, isOfScenario: scenario !== undefined }, (specs, omitted) =>

@@ -36,9 +36,11 @@ function differenceLines(spec: SpecVerdict): readonly string[] {
 }
 
 /** `✓ hold         31 invariants, in the scenario "scale down" (4 steps)`. */
-export function invariantLines({ note, steps, held }: ScenarioView, paint: Paint): readonly string[] {
+export function invariantLines({ note, steps, held, untested = [] }: ScenarioView, paint: Paint): readonly string[] {
   if (held === undefined) return [];
   const head = paint('conforms', `${OUTCOME_GLYPH.conforms} ${'hold'.padEnd(12)}`);
-  const scenario = `the scenario "${printable(note)}" (${counted(steps.length, 'step')})`;
-  return [`${head} ${counted(held.length, 'invariant')}, in ${scenario}`];
+  const where =
+    steps.length === 0 ? 'the trace' : `the scenario "${printable(note)}" (${counted(steps.length, 'step')})`;
+  const caveat = untested.length === 0 ? '' : `; ${untested.length} not put to the test`;
+  return [`${head} ${counted(held.length, 'invariant')}, in ${where}${caveat}`];
 }

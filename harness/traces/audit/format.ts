@@ -2,11 +2,21 @@ import type { Span, SpanFormat } from '../spans/index.ts';
 import { convertAuditLog } from './convert.ts';
 import { decodeAuditDocument, isAuditDocument } from './entries.ts';
 
+/** `conformance` sends invalid requests on purpose, in a namespace whose name starts with this. They follow no diagram. */
+export const PROBE_NAMESPACE = 'asdrawn-probe-';
+
+const decodeOnly =
+  (isKept: (span: Span) => boolean): SpanFormat['decode'] =>
+  (document, origin) => {
+    const { spans, rejected } = decodeAuditDocument(document, origin);
+    return { spans: spans.filter(isKept), rejected };
+  };
+
 /** Kubernetes audit logs, alone or joined with the API server's spans by audit ID. */
 export const auditLogFormat: SpanFormat = {
   name: 'Kubernetes audit log',
   detect: isAuditDocument,
-  decode: decodeAuditDocument,
+  decode: decodeOnly(({ attributes }) => !String(attributes['k8s.namespace.name']).startsWith(PROBE_NAMESPACE)),
   convert: convertAuditLog,
 };
 
@@ -14,11 +24,8 @@ export const auditLogFormat: SpanFormat = {
 export function auditLogFormatFor(namespace: string): SpanFormat {
   return {
     ...auditLogFormat,
-    decode: (document, origin) => {
-      const { spans, rejected } = decodeAuditDocument(document, origin);
-      const isKept = ({ attributes }: Span): boolean =>
-        attributes['k8s.namespace.name'] === namespace || attributes['k8s.verb'] === 'watch';
-      return { spans: spans.filter(isKept), rejected };
-    },
+    decode: decodeOnly(
+      ({ attributes }) => attributes['k8s.namespace.name'] === namespace || attributes['k8s.verb'] === 'watch',
+    ),
   };
 }

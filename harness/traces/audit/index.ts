@@ -1,2 +1,2 @@
-export { auditLogFormat, auditLogFormatFor } from './format.ts';
+export { auditLogFormat, auditLogFormatFor, PROBE_NAMESPACE } from './format.ts';
 export { listAt, textAt, valueAt } from './json.ts';

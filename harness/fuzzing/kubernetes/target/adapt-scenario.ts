@@ -10,7 +10,8 @@ export interface AdaptedScenario {
 const NO_OPERATION: Step = { do: 'wait', ms: 0 };
 
 /** Removes the parts of a scenario that need control over the target's processes. */
-export function adaptScenario({ name, start, steps }: Scenario): AdaptedScenario {
+export function adaptScenario(scenario: Scenario): AdaptedScenario {
+  const { start, steps } = scenario;
   const omissions = ignoredOptions(start).map((key) => `start.${key} was ignored: the target is already running`);
   const paused = new Set<string>();
   const adapted = steps.map((step, index): Step => {
@@ -29,7 +30,7 @@ export function adaptScenario({ name, start, steps }: Scenario): AdaptedScenario
     });
   });
   const plain = { nodes: start.nodes, dispatch: start.dispatch, replyDelaysMs: [], watchDelaysMs: [], mutants: [] };
-  return { scenario: { name, start: plain, steps: adapted }, omissions };
+  return { scenario: { ...scenario, start: plain, steps: adapted }, omissions };
 }
 
 function ignoredOptions(start: StartOptions): readonly string[] {

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hasErrors, type Read } from '../../../base/diagnostics/index.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../../../traces/trace/index.ts';
+import { namespaceOf } from '../../scenario-runner/index.ts';
 
 /** A run's namespace, and the names in the requests that mark its start and end. */
 export interface RunScope {
@@ -34,7 +35,7 @@ export async function awaitRunTrace(
     const { value, diagnostics } = await readTrace(scope.namespace, signal);
     if (hasErrors(diagnostics)) return { value, diagnostics };
     const events = selectRun(value.events, scope);
-    const own = events.filter(({ event }) => namespaceOf(event) !== undefined);
+    const own = events.filter((one) => namespaceOf(one) !== undefined);
     const trace = { ...value, events, begun: true, ended: true };
     const pending = whatIsPending(own, countBefore, scope);
     const losses = [...(value.losses ?? []), ...(pending === undefined ? [] : [pending])];
@@ -68,19 +69,14 @@ function whatIsPending(events: readonly SourcedEvent[], countBefore: number, sco
 function selectRun(events: readonly SourcedEvent[], { namespace, startMarker }: RunScope): readonly SourcedEvent[] {
   const start = events.findIndex(mentions(startMarker));
   const dropped = new Set<string>();
-  return events.filter(({ event }, index) => {
-    const found = namespaceOf(event);
+  return events.filter((sourced, index) => {
+    const [{ event }, found] = [sourced, namespaceOf(sourced)];
     const isEarlier = index < start && event.domain === events[start]?.event.domain;
     const isKept =
       found === undefined ? !dropped.has(event.replyTo ?? event.parent ?? '') : found === namespace && !isEarlier;
     if (!isKept && event.id !== undefined) dropped.add(event.id);
     return isKept;
   });
-}
-
-function namespaceOf(event: TraceEvent): string | undefined {
-  const named = event.attributes?.['k8s.namespace.name'];
-  return named === undefined ? /\/namespaces\/([a-z\d-]+)/.exec(pathOf(event))?.[1] : String(named);
 }
 
 const pathOf = ({ attributes, label }: TraceEvent): string => String(attributes?.['url.path'] ?? label);

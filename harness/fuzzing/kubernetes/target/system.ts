@@ -20,7 +20,9 @@ async function start(options: TargetSystemOptions): Promise<RunningSystem> {
   const workspace = new Workspace(options.connection, options.namespace);
   const { namespace } = workspace;
   let startMarker: string;
+  let isKubernetes: boolean;
   try {
+    isKubernetes = await workspace.hasVersion();
     await workspace.open();
     startMarker = await workspace.mark('start');
   } catch (error) {
@@ -34,6 +36,8 @@ async function start(options: TargetSystemOptions): Promise<RunningSystem> {
     traceUrl: '',
     namespace,
     images: options.images,
+    ...(isKubernetes && { followsKubernetes: true }),
+    shared: { openProbeNamespace: () => workspace.openProbeNamespace() },
     fetch: (url, init) => workspace.fetch(url, init),
     readTrace: async (signal) =>
       awaitRunTrace({ namespace, startMarker, endMarker: await workspace.mark('end') }, options, signal),

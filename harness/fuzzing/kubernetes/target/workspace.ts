@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { listAt, textAt } from '../../../traces/audit/index.ts';
+import { listAt, PROBE_NAMESPACE, textAt } from '../../../traces/audit/index.ts';
 import { type Connection, fetchFrom } from './connection.ts';
 import { messageOf } from './target-error.ts';
 
@@ -35,13 +35,29 @@ export class Workspace {
       if (await this.#isEmpty()) return;
       throw new Error(`the namespace ${this.namespace} has pods, replica sets or deployments; use an empty one`);
     }
-    const metadata = { name: this.namespace, labels: { 'app.kubernetes.io/managed-by': 'asdrawn' } };
+    await this.#createNamespace(this.namespace);
+  }
+
+  /** Whether the target reports a version of Kubernetes, and so claims to behave like it. */
+  async hasVersion(): Promise<boolean> {
+    return textAt((await this.#send('GET', '/version')).body, 'gitVersion') !== undefined;
+  }
+
+  /** A run that was given a namespace stays in it. */
+  async openProbeNamespace(): Promise<string | undefined> {
+    if (this.#isExisting) return undefined;
+    await this.#createNamespace(PROBE_NAMESPACE + this.#runId);
+    return PROBE_NAMESPACE + this.#runId;
+  }
+
+  async #createNamespace(name: string): Promise<void> {
+    const metadata = { name, labels: { 'app.kubernetes.io/managed-by': 'asdrawn' } };
     const reply = await this.#send('POST', NAMESPACES, { apiVersion: 'v1', kind: 'Namespace', metadata });
     if (reply.status >= 300)
       throw new Error(`cannot create a namespace (${describe(reply)}); use --namespace with an empty one`);
     // Kubernetes rejects pods until a controller has created the default service account. Other targets have none.
     await waitUntil(async () => {
-      const { status, body } = await this.#send('GET', `${NAMESPACES}/${this.namespace}/serviceaccounts`);
+      const { status, body } = await this.#send('GET', `${NAMESPACES}/${name}/serviceaccounts`);
       return status !== 200 || listAt(body, 'items').length > 0;
     });
   }
@@ -49,7 +65,7 @@ export class Workspace {
   /** Sends a request, and notes the object if the request creates one. */
   async fetch(url: string, init: RequestInit): Promise<Response> {
     const response = await fetchFrom(this.#connection, url, init);
-    if (init.method !== 'POST' || !response.ok) return response;
+    if (init.method !== 'POST' || !response.ok || url.endsWith('/binding')) return response;
     const name = textAt(parseJson(init.body), 'metadata', 'name');
     const uid = textAt(parseJson(await response.clone().text()), 'metadata', 'uid');
     if (name !== undefined) this.#created.set(`${url.slice(this.#connection.server.length)}/${name}`, uid);

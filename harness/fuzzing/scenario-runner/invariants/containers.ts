@@ -37,23 +37,28 @@ export function* killedContainers(history: History): Generator<Breach> {
 
 /** Finds a deletion that does not give a running container its grace period. */
 export function* ungracefulDeletions(history: History): Generator<Breach> {
-  const mayForce = history.steps.some((step) => 'force' in step);
+  const mayForce = !history.hasScenario || history.steps.some((step) => 'force' in step);
   for (const pod of objectsOf(history, 'pod')) {
     const marked = pod.versions.find(({ isTerminating }) => isTerminating);
     const removal = pod.versions.find(({ isGone }) => isGone);
     const actions = pod.actions.filter(({ at }) => at < (removal?.at ?? Infinity));
-    const wanted = pod.step?.graceSeconds ?? DEFAULT_GRACE_SECONDS;
+    // Without a scenario, any grace period that the pod was marked with is right.
+    const wanted = history.hasScenario
+      ? [pod.step?.graceSeconds ?? DEFAULT_GRACE_SECONDS]
+      : pod.versions.flatMap((one) => numberOf(one, 'k8s.deletion.grace_seconds') ?? []);
     for (const action of actions.filter(({ at, endsIt }) => endsIt && at > (marked?.at ?? Infinity))) {
       const given = action.action === 'remove' ? 0 : numberOf(action, 'k8s.deletion.grace_seconds');
-      if (action.action !== 'exit' && given !== undefined && given !== wanted)
+      if (action.action !== 'exit' && given !== undefined && wanted.length > 0 && !wanted.includes(given))
         yield {
-          message: `${action.event.label} gave the running container of ${nameOf(pod)} ${given} s to stop, but its grace period is ${wanted} s`,
+          message: `${action.event.label} gave the running container of ${nameOf(pod)} ${given} s to stop, but its grace period is ${wanted[0] ?? ''} s`,
           events: [eventOf(marked), action.event],
         };
     }
     const last = actions.at(-1);
     const running = last?.action === 'start' ? last : last?.endsIt === true ? undefined : last?.running;
-    if (removal !== undefined && running !== undefined && !(mayForce && writerOf(removal) === 'User'))
+    // A pod that has ended is removed at once, even if its kubelet has not learned of its end.
+    if (removal === undefined || hasEnded(removal.before)) continue;
+    if (running !== undefined && !(mayForce && writerOf(removal) === 'User'))
       yield {
         message: `${writerOf(removal)} removed ${nameOf(pod)} while its container was running; no StopContainer came first`,
         events: [running.event, eventOf(removal)],
@@ -61,20 +66,31 @@ export function* ungracefulDeletions(history: History): Generator<Breach> {
   }
 }
 
-/** Finds a second running container of a pod, and one on a node that the pod is not bound to. */
+/** Finds a second running container of a pod, one of a pod that has ended, and one on a node that the pod is not bound to. */
 export function* misplacedContainers(history: History): Generator<Breach> {
   for (const [pod, { action, running, at, event, attributes }] of actionsOf(history)) {
     if (action !== 'start') continue;
     const [node, bound] = [attributes, versionAt(pod, at)?.attributes].map((one) => one?.['k8s.node.name']);
     if (running !== undefined)
       yield {
-        message: `a second container of ${nameOf(pod)} was started while the first ran`,
+        message: `${nameOf(pod)} should run one container, but ${describe(attributes)} was started while ${describe(running.attributes)} still ran`,
         events: [running.event, event],
       };
+    else if (hasEnded(versionAt(pod, at)))
+      yield {
+        message: `a container of ${nameOf(pod)} was started, but none may run in the phase ${phaseOf(versionAt(pod, at))}`,
+        events: [eventOf(pod.versions.find(hasEnded)), event],
+      };
     else if (node !== undefined && bound !== undefined && node !== bound)
-      yield { message: `${nameOf(pod)} is bound to ${bound}, but was started on ${node}`, events: [event] };
+      yield {
+        message: `${nameOf(pod)} is bound to ${bound} and should run there, but was started on ${node}`,
+        events: [event],
+      };
   }
 }
+
+const describe = ({ 'container.id': id, 'k8s.node.name': node }: ContainerAction['attributes']): string =>
+  `${id === undefined ? 'a container' : `the container ${id}`}${node === undefined ? '' : ` on ${node}`}`;
 
 /** Finds a restart that the pod's policy forbids, or that skips the back-off. */
 export function* wrongRestarts(history: History): Generator<Breach> {
@@ -126,11 +142,12 @@ export function* untrueStatuses(history: History): Generator<Breach> {
       yield report('running before its container was started');
     else if (
       hasEnded(write) &&
+      !hasEnded(write.before) &&
       code !== undefined &&
-      (mustRestart(pod, code) || (code === 0) !== (phase === 'Succeeded'))
+      ((history.hasScenario && mustRestart(pod, code)) || (code === 0) !== (phase === 'Succeeded'))
     )
       yield report(
-        `${phase} after exit code ${code}, with restartPolicy ${pod.step?.restartPolicy ?? 'Always'}`,
+        `${phase} after exit code ${code}${history.hasScenario ? `, with restartPolicy ${pod.step?.restartPolicy ?? 'Always'}` : ''}`,
         exit?.event,
       );
     else if (

@@ -1,16 +1,17 @@
 /** Invariants on the status that controllers must have written once the cluster has settled. */
 import { RESTARTS, type Workload } from '../desired-state.ts';
+import { templatePatchOf } from '../manifest.ts';
 import { fieldAt } from '../user-client.ts';
 import { hasCondition, imageOf, isLive, isOwnedBy, nameOf, numberAt, type Snapshot } from './snapshot.ts';
 import { limitsOf } from './rollouts.ts';
 
 /** The old ReplicaSets that a deployment keeps by default. */
 export const DEFAULT_HISTORY_LIMIT = 10;
+export const REVISION = 'deployment.kubernetes.io/revision';
 
 /** Whether the system's controllers write a status, and number the revisions of a deployment. */
 export const hasStatus = (object: unknown): boolean => fieldAt(object, 'status', 'observedGeneration') !== undefined;
-export const revisionOf = (replicaSet: unknown): unknown =>
-  fieldAt(replicaSet, 'metadata', 'annotations', 'deployment.kubernetes.io/revision');
+export const revisionOf = (replicaSet: unknown): unknown => fieldAt(replicaSet, 'metadata', 'annotations', REVISION);
 
 /** Compares the status of a ReplicaSet or a Deployment with its pods. */
 export function wrongStatus({ kind, name, replicas, created }: Workload, { objects }: Snapshot): string[] {
@@ -83,4 +84,40 @@ export function wrongRevisions({ kind, name, created }: Workload, { objects }: S
     [old.length > limit, `keeps ${old.length} old ReplicaSets, but its revisionHistoryLimit is ${limit}`],
   ];
   return problems.flatMap(([isPresent, problem]) => (isPresent ? [`deployment ${name} ${problem}`] : []));
+}
+
+/**
+ * Checks which revisions remain, and their order. A template that the cluster settled on has a ReplicaSet until more than
+ * `revisionHistoryLimit` others have followed it. The controller may have skipped any other template.
+ */
+export function wrongHistory(workload: Workload, { objects, images }: Snapshot): string[] {
+  const { kind, name, created, earlier } = workload;
+  const deployment = kind === 'deployment' ? objects.deployment.find((one) => nameOf(one) === name) : undefined;
+  const all = deployment === undefined ? [] : objects.replicaset.filter(isOwnedBy(deployment));
+  if (all.every((one) => revisionOf(one) === undefined)) return [];
+  const uses = [...earlier, workload];
+  const templates = uses.map((use) => templateOf(templatePatchOf(use, images[use.image])));
+  const limit = created.revisionHistoryLimit ?? DEFAULT_HISTORY_LIMIT;
+  return templates.flatMap((template, index) => {
+    if (uses[index]?.isRolledOut !== true) return [];
+    const replicaSet = all.find((one) => templateOf(one) === template);
+    const later = new Set(templates.slice(index));
+    const which = `template ${index + 1} of ${uses.length}`;
+    if (replicaSet === undefined)
+      return later.size > limit + 1
+        ? []
+        : [
+            `deployment ${name} has no ReplicaSet for its ${which}, which is within its revisionHistoryLimit of ${limit}`,
+          ];
+    const revision = Number(revisionOf(replicaSet));
+    const older = all.find((one) => !later.has(templateOf(one)) && Number(revisionOf(one)) >= revision);
+    if (older !== undefined)
+      return [
+        `deployment ${name} gives its ${which} revision ${revision}, but the older ${nameOf(older)} has ${String(revisionOf(older))}`,
+      ];
+    const least = new Set(uses.slice(0, index + 1).flatMap((use, at) => (use.isRolledOut ? [templates[at]] : []))).size;
+    return revision >= least && revision <= uses.length
+      ? []
+      : [`deployment ${name} gives its ${which} revision ${revision}, but it should be ${least} to ${uses.length}`];
+  });
 }

@@ -46,6 +46,8 @@ export interface ClusterObject {
 }
 
 export interface History {
+  /** Without a scenario, there are no steps, and the settings of the objects are unknown. */
+  readonly hasScenario: boolean;
   readonly steps: readonly Step[];
   readonly events: readonly TraceEvent[];
   readonly calls: readonly Call[];
@@ -64,7 +66,8 @@ export interface Breach {
  * Builds the history from the writes to the store or, if the trace has none, from the API requests. A write takes
  * effect at its call, because its consequences can overtake its reply.
  */
-export function readHistory(steps: readonly Step[], trace: Trace): History {
+export function readHistory(scenario: readonly Step[] | undefined, trace: Trace): History {
+  const steps = scenario ?? [];
   const events = trace.events.map(({ event }) => event);
   const calls = callsOf(events);
   const builder = new HistoryBuilder(steps);
@@ -77,7 +80,14 @@ export function readHistory(steps: readonly Step[], trace: Trace): History {
     else if (hasStore) builder.addStoreWrite(call, (parent === undefined ? undefined : byId.get(parent)) ?? call);
     else builder.addRequest(call);
   }
-  return { steps, events, calls, objects: builder.objects, versions: builder.versions };
+  return {
+    hasScenario: scenario !== undefined,
+    steps,
+    events,
+    calls,
+    objects: builder.objects,
+    versions: builder.versions,
+  };
 }
 
 const STORE_WRITE = /^(PUT|DELETE) \/registry\/(?:apps\/)?(pod|replicaset|deployment|node)s\/(?:[^/]+\/)?([^/]+)$/;
@@ -188,7 +198,7 @@ class HistoryBuilder {
   }
 }
 
-const isCreation = ({ event }: Call): boolean =>
+export const isCreation = ({ event }: Call): boolean =>
   /^POST .*\/(?:pod|replicaset|deployment|node)s(?:\?|$)/.test(event.label);
 
 /**

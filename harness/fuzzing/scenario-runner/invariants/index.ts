@@ -1,4 +1,6 @@
+export { CONDITIONS, conditionsIn, type Condition } from './conditions.ts';
+export { readHistory } from './history.ts';
 export { busyLoops } from './retries.ts';
 export { checkState, uncheckedInState } from './settled-state.ts';
-export type { Snapshot } from './snapshot.ts';
-export { checkHistory, isHistoryInvariant } from './whole-run.ts';
+export { hasEnded, isLive, nameOf, type Snapshot } from './snapshot.ts';
+export { checkHistory, isHistoryInvariant, SCENARIO } from './whole-run.ts';

@@ -15,7 +15,7 @@ import {
   type Shape,
 } from '../shape.ts';
 import { fieldAt } from '../user-client.ts';
-import { DEFAULT_HISTORY_LIMIT, templateOf } from './controller-status.ts';
+import { DEFAULT_HISTORY_LIMIT, REVISION, revisionOf, templateOf } from './controller-status.ts';
 import {
   hasCondition,
   hasEnded,
@@ -25,6 +25,7 @@ import {
   nameOf,
   nodeOf,
   numberAt,
+  wasEndedByStep,
   type Snapshot,
 } from './snapshot.ts';
 
@@ -41,15 +42,17 @@ export function modelDifferences(
 ): readonly (Difference & { readonly kind: string; readonly name: string })[] {
   const expectations = [
     ...workloads.flatMap((workload) => expectationsOf(workload, snapshot)),
-    ...(snapshot.followsKubernetes === true ? (snapshot.nodes ?? []) : []).map((node): Expectation => [
-      'node',
-      node,
-      nodeShape(node),
-    ]),
+    ...modelledNodes(snapshot).map((node): Expectation => ['node', node, nodeShape(node, snapshot)]),
   ];
   return expectations.flatMap(([kind, object, shape]) =>
     [IDENTITY, shape].flatMap((one) => differences(object, one)).map((one) => ({ ...one, kind, name: nameOf(object) })),
   );
+}
+
+/** A shared cluster may have nodes that are down or of another kind, so only those with the scenario's pods count. */
+function modelledNodes({ nodes = [], objects, followsKubernetes, isShared }: Snapshot): readonly unknown[] {
+  const isUsed = (node: unknown): boolean => objects.pod.some((pod) => nodeOf(pod) === nameOf(node));
+  return nodes.filter((node) => followsKubernetes === true && (isShared !== true || isUsed(node)));
 }
 
 const IDENTITY: Shape = {
@@ -75,8 +78,12 @@ function expectationsOf(workload: Workload, snapshot: Snapshot): readonly Expect
   ];
   if (kind === 'replicaset') return [asked, ...replicaSetExpectations(object, snapshot)];
   const owned = snapshot.objects.replicaset.filter(isOwnedBy(object));
+  const current = owned.find((one) => templateOf(one) === templateOf(object));
+  // `kubectl rollout undo` needs this annotation.
+  const annotations = { [REVISION]: workload.isPaused ? undefined : sameAs(revisionOf(current)) };
   return [
     asked,
+    [kind, object, { metadata: { annotations } }],
     [kind, object, { spec: deploymentSpec(workload), status: deploymentStatus(workload, object, owned) }],
     ...owned.flatMap((one): Expectation[] => [
       ['replicaset', one, revisionShape(one, object)],
@@ -131,7 +138,7 @@ function revisionShape(replicaSet: unknown, deployment: unknown): Shape {
     metadata: {
       name: new RegExp(`^${nameOf(deployment)}-.`),
       labels,
-      annotations: { 'deployment.kubernetes.io/revision': /^[1-9]\d*$/ },
+      annotations: { [REVISION]: /^[1-9]\d*$/ },
       ownerReferences: controlledBy(deployment, 'Deployment'),
     },
     spec: {
@@ -193,9 +200,16 @@ function podExpectations(pod: unknown, snapshot: Snapshot): readonly Expectation
     schedulerName: 'default-scheduler',
     containers: { main: { imagePullPolicy: isUntagged ? 'Always' : 'IfNotPresent' } },
   };
-  const spec = snapshot.followsKubernetes === true ? defaults : undefined;
+  const spec = snapshot.followsKubernetes === true && snapshot.isShared !== true ? defaults : undefined;
+  if (wasEndedByStep(pod)) return [['pod', pod, { spec, status: ENDED }]];
   return [['pod', pod, { spec, status: nodeOf(pod) === undefined ? WAITING : boundStatus(pod, snapshot) }]];
 }
+
+/** Its container may never have been created. */
+const ENDED: Shape = {
+  conditions: { Ready: { status: oneOf('False', undefined) } },
+  containerStatuses: { main: { ready: false, state: { running: ABSENT } } },
+};
 
 const WAITING: Shape = {
   phase: 'Pending',
@@ -263,7 +277,9 @@ function exitShape(exit: unknown): Fields {
   return { reason, startedAt: TIME, finishedAt: TIME };
 }
 
-function nodeShape(node: unknown): Shape {
+function nodeShape(node: unknown, { isShared }: Snapshot): Shape {
+  // A cloud provider may name a node differently from its host.
+  const host = isShared === true ? undefined : nameOf(node);
   const resources = { cpu: AMOUNT, memory: AMOUNT, pods: AMOUNT };
   const Ready = {
     status: 'True',
@@ -273,12 +289,12 @@ function nodeShape(node: unknown): Shape {
     lastTransitionTime: TIME,
   };
   return {
-    metadata: { labels: { [HOSTNAME_LABEL]: nameOf(node), 'kubernetes.io/os': TEXT } },
+    metadata: { labels: { [HOSTNAME_LABEL]: host ?? TEXT, 'kubernetes.io/os': TEXT } },
     status: {
       capacity: resources,
       allocatable: resources,
       conditions: { Ready },
-      addresses: { InternalIP: { address: ADDRESS }, Hostname: { address: nameOf(node) } },
+      addresses: { InternalIP: { address: ADDRESS }, Hostname: { address: host } },
       nodeInfo: { kubeletVersion: TEXT, containerRuntimeVersion: TEXT, operatingSystem: TEXT },
     },
   };

@@ -119,8 +119,8 @@ function objectionTo(deletion: Version): string | undefined {
     case 'DeploymentController':
       if (
         object.kind === 'replicaset' &&
-        owner !== undefined &&
-        childrenAt(owner, at).length <= (owner.step?.revisionHistoryLimit ?? DEFAULT_HISTORY_LIMIT)
+        owner?.step !== undefined &&
+        childrenAt(owner, at).length <= (owner.step.revisionHistoryLimit ?? DEFAULT_HISTORY_LIMIT)
       )
         return 'it is within the revisionHistoryLimit';
       return object.kind === 'replicaset' &&

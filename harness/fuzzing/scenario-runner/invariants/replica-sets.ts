@@ -4,6 +4,7 @@ import {
   childrenAt,
   desiredOf,
   eventOf,
+  hasEnded,
   isActive,
   isReady,
   isScaleDown,
@@ -20,7 +21,8 @@ export function* replicasOutOfBounds(history: History): Generator<Breach> {
   for (const pod of versionsOf(history, 'pod')) {
     const { owner, at } = pod;
     const isCreation = pod.before === undefined;
-    if (owner === undefined || !(isCreation || isScaleDown(pod))) continue;
+    const isCleanUp = pod.isGone && hasEnded(pod.before) && writerOf(pod) === 'ReplicaSetController';
+    if (owner === undefined || !(isCreation || isCleanUp || isScaleDown(pod))) continue;
     const specs = specsInEffect(owner, at);
     const counts = specs.flatMap((spec) => desiredOf(spec) ?? []);
     const active = childrenAt(owner, at).filter(isActive).length;
@@ -31,12 +33,22 @@ export function* replicasOutOfBounds(history: History): Generator<Breach> {
         events,
         message: `${nameOf(owner)} wants ${Math.max(...counts)} pods, but creating ${pod.object.name} made ${active}`,
       };
-    if (!isCreation && active + lostPods(owner, at) < Math.min(...counts))
+    if (isCleanUp && !mayLookExcess(pod, owner))
+      yield { events, message: `${nameOf(owner)} had no excess pod, but deleted ${pod.object.name}, which had ended` };
+    if (isScaleDown(pod) && active + lostPods(owner, at) < Math.min(...counts))
       yield {
         events,
         message: `${nameOf(owner)} wants ${Math.min(...counts)} pods, but deleting ${pod.object.name} left ${active}`,
       };
   }
+}
+
+/** Whether a controller that has not yet seen the end of this pod could take it for an excess replica. */
+function mayLookExcess({ object, at }: Version, owner: ClusterObject): boolean {
+  const endedAt = object.versions.find(hasEnded)?.at ?? at;
+  const specs = [...specsInEffect(owner, endedAt), ...owner.versions.filter((one) => one.at > endedAt && one.at < at)];
+  const active = childrenAt(owner, endedAt - 1).filter(isActive).length;
+  return specs.some((spec) => active > (desiredOf(spec) ?? 0));
 }
 
 /**

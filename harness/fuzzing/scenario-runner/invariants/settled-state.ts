@@ -2,7 +2,7 @@ import { COUNTER, desiredState, type Workload } from '../desired-state.ts';
 import type { BrokenInvariant, NotChecked } from '../invariant-table.ts';
 import type { Step } from '../scenario.ts';
 import { fieldAt } from '../user-client.ts';
-import { hasStatus, revisionOf, templateOf, wrongRevisions, wrongStatus } from './controller-status.ts';
+import { hasStatus, revisionOf, templateOf, wrongHistory, wrongRevisions, wrongStatus } from './controller-status.ts';
 import { modelDifferences } from './model.ts';
 import { describeDelay, hasNoRoom, overfullNodes } from './placement.ts';
 import { limitsOf } from './rollouts.ts';
@@ -11,11 +11,13 @@ import {
   hasCondition,
   hasEnded,
   imageOf,
+  isOwnedBy,
   isRunning,
   nameOf,
   nodeOf,
   numberAt,
   ownerOf,
+  wasEndedByStep,
   type Snapshot,
 } from './snapshot.ts';
 
@@ -35,6 +37,7 @@ export function checkState(steps: readonly Step[], snapshot: Snapshot): readonly
       each((workload) => wrongReplicas(workload, snapshot, steps)),
     ),
     ...broken('no-orphans', orphans(workloads, snapshot)),
+    ...broken('owned-objects-kept', removedEndedPods(snapshot)),
     ...broken('node-fits', overfullNodes(snapshot)),
     ...broken('containers-match', wrongContainers(snapshot)),
   ];
@@ -42,7 +45,7 @@ export function checkState(steps: readonly Step[], snapshot: Snapshot): readonly
   if (causes.length > 0) return causes;
   const statuses = [
     ...broken('status-accurate', [...wrongPodStatuses(snapshot), ...each(wrongStatus)]),
-    ...broken('revisions-tracked', each(wrongRevisions, complete)),
+    ...broken('revisions-tracked', [...each(wrongRevisions, complete), ...each(wrongHistory)]),
   ];
   if (statuses.length > 0) return statuses;
   const wrong = modelDifferences(live, snapshot).filter(({ isMissing }) => !isMissing || snapshot.followsKubernetes);
@@ -71,6 +74,9 @@ export function uncheckedInState(steps: readonly Step[], snapshot: Snapshot): re
   return [
     ...(lacksStatus ? [{ name: 'status-accurate', needs: ['status.observedGeneration'] }] : []),
     ...(lacksRevisions ? [{ name: 'revisions-tracked', needs: ['revision annotations'] }] : []),
+    ...(snapshot.nodes === undefined
+      ? [{ name: 'the nodes in matches-model', needs: ['permission to list nodes'] }]
+      : []),
     ...(fields.length > 0 ? [{ name: 'a part of matches-model', needs }] : []),
   ];
 }
@@ -110,20 +116,52 @@ function wrongReplicas(workload: Workload, snapshot: Snapshot, steps: readonly S
   const { kind, name, replicas, image } = workload;
   // A pod that has ended and is not restarted stays in the API, but no longer counts as a replica.
   const isDone = (pod: unknown): boolean =>
-    hasEnded(pod) && (fieldAt(pod, 'spec', 'restartPolicy') ?? 'Always') !== 'Always';
+    wasEndedByStep(pod) || (hasEnded(pod) && (fieldAt(pod, 'spec', 'restartPolicy') ?? 'Always') !== 'Always');
   const all = podsOf(workload, snapshot);
   const pods = all.filter((pod) => !isDone(pod));
   const waiting = pods.filter((pod) => hasNoRoom(pod, snapshot)).length;
   // A rollout cannot finish while its new pods fit no node. Old pods that fit no node must not block it.
   const template = templateOf(snapshot.objects.deployment.find((one) => nameOf(one) === name));
   const isBlocked = pods.some((pod) => hasNoRoom(pod, snapshot) && (workload.isPaused || templateOf(pod) === template));
-  if ((kind === 'pod' && all.some(isDone)) || (kind === 'deployment' && isBlocked)) return [];
+  if (kind === 'pod' && all.some(isDone)) return [];
+  if (kind === 'deployment' && isBlocked)
+    return workload.isPaused ? [] : wrongBlockedRollout(workload, pods, template, snapshot);
   if (workload.isPaused) return wrongPausedReplicas(workload, pods, snapshot);
   const running = pods.filter((pod) => isRunning(pod) && imageOf(pod) === snapshot.images[image]).length;
   if (pods.length === replicas && running + (kind === 'deployment' ? 0 : waiting) === replicas) return [];
   const counts = `${kind} ${name}: ${replicas} desired, ${pods.length} existing, ${running} running the current image`;
   const [delay] = pods.flatMap((pod) => describeDelay(pod, snapshot, steps));
   return [delay === undefined ? counts : `${counts}: ${delay}`];
+}
+
+/** A rollout that waits for room has still gone as far as its strategy allows. */
+function wrongBlockedRollout(
+  { name, replicas, created }: Workload,
+  pods: readonly unknown[],
+  template: string,
+  snapshot: Snapshot,
+): string[] {
+  const { surge, unavailable } = limitsOf(created, replicas);
+  const current = pods.filter((pod) => templateOf(pod) === template);
+  const old = pods.length - current.length;
+  const oldMax = Math.max(0, replicas - unavailable - current.filter(isRunning).length);
+  const currentMin = Math.min(replicas, replicas + surge - old);
+  const [delay] = pods.flatMap((pod) => describeDelay(pod, snapshot, []));
+  const problem =
+    old > oldMax
+      ? `it keeps ${old} old pods, and needs only ${oldMax}`
+      : current.length < currentMin || current.length > replicas
+        ? `it has ${current.length} new pods, and should have ${currentMin}`
+        : delay;
+  return problem === undefined ? [] : [`deployment ${name} waits for room, but ${problem}`];
+}
+
+/** A pod that has ended stays, so that its owner's user can see why, until its ReplicaSet is deleted. */
+function removedEndedPods({ objects, earlierPods = [] }: Snapshot): string[] {
+  return earlierPods
+    .filter((pod) => wasEndedByStep(pod) && objects.replicaset.some((owner) => isOwnedBy(owner)(pod)))
+    .filter((pod) => !objects.pod.some((one) => nameOf(one) === nameOf(pod)))
+    .map((pod) => `pod ${nameOf(pod)} had ended and is gone, although its ReplicaSet still exists`);
 }
 
 /** A paused deployment still follows its replica count, with the revisions that it has. It may have none yet. */

@@ -1,3 +1,4 @@
+import { ENDED_BY_STEP } from '../manifest.ts';
 import type { Kind } from '../scenario.ts';
 import type { RunningContainer } from '../types.ts';
 import { fieldAt } from '../user-client.ts';
@@ -5,10 +6,14 @@ import { fieldAt } from '../user-client.ts';
 /** The state of a cluster, as its API returns it. */
 export interface Snapshot {
   readonly objects: Readonly<Record<Kind, readonly unknown[]>>;
-  /** Listed if the scenario can leave a pod without a node, and at the end for a system that follows Kubernetes. */
-  readonly nodes?: readonly unknown[];
+  /** Listed if the scenario can leave a pod without a node, and at the end for a system that follows Kubernetes. Undefined if that was forbidden. */
+  readonly nodes?: readonly unknown[] | undefined;
   /** See `RunningSystem.followsKubernetes`. */
   readonly followsKubernetes?: boolean | undefined;
+  /** See `RunningSystem.shared`. */
+  readonly isShared?: boolean;
+  /** The pods at the previous `settle` step. */
+  readonly earlierPods?: readonly unknown[] | undefined;
   readonly images: readonly [string, string];
   /** Undefined if the system cannot list its containers. */
   readonly containers: readonly RunningContainer[] | undefined;
@@ -31,6 +36,8 @@ export const isOwnedBy =
 
 export const hasEnded = (pod: unknown): boolean =>
   ['Succeeded', 'Failed'].includes(String(fieldAt(pod, 'status', 'phase')));
+export const wasEndedByStep = (pod: unknown): boolean =>
+  hasEnded(pod) && fieldAt(pod, 'status', 'message') === ENDED_BY_STEP;
 export const isLive = (pod: unknown): boolean =>
   !hasEnded(pod) && fieldAt(pod, 'metadata', 'deletionTimestamp') === undefined;
 export const isRunning = (pod: unknown): boolean => isLive(pod) && fieldAt(pod, 'status', 'phase') === 'Running';

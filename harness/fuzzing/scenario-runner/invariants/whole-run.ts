@@ -14,7 +14,7 @@ import {
   untrueStatuses,
   wrongRestarts,
 } from './containers.ts';
-import { readHistory, type Breach, type History } from './history.ts';
+import { isCreation, readHistory, type Breach, type ClusterObject, type History } from './history.ts';
 import {
   extraPods,
   mistakenIdentities,
@@ -70,10 +70,13 @@ export interface HistoryResult {
 
 /**
  * Checks the invariants that must hold throughout a run. The trace shows mistakes even if the cluster later repaired
- * them.
+ * them. `steps` is undefined for a trace whose scenario is not known.
  */
-export function checkHistory(steps: readonly Step[], trace: Trace): HistoryResult {
-  const history = readHistory(steps, trace);
+export function checkHistory(
+  steps: readonly Step[] | undefined,
+  trace: Trace,
+  history = readHistory(steps, trace),
+): HistoryResult {
   const lacking = lackingEvidence(history, trace);
   const positions = new Map(history.events.map((event, index) => [event, index]));
   const positionOf = ({ events = [] }: Pick<BrokenInvariant, 'events'>): number =>
@@ -92,7 +95,9 @@ export function checkHistory(steps: readonly Step[], trace: Trace): HistoryResul
     // A gap in the trace prevents the check of most invariants. `bound-once` and `no-extra-pods` only look for too many
     // requests, so missing events cannot break them.
     const isCut = (trace.losses?.length ?? 0) > 0 && invariant !== 'bound-once' && invariant !== 'no-extra-pods';
-    const missing = isCut ? ['a trace without gaps'] : needs.filter((need) => lacking.has(need));
+    const missing = isCut
+      ? ['a trace without gaps']
+      : [...needs.filter((need) => lacking.has(need)), ...unknowns(history, invariant)];
     if (missing.length > 0) {
       notChecked.push({ name: invariant, needs: missing });
       continue;
@@ -107,6 +112,35 @@ export function checkHistory(steps: readonly Step[], trace: Trace): HistoryResul
     broken.push({ invariant, message: first.message + more, events: first.events });
   }
   return { broken: broken.sort(byPosition), notChecked };
+}
+
+/** The invariants that depend on the settings or the operations of a scenario, which the trace does not record. */
+const NEED_SCENARIO: readonly InvariantName[] = [
+  'node-fits',
+  'no-extra-pods',
+  'rollout-available',
+  'rollout-surge',
+  'recreate-exclusive',
+  'pause-holds',
+  'restart-policy',
+  'selector-matches',
+];
+
+/** What `conformance` has, and `check` lacks. */
+export const SCENARIO = 'the scenario that `conformance` plays';
+
+/** What an invariant may assume of a scenario, but not of other users of a cluster. */
+function unknowns({ hasScenario, objects }: History, invariant: InvariantName): readonly string[] {
+  if (hasScenario) return [];
+  if (NEED_SCENARIO.includes(invariant)) return [SCENARIO];
+  const isOld = ({ kind, versions: [first] }: ClusterObject): boolean =>
+    kind !== 'node' && first !== undefined && !isCreation(first.request);
+  if (objects.some(isOld)) return ['a trace that has the creation of each object'];
+  const { needs }: { readonly needs: readonly string[] } = INVARIANT_TABLE[invariant];
+  const hasSeveral = ({ actions }: ClusterObject): boolean =>
+    new Set(actions.flatMap(({ attributes }) => attributes['container.name'] ?? [])).size > 1;
+  const isAboutContainers = needs.includes('runtime calls') || invariant === 'image-matches';
+  return isAboutContainers && objects.some(hasSeveral) ? ['pods with one container'] : [];
 }
 
 /**

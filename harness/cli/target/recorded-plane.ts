@@ -1,0 +1,33 @@
+/** Lets `check` run the invariants when it checks the trace of a control plane against the shipped diagrams. */
+import { hasErrors } from '../../base/diagnostics/index.ts';
+import type { RunVerdict } from '../../checking/verdict/index.ts';
+import { checkRecording, hasScenarioEvents, withoutProbes } from '../../fuzzing/scenario-runner/index.ts';
+import type { ReportInput } from '../../report/index.ts';
+import { sourceOfTrace } from '../../traces/trace/index.ts';
+import { hasLostEvents } from '../input/conclude.ts';
+import { heldInvariants, withInvariants } from '../scenario-view.ts';
+import type { OpenedTrace, TraceOptions } from '../trace-input.ts';
+
+/** The trace to check against the diagrams, and a function that adds the invariants to their verdict. */
+export interface RecordedPlane {
+  readonly opened: OpenedTrace;
+  readonly addInvariants: (run: RunVerdict) => Pick<ReportInput, 'run' | 'scenario'>;
+}
+
+/** Undefined for a file that `conformance` or `fuzz` did not produce: it may be an excerpt, or too large to load. */
+export async function recordedPlane(
+  opened: OpenedTrace,
+  { endpoint }: TraceOptions,
+): Promise<RecordedPlane | undefined> {
+  if (endpoint === undefined && !hasScenarioEvents((await opened.sample()).value)) return undefined;
+  const { value, diagnostics } = await opened.load();
+  if (hasErrors(diagnostics)) return undefined;
+  const trace = withoutProbes(value);
+  const lost = diagnostics.filter((one) => hasLostEvents([one])).map(({ message }) => message);
+  const results = checkRecording({ ...trace, losses: [...(trace.losses ?? []), ...lost] });
+  const scenario = { note: 'not in the trace', warnings: [], settings: [], steps: [], ...heldInvariants(results) };
+  return {
+    opened: { ...opened, source: sourceOfTrace(trace, opened.source.name, diagnostics) },
+    addInvariants: (run) => ({ run: withInvariants(run, results, trace), scenario }),
+  };
+}
