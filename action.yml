@@ -5,19 +5,22 @@ branding:
   color: blue
 
 inputs:
+  command:
+    description: The command to run, which is check, conformance or fuzz.
+    default: check
   args:
-    description: Arguments for "asdrawn check", one per line. None are needed with asdrawn.config.yaml.
+    description: Arguments for the command, one per line. With asdrawn.config.yaml, check needs none.
     default: ''
   working-directory:
     description: The folder of the project that has asdrawn installed.
     default: .
   artifact-name:
-    description: The name under which the HTML report is uploaded. Set it to an empty string to skip the upload.
+    description: The name under which the HTML report is uploaded, with the trace of conformance or the failure of fuzz. Set it to an empty string to skip the upload.
     default: asdrawn-report
 
 outputs:
   exit-code:
-    description: The exit code of "asdrawn check".
+    description: The exit code of the command.
     value: ${{ steps.check.outputs.exit-code }}
   html:
     description: The path of the HTML report, if one was written.
@@ -29,8 +32,9 @@ runs:
     - id: check
       shell: bash
       working-directory: ${{ inputs.working-directory }}
-      # The input is passed through the environment, so the shell never evaluates it.
+      # The inputs are passed through the environment, so the shell never evaluates them.
       env:
+        ASDRAWN_COMMAND: ${{ inputs.command }}
         ASDRAWN_ARGS: ${{ inputs.args }}
       run: |
         if ! npx --no --offline -- asdrawn --version >/dev/null 2>&1; then
@@ -38,8 +42,20 @@ runs:
           echo 'exit-code=2' >>"$GITHUB_OUTPUT"
           exit 2
         fi
-        html="$(mktemp -d "$RUNNER_TEMP/asdrawn.XXXXXX")/asdrawn.html"
-        args=(check --github --html "$html")
+        folder="$(mktemp -d "$RUNNER_TEMP/asdrawn.XXXXXX")"
+        case "${ASDRAWN_COMMAND:-check}" in
+          check) args=(check --github) ;;
+          conformance) args=(conformance --github --save-trace "$folder/trace.ndjson") ;;
+          # Each workflow run has its own seed, and keeps it when it is run again. The replay command names this folder.
+          fuzz) folder="$PWD/reports/fuzz" args=(fuzz --seed "${GITHUB_RUN_ID:-1}") ;;
+          *)
+            echo '::error::The input "command" must be check, conformance or fuzz.'
+            echo 'exit-code=2' >>"$GITHUB_OUTPUT"
+            exit 2
+            ;;
+        esac
+        html="$folder/asdrawn.html"
+        args+=(--html "$html")
         while IFS= read -r line; do
           if [ -n "$line" ]; then args+=("$line"); fi
         done <<<"$ASDRAWN_ARGS"
@@ -47,9 +63,10 @@ runs:
         npx --no -- asdrawn "${args[@]}" || code=$?
         echo "exit-code=$code" >>"$GITHUB_OUTPUT"
         if [ -f "$html" ]; then echo "html=$html" >>"$GITHUB_OUTPUT"; fi
+        if [ -n "$(ls -A "$folder" 2>/dev/null)" ]; then echo "folder=$folder" >>"$GITHUB_OUTPUT"; fi
         exit "$code"
-    - if: ${{ !cancelled() && inputs.artifact-name != '' && steps.check.outputs.html != '' }}
+    - if: ${{ !cancelled() && inputs.artifact-name != '' && steps.check.outputs.folder != '' }}
       uses: actions/upload-artifact@v4
       with:
         name: ${{ inputs.artifact-name }}
-        path: ${{ steps.check.outputs.html }}
+        path: ${{ steps.check.outputs.folder }}

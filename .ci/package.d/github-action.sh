@@ -16,3 +16,11 @@ if bash -eo pipefail step.sh >log; then exit 1; fi
 grep -qx 'exit-code=1' outputs
 grep -q '^::error file=.*my $flow.mmd,line=3,' log
 grep -q '"second" is missing' summary.md
+
+# A system without scenarios fails at once, which shows that the command and its seed arrive.
+echo 'export const system = {};' >system.mjs
+export ASDRAWN_ARGS=--system=system.mjs GITHUB_RUN_ID=19876543210
+for command in conformance fuzz; do
+  if ASDRAWN_COMMAND=$command bash -eo pipefail step.sh >log 2>&1; then exit 1; fi
+  grep -q 'system.mjs' log
+done
