@@ -39,8 +39,8 @@ const EACH_DISRUPTION: readonly Step[] = [
   { do: 'settle' },
 ];
 
-/** Plays scenarios of every theme, without their faults, and probes the API. Returns the exit code. */
-export async function confirmModel(kubeconfig: string, signal: AbortSignal): Promise<number> {
+/** Plays scenarios of every theme, without their faults, and probes the API. `words` select scenarios by name. Returns the exit code. */
+export async function confirmModel(kubeconfig: string, words: readonly string[], signal: AbortSignal): Promise<number> {
   const { createTargetSystem, readKubeconfig } = await loadTarget();
   const cluster = createTargetSystem({
     connection: readKubeconfig(kubeconfig),
@@ -49,6 +49,7 @@ export async function confirmModel(kubeconfig: string, signal: AbortSignal): Pro
   });
   let failures = 0;
   for (const scenario of scenarios()) {
+    if (words.length > 0 && !words.some((word) => scenario.name.includes(word))) continue;
     const running = await cluster.start(PLAIN_START);
     try {
       const driven = await drive(running, scenario, { awaitTimeoutMs: WAIT_MS, signal });

@@ -34,7 +34,7 @@ async function main([command = '', ...flags]: readonly string[]): Promise<number
   try {
     process.stderr.write(`starting Kubernetes on loopback; its audit log and spans go to ${FOLDER}\n`);
     const kubeconfig = await cluster.start(RECORDINGS, signal);
-    if (command === 'model') return await confirmModel(kubeconfig, signal);
+    if (command === 'model') return await confirmModel(kubeconfig, flags, signal);
     if (command !== 'up') return await runAsdrawn(argumentsOf(command, kubeconfig, flags), signal);
     process.stdout.write(`kubectl --kubeconfig ${kubeconfig} get nodes\nPress Ctrl-C to stop the cluster.\n`);
     await once(signal, 'abort');
