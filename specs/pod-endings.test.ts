@@ -72,6 +72,19 @@ test('a pod that has ended must remain while its ReplicaSet does', async () => {
   ]);
 });
 
+test('a ReplicaSet may delete a pod that ended while it was being adopted, but no other that has ended', async () => {
+  const SHOP = { kind: 'replicaset', name: 'shop' } as const;
+  const start: Step[] = [{ do: 'create', ...SHOP, replicas: 0 }, SETTLE];
+  const slow: Step = { do: 'fault', fault: 'delay', channel: 'controller-manager.reply', ms: 400, skip: 0 };
+  const exit: Step = { do: 'fault', fault: 'container-exit', ms: 3, skip: 0 };
+  const stray: Step = { do: 'create', kind: 'pod', name: 'stray', app: 'shop', restartPolicy: 'Never' };
+  const { broken, trace } = await played([...start, slow, exit, stray, SETTLE]);
+  const removal = trace.events.find(({ event }) => /^DELETE .registry.*stray$/.test(event.label));
+  expect({ broken, phase: removal?.event.attributes?.['k8s.pod.phase'] }).toEqual({ broken: [], phase: 'Failed' });
+  const ended: Step[] = [create(), SETTLE, { do: 'disrupt', ...FRONT, by: 'shutdown' }, SETTLE];
+  expect((await played(ended, ['ended-pods-deleted'])).broken).toMatchObject([{ invariant: 'replicas-bounded' }]);
+});
+
 describe('the history of a deployment', () => {
   const steps = [create({ revisionHistoryLimit: 1 }), SETTLE, RESTART, SETTLE, RESTART, SETTLE];
 

@@ -48,7 +48,9 @@ function mayLookExcess({ object, at }: Version, owner: ClusterObject): boolean {
   const endedAt = object.versions.find(hasEnded)?.at ?? at;
   const specs = [...specsInEffect(owner, endedAt), ...owner.versions.filter((one) => one.at > endedAt && one.at < at)];
   const active = childrenAt(owner, endedAt - 1).filter(isActive).length;
-  return specs.some((spec) => active > (desiredOf(spec) ?? 0));
+  // It counts a pod that it is about to adopt, which the history does not show as its own yet.
+  const hasAdopted = [...owner.children].some(({ versions }) => versions[0]?.owner === undefined);
+  return hasAdopted || specs.some((spec) => active > (desiredOf(spec) ?? 0));
 }
 
 /**
