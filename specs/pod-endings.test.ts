@@ -24,15 +24,14 @@ const scenarioOf = (steps: Step[], mutants: string[] = []) => ({
   steps,
 });
 
-/** Plays the steps. `edit` changes each list that the user reads, given the number of the read. */
-async function played(steps: Step[], mutants: string[] = [], edit = (items: Item[], _read: number) => items) {
+/** Plays the steps. `edit` changes each list that the user reads. */
+async function played(steps: Step[], mutants: string[] = [], edit = (items: Item[]) => items) {
   const start = async (): Promise<RunningSystem> => {
     const running = await system.start(scenarioOf(steps, mutants).start);
-    let reads = 0;
     const fetch = async (url: string, init: RequestInit) => {
       const response = await running.fetch!(url, init);
       const body = (await response.json()) as { items?: Item[] };
-      const items = body.items && edit(body.items, reads++);
+      const items = body.items && edit(body.items);
       return new Response(JSON.stringify({ ...body, items }), { status: response.status });
     };
     return { ...running, fetch };

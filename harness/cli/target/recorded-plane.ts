@@ -1,8 +1,9 @@
 /** Lets `check` run the invariants when it checks the trace of a control plane against the shipped diagrams. */
 import { hasErrors } from '../../base/diagnostics/index.ts';
 import type { RunVerdict } from '../../checking/verdict/index.ts';
-import { checkRecording, hasScenarioEvents, withoutProbes } from '../../fuzzing/scenario-runner/index.ts';
+import { checkRecording, hasScenarioEvents, namespaceOf } from '../../fuzzing/scenario-runner/index.ts';
 import type { ReportInput } from '../../report/index.ts';
+import { PROBE_NAMESPACE } from '../../traces/audit/index.ts';
 import { sourceOfTrace } from '../../traces/trace/index.ts';
 import { hasLostEvents } from '../input/conclude.ts';
 import { heldInvariants, withInvariants } from '../scenario-view.ts';
@@ -22,7 +23,8 @@ export async function recordedPlane(
   if (endpoint === undefined && !hasScenarioEvents((await opened.sample()).value)) return undefined;
   const { value, diagnostics } = await opened.load();
   if (hasErrors(diagnostics)) return undefined;
-  const trace = withoutProbes(value);
+  const events = value.events.filter((one) => namespaceOf(one)?.startsWith(PROBE_NAMESPACE) !== true);
+  const trace = { ...value, events };
   const lost = diagnostics.filter((one) => hasLostEvents([one])).map(({ message }) => message);
   const results = checkRecording({ ...trace, losses: [...(trace.losses ?? []), ...lost] });
   const scenario = { note: 'not in the trace', warnings: [], settings: [], steps: [], ...heldInvariants(results) };

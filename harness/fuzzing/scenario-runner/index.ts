@@ -13,7 +13,7 @@ export {
   type Step,
 } from './scenario.ts';
 export { probeApi } from './api-probe.ts';
-export { checkRecording, hasScenarioEvents, namespaceOf, withoutProbes, type InvariantResults } from './recording.ts';
+export { checkRecording, hasScenarioEvents, namespaceOf, type InvariantResults } from './recording.ts';
 export { drive, type Driven, type DriveOptions } from './drive.ts';
 export { importSystem, loadSystem } from './load.ts';
 export { asError, TimeoutError, TIMEOUTS, type Timeouts } from './timeouts.ts';

@@ -1,5 +1,4 @@
 /** Checks the invariants on a trace that was recorded without a scenario, or whose scenario is not at hand. */
-import { PROBE_NAMESPACE } from '../../traces/audit/index.ts';
 import type { SourcedEvent, Trace } from '../../traces/trace/index.ts';
 import { INVARIANTS, type BrokenInvariant, type InvariantName, type NotChecked } from './invariant-table.ts';
 import {
@@ -38,12 +37,6 @@ export const hasScenarioEvents = ({ events }: Trace): boolean =>
     ({ event }) =>
       event.attributes?.['user_agent.original'] === USER_AGENT || event.label.includes('/pods/asdrawn-start-'),
   );
-
-/** Leaves out the requests of `api-rules`, which are invalid on purpose and follow no diagram. */
-export const withoutProbes = (trace: Trace): Trace => ({
-  ...trace,
-  events: trace.events.filter((one) => namespaceOf(one)?.startsWith(PROBE_NAMESPACE) !== true),
-});
 
 /** Checks each namespace by itself, because a name is unique only in its namespace. */
 export function checkRecording(trace: Trace): InvariantResults {
