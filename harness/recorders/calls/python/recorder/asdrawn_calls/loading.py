@@ -44,7 +44,7 @@ _LINKS: dict[str, Callable[..., object]] = {
         serve_asgi=web.serve_asgi,
     ),
 }
-_WORD = re.compile(r"\w+")
+_RENAMED = re.compile(rb"\b(\w+) as ")
 _LOAD_AND_PATCH = compile(f"{PLACEHOLDER + '0'!r}.__call__(globals())", hide_frame.__code__.co_filename, "exec")
 _rename = partial(os.replace)
 _seen_files: set[str] = set()
@@ -63,7 +63,7 @@ def instrument(code: CodeType, path: str, source_of: Callable[[], Any] | None = 
     try:
         with open_file(path) as stream:
             text = stream.readall()
-        if file and file not in FILES and not _mentions_plan(text.decode(errors="replace")):
+        if file and file not in FILES and not _mentions_plan(code, text):
             return code
         # Python has already given this file's warnings, when it compiled the original.
         with _compile_lock, warnings.catch_warnings():
@@ -96,9 +96,15 @@ def _compiled_source(build: Callable[[], object]) -> Any:
     raise ImportError("its import hook makes the bytecode by itself")
 
 
-def _mentions_plan(text: str) -> bool:
-    words = set(_WORD.findall(text))
-    return bool(words & FUNCTIONS or words & {"start_response", "receive"}) or names_object(text)
+def _mentions_plan(module: CodeType, text: bytes) -> bool:
+    """Looks at the names in the module's functions and classes, and at those that it imports under another name."""
+    names = {name.decode() for name in _RENAMED.findall(text)}
+    scopes = [module]
+    for scope in scopes:
+        scopes.extend(constant for constant in scope.co_consts if type(constant) is CodeType)
+        if scope is not module:
+            names.update(scope.co_names, scope.co_varnames, scope.co_cellvars, [scope.co_name])
+    return bool(names & FUNCTIONS or names & {"start_response", "receive"}) or names_object(" ".join(names))
 
 
 def _has_application(module: CodeType) -> bool:
