@@ -31,8 +31,8 @@ async function record(root: string, env: NodeJS.ProcessEnv, optionsOf: (agent: s
   const plan = {
     root,
     folder: mkdtempSync(join(root, '.with space-')),
-    files: ['Checkout', 'Store', 'Mailer'].map((name) => `src/main/java/shop/${name}.java`),
-    ...{ functions: ['save'], objects: [], testPattern: TEST_PATTERN, callsMax: 5 },
+    files: ['Checkout', 'Store', 'Mailer', 'Backlog'].map((name) => `src/main/java/shop/${name}.java`),
+    ...{ functions: ['save'], objects: [], testPattern: TEST_PATTERN, callsMax: 5, repeatsMax: 2 },
   };
   const recorder = await startJavaRecorder(plan, { env });
   if (recorder === undefined || 'problem' in recorder) throw new Error(recorder?.problem.message);

@@ -18,6 +18,11 @@ export interface SpanCall extends Pick<Span, 'spanId' | 'parentSpanId' | 'startM
   readonly isOpen?: boolean;
   /** Why calls are missing from this span's trace. */
   readonly gap?: string | undefined;
+  /** Nothing used the call's result, which is a future or else lazy work. */
+  readonly dropped?: 'future' | 'lazy' | undefined;
+  /** It is no call: its children were handed off when it started. `unfollowed` has the calls that it never made. */
+  readonly isHandOff?: boolean;
+  readonly unfollowed?: readonly { readonly name: string; readonly reason: string }[] | undefined;
 }
 
 /** A span that became a call. `same` are the inner spans of that call. */
@@ -28,6 +33,7 @@ interface Placed {
   readonly parent: Placed | undefined;
   readonly root: number;
   readonly test: SpanCall['test'];
+  readonly handedOffMs: number | undefined;
 }
 
 /** The first of these attributes that a span has. */
@@ -88,7 +94,7 @@ export function* recordsOf(spans: readonly SpanCall[]): Generator<CallsRecord> {
     return id;
   }
   for (const [at, call] of calls.entries()) {
-    const { id, span, same, parent, root, test } = call;
+    const { id, span, same, parent, root, test, handedOffMs } = call;
     const code = mergedCode(call);
     const { http, statement } = span;
     const error = span.error ?? same.at(-1)?.error;
@@ -103,7 +109,10 @@ export function* recordsOf(spans: readonly SpanCall[]): Generator<CallsRecord> {
       ...(error !== undefined && { error }),
       ...(http !== undefined && { http }),
       ...(statement !== undefined && { statement }),
+      ...(handedOffMs !== undefined && { handedOff: Math.round(handedOffMs * 1000) }),
+      ...(span.dropped === 'lazy' && { isUnsent: true }),
     };
+    if (span.dropped === 'future') yield { kind: 'await', call: id };
   }
   yield* gaps;
 }
@@ -118,20 +127,35 @@ function placeSpans(spans: readonly SpanCall[]): { calls: Placed[]; gaps: CallsR
   }
   const calls: Placed[] = [];
   const gaps = new Map<number, string>();
+  const handOffs = new Map(spans.filter(({ isHandOff }) => isHandOff).map((span) => [span.spanId, span.startMs]));
+  const unfollowed: CallsRecord[] = [];
   const queue = (children.get(undefined) ?? []).map((span): [SpanCall, SpanCall['test'], Placed?] => [span, span.test]);
   for (const [span, test, parent] of queue) {
     let call = parent;
     if (parent !== undefined && isSameCall(parent, span)) parent.same.push(span);
     else if (isCall(span, parent)) {
       const id = calls.length + 1;
-      call = { id, span, same: [], parent, root: parent?.root ?? id, test };
+      call = {
+        id,
+        span,
+        same: [],
+        parent,
+        root: parent?.root ?? id,
+        test,
+        handedOffMs: handOffs.get(span.parentSpanId ?? ''),
+      };
       calls.push(call);
     }
     if (span.gap !== undefined && call !== undefined) gaps.set(call.root, span.gap);
+    for (const gap of span.unfollowed ?? [])
+      if (call !== undefined) unfollowed.push({ kind: 'gap', call: call.id, ...gap });
     for (const child of children.get(span.spanId) ?? [])
       queue.push(call === undefined ? [child, test] : [child, test, call]);
   }
-  return { calls, gaps: [...gaps].map(([root, reason]) => ({ kind: 'gap', root, reason })) };
+  return {
+    calls,
+    gaps: [...[...gaps].map(([root, reason]) => ({ kind: 'gap', root, reason }) as const), ...unfollowed],
+  };
 }
 
 /** As in other languages, a call to a library counts only inside a recorded call. */

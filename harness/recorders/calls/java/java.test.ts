@@ -9,7 +9,7 @@ import { findClasses } from './classes.ts';
 import { startJavaRecorder } from './index.ts';
 import { createRecording } from './recording.ts';
 import { javaEnvironment, writeSettings } from './settings.ts';
-import { AGENT_VERSION, fetchAgent } from './toolchain.ts';
+import { AGENT_VERSION, buildExtension, fetchAgent } from './toolchain.ts';
 
 const temporary = mkdtempSync(join(tmpdir(), 'asdrawn-java-'));
 afterAll(() => {
@@ -142,11 +142,25 @@ describe('the agent', () => {
   ])('%s without a JDK is a problem with a hint', async (jar, message, hint) => {
     const plan = project({ 'own.jar': '' });
     const result = await startJavaRecorder(plan, {
-      env: { PATH: plan.root, ASDRAWN_JAVA_AGENT: join(plan.root, jar) },
+      env: { HOME: plan.root, PATH: plan.root, ASDRAWN_JAVA_AGENT: join(plan.root, jar) },
     });
     expect(result).toMatchObject({
       problem: { code: 'CLI452', message: expect.stringMatching(message), hint: expect.stringMatching(hint) },
     });
+  });
+
+  test('has its extension compiled once, and again for another agent', async () => {
+    const { root } = project({
+      'bin/javac': '#!/bin/sh\n/bin/mkdir -p recorder/asdrawn/extension; echo once >>"$HOME/compiled"',
+      'bin/jar': '#!/bin/sh\nif [ "$2" = xf ]; then /bin/mkdir inst; else echo jar >"$3"; fi',
+    });
+    for (const agent of ['one', 'one', 'another']) {
+      const folder = mkdtempSync(join(temporary, 'java-'));
+      writeFileSync(join(folder, 'agent.jar'), agent);
+      expect(await buildExtension({ root, folder, env: { HOME: root, JAVA_HOME: root } })).toBeUndefined();
+      expect(readdirSync(folder)).toEqual(expect.arrayContaining(['recorder.jar', 'extension.jar']));
+    }
+    expect(readFileSync(join(root, 'compiled'), 'utf8')).toBe('once\nonce\n');
   });
 
   test('is not needed if no participant is in Java, and its absence does not stop other languages', async () => {
@@ -257,6 +271,23 @@ describe('a recording', () => {
       '    Store.save at Store.java:3',
     ]);
     expect(records).toContainEqual(expect.objectContaining({ start: 1_100_000, end: 5_000_000 }));
+  });
+
+  test('has the time of a hand-off, the results that nothing used, and the jobs that never ran', async () => {
+    const ours = { scope: 'asdrawn' };
+    const { trees, records } = await record([
+      span('1', { ...place, test: 'none' }),
+      ...[span('11', {}, ours), span('111', save), span('12', { unfollowed: 'shop.Checkout 9 save' }, ours)],
+      ...[span('13', { ...save, dropped: 'future' }), span('14', { ...save, dropped: 'lazy' })],
+    ]);
+    expect(trees.slice(1, 4)).toEqual(
+      ['handed off', 'not awaited', 'unsent'].map((state) => `  Store.save from Checkout.java:6 ${state}`),
+    );
+    expect(records).toContainEqual(expect.objectContaining({ handedOff: 1_100_000, start: 1_110_000 }));
+    expect(records).toContainEqual({
+      ...{ kind: 'gap', call: 1, name: 'save' },
+      reason: expect.stringContaining(`${MAIN}/Checkout.java:9`),
+    });
   });
 
   test('has distinct, nested times for calls within one microsecond, and no end for an open call', async () => {

@@ -1,4 +1,4 @@
-/** Reads the attributes that `Frame.java` and `Extension.java` write. */
+/** Reads the attributes that `Frame.java`, `Job.java` and `Extension.java` write. */
 import type { Span } from '../../../traces/spans/index.ts';
 import { callOf, functionOf, textOf, type SpanCall, type SpanCode } from '../span-records.ts';
 import type { JavaClasses } from './classes.ts';
@@ -23,6 +23,9 @@ export function createSpanReader(classes: JavaClasses, callsMax: number): (span:
       error: own('error')?.split(/[.$]/).at(-1) ?? call.error,
       test: testOf(test, classes),
       isOpen: own('open') !== undefined,
+      dropped: (['future', 'lazy'] as const).find((kind) => kind === own('dropped')),
+      isHandOff: span.scope === 'asdrawn' && own('name') === undefined,
+      unfollowed: unfollowedOf(own('unfollowed'), classes),
       gap:
         own('full') === undefined
           ? undefined
@@ -74,6 +77,15 @@ function repositoryCodeOf(span: Span, classes: JavaClasses): SpanCode | undefine
     library: 'org.springframework.data',
     ...(module !== undefined && { module }),
   };
+}
+
+function unfollowedOf(text: string | undefined, classes: JavaClasses): SpanCall['unfollowed'] {
+  if (text === undefined) return undefined;
+  const [type = '', line = '', names = ''] = text.split(' ');
+  const place = `${fileOf(type, classes) ?? type}:${line}`;
+  return names
+    .split(',')
+    .map((name) => ({ name, reason: `${place} passes on a job that calls ${name}, which no test ran` }));
 }
 
 function testOf(text: string | undefined, classes: JavaClasses): SpanCall['test'] {

@@ -1,7 +1,8 @@
 /** Gets the OpenTelemetry agent with the user's build tool, and compiles our extension with the user's JDK. */
 import spawn from 'cross-spawn';
+import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { copyFile, mkdir, readdir, rename, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, readdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -79,14 +80,40 @@ function downloadCommands(root: string, folder: string): readonly (readonly stri
   return existsSync(join(root, 'pom.xml')) ? [...maven, ...gradle] : [...gradle, ...maven];
 }
 
-/** Builds `recorder.jar` and `extension.jar` against `agent.jar`. The package has no binaries. */
-export async function buildExtension({ folder, env }: Setting): Promise<Failure | undefined> {
+/** Puts `recorder.jar` and `extension.jar` into the folder. Compiling takes seconds, so the user's cache keeps them. */
+export async function buildExtension(setting: Setting): Promise<Failure | undefined> {
+  const { folder, env } = setting;
+  const files = (await readdir(sourceFolder())).sort().map((file) => join(sourceFolder(), file));
+  const hash = createHash('sha256').update(`${AGENT_VERSION} ${(await stat(join(folder, 'agent.jar'))).size}`);
+  for (const file of files) hash.update(await readFile(file));
+  const caches = env['XDG_CACHE_HOME'] ?? join(env['HOME'] ?? homedir(), '.cache');
+  const cache = join(caches, 'asdrawn', `java-${hash.digest('hex').slice(0, 16)}`);
+  if (await copyJars(cache, folder)) return undefined;
+  const failure = await compileExtension(setting, files);
+  if (failure === undefined) await copyJars(folder, cache);
+  return failure;
+}
+
+/** Returns whether it worked. Another run may be reading `to`, so each jar appears at once. */
+async function copyJars(from: string, to: string): Promise<boolean> {
+  try {
+    await mkdir(to, { recursive: true });
+    for (const jar of ['recorder.jar', 'extension.jar']) {
+      await copyFile(join(from, jar), join(to, `${jar}.${process.pid}`));
+      await rename(join(to, `${jar}.${process.pid}`), join(to, jar));
+    }
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Compiles against `agent.jar`. The package has no binaries. */
+async function compileExtension({ folder, env }: Setting, files: readonly string[]): Promise<Failure | undefined> {
   const jdk = (tool: string, ...args: string[]): Promise<string | undefined> => {
     const home = env['JAVA_HOME'] ?? '';
     return run([home === '' ? tool : join(home, 'bin', tool), '-J-XX:TieredStopAtLevel=1', ...args], folder, env);
   };
-  const sources = sourceFolder();
-  const files = (await readdir(sources)).map((file) => join(sources, file));
   const services = join(folder, 'extension/META-INF/services');
   await mkdir(services, { recursive: true });
   await mkdir(join(folder, 'recorder'));

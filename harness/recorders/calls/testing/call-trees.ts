@@ -22,7 +22,7 @@ export function callTrees(folder: string): string[] {
 }
 
 function describeCall(
-  { code, test, http, statement, error, end }: CallRecord,
+  { id: call, code, test, http, statement, error, end, handedOff, isUnsent }: CallRecord,
   records: readonly CallsRecord[],
 ): string {
   const testName = records.filter((record) => record.kind === 'test').find(({ id }) => id === test)?.name;
@@ -33,6 +33,9 @@ function describeCall(
     statement,
     error !== undefined && `throws ${error}`,
     end === undefined && 'open',
+    handedOff !== undefined && 'handed off',
+    isUnsent === true && 'unsent',
+    records.some((record) => record.kind === 'await' && record.call === call) && 'not awaited',
   ]
     .filter((part) => typeof part === 'string')
     .join(' ');

@@ -2,11 +2,19 @@ package asdrawn;
 
 import io.opentelemetry.javaagent.shaded.io.opentelemetry.api.trace.Span;
 import java.lang.reflect.Method;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** One thread's stack of rewritten methods and call sites. Rewritten classes call the static methods. */
 public final class Calls {
   public static volatile int callsMax;
   public static volatile boolean hasTests;
+  public static volatile Set<String> drawn;
+  /** For a broad recording, its limit of undrawn repeats in each trace. Otherwise 0, and the limit is for each stretch. */
+  public static volatile int repeatsMax;
+  private static final int STRETCH_REPEATS_MAX = 20;
+  /** Stands for the time between two events that a diagram may draw. */
+  private static volatile Object stretch = new Object();
   private static final ThreadLocal<Calls> THREAD = ThreadLocal.withInitial(Calls::new);
   /** The test for threads that run none themselves, such as a server's. */
   private static volatile String latestTest;
@@ -22,6 +30,15 @@ public final class Calls {
     String test = calls.top == null ? null : calls.top.test;
     if (test == null && !calls.runsTests) test = latestTest;
     return test != null ? test : hasTests ? "setup" : "none";
+  }
+
+  public static void endStretch() {
+    stretch = new Object();
+  }
+
+  static boolean isOnStack(Predicate<Frame> test) {
+    for (Frame frame = THREAD.get().top; frame != null; frame = frame.caller) if (test.test(frame)) return true;
+    return false;
   }
 
   public static void enterSite(Class<?> receiver, int id) {
@@ -72,41 +89,60 @@ public final class Calls {
     Code code = frame.code;
     Frame caller = frame.caller;
     // A spy runs the method from Mockito's handler.
-    if (caller != null && caller.code.role == Code.Role.LIBRARY && caller.span == null) caller = caller.caller;
+    if (caller != null && caller.code.role == Code.Role.LIBRARY && caller.name == null) caller = caller.caller;
     boolean isInternal = caller != null && code.owner.equals(caller.participant) && isInsideCall();
     boolean isWanted = code.isDrawn || (code.isWanted && !isInternal);
     boolean isCallee = leadsTo(caller, code.name) && (caller.body == null || caller.body == code);
     Frame call = isCallee ? caller : frame;
-    if (call.span == null && !(isWanted && record(call, code.name))) return;
+    if (call.name == null && !(isWanted && record(call, code.name))) return;
     call.body = code;
     call.participant = frame.participant;
-    call.set("body", code.owner + " " + code.line);
-    call.setTypes(frame.type);
+    call.actual = frame.type;
   }
 
   /** Records a mock or a fake that the source calls. Stubbing and verification come from test code. */
   private void enterDouble(Frame frame, String name) {
     Frame caller = frame.caller;
-    if (caller == null || !isInsideCall()) return;
-    Code code = caller.code;
-    if (code.role == Code.Role.TEST || code.role == Code.Role.LIBRARY) return;
+    if (!isInsideCall()) return;
+    // On another thread, a method reference reaches the double without a frame of the project.
+    Code.Role role = caller == null ? Code.Role.SOURCE : caller.code.role;
+    if (role == Code.Role.TEST || role == Code.Role.LIBRARY) return;
     boolean isLambda = frame.code.isLambda();
-    boolean isCallee = leadsTo(caller, name) || (isLambda && code.isSite && caller.type.isInterface() && caller.body == null);
+    boolean isCallee = leadsTo(caller, name)
+        || (isLambda && caller != null && caller.code.isSite && caller.type.isInterface() && caller.body == null);
     // Without a call site, as with a method reference, the double's own frame is the call.
     Frame call = isCallee ? caller : frame;
-    boolean isWanted = code.role == Code.Role.PARTICIPANT && (isCallee || !isLambda);
-    if (call.span == null && !(isWanted && record(call, isCallee ? code.name : name))) return;
-    call.set("mock", "true");
-    if (!isLambda) call.setTypes(frame.type);
+    boolean isWanted = drawn.contains(name) || (role == Code.Role.PARTICIPANT && (isCallee || !isLambda));
+    if (call.name == null && !(isWanted && record(call, isCallee ? caller.code.name : name))) return;
+    call.isMock = true;
+    if (!isLambda) call.actual = frame.type;
   }
 
   private boolean record(Frame frame, String name) {
+    boolean isOutermost = !isInsideCall();
     String current = Span.current().getSpanContext().getTraceId();
-    if (!isInsideCall() || !current.equals(traceId)) count = 0;
+    if (isOutermost || !current.equals(traceId)) count = 0;
     traceId = current;
-    if (++count <= callsMax) frame.start(name);
-    else Span.current().setAttribute("asdrawn.java.full", "true");
-    return frame.span != null;
+    if (count >= callsMax) {
+      Span.current().setAttribute("asdrawn.java.full", "true");
+      return false;
+    }
+    frame.name = name;
+    frame.isSpare = !frame.isDrawn() && hasRepeatedEnough(frame.code, isOutermost);
+    if (frame.isSpare) return true;
+    if (isOutermost) endStretch();
+    count++;
+    frame.start();
+    return true;
+  }
+
+  /** Mockito's handler is one `Code` for all mocks, so it is not counted. */
+  private boolean hasRepeatedEnough(Code code, boolean isOutermost) {
+    if (code.role == Code.Role.LIBRARY || (isOutermost && repeatsMax == 0)) return false;
+    Object scope = repeatsMax == 0 ? stretch : isOutermost ? currentTest() : traceId;
+    code.repeats = scope.equals(code.scope) ? code.repeats + 1 : 1;
+    code.scope = scope;
+    return code.repeats > (repeatsMax == 0 ? STRETCH_REPEATS_MAX : repeatsMax);
   }
 
   private Frame push(int id, Class<?> type) {
@@ -123,7 +159,7 @@ public final class Calls {
     return frame != null && name.equals(frame.callee);
   }
 
-  private static boolean isInsideCall() {
+  static boolean isInsideCall() {
     return Span.current().getSpanContext().isValid();
   }
 

@@ -25,6 +25,13 @@ public final class Code {
   public boolean isDrawn;
   /** A test method, or a lambda in one. The tests of a `@TestFactory` run after it has returned. */
   public String test;
+  /** For a call site whose result nothing uses: `future`, or `lazy` if the work then never starts. */
+  public String dropped;
+  /** For a lambda or method reference: the drawn methods that it leads to, with commas between them. */
+  public String callees;
+  /** The stretch, trace or test in which it was last recorded, and how often. Races only blur the count. */
+  Object scope;
+  int repeats;
 
   public Code(String name, String owner, Role role, int line) {
     this.name = name;
@@ -32,6 +39,10 @@ public final class Code {
     this.role = role;
     this.line = line;
     ALL.put(id, this);
+  }
+
+  String describeJob() {
+    return owner + " " + line + " " + callees;
   }
 
   boolean isLambda() {

@@ -3,6 +3,7 @@ package asdrawn.extension;
 import asdrawn.Calls;
 import asdrawn.Code.Role;
 import asdrawn.Frame;
+import asdrawn.Job;
 import io.opentelemetry.javaagent.bootstrap.InstrumentationHolder;
 import io.opentelemetry.javaagent.shaded.io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.javaagent.shaded.io.opentelemetry.context.Context;
@@ -27,6 +28,8 @@ public final class Extension implements AutoConfigurationCustomizerProvider, Cla
   @Override
   public void customize(AutoConfigurationCustomizer agent) {
     Calls.callsMax = Integer.parseInt(plan.read("limits").get("callsMax"));
+    Calls.repeatsMax = Integer.parseInt(plan.read("limits").get("repeatsMax"));
+    Calls.drawn = plan.functions;
     Map<String, String> export = plan.read("export");
     export.put("otel.exporter.otlp.traces.endpoint", System.getProperty("asdrawn.endpoint") + "/v1/traces");
     agent.addPropertiesCustomizer(config -> export);
@@ -71,6 +74,8 @@ public final class Extension implements AutoConfigurationCustomizerProvider, Cla
     public void onStart(Context context, ReadWriteSpan span) {
       SpanContext parent = span.getParentSpanContext();
       if (!parent.isValid() || parent.isRemote()) span.setAttribute("asdrawn.java.test", Calls.currentTest());
+      // The agent's own spans are requests and statements.
+      if (!span.getName().equals("asdrawn")) Calls.endStretch();
     }
 
     @Override
@@ -82,6 +87,7 @@ public final class Extension implements AutoConfigurationCustomizerProvider, Cla
     @Override
     public CompletableResultCode shutdown() {
       Frame.endPending();
+      Job.endWaiting();
       report("spans\t" + count);
       return exporting.shutdown();
     }

@@ -36,6 +36,12 @@ public final class Frame {
   /** For a call site or Mockito's handler: the callee's name, and the method that the call led to. */
   String callee;
   Code body;
+  /** For a call that is recorded or `isSpare`: its name, the class of its object, and whether that is a double. */
+  String name;
+  Class<?> actual;
+  boolean isMock;
+  /** It is hot and undrawn, so it gets a span only if a drawn call needs it as its parent. */
+  boolean isSpare;
   Span span;
   private Scope scope;
 
@@ -49,28 +55,49 @@ public final class Frame {
     if (caller != null) test = caller.test;
   }
 
-  void start(String name) {
+  static Span startSpan() {
+    return GlobalOpenTelemetry.getTracer("asdrawn").spanBuilder("asdrawn").startSpan();
+  }
+
+  boolean isDrawn() {
+    return name != null && Calls.drawn.contains(name);
+  }
+
+  void start() {
+    if (isDrawn()) Calls.endStretch();
+    if (isDrawn() || isSpare) startSpareCaller();
     // A thread that joins a future may wake before the future runs our callback.
     if (PENDING.size() <= SWEPT_MAX) PENDING.forEach((frame, future) -> { if (future.isDone()) frame.endWith(future); });
-    span = GlobalOpenTelemetry.getTracer("asdrawn").spanBuilder("asdrawn").startSpan();
+    isSpare = false;
+    span = startSpan();
     scope = span.makeCurrent();
+  }
+
+  private void startSpareCaller() {
+    Frame frame = caller;
+    while (frame != null && frame.span == null && !frame.isSpare) frame = frame.caller;
+    if (frame != null && frame.isSpare) frame.start();
+  }
+
+  private void set(String key, String value) {
+    if (value != null) span.setAttribute("asdrawn.java." + key, value);
+  }
+
+  private void describe() {
     set("name", name);
-    setTypes(type);
+    set("types", HIERARCHY.get(actual == null ? type : actual));
+    set("dropped", code.dropped);
     if (code.isSite) set("site", code.owner + " " + code.line + " " + type.getName());
-  }
-
-  void set(String key, String value) {
-    span.setAttribute("asdrawn.java." + key, value);
-  }
-
-  void setTypes(Class<?> actual) {
-    set("types", HIERARCHY.get(actual));
+    if (body != null) set("body", body.owner + " " + body.line);
+    if (isMock) set("mock", "true");
   }
 
   /** `outcome` is a future that the call returned, the error that it threw, or null. */
   void leave(Object outcome) {
     if (span == null) return;
     scope.close();
+    describe();
+    if (isDrawn()) Calls.endStretch();
     // A subclass may be a mock, or may start work when it is observed.
     if (outcome != null && outcome.getClass() == CompletableFuture.class) {
       PENDING.put(this, (CompletableFuture<?>) outcome);

@@ -12,6 +12,7 @@ final class Rewriter implements Opcodes {
   /** Every call to a Mockito mock arrives here, for classes as for interfaces. */
   static final String MOCK_HANDLER = "org/mockito/internal/handler/MockHandlerImpl";
   private static final String INVOCATION = "org/mockito/invocation/Invocation";
+  private static final String JOB = "Ljava/(lang/Runnable|util/concurrent/Callable|util/function/Supplier);";
   private static final String TEST_ANNOTATION = ".*/(?!Before|After)(\\w*Test|TestFactory|TestTemplate|Property|Theory);";
 
   private final Plan plan;
@@ -46,6 +47,7 @@ final class Rewriter implements Opcodes {
       if (node instanceof LineNumberNode) line = ((LineNumberNode) node).line;
       if (firstLine == 0) firstLine = line;
       if (node instanceof MethodInsnNode) hasSites |= wrapSite(method, (MethodInsnNode) node, line);
+      if (node instanceof InvokeDynamicInsnNode && role != Role.TEST) wrapJob(method, (InvokeDynamicInsnNode) node, line);
     }
     Code code = new Code(method.name, type.name, role, firstLine);
     code.isDrawn = plan.functions.contains(method.name);
@@ -71,10 +73,46 @@ final class Rewriter implements Opcodes {
     Code site = new Code(name, type.name, role, line);
     site.isSite = true;
     site.isWanted = role != Role.TEST && (isWanted || target == Role.LIBRARY);
+    if (role != Role.TEST && isDropped(method, callee.getNext()))
+      site.dropped = returnsFuture(callee.desc) ? "future" : callee.desc.matches(".*\\)Lreactor/core/publisher/(Mono|Flux);") ? "lazy" : null;
     AbstractInsnNode enter = call("enterSite", "(Ljava/lang/Class;I)V");
     method.instructions.insertBefore(callee, list(new LdcInsnNode(Type.getObjectType(callee.owner)), new LdcInsnNode(site.id), enter));
     method.instructions.insert(callee, leave("leaveSite", returnsFuture(callee.desc)));
     return true;
+  }
+
+  /** Whether the value on the stack is discarded, or stored in a variable that nothing reads. */
+  private static boolean isDropped(MethodNode method, AbstractInsnNode next) {
+    if (next.getOpcode() != ASTORE) return next.getOpcode() == POP;
+    for (AbstractInsnNode node : method.instructions)
+      if (node.getOpcode() == ALOAD && ((VarInsnNode) node).var == ((VarInsnNode) next).var) return false;
+    return true;
+  }
+
+  /** Passes a new lambda or method reference to `Job`, if it leads to a drawn method. */
+  private void wrapJob(MethodNode method, InvokeDynamicInsnNode creation, int line) {
+    String result = Type.getReturnType(creation.desc).getDescriptor();
+    if (!creation.bsm.getName().equals("metafactory") || !result.matches(JOB)) return;
+    Handle target = (Handle) creation.bsmArgs[1];
+    Set<String> callees = new TreeSet<>();
+    addCallees(target.getOwner(), target.getName(), callees);
+    callees.retainAll(plan.functions);
+    if (callees.isEmpty()) return;
+    Code site = new Code(target.getName(), type.name, role, line);
+    site.isSite = true;
+    site.isWanted = plan.functions.contains(target.getName());
+    site.callees = String.join(",", callees);
+    AbstractInsnNode wrap = new MethodInsnNode(INVOKESTATIC, "asdrawn/Job", "of", "(" + result + "Ljava/lang/Class;I)" + result);
+    method.instructions.insert(creation, list(new LdcInsnNode(Type.getObjectType(target.getOwner())), new LdcInsnNode(site.id), wrap));
+  }
+
+  /** Adds a method's name, and the names of those that it calls within this class. */
+  private void addCallees(String owner, String name, Set<String> names) {
+    if (owner.matches("(javax?|jdk|asdrawn)/.*") || !names.add(name) || !owner.equals(type.name)) return;
+    for (MethodNode method : type.methods)
+      if (method.name.equals(name))
+        for (AbstractInsnNode node : method.instructions)
+          if (node instanceof MethodInsnNode) addCallees(((MethodInsnNode) node).owner, ((MethodInsnNode) node).name, names);
   }
 
   private void wrapMockHandler(MethodNode method) {

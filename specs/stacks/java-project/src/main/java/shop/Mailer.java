@@ -10,4 +10,8 @@ public class Mailer {
   public CompletableFuture<String> send(String item) {
     return CompletableFuture.supplyAsync(() -> item);
   }
+
+  public static void filter(Store store, boolean isKept) {
+    if (isKept) store.save("tea");
+  }
 }

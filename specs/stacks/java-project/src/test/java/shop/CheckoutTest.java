@@ -63,6 +63,19 @@ class CheckoutTest {
   }
 
   @Test
+  void handedOnJobs() throws Exception {
+    when(store.save("tea")).thenThrow(new IllegalStateException()).thenReturn(1);
+    new Backlog().throughHelpers(store);
+    new Backlog().inBackground(store, Runnable::run);
+    new Backlog().inBackground(store, job -> {});
+  }
+
+  @Test
+  void hotLoop() {
+    new Backlog().scan(store);
+  }
+
+  @Test
   void http() throws Exception {
     var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", exchange -> {
@@ -76,6 +89,11 @@ class CheckoutTest {
     } finally {
       server.stop(0);
     }
+  }
+
+  @Test
+  void lazyWork() {
+    new Backlog().announce(() -> reactor.core.publisher.Mono.empty());
   }
 
   @Test
