@@ -23,7 +23,7 @@ export function planCalls(
   root: string,
   { units: source, functions: identifiers, isCut }: ProjectSource,
 ): Omit<RecordingPlan, 'root' | 'folder' | 'testPattern' | 'callsMax'> & { readonly facts: CallsFacts } {
-  const { units, drawn, declared, objects, isNamed } =
+  const { units, drawn, declared, objects, entries } =
     'contracts' in request
       ? wantedCalls(request.contracts, source)
       : {
@@ -31,7 +31,7 @@ export function planCalls(
           drawn: [],
           declared: request.hasAll === true ? source.flatMap((unit) => unit.functions) : request.functions,
           objects: [],
-          isNamed: false,
+          entries: undefined,
         };
   const folded = new Set(drawn.map(foldIdentifier));
   const present = [...identifiers].filter((name) => folded.has(foldIdentifier(name)));
@@ -46,7 +46,7 @@ export function planCalls(
     : [];
   const isBroad = 'contracts' in request && request.isForBinding === true;
   // If every arrow is named, a broad recording would add nothing to choose from.
-  const isOpen = isBroad && !isNamed;
+  const isOpen = isBroad && entries === undefined;
   const recorded = isOpen ? broadly(source, units) : units;
   const facts = { units: recorded, functions, absent, gaps, ...(isBroad && { isBroad }) };
   return {
@@ -55,7 +55,7 @@ export function planCalls(
     objects,
     facts,
     delay: 'contracts' in request ? request.delay : undefined,
-    isNamed,
+    entries: entries && functions.filter((name) => entries.some((one) => foldIdentifier(one) === foldIdentifier(name))),
     ...(isOpen && { repeatsMax: REPEATS_MAX, participants: units.map(({ file }) => file) }),
   };
 }

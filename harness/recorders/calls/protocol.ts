@@ -44,8 +44,11 @@ export interface RecordingPlan {
    * a mock or a library, the CLI drops all its calls, so a recorder may stop recording it.
    */
   readonly participants?: readonly string[] | undefined;
-  /** Every arrow names a function or route. The CLI then drops the outermost calls that have none of these inside. */
-  readonly isNamed?: boolean | undefined;
+  /**
+   * Set if every arrow names a function or route. Runs then begin only at these functions and at requests. The CLI drops
+   * the outermost calls that have no run inside, and a recorder may leave out any call that is not in or around a run.
+   */
+  readonly entries?: readonly string[] | undefined;
   /** Set by `fuzz --calls`, also for its run without delays. */
   readonly delay?: CallDelay | undefined;
 }

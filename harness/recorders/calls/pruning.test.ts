@@ -55,9 +55,9 @@ test.each<[string, Tree[], string, number]>([
   expect(kept(trees, BROAD)[key]).toBe(count);
 });
 
-test('if every arrow is named, a test keeps its first outermost call and those with a drawn call', () => {
+test('if every arrow is named, a test keeps its first outermost call and those with a run', () => {
   const trees: Tree[] = [['load'], ['pad', ['total']], ['total', ['place', ['load'], ['fetch']]]];
-  expect(kept(trees, { isNamed: true })).toEqual({ load: 1, total: 1, 'total>place': 1, 'place>load': 1 });
+  expect(kept(trees, { entries: ['place'] })).toEqual({ load: 1, total: 1, 'total>place': 1, 'place>load': 1 });
   expect(kept(trees, {})).toHaveProperty(['pad>total']);
 });
 
@@ -74,8 +74,8 @@ test.each([
   const source = { units, functions: new Set(NAMES), hasOpenTelemetry: false, isCut: true };
   const [diagram] = readDocument(`sequenceDiagram\n${arrows}`, 'd.mmd').value;
   const plan = planCalls({ contracts: [compileContract(diagram!, []).value], isForBinding: true }, '.', source);
-  expect([plan.isNamed, plan.files.includes('text.js'), plan.objects.length > 0]).toEqual([
-    isNamed,
+  expect([plan.entries, plan.files.includes('text.js'), plan.objects.length > 0]).toEqual([
+    isNamed ? ['place'] : undefined,
     !isNamed,
     hasObjects,
   ]);

@@ -19,14 +19,14 @@ export class Pruning {
   readonly #participants: ReadonlySet<string | undefined>;
   readonly #codes = new Map<
     number | undefined,
-    { isDrawn: boolean; isMinor: boolean; isOwn: boolean; usage?: Usage }
+    { isEntry: boolean; isMinor: boolean; isOwn: boolean; usage?: Usage }
   >();
   readonly #usages = new Map<string, Usage>();
   /** The calls that have others inside, and whether one of those leaves the project's code. */
   readonly #parents = new Map<number, boolean>();
   /** The calls of functions that may be utilities. */
   readonly #candidates = new Map<number, { readonly parent: number; readonly usage: Usage }>();
-  /** The outermost calls with a drawn function, request or statement, and the first one of each test. */
+  /** The outermost calls that may have a run inside, and the first one of each test. */
   readonly #neededRoots = new Set<number>();
   readonly #tests = new Set<number | undefined>();
 
@@ -39,7 +39,11 @@ export class Pruning {
   addCode(code: CodeRecord): void {
     const { id, name, file, callerFile } = code;
     const isDrawn = this.#functions.has(name);
-    const facts = { isDrawn, isMinor: !isDrawn && isUndrawnLibrary(code, this.#plan), isOwn: file !== undefined };
+    const facts = {
+      isEntry: this.#plan.entries?.includes(name) ?? true,
+      isMinor: !isDrawn && isUndrawnLibrary(code, this.#plan),
+      isOwn: file !== undefined,
+    };
     const isNear = this.#participants.has(file) || this.#participants.has(callerFile);
     if (this.#plan.participants === undefined || file === undefined || isDrawn || isNear) this.#codes.set(id, facts);
     else {
@@ -50,8 +54,8 @@ export class Pruning {
   }
 
   addCall({ id, parent, root = id, code, test, statement }: CallRecord): void {
-    const { isDrawn = true, isOwn = false, usage } = this.#codes.get(code) ?? {};
-    if (isDrawn || statement !== undefined) this.#neededRoots.add(root);
+    const { isEntry = true, isOwn = false, usage } = this.#codes.get(code) ?? {};
+    if (isEntry) this.#neededRoots.add(root);
     if (parent === undefined) {
       if (!this.#tests.has(test)) this.#neededRoots.add(id);
       this.#tests.add(test);
@@ -72,7 +76,7 @@ export class Pruning {
   }
 
   isKept({ id, root = id, code, error, statement }: CallRecord): boolean {
-    if (this.#plan.isNamed === true && !this.#neededRoots.has(root)) return false;
+    if (!this.#neededRoots.has(root)) return false;
     const isLeaf = !this.#parents.has(id) && error === undefined && statement === undefined;
     return !(isLeaf && this.#codes.get(code)?.isMinor === true) && this.#utilityCaller(id) === undefined;
   }

@@ -1,7 +1,6 @@
 /** The spans that `--calls` records: function calls, and the requests and queries among them. */
 import type { Attribute } from '../trace/index.ts';
 import type { Attributes, Convention } from './convention.ts';
-import { memoizeShared } from './memoize.ts';
 
 /** The attribute that marks a recorded call. Its value is `RecordedCall.role`. */
 export const CALL = 'asdrawn.call';
@@ -77,7 +76,10 @@ const ATTRIBUTES = {
   gap: ['asdrawn.call.gap', 'string'],
 } as const satisfies Record<keyof RecordedCall, readonly [string, string]>;
 
+const FIELDS = Object.entries(ATTRIBUTES);
 const LIST_SEPARATOR = ', ';
+/** `bind` checks one recording many times. */
+const recordedCalls = new WeakMap<Attributes, RecordedCall>();
 
 /** Labels a call by its function's name, alone and after its class. A query or request has its own convention. */
 export const call: Convention = {
@@ -93,23 +95,27 @@ export const call: Convention = {
 };
 
 /** Reads a recorded call. Returns undefined for any other span. Attributes of the wrong type are ignored. */
-export const readCall = memoizeShared((attributes: Attributes): RecordedCall | undefined => {
+export function readCall(attributes: Attributes): RecordedCall | undefined {
   const role = attributes[CALL];
   if (role !== 'function' && role !== 'request' && role !== 'outgoing') return undefined;
+  const known = recordedCalls.get(attributes);
+  if (known !== undefined) return known;
   const fields: Record<string, Attribute | readonly string[]> = {};
-  for (const [field, [key, type]] of Object.entries(ATTRIBUTES)) {
+  for (const [field, [key, type]] of FIELDS) {
     const value = attributes[key];
     if (type === 'list' && typeof value === 'string') fields[field] = value.split(LIST_SEPARATOR);
     else if (value !== undefined && typeof value === type) fields[field] = value;
   }
-  return { ...fields, role };
-});
+  const recorded = { ...fields, role } as const;
+  recordedCalls.set(attributes, recorded);
+  return recorded;
+}
 
 /** The attributes for a recorded call. */
 export function writeCall(recorded: RecordedCall): Record<string, Attribute> {
   const fields = new Map<string, Attribute | readonly string[] | undefined>(Object.entries(recorded));
   const attributes: Record<string, Attribute> = {};
-  for (const [field, [key]] of Object.entries(ATTRIBUTES)) {
+  for (const [field, [key]] of FIELDS) {
     const value = fields.get(field);
     const written = typeof value === 'object' ? value.join(LIST_SEPARATOR) : value;
     if (written !== undefined && written !== '' && written !== false) attributes[key] = written;

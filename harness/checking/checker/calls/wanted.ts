@@ -15,8 +15,8 @@ export interface WantedCalls {
   readonly declared: readonly string[];
   /** Words of the participants' names, in lower case. */
   readonly objects: readonly string[];
-  /** Every run begins at a drawn function or route, and no arrow's meaning is left to infer. */
-  readonly isNamed: boolean;
+  /** The functions at which runs begin, as requests do. Undefined if an arrow's meaning is left to infer. */
+  readonly entries: readonly string[] | undefined;
 }
 
 /** Finds the participants and functions of the diagrams among a project's source files. */
@@ -59,12 +59,21 @@ export function wantedCalls(contracts: readonly Contract[], source: readonly Sou
     drawn: [...drawn],
     declared: [...declared],
     objects: [...objects].filter((word) => word.length > 1),
-    isNamed,
+    entries: isNamed ? contracts.flatMap(entriesOf) : undefined,
   };
 }
 
 const callsOf = (contract: Contract): ContractMessage[] =>
   contract.messages.filter(({ index }) => layersOf(contract).get(index)?.kind === 'call');
+
+/** The names of the outermost arrows, and of those that have arrows inside. */
+function entriesOf(contract: Contract): string[] {
+  const [calls, layers] = [callsOf(contract), layersOf(contract)];
+  const parents = new Set(calls.flatMap(({ index }) => ancestorsOf(layers, index)));
+  return calls
+    .filter(({ index }) => parents.has(index) || ancestorsOf(layers, index).length === 0)
+    .flatMap((message) => namesOf(contract, message).certain);
+}
 
 function isFullyNamed(contract: Contract, participants: Participants): boolean {
   const calls = callsOf(contract);

@@ -105,7 +105,8 @@ class Project:
             "objects": objects.split(),
             "testPattern": TEST_PATTERN,
             "callsMax": calls_max,
-            "repeatsMax": more.get("repeats_max"),
+            "repeatsMax": more.pop("repeats_max", None),
+            **more,
         }
         (self.folder / "plan.json").write_text(json.dumps(plan))
         paths = os.pathsep.join([str(self.folder / "python"), *path])

@@ -55,3 +55,25 @@ def test_a_rare_drawn_call_or_statement_in_a_hot_function_keeps_its_sender(proje
     recording = record(project, f"for n in range(5000): atlas.{function}(n, db)")
     assert recording.tree.count(f"{function}({rare}~)") == 2
     assert recording.gaps == []
+
+
+def test_with_known_entries_only_the_calls_in_and_around_a_run_are_recorded(project):
+    project.write(
+        atlas="def distance(): pass\ndef visit(db): db.log(); distance(); plan(db)\ndef plan(db): db.log(); db.save()",
+        app="import atlas\ndef main(db): db.save(); atlas.distance(); atlas.visit(db)",
+        test_app="import app, unittest.mock; app.main(unittest.mock.Mock())",
+    )
+    recording = project.record(files="app atlas", functions="plan save", entries=["plan"])
+    assert recording.tree == "main(visit(plan(log~ save~)))"
+
+
+@pytest.mark.parametrize(
+    ("calls", "participants", "count"), [(1, ["app.py"], 700), (5, ["text.py"], 3500), (5, [], 501)]
+)
+def test_a_broad_recording_gives_up_on_a_utility(project, calls, participants, count):
+    project.write(
+        text="def pad(): pass\ndef table(n): [pad() for _ in range(n)]",
+        test_app=f"import text\nfor _ in range(700): text.table({calls})",
+    )
+    recording = project.record(files="text", functions="table", repeats_max=20, participants=participants)
+    assert recording.tree.count("pad") == count

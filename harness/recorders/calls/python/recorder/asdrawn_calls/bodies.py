@@ -63,7 +63,8 @@ class Body(Link):
             is_internal = code.participant == parent.code.participant and not code.is_drawn
             if (is_internal and REPEATS_MAX is None) or (self.is_constructor and parent.instance == id(subject)):
                 return SKIPPED
-        is_spare = has_repeated_enough(code, parent)
+        is_outside_runs = parent is not None and not (parent.is_in_run or code.is_entry)
+        is_spare = is_outside_runs or has_repeated_enough(code, parent)
         # A drawn call needs its sender as its parent.
         if is_spare and not (parent and self.callees):
             self.strip = self.strip or bool(parent and code.usage and code.usage.is_utility)

@@ -10,7 +10,7 @@ from .current_test import Test, current_test
 from .handoffs import awaited_functions, fulfil, handoff, report_unfollowed
 from .links import Link, stretch
 from .output import LINES_MAX, next_id, output, to_json
-from .plan import CALLS_MAX, FUNCTIONS, REPEATS_MAX
+from .plan import CALLS_MAX, ENTRIES, FUNCTIONS, REPEATS_MAX
 from .utilities import usage_of
 
 current: ContextVar[Call | None] = ContextVar("asdrawn_call", default=None)
@@ -25,6 +25,7 @@ class Code:
     def __init__(self, name: str, **fields: Any) -> None:
         self.name = name
         self.is_drawn = name in FUNCTIONS
+        self.is_entry = ENTRIES is None or name in ENTRIES
         self.fields: dict[str, Any] = {"name": name, **fields}
         self.participant = (fields.get("file"), *fields.get("owners", ())[:1])
         self.usage = usage_of(name, fields.get("file"), fields.get("callerFile"))
@@ -47,7 +48,7 @@ class Code:
 
 
 REQUEST = Code("")
-REQUEST.is_drawn = True
+REQUEST.is_drawn = REQUEST.is_entry = True
 
 
 class Call:
@@ -82,6 +83,7 @@ class Call:
         # The innermost HTTP request that this call is part of.
         self.request: Call | None = parent.request if parent else None
         self.test: Test | None = parent.test if parent else current_test.get()
+        self.is_in_run: bool = code.is_entry or (parent is not None and parent.is_in_run)
         if parent is None:
             self.is_full = self.test is not None and self.test.isSetup
         elif is_spare:
@@ -91,7 +93,7 @@ class Call:
                 parent.keep()
             if (work := handoff.get()).call is parent:
                 self.handed_off = work.time
-        if code.is_drawn or parent is None:
+        if (code.is_drawn and not is_spare) or parent is None:
             stretch.end()
             if awaited_functions and code.is_drawn:
                 fulfil(code.name, parent)
@@ -132,7 +134,7 @@ class Call:
     def end(self, error: BaseException | None = None) -> None:
         self.has_ended = True
         self.frame = None
-        if self.code.is_drawn or self.parent is None:
+        if (self.code.is_drawn and not self.is_spare) or self.parent is None:
             stretch.end()
         fields = f',"end":{output.now()}'
         if error is not None and _is_failure(error):

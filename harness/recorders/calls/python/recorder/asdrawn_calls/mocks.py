@@ -55,7 +55,7 @@ def drawn_code(callee: Any) -> Code | None:
 
 def _call(stand_in: object, original: Any, /, *args: object, **kwargs: object) -> object:
     parent = enclosing_call()
-    code = parent and drawn_code(stand_in)
+    code = drawn_code(stand_in) if parent and parent.is_in_run else None
     call = None
     # If this mock is the current call, a call site has recorded it.
     if parent and code and not (parent.code.name == code.name and parent.code.fields.get("isMock")):

@@ -21,6 +21,7 @@ OBJECTS: tuple[str, ...] = tuple(_plan["objects"])
 CALLS_MAX: int = _plan["callsMax"]
 REPEATS_MAX: int | None = _plan.get("repeatsMax")
 PARTICIPANTS: frozenset[str] | None = frozenset(_plan["participants"]) if "participants" in _plan else None
+ENTRIES: frozenset[str] | None = frozenset(_plan["entries"]) if "entries" in _plan else None
 DELAY: dict[str, Any] = _plan.get("delay", {})
 
 _TEST_CODE = re.compile(_plan["testPattern"])

@@ -21,7 +21,7 @@ from .handoffs import expect
 from .identity_cache import IdentityCache
 from .links import USES_PER_CHECK, Link, stretch
 from .patching import hide_frame
-from .plan import FILES, FUNCTIONS, REPEATS_MAX, is_named_call, receiver_names
+from .plan import ENTRIES, FILES, FUNCTIONS, REPEATS_MAX, is_named_call, receiver_names
 from .statements import PREPARES, statement_of
 
 __tracebackhide__ = True
@@ -74,7 +74,7 @@ class Site(Link):
         if not callable(value) or issubclass(type(value), type):
             return value
         parent = enclosing_call()
-        if parent is None or parent.is_full:
+        if parent is None or parent.is_full or not parent.is_in_run:
             return value
         reason = f"{self.file}:{self.line} passes {self.name} on as a value, and the recorder did not see who calls it"
         if self.name in FUNCTIONS:
@@ -90,7 +90,7 @@ class Site(Link):
 
     def enclosed(self, function: object) -> object:
         """Receives a lambda that has this call site."""
-        if (parent := enclosing_call()) and not parent.is_full:
+        if (parent := enclosing_call()) and not parent.is_full and parent.is_in_run:
             reason = f"{self.file}:{self.line} calls {self.name} in a lambda, and the recorder did not see who runs it"
             expect(self.name, parent, [self.name], reason)
         return function
@@ -103,7 +103,7 @@ class Site(Link):
             if callee.__name__ == self.name:
                 return None
         parent = enclosing_call()
-        if parent is None or parent.is_full:
+        if parent is None or parent.is_full or not (parent.is_in_run or self.name in (ENTRIES or ())):
             return None
         code, is_wanted = self.code_of(callee, sys._getframe(2))
         if code is None:
