@@ -11,16 +11,23 @@ afterAll(() => {
   rmSync(scratch, { recursive: true });
 });
 
+// The Python cases need `python3` and a full build. `npm run test:versions` runs them.
+const isPython = (name: string) => readdirSync(join(CASES, name)).some((file) => file.endsWith('.py'));
+const names = readdirSync(CASES).filter((name) => process.env['ASDRAWN_DEEP'] === '1' || !isPython(name));
+
 // Each folder is a project with a case.json, as in testing/cases.ts. The results are model-labelled.
-test.each(readdirSync(CASES))('%s gets its correct result', (name) => {
-  const cwd = mkdtempSync(join(scratch, 'project-'));
-  cpSync(join(CASES, name), cwd, { recursive: true });
-  const own = JSON.parse(readFileSync(join(cwd, 'case.json'), 'utf8')) as {
-    args: string[];
-    exit: number | number[];
-    says?: string;
-  };
-  const { status, stdout, stderr } = spawnSync(process.execPath, [BUILT_CLI, ...own.args], { cwd, encoding: 'utf8' });
-  expect(`exit ${status}\n${stdout}${stderr}`).toMatch(new RegExp(`^exit [${[own.exit].flat().join('')}]\n`));
-  expect(stdout + stderr).toMatch(new RegExp(own.says ?? ''));
-});
+test.each(names.map((name) => [isPython(name) ? 'Python' : 'Node', name]))(
+  '%s: %s gets its correct result',
+  (_, name) => {
+    const cwd = mkdtempSync(join(scratch, 'project-'));
+    cpSync(join(CASES, name), cwd, { recursive: true });
+    const own = JSON.parse(readFileSync(join(cwd, 'case.json'), 'utf8')) as {
+      args: string[];
+      exit: number | number[];
+      says?: string;
+    };
+    const { status, stdout, stderr } = spawnSync(process.execPath, [BUILT_CLI, ...own.args], { cwd, encoding: 'utf8' });
+    expect(`exit ${status}\n${stdout}${stderr}`).toMatch(new RegExp(`^exit [${[own.exit].flat().join('')}]\n`));
+    expect(stdout + stderr).toMatch(new RegExp(own.says ?? ''));
+  },
+);

@@ -273,3 +273,43 @@ test('an undrawn function is recorded 20 times after each drawn call, or always 
   const count = (name: string) => calls.filter(({ code }) => code!.name === name).length;
   expect(['add', 'around', 'write'].map(count)).toEqual([40, 50, 52]);
 });
+
+test('a hot function is recorded again for the next call, and its helpers never stand in for it', async () => {
+  const run = await runProject({
+    files: {
+      'src/math.js': `function helper() {}
+      exports.add = () => { helper(); };`,
+      'src/app.js': `const math = require('./math.js');
+      exports.run = (log) => { for (let i = 0; i < 5000; i++) { math.add(); if (i === 4000) log.write(); } };`,
+      'a.test.js': `const { run } = require('./src/app.js');\nrun({ write() {} });\nrun({ write() {} });`,
+    },
+    command: 'node a.test.js',
+    plan: { functions: ['run', 'write'], isNamed: true },
+  });
+  expect(trees(run)).toEqual(Array(2).fill(`run ${'add '.repeat(6)}write`));
+});
+
+test('an idle call site notices that its callee has become a mock', async () => {
+  const run = await recorded(
+    'exports.run = (box) => box.open();\nexports.real = { open: Math.random };',
+    'for (let i = 0; i < 15; i++) app.run(app.real);\napp.run({ open() {} });',
+    'run',
+  );
+  expect(trees(run).slice(-2)).toEqual(['run', 'run open']);
+});
+
+test('a broad recording stops at a utility, unless it reaches a library or a participant calls it', async () => {
+  const { calls } = await runProject({
+    files: {
+      'src/text.js': `const fs = require('fs');\nexports.pure = () => {};\nexports.reads = () => fs.existsSync('a');`,
+      'src/helper.js': `const text = require('./text.js');
+      exports.help = () => { for (let i = 0; i < 10; i++) { text.pure(); text.reads(); } };`,
+      'src/app.js': `const { help } = require('./helper.js');\nexports.run = () => help();`,
+      'a.test.js': `for (let i = 0; i < 60; i++) require('./src/app.js').run();`,
+    },
+    command: 'node a.test.js',
+    plan: { functions: ['run'], repeatsMax: 20, participants: ['src/app.js'], callsMax: 100 },
+  });
+  const count = (name: string) => calls.filter(({ code }) => code!.name === name).length;
+  expect(['help', 'reads', 'pure'].map(count)).toEqual([60, 600, 501]);
+});

@@ -16,6 +16,7 @@ export interface FunctionInfo {
   readonly isLocal: boolean;
   /** `own` if it is an async function, and its promise is the last one created before its body starts. */
   readonly promise?: 'own' | 'unknown';
+  readonly isGenerator?: true;
   /** It is an argument of a call whose result is not kept, as in `queue.push(() => …)`. */
   readonly isJob?: boolean;
   /** The parameter that `enter` is given: a callback for its reply, or the error of a reply that it receives. */
@@ -73,8 +74,9 @@ export interface Rewritten {
   /** The absolute paths of the code that runs, and of the source that it was compiled from. */
   readonly path: string;
   readonly sourcePath: string;
-  readonly functions: Readonly<Record<string, FunctionInfo>>;
-  readonly sites: Readonly<Record<string, SiteInfo>>;
+  /** The code refers to each of `probes` as `RUNTIME.key[index]`. */
+  readonly key: string;
+  readonly probes: readonly (FunctionInfo | SiteInfo)[];
   /** In order of position. */
   readonly insertions: readonly Insertion[];
 }

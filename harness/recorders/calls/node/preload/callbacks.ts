@@ -15,6 +15,8 @@ export function expectCallback(call: Call, callback: unknown): void {
   if (call.parent !== undefined) made.set(call.parent, (made.get(call.parent) ?? new Set<Call>()).add(call));
 }
 
+export const expectsCallbacks = (call: Call | undefined): boolean => call !== undefined && made.has(call);
+
 /** Takes note that a call has returned, and says whether it stays open. */
 export function endsByCallback(call: Call, result: unknown): boolean {
   if (call.details.callback !== undefined) {

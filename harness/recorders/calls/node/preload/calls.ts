@@ -3,7 +3,8 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { CallRecord } from '../../protocol.ts';
 import type { FunctionInfo, SiteInfo } from '../rewritten.ts';
 import { drawnNames, plan } from './plan.ts';
-import { isRepeatedTooOften, noteDrawnCall } from './repeats.ts';
+import { endEpoch, running } from './probe.ts';
+import { isRepeatedTooOften, isUtility, noteDrawnCall, noteUsage } from './repeats.ts';
 import { currentTestId, isInTest } from './tests.ts';
 import { describeCallee } from './values.ts';
 import { flush, now, write } from './writer.ts';
@@ -14,7 +15,7 @@ export interface CallDetails {
   /** The classes of the object that is called. */
   classes?: readonly string[];
   readonly site?: SiteInfo;
-  /** The ID of the body that the site's callee has. */
+  /** The ID of its body, or of the one that the site's callee has. */
   readonly bodyId?: string | undefined;
   readonly isMock?: boolean;
   readonly statement?: string | undefined;
@@ -36,6 +37,8 @@ export interface Call {
   readonly test: number | undefined;
   readonly handedOff: number | undefined;
   readonly details: CallDetails;
+  /** `running.skipped` at its start. */
+  readonly skipped: number;
   start: number;
   /** It has returned, but stays open for a callback or lazy work. It ends at this time unless that is seen. */
   lastSeen: number | undefined;
@@ -63,11 +66,19 @@ export const isOpen = (call: Call): boolean => openCalls.has(call);
 
 /** Makes the running code, and all that it starts, part of a call. The caller must switch back. */
 export function switchTo(call: Call | undefined): void {
+  endEpoch();
   storage.enterWith(call);
 }
 
 /** Runs a function as part of a call. */
-export const within = <T>(call: Call | undefined, run: () => T): T => storage.run(call, run);
+export function within<T>(call: Call | undefined, run: () => T): T {
+  endEpoch();
+  try {
+    return storage.run(call, run);
+  } finally {
+    endEpoch();
+  }
+}
 
 /** Sets the hand-off of the running code, and returns the previous one. */
 export function swapHandOff(next: HandOff | undefined): HandOff | undefined {
@@ -93,7 +104,8 @@ export function openCall(parent: Call | undefined, details: CallDetails): Call |
   const test = parent === undefined ? currentTestId() : parent.test;
   const code = details.site ?? details.body;
   if (code === undefined || isDrawn(details)) noteDrawnCall(root, parent);
-  else if (isRepeatedTooOften(code, root, test)) return undefined;
+  else if (running.skipped > (parent?.skipped ?? 0)) return undefined;
+  else if (isRepeatedTooOften(code, root, test) || isUtility(details, root)) return undefined;
   if (root !== undefined && ++root.descendants > plan.callsMax) {
     if (root.descendants === plan.callsMax + 1)
       write({
@@ -105,7 +117,19 @@ export function openCall(parent: Call | undefined, details: CallDetails): Call |
   }
   const handedOff = handOff?.call === parent ? handOff?.time : undefined;
   const id = ++lastCallId;
-  const call = { id, parent, root, test, handedOff, details, start: now(), lastSeen: undefined, descendants: 0 };
+  const { skipped } = running;
+  const call = {
+    id,
+    parent,
+    root,
+    test,
+    handedOff,
+    details,
+    skipped,
+    start: now(),
+    lastSeen: undefined,
+    descendants: 0,
+  };
   openCalls.add(call);
   return call;
 }
@@ -114,6 +138,7 @@ export function endCall(call: Call, error?: string): void {
   if (!openCalls.delete(call)) return;
   lingering.delete(call);
   writeCall(call, now(), error);
+  noteUsage(call);
   extendCallers(call);
   // A test flushes when it ends. Other processes, such as a server that a test has started, may be killed at any time.
   if (isInTest() || openCalls.has(call.root ?? call)) return;

@@ -1,23 +1,18 @@
 /** The object through which a running function body reports what it does. See rewrite/bodies.ts for the callers. */
 import { types } from 'node:util';
 import type { FunctionInfo } from '../rewritten.ts';
-import { enterCallback, expectCallback } from './callbacks.ts';
+import { enterCallback, expectCallback, expectsCallbacks } from './callbacks.ts';
 import { currentCall, enclosingCalls, endCall, isOpen, openCall, swapHandOff, switchTo } from './calls.ts';
 import type { Call, HandOff } from './calls.ts';
 import { awaitQuery } from './lazy.ts';
 import { askerOf, runsForCreator } from './owners.ts';
 import { drawnNames, plan } from './plan.ts';
+import { running, endEpoch, type Probe } from './probe.ts';
 import { newestPromise, soon } from './promises.ts';
 import { endWithResult } from './results.ts';
 import type { Callable } from './tests.ts';
 import { classesOf, errorName } from './values.ts';
-import { now } from './writer.ts';
-
-/** A recorded function. */
-export interface Body {
-  readonly id: string;
-  readonly info: FunctionInfo;
-}
+import { latestTime, now } from './writer.ts';
 
 /** A frame remembers this many hand-offs of one function, which may never run. */
 const HAND_OFFS_MAX = 1000;
@@ -26,7 +21,8 @@ const HAND_OFFS_MAX = 1000;
  * Starts a body. It is a call of its own, the rest of the call that a site has opened, or part of its caller. `outer`
  * is the frame that created the function, and `argument` is described by `FunctionInfo.parameter`.
  */
-export function enter({ id, info }: Body, self: unknown, outer: Frame | undefined, argument: unknown): Frame {
+export function enter(probe: Probe<FunctionInfo>, self: unknown, outer: Frame | undefined, argument: unknown): Frame {
+  const { id, info } = probe;
   const promise = info.promise === 'own' ? newestPromise() : undefined;
   const current = currentCall();
   if (current !== undefined && leadsTo(current, id, info)) {
@@ -37,17 +33,22 @@ export function enter({ id, info }: Body, self: unknown, outer: Frame | undefine
   }
   const creator = outer?.owner;
   const time = outer?.takeHandOff(id);
+  const hasWaited = time !== undefined && time !== latestTime();
   const around = creator === undefined ? [] : enclosingCalls(current);
   const error = info.parameter === 'error' ? { value: argument } : undefined;
   const isReply = creator !== undefined && enterCallback(id, creator, around, error);
   const isForCreator = isReply || (creator !== undefined && runsForCreator(info, creator, around));
   const parent = isForCreator ? creator : enclosingCall(askerOf(id, current), info.file);
   const isPart = parent !== undefined && !drawnNames.has(info.name) && isHelper(info, parent);
-  const handOff = time === undefined || isReply || creator === undefined ? undefined : { call: creator, time };
-  const call = isPart ? undefined : openCall(parent, { body: info, classes: classesOf(self) });
+  const handOff = hasWaited && !isReply && creator !== undefined ? { call: creator, time } : undefined;
+  const call = isPart ? undefined : openCall(parent, { body: info, bodyId: id, classes: classesOf(self) });
   if (call !== undefined && info.parameter === 'callback') expectCallback(call, argument);
   const owner = call ?? parent;
-  return owner === current && handOff === undefined ? new Frame(owner) : new Frame(owner, { call, promise, handOff });
+  if (owner !== current || handOff !== undefined) return new Frame(owner, { call, promise, handOff });
+  const isSkipped = !isPart && plan.isNamed === true && info.promise === undefined && info.isGenerator !== true;
+  const frame = new Frame(owner, undefined, Number(isSkipped));
+  if (outer === undefined || (creator === current && !expectsCallbacks(creator))) probe.miss(frame);
+  return frame.start();
 }
 
 /**
@@ -83,6 +84,8 @@ export class Frame {
   /** The call that the body is part of. */
   readonly owner: Call | undefined;
   readonly #activity: Activity | undefined;
+  /** What it adds to `running.skipped`. */
+  readonly #skipped: number;
   #outer: Call | undefined;
   #outerHandOff: HandOff | undefined;
   #handOffs: Map<string, number[]> | undefined;
@@ -91,13 +94,21 @@ export class Frame {
   #error: string | undefined;
 
   /** Without an `activity`, the body runs in its caller's context. */
-  constructor(owner: Call | undefined, activity?: Activity) {
+  constructor(owner: Call | undefined, activity?: Activity, skipped = 0) {
+    this.#skipped = skipped;
     this.owner = owner;
     this.#activity = activity;
-    this.resume(undefined);
+    if (activity !== undefined) this.resume(undefined);
+  }
+
+  /** Starts a body that has no activity. Any number of them may share a frame. */
+  start(): this {
+    running.skipped += this.#skipped;
+    return this;
   }
 
   resume<T>(value: T): T {
+    endEpoch();
     if (this.#isRunning || this.#activity === undefined) return value;
     this.#isRunning = true;
     this.#outer = currentCall();
@@ -116,8 +127,8 @@ export class Frame {
   }
 
   /** Notes the time at which the body gives one of its functions to other code. */
-  handOff<T>(id: string, job: T): T {
-    if (this.owner === undefined) return job;
+  handOff<T>({ id, idleUntil }: Probe<FunctionInfo>, job: T): T {
+    if (this.owner === undefined || idleUntil >= running.epoch) return job;
     const times = (this.#handOffs ??= new Map<string, number[]>()).get(id) ?? [];
     if (times.length < HAND_OFFS_MAX) times.push(now());
     this.#handOffs.set(id, times);
@@ -144,7 +155,7 @@ export class Frame {
   }
 
   returns<T>(result: T): T {
-    this.#result = result;
+    if (this.#activity !== undefined) this.#result = result;
     return result;
   }
 
@@ -154,9 +165,12 @@ export class Frame {
   }
 
   exit(): void {
-    if (this.#activity === undefined) return;
+    if (this.#activity === undefined) running.skipped -= this.#skipped;
+    else this.#end(this.#activity);
+  }
+
+  #end({ call, promise }: Activity): void {
     this.pause(undefined);
-    const { call, promise } = this.#activity;
     if (call === undefined) return;
     const result = promise ?? this.#result;
     if (call.details.body?.promise === 'unknown' && !types.isPromise(result))

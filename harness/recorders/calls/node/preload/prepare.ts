@@ -22,6 +22,9 @@ const real = { readFileSync, renameSync, writeFileSync };
 const load = createRequire(__filename);
 const testPattern = new RegExp(plan.testPattern);
 const names = [...plan.functions, ...plan.objects].map((name) => name.toLowerCase().replace(/[_$#]/g, ''));
+const drawnName = new RegExp(
+  String.raw`(?<![\w$])(?:${plan.functions.join('|').replace(/[^\p{L}\w|]/gu, '.')})(?![\w$])`,
+);
 /** Jest runs a module again for each test file. */
 const lastResults = new Map<string, { code: string; module: LoadedModule }>();
 
@@ -47,6 +50,7 @@ export function prepare(code: string, path: string, wrapperLength?: number): Pre
 function mayBeRecorded(code: string, file: string): boolean {
   // Code with a source map of its own may have been compiled from a participant's file.
   if (plan.files.includes(file) || /^\/\/# sourceMappingURL=(?!data:)/m.test(code)) return true;
+  if (plan.isNamed === true) return drawnName.test(code);
   const text = code.toLowerCase().replace(/[_$#]/g, '');
   return names.some((name) => text.includes(name));
 }
@@ -57,7 +61,7 @@ function rewriteOnce(
   file: string,
 ): LoadedModule {
   const { createHash } = load('node:crypto') as typeof crypto;
-  const key = createHash('sha256').update(`${input.path}\n${input.code}`).digest('hex').slice(0, 10);
+  const key = `$${createHash('sha256').update(`${input.path}\n${input.code}`).digest('hex').slice(0, 10)}`;
   const cachePath = join(plan.folder, `${key}.rewritten`);
   try {
     return JSON.parse(real.readFileSync(cachePath, 'utf8')) as LoadedModule;

@@ -1,17 +1,18 @@
 /** The object that rewritten code calls, and the modules that it knows. */
 import vm from 'node:vm';
 import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
-import { RUNTIME, type LoadedModule, type SiteInfo } from '../rewritten.ts';
-import { enter, Frame, type Body } from './frame.ts';
+import { RUNTIME, type FunctionInfo, type LoadedModule, type SiteInfo } from '../rewritten.ts';
+import { enter, type Frame } from './frame.ts';
 import { isUnserved, observeClients, serve, serveFetch } from './http.ts';
 import { noteReference } from './owners.ts';
 import { correctStacks, hasInsertions, restoreFunctionTexts, trackPositions } from './positions.ts';
 import { NODE_TEST_IMPORT } from './prepare.ts';
+import { running, Probe } from './probe.ts';
 import { trackPromises } from './promises.ts';
 import { observeNodeTest, runners } from './runners.ts';
 import { calleeFor, MISSING } from './site.ts';
 import type { Callable } from './tests.ts';
-import { addTestText } from './values.ts';
+import { addTestText, ownValue } from './values.ts';
 import { flush, write } from './writer.ts';
 
 /** The classes of a context. Jest runs each test file in a context of its own. */
@@ -19,24 +20,23 @@ interface Realm {
   readonly Error: ErrorConstructor;
   readonly Function: FunctionConstructor;
   readonly TypeError: TypeErrorConstructor;
+  readonly runtime: { held?: unknown };
 }
 
 const { runInContext, runInThisContext } = vm;
-const functions = new Map<string, Body>();
-const sites = new Map<string, SiteInfo>();
+/** Has the probes of each module under its key. A module may run before its message has been delivered. */
+const modules = Object.create(new Proxy({}, { get: (_, key): unknown => awaitedModule(String(key)) })) as object;
 const realms = new WeakMap<object, Realm>();
 const known = new WeakSet<LoadedModule>();
 const ports: MessagePort[] = [];
 
-/** Declares the runtime in a context, or in the main one. A `let` is no property of `globalThis`, so tests do not see it. */
+/** Declares the runtime in a context, or in the main one. A `const` is no property of `globalThis`, so tests do not see it. */
 export function exposeRuntime(context: object = globalThis): void {
   let realm = realms.get(context);
   if (realm === undefined) {
-    const code = `let ${RUNTIME}; ({ Error, Function, TypeError, set(value) { ${RUNTIME} = value; } })`;
-    const declared = (context === globalThis ? runInThisContext(code) : runInContext(code, context)) as Realm & {
-      set: Callable;
-    };
-    declared.set(runtimeFor(declared));
+    const code = `const ${RUNTIME} = {}; ({ Error, Function, TypeError, runtime: ${RUNTIME} })`;
+    const declared = (context === globalThis ? runInThisContext(code) : runInContext(code, context)) as Realm;
+    Object.setPrototypeOf(Object.assign(declared.runtime, runtimeFor(declared)), modules);
     restoreFunctionTexts(declared.Function);
     realms.set(context, declared);
     realm = declared;
@@ -59,8 +59,9 @@ export function addModule(module: LoadedModule | undefined): void {
     trackPromises();
     if (!hasInsertions()) observeClients();
     trackPositions(module);
-    for (const [id, info] of Object.entries(module.functions)) functions.set(id, { id, info });
-    for (const [id, info] of Object.entries(module.sites)) sites.set(id, info);
+    const probes = module.probes.map((info, index) => new Probe(`${module.key}[${index}]`, info));
+    if (!Object.hasOwn(modules, module.key))
+      Object.defineProperty(modules, module.key, { value: Object.freeze(probes) });
   }
 }
 
@@ -71,61 +72,65 @@ export function receiveModules(port: MessagePort): void {
   port.on('message', addModule).unref();
 }
 
-/** A module may run before its message has been delivered. */
 export function drainModules(): void {
   for (const port of ports)
     for (let next = receiveMessageOnPort(port); next; next = receiveMessageOnPort(port))
       addModule(next.message as LoadedModule);
 }
 
-function lookUp<T>(table: ReadonlyMap<string, T>, id: string): T | undefined {
-  const info = table.get(id);
-  if (info === undefined) drainModules();
-  return info ?? table.get(id);
+function awaitedModule(key: string): unknown {
+  drainModules();
+  if (key.startsWith('$') && !Object.hasOwn(modules, key))
+    throw new Error(`asdrawn: the module ${key} was never prepared`);
+  return ownValue(modules, key);
 }
 
+/** The functions that rewritten code calls most are short, so that V8 inlines them. */
 function runtimeFor(realm: Realm): object {
+  const { runtime } = realm;
   let isChainBroken = false;
-  const runtime = {
+  function checkedSite(probe: Probe<SiteInfo>, self: unknown, callee: unknown): unknown {
+    const site = probe.info;
+    runtime.held = undefined;
+    if (self === MISSING || (site.isOptional && (callee === undefined || callee === null))) return undefined;
+    if (typeof callee === 'function') return calleeFor(probe, self, callee as Callable);
+    return function fail(): never {
+      const error = new realm.TypeError(`${site.text} is not a ${site.isNew ? 'constructor' : 'function'}`);
+      realm.Error.captureStackTrace(error, fail);
+      throw error;
+    };
+  }
+  return {
     runners,
     serve,
     serveFetch,
     isUnserved,
     missing: MISSING,
     /** A call's receiver, while its method is read. */
-    held: undefined as unknown,
-    hold(self: unknown): unknown {
-      runtime.held = isChainBroken ? MISSING : self;
-      isChainBroken = false;
-      return runtime.held;
-    },
+    held: undefined,
+    hold: (self: unknown): unknown => (runtime.held = self),
     /** Passes on the `a` of `a?.b.c()`. */
     link(object: unknown): unknown {
       isChainBroken = object === undefined || object === null;
       return object;
     },
-    enter(id: string, self: unknown, outer: Frame | undefined, argument: unknown): Frame {
-      const body = lookUp(functions, id);
-      return body === undefined ? new Frame(undefined) : enter(body, self, outer, argument);
+    holdLinked(self: unknown): unknown {
+      runtime.held = isChainBroken ? MISSING : self;
+      isChainBroken = false;
+      return runtime.held;
     },
-    refer(id: string, value: unknown): unknown {
-      const site = lookUp(sites, id);
-      if (site !== undefined) noteReference(site, value);
+    enter: (probe: Probe<FunctionInfo>, self: unknown, outer: Frame | undefined, argument: unknown): unknown =>
+      probe.idleUntil >= running.epoch && (outer === undefined || outer.owner === (probe.last as Frame).owner)
+        ? (probe.last as Frame).start()
+        : enter(probe, self, outer, argument),
+    site(probe: Probe<SiteInfo>, self: unknown, callee: unknown): unknown {
+      if (probe.last !== callee || probe.idleUntil < running.epoch) return checkedSite(probe, self, callee);
+      runtime.held = undefined;
+      return self === undefined ? callee : (callee as Callable).bind(self);
+    },
+    refer({ info }: Probe<SiteInfo>, value: unknown): unknown {
+      noteReference(info, value);
       return value;
     },
-    site(id: string, self: unknown, callee: unknown): unknown {
-      runtime.held = undefined;
-      const site = lookUp(sites, id);
-      if (site === undefined)
-        throw new Error(`asdrawn: the call site ${id} belongs to a module that was never prepared`);
-      if (self === MISSING || (site.isOptional && (callee === undefined || callee === null))) return undefined;
-      if (typeof callee === 'function') return calleeFor(site, self, callee as Callable);
-      return function fail(): never {
-        const error = new realm.TypeError(`${site.text} is not a ${site.isNew ? 'constructor' : 'function'}`);
-        realm.Error.captureStackTrace(error, fail);
-        throw error;
-      };
-    },
   };
-  return runtime;
 }

@@ -7,6 +7,7 @@ import { currentCall, dropCall, endCall, openCall, switchTo, type Call } from '.
 import { enclosingCall } from './frame.ts';
 import { followChain, mayDropQuery } from './lazy.ts';
 import { drawnNames } from './plan.ts';
+import type { Probe } from './probe.ts';
 import { endWithResult } from './results.ts';
 import { notePrepared, preparedOf, runSiteOf, statementOf } from './statements.ts';
 import type { Callable } from './tests.ts';
@@ -16,20 +17,25 @@ import { classesOf, describeCallee, errorName, isBuiltIn, methodOf } from './val
 export const MISSING: object = {};
 
 const { apply, construct } = Reflect;
-const { bind } = Function.prototype as { bind: Callable };
 const namedSites = new WeakMap<SiteInfo, Map<string, SiteInfo>>();
 
 /** Returns the function for a site to call. If the call is not recorded, that function adds no stack frame. */
-export function calleeFor(written: SiteInfo, self: unknown, callee: Callable): unknown {
-  const { isMock, isNative, bodyId } = describeCallee(callee);
+export function calleeFor(probe: Probe<SiteInfo>, self: unknown, callee: Callable): unknown {
+  const written = probe.info;
+  const { isMock, isNative, isBindable, bodyId } = describeCallee(callee);
   const site = written.name === '' && isMock ? namedSite(written, self, callee) : written;
-  const mayRecord =
-    currentCall() !== undefined && (site.isWanted || isMock || site.mayTakeSql || site.callback === 'calls');
   const isFollowed =
     mayDropQuery(site, self) ||
     preparedOf(site, self) !== undefined ||
     (site.mayTakeSql && PREPARE_FUNCTION.test(site.name));
-  if (!isFollowed && (!mayRecord || (isNative && isBuiltIn(self)))) return withReceiver(callee, self);
+  const isPlain = isNative && isBuiltIn(self);
+  const isOfInterest = !isPlain && (site.isWanted || isMock || site.mayTakeSql || site.callback === 'calls');
+  const mayIdle = isBindable && !isFollowed && (isPlain || !mayFollowChain(site));
+  if (!isFollowed && (!isOfInterest || currentCall() === undefined)) {
+    if (mayIdle) probe.miss(callee, !isOfInterest);
+    if (self === undefined) return callee;
+    return isBindable ? callee.bind(self) : (...args: unknown[]) => apply(callee, self, args);
+  }
   return function recordedCall(this: unknown, ...args: unknown[]): unknown {
     // A compiled optional call supplies its receiver through `call`.
     const receiver = self === undefined ? this : self;
@@ -48,6 +54,7 @@ export function calleeFor(written: SiteInfo, self: unknown, callee: Callable): u
     const isCall = isRecorded && outer !== undefined && context === outer;
     const call = isCall ? openCall(enclosingCall(outer, site.file), details) : undefined;
     if (call !== undefined && site.callback === 'passes') expectCallback(call, args.at(-1));
+    if (call === undefined && mayIdle && site.callback !== 'calls') probe.miss(callee);
     const isSwitched = (call ?? context) !== outer;
     if (isSwitched) switchTo(call ?? context);
     try {
@@ -74,11 +81,9 @@ function namedSite(site: SiteInfo, self: unknown, callee: Callable): SiteInfo {
   return named;
 }
 
-export function withReceiver(callee: Callable, self: unknown): unknown {
-  if (self === undefined) return callee;
-  // `bind` would read properties of a proxy.
-  return types.isProxy(callee) ? (...args: unknown[]) => apply(callee, self, args) : apply(bind, callee, [self]);
-}
+/** Whether a site's receiver matters, even if its callee stays the same. */
+const mayFollowChain = ({ name, use, isOnResult }: SiteInfo): boolean =>
+  use === 'chained' || (use === 'dropped' && isOnResult === true);
 
 function returnFrom(call: Call, result: unknown): void {
   const { bodyId, body } = call.details;

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { types } from 'node:util';
 import { originOf, projectFile } from '../paths.ts';
 import { plan } from './plan.ts';
+import { endEpoch } from './probe.ts';
 import { whenSettled } from './promises.ts';
 import { flush, write } from './writer.ts';
 
@@ -60,6 +61,7 @@ export function scoped<T>(body: T, place: TestPlace): T {
         running = running.filter((other) => other !== stretch);
         flush();
       };
+      endEpoch();
       running = [...running.filter(({ endsUnseen }) => !endsUnseen), stretch];
       flush();
       const done = args.at(-1);

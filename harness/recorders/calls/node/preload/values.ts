@@ -3,7 +3,7 @@ import { types } from 'node:util';
 import { RUNTIME } from '../rewritten.ts';
 
 const { toString } = Function.prototype as { toString: (this: unknown) => string };
-const BODY_ID = new RegExp(`${RUNTIME}\\.enter\\("([^"]+)"`);
+const BODY_ID = new RegExp(`${RUNTIME}\\.enter\\(${RUNTIME}\\.([^,]+)`);
 const STRIPS_TYPES = Boolean(Reflect.get(process.features, 'typescript'));
 const NO_CLASSES: readonly string[] = [];
 
@@ -14,6 +14,8 @@ export interface Callee {
   /** A function of the engine or of an addon. Bound functions and proxies do not count. */
   readonly isNative: boolean;
   readonly isBound: boolean;
+  /** It has the language's `bind`, and is no proxy, whose properties that would read. */
+  readonly isBindable: boolean;
   /** The ID of the first recorded body in its text. */
   readonly bodyId: string | undefined;
 }
@@ -75,7 +77,15 @@ export function describeCallee(callee: object): Callee {
     const text = toString.call(callee);
     const isNative = /^function \w+\(\) \{ \[native code/.test(text);
     const isBound = text === 'function () { [native code] }';
-    known = { isNative, isBound, isMock: isLibraryMock(callee) || isFake(text), bodyId: BODY_ID.exec(text)?.[1] };
+    const isBindable =
+      !types.isProxy(callee) && 'bind' in callee && !Object.hasOwn(callee, 'bind') && !text.startsWith('class');
+    known = {
+      isNative,
+      isBound,
+      isBindable,
+      isMock: isLibraryMock(callee) || isFake(text),
+      bodyId: BODY_ID.exec(text)?.[1],
+    };
     callees.set(callee, known);
   }
   return known;

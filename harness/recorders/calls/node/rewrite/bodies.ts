@@ -41,7 +41,7 @@ export function describeFunction(path: Path<FunctionNode>, unit: Unit): Function
   const isJob = given !== undefined && !isListening(given.name) && useOf(given.path) !== undefined;
   const owners = ownersOf(path, source);
   const info = { name: name ?? ANONYMOUS, file, line: position.line, owners, isLocal, isJob };
-  if (node.generator === true) return info;
+  if (node.generator === true) return { ...info, isGenerator: true };
   const repliesByCallback = !node.async && isCallbackName(node.params.at(-1)) && !isListening(name);
   if (!node.async)
     return { ...info, parameter: takesError(node) ? 'error' : repliesByCallback ? 'callback' : undefined };
@@ -65,16 +65,15 @@ function isHandler(path: Path<FunctionNode>, { source }: Unit): boolean {
 export function recordBody(path: Path<FunctionNode>, info: FunctionInfo, depth: number, unit: Unit): Closer {
   const { editor, source } = unit;
   const { node } = path;
-  const id = unit.newId();
-  unit.functions[id] = info;
+  const probe = unit.addProbe(info);
   const frame = frameAt(depth);
   const given = callAround(path);
   const creator = depth === 0 || isListening(given?.name) ? undefined : frameAt(depth - 1);
   const isHandedOff = creator !== undefined && given !== undefined && source.isWritten(given.name);
-  if (isHandedOff) editor.before(node, `${creator}.handOff("${id}",`);
+  if (isHandedOff) editor.before(node, `${creator}.handOff(${probe},`);
   const parameter = info.parameter && nameOf(node.params.at(info.parameter === 'error' ? 0 : -1));
   const args = [selfOf(path, isField(path, source)), creator ?? 'void 0', parameter ?? 'void 0'];
-  const enter = `const ${frame}=${RUNTIME}.enter("${id}",${args.join()});try{`;
+  const enter = `const ${frame}=${RUNTIME}.enter(${probe},${args.join()});try{`;
   // An async function's promise has its error. Catching it would change where Node says that it was thrown.
   const failure = info.promise === 'own' ? '' : `catch(${ERROR}){throw ${frame}.fail(${ERROR})}`;
   const exit = `}${failure}finally{${frame}.exit()}`;

@@ -7,21 +7,21 @@ import { parse, type ParserPlugin } from '@babel/parser';
 import type { Function as FunctionNode, Node } from '@babel/types';
 import type { RecordingPlan } from '../../protocol.ts';
 import { projectFile, type Origin } from '../paths.ts';
-import type { Rewritten } from '../rewritten.ts';
+import { RUNTIME, type FunctionInfo, type Rewritten, type SiteInfo } from '../rewritten.ts';
 import { describeFunction, fitsInBlock, recordBody, recordControlFlow } from './bodies.ts';
 import { Editor } from './editor.ts';
 import { findOrigins } from './imports.ts';
 import { isFunction, type Path } from './naming.ts';
 import { recordReference, recordSite } from './sites.ts';
 import { sourceOf } from './source.ts';
-import { chainOf, childrenOf, isCall } from './syntax.ts';
+import { chainOf, childrenOf, isCall, nameOf } from './syntax.ts';
 import type { Unit } from './unit.ts';
 
 export interface RewriteRequest {
   readonly plan: RecordingPlan;
   readonly code: string;
   readonly path: string;
-  /** The start of every ID in this module. */
+  /** An identifier that no other module has. */
   readonly key: string;
   /** Set if a test runner has wrapped the module in a function: the columns that its source map does not count. */
   readonly wrapperLength?: number | undefined;
@@ -31,22 +31,23 @@ export interface RewriteRequest {
 export function rewrite({ plan, code, path, key, wrapperLength }: RewriteRequest): Rewritten {
   const source = sourceOf(code, path, wrapperLength ?? 0);
   const file = projectFile(plan, source.path) ?? projectFile(plan, path) ?? path;
-  let count = 0;
+  const program = parseProgram(code, path);
+  const top = wrapperLength === undefined ? program : (firstFunction(program)?.body ?? program);
+  const declarations = childrenOf(top).map((node) => ('declaration' in node ? node.declaration : node));
+  const probes: (FunctionInfo | SiteInfo)[] = [];
   const unit: Unit = {
     plan,
     source,
     file,
     isParticipant: plan.files.includes(file),
     editor: new Editor(code),
-    functions: {},
-    sites: {},
-    newId: () => `${key}.${count++}`,
+    ownFunctions: new Set(
+      declarations.flatMap((node) => (node?.type === 'FunctionDeclaration' ? nameOf(node.id) : [])),
+    ),
+    addProbe: (info) => `${RUNTIME}.${key}[${probes.push(info) - 1}]`,
   };
-  const program = parseProgram(code, path);
-  const top = wrapperLength === undefined ? program : (firstFunction(program)?.body ?? program);
   visit({ node: top }, { depth: 0, isRecorded: false }, findOrigins(top, unit), unit);
-  const { functions, sites, editor } = unit;
-  return { kind: 'rewritten', path, sourcePath: source.path, functions, sites, ...editor.apply() };
+  return { kind: 'rewritten', path, sourcePath: source.path, key, probes, ...unit.editor.apply() };
 }
 
 function parseProgram(code: string, path: string): Node {

@@ -1,5 +1,5 @@
 /**
- * Makes call sites report their callees: `a.b(x)` becomes `site(id, hold(a), held.b)(x)`. The property is still read
+ * Makes call sites report their callees: `a.b(x)` becomes `site(probe, hold(a), held.b)(x)`. The property is still read
  * by the project's code, once and before the arguments.
  */
 import type { Node } from '@babel/types';
@@ -31,9 +31,7 @@ export function recordSite(path: Path, origins: ReadonlyMap<string, Origin>, uni
   const member = memberOf(callee);
   const link = member && optionalLink(member);
   if (link === 'unsupported' || (member !== undefined && member !== callee && !info.isNew)) return undefined;
-  const id = unit.newId();
-  unit.sites[id] = info;
-  const open = `${RUNTIME}.site("${id}",`;
+  const open = `${RUNTIME}.site(${unit.addProbe(info)},`;
   if (member === undefined || info.isNew) {
     editor.before(callee, `${info.isNew ? '(' : ''}${open}void 0,`);
     return () => {
@@ -42,7 +40,7 @@ export function recordSite(path: Path, origins: ReadonlyMap<string, Origin>, uni
   }
   // If an optional chain stops early, `site` is given `missing` and returns nothing, which stops the rest of the chain.
   const isLinkDeep = link !== undefined && link !== member.object;
-  editor.before(callee, `${open}${RUNTIME}.hold(${isLinkDeep ? `${RUNTIME}.link(` : ''}`);
+  editor.before(callee, `${open}${RUNTIME}.${isLinkDeep ? `holdLinked(${RUNTIME}.link(` : 'hold('}`);
   return () => {
     if (isLinkDeep) editor.after(link, ')');
     editor.after(member.object, `)${link === member.object ? `??${RUNTIME}.missing` : ''},${RUNTIME}.held`);
@@ -74,7 +72,11 @@ function describeSite(
   const isNamed =
     plan.functions.includes(name) ||
     receiver.some((part) => plan.objects.some((object) => part.toLowerCase().replace(/[_$]/g, '').includes(object)));
-  if (!isNamed && (isNew || !isParticipant)) return undefined;
+  if (!isNamed && isNew) return undefined;
+  if (!isParticipant && !(plan.isNamed === true ? plan.functions.includes(name) : isNamed)) return undefined;
+  const mayTakeSql = QUERY_FUNCTION.test(name) || startsWithSql(node);
+  const isOwn = target.type === 'Identifier' && unit.ownFunctions.has(name) && !isParameter(path, name);
+  if (isOwn && !isNamed && !mayTakeSql) return undefined;
   const isImported = origin?.library !== undefined || plan.files.includes(origin?.module ?? '');
   return {
     name,
@@ -83,7 +85,7 @@ function describeSite(
     receiver,
     ...origin,
     isWanted: isNamed || isImported,
-    mayTakeSql: QUERY_FUNCTION.test(name) || startsWithSql(node),
+    mayTakeSql,
     use: useOf(path),
     isOnResult: isMember(target) && isCall(unwrap(target.object)),
     callback: isCallbackName(target) ? 'calls' : passesCallback(node) && !isListening(name) ? 'passes' : undefined,
@@ -108,9 +110,7 @@ export function recordReference(path: Path, unit: Unit): Closer {
   const isUsed = given ? !isListening(given.name) : /^(?:call|apply|bind)$/.test(methodCallOn(path)?.name ?? '');
   const line = unit.source.positionOf(node)?.line;
   if (!(isAlias || isUsed) || line === undefined) return undefined;
-  const id = unit.newId();
-  unit.sites[id] = { ...PLAIN_SITE, name, file: unit.file, line };
-  unit.editor.before(node, `${RUNTIME}.refer("${id}",`);
+  unit.editor.before(node, `${RUNTIME}.refer(${unit.addProbe({ ...PLAIN_SITE, name, file: unit.file, line })},`);
   return () => {
     unit.editor.after(node, ')');
   };

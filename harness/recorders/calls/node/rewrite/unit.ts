@@ -11,10 +11,10 @@ export interface Unit {
   readonly file: string;
   readonly isParticipant: boolean;
   readonly editor: Editor;
-  readonly functions: Record<string, FunctionInfo>;
-  readonly sites: Record<string, SiteInfo>;
-  /** Returns an ID that no other module uses. */
-  readonly newId: () => string;
+  /** The functions that it declares at its top. No test can replace them with a mock. */
+  readonly ownFunctions: ReadonlySet<string | undefined>;
+  /** Returns the expression through which the code refers to a function or a site. */
+  readonly addProbe: (info: FunctionInfo | SiteInfo) => string;
 }
 
 /** What to insert once a node's children have been visited. */
