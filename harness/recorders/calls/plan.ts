@@ -55,7 +55,9 @@ export function planCalls(
     objects,
     facts,
     delay: 'contracts' in request ? request.delay : undefined,
-    entries: entries && functions.filter((name) => entries.some((one) => foldIdentifier(one) === foldIdentifier(name))),
+    entries:
+      entries &&
+      [...functions, ''].filter((name) => entries.some((one) => foldIdentifier(one) === foldIdentifier(name))),
     ...(isOpen && { repeatsMax: REPEATS_MAX, participants: units.map(({ file }) => file) }),
   };
 }

@@ -45,8 +45,9 @@ export interface RecordingPlan {
    */
   readonly participants?: readonly string[] | undefined;
   /**
-   * Set if every arrow names a function or route. Runs then begin only at these functions and at requests. The CLI drops
-   * the outermost calls that have no run inside, and a recorder may leave out any call that is not in or around a run.
+   * Set if every arrow names a function or route. Runs then begin only at these functions, and at requests if it has
+   * `''`. The CLI drops the outermost calls that have no run inside, and a recorder may leave out any call that is not
+   * in or around a run.
    */
   readonly entries?: readonly string[] | undefined;
   /** Set by `fuzz --calls`, also for its run without delays. */

@@ -80,3 +80,13 @@ test.each([
     hasObjects,
   ]);
 });
+
+test('a request starts a run only if a route is drawn', () => {
+  const units = [unitOf('orders.js', 'function place() {}')];
+  const source = { units, functions: new Set(NAMES), hasOpenTelemetry: false, isCut: false };
+  const [diagram] = readDocument('sequenceDiagram\nUser->>Orders: POST /orders', 'd.mmd').value;
+  const { entries } = planCalls({ contracts: [compileContract(diagram!, []).value] }, '.', source);
+  // A call without a known code is a request.
+  const trees = times(3, ['request', ['total']]);
+  expect([entries, ['place']].map((names) => kept(trees, { entries: names })['>total'])).toEqual([3, 1]);
+});

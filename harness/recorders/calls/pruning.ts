@@ -54,7 +54,7 @@ export class Pruning {
   }
 
   addCall({ id, parent, root = id, code, test, statement }: CallRecord): void {
-    const { isEntry = true, isOwn = false, usage } = this.#codes.get(code) ?? {};
+    const { isEntry = this.#plan.entries?.includes('') ?? true, isOwn = false, usage } = this.#codes.get(code) ?? {};
     if (isEntry) this.#neededRoots.add(root);
     if (parent === undefined) {
       if (!this.#tests.has(test)) this.#neededRoots.add(id);

@@ -15,7 +15,7 @@ export interface WantedCalls {
   readonly declared: readonly string[];
   /** Words of the participants' names, in lower case. */
   readonly objects: readonly string[];
-  /** The functions at which runs begin, as requests do. Undefined if an arrow's meaning is left to infer. */
+  /** The functions at which runs begin, and `''` for requests. Undefined if an arrow's meaning is left to infer. */
   readonly entries: readonly string[] | undefined;
 }
 
@@ -72,7 +72,7 @@ function entriesOf(contract: Contract): string[] {
   const parents = new Set(calls.flatMap(({ index }) => ancestorsOf(layers, index)));
   return calls
     .filter(({ index }) => parents.has(index) || ancestorsOf(layers, index).length === 0)
-    .flatMap((message) => namesOf(contract, message).certain);
+    .flatMap((message) => (message.match.template === undefined ? namesOf(contract, message).certain : ''));
 }
 
 function isFullyNamed(contract: Contract, participants: Participants): boolean {

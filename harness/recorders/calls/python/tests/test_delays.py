@@ -1,4 +1,4 @@
-"""`fuzz --calls`, through the CLI that is built beside the recorder."""
+"""Missing `await`s in `check` and `fuzz --calls`, through the CLI that is built beside the recorder."""
 
 import json
 import os
@@ -92,3 +92,39 @@ def test_a_missing_await_that_check_passes_is_found_with_a_frozen_clock(project,
     report = json.loads(run("fuzz").stdout)
     assert [row["cells"][0]["status"] for row in report["tables"][0]["rows"]] == statuses
     assert (report["exitCode"], len(report["findings"])) == (statuses.count("violated"),) * 2
+
+
+@pytest.mark.parametrize(
+    ("save", "status", "text"),
+    [
+        ("await self.save()", 0, "conforms"),
+        ("self.save()", 1, "never sent"),
+        ("asyncio.create_task(self.save()); await asyncio.sleep(0)", 1, "await"),
+        ("task = asyncio.create_task(self.save()); await asyncio.sleep(0); await task", 0, "conforms"),
+    ],
+)
+def test_check_finds_a_dropped_await_without_delays_and_accepts_background_work(project, save, status, text):
+    project.write(
+        wiki=f"""
+        import asyncio
+        class Wiki:
+            async def edit(self, mailer, index):
+                {save}
+                self.mail = asyncio.create_task(self.notify(mailer))
+                await index.refresh()
+            async def save(self): pass
+            async def notify(self, mailer): await mailer.send()
+        """,
+        test_wiki="""
+        import asyncio, wiki
+        from unittest.mock import AsyncMock
+        async def main(page): await page.edit(AsyncMock(), AsyncMock()); await page.mail
+        asyncio.run(main(wiki.Wiki()))
+        """,
+    )
+    arrows = ["User->>Wiki: edit()", "Wiki->>Wiki: save()", "Wiki-)Mailer: send()", "Wiki->>Index: refresh()"]
+    (project.root / "edit.mmd").write_text("\n".join(["sequenceDiagram", *arrows]))
+    (project.root / "edit.bindings.yaml").write_text("unawaited: violate")
+    command = ["node", DIST / "asdrawn.js", "check", "edit.mmd", "--calls", "--", sys.executable, "test_wiki.py"]
+    result = subprocess.run(command, cwd=project.root, env=project.env, capture_output=True, text=True, timeout=120)
+    assert (result.returncode, text in result.stdout) == (status, True), result.stdout

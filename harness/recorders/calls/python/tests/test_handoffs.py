@@ -54,6 +54,20 @@ def test_a_fake_that_is_passed_on_keeps_its_identity_signature_and_errors(projec
     assert project.record(functions="save").tree == "run(use~(save~!KeyError))"
 
 
+def test_a_fake_is_restored_after_its_test(project):
+    project.write(
+        app="def run(db): return list(map(db.save, [1]))",
+        test_app="""
+        import app, types
+        def fake(item): pass
+        code = fake.__code__
+        def test_one(): app.run(types.SimpleNamespace(save=fake))
+        def test_two(): assert fake.__code__ is code and not vars(fake); test_one()
+        """,
+    )
+    assert project.record("-m", "pytest", functions="save").tree == "run(save~) run(save~)"
+
+
 @pytest.mark.parametrize("job", ["db.save", "lambda: db.save()", "work"])
 def test_a_function_that_runs_out_of_sight_is_a_gap_of_the_call_that_passed_it(project, job):
     project.write(

@@ -48,7 +48,7 @@ class Code:
 
 
 REQUEST = Code("")
-REQUEST.is_drawn = REQUEST.is_entry = True
+REQUEST.is_drawn = True
 
 
 class Call:

@@ -44,6 +44,8 @@ def fulfil(name: str, call: Call | None) -> None:
     while by_call and call is not None:
         if gaps := by_call.get(call.id):
             del gaps[-1:]
+            if not gaps:
+                by_call.pop(call.id, None)
             return
         call = call.parent
 

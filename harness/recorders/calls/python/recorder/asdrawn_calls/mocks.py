@@ -17,6 +17,7 @@ __unittest = __tracebackhide__ = True
 
 # The mocks and fakes that the project has passed on under a drawn name.
 _passed = IdentityCache()
+_intercepted: dict[FunctionType, FunctionType] = {}
 _codes: dict[tuple[object, ...], Code] = {}
 
 
@@ -88,6 +89,17 @@ def _intercept(fake: FunctionType) -> None:
     constants = tuple(values.get(item, item) for item in new.co_consts)
     fake.__code__ = new.replace(co_consts=constants, co_name=code.co_name, co_firstlineno=code.co_firstlineno)
     vars(fake).setdefault("__wrapped__", original)
+    _intercepted[fake] = original
+
+
+def release_fakes() -> None:
+    """Restores the fakes after a test. The garbage collector cannot free a function that its own code refers to."""
+    _passed.clear()
+    while _intercepted:
+        fake, original = _intercepted.popitem()
+        fake.__code__ = original.__code__
+        if vars(fake).get("__wrapped__") is original:
+            del vars(fake)["__wrapped__"]
 
 
 def patch_mock(module: Any) -> None:

@@ -7,6 +7,7 @@ from .callees import module_file
 from .current_test import Test, current_test
 from .handoffs import report_unfollowed
 from .links import stretch
+from .mocks import release_fakes
 from .patching import Advice, around
 from .plan import project_file
 
@@ -25,6 +26,7 @@ def _during(test: Test) -> Advice:
     current_test.set(test)
     yield
     report_unfollowed()
+    release_fakes()
     current_test.set(before)
 
 

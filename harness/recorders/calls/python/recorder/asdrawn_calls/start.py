@@ -34,6 +34,7 @@ def start_recording() -> None:
     output.flush()
     loading.watch_imports(PATCHES)
     loading.watch_main_script()
+    atexit.register(mocks.release_fakes)
     atexit.register(write_open_calls)
     atexit.register(loading.report_unrecorded_files)
     if hasattr(os, "register_at_fork"):
