@@ -26,7 +26,7 @@ type Round = Partial<Record<'tests' | keyof typeof VARIANTS, Cost>>;
 
 const CLI = `'${process.execPath}' '${join(import.meta.dirname, '../dist/asdrawn.js')}'`;
 const HOT_LOOP = join(import.meta.dirname, 'calls/hot-loop');
-/** Another tool is stopped after this many times the elapsed time of the tests. */
+/** A variant is stopped after this many times the elapsed time of the tests. */
 const SLOWDOWN_MAX = 4;
 
 const [file, rounds = '1', ...names] = process.argv.slice(2);
@@ -59,8 +59,9 @@ async function measureRound({ name, folder, diagram, tests, coverage, appMap }: 
     cpSync(source, join(cwd, 'bench-diagram', basename(source)));
     const round: Round = { tests: await run(tests) };
     const timeoutMs = SLOWDOWN_MAX * (round.tests?.elapsedMs ?? 0);
-    round.init = await run(`${CLI} init bench-diagram --calls -- ${tests}`);
-    const check = await run(`${CLI} check`);
+    // `check` needs what `init` writes, so that gets more time.
+    round.init = await run(`${CLI} init bench-diagram --calls -- ${tests}`, 2 * timeoutMs);
+    const check = await run(`${CLI} check`, timeoutMs);
     // Exit code 1 is a verdict on the diagram, which was checked in full.
     round.check = check.exitCode === 1 ? { ...check, exitCode: 0 } : check;
     if (coverage !== undefined) round.coverage = await run(coverage, timeoutMs);
@@ -83,7 +84,7 @@ function rowOf(name: string, results: readonly Round[]): string[] {
     const of = (round: Round, field: 'cpuSeconds' | 'peakMb', key = variant): number => round[key]?.[field] ?? NaN;
     if (variant === 'tests')
       return `${median((round) => of(round, 'cpuSeconds')).toFixed(1)} s, ${median((round) => of(round, 'peakMb')).toFixed(0)} MB`;
-    if (costs.some(({ isStopped }) => isStopped)) return `stopped at ${SLOWDOWN_MAX} times the elapsed time`;
+    if (costs.some(({ isStopped }) => isStopped)) return 'stopped';
     const ratio = (field: 'cpuSeconds' | 'peakMb'): number =>
       median((round) => of(round, field) / of(round, field, 'tests'));
     const moreMb = median((round) => of(round, 'peakMb') - of(round, 'peakMb', 'tests'));

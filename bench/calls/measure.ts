@@ -12,7 +12,7 @@ export interface Cost {
   readonly isStopped: boolean;
 }
 
-const SAMPLE_MS = 100;
+const SAMPLE_MS = 250;
 const TICKS_PER_SECOND = 100;
 const OUTPUT_CHARS_MAX = 1500;
 const SETTINGS = {

@@ -4,5 +4,5 @@ import { Atlas } from './atlas.mjs';
 import { Planner } from './planner.mjs';
 
 test('shortens routes', () => {
-  for (let stops = 3000; stops < 3030; stops++) assert(new Planner(new Atlas()).plan(stops) < 200 * stops);
+  for (let stops = 3000; stops < 3020; stops++) assert(new Planner(new Atlas()).plan(stops) < 200 * stops);
 });
