@@ -1,6 +1,6 @@
 /** Checks one run against the contract of its layer, and finds out which kind of path it took. */
 import { rankOfPath, type Contract, type PathKind } from '../../../diagrams/contract/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
+import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
 import type { Machine } from '../automaton/step.ts';
@@ -45,7 +45,7 @@ interface Monitored {
   readonly selected: ReadonlyMap<Step, number>;
   readonly instance: InstanceVerdict;
   /** The violations without the search for the smallest fix, so the same for every run of this shape. */
-  readonly faults: () => InstanceVerdict['violations'];
+  readonly faults: () => readonly Violation[];
 }
 
 const TOO_MANY_CHOICES = `limit exceeded: ${CHOICES_MAX} ways to match calls to prose arrows; name their functions in the binding`;
@@ -112,6 +112,11 @@ export class RunChecker {
     const stoppedAt = stopOf(run, failures, instance.outcome === 'conforms');
     if (stoppedAt === undefined) return { ...result, instance, ...this.#kindOf(result, whole) };
     const prefix = this.#monitored(run, demands, stoppedAt).instance;
+    // Only the whole run shows that a call before the error is missing, and not late.
+    const mayBeSkip = this.#diagram.isExample && prefix.outcome === 'violates';
+    const early = mayBeSkip ? whole.faults().filter(({ event }) => (event?.seq ?? Infinity) < stoppedAt) : [];
+    if (early.length > 0 && early.every(({ kind }) => kind === 'missing'))
+      return { ...result, undrawnFailures: [], instance: { ...instance, violations: early }, kind: 'skips' };
     if (isWrong(prefix)) return { ...result, instance: prefix, kind: 'differs' };
     return {
       ...result,
@@ -131,7 +136,10 @@ export class RunChecker {
     const isReached = ({ sender }: DrawnCall): boolean =>
       sender === run.calls[0] || (sender !== undefined && taken.has(sender));
     const isUnplaced = (call: DrawnCall): boolean => !call.isOptional && !taken.has(call) && isReached(call);
-    if (run.calls.some(isUnplaced) || faults().some(({ kind }) => kind === 'out-of-order' || kind === 'repeated'))
+    // In a loop, the monitor may take an early reply for a misplaced one. The nesting shows whether a call is late.
+    const isMisplaced = ({ kind, event }: Violation): boolean =>
+      (kind === 'out-of-order' || kind === 'repeated') && event?.kind !== 'reply';
+    if (run.calls.some(isUnplaced) || faults().some(isMisplaced) || hasLateCall(this.#diagram, taken))
       return { kind: 'differs' };
     const prefix = this.#monitored(run, demands, lastCallOf({ taken }) + 1).instance;
     if (prefix.outcome === 'violates') return { kind: 'skips' };
@@ -155,7 +163,7 @@ export class RunChecker {
     const isComplete = end === Infinity;
     const monitor = (explains = true): InstanceVerdict =>
       this.#monitor(contract, shown.events(), { isComplete, explains });
-    const faults = (): InstanceVerdict['violations'] => withCodeSite(monitor(false), run, this.#diagram).violations;
+    const faults = (): readonly Violation[] => withCodeSite(monitor(false), run, this.#diagram).violations;
     const strict = selectSteps(this.#machineFor(run, demands), steps, shown.messagesOf, false);
     if (strict.chosen !== undefined) {
       shown.showExactly(strict.chosen);
@@ -189,6 +197,16 @@ export class RunChecker {
     const key = `${first} ${entry.lifeline} ${[...demands.values()].map((demand) => demand[0]).join('')}`;
     return getOrCompute(this.#contracts, key, () => layerContract(this.#diagram, first, demands));
   }
+}
+
+/** Whether a call, or its drawn reply, comes after the drawn reply of its sender. */
+function hasLateCall({ contract, returns }: CallDiagram, taken: CheckedRun['taken']): boolean {
+  return [...taken].some(([{ node, sender }, message]) => {
+    if (sender === undefined || !returns.has(taken.get(sender)) || contract.messages[message]?.oneWay === true)
+      return false;
+    const last = returns.has(message) ? node.end : node.start;
+    return (last?.event.seq ?? Infinity) > (sender.node.end?.event.seq ?? Infinity);
+  });
 }
 
 /** The position of the last call that an arrow consumed. */

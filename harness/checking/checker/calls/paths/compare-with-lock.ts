@@ -73,9 +73,11 @@ function lacksUnmadeArrow(
   if (isUnmade !== true || isElsewhere) return false;
   const locked = contract.lock?.entry?.paths;
   const names = lockedNames(contract, calls).join('\n');
-  return (
-    kind === 'skips' || (locked?.some(({ run, calls: own }) => run !== 'stops' && own.join('\n') === names) ?? true)
-  );
+  // A test with a mock may follow the diagram with the same calls, and then explains that path of the lock.
+  const isStillFollowed = following.some((other) => other.calls.join() === calls.join());
+  const wasMore = ({ run, calls: own, tests }: LockedPath): boolean =>
+    run !== 'stops' && own.join('\n') === names && (!isStillFollowed || tests.includes(path.test));
+  return kind === 'skips' || (locked?.some(wasMore) ?? true);
 }
 
 /**

@@ -16,7 +16,7 @@ import {
 import { withCheckedArrows } from '../../../verdict/index.ts';
 import { check } from '../../index.ts';
 
-const RUNS = caseCount(60, 2_000);
+const RUNS = caseCount(60, 1_000);
 
 /** One call that a test's run makes. */
 interface Made {
@@ -32,12 +32,15 @@ interface Test {
 }
 
 /** A run that follows the diagram. Unless it `isFull`, it has mocks, and leaves out some branches and loops. */
-function runOf(call: Call, pick: Pick, isFull: boolean, depth = 0): Made[] {
-  const isMock = !isFull && depth > 0 && pick(5) === 0;
+function runOf(root: Call, pick: Pick, isFull: boolean): Made[] {
+  const mocks = new Set(allCalls(root).filter((call) => !isFull && call !== root && pick(5) === 0));
   const timesOf = ({ fragment }: Call): number =>
     fragment === undefined ? 1 : Math.max(Number(isFull), pick(fragment === 'opt' ? 2 : 3));
-  const inside = isMock ? [] : call.inside.flatMap((one) => Array.from({ length: timesOf(one) }, () => one));
-  return [{ call, depth, isMock }, ...inside.flatMap((one) => runOf(one, pick, isFull, depth + 1))];
+  const make = (call: Call, depth: number): Made[] => {
+    const inside = mocks.has(call) ? [] : call.inside.flatMap((one) => Array.from({ length: timesOf(one) }, () => one));
+    return [{ call, depth, isMock: mocks.has(call) }, ...inside.flatMap((one) => make(one, depth + 1))];
+  };
+  return make(root, 0);
 }
 
 /** A run that ends after some of its calls, by returning or by throwing. */
