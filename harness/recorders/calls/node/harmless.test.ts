@@ -25,12 +25,14 @@ async function* stream() { try { yield 1; yield 2; } finally { log.push('stream 
 async function ticks(name) { log.push(name); await 0; log.push(name); return Promise.resolve(name); }
 async function defaults(value = ticks('default')) { throw value; }
 const cached = Promise.resolve(), lazy = { then() { log.push('started'); } };
-const store = { cached: () => cached, lazy: () => lazy, literal: () => ({ a: 1 }), named: () => () => {} };
+const store = { revoked() { const { proxy, revoke } = Proxy.revocable({}, {}); revoke(); return proxy; }, cached: () => cached, lazy: () => lazy, literal: () => ({ a: 1 }), named: () => () => {} };
 async function main() {
   attempt(() => box.inner.self(log.push('argument')));
   attempt(() => [box.own(), (box.own)(), (0, box.own)(), box?.own(), box.own?.(), box['own']()]);
   attempt(() => [box.nothing?.a.b(log.push('never')).c, box.inner.none?.(), box.nothing?.()?.b(), box.nothing?.[0].b()]);
   attempt(() => box.nothing());
+  attempt(() => [{}, {}, null].map((one) => one?.toString()));
+  attempt(() => typeof store.revoked());
   for (const key of ['own', 'nothing']) attempt(() => [box[key](), strict.call(1), [2].map(strict)]);
   attempt(() => box.nothing.deeper());
   attempt(() => box?.nothing.deeper());

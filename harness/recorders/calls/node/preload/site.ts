@@ -13,8 +13,8 @@ import { notePrepared, preparedOf, runSiteOf, statementOf } from './statements.t
 import type { Callable } from './tests.ts';
 import { classesOf, describeCallee, errorName, isBuiltIn, methodOf } from './values.ts';
 
-/** Stands for the receiver in an optional chain that has stopped. */
-export const MISSING: object = {};
+/** Stands for the receiver in an optional chain that has stopped. It has no methods, not even `toString`. */
+export const MISSING = Object.create(null) as object;
 
 const { apply, construct } = Reflect;
 const namedSites = new WeakMap<SiteInfo, Map<string, SiteInfo>>();

@@ -30,11 +30,15 @@ export const isObject = (value: unknown): value is object =>
 
 export const ownValue = (target: object, key: string): unknown => Object.getOwnPropertyDescriptor(target, key)?.value;
 
-/** An object's own or inherited method. */
+/** An object's own or inherited method. Prisma's queries are proxies, so this has to go through two of their traps. */
 export function methodOf(value: unknown, key: string): object | undefined {
-  for (let holder = value; isObject(holder); holder = Object.getPrototypeOf(holder)) {
-    const method = ownValue(holder, key);
-    if (method !== undefined) return typeof method === 'function' ? method : undefined;
+  try {
+    for (let holder = value; isObject(holder); holder = Object.getPrototypeOf(holder)) {
+      const method = ownValue(holder, key);
+      if (method !== undefined) return typeof method === 'function' ? method : undefined;
+    }
+  } catch {
+    // The proxy is revoked, or its trap throws.
   }
   return undefined;
 }
