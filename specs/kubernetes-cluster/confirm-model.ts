@@ -31,9 +31,9 @@ const ALL_NODES_CLOSED: readonly Step[] = [
 ];
 
 const FRONT = { kind: 'deployment', name: 'front' } as const;
-/** Seven pods of half a node, so that one is always pending. */
+/** Seven pods of half a node, so that one is always pending. Kubernetes can stall a Recreate rollout with such pods. */
 const EACH_DISRUPTION: readonly Step[] = [
-  { do: 'create', ...FRONT, replicas: 7, cpu: 32, strategy: 'Recreate', revisionHistoryLimit: 1 },
+  { do: 'create', ...FRONT, replicas: 7, cpu: 32, maxUnavailable: 3, revisionHistoryLimit: 1 },
   ...DISRUPTIONS.flatMap((by): Step[] => [{ do: 'settle' }, { do: 'disrupt', ...FRONT, by }]),
   ...[1, 2, 3].flatMap((): Step[] => [{ do: 'settle' }, { do: 'rollout', ...FRONT, restart: true }]),
   { do: 'settle' },

@@ -27,8 +27,8 @@ export class ExplorationCounter {
 
   /** Returns the names of the conditions and paths that this run reached. */
   add({ scenario, verdicts, findings, samples, reached: conditions = [] }: FuzzRun): readonly string[] {
-    const reached = conditions.map(conditionKey);
-    for (const total of reached.flatMap((key) => this.#conditions.get(key) ?? [])) total.runs++;
+    const reached = goalsAmong(conditions);
+    for (const total of conditions.flatMap((one) => this.#conditions.get(conditionKey(one)) ?? [])) total.runs++;
     this.#totals.runs++;
     this.#totals.events += Math.max(0, ...verdicts.map(({ counts }) => counts.events));
     if (findings.length === 0 && verdicts.every(({ outcome }) => outcome === 'vacuous')) {
@@ -86,8 +86,11 @@ export class ExplorationCounter {
   }
 }
 
-/** The name of a condition among the goals of a search. */
-export const conditionKey = ({ invariant, name }: Condition): string => `${invariant}: ${name}`;
+/** The names of the conditions that are worth steering toward. */
+export const goalsAmong = (conditions: readonly Condition[] = []): string[] =>
+  conditions.filter(({ isCommon }) => isCommon !== true).map(conditionKey);
+
+const conditionKey = ({ invariant, name }: Condition): string => `${invariant}: ${name}`;
 
 const boundedKey = (map: ReadonlyMap<string, unknown>, key: string, sizeMax: number): string =>
   map.has(key) || map.size < sizeMax ? key : OTHER;

@@ -1,7 +1,7 @@
 import { asError, type NotChecked } from '../scenario-runner/index.ts';
 import { worstOf, type Outcome } from '../../checking/verdict/index.ts';
 import { isCustomSystem } from './custom-target.ts';
-import { conditionKey, ExplorationCounter } from './exploration.ts';
+import { ExplorationCounter, goalsAmong } from './exploration.ts';
 import { createTarget, runScenario } from './run.ts';
 import { shrink, type CandidateRun } from './shrink.ts';
 import { Steering, STEERING_PERIOD } from './steering.ts';
@@ -47,7 +47,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
   const target = createTarget(options);
   const executor = pool ?? { lookahead: 1, run: (scenario) => runScenario(target, contracts, scenario) };
   const counter = new ExplorationCounter(contracts, target.conditions);
-  const steering = new Steering(target.themes ?? [], target.conditions?.map(conditionKey));
+  const steering = new Steering(target.themes ?? [], goalsAmong(target.conditions));
   const deadline = performance.now() + (options.timeMs ?? Infinity);
   const isTimeUp = (): boolean => performance.now() >= deadline;
   const stop = (): Promise<void> => target.stop().then(() => executor.stop?.());

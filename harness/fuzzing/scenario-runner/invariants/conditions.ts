@@ -56,6 +56,7 @@ const reused = (kind: ClusterObject['kind'], test: (write: Version, history: His
   );
 
 const RAN = { 'a pod ran': wrote('pod', isReady) };
+const BOUND = { 'a pod was bound': wrote('pod', isBinding) };
 const RESTARTED = { 'a container was restarted': ran('start', (pod) => startsOf(pod) > 1) };
 const RESCALED = { 'a ReplicaSet was scaled': wrote('replicaset', (write) => !isNew(write) && growthOf(write) !== 0) };
 const KUBELET_RESTARTED = {
@@ -277,7 +278,7 @@ const CONDITION_TABLE: Readonly<Record<InvariantName, Readonly<Record<string, Si
   'writes-match-requests': RAN,
   'selector-matches': { 'a ReplicaSet listed its pods': called(/^ReplicaSetController GET \S*\/pods\b/) },
   'counts-match': RESCALED,
-  'node-matches': { 'a pod was bound': wrote('pod', isBinding) },
+  'node-matches': BOUND,
   'image-matches': {
     ...RAN,
     'a deployment had pods of two revisions': wrote('pod', (pod) => isNew(pod) && otherRevisions(pod).length > 0),
@@ -286,19 +287,37 @@ const CONDITION_TABLE: Readonly<Record<InvariantName, Readonly<Record<string, Si
   'status-names-container': { ...RAN, ...RESTARTED },
 };
 
+/** What almost every run has. It tests these invariants too, but there is no need to steer toward it. */
+const COMMON: Partial<typeof CONDITION_TABLE> = {
+  settles: RAN,
+  'no-lost-update': RESCALED,
+  'replicas-running': RAN,
+  'containers-match': RAN,
+  'revisions-tracked': { 'a deployment got a ReplicaSet': wrote('replicaset', ({ owner }) => owner !== undefined) },
+  'bound-once': BOUND,
+  'no-extra-pods': RESCALED,
+  'owned-objects-kept': RAN,
+  'pod-moves-forward': RAN,
+  'containers-kept': RAN,
+};
+
 /** A situation that puts an invariant to the test. */
 export interface Condition {
   readonly invariant: InvariantName;
   readonly name: string;
+  /** Almost every run reaches it. */
+  readonly isCommon?: true;
 }
 
 /** All conditions of interest, in the order of their invariants. */
-export const CONDITIONS: readonly Condition[] = INVARIANTS.flatMap((invariant) =>
-  Object.keys(CONDITION_TABLE[invariant]).map((name) => ({ invariant, name })),
-);
+export const CONDITIONS: readonly Condition[] = INVARIANTS.flatMap((invariant): Condition[] => [
+  ...Object.keys(COMMON[invariant] ?? {}).map((name) => ({ invariant, name, isCommon: true as const })),
+  ...Object.keys(CONDITION_TABLE[invariant]).map((name) => ({ invariant, name })),
+]);
 
 /** The conditions of these invariants that arose in the run. */
 export const conditionsIn = (history: History, invariants: readonly InvariantName[]): readonly Condition[] =>
   CONDITIONS.filter(
-    ({ invariant, name }) => invariants.includes(invariant) && CONDITION_TABLE[invariant][name]?.(history),
+    ({ invariant, name }) =>
+      invariants.includes(invariant) && (CONDITION_TABLE[invariant][name] ?? COMMON[invariant]?.[name])?.(history),
   );
