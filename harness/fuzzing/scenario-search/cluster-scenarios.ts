@@ -295,9 +295,17 @@ function changeSteps(
       return [{ do: verb, node: target % space.nodesMax, ...((isForced || settings.toleration) && { taint: true }) }];
     case 'pause-rollout':
       if (kind !== 'deployment') return undefined;
+      if (target % 2 === 1)
+        return [
+          { do: verb, kind, name },
+          { do: 'rollout', kind, name },
+        ];
+      // A change of one or two replicas may be within the surge that a paused rollout is allowed.
       return [
+        { do: 'settle' },
         { do: verb, kind, name },
-        target % 2 === 0 ? { do: 'scale', kind, name, replicas } : { do: 'rollout', kind, name },
+        { do: 'scale', kind, name, replicas: Math.min(space.replicasMax, replicas + 3) },
+        { do: 'settle' },
       ];
     case 'bad-start':
       // The third call for a new pod starts its container.
