@@ -15,7 +15,7 @@ export const PLAN_VARIABLE = 'ASDRAWN_CALLS';
  *
  * A call site is recorded only inside a recorded call, and never in test code. In any file, it is recorded if
  * `functions` has the callee's name, or if a name in its receiver contains one of `objects`. In one of `files`, it is
- * also recorded if the callee is a mock, is imported from one of `files` or from a library, or is given an SQL statement.
+ * also recorded if the callee is a mock, is in another of `files`, comes from a library, or is given an SQL statement.
  * Methods of the language's own strings and collections are never recorded: `tools.push()` is no call to Tools.
  */
 export interface RecordingPlan {

@@ -284,7 +284,7 @@ test('a hot function is recorded again for the next call, and its helpers never 
       'a.test.js': `const { run } = require('./src/app.js');\nrun({ write() {} });\nrun({ write() {} });`,
     },
     command: 'node a.test.js',
-    plan: { functions: ['run', 'write'], isNamed: true },
+    plan: { functions: ['run', 'write'], entries: ['run'] },
   });
   expect(trees(run)).toEqual(Array(2).fill(`run ${'add '.repeat(6)}write`));
 });

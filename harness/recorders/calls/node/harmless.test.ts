@@ -193,3 +193,14 @@ test('node:test has the same coverage', async () => {
   });
   expect(stdout).toContain('FNDA:0,unused');
 });
+
+test("the recorder's own code does not pass through a project's require hook", async () => {
+  await compared({
+    files: {
+      'hook.cjs': `const load = require.extensions['.js'];
+require.extensions['.js'] = (module, file) => { console.log(require('node:path').basename(file)); load(module, file); };`,
+      'src/a.js': `function main() { return 1; }\nmain();`,
+    },
+    command: 'node -r ./hook.cjs src/a.js',
+  });
+});

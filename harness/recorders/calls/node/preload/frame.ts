@@ -6,7 +6,7 @@ import { currentCall, enclosingCalls, endCall, isOpen, openCall, swapHandOff, sw
 import type { Call, HandOff } from './calls.ts';
 import { awaitQuery } from './lazy.ts';
 import { askerOf, runsForCreator } from './owners.ts';
-import { drawnNames, plan } from './plan.ts';
+import { drawnNames, isFullyNamed, plan } from './plan.ts';
 import { running, endEpoch, type Probe } from './probe.ts';
 import { newestPromise, soon } from './promises.ts';
 import { endWithResult } from './results.ts';
@@ -45,7 +45,7 @@ export function enter(probe: Probe<FunctionInfo>, self: unknown, outer: Frame | 
   if (call !== undefined && info.parameter === 'callback') expectCallback(call, argument);
   const owner = call ?? parent;
   if (owner !== current || handOff !== undefined) return new Frame(owner, { call, promise, handOff });
-  const isSkipped = !isPart && plan.isNamed === true && info.promise === undefined && info.isGenerator !== true;
+  const isSkipped = !isPart && isFullyNamed && info.promise === undefined && info.isGenerator !== true;
   const frame = new Frame(owner, undefined, Number(isSkipped));
   if (outer === undefined || (creator === current && !expectsCallbacks(creator))) probe.miss(frame);
   return frame.start();

@@ -1,7 +1,7 @@
 /** Decides what to do with a module that is about to run. It keeps no state of the recording, so any thread can call it. */
 import type * as crypto from 'node:crypto';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import Module, { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { threadId } from 'node:worker_threads';
 import { projectFile } from '../paths.ts';
@@ -27,6 +27,7 @@ const drawnName = new RegExp(
 );
 /** Jest runs a module again for each test file. */
 const lastResults = new Map<string, { code: string; module: LoadedModule }>();
+let rewriter: typeof rewrite | undefined;
 
 /** Whether `prepare` may have something to do for a path. */
 export const isOfInterest = (path: string): boolean =>
@@ -50,7 +51,7 @@ export function prepare(code: string, path: string, wrapperLength?: number): Pre
 function mayBeRecorded(code: string, file: string): boolean {
   // Code with a source map of its own may have been compiled from a participant's file.
   if (plan.files.includes(file) || /^\/\/# sourceMappingURL=(?!data:)/m.test(code)) return true;
-  if (plan.isNamed === true) return drawnName.test(code);
+  if (plan.objects.length === 0) return drawnName.test(code);
   const text = code.toLowerCase().replace(/[_$#]/g, '');
   return names.some((name) => text.includes(name));
 }
@@ -70,7 +71,7 @@ function rewriteOnce(
   }
   let module: LoadedModule;
   try {
-    module = (load('./calls-rewrite.cjs') as { rewrite: typeof rewrite }).rewrite({ ...input, plan, key });
+    module = (rewriter ??= loadRewriter())({ ...input, plan, key });
   } catch (error) {
     const problem = error instanceof SyntaxError ? 'cannot be parsed' : 'cannot be recorded';
     return {
@@ -87,4 +88,12 @@ function rewriteOnce(
     // The next process rewrites it again.
   }
   return module;
+}
+
+/** `require` would pass the parser through the project's own hooks, such as @babel/register. */
+function loadRewriter(): typeof rewrite {
+  const path = join(__dirname, 'calls-rewrite.cjs');
+  const module = new Module(path) as Module & { _compile: (code: string, path: string) => void };
+  module._compile(real.readFileSync(path, 'utf8'), path);
+  return (module.exports as { rewrite: typeof rewrite }).rewrite;
 }

@@ -1,6 +1,6 @@
 /** Stops the recording of functions and call sites that no diagram names, once they have been seen often enough. */
 import type { FunctionInfo, SiteInfo } from '../rewritten.ts';
-import { plan } from './plan.ts';
+import { isFullyNamed, plan } from './plan.ts';
 
 type Code = FunctionInfo | SiteInfo;
 
@@ -11,7 +11,7 @@ interface Caller {
 }
 
 /** If every arrow is named, an undrawn call only has to show that it exists. A prose arrow may stand for any repeat. */
-const REPEATS_MAX = plan.repeatsMax ?? (plan.isNamed === true ? 3 : 20);
+const REPEATS_MAX = plan.repeatsMax ?? (isFullyNamed ? 3 : 20);
 const UTILITY = { calls: 500, callsPerRoot: 2 };
 
 const participants = new Set<string | undefined>(plan.participants);
@@ -60,7 +60,7 @@ export function noteUsage({ parent, details: { body, bodyId } }: Caller): void {
 /** Restarts the counts, so that each iteration of a drawn loop has all of its calls. */
 export function noteDrawnCall(root: Caller | undefined, parent: Caller | undefined): void {
   if (plan.repeatsMax !== undefined || root === undefined) return;
-  if (plan.isNamed !== true) countsByRoot.delete(root);
+  if (!isFullyNamed) countsByRoot.delete(root);
   for (let call = parent; call !== undefined; call = call.parent) {
     const code = call.details.site ?? call.details.body;
     if (code !== undefined) aroundDrawnCalls.add(code);

@@ -6,7 +6,7 @@ import { callBack, expectCallback } from './callbacks.ts';
 import { currentCall, dropCall, endCall, openCall, switchTo, type Call } from './calls.ts';
 import { enclosingCall } from './frame.ts';
 import { followChain, mayDropQuery } from './lazy.ts';
-import { drawnNames } from './plan.ts';
+import { drawnNames, plan } from './plan.ts';
 import type { Probe } from './probe.ts';
 import { endWithResult } from './results.ts';
 import { notePrepared, preparedOf, runSiteOf, statementOf } from './statements.ts';
@@ -29,7 +29,8 @@ export function calleeFor(probe: Probe<SiteInfo>, self: unknown, callee: Callabl
     preparedOf(site, self) !== undefined ||
     (site.mayTakeSql && PREPARE_FUNCTION.test(site.name));
   const isPlain = isNative && isBuiltIn(self);
-  const isOfInterest = !isPlain && (site.isWanted || isMock || site.mayTakeSql || site.callback === 'calls');
+  const isWanted = site.isWanted || isMock || isInOtherModule(probe, bodyId);
+  const isOfInterest = !isPlain && (isWanted || site.mayTakeSql || site.callback === 'calls');
   const mayIdle = isBindable && !isFollowed && (isPlain || !mayFollowChain(site));
   if (!isFollowed && (!isOfInterest || currentCall() === undefined)) {
     if (mayIdle) probe.miss(callee, !isOfInterest);
@@ -47,8 +48,7 @@ export function calleeFor(probe: Probe<SiteInfo>, self: unknown, callee: Callabl
     const isPreparing = sql !== undefined && bodyId === undefined && PREPARE_FUNCTION.test(site.name);
     const pending = isPreparing ? { statement: sql, site } : BIND_METHOD.test(site.name) ? prepared : undefined;
     const statement = pending === undefined ? (prepared?.statement ?? sql) : undefined;
-    const isRecorded =
-      pending === undefined ? site.isWanted || isMock || statement !== undefined : drawnNames.has(site.name);
+    const isRecorded = pending === undefined ? isWanted || statement !== undefined : drawnNames.has(site.name);
     const own = prepared === undefined || pending !== undefined ? site : runSiteOf(site, prepared);
     const details = { site: own, classes: classesOf(site.isNew ? callee : receiver), isMock, bodyId, statement };
     const isCall = isRecorded && outer !== undefined && context === outer;
@@ -71,6 +71,10 @@ export function calleeFor(probe: Probe<SiteInfo>, self: unknown, callee: Callabl
     }
   };
 }
+
+/** Such a callee is recorded anyway. The site adds the line of the call, which a broad recording does not need. */
+const isInOtherModule = ({ id }: Probe<SiteInfo>, bodyId: string | undefined): boolean =>
+  plan.repeatsMax === undefined && bodyId?.startsWith(id.slice(0, id.indexOf('['))) === false;
 
 /** Gives `a[key]()` the name under which the receiver has this mock, if a diagram has that name. */
 function namedSite(site: SiteInfo, self: unknown, callee: Callable): SiteInfo {

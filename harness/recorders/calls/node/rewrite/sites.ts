@@ -72,8 +72,7 @@ function describeSite(
   const isNamed =
     plan.functions.includes(name) ||
     receiver.some((part) => plan.objects.some((object) => part.toLowerCase().replace(/[_$]/g, '').includes(object)));
-  if (!isNamed && isNew) return undefined;
-  if (!isParticipant && !(plan.isNamed === true ? plan.functions.includes(name) : isNamed)) return undefined;
+  if (!isNamed && (isNew || !isParticipant)) return undefined;
   const mayTakeSql = QUERY_FUNCTION.test(name) || startsWithSql(node);
   const isOwn = target.type === 'Identifier' && unit.ownFunctions.has(name) && !isParameter(path, name);
   if (isOwn && !isNamed && !mayTakeSql) return undefined;
