@@ -29,7 +29,7 @@ describe('the unedited binding accepts the sample, and reports each bug at its a
     ['trips', /"RunActivity:charge_card"/, { 'retry-charges-twice': 19, 'no-hotel-compensation': 29 }],
     ['airline', /handoff: invoke_agent Booking Agent/, { 'wrong-agent': 13 }],
     ['proofs', /body\.token_type == "DPoP"/, { 'no-proof-token': 5, 'no-proof-resource': 7 }],
-    ['photos', /^ +- \[ ?line 5, line 6 ?\] # REVIEW: .*their order is not checked/m, { 'no-job': 5 }],
+    ['photos', /^(?![^]*unordered:)/, { 'no-job': 5 }],
     ['visits', /^(?![^]*join:)/, { 'no-charge': 4 }],
     ['sessions', /Keeper: \[ ?vault.v1.Sessions, vault.v1.Secrets/, { 'no-close': 7 }],
   ])('%s', async (system, entry, bugs) => {

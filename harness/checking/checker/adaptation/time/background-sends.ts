@@ -28,6 +28,12 @@ function advance({ event, messages }: Draft, work: readonly Draft[]): boolean {
   const overtaken = earlier.filter(isDrawnLater);
   if (!overtaken.some((other) => other.event.kind === 'reply')) return false;
   const nextMs = overtaken.reduce((first, other) => Math.min(first, other.event.span.sender.tickMs), Infinity);
+  // If the reply has also overtaken an awaited call that is drawn before the send, the reply is what came early.
+  const isBlocking = (other: Draft): boolean =>
+    other.event.span.sender.tickMs > nextMs &&
+    !isDrawnLater(other) &&
+    other.messages.some(({ oneWay }) => oneWay !== true);
+  if (earlier.some(isBlocking)) return false;
   // It must not pass an event of the same tick that is drawn before it. The diagram breaks such a tie.
   const isTied = earlier.some(
     (other) => !isDrawnLater(other) && [other.returnedMs, other.event.span.sender.tickMs].includes(nextMs),
