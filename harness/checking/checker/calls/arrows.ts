@@ -108,7 +108,9 @@ export function fitOf(arrow: CallArrow, callee: Callee, event: TraceEvent, parti
       (one) => (!arrow.isBound || participants.isCertain(one)) && (one !== from || participants.isFound(to)),
     );
     const isUnknown = others.length === 0 || callee.isInSubclass;
-    const mayBeReceiver = isUnknown && (from === to || !isForeign || !participants.isCertain(to));
+    // A self-arrow may name a helper in any file, unless the participant has a function of that name.
+    const isHelper = from === to && (!arrow.isDeclared || callee.isInSubclass);
+    const mayBeReceiver = isUnknown && (isHelper || !isForeign || !participants.isCertain(to));
     if (isReceiver || mayBeReceiver) return 'label';
     // The name of a mock's variable is only a sign that it stands for another participant.
     return call.isMock === true && (call.module ?? call.owners) === undefined ? 'ends' : undefined;
