@@ -20,10 +20,11 @@ export interface CallOptions {
 /** Applies each edit that leaves fewer differences. Others stay, and the result names the first of them. */
 export function updateFromCalls(subject: Subject, start: Draft, recorded: Trace, options: CallOptions): Update {
   let [draft, verdict] = [start, verdictOf(withoutTests(start.contract), recorded, options)];
-  const trace = withRecordedNames(recorded, verdict);
+  let trace = recorded;
   const edits: SupportedEdit[] = [];
   for (let isImproved = true; isImproved;) {
     isImproved = false;
+    trace = withRecordedNames(trace, verdict);
     for (const edit of [
       ...renames(draft, verdict, trace),
       ...removals(draft, verdict),
@@ -82,9 +83,13 @@ const conformingCount = ({ instances }: SpecVerdict): number =>
   instances.filter(({ outcome }) => outcome === 'conforms').length;
 const newStepCount = ({ paths }: SpecVerdict): number => paths?.newSteps.length ?? 0;
 
-/** A new arrow must leave the runs that followed the diagram following it, and not make them stop early. */
+/**
+ * A removed arrow may uncover the next one that is missing. A new arrow must leave the runs that followed the diagram
+ * following it, and not make them stop early.
+ */
 const isBetter = (after: SpecVerdict, before: SpecVerdict): boolean =>
   violationCount(after) < violationCount(before) ||
+  (violationCount(after) === violationCount(before) && after.arrows.length < before.arrows.length) ||
   (violationCount(after) === violationCount(before) &&
     newStepCount(after) < newStepCount(before) &&
     after.outcome === before.outcome &&
