@@ -5,7 +5,7 @@ import type { SpecVerdict } from '../checking/verdict/index.ts';
 import type { NativeTraceFlags } from './input/trace-flags.ts';
 import type { Io } from './io.ts';
 import { shellWord } from './shell-word.ts';
-import type { SpecOptions } from './specs.ts';
+import type { LoadedSpecs, SpecOptions } from './specs.ts';
 import { traceArguments, type TraceOptions } from './trace-input.ts';
 
 type Options = SpecOptions &
@@ -16,7 +16,7 @@ type Options = SpecOptions &
 export function nextCommands(
   io: Io,
   specs: readonly SpecVerdict[],
-  { diagrams, sources }: { readonly diagrams: readonly Diagram[]; readonly sources: ReadonlyMap<string, string> },
+  { loaded, sources }: { readonly loaded: LoadedSpecs; readonly sources: ReadonlyMap<string, string> },
   options: Options,
 ): NonNullable<TextOptions['commandsFor']> {
   // Standard input cannot be read again.
@@ -28,10 +28,13 @@ export function nextCommands(
   ].join(' ');
   return (verdict) => {
     const { file, name, dialect } = verdict.spec;
-    const diagram = diagrams.find((one) => one.file === file && one.name === name);
+    const { diagram, contract } =
+      loaded.specs.find((one) => one.diagram.file === file && one.diagram.name === name) ?? {};
     const stories = diagram === undefined || verdict.binding !== null ? [] : suspectedStories(diagram, verdict);
+    const hasHeld = contract?.lock?.entry?.paths.some(({ run }) => run === 'follows') === true;
     // `bind` writes this comment.
-    const isUnproven = /^# With this binding, the sample violates/mu.test(sources.get(verdict.binding ?? '') ?? '');
+    const isUnproven =
+      !hasHeld && /^# With this binding, the sample violates/mu.test(sources.get(verdict.binding ?? '') ?? '');
     const sharesFile = specs.filter(({ spec }) => spec.file === file).length > 1;
     const selection = [
       shellWord(file),

@@ -1,15 +1,10 @@
+import { withCheckedArrows } from '../checking/checker/index.ts';
 import type { Lifeline } from '../diagrams/contract/index.ts';
 import { appendFile } from 'node:fs/promises';
 import { type Diagnostic, type Read } from '../base/diagnostics/index.ts';
 import { reporters, reportExitCode, type ProposedUpdate, type ReportInput, type Suggestion } from '../report/index.ts';
 import type { Trace } from '../traces/trace/index.ts';
-import {
-  judgeRun,
-  neverSeen,
-  withCheckedArrows,
-  type RunVerdict,
-  type SpecVerdict,
-} from '../checking/verdict/index.ts';
+import { judgeRun, neverSeen, type RunVerdict, type SpecVerdict } from '../checking/verdict/index.ts';
 import { outputProblem, problem, reasonOf, type Problem } from './files.ts';
 import { FILE_REPORTS, removeStaleReports, reportFiles, type ReportPaths } from './gate/report-files.ts';
 import { repositoryPath } from './gate/repository-path.ts';
@@ -81,7 +76,7 @@ export async function conclude(
   const diagrams = loaded.specs.map(({ diagram }) => diagram);
   const canSuggest = options.json !== true && errors.length === 0 && example !== undefined;
   const text = {
-    commandsFor: nextCommands(io, run.specs, { diagrams, sources }, options),
+    commandsFor: nextCommands(io, run.specs, { loaded, sources }, options),
     suggestions: canSuggest ? await suggestionsFor(io, loaded, { run, example }, options) : [],
   };
   const showsDiffs = (options.html ?? options.markdown) !== undefined || options.github === true;

@@ -30,6 +30,7 @@ export { labelTestOf } from './adaptation/label-test.ts';
 export { isFromBrowser, isPageRequest, isRedirect } from './adaptation/fitting/http-clients.ts';
 export { groupsInSample, runsInSample, type SampleRequest, type SharedValue } from './runs/sample.ts';
 export { valuesOf } from './runs/values.ts';
+export { withCheckedArrows } from './summary/checked-arrows.ts';
 export { isUndrawnWrite, undrawnWriteOf } from './summary/undrawn-writes.ts';
 export { compare, wordsInCommon, type Part } from './matching/compare.ts';
 export { compareWrites, isIdempotent, markUndone, tookEffect, undoes } from './retries/effects.ts';

@@ -1,5 +1,5 @@
 /** How much of a diagram a verdict rests on. */
-import { lockedCalls, type Contract } from '../../diagrams/contract/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
 import type { ArrowVerdict, InstanceVerdict, SpecVerdict } from './types.ts';
 
 /** The calls among the arrows: those that are neither replies nor declared absent. */
@@ -39,30 +39,7 @@ export function lostArrows(
   });
 }
 
-/**
- * Prevents a pass that checks fewer arrows than its binding or its lock lists. A trace that is only a part of the
- * traffic (`isPart`) need not take every branch, but it must still be able to show them.
- */
-export function withCheckedArrows(verdict: SpecVerdict, contract: Contract, isPart: boolean): SpecVerdict {
-  const { outcome, arrows, isOfCalls = false } = verdict;
-  const lostFrom = (list: Pick<Contract, 'checked'>): readonly ArrowVerdict[] =>
-    lostArrows(list, arrows).filter(({ status }) => !isPart || status === 'unobservable');
-  const locked = isOfCalls ? lockedCalls(contract).filter((group) => group.arrows.length > 0) : [];
-  const [listed, unreached] = [lostFrom(contract), lostFrom({ checked: locked })];
-  // With recorded calls, the checker has already found that no test reaches them.
-  const mayPass = outcome === 'conforms' || (isOfCalls && outcome === 'incomplete');
-  const isLocked = unreached.length > 0 && (mayPass || outcome === 'vacuous');
-  if (!isLocked && (!mayPass || listed.length === 0)) return verdict;
-  const lost = arrows.filter((arrow) => listed.includes(arrow) || unreached.includes(arrow));
-  const lines = lost.map(({ line, reason }) => `line ${line} (${reason ?? 'never seen'})`).join(', ');
-  const source = listed.length > 0 ? 'the binding lists under "checked"' : 'the lock lists';
-  const result = { ...verdict, outcome: 'incomplete' as const, reason: `${FEWER_ARROWS} ${source}: ${lines}` };
-  // A diagram that tests once followed may not become unexercised.
-  if (outcome === 'vacuous') delete result.waiver;
-  return result;
-}
-
-/** How the reason of such a verdict begins. */
+/** How the reason begins if a run has lost arrows. */
 export const FEWER_ARROWS = 'this run checks fewer arrows than';
 
 /** Whether `check --update-lock` would accept a run: it only leaves out an arrow that a conforming run takes. */

@@ -17,5 +17,4 @@ export {
   mayBeAccepted,
   ownCalls,
   uncheckedCalls,
-  withCheckedArrows,
 } from './checked-calls.ts';

@@ -122,6 +122,12 @@ describe('a gate that init has set up', () => {
     expect(said).not.toMatch(/--update-lock|--force|\bbind /u);
   });
 
+  test('does not blame a binding that has held since it was guessed', () => {
+    const { run, edit } = after('14');
+    edit('docs/dispatch.bindings.yaml', (text) => text.replace('the sample conforms', 'the sample violates'));
+    expect(run('check')).toMatchObject({ status: 1, said: expect.not.stringContaining('was guessed') });
+  });
+
   test('still fails after bind --force and init have run on the faulty code', () => {
     const { run } = after('13');
     run('bind', 'docs/dispatch.md', '--force', '--calls', '--', 'node', '--test');

@@ -1,7 +1,8 @@
 /** Writes `asdrawn.lock`: its first entries for `init` and `bind`, and all of them for `check --update-lock`. */
 import { printable } from '../../base/diagnostics/index.ts';
 import { lockText, type LockedDiagram } from '../../checking/config/index.ts';
-import { withCheckedArrows, type SpecVerdict } from '../../checking/verdict/index.ts';
+import { withCheckedArrows } from '../../checking/checker/index.ts';
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Contract, LockEntry } from '../../diagrams/contract/index.ts';
 import { writeText, type Problem } from '../files.ts';
 import type { Io } from '../io.ts';

@@ -6,7 +6,8 @@ import { firstBinding } from '../../../authoring/bind/index.ts';
 import { readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
 import { datadriven } from '../../../testing/index.ts';
 import { updateDiagram } from '../../../authoring/update/index.ts';
-import { withCheckedArrows, type SpecVerdict } from '../../verdict/index.ts';
+import type { SpecVerdict } from '../../verdict/index.ts';
+import { withCheckedArrows } from '../summary/checked-arrows.ts';
 import { checkCalls, wantedCalls } from '../index.ts';
 
 /**

@@ -13,7 +13,7 @@ import {
   type Call,
   type Pick,
 } from '../../../../testing/call-programs.ts';
-import { withCheckedArrows } from '../../../verdict/index.ts';
+import { withCheckedArrows } from '../../summary/checked-arrows.ts';
 import { check } from '../../index.ts';
 
 const RUNS = caseCount(60, 1_000);
