@@ -1,6 +1,6 @@
 /** Updates a diagram from recorded calls: renames, removes, moves and adds arrows, and makes skipped ones optional. */
 import { checkCalls, drawnInside, type CheckOptions } from '../../checking/checker/index.ts';
-import type { Contract } from '../../diagrams/contract/index.ts';
+import { lockedName, type Contract } from '../../diagrams/contract/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { mayBeAccepted, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { applyEdit } from './apply.ts';
@@ -24,7 +24,7 @@ export function updateFromCalls(subject: Subject, start: Draft, recorded: Trace,
   const edits: SupportedEdit[] = [];
   for (let isImproved = true; isImproved;) {
     isImproved = false;
-    trace = withRecordedNames(trace, verdict);
+    trace = withRecordedNames(trace, draft.contract, verdict);
     for (const edit of [
       ...renames(draft, verdict, trace),
       ...removals(draft, verdict),
@@ -81,6 +81,7 @@ function withoutTests(contract: Contract): Contract {
 const violationCount = ({ arrows }: SpecVerdict): number => arrows.reduce((sum, { violations }) => sum + violations, 0);
 const conformingCount = ({ instances }: SpecVerdict): number =>
   instances.filter(({ outcome }) => outcome === 'conforms').length;
+const callCount = ({ arrows }: SpecVerdict): number => arrows.filter(({ style }) => style === 'solid').length;
 const newStepCount = ({ paths }: SpecVerdict): number => paths?.newSteps.length ?? 0;
 
 /**
@@ -89,7 +90,7 @@ const newStepCount = ({ paths }: SpecVerdict): number => paths?.newSteps.length 
  */
 const isBetter = (after: SpecVerdict, before: SpecVerdict): boolean =>
   violationCount(after) < violationCount(before) ||
-  (violationCount(after) === violationCount(before) && after.arrows.length < before.arrows.length) ||
+  (violationCount(after) === violationCount(before) && callCount(after) < callCount(before)) ||
   (violationCount(after) === violationCount(before) &&
     newStepCount(after) < newStepCount(before) &&
     after.outcome === before.outcome &&
@@ -105,11 +106,15 @@ const replacementsIn = ({ instances }: SpecVerdict): (readonly [arrow: number, n
     return typeof name === 'string' && /^[\w$]+$/u.test(name) ? [[violation?.arrow ?? -1, name] as const] : [];
   });
 
+/** The undrawn calls that the lock does not have, under their names in the lock. */
+const newCalls = ({ lock }: Contract, { paths }: SpecVerdict): readonly string[] =>
+  paths?.entry.undrawn.filter((name) => lock?.entry?.undrawn.includes(name) === false) ?? [];
+
 /** The recording was not planned for the new names, but it has their calls. */
-function withRecordedNames(trace: Trace, verdict: SpecVerdict): Trace {
+function withRecordedNames(trace: Trace, contract: Contract, verdict: SpecVerdict): Trace {
   const names = [
     ...replacementsIn(verdict).map(([, name]) => name),
-    ...(verdict.paths?.newSteps ?? []).map(({ event }) => event.label),
+    ...newCalls(contract, verdict).flatMap((name) => /([\w$]+)\(\)$/u.exec(name)?.[1] ?? []),
   ];
   return {
     ...trace,
@@ -137,23 +142,33 @@ function renames({ contract, texts }: Draft, verdict: SpecVerdict, { calls }: Tr
   });
 }
 
-/** An arrow has a `reason` if some test has it behind a mock. That test says nothing about it, so it stays. */
-function removals({ contract }: Draft, { arrows, instances }: SpecVerdict): Edit[] {
+/**
+ * Removes a lost call, or replaces it with a new one if it is the last between its participants. An arrow has a `reason` if
+ * some test has it behind a mock. That test says nothing about it, so it stays.
+ */
+function removals({ contract, texts }: Draft, verdict: SpecVerdict): Edit[] {
+  const { arrows, instances } = verdict;
+  const lines = new Lines(texts.document);
   const missing = new Set(
     instances.flatMap(({ events, violations: [first] }) =>
       events > 0 && first?.kind === 'missing' ? [first.arrow] : [],
     ),
   );
-  return arrows.flatMap(({ index, text, style, events, reason }): Edit[] => {
+  return arrows.flatMap(({ index, line, from, to, text, style, events, reason }): Edit[] => {
     const removed = [index, ...drawnInside(contract, index)].flatMap((one) => arrows[one] ?? []);
     const isElsewhere = removed.some((arrow) => arrow.events > 0 || arrow.file !== contract.spec.file);
     if (!missing.has(index) || style === 'dashed' || events > 0 || reason !== undefined || isElsewhere) return [];
-    return [
-      {
-        summary: `remove "${text}"`,
-        arrows: [index],
-        splices: removed.map(({ line }) => ({ at: line, remove: 1, insert: [] })),
-      },
-    ];
+    const splices = removed.map((arrow) => ({ at: arrow.line, remove: 1, insert: [] }));
+    const ends = lockedName({ from, to, text: '' });
+    const labels = newCalls(contract, verdict).flatMap((name) =>
+      name.startsWith(ends) ? name.slice(ends.length) : [],
+    );
+    const isLast = !arrows.some((one) => one.index !== index && one.events === 0 && one.from === from && one.to === to);
+    const replacements = (isLast ? labels : []).map((label): Edit => {
+      const insert = [{ text: withLabel(lines.at(line), () => label), origin: line }];
+      const summary = `replace "${text}" with "${label}"`;
+      return { summary, arrows: [index], splices: [{ at: line, remove: 1, insert }, ...splices.slice(1)] };
+    });
+    return [...replacements, { summary: `remove "${text}"`, arrows: [index], splices }];
   });
 }
