@@ -85,7 +85,7 @@ describe('asdrawn fuzz', () => {
         rmSync(out, { recursive: true, force: true });
         const flags = [
           '--mutant',
-          'min-ready-never-rechecked',
+          'recreate-ignores-terminating',
           '--json',
           '--keep-traces',
           '--out',

@@ -7,5 +7,7 @@ import { join } from 'node:path';
  * @returns {void}
  */
 export default function buildCli() {
+  // No test uses the network. Node would read these certificates at each of some thousand starts.
+  delete process.env.NODE_EXTRA_CA_CERTS;
   execFileSync(process.execPath, ['harness/cli/bundle.mjs'], { cwd: join(import.meta.dirname, '../..') });
 }
