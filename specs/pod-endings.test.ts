@@ -40,7 +40,7 @@ async function played(steps: Step[], mutants: string[] = [], edit = (items: Item
   if (result.kind === 'failed') throw new Error(result.message);
   return result;
 }
-type Item = { status?: { phase?: string } };
+type Item = { metadata?: { labels?: { app?: string } }; status?: { phase?: string } };
 
 test.each(DISRUPTIONS)('a pod can be disrupted by %s on a full node, and a Recreate rollout follows', async (by) => {
   const steps: Step[] = [
@@ -157,4 +157,28 @@ test('a second container is reported with the one that still runs', async () => 
       ),
     }),
   );
+});
+
+describe('a relabelled pod', () => {
+  const SHOP = { kind: 'replicaset', name: 'shop' } as const;
+  const steps: Step[] = [{ do: 'create', ...SHOP, replicas: 2 }, SETTLE, { do: 'relabel', ...SHOP }, SETTLE];
+
+  test('is replaced, and outlives its ReplicaSet', async () => {
+    const all: Step[] = [...steps, { do: 'delete', ...SHOP }, SETTLE];
+    expect(await failedProperties(contracts, scenarioOf(all), [])).toEqual([]);
+    const { reached, trace } = await played(all);
+    expect(reached.map(({ name }) => name)).toContain('a ReplicaSet released a pod');
+    expect(trace.events.filter(({ event }) => event.label === 'StopContainer' && event.kind === 'call')).toHaveLength(
+      2,
+    );
+  });
+
+  test('may not keep its owner', async () => {
+    const withOwner = (pod: Item) =>
+      pod.metadata?.labels?.app === 'asdrawn-relabelled'
+        ? { ...pod, metadata: { ...pod.metadata, ownerReferences: [{ uid: 'old' }] } }
+        : pod;
+    const { broken } = await played(steps, [], (items) => items.map(withOwner));
+    expect(broken.map(({ message }) => message).join()).toContain('but still has an owner');
+  });
 });

@@ -10,6 +10,7 @@ export const API_SERVER_MUTANTS = [
   { name: 'bind-without-write', does: 'replies 201 to a binding without storing it' },
   { name: 'notify-unbound', does: 'notifies kubelets of pods that are not bound to a node' },
   { name: 'notify-twice', does: 'sends each watch event twice' },
+  { name: 'conflict-from-cache', does: 'compares the version of a PUT with its watch cache, which may lag' },
   { name: 'accept-stale-update', does: 'accepts an update that is based on an old resourceVersion' },
   { name: 'watch-from-now', does: 'resumes a watch at the current revision, skipping the changes in between' },
   { name: 'ignore-write-conflict', does: 'reports success when the store rejects a write as conflicting' },

@@ -84,6 +84,8 @@ export class Registry {
   /** Replaces everything except the status. Without a resourceVersion, the update is unconditional. */
   replace(target: Target, body: Json | undefined, request: OpenRequest): Promise<Updated> {
     const desired = typedBody(body, target.resource, target.namespace);
+    const cached = this.#mutants.has('conflict-from-cache') ? this.#cache.get(this.#key(target)) : undefined;
+    if (cached !== undefined) this.checkVersion(target, cached.object, desired);
     return this.update(target, request, (current) => {
       this.checkVersion(target, current, desired);
       return this.toWrite(current, updatedObject(target, current, desired));

@@ -19,4 +19,6 @@ export const CONTROLLER_MUTANTS = [
   { name: 'prune-newest-revisions', does: 'deletes the newest old ReplicaSets instead of the oldest' },
   { name: 'recreate-waits-for-ended-pods', does: 'counts a pod that has ended as one that is still terminating' },
   { name: 'ended-pods-deleted', does: 'deletes the pods of a ReplicaSet that have ended' },
+  { name: 'relabel-unnoticed', does: "does not sync when a pod's labels stop matching its ReplicaSet" },
+  { name: 'pause-drops-old-pods', does: 'takes a paused rollout for complete once its new pods exist' },
 ] as const;

@@ -8,6 +8,9 @@ export function mutatedPlan(
   mutants: ReadonlySet<string> = new Set(),
 ): readonly Scaling[] {
   if (mutants.has('paused-does-not-scale') && deployment.spec.paused === true) return [];
+  const seemsComplete = deployment.spec.paused === true && current?.spec.replicas === deployment.spec.replicas;
+  if (mutants.has('pause-drops-old-pods') && seemsComplete)
+    return old.flatMap((replicaSet) => ((replicaSet.spec.replicas ?? 0) > 0 ? { replicaSet, replicas: 0 } : []));
   const scalings = planScaling(
     mutants.has('rollout-ignores-max-unavailable') ? withoutMinimum(deployment) : deployment,
     {

@@ -14,4 +14,8 @@ export const KUBELET_MUTANTS = [
   { name: 'orphan-containers-kept', does: 'keeps the containers of pods that were deleted while it was down' },
   { name: 'ended-pod-keeps-running', does: 'does not stop the container of a pod that another client has ended' },
   { name: 'unknown-phase-kept', does: 'does not report a pod again that was marked as Unknown' },
+  {
+    name: 'unreported-container-rerun',
+    does: 'runs a container again whose start it had not reported, under any policy',
+  },
 ] as const;

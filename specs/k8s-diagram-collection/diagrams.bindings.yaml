@@ -121,6 +121,9 @@ exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/
       - create container
       - start container
       - update pod status
+  the ReplicaSet released the pod, which takes its later events out of this diagram:
+    after: ["ReplicaSetController -> ApiServer: PATCH /api/v1/namespaces/*/pods/{pod}"]
+    stop: true
   an adoption left one pod too many, in a sync that is not drawn: # before it adopts, the controller reads the ReplicaSet
     after: ["ReplicaSetController -> ApiServer: GET /apis/apps/v1/namespaces/*/replicasets/{replicaset}"]
     ignore: [Delete Pod]

@@ -39,6 +39,18 @@ const EACH_DISRUPTION: readonly Step[] = [
   { do: 'settle' },
 ];
 
+const SHOP = { kind: 'replicaset', name: 'shop' } as const;
+const RELABEL_AND_PAUSE: readonly Step[] = (
+  [
+    { do: 'create', ...SHOP, replicas: 2 },
+    { do: 'relabel', ...SHOP },
+    { do: 'delete', ...SHOP },
+    { do: 'create', ...FRONT },
+    { do: 'rollout', ...FRONT, unschedulable: true },
+    { do: 'pause-rollout', ...FRONT },
+  ] as const
+).flatMap((step): Step[] => [step, { do: 'settle' }]);
+
 /** Plays scenarios of every theme, without their faults, and probes the API. `words` select scenarios by name. Returns the exit code. */
 export async function confirmModel(kubeconfig: string, words: readonly string[], signal: AbortSignal): Promise<number> {
   const { createTargetSystem, readKubeconfig } = await loadTarget();
@@ -71,6 +83,7 @@ function* scenarios(): Generator<Scenario> {
   yield { name: 'API rules', start: PLAIN_START, steps: [], probesApi: true };
   yield { name: 'all nodes closed', start: PLAIN_START, steps: ALL_NODES_CLOSED };
   yield { name: 'each disruption', start: PLAIN_START, steps: EACH_DISRUPTION };
+  yield { name: 'relabel and pause', start: PLAIN_START, steps: RELABEL_AND_PAUSE };
   const target = createTarget({ contracts: [], system: simulation, faults: false, replicasMax: 4 });
   for (let seed = 1; seed <= ROUNDS; seed++)
     for (const theme of target.themes ?? [])

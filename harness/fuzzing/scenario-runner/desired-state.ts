@@ -93,6 +93,7 @@ function changeOf(workload: Workload, step: Extract<Step, { kind: Kind }>): Part
     case 'resume-rollout':
       return { isPaused: false, generation: generation + Number(isPaused) };
     case 'evict':
+    case 'relabel':
       return { creationsMax: creationsMax + 1 };
     case 'disrupt':
       // A rejection deletes one pod, and ends its replacement.

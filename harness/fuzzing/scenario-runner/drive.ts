@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { COUNTER, desiredState, UPDATERS } from './desired-state.ts';
 import type { BrokenInvariant, NotChecked } from './invariant-table.ts';
 import { checkState, hasEnded, isLive, nameOf, uncheckedInState, type Snapshot } from './invariants/index.ts';
-import { disruptionPatchOf, manifestOf, TAINT, templatePatchOf } from './manifest.ts';
+import { disruptionPatchOf, manifestOf, RELABELLED, TAINT, templatePatchOf } from './manifest.ts';
 import { TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { Kind, Scenario, Step } from './scenario.ts';
 import type { RunningSystem } from './types.ts';
@@ -120,6 +120,8 @@ async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history
       return evict(client, step);
     case 'disrupt':
       return disrupt(driver, step);
+    case 'relabel':
+      return relabel(driver, step);
     case 'delete':
       return client.send('DELETE', client.path(step.kind, step.name), deleteOptions(step)).catch((error: unknown) => {
         // The pod may already be gone when a forced deletion follows a graceful one.
@@ -144,19 +146,28 @@ async function raceUpdates(driver: Driver, path: string): Promise<void> {
 }
 
 async function increment(driver: Driver, path: string, object: unknown, backoffMs = 1): Promise<void> {
-  const count = Number(fieldAt(object, 'metadata', 'annotations', COUNTER) ?? 0);
-  const metadata = {
-    resourceVersion: fieldAt(object, 'metadata', 'resourceVersion'),
-    annotations: { [COUNTER]: String(count + 1) },
-  };
+  const { client, system } = driver;
+  const [old, resourceVersion] = [fieldAt(object, 'metadata'), versionOf(object)];
+  const counter = { [COUNTER]: String(Number(fieldAt(old, 'annotations', COUNTER) ?? 0) + 1) };
+  const annotations = { ...(fieldAt(old, 'annotations') as object | undefined), ...counter };
+  // Only a simulation must support PUT.
+  const [method, body] =
+    backoffMs > 1 && system.simulation !== undefined
+      ? ['PUT', { ...(object as object), metadata: { ...(old as object), annotations } }]
+      : ['PATCH', { metadata: { resourceVersion, annotations: counter } }];
   try {
-    await driver.client.send('PATCH', path, { metadata });
+    await client.send(method, path, body);
   } catch (error) {
     if (!hasStatus(error, 409) || backoffMs > driver.timeoutMs) throw error;
     await wait(driver, backoffMs);
-    await increment(driver, path, await driver.client.get(path), backoffMs * 2);
+    const current = await client.get(path);
+    if (resourceVersion !== undefined && versionOf(current) === resourceVersion)
+      throw new RejectedRequest(`${method} ${path}`, 409, "a conflict, although it had the object's current version");
+    await increment(driver, path, current, backoffMs * 2);
   }
 }
+
+const versionOf = (object: unknown): unknown => fieldAt(object, 'metadata', 'resourceVersion');
 
 async function evict(client: UserClient, target: Target & Forced): Promise<void> {
   const pod = (await podsOf(client, target)).find((one) => !hasEnded(one));
@@ -187,6 +198,15 @@ async function disrupt({ system, client, timeoutMs }: Driver, step: Extract<Step
   if (pod !== undefined)
     await client.send('PATCH', `${client.path('pod', nameOf(pod))}/status`, disruptionPatchOf(step.by, pod));
   if (isRejection && simulation !== undefined) await system.resume('kubelet');
+}
+
+/** A controller with an old view may still delete the pod, so a simulation is at rest before and after. */
+async function relabel({ system: { simulation }, client, timeoutMs }: Driver, target: Target): Promise<void> {
+  await simulation?.runUntilIdle(timeoutMs);
+  const pod = (await podsOf(client, target)).find(isLive);
+  if (pod !== undefined)
+    await client.send('PATCH', client.path('pod', nameOf(pod)), { metadata: { labels: { app: RELABELLED } } });
+  await simulation?.runUntilIdle(timeoutMs);
 }
 
 const deleteOptions = ({ force }: Forced): object | undefined => force && { gracePeriodSeconds: 0 };

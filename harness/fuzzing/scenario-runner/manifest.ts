@@ -28,6 +28,9 @@ export const DISRUPTED = {
 /** The status message of a pod that a `disrupt` step has ended. No other pod of a workload may end. */
 export const ENDED_BY_STEP = 'ended by the scenario';
 
+/** The label `app` of a pod after a `relabel` step. */
+export const RELABELLED = 'asdrawn-relabelled';
+
 /** The merge patch of a pod's status for a disruption. It replaces the list of conditions, so it repeats the others. */
 export function disruptionPatchOf(by: Disruption, pod: unknown): unknown {
   const given = fieldAt(pod, 'status', 'conditions');

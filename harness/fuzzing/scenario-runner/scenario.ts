@@ -70,6 +70,8 @@ export type Step =
       readonly name: string;
       readonly by: Disruption;
     }
+  /** Changes the labels of one pod, so that its ReplicaSet no longer selects it. */
+  | { readonly do: 'relabel'; readonly kind: 'replicaset'; readonly name: string }
   /** `node` counts from 0, and wraps around. With `taint`, a NoSchedule taint closes the node. */
   | { readonly do: 'cordon' | 'uncordon'; readonly node: number; readonly taint?: true }
   | { readonly do: 'pause-rollout' | 'resume-rollout'; readonly kind: 'deployment'; readonly name: string }
@@ -214,6 +216,10 @@ function readStep(value: unknown): Step | string {
       return isKind(kind) && kind !== 'pod' && isText(name)
         ? { do: 'evict', kind, name, ...force }
         : 'evict needs kind (replicaset, deployment) and name';
+    case 'relabel':
+      return kind === 'replicaset' && isText(name)
+        ? { do: 'relabel', kind, name }
+        : 'relabel needs kind (replicaset) and name';
     case 'disrupt':
       if (!isKind(kind) || kind === 'pod' || !isText(name))
         return 'disrupt needs kind (replicaset, deployment) and name';
@@ -229,7 +235,7 @@ function readStep(value: unknown): Step | string {
     case 'fault':
       return readFault(value);
     default:
-      return 'do: expected one of create, scale, rollout, pause-rollout, resume-rollout, update, evict, disrupt, delete, cordon, uncordon, pause, resume, wait, await, settle, fault';
+      return 'do: expected one of create, scale, rollout, pause-rollout, resume-rollout, update, evict, disrupt, relabel, delete, cordon, uncordon, pause, resume, wait, await, settle, fault';
   }
 }
 

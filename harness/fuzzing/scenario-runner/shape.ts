@@ -88,5 +88,6 @@ export function differences(value: unknown, shape: Shape | null, path = ''): rea
       ? value.find((one) => (fieldAt(one, 'type') ?? fieldAt(one, 'name')) === key)
       : fieldAt(value, key);
   const found = entries.flatMap(([key, part]) => differences(partOf(key), part, path === '' ? key : `${path}.${key}`));
-  return ABSENT.accepts(value) ? unless(found.length === 0, 'present') : found;
+  const first = found[0]?.path.slice(path === '' ? 0 : path.length + 1);
+  return ABSENT.accepts(value) ? unless(first === undefined, `present, with ${first ?? ''}`) : found;
 }

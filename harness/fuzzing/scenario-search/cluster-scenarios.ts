@@ -238,7 +238,11 @@ function changeSteps(
     case 'create':
       return undefined;
     case 'update':
-      return [{ do: verb, kind, name }];
+      // The API server's cache then lags behind the first of the updates.
+      return [
+        ...(target % 2 === 0 ? [] : faulty({ fault: 'delay', channel: 'store.watch', ms: 100, skip: 0 })),
+        { do: verb, kind, name },
+      ];
     case 'delete':
       return [{ do: verb, kind, name, ...(isForced && kind === 'pod' && force) }];
     case 'late-delete':
@@ -307,11 +311,27 @@ function changeSteps(
         { do: 'scale', kind, name, replicas: Math.min(space.replicasMax, replicas + 3) },
         { do: 'settle' },
       ];
-    case 'bad-start':
-      // The third call for a new pod starts its container.
+    case 'pause-bad-rollout':
+      if (kind !== 'deployment') return undefined;
       return [
         { do: 'settle' },
-        ...faulty({ fault: 'runtime-error', skip: 2 }),
+        { do: 'rollout', kind, name, unschedulable: true },
+        { do: 'settle' },
+        { do: 'pause-rollout', kind, name },
+        { do: 'settle' },
+      ];
+    case 'relabel':
+      return kind === 'replicaset' ? [{ do: verb, kind, name }, { do: 'settle' }] : undefined;
+    case 'bad-start':
+    case 'crash-at-start':
+      // The third call for a new pod starts its container, and the reply is about the seventh message to its kubelet.
+      return [
+        { do: 'settle' },
+        ...faulty(
+          verb === 'bad-start'
+            ? { fault: 'runtime-error', skip: 2 }
+            : { fault: 'node-failure', ms: 200, skip: 5 + (target % 3) },
+        ),
         { ...createStep(operation, 'pod', `bare-${index + 1}`), restartPolicy: 'Never' },
       ];
     case 'exit':

@@ -24,10 +24,12 @@ export type Verb =
   | 'evict'
   | 'delete'
   | 'cordon'
+  | 'relabel'
   | 'restart' // rolls out a template that is new
   | 'bad-rollout' // rolls out a template that cannot run
   | 'new-revisions' // completes two rollouts
   | 'pause-rollout' // pauses a deployment, and changes it
+  | 'pause-bad-rollout' // pauses a rollout that cannot finish
   | 'undo' // takes back an earlier cordon, pause or bad rollout
   | 'replace' // deletes an object, and creates another of the same name
   | 'replace-twice' // does that again before the first successor has its pods
@@ -38,6 +40,7 @@ export type Verb =
   | 'spike' // scales up, and down again before the new pods run
   | 'burst' // creates two pods in a row while the API server restarts
   | 'bad-start' // creates a pod whose container does not start
+  | 'crash-at-start' // creates a pod whose node fails while it starts
   | 'exit' // creates a pod whose container exits
   | 'end' // ends a pod of a settled workload
   | 'end-and-roll'; // starts a rollout right after that
@@ -193,7 +196,7 @@ export const THEMES = {
   },
   'failed starts': {
     kinds: ['pod'],
-    verbs: ['create', 'bad-start', 'exit', 'delete'],
+    verbs: ['create', 'bad-start', 'crash-at-start', 'exit', 'delete'],
     // Starting a pod takes about six messages to its kubelet, three of them from the runtime.
     faults: weighted<Fault>(
       [2, fc.record({ fault: fc.constant('runtime-error'), skip: fc.nat(3) })],
@@ -257,7 +260,7 @@ export const THEMES = {
   },
   'paused rollouts': {
     kinds: ['deployment'],
-    verbs: ['pause-rollout', 'undo', 'rollout', 'scale'],
+    verbs: ['pause-rollout', 'pause-bad-rollout', 'undo', 'rollout', 'scale'],
     faults: mostly(faultsOf('deployment-controller')),
     settings: anyStrategy,
     replicas: between(1, 3),
@@ -266,7 +269,7 @@ export const THEMES = {
   },
   adoption: {
     kinds: ['replicaset'],
-    verbs: ['stray', 'abandon', 'scale', 'evict', 'replace'],
+    verbs: ['stray', 'abandon', 'relabel', 'scale', 'evict', 'replace'],
     faults: weighted([3, faultsOf('controller-manager')], [1, containerExit], [1, anyFault]),
     settings: anyPolicy,
     replicas: fc.nat(3),

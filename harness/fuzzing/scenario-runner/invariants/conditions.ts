@@ -77,6 +77,7 @@ const CONDITION_TABLE: Readonly<Record<InvariantName, Readonly<Record<string, Si
   },
   'no-lost-update': {
     'two clients updated the same version': called(/^User PATCH .* 409$/),
+    'a client replaced an object after a conflict': called(/^User PUT .* 200$/),
     'the store refused an update as conflicting': called(/^ApiServer PUT .* 409$/),
   },
   'replicas-running': {
@@ -172,6 +173,7 @@ const CONDITION_TABLE: Readonly<Record<InvariantName, Readonly<Record<string, Si
     ...RESCALED,
     'more than 15 pods were missing at once': wrote('replicaset', (write) => growthOf(write) > 15),
     'a ReplicaSet adopted a pod': wrote('pod', isAdoption),
+    'a ReplicaSet released a pod': wrote('pod', ({ before, owner }) => before?.owner !== undefined && !owner),
   },
   'scale-down-order': {
     'a ReplicaSet chose between a ready pod and another': wrote(
@@ -209,6 +211,12 @@ const CONDITION_TABLE: Readonly<Record<InvariantName, Readonly<Record<string, Si
         !isObserved(write) &&
         writerOf(write) === 'User',
     ),
+    'a rollout was paused while all its new pods waited': wrote('deployment', (write) => {
+      const podsOf = ({ object }: Version): Version[] => childrenAt(object, write.at);
+      const revisions = childrenAt(write.object, write.at).map(podsOf);
+      const isStuck = (pods: readonly Version[]): boolean => pods.filter(isWaiting).length === desiredOf(write);
+      return isPaused(write) && !isPaused(write.before) && revisions.some(isStuck) && revisions.flat().some(isReady);
+    }),
   },
   'retries-back-off': {
     'requests of one component failed 10 times': ({ calls }) => {
@@ -265,6 +273,13 @@ const CONDITION_TABLE: Readonly<Record<InvariantName, Readonly<Record<string, Si
     'a pod with its own grace period was stopped': ran('stop', ({ step }) => step?.graceSeconds !== undefined),
   },
   'restart-policy': {
+    'a node failed before it reported a start, with restartPolicy Never': ran(
+      'exit',
+      ({ step, versions }, { event }) =>
+        step?.restartPolicy === 'Never' &&
+        event.label === 'FoundExited' &&
+        !versions.some((one) => phaseOf(one) === 'Running'),
+    ),
     'a container exited twice': ran('start', (pod) => startsOf(pod) > 2),
     'a container succeeded, with restartPolicy OnFailure': ran(
       'exit',

@@ -170,7 +170,8 @@ class HistoryBuilder {
     const ownerKind = OWNER_KINDS[kind];
     const isSameOwner =
       before?.owner !== undefined && before.attributes['k8s.owner.uid'] === attributes['k8s.owner.uid'];
-    const owner = isSameOwner ? before.owner : ownerKind && this.#find(ownerKind, attributes, 'k8s.owner.uid');
+    const named = isSameOwner ? before.owner : ownerKind && this.#find(ownerKind, attributes, 'k8s.owner.uid');
+    const owner = before !== undefined && isReleased(before, request, attributes) ? undefined : named;
     const object = before?.object ?? this.#create(kind, name, owner);
     const isTerminating = before?.isTerminating === true || request.event.label.startsWith('DELETE /api');
     const version = { object, before, at: call.at, request, attributes, owner, isTerminating, isGone: isRemoval };
@@ -196,6 +197,27 @@ class HistoryBuilder {
       (name === undefined ? undefined : this.#byName.get(`${kind}/${name}`))
     );
   }
+}
+
+const isPodPatchBy = (sender: string, { event }: Call): boolean =>
+  event.from === sender && /^(?:PATCH|PUT) .*\/pods\/[^/]+$/.test(event.label);
+
+/**
+ * Whether the pod's ReplicaSet has given it up. A trace records neither labels nor a removed attribute, so the sign is
+ * the controller's patch of its own pod, after one by the user.
+ */
+function isReleased(before: Version, request: Call, attributes: Call['attributes']): boolean {
+  const { owner, object } = before;
+  if (owner === undefined)
+    return (
+      object.versions.some((one) => one.owner !== undefined) &&
+      !isPodPatchBy('ReplicaSetController', request) &&
+      attributes['k8s.owner.uid'] === before.attributes['k8s.owner.uid']
+    );
+  return (
+    isPodPatchBy('ReplicaSetController', request) &&
+    object.versions.some((one) => one.owner === owner && isPodPatchBy('User', one.request))
+  );
 }
 
 export const isCreation = ({ event }: Call): boolean =>

@@ -1,5 +1,6 @@
 import { COUNTER, desiredState, type Workload } from '../desired-state.ts';
 import type { BrokenInvariant, NotChecked } from '../invariant-table.ts';
+import { RELABELLED } from '../manifest.ts';
 import type { Step } from '../scenario.ts';
 import { fieldAt } from '../user-client.ts';
 import { hasStatus, revisionOf, templateOf, wrongHistory, wrongRevisions, wrongStatus } from './controller-status.ts';
@@ -37,7 +38,8 @@ export function checkState(steps: readonly Step[], snapshot: Snapshot): readonly
       each((workload) => wrongReplicas(workload, snapshot, steps)),
     ),
     ...broken('no-orphans', orphans(workloads, snapshot)),
-    ...broken('owned-objects-kept', removedEndedPods(snapshot)),
+    ...broken('owned-objects-kept', [...removedEndedPods(snapshot), ...wrongReleases(snapshot)]),
+    ...broken('pause-holds', removedByPause(steps, snapshot)),
     ...broken('node-fits', overfullNodes(snapshot)),
     ...broken('containers-match', wrongContainers(snapshot)),
   ];
@@ -162,6 +164,27 @@ function removedEndedPods({ objects, earlierPods = [] }: Snapshot): string[] {
     .filter((pod) => wasEndedByStep(pod) && objects.replicaset.some((owner) => isOwnedBy(owner)(pod)))
     .filter((pod) => !objects.pod.some((one) => nameOf(one) === nameOf(pod)))
     .map((pod) => `pod ${nameOf(pod)} had ended and is gone, although its ReplicaSet still exists`);
+}
+
+/** A pod that its ReplicaSet no longer selects loses its owner, and so outlives it. */
+function wrongReleases({ objects, earlierPods = [] }: Snapshot): string[] {
+  return [...objects.pod, ...earlierPods]
+    .filter((pod) => appOf(pod) === RELABELLED)
+    .flatMap((pod) => {
+      const now = objects.pod.find((one) => nameOf(one) === nameOf(pod));
+      const problem = now === undefined ? 'is gone' : ownerOf(now) === undefined ? undefined : 'still has an owner';
+      return problem === undefined ? [] : `pod ${nameOf(pod)} was relabelled to leave its ReplicaSet, but ${problem}`;
+    });
+}
+
+/** If the only change to a settled cluster is a pause, every pod stays. */
+function removedByPause(steps: readonly Step[], { objects, earlierPods = [] }: Snapshot): string[] {
+  const [before, pause] = steps.filter((step) => step.do !== 'fault' && step.do !== 'wait').slice(-3);
+  if (before?.do !== 'settle' || pause?.do !== 'pause-rollout') return [];
+  return earlierPods
+    .filter((pod) => appOf(pod) === pause.name && isRunning(pod))
+    .filter((pod) => !objects.pod.some((one) => nameOf(one) === nameOf(pod)))
+    .map((pod) => `deployment ${pause.name} was only paused, but its running pod ${nameOf(pod)} is gone`);
 }
 
 /** A paused deployment still follows its replica count, with the revisions that it has. It may have none yet. */
