@@ -57,6 +57,15 @@ test.each(DISRUPTIONS)('a pod can be disrupted by %s on a full node, and a Recre
   );
 });
 
+test('a kubelet may report a pod again for each version that is Unknown', async () => {
+  const conflict: Step = { do: 'fault', fault: 'write-conflict', skip: 2 };
+  const steps: Step[] = [create(), SETTLE, conflict, { do: 'disrupt', ...FRONT, by: 'lost-contact' }];
+  const { start, ...rest } = scenarioOf([...steps, { do: 'rollout', ...FRONT }, SETTLE]);
+  expect(await failedProperties(contracts, { ...rest, start: { ...start, replyDelaysMs: [1, 13, 1] } }, [])).toEqual(
+    [],
+  );
+});
+
 test('an unknown disruption is an error', () => {
   const text = JSON.stringify({ name: 'test', steps: [{ do: 'disrupt', ...FRONT, by: 'fire' }] });
   expect(readScenario(text)).toMatch(/^steps\[0\]: by: expected one of node-pressure, /);

@@ -96,7 +96,9 @@ exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/
     after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
     repeat: [create container, start container, update pod status, update pod status]
   another client ended the pod, or marked it as Unknown:
-    after: ["User -> ApiServer: PATCH /api/v1/namespaces/*/pods/{pod}/status"]
+    after: # the kubelet reports the pod again for each version with that phase
+      - "User -> ApiServer: PATCH /api/v1/namespaces/*/pods/{pod}/status"
+      - 'ApiServer -x Kubelet: k8s.pod.phase == "Unknown"'
     stop: true
     repeat: [update pod status]
   the controller synced after listing or after a failed sync:
@@ -205,6 +207,8 @@ exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/
     after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
     repeat: [docker run, update pod status, update pod status]
   another client ended the pod, or marked it as Unknown:
-    after: ["User -> ApiServer: PATCH /api/v1/namespaces/*/pods/{pod}/status"]
+    after: # the kubelet reports the pod again for each version with that phase
+      - "User -> ApiServer: PATCH /api/v1/namespaces/*/pods/{pod}/status"
+      - 'ApiServer -x Kubelet: k8s.pod.phase == "Unknown"'
     stop: true
     repeat: [update pod status]

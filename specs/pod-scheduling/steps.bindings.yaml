@@ -93,6 +93,8 @@ exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/
     after: ["DeploymentController -> DeploymentController: FoundByList"]
     omit: [ApiServer -> DeploymentController]
   another client ended the pod, or marked it as Unknown:
-    after: ["User -> ApiServer: PATCH /api/v1/namespaces/*/pods/{pod}/status"]
+    after: # the kubelet reports the pod again for each version with that phase
+      - "User -> ApiServer: PATCH /api/v1/namespaces/*/pods/{pod}/status"
+      - 'ApiServer -x Kubelet: k8s.pod.phase == "Unknown"'
     stop: true
     repeat: ["Kubelet -> ApiServer: PATCH"]
