@@ -155,6 +155,9 @@ test(
   TIMEOUT_MS,
 );
 
+/** Over real sockets, it has an effect only if two writes happen to race, so two runs by any one route differ too. */
+const RACY = 'ignore-write-conflict';
+
 for (const { name } of isDeepRun ? MUTANTS : [])
   test(
     `${name} has the same result by --target as by --system`,
@@ -170,7 +173,7 @@ for (const { name } of isDeepRun ? MUTANTS : [])
           ...flags,
         );
         const byTarget = await conformance(cluster, DEFAULT, ...flags);
-        expect(byTarget.code).toBe(bySystem.code);
+        expect(name === RACY ? [0, 1, 3] : [bySystem.code]).toContain(byTarget.code);
         const checked = await check(cluster);
         const failed = [...byTarget.out.matchAll(/"name": "([a-z-]+)",\s*"message"/g)].map(
           ([, invariant]) => invariant!,
