@@ -177,7 +177,7 @@ export class SpanReader {
         code: 'SPN405',
         severity: 'warning',
         message,
-        hint: 'the check cannot pass while spans are missing; fix the cause and record again',
+        hint: 'the check cannot pass while a part of the recording is missing; fix the cause and record again',
       });
     return spans;
   }

@@ -6,11 +6,12 @@ import { cachedMachine } from '../automaton/machine-cache.ts';
 import type { Machine } from '../automaton/step.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
-import { callsIn, type CallNode } from './call-tree.ts';
+import { callsIn, hasFailed, type CallNode } from './call-tree.ts';
 import { emptyRun, violatedAt, withCodeSite } from './code-sites.ts';
 import type { CallDiagram } from './diagram.ts';
 import { demandsOf, type Demand, type Demands } from './demands.ts';
 import { layerContract } from './layer-contract.ts';
+import { overlapping } from './overlapping.ts';
 import { drawnFailuresIn } from './paths/failure-paths.ts';
 import { isInside, retriesIn } from './paths/retries.ts';
 import { CHOICES_MAX, selectSteps } from './select.ts';
@@ -109,7 +110,9 @@ export class RunChecker {
     const lastDrawn = run.failures.findLastIndex((node) => hasDrawnEnd.has(node));
     const ignored = new Set(run.failures.slice(lastDrawn + 1));
     const result = { run, demands, taken, undrawnFailures: [...taken.keys()].filter(({ node }) => ignored.has(node)) };
-    const stoppedAt = stopOf(run, failures, instance.outcome === 'conforms');
+    const stoppedAt = goesOnAfterReply(this.#diagram, taken, run)
+      ? undefined
+      : stopOf(run, failures, instance.outcome === 'conforms');
     if (stoppedAt === undefined) return { ...result, instance, ...this.#kindOf(result, whole) };
     const prefix = this.#monitored(run, demands, stoppedAt).instance;
     // Only the whole run shows that a call before the error is missing, and not late.
@@ -207,6 +210,20 @@ function hasLateCall({ contract, returns }: CallDiagram, taken: CheckedRun['take
     const last = returns.has(message) ? node.end : node.start;
     return (last?.event.seq ?? Infinity) > (sender.node.end?.event.seq ?? Infinity);
   });
+}
+
+/** Whether the entry passed on the error of a drawn call and then made the next one, as if a `return` were missing. */
+function goesOnAfterReply({ contract }: CallDiagram, taken: CheckedRun['taken'], { calls: [entry] }: Run): boolean {
+  if (entry === undefined || !hasFailed(entry.node)) return false;
+  const endOf = ({ node }: DrawnCall): number => node.end?.event.seq ?? Infinity;
+  const concurrent = overlapping(contract).flat();
+  const own = [...taken].flatMap(([call, one]) =>
+    call.sender === entry && contract.messages[one]?.oneWay !== true && !concurrent.includes(one) ? call : [],
+  );
+  return (
+    own.some((call) => hasFailed(call.node) && endOf(call) < endOf(entry)) &&
+    own.some(({ node, isOptional }) => !isOptional && node.start.event.seq > endOf(entry))
+  );
 }
 
 /** The position of the last call that an arrow consumed. */

@@ -32,10 +32,13 @@ export function withCodeSite(instance: InstanceVerdict, run: Run, diagram: CallD
   ];
   const hint =
     others.length === 0 ? '' : `; undrawn calls between these participants: ${others.slice(0, NAMED_MAX).join(', ')}`;
+  // In a loop, another iteration may have the call.
+  const isElsewhere =
+    isMissing && run.calls.some(({ messages, isOptional }) => !isOptional && messages.includes(index));
   const text =
     violation.kind === 'wrong-status' && node?.call.role === 'function'
       ? endText(node, nameArrow(diagram.contract.drawn, violation.arrow))
-      : violation.text + hint;
+      : (isElsewhere ? violation.text.replace(' never happened', ' did not happen here') : violation.text) + hint;
   return { ...instance, violations: [{ ...violation, text }, ...later], ...(site && { codeSites: [site] }) };
 }
 

@@ -3,8 +3,6 @@ import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
 import type { ResultBuilder } from '../results/result-builder.ts';
 import { quote } from '../violations/excerpt.ts';
 import { nameArrow } from '../violations/messages.ts';
-import { nodesOf, messagesIn } from '../../../diagrams/contract/index.ts';
-import { perContract } from '../matching/per-contract.ts';
 import { callsIn } from './call-tree.ts';
 import { inconclusive, type CheckedRun } from './check-run.ts';
 import { siteOf } from './code-sites.ts';
@@ -12,6 +10,7 @@ import type { CallDiagram } from './diagram.ts';
 import { addWarning } from './facts.ts';
 import { ancestorsOf } from './layers.ts';
 import { foldIdentifier } from './names.ts';
+import { overlapping } from './overlapping.ts';
 import type { DrawnCall } from './steps.ts';
 
 interface Finding {
@@ -22,12 +21,6 @@ interface Finding {
   readonly rule: string;
   readonly isViolation: boolean;
 }
-
-/** The groups of messages that the diagram or the binding allows to overlap. */
-export const overlapping = perContract(({ term, unordered }): readonly (readonly number[])[] => {
-  const parallel = nodesOf(term).filter((node) => node.kind === 'par' || (node.kind === 'loop' && node.parallel));
-  return [...parallel.map(messagesIn), ...unordered];
-});
 
 /** The verdict of a run. Findings that the binding does not make violations become warnings in `builder`. */
 export function reviewRun(
@@ -96,12 +89,13 @@ function unawaitedCalls({ contract, returns }: CallDiagram, { taken }: CheckedRu
     const { node, sender } = call;
     const message = contract.messages[index];
     if (message === undefined || sender === undefined || node.call.callerFile === undefined) return [];
-    const finding = (problem: string, isCertain: boolean): Finding[] => {
+    const finding = (problem: string, isCertain: boolean, kind: Finding['kind'] = 'out-of-order'): Finding[] => {
       const text = `${nameArrow(contract.drawn, message.drawn)} ${problem}`;
       const isViolation = isCertain || contract.unawaited === 'violate';
-      return [{ call, kind: 'out-of-order', text, rule: 'unawaited: violate', isViolation }];
+      return [{ call, kind, text, rule: 'unawaited: violate', isViolation }];
     };
-    if (node.call.isUnsent === true) return finding('was never sent: it is lazy, and nothing awaited it', true);
+    if (node.call.isUnsent === true)
+      return finding('was never sent: it is lazy, and nothing awaited it', true, 'missing');
     if (contract.unawaited === 'allow' || message.oneWay === true) return [];
     if (contract.drawn[message.drawn]?.style !== 'solid') return [];
     const concurrent = overlapping(contract).flatMap((group) => (group.includes(index) ? group : []));

@@ -3,7 +3,7 @@ import type { InstanceVerdict } from '../../verdict/index.ts';
 import { callsIn, type CallNode } from './call-tree.ts';
 import type { CheckedRun } from './check-run.ts';
 import type { CallDiagram } from './diagram.ts';
-import { overlapping } from './review-run.ts';
+import { overlapping } from './overlapping.ts';
 import type { DrawnCall } from './steps.ts';
 
 /** A call that an arrow consumed. */

@@ -313,3 +313,18 @@ test('a broad recording stops at a utility, unless it reaches a library or a par
   const count = (name: string) => calls.filter(({ code }) => code!.name === name).length;
   expect(['help', 'reads', 'pure'].map(count)).toEqual([60, 600, 501]);
 });
+
+test('a caller that does not wait for an async helper or callback ends before their instant mock', async () => {
+  const run = await recorded(
+    `async function free(db) { await db.free(); }
+    exports.each = async (db) => { [1].forEach(async () => { await db.free(); }); return {}; };
+    exports.drops = async (db) => { free(db); };
+    exports.awaits = async (db) => { await free(db); };
+    exports.returns = async (db) => free(db);`,
+    `(async () => { for (const name in app) { await app[name]({ free: async () => 1 }); await new Promise(setImmediate); } })();`,
+    'each drops awaits returns',
+  );
+  expect(timeline(run)).toBe(
+    'each free /each /free drops free /drops /free awaits free /free /awaits returns free /free /returns',
+  );
+});

@@ -25,6 +25,8 @@ export interface CallDetails {
   isUnsent?: true;
   /** Its promise is being watched, and nothing has consumed it yet. */
   isUnawaited?: boolean;
+  /** Its async body has returned a plain value, so it only waits for the next microtask to end. */
+  hasReturned?: boolean;
   delayMs?: number | undefined;
   http?: NonNullable<CallRecord['http']>;
 }

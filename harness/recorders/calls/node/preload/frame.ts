@@ -173,6 +173,8 @@ export class Frame {
     this.pause(undefined);
     if (call === undefined) return;
     const result = promise ?? this.#result;
+    const isValue = !types.isProxy(this.#result) && !('then' in Object(this.#result));
+    call.details.hasReturned = promise !== undefined && this.#error === undefined && isValue;
     if (call.details.body?.promise === 'unknown' && !types.isPromise(result))
       soon(() => {
         endCall(call, this.#error);

@@ -20,6 +20,9 @@ export function endWithResult(call: Call, result: unknown): void {
     watchForAwait(call, result);
   call.details.delayMs = delayResult(result, call.test, call.details.site, call.details.body);
   whenSettled(result, (error) => {
+    // A caller that has returned did not wait, even if an instant mock's promise is the first to be looked at.
+    for (const outer of enclosingCalls(call.parent))
+      if (outer.details.hasReturned === true && outer.details.delayMs === undefined) endCall(outer);
     endCall(call, error);
   });
 }

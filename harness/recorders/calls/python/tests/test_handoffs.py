@@ -241,5 +241,7 @@ def test_a_statement_is_recorded_where_it_runs_and_not_where_it_is_prepared(proj
         """,
         test_app="import app, asyncio, unittest.mock; asyncio.run(app.run(unittest.mock.AsyncMock()))",
     )
-    statements = [(call["name"], call["statement"]) for call in project.record().calls if "statement" in call]
+    calls = project.record().calls
+    assert not {"prepare", "text"} & {call["name"] for call in calls}
+    statements = [(call["name"], call["statement"]) for call in calls if "statement" in call]
     assert statements == [("execute", "SELECT 1"), ("fetch", "INSERT INTO loans VALUES ($1)")]

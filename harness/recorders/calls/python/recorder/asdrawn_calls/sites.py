@@ -116,8 +116,10 @@ class Site(Link):
             stretch.end()
         if not (is_wanted or statement) or has_repeated_enough(code, parent) or not has_room(parent):
             return None
-        call = Call(code, parent)
-        if statement and PREPARES.match(self.name):
+        prepares = bool(statement and PREPARES.match(self.name))
+        # A library's `text()` must not stand in for the arrow of a statement that never runs.
+        call = Call(code, parent, is_spare=prepares and not code.is_drawn and not code.fields.get("file"))
+        if prepares:
             call.prepares = statement
         else:
             call.statement = statement
