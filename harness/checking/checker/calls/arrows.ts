@@ -110,7 +110,9 @@ export function fitOf(arrow: CallArrow, callee: Callee, event: TraceEvent, parti
     const isUnknown = others.length === 0 || callee.isInSubclass;
     // A self-arrow may name a helper in any file, unless the participant has a function of that name.
     const isHelper = from === to && (!arrow.isDeclared || callee.isInSubclass);
-    const mayBeReceiver = isUnknown && (isHelper || !isForeign || !participants.isCertain(to));
+    const isOthersFake =
+      from === to && !participants.unitsOf(to).some(({ file }) => file === (call.callerFile ?? file));
+    const mayBeReceiver = isUnknown && (isHelper || !(isForeign || isOthersFake) || !participants.isCertain(to));
     if (isReceiver || mayBeReceiver) return 'label';
     // The name of a mock's variable is only a sign that it stands for another participant.
     return call.isMock === true && (call.module ?? call.owners) === undefined ? 'ends' : undefined;
