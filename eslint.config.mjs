@@ -79,5 +79,10 @@ export default tseslint.config(
       'no-restricted-imports': ['error', { patterns: [{ regex: '^(node:)?(timers|crypto|perf_hooks)', message }] }],
     },
   },
+  {
+    // Sample projects may be CommonJS, and their stubs and planted bugs leave values unused.
+    files: ['**/testdata/**'],
+    rules: { '@typescript-eslint/no-require-imports': 'off', '@typescript-eslint/no-unused-vars': 'off' },
+  },
   { files: ['**/*.{cjs,cts}'], rules: { '@typescript-eslint/no-require-imports': 'off' } },
 );

@@ -71,7 +71,7 @@ export const INVARIANT_TABLE = {
     needs: [],
   },
   'pause-holds': {
-    requirement: 'A paused Deployment starts no rollout and continues none.',
+    requirement: 'A paused Deployment starts no rollout and continues none. A pause alone removes no pod.',
     needs: ['k8s.object.generation', 'k8s.deployment.paused'],
   },
   'retries-back-off': { requirement: 'No component repeats a failing request 10 times within 250 ms.', needs: [] },

@@ -231,7 +231,7 @@ describe('control plane scenarios', () => {
     const replicas = replicasOf(scenarios).sort((a, b) => a - b);
     expect([replicas[0], replicas[replicas.length >> 1]]).toEqual([0, 2]);
     expect(new Set(scenarios.map(({ start }) => start.nodes)).size).toBe(10);
-    expect(new Set(steps.flatMap((step) => ('kind' in step || 'node' in step ? [step.do] : []))).size).toBe(11);
+    expect(new Set(steps.flatMap((step) => ('kind' in step || 'node' in step ? [step.do] : []))).size).toBe(12);
     expect(new Set(steps.flatMap((step) => ('fault' in step ? [step.fault] : []))).size).toBe(11);
   });
 

@@ -1,11 +1,10 @@
 /** The findings of a run that the order of its arrows cannot show: missing `await`s, ignored errors and gaps. */
 import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
 import type { ResultBuilder } from '../results/result-builder.ts';
-import { quote } from '../violations/excerpt.ts';
 import { nameArrow } from '../violations/messages.ts';
 import { callsIn } from './call-tree.ts';
 import { inconclusive, type CheckedRun } from './check-run.ts';
-import { siteOf } from './code-sites.ts';
+import { violatedAt } from './code-sites.ts';
 import type { CallDiagram } from './diagram.ts';
 import { addWarning } from './facts.ts';
 import { ancestorsOf } from './layers.ts';
@@ -38,15 +37,7 @@ export function reviewRun(
   if (finding === undefined) return instance;
   const { call, kind, text } = finding;
   const arrow = diagram.contract.messages[checked.taken.get(call) ?? -1]?.drawn ?? null;
-  const event = quote(call.node.start);
-  const site = siteOf(call.node, 'call');
-  return {
-    ...instance,
-    outcome: 'violates',
-    violations: [{ kind, arrow, event, mustFollow: null, expected: [], text }],
-    excerpt: [{ event, arrow, violating: true }],
-    ...(site && { codeSites: [site] }),
-  };
+  return violatedAt(call.node, { kind, arrow, text }, instance);
 }
 
 /** A test that calls an inner layer takes the place of its drawn caller, so it does not check that caller's arrow. */

@@ -86,7 +86,7 @@ function namedSite(site: SiteInfo, self: unknown, callee: Callable): SiteInfo {
 }
 
 /** Whether a site's receiver matters, even if its callee stays the same. */
-const mayFollowChain = ({ name, use, isOnResult }: SiteInfo): boolean =>
+const mayFollowChain = ({ use, isOnResult }: SiteInfo): boolean =>
   use === 'chained' || (use === 'dropped' && isOnResult === true);
 
 function returnFrom(call: Call, result: unknown): void {
