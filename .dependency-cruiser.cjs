@@ -8,7 +8,7 @@ const STAGES = {
   traces: ['trace', 'conventions', 'spans', 'exchanges', 'audit'],
   recorders: ['receiver', 'capture', 'calls', 'inject'],
   checking: ['verdict', 'checker', 'strength', 'requirements', 'live', 'config'],
-  authoring: ['bind', 'record', 'update'],
+  authoring: ['bind', 'record', 'update', 'review'],
   fuzzing: ['faults', 'scenario-runner', 'scenario-search', 'kubernetes'],
   report: [],
   cli: [],
@@ -112,6 +112,8 @@ module.exports = {
           '^harness/diagrams/dialects/lazy[.]ts$',
           // The span model: spans reads HAR files through exchanges, which therefore cannot use its entry point.
           '^harness/traces/spans/span[.]ts$',
+          // For the report's script, which would otherwise bundle the compiler.
+          '^harness/diagrams/contract/arrows/unsettled[.]ts$',
           // For preloads, which would otherwise bundle the capture's proxy.
           '^harness/recorders/capture/node-options[.]ts$',
         ],
@@ -148,6 +150,7 @@ module.exports = {
     mayOnlyUse('strength', 'checker', 'contract', 'conventions', 'diagram', 'trace', 'verdict'),
     // Proposes bindings from traces: contract may not know traces, and the checker does not infer bindings.
     mayOnlyUse('bind', 'contract', 'conventions', 'diagram', 'trace', 'checker', 'verdict', 'diagnostics', 'strength'),
+    mayOnlyUse('review', 'bind', 'checker', 'contract', 'conventions', 'diagram', 'trace', 'verdict'),
     mayOnlyUse('requirements', 'contract', 'trace', 'checker'),
     mayOnlyUse('record', 'bind', 'checker', 'contract', 'conventions', 'diagram', 'dialects', 'trace'),
     mayOnlyUse('update', 'checker', 'contract', 'diagnostics', 'diagram', 'dialects', 'trace', 'verdict'),

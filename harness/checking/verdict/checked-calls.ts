@@ -1,14 +1,22 @@
 /** How much of a diagram a verdict rests on. */
+import { NEEDS_REVIEW, NOT_A_CALL } from '../../diagrams/contract/arrows/unsettled.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
 import type { ArrowVerdict, InstanceVerdict, SpecVerdict } from './types.ts';
 
-/** The calls among the arrows: those that are neither replies nor declared absent. */
+/** The calls among the arrows: those that are neither replies nor declared absent or `not a call`. */
 export function callsAmong({ messages }: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] {
   const replies = new Set(
     messages.flatMap(({ kind, match, drawn }) => (kind === 'reply' || match.orReply ? drawn : [])),
   );
-  return arrows.filter(({ index, style, status }) => style === 'solid' && status !== 'absent' && !replies.has(index));
+  return arrows.filter(
+    ({ index, style, status, reason }) =>
+      style === 'solid' && status !== 'absent' && reason !== NOT_A_CALL && !replies.has(index),
+  );
 }
+
+/** The arrows that are not checked until somebody says what they mean. */
+export const unsettledArrows = ({ arrows }: Pick<SpecVerdict, 'arrows'>): readonly ArrowVerdict[] =>
+  arrows.filter(({ reason }) => reason?.startsWith(NEEDS_REVIEW) === true);
 
 const isUnchecked = ({ status }: ArrowVerdict): boolean => status === 'unseen' || status === 'unobservable';
 

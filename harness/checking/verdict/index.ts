@@ -17,4 +17,5 @@ export {
   mayBeAccepted,
   ownCalls,
   uncheckedCalls,
+  unsettledArrows,
 } from './checked-calls.ts';

@@ -17,6 +17,10 @@ export interface RecordedCall {
   readonly callerFile?: string | undefined;
   readonly callerLine?: number | undefined;
   readonly receiver?: readonly string[] | undefined;
+  /** The call as its source has it, with masked string literals and `…` for computed arguments: `bus.call('a:b', id)`. */
+  readonly written?: string | undefined;
+  /** For an anonymous function: the call that it is an argument of, in the same form: `app.post('/orders', …)`. */
+  readonly registration?: string | undefined;
   readonly module?: string | undefined;
   readonly library?: string | undefined;
   readonly isMock?: boolean | undefined;
@@ -59,6 +63,8 @@ const ATTRIBUTES = {
   callerFile: ['asdrawn.call.caller.file', 'string'],
   callerLine: ['asdrawn.call.caller.line', 'number'],
   receiver: ['asdrawn.call.receiver', 'list'],
+  written: ['asdrawn.call.written', 'string'],
+  registration: ['asdrawn.call.registration', 'string'],
   module: ['asdrawn.call.module', 'string'],
   library: ['asdrawn.call.library', 'string'],
   isMock: ['asdrawn.call.mock', 'boolean'],

@@ -9,6 +9,7 @@ import type { Findings } from '../findings.ts';
 import { quoted, suggest } from '../patterns/names.ts';
 import type { Addresses } from './addresses.ts';
 import type { Drawing } from './drawing.ts';
+import { NEEDS_REVIEW, NOT_A_CALL } from './unsettled.ts';
 
 /** The binding entry of one arrow, and its path in the binding. */
 export interface Bound {
@@ -16,9 +17,11 @@ export interface Bound {
   readonly path: Path;
 }
 
-/** Expands the short form of an entry: a plain string means `{ match: string }`. */
-export const detailsOf = (message: MessageBinding): MessageDetails =>
-  typeof message === 'string' ? { match: message } : message;
+/** Expands the short form of an entry: a plain string means `{ match: string }`, unless it is no pattern. */
+export function detailsOf(message: MessageBinding): MessageDetails {
+  if (typeof message !== 'string') return message;
+  return message === NOT_A_CALL || message === NEEDS_REVIEW ? { unobservable: message } : { match: message };
+}
 
 /** Maps each arrow to its `messages` entry. The most specific entry wins, and a tie is an error. */
 export function boundArrows(

@@ -1,0 +1,99 @@
+/** What `asdrawn review` shows. The text, the JSON and the page are three views of it. */
+
+/** `known`: the label or the binding names the operation. `guessed`: only words or position suggest one. `open`: nothing does. */
+export type ArrowState = 'known' | 'guessed' | 'open';
+
+/** What an arrow means. */
+export interface Meaning {
+  /** The arrow's value under `messages`, such as `OrderRepo.save`, `POST /orders` or `not a call`. */
+  readonly value: string;
+  /** With spans: the entries under `participants` that it needs, from the drawn name to the traced names. */
+  readonly participants?: Readonly<Record<string, readonly string[]>> | undefined;
+}
+
+/** A recorded function, request or statement. All text is masked. */
+export interface RecordedOperation extends Meaning {
+  /** The call as written, or the operation's label. */
+  readonly call: string;
+  /** The class, file, library or service that it enters. */
+  readonly receiver: string;
+  /** `file:line` of the call, or else of the function. */
+  readonly location?: string | undefined;
+  readonly isMock?: true | undefined;
+}
+
+/** An operation that an arrow may mean. */
+export interface Candidate extends RecordedOperation {
+  /** The line that says so under `messages`, without indentation. */
+  readonly line: string;
+  /** Up to three tests that make the call, and the number of all such tests. */
+  readonly tests: readonly string[];
+  readonly testCount: number;
+}
+
+/** A call and the calls inside it. Equal calls in a row are merged, and counted in `times`. */
+export interface CallTree extends RecordedOperation {
+  readonly times: number;
+  readonly hasFailed?: true | undefined;
+  readonly children: readonly CallTree[];
+  /** The number of further children, which are left out to limit the size. */
+  readonly omitted?: number | undefined;
+}
+
+/** One distinct way through a likely entry point. `count` is the number of tests or requests that take it. */
+export interface RecordedPath {
+  readonly tree: CallTree;
+  readonly tests: readonly string[];
+  readonly count: number;
+}
+
+/** A drawn call. Replies follow from their calls, and are not listed. */
+export interface ReviewedArrow {
+  /** Its index among the diagram's arrows, and its line in the document. */
+  readonly index: number;
+  readonly line: number;
+  readonly from: string;
+  readonly to: string;
+  readonly text: string;
+  readonly state: ArrowState;
+  /** A key under `messages` that selects only this arrow. */
+  readonly key: string;
+  /** The pattern that the binding gives it, if any. */
+  readonly value?: string | undefined;
+  /** Why it needs review although the binding has a line for it, or why it has no candidate. */
+  readonly note?: string | undefined;
+  /** At most five, the best first. A known arrow has some only if the recording contradicts it or does not show it. */
+  readonly candidates: readonly Candidate[];
+  /** The label's words single out the first candidate, so "confirm all good guesses" takes it. */
+  readonly isGoodGuess: boolean;
+}
+
+/** One diagram, or one scenario of a diagram. */
+export interface DiagramReview {
+  readonly file: string;
+  readonly name: string;
+  /** Where its answers belong. The file may not exist yet. */
+  readonly binding: string;
+  /** The result in the words of `check`, such as `conforms in part`, and the sentences that explain it. */
+  readonly result: string;
+  readonly details: readonly string[];
+  /** Such as `5 of 12 calls checked; catches 14 of 15 planted faults`. Empty if no call was checked. */
+  readonly strength: string;
+  readonly arrows: readonly ReviewedArrow[];
+  readonly paths: readonly RecordedPath[];
+}
+
+export interface Review {
+  readonly v: 1;
+  /** What `check` would return for this recording. */
+  readonly exitCode: number;
+  /** Notes on the recording, such as the files that have changed since. */
+  readonly warnings: readonly string[];
+  readonly diagrams: readonly DiagramReview[];
+}
+
+/** The user's answer for an arrow. `diagram` is an index into `Review.diagrams`, and `arrow` a `ReviewedArrow.index`. */
+export interface Answer extends Meaning {
+  readonly diagram: number;
+  readonly arrow: number;
+}
