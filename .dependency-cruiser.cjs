@@ -150,7 +150,7 @@ module.exports = {
     mayOnlyUse('strength', 'checker', 'contract', 'conventions', 'diagram', 'trace', 'verdict'),
     // Proposes bindings from traces: contract may not know traces, and the checker does not infer bindings.
     mayOnlyUse('bind', 'contract', 'conventions', 'diagram', 'trace', 'checker', 'verdict', 'diagnostics', 'strength'),
-    mayOnlyUse('review', 'bind', 'checker', 'contract', 'conventions', 'diagram', 'trace', 'verdict'),
+    mayOnlyUse('review', 'bind', 'update', 'checker', 'contract', 'conventions', 'diagram', 'trace', 'verdict'),
     mayOnlyUse('requirements', 'contract', 'trace', 'checker'),
     mayOnlyUse('record', 'bind', 'checker', 'contract', 'conventions', 'diagram', 'dialects', 'trace'),
     mayOnlyUse('update', 'checker', 'contract', 'diagnostics', 'diagram', 'dialects', 'trace', 'verdict'),

@@ -4,3 +4,4 @@ export type { Refusal } from './refusals.ts';
 export type { Labeller } from './requests.ts';
 export { editLines, updateDiagram, type UpdateOptions } from './update.ts';
 export type { SupportedEdit, Update } from './update-types.ts';
+export { deleteEntry, entryAt, setValue } from './text/yaml-edits.ts';

@@ -3,6 +3,7 @@ import {
   isCollection,
   isMap,
   isNode,
+  isPair,
   isScalar,
   parseAllDocuments,
   stringify,
@@ -25,13 +26,15 @@ interface Entry {
 export function setValue(text: string, path: YamlPath, value: unknown): string {
   const [document, ...keys] = path;
   const existing = entryAt(text, path);
-  if (existing !== undefined) return replace(text, existing.value, inline(value, existing.parent.flow));
+  if (existing !== undefined) return replaceValue(text, existing, inline(value, existing.parent.flow));
   const [above, key = ''] = [[document, ...keys.slice(0, -1)] as const, keys.at(-1)];
   const parent = keys.length === 1 ? rootOf(text, document) : entryAt(text, above)?.value;
   const lineBreak = /\r?\n/u.exec(text)?.[0] ?? '\n';
   if (isCollection(parent) && parent.flow === true) {
-    parent.set(key, value);
-    return replace(text, parent, inline(parent.toJSON()));
+    const last = spansOf(text, parent).at(-1);
+    const added = (typeof key === 'number' ? '' : `${inline(key, true)}: `) + inline(value, true);
+    if (last !== undefined) return `${text.slice(0, last.end)}, ${added}${text.slice(last.end)}`;
+    return replace(text, parent, isMap(parent) ? `{ ${added} }` : `[ ${added} ]`);
   }
   if (isCollection(parent)) return append(text, parent, [entryText(key, value)], lineBreak);
   if (keys.length > 2) return setValue(text, above, typeof key === 'number' ? [value] : { [key]: value });
@@ -49,8 +52,10 @@ export function deleteEntry(text: string, path: YamlPath): string {
   const { parent, key, value } = entry;
   if (parent.items.length === 1 && keys.length > 1) return deleteEntry(text, [document, ...keys.slice(0, -1)]);
   if (parent.flow === true) {
-    parent.delete(key ?? keys.at(-1));
-    return replace(text, parent, inline(parent.toJSON()));
+    const spans = spansOf(text, parent);
+    const at = spans.findIndex(({ start }) => start === startOf(key ?? value));
+    const [before, own, after] = [spans[at - 1], spans[at], spans[at + 1]];
+    return text.slice(0, after ? own?.start : (before?.end ?? own?.start)) + text.slice(after?.start ?? own?.end);
   }
   const start = text.lastIndexOf('\n', startOf(key ?? value)) + 1;
   return text.slice(0, start) + text.slice(lineEnd(text, value));
@@ -82,7 +87,8 @@ const entryText = (key: string | number, value: unknown): string =>
 
 const rootOf = (text: string, document: number): unknown => parseAllDocuments(text)[document]?.contents;
 
-function entryAt(text: string, [document, ...keys]: YamlPath): Entry | undefined {
+/** The nodes of the entry at this path. */
+export function entryAt(text: string, [document, ...keys]: YamlPath): Entry | undefined {
   let entry: Entry | undefined;
   for (const name of keys) {
     const parent: unknown = entry?.value ?? rootOf(text, document);
@@ -103,6 +109,20 @@ const lineEnd = (text: string, node: Node): number => text.indexOf('\n', endOf(t
 
 const replace = (text: string, node: Node, by: string): string =>
   text.slice(0, startOf(node)) + by + text.slice(endOf(text, node));
+
+/** A value that replaces a block moves up to the line of its key. */
+function replaceValue(text: string, { key, value }: Entry, by: string): string {
+  const isBelowKey = key !== null && /^:\s*\n\s*$/u.test(text.slice(endOf(text, key), startOf(value)));
+  if (!isBelowKey) return replace(text, value, by);
+  return `${text.slice(0, endOf(text, key))}: ${by}${text.slice(endOf(text, value))}`;
+}
+
+/** Where each entry of a collection starts and ends. */
+const spansOf = (text: string, { items }: YAMLMap | YAMLSeq): { start: number; end: number }[] =>
+  items.flatMap((item) => {
+    const [first, last = first] = (isPair(item) ? [item.key, item.value] : [item]).filter((node) => isNode(node));
+    return first === undefined || last === undefined ? [] : { start: startOf(first), end: endOf(text, last) };
+  });
 
 function append(text: string, parent: Node, lines: readonly string[], lineBreak: string): string {
   const indent = ' '.repeat(startOf(parent) - (text.lastIndexOf('\n', startOf(parent)) + 1));
