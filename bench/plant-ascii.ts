@@ -259,7 +259,7 @@ function main(): void {
       'specs/create-pod',
       'package.json',
       'tsconfig.json',
-      'jest.config.ts',
+      'jest.config.mjs',
     ]) {
       cpSync(join(ROOT, part), join(copy, part), { recursive: true });
     }

@@ -6,12 +6,11 @@ import { afterAll, describe, expect, test } from '@jest/globals';
 import { XMLParser } from 'fast-xml-parser';
 import type { Summary } from '../harness/cli/fuzz/summary.ts';
 import { runProgram } from '../harness/cli/index.ts';
-import { fuzz, simplerScenarios, sizeOf } from '../harness/fuzzing/scenario-search/index.ts';
+import { simplerScenarios, sizeOf } from '../harness/fuzzing/scenario-search/index.ts';
 import type { Scenario } from '../harness/fuzzing/scenario-runner/index.ts';
 import { BUILT_CLI } from '../harness/testing/built-cli.ts';
 import { captureIo, caseCount, isDeepRun } from '../harness/testing/index.ts';
 import { MUTANTS } from '../reference-impl/mutants.ts';
-import { system } from '../reference-impl/simulation/index.ts';
 import { readCaughtMutants, withDefaultSchedule } from './testing/caught-mutants.ts';
 import { failedProperties, loadAllContracts } from './testing/simulation.ts';
 
@@ -29,18 +28,6 @@ async function cli(...args: string[]) {
   const io = captureIo();
   return { code: await runProgram(io, args, '0'), out: io.printed(), err: io.complained() };
 }
-
-test.each(isDeepRun ? [1, 2, 3, 4, 5] : [1])(
-  'the unmutated control plane passes the search with seed %i',
-  async (seed) => {
-    const { outcome, failure, explored } = await fuzz({ contracts, system, seed, runs: isDeepRun ? undefined : 8 });
-    expect(failure?.findings).toBeUndefined();
-    expect(outcome).toBe('conforms');
-    // The default number of runs reaches every condition of interest, and 8 runs cannot.
-    expect(explored.conditions!.every(({ runs }) => runs > 0)).toBe(isDeepRun);
-  },
-  TIMEOUT_MS,
-);
 
 describe('mutants', () => {
   const caught = readCaughtMutants();

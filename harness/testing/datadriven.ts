@@ -20,9 +20,13 @@ const isRewriting = process.env['REWRITE'] === '1';
  * Registers one test per stanza of every `.txt` file in `dir`; stanzas of a file run in order. `REWRITE=1` accepts the
  * actual output instead, so review the resulting diff.
  */
-export function datadriven(dir: string, begin: () => (stanza: Stanza) => string): void {
+export function datadriven(
+  dir: string,
+  begin: () => (stanza: Stanza) => string,
+  includes: (name: string) => boolean = () => true,
+): void {
   for (const name of readdirSync(dir)
-    .filter((file) => file.endsWith('.txt'))
+    .filter((file) => file.endsWith('.txt') && includes(file))
     .sort()) {
     const path = join(dir, name);
     const stanzas = readStanzas(readFileSync(path, 'utf8').split('\n'));

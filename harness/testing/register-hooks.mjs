@@ -1,4 +1,4 @@
-// The first setup file of each test process (jest.config.ts).
+// The first setup file of each test process (jest.config.mjs).
 import { register } from 'node:module';
 
 register('./module-hooks.mjs', import.meta.url);

@@ -1,0 +1,39 @@
+// Chooses and orders the test files of a run (jest.config.mjs).
+import DefaultSequencer from '@jest/test-sequencer';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** The absolute paths of the files that `npm test` leaves out, slowest first. */
+export const SLOW_FILES = readFileSync(join(import.meta.dirname, 'slow-tests.txt'), 'utf8')
+  .split(/\r?\n/)
+  .filter((line) => line !== '' && !line.startsWith('#'))
+  .map((line) => join(import.meta.dirname, '../..', line));
+
+/**
+ * True for `npm test` without a path.
+ * @param {import('@jest/types').Config.GlobalConfig} config
+ * @returns {boolean}
+ */
+export const isQuickRun = (config) =>
+  process.env['ASDRAWN_FULL'] !== '1' && !config.testPathPatterns.isSet() && !config.onlyFailures;
+
+export default class Sequencer extends DefaultSequencer {
+  #isQuick;
+
+  /** @param {import('@jest/test-sequencer').TestSequencerOptions} options */
+  constructor(options) {
+    super(options);
+    this.#isQuick = isQuickRun(options.globalConfig);
+  }
+
+  /**
+   * Starts the slow files first, so that all workers end together. In a fresh clone Jest knows only the sizes of files.
+   * @param {import('@jest/test-result').Test[]} tests
+   * @returns {import('@jest/test-result').Test[]}
+   */
+  sort(tests) {
+    const quick = super.sort(tests.filter(({ path }) => !SLOW_FILES.includes(path)));
+    const slow = SLOW_FILES.flatMap((file) => tests.filter(({ path }) => path === file));
+    return this.#isQuick ? quick : [...slow, ...quick];
+  }
+}

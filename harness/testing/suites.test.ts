@@ -1,0 +1,25 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { expect, test } from '@jest/globals';
+
+const ROOT = join(import.meta.dirname, '../..');
+const slow = readFileSync(join(import.meta.dirname, 'slow-tests.txt'), 'utf8').match(/^[^#\s]\S+/gm)!;
+
+function filesOf(script: string, ...args: string[]): string[] {
+  const env = { ...process.env, ASDRAWN_FULL: undefined };
+  return execFileSync('npm', ['run', '-s', script, '--', '--listTests', ...args], { cwd: ROOT, env, encoding: 'utf8' })
+    .trim()
+    .split('\n')
+    .map((path) => relative(ROOT, path));
+}
+
+test('the full suite is the slow files, each once, and then the files of npm test', () => {
+  const full = filesOf('test:full');
+  expect(full.slice(0, slow.length)).toEqual([...new Set(slow)]);
+  expect(full.slice(slow.length).sort()).toEqual(filesOf('test').sort());
+});
+
+test('npm test runs a slow file that is named', () => {
+  expect(filesOf('test', slow[0])).toEqual([slow[0]]);
+});
