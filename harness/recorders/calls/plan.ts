@@ -21,7 +21,7 @@ const REPEATS_MAX = 20;
 export function planCalls(
   request: CallsRequest,
   root: string,
-  { units: source, functions: identifiers, isCut }: ProjectSource,
+  { units: source, functions: identifiers, mentioned, isCut }: ProjectSource,
 ): Omit<RecordingPlan, 'root' | 'folder' | 'testPattern' | 'callsMax'> & { readonly facts: CallsFacts } {
   const { units, drawn, declared, objects, entries } =
     'contracts' in request
@@ -37,7 +37,11 @@ export function planCalls(
   const present = [...identifiers].filter((name) => folded.has(foldIdentifier(name)));
   const found = new Set(present.map(foldIdentifier));
   const missing = isCut ? [] : drawn.filter((name) => !found.has(foldIdentifier(name)));
-  const absent = historyOf(root, missing, identifiers);
+  const absent = historyOf(
+    root,
+    missing.filter((name) => !mentioned.has(name)),
+    identifiers,
+  );
   const functions = [
     ...new Set([...present, ...missing, ...declared, ...absent.flatMap(({ renamedTo }) => renamedTo ?? [])]),
   ];

@@ -11,11 +11,13 @@ export const PLAN_VARIABLE = 'ASDRAWN_CALLS';
  * What to record. Paths in plans and records are relative to `root`, with forward slashes.
  *
  * A function of the project is recorded if it is in one of `files`, or if `functions` has its name. Unless `functions`
- * has its name, it is left out when the enclosing recorded call has the same file and the same first owner.
+ * has its name, it is left out when the enclosing recorded call has the same file and the same first owner. A handler
+ * also has the names of its registration, as `namesIn` finds them.
  *
  * A call site is recorded only inside a recorded call, and never in test code. In any file, it is recorded if
- * `functions` has the callee's name, or if a name in its receiver contains one of `objects`. In one of `files`, it is
- * also recorded if the callee is a mock, is in another of `files`, comes from a library, or is given an SQL statement.
+ * `functions` has the callee's name or alias, the name of an argument or a word of a literal, or if a name in its
+ * receiver contains one of `objects`. In one of `files`, it is also recorded if the callee is a mock, is in another of
+ * `files`, comes from a library, or is given an SQL statement.
  * Methods of the language's own strings and collections are never recorded: `tools.push()` is no call to Tools.
  */
 export interface RecordingPlan {
@@ -87,6 +89,9 @@ export interface CodeRecord {
   readonly callerLine?: number;
   /** The names before the function's at the call site, without `this` and `self`: `["prisma", "user"]`. */
   readonly receiver?: readonly string[];
+  /** The call as written, and for a handler the call or decorator that registers it. The CLI masks their literals. */
+  readonly written?: string | undefined;
+  readonly registration?: string | undefined;
   /** The project file from which the callee, or the first name of its receiver, was imported. */
   readonly module?: string;
   /** The package from which the callee or its receiver comes, such as `stripe` or `sqlite3`. */

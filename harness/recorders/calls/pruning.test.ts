@@ -71,7 +71,13 @@ test.each([
   const units = Object.entries({ orders: 'place', store: 'load', text: 'pad' }).map(([file, name]) =>
     unitOf(`${file}.js`, `function ${name}() {}`),
   );
-  const source = { units, functions: new Set(NAMES), hasOpenTelemetry: false, isCut: true };
+  const source = {
+    units,
+    functions: new Set(NAMES),
+    mentioned: new Set<string>(),
+    hasOpenTelemetry: false,
+    isCut: true,
+  };
   const [diagram] = readDocument(`sequenceDiagram\n${arrows}`, 'd.mmd').value;
   const plan = planCalls({ contracts: [compileContract(diagram!, []).value], isForBinding: true }, '.', source);
   expect([plan.entries, plan.files.includes('text.js'), plan.objects.length > 0]).toEqual([
@@ -83,7 +89,13 @@ test.each([
 
 test('a request starts a run only if a route is drawn', () => {
   const units = [unitOf('orders.js', 'function place() {}')];
-  const source = { units, functions: new Set(NAMES), hasOpenTelemetry: false, isCut: false };
+  const source = {
+    units,
+    functions: new Set(NAMES),
+    mentioned: new Set<string>(),
+    hasOpenTelemetry: false,
+    isCut: false,
+  };
   const [diagram] = readDocument('sequenceDiagram\nUser->>Orders: POST /orders', 'd.mmd').value;
   const { entries } = planCalls({ contracts: [compileContract(diagram!, []).value] }, '.', source);
   // A call without a known code is a request.

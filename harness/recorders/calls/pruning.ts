@@ -1,6 +1,7 @@
 /** Chooses the calls of a record file that no verdict or binding needs. They are most of a recording. */
 import { storesOf } from '../../traces/conventions/index.ts';
 import type { CallRecord, CodeRecord, RecordingPlan } from './protocol.ts';
+import { namesIn } from './written.ts';
 
 /** How one function was used. A `RecordingPlan` with `participants` says what a utility is. */
 interface Usage {
@@ -38,9 +39,10 @@ export class Pruning {
 
   addCode(code: CodeRecord): void {
     const { id, name, file, callerFile } = code;
-    const isDrawn = this.#functions.has(name);
+    const names = [name, ...namesIn(code.written), ...namesIn(code.registration)];
+    const isDrawn = names.some((one) => this.#functions.has(one));
     const facts = {
-      isEntry: this.#plan.entries?.includes(name) ?? true,
+      isEntry: this.#plan.entries?.some((entry) => names.includes(entry)) ?? true,
       isMinor: !isDrawn && isUndrawnLibrary(code, this.#plan),
       isOwn: file !== undefined,
     };

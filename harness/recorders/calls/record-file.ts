@@ -3,6 +3,7 @@ import { createReadStream } from 'node:fs';
 import { writeCall, type RecordedCall } from '../../traces/conventions/index.ts';
 import { maskText } from '../../base/secrets/index.ts';
 import { createResource, type Span, type SpanAttributes } from '../../traces/spans/index.ts';
+import { maskWritten } from './mask-written.ts';
 import type {
   AwaitRecord,
   CallRecord,
@@ -47,17 +48,18 @@ export async function indexRecords(file: string, plan: RecordingPlan): Promise<R
     pruning: new Pruning(plan),
     isSearch: plan.delay !== undefined,
   };
-  for await (const records of recordsOf(file)) for (const record of records) addRecord(index, record);
+  for await (const records of recordsOf(file)) for (const record of records) addRecord(index, record, plan);
   return index;
 }
 
-function addRecord(index: RecordIndex, record: CallsRecord): void {
+function addRecord(index: RecordIndex, record: CallsRecord, { functions }: RecordingPlan): void {
   if (record.kind === 'process') index.process = record;
   else if (record.kind === 'test') index.tests.set(record.id, record);
   else if (record.kind === 'await') index.awaits.set(record.call, record);
   else if (record.kind === 'gap') addGap(index, record);
   else if (record.kind === 'code') {
-    index.codes.set(record.id, record);
+    const [written, registration] = [record.written, record.registration].map((text) => maskWritten(text, functions));
+    index.codes.set(record.id, { ...record, written, registration });
     index.pruning.addCode(record);
   } else if (record.parent === undefined && index.tests.get(record.test ?? -1)?.isSetup === true)
     index.setupRoots.add(record.id);

@@ -3,12 +3,15 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import type { SourceUnit } from '../../traces/trace/index.ts';
 import { TEST_PATTERN } from './protocol.ts';
+import { wordsOfLiteral } from './written.ts';
 
 /** The source of a project, without its tests and dependencies. */
 export interface ProjectSource {
   readonly units: readonly SourceUnit[];
   /** The names that are declared or called as functions in the files that people edit, so not in build output. */
   readonly functions: ReadonlySet<string>;
+  /** The import aliases in those files, and the words of strings such as `'Rooms:assign'`. They may name functions too. */
+  readonly mentioned: ReadonlySet<string>;
   readonly hasOpenTelemetry: boolean;
   /** The search stopped at `FILES_MAX` files. */
   readonly isCut: boolean;
@@ -48,6 +51,11 @@ const FUNCTION = pattern(
   ].join('|'),
 );
 const CALLED = /(?<![\w$])[A-Za-z_$][\w$]*(?=(?:\?\.|<[^<>()\n]{0,99}>)?\()/gu;
+const IMPORT = String.raw`\bimport\b(?<imported>[^'"\n({#/]*(?:[({][^'")}]*)?)|(?:\bfrom |\brequire\()['"].*?['"]`;
+const STRING = String.raw`"{3}[^]*?"{3}|'{3}[^]*?'{3}|(?<quote>['"\x60])(?<literal>(?:\\.|[^\\\n]){0,400}?)\k<quote>`;
+/** Comments and module paths are matched only to skip them. */
+const PYTHON_MENTION = pattern(`#.*|${IMPORT}|${STRING}`);
+const MENTION = pattern(String.raw`//.*|/\*[^]*?(?:\*/|(?![^]))|${IMPORT}|${STRING}`);
 const KEYWORD = /^(?:if|for|while|switch|catch|return|function|await|super|constructor)$/u;
 
 /** The language family of a source file, as a `ProcessRecord` names it. Undefined for any other file. */
@@ -57,7 +65,7 @@ export const languageOf = (file: string): string | undefined =>
 /** Reads the source below `root`. Files and folders that cannot be read are left out. */
 export function readSource(root: string): ProjectSource {
   const files = sourceFiles(root);
-  const functions = new Set<string>();
+  const [functions, mentioned] = [new Set<string>(), new Set<string>()];
   let hasOpenTelemetry = false;
   const units = files.slice(0, FILES_MAX).flatMap((file): SourceUnit[] => {
     const text = attempt(() =>
@@ -66,11 +74,12 @@ export function readSource(root: string): ProjectSource {
     if (text === undefined || text === '') return [];
     const unit = unitOf(file, text);
     hasOpenTelemetry ||= text.includes('opentelemetry');
-    if (!BUILD_OUTPUT.test(file))
-      for (const name of [...unit.functions, ...(text.match(CALLED) ?? [])]) functions.add(name);
+    if (BUILD_OUTPUT.test(file)) return [unit];
+    for (const name of [...unit.functions, ...(text.match(CALLED) ?? [])]) functions.add(name);
+    for (const name of mentionsOf(file, text)) mentioned.add(name);
     return [unit];
   });
-  return { units, functions, hasOpenTelemetry, isCut: files.length > FILES_MAX };
+  return { units, functions, mentioned, hasOpenTelemetry, isCut: files.length > FILES_MAX };
 }
 
 /** The names that a file declares. A class counts as a function too, because its constructor is one. */
@@ -87,6 +96,15 @@ export function unitOf(file: string, source: string): SourceUnit {
     owners: [...new Set([...classes, ...namesOf(TOP_LEVEL)])],
     functions: [...new Set([...classes, ...namesOf(FUNCTION)])],
   };
+}
+
+/** The import aliases of a file, and the words of its strings that are neither sentences nor relative paths. */
+export function mentionsOf(file: string, text: string): string[] {
+  return [...text.matchAll(languageOf(file) === 'python' ? PYTHON_MENTION : MENTION)].flatMap(({ groups }) => {
+    const { imported = '', literal = '' } = groups ?? {};
+    const words = literal.startsWith('.') ? [] : wordsOfLiteral(literal.replace(/\$?\{.*?\}/gu, '*'));
+    return [...(imported.match(/(?<=\bas +)[\w$]+/gu) ?? []), ...words];
+  });
 }
 
 function sourceFiles(root: string): string[] {

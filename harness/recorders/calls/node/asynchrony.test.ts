@@ -176,7 +176,9 @@ describe('with a callback, the reply is the callback', () => {
       'app.run({ inside() {}, later() {} });',
       'transaction subscribe',
     );
-    expect(timeline(run)).toBe('run transaction inside /inside /transaction subscribe /subscribe /run later /later');
+    expect(timeline(run)).toBe(
+      'run transaction inside /inside /transaction subscribe /subscribe /run <anonymous> later /later /<anonymous>',
+    );
   });
 });
 

@@ -14,6 +14,10 @@ export interface FunctionInfo {
   readonly owners: readonly string[];
   /** It is anonymous or declared in another function, and so is a helper of any caller in its file. */
   readonly isLocal: boolean;
+  /** For an anonymous function: the call that it is given to, whether the plan names that, and whether it is like `on()`. */
+  readonly registration?: string;
+  readonly isDrawn?: boolean;
+  readonly isListener?: boolean;
   /** `own` if it is an async function, and its promise is the last one created before its body starts. */
   readonly promise?: 'own' | 'unknown';
   readonly isGenerator?: true;
@@ -38,6 +42,11 @@ export interface SiteInfo {
   readonly receiver: readonly string[];
   readonly module?: string;
   readonly library?: string;
+  readonly written?: string;
+  /** The plan has its name, its alias or a word of its literals. */
+  readonly isDrawn?: boolean;
+  /** In a broad recording: a literal tells it from other calls of the same function. */
+  readonly isDistinct?: boolean;
   /** If false, the call is recorded only when its callee is a mock or it is given an SQL statement. */
   readonly isWanted: boolean;
   readonly mayTakeSql: boolean;

@@ -98,7 +98,11 @@ export function enclosingCalls(innermost: Call | undefined): Call[] {
 
 /** Whether a diagram may name the call. */
 export const isDrawn = ({ site, body, http, statement }: CallDetails): boolean =>
-  (http ?? statement) !== undefined || drawnNames.has(site?.name ?? '') || drawnNames.has(body?.name ?? '');
+  (http ?? statement) !== undefined ||
+  site?.isDrawn === true ||
+  body?.isDrawn === true ||
+  drawnNames.has(site?.name ?? '') ||
+  drawnNames.has(body?.name ?? '');
 
 /** Starts a call. Returns undefined if it is repeated too often, or if its outermost call already has too many. */
 export function openCall(parent: Call | undefined, details: CallDetails): Call | undefined {
@@ -227,6 +231,8 @@ function codeIdOf(details: CallDetails): number | undefined {
     ...(body && { file: body.file, line: body.line }),
     ...(owners.length > 0 && { owners }),
     ...(site && { callerFile: site.file, callerLine: site.line }),
+    ...(site?.written !== undefined && { written: site.written }),
+    ...(body?.registration !== undefined && { registration: body.registration }),
     ...(site && site.receiver.length > 0 && { receiver: site.receiver }),
     ...(site?.module !== undefined && { module: site.module }),
     ...(site?.library !== undefined && { library: site.library }),

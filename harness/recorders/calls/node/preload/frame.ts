@@ -68,7 +68,8 @@ function leadsTo(call: Call, id: string, { name }: FunctionInfo): boolean {
   return site !== undefined && body === undefined && (bodyId === id || site.name === name) && isOpen(call);
 }
 
-function isHelper({ file, owners: [owner], isLocal }: FunctionInfo, parent: Call): boolean {
+function isHelper({ file, owners: [owner], isLocal, isDrawn, isListener }: FunctionInfo, parent: Call): boolean {
+  if (isListener === true && (isDrawn === true || plan.repeatsMax !== undefined)) return false;
   const outer = parent.details.body;
   return outer?.file === file && (isLocal || (plan.repeatsMax === undefined && owner === outer.owners[0]));
 }

@@ -6,7 +6,7 @@ import { callBack, expectCallback } from './callbacks.ts';
 import { currentCall, dropCall, endCall, openCall, switchTo, type Call } from './calls.ts';
 import { enclosingCall } from './frame.ts';
 import { followChain, mayDropQuery } from './lazy.ts';
-import { drawnNames, plan } from './plan.ts';
+import { drawnNames } from './plan.ts';
 import type { Probe } from './probe.ts';
 import { endWithResult } from './results.ts';
 import { notePrepared, preparedOf, runSiteOf, statementOf } from './statements.ts';
@@ -29,7 +29,7 @@ export function calleeFor(probe: Probe<SiteInfo>, self: unknown, callee: Callabl
     preparedOf(site, self) !== undefined ||
     (site.mayTakeSql && PREPARE_FUNCTION.test(site.name));
   const isPlain = isNative && isBuiltIn(self);
-  const isWanted = site.isWanted || isMock || isInOtherModule(probe, bodyId);
+  const isWanted = site.isWanted || isMock || addsToBody(probe, bodyId);
   const isOfInterest = !isPlain && (isWanted || site.mayTakeSql || site.callback === 'calls');
   const mayIdle = isBindable && !isFollowed && (isPlain || !mayFollowChain(site));
   if (!isFollowed && (!isOfInterest || currentCall() === undefined)) {
@@ -72,9 +72,9 @@ export function calleeFor(probe: Probe<SiteInfo>, self: unknown, callee: Callabl
   };
 }
 
-/** Such a callee is recorded anyway. The site adds the line of the call, which a broad recording does not need. */
-const isInOtherModule = ({ id }: Probe<SiteInfo>, bodyId: string | undefined): boolean =>
-  plan.repeatsMax === undefined && bodyId?.startsWith(id.slice(0, id.indexOf('['))) === false;
+/** Such a callee is recorded anyway. The site adds the line and the text of the call. */
+const addsToBody = ({ id, info }: Probe<SiteInfo>, bodyId: string | undefined): boolean =>
+  bodyId !== undefined && (info.isDistinct === true || !bodyId.startsWith(id.slice(0, id.indexOf('['))));
 
 /** Gives `a[key]()` the name under which the receiver has this mock, if a diagram has that name. */
 function namedSite(site: SiteInfo, self: unknown, callee: Callable): SiteInfo {

@@ -17,6 +17,7 @@ import {
 import { chainOf, childrenOf, contains, isCall, nameOf, unwrap } from './syntax.ts';
 import type { Closer, Unit } from './unit.ts';
 import { callAround, isCallbackName, isListening, takesError, useOf } from './usage.ts';
+import { registrationOf } from './written.ts';
 
 const ERROR = `${RUNTIME}_error`;
 /** The name of a function that has none. */
@@ -32,15 +33,16 @@ export function describeFunction(path: Path<FunctionNode>, unit: Unit): Function
   if ('kind' in node && (node.kind === 'get' || node.kind === 'set')) return undefined;
   if (isCalledAtOnce(path) && !('id' in node && node.id)) return undefined;
   const name = writtenName(path, source);
-  if (!unit.isParticipant && (name === undefined || !plan.functions.includes(name))) return undefined;
   if (name === undefined && !isHandler(path, unit)) return undefined;
+  const handler = name === undefined ? registrationOf(path, unit) : {};
+  if (!unit.isParticipant && !(name === undefined ? handler.isDrawn : plan.functions.includes(name))) return undefined;
   const position = source.positionOf('key' in node ? node.key : node) ?? source.positionOf(node.body);
   if (position === undefined) return undefined;
   const isLocal = name === undefined || isLocalFunction(path, source);
   const given = callAround(path);
   const isJob = given !== undefined && !isListening(given.name) && useOf(given.path) !== undefined;
   const owners = ownersOf(path, source);
-  const info = { name: name ?? ANONYMOUS, file, line: position.line, owners, isLocal, isJob };
+  const info = { name: name ?? ANONYMOUS, file, line: position.line, owners, isLocal, isJob, ...handler };
   if (node.generator === true) return { ...info, isGenerator: true };
   const repliesByCallback = !node.async && isCallbackName(node.params.at(-1)) && !isListening(name);
   if (!node.async)

@@ -3,14 +3,16 @@
  * by the project's code, once and before the arguments.
  */
 import type { Node } from '@babel/types';
+import { namesIn } from '../../written.ts';
 import type { Origin } from '../paths.ts';
 import { RUNTIME, type SiteInfo } from '../rewritten.ts';
 import { isSql, PREPARE_FUNCTION, QUERY_FUNCTION } from '../sql.ts';
 import { rootOf, targetNames } from './imports.ts';
 import { closest, isFunction, type Path } from './naming.ts';
-import { chainOf, childrenOf, contains, isCall, isMember, isTransparent, nameOf, unwrap } from './syntax.ts';
+import { chainOf, childrenOf, contains, isCall, isMember, memberOf, nameOf, unwrap } from './syntax.ts';
 import type { Closer, Unit } from './unit.ts';
 import { callAround, isCallbackName, isListening, methodCallOn, takesError, useOf } from './usage.ts';
+import { argumentsOf, hasNameLiteral, writtenCall, writtenChain } from './written.ts';
 
 /** Names that the language or a module system gives a meaning. Some would lose it if they were called indirectly. */
 const RESERVED =
@@ -69,13 +71,17 @@ function describeSite(
   if (written === undefined || name === undefined) return undefined;
   const receiver = written.names.slice(0, -1).filter((part) => part !== 'this' && part !== 'self');
   const isNew = node.type === 'NewExpression';
+  const text = writtenCall(written.alias === undefined ? written.names : [written.alias], node, unit);
+  const isDrawn = [name, ...namesIn(text)].some((one) => plan.functions.includes(one));
   const isNamed =
-    plan.functions.includes(name) ||
+    isDrawn ||
+    argumentsOf(node).some((one) => one.type !== 'StringLiteral' && plan.functions.includes(nameOf(one) ?? '')) ||
     receiver.some((part) => plan.objects.some((object) => part.toLowerCase().replace(/[_$]/g, '').includes(object)));
   if (!isNamed && (isNew || !isParticipant)) return undefined;
   const mayTakeSql = QUERY_FUNCTION.test(name) || startsWithSql(node);
   const isOwn = target.type === 'Identifier' && unit.ownFunctions.has(name) && !isParameter(path, name);
-  if (isOwn && !isNamed && !mayTakeSql) return undefined;
+  const isDistinct = plan.repeatsMax !== undefined && hasNameLiteral(node);
+  if (isOwn && !isNamed && !mayTakeSql && !isDistinct) return undefined;
   const isImported = origin?.library !== undefined || plan.files.includes(origin?.module ?? '');
   return {
     name,
@@ -83,6 +89,9 @@ function describeSite(
     line: written.line,
     receiver,
     ...origin,
+    written: text,
+    isDrawn,
+    isDistinct,
     isWanted: isNamed || isImported,
     mayTakeSql,
     use: useOf(path),
@@ -116,7 +125,8 @@ export function recordReference(path: Path, unit: Unit): Closer {
 }
 
 /** The site of `a.b[key]()`, whose name is found when it calls a mock. */
-function describeComputedSite(path: Path, callee: Node, { source, file, isParticipant }: Unit): SiteInfo | undefined {
+function describeComputedSite(path: Path, callee: Node, unit: Unit): SiteInfo | undefined {
+  const { source, file, isParticipant } = unit;
   if (!isParticipant || path.node.type !== 'CallExpression' || callee.type !== 'MemberExpression') return undefined;
   const [object, key] = [chainOf(callee.object), chainOf(callee.property)];
   const line = source.positionOf(callee.property)?.line;
@@ -130,6 +140,7 @@ function describeComputedSite(path: Path, callee: Node, { source, file, isPartic
     file,
     line,
     receiver,
+    written: writtenCall([`${receiver.join('.')}[${key.join('.')}]`], path.node, unit),
     use: useOf(path),
     text: `${object.join('.')}[${key.join('.')}]`,
   };
@@ -137,34 +148,6 @@ function describeComputedSite(path: Path, callee: Node, { source, file, isPartic
 
 const isPlain = (node: Node): boolean =>
   node.type === 'Identifier' || node.type === 'ThisExpression' || (node.type === 'MemberExpression' && !node.computed);
-
-/** The callee's names as the author wrote them. Compilers turn `prisma.user.find` into `db_1.default.user.find`. */
-function writtenChain(
-  callee: Node,
-  isImported: boolean,
-  { source }: Unit,
-): { names: string[]; line: number } | undefined {
-  const target = unwrap(callee);
-  const compiled = chainOf(target);
-  const name = compiled.at(-1) ?? '';
-  const isRenamed = !source.isWritten(compiled[0] ?? '');
-  // `(0, module_1.f)()` was a call of the imported name `f`.
-  const isBare = !isMember(target) || memberOf(callee) === undefined;
-  const position = source.positionOf(isMember(target) && !isBare ? target.property : target);
-  if (position === undefined) return undefined;
-  const { line, column } = position;
-  if (!isRenamed) return { names: compiled, line };
-  const text = source.lines[line - 1] ?? '';
-  const word = /^#?([\w$]+)/.exec(text.slice(column))?.[1];
-  if (isBare) return isImported ? { names: [name === 'default' ? (word ?? name) : name], line } : undefined;
-  // A source map that has been through several compilers may only be right about the line.
-  const start = word === name ? column : text.indexOf(`.${name}`) + 1 || undefined;
-  if (start === undefined && !(isImported && source.isWritten(name))) return undefined;
-  const lead = [...source.lines.slice(Math.max(0, line - 4), line - 1), text.slice(0, start)].join('\n').slice(-200);
-  const receiver = /(?:[\w$]+\s*[!?]?\.#?\s*)+$/.exec(lead)?.[0].match(/[\w$]+/g);
-  if (start !== undefined && receiver) return { names: [...receiver, name], line };
-  return { names: compiled.filter((part) => source.isWritten(part) && part !== 'default'), line };
-}
 
 /** For older targets, `a.b?.()` is compiled to `(_b = a.b) === null || … ? void 0 : _b.call(a)`. Finds `_b` and `a.b`. */
 function optionalCallee(path: Path, callee: Node, { source }: Unit): { variable: Node; value: Node } | undefined {
@@ -177,12 +160,6 @@ function optionalCallee(path: Path, callee: Node, { source }: Unit): { variable:
       : childrenOf(node).flatMap(valuesIn);
   const [value] = choice ? valuesIn(choice.node) : [];
   return value && { variable, value: value.type === 'ConditionalExpression' ? value.alternate : value };
-}
-
-/** The member expression that gives a call its `this`. */
-function memberOf(callee: Node): (Node & { object: Node }) | undefined {
-  if (isTransparent(callee)) return memberOf(callee.expression);
-  return isMember(callee) ? callee : undefined;
 }
 
 /** The expression before the last `?.` of a callee. Only plain names may follow it. */

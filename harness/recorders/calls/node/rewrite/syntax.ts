@@ -50,3 +50,9 @@ export function chainOf(expression: Node): string[] {
   const name = node.type === 'StringLiteral' ? undefined : nameOf(node);
   return [...(isMember(node) ? chainOf(node.object) : []), ...(name === undefined ? [] : [name])];
 }
+
+/** The member expression that gives a call its `this`. */
+export function memberOf(callee: Node): (Node & { object: Node }) | undefined {
+  if (isTransparent(callee)) return memberOf(callee.expression);
+  return isMember(callee) ? callee : undefined;
+}
