@@ -190,6 +190,8 @@ export interface ContractMessage {
   /** The arrowhead expects no reply: `-)` or `-x`. */
   readonly oneWay?: true;
   readonly match: Matcher;
+  /** The pattern that the binding gives, as it is written there. */
+  readonly pattern?: string;
   /** `free` (a crossed arrow): the message may be lost. `never`: it must be lost. By default it must be received. */
   readonly receipt?: 'free' | 'never';
   /** The call may be retried `max` times, after no reply or one of the statuses in `on`. */
@@ -440,6 +442,11 @@ export interface Contract {
   readonly tests?: { readonly only?: readonly string[]; readonly except?: readonly string[] };
   /** With recorded calls: what the lock file says. A contract with a binding and without this allows only drawn paths. */
   readonly lock?: LockState;
+  /**
+   * If the binding says `needs review` or `not a call`: the contract in which those arrows keep their messages. Recorded
+   * calls need them to tell what is drawn inside which call.
+   */
+  readonly unmarked?: Contract;
   /** The binding's `checked`: of each group of arrows with one address, at least `count` must be checked. */
   readonly checked?: readonly { readonly arrows: readonly number[]; readonly count: number }[];
   /** How to report a reply that is sent while a call without a reply arrow is still open. The default is a warning. */

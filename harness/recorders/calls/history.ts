@@ -35,6 +35,7 @@ export function historyOf(
     const renamedTo = (edited ?? removalOf(name, commit ?? ''))?.renamedTo;
     return {
       name,
+      ...(edited !== undefined && { isEdited: true }),
       ...(commit !== undefined && { commit: commit.slice(0, commit.indexOf('\n')) }),
       ...(renamedTo !== undefined && identifiers.has(renamedTo) && { renamedTo }),
     };

@@ -74,7 +74,13 @@ export interface CallsFacts {
   /** The drawn function names, as the source spells them. Their calls were recorded in every file. */
   readonly functions: readonly string[];
   /** The drawn function names that the source lacks, with the commit that removed or renamed each, if git knows it. */
-  readonly absent: readonly { readonly name: string; readonly commit?: string; readonly renamedTo?: string }[];
+  readonly absent: readonly {
+    readonly name: string;
+    readonly commit?: string;
+    readonly renamedTo?: string;
+    /** An edit that is not committed yet removed it. */
+    readonly isEdited?: boolean;
+  }[];
   /** What could not be recorded: a file, or else a process. */
   readonly gaps: readonly { readonly reason: string; readonly file?: string }[];
   /** Calls to mocks may be missing, although their callers were recorded. */

@@ -1,5 +1,5 @@
 /** Decides what each arrow of a diagram means for recorded calls, and which calls fit it. */
-import { messagesIn, nodesOf, wordsMatcher } from '../../../diagrams/contract/index.ts';
+import { lockedName, messagesIn, NEEDS_REVIEW, nodesOf, wordsMatcher } from '../../../diagrams/contract/index.ts';
 import type { Contract, ContractMessage } from '../../../diagrams/contract/index.ts';
 import { areOpposed, effectOfName, effectOfVerb } from '../../../traces/conventions/index.ts';
 import type { CallsFacts, TraceEvent } from '../../../traces/trace/index.ts';
@@ -7,7 +7,8 @@ import { labelTestOf } from '../adaptation/label-test.ts';
 import { testOf } from '../matching/selectors.ts';
 import type { Callee } from './call-tree.ts';
 import { layersOf } from './layers.ts';
-import { foldIdentifier, hasBoundPattern, namesOf, textOfMessage, wordsOfName } from './names.ts';
+import { hasMark } from './marks.ts';
+import { foldIdentifier, LOOKS_LIKE_CODE, namesOf, SQL, textOfMessage, wordsOfName } from './names.ts';
 import type { Participants } from './participants.ts';
 
 /** An arrow that stands for a call. */
@@ -22,6 +23,14 @@ export interface CallArrow {
    * - `unrecorded`: it names a function that the recording was not made for.
    */
   readonly kind: 'named' | 'request' | 'prose' | 'stale' | 'unrecorded';
+  /** The label or the binding names the operation. It may still need review if only a guess ties it to a recorded call. */
+  readonly isKnown: boolean;
+  /** Why it fits no call until somebody says what it means. Without a lock, most such arrows are guessed instead. */
+  readonly unsettled: string | undefined;
+  /** A guess may tie it to a call, as it may in a project without a lock. */
+  readonly allowsGuess: boolean;
+  /** The lock shows that a test made this call. */
+  readonly isLocked: boolean;
   readonly names: readonly string[];
   /** The first name as it is drawn, and whether the receiver's source declares one of the names. */
   readonly drawnName: string;
@@ -39,8 +48,11 @@ export interface CallArrow {
   readonly meetsCondition: (event: TraceEvent) => boolean;
 }
 
-/** How a call fits an arrow. `label`: by its name, request or statement. `ends`: only by its participants. */
-export type Fit = 'label' | 'ends' | undefined;
+/**
+ * How a call fits an arrow. `label`: by its name, request or statement. `ends`: only by its participants. `guess`: by a
+ * common name, although nothing shows that the callee is the receiver.
+ */
+export type Fit = 'label' | 'ends' | 'guess' | undefined;
 
 const REPEATS = /\b(?:each|every|per)\b|[×*] ?n\b/iu;
 
@@ -56,6 +68,7 @@ export function callArrowsOf(
       node.kind === 'loop' && node.fragment === null && node.max === null ? messagesIn(node) : [],
     ),
   );
+  const locked = new Set(contract.lock?.entry?.paths.flatMap(({ calls }) => calls));
   const arrows = new Map<number, CallArrow>();
   for (const [index, layer] of layersOf(contract)) {
     const message = contract.messages[index];
@@ -71,11 +84,27 @@ export function callArrowsOf(
     ];
     const kindOfName = names.some((name) => recorded.has(name)) ? 'named' : 'unrecorded';
     const kindOfText = message.match.template === undefined ? 'prose' : 'request';
-    const comment = textOfMessage(contract, message).replace(/\(.*\)/u, '');
+    const text = textOfMessage(contract, message);
+    const comment = text.replace(/\(.*\)/u, '');
+    const drawn = contract.drawn[message.drawn];
+    const isLocked = drawn !== undefined && locked.has(lockedName(drawn));
+    const isIdentifier = !text.includes(' ') && LOOKS_LIKE_CODE.test(text);
+    const isNamed = certain.length > 0 || (names.length > 0 && (isIdentifier || participants.isCertain(message.to)));
+    const isKnown =
+      absent === undefined
+        ? isNamed || (message.match.template ?? message.pattern) !== undefined || SQL.test(text)
+        : isLocked || (absent.commit ?? absent.isEdited) !== undefined;
+    const isListed =
+      !isKnown && absent === undefined && contract.checked?.some((one) => one.arrows.includes(message.drawn));
+    const allowsGuess =
+      (contract.lock === undefined || isListed === true) &&
+      (isKnown || !hasMark(contract, message.drawn, NEEDS_REVIEW));
+    const why = absent === undefined ? NEEDS_REVIEW : `${NEEDS_REVIEW}: the source has no function ${absent.name}`;
     arrows.set(index, {
       message,
       parent: layer.parent,
       kind: absent !== undefined ? 'stale' : names.length > 0 ? kindOfName : kindOfText,
+      ...{ isKnown, allowsGuess, isLocked, unsettled: isKnown || allowsGuess ? undefined : why },
       names,
       drawnName: certain[0] ?? '',
       isDeclared: names.some((name) => declared.has(name)),
@@ -83,7 +112,7 @@ export function callArrowsOf(
       verb: comment.split(' ').find((word) => effectOfVerb(word) !== 'unknown') ?? '',
       absent,
       mayRepeat: new Set(certain).size > 1 || repeated.has(index) || REPEATS.test(comment),
-      isBound: absent === undefined && hasBoundPattern(contract, message),
+      isBound: absent === undefined && message.pattern !== undefined,
       hasLabel: labelTestOf(message.match),
       meetsCondition: testOf(message.match.when) ?? (() => true),
     });
@@ -95,7 +124,7 @@ export function callArrowsOf(
 export function fitOf(arrow: CallArrow, callee: Callee, event: TraceEvent, participants: Participants): Fit {
   const { from, to, match } = arrow.message;
   const { call, owner, standsFor } = callee;
-  if (!arrow.meetsCondition(event)) return undefined;
+  if (arrow.unsettled !== undefined || !arrow.meetsCondition(event)) return undefined;
   if (arrow.kind === 'request') return call.role !== 'function' && arrow.hasLabel(event) ? 'label' : undefined;
   const isReceiver = owner === undefined ? standsFor.includes(to ?? -1) : owner === to;
   const isNamed = match.words === undefined ? arrow.names.includes(callee.name) : hasWords(arrow, call.name);
@@ -113,7 +142,8 @@ export function fitOf(arrow: CallArrow, callee: Callee, event: TraceEvent, parti
     const isOthersFake =
       from === to && !participants.unitsOf(to).some(({ file }) => file === (call.callerFile ?? file));
     const mayBeReceiver = isUnknown && (isHelper || !(isForeign || isOthersFake) || !participants.isCertain(to));
-    if (isReceiver || mayBeReceiver) return 'label';
+    const isCommon = !arrow.isBound && arrow.qualifier === undefined && wordsOfName(call.name ?? '').length === 1;
+    if (isReceiver || mayBeReceiver) return !isReceiver && isForeign && isCommon && from !== to ? 'guess' : 'label';
     // The name of a mock's variable is only a sign that it stands for another participant.
     return call.isMock === true && (call.module ?? call.owners) === undefined ? 'ends' : undefined;
   }
@@ -123,6 +153,14 @@ export function fitOf(arrow: CallArrow, callee: Callee, event: TraceEvent, parti
     return undefined;
   if (arrow.isBound || contradictsStatement(arrow, event)) return undefined;
   if (call.file === undefined && call.role === 'function' && isOpposed(arrow, event)) return undefined;
+  // A library's `bindparams()` or `commit()` is not the drawn `UPDATE`.
+  if (
+    call.library !== undefined &&
+    call.isMock !== true &&
+    SQL.test(match.label ?? '') &&
+    event.span?.protocol === 'other'
+  )
+    if (effectOfName(event.label) !== effectOfVerb(arrow.verb)) return undefined;
   const isSomeServer = call.role === 'outgoing' && standsFor.length === 0 && participants.mayBeRemote(to);
   return isReceiver || isSomeServer ? 'ends' : undefined;
 }

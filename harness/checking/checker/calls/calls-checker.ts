@@ -1,11 +1,12 @@
 /** Finds the runs of a diagram in recorded calls, and collects their results. */
-import { rankOfPath, type Contract } from '../../../diagrams/contract/index.ts';
+import { NEEDS_REVIEW, rankOfPath, type Contract } from '../../../diagrams/contract/index.ts';
 import type { CallsFacts } from '../../../traces/trace/index.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
 import { statusFits } from '../matching/status.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { ResultBuilder } from '../results/result-builder.ts';
-import { hasBody, hasFailed, type CallNode } from './call-tree.ts';
+import type { CallArrow } from './arrows.ts';
+import { callsIn, hasBody, hasFailed, type CallNode } from './call-tree.ts';
 import { RunChecker, type CheckedRun, type Monitor } from './check-run.ts';
 import { CallDiagram, type Entry } from './diagram.ts';
 import { addDiagramFacts, addFact, addWarning } from './facts.ts';
@@ -75,6 +76,8 @@ export class CallsChecker {
   readonly #readings: Readings;
   readonly #listsAll: boolean;
   readonly #buckets = new Map<string, Bucket>();
+  readonly #guessed = new Set<CallArrow>();
+  #hasRun = false;
   #hasFunctions = false;
   #keepsTimings = false;
 
@@ -94,6 +97,8 @@ export class CallsChecker {
 
   /** Checks the runs inside one outermost call. A call that an enclosing run has checked starts no run of its own. */
   runsIn(root: CallNode): FoundRun[] {
+    const { participants } = this.diagram;
+    this.#hasRun ||= callsIn(root).some((node) => participants.isCertain(this.diagram.calleeOf(node).owner ?? null));
     if (this.diagram.entries.length === 0 || !this.#tests.selects(root.call.test)) return [];
     const found: FoundRun[] = [];
     const covered = new Map<CallNode, (Reading | undefined)[]>();
@@ -102,6 +107,7 @@ export class CallsChecker {
     for (let visit = pending.pop(); visit !== undefined && runsLeft > 0; visit = pending.pop()) {
       const { node, depth } = visit;
       this.#stale.noteCall(node);
+      for (const arrow of this.diagram.guessesOf(node)) if (!arrow.isLocked) this.#guessed.add(arrow);
       const covering = covered.get(node) ?? [];
       const runs = hasBody(node) && !covering.includes(undefined) ? this.#runsAt(visit, root) : [];
       runsLeft -= runs.length;
@@ -175,6 +181,13 @@ export class CallsChecker {
       addWarning(builder, `${subject} was taken to begin at ${name}, whose calls fit it best`, false);
     }
     addDiagramFacts(builder, this.diagram);
+    for (const { message } of this.#guessed)
+      addFact(builder, {
+        kind: 'unsettled',
+        arrow: message.drawn,
+        reason: `${NEEDS_REVIEW}: only a guess ties it to a recorded call`,
+      });
+    if (this.#hasRun) addFact(builder, { kind: 'ran' });
     for (const reason of unappliedRules(this.diagram)) addFact(builder, { kind: 'unapplied', reason });
     this.#tests.addWarnings(builder);
     builder.addTotal('events', eventCount);

@@ -45,9 +45,17 @@ export function demandsOf(diagram: CallDiagram, run: Run): Demands {
 function hiddenIn(diagram: CallDiagram, run: Run, arrow: CallArrow): Demand | undefined {
   const { participants, facts } = diagram;
   const { from, to, index } = arrow.message;
-  if (arrow.kind === 'stale' || arrow.kind === 'unrecorded' || diagram.gapOf(arrow) !== undefined)
+  if (
+    arrow.unsettled !== undefined ||
+    arrow.kind === 'stale' ||
+    arrow.kind === 'unrecorded' ||
+    diagram.gapOf(arrow) !== undefined
+  )
     return 'unobservable';
   const isCalled = run.calls.some(({ messages }) => messages.includes(index));
+  if (!isCalled && run.guessed.has(arrow) && !arrow.isLocked) return 'unobservable';
+  const isBridged = (diagram.arrows.get(arrow.parent ?? -1)?.message.to ?? run.entry.lifeline) !== from;
+  if (isBridged && !run.entered.has(from)) return 'unobservable';
   // A framework has no recorded call sites, so its call to a mock leaves no trace.
   const hasCallSites = participants.isCertain(from) && !isRequestTo(diagram, arrow.parent) && !facts.unseenMocks;
   if (!isCalled && !hasCallSites && isMocked(diagram, to, run.mocked)) return 'mocked';

@@ -5,6 +5,7 @@ import { testOf } from '../matching/selectors.ts';
 import { callArrowsOf, fitOf, type CallArrow, type Fit } from './arrows.ts';
 import { calleeFinder, type Callee, type CallNode } from './call-tree.ts';
 import { ancestorsOf, layersOf, type Layer } from './layers.ts';
+import { contractForCalls } from './marks.ts';
 import { narrowing } from './narrowing.ts';
 import { Participants } from './participants.ts';
 import { returnsOf, type ReturnArrow } from './returns.ts';
@@ -26,6 +27,10 @@ export interface Entry {
   /** Set if the label may not name the call, so that any function of the participant, or any request, may be it. */
   readonly opensAt: 'function' | 'request' | undefined;
 }
+
+/** The call in the place of a stale name is only reported. It does not make the arrow hold. */
+const isRefused = ({ arrow, fit }: Candidate): boolean =>
+  !arrow.allowsGuess && (fit === 'guess' || (fit === 'ends' && arrow.kind !== 'stale'));
 
 /** Everything about a diagram that does not depend on a run. */
 export class CallDiagram {
@@ -49,7 +54,8 @@ export class CallDiagram {
   readonly isInScope: (node: CallNode) => boolean;
   readonly #candidates = new WeakMap<object, readonly Candidate[]>();
 
-  constructor(contract: Contract, recorded: CallsFacts) {
+  constructor(compiled: Contract, recorded: CallsFacts) {
+    const contract = contractForCalls(compiled);
     const { facts, narrow } = narrowing(contract, recorded);
     this.narrow = narrow;
     this.contract = contract;
@@ -70,6 +76,17 @@ export class CallDiagram {
 
   /** The arrows that a call fits, whoever made it. `receiver` is the participant that its object is known to be. */
   candidatesOf(node: CallNode, receiver?: number | null): readonly Candidate[] {
+    const all = this.#allOf(node, receiver);
+    return all.some(isRefused) ? all.filter((one) => !isRefused(one)) : all;
+  }
+
+  /** The arrows that only a guess, which is not allowed, would tie to a call. */
+  guessesOf(node: CallNode): CallArrow[] {
+    const all = this.#allOf(node);
+    return all.every(isRefused) ? all.map(({ arrow }) => arrow) : [];
+  }
+
+  #allOf(node: CallNode, receiver?: number | null): readonly Candidate[] {
     if (!this.isInScope(node)) return [];
     if (node.override === undefined) return this.#fitting(node, receiver);
     // An override and its `super` call are one call, unless the diagram has an arrow for each.
@@ -83,7 +100,7 @@ export class CallDiagram {
     const fitting = (one: Callee): Candidate[] =>
       [...this.arrows.values()].flatMap((arrow) => {
         const fit = fitOf(arrow, one, event, this.participants);
-        return fit === undefined ? [] : [{ arrow, fit }];
+        return fit === undefined ? [] : [{ arrow, fit: fit === 'guess' && arrow.allowsGuess ? 'label' : fit }];
       });
     if (typeof receiver === 'number' && callee.owner === undefined && callee.standsFor.length === 0) {
       const own = fitting({ ...callee, standsFor: [receiver] });
@@ -114,9 +131,11 @@ export class CallDiagram {
         : !this.participants.isLikely(from);
     const hasCalls = [...scope].some((message) => this.arrows.has(message));
     const isServed = arrow.kind === 'request' || (arrow.kind === 'named' && this.participants.isFound(to));
-    if (from === to || !(hasCalls || (isServed && arrow.parent === undefined))) return [];
+    if (from === to || arrow.unsettled !== undefined || !(hasCalls || (isServed && arrow.parent === undefined)))
+      return [];
     const isUnnamed =
       !arrow.isBound &&
+      (arrow.allowsGuess || arrow.kind === 'stale' || (arrow.isLocked && arrow.kind === 'named')) &&
       (arrow.kind === 'prose' || arrow.kind === 'stale' || (arrow.kind === 'named' && !arrow.isDeclared));
     const inside = [...this.arrows.values()].filter(({ parent }) => parent === index);
     const isServer = arrow.kind === 'prose' && this.participants.mayBeRemote(to) && !this.participants.isFound(to);
@@ -131,6 +150,7 @@ export class CallDiagram {
     const [first] = this.arrows.values();
     const lifeline = first?.message.from ?? null;
     if (!this.participants.isFound(lifeline)) return [];
+    if (first?.allowsGuess === false && !this.participants.isCertain(lifeline)) return [];
     const isOwn = (message: number): boolean =>
       this.contract.messages[ancestorsOf(this.layers, message).at(-1) ?? message]?.from === lifeline;
     return [

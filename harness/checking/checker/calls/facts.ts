@@ -33,10 +33,13 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): v
       const guess = `${contract.lifelines[to ?? -1]?.label} was taken to be ${unit.file}, which no test calls there`;
       addFact(builder, { kind: 'uncalled', arrow, reason: guess });
     }
-    if (doubt !== undefined) addFact(builder, { kind: 'doubtful', arrow, reason: doubt });
+    if (layer.kind === 'call' && call?.unsettled !== undefined)
+      addFact(builder, { kind: 'unsettled', arrow, reason: call.unsettled });
+    else if (doubt !== undefined) addFact(builder, { kind: 'doubtful', arrow, reason: doubt });
     else if (reason !== undefined) addFact(builder, { kind: 'unobservable', arrow, reason });
     else if (layer.kind === 'call') addFact(builder, { kind: 'expected', arrow });
   }
+  if (contract.lifelines.some((_, at) => diagram.participants.isCertain(at))) addFact(builder, { kind: 'found' });
   for (const note of participantNotes(diagram)) addWarning(builder, note, false);
   for (const { reason } of facts.gaps.filter(({ file }) => file === undefined)) {
     addWarning(builder, `calls may be missing: ${reason}`, true);

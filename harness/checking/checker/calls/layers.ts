@@ -2,11 +2,13 @@
 import {
   childrenOf,
   mentionsError,
+  NOT_A_CALL,
   readStatusRule,
   type Contract,
   type Node,
 } from '../../../diagrams/contract/index.ts';
 import { perContract } from '../matching/per-contract.ts';
+import { contractForCalls, hasMark } from './marks.ts';
 import { namesOf, textOfMessage } from './names.ts';
 
 /** A message's place among the drawn calls. Messages are identified by their index. */
@@ -40,9 +42,12 @@ export const layersOf = perContract((contract): ReadonlyMap<number, Layer> => {
     const parent = isInLaterSection(latest, index) ? undefined : latest;
     const ended = [parent, ...ancestorsOf(layers, parent)].find((call) => contract.messages[call ?? -1]?.from === to);
     const isDashed = contract.drawn[message.drawn]?.style === 'dashed';
-    const isCode = namesOf(contract, message).certain.length > 0 || message.match.template !== undefined;
+    const isCode =
+      namesOf(contract, message).certain.length > 0 || (message.match.template ?? message.pattern) !== undefined;
+    const isToActor = contract.lock !== undefined && !isCode && isPerson(contract, to);
     if (from !== to && ended !== undefined && (isDashed || !isCode))
       layers.set(index, { kind: 'return', parent: ended, isInErrorBranch: isInErrorBranch(contract, message.drawn) });
+    else if (isToActor) layers.set(index, NO_CALL);
     else {
       layers.set(index, { kind: 'call', parent });
       if (from !== to && (isCode || !isDashed)) calls.push(index);
@@ -67,8 +72,10 @@ export const layersOf = perContract((contract): ReadonlyMap<number, Layer> => {
       index,
       isCallback(contract, index) ? { kind: 'call', parent: sender } : { kind: 'other', parent: undefined, reason },
     );
+    if (contract.lock !== undefined && isCallback(contract, index) && isPerson(contract, contract.messages[index]?.to))
+      layers.set(index, NO_CALL);
   }
-  return layers;
+  return withoutNonCalls(contract, layers);
 
   /** A box or group below the end of a request is another story, although its sender was called above. */
   function isInLaterSection(call: number | undefined, sent: number): boolean {
@@ -86,6 +93,24 @@ export const layersOf = perContract((contract): ReadonlyMap<number, Layer> => {
     return contract.messages[call]?.to === contract.messages[sent]?.from && areCompatible(call, sent);
   }
 });
+
+const NO_CALL = { kind: 'other', parent: undefined, reason: NOT_A_CALL } as const;
+
+function isPerson({ lifelines }: Contract, lifeline: number | null | undefined): boolean {
+  const { isActor = false, isMapped = false } = lifelines[lifeline ?? -1] ?? {};
+  return isActor && !isMapped;
+}
+
+/** The calls that are drawn inside an arrow which is `not a call` belong to the call around it. */
+function withoutNonCalls(contract: Contract, layers: ReadonlyMap<number, Layer>): Map<number, Layer> {
+  const isCall = (one: number): boolean => !hasMark(contract, contract.messages[one]?.drawn ?? -1, NOT_A_CALL);
+  return new Map(
+    [...layers].map(([index, layer]): [number, Layer] => {
+      if (!isCall(index) || (layer.kind === 'return' && !isCall(layer.parent))) return [index, NO_CALL];
+      return [index, layer.kind === 'call' ? { ...layer, parent: ancestorsOf(layers, index).find(isCall) } : layer];
+    }),
+  );
+}
 
 /** The calls that a message is drawn inside, the innermost first. */
 export function ancestorsOf(layers: ReadonlyMap<number, Layer>, message: number | undefined): number[] {
@@ -134,7 +159,8 @@ export function turnsOf(root: Node): ReadonlyMap<number, readonly Turn[]> {
 }
 
 /** The arrows that are drawn inside the call of an arrow, with its replies. */
-export function drawnInside(contract: Contract, arrow: number): number[] {
+export function drawnInside(compiled: Contract, arrow: number): number[] {
+  const contract = contractForCalls(compiled);
   const layers = layersOf(contract);
   const arrowOf = (message: number): number => contract.messages[message]?.drawn ?? -1;
   return [...layers.keys()].filter((message) => ancestorsOf(layers, message).map(arrowOf).includes(arrow)).map(arrowOf);

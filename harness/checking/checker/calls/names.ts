@@ -24,20 +24,16 @@ export interface DrawnNames {
 }
 
 const NO_NAMES: DrawnNames = { certain: [], possible: [] };
-const SQL = /^(?:SELECT|INSERT|UPDATE|DELETE|UPSERT|MERGE|CREATE|BEGIN|COMMIT|ROLLBACK)\b/u;
+export const SQL = /^(?:SELECT|INSERT|UPDATE|DELETE|UPSERT|MERGE|CREATE|BEGIN|COMMIT|ROLLBACK)\b/u;
 /** `a.b()` or `a().b()`, with the arguments removed. A word of another script before `(` is prose. */
 const CALL_CHAIN =
   /(?<![\p{L}\p{N}_$])(?:[A-Za-z_$][\w$]*(?:\(\))?(?:\??\.#?|::|->))*([A-Za-z_$][\w$]*)\(\)(?!\??\.[A-Za-z_$][\w$.]*\()/gu;
 const IDENTIFIER = /(?:[A-Za-z_$][\w$]*\.)*([A-Za-z_$][\w$]*)/gu;
-const LOOKS_LIKE_CODE = /[a-z][A-Z]|\w_\w|^_|\w\.\w/u;
+export const LOOKS_LIKE_CODE = /[a-z][A-Z]|\w_\w|^_|\w\.\w/u;
 
 /** The text that an arrow's events must match: the binding's pattern, or else the drawn label. */
 export const textOfMessage = ({ drawn }: Contract, message: ContractMessage): string =>
   plainLabel(message.match.label ?? drawn[message.drawn]?.text ?? '');
-
-/** Whether the binding replaces the drawn label by a pattern. */
-export const hasBoundPattern = ({ bound = [], drawn }: Contract, { drawn: arrow, match }: ContractMessage): boolean =>
-  bound.includes(arrow) && match.label !== undefined && match.label !== drawn[arrow]?.text;
 
 /** `repo.save(order) - store it` names `save`, and `a(x).b()` names `b`. A request or an SQL statement names nothing. */
 export function namesOf(contract: Contract, message: ContractMessage): DrawnNames {
@@ -53,7 +49,7 @@ export function namesOf(contract: Contract, message: ContractMessage): DrawnName
   if (certain.length > 0) return { certain, possible: [], qualifier: qualifierOf(certain[0]) };
   const words = [...bare.matchAll(IDENTIFIER)];
   const [only] = words;
-  if (hasBoundPattern(contract, message) && only?.[0] === text)
+  if (message.pattern !== undefined && only?.[0] === text)
     return { certain: only.slice(1), possible: [], qualifier: qualifierOf(only[1]) };
   const code = words.flatMap(([whole, name = '']) => (LOOKS_LIKE_CODE.test(whole) ? [name] : []));
   return { certain: [], possible: [bare.replace(/^(?:calls?|await|new) /iu, ''), ...code] };

@@ -24,7 +24,11 @@ export class StaleNames {
     const { participants } = diagram;
     // Without code at either end, the arrow is about something else, such as a browser and its storage.
     for (const arrow of diagram.arrows.values())
-      if (arrow.kind === 'stale' && [arrow.message.from, arrow.message.to].some((end) => participants.isFound(end)))
+      if (
+        arrow.kind === 'stale' &&
+        arrow.unsettled === undefined &&
+        [arrow.message.from, arrow.message.to].some((end) => participants.isFound(end))
+      )
         this.#replacements.set(arrow, new Map());
   }
 

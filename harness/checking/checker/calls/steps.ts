@@ -24,6 +24,9 @@ export interface Run {
   readonly unknownMocks: ReadonlySet<number | null>;
   readonly ownMocks: ReadonlySet<number | null>;
   readonly undrawn: readonly UndrawnCall[];
+  /** The arrows that one of its calls may be, by a guess, and the participants whose own code ran. */
+  readonly guessed: ReadonlySet<CallArrow>;
+  readonly entered: ReadonlySet<number | null | undefined>;
   /** The calls that failed, drawn or not, in the order of their ends. */
   readonly failures: readonly CallNode[];
 }
@@ -53,6 +56,7 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
   const latest = new Map<number | null | undefined, DrawnCall>();
   const [unknownMocks, ownMocks] = [new Set<number | null>(), new Set<number | null>()];
   const undrawn: UndrawnCall[] = [];
+  const [guessed, entered] = [new Set<CallArrow>(), new Set([diagram.calleeOf(root).owner])];
   const failures = hasFailed(root) ? [root] : [];
   const pending: { readonly node: CallNode; readonly frame: Frame }[] = [];
   const enter = ({ children }: CallNode, frame: Frame): void => {
@@ -64,16 +68,20 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
     const { owner, standsFor } = diagram.calleeOf(node);
     const { file, isMock = false } = node.call;
     if (hasFailed(node)) failures.push(node);
+    entered.add(owner);
     const { sender, candidates } = matchCall(diagram, { entry, mocked, objects }, node, frame);
     const [best] = candidates;
     if (best === undefined) {
+      for (const arrow of diagram.guessesOf(node)) guessed.add(arrow);
       for (const to of owner === undefined ? standsFor : [owner])
         if (frame.call !== undefined) undrawn.push({ node, from: frame.lifeline, to });
       if (isMock && standsFor.length === 0) unknownMocks.add(frame.lifeline);
       if (isMock && standsFor.includes(frame.lifeline ?? -1) && declares(diagram, frame.lifeline, node))
         ownMocks.add(frame.lifeline);
       // A callback continues the call that its participant is still handling.
-      const active = framesOf(frame).find(({ lifeline }) => lifeline === owner)?.call;
+      const active = (
+        isBridged(diagram, frame, owner) ? frame : framesOf(frame).find(({ lifeline }) => lifeline === owner)
+      )?.call;
       // A framework may call back after the drawn call has returned, as an upload parser does.
       const call = active ?? (frame.call?.node.call.role === 'request' ? latest.get(owner) : undefined);
       // Code that only resembles a participant may be a helper of the caller.
@@ -100,8 +108,26 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
     enter(node, { lifeline: to, file, call: from === to ? sender.call : call, outer: frame });
   }
   failures.sort((one, other) => (one.end?.event.seq ?? 0) - (other.end?.event.seq ?? 0));
-  return { entry, calls, steps: stepsOf(diagram, calls), mocked, unknownMocks, ownMocks, undrawn, failures };
+  return {
+    entry,
+    calls,
+    steps: stepsOf(diagram, calls),
+    mocked,
+    unknownMocks,
+    ownMocks,
+    undrawn,
+    guessed,
+    entered,
+    failures,
+  };
 }
+
+/** Whether the participant sends arrows inside the frame's call, because the arrow that leads to it is `not a call`. */
+const isBridged = ({ arrows }: CallDiagram, { call, lifeline }: Frame, owner: number | undefined): boolean =>
+  owner !== lifeline &&
+  (call?.messages ?? []).some((one) =>
+    [...arrows.values()].some(({ parent, message }) => parent === one && message.from === owner),
+  );
 
 /** Whether a call was made within an open call to a library or mock, as a query is within `transaction(callback)`. */
 const isPartOf = (outer: DrawnCall | undefined, { call, end }: CallNode): boolean =>

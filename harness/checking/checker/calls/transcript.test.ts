@@ -18,7 +18,7 @@ import { checkCalls, wantedCalls } from '../index.ts';
  * - `also`: a second diagram, which later checks print below the first.
  * - `bind`: the binding for the current diagram.
  * - `lock` and `accept`: like `check`, and they keep and print the lock, as `init` and `check --update-lock` do.
- * - `check`: checks the calls of testing/call-shorthand.ts. `absent=NAME` is missing from the source, `broken=FILE` could
+ * - `check`: checks the calls of testing/call-shorthand.ts. `absent=NAME` is missing from the source (`renamed=NEW` in git), `broken=FILE` could
  *   not be recorded, `killed` loses a process, and `arrows` lists the arrows that were not checked.
  * - `infer` and `update`: what `bind` and `update` make of those calls. Later checks use the inferred binding, which is
  *   printed without its header and rules unless `whole` is given.
@@ -49,7 +49,9 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
       units,
       ...(command === 'infer' && { units: unitsIn(`${source} ${input}`), isBroad: true }),
       functions: [...drawn, ...declared],
-      absent: [args.get('absent') ?? []].flat().map((name) => ({ name })),
+      absent: [args.get('absent') ?? []]
+        .flat()
+        .map((name) => ({ name, ...(args.has('renamed') && { commit: 'abc1234', renamedTo: args.get('renamed')! }) })),
       gaps: [
         ...[args.get('broken') ?? []].flat().map((file) => ({ file, reason: `${file} cannot be parsed` })),
         ...(args.has('killed') ? [{ reason: 'a process was killed' }] : []),

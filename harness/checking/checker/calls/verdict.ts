@@ -1,12 +1,21 @@
 /** Combines the runs of all tests into one verdict, in which each arrow may have been checked by another test. */
-import { childrenOf, messagesIn, type Contract, type Node } from '../../../diagrams/contract/index.ts';
-import { countCalls, lostArrows, type ArrowVerdict, type SpecVerdict } from '../../verdict/index.ts';
+import {
+  childrenOf,
+  messagesIn,
+  NEEDS_REVIEW,
+  NOT_A_CALL,
+  type Contract,
+  type Node,
+} from '../../../diagrams/contract/index.ts';
+import { countCalls, lostArrows, unsettledArrows, type ArrowVerdict, type SpecVerdict } from '../../verdict/index.ts';
 import type { InstanceVerdict, NewStep } from '../../verdict/index.ts';
 import { removeMessages } from '../adaptation/scope/remove-messages.ts';
 import type { LayerFact, PartitionResult, TakenPath } from '../results/partition-result.ts';
 import { verdictOfResult as verdictOfEvents } from '../results/result-verdict.ts';
 import { countedText } from '../summary/counted.ts';
 import { coverageOf } from '../summary/coverage.ts';
+import { layersOf } from './layers.ts';
+import { contractForCalls } from './marks.ts';
 import { compareWithLock, type Comparison } from './paths/compare-with-lock.ts';
 
 const LISTED_MAX = 5;
@@ -15,8 +24,9 @@ const LISTED_MAX = 5;
  * Turns a merged result into a verdict. Coverage, and whether nothing matched at all (`vacuous`), are decided here,
  * over all partitions.
  */
-export function verdictOfResult(contract: Contract, result: PartitionResult): SpecVerdict {
-  if (result.tables.layers === undefined) return verdictOfEvents(contract, result);
+export function verdictOfResult(compiled: Contract, result: PartitionResult): SpecVerdict {
+  if (result.tables.layers === undefined) return verdictOfEvents(compiled, result);
+  const contract = contractForCalls(compiled);
   const comparison = compareWithLock(contract, result);
   const verdictWith = (instances: readonly InstanceVerdict[]): SpecVerdict =>
     verdictOfRuns(contract, { ...result, instances: [...result.instances, ...instances] }, comparison);
@@ -39,7 +49,11 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
   const facts = layers.map(({ first }) => first);
   const factOf = (kind: LayerFact['kind'], index: number): LayerFact | undefined =>
     facts.find((fact) => fact.kind === kind && 'arrow' in fact && fact.arrow === index);
-  const arrows = base.arrows.map((arrow) => withReason(arrow, (kind) => factOf(kind, arrow.index)));
+  const arrows = withWaiting(
+    contract,
+    base.arrows.map((arrow) => withReason(arrow, (kind) => factOf(kind, arrow.index))),
+  );
+  const unsettled = unsettledArrows({ arrows });
   // A binding that lists the checked arrows accepts that no test reaches the others.
   const required = contract.checked === undefined ? arrows : lostArrows(contract, arrows);
   const unreached = unreachedIn(
@@ -56,10 +70,16 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
       facts.flatMap((fact) => (fact.kind === kind && 'test' in fact ? [fact.test] : [])),
     );
   const layered = arrows.filter(({ reason }) => reason === LAYERED);
-  const hidden = arrows.filter(({ status, index }) => status === 'unobservable' && factOf('unobservable', index));
-  const unrecorded = hidden.filter(({ index }) => factOf('from-code', index));
+  const hidden = arrows.filter(
+    ({ status, index }) => status === 'unobservable' && base.arrows[index]?.status !== status,
+  );
+  const unrecorded = hidden.filter(
+    (arrow) =>
+      factOf('from-code', arrow.index) && !unsettled.includes(arrow) && arrow.reason?.startsWith(WAITS) !== true,
+  );
   const notes = warnings.map(({ first }) => first);
   const unsure = [
+    ...(unsettled.length === 0 ? [] : [`${NEEDS_REVIEW}: ${linesOf(unsettled)}; run "asdrawn review"`]),
     ...listTests('other-caller', 'took an undrawn path in a layer that undrawn code had called'),
     ...testsText(
       NO_LOCK,
@@ -121,6 +141,7 @@ const UNRECORDED =
 const NO_LOCK =
   'stopped early, and without a lock it is not known whether they always did ("check --update-lock" writes one)';
 const NOT_LOCKED = 'not in the lock yet, so an early return would go unnoticed ("check --update-lock" adds them)';
+const WAITS = 'waits for the review of line';
 const MOCKED = 'it is behind a mock';
 
 function withReason(arrow: ArrowVerdict, factOf: (kind: LayerFact['kind']) => LayerFact | undefined): ArrowVerdict {
@@ -129,12 +150,30 @@ function withReason(arrow: ArrowVerdict, factOf: (kind: LayerFact['kind']) => La
   if (arrow.status === 'violates' && arrow.events === 0 && factOf('mocked') !== undefined)
     return { ...arrow, reason: MOCKED };
   if (arrow.status !== 'unseen') return arrow;
-  const fact = factOf('doubtful') ?? factOf('unobservable');
-  if (fact?.kind === 'unobservable') return { ...arrow, status: 'unobservable', reason: fact.reason };
+  const fact = factOf('unsettled') ?? factOf('doubtful') ?? factOf('unobservable');
+  if (fact?.kind === 'unobservable' || fact?.kind === 'unsettled')
+    return { ...arrow, status: 'unobservable', reason: fact.reason };
   if (fact?.kind === 'doubtful') return { ...arrow, reason: fact.reason };
   if (factOf('mocked') !== undefined) return { ...arrow, reason: MOCKED };
   const guess = factOf('uncalled');
   return guess?.kind === 'uncalled' ? { ...arrow, reason: guess.reason } : arrow;
+}
+
+/** No run can show the calls and replies that are drawn directly inside an arrow which needs review. */
+function withWaiting(contract: Contract, arrows: readonly ArrowVerdict[]): ArrowVerdict[] {
+  const all = [...arrows];
+  const waitsFor = new Map(unsettledArrows({ arrows }).map(({ index, line }) => [index, line]));
+  for (const [message, { kind, parent }] of layersOf(contract)) {
+    const [arrow, outer] = [message, parent].map((one) => all[contract.messages[one ?? -1]?.drawn ?? -1]);
+    const line = waitsFor.get(outer?.index ?? -1);
+    // A known call begins runs of its own, so only its reply waits with it.
+    if (line === undefined || (kind === 'call' && outer?.reason?.startsWith(WAITS) === true)) continue;
+    if (arrow === undefined || waitsFor.has(arrow.index) || arrow.events > 0) continue;
+    if (arrow.status === 'violates' || arrow.reason === NOT_A_CALL) continue;
+    all[arrow.index] = { ...arrow, status: 'unobservable', reason: `${WAITS} ${line}` };
+    waitsFor.set(arrow.index, line);
+  }
+  return all;
 }
 
 /** The fewest arrows that tests would still have to reach, so that together they go through the whole diagram. */
@@ -183,9 +222,13 @@ function outcomeOf(
   const lost = facts.find((fact) => fact.kind === 'lost');
   if (lost?.kind === 'lost' && arrows.some(({ status }) => status === 'unseen'))
     return { outcome: 'inconclusive', reason: lost.reason };
+  const has = (wanted: LayerFact['kind']): boolean => facts.some(({ kind }) => kind === wanted);
+  const unsettled = unsettledArrows({ arrows });
+  const isEmpty = outcome === 'vacuous' ? has('ran') || !has('found') : has('inner') && !has('nested');
+  if (isEmpty && unsettled.length > 0 && (outcome === 'vacuous' || unreached.length === 0))
+    return { outcome: 'inconclusive', reason: `${NEEDS_REVIEW}: ${linesOf(unsettled)}` };
   if (outcome === 'vacuous' && unfinished !== undefined) return { outcome: 'incomplete', reason: unfinished };
   if (outcome === 'vacuous') return { outcome, reason: 'no test made a call that this diagram draws' };
-  const has = (wanted: LayerFact['kind']): boolean => facts.some(({ kind }) => kind === wanted);
   if (unreached.length === 0 && has('inner') && !has('nested'))
     return {
       outcome: 'inconclusive',

@@ -2,6 +2,7 @@
 import { wordsMatcher, type Contract, type ContractMessage } from '../../../diagrams/contract/index.ts';
 import type { SourceUnit } from '../../../traces/trace/index.ts';
 import { ancestorsOf, layersOf } from './layers.ts';
+import { contractForCalls } from './marks.ts';
 import { foldIdentifier, forbiddenName, namesOf, textOfMessage, wordsOfName } from './names.ts';
 import { Participants } from './participants.ts';
 
@@ -20,7 +21,8 @@ export interface WantedCalls {
 }
 
 /** Finds the participants and functions of the diagrams among a project's source files. */
-export function wantedCalls(contracts: readonly Contract[], source: readonly SourceUnit[]): WantedCalls {
+export function wantedCalls(compiled: readonly Contract[], source: readonly SourceUnit[]): WantedCalls {
+  const contracts = compiled.map(contractForCalls);
   const [units, drawn, declared, objects] = [
     new Set<SourceUnit>(),
     new Set<string>(),

@@ -21,6 +21,7 @@ import type { PartitionOptions } from '../in-memory/options.ts';
 /** Checks the calls a batch at a time, and says which contracts the other events must be checked against. */
 export class RecordingChecker {
   readonly #checkers: readonly CallsChecker[];
+  readonly #contracts: readonly Contract[];
   readonly #options: PartitionOptions;
   #callEvents = 0;
   #otherEvents = 0;
@@ -28,6 +29,7 @@ export class RecordingChecker {
   constructor(contracts: readonly Contract[], facts: CallsFacts, options: PartitionOptions) {
     const monitor = monitorOf(options);
     this.#checkers = contracts.map((contract) => new CallsChecker(contract, facts, monitor, options.listAll));
+    this.#contracts = contracts;
     this.#options = options;
   }
 
@@ -64,7 +66,7 @@ export class RecordingChecker {
     return this.#checkers.map((checker) => {
       const parts = this.#partsOf(checker).map((contract) => ({ contract, result: pending.shift() }));
       const [first] = parts;
-      const isOwn = first?.contract === checker.diagram.contract;
+      const isOwn = first !== undefined && this.#contracts.includes(first.contract);
       if (isOwn && first.result !== undefined && verdictOfResult(first.contract, first.result).outcome !== 'vacuous')
         return first.result;
       const builder = new ResultBuilder(this.#options.listAll);
@@ -82,10 +84,11 @@ export class RecordingChecker {
    * A diagram of services is checked against spans as a whole. In a diagram of code, spans check what is drawn inside
    * a request to another service, which no call shows.
    */
-  #partsOf({ diagram, isAboutCode }: CallsChecker): Contract[] {
+  #partsOf(checker: CallsChecker): Contract[] {
+    const { diagram, isAboutCode } = checker;
     const { contract, entries, participants } = diagram;
     if (this.#otherEvents === 0) return [];
-    if (!isAboutCode) return [contract];
+    if (!isAboutCode) return this.#contracts.filter((_, at) => this.#checkers[at] === checker);
     const remote = entries.filter(
       ({ arrow, scope }) =>
         arrow?.kind === 'request' &&

@@ -74,6 +74,8 @@ export interface TakenPath {
 /**
  * - `expected`: the recorders can see the arrow, so a test must reach it.
  * - `unobservable`, `doubtful`, `uncalled`: why the arrow was not seen, if no test reaches it.
+ * - `unsettled`: why the arrow needs review, if no test reaches it.
+ * - `found`: some participant is certainly code of the project. `ran`: a test ran such code.
  * - `inner`: the arrow is a call inside another call. `nested`: a run has shown it there, and not only as its entry.
  * - `by-ends`: the arrow is prose, and was matched by its participants to a call of this name.
  * - `from-code`: the project's code sends the arrow to another participant, so `--sure` counts it if it is not seen.
@@ -86,8 +88,13 @@ export interface TakenPath {
  */
 export type LayerFact =
   | { readonly kind: 'expected' | 'inner' | 'nested' | 'from-code' | 'mocked' | 'whole'; readonly arrow: number }
-  | { readonly kind: 'unobservable' | 'doubtful' | 'uncalled'; readonly arrow: number; readonly reason: string }
+  | {
+      readonly kind: 'unobservable' | 'doubtful' | 'uncalled' | 'unsettled';
+      readonly arrow: number;
+      readonly reason: string;
+    }
   | { readonly kind: 'lost' | 'unapplied'; readonly reason: string }
+  | { readonly kind: 'found' | 'ran' }
   | { readonly kind: 'by-ends'; readonly arrow: number; readonly name: string }
   | { readonly kind: 'stopped' | 'other-caller'; readonly test: string };
 

@@ -2,7 +2,7 @@ import type { Read } from '../../../base/diagnostics/index.ts';
 import { arrivals, connectedParticipants, type Diagram, type Fragment, type Place } from '../../diagram/index.ts';
 import { withArrowRoles } from '../arrows/arrow-roles.ts';
 import { Addresses, lifelineNamed } from '../arrows/addresses.ts';
-import { boundArrows, type Bound } from '../arrows/bound-arrows.ts';
+import { boundArrows, detailsOf, type Bound } from '../arrows/bound-arrows.ts';
 import { drawingOf, drawnFragments, type Drawing } from '../arrows/drawing.ts';
 import { withLayersMerged } from '../arrows/layers.ts';
 import { pairReplies, type FragmentForm, type Pairing } from '../arrows/pairing.ts';
@@ -37,6 +37,7 @@ import type {
   Timing,
 } from '../types.ts';
 import { messagesIn, nodesOf } from '../walk-term.ts';
+import { NEEDS_REVIEW, NOT_A_CALL } from '../arrows/unsettled.ts';
 import { planArrows, type ArrowPlan } from './arrow-plans.ts';
 import { withBranchConditions } from './branch-replies.ts';
 import { findDecisions, withDecidingCopies } from './decisions.ts';
@@ -77,8 +78,15 @@ export function compileContract(
   const { binding, diagnostics } = chooseBinding(diagram, bindings);
   const findings = new Findings(diagram.file, binding);
   const contract = compile(diagram, binding, options, findings);
-  return { value: contract, diagnostics: [...diagnostics, ...findings.diagnostics] };
+  const found = [...diagnostics, ...findings.diagnostics];
+  if (binding === null || !contract.notes.some(({ reason }) => isMark(reason)))
+    return { value: contract, diagnostics: found };
+  const content = withEntriesCleared(binding.content, (entry) => isMark(detailsOf(entry).unobservable));
+  const unmarked = compile(diagram, { ...binding, content }, options, new Findings(diagram.file, binding));
+  return { value: { ...contract, unmarked }, diagnostics: found };
 }
+
+const isMark = (reason: string | undefined): boolean => reason === NEEDS_REVIEW || reason === NOT_A_CALL;
 
 /** The common form of a diagram and a list of steps. */
 interface Shown {
@@ -264,18 +272,18 @@ function connectionsOf(diagram: Diagram, lifelines: readonly Lifeline[]): Pick<C
 
 /** The binding without its declared differences from the diagram, such as `absent` and `erratum`. */
 function withoutErrata(content: BindingContent): BindingContent {
-  const asDrawn = (message: MessageBinding): MessageBinding =>
-    typeof message === 'object' && (message.absent !== undefined || message.erratum !== undefined) ? {} : message;
+  const differs = (entry: MessageBinding): boolean =>
+    typeof entry === 'object' && (entry.absent ?? entry.erratum) !== undefined;
+  return { ...withEntriesCleared(content, differs), unordered: [], ordered: [], exceptions: {} };
+}
+
+/** The binding in which some entries of `messages` leave their arrows as drawn. */
+function withEntriesCleared(content: BindingContent, isCleared: (entry: MessageBinding) => boolean): BindingContent {
+  const clear = (entry: MessageBinding): MessageBinding => (isCleared(entry) ? {} : entry);
   const messages = Object.entries(content.messages ?? {}).map(
-    ([key, entry]) => [key, isList(entry) ? entry.map(asDrawn) : asDrawn(entry)] as const,
+    ([key, entry]) => [key, isList(entry) ? entry.map(clear) : clear(entry)] as const,
   );
-  return {
-    ...content,
-    ...(content.messages === undefined ? {} : { messages: Object.fromEntries(messages) }),
-    unordered: [],
-    ordered: [],
-    exceptions: {},
-  };
+  return content.messages === undefined ? content : { ...content, messages: Object.fromEntries(messages) };
 }
 
 const inMessages =

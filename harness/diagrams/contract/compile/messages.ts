@@ -55,6 +55,7 @@ function draftsOf(plan: ArrowPlan, sources: MessageSources): Draft[] {
     kind,
     ...(call === undefined ? {} : { replyOf: call }),
     ...(arrow.isOneWay && kind === 'send' ? { oneWay: true as const } : {}),
+    ...patternOf(part ?? bound?.details),
     ...receiptOf(plan),
     ...(plan.retry === null ? {} : plan.retry.max === 0 ? { isNeverRetried: true as const } : { retry: plan.retry }),
     ...(bound?.details.idempotent === true ? { idempotent: true as const } : {}),
@@ -84,6 +85,11 @@ function withReply(match: Match, { kind, arrow, bound }: ArrowPlan, sources: Mes
   const isAsDrawn = pattern === undefined && when === undefined && erratum === undefined;
   const status = isAsDrawn ? readStatusRule(arrow.text) : undefined;
   return { ...match, orReply: { calls, ...(status === undefined ? {} : { status }) } };
+}
+
+function patternOf(entry: PartBinding | MessageDetails | undefined): Pick<ContractMessage, 'pattern'> {
+  const pattern = typeof entry === 'string' ? entry : entry?.match;
+  return pattern === undefined ? {} : { pattern };
 }
 
 const receiptOf = ({ arrow, bound }: ArrowPlan): Pick<ContractMessage, 'receipt'> => {

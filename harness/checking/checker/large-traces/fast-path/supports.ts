@@ -26,6 +26,7 @@ const SUPPORTED: readonly string[] = [
   'bridged',
   'standing',
   'notes',
+  'unmarked',
   'replaced',
   'gaps',
   'inlined',
