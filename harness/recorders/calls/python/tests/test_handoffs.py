@@ -33,8 +33,7 @@ def test_a_function_that_is_passed_on_is_one_call_with_its_own_name(project, kin
         test_app=f"import app, store\nfrom unittest.mock import *\n{set_up}\napp.run(db)",
     )
     recording = project.record(files=files, functions="save")
-    first = f"attempt({expected})" if "helper" in files else expected
-    assert (recording.tree, recording.gaps) == (f"run({first} {expected} {expected})", [])
+    assert (recording.tree, recording.gaps) == (f"run(attempt({expected}) {expected} {expected})", [])
 
 
 def test_a_fake_that_is_passed_on_keeps_its_identity_signature_and_errors(project):
@@ -119,7 +118,7 @@ def test_jobs_in_a_thread_queue_belong_to_their_senders(project):
         test_app="import app, store; app.first(store.Store()); app.second(store.Store())",
     )
     recording = project.record(files="app store", functions="save")
-    assert (recording.tree, recording.gaps) == ("first(save) second(save)", [])
+    assert (recording.tree, recording.gaps) == ("first(limit(save)) second(save)", [])
 
 
 def test_a_worker_that_the_first_caller_started_serves_each_caller(project):

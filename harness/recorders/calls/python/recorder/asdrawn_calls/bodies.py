@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from collections.abc import Callable
 from types import FrameType, TracebackType
 from typing import Any
 
@@ -10,7 +11,7 @@ from .calls import Call, Code, current, enclosing_call, has_repeated_enough, has
 from .handoffs import awaited_functions, fulfil
 from .identity_cache import IdentityCache
 from .links import USES_PER_CHECK, Link
-from .patching import COROUTINE_FLAG
+from .patching import COROUTINE_FLAG, hide_frame
 from .plan import DELAY, FUNCTIONS, REPEATS_MAX
 
 CONSTRUCTORS = ("__init__", "__post_init__")
@@ -32,8 +33,11 @@ def class_names(cls: type | None) -> list[str]:
 class Body(Link):
     """A function of the project. `callees` are the drawn functions that it calls, and "" for a statement or request."""
 
-    def __init__(self, name: str, file: str, line: int, owner: str | None, callees: list[str]) -> None:
+    def __init__(
+        self, name: str, file: str, line: int, owner: str | None, callees: list[str], registration: str | None
+    ) -> None:
         super().__init__()
+        self.registration = registration
         self.name, self.file, self.line, self.owner, self.callees = name, file, line, owner, callees
         self.is_constructor = name == "__init__" or (name in CONSTRUCTORS and name not in FUNCTIONS)
         self.codes = IdentityCache()
@@ -41,7 +45,16 @@ class Body(Link):
     def describe(self, cls: type | None) -> Code:
         owners = list(dict.fromkeys([self.owner, *class_names(cls)])) if self.owner else []
         name = cls.__name__ if cls and self.is_constructor else self.name
-        return Code(name, file=self.file, line=self.line, owners=owners)
+        return Code(name, file=self.file, line=self.line, owners=owners, registration=self.registration)
+
+    def run(self, body: Callable[[], object]) -> object:
+        """Runs the expression of a lambda, which cannot have a `with`."""
+        try:
+            with self.enter():
+                return body()
+        except BaseException as error:
+            hide_frame(error)
+            raise
 
     def enter(self, subject: Any = None) -> Call | SiteBody | Skipped:
         """`subject` is the value of `self` or `cls`."""

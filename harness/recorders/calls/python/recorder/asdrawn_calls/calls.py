@@ -12,11 +12,14 @@ from .links import Link, stretch
 from .output import LINES_MAX, next_id, output, to_json
 from .plan import CALLS_MAX, ENTRIES, FUNCTIONS, REPEATS_MAX
 from .utilities import usage_of
+from .written import names_in
 
 current: ContextVar[Call | None] = ContextVar("asdrawn_call", default=None)
 open_calls: dict[int, Call] = {}
 # A prose arrow may mean any call, so an undrawn one is recorded this often between two drawn events.
 _UNDRAWN_REPEATS_MAX = 20
+# The name of a lambda.
+ANONYMOUS = "<anonymous>"
 
 
 class Code:
@@ -24,8 +27,9 @@ class Code:
 
     def __init__(self, name: str, **fields: Any) -> None:
         self.name = name
-        self.is_drawn = name in FUNCTIONS
-        self.is_entry = ENTRIES is None or name in ENTRIES
+        names = [name, *names_in(fields.get("written")), *names_in(fields.get("registration"))]
+        self.is_drawn = not FUNCTIONS.isdisjoint(names)
+        self.is_entry = ENTRIES is None or not ENTRIES.isdisjoint(names)
         self.fields: dict[str, Any] = {"name": name, **fields}
         self.participant = (fields.get("file"), *fields.get("owners", ())[:1])
         self.usage = usage_of(name, fields.get("file"), fields.get("callerFile"))
@@ -43,7 +47,8 @@ class Code:
 
     def with_body(self, body: Code) -> Code:
         if body not in self.merged:
-            self.merged[body] = self.replace(isMock=False, library=None, **body.fields)
+            name = self.name if body.name == ANONYMOUS else body.name
+            self.merged[body] = self.replace(isMock=False, library=None, **{**body.fields, "name": name})
         return self.merged[body]
 
 

@@ -26,6 +26,7 @@ from .output import open_file, output, process_id
 from .patching import Advice, around, hide_frame
 from .plan import FILES, FOLDER, FUNCTIONS, ROOT, is_test_code, names_object, project_file
 from .rewrite import Rewriter, application_protocol, rewrite_applications
+from .written import words_of
 
 Patch = Callable[[Any], None]
 
@@ -97,13 +98,17 @@ def _compiled_source(build: Callable[[], object]) -> Any:
 
 
 def _mentions_plan(module: CodeType, text: bytes) -> bool:
-    """Looks at the names in the module's functions and classes, and at those that it imports under another name."""
+    """Looks at the names and strings in the module's functions and classes, and at its aliases and calls."""
     names = {name.decode() for name in _RENAMED.findall(text)}
+    # The top of a module may register a handler.
+    words = {name for name in FUNCTIONS.intersection(module.co_names) if f"{name}(".encode() in text}
     scopes = [module]
     for scope in scopes:
         scopes.extend(constant for constant in scope.co_consts if type(constant) is CodeType)
+        words.update(word for constant in scope.co_consts if type(constant) is str for word in words_of(constant))
         if scope is not module:
             names.update(scope.co_names, scope.co_varnames, scope.co_cellvars, [scope.co_name])
+    names |= words & FUNCTIONS
     return bool(names & FUNCTIONS or names & {"start_response", "receive"}) or names_object(" ".join(names))
 
 

@@ -9,10 +9,12 @@ from typing import Any
 
 from .bodies import CONSTRUCTORS
 from .callees import library_of
+from .calls import ANONYMOUS
 from .nodes import HIDDEN, body_start, changed, enclosed, entering, invoke, location_of, member, on_error, switched
-from .plan import DELAY, FILES, FUNCTIONS, is_named_call
+from .plan import DELAY, FILES, FUNCTIONS, REPEATS_MAX, is_named_call
 from .statements import is_statement
 from .syntax import Function, Source, call_location, name_chain, own_nodes, parameter_names
+from .written import literal_of, names_in, written_call
 
 # The kind of each link, and the arguments of its class. The first has the recorder's functions, and is never off.
 Links = list[list[Any]]
@@ -21,6 +23,10 @@ _RECORDER = 0
 # These decorators compile the function's bytecode, and would reject ours.
 _COMPILERS = re.compile(r"jit\b|vectorize|\bcfunc\b|\bstencil\b|\btorch\.compile\b")
 _PROPERTIES = re.compile(r"property\b|\.(setter|deleter)\b")
+# These keep a function for later events.
+_LISTENS = re.compile(r"on|once|connect|(on|subscribe|register)(_\w+)?|\w*_(listener|handler|hook|callback)")
+# These would mean something else in an inner lambda.
+_SCOPED = re.compile(r"\b(Yield|YieldFrom|NamedExpr)\(|id='(super|locals|vars|eval)'")
 _SPAWNERS = ("create_task", "ensure_future")
 _SKIPPED_FIELDS = {"annotation", "returns", "type_params", "pattern", "ctx", "op", "ops"}
 _LOOPS = (ast.For, ast.AsyncFor, ast.While, ast.ListComp, ast.SetComp, ast.DictComp, ast.GeneratorExp)
@@ -91,6 +97,8 @@ class Rewriter:
         self.scope: Scope | None = None
         # The drawn functions of the sites so far, and "" for each statement or application.
         self.callees: list[str] = []
+        # For each lambda that is a handler: the call that it is given to.
+        self.registrations: dict[ast.AST, str] = {}
 
     def rewrite(self) -> tuple[ast.Module, Links]:
         return self.visit(self.tree, None), self.links
@@ -147,6 +155,9 @@ class Rewriter:
             return node
         owner = self.owners[-1] if self.owners else None
         is_named = node.name in FUNCTIONS or bool(owner and node.name in CONSTRUCTORS and owner.name in FUNCTIONS)
+        routes = (one for one in node.decorator_list if isinstance(one, ast.Call) and _starts_with_literal(one))
+        registration = next(map(written_call, routes), None)
+        is_named = is_named or _is_drawn(registration)
         is_wanted = is_named or (self.file in FILES and not self.is_decorator_wrapper(node))
         link, callees = self.link("switch"), len(self.callees)
         start = body_start(node)
@@ -169,7 +180,7 @@ class Rewriter:
             return node
         if is_recorded:
             kind, drawn = "generator" if scope.yields else "body", sorted(set(self.callees[callees:]))
-            self.links[link] = [kind, node.name, self.file, node.lineno, owner and owner.name, drawn]
+            self.links[link] = [kind, node.name, self.file, node.lineno, owner and owner.name, drawn, registration]
         if is_named:
             self.callees.append("")
         original = node.body[start:] or [ast.Pass(**HIDDEN)]
@@ -207,9 +218,15 @@ class Rewriter:
     def visit_lambda(self, node: ast.Lambda, _place: object) -> Any:
         outer, self.scope = self.scope, Scope(None, self.scope.tasks if self.scope else frozenset())
         self.scope.is_in_lambda = True
-        first = len(self.links)
+        first, callees = len(self.links), len(self.callees)
         body = self.visit(node.body, (ast.Lambda, "body"))
         self.scope = outer
+        if (registration := self.registrations.get(node)) and not _SCOPED.search(ast.dump(node.body)):
+            owner = next((one.name for one in reversed(self.owners) if isinstance(one, ast.ClassDef)), None)
+            drawn, at = sorted(set(self.callees[callees:])), location_of(node.body)
+            handler = self.link("body", ANONYMOUS, self.file, node.lineno, owner, drawn, registration)
+            inner = ast.Lambda(ast.arguments([], [], None, [], [], None, []), body, **location_of(node))
+            body = switched(handler, node.body, invoke(handler, "run", [inner], at))
         if body is node.body:
             return node
         function: ast.expr = changed(node, body=switched(_RECORDER, node.body, body))
@@ -273,11 +290,12 @@ class Rewriter:
 
     def visit_call(self, node: ast.Call, place: tuple[type, str], awaiting: ast.Await | None = None) -> Any:
         scope, described = self.scope, self.describe(node)
+        self.note_handlers(node)
         inner = self.visit_fields(node)
         if scope is None or described is None:
             return inner if awaiting is None else awaiting if inner is node else changed(awaiting, value=inner)
         is_passed_on = place[0] in (ast.Call, ast.keyword, ast.Return, ast.Yield)
-        site, at = self.site(described[0], node.func, described[1], is_passed_on), location_of(call_location(node))
+        site, at = self.site(described[0], node, described[1], is_passed_on), location_of(call_location(node))
         begin = invoke(site, "wrap" if scope.is_in_lambda else "begin", [inner.func, *inner.args], location_of(node))
         begin.keywords = inner.keywords
         call: ast.expr = ast.Call(begin, [], [], **at)
@@ -291,10 +309,33 @@ class Rewriter:
         # The function around a hot loop is entered only once, so the sites in the loop need switches of their own.
         return switched(site, awaiting or node, call) if scope.loops and inner is node else call
 
+    def note_handlers(self, node: ast.Call) -> None:
+        """Finds the lambdas that a call registers, as `bus.on("paid", lambda: ...)` does and `sorted()` does not."""
+        lambdas = [one for one in _arguments(node) if isinstance(one, ast.Lambda)]
+        if not lambdas or not isinstance(node.func, ast.Name | ast.Attribute):
+            return
+        names, origin = self.names_of(node.func)
+        if (origin and _is_language(origin)) or not (_starts_with_literal(node) or _LISTENS.fullmatch(names[-1])):
+            return
+        if _is_drawn(written := written_call(node)) or (self.file in FILES and REPEATS_MAX is not None):
+            self.registrations.update(dict.fromkeys(lambdas, written))
+
     def site(self, names: list[str], node: ast.expr, origin: str | None, is_passed_on: bool) -> int:
-        if names[-1] in FUNCTIONS:
-            self.callees.append(names[-1])
-        return self.link("site", names, self.file, node.end_lineno, origin, is_passed_on)
+        """`node` is a call, or a function that is passed on."""
+        call = node if isinstance(node, ast.Call) else None
+        written = written_call(call) if call else None
+        if names[-1] in FUNCTIONS or _is_drawn(written):
+            self.callees.append(names[-1] if names[-1] in FUNCTIONS else "")
+        is_named = is_named_call(names) or bool(call and self.mentions_drawn(call, origin))
+        facts = {"is_passed_on": is_passed_on, "is_named": is_named, "written": written}
+        return self.link("site", names, self.file, (call.func if call else node).end_lineno, origin, facts)
+
+    def mentions_drawn(self, call: ast.Call, origin: str | None) -> bool:
+        """Whether a call has a drawn name as its alias, in a literal or as an argument."""
+        passed = (name_chain(one)[-1] for one in _arguments(call) if isinstance(one, ast.Name | ast.Attribute))
+        if origin and _is_language(origin):
+            return name_chain(call.func)[-1] in FUNCTIONS
+        return _is_drawn(written_call(call)) or not FUNCTIONS.isdisjoint(passed)
 
     def names_of(self, node: ast.Name | ast.Attribute) -> tuple[list[str], str | None]:
         """Returns the names in a callee, and the dotted name from which the first was imported."""
@@ -321,7 +362,8 @@ class Rewriter:
         # pytest's own calls in an assertion have names that no source can have.
         elif isinstance(node.func.value, ast.Constant | ast.JoinedStr) or names[0].startswith("@py"):
             return None
-        is_wanted = is_named_call(names) or (self.file in FILES and not (origin and _is_language(origin)))
+        is_wanted = self.file in FILES and not (origin and _is_language(origin))
+        is_wanted = is_wanted or is_named_call(names) or self.mentions_drawn(node, origin)
         return (names, origin) if is_wanted else None
 
     def is_builtin(self, name: str) -> bool:
@@ -341,6 +383,18 @@ _VISITORS: dict[type, Any] = {
     ast.Await: Rewriter.visit_await,
     ast.Call: Rewriter.visit_call,
 }
+
+
+def _is_drawn(written: str | None) -> bool:
+    return not FUNCTIONS.isdisjoint(names_in(written))
+
+
+def _arguments(call: ast.Call) -> list[ast.expr]:
+    return [*call.args, *(keyword.value for keyword in call.keywords)]
+
+
+def _starts_with_literal(call: ast.Call) -> bool:
+    return bool(call.args) and literal_of(call.args[0]) is not None
 
 
 def _is_parameter(name: str, owners: Sequence[ast.AST]) -> bool:

@@ -14,15 +14,16 @@ from typing import Any
 from . import mocks
 from .bodies import Body, class_names
 from .callees import Callee, attributes, describe, identify, library_of, module_file, receiver_class
-from .calls import Call, Code, current, enclosing_call, has_repeated_enough, has_room, turn_off_if_hot
+from .calls import ANONYMOUS, Call, Code, current, enclosing_call, has_repeated_enough, has_room, turn_off_if_hot
 from .coroutines import settle
 from .delays import delayed
 from .handoffs import expect
 from .identity_cache import IdentityCache
 from .links import USES_PER_CHECK, Link, stretch
 from .patching import hide_frame
-from .plan import ENTRIES, FILES, FUNCTIONS, REPEATS_MAX, is_named_call, receiver_names
+from .plan import ENTRIES, FILES, FUNCTIONS, REPEATS_MAX, receiver_names
 from .statements import PREPARES, statement_of
+from .written import names_in
 
 __tracebackhide__ = True
 
@@ -33,13 +34,16 @@ class Site(Link):
     """A call in the project's source, or a function that it passes on as a value.
 
     `origin` is the dotted name from which the first of `names` was imported. The call's result `is_passed_on` if it is
-    an argument or is returned.
+    an argument or is returned. It `is_named` if the plan wants it, whatever its callee turns out to be.
     """
 
-    def __init__(self, names: list[str], file: str, line: int, origin: str | None, is_passed_on: bool) -> None:
+    def __init__(self, names: list[str], file: str, line: int, origin: str | None, facts: dict[str, Any]) -> None:
         super().__init__()
-        self.names, self.file, self.line, self.origin, self.is_passed_on = names, file, line, origin, is_passed_on
+        self.names, self.file, self.line, self.origin = names, file, line, origin
+        self.is_passed_on, self.is_named, self.written = facts["is_passed_on"], facts["is_named"], facts["written"]
         self.name = names[-1]
+        self.all_names = [self.name, *names_in(self.written)]
+        self.is_entry = ENTRIES is not None and not ENTRIES.isdisjoint(self.all_names)
         self.callees = IdentityCache()
 
     def begin(self, callee: Any, /, *args: Any, **kwargs: Any) -> Any:
@@ -98,12 +102,12 @@ class Site(Link):
     def open(self, callee: Any, args: tuple[Any, ...]) -> Call | None:
         self.uses += 1
         if self.uses >= USES_PER_CHECK:
-            turn_off_if_hot(self, self.name in FUNCTIONS)
+            turn_off_if_hot(self, not FUNCTIONS.isdisjoint(self.all_names))
         if type(callee) is BuiltinFunctionType and type(callee.__self__) in _PLAIN_TYPES:
             if callee.__name__ == self.name:
                 return None
         parent = enclosing_call()
-        if parent is None or parent.is_full or not (parent.is_in_run or self.name in (ENTRIES or ())):
+        if parent is None or parent.is_full or not (parent.is_in_run or self.is_entry):
             return None
         code, is_wanted = self.code_of(callee, sys._getframe(2))
         if code is None:
@@ -156,6 +160,7 @@ class Site(Link):
             callerFile=self.file,
             callerLine=self.line,
             receiver=receiver,
+            written=self.written,
             module=module,
             library=library,
             isMock=callee.is_mock,
@@ -163,8 +168,12 @@ class Site(Link):
         # Unless the callee is known to be another function, a spy or a decorator may lead to the body.
         if has_body or callee.name != name or type(target) is not FunctionType:
             code.body_names = (name, self.name, "__call__" if cls and not callee.name else "")
+        if type(target) is FunctionType and target.__name__ == "<lambda>":
+            code.body_names += (ANONYMOUS,)
         is_participant = module in FILES or (callee.file in FILES and callee.file != self.file)
-        return code, is_named_call(self.names) or callee.is_mock or is_participant or library is not None
+        # In a broad recording, a literal tells this call from others of the same function.
+        is_distinct = REPEATS_MAX is not None and has_body and len(self.all_names) > 2
+        return code, self.is_named or callee.is_mock or is_participant or is_distinct or library is not None
 
     def on_real_object(self, mock: Code, cls: type) -> Code:
         key = (id(mock), id(cls))
