@@ -177,12 +177,16 @@ module.exports = {
     mayOnlyUse('calls', 'capture', 'checker', 'contract', 'conventions', 'diagnostics', 'spans', 'trace'),
     mayOnlyUse('inject', 'capture', 'conventions', 'spans'),
     mayOnlyUse('faults', 'inject', 'contract', 'conventions', 'trace', 'verdict', 'checker'),
-    mayOnlyUse('report', 'faults', 'verdict', 'diagram', 'contract', 'trace', 'diagnostics'),
+    mayOnlyUse('report', 'faults', 'review', 'verdict', 'diagram', 'contract', 'trace', 'diagnostics'),
     rule(
       'report-computes-nothing',
       "A report may name contracts and traces (import type); deciding is the checker's work.",
       { path: folder('report'), pathNot: TEST },
-      { path: ['contract', 'trace', 'faults'].map(folder), dependencyTypesNot: ['type-only'] },
+      {
+        path: ['contract', 'trace', 'faults', 'review'].map(folder),
+        pathNot: '/unsettled[.]ts$',
+        dependencyTypesNot: ['type-only'],
+      },
     ),
     rule(
       'pure-modules',

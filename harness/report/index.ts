@@ -12,3 +12,6 @@ export { faultsJunit } from './faults/junit.ts';
 export { faultsText } from './faults/text.ts';
 export { isLargeRun } from './large-run.ts';
 export type { ProposedUpdate } from './types.ts';
+export { REVIEW_SOURCES, reviewDocument } from './review/document.ts';
+export { reviewParts } from './review/parts.ts';
+export type { PageState, PageUpdate, ReviewView } from './review/types.ts';

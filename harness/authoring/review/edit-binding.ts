@@ -13,7 +13,7 @@ import type { Diagram } from '../../diagrams/diagram/index.ts';
 import { deleteEntry, entryAt, setValue } from '../update/index.ts';
 import type { Meaning } from './types.ts';
 
-/** An answer with its arrow's index, and a key under `messages` that selects only that arrow. */
+/** An answer with its arrow's index, and the key under `messages` that it should get. */
 type KeyedAnswer = Meaning & { readonly key: string; readonly arrow: number };
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -30,7 +30,12 @@ export function withAnswers(
   const addresses = addressesOf(diagram);
   let edited = own;
   for (const answer of answers) {
-    edited = withMessage(edited, diagram, addresses, answer);
+    // Arrows that share a key and an answer share one entry, since a key such as `line 7` breaks with the next edit.
+    const alike = addresses.find(answer.key)?.arrows ?? [];
+    const agrees = (one: number): boolean =>
+      answers.some(({ arrow, value }) => arrow === one && value === answer.value);
+    const arrows = alike.includes(answer.arrow) && alike.every(agrees) ? alike : [answer.arrow];
+    edited = withMessage(edited, diagram, addresses, { ...answer, arrows });
     for (const [name, traced] of Object.entries(answer.participants ?? {}))
       edited = withParticipant(edited, diagram, name, traced);
     if (answer.value === NOT_A_CALL) edited = withoutChecked(edited, addresses, answer.arrow);
@@ -77,7 +82,12 @@ function ownDocument(
 /** The keys of an entry that say what its arrow means. An answer replaces them, and keeps the others. */
 const MEANING_KEYS = ['match', 'fold', 'absent', 'unobservable'];
 
-function withMessage(text: string, diagram: Diagram, addresses: Addresses, { key, arrow, value }: KeyedAnswer): string {
+function withMessage(
+  text: string,
+  diagram: Diagram,
+  addresses: Addresses,
+  { key, arrow, arrows, value }: KeyedAnswer & { readonly arrows: readonly number[] },
+): string {
   const old = entryOf(text, addresses, arrow);
   // `{ fold: [a, b] }` is a map, but `{name}` is a pattern.
   const written = /^\{.*: .*\}$/su.test(value) ? fieldsOf(dataOf(value)) : {};
@@ -88,8 +98,8 @@ function withMessage(text: string, diagram: Diagram, addresses: Addresses, { key
   );
   const merged = { ...given, ...Object.fromEntries(kept) };
   const whole = Object.keys(merged).join() === 'match' ? given['match'] : merged;
-  if (old === undefined || old.isShared) {
-    const selectsArrow = (one: string): boolean => addresses.find(one)?.arrows.join() === String(arrow);
+  if (old === undefined || old.arrows.some((one) => !arrows.includes(one))) {
+    const selectsArrow = (one: string): boolean => addresses.find(one)?.arrows.join() === arrows.join();
     const wins = (one: string): boolean => selectsArrow(one) && (addresses.find(one)?.rank ?? 0) > (old?.rank ?? 0);
     const best = [key, addressOf(diagram, arrow), `line ${diagram.messages[arrow]?.at.line}`].find(wins) ?? key;
     return addEntry(text, ['messages', best], whole, (one) => one === key || selectsArrow(one));
@@ -116,7 +126,7 @@ interface Entry {
   readonly keys: readonly (string | number)[];
   readonly value: unknown;
   readonly rank: number;
-  readonly isShared: boolean;
+  readonly arrows: readonly number[];
 }
 
 /** The most specific entry that selects the arrow. */
@@ -125,8 +135,8 @@ function entryOf(text: string, addresses: Addresses, arrow: number): Entry | und
     const { arrows = [], rank = 0 } = addresses.find(key) ?? {};
     const position = arrows.indexOf(arrow);
     if (position < 0) return [];
-    if (Array.isArray(value)) return [{ keys: [key, position], value: value[position], rank, isShared: false }];
-    return [{ keys: [key], value, rank, isShared: arrows.length > 1 }];
+    if (Array.isArray(value)) return [{ keys: [key, position], value: value[position], rank, arrows: [arrow] }];
+    return [{ keys: [key], value, rank, arrows }];
   });
   return entries.sort((one, other) => other.rank - one.rank)[0];
 }

@@ -1,12 +1,7 @@
-import type { Answer, Review } from '../../authoring/review/index.ts';
-import type { SpecVerdict } from '../../checking/verdict/index.ts';
-import type { Diagram } from '../../diagrams/diagram/index.ts';
+import type { Answer } from '../../authoring/review/index.ts';
+import type { ReviewView } from '../../report/index.ts';
 
-/** A review with what is needed to draw it. `specs` has the order of `review.diagrams`. */
-export interface ReviewView {
-  readonly review: Review;
-  readonly specs: readonly { readonly diagram: Diagram; readonly verdict: SpecVerdict }[];
-}
+export type { ReviewView };
 
 /** Why answers cannot be checked or saved, in a sentence for the user. */
 export interface Refusal {

@@ -1,32 +1,16 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { readFile } from 'node:fs/promises';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { runProgram } from '../../cli/index.ts';
+import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/browser.ts';
 import { captureIo } from '../../testing/index.ts';
 
-const executablePath =
-  process.env['CHROMIUM_PATH'] ??
-  ['chromium', 'chromium-browser', 'google-chrome']
-    .flatMap((name) => (process.env['PATH'] ?? '').split(delimiter).map((folder) => join(folder, name)))
-    .find((file) => existsSync(file));
-
-const OFFLINE = [
-  '--disable-gpu',
-  '--disable-quic',
-  '--no-first-run',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-  '--host-resolver-rules=MAP * ~NOTFOUND',
-];
 const SHOP = 'harness/traces/spans/testdata/shop';
 
-const suite = executablePath === undefined ? describe.skip : describe;
+const suite = CHROMIUM === undefined ? describe.skip : describe;
 suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)', () => {
   let browser: Browser;
   let tab: Page;
@@ -60,13 +44,6 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
     return page;
   }
 
-  async function axeViolations(page: Page): Promise<unknown> {
-    await page.evaluate(await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));
-    return page.evaluate(
-      `axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations.map(({ id, nodes }) => id + ': ' + nodes[0].html + nodes[0].failureSummary))`,
-    );
-  }
-
   /** The element is inside the window and inside its scrolling container. */
   async function expectOnScreen(container: Locator, selector: string): Promise<void> {
     const outer = (await container.boundingBox())!;
@@ -83,8 +60,7 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
 
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
-    const { chromium } = await import('playwright-core');
-    browser = await chromium.launch({ executablePath: executablePath!, args: OFFLINE });
+    browser = await launchBrowser();
     tab = await newPage();
     failing = await shopReport('bug-reply-before-write');
   });

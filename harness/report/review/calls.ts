@@ -1,0 +1,145 @@
+/** Renders the right side of the review page: the selected arrow's candidates, and the recorded call trees. */
+import type {
+  CallTree,
+  Candidate,
+  Meaning,
+  RecordedOperation,
+  RecordedPath,
+  ReviewedArrow,
+} from '../../authoring/review/index.ts';
+import { NOT_A_CALL } from '../../diagrams/contract/arrows/unsettled.ts';
+import { factList, section } from '../html/elements.ts';
+import { shortened } from '../long-text.ts';
+import { escapeText, html, NOTHING, verbatim, type Markup } from '../markup.ts';
+import { counted, withoutBreaks } from '../summary.ts';
+
+const TEXT_MAX = 300;
+const OPEN_PATHS_MAX = 3;
+
+/** The part of an operation that an answer needs. */
+export const meaningOf = ({ value, participants }: Meaning): Meaning => ({ value, participants });
+
+/** JSON for a quoted attribute. The `html` template would shorten it, and replace its invisible characters. */
+export const jsonAttribute = (value: unknown): Markup =>
+  verbatim(
+    escapeText(
+      JSON.stringify(value).replace(/[^ -~]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`),
+    ),
+  );
+
+/** `Shop → Orders: place the order`, on one line. */
+export const arrowTitle = ({ from, to, text }: ReviewedArrow): string =>
+  shortened(withoutBreaks(`${from} → ${to}${text === '' ? '' : `: ${text}`}`), TEXT_MAX);
+
+/** The ways to answer for an arrow. */
+export function answerPanel(arrow: ReviewedArrow | undefined, isAnswered: boolean): Markup {
+  if (arrow === undefined) return html`<p class="muted">This diagram has no calls to review.</p>`;
+  const { candidates, note, value } = arrow;
+  return html`<h2 id="question">${arrowTitle(arrow)} <span class="muted">line ${arrow.line}</span></h2>
+    <p class="row">
+      <span>${stateText(arrow, isAnswered)}</span>
+      ${isAnswered ? html`<button id="remove">Remove this answer</button>` : NOTHING}
+    </p>
+    ${note === undefined ? NOTHING : html`<p class="muted">${note}</p>`}
+    <ol>
+      ${candidates.map((one, at) => candidateItem(one, at + 1, one.value === value))}
+    </ol>
+    <form class="row">
+      <button
+        type="button"
+        data-key="n"
+        aria-describedby="question"
+        data-meaning="${jsonAttribute({ value: NOT_A_CALL })}"
+      >
+        <kbd>n</kbd> Not a call
+      </button>
+      <input
+        id="typed"
+        class="mono"
+        aria-label="Value for this arrow"
+        placeholder="or type a value, such as Orders.save"
+        autocomplete="off"
+        spellcheck="false"
+        required
+      />
+      <button id="use">Use</button>
+    </form>`;
+}
+
+function stateText({ state, value, candidates }: ReviewedArrow, isAnswered: boolean): Markup {
+  if (state === 'known' && value === undefined) return html`This arrow is settled. To change it, choose another call.`;
+  if (state === 'known')
+    return html`${isAnswered ? 'Your answer, not saved yet:' : 'The binding says:'} <code>${value ?? ''}</code>`;
+  if (candidates.length > 0) return html`Which call does this arrow mean?`;
+  return html`No recorded call resembles this arrow. Choose one from the call trees, or mark it as not a call.`;
+}
+
+function candidateItem(candidate: Candidate, key: number, isChosen: boolean): Markup {
+  const { call, tests, testCount } = candidate;
+  return html`<li>
+    <button
+      class="candidate"
+      data-key="${key}"
+      aria-pressed="${String(isChosen)}"
+      aria-describedby="question"
+      data-meaning="${jsonAttribute(meaningOf(candidate))}"
+    >
+      <kbd>${key}</kbd> <code>${shortened(call, TEXT_MAX)}</code>
+      <span class="muted">${factsOf(candidate).join(' · ')}</span>
+      ${testCount === 0 ? NOTHING : html`<span class="muted">${counted(testCount, 'test')}: ${someOf(tests, testCount)}</span>`}
+    </button>
+  </li>`;
+}
+
+const factsOf = ({ receiver, location, isMock }: RecordedOperation): string[] =>
+  [receiver, isMock ? 'mock' : '', location ?? ''].filter((text) => text !== '');
+
+const someOf = (names: readonly string[], count: number): string =>
+  [...names.map((name) => shortened(name, TEXT_MAX)), ...(names.length > 0 && count > names.length ? ['…'] : [])].join(
+    '; ',
+  );
+
+/** What "Confirm all good guesses" would answer. */
+export const guessList = (arrows: readonly ReviewedArrow[]): Markup =>
+  arrows.length === 0
+    ? NOTHING
+    : section(
+        { title: 'Good guesses', note: `${arrows.length} to confirm` },
+        factList(arrows.map((arrow) => [arrowTitle(arrow), arrow.candidates[0]?.call ?? ''])),
+      );
+
+/** The call trees of a diagram, in which every call is a possible answer. */
+export function pathList(paths: readonly RecordedPath[]): Markup {
+  const trees = paths.map(({ tree, tests, count }, at) =>
+    section(
+      { title: counted(count, 'run'), note: someOf(tests, count), isOpen: at < OPEN_PATHS_MAX },
+      html`<ul>
+        ${treeItem(tree)}
+      </ul>`,
+    ),
+  );
+  const none = html`<p class="muted">
+    Nothing in the recording looks like the start of this diagram. Does a test run it?
+  </p>`;
+  return html`<h3>Call trees</h3>
+    ${trees.length === 0 ? none : trees}`;
+}
+
+function treeItem(tree: CallTree): Markup {
+  const { call, times, hasFailed, children, omitted = 0 } = tree;
+  const facts = [...(times > 1 ? [`${times} times`] : []), ...(hasFailed ? ['failed'] : []), ...factsOf(tree)];
+  const rest = omitted === 0 ? [] : [html`<li class="muted">and ${counted(omitted, 'more call')}</li>`];
+  const inner = [...children.map(treeItem), ...rest];
+  return html`<li>
+    <button data-meaning="${jsonAttribute(meaningOf(tree))}">
+      <code>${shortened(call, TEXT_MAX)}</code> <span class="muted">${facts.join(' · ')}</span>
+    </button>
+    ${
+      inner.length === 0
+        ? NOTHING
+        : html`<ul>
+            ${inner}
+          </ul>`
+    }
+  </li>`;
+}

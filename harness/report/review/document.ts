@@ -1,0 +1,85 @@
+import { STYLE } from '../html/style.ts';
+import { html, verbatim } from '../markup.ts';
+import { SCRIPT } from './script.generated.ts';
+
+const REVIEW_STYLE = `
+body, main, .card, figure { display: flex; flex-direction: column; min-height: 0; }
+body { height: 100vh; min-height: 560px; } main, #work, .compare, .pane { flex: 1; min-height: 0; }
+.js .pane { max-height: none; } .pane:focus-visible { outline-offset: -2px; } footer { padding: 0 0 8px; }
+#actions { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; flex: 1 1 300px; } #progress { margin-right: auto; }
+button:disabled, .js button:disabled:hover { color: var(--muted); background: none; border-color: var(--rule); cursor: default; }
+#save:enabled, .js #save:enabled:hover { background: var(--info); border-color: var(--info); color: var(--on-strong); font-weight: 600; }
+#actions :focus-visible { outline-offset: 2px; }
+#notice:not(:empty) { margin-bottom: 12px; padding: 8px 16px; border: 1px solid var(--tone); border-radius: 8px; background: var(--soft); white-space: pre-wrap; overflow-wrap: anywhere; }
+#warnings, #work:has(#result:empty) { flex: none; } #work:has(#result:empty) .compare { display: none; }
+[aria-busy=true] #result { opacity: 0.6; transition: opacity 0s 0.2s; } [aria-busy=true] { cursor: progress; }
+#result { overflow-wrap: anywhere; } #result select { max-width: 100%; font-weight: 600; text-overflow: ellipsis; } #result .tone { white-space: normal; }
+#details ul { max-height: 22vh; overflow: auto; padding: 8px 16px; list-style: none; border-top: 1px solid var(--rule); background: var(--inset); font-size: 13px; overflow-wrap: anywhere; }
+#details li { white-space: pre-wrap; } #question .muted { margin-left: 6px; font-size: 12px; font-weight: 400; white-space: nowrap; }
+.js .arrow:not([role]) { cursor: default; }
+.guessed, .open { --status: var(--warn); --soft: var(--warn-soft); } .js .arrow:is(.guessed, .open, .selected) .band { fill: var(--soft); fill-opacity: 0.7; }
+.js .arrow.selected { --soft: var(--info-soft); } .arrow.violates { --tone: var(--bad); }
+.js .arrow:focus-visible .band { stroke-width: 3; } .selected .label { font-weight: 600; }
+#calls { position: relative; overflow-wrap: anywhere; } #calls ul, #calls ol { list-style: none; }
+#answer { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; padding: 12px 16px; } #answer:empty { display: none; }
+#answer li + li { margin-top: 6px; } #answer kbd { margin: 0; color: var(--muted); }
+.candidate { display: grid; grid-template-columns: auto minmax(0, 1fr); align-items: baseline; gap: 0 10px; width: 100%; text-align: left; }
+.candidate > .muted { grid-column: 2; font-size: 12px; } .candidate code { font-size: 13px; font-weight: 600; }
+.candidate[aria-pressed=true] { border-color: var(--info); background: var(--info-soft); }
+.row { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; } .row input { flex: 1 1 180px; min-width: 0; }
+#calls h3, #calls details { border-top: 1px solid var(--rule); } #calls h3 { padding: 8px 16px; background: var(--inset); }
+#calls details > ul { padding: 0 16px 10px; } #paths ul ul { margin-left: 9px; padding-left: 6px; border-left: 1px solid var(--strong-rule); }
+#paths button { width: 100%; min-height: 24px; padding: 1px 6px; border: 0; text-align: left; } #paths li .muted { font-size: 12px; }
+#paths > p { padding: 8px 16px; } #guesses .pairs { border: 0; padding-top: 0; }
+@media (min-width: 901px) { .compare { grid-template-columns: minmax(0, 11fr) minmax(0, 9fr); grid-template-rows: minmax(0, 1fr); } }
+@media (max-width: 900px) { body { height: auto; } .js #diagram { flex: none; max-height: 45vh; } main, #work, .compare, .pane { flex: none; } }`;
+
+/** The page's style sheet and script, for the hashes in its content security policy. */
+export const REVIEW_SOURCES = { style: STYLE + REVIEW_STYLE, script: SCRIPT } as const;
+
+/** The review page without data. Its script asks the server for the parts. */
+export function reviewDocument(): string {
+  const page = html`<html lang="en" class="js">
+    <head>
+      <meta charset="utf-8" />
+      <meta name="viewport" content="width=device-width, initial-scale=1" />
+      <title>asdrawn review</title>
+      ${verbatim(`<style>${REVIEW_SOURCES.style}</style>`)}
+    </head>
+    <body>
+      <header class="top">
+        <h1>Review</h1>
+        <div id="actions"></div>
+      </header>
+      <main aria-busy="true">
+        <noscript>This page needs JavaScript. <code>asdrawn review</code> prints the same as text.</noscript>
+        <p id="notice" role="status"></p>
+        <div id="warnings"></div>
+        <div id="work" class="card">
+          <header id="result"></header>
+          <div class="compare">
+            <figure>
+              <figcaption><b>Diagram</b> <span class="muted">Select an arrow</span></figcaption>
+              <div id="diagram" class="pane"></div>
+              <div id="details"></div>
+            </figure>
+            <figure>
+              <figcaption><b>Recorded calls</b> <span class="muted">Choose the one that it means</span></figcaption>
+              <div id="calls" class="pane">
+                <div id="answer"></div>
+                <div id="guesses"></div>
+                <div id="paths"></div>
+              </div>
+            </figure>
+          </div>
+        </div>
+      </main>
+      <footer>
+        <kbd>↑</kbd> <kbd>↓</kbd> move <kbd>Enter</kbd> choose <kbd>Esc</kbd> back to the diagram
+        <kbd>1–5</kbd> candidate <kbd>n</kbd> not a call <kbd>u</kbd> undo <kbd>s</kbd> save
+      </footer>
+      ${verbatim(`<script>${REVIEW_SOURCES.script}</script>`)}
+    </body>
+  </html>`;
+  return `<!doctype html>\n${page.markup}\n`;
+}
