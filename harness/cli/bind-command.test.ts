@@ -211,7 +211,7 @@ describe('asdrawn bind', () => {
   test('checking a diagram without a binding prints the lines to paste', async () => {
     const { said } = await run('check', 'login.mmd', '--trace', 't.ndjson');
     expect(said).toMatch(
-      /\n\nlogin.mmd: arrows that no event matched[^]*find user: SELECT users # line 3: 1 event\n\n○ vacuous/,
+      /\n\nlogin.mmd: arrows that no event matched[^]*find user: SELECT users # line 3: 1 event; REVIEW: guessed\n\n○ vacuous/,
     );
     expect(said).toMatch(/add to login.bindings.yaml, or run: asdrawn bind login.mmd --trace t.ndjson\n/);
   });

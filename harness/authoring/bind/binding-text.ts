@@ -11,6 +11,7 @@ import {
   type Relayed,
   type Scaffold,
 } from './scaffold.ts';
+import { GUESSED } from './rules/rule.ts';
 import type { Sample } from './sample.ts';
 import { compileChecked, verify, type Inferred } from './verify.ts';
 import { comment, scalar, section } from './yaml-text.ts';
@@ -121,7 +122,7 @@ const isList = (entry: Entry['entry']): entry is Extract<Entry['entry'], readonl
 function aboutEntry(proposals: readonly Proposal[]): string {
   const lines = proposals.map(({ arrow }) => arrow.line).join(', ');
   const events = new Set(proposals.flatMap(({ candidates }) => candidates[0]?.one.events ?? [])).size;
-  return `line ${lines}: ${events} event${events === 1 ? '' : 's'}`;
+  return `line ${lines}: ${events} event${events === 1 ? '' : 's'}; ${GUESSED}`;
 }
 
 const CANDIDATES_MAX = 3;

@@ -2,7 +2,7 @@
  * Decides whether a label rules out an event. An entry that bound the label to such an event would hide a real
  * difference between diagram and system.
  */
-import { readRequestLine, type UrlTemplate } from '../../diagrams/contract/index.ts';
+import { matchTemplate, readRequestLine, type Matcher, type UrlTemplate } from '../../diagrams/contract/index.ts';
 import type { SpanFacts, TraceEvent } from '../../traces/trace/index.ts';
 import { wordsOf } from './words.ts';
 
@@ -66,3 +66,14 @@ const IDENTIFIER = /^(?:[a-z]+ )?(?=[^\s(]*(?:\p{Ll}\p{Lu}|\w[._/:]\w))[^\s(]+(?
  */
 export const isTechnical = (label: string, template: UrlTemplate | undefined): boolean =>
   template !== undefined || SQL.test(label) || CACHE_COMMAND.test(label) || IDENTIFIER.test(label.trim());
+
+/**
+ * Whether the event is the drawn request with a prefix such as `/api/v1`, which diagrams often leave out. Any other
+ * prefix may lead to another endpoint.
+ */
+export function hasOnlyApiPrefix({ template }: Matcher, { label }: TraceEvent): boolean {
+  const request = readRequestLine(label);
+  if (template === undefined || request === null) return false;
+  const paths = [/^\/api(?=\/)/u, /^(?:\/api)?\/v\d+(?=\/)/u].map((prefix) => request.path.replace(prefix, ''));
+  return paths.some((path) => matchTemplate({ ...template, query: [] }, request.method, path, null) !== null);
+}

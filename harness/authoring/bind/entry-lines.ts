@@ -31,10 +31,12 @@ export const isOpen = ({ choice, details }: Entry): boolean =>
   choice.kind === 'none' && details.unobservable === undefined;
 
 /** The key under `participants` for a lifeline. */
-export function participantKey({ lifelines }: Contract, lifeline: Lifeline): string {
-  const isUnique = lifelines.every((other) => other === lifeline || !hasName(other, lifeline.label));
-  return scalar(isUnique ? lifeline.label : lifeline.id);
-}
+export const participantKey = (contract: Contract, lifeline: Lifeline): string =>
+  scalar(uniqueName(contract, lifeline));
+
+/** The lifeline's label, or its ID if another lifeline has that name. */
+export const uniqueName = ({ lifelines }: Contract, lifeline: Lifeline): string =>
+  lifelines.every((other) => other === lifeline || !hasName(other, lifeline.label)) ? lifeline.label : lifeline.id;
 
 /**
  * The lines under `messages`. Arrows with the same address (key under `messages`) share an entry, or get a list with
@@ -63,8 +65,11 @@ export function messageLines<One extends Entry>(
   });
 }
 
-const keyOf = (contract: Contract, drawn: DrawnArrow): string =>
-  scalar(addressOf(contract, drawn).address ?? `${drawn.from} ${drawn.style === 'dashed' ? '-->' : '->'} ${drawn.to}`);
+/** The key under `messages` for an arrow and its identical copies, before quoting. */
+export const entryKey = (contract: Contract, drawn: DrawnArrow): string =>
+  addressOf(contract, drawn).address ?? `${drawn.from} ${drawn.style === 'dashed' ? '-->' : '->'} ${drawn.to}`;
+
+const keyOf = (contract: Contract, drawn: DrawnArrow): string => scalar(entryKey(contract, drawn));
 
 function valueOf({ details }: Entry): string {
   const pairs = Object.entries(details).map(([key, value]: [string, unknown]) => {

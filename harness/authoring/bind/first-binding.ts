@@ -1,13 +1,14 @@
 import { check } from '../../checking/checker/index.ts';
-import type { Contract } from '../../diagrams/contract/index.ts';
+import { NEEDS_REVIEW, type Contract } from '../../diagrams/contract/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { baselineTest, withoutBinding } from './baseline.ts';
 import { inferFromWords, stepLines } from './binding-text.ts';
 import { bindCalls } from './calls/binding.ts';
 import { hasEvidence } from './evidence.ts';
+import { knownPartOf } from './known.ts';
 import { withRacesProposed } from './races.ts';
-import { REVIEW } from './rules/rule.ts';
+import { GUESSED, REVIEW } from './rules/rule.ts';
 import { withStrictRules } from './rules/strict-rules.ts';
 import { sampleOf, type Sample } from './sample.ts';
 import { inferFlow, inferFromStructure, isComplete, type Task } from './align/infer.ts';
@@ -21,6 +22,7 @@ import {
   qualityOf,
   sampleCheckOf,
   verify,
+  type Guess,
   type Inferred,
   type SampleCheck,
   type Verified,
@@ -125,11 +127,12 @@ type Flags = Pick<BindingText, 'isRefused' | 'isUnbound' | 'isCut'>;
 /** The inferred binding with its strict rules, unless the empty binding is better. */
 function bestBinding(diagram: Diagram, sample: Sample, options: BindingTextOptions): Flags & { inferred: Inferred } {
   const { searchWidth = SEARCH_WIDTH, onCheck } = options;
-  const unbound = withoutBinding(diagram, sample.trace);
-  const accepted = unbound.sample.outcome === 'conforms' ? unbound : undefined;
-  const best = infer({ diagram, sample, searchWidth, accepted, onCheck });
+  const isDefault = options.searchWidth === undefined && onCheck === undefined;
+  const { unbound, accepted, best, isRefused } = isDefault
+    ? guessFor(diagram, sample)
+    : search({ diagram, sample, searchWidth, onCheck });
   const isCut = best.isCut === true;
-  if (showsOtherFlow(diagram, best, sample)) {
+  if (isRefused) {
     const advice = 'No flow in the sample resembles this diagram. If this closest one is right, uncomment it:';
     return { inferred: commentedOut(unbound, best, advice), isRefused: true };
   }
@@ -162,6 +165,43 @@ export function callsBindingFor(
     ...{ open: [], unseen: linesOf('unseen'), unobservable: linesOf('unobservable') },
     ...{ sample, rules, isOfCalls: true },
   };
+}
+
+/**
+ * The binding that `init` writes: entries for the arrows whose labels name their operations, the rules that those
+ * support, and `needs review` for the other calls. Null if the diagram needs none, or its entry request never occurs.
+ */
+export function knownBindingFor(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText | null {
+  if (diagram.dialect === 'steps') return null;
+  const unbound: Inferred = { ...withoutBinding(diagram, sample.trace), lines: [], open: [], orderOnly: [] };
+  const isAsDrawn = unbound.sample.outcome === 'conforms' && unbound.matched.size === unbound.contract.drawn.length;
+  const known = isAsDrawn ? unbound : knownPartOf(diagram, sample, unbound, guessFor(diagram, sample));
+  if (known === null) return null;
+  const inferred = withStrictRules(diagram, known, sample);
+  // Without a binding, a drawn placeholder is the instance key, but with a binding it is not. Propose no rules if that
+  // would change the instances.
+  const keysOf = ({ instances }: Verified): string => JSON.stringify(instances.map(({ key }) => key));
+  if (known.lines.length === 0 && (inferred.lines.length === 0 || keysOf(unbound) !== keysOf(inferred))) return null;
+  const summary = summarize(inferred);
+  return { text: fileOf(diagram, options, notesOn(summary), inferred.lines), ...summary };
+}
+
+const guesses = new WeakMap<Sample, WeakMap<Diagram, Guess>>();
+
+/** The best mapping that the search finds. It is costly, so it is computed once for each diagram and sample. */
+export function guessFor(diagram: Diagram, sample: Sample): Guess {
+  const ofSample = guesses.get(sample) ?? new WeakMap<Diagram, Guess>();
+  const guess = ofSample.get(diagram) ?? search({ diagram, sample, searchWidth: SEARCH_WIDTH });
+  guesses.set(sample, ofSample.set(diagram, guess));
+  return guess;
+}
+
+function search(task: Task): Guess {
+  const { diagram, sample } = task;
+  const unbound = withoutBinding(diagram, sample.trace);
+  const accepted = unbound.sample.outcome === 'conforms' ? unbound : undefined;
+  const best = infer({ ...task, accepted });
+  return { unbound, accepted, best, isRefused: showsOtherFlow(diagram, best, sample) };
 }
 
 /**
@@ -266,14 +306,19 @@ function summarize(inferred: Inferred): Summary {
   const { lines, contract, open, orderOnly, sample, isShapeOnly = false, areRunsMixed = false } = inferred;
   const matched = arrowsReached(inferred);
   const excluded = new Set(contract.notes.flatMap(({ kind, drawn }) => (kind === 'unobservable' ? [drawn] : [])));
-  const rest = contract.drawn.filter(({ index, line }) => !matched.has(index) && !open.includes(line));
+  const unsettled = new Set(
+    contract.notes.flatMap(({ reason, drawn }) => (reason.endsWith(NEEDS_REVIEW) ? drawn : [])),
+  );
+  const rest = contract.drawn.filter(
+    ({ index, line }) => !matched.has(index) && !unsettled.has(index) && !open.includes(line),
+  );
   return {
     arrows: contract.drawn.length,
     matched: matched.size,
     open,
     unseen: rest.filter(({ index }) => !excluded.has(index)).map(({ line }) => line),
     unobservable: rest.filter(({ index }) => excluded.has(index)).map(({ line }) => line),
-    rules: lines.filter((line) => line.includes(` ${REVIEW}: `)).length,
+    rules: lines.filter((line) => line.replace(GUESSED, '').includes(` ${REVIEW}: `)).length,
     differing: contract.notes.flatMap(({ kind, drawn }) =>
       kind === 'erratum' ? (contract.drawn[drawn]?.line ?? []) : [],
     ),

@@ -2,6 +2,8 @@ export {
   bindingFor,
   callsBindingFor,
   firstBinding,
+  guessFor,
+  knownBindingFor,
   rulesFor,
   type BindingText,
   type BindingTextOptions,
@@ -10,7 +12,9 @@ export { isTechnical } from './contradictions.ts';
 export { printShape, type LabelShape } from './label-shapes.ts';
 export { mergeBindings } from './merge-bindings.ts';
 export { firstEvents, SAMPLE_EVENTS, sampleOf, withFewRepeats, type Sample } from './sample.ts';
-export type { CallTree } from './align/call-tree.ts';
+export type { CallNode, CallTree } from './align/call-tree.ts';
+export { patternOf } from './align/entries.ts';
+export { rankCandidates, type Ranked } from './align/ranking.ts';
 export { isHealthCheck } from './align/scoring.ts';
 export { bindAdvice, unmatchedText, type UnmatchedOptions } from './unmatched-text.ts';
 export { arrowsReached, describeSample, hasSpanArrows, sampleCheckOf, verify, type SampleCheck } from './verify.ts';

@@ -498,7 +498,7 @@ describe('a participant with several names in the trace', () => {
   test('is bound to all of them, and the variable parts of their requests become wildcards', () => {
     const text = bound(SHOP, trace);
     expect(text).toContain('  Worker: [worker-1, worker-2] # ');
-    expect(text).toContain('  job: do job # line 2: 3 events\n');
+    expect(text).toContain('  job: do job # line 2: 3 events; REVIEW: guessed\n');
     expect(text).toContain('DELETE /picks/*');
     expect(text).not.toContain('-cup');
   });

@@ -3,11 +3,11 @@
  * just reported.
  */
 import { arrowsOfEvents, labelTestOf } from '../../checking/checker/index.ts';
-import { matchTemplate, readRequestLine, type Contract, type Matcher } from '../../diagrams/contract/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
 import { effectOf } from '../../traces/conventions/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
-import { isTechnical } from './contradictions.ts';
+import { hasOnlyApiPrefix, isTechnical } from './contradictions.ts';
 import { infer, showsOtherFlow } from './first-binding.ts';
 import { sampleOf } from './sample.ts';
 import { accessOfLabel } from './align/label-similarity.ts';
@@ -82,14 +82,3 @@ const isTechnicalCall = ({ messages, drawn }: Contract, arrow: number): boolean 
     ({ kind, drawn: own, from, to, match }) =>
       own === arrow && kind !== 'reply' && from !== to && isTechnical(drawn[arrow]?.text ?? '', match.template),
   );
-
-/**
- * Whether the event is the drawn request with a prefix such as `/api/v1`, which diagrams often leave out. Any other
- * prefix may lead to another endpoint.
- */
-function hasOnlyApiPrefix({ template }: Matcher, { label }: TraceEvent): boolean {
-  const request = readRequestLine(label);
-  if (template === undefined || request === null) return false;
-  const paths = [/^\/api(?=\/)/u, /^(?:\/api)?\/v\d+(?=\/)/u].map((prefix) => request.path.replace(prefix, ''));
-  return paths.some((path) => matchTemplate({ ...template, query: [] }, request.method, path, null) !== null);
-}

@@ -5,6 +5,7 @@ import { maskData } from '../../base/secrets/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { mayBeAccepted } from '../../checking/verdict/index.ts';
 import type { InstanceVerdict, Outcome, SpecVerdict, Violation } from '../../checking/verdict/index.ts';
+import type { Mapping, MappingProblem } from './align/problem.ts';
 
 /** The result of checking the sample against the binding or diagram that was inferred from it. */
 export interface SampleCheck {
@@ -45,6 +46,18 @@ export interface Inferred extends Verified {
   readonly hasDroppedArrows?: boolean;
   /** The search for repairs stopped at its limit. */
   readonly isCut?: boolean;
+  /** The mapping, if it was found by structure. */
+  readonly search?: { readonly problem: MappingProblem; readonly mapping: Mapping };
+}
+
+/** The result of the search for a mapping. */
+export interface Guess {
+  readonly best: Inferred;
+  /** Too few names and labels resemble the sample, so it may show another flow. */
+  readonly isRefused: boolean;
+  /** The result without a binding, and the same if the sample conforms so. */
+  readonly unbound: Verified;
+  readonly accepted: Verified | undefined;
 }
 
 const FILE = 'inferred.bindings.yaml';

@@ -1,7 +1,7 @@
 import { EXTERNAL_CALLER } from '../../../traces/trace/index.ts';
 import { isTechnical } from '../contradictions.ts';
 import { commentOn, isOpen, messageLines, participantKey, unmappedLines } from '../entry-lines.ts';
-import { REVIEW } from '../rules/rule.ts';
+import { GUESSED, REVIEW } from '../rules/rule.ts';
 import { comment, plural, scalar, section } from '../yaml-text.ts';
 import type { ArrowEntry } from './entries.ts';
 import type { InstanceKey } from './instance-key.ts';
@@ -29,7 +29,7 @@ export const draftLines = (
   ...participantLines(problem, mapping),
   ...section(
     'messages',
-    messageLines(problem.contract, entries, events, remarksOn),
+    messageLines(problem.contract, entries, events, (group) => remarksOn(problem, group)),
     entries
       .filter((entry) => isOpen(entry) && !events[entry.arrow.drawn.index])
       .flatMap((entry) => openLines(problem, entry)),
@@ -80,7 +80,8 @@ function participantLines(problem: MappingProblem, mapping: Mapping): readonly s
 }
 
 /** Whether a flow's binding may use this name. An ephemeral port changes on every start. */
-const isLasting = (name: string): boolean => name !== EXTERNAL_CALLER && !/:(?:3[2-9]|[4-6]\d)\d{3}$/u.test(name);
+export const isLasting = (name: string): boolean =>
+  name !== EXTERNAL_CALLER && !/:(?:3[2-9]|[4-6]\d)\d{3}$/u.test(name);
 
 function reasonForName(problem: MappingProblem, mapping: Mapping, lifeline: number, name: string): string {
   if (name === EXTERNAL_CALLER) return 'any caller that records no spans';
@@ -90,10 +91,13 @@ function reasonForName(problem: MappingProblem, mapping: Mapping, lifeline: numb
   return problem.nameSimilarity(lifeline, name) >= 0.5 ? 'similar name' : 'same position in the call tree';
 }
 
-function remarksOn(group: readonly ArrowEntry[]): readonly string[] {
+function remarksOn(problem: MappingProblem, group: readonly ArrowEntry[]): readonly string[] {
+  const isGuess = ({ arrow, choice }: ArrowEntry): boolean =>
+    choice.kind === 'message' && !problem.labelSimilarity(arrow, choice.node).isExact;
   const others = [...new Set(group.flatMap(({ alternatives }) => alternatives))].join(' or ');
   const as = group[0]?.choice.kind === 'message' ? group[0].choice.node.reading?.as : undefined;
   return [
+    ...(group.some(isGuess) ? [GUESSED] : []),
     ...(as === 'redirect' ? ['a redirect through the browser'] : as === 'page' ? ['the response to this request'] : []),
     ...(group.some(({ details }) => details.erratum !== undefined) ? ['DIFFERS from the diagram'] : []),
     ...group.flatMap(({ doubt }) => (doubt === undefined ? [] : [`${REVIEW}: ${doubt}`])).slice(0, 1),

@@ -147,7 +147,7 @@ const closest = (mappings: readonly Scored[]): readonly Scored[] =>
   mappings.filter(({ score }) => score > bestScore(mappings) - NEAR_TIE).slice(0, MAPPINGS_VERIFIED);
 
 /** The call trees that the sample may have for this diagram, the likeliest first, and the problem for a tree. */
-function inputsOf({ diagram, sample, searchWidth, accepted }: Task): {
+export function inputsOf({ diagram, sample, searchWidth, accepted }: Task): {
   readonly trees: readonly CallTree[];
   readonly problemOf: (tree: CallTree) => MappingProblem;
 } {
@@ -205,6 +205,7 @@ function judged(
   return {
     ...result,
     draft,
+    search: { problem, mapping: draft.mapping },
     merit: [conformingShare(result), -problems, strength],
     hasDroppedArrows: draft.entries.some(({ doubt, choice }) => doubt !== undefined && choice.kind === 'none'),
     lines: draftLines(problem, { ...draft, entries: draft.entries.map(withDoubt) }, result.events),

@@ -182,6 +182,9 @@ function dropInternalSteps(tried: Tried, { problem }: Repairing): readonly Draft
   return changing(tried, steps, (entry) => unchecked(entry, reason, 'skipping this step is not caught'));
 }
 
+/** The reason for an arrow whose events nothing assigns to a run. */
+export const OWN_TRACE = 'recorded in a trace of its own';
+
 /**
  * Marks the work that a service does in traces of its own, after the first trace has reached it, as unobservable. Nothing
  * assigns that work to a run. This happens when a consumer drops the trace context.
@@ -196,7 +199,7 @@ function dropOtherTraces({ draft }: Tried): readonly Draft[] {
     const root = entry.choice.seen?.entry;
     if (root === undefined || root === start || !reached.includes(root.from)) return entry;
     const doubt = 'no fault at this arrow is caught; propagate the trace context to check it';
-    return unchecked(entry, 'recorded in a trace of its own', doubt);
+    return unchecked(entry, OWN_TRACE, doubt);
   });
   return withEntries(draft, entries);
 }

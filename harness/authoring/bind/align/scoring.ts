@@ -50,6 +50,7 @@ export const WEIGHTS = {
   wrongArrowStyle: -0.3,
   branchOutcome: 0.4,
   healthCheck: -1.5,
+  brokenPin: -100,
   undrawnChild: -0.1,
   /** The rest applies to flows. This is for each word that the label shares with the query or the body. */
   contentWord: 0.4,

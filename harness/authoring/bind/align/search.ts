@@ -33,11 +33,14 @@ export interface Scored extends Mapping {
   readonly closeRivals: () => readonly (CallNode | undefined)[];
 }
 
+/** The nodes to which some arrows are limited. An arrow with an empty list stands for no node. */
+export type Pins = ReadonlyMap<Arrow, readonly CallNode[]>;
+
 /** Finds the best mappings of arrows to call tree nodes, best first, by beam search from the top of the diagram. */
-export function searchMappings(problem: MappingProblem, searchWidth: number): readonly Scored[] {
+export function searchMappings(problem: MappingProblem, searchWidth: number, pins?: Pins): readonly Scored[] {
   const share = Math.min(1, (FULL_WIDTH_ARROWS / problem.arrows.length) ** 2);
   const width = Math.ceil(searchWidth * share * (problem.tree.flow === undefined ? 1 : FLOW_WIDTH_SHARE));
-  const alignment = alignmentOf(problem);
+  const alignment = alignmentOf(problem, pins);
   const isRival = (other: Choice, chosen: Choice): boolean =>
     other.kind === 'message' && chosen.kind === 'message' && other.node.text !== chosen.node.text;
   return bestPaths(alignment, width)
@@ -53,7 +56,7 @@ export function searchMappings(problem: MappingProblem, searchWidth: number): re
     .sort((one, other) => other.score - one.score);
 }
 
-function alignmentOf(problem: MappingProblem): Alignment<Mapping, Choice> {
+function alignmentOf(problem: MappingProblem, pins: Pins | undefined): Alignment<Mapping, Choice> {
   const ownScores = problem.arrows.map((): OwnScores => new Map());
   return {
     steps: problem.arrows.length,
@@ -62,7 +65,11 @@ function alignmentOf(problem: MappingProblem): Alignment<Mapping, Choice> {
       const [arrow, own] = [problem.arrows[at], ownScores[at]];
       if (arrow === undefined || own === undefined) return [];
       const step = { problem, mapping, arrow, relations: problem.relations[at] ?? [] };
-      return optionsFor(step, own).map(({ choice, gain }) => ({
+      const options = optionsFor(step, own);
+      const pinned = options.filter(({ choice }) => obeys(pins?.get(arrow), choice));
+      // A mapping that cannot obey a pin stays in the beam, but falls behind all that can.
+      const kept = pinned.length > 0 ? pinned : options.slice(0, 1).map((one) => ({ ...one, gain: WEIGHTS.brokenPin }));
+      return kept.map(({ choice, gain }) => ({
         choice,
         gain: gain + consistencyScore(step, choice),
         next: () => extend(mapping, arrow, choice),
@@ -70,6 +77,10 @@ function alignmentOf(problem: MappingProblem): Alignment<Mapping, Choice> {
     },
   };
 }
+
+/** Whether a choice agrees with the pin of its arrow, if that has one. */
+export const obeys = (nodes: readonly CallNode[] | undefined, choice: Choice): boolean =>
+  nodes === undefined || (choice.kind === 'message' ? nodes.includes(choice.node) : nodes.length === 0);
 
 /** The cached scores of one arrow that do not depend on the other arrows. */
 type OwnScores = Map<CallNode, Map<Occurrences, number>>;

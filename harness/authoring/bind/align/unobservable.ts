@@ -15,12 +15,15 @@ interface Unmapped {
   readonly reasons: readonly (string | undefined)[];
 }
 
+/** The reason for an arrow between two layers. */
+export const SAME_PROCESS = 'within one process';
+
 /** For each arrow, why it is unobservable. Any other arrow without events may be a bug, and stays in the contract. */
 export function unobservableReasons(problem: MappingProblem, mapping: Mapping): readonly (string | undefined)[] {
   const reasons: (string | undefined)[] = [];
   for (const [at, arrow] of problem.arrows.entries()) {
     const choice = mapping.choices[at];
-    if (choice?.kind === 'local') reasons.push('within one process');
+    if (choice?.kind === 'local') reasons.push(SAME_PROCESS);
     else if (choice?.kind === 'reply') reasons.push(reasons[choice.call] && 'reply to an unobservable call');
     else if (choice?.kind !== 'none') reasons.push(undefined);
     else reasons.push(reasonFor({ problem, mapping, arrow, above: problem.arrows.slice(0, at), reasons }));

@@ -25,5 +25,8 @@ export type Rule = (lines: readonly string[], observed: Observed) => readonly st
 /** Marks a line that only the sample supports. */
 export const REVIEW = 'REVIEW';
 
+/** Marks an entry whose label does not name the operation. */
+export const GUESSED = `${REVIEW}: guessed`;
+
 /** A YAML comment with the `REVIEW` mark. */
 export const review = (reason: string): string => comment(`${REVIEW}: ${reason}`);

@@ -134,7 +134,7 @@ describe('IDs', () => {
       'SET customer:{customerId}',
       'POST /accounts/{customerId}/charges',
     ]);
-    expect(text).toContain('3 events; REVIEW: the same {customerId} as on other arrows');
+    expect(text).toContain('3 events; REVIEW: guessed; REVIEW: the same {customerId} as on other arrows');
     expect(outcome(...sampleOf('cus_555', 'cus_556'))).toBe('conforms');
     for (const bug of [visit('cus_1', 'cus_2', 'cus_1'), visit('cus_1', 'cus_1', 'cus_2')])
       expect(outcome(bug)).toBe('violates');

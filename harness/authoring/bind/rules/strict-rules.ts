@@ -8,7 +8,7 @@ import {
   type ContractMessage,
 } from '../../../diagrams/contract/index.ts';
 import type { Diagram } from '../../../diagrams/diagram/index.ts';
-import type { FragmentCoverage, SpecVerdict } from '../../../checking/verdict/index.ts';
+import { unsettledArrows, type FragmentCoverage, type SpecVerdict } from '../../../checking/verdict/index.ts';
 import { isTechnical } from '../contradictions.ts';
 import type { Sample } from '../sample.ts';
 import { compileLines, verify, type Inferred } from '../verify.ts';
@@ -32,6 +32,9 @@ const RULES: readonly Rule[] = [
   withClosedWrites,
 ];
 
+/** While an arrow needs review, its branch cannot be told from another, and its write would count as undrawn. */
+const NEED_ALL_ARROWS: readonly Rule[] = [withBranchStatuses, withBranchGuards, withLoopMinimums, withClosedWrites];
+
 /** Returns the binding with `retry` if the sample needs it, and with each further rule that fails no run of the sample. */
 export function withStrictRules(diagram: Diagram, inferred: Inferred, sample: Sample, onCheck?: () => void): Inferred {
   const attempt = (lines: readonly string[]): Inferred | null => {
@@ -54,7 +57,8 @@ export function withStrictRules(diagram: Diagram, inferred: Inferred, sample: Sa
     sample,
     tryLines,
   };
-  for (const rule of RULES) best = tryLines(rule(best.lines, observed)) ?? best;
+  const skipped = unsettledArrows(observed.verdict).length > 0 ? NEED_ALL_ARROWS : [];
+  for (const rule of RULES.filter((one) => !skipped.includes(one))) best = tryLines(rule(best.lines, observed)) ?? best;
   return best;
 }
 

@@ -19,7 +19,7 @@ const REPEATS_MAX = 10_000_000;
 export function verdictOfResult(contract: Contract, result: PartitionResult): SpecVerdict {
   const { planned, unobservable, unlisted = [] } = result.tables;
   const plan = planFitted(contract, { events: firsts(planned), unobservable: firsts(unobservable) });
-  const verdict = assemble(findingsOf(plan.contract, result));
+  const verdict = assemble(findingsOf(plan.contract, result), { isOfCalls: result.tables.layers !== undefined });
   return withOmitted(
     verdict,
     unlisted.filter(({ first }) => first.outcome !== 'conforms'),

@@ -19,11 +19,15 @@ import { relaysOf } from './relay-hops.ts';
 import { isUndrawnWrite, listUndrawnWrites, undrawnWriteOf } from './undrawn-writes.ts';
 import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
+import { hasUnsettledEntry, unsettledNotes } from './unsettled.ts';
 import { warningsOf, uncheckedIn } from './warnings.ts';
 
-/** Builds a spec's verdict from the findings. `hints: false` omits advice that affects no outcome or count. */
-export function assemble(findings: Findings, { hints = true }: { readonly hints?: boolean } = {}): SpecVerdict {
-  const { contract, trace, instances, reason, tally } = findings;
+/**
+ * Builds a spec's verdict from the findings. `hints: false` omits advice that affects no outcome or count. A verdict on
+ * recorded calls (`isOfCalls`) reports its unsettled arrows itself.
+ */
+export function assemble(findings: Findings, { hints = true, isOfCalls = false } = {}): SpecVerdict {
+  const { contract, trace, instances, tally } = findings;
   const unlisted = tally?.unlisted ?? [];
   const left = unlisted.reduce((sum, { count }) => sum + count, 0);
   const events = tally?.events ?? trace.events.length + (findings.repeats?.events ?? 0);
@@ -33,18 +37,22 @@ export function assemble(findings: Findings, { hints = true }: { readonly hints?
   const isVacuous = !instances.some(
     ({ events, violations, outcome }) => events > 0 || violations.length > 0 || outcome === 'inconclusive',
   );
+  const unsettled = isOfCalls ? [] : unsettledNotes(contract);
+  const reason = findings.reason ?? (isVacuous && hasUnsettledEntry(contract) ? (unsettled[0] ?? null) : null);
   const worst = worstOf(instances.map((instance) => instance.outcome));
   const bounded = reason !== null && worst !== 'violates';
   const outcome = bounded ? 'inconclusive' : isVacuous ? 'vacuous' : worst;
   const isSingleTrace = findings.isSingleTrace === true;
-  const unseen = hints
-    ? unknownNameWarnings(contract, trace.events, { isVacuous, isSingleTrace, count: events })
-    : { causes: [], others: [] };
+  const unseen =
+    hints && (unsettled.length === 0 || reason === null)
+      ? unknownNameWarnings(contract, trace.events, { isVacuous, isSingleTrace, count: events })
+      : { causes: [], others: [] };
   const why = reason ?? (isVacuous ? vacuousReason(trace, unseen.causes) : undefined);
   const notes = uncheckedIn(findings);
+  const advice = unsettled.map((note) => `${note}; run "asdrawn review"`);
   const { counted = [] } = findings;
   const typos = suspectedTypos(findings, arrows);
-  const uncheckedNotes = [...notes.status, ...notes.prose, ...notes.unsure, ...notes.gaps];
+  const uncheckedNotes = [...notes.status, ...notes.prose, ...notes.unsure, ...notes.gaps, ...advice];
   const unchecked = uncheckedNotes.length + typos.length + counted.filter((one) => one.isUnchecked).length;
   const taken = inside - (findings.ignored ?? []).length - (findings.surplusCount ?? 0);
   return {
@@ -65,7 +73,7 @@ export function assemble(findings: Findings, { hints = true }: { readonly hints?
     remarks: [
       ...unseen.causes,
       ...unseen.others,
-      ...(hints ? warningsOf(findings, arrows, notes) : uncheckedNotes),
+      ...(hints ? [...advice, ...warningsOf(findings, arrows, notes)] : uncheckedNotes),
       ...typos,
       ...counted.map(countedText),
       ...clockWarnings(contract, latencies),

@@ -1,6 +1,7 @@
 import type { Bound } from '../arrows/bound-arrows.ts';
 import type { Arrow, Drawing } from '../arrows/drawing.ts';
 import type { Pairing } from '../arrows/pairing.ts';
+import { NEEDS_REVIEW, NOT_A_CALL } from '../arrows/unsettled.ts';
 import type { BindingContent } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
 import { quoted } from '../patterns/names.ts';
@@ -82,7 +83,7 @@ function omissionOf(entry: Bound | null, call: ArrowPlan | null, findings: Findi
   if (unobservable !== undefined) return { kind: 'unobservable', reason: unobservable };
   if (call?.omitted == null) return null;
   const { kind, reason } = call.omitted;
-  if (entry !== null)
+  if (entry !== null && reason !== NEEDS_REVIEW && reason !== NOT_A_CALL)
     findings.atKey(entry.path, {
       code: 'BND129',
       message: `this is the reply to ${quoted(call.arrow.text)}, which is ${kind}`,

@@ -14,6 +14,7 @@ import { maxOccurrences } from '../../matching/reply-limits.ts';
 import { TRACE_KEY } from '../../slicing/slices.ts';
 import { arrowsText, messageText } from '../../summary/arrow-names.ts';
 import type { Findings } from '../../summary/findings.ts';
+import { firstRequestOf, hasUnsettledEntry } from '../../summary/unsettled.ts';
 import { excerptAround, quote } from '../../violations/excerpt.ts';
 import { codeSitesOf } from './code-sites.ts';
 import { borrowedTimesText } from '../scope/gaps.ts';
@@ -28,6 +29,8 @@ import { warnOfDifferentValues, warnOfSwallowedErrors } from './unexplained.ts';
 const NO_KEY =
   'the diagram spans several traces, and no key connects them (record one run at a time, or an ID that its requests share: use a HAR file, --capture, or `parameters` and `instance` in the binding)';
 
+const OTHER_REQUEST = 'this may be another request, because the first arrow needs review';
+
 /** Returns the findings with reviewed instances and with `counted` warnings. */
 export function reviewFindings(prepared: Prepared, findings: Findings): Findings {
   const { plan, warnings } = prepared;
@@ -37,7 +40,13 @@ export function reviewFindings(prepared: Prepared, findings: Findings): Findings
   if (!isStrict) for (const one of unawaited) warnOfUnawaited(prepared, one);
   const checked = isStrict ? withUnawaited(findings, unawaited, eventsOf) : findings.instances;
   const doubts = reviewResponses(prepared, findings);
+  // Any request that makes one of the known calls is then an instance, and need not make the others.
+  const isUnscoped =
+    hasUnsettledEntry(plan.contract) &&
+    plan.spans?.instrumented.has(firstRequestOf(plan.contract)?.from ?? null) !== false;
   const review = (instance: InstanceVerdict): InstanceVerdict => {
+    if (isUnscoped && instance.violations.some(({ kind }) => kind === 'missing'))
+      return instanceWithMissingEvidence(instance, OTHER_REQUEST);
     if (instance.outcome === 'violates') return reviewFailure(prepared, instance, eventsOf(instance));
     if (instance.outcome !== 'conforms') return instance;
     const [doubt] = doubts.size === 0 ? [] : eventsOf(instance).flatMap((event) => doubts.get(event) ?? []);

@@ -1,0 +1,122 @@
+/** Ranks the operations that each arrow may mean, given the answers that a binding already has. */
+import { labelTestOf } from '../../../checking/checker/index.ts';
+import { NOT_A_CALL, type Contract } from '../../../diagrams/contract/index.ts';
+import type { Diagram } from '../../../diagrams/diagram/index.ts';
+import { uniqueName } from '../entry-lines.ts';
+import type { Sample } from '../sample.ts';
+import type { Guess } from '../verify.ts';
+import type { Arrow } from './arrows.ts';
+import { isLasting } from './binding-lines.ts';
+import { asParent, type CallNode, type CallTree } from './call-tree.ts';
+import { inputsOf } from './infer.ts';
+import { hasName } from './name-similarity.ts';
+import type { Mapping, MappingProblem } from './problem.ts';
+import { isHealthCheck, ownScore, WEIGHTS } from './scoring.ts';
+import { obeys, SEARCH_WIDTH, searchMappings, type Pins } from './search.ts';
+
+/** An operation that an arrow may mean, and the entries under `participants` that it needs. */
+export interface Ranked {
+  readonly node: CallNode;
+  readonly participants: readonly (readonly [string, readonly string[]])[];
+  /** The search chose it, and the label has a word that only it has. */
+  readonly isSingledOut: boolean;
+}
+
+/** The search runs again after each answer that differs from its own, so it is narrower than the first one. */
+const REPEAT_WIDTH = 30;
+
+const problems = new WeakMap<Guess, MappingProblem>();
+
+/** The candidates of each call by its index, best first, and the tree that has their nodes. */
+export function rankCandidates(
+  { diagram, sample }: { readonly diagram: Diagram; readonly sample: Sample },
+  guess: Guess,
+  contract: Contract,
+): { readonly tree: CallTree; readonly arrows: ReadonlyMap<number, readonly Ranked[]> } {
+  const { search } = guess.best;
+  const problem = search?.problem ?? problems.get(guess) ?? problemFor(diagram, sample);
+  problems.set(guess, problem);
+  const pins = pinsOf(problem, contract);
+  const isCurrent = search?.mapping.choices.every((choice, at) => obeys(pins[at], choice)) === true;
+  const pinned: Pins = new Map(problem.arrows.flatMap((arrow, at) => (pins[at] ? [[arrow, pins[at]]] : [])));
+  const mapping = isCurrent ? search.mapping : searchMappings(problem, REPEAT_WIDTH, pinned)[0];
+  const isTrusted = !guess.isRefused || pins.some((nodes) => (nodes?.length ?? 0) > 0);
+  const replies = new Set(problem.contract.messages.flatMap(({ kind, drawn }) => (kind === 'reply' ? drawn : [])));
+  const found = contract.lifelines.map((lifeline) => problem.names.filter((name) => hasName(lifeline, name)));
+  const mayBe = (lifeline: number, name: string): boolean =>
+    found[lifeline]?.length === 0 || found[lifeline]?.includes(name) === true;
+  const arrows = problem.arrows.flatMap((arrow, at) => {
+    const choice = mapping?.choices[at];
+    const chosen = choice?.kind === 'message' ? choice.node : undefined;
+    if (chosen === undefined && replies.has(arrow.drawn.index)) return [];
+    const others = rankNodes(problem, mapping ?? { choices: [], names: new Map() }, arrow).filter(
+      ({ from, to }) => mayBe(arrow.from, from) && mayBe(arrow.to, to),
+    );
+    const ranked = [...new Set([chosen ?? [], others].flat())].map((node): Ranked => {
+      const { isExact, isDistinctive } = problem.labelSimilarity(arrow, node);
+      const isSingledOut = node === chosen && isTrusted && (isExact || isDistinctive);
+      return { node, participants: participantsFor(problem, contract, arrow, node), isSingledOut };
+    });
+    return [[arrow.drawn.index, ranked] as const];
+  });
+  return { tree: problem.tree, arrows: new Map(arrows) };
+}
+
+function problemFor(diagram: Diagram, sample: Sample): MappingProblem {
+  const { trees, problemOf } = inputsOf({ diagram, sample, searchWidth: SEARCH_WIDTH });
+  return problemOf(trees[0] ?? sample.tree());
+}
+
+/** For each arrow that the binding answers, the nodes that its pattern matches. */
+const pinsOf = (problem: MappingProblem, contract: Contract): readonly (readonly CallNode[] | undefined)[] =>
+  problem.arrows.map(({ drawn: { index } }) => {
+    if (contract.notes.some(({ drawn, reason }) => drawn === index && reason === NOT_A_CALL)) return [];
+    const message = contract.messages.find(({ drawn, kind }) => drawn === index && kind !== 'reply');
+    if (message === undefined || contract.bound?.includes(index) !== true) return undefined;
+    const matches = labelTestOf(message.match);
+    const nodes = problem.nodes.filter((node) => [problem.exampleOf(node) ?? []].flat().some(matches));
+    return nodes.length > 0 ? nodes : undefined;
+  });
+
+/** Orders the nodes by their labels, their participants and their place among the nodes of the other arrows. */
+function rankNodes(problem: MappingProblem, { choices, names }: Mapping, arrow: Arrow): readonly CallNode[] {
+  const taken = new Set<CallNode | null>(choices.flatMap((one) => (one.kind === 'message' ? asParent(one.node) : [])));
+  const endScore = (lifeline: number, name: string): number =>
+    WEIGHTS.name * (names.get(lifeline) === name ? 2 : problem.nameScore(lifeline, name));
+  const scoreOf = (node: CallNode): number =>
+    ownScore(problem, arrow, node) +
+    endScore(arrow.from, node.from) +
+    endScore(arrow.to, node.to) +
+    (taken.has(node) ? WEIGHTS.sharedName : 0) +
+    (problem.labelSimilarity(arrow, node).contradicts ? WEIGHTS.otherAccess : 0) +
+    ((node.parent === null ? arrow === problem.arrows[0] : taken.has(node.parent)) ? 0 : WEIGHTS.foreignParent);
+  // Frameworks emit many internal spans, and probes many health checks.
+  const isPlausible = (node: CallNode): boolean =>
+    node.from === node.to || isHealthCheck(node.text)
+      ? problem.labelSimilarity(arrow, node).sharesWord
+      : arrow.from !== arrow.to;
+  return problem.nodes
+    .filter((node) => node.reading === undefined && isPlausible(node))
+    .map((node) => ({ node, score: scoreOf(node) }))
+    .sort((one, other) => other.score - one.score)
+    .map(({ node }) => node);
+}
+
+/** The ends of the arrow that do not have the node's names yet. A mapped participant keeps its other names. */
+function participantsFor(
+  problem: MappingProblem,
+  contract: Contract,
+  arrow: Arrow,
+  node: CallNode,
+): Ranked['participants'] {
+  const ends = new Map([
+    [arrow.from, node.from],
+    [arrow.to, node.to],
+  ]);
+  return [...ends].flatMap(([index, name]) => {
+    const [lifeline, plain] = [contract.lifelines[index], problem.contract.lifelines[index]];
+    if (lifeline === undefined || plain === undefined || hasName(lifeline, name) || !isLasting(name)) return [];
+    const others = lifeline.isMapped === true ? lifeline.traced.map((one) => one.name) : [];
+    return [[uniqueName(problem.contract, plain), [...others, ...(problem.pools.get(name) ?? [name])]] as const];
+  });
+}
