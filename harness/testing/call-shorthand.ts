@@ -5,8 +5,9 @@
  * - `Class.method`: the project's code, in the file `src/Class.js`. `Class<Base.method` has a base class.
  * - `~variable.method`: a mock. `~Class#method`: a mock that imitates a class. `@library.method`: a library's function.
  * - `POST /path 201`: a served request. `> POST http://host/path 200`: a sent one. `sql SELECT …`: a query.
+ * - `file/Class.method`: a class in `src/file.js`.
  *
- * A call may end in `!Error` (it throws), `&` (it ends after everything else), `^` (a framework makes it) or `cut` (its
+ * After a function, `as TEXT` gives the call as written, and `on TEXT` its registration. A call may end in `!Error` (it throws), `&` (it ends after everything else), `^` (a framework makes it) or `cut` (its
  * inside exceeded the limit). Further marks:
  *
  * - `dropped`: nothing awaits it. `awaited=N`: it is awaited N steps after its start. `unsent`: it is lazy and never starts.
@@ -29,10 +30,15 @@ const LATE_MS = 1000;
 
 /** The source files that declare each `Class.method` of a text. */
 export function unitsIn(text: string): SourceUnit[] {
-  const functions = new Map<string, string[]>();
-  for (const [, owner = '', name = ''] of text.matchAll(/(?<![~@\w/.<])([\w-]+)(?:<\w+)*\.(\w+)/gu))
-    functions.set(owner, [...(functions.get(owner) ?? []), name]);
-  return [...functions].map(([owner, names]) => ({ file: fileOf(owner), owners: [owner], functions: names }));
+  const units = new Map<string, SourceUnit>();
+  const declarations = text
+    .replace(/ (?:as|on) \S+\(.*/gu, '')
+    .matchAll(/(?<![~@\w/.<])(?:(\w+)\/)?([\w-]+)(?:<\w+)*\.(\w+)/gu);
+  for (const [, stem, owner = '', name = ''] of declarations) {
+    const { file = fileOf(stem ?? owner), owners = [], functions = [] } = units.get(stem ?? owner) ?? {};
+    units.set(stem ?? owner, { file, owners: [...new Set([...owners, owner])], functions: [...functions, name] });
+  }
+  return [...units.values()];
 }
 
 /** The trace of an outline. */
@@ -113,6 +119,12 @@ function linesOf(outline: string): Line[] {
 }
 
 function describe(text: string): { readonly call: RecordedCall; readonly attributes?: SpanAttributes } {
+  const [, callee = '', form, source = ''] = /^(\S+) (as|on) (.*)$/u.exec(text) ?? [];
+  const receiver = source.split('(')[0]?.split('.').slice(0, -1);
+  if (form !== undefined)
+    return {
+      call: { ...describe(callee).call, ...(form === 'as' ? { written: source, receiver } : { registration: source }) },
+    };
   const [, sent, method, url = '', status] = /^(> )?([A-Z]+) (\S+) (\d+)$/u.exec(text) ?? [];
   if (method !== undefined)
     return {
@@ -122,8 +134,9 @@ function describe(text: string): { readonly call: RecordedCall; readonly attribu
   if (text.startsWith('sql '))
     return { call: { role: 'function', name: 'query', library: 'pg' }, attributes: { 'db.query.text': text.slice(4) } };
   const [, sign, owner = '', separator, name] = /^([~@]?)(.*)([.#])([\w$]+)$/u.exec(text) ?? [];
-  const owners = owner.split('<');
-  if (sign === '') return { call: { role: 'function', name, owners, file: fileOf(owners[0] ?? ''), line: 1 } };
+  const owners = owner.replace(/.*\//u, '').split('<');
+  if (sign === '')
+    return { call: { role: 'function', name, owners, file: fileOf(owner.split(/[</]/u)[0] ?? ''), line: 1 } };
   const holder = separator === '#' ? { owners } : { receiver: owner.split('.') };
   return { call: { role: 'function', name, ...holder, ...(sign === '~' ? { isMock: true } : { library: owner }) } };
 }

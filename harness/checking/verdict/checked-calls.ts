@@ -42,7 +42,8 @@ export function lostArrows(
   arrows: readonly ArrowVerdict[],
 ): readonly ArrowVerdict[] {
   return checked.flatMap(({ arrows: alike, count }) => {
-    const unchecked = arrows.filter((arrow) => alike.includes(arrow.index) && isUnchecked(arrow));
+    // An unchecked arrow has events if its function was renamed, and only the binding is stale.
+    const unchecked = arrows.filter((arrow) => alike.includes(arrow.index) && isUnchecked(arrow) && arrow.events === 0);
     return alike.length - unchecked.length < count ? unchecked : [];
   });
 }

@@ -26,6 +26,7 @@ export { printStatusRule, readStatusRule } from './patterns/status-rule.ts';
 export { readLoopLabel } from './patterns/loop-label.ts';
 export type { LoopReading } from './patterns/loop-label.ts';
 export { readPattern } from './patterns/pattern.ts';
+export { readFunction, stringsIn, type WrittenCall } from './patterns/written-call.ts';
 export { readRequestLine } from './patterns/request-line.ts';
 export { isGenericName } from './compile/shared-placeholders.ts';
 export { capturesOf } from './patterns/placeholders.ts';

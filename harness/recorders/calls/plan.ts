@@ -21,11 +21,11 @@ const REPEATS_MAX = 20;
 export function planCalls(
   request: CallsRequest,
   root: string,
-  { units: source, functions: identifiers, mentioned, isCut }: ProjectSource,
+  { units: source, functions: identifiers, mentioned, callers, isCut }: ProjectSource,
 ): Omit<RecordingPlan, 'root' | 'folder' | 'testPattern' | 'callsMax'> & { readonly facts: CallsFacts } {
   const { units, drawn, declared, objects, entries } =
     'contracts' in request
-      ? wantedCalls(request.contracts, source)
+      ? wantedCalls(request.contracts, source, callers)
       : {
           units: source,
           drawn: [],

@@ -12,6 +12,8 @@ export interface ProjectSource {
   readonly functions: ReadonlySet<string>;
   /** The import aliases in those files, and the words of strings such as `'Rooms:assign'`. They may name functions too. */
   readonly mentioned: ReadonlySet<string>;
+  /** By name: those of the files that call it. */
+  readonly callers?: ReadonlyMap<string, readonly SourceUnit[]>;
   readonly hasOpenTelemetry: boolean;
   /** The search stopped at `FILES_MAX` files. */
   readonly isCut: boolean;
@@ -66,6 +68,7 @@ export const languageOf = (file: string): string | undefined =>
 export function readSource(root: string): ProjectSource {
   const files = sourceFiles(root);
   const [functions, mentioned] = [new Set<string>(), new Set<string>()];
+  const callers = new Map<string, SourceUnit[]>();
   let hasOpenTelemetry = false;
   const units = files.slice(0, FILES_MAX).flatMap((file): SourceUnit[] => {
     const text = attempt(() =>
@@ -75,11 +78,13 @@ export function readSource(root: string): ProjectSource {
     const unit = unitOf(file, text);
     hasOpenTelemetry ||= text.includes('opentelemetry');
     if (BUILD_OUTPUT.test(file)) return [unit];
-    for (const name of [...unit.functions, ...(text.match(CALLED) ?? [])]) functions.add(name);
+    const called = new Set(text.match(CALLED));
+    for (const name of [...unit.functions, ...called]) functions.add(name);
+    for (const name of called) if (callers.get(name)?.push(unit) === undefined) callers.set(name, [unit]);
     for (const name of mentionsOf(file, text)) mentioned.add(name);
     return [unit];
   });
-  return { units, functions, mentioned, hasOpenTelemetry, isCut: files.length > FILES_MAX };
+  return { units, functions, mentioned, callers, hasOpenTelemetry, isCut: files.length > FILES_MAX };
 }
 
 /** The names that a file declares. A class counts as a function too, because its constructor is one. */

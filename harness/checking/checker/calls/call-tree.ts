@@ -1,4 +1,5 @@
 /** Rebuilds the nesting of recorded calls from their events, and finds whose code each call entered. */
+import { readFunction, type WrittenCall } from '../../../diagrams/contract/index.ts';
 import { readCall, type RecordedCall } from '../../../traces/conventions/index.ts';
 import type { SourcedEvent, Trace } from '../../../traces/trace/index.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
@@ -25,6 +26,8 @@ export interface Callee {
   readonly standsFor: readonly number[];
   /** The function is the owner's only because its class extends the owner's. */
   readonly isInSubclass: boolean;
+  readonly written: WrittenCall | undefined;
+  readonly registration: WrittenCall | undefined;
 }
 
 /** Whether `--calls` recorded the event. */
@@ -84,12 +87,12 @@ export const hasFailed = ({ end }: CallNode): boolean => end !== undefined && is
 const CALLEES_MAX = 100_000;
 
 /**
- * Returns a function that finds the callee of a call, once for each distinct function and call site. Only `receivers`
- * can be stood for: a variable called `client` is not the Client who begins the diagram.
+ * Returns a function that finds the callee of a call, once for each distinct function and call site. Nothing stands for
+ * the `senders`, which receive no call: a variable called `client` is not the Client who begins the diagram.
  */
 export function calleeFinder(
   participants: Participants,
-  receivers: ReadonlySet<number | null>,
+  senders: ReadonlySet<number | null>,
 ): (node: CallNode) => Callee {
   const byCall = new WeakMap<RecordedCall, Callee>();
   const byText = new Map<string, Omit<Callee, 'call'>>();
@@ -97,15 +100,22 @@ export function calleeFinder(
     const known = byCall.get(call);
     if (known !== undefined) return known;
     const peers = start.event.span?.receiver.aliases ?? [];
-    const { name = '', file, owners, receiver, module, library, isMock } = call;
-    const key = JSON.stringify([name, file, owners, receiver, module, library, isMock, peers]);
+    const { name = '', file, owners, receiver, module, library, isMock, written = '', registration = '' } = call;
+    const key = JSON.stringify([name, file, owners, receiver, module, library, isMock, peers, written, registration]);
     let found = byText.get(key);
     if (found === undefined) {
       const owner = participants.ownerOf(call);
       const standsFor =
-        owner === undefined ? participants.standsFor(call, peers).filter((one) => receivers.has(one)) : [];
+        owner === undefined ? participants.standsFor(call, peers).filter((one) => !senders.has(one)) : [];
       const isInSubclass = owner !== participants.ownerOf({ ...call, owners: owners?.slice(0, 1) });
-      found = { name: foldIdentifier(name), owner, standsFor, isInSubclass };
+      found = {
+        name: foldIdentifier(name),
+        owner,
+        standsFor,
+        isInSubclass,
+        written: readFunction(written),
+        registration: readFunction(registration),
+      };
       if (byText.size < CALLEES_MAX) byText.set(key, found);
     }
     const callee = { ...found, call };

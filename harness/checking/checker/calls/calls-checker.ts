@@ -6,6 +6,7 @@ import { statusFits } from '../matching/status.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { ResultBuilder } from '../results/result-builder.ts';
 import type { CallArrow } from './arrows.ts';
+import { isRelay } from './call-fit.ts';
 import { callsIn, hasBody, hasFailed, type CallNode } from './call-tree.ts';
 import { RunChecker, type CheckedRun, type Monitor } from './check-run.ts';
 import { CallDiagram, type Entry } from './diagram.ts';
@@ -47,9 +48,11 @@ export interface FoundRun {
   readonly conditions: Conditions;
   /** Another entry of the same diagram describes it better. */
   readonly isElsewhere: boolean;
+  /** It may have begun in the middle of its participant. */
+  readonly isPartial?: boolean;
 }
 
-type Begun = Pick<FoundRun, 'checked' | 'description' | 'isElsewhere'> & { readonly reading?: Reading };
+type Begun = Pick<FoundRun, 'checked' | 'description' | 'isElsewhere' | 'isPartial'> & { readonly reading?: Reading };
 
 /** A call, and its place among the calls around it. */
 interface Visit {
@@ -116,7 +119,8 @@ export class CallsChecker {
         const violation = checked.instance?.violations[0];
         if (violation !== undefined && visit.isInFailure) continue;
         const isCalledByCode = node !== root && checked.run.entry.arrow?.parent !== undefined;
-        const isDisputed = isCalledByCode && !(checked.kind === 'stops' && this.diagram.isExample);
+        const isDisputed =
+          (isCalledByCode || run.isPartial === true) && !(checked.kind === 'stops' && this.diagram.isExample);
         const unless = covering.filter((one) => one !== undefined);
         found.push({
           ...run,
@@ -180,7 +184,12 @@ export class CallsChecker {
       const subject = line === undefined ? 'the diagram' : `the arrow in line ${line}`;
       addWarning(builder, `${subject} was taken to begin at ${name}, whose calls fit it best`, false);
     }
-    addDiagramFacts(builder, this.diagram);
+    for (const [arrow, reason] of this.#stale.bindings(chosen)) addFact(builder, { kind: 'rebound', arrow, reason });
+    addDiagramFacts(
+      builder,
+      this.diagram,
+      chosen.some(({ entry }) => entry.arrow === undefined),
+    );
     for (const { message } of this.#guessed)
       addFact(builder, {
         kind: 'unsettled',
@@ -218,9 +227,19 @@ export class CallsChecker {
       const checked = this.#runs.check(runOf(diagram, entry, node, root.call.mocked ?? []));
       return { checked, description: descriptionOf(diagram, checked), isElsewhere: false };
     };
+    const callee = diagram.calleeOf(node);
+    const fits = candidates.filter(({ fit }) => fit === 'label' || fit === 'indirect');
+    const isExact = fits.some(({ fit }) => fit === 'label');
+    // A call that only passes the drawn one on begins a run if it reaches the receiver.
+    const isReached = ({ checked: { run } }: Begun): boolean =>
+      run.entry.arrow === undefined ||
+      !isRelay(run.entry.arrow, callee) ||
+      run.calls.length > 1 ||
+      run.entered.has(run.entry.lifeline);
     const named = diagram.entries
-      .filter((entry) => candidates.some(({ arrow, fit }) => arrow === entry.arrow && fit === 'label'))
-      .map(check);
+      .filter((entry) => fits.some(({ arrow, fit }) => arrow === entry.arrow && (fit === 'label' || !isExact)))
+      .map(check)
+      .filter(isReached);
     const isExplained = ({ description }: Begun): boolean =>
       named.some((other) => describesBetter(other.description, description));
     const [closest] = named.filter((one) => one.checked.kind !== 'follows' && !isExplained(one)).sort(byCloseness);
@@ -229,16 +248,42 @@ export class CallsChecker {
     const isEmpty = ({ checked: { kind, run, taken } }: Begun): boolean =>
       kind === 'follows' && !run.entry.isFromOutside && taken.size < 2;
     if (named.length > 0)
-      return named.filter((one) => !isEmpty(one)).map((one) => ({ ...one, isElsewhere: !counts(one) }));
-    const { owner } = diagram.calleeOf(node);
+      return named
+        .filter((one) => !isEmpty(one))
+        .flatMap((one) => (counts(one) ? this.#withLateStart(one) : { ...one, isElsewhere: true }));
+    const makesOwnCall = ({ ownCalls = [] }: Entry): boolean =>
+      ownCalls.length > 0 &&
+      node.children.some((child) =>
+        diagram.candidatesOf(child).some(({ arrow }) => ownCalls.includes(arrow.message.index)),
+      );
     const mayBegin = (entry: Entry): boolean =>
       node.call.role === 'request'
         ? entry.opensAt === 'request'
-        : entry.opensAt === 'function' && owner === entry.lifeline && depth <= ENTRY_DEPTH_MAX;
+        : (entry.opensAt === 'function' && callee.owner === entry.lifeline && depth <= ENTRY_DEPTH_MAX) ||
+          makesOwnCall(entry);
     return diagram.entries
       .filter(mayBegin)
       .map(check)
       .map((one) => ({ ...one, reading: this.#readings.add(one.checked, node, root.call.test) }));
+  }
+
+  /**
+   * If the binding gives a participant several files with the drawn function, a test may call the inner one. Its run
+   * checks the later arrows, and lacks the earlier ones only if no other run takes them.
+   */
+  #withLateStart(begun: Begun): Begun[] {
+    const { run, kind } = begun.checked;
+    const { participants } = this.diagram;
+    const name = run.calls[0]?.node.call.name ?? '';
+    const files = participants.unitsOf(run.entry.lifeline).filter(({ functions }) => functions.includes(name));
+    if (kind !== 'skips' || !participants.isMapped(run.entry.lifeline) || files.length < 2) return [begun];
+    const checked = this.#runs.check({ ...run, startsAt: run.calls[1]?.messages[0] });
+    return checked.kind === 'follows'
+      ? [
+          { ...begun, isPartial: true },
+          { ...begun, checked },
+        ]
+      : [begun];
   }
 }
 

@@ -1,8 +1,9 @@
 /** Decides which arrows a run must show, and which it cannot because of a mock or an unknown participant. */
 import type { CallArrow } from './arrows.ts';
+import { isRelay } from './call-fit.ts';
 import { hasBody } from './call-tree.ts';
 import type { CallDiagram } from './diagram.ts';
-import { isMocked, type Run } from './steps.ts';
+import { isMocked, type DrawnCall, type Run } from './steps.ts';
 
 /** What a run asks of a message. One that is neither required nor optional is left out. */
 export type Demand = 'required' | 'optional' | 'mocked' | 'unobservable';
@@ -28,7 +29,10 @@ export function demandsOf(diagram: CallDiagram, run: Run): Demands {
       continue;
     }
     const own = callsOf(message);
-    const isBehindMock = outer === 'mocked' || !callsOf(parent).every(({ node }) => hasBody(node));
+    const isBehindMock =
+      outer === 'mocked' ||
+      message < (run.startsAt ?? 0) ||
+      !callsOf(parent).every((call) => showsInside(diagram, run, call, parent));
     const hidden = isBehindMock ? 'mocked' : outer === 'required' ? hiddenIn(diagram, run, arrow) : 'unobservable';
     const isSeen = own.some(({ isOptional }) => !isOptional) || (arrow.mayRepeat && own.length > 0);
     // In a loop, the same call may be a mock in one iteration and real in the next.
@@ -39,6 +43,14 @@ export function demandsOf(diagram: CallDiagram, run: Run): Demands {
     );
   }
   return demands;
+}
+
+/** Whether the receiver's code ran in a call. It may not have behind a bus, whose handlers can be mocks. */
+function showsInside(diagram: CallDiagram, { calls, entered }: Run, call: DrawnCall, message = -1): boolean {
+  const arrow = diagram.arrows.get(message);
+  if (!hasBody(call.node) || arrow === undefined || !isRelay(arrow, diagram.calleeOf(call.node)))
+    return hasBody(call.node);
+  return entered.has(arrow.message.to) || calls.some(({ sender }) => sender === call);
 }
 
 /** Why a run in which the arrow's sender ran may not show the arrow. Undefined if it must. */

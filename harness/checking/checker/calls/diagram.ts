@@ -2,9 +2,10 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { CallsFacts } from '../../../traces/trace/index.ts';
 import { testOf } from '../matching/selectors.ts';
-import { callArrowsOf, fitOf, type CallArrow, type Fit } from './arrows.ts';
+import { callArrowsOf, type CallArrow } from './arrows.ts';
+import { fitOf, type Fit } from './call-fit.ts';
 import { calleeFinder, type Callee, type CallNode } from './call-tree.ts';
-import { ancestorsOf, layersOf, type Layer } from './layers.ts';
+import { ancestorsOf, layersOf, ownCallsOf, type Layer } from './layers.ts';
 import { contractForCalls } from './marks.ts';
 import { narrowing } from './narrowing.ts';
 import { Participants } from './participants.ts';
@@ -26,11 +27,11 @@ export interface Entry {
   readonly isFromOutside: boolean;
   /** Set if the label may not name the call, so that any function of the participant, or any request, may be it. */
   readonly opensAt: 'function' | 'request' | undefined;
+  /** The arrows that the first participant sends. If the binding names one, any function that makes it may be that participant. */
+  readonly ownCalls?: readonly number[];
 }
 
-/** The call in the place of a stale name is only reported. It does not make the arrow hold. */
-const isRefused = ({ arrow, fit }: Candidate): boolean =>
-  !arrow.allowsGuess && (fit === 'guess' || (fit === 'ends' && arrow.kind !== 'stale'));
+const isRefused = ({ arrow, fit }: Candidate): boolean => !arrow.allowsGuess && (fit === 'guess' || fit === 'ends');
 
 /** Everything about a diagram that does not depend on a run. */
 export class CallDiagram {
@@ -63,15 +64,14 @@ export class CallDiagram {
     this.isExample = contract.lock !== undefined || contract.binding === null;
     const only = testOf(contract.only);
     this.isInScope = ({ start }) => only?.(start.event) ?? true;
-    this.participants = new Participants(contract.lifelines, facts.units);
+    this.participants = new Participants(contract, facts.units);
     this.layers = layersOf(contract);
     this.arrows = callArrowsOf(contract, this.participants, facts);
     this.returns = returnsOf(contract);
     this.entries = [...this.#firstParticipant(), ...[...this.arrows.values()].flatMap((one) => this.#entryAt(one))];
-    this.calleeOf = calleeFinder(
-      this.participants,
-      new Set([...this.arrows.values()].map(({ message }) => message.to)),
-    );
+    const messages = [...this.arrows.values()].map(({ message }) => message);
+    const senders = messages.map(({ from }) => from).filter((one) => !messages.some(({ to }) => to === one));
+    this.calleeOf = calleeFinder(this.participants, new Set(senders));
   }
 
   /** The arrows that a call fits, whoever made it. `receiver` is the participant that its object is known to be. */
@@ -97,11 +97,17 @@ export class CallDiagram {
   #fitting(node: CallNode, receiver?: number | null): readonly Candidate[] {
     const { event } = node.start;
     const callee = this.calleeOf(node);
-    const fitting = (one: Callee): Candidate[] =>
-      [...this.arrows.values()].flatMap((arrow) => {
+    const fitting = (one: Callee): Candidate[] => {
+      const all = [...this.arrows.values()].flatMap((arrow) => {
         const fit = fitOf(arrow, one, event, this.participants);
-        return fit === undefined ? [] : [{ arrow, fit: fit === 'guess' && arrow.allowsGuess ? 'label' : fit }];
+        return fit === undefined ? [] : [{ arrow, fit }];
       });
+      // Of `emit('paid')` and `emit('sent')`, only the one with the call's own string fits.
+      const isExact = all.some(({ arrow, fit }) => fit === 'label' && arrow.strings.length > 0);
+      return all.flatMap(({ arrow, fit }): Candidate[] =>
+        fit === 'guess' && isExact ? [] : [{ arrow, fit: fit === 'guess' && arrow.allowsGuess ? 'label' : fit }],
+      );
+    };
     if (typeof receiver === 'number' && callee.owner === undefined && callee.standsFor.length === 0) {
       const own = fitting({ ...callee, standsFor: [receiver] });
       if (own.length > 0) return own;
@@ -130,7 +136,8 @@ export class CallDiagram {
         ? !(this.participants.isMapped(from) && this.participants.isFound(from))
         : !this.participants.isLikely(from);
     const hasCalls = [...scope].some((message) => this.arrows.has(message));
-    const isServed = arrow.kind === 'request' || (arrow.kind === 'named' && this.participants.isFound(to));
+    const isServed =
+      arrow.kind === 'request' || (arrow.kind === 'named' && (arrow.isBound || this.participants.isFound(to)));
     if (from === to || arrow.unsettled !== undefined || !(hasCalls || (isServed && arrow.parent === undefined)))
       return [];
     const isUnnamed =
@@ -149,8 +156,10 @@ export class CallDiagram {
   #firstParticipant(): Entry[] {
     const [first] = this.arrows.values();
     const lifeline = first?.message.from ?? null;
-    if (!this.participants.isFound(lifeline)) return [];
-    if (first?.allowsGuess === false && !this.participants.isCertain(lifeline)) return [];
+    const ownCalls = ownCallsOf(this.contract);
+    const isFound =
+      first?.allowsGuess === true ? this.participants.isFound(lifeline) : this.participants.isCertain(lifeline);
+    if (!isFound && ownCalls.length === 0) return [];
     const isOwn = (message: number): boolean =>
       this.contract.messages[ancestorsOf(this.layers, message).at(-1) ?? message]?.from === lifeline;
     return [
@@ -159,7 +168,8 @@ export class CallDiagram {
         lifeline,
         scope: new Set([...this.layers.keys()].filter(isOwn)),
         isFromOutside: true,
-        opensAt: 'function',
+        opensAt: isFound ? 'function' : undefined,
+        ownCalls,
       },
     ];
   }

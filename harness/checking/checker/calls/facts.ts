@@ -16,7 +16,7 @@ export function addWarning(builder: ResultBuilder, key: string, isUnchecked: boo
 }
 
 /** Says of each arrow whether a test must reach it, and warns about what no run can check. */
-export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): void {
+export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram, hasOwnStart: boolean): void {
   const { contract, layers, arrows, facts } = diagram;
   for (const [message, layer] of layers) {
     const call = arrows.get(layer.kind === 'return' ? layer.parent : message);
@@ -46,13 +46,21 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram): v
     addFact(builder, { kind: 'lost', reason });
   }
   const { length } = diagram.entries.filter(({ arrow }) => arrow !== undefined && arrow.parent === undefined);
-  if (length > 1 && diagram.entries[0]?.arrow !== undefined)
+  if (
+    length > 1 &&
+    !hasOwnStart &&
+    !diagram.entries.some((one) => one.arrow === undefined && one.opensAt !== undefined)
+  )
     addWarning(builder, `the ${length} calls from outside were checked one by one, but not their order`, true);
 }
 
 /** Names the participants that were guessed, and those for which no code was found. */
-function participantNotes({ contract, participants }: CallDiagram): string[] {
-  const lifelines = [...contract.lifelines.entries()].filter(([, { isActor }]) => isActor !== true);
+function participantNotes({ contract, participants, arrows }: CallDiagram): string[] {
+  const isBound = (lifeline: number): boolean => {
+    const received = [...arrows.values()].filter(({ message }) => message.to === lifeline);
+    return received.length > 0 && received.every((arrow) => arrow.isBound);
+  };
+  const lifelines = [...contract.lifelines.entries()].filter(([at, { isActor }]) => isActor !== true && !isBound(at));
   const guessed = lifelines.flatMap(([at, { label }]) => {
     const [unit, ...more] = participants.isCertain(at) ? [] : participants.unitsOf(at);
     return unit === undefined ? [] : `${label} as ${unit.file}${more.length > 0 ? ` and ${more.length} more` : ''}`;
@@ -88,7 +96,7 @@ function whyUnobservable(diagram: CallDiagram, arrow: CallArrow): string | undef
     return `no drawn call leads to it, so it is not known when ${label(from)} must send it`;
   const hasSender = participants.isFound(from) || isServed(arrows.get(arrow.parent ?? -1));
   if (arrow.kind === 'named' || arrow.kind === 'stale') {
-    if (hasSender || participants.isFound(to)) return undefined;
+    if (hasSender || arrow.isBound || participants.isFound(to)) return undefined;
   } else if (from === to) return 'a self-arrow is checked only if it names a function';
   else if (isServed(arrow) || (participants.isMapped(to) && hasSender)) return undefined;
   else if (

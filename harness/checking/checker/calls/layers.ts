@@ -165,3 +165,15 @@ export function drawnInside(compiled: Contract, arrow: number): number[] {
   const arrowOf = (message: number): number => contract.messages[message]?.drawn ?? -1;
   return [...layers.keys()].filter((message) => ancestorsOf(layers, message).map(arrowOf).includes(arrow)).map(arrowOf);
 }
+
+/** The calls of a first participant that may act on its own, if there are several and the binding names one. */
+export function ownCallsOf(contract: Contract): number[] {
+  const layers = layersOf(contract);
+  const outermost = contract.messages.filter(
+    ({ index }) => layers.get(index)?.kind === 'call' && layers.get(index)?.parent === undefined,
+  );
+  const own = outermost.filter(({ from }) => from === outermost[0]?.from);
+  const { isActor = false, isMapped = false } = contract.lifelines[own[0]?.from ?? -1] ?? {};
+  const isBound = own.some(({ pattern, match }) => pattern !== undefined && match.template === undefined);
+  return isBound && own.length > 1 && !isActor && !isMapped ? own.map(({ index }) => index) : [];
+}

@@ -1,5 +1,6 @@
 /** Measures how well a participant's name fits a class, file, folder or variable. */
 import type { Lifeline } from '../../../diagrams/contract/index.ts';
+import type { SourceUnit } from '../../../traces/trace/index.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
 import { foldIdentifier, wordsOfName } from './names.ts';
 
@@ -15,6 +16,7 @@ const KIND = /^(?:api|app|service|server|client|manager|handler|module|system|la
 export interface Name {
   readonly words: readonly string[];
   readonly segments: readonly string[];
+  readonly text: string;
 }
 
 /** The names by which a lifeline may be found. */
@@ -26,23 +28,52 @@ export interface Participant {
   readonly isMapped: boolean;
 }
 
-/** Reads the names of a lifeline. Those in the binding replace the drawn ones. */
-export function participantOf({ id, label, traced, isActor, isMapped }: Lifeline): Participant {
+/** Reads the names of a lifeline. Those under `participants` replace the drawn ones, and `bound` classes come before a guess. */
+export function participantOf(
+  { id, label, traced, isActor, isMapped }: Lifeline,
+  bound: readonly string[],
+  units: readonly SourceUnit[],
+): Participant {
   const read = (texts: readonly string[]): Name[] => texts.map(nameOf).filter(({ words }) => words.length > 0);
   if (isMapped === true)
-    return { names: read(traced.map(({ name }) => name)), secondNames: [], isCode: true, isMapped };
+    return {
+      names: read(traced.map(({ name }) => movedFile(name, units) ?? name)),
+      secondNames: [],
+      isCode: true,
+      isMapped,
+    };
   const main = label.replace(/\(.*?\)|«.*?»|<<.*?>>/gu, ' ');
   const parts = main.split(/:| [/&+] /u);
   const asides = [...label.matchAll(/\((.*?)\)/gu)].flatMap(([, text = '']) => text.split(/,| \/ /u));
   const code = label.split(/[\s(),:]+/u).filter((word) => LOOKS_LIKE_CODE.test(word));
   const names = read([main, ...parts, ...code]);
-  return { names, secondNames: read([id, ...asides]), isCode: isActor !== true, isMapped: false };
+  return { names, secondNames: read([id, ...asides, ...bound]), isCode: isActor !== true, isMapped: false };
 }
 
 function nameOf(text: string): Name {
   const bare = text.trim().replace(EXTENSION, '');
   const segments = bare.split(/[/.]/u).map(foldIdentifier);
-  return { words: wordsOfName(bare), segments: segments.filter((segment) => segment !== '') };
+  return { words: wordsOfName(bare), segments: segments.filter((segment) => segment !== ''), text: text.trim() };
+}
+
+/** The only file with this name, wherever it is now. */
+function movedFile(path: string, units: readonly SourceUnit[]): string | undefined {
+  if (!EXTENSION.test(path) || units.some(({ file }) => `/${file}`.endsWith(`/${path}`))) return undefined;
+  const name = `/${path.split('/').at(-1)}`;
+  const [only, another] = units.filter(({ file }) => `/${file}`.endsWith(name));
+  return another === undefined && !/^\/(?:index|__init__)\./u.test(name) ? only?.file : undefined;
+}
+
+/** Whether a class only shares its file with the participant's own class. `PaymentService` may be part of `Payment`. */
+export function isNeighbor({ names }: Participant, owner: string, classes: readonly string[]): boolean {
+  const isClass = ({ text }: Name): boolean =>
+    !EXTENSION.test(text) &&
+    classes.some((one) => /^\p{Lu}/u.test(one) && foldIdentifier(one) === foldIdentifier(text.split('.').at(-1) ?? ''));
+  const isOwn = (name: Name): boolean =>
+    EXTENSION.test(name.text) ||
+    name.text.includes('/') ||
+    hasAll(wordsOfName(owner), wordsOfName(name.text.split('.').at(-1) ?? ''));
+  return classes.includes(owner) && names.some(isClass) && !names.some(isOwn);
 }
 
 /** How well the participant fits a file that has these classes. */
@@ -99,8 +130,18 @@ function placeOf(file: string, owners: readonly string[]): Place {
   };
 }
 
-function nameFit({ words, segments }: Name, { owners, stem, folderWords, folders, segments: path }: Place): number {
+function nameFit(
+  { words, segments, text }: Name,
+  { owners, stem, folderWords, folders, segments: path }: Place,
+): number {
   if (owners.some((owner) => isSame(owner, words))) return FIT.owner;
+  // Java's `Outer.Inner` is a class in the file of its outer class.
+  if (
+    segments.length > 1 &&
+    segments.at(-2) === path.at(-1) &&
+    owners.some((one) => isSame(one, wordsOfName(text.split('.').at(-1) ?? '')))
+  )
+    return FIT.owner;
   const around = [...stem, ...folderWords];
   const at = path.findLastIndex((_, start) => segments.every((segment, offset) => path[start + offset] === segment));
   const isFileName = segments.length > 1 && at >= 0 && at + segments.length === path.length;

@@ -2,11 +2,12 @@
  * Reduces a broad recording to the calls that would have been recorded for one diagram. A binding that is inferred from
  * the broad recording then gets the same verdict in later runs. `RecordingPlan` states the rules.
  */
-import type { Contract } from '../../../diagrams/contract/index.ts';
+import { readFunction, type Contract } from '../../../diagrams/contract/index.ts';
 import { storesOf, type RecordedCall } from '../../../traces/conventions/index.ts';
 import type { CallsFacts } from '../../../traces/trace/index.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 import type { CallNode } from './call-tree.ts';
-import { foldIdentifier } from './names.ts';
+import { foldIdentifier, namesOf } from './names.ts';
 import { wantedCalls } from './wanted.ts';
 
 /** The facts of the smaller recording, and the function that reduces an outermost call. */
@@ -19,9 +20,18 @@ export function narrowing(
   const functions = [...drawn, ...declared, ...recorded.absent.flatMap(({ renamedTo }) => renamedTo ?? [])];
   const names = new Set(functions.map(foldIdentifier));
   const files = new Set<string | undefined>(units.map(({ file }) => file));
+  const selectors = contract.messages.flatMap((message) => namesOf(contract, message).selects ?? []);
+  const written = new Map<string | undefined, boolean>();
+  const isNamedIn = (text: string | undefined): boolean =>
+    getOrCompute(written, text, () => {
+      const { name = '', strings = [], identifiers = [] } = readFunction(text ?? '') ?? {};
+      const words = strings.flatMap((one) => (/\s/u.test(one) ? [] : one.split(/[^\w$]+/u)));
+      return [name, ...words, ...identifiers].some((one) => names.has(foldIdentifier(one)));
+    });
   const isKept = (call: RecordedCall, outer: RecordedCall | undefined): boolean => {
     const { role, name = '', file, owners = [], callerFile, library, receiver = [] } = call;
-    if (role !== 'function' || names.has(foldIdentifier(name)))
+    const isNamed = names.has(foldIdentifier(name)) || isNamedIn(call.written) || isNamedIn(call.registration);
+    if (role !== 'function' || isNamed || selectors.some((selects) => selects(call)))
       return file !== undefined || outer !== undefined || role === 'request';
     if (files.has(file)) return outer?.file !== file || outer?.owners?.[0] !== owners[0];
     if (outer === undefined) return false;

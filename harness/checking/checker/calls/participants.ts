@@ -1,9 +1,9 @@
 /** Finds the code behind each participant of a diagram: by class, file, module, folder or object name. */
-import type { Lifeline } from '../../../diagrams/contract/index.ts';
+import type { Contract } from '../../../diagrams/contract/index.ts';
 import { clientsOf, storeNamed, storesOf, type RecordedCall } from '../../../traces/conventions/index.ts';
 import type { SourceUnit } from '../../../traces/trace/index.ts';
-import { FIT, fitOf, objectFit, participantOf, type Name, type Participant } from './name-fit.ts';
-import { wordsOfName } from './names.ts';
+import { FIT, fitOf, isNeighbor, objectFit, participantOf, type Name, type Participant } from './name-fit.ts';
+import { namesOf, stemOf, wordsOfName } from './names.ts';
 
 /** The code of one participant. */
 interface Found {
@@ -19,8 +19,10 @@ export class Participants {
   readonly #participants: readonly Participant[];
   readonly #found: readonly Found[];
 
-  constructor(lifelines: readonly Lifeline[], units: readonly SourceUnit[]) {
-    this.#participants = lifelines.map(participantOf);
+  constructor(contract: Contract, units: readonly SourceUnit[]) {
+    this.#participants = contract.lifelines.map((one, at) =>
+      participantOf(one, boundCodeOf(contract, at, units), units),
+    );
     const code = units.filter(({ functions }) => functions.length > 0);
     const isData = code.map(({ functions, owners }) =>
       functions.every((name) => isClassName(name) && owners.includes(name)),
@@ -97,8 +99,10 @@ export class Participants {
     if (file === undefined) return undefined;
     const [defining = name ?? '', ...inherited] = owners;
     const fits = this.#participants.map((one, lifeline) => {
-      const fit = Math.min(fitOf(one, file, [defining]), fitOf(one, '', inherited) + 0.5);
-      const { limit = 0, records } = this.#found[lifeline] ?? {};
+      const { limit = 0, records, units = [] } = this.#found[lifeline] ?? {};
+      const isOther =
+        owners.length > 0 && isNeighbor(one, defining, units.find((unit) => unit.file === file)?.owners ?? []);
+      const fit = Math.min(isOther ? FIT.none : fitOf(one, file, [defining]), fitOf(one, '', inherited) + 0.5);
       return Math.floor(fit) <= limit && records?.includes(file) !== true ? fit : FIT.none;
     });
     return bestOf(fits)[0];
@@ -134,6 +138,17 @@ export class Participants {
     return [...names, ...secondNames];
   }
 }
+
+/** The classes and files that the binding names in the arrows to a participant, as `OrderRepo.save` does. */
+const boundCodeOf = (contract: Contract, lifeline: number, units: readonly SourceUnit[]): string[] =>
+  contract.messages.flatMap((message) => {
+    if (message.to !== lifeline || message.from === lifeline || message.pattern === undefined) return [];
+    const { qualifier = '', certain, strings = [] } = namesOf(contract, message);
+    const isHome = ({ file, owners, functions }: SourceUnit): boolean =>
+      (isClassName(qualifier) && owners.includes(qualifier)) ||
+      (stemOf(file) === qualifier && functions.includes(certain[0] ?? ''));
+    return strings.length === 0 && units.some(isHome) ? qualifier : [];
+  });
 
 const isClassName = (name: string): boolean => /^\p{Lu}/u.test(name);
 

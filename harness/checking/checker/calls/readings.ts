@@ -4,6 +4,7 @@ import type { CallNode } from './call-tree.ts';
 import type { CheckedRun } from './check-run.ts';
 import type { CallDiagram, Entry } from './diagram.ts';
 import { textOfMessage, wordsOfName } from './names.ts';
+import { lockedNames } from './paths/taken-paths.ts';
 
 /** One of the functions that an entry may mean, and how well its runs fit the diagram. */
 export interface Reading {
@@ -75,11 +76,25 @@ export class Readings {
     const { participants, arrows } = this.#diagram;
     const { messages, entry, violating, runs } = reading;
     if (messages.size === 0) return false;
+    // A function that only makes one of the calls may be the handler of a request from outside.
+    if (this.#diagram.calleeOf(reading.first.node).owner !== entry.lifeline || entry.opensAt === undefined)
+      if (entry.ownCalls !== undefined) return this.#makesSeveral(entry.ownCalls, messages);
     const isSmall = participants.isCertain(entry.lifeline) && participants.unitsOf(entry.lifeline).length <= FILES_MAX;
     if (isSmall || [...messages].some((message) => arrows.get(message)?.kind !== 'prose')) return true;
     return (
       this.#sharedWords(reading) > 0 && violating < (participants.isCertain(entry.lifeline) ? runs : Math.min(runs, 1))
     );
+  }
+
+  /** Whether the function makes several of these calls, or the lock shows that one run did. */
+  #makesSeveral(calls: readonly number[], made: ReadonlySet<number>): boolean {
+    const { contract } = this.#diagram;
+    const names = lockedNames(
+      contract,
+      calls.map((one) => this.#diagram.arrowOf(one)),
+    );
+    const locked = (contract.lock?.entry?.paths ?? []).map((path) => path.calls.filter((name) => names.includes(name)));
+    return [calls.filter((one) => made.has(one)), ...locked].some(({ length }) => length > 1);
   }
 
   #sharedWords({ entry: { arrow }, name }: Reading): number {

@@ -30,7 +30,11 @@ export function reviewRun(
   if (checked.instance === undefined || gap !== undefined) return inconclusive(gap ?? '');
   const instance = withoutInnerEntry(diagram, checked, checked.instance);
   if (instance.outcome !== 'conforms') return withoutUnfollowed(diagram, checked, instance);
-  const findings = [...unawaitedCalls(diagram, checked), ...ignoredErrors(diagram, checked)];
+  const findings = [
+    ...missingParts(diagram, checked),
+    ...unawaitedCalls(diagram, checked),
+    ...ignoredErrors(diagram, checked),
+  ];
   for (const { text, rule, isViolation } of findings)
     if (!isViolation) addWarning(builder, `${text}; to make this a violation, set ${rule} in the binding`, true);
   const finding = findings.find(({ isViolation }) => isViolation);
@@ -71,6 +75,17 @@ function withoutUnfollowed(diagram: CallDiagram, { run }: CheckedRun, instance: 
   if (reason === undefined) return instance;
   const violations = instance.violations.filter((violation) => reasonFor(violation) === undefined);
   return violations.length === 0 ? inconclusive(reason) : { ...instance, violations };
+}
+
+/** A label that lists several calls needs each of them. */
+function missingParts({ contract, arrows, calleeOf }: CallDiagram, { run, taken }: CheckedRun): Finding[] {
+  return [...taken].flatMap(([call, index]): Finding[] => {
+    const { parts = [], message } = arrows.get(index) ?? {};
+    if (message === undefined || parts.length < 2 || call.sender === undefined || run.failures.length > 0) return [];
+    const part = parts.find((name) => !run.calls.some(({ node }) => calleeOf(node).name === foldIdentifier(name)));
+    const text = `${nameArrow(contract.drawn, message.drawn)} happened without ${part}()`;
+    return part === undefined ? [] : [{ call, kind: 'missing', text, rule: '', isViolation: true }];
+  });
 }
 
 /** The calls that their senders should have waited for, the earliest first. */

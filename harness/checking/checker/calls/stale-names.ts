@@ -1,4 +1,5 @@
 /** Reports the arrows that name a function which the code no longer has. */
+import { NEEDS_REVIEW } from '../../../diagrams/contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { quote } from '../violations/excerpt.ts';
 import { nameArrow } from '../violations/messages.ts';
@@ -23,13 +24,12 @@ export class StaleNames {
     this.#diagram = diagram;
     const { participants } = diagram;
     // Without code at either end, the arrow is about something else, such as a browser and its storage.
-    for (const arrow of diagram.arrows.values())
-      if (
-        arrow.kind === 'stale' &&
-        arrow.unsettled === undefined &&
-        [arrow.message.from, arrow.message.to].some((end) => participants.isFound(end))
-      )
+    for (const arrow of diagram.arrows.values()) {
+      const isStale =
+        arrow.kind === 'stale' && [arrow.message.from, arrow.message.to].some((end) => participants.isFound(end));
+      if (arrow.unsettled === undefined && (isStale || arrow.isReplacedBy !== undefined))
         this.#replacements.set(arrow, new Map());
+    }
   }
 
   /** A recorded call outranks the search of the source, which cannot see generated or inherited functions. */
@@ -48,7 +48,7 @@ export class StaleNames {
     for (const [{ node, sender }, message] of taken) {
       const known = this.#replacements.get(this.#diagram.arrows.get(message));
       const { name = '' } = node.call;
-      if (sender !== undefined && known?.has(name) === false)
+      if (sender !== undefined && known?.has(name) === false && name !== this.#diagram.arrows.get(message)?.drawnName)
         known.set(name, { node: { ...node, children: [] }, test });
     }
   }
@@ -58,13 +58,46 @@ export class StaleNames {
    * declare the name, and another of its functions makes the calls that are drawn inside.
    */
   violations(readings: readonly Reading[]): InstanceVerdict[] {
+    return this.#found(readings).flatMap(({ arrow, replacement, isBinding }) =>
+      isBinding ? [] : this.#violation(arrow, replacement),
+    );
+  }
+
+  /** By arrow: why the binding is stale, although the diagram may still be true. */
+  bindings(readings: readonly Reading[]): (readonly [number, string])[] {
+    return this.#found(readings).flatMap(({ arrow, replacement, isBinding }) => {
+      const { message, drawnName, absent } = arrow;
+      const name = absent?.renamedTo ?? replacement?.node.call.name;
+      const key = JSON.stringify(this.#diagram.contract.drawn[message.drawn]?.text);
+      const line = `${key}: ${message.pattern?.replace(new RegExp(`${drawnName.replaceAll('$', '[$]')}(?=\\(|$)`, 'u'), () => name ?? '')}`;
+      const fix = name === undefined ? '' : `; if it is now ${name}, write ${line}`;
+      return isBinding
+        ? [[message.drawn, `${NEEDS_REVIEW}: the binding names ${drawnName}, which is gone${fix}`] as const]
+        : [];
+    });
+  }
+
+  #found(
+    readings: readonly Reading[],
+  ): { arrow: CallArrow; replacement: Replacement | undefined; isBinding: boolean }[] {
     return [...this.#diagram.arrows.values()].flatMap((arrow) => {
+      const { kind, absent, isReplacedBy, isLocked, message } = arrow;
       const calls = this.#replacements.get(arrow);
       const reading = readings.find(({ entry }) => entry.arrow === arrow);
-      if (this.isCalled(arrow) || (calls === undefined && (reading === undefined || arrow.kind !== 'named'))) return [];
       const [only, another] = calls?.values() ?? [];
-      const replacement = calls?.get(arrow.absent?.renamedTo ?? '') ?? (another === undefined ? only : undefined);
-      return [this.#violation(arrow, replacement ?? reading?.first)];
+      const replacement =
+        calls?.get(absent?.renamedTo ?? '') ?? (another === undefined ? only : undefined) ?? reading?.first;
+      if (kind === 'named' && isReplacedBy !== undefined)
+        return only === undefined || this.isCalled(arrow) ? [] : { arrow, replacement, isBinding: true };
+      if (this.isCalled(arrow) || (calls === undefined && (reading === undefined || kind !== 'named'))) return [];
+      // If the receiver is certain and no new call took its place, the call was dropped with its function.
+      const mayBeRenamed =
+        isLocked && ((only ?? reading) !== undefined || !this.#diagram.participants.isCertain(message.to));
+      return {
+        arrow,
+        replacement,
+        isBinding: isReplacedBy !== undefined && (absent?.renamedTo !== undefined || mayBeRenamed),
+      };
     });
   }
 

@@ -1,6 +1,6 @@
 /** Lists what happened inside one entry call, as far as the diagram draws it. */
 import type { CallArrow } from './arrows.ts';
-import { hasBody, hasFailed, type CallNode } from './call-tree.ts';
+import { callsIn, hasBody, hasFailed, type CallNode } from './call-tree.ts';
 import type { CallDiagram, Candidate, Entry } from './diagram.ts';
 import { stepsOf, type DrawnCall, type Step } from './step-order.ts';
 
@@ -27,6 +27,8 @@ export interface Run {
   /** The arrows that one of its calls may be, by a guess, and the participants whose own code ran. */
   readonly guessed: ReadonlySet<CallArrow>;
   readonly entered: ReadonlySet<number | null | undefined>;
+  /** The arrows above this message were not reached, because the test called the inside of a participant. */
+  readonly startsAt?: number | undefined;
   /** The calls that failed, drawn or not, in the order of their ends. */
   readonly failures: readonly CallNode[];
 }
@@ -39,6 +41,8 @@ interface Frame {
   readonly outer: Frame | undefined;
   /** It was entered through a function that another arrow names. */
   readonly isOtherCall?: boolean;
+  /** The participant that the code of its call was taken for. A binding may say otherwise. */
+  readonly owner?: number | undefined;
 }
 
 /** The participant that each object is, as a named arrow has shown. Other calls on the object go to it too. */
@@ -59,17 +63,28 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
   const [guessed, entered] = [new Set<CallArrow>(), new Set([diagram.calleeOf(root).owner])];
   const failures = hasFailed(root) ? [root] : [];
   const pending: { readonly node: CallNode; readonly frame: Frame }[] = [];
+  let named: readonly CallArrow[] | undefined;
+  const isNamed = (arrow: CallArrow): boolean =>
+    (named ??= callsIn(root).flatMap((node) =>
+      diagram.candidatesOf(node).flatMap((one) => (one.fit === 'label' ? one.arrow : [])),
+    )).includes(arrow);
   const enter = ({ children }: CallNode, frame: Frame): void => {
     for (const node of children.toReversed()) pending.push({ node, frame });
   };
-  enter(root, { lifeline: entry.lifeline, file: root.call.file, call: first, outer: undefined });
+  enter(root, {
+    lifeline: entry.lifeline,
+    file: root.call.file,
+    call: first,
+    outer: undefined,
+    owner: diagram.calleeOf(root).owner,
+  });
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
     const { node, frame } = next;
     const { owner, standsFor } = diagram.calleeOf(node);
     const { file, isMock = false } = node.call;
     if (hasFailed(node)) failures.push(node);
     entered.add(owner);
-    const { sender, candidates } = matchCall(diagram, { entry, mocked, objects }, node, frame);
+    const { sender, candidates } = matchCall(diagram, { entry, mocked, objects, isNamed }, node, frame);
     const [best] = candidates;
     if (best === undefined) {
       for (const arrow of diagram.guessesOf(node)) guessed.add(arrow);
@@ -85,7 +100,9 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
       // A framework may call back after the drawn call has returned, as an upload parser does.
       const call = active ?? (frame.call?.node.call.role === 'request' ? latest.get(owner) : undefined);
       // Code that only resembles a participant may be a helper of the caller.
-      const isHelper = owner === undefined || (!diagram.participants.isLikely(owner) && owner !== frame.lifeline);
+      const isHelper =
+        owner === undefined ||
+        ((!diagram.participants.isLikely(owner) || owner === frame.owner) && owner !== frame.lifeline);
       const isOtherCall =
         diagram.candidatesOf(node).some(({ fit }) => fit === 'label') ||
         (owner === frame.lifeline && frame.isOtherCall === true);
@@ -98,14 +115,15 @@ export function runOf(diagram: CallDiagram, entry: Entry, root: CallNode, mocked
       node,
       messages: candidates.map(({ arrow }) => arrow.message.index),
       isOptional:
-        (isPart && !best.arrow.isBound) || candidates.some(({ arrow, fit }) => fit === 'ends' || arrow.mayRepeat),
+        (isPart && !best.arrow.isBound) ||
+        candidates.some(({ arrow, fit }) => fit === 'ends' || fit === 'instead' || arrow.mayRepeat),
       sender: sender.call,
     };
     calls.push(call);
     if (best.fit === 'label' && owner === undefined && from !== to) objects.set(objectOf(node), to);
     if (from !== to && !isPart) latest.set(to, call);
     if (node.call.callerFile === undefined) handOn(frame, sender, node);
-    enter(node, { lifeline: to, file, call: from === to ? sender.call : call, outer: frame });
+    enter(node, { lifeline: to, file, call: from === to ? sender.call : call, outer: frame, owner });
   }
   failures.sort((one, other) => (one.end?.event.seq ?? 0) - (other.end?.event.seq ?? 0));
   return {
@@ -152,14 +170,20 @@ function framesOf(innermost: Frame): Frame[] {
  */
 function matchCall(
   diagram: CallDiagram,
-  { entry, mocked, objects }: Pick<Run, 'entry' | 'mocked'> & { readonly objects: Objects },
+  {
+    entry,
+    mocked,
+    objects,
+    isNamed,
+  }: Pick<Run, 'entry' | 'mocked'> & { readonly objects: Objects; readonly isNamed: (arrow: CallArrow) => boolean },
   node: CallNode,
   frame: Frame,
 ): { readonly sender: Frame; readonly candidates: readonly Candidate[] } {
   const object = objectOf(node);
   const inScope = diagram
     .candidatesOf(node, object === undefined ? undefined : objects.get(object))
-    .filter(({ arrow }) => entry.scope.has(arrow.message.index) && arrow !== entry.arrow);
+    .filter(({ arrow }) => entry.scope.has(arrow.message.index) && arrow !== entry.arrow)
+    .filter(({ arrow, fit }) => fit !== 'indirect' || !isNamed(arrow));
   if (inScope.length === 0) return { sender: frame, candidates: inScope };
   const { callerFile, role } = node.call;
   const frames = framesOf(frame);
@@ -170,13 +194,20 @@ function matchCall(
   // A participant may reach its drawn function through an undrawn one, such as a cache in front of it.
   const isWrapped = isInside && frame.call === undefined && frame.isOtherCall !== true;
   const outside = frames.filter(({ lifeline }) => lifeline !== frame.lifeline).slice(0, 1);
-  for (const sender of isWrapped ? outside : isFromFramework && !isInside ? frames : [nearest]) {
+  // Code that only resembles a participant does not hide a call that the binding names.
+  const isBound = inScope.some(({ arrow }) => arrow.isBound);
+  const drawn = frames
+    .slice(frames.indexOf(nearest))
+    .find((one) => !isBound || one.call !== undefined || diagram.participants.isCertain(one.lifeline));
+  for (const sender of isWrapped ? outside : isFromFramework && !isInside ? frames : [drawn ?? nearest]) {
     const sent = inScope.filter(({ arrow }) => sendersOf(diagram, arrow, mocked).includes(sender.lifeline));
     // A participant's call to its own code is a self-arrow or nothing.
     const fitting = sent.filter(
       ({ arrow: { message } }) => message.to !== sender.lifeline || message.from === message.to,
     );
-    const named = fitting.filter(({ fit }) => fit === 'label');
+    const [named = []] = ['label', 'indirect']
+      .map((best) => fitting.filter(({ fit }) => fit === best))
+      .filter(({ length }) => length > 0);
     if (sender.call === undefined || (isWrapped ? named : fitting).length === 0) continue;
     return { sender, candidates: named.length > 0 ? named : fitting };
   }

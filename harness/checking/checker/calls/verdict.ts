@@ -71,7 +71,7 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
     );
   const layered = arrows.filter(({ reason }) => reason === LAYERED);
   const hidden = arrows.filter(
-    ({ status, index }) => status === 'unobservable' && base.arrows[index]?.status !== status,
+    ({ status, index }) => status === 'unobservable' && base.arrows[index]?.status === 'unseen',
   );
   const unrecorded = hidden.filter(
     (arrow) =>
@@ -80,6 +80,7 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
   const notes = warnings.map(({ first }) => first);
   const unsure = [
     ...(unsettled.length === 0 ? [] : [`${NEEDS_REVIEW}: ${linesOf(unsettled)}; run "asdrawn review"`]),
+    ...unsettled.flatMap((arrow) => (factOf('rebound', arrow.index) ? `${linesOf([arrow])} ${arrow.reason}` : [])),
     ...listTests('other-caller', 'took an undrawn path in a layer that undrawn code had called'),
     ...testsText(
       NO_LOCK,
@@ -145,6 +146,9 @@ const WAITS = 'waits for the review of line';
 const MOCKED = 'it is behind a mock';
 
 function withReason(arrow: ArrowVerdict, factOf: (kind: LayerFact['kind']) => LayerFact | undefined): ArrowVerdict {
+  const rebound = factOf('rebound');
+  if (rebound?.kind === 'rebound' && arrow.status !== 'violates')
+    return { ...arrow, status: 'unobservable', reason: rebound.reason };
   if (arrow.status === 'conforms' && arrow.events > 0 && arrow.reason === undefined)
     return factOf('whole') === undefined ? { ...arrow, reason: LAYERED } : arrow;
   if (arrow.status === 'violates' && arrow.events === 0 && factOf('mocked') !== undefined)

@@ -1,9 +1,9 @@
 /** Works out what must be recorded to check some diagrams. */
 import { wordsMatcher, type Contract, type ContractMessage } from '../../../diagrams/contract/index.ts';
 import type { SourceUnit } from '../../../traces/trace/index.ts';
-import { ancestorsOf, layersOf } from './layers.ts';
+import { ancestorsOf, layersOf, ownCallsOf } from './layers.ts';
 import { contractForCalls } from './marks.ts';
-import { foldIdentifier, forbiddenName, namesOf, textOfMessage, wordsOfName } from './names.ts';
+import { foldIdentifier, forbiddenName, functionsOf, namesOf, textOfMessage, wordsOfName } from './names.ts';
 import { Participants } from './participants.ts';
 
 /** The code that the diagrams name. */
@@ -20,8 +20,12 @@ export interface WantedCalls {
   readonly entries: readonly string[] | undefined;
 }
 
-/** Finds the participants and functions of the diagrams among a project's source files. */
-export function wantedCalls(compiled: readonly Contract[], source: readonly SourceUnit[]): WantedCalls {
+/** Finds the participants and functions of the diagrams among a project's source files. `callers` has the files that call each name. */
+export function wantedCalls(
+  compiled: readonly Contract[],
+  source: readonly SourceUnit[],
+  callers?: ReadonlyMap<string, readonly SourceUnit[]>,
+): WantedCalls {
   const contracts = compiled.map(contractForCalls);
   const [units, drawn, declared, objects] = [
     new Set<SourceUnit>(),
@@ -32,7 +36,7 @@ export function wantedCalls(compiled: readonly Contract[], source: readonly Sour
   const possible = new Set<string>();
   let isNamed = true;
   for (const contract of contracts) {
-    const participants = new Participants(contract.lifelines, source);
+    const participants = new Participants(contract, source);
     for (const lifeline of contract.lifelines.keys())
       for (const unit of participants.unitsOf(lifeline)) units.add(unit);
     // Only `closed`, and an arrow that names no function, need the other calls on a participant's object.
@@ -47,6 +51,19 @@ export function wantedCalls(compiled: readonly Contract[], source: readonly Sour
       const names = namesOf(contract, message);
       for (const name of names.certain) drawn.add(name);
       for (const name of names.possible) possible.add(foldIdentifier(name));
+      const { selects } = names;
+      const called =
+        selects === undefined ? [] : [...(callers?.keys() ?? [])].map((name) => ({ role: 'function', name }) as const);
+      const selected =
+        selects === undefined
+          ? []
+          : [...source.flatMap(functionsOf), ...called].filter(selects).map(({ name }) => name);
+      for (const name of selected) declared.add(name);
+      // `stripe.*` names the calls on an object.
+      const holder = selects && /([\w$]+)\.[^.]*\*[^.]*$/u.exec(message.pattern ?? '')?.[1];
+      if (holder !== undefined) objects.add(foldIdentifier(holder));
+      for (const name of ownCallsOf(contract).includes(message.index) ? [...names.certain, ...selected] : [])
+        for (const unit of callers === undefined ? source : (callers.get(name) ?? [])) units.add(unit);
       if (names.certain.length > 0 || layer.parent !== undefined) continue;
       // A command line such as `tool import FILE` may begin at `run_import()`, below `main()`.
       const words = wordsOfName(textOfMessage(contract, message));
@@ -107,7 +124,7 @@ function forbiddenFunctions({ forbidden = [] }: Contract, source: readonly Sourc
 
 /** Whether some arrow names a function of its receiver. */
 export function namesFunction(contract: Contract, source: readonly SourceUnit[]): boolean {
-  const participants = new Participants(contract.lifelines, source);
+  const participants = new Participants(contract, source);
   return contract.messages.some((message) => isDeclared(contract, participants, message));
 }
 

@@ -76,6 +76,7 @@ export interface TakenPath {
  * - `unobservable`, `doubtful`, `uncalled`: why the arrow was not seen, if no test reaches it.
  * - `unsettled`: why the arrow needs review, if no test reaches it.
  * - `found`: some participant is certainly code of the project. `ran`: a test ran such code.
+ * - `rebound`: why the arrow needs review although the binding names its function.
  * - `inner`: the arrow is a call inside another call. `nested`: a run has shown it there, and not only as its entry.
  * - `by-ends`: the arrow is prose, and was matched by its participants to a call of this name.
  * - `from-code`: the project's code sends the arrow to another participant, so `--sure` counts it if it is not seen.
@@ -89,7 +90,7 @@ export interface TakenPath {
 export type LayerFact =
   | { readonly kind: 'expected' | 'inner' | 'nested' | 'from-code' | 'mocked' | 'whole'; readonly arrow: number }
   | {
-      readonly kind: 'unobservable' | 'doubtful' | 'uncalled' | 'unsettled';
+      readonly kind: 'unobservable' | 'doubtful' | 'uncalled' | 'unsettled' | 'rebound';
       readonly arrow: number;
       readonly reason: string;
     }

@@ -7,6 +7,7 @@ import {
 } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
 import { quoted, suggest } from '../patterns/names.ts';
+import { readWrittenCalls } from '../patterns/written-call.ts';
 import type { Addresses } from './addresses.ts';
 import type { Drawing } from './drawing.ts';
 import { NEEDS_REVIEW, NOT_A_CALL } from './unsettled.ts';
@@ -17,10 +18,13 @@ export interface Bound {
   readonly path: Path;
 }
 
-/** Expands the short form of an entry: a plain string means `{ match: string }`, unless it is no pattern. */
+/** Expands the short forms of an entry: a plain string is its `match`, and several calls are a `fold`. */
 export function detailsOf(message: MessageBinding): MessageDetails {
-  if (typeof message !== 'string') return message;
-  return message === NOT_A_CALL || message === NEEDS_REVIEW ? { unobservable: message } : { match: message };
+  if (message === NOT_A_CALL || message === NEEDS_REVIEW) return { unobservable: message };
+  const details = typeof message === 'string' ? { match: message } : message;
+  const { match = '', ...rest } = details;
+  const calls = readWrittenCalls(match);
+  return calls.length > 1 ? { ...rest, fold: calls.map(({ text }) => text) } : details;
 }
 
 /** Maps each arrow to its `messages` entry. The most specific entry wins, and a tie is an error. */

@@ -81,6 +81,8 @@ function expressionDiagnostics(content: BindingContent, binding: Binding): Diagn
     const read = match === undefined ? null : readPattern(text);
     const place = typeof event === 'string' ? path : [...path, 'match'];
     tell(place, read?.kind === 'wrong' ? { ...read, offset: offset + read.offset } : null);
+    if (read?.kind === 'label' && read.isCall === true)
+      tell(place, { error: 'name the function here without its arguments', offset });
     if (when !== undefined) condition([...path, 'when'], when);
   }
   for (const { path, key, text } of textsIn(content)) (key === 'when' ? condition : pattern)(path, text);

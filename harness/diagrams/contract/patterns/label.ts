@@ -8,6 +8,8 @@ export interface LabelWord {
   readonly isCall: boolean;
   /** It is written as code: a call, a quoted text, or a name such as `findById`, `order.created` or `stock:{sku}`. */
   readonly isCode: boolean;
+  /** It is in parentheses. */
+  readonly isInner?: true;
 }
 
 /** A part of a label between dashes, line breaks or parentheses. */
@@ -49,7 +51,7 @@ export function readClauses(label: string): readonly Clause[] {
       chain?.push({ ...word, text: path + word.text.replace('?', '') });
       continue;
     }
-    if (/[^\s=&+]/u.test(word.text)) clauses.at(-1)?.push(word);
+    if (/[^\s=&+]/u.test(word.text)) clauses.at(-1)?.push(depth > 0 ? { ...word, isInner: true } : word);
     if (depth === 0) chain = word.isCall ? clauses.at(-1) : undefined;
     // In `Look it up: findById`, the colon ends a clause. So does the comma after an argument.
     if (token.endsWith(':') || (depth > 0 && token.endsWith(','))) clauses.push([]);
