@@ -47,7 +47,7 @@ const FUNCTION = pattern(
   [
     String.raw`\b(?:function\*?|def|fun|fn|func(?: \([^)\n]*\))?) +${NAME}`,
     // A method in a language with braces, or in a Java interface.
-    String.raw`^[ \t]+(?:[\w<>\[\],.?@*]+ +){0,6}[#*]?${NAME}(?:<[^>\n]*>)?\((?:[^;\n]*(?:\{ *\}?|[(,])|)\r?$`,
+    String.raw`^[ \t]+(?:[\w<>\[\],.?@*]+ +){0,6}[#*]?${NAME}(?:<[^>\n]*>)?\((?:(?:[^;\n]*(?:\{ *\}?|[(,])|)\r?$|[^()\n]*\)(?:: [^;={\n]+)? *\{)`,
     String.raw`^[ \t]+(?!return|await|throw|new)(?:[\w<>\[\],.?]+ +){1,6}${NAME}\([^=\n]*\)[\w ,]*;`,
     String.raw`(?<![\w$])${NAME}(?:: *[\w.<>]+)? *[=:] *(?:[\w.]+\( *)?(?:async\b|function\b|\([^()\n]*\)[^=;\n]*=>|\w+ *=>|\(\r?$)`,
   ].join('|'),

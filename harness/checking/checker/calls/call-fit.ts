@@ -29,7 +29,7 @@ export function fitOf(arrow: CallArrow, callee: Callee, event: TraceEvent, parti
   const words = (callee.written?.strings ?? []).map((text) => (/\s/u.test(text) ? [] : text.split(/[^\w$]+/u)));
   const [, holder = ''] =
     words.find((one) => arrow.names.includes(foldIdentifier(one.at(-1) ?? '')))?.toReversed() ?? [];
-  if (participants.isCalled(to, holder)) return 'indirect';
+  if (holder !== '' && participants.isCalled(to, holder)) return 'indirect';
   const isReceiver = owner === undefined ? standsFor.includes(to ?? -1) : owner === to;
   const isFunction = event.span?.protocol === 'other';
   if (!isFunction && call.role !== 'request' && (arrow.isBound || !participants.isCertain(to)) && from !== to)

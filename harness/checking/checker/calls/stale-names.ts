@@ -8,10 +8,13 @@ import type { CallNode } from './call-tree.ts';
 import type { CheckedRun } from './check-run.ts';
 import { siteOf } from './code-sites.ts';
 import type { CallDiagram } from './diagram.ts';
+import { foldIdentifier } from './names.ts';
 import type { Reading } from './readings.ts';
 
 /** A call that was made where a stale arrow is drawn. */
 type Replacement = Reading['first'];
+
+const hasName = ({ call }: CallNode, name: string): boolean => foldIdentifier(call.name ?? '') === foldIdentifier(name);
 
 /** Collects what the tests call in place of each stale name. */
 export class StaleNames {
@@ -35,7 +38,7 @@ export class StaleNames {
   /** A recorded call outranks the search of the source, which cannot see generated or inherited functions. */
   noteCall(node: CallNode): void {
     for (const { arrow, fit } of this.#diagram.candidatesOf(node))
-      if (fit === 'label' && node.call.name !== arrow.absent?.renamedTo) this.#called.add(arrow);
+      if (fit === 'label' && (arrow.absent === undefined || hasName(node, arrow.absent.name))) this.#called.add(arrow);
   }
 
   /** Whether some call has the name that the arrow gives. */
@@ -46,9 +49,11 @@ export class StaleNames {
   observe({ taken, instance }: CheckedRun, test: string | undefined): void {
     if (instance?.outcome !== 'conforms') return;
     for (const [{ node, sender }, message] of taken) {
-      const known = this.#replacements.get(this.#diagram.arrows.get(message));
+      const arrow = this.#diagram.arrows.get(message);
+      const known = this.#replacements.get(arrow);
       const { name = '' } = node.call;
-      if (sender !== undefined && known?.has(name) === false && name !== this.#diagram.arrows.get(message)?.drawnName)
+      const isDrawn = name !== arrow?.absent?.renamedTo && arrow?.names.some((one) => hasName(node, one)) === true;
+      if (sender !== undefined && known?.has(name) === false && !isDrawn)
         known.set(name, { node: { ...node, children: [] }, test });
     }
   }
