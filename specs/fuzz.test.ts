@@ -72,7 +72,7 @@ describe('asdrawn fuzz', () => {
         rmSync(out, { recursive: true, force: true });
         const flags = [
           '--mutant',
-          'recreate-ignores-terminating',
+          'rollout-ignores-max-unavailable',
           '--json',
           '--keep-traces',
           '--out',

@@ -9,8 +9,8 @@ npx asdrawn --version
 npx asdrawn check talk.mmd --trace good.ndjson
 head -n 2 good.ndjson >bad.ndjson
 code=0
-npx asdrawn check talk.mmd --trace bad.ndjson || code=$?
+asdrawn check talk.mmd --trace bad.ndjson || code=$?
 test "$code" -eq 1
 node -e "import('asdrawn').then(({ readDocument, check }) => { if (typeof readDocument !== 'function' || typeof check !== 'function') process.exit(1); })"
 cp -r "$root/specs/create-pod" .
-npx asdrawn parse create-pod --json | node -e "process.exit(JSON.parse(require('node:fs').readFileSync(0, 'utf8')).diagrams[0].messages.length === 16 ? 0 : 1)"
+asdrawn parse create-pod --json | node -e "process.exit(JSON.parse(require('node:fs').readFileSync(0, 'utf8')).diagrams[0].messages.length === 16 ? 0 : 1)"

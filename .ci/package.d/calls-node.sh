@@ -5,7 +5,7 @@ echo '{"name":"tickets","private":true}' >package.json
 npm install --loglevel=error --prefer-offline --no-audit --no-fund --save-exact \
   jest@30.5.2 ts-jest@29.4.15 typescript@5.9.3 @swc/jest@0.2.39 @swc/core@1.16.22 vitest@3.2.4 @vitest/coverage-v8@3.2.4 \
   mocha@12.0.3 sinon@22.1.0 c8@12.0.0 fastify@5.12.10 hono@4.13.28
-PATH=$PWD/node_modules/.bin:$PWD/../node_modules/.bin:$PATH
+PATH=$PWD/node_modules/.bin:$PATH
 
 # Writes the same project into a folder. $2 is the extension, $3 the first line of the test and $4 makes a mock.
 project() {

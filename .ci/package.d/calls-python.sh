@@ -20,7 +20,7 @@ grep -q BUG= guide.sh
 bash guide.sh
 
 cd lending
-check() { npx --no asdrawn check docs/ --calls -- "$@"; }
+check() { asdrawn check docs/ --calls -- "$@"; }
 # This command also replaces PYTHONPATH, as Makefiles do.
 check sh -c 'PYTHONPATH=. coverage run --branch --data-file=recorded -m pytest' | grep 'conforms .* checked 8'
 PYTHONPATH=. coverage run --branch --data-file=plain -m pytest

@@ -10,12 +10,12 @@ sdk=$(cd "$root" && node -p "require.resolve('@opentelemetry/sdk-node')")
 ln -s "${sdk%/sdk-node/*}" node_modules/@opentelemetry
 arrow=$(grep -n 'POST /charges' docs/checkout.md | cut -d: -f1)
 
-npx --no asdrawn check docs/checkout.md -- npm run test:integration | grep 'conforms .* 3 instances'
+asdrawn check docs/checkout.md -- npm run test:integration | grep 'conforms .* 3 instances'
 
 for protocol in http/json http/protobuf grpc; do
   export OTEL_EXPORTER_OTLP_PROTOCOL=$protocol
   code=0
-  BUG=double-charge npx --no asdrawn check docs/checkout.md --json -- npm run test:integration >bug.json || code=$?
+  BUG=double-charge asdrawn check docs/checkout.md --json -- npm run test:integration >bug.json || code=$?
   test "$code" -eq 1
   lines=$(node -p "
     const [{ instances, arrows }] = require('./bug.json').specs;

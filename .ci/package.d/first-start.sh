@@ -2,7 +2,6 @@
 # A Node and a Python project without tracing go through `init` to a passing gate, which fails once the code has a bug.
 set -euo pipefail
 package=$(dirname "$(node -p "require.resolve('asdrawn/package.json')")")
-PATH=$PWD/../node_modules/.bin:$PATH
 test -s "$package/docs/skills/asdrawn/SKILL.md"
 
 # start EXAMPLE BUG COMMAND...

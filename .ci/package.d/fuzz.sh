@@ -13,7 +13,7 @@ export const system: CustomSystem = shop;
 END
 
 code=0
-BUG=race npx --no asdrawn fuzz checkout.md --system system.ts --json >result.json || code=$?
+BUG=race asdrawn fuzz checkout.md --system system.ts --json >result.json || code=$?
 test "$code" -eq 1
 node -e "
   const { scenario, verdicts: [{ instances, arrows }] } = require('./result.json').failure;

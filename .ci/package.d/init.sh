@@ -28,13 +28,13 @@ sequenceDiagram
     Orders->>Payments: DELETE /charges/{id}
 END
 
-npx --no asdrawn init -- npm run test:integration
+asdrawn init -- npm run test:integration
 test "$(echo docs/*.yaml)" = 'docs/checkout.bindings.yaml docs/overview.bindings.yaml'
 grep 'docs/refund.mmd' asdrawn.config.yaml
 
-npx --no asdrawn check
+asdrawn check
 test -s reports/asdrawn.html
 code=0
-BUG=double-charge npx --no asdrawn check --json >bug.json || code=$?
+BUG=double-charge asdrawn check --json >bug.json || code=$?
 test "$code" -eq 1
 test "$(node -p "require('./bug.json').specs.map(({ outcome }) => outcome).join()")" = violates,violates,vacuous

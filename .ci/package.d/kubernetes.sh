@@ -2,7 +2,7 @@
 set -euo pipefail
 
 recording=$root/specs/kubernetes-recordings/1.34/pod-create
-npx asdrawn check ../node_modules/asdrawn/specs/create-pod --bindings audit \
+asdrawn check ../node_modules/asdrawn/specs/create-pod --bindings audit \
   --trace "$recording.audit.jsonl.gz" --trace "$recording.otlp.jsonl.gz" | grep 'checked 12'
 
 (cd "$root" && exec node --import tsx reference-impl/main.ts --port 0) >cluster.log &
@@ -13,5 +13,5 @@ until grep -qs '^trace ' cluster.log; do
   sleep 0.2
 done
 url() { awk -v name="$1" '$1 == name { print $2 }' cluster.log; }
-npx asdrawn conformance --target "$(url API)" --endpoint "$(url trace)" --html report.html
+asdrawn conformance --target "$(url API)" --endpoint "$(url trace)" --html report.html
 test -s report.html

@@ -55,7 +55,7 @@ import { expect, test } from 'vitest';
 import order from './order.cjs';
 END
 node "$root/node_modules/jest/bin/jest.js" jest.test.js
-npx --no vitest run vite.test.mjs
+node_modules/.bin/vitest run vite.test.mjs
 
 cat >library.ts <<'END'
 import { readDocument, type Diagram } from 'asdrawn';

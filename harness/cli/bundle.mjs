@@ -6,18 +6,20 @@ import { build } from 'esbuild';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { chmod, cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
 
 /**
- * Replaces the module that compiles the binding schema at run time with Ajv's generated code.
+ * Replaces the modules that compile the binding and config schemas at run time with Ajv's generated code.
  * @type {import('esbuild').Plugin}
  */
 const precompiledSchema = {
   name: 'precompiled-schema',
   setup(bundler) {
-    bundler.onLoad({ filter: /binding[\\/]schema-validator\.ts$/ }, async ({ path }) => {
+    bundler.onLoad({ filter: /(binding|config)[\\/]schema-validator\.ts$/ }, async ({ path }) => {
       const resolveDir = dirname(path);
-      const contents = "export * from './binding-schema.ts'; export * from './schema-validator.ts';";
+      const name = basename(resolveDir);
+      const schemaFile = name === 'config' ? 'schema.ts' : 'binding-schema.ts';
+      const contents = `export * from './${schemaFile}'; export * from './schema-validator.ts';`;
       const { outputFiles } = await build({
         stdin: { contents, resolveDir },
         bundle: true,
@@ -25,10 +27,10 @@ const precompiledSchema = {
         write: false,
       });
       const url = `data:text/javascript;base64,${Buffer.from(outputFiles[0].contents).toString('base64')}`;
-      const { BINDING_SCHEMA, VALIDATOR_OPTIONS } = await import(url);
+      const { [`${name.toUpperCase()}_SCHEMA`]: schema, VALIDATOR_OPTIONS } = await import(url);
       const ajv = new Ajv({ ...VALIDATOR_OPTIONS, code: { source: true, esm: true } });
-      const code = standaloneCode(ajv, ajv.compile(BINDING_SCHEMA));
-      return { contents: `${code}\nexport const bindingValidator = () => validate;`, resolveDir };
+      const code = standaloneCode(ajv, ajv.compile(schema));
+      return { contents: `${code}\nexport const ${name}Validator = () => validate;`, resolveDir };
     });
   },
 };

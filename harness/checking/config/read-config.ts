@@ -1,6 +1,7 @@
-import { Ajv, type DefinedError } from 'ajv';
+import type { DefinedError } from 'ajv';
 import { isMap, isNode, isScalar, LineCounter, parseDocument, visit, type Document } from 'yaml';
 import { editDistance, explainNoBreakSpaces, type Diagnostic, type Read } from '../../base/diagnostics/index.ts';
+import { configValidator } from './schema-validator.ts';
 import { CONFIG_SCHEMA, type Config } from './schema.ts';
 
 export type ConfigPath = readonly (string | number)[];
@@ -50,8 +51,7 @@ function parseConfig(text: string, file: string): ConfigRead {
       errorAtOffset(unresolvedAliasOffset(document), invalidYaml(String(error).replace(/^\w*Error: /, ''))),
     ]);
   }
-  const ajv = new Ajv({ allErrors: true, verbose: true, allowUnionTypes: true, validateSchema: false });
-  const validate = ajv.compile<Config>(CONFIG_SCHEMA);
+  const validate = configValidator();
   // The schema uses only built-in keywords, so every error is a DefinedError.
   if (!validate(config)) return failed((validate.errors as DefinedError[]).map((error) => errorAt(...explain(error))));
 

@@ -30,8 +30,10 @@ const spaced = (name: string): string =>
     .toLowerCase();
 
 /** The kind of participant that a name suggests, if any. */
-export const roleOf = (name: string): Role | undefined =>
-  ADAPTER.test(spaced(name)) ? undefined : ROLES.find(([, words]) => words.test(spaced(name)))?.[0];
+export function roleOf(name: string): Role | undefined {
+  const text = spaced(name);
+  return ADAPTER.test(text) ? undefined : ROLES.find(([, words]) => words.test(text))?.[0];
+}
 
 /**
  * Names of classes that wrap an external system, such as `OrderRepository`. A diagram may draw that system too, or let

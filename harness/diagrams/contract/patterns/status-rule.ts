@@ -72,8 +72,11 @@ const CHOICES_WITHIN = 500;
  * The status that a reply's label requires, or undefined if it names none. If it names several, any of them matches.
  */
 export function readStatusRule(label: string): StatusRule | undefined {
-  const text = plainLabel(label).replace(FIELD_VALUE, '');
-  const numbers = numbersIn(text);
+  const plain = plainLabel(label);
+  // Compiling the patterns for numbers takes longer than a small check, and most labels have no digit.
+  const hasDigit = /\d/.test(plain);
+  const text = hasDigit ? plain.replace(FIELD_VALUE, '') : plain;
+  const numbers = hasDigit ? numbersIn(text) : [];
   const rules = numbers.length > 0 ? numbers : grpcNamesIn(text);
   if (rules.length === 0) return ruleOfWords(text);
   const distinct = [...new Map(rules.map((rule) => [JSON.stringify(rule), rule])).values()];
