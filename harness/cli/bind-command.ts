@@ -17,7 +17,7 @@ import { bindingFileOf, findBindingFile } from './binding-file.ts';
 import { exists, outputProblem, problem, readText, type Problem } from './files.ts';
 import { addToLock, type NewEntry } from './gate/write-lock.ts';
 import { writeWithBackup } from './generate/backup.ts';
-import { bindingSummary, strengthLine } from './generate/binding-summary.ts';
+import { bindingSummary, strengthLine, type Measured } from './generate/binding-summary.ts';
 import { emptySample, fail, withSample, type SampleOptions } from './generate/sample-input.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { shellWord } from './shell-word.ts';
@@ -65,9 +65,9 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
   const contracts = inlined.map(({ value }) => compileContract(value, []).value);
   return withSample(
     io,
-    { ...options, callsRequest: { contracts, isForBinding: true } },
+    { ...options, callsRequest: { contracts, isForBinding: true }, keepsRecording: true },
     sources.keys(),
-    async (trace, traceFiles) => {
+    async (trace, { files: traceFiles }) => {
       if (trace.events.length === 0 && options.trace === undefined)
         return fail(io, emptySample([...outputs.values()].join(', ')));
       const sample = sampleOf(trace, options.sampleEvents);
@@ -91,7 +91,7 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
         const summary = bound.map(({ diagram, binding }) => bindingSummary(diagram.name, binding)).join('');
         if (out === '-') {
           print(joined(bound));
-          io.err(summary + strengthLine(bound));
+          io.err(summary + strengthLine(bound.map(measured)));
           return 0;
         }
         io.out(summary);
@@ -121,11 +121,13 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
       io.out(`next: ${io.command} check ${args}\n`);
       if (written.some(({ binding }) => binding.sample?.outcome === 'violates'))
         io.out(`if the code is right, see the edit that the diagram needs: ${io.command} update ${args}\n`);
-      io.out(strengthLine(written));
+      io.out(strengthLine(written.map(measured)));
       return 0;
     },
   );
 }
+
+const measured = ({ diagram, measure }: Completed): Measured => ({ diagram, strength: measure?.() });
 
 const usualFileOf = async (file: string): Promise<string> => (await findBindingFile(file)) ?? bindingFileOf(file);
 

@@ -41,7 +41,8 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
   if (await isBlocked([options.saveTrace], taken, { replaces: 'trace' })) return EXIT_AUTHOR_ERROR;
   const contracts = loaded.specs.map(({ contract }) => contract);
   const readOptions = { ...traceReadOptions(options, contracts), ...limitOptions(options) };
-  return withTrace(io, { ...options, readOptions, callsRequest: { contracts } }, async (whole) => {
+  const keepsRecording = options.configParticipantsOnly !== true;
+  return withTrace(io, { ...options, readOptions, callsRequest: { contracts }, keepsRecording }, async (whole) => {
     if (await isBlocked(reports, whole.files)) return EXIT_AUTHOR_ERROR;
     const isOfPlane = contracts.some(({ spec }) => isShippedSpec(spec.file));
     const plane = isOfPlane

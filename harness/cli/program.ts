@@ -12,6 +12,7 @@ import { addInitCommand } from './commands/init.ts';
 import { addListenCommand, addMergeCommand } from './commands/live.ts';
 import { addParseCommand } from './commands/parse.ts';
 import { addRecordCommand } from './commands/record.ts';
+import { addReviewCommand } from './commands/review.ts';
 import { addUpdateCommand } from './commands/update.ts';
 import { shortenHelp } from './commands/short-help.ts';
 import { addValidateCommand } from './commands/validate.ts';
@@ -22,8 +23,9 @@ import { WarningLog } from './warning-log.ts';
 
 /** The commands, in the order of `--help`. Each imports its implementation only when it runs. */
 const COMMANDS = [
-  addCheckCommand,
   addInitCommand,
+  addReviewCommand,
+  addCheckCommand,
   addBindCommand,
   addRecordCommand,
   addUpdateCommand,

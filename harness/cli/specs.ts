@@ -43,6 +43,8 @@ export interface LoadedSpecs {
   /** The text of each file that a diagnostic or report may quote. */
   readonly sources: ReadonlyMap<string, string>;
   readonly lock?: Lock;
+  /** All diagrams of the documents that were read, whether or not they were selected. */
+  readonly documented?: readonly Diagram[];
 }
 
 /** Diagrams as they were parsed, before compilation. */
@@ -58,14 +60,15 @@ export interface ReadDiagrams {
 
 /** Finds the diagrams in the given files and folders, and compiles each with its binding. */
 export async function loadSpecs(paths: readonly string[], options: SpecOptions): Promise<LoadedSpecs> {
-  const { all, wanted, passedOver, sources, bindingFiles, diagnostics } = await select(
+  const { all, wanted, excluded, passedOver, sources, bindingFiles, diagnostics } = await select(
     paths,
     options,
     refuseUnboundList,
   );
   for (const bindings of new Set(wanted.map((entry) => entry.bindings))) {
     const users = all.filter((entry) => entry.bindings === bindings).map(({ value }) => value);
-    diagnostics.push(...bindings.diagnostics, ...checkBindings(users, bindings.value));
+    const siblings = excluded.filter(({ file }) => users.some((user) => user.file === file));
+    diagnostics.push(...bindings.diagnostics, ...checkBindings([...users, ...siblings], bindings.value));
   }
   diagnostics.push(...(await bindingFiles.findMistakes(paths)));
   const compiled = wanted.map((entry) => compile(entry, all, options));
@@ -87,6 +90,7 @@ export async function loadSpecs(paths: readonly string[], options: SpecOptions):
             options,
           ),
     lock,
+    documented: [...all.map(({ value }) => value), ...excluded],
     diagrams: wanted.map(({ value }) => value),
     diagnostics: unique(withoutPrivateText([...diagnostics, ...compiled.flatMap((read) => read.diagnostics)])),
     passedOver,
@@ -124,6 +128,7 @@ interface Entry extends FoundDiagram {
 interface Selection {
   readonly all: readonly Entry[];
   readonly wanted: readonly Entry[];
+  readonly excluded: readonly Diagram[];
   readonly passedOver: readonly string[];
   readonly diagnostics: Diagnostic[];
   /** The texts of the documents. `sources` also has those of their bindings. */
@@ -150,7 +155,8 @@ async function select(
   const diagrams = all.map(({ value }) => value);
   if (wanted.length === 0 && all.length > 0) diagnostics.push(noSuchDiagram(diagrams, options));
   const passedOver = [...prose].map(({ value }) => value.file);
-  return { all, wanted, passedOver, diagnostics, texts: found.sources, sources, bindingFiles };
+  const { excluded = [] } = found;
+  return { all, wanted, excluded, passedOver, diagnostics, texts: found.sources, sources, bindingFiles };
 }
 
 const isSelected = ({ name }: Diagram, { diagram }: SpecOptions): boolean => diagram === undefined || name === diagram;

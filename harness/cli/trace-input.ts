@@ -5,6 +5,7 @@ import { endpointOptions } from './input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { shellWord } from './shell-word.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
+import { commandArguments } from './trace-sources/command-arguments.ts';
 import { openContent } from './trace-sources/content.ts';
 import { UnreadableTrace } from './trace-sources/native-content.ts';
 import { Spool, SPOOL_BYTES_MAX } from './trace-sources/spool.ts';
@@ -60,14 +61,11 @@ export const hasTraceSource = (options: TraceOptions): boolean => sourceFlags(op
 
 /** The arguments that select the same trace again, for the end of a suggested command. */
 export function traceArguments(options: TraceOptions): string {
-  const { trace, saveTrace, endpoint, command, calls, capture, proxy = [] } = options;
+  const { trace, saveTrace, endpoint, command } = options;
   const files = [saveTrace ?? trace ?? []].flat();
   if (files.length > 0) return files.map((file) => `--trace ${shellWord(file)}`).join(' ');
   if (endpoint !== undefined) return `--endpoint ${shellWord(endpoint)}`;
-  if (command === undefined) return '--trace FILE';
-  const proxies = proxy.flatMap(({ variable, url }) => ['--proxy', `${variable}=${url}`]);
-  const recorders = [...(calls === true ? ['--calls'] : []), ...(capture === true ? ['--capture'] : [])];
-  return [...recorders, ...proxies, '--', ...command].map(shellWord).join(' ');
+  return command === undefined ? '--trace FILE' : commandArguments(options);
 }
 
 /** The error message if the options do not name exactly one source. */

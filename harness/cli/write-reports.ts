@@ -1,7 +1,7 @@
 import { withCheckedArrows } from '../checking/checker/index.ts';
 import type { Lifeline } from '../diagrams/contract/index.ts';
 import { appendFile } from 'node:fs/promises';
-import { type Diagnostic, type Read } from '../base/diagnostics/index.ts';
+import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
 import { reporters, reportExitCode, type ProposedUpdate, type ReportInput, type Suggestion } from '../report/index.ts';
 import type { Trace } from '../traces/trace/index.ts';
 import { judgeRun, neverSeen, type RunVerdict, type SpecVerdict } from '../checking/verdict/index.ts';
@@ -64,14 +64,9 @@ export async function conclude(
   options: SpecOptions & TraceOptions & ReportFiles & Gate,
 ): Promise<number> {
   const specErrors = loaded.diagnostics.filter(({ severity }) => severity === 'error');
-  const lifelines = loaded.specs.flatMap(({ contract }) => contract.lifelines);
-  const gated = options.policy?.(verdicts, specErrors.length > 0, lifelines) ?? { value: verdicts, diagnostics: [] };
+  const gated = applyGate(loaded, verdicts, options);
   printDiagnostics(io, gated.diagnostics, sources);
-  const limited = gated.value.map((verdict, at) => {
-    const contract = loaded.specs[at]?.contract;
-    return contract === undefined ? verdict : withCheckedArrows(verdict, contract, options.partial === true);
-  });
-  const run = judgeRun(applySure(limited, loaded, options), undefined, options.minCoverage);
+  const run = gated.value;
   const errors = [...specErrors, ...otherErrors, ...gated.diagnostics.filter(({ severity }) => severity === 'error')];
   const diagrams = loaded.specs.map(({ diagram }) => diagram);
   const canSuggest = options.json !== true && errors.length === 0 && example !== undefined;
@@ -87,6 +82,22 @@ export async function conclude(
     { run, diagrams, sources, errors, text, ...(updates && { updates }), ...addInvariants?.(run) },
     options,
   );
+}
+
+/** The result of a run, after the config's rules, the lists of checked arrows and `--sure`. */
+export function applyGate(
+  loaded: LoadedSpecs,
+  verdicts: readonly SpecVerdict[],
+  options: SpecOptions & Gate,
+): Read<RunVerdict> {
+  const lifelines = loaded.specs.flatMap(({ contract }) => contract.lifelines);
+  const gated = options.policy?.(verdicts, hasErrors(loaded.diagnostics), lifelines);
+  const limited = (gated?.value ?? verdicts).map((verdict, at) => {
+    const contract = loaded.specs[at]?.contract;
+    return contract === undefined ? verdict : withCheckedArrows(verdict, contract, options.partial === true);
+  });
+  const run = judgeRun(applySure(limited, loaded, options), undefined, options.minCoverage);
+  return { value: run, diagnostics: gated?.diagnostics ?? [] };
 }
 
 async function suggestionsFor(

@@ -1,7 +1,7 @@
 export type { Reporter, ReportInput, ScenarioView, Suggestion, SummaryTable, TextOptions } from './types.ts';
 export { reporters } from './reporters.ts';
 export { shortenedLines } from './long-text.ts';
-export { reportExitCode, specNames } from './summary.ts';
+export { reportExitCode, specHead, specNames } from './summary.ts';
 export { withoutWorkflowCommands } from '../base/diagnostics/index.ts';
 export { escapeText } from './markup.ts';
 export { renderSummaryPage } from './html/summary-page.ts';

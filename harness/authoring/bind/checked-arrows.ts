@@ -10,7 +10,7 @@ import { comment, scalar } from './yaml-text.ts';
 
 /** A binding that is ready to be written. It has no strength if the sample matches nothing. */
 export interface Completed extends Bound {
-  readonly strength?: Strength | undefined;
+  readonly measure?: () => Strength;
 }
 
 /** A contract, and its verdict on recorded calls. */
@@ -71,6 +71,6 @@ export function completeBinding(
   return {
     diagram,
     binding: { ...binding, text: `${updated}${lines.join('\n')}\n`, sample },
-    strength: strengthOf(diagram, compileLines(diagram, [text, ...lines]) ?? contract, trace, verdict),
+    measure: () => strengthOf(diagram, compileLines(diagram, [text, ...lines]) ?? contract, trace, verdict),
   };
 }

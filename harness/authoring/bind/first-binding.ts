@@ -1,10 +1,11 @@
 import { check } from '../../checking/checker/index.ts';
 import { NEEDS_REVIEW, type Contract } from '../../diagrams/contract/index.ts';
+import { unsettledArrows } from '../../checking/verdict/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { baselineTest, withoutBinding } from './baseline.ts';
 import { inferFromWords, stepLines } from './binding-text.ts';
-import { bindCalls } from './calls/binding.ts';
+import { bindCalls, type BindingLines } from './calls/binding.ts';
 import { hasEvidence } from './evidence.ts';
 import { knownPartOf } from './known.ts';
 import { withRacesProposed } from './races.ts';
@@ -105,7 +106,7 @@ export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTex
     };
   }
   const ofCalls = callsBindingFor(diagram, sample, options);
-  if (ofCalls !== undefined) return ofCalls;
+  if (ofCalls !== undefined) return ofCalls.guessed;
   const { inferred, ...flags } = bestBinding(diagram, sample, options);
   const summary = summarize(inferred);
   const isHappyPath = describesHappyPath(diagram, inferred, sample);
@@ -146,25 +147,35 @@ function bestBinding(diagram: Diagram, sample: Sample, options: BindingTextOptio
   return { inferred: keepsBaseline(fallback) ? fallback : empty, isRefused: false, isUnbound: checksMore };
 }
 
-/** The binding for a diagram that is checked against recorded calls. Undefined for any other. */
+/**
+ * The binding for a diagram that is checked against recorded calls, and a function that gives it without its guesses.
+ * Undefined for any other diagram.
+ */
 export function callsBindingFor(
   diagram: Diagram,
   { withCalls }: Sample,
   options: BindingTextOptions,
-): BindingText | undefined {
+): { readonly guessed: BindingText; readonly known: () => BindingText } | undefined {
   const bound = withCalls?.calls && bindCalls(diagram, { ...withCalls, calls: withCalls.calls });
-  if (bound === undefined) return undefined;
-  const { lines, verdict, rules } = bound;
-  const sample = sampleCheckOf(verdict);
-  const linesOf = (wanted: string): number[] =>
-    verdict.arrows.flatMap(({ status, line }) => (status === wanted ? [line] : []));
-  return {
-    text: fileOf(diagram, options, notesOn({ sample, orderOnly: [], isShapeOnly: false, rules }), lines),
-    arrows: verdict.arrows.length,
-    matched: verdict.arrows.filter(({ events }) => events > 0).length,
-    ...{ open: [], unseen: linesOf('unseen'), unobservable: linesOf('unobservable') },
-    ...{ sample, rules, isOfCalls: true },
+  const textOf = ({ lines, verdict, rules }: BindingLines): BindingText => {
+    const sample = sampleCheckOf(verdict);
+    const unsettled = unsettledArrows(verdict);
+    const linesOf = (wanted: string): number[] =>
+      verdict.arrows.flatMap((arrow) => (arrow.status === wanted && !unsettled.includes(arrow) ? [arrow.line] : []));
+    return {
+      text: fileOf(diagram, options, notesOn({ sample, orderOnly: [], isShapeOnly: false, rules }), lines),
+      arrows: verdict.arrows.length,
+      matched: verdict.arrows.filter(({ events }) => events > 0).length,
+      ...{ open: unsettled.map(({ line }) => line), unseen: linesOf('unseen'), unobservable: linesOf('unobservable') },
+      ...{ sample, rules, isOfCalls: true },
+    };
   };
+  // What the sample did with this binding would be out of date after the first answer.
+  const withoutHeader = (known: BindingLines): BindingText => ({
+    ...textOf(known),
+    text: [comment(`The binding of ${diagram.name}.`), ...known.lines, ''].join('\n'),
+  });
+  return bound && { guessed: textOf(bound.guessed), known: () => withoutHeader(bound.known()) };
 }
 
 /**

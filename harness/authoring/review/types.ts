@@ -97,3 +97,12 @@ export interface Answer extends Meaning {
   readonly diagram: number;
   readonly arrow: number;
 }
+
+/** What a recording offers for one diagram: the candidates of each arrow, by its index, and the likely paths. */
+export interface Suggestions {
+  readonly arrows: ReadonlyMap<
+    number,
+    { readonly candidates: readonly Omit<Candidate, 'line'>[]; readonly isGoodGuess: boolean }
+  >;
+  readonly paths: readonly RecordedPath[];
+}

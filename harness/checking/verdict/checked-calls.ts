@@ -14,16 +14,19 @@ export function callsAmong({ messages }: Contract, arrows: readonly ArrowVerdict
   );
 }
 
+const isUnsettled = ({ reason }: ArrowVerdict): boolean => reason?.startsWith(NEEDS_REVIEW) === true;
+
 /** The arrows that are not checked until somebody says what they mean. */
 export const unsettledArrows = ({ arrows }: Pick<SpecVerdict, 'arrows'>): readonly ArrowVerdict[] =>
-  arrows.filter(({ reason }) => reason?.startsWith(NEEDS_REVIEW) === true);
+  arrows.filter(isUnsettled);
 
 const isUnchecked = ({ status }: ArrowVerdict): boolean => status === 'unseen' || status === 'unobservable';
 
-/** The calls between the system's own participants, so without self-arrows and the arrows of actors. */
+/** The calls between the system's own participants, so without self-arrows and the arrows of actors, and all that need review. */
 export function ownCalls(contract: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] {
   const own = new Set(contract.lifelines.flatMap(({ label, isActor }) => (isActor === true ? [] : label)));
-  return callsAmong(contract, arrows).filter(({ from, to }) => from !== to && own.has(from) && own.has(to));
+  const isOwn = ({ from, to }: ArrowVerdict): boolean => from !== to && own.has(from) && own.has(to);
+  return callsAmong(contract, arrows).filter((arrow) => isOwn(arrow) || isUnsettled(arrow));
 }
 
 /** The calls between the system's own participants that were not checked. */

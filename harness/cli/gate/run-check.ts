@@ -7,18 +7,25 @@ import { removeStaleReports, reportFiles } from './report-files.ts';
 
 /** Runs `asdrawn check` with the settings of the config file, if there is one. */
 export async function runCheck(io: Io, named: readonly string[], flags: CheckFlags): Promise<number> {
+  const project = await projectOf(io, named, flags, removeStaleReports);
+  return project === null ? EXIT_AUTHOR_ERROR : dispatch(io, project.paths, project.options);
+}
+
+/** The diagrams and options that the command line and the config give. Null after printing the config's errors. */
+export async function projectOf(
+  io: Io,
+  named: readonly string[],
+  flags: CheckFlags,
+  onReports?: (files: readonly string[]) => Promise<unknown>,
+): Promise<{ readonly paths: readonly string[]; readonly options: CheckFlags } | null> {
   const file = findConfig(flags.config);
-  if (file === undefined) return dispatch(io, named, flags);
+  if (file === undefined) return { paths: named, options: flags };
   const { loaded, reportFiles: configured } = await loadConfig(io, file);
   if (flags.configParticipantsOnly === true)
-    return loaded === null ? EXIT_AUTHOR_ERROR : dispatch(io, named, { ...flags, ...compileOptionsOf(loaded.config) });
-  if (loaded === null) {
-    await removeStaleReports(configured);
-    return EXIT_AUTHOR_ERROR;
-  }
-  const { paths, options } = (await import('./merge-config.ts')).mergeConfig(loaded, named, flags);
-  await removeStaleReports(reportFiles(options));
-  return dispatch(io, paths, options);
+    return loaded && { paths: named, options: { ...flags, ...compileOptionsOf(loaded.config) } };
+  const project = loaded && (await import('./merge-config.ts')).mergeConfig(loaded, named, flags);
+  await onReports?.(project === null ? configured : reportFiles(project.options));
+  return project;
 }
 
 async function dispatch(io: Io, named: readonly string[], options: CheckFlags): Promise<number> {

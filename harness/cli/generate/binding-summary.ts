@@ -1,11 +1,6 @@
 import { printable } from '../../base/diagnostics/index.ts';
-import {
-  describeSample,
-  plural,
-  type BindingText,
-  type Completed,
-  type SampleCheck,
-} from '../../authoring/bind/index.ts';
+import { describeSample, plural, type BindingText, type SampleCheck } from '../../authoring/bind/index.ts';
+import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Strength } from '../../checking/strength/index.ts';
 
 const listLines = (label: string, lines: readonly number[] = []): readonly string[] =>
@@ -37,7 +32,7 @@ export function bindingSummary(name: string, binding: BindingText): string {
 }
 
 /** The doubtful parts of a binding. */
-export function reviewNotes(binding: BindingText): readonly string[] {
+function reviewNotes(binding: BindingText): readonly string[] {
   const { orderOnly, unobservable } = binding;
   return [
     ...(binding.isRefused === true
@@ -79,7 +74,10 @@ export function strengthLine(bound: readonly Measured[]): string {
   return text && paragraph(text + (checked < drawn ? ` (${checked} of ${drawn} calls checked)` : ''), []);
 }
 
-type Measured = Pick<Completed, 'diagram' | 'strength'>;
+export interface Measured {
+  readonly diagram: Diagram;
+  readonly strength?: Strength | undefined;
+}
 
 /** For example `catches 41 of 44 planted faults; line 23 is not protected`. Empty if no fault could be planted. */
 export function strengthText(bound: readonly Measured[]): string {

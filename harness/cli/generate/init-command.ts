@@ -5,11 +5,13 @@ import { hasErrors as hasErrorsIn, printable } from '../../base/diagnostics/inde
 import { plural, sampleOf } from '../../authoring/bind/index.ts';
 import { bindingFileOf } from '../binding-file.ts';
 import { exists, problem, reasonOf, type Problem } from '../files.ts';
+import { projectOf } from '../gate/run-check.ts';
 import { addToLock } from '../gate/write-lock.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { loadSpecs } from '../specs.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
-import { shellWord } from '../shell-word.ts';
+import { judgeRecording } from '../review/judge.ts';
+import { nextSteps } from '../review/next-steps.ts';
 import { hasTraceSource } from '../trace-input.ts';
 import { paragraph } from './binding-summary.ts';
 import { configPath, configText, sourceSetting } from './init-config.ts';
@@ -57,8 +59,9 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
     ...options,
     ...(choice !== 'no' && { calls: true }),
     callsRequest: { contracts, isForBinding: true },
+    keepsRecording: true,
   };
-  return withSample(io, recording, loaded.sources.keys(), async (recorded) => {
+  return withSample(io, recording, loaded.sources.keys(), async (recorded, { diagnostics }) => {
     const spans = withoutCalls(recorded);
     const trace = choice === 'without-spans' && spans.events.length > 0 ? spans : recorded;
     if (choice === 'without-spans' && trace.calls !== undefined)
@@ -66,26 +69,41 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
     if (trace.events.length === 0) return fail(io, emptySample(CONFIG_FILE));
     const input = sampleOf(trace, options.sampleEvents);
     const plans = await plansFor(found, input);
-    io.out(initTable(plans, unreadable));
     const isConfigKept = await exists(CONFIG_FILE);
     const exclude = unreadable.map(({ address }) => address);
+    const written: string[] = [];
+    const quiet = { ...io, out: (text: string) => void written.push(text) };
     for (const [file, text] of filesFor(plans, paths, exclude, { ...recording, calls: trace.calls !== undefined })) {
-      const failed = await create(io, file, text);
-      if (failed !== null) return fail(io, failed);
+      const failed = await create(quiet, file, text);
+      if (failed === null) continue;
+      io.out(written.join(''));
+      return fail(io, failed);
     }
     const unlocked = await addToLock(
-      io,
+      quiet,
       plans.flatMap(({ locked }) => locked ?? []),
     );
-    if (unlocked !== null) return fail(io, unlocked);
+    // The table comes from the files that were written, so it says what `check` will say.
+    const project = unlocked === null ? await projectOf(io, [], { logs: [] }) : null;
+    const specs = project && (project.paths.length > 0 ? project.paths : paths.length > 0 ? paths : ['.']);
+    const checked = { trace: input.withCalls ?? input.trace, diagnostics };
+    const result =
+      project && specs && judgeRecording(io, await loadSpecs(specs, project.options), checked, project.options);
+    io.out((result === null ? '' : initTable(result.specs, checked.trace, unreadable)) + written.join(''));
+    if (result === null) return unlocked === null ? EXIT_AUTHOR_ERROR : fail(io, unlocked);
     if (exclude.length > 0)
       io.out(
         isConfigKept
           ? 'Fix each unreadable diagram, or list it under "exclude" in the config.\n'
           : 'The config lists each unreadable diagram under "exclude". Remove its line once you have fixed it.\n',
       );
-    for (const line of closingAdvice(io, plans, hasErrors, options)) io.out(`${printable(line)}\n`);
-    io.out(`next: ${io.command} check\n`);
+    const next = nextSteps(
+      io,
+      result.specs,
+      result.exitCode,
+      `${io.command} review   (or, in a browser: ${io.command} review --page)`,
+    );
+    for (const line of [...closingAdvice(plans, hasErrors, options), ...next]) io.out(`${printable(line)}\n`);
     return hasErrors || (isConfigKept && exclude.length > 0) ? EXIT_AUTHOR_ERROR : 0;
   });
 }
@@ -99,7 +117,7 @@ function filesFor(
   const files = new Map<string, string>();
   for (const { diagram, binding } of plans) {
     const file = bindingFileOf(diagram.file);
-    if (binding !== undefined) files.set(file, [files.get(file) ?? [], binding.text].flat().join('---\n'));
+    if (binding !== undefined) files.set(file, [files.get(file) ?? [], binding].flat().join('---\n'));
   }
   // Top-level folders, so that diagrams added later are checked too.
   const specs =
@@ -107,10 +125,8 @@ function filesFor(
       ? paths.map(configPath)
       : plans.map(({ diagram }) => configPath(diagram.file).replace(/\/.*/su, ''));
   // The binding of a scenario says itself that no test covers it.
-  const unexercised = plans.flatMap(({ sample, diagram, binding, address, isUntested = false }) =>
-    (isUntested || sample.outcome === 'vacuous') && (binding === undefined || diagram.scenario === undefined)
-      ? address
-      : [],
+  const unexercised = plans.flatMap(({ diagram, binding, address, isUntested }) =>
+    isUntested && (binding === undefined || diagram.scenario === undefined) ? address : [],
   );
   return files.set(CONFIG_FILE, configText([...new Set(specs)], [...new Set(unexercised)], options, exclude));
 }
@@ -131,23 +147,11 @@ async function create(io: Io, file: string, text: string): Promise<Problem | nul
   return null;
 }
 
-function closingAdvice(io: Io, plans: readonly Plan[], hasErrors: boolean, options: SampleOptions): readonly string[] {
-  const outcomes = plans.map(({ sample }) => sample.outcome);
-  const stale = plans.find(({ sample }) => sample.outcome === 'violates');
-  return [
+const closingAdvice = (plans: readonly Plan[], hasErrors: boolean, options: SampleOptions): readonly string[] =>
+  [
     hasErrors && 'Some files have errors, which are shown above. The check will fail until they are fixed.',
-    plans.some(({ binding }) => binding?.text.includes('# REVIEW')) &&
-      'Read the lines marked REVIEW in the bindings: they were inferred from this one run.',
-    stale !== undefined &&
-      `The check will fail. If the code is right, edit the diagram, or try: ${io.command} update ${shellWord(configPath(stale.diagram.file))}`,
-    stale !== undefined && 'To decide later, list the diagram under "expectedFailures" in the config.',
-    plans.some(({ sample }) => sample.isAcceptable === true) &&
-      `A test skips a drawn call that others make. If it does so on purpose, accept its path: ${io.command} check --update-lock`,
-    plans.filter(({ sample, locked }) => sample.outcome === 'violates' && locked === undefined).length > 1 &&
-      'If several diagrams show outcomes of one request, such as success and error, group them under "alternatives".',
-    outcomes.every((outcome) => outcome === 'vacuous') &&
-      'The check will fail until the trace exercises at least one diagram.',
+    plans.some(({ binding }) => binding?.includes('# REVIEW')) &&
+      'The rules marked REVIEW in the bindings held in this run. Remove any that a correct run may break.',
     sourceSetting(options) === null &&
       'The trace source contains a secret or cannot be repeated. Set "command" or "trace" in the config.',
   ].filter((line) => line !== false);
-}

@@ -1,5 +1,6 @@
-/** Decides for each diagram whether `init` writes a binding, and checks the sample with the result. */
+/** Decides for each diagram whether `init` writes a binding, which has no guess, and what the lock gets. */
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
+import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { UNTESTED, type NewEntry } from '../gate/write-lock.ts';
 import { compileContract } from '../../diagrams/contract/index.ts';
@@ -12,13 +13,10 @@ import {
   emptyBinding,
   judgeTogether,
   rulesFor,
-  sampleCheckOf,
   type Bound,
   verify,
   type BindingText,
-  type Completed,
   type Sample,
-  type SampleCheck,
 } from '../../authoring/bind/index.ts';
 import { findBindingFile } from '../binding-file.ts';
 import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
@@ -31,13 +29,10 @@ export interface Found extends LoadedSpec {
 }
 
 export interface Plan extends Found {
-  readonly sample: SampleCheck;
   /** The binding to write, if the diagram needs one. */
-  readonly binding?: BindingText;
-  readonly strength?: Completed['strength'];
-  readonly advice?: string;
-  /** No test runs it, although it may violate by a stale name. */
-  readonly isUntested?: boolean;
+  readonly binding?: string | undefined;
+  /** No test runs it. A diagram that only could not be mapped is not untested. */
+  readonly isUntested: boolean;
   /** With recorded calls: its first entry in the lock. */
   readonly locked?: NewEntry;
 }
@@ -50,10 +45,12 @@ export function withAddress(spec: LoadedSpec, { diagrams }: LoadedSpecs): Found 
 
 /** A plan before its binding is completed. One for a diagram that has a binding already has no `part`. */
 interface Draft {
-  readonly plan: Plan;
+  readonly spec: Found;
   readonly part?: Bound;
-  /** For a scenario: whether the sample runs any scenario of its diagram. */
-  readonly isExercised?: boolean;
+  /** The diagram needs its binding even if that checks nothing, as one of several scenarios does. */
+  readonly isNeeded?: boolean;
+  /** Its labels name calls that no test makes, but the search has found others that they may mean. */
+  readonly isUnmapped?: boolean;
 }
 
 /** The plan for each diagram, or for each of its scenarios. */
@@ -61,77 +58,75 @@ export async function plansFor(specs: readonly Found[], input: Sample): Promise<
   const trace = input.withCalls ?? input.trace;
   const drafts = (await Promise.all(specs.map((spec) => draftsFor(spec, input)))).flat();
   const judged = judgeTogether(
-    drafts.map(({ plan, part }) => part ?? plan.contract),
+    drafts.map(({ spec, part }) => part ?? spec.contract),
     trace,
   );
   return drafts.map((draft, at) => {
-    const { contract = draft.plan.contract, verdict } = judged[at] ?? {};
+    const { contract = draft.spec.contract, verdict } = judged[at] ?? {};
     const plan = completed(draft, trace, verdict);
-    const entry =
-      verdict?.paths && (plan.isUntested === true || verdict.outcome === 'vacuous' ? UNTESTED : verdict.paths.entry);
+    const entry = verdict?.paths && (verdict.outcome === 'vacuous' ? UNTESTED : verdict.paths.entry);
     return entry === undefined ? plan : { ...plan, locked: { contract, entry } };
   });
 }
 
 async function draftsFor(spec: Found, input: Sample): Promise<readonly Draft[]> {
+  if ((await findBindingFile(spec.diagram.file)) !== null) return [{ spec }];
   const trace = input.withCalls ?? input.trace;
-  const existing = await findBindingFile(spec.diagram.file);
-  if (existing !== null)
-    return [{ plan: { ...spec, sample: verify(spec.contract, trace).sample, advice: `kept ${existing}` } }];
-  const plans = new Map<BindingText, Plan>();
-  const parts = bindScenarios(spec.diagram, trace, (diagram) => {
-    const contract = diagram === spec.diagram ? spec.contract : compileContract(diagram, []).value;
-    const plan = planFor({ ...spec, diagram, contract }, input);
-    const binding = plan.binding ?? emptyBinding(diagram, trace);
-    plans.set(binding, plan);
-    return binding;
-  });
-  const isExercised = parts.some(({ binding }) => binding.matched > 0);
-  return parts.map((part) => ({
-    plan: plans.get(part.binding) ?? { ...spec, diagram: part.diagram, sample: verify(spec.contract, trace).sample },
-    part,
-    ...(parts.length > 1 && { isExercised }),
-  }));
-}
-
-function completed({ plan, part, isExercised }: Draft, trace: Trace, verdict: SpecVerdict | undefined): Plan {
-  if (part === undefined) return verdict === undefined ? plan : { ...plan, sample: sampleCheckOf(verdict) };
-  const { binding, strength } = completeBinding(part, trace, plan.isOneOfSeveral, verdict);
-  const { sample = plan.sample } = binding;
-  // Any binding stops a drawn placeholder from being the instance key, so one that only lists arrows may do harm.
-  const isHarmless = sample.outcome === 'conforms' && sample.instances === plan.sample.instances;
-  return (isExercised ?? (plan.binding !== undefined || isHarmless)) ? { ...plan, sample, binding, strength } : plan;
-}
-
-/** A project has many diagrams that the trace does not exercise, so this is stricter than `bind` about accepting a mapping. */
-function planFor(spec: Found, input: Sample): Plan {
-  const { diagram, contract } = spec;
   // `completeBinding` names the diagram.
-  const isOneOfSeveral = false;
-  const unbound = verify(contract, input.withCalls ?? input.trace);
-  const { sample, matched } = unbound;
-  const ofCalls = callsBindingFor(diagram, input, { isOneOfSeveral });
-  if (ofCalls !== undefined)
-    return {
-      ...spec,
-      sample: ofCalls.sample ?? sample,
-      ...(ofCalls.matched > 0 ? { binding: ofCalls } : { isUntested: true }),
-    };
-  const asDrawn = (): Plan => {
-    const rules = sample.outcome === 'conforms' ? rulesFor(diagram, input, { isOneOfSeveral }) : null;
-    return { ...spec, sample, ...(rules === null ? {} : { binding: rules }) };
+  const options = { isOneOfSeveral: false };
+  const ofCalls = new Map<BindingText, () => BindingText>();
+  const ofSpans = new Set<BindingText>();
+  const parts = bindScenarios(spec.diagram, trace, (diagram) => {
+    const { guessed, known } = callsBindingFor(diagram, input, options) ?? {};
+    if (guessed !== undefined && known !== undefined) ofCalls.set(guessed, known);
+    const binding = guessed ?? spansBindingFor(diagram, input);
+    if (binding !== undefined) ofSpans.add(binding);
+    return binding ?? emptyBinding(diagram, trace);
+  });
+  return parts.map(({ diagram, binding: guessed }) => {
+    const binding = ofCalls.get(guessed)?.() ?? guessed;
+    const isVacuous = binding.sample?.outcome === 'vacuous';
+    const isUnmapped = isVacuous && guessed.matched > 0 && !binding.open.includes(diagram.messages[0]?.at.line ?? 0);
+    const isUseful = ofCalls.has(guessed) ? !isVacuous || isUnmapped : ofSpans.has(guessed);
+    const isNeeded = parts.length > 1 ? parts.some((one) => one.binding.matched > 0) : isUseful;
+    return { spec: { ...spec, diagram }, part: { diagram, binding }, isNeeded, isUnmapped };
+  });
+}
+
+function completed(draft: Draft, trace: Trace, verdict: SpecVerdict | undefined): Plan {
+  const { spec, part, isNeeded = false, isUnmapped = false } = draft;
+  const { binding } = part === undefined ? {} : completeBinding(part, trace, spec.isOneOfSeveral, verdict);
+  const unbound = binding?.sample && verdict !== undefined ? binding.sample : verify(spec.contract, trace).sample;
+  const { outcome, instances } = (isNeeded ? binding?.sample : undefined) ?? unbound;
+  // Any binding stops a drawn placeholder from being the instance key, so one that only lists arrows may do harm.
+  const isHarmless =
+    outcome === 'conforms' && binding?.sample?.outcome === outcome && binding.sample.instances === instances;
+  const isOpen = binding?.isOfCalls === true && (binding.open.length > 0 || isUnmapped);
+  const text = isOpen ? withRoomForAnswers(binding.text) : binding?.text;
+  return {
+    ...spec,
+    binding: isNeeded || isHarmless ? text : undefined,
+    isUntested: outcome === 'vacuous' && !isUnmapped,
   };
+}
+
+/** With a list under `checked`, even an empty one, an answered arrow need not be one that the tests reach. */
+const withRoomForAnswers = (text: string): string =>
+  `${text}${/^checked:/mu.test(text) ? '' : 'checked: []\n'}# One line for each arrow whose label does not name its call. "asdrawn review" offers them.\nmessages:\n`;
+
+/** The binding for a diagram that is checked against spans, HTTP or native events. Undefined if it needs none. */
+function spansBindingFor(diagram: Diagram, input: Sample): BindingText | undefined {
+  const options = { isOneOfSeveral: false };
+  const contract = compileContract(diagram, []).value;
+  const unbound = verify(contract, input.trace);
+  const { sample, matched } = unbound;
+  const asDrawn = (): BindingText | undefined =>
+    (sample.outcome === 'conforms' ? rulesFor(diagram, input, options) : null) ?? undefined;
   if (sample.outcome === 'conforms' && matched.size === contract.drawn.length) return asDrawn();
-  const binding = bindingFor(diagram, input, { isOneOfSeveral });
+  const binding = bindingFor(diagram, input, options);
   const { sample: bound = sample, open, isShapeOnly } = binding;
   const isBetter =
     binding.matched > arrowsReached(unbound).size || (bound.outcome === 'conforms' && sample.outcome !== 'conforms');
   if (!isBetter || binding.isRefused === true) return asDrawn();
-  const isConvincing = isShapeOnly !== true && (bound.conforming > 0 || open.length * 3 <= binding.matched);
-  if (isConvincing) return { ...spec, sample: bound, binding };
-  return {
-    ...spec,
-    sample,
-    advice: 'no binding written: the closest flow in the trace fits poorly; see it with the bind command',
-  };
+  return isShapeOnly !== true && (bound.conforming > 0 || open.length * 3 <= binding.matched) ? binding : undefined;
 }

@@ -25,7 +25,7 @@ export async function recordCommand(io: Io, options: RecordFlags, print: Io['out
     functions: [options.entry?.replace(/^.*\.|\(\)$/gu, '') ?? []].flat(),
     hasAll: options.internal,
   };
-  return withSample(io, { ...options, callsRequest }, [], async (trace, inputs) => {
+  return withSample(io, { ...options, callsRequest }, [], async (trace, { files: inputs }) => {
     if (trace.events.length === 0) return fail(io, emptySample(target));
     const { diagrams, notes } = (trace.calls === undefined ? recordDiagrams : recordCalls)(trace, options);
     for (const note of notes) io.err(`note: ${printable(note)}\n`);

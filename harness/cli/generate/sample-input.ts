@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
 import { firstEvents, SAMPLE_EVENTS } from '../../authoring/bind/index.ts';
 import { collectTrace, type Trace } from '../../traces/trace/index.ts';
@@ -14,16 +15,23 @@ export interface SampleOptions extends TraceOptions {
   readonly sampleEvents?: number;
 }
 
-/** Reads the start of a trace and passes it to `use`, with the files that it came from. */
+/** The files that a sample came from, its warnings, and whether its command failed. */
+export interface SampleOrigin {
+  readonly files: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
+  readonly hasFailed: boolean;
+}
+
+/** Reads the start of a trace and passes it to `use`. */
 export async function withSample(
   io: Io,
   options: SampleOptions,
   specs: Iterable<string>,
-  use: (trace: Trace, files: readonly string[]) => Promise<number>,
+  use: (trace: Trace, origin: SampleOrigin) => Promise<number>,
 ): Promise<number> {
   const refused = await outputProblem([options.saveTrace], specs, { replaces: 'trace' });
   if (refused !== null) return fail(io, refused);
-  return withTrace(io, options, async ({ source, sources, files, isOver }) => {
+  return withTrace(io, options, async ({ source, sources, files, isOver, errors }) => {
     // A binding lists tests by name, so it needs all of them.
     const { sampleEvents = source.summary().calls === undefined ? SAMPLE_EVENTS : CALL_EVENTS_MAX } = options;
     const { value, diagnostics } = await collectTrace(source, sampleEvents + 1);
@@ -32,7 +40,8 @@ export async function withSample(
     if (isTruncated)
       io.err(`note: using the first ${sampleEvents} events of the trace; raise --sample-events to use more\n`);
     const ended = isTruncated ? source.isBatchedByTrace === true : isOver;
-    return use(firstEvents({ ...value, ended }, sampleEvents), [files, options.saveTrace ?? []].flat());
+    const origin = { files: [files, options.saveTrace ?? []].flat(), diagnostics, hasFailed: errors.length > 0 };
+    return use(firstEvents({ ...value, ended }, sampleEvents), origin);
   });
 }
 

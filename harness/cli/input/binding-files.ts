@@ -11,6 +11,8 @@ export interface BindingOptions {
   readonly binding?: string;
   /** Prefer `SPEC.<name>.bindings.yaml` to `SPEC.bindings.yaml`. */
   readonly bindings?: string;
+  /** Texts to use in place of these binding files, which need not exist. */
+  readonly bindingTexts?: ReadonlyMap<string, string> | undefined;
 }
 
 /** The bindings in one file. Specs that share a file get the same object. */
@@ -39,7 +41,8 @@ export class BindingFiles {
     const { binding, bindings: name } = this.#options;
     const variant = name === undefined ? null : await findBindingFile(spec, name);
     this.#hasVariant ||= variant !== null;
-    const file = binding ?? variant ?? (await findBindingFile(spec));
+    const unsaved = this.#options.bindingTexts?.has(bindingFileOf(spec)) === true ? bindingFileOf(spec) : null;
+    const file = binding ?? variant ?? (await findBindingFile(spec)) ?? unsaved;
     if (file === null) return NO_BINDINGS;
     const read = this.#byFile.get(file) ?? (await this.#read(file));
     this.#byFile.set(file, read);
@@ -83,7 +86,7 @@ export class BindingFiles {
   }
 
   async #read(file: string): Promise<BindingsRead> {
-    const text = await readText(file);
+    const text = this.#options.bindingTexts?.get(file) ?? (await readText(file));
     if (typeof text !== 'string') return { file, value: [], diagnostics: [text.problem] };
     this.#sources.set(file, text);
     return { file, ...readBinding(text, file) };

@@ -30,6 +30,8 @@ export interface FoundDiagram extends Read<Diagram> {
 /** The result of a search. `diagnostics` has those that belong to no diagram. */
 export interface FoundSpecs {
   readonly diagrams: FoundDiagram[];
+  /** The diagrams that `includesDiagram` leaves out. */
+  readonly excluded?: readonly Diagram[];
   readonly diagnostics: Diagnostic[];
   readonly sources: Map<string, string>;
 }
@@ -67,10 +69,10 @@ export async function findSpecs(paths: readonly string[], options: SearchOptions
         ).problem,
       );
   }
-  const diagrams = found.diagrams
-    .filter(({ isNamed, value: { file } }) => isNamed || !isIncludedPart(file, included))
-    .filter(({ value }) => options.includesDiagram?.(value) !== false);
-  return { ...found, diagrams, sources: new Map([...included, ...found.sources]) };
+  const own = found.diagrams.filter(({ isNamed, value: { file } }) => isNamed || !isIncludedPart(file, included));
+  const excluded = own.map(({ value }) => value).filter((one) => options.includesDiagram?.(one) === false);
+  const diagrams = own.filter(({ value }) => !excluded.includes(value));
+  return { ...found, diagrams, excluded, sources: new Map([...included, ...found.sources]) };
 }
 
 /** A file that exists to be included is checked as part of the diagrams that include it. */

@@ -15,6 +15,7 @@ import { outputProblem, problem, reasonOf, type Problem } from '../files.ts';
 import { interruptible, type Interruption } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
+import { keepRecording } from './kept-recording.ts';
 import { callsDiagnostics, openCalls } from './command-calls.ts';
 import { captureEnvironment, captureProblems, joinedDocuments, openCapture } from './command-capture.ts';
 import { commandEnvironment } from './command-environment.ts';
@@ -89,6 +90,8 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
     return { ...rawTraceOf(await noSpans(receiver, recording, { ...options, failure }), diagnostics), failure };
   const name = saveTrace ?? ((recording.capture ?? recording.calls) === undefined ? RECEIVER_SOURCE : COMMAND_SOURCE);
   const input = await recording.spool.finish(name);
+  if (options.keepsRecording === true && options.command !== undefined && !('problem' in input))
+    await keepRecording(input, options, { bytes: recording.spool.bytes, hasFailed: failure !== undefined });
   if (saveTrace === undefined || 'problem' in input) return { ...rawTraceOf(input, diagnostics), failure };
   return { ...rawTraceOf((await save(input, saveTrace)) ?? input, diagnostics), files: [saveTrace], failure };
 }

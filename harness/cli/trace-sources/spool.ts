@@ -20,6 +20,10 @@ export class Spool {
     this.#folder = folder;
   }
 
+  get bytes(): number {
+    return this.#bytes;
+  }
+
   /** Calls may overlap. False means that the spool has failed, and `finish` gives the reason. */
   write(chunk: Buffer): Promise<boolean> {
     this.#writing = this.#writing.then((isWorking) => isWorking && this.#append(chunk));

@@ -35,6 +35,8 @@ export interface TraceOptions extends NativeTraceFlags, ReceiverFlags {
   readonly maxBodyKb?: number;
   readonly maxCaptureMb?: number;
   readonly saveTrace?: string;
+  /** Keep the recording of a command for `review`. */
+  readonly keepsRecording?: boolean;
   /** Milliseconds. */
   readonly quietPeriod?: number;
   /** Milliseconds. */

@@ -1,5 +1,6 @@
 export type { CallsRequest } from './plan.ts';
 export { startCalls, type CallsSession, type CallsSummary } from './session.ts';
 export { fitsCalls } from './fits.ts';
+export { sourceFiles } from './source.ts';
 export { nodeRecorder } from './node/index.ts';
 export * from './protocol.ts';

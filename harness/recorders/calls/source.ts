@@ -112,16 +112,18 @@ export function mentionsOf(file: string, text: string): string[] {
   });
 }
 
-function sourceFiles(root: string): string[] {
+/** The paths of the source files below `root`, without dependencies. */
+export function sourceFiles(root: string, { hasTests = false } = {}): string[] {
+  const isLeftOut = (path: string): boolean => !hasTests && TEST.test(path);
   const files: string[] = [];
   const folders = [''];
   for (const folder of folders) {
     if (files.length > FILES_MAX) break;
     for (const entry of attempt(() => readdirSync(join(root, folder), { withFileTypes: true })) ?? []) {
       const path = `${folder}${entry.name}`;
-      if (entry.isFile() && languageOf(path) !== undefined && !GENERATED.test(path) && !TEST.test(path))
+      if (entry.isFile() && languageOf(path) !== undefined && !GENERATED.test(path) && !isLeftOut(path))
         files.push(path);
-      if (!entry.isDirectory() || SKIPPED.test(entry.name) || TEST.test(`${path}/`)) continue;
+      if (!entry.isDirectory() || SKIPPED.test(entry.name) || isLeftOut(`${path}/`)) continue;
       if (!['pyvenv.cfg', 'conda-meta'].some((mark) => existsSync(join(root, path, mark)))) folders.push(`${path}/`);
     }
   }

@@ -1,4 +1,4 @@
-/** A binding for recorded calls while the search edits it, and its lines of YAML. */
+/** A mapping of arrows to recorded calls, and its lines of YAML. */
 import type { CallArrow, CallDiagram } from '../../../checking/checker/index.ts';
 import { messageLines } from '../entry-lines.ts';
 import { REVIEW } from '../rules/rule.ts';
@@ -12,15 +12,11 @@ export type Entry =
       readonly kind: 'mapped';
       /** Another operation that fits almost as well. */
       readonly rival?: Mapped | undefined;
-      readonly times?: '0..1' | '1+';
     })
   /** The label names its operation, so the entry only tells whose code that is. */
-  | (Mapped & { readonly kind: 'named' })
-  | { readonly kind: 'unobservable' };
+  | (Mapped & { readonly kind: 'named' });
 
 export type Draft = ReadonlyMap<CallArrow, Entry>;
-
-const UNOBSERVABLE = 'no call in the sample fits it';
 
 /** Whether the label's words single out the operation, so that a difference from it is not the search's own mistake. */
 export const isSure = (entry: Entry | undefined): boolean =>
@@ -28,46 +24,25 @@ export const isSure = (entry: Entry | undefined): boolean =>
 
 /** The `participants` and `messages` of a draft. `events` has the number of events of each arrow, for the comments. */
 export function draftLines(diagram: CallDiagram, draft: Draft, events: readonly number[] = []): string[] {
-  const { contract, layers } = diagram;
+  const { contract } = diagram;
   const byDrawn = new Map([...draft].map(([{ message }, entry]) => [message.drawn, entry]));
-  // `times` is not allowed on a call with a reply arrow, and the return of a function says little.
-  const dropped = [...layers].flatMap(([message, { kind, parent }]) => {
-    const call = kind === 'return' ? byDrawn.get(diagram.arrowOf(parent)) : undefined;
-    const hasTimes = call?.kind === 'mapped' && call.times !== undefined;
-    return hasTimes || call?.kind === 'unobservable' ? diagram.arrowOf(message) : [];
-  });
   const entries = contract.drawn.map((drawn) => {
     const entry = byDrawn.get(drawn.index);
-    const reason =
-      entry?.kind === 'unobservable' ? UNOBSERVABLE : dropped.includes(drawn.index) && 'only its call is checked';
-    const mapped = entry?.kind === 'mapped' && {
-      match: entry.operation.pattern,
-      ...(entry.times && { times: entry.times }),
-    };
-    return {
-      arrow: { drawn },
-      choice: { kind: 'call' },
-      details: mapped || (reason ? { unobservable: reason } : {}),
-      entry,
-    };
+    const details = entry?.kind === 'mapped' ? { match: entry.operation.pattern } : {};
+    return { arrow: { drawn }, choice: { kind: 'call' }, details, entry };
   });
   const messages = messageLines(contract, entries, events, (group) => [
     ...new Set(group.flatMap(({ entry }) => notesOn(entry))),
   ]);
-  return [...participantLines(diagram, draft, events), ...section('messages', messages, [])];
+  return draft.size === 0 ? [] : [...participantLines(diagram, draft, events), ...section('messages', messages, [])];
 }
 
 function notesOn(entry: Entry | undefined): string[] {
-  if (entry?.kind === 'unobservable') return [`${REVIEW}: if the tests reach it, the diagram may be stale`];
   if (entry?.kind !== 'mapped') return [];
-  const { rival, times } = entry;
-  const notes = [
-    ...(isSure(entry)
-      ? []
-      : [rival === undefined ? 'chosen by its participants and order' : `or ${rival.operation.pattern}`]),
-    ...(times === undefined ? [] : [`a ${times === '1+' ? 'doubled' : 'missing'} call is not caught`]),
+  const basis = isSure(entry) ? 'its words' : 'its participants and order';
+  return [
+    `${REVIEW}: guessed from ${basis}${entry.rival === undefined ? '' : `; or ${entry.rival.operation.pattern}`}`,
   ];
-  return notes.length === 0 ? [] : [`${REVIEW}: ${notes.join('; ')}`];
 }
 
 /** Names the code of each participant, unless `check` is certain of all of it. */
@@ -78,7 +53,6 @@ function participantLines(
 ): readonly string[] {
   const code = [...draft]
     .flatMap(([{ message }, entry]) => {
-      if (entry.kind === 'unobservable') return [];
       const { from, to } = message;
       const callee = from === to ? [] : [{ ...entry.operation, sender: from, lifeline: to }];
       return entry.caller === undefined ? callee : [...callee, { ...entry.caller, sender: null, lifeline: from }];

@@ -28,6 +28,14 @@ export interface Operation {
   isCalledFromOutside: boolean;
   /** The names of the tests that call it directly. */
   readonly tests: Set<string>;
+  /** Its calls, each with the call around it and the test that made it. */
+  readonly uses: Use[];
+}
+
+export interface Use {
+  readonly node: CallNode;
+  readonly outer: CallNode | undefined;
+  readonly test: string | undefined;
 }
 
 /** A call inside one of an operation's calls. `path` has the places of the code that led to it. */
@@ -51,6 +59,7 @@ const IDENTIFIER = /^[A-Za-z_$][\w$]*$/u;
 export class Operations {
   readonly roots: readonly CallNode[];
   readonly #units: ReadonlyMap<string, readonly SourceUnit[]>;
+  readonly #dispatchers: ReadonlySet<string | undefined>;
   readonly #byKey = new Map<string, Operation>();
   readonly #byNode = new Map<CallNode, Operation | undefined>();
   readonly #insides = new Map<Operation, Inside>();
@@ -70,6 +79,13 @@ export class Operations {
         children.filter((one) => one.call.file === call.file && call.role === 'function'),
       ),
     );
+    const uses = new Map<CallNode, Use>();
+    for (const node of nodes) {
+      const use = uses.get(node) ?? { node, outer: undefined, test: node.call.test };
+      uses.set(node, use);
+      for (const child of node.children) uses.set(child, { node: child, outer: node, test: use.test });
+    }
+    this.#dispatchers = dispatchersAmong(nodes);
     // Real calls come first, since a mock may not tell its function's class.
     for (const node of [...nodes.filter(hasBody), ...nodes.filter((one) => !hasBody(one))]) {
       const described = this.#describe(node, routes.get(node));
@@ -83,7 +99,9 @@ export class Operations {
         bodies: [],
         isCalledFromOutside: false,
         tests: new Set(),
+        uses: [],
       };
+      operation.uses.push(uses.get(node) ?? { node, outer: undefined, test: undefined });
       if (hasBody(node)) operation.bodies.push(node);
       if (node.call.test !== undefined) operation.tests.add(node.call.test);
       operation.isCalledFromOutside ||= !helpers.has(node);
@@ -97,7 +115,7 @@ export class Operations {
     return [...new Set(this.#byKey.values())];
   }
 
-  /** Undefined for a call that a binding cannot name, such as that of an anonymous function. */
+  /** Undefined for a call that a binding cannot name, such as that of an anonymous function that nothing registers. */
   of(node: CallNode): Operation | undefined {
     return this.#byNode.get(node);
   }
@@ -145,13 +163,16 @@ export class Operations {
     if (role !== 'function') return { kind: role, pattern: route, place: role === 'request' ? '' : event.to };
     if (event.span?.isHousekeeping === true) return undefined;
     if (event.span?.protocol === 'database') return { kind: 'statement', pattern: event.label, place: 'database' };
+    if (call.registration !== undefined && !IDENTIFIER.test(name))
+      return { kind: 'code', pattern: withKey(call.registration), file: call.file, place: call.file ?? '' };
     if (!IDENTIFIER.test(name)) return undefined;
     const file = call.file ?? (library === undefined ? this.#declaringFile(call) : undefined);
     const className = /^\p{Lu}/u.test(owners[0] ?? '') && call.file !== undefined ? owners[0] : undefined;
+    const keyed = this.#dispatchers.has(name) && keyOf(call.written) !== undefined ? withKey(call.written) : undefined;
     if (file !== undefined)
-      return { kind: 'code', pattern: name, file, className, place: `${file} ${className ?? ''}`.trim() };
+      return { kind: 'code', pattern: keyed ?? name, file, className, place: `${file} ${className ?? ''}`.trim() };
     const holder = receiver.at(-1) ?? '';
-    const pattern = IDENTIFIER.test(holder) ? `${holder}.${name}` : name;
+    const pattern = keyed ?? (IDENTIFIER.test(holder) ? `${holder}.${name}` : name);
     return { kind: 'foreign', pattern, place: library ?? module ?? receiver[0] ?? owners[0] ?? name };
   }
 
@@ -166,10 +187,29 @@ export class Operations {
   }
 }
 
+/** The first argument of a written call, if it is a string that names something, such as an action, an event or a table. */
+const keyOf = (written = ''): string | undefined => /^[^(']*\(('[\w/:.@#{}<>-]+')/u.exec(written)?.[1];
+
+/** A written call without its other arguments: `bus.call('Orders:place')`. */
+const withKey = (written = ''): string => `${written.split('(')[0]}(${keyOf(written) ?? ''})`;
+
+/** The functions whose first argument says what they do, because it has several parts or differs between their calls. */
+function dispatchersAmong(nodes: readonly CallNode[]): Set<string | undefined> {
+  const [found, keys] = [new Set<string | undefined>(), new Map<string | undefined, string>()];
+  for (const { call } of nodes) {
+    const key = keyOf(call.written);
+    if (key === undefined) continue;
+    if (/\w:\w/u.test(key) || (keys.get(call.name) ?? key) !== key) found.add(call.name);
+    keys.set(call.name, key);
+  }
+  return found;
+}
+
 /** A text that is equal for calls which made the same calls, down to `depth`, with the same outcomes. */
 export function shapeOf(node: CallNode, depth: number): string {
   const inner = depth === 0 ? [] : node.children.map((child) => shapeOf(child, depth - 1));
-  const { file = '', role } = node.call;
-  const name = role === 'function' ? node.start.event.label : node.start.event.label.replace(/\d+/gu, '');
+  const { file = '', role, written } = node.call;
+  const { label } = node.start.event;
+  const name = role === 'function' ? label + (keyOf(written) ?? '') : label.replace(/\d+/gu, '');
   return `${file} ${name} ${node.end?.event.status ?? hasFailed(node)}(${inner.join()})`;
 }

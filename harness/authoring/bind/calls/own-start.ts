@@ -21,7 +21,7 @@ export function proposeOwnStart(diagram: Diagram, calls: CallDiagram, propose: (
   return new Map(
     proposal.flatMap(([{ message }, entry]): [CallArrow, Entry][] => {
       const arrow = arrows.find((one) => one.message.drawn === message.drawn - 1);
-      if (arrow === undefined || entry.kind === 'unobservable') return [];
+      if (arrow === undefined) return [];
       return [[arrow, own.includes(arrow) ? { ...entry, caller: start.operation } : entry]];
     }),
   );

@@ -31,6 +31,8 @@ function readDocuments(text: string, file: string): Read<readonly Binding[]> {
   for (const document of documents) {
     const { value, spots, at } = document;
     correctNumberSpellings(value);
+    // `init` leaves this key empty, for the answers of a review.
+    if (typeof value === 'object' && value !== null && 'messages' in value) value.messages ??= {};
     if (isBindingContent(value)) {
       const binding: Binding = { file, at, content: value, spots };
       bindings.push(binding);

@@ -1,0 +1,58 @@
+/** Says of each drawn call whether its meaning is known, and turns its candidates into lines of a binding. */
+import { callsAmong, unsettledArrows, type ArrowVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
+import { addressesOf, addressOf, NEEDS_REVIEW, NOT_A_CALL, type Contract } from '../../diagrams/contract/index.ts';
+import type { Diagram } from '../../diagrams/diagram/index.ts';
+import { isTechnical, scalar } from '../bind/index.ts';
+import type { ReviewedArrow, Suggestions } from './types.ts';
+
+/** A diagram with its current binding, and its verdict on the recording. */
+export interface Reviewed {
+  readonly diagram: Diagram;
+  readonly contract: Contract;
+  readonly verdict: SpecVerdict;
+}
+
+export function reviewArrows({ diagram, contract, verdict }: Reviewed, { arrows }: Suggestions): ReviewedArrow[] {
+  const [calls, unsettled] = [callsAmong(contract, verdict.arrows), unsettledArrows(verdict)];
+  const isListed = (arrow: ArrowVerdict): boolean =>
+    calls.includes(arrow) || unsettled.includes(arrow) || arrow.reason === NOT_A_CALL;
+  return verdict.arrows.filter(isListed).map((arrow): ReviewedArrow => {
+    const { index, line, from, to, text, status, events, reason } = arrow;
+    const match = contract.messages.find(({ drawn }) => drawn === index)?.match;
+    const isBound = contract.bound?.includes(index) === true;
+    // Spans have no lock, so prose without a line in the binding is looked for as it is written.
+    const isProse = verdict.isOfCalls !== true && match !== undefined && !isTechnical(text, match.template);
+    const isKnown = !unsettled.includes(arrow) && (isBound || events > 0 || !isProse);
+    const isSettled = isKnown && (status === 'conforms' || (isBound && match === undefined));
+    const value = reason === NOT_A_CALL ? reason : isBound && match?.label !== text ? match?.label : undefined;
+    const { candidates = [], isGoodGuess = false } = (isSettled ? undefined : arrows.get(index)) ?? {};
+    const key = keyOf(diagram, index, arrows);
+    const note = isSettled ? undefined : reason?.replace(NEEDS_REVIEW, '').replace(/^[:;,] /u, '');
+    return {
+      ...{ index, line, from, to, text, key },
+      state: isKnown ? 'known' : candidates.length > 0 ? 'guessed' : 'open',
+      ...(value !== undefined && { value }),
+      ...(note !== undefined && note !== '' && { note }),
+      candidates: candidates.map((one) => ({ ...one, line: bindingLine(key, one.value) })),
+      isGoodGuess: isGoodGuess && !isKnown,
+    };
+  });
+}
+
+/** An entry under `messages`. */
+export const bindingLine = (key: string, value: string): string => `${scalar(key)}: ${scalar(value)}`;
+
+/**
+ * The simplest key for an arrow. Arrows with the same ends and label share a key if they seem to mean the same, since a
+ * line number changes with every edit of the document.
+ */
+function keyOf(diagram: Diagram, arrow: number, suggested: Suggestions['arrows']): string {
+  const addresses = addressesOf(diagram);
+  const { text = '', at } = diagram.messages[arrow] ?? {};
+  const full = addressOf(diagram, arrow);
+  const alike = addresses.find(full)?.arrows ?? [];
+  const guesses = new Set(alike.map((one) => suggested.get(one)?.candidates[0]?.value));
+  if (!alike.includes(arrow) || guesses.size > 1) return `line ${at?.line}`;
+  const label = text.replace(/\s+/gu, ' ').trim();
+  return label !== '' && addresses.find(label)?.arrows.join() === alike.join() ? label : full;
+}

@@ -1,0 +1,180 @@
+/** Ranks the recorded operations that an arrow may mean. It rules none out: the user decides. */
+import type { CallArrow } from '../../checking/checker/index.ts';
+import {
+  contradicts,
+  isAdapterOf,
+  labelLikeness,
+  placeLikeness,
+  testLikeness,
+  type Operation,
+  type Proposal,
+} from '../bind/index.ts';
+
+/** The score of an operation is the sum of the weights that apply. */
+const WEIGHTS = {
+  /** The search chose it for this arrow, or for another one. */
+  chosen: 4,
+  taken: -1.5,
+  /** Times the likeness of the label to its name, of the receiver to its code, and of the sender to its caller. */
+  words: 5,
+  receiver: 3,
+  sender: 2,
+  /** It is called inside the outer arrow's operation, less for each piece of code in between. */
+  inside: 3,
+  detour: -0.6,
+  /** It comes between the operations of the arrows above and below. */
+  inOrder: 1,
+  /** For an outermost arrow: times the share of the arrows inside that it seems to make, and the likeness of its tests' names. */
+  contains: 4,
+  tests: 2,
+  opposed: -2,
+  constructor: -1,
+};
+
+/** An operation with a lower score has nothing in common with the arrow. */
+const SCORE_MIN = 1.2;
+/** How many of an inner arrow's best operations count as evidence for the operation around them. */
+const INNER_MAX = 3;
+
+/** The operations of each arrow, the best first. */
+export class CallRanking {
+  readonly #proposal: Proposal;
+  readonly #all: readonly Operation[];
+  readonly #arrows: readonly CallArrow[];
+  readonly #alone = new Map<CallArrow, ReadonlyMap<Operation, number>>();
+  readonly #ranked = new Map<CallArrow, readonly Operation[]>();
+
+  constructor(proposal: Proposal) {
+    [this.#proposal, this.#all] = [proposal, proposal.operations.all];
+    this.#arrows = [...proposal.calls.arrows.values()];
+  }
+
+  of(arrow: CallArrow): readonly Operation[] {
+    const known = this.#ranked.get(arrow);
+    if (known !== undefined) return known;
+    const { draft } = this.#proposal;
+    const taken = new Set([...draft.values()].map(({ operation }) => operation));
+    const inContext = this.#contextOf(arrow);
+    const scored = [...this.#scoresAlone(arrow)].map(([operation, score]): [Operation, number] => {
+      const search =
+        draft.get(arrow)?.operation === operation ? WEIGHTS.chosen : Number(taken.has(operation)) * WEIGHTS.taken;
+      return [operation, score + search + inContext(operation)];
+    });
+    const ranked = best(scored).filter((operation) => !this.#isSpokenFor(arrow, operation));
+    this.#ranked.set(arrow, ranked);
+    return ranked;
+  }
+
+  /** The operation that the arrow is known to mean, or else its best candidate. */
+  likeliest(arrow: CallArrow): Operation | undefined {
+    const entry = this.#proposal.draft.get(arrow);
+    return entry?.kind === 'named' ? entry.operation : this.of(arrow)[0];
+  }
+
+  /** Whether known arrows inside the same call account for all of the operation's calls there. */
+  #isSpokenFor(arrow: CallArrow, operation: Operation): boolean {
+    const { calls, operations, draft } = this.#proposal;
+    const known = [...draft].filter(
+      ([other, entry]) =>
+        other !== arrow && other.parent === arrow.parent && entry.kind === 'named' && entry.operation === operation,
+    );
+    const parent = calls.arrows.get(arrow.parent ?? -1);
+    const around = known.length > 0 && parent ? this.likeliest(parent) : undefined;
+    const bodies = (around && operations.inside(around).occurrences.get(operation))?.map(({ body }) => body) ?? [];
+    const isExclusive = calls.contract.fragments?.some(({ kind }) => kind === 'alt') === true;
+    return (
+      !isExclusive &&
+      known.length > 0 &&
+      bodies.every((body) => bodies.filter((one) => one === body).length <= known.length)
+    );
+  }
+
+  /** The evidence from the arrows around, beside and inside this one. */
+  #contextOf(arrow: CallArrow): (operation: Operation) => number {
+    const { calls, operations, draft } = this.#proposal;
+    const parent = calls.arrows.get(arrow.parent ?? -1);
+    const around = (parent && this.likeliest(parent)) ?? draft.get(arrow)?.caller;
+    const inside = around && operations.inside(around).occurrences;
+    const positionOf = (operation: Operation | undefined): number | undefined =>
+      operation && inside?.get(operation)?.[0]?.position;
+    const placed = (isAbove: boolean): number[] =>
+      this.#arrows
+        .filter((one) => one !== arrow && one.parent === arrow.parent)
+        .filter(({ message }) => message.index < arrow.message.index === isAbove)
+        .flatMap((one) => positionOf(draft.get(one)?.operation) ?? []);
+    const [after = -1, before = Infinity] = [placed(true).at(-1), placed(false)[0]];
+    const inner = this.#arrows
+      .filter((one) => one.parent === arrow.message.index)
+      .map((one) => [draft.get(one)?.operation ?? [], best([...this.#scoresAlone(one)]).slice(0, INNER_MAX)].flat());
+    return (operation) => {
+      const detours = (inside?.get(operation) ?? []).map(({ path }) => path.length);
+      const position = positionOf(operation) ?? NaN;
+      const made =
+        inner.length > 0 && operation.bodies.length > 0 ? operations.inside(operation).occurrences : undefined;
+      const share = inner.filter((some) => some.some((one) => made?.has(one))).length / Math.max(1, inner.length);
+      return (
+        (detours.length === 0 ? 0 : WEIGHTS.inside + WEIGHTS.detour * Math.min(...detours)) +
+        WEIGHTS.inOrder * Number(after < position && position < before) +
+        WEIGHTS.contains * share * (parent === undefined ? 1 : 0.5) +
+        (operation === around ? WEIGHTS.taken : 0)
+      );
+    };
+  }
+
+  /** The evidence from the arrow's own label and ends. */
+  #scoresAlone(arrow: CallArrow): ReadonlyMap<Operation, number> {
+    const known = this.#alone.get(arrow);
+    if (known !== undefined) return known;
+    const { contract } = this.#proposal.calls;
+    const { from, to, drawn } = arrow.message;
+    const text = contract.drawn[drawn]?.text ?? '';
+    const scoreOf = (operation: Operation): number =>
+      WEIGHTS.words * labelLikeness(text, operation) +
+      WEIGHTS.receiver * this.#fit(to, operation) * (from === to ? 0.5 : 1) +
+      WEIGHTS.sender * Math.max(0, ...this.#callersOf(operation).map((caller) => this.#fit(from, caller))) +
+      (arrow.parent === undefined ? WEIGHTS.tests * testLikeness(`${text} ${contract.spec.name}`, operation) : 0) +
+      (contradicts(arrow.verb, operation) ? WEIGHTS.opposed : 0) +
+      (operation.pattern === operation.className ? WEIGHTS.constructor : 0);
+    const scores = new Map(this.#all.map((operation) => [operation, scoreOf(operation)]));
+    this.#alone.set(arrow, scores);
+    return scores;
+  }
+
+  readonly #callers = new Map<Operation, readonly Operation[]>();
+
+  #callersOf(operation: Operation): readonly Operation[] {
+    const callers = this.#callers.get(operation) ?? [
+      ...new Set(operation.uses.flatMap(({ outer }) => (outer && this.#proposal.operations.of(outer)) ?? [])),
+    ];
+    this.#callers.set(operation, callers);
+    return callers;
+  }
+
+  readonly #fits = new Map<number | null, Map<Operation, number>>();
+
+  /** From 0 to 1: how likely the operation is the participant's. */
+  #fit(lifeline: number | null, operation: Operation): number {
+    const fits = this.#fits.get(lifeline) ?? new Map<Operation, number>();
+    const known = this.#fits.set(lifeline, fits).get(lifeline)?.get(operation);
+    if (known !== undefined) return known;
+    const { contract, participants, calleeOf } = this.#proposal.calls;
+    const { id = '', label = '' } = contract.lifelines[lifeline ?? -1] ?? {};
+    const { owner, standsFor } = calleeOf(operation.first);
+    const isRemote = ['request', 'outgoing'].includes(operation.kind) && participants.mayBeRemote(lifeline);
+    const isOwn = owner === lifeline || standsFor.includes(lifeline ?? -1);
+    const fit = Math.max(
+      placeLikeness([label, id], operation),
+      isOwn ? (participants.unitsOf(lifeline).length > 1 && !participants.isCertain(lifeline) ? 0.4 : 1) : 0,
+      isAdapterOf(contract.lifelines, lifeline, operation) ? 0.8 : 0,
+      isRemote ? 0.4 : 0,
+    );
+    fits.set(operation, fit);
+    return fit;
+  }
+}
+
+const best = (scored: readonly (readonly [Operation, number])[]): Operation[] =>
+  scored
+    .filter(([, score]) => score >= SCORE_MIN)
+    .sort(([, one], [, other]) => other - one)
+    .map(([operation]) => operation);

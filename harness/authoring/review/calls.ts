@@ -1,0 +1,136 @@
+/** The candidates and call trees of a diagram that is checked against recorded calls. */
+import { hasFailed, type CallNode } from '../../checking/checker/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
+import type { Diagram } from '../../diagrams/diagram/index.ts';
+import { isSure, proposalFor, type Operation, type Proposal, type Recording } from '../bind/index.ts';
+import { CallRanking } from './call-candidates.ts';
+import type { CallTree, RecordedOperation, RecordedPath, Suggestions } from './types.ts';
+
+const CANDIDATES_MAX = 5;
+const TESTS_MAX = 3;
+/** The most paths of a diagram and of one entry point, the calls of an entry point that are compared, and those in a tree. */
+const LIMITS = { paths: 8, pathsOfEntry: 4, uses: 300, calls: 45, depth: 5 };
+
+export function suggestForCalls(diagram: Diagram, contract: Contract, trace: Recording): Suggestions {
+  const proposal = proposalFor(diagram, contract, trace);
+  const ranking = new CallRanking(proposal);
+  const arrows = [...proposal.calls.arrows.values()];
+  const describe = describer(proposal);
+  const suggested = arrows.map((arrow) => {
+    const operations = ranking.of(arrow).slice(0, CANDIDATES_MAX);
+    const outer = proposal.calls.arrows.get(arrow.parent ?? -1);
+    const around = outer && ranking.likeliest(outer);
+    const candidates = operations.map((operation) => {
+      // Another caller may write the same call in another way.
+      const use = operation.uses.find((one) => one.outer && proposal.operations.of(one.outer) === around);
+      const tests = [...new Set([use ?? [], operation.uses].flat().flatMap(({ test }) => test ?? []))];
+      const call = describe(use?.node ?? operation.first, operation);
+      return { ...call, tests: tests.slice(0, TESTS_MAX), testCount: tests.length };
+    });
+    const entry = proposal.draft.get(arrow);
+    return [
+      arrow.message.drawn,
+      { candidates, isGoodGuess: isSure(entry) && entry?.operation === operations[0] },
+    ] as const;
+  });
+  const outermost = arrows.filter(({ parent }) => parent === undefined);
+  const entries = outermost.flatMap((arrow) => {
+    const { kind, caller } = proposal.draft.get(arrow) ?? {};
+    const hasInner = arrows.some(({ parent }) => parent === arrow.message.index);
+    const own = kind === 'named' ? [ranking.likeliest(arrow)] : ranking.of(arrow).slice(0, 2);
+    // Calls that a participant makes on its own are shown inside the function that makes them.
+    const outer = own[0]?.uses.find((use) => use.outer !== undefined)?.outer;
+    return [caller ?? (hasInner || outer === undefined ? undefined : proposal.operations.of(outer)), ...own];
+  });
+  const wanted = new Set(arrows.flatMap((arrow) => ranking.likeliest(arrow) ?? []));
+  const paths = [...new Set(entries)].flatMap((entry) => (entry === undefined ? [] : pathsOf(proposal, entry, wanted)));
+  return { arrows: new Map(suggested), paths: paths.slice(0, LIMITS.paths) };
+}
+
+/** Returns a function that describes a call, with the shortest value that selects only its operation. */
+function describer({ operations }: Proposal): (node: CallNode, operation: Operation) => RecordedOperation {
+  const isShared = (one: Operation): boolean =>
+    operations.all.some(({ pattern, file, kind }) => kind === 'code' && pattern === one.pattern && file !== one.file);
+  return ({ call }, operation) => {
+    const { kind, pattern, className, file = '', place } = operation;
+    const isFunction = kind === 'code' && !pattern.includes('(') && pattern !== className;
+    const stem = /([\w$]+)(?:\/(?:index|__init__))?\.[^/]*$/u.exec(file)?.[1];
+    const qualifier = isFunction ? (className ?? (isShared(operation) ? stem : undefined)) : undefined;
+    const value = qualifier === undefined ? pattern : `${qualifier}.${pattern}`;
+    const [source, line] = call.callerFile === undefined ? [call.file, call.line] : [call.callerFile, call.callerLine];
+    const isWritten = kind === 'code' || kind === 'foreign';
+    return {
+      value,
+      call: (isWritten ? (call.written ?? call.registration) : undefined) ?? value,
+      receiver: place,
+      ...(source !== undefined && { location: line === undefined ? source : `${source}:${line}` }),
+      ...(call.isMock === true && { isMock: true }),
+    };
+  };
+}
+
+/** The distinct trees of an entry point. Those that have the most of the `wanted` operations come first. */
+function pathsOf(proposal: Proposal, entry: Operation, wanted: ReadonlySet<Operation>): RecordedPath[] {
+  const paths = new Map<string, { readonly tree: Branch; readonly tests: Set<string>; readonly gain: number }>();
+  for (const { node, test = '' } of entry.uses.filter((use) => use.node.children.length > 0).slice(0, LIMITS.uses)) {
+    const branches = branchesOf(proposal, { node, operation: entry, times: 1, children: [], omitted: 0 }, wanted);
+    const key = branches.map((one) => `${one.operation.pattern} ${one.children.length} ${hasFailed(one.node)}`).join();
+    const gain = new Set(branches.map(({ operation }) => operation).filter((one) => wanted.has(one))).size;
+    const path = paths.get(key) ?? { tree: branches[0], tests: new Set(), gain };
+    paths.set(key, path);
+    path.tests.add(test);
+  }
+  const describe = describer(proposal);
+  const treeOf = ({ node, operation, times, children, omitted }: Branch): CallTree => ({
+    ...describe(node, operation),
+    times,
+    ...(hasFailed(node) && { hasFailed: true }),
+    children: children.map(treeOf),
+    ...(omitted > 0 && { omitted }),
+  });
+  return [...paths.values()]
+    .sort((one, other) => other.gain - one.gain || other.tests.size - one.tests.size)
+    .slice(0, LIMITS.pathsOfEntry)
+    .map(({ tree, tests }) => ({
+      tree: treeOf(tree),
+      tests: [...tests].filter((test) => test !== '').slice(0, TESTS_MAX),
+      count: tests.size,
+    }));
+}
+
+interface Branch {
+  readonly node: CallNode;
+  readonly operation: Operation;
+  times: number;
+  readonly children: Branch[];
+  omitted: number;
+}
+
+/** Grows a tree level by level, and lists its branches. Beyond the limit, only the way to a `wanted` operation is kept. */
+function branchesOf({ operations }: Proposal, root: Branch, wanted: ReadonlySet<Operation>): [Branch, ...Branch[]] {
+  const branches: [Branch, ...Branch[]] = [root];
+  const depths = new Map([[root, 0]]);
+  const shown = new Set<Operation>();
+  const named = (node: CallNode): CallNode[] =>
+    node.children.flatMap((child) => (operations.of(child) === undefined ? named(child) : child));
+  const leadsOn = (operation: Operation): boolean =>
+    [...wanted].some(
+      (one) => !shown.has(one) && (one === operation || operations.inside(operation).occurrences.has(one)),
+    );
+  for (const branch of branches) {
+    const depth = depths.get(branch) ?? 0;
+    for (const node of named(branch.node)) {
+      const [operation = branch.operation, last] = [operations.of(node), branch.children.at(-1)];
+      const hasRoom = branches.length < LIMITS.calls && depth < LIMITS.depth;
+      if (last?.operation === operation && hasFailed(last.node) === hasFailed(node)) last.times++;
+      else if (hasRoom || (branches.length < 2 * LIMITS.calls && leadsOn(operation))) {
+        const child = { node, operation, times: 1, children: [], omitted: 0 };
+        branch.children.push(child);
+        branches.push(child);
+        depths.set(child, depth + 1);
+        shown.add(operation);
+      } else branch.omitted++;
+    }
+  }
+  return branches;
+}

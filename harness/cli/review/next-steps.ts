@@ -1,0 +1,38 @@
+/** The last lines of `init` and `review`: what `check` will return, and what to do until then. */
+import type { Reviewed } from '../../authoring/review/index.ts';
+import { gateOutcome, mayBeAccepted, unsettledArrows } from '../../checking/verdict/index.ts';
+import { configPath } from '../generate/init-config.ts';
+import type { Io } from '../io.ts';
+import { shellWord } from '../shell-word.ts';
+
+const MEANINGS: Readonly<Record<number, string>> = {
+  0: 'every checked arrow holds',
+  1: 'a run differs from a diagram',
+  2: 'a file has an error',
+  3: 'a diagram cannot be checked yet',
+  4: 'the recording does not reach a diagram',
+};
+
+/** `ifUnsettled` is the next step while arrows need review. */
+export function nextSteps(io: Io, specs: readonly Reviewed[], exitCode: number, ifUnsettled: string): string[] {
+  const counted = specs.filter(({ verdict }) => gateOutcome(verdict) !== null);
+  const violated = counted.filter(({ verdict }) => gateOutcome(verdict) === 'violates');
+  const skipping = violated.filter(({ verdict: { instances } }) =>
+    instances.some((one) => mayBeAccepted(one, instances)),
+  );
+  const stale = violated.find((spec) => !skipping.includes(spec));
+  const isUnsettled = counted.some(
+    ({ verdict }) => unsettledArrows(verdict).length > 0 || verdict.outcome === 'vacuous',
+  );
+  return [
+    `check will return ${exitCode}: ${counted.length === 0 ? 'the recording reaches no diagram' : MEANINGS[exitCode]}.`,
+    stale !== undefined &&
+      `If the code is right, edit the diagram, or try: ${io.command} update ${shellWord(configPath(stale.diagram.file))}`,
+    stale !== undefined && 'To decide later, list the diagram under "expectedFailures" in the config.',
+    skipping.length > 0 &&
+      `A test skips a drawn call that others make. If it does so on purpose, accept its path: ${io.command} review --update-lock`,
+    violated.filter(({ verdict }) => verdict.isOfCalls !== true).length > 1 &&
+      'If several diagrams show outcomes of one request, such as success and error, group them under "alternatives".',
+    `next: ${isUnsettled ? ifUnsettled : `${io.command} check`}`,
+  ].filter((line) => line !== false);
+}

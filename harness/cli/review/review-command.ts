@@ -1,0 +1,102 @@
+import { once } from 'node:events';
+import { plural } from '../../authoring/bind/index.ts';
+import { printable, printableJson, withoutWorkflowCommands } from '../../base/diagnostics/index.ts';
+import { NOT_A_CALL } from '../../diagrams/contract/index.ts';
+import { problem, reasonOf } from '../files.ts';
+import type { CheckFlags } from '../gate/check-flags.ts';
+import { projectOf } from '../gate/run-check.ts';
+import { fail, shouldRecordCalls, withSample, type SampleOptions } from '../generate/sample-input.ts';
+import { interruptible } from '../interrupt.ts';
+import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
+import { printDiagnostics } from '../print-diagnostics.ts';
+import { loadSpecs } from '../specs.ts';
+import { hasTraceSource } from '../trace-input.ts';
+import { keptRecording, type KeptRecording } from '../trace-sources/kept-recording.ts';
+import { nextSteps } from './next-steps.ts';
+import { reviewText } from './review-text.ts';
+import { Session } from './session.ts';
+
+export interface ReviewOptions extends Omit<CheckFlags, 'logs'>, SampleOptions {
+  readonly page?: boolean;
+  readonly port?: number;
+}
+
+const LISTED_MAX = 3;
+const ANSWER = `add the lines that are right, or "LABEL: ${NOT_A_CALL}" for a change of state or a flow of data, and run review again`;
+const STILL_GUESSES = 'check still guesses for a diagram without an entry in the lock; "review --update-lock" adds one';
+
+/** `asdrawn review`: shows what each arrow may mean. The exit code does not depend on the verdict. `print` does not mask. */
+export async function reviewCommand(
+  io: Io,
+  named: readonly string[],
+  flags: ReviewOptions,
+  print: Io['out'],
+): Promise<number> {
+  const project = await projectOf(io, named, { ...flags, logs: [] });
+  if (project === null) return EXIT_AUTHOR_ERROR;
+  const { options } = project;
+  const paths = project.paths.length === 0 ? ['.'] : project.paths;
+  const loaded = await loadSpecs(paths, options);
+  if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
+  const isGiven = hasTraceSource(flags) || (options.trace ?? options.endpoint) !== undefined;
+  const kept = isGiven ? undefined : keptRecording();
+  if (kept === undefined && !hasTraceSource(options))
+    return fail(
+      io,
+      problem('CLI510', paths[0] ?? '.', 'there is no recording to review', `run: ${io.command} init -- npm test`),
+    );
+  const contracts = loaded.specs.map(({ contract }) => contract);
+  const calls = kept === undefined && (options.calls ?? (await shouldRecordCalls(contracts, options)) === 'yes');
+  const source =
+    kept === undefined
+      ? { ...options, ...(calls && { calls }), callsRequest: { contracts, isForBinding: true }, keepsRecording: true }
+      : { trace: kept.file, ...(flags.sampleEvents !== undefined && { sampleEvents: flags.sampleEvents }) };
+  return withSample(io, source, loaded.sources.keys(), async (trace, { diagnostics, hasFailed }) => {
+    const warnings = kept === undefined ? [] : warningsAbout(io, kept);
+    const isCurrent = !hasFailed && (kept === undefined || (!kept.hasFailed && kept.changed.length === 0));
+    const session = new Session(io, { trace, diagnostics, paths, options, warnings, isCurrent }, loaded);
+    if (flags.page === true) return serve(io, session, flags.port, print);
+    const { review, specs } = session.first;
+    const locked = await session.lock(session.first, false);
+    if ('error' in locked) return fail(io, problem('CLI102', 'asdrawn.lock', locked.error, 'make it writable'));
+    const lines = (texts: readonly string[]): string => texts.map((line) => `${printable(line)}\n`).join('');
+    if (flags.json === true) {
+      print(`${printableJson(review)}\n`);
+      io.err(lines(locked.lines));
+      return 0;
+    }
+    const isGuessing = loaded.specs.some(
+      ({ contract }, at) => contract.lock === undefined && specs[at]?.verdict.isOfCalls === true,
+    );
+    const notes = [
+      ...warnings.map((one) => `warning: ${one}`),
+      ...locked.lines,
+      ...(isGuessing ? [STILL_GUESSES] : []),
+    ];
+    print(withoutWorkflowCommands(`${reviewText(review)}\n`));
+    io.out(lines([...notes, ...nextSteps(io, specs, review.exitCode, ANSWER)]));
+    return 0;
+  });
+}
+
+function warningsAbout(io: Io, { changed, source, isNarrow, hasFailed }: KeptRecording): string[] {
+  const more = changed.length > LISTED_MAX ? ` and ${plural(changed.length - LISTED_MAX, 'other file')}` : '';
+  const reason = [
+    changed.length > 0 &&
+      `the code has changed since the recording (${changed.slice(0, LISTED_MAX).join(', ')}${more})`,
+    hasFailed && 'the tests failed, so calls may be missing',
+    isNarrow && 'this recording has only the calls that check needed, so candidates may be missing',
+  ].find((text) => text !== false);
+  return reason === undefined ? [] : [`${reason}; to record again: ${io.command} review ${source}`];
+}
+
+async function serve(io: Io, session: Session, port: number | undefined, print: Io['out']): Promise<number> {
+  const { serveReview } = await import('./server.ts');
+  const server = await serveReview(session, port === undefined ? {} : { port }).catch(reasonOf);
+  if (typeof server === 'string')
+    return fail(io, problem('CLI511', '--port', `cannot serve the page: ${server}`, 'choose another port'));
+  print(`Open ${server.url}\nPress Ctrl-C when you have saved your answers.\n`);
+  await interruptible(({ signal }) => once(signal, 'abort'));
+  await server.close();
+  return 0;
+}

@@ -1,0 +1,110 @@
+/** The review for a terminal. Each candidate is a line of YAML that can be pasted under `messages` as it is. */
+import { plural } from '../../authoring/bind/index.ts';
+import { bindingLine } from '../../authoring/review/index.ts';
+import type {
+  CallTree,
+  Candidate,
+  DiagramReview,
+  RecordedPath,
+  Review,
+  ReviewedArrow,
+} from '../../authoring/review/index.ts';
+import { printable } from '../../base/diagnostics/index.ts';
+import { NOT_A_CALL } from '../../diagrams/contract/index.ts';
+
+const NAME_MAX = 60;
+
+/** A diagram that needs nothing gets one line, unless it is the only one. */
+export function reviewText({ diagrams }: Review): string {
+  const shown = new Set<string>();
+  const sections = diagrams.map((diagram) => {
+    const { file, name, result, details, strength, arrows, paths, binding } = diagram;
+    const head = `${file}#${name}: ${[result, strength || []].flat().join('; ')}`;
+    const pending = result === 'not exercised' ? [] : arrows.filter(needsAttention);
+    if (pending.length === 0 && diagrams.length > 1) return [head, ...details.map((line) => `  ${line}`)];
+    const trees = paths.flatMap((path) => pathLines(path, shown));
+    return [
+      '',
+      head,
+      ...details.map((line) => `  ${line}`),
+      ...(trees.length === 0 ? [] : ['', 'Recorded calls:', ...trees]),
+      ...(pending.length === 0 ? [] : ['', `Put one line for each arrow under "messages" in ${binding}:`]),
+      ...pending.flatMap((arrow) => arrowLines(arrow, diagram)),
+      '',
+    ];
+  });
+  return `${sections
+    .flat()
+    .map(printable)
+    .join('\n')
+    .replace(/\n{3,}/gu, '\n\n')
+    .trim()}\n`;
+}
+
+const needsAttention = ({ state, candidates }: ReviewedArrow): boolean => state !== 'known' || candidates.length > 0;
+
+/** A path is left out if it has no call or failure that an earlier one lacks. */
+function pathLines({ tree, tests, count }: RecordedPath, shown: Set<string>): string[] {
+  const lines = treeLines(tree, 2);
+  const { size } = shown;
+  for (const line of lines) shown.add(`${tree.value} ${line}`);
+  return shown.size === size ? [] : [`  ${testsText(tests, count)}`, ...lines];
+}
+
+function treeLines(tree: CallTree, depth: number): string[] {
+  const { call, value, location, isMock, hasFailed, times, children, omitted = 0 } = tree;
+  const marks = [
+    times > 1 && `${times} times`,
+    isMock && 'mock',
+    hasFailed && 'fails',
+    omitted > 0 && `${omitted} more inside`,
+  ];
+  const notes = [
+    call.startsWith(value) ? [] : `= ${value}`,
+    location ?? [],
+    marks.filter((mark) => typeof mark === 'string'),
+  ];
+  return [
+    `${'  '.repeat(depth)}${call}  ${notes.flat().join('; ')}`.trimEnd(),
+    ...children.flatMap((child) => treeLines(child, depth + 1)),
+  ];
+}
+
+function arrowLines(arrow: ReviewedArrow, { arrows }: DiagramReview): string[] {
+  const { line, from, to, text, state, key, value, note, candidates, isGoodGuess } = arrow;
+  const alike = arrows.filter((other) => other.key === key && needsAttention(other));
+  if (alike[0] !== arrow) return [];
+  const lines = alike.length === 1 ? `line ${line}` : `lines ${alike.map((one) => one.line).join(', ')}`;
+  const known = `known${value === undefined ? '' : ` as ${value}`}, but not seen as drawn`;
+  const status = [state === 'known' ? known : isGoodGuess ? 'good guess' : state, note ?? []].flat().join('; ');
+  return [
+    '',
+    `  # ${lines}, ${from} -> ${to}: ${text.replace(/\s+/gu, ' ')} (${status})`,
+    ...candidates.flatMap(candidateLines),
+    ...(state === 'open' ? [`  ${bindingLine(key, NOT_A_CALL)}`] : []),
+  ];
+}
+
+function candidateLines({
+  line,
+  call,
+  location,
+  receiver,
+  isMock,
+  tests,
+  testCount,
+  participants = {},
+}: Candidate): string[] {
+  const place = location === undefined ? `to ${receiver}` : `at ${location}`;
+  const entries = Object.entries(participants).map(([name, traced]) => `${name}: [${traced.join(', ')}]`);
+  return [
+    `  ${line}  # ${call} ${place}${isMock === true ? ', mock' : ''}; ${testsText(tests, testCount)}`,
+    ...(entries.length === 0 ? [] : [`    # and under "participants": ${entries.join('; ')}`]),
+  ];
+}
+
+function testsText([first]: readonly string[], count: number): string {
+  if (first === undefined) return plural(Math.max(1, count), 'run');
+  const name = first.length > NAME_MAX ? `…${first.slice(-NAME_MAX)}` : first;
+  return count === 1 ? `test "${name}"` : `${count} tests, such as "${name}"`;
+}

@@ -1,0 +1,176 @@
+/** Checks answers against a recording, and saves them. Bindings are read anew each time, so edits by hand are kept. */
+import { sampleOf } from '../../authoring/bind/index.ts';
+import { reviewArrows, suggestForCalls, withAnswers } from '../../authoring/review/index.ts';
+import type { Answer, DiagramReview, Reviewed, Suggestions } from '../../authoring/review/index.ts';
+import { maskData } from '../../base/secrets/index.ts';
+import type { LockEntry } from '../../diagrams/contract/index.ts';
+import { specHead } from '../../report/index.ts';
+import { bindingFileOf } from '../binding-file.ts';
+import { exists, readText, writeText } from '../files.ts';
+import type { CheckFlags } from '../gate/check-flags.ts';
+import { updateLock } from '../gate/write-lock.ts';
+import type { Io } from '../io.ts';
+import { loadSpecs, type LoadedSpecs } from '../specs.ts';
+import { detailsOf, judgeRecording, strengthOfSpec, type Recorded } from './judge.ts';
+import type { Refusal, ReviewSession, ReviewView } from './types.ts';
+
+/** The diagrams to review, and the recording. */
+export interface ReviewInput extends Recorded {
+  readonly paths: readonly string[];
+  readonly options: CheckFlags;
+  readonly warnings: readonly string[];
+  /** The recording shows the code as it is now, and its tests passed. Only then may the lock be written. */
+  readonly isCurrent: boolean;
+}
+
+interface View extends ReviewView {
+  readonly specs: readonly Reviewed[];
+  readonly loaded: LoadedSpecs;
+}
+
+export class Session implements ReviewSession {
+  readonly #io: Io;
+  readonly #input: ReviewInput;
+  readonly #sample: ReturnType<typeof sampleOf>;
+  /** By contract, since an answer changes only one of them. */
+  readonly #costly = new Map<string, { readonly suggestions: Suggestions; readonly strength: string }>();
+  /** The view without answers, to which their indexes and keys refer. */
+  readonly first: View;
+
+  constructor(io: Io, input: ReviewInput, loaded: LoadedSpecs) {
+    [this.#io, this.#input, this.#sample] = [io, input, sampleOf(input.trace)];
+    this.first = this.#viewOf(withLocks(loaded));
+  }
+
+  readonly view = async (answers: readonly Answer[]): Promise<ReviewView | Refusal> => {
+    const edited = await this.#load(answers);
+    return 'error' in edited ? edited : this.#viewOf(edited.loaded);
+  };
+
+  readonly save = async (answers: readonly Answer[]): ReturnType<ReviewSession['save']> => {
+    const edited = await this.#load(answers);
+    if ('error' in edited) return edited;
+    const lines: string[] = [];
+    for (const [file, text] of edited.texts) {
+      const failed = await writeText(file, text);
+      if (failed !== null) return { error: `${file} ${failed.problem.message}` };
+      lines.push(`written: ${file}`);
+    }
+    const locked = await this.lock(this.#viewOf(edited.loaded), true);
+    return 'error' in locked ? locked : { lines: [...lines, ...locked.lines] };
+  };
+
+  /** Brings the lock up to date with the bindings. Unless `addsEntries`, a diagram without an entry stays without one. */
+  async lock({ loaded, specs }: View, addsEntries: boolean): ReturnType<ReviewSession['save']> {
+    // Only `--update-lock` accepts a change in the code, so an entry otherwise changes only with its arrows.
+    const hasChanged = ({ contract: { lock }, verdict: { outcome, paths } }: Reviewed): boolean =>
+      lock?.acceptsChanges === true ||
+      (outcome === 'conforms' &&
+        (addsEntries || lock?.entry !== undefined) &&
+        callsIn(paths?.entry) !== callsIn(lock?.entry));
+    const verdicts = specs.map((spec) => (hasChanged(spec) ? spec.verdict : { ...spec.verdict, paths: undefined }));
+    const { lock } = loaded;
+    if (lock === undefined || verdicts.every(({ paths }) => paths === undefined)) return { lines: [] };
+    if (!this.#input.isCurrent) return { lines: [`${lock.file} was not updated: record the tests again`] };
+    const lines: string[] = [];
+    const failed = await updateLock(
+      (line) => lines.push(line.trimEnd()),
+      { specs: loaded.specs, lock },
+      verdicts,
+      false,
+    );
+    return failed === null ? { lines } : { error: `${lock.file} ${failed.problem.message}` };
+  }
+
+  /** The specs as they would be with the answers, and the new text of each binding that changes. */
+  async #load(
+    answers: readonly Answer[],
+  ): Promise<{ readonly loaded: LoadedSpecs; readonly texts: ReadonlyMap<string, string> } | Refusal> {
+    const texts = await this.#editedBindings(this.first, answers);
+    if ('error' in texts) return texts;
+    const loaded = withLocks(await loadSpecs(this.#input.paths, { ...this.#input.options, bindingTexts: texts }));
+    const before = this.first.loaded.diagnostics;
+    const error = loaded.diagnostics.find(
+      ({ severity, message }) => severity === 'error' && !before.some((one) => one.message === message),
+    );
+    return error === undefined ? { loaded, texts } : { error: `${error.file}: ${error.message}; ${error.hint}` };
+  }
+
+  async #editedBindings(
+    { review, specs, loaded }: View,
+    answers: readonly Answer[],
+  ): Promise<ReadonlyMap<string, string> | Refusal> {
+    const texts = new Map<string, string>();
+    for (const at of new Set(answers.map(({ diagram }) => diagram))) {
+      const [{ binding = '', arrows = [] } = {}, diagram] = [review.diagrams[at], specs[at]?.diagram];
+      const own = answers
+        .filter((answer) => answer.diagram === at)
+        .flatMap((answer) =>
+          arrows.flatMap(({ index, key, line }) => (index === answer.arrow ? { ...answer, key, line } : [])),
+        );
+      if (diagram === undefined || own.length === 0) return { error: 'there is no such arrow; reload the page' };
+      const keyed = own.map((one) =>
+        own.some(({ key, value }) => key === one.key && value !== one.value)
+          ? { ...one, key: `line ${one.line}` }
+          : one,
+      );
+      const text = texts.get(binding) ?? ((await exists(binding)) ? await readText(binding) : '');
+      const isOneOfSeveral = (loaded.documented ?? []).filter(({ file }) => file === diagram.file).length > 1;
+      const edited = typeof text === 'string' ? withAnswers(text, diagram, isOneOfSeveral, keyed) : null;
+      if (edited === null) return { error: `${binding} cannot be read as YAML; fix it first` };
+      texts.set(binding, edited);
+    }
+    return texts;
+  }
+
+  #viewOf(loaded: LoadedSpecs): View {
+    const { options, warnings } = this.#input;
+    const { specs, exitCode } = judgeRecording(this.#io, loaded, this.#input, options);
+    const diagrams = specs.map((spec) => this.#reviewOf(spec));
+    return { review: { v: 1, exitCode, warnings, diagrams }, specs, loaded };
+  }
+
+  #reviewOf(spec: Reviewed): DiagramReview {
+    const { diagram, contract, verdict } = spec;
+    const key = JSON.stringify({ ...contract, lock: undefined });
+    const costly = this.#costly.get(key) ?? {
+      suggestions: masked(this.#suggest(spec)),
+      strength: strengthOfSpec(spec, this.#input.trace),
+    };
+    this.#costly.set(key, costly);
+    return {
+      file: diagram.file,
+      name: diagram.name,
+      binding: this.#input.options.binding ?? verdict.binding ?? bindingFileOf(diagram.file),
+      result: specHead(verdict).word,
+      details: detailsOf(spec),
+      strength: costly.strength,
+      arrows: reviewArrows(spec, costly.suggestions),
+      paths: costly.suggestions.paths,
+    };
+  }
+
+  #suggest({ diagram, contract, verdict }: Reviewed): Suggestions {
+    const { trace } = this.#input;
+    if (diagram.dialect === 'steps') return { arrows: new Map(), paths: [] };
+    return trace.calls !== undefined && verdict.isOfCalls === true
+      ? suggestForCalls(diagram, contract, { ...trace, calls: trace.calls })
+      : { arrows: new Map(), paths: [] };
+  }
+}
+
+/** The arrows that an entry of the lock has, as a text to compare. */
+const callsIn = (entry: LockEntry | undefined): string | undefined =>
+  entry && [...new Set(entry.paths.flatMap(({ calls }) => calls))].sort().join('\n');
+
+/** A review never guesses, so it checks each diagram as one that has an entry in the lock. */
+const withLocks = (loaded: LoadedSpecs): LoadedSpecs => ({
+  ...loaded,
+  specs: loaded.specs.map((one) => ({ ...one, contract: { lock: {}, ...one.contract } })),
+});
+
+/** Only recorded text is masked. Masking a whole line would corrupt an entry such as `Get token: load`. */
+const masked = ({ arrows, paths }: Suggestions): Suggestions => ({
+  arrows: new Map(maskData([...arrows])),
+  paths: maskData(paths),
+});

@@ -1,0 +1,98 @@
+/** Keeps the latest recording of a command in a folder that git ignores, so that `review` need not run the tests again. */
+import { createHash, randomUUID } from 'node:crypto';
+import { createWriteStream, existsSync, readFileSync } from 'node:fs';
+import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { createGzip } from 'node:zlib';
+import { hasSecret } from '../../base/secrets/index.ts';
+import { sourceFiles } from '../../recorders/calls/index.ts';
+import type { ByteInput } from '../../traces/spans/index.ts';
+import { commandArguments } from './command-arguments.ts';
+import type { TraceOptions } from './types.ts';
+
+const FOLDER = '.asdrawn';
+const TRACE = join(FOLDER, 'recording.jsonl.gz');
+const MANIFEST = join(FOLDER, 'recording.json');
+/** A larger recording is not kept. */
+const KEPT_BYTES_MAX = 1024 * 1024 * 1024;
+
+/** How a recording was made. */
+interface Origin {
+  /** The arguments that make it again, as in `--calls -- npm test`. */
+  readonly source: string;
+  /** It has only the calls that `check` needed, and so fewer candidates. */
+  readonly isNarrow: boolean;
+  readonly hasFailed: boolean;
+}
+
+interface Manifest extends Origin {
+  readonly v: 1;
+  /** The hash of each source and test file. */
+  readonly files: Readonly<Record<string, string>>;
+}
+
+/** The kept recording. `changed` lists the source and test files that were edited, added or removed since. */
+export interface KeptRecording extends Origin {
+  readonly file: string;
+  readonly changed: readonly string[];
+}
+
+/** Replaces the kept recording, unless that one has more calls of the same code. A cache may fail silently. */
+export async function keepRecording(
+  input: ByteInput,
+  options: TraceOptions,
+  { bytes, hasFailed }: { readonly bytes: number; readonly hasFailed: boolean },
+): Promise<void> {
+  const { calls, callsRequest: request } = options;
+  const isNarrow =
+    calls === true && !(request !== undefined && 'contracts' in request && request.isForBinding === true);
+  const command = commandArguments(options);
+  const [source, files, old] = [hasSecret(command) ? '-- COMMAND' : command, hashSource(), readManifest()];
+  const isSame = old?.source === source && !old.hasFailed && changesSince(old, files).length === 0;
+  if (isSame && isNarrow && !old.isNarrow) return;
+  const temporary = join(FOLDER, randomUUID());
+  try {
+    await mkdir(FOLDER, { recursive: true });
+    await writeFile(join(FOLDER, '.gitignore'), '*\n');
+    await rm(MANIFEST, { force: true });
+    if (bytes > KEPT_BYTES_MAX) return;
+    await pipeline(input.read(), createGzip({ level: 1 }), createWriteStream(temporary, { mode: 0o600 }));
+    await rename(temporary, TRACE);
+    await writeFile(MANIFEST, JSON.stringify({ v: 1, source, isNarrow, hasFailed, files } satisfies Manifest));
+  } catch {
+    await rm(temporary, { force: true }).catch(() => undefined);
+  }
+}
+
+/** Undefined if nothing usable was kept. */
+export function keptRecording(): KeptRecording | undefined {
+  const manifest = readManifest();
+  return manifest && { ...manifest, file: TRACE, changed: changesSince(manifest, hashSource()) };
+}
+
+function readManifest(): Manifest | undefined {
+  try {
+    const { v, source, isNarrow, hasFailed, files } = JSON.parse(readFileSync(MANIFEST, 'utf8')) as Partial<Manifest>;
+    const isValid = v === 1 && typeof source === 'string' && typeof files === 'object' && existsSync(TRACE);
+    return isValid
+      ? { v, source, files: { ...files }, isNarrow: isNarrow === true, hasFailed: hasFailed === true }
+      : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function hashSource(): Manifest['files'] {
+  const hashOf = (file: string): string => {
+    try {
+      return createHash('sha256').update(readFileSync(file)).digest('base64url').slice(0, 12);
+    } catch {
+      return '';
+    }
+  };
+  return Object.fromEntries(sourceFiles('.', { hasTests: true }).map((file) => [file, hashOf(file)]));
+}
+
+const changesSince = ({ files: before }: Manifest, now: Manifest['files']): string[] =>
+  [...new Set([...Object.keys(before), ...Object.keys(now)])].filter((file) => before[file] !== now[file]);
