@@ -1,6 +1,6 @@
 /** Checks answers against a recording, and saves them. Bindings are read anew each time, so edits by hand are kept. */
 import { sampleOf } from '../../authoring/bind/index.ts';
-import { reviewArrows, suggestForCalls, withAnswers } from '../../authoring/review/index.ts';
+import { reviewArrows, suggestForCalls, suggestForSpans, withAnswers } from '../../authoring/review/index.ts';
 import type { Answer, DiagramReview, Reviewed, Suggestions } from '../../authoring/review/index.ts';
 import { maskData } from '../../base/secrets/index.ts';
 import type { LockEntry } from '../../diagrams/contract/index.ts';
@@ -155,7 +155,7 @@ export class Session implements ReviewSession {
     if (diagram.dialect === 'steps') return { arrows: new Map(), paths: [] };
     return trace.calls !== undefined && verdict.isOfCalls === true
       ? suggestForCalls(diagram, contract, { ...trace, calls: trace.calls })
-      : { arrows: new Map(), paths: [] };
+      : suggestForSpans(diagram, contract, this.#sample);
   }
 }
 
