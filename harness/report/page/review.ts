@@ -33,6 +33,8 @@ async function go(step: Step, focus: readonly string[], path = '/view'): Promise
   const notice = required('#notice', HTMLElement);
   notice.className = error === undefined ? 'ok' : 'bad';
   notice.textContent = [...(saved === undefined ? [] : ['Saved.', ...saved]), error ?? ''].join('\n').trim();
+  // A long notice scrolls, which must be possible by keyboard.
+  notice.tabIndex = notice.scrollHeight > notice.clientHeight ? 0 : -1;
   if (parts !== undefined) show(parts, focus);
   main.ariaBusy = 'false';
 }
@@ -119,7 +121,7 @@ document.addEventListener('click', ({ target, detail }) => {
 document.addEventListener('keydown', (event) => {
   const [{ key }, target] = [event, event.target as HTMLElement];
   if (key === 'Escape') find('.selected')?.focus();
-  if (event.ctrlKey || event.metaKey || event.altKey || target.matches('input, select, #details *')) return;
+  if (event.ctrlKey || event.metaKey || event.altKey || target.matches('input, select, #notice, #details *')) return;
   const shortcut = /^\w$/u.test(key) ? find(SHORTCUTS[key] ?? `[data-key="${key}"]`) : null;
   if (key === 'ArrowDown' || key === 'ArrowUp') move(target, key === 'ArrowDown' ? 1 : -1);
   else if (event.repeat && (key === 'Enter' || shortcut !== null)) event.preventDefault();

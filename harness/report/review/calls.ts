@@ -76,6 +76,7 @@ function stateText({ state, value, candidates }: ReviewedArrow, isAnswered: bool
 
 function candidateItem(candidate: Candidate, key: number, isChosen: boolean): Markup {
   const { call, tests, testCount } = candidate;
+  const names = someOf(tests, testCount);
   return html`<li>
     <button
       class="candidate"
@@ -84,9 +85,11 @@ function candidateItem(candidate: Candidate, key: number, isChosen: boolean): Ma
       aria-describedby="question"
       data-meaning="${jsonAttribute(meaningOf(candidate))}"
     >
-      <kbd>${key}</kbd> <code>${shortened(call, TEXT_MAX)}</code>
-      <span class="muted">${factsOf(candidate).join(' · ')}</span>
-      ${testCount === 0 ? NOTHING : html`<span class="muted">${counted(testCount, 'test')}: ${someOf(tests, testCount)}</span>`}
+      <kbd>${key}</kbd>
+      <span
+        ><code>${shortened(call, TEXT_MAX)}</code> <span class="muted">${factsOf(candidate).join(' · ')}</span></span
+      >
+      ${testCount === 0 ? NOTHING : html`<span class="muted" title="${names}">${counted(testCount, 'test')}: ${names}</span>`}
     </button>
   </li>`;
 }

@@ -10,21 +10,23 @@ body { height: 100vh; min-height: 560px; } main, #work, .compare, .pane { flex: 
 button:disabled, .js button:disabled:hover { color: var(--muted); background: none; border-color: var(--rule); cursor: default; }
 #save:enabled, .js #save:enabled:hover { background: var(--info); border-color: var(--info); color: var(--on-strong); font-weight: 600; }
 #actions :focus-visible { outline-offset: 2px; }
-#notice:not(:empty) { margin-bottom: 12px; padding: 8px 16px; border: 1px solid var(--tone); border-radius: 8px; background: var(--soft); white-space: pre-wrap; overflow-wrap: anywhere; }
+#notice:not(:empty) { flex: none; max-height: 20vh; overflow: auto; margin-bottom: 12px; padding: 8px 16px; border: 1px solid var(--tone); border-radius: 8px; background: var(--soft); white-space: pre-wrap; overflow-wrap: anywhere; }
 #warnings, #work:has(#result:empty) { flex: none; } #work:has(#result:empty) .compare { display: none; }
-[aria-busy=true] #result { opacity: 0.6; transition: opacity 0s 0.2s; } [aria-busy=true] { cursor: progress; }
+#strength { flex-basis: 100%; min-height: 1.5em; } [aria-busy=true] { cursor: progress; }
+#checking { visibility: hidden; } [aria-busy=true] #checking { visibility: visible; transition: visibility 0s 0.2s; }
 #result { overflow-wrap: anywhere; } #result select { max-width: 100%; font-weight: 600; text-overflow: ellipsis; } #result .tone { white-space: normal; }
 #details ul { max-height: 22vh; overflow: auto; padding: 8px 16px; list-style: none; border-top: 1px solid var(--rule); background: var(--inset); font-size: 13px; overflow-wrap: anywhere; }
 #details li { white-space: pre-wrap; } #question .muted { margin-left: 6px; font-size: 12px; font-weight: 400; white-space: nowrap; }
 .js .arrow:not([role]) { cursor: default; }
-.guessed, .open { --status: var(--warn); --soft: var(--warn-soft); } .js .arrow:is(.guessed, .open, .selected) .band { fill: var(--soft); fill-opacity: 0.7; }
-.js .arrow.selected { --soft: var(--info-soft); } .arrow.violates { --tone: var(--bad); }
+.guessed, .open { --status: var(--warn); --soft: var(--warn-soft); } .js .arrow:is(.guessed, .open, .selected) .band { fill: #f5b000; fill-opacity: 0.13; }
+.js .arrow.selected { --soft: var(--info-soft); } .js .arrow.selected .band { fill: var(--info); } .arrow.violates { --tone: var(--bad); }
 .js .arrow:focus-visible .band { stroke-width: 3; } .selected .label { font-weight: 600; }
 #calls { position: relative; overflow-wrap: anywhere; } #calls ul, #calls ol { list-style: none; }
 #answer { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; padding: 12px 16px; } #answer:empty { display: none; }
 #answer li + li { margin-top: 6px; } #answer kbd { margin: 0; color: var(--muted); }
 .candidate { display: grid; grid-template-columns: auto minmax(0, 1fr); align-items: baseline; gap: 0 10px; width: 100%; text-align: left; }
-.candidate > .muted { grid-column: 2; font-size: 12px; } .candidate code { font-size: 13px; font-weight: 600; }
+.candidate .muted { font-size: 12px; } .candidate code { font-size: 13px; font-weight: 600; } #calls button code { margin-right: 6px; }
+.candidate > .muted { grid-column: 2; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .candidate[aria-pressed=true] { border-color: var(--info); background: var(--info-soft); }
 .row { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; } .row input { flex: 1 1 180px; min-width: 0; }
 #calls h3, #calls details { border-top: 1px solid var(--rule); } #calls h3 { padding: 8px 16px; background: var(--inset); }
@@ -64,7 +66,10 @@ export function reviewDocument(): string {
               <div id="details"></div>
             </figure>
             <figure>
-              <figcaption><b>Recorded calls</b> <span class="muted">Choose the one that it means</span></figcaption>
+              <figcaption>
+                <b>Recorded calls</b> <span class="muted">Choose the one that it means</span>
+                <b id="checking" class="end tone info">Checking…</b>
+              </figcaption>
               <div id="calls" class="pane">
                 <div id="answer"></div>
                 <div id="guesses"></div>
@@ -76,7 +81,8 @@ export function reviewDocument(): string {
       </main>
       <footer>
         <kbd>↑</kbd> <kbd>↓</kbd> move <kbd>Enter</kbd> choose <kbd>Esc</kbd> back to the diagram
-        <kbd>1–5</kbd> candidate <kbd>n</kbd> not a call <kbd>u</kbd> undo <kbd>s</kbd> save
+        <kbd>1–5</kbd> candidate <kbd>n</kbd> not a call <kbd>u</kbd> undo <kbd>s</kbd> save · A line number with * has
+        an answer that is not saved.
       </footer>
       ${verbatim(`<script>${REVIEW_SOURCES.script}</script>`)}
     </body>

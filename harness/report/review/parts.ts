@@ -63,7 +63,8 @@ function actions(arrows: readonly Placed[], answers: readonly Answer[]): Markup 
     .filter(isGoodGuess)
     .flatMap(({ diagram, arrow, candidates: [best] }) => (best ? { diagram, arrow, ...meaningOf(best) } : []));
   const left = arrows.filter(isUnsettled).length;
-  const progress = left === 0 ? 'No arrow needs review' : `Needs review: ${left} of ${counted(arrows.length, 'arrow')}`;
+  const drawn = arrows.filter(({ value }) => value !== NOT_A_CALL).length;
+  const progress = left === 0 ? 'No arrow needs review' : `Needs review: ${left} of ${counted(drawn, 'arrow')}`;
   const enabledIf = (count: number): Markup => (count > 0 ? NOTHING : html`disabled`);
   return html`<span id="progress" class="tone ${left === 0 ? 'ok' : 'warn'}" data-left="${left}">${progress}</span>
     <button id="confirm" data-answers="${jsonAttribute(guesses)}" ${enabledIf(guesses.length)}>
