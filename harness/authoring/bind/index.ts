@@ -11,7 +11,14 @@ export {
 export { isSure } from './calls/draft.ts';
 export { shapeOf, type Operation, type Operations } from './calls/operations.ts';
 export { proposalFor, type Proposal, type Recording } from './calls/proposal.ts';
-export { contradicts, isAdapterOf, labelLikeness, placeLikeness, testLikeness } from './calls/resemblance.ts';
+export {
+  contradicts,
+  isAdapterOf,
+  labelLikeness,
+  placeLikeness,
+  SURE_LIKENESS,
+  testLikeness,
+} from './calls/resemblance.ts';
 export { isTechnical } from './contradictions.ts';
 export { printShape, type LabelShape } from './label-shapes.ts';
 export { mergeBindings } from './merge-bindings.ts';

@@ -1,10 +1,11 @@
-/** Ranks the recorded operations that an arrow may mean. It rules none out: the user decides. */
+/** Ranks the recorded operations that an arrow may mean. */
 import type { CallArrow } from '../../checking/checker/index.ts';
 import {
   contradicts,
   isAdapterOf,
   labelLikeness,
   placeLikeness,
+  SURE_LIKENESS,
   testLikeness,
   type Operation,
   type Proposal,
@@ -35,6 +36,7 @@ const WEIGHTS = {
 const SCORE_MIN = 1.2;
 /** How many of an inner arrow's best operations count as evidence for the operation around them. */
 const INNER_MAX = 3;
+const CONSIDERED_MAX = 40;
 
 /** The operations of each arrow, the best first. */
 export class CallRanking {
@@ -60,7 +62,10 @@ export class CallRanking {
         draft.get(arrow)?.operation === operation ? WEIGHTS.chosen : Number(taken.has(operation)) * WEIGHTS.taken;
       return [operation, score + search + inContext(operation)];
     });
-    const ranked = best(scored).filter((operation) => !this.#isSpokenFor(arrow, operation));
+    const isPlausible = (operation: Operation): boolean =>
+      draft.get(arrow)?.operation === operation ||
+      (this.#isInReach(arrow, operation) && !this.#isSpokenFor(arrow, operation));
+    const ranked = best(scored).slice(0, CONSIDERED_MAX).filter(isPlausible);
     this.#ranked.set(arrow, ranked);
     return ranked;
   }
@@ -69,6 +74,21 @@ export class CallRanking {
   likeliest(arrow: CallArrow): Operation | undefined {
     const entry = this.#proposal.draft.get(arrow);
     return entry?.kind === 'named' ? entry.operation : this.of(arrow)[0];
+  }
+
+  /** Without a word in common, an operation must occur where the arrow is drawn: inside the outer call, if that is known. */
+  #isInReach(arrow: CallArrow, operation: Operation): boolean {
+    const { calls, operations, draft } = this.#proposal;
+    const { from, to, drawn } = arrow.message;
+    const outer = calls.arrows.get(arrow.parent ?? -1);
+    const entry = outer && draft.get(outer);
+    const likeness = labelLikeness(calls.contract.drawn[drawn]?.text ?? '', operation);
+    const occurrences = entry && operations.inside(entry.operation).occurrences.get(operation);
+    if (operation.kind === 'request' && entry !== undefined && occurrences === undefined) return false;
+    if (likeness >= SURE_LIKENESS) return true;
+    if (entry?.kind === 'named' && occurrences === undefined) return false;
+    // Most self-arrows are no calls.
+    return from !== to || likeness > 0 || operation.bodies.length > 0;
   }
 
   /** Whether known arrows inside the same call account for all of the operation's calls there. */
@@ -81,7 +101,10 @@ export class CallRanking {
     const parent = calls.arrows.get(arrow.parent ?? -1);
     const around = known.length > 0 && parent ? this.likeliest(parent) : undefined;
     const bodies = (around && operations.inside(around).occurrences.get(operation))?.map(({ body }) => body) ?? [];
-    const isExclusive = calls.contract.fragments?.some(({ kind }) => kind === 'alt') === true;
+    // Two branches may draw the same call.
+    const isExclusive =
+      known.some(([{ message }]) => message.to === arrow.message.to) &&
+      calls.contract.fragments?.some(({ kind }) => kind === 'alt') === true;
     return (
       !isExclusive &&
       known.length > 0 &&

@@ -1,8 +1,8 @@
 /** The candidates and call trees of a diagram that is checked against recorded calls. */
 import { hasFailed, type CallNode } from '../../checking/checker/index.ts';
-import type { Contract } from '../../diagrams/contract/index.ts';
-import type { Diagram } from '../../diagrams/diagram/index.ts';
+import { unsettledArrows } from '../../checking/verdict/index.ts';
 import { isSure, proposalFor, type Operation, type Proposal, type Recording } from '../bind/index.ts';
+import type { Reviewed } from './arrows.ts';
 import { CallRanking } from './call-candidates.ts';
 import type { CallTree, RecordedOperation, RecordedPath, Suggestions } from './types.ts';
 
@@ -11,13 +11,22 @@ const TESTS_MAX = 3;
 /** The most paths of a diagram and of one entry point, the calls of an entry point that are compared, and those in a tree. */
 const LIMITS = { paths: 8, pathsOfEntry: 4, uses: 300, calls: 45, depth: 5 };
 
-export function suggestForCalls(diagram: Diagram, contract: Contract, trace: Recording): Suggestions {
+export function suggestForCalls({ diagram, contract, verdict }: Reviewed, trace: Recording): Suggestions {
+  const doubtful = [
+    ...unsettledArrows(verdict),
+    ...verdict.arrows.filter(({ status, events }) => status === 'violates' && events === 0),
+  ];
+  const isInDoubt = (arrow: number): boolean =>
+    verdict.outcome === 'vacuous' || doubtful.some(({ index }) => index === arrow);
   const proposal = proposalFor(diagram, contract, trace);
   const ranking = new CallRanking(proposal);
   const arrows = [...proposal.calls.arrows.values()];
   const describe = describer(proposal);
   const suggested = arrows.map((arrow) => {
-    const operations = ranking.of(arrow).slice(0, CANDIDATES_MAX);
+    const entry = proposal.draft.get(arrow);
+    // A known arrow that a mock hides, or that no test reaches, needs no other meaning.
+    const operations =
+      isInDoubt(arrow.message.drawn) || entry?.kind === 'mapped' ? ranking.of(arrow).slice(0, CANDIDATES_MAX) : [];
     const outer = proposal.calls.arrows.get(arrow.parent ?? -1);
     const around = outer && ranking.likeliest(outer);
     const candidates = operations.map((operation) => {
@@ -27,7 +36,6 @@ export function suggestForCalls(diagram: Diagram, contract: Contract, trace: Rec
       const call = describe(use?.node ?? operation.first, operation);
       return { ...call, tests: tests.slice(0, TESTS_MAX), testCount: tests.length };
     });
-    const entry = proposal.draft.get(arrow);
     return [
       arrow.message.drawn,
       { candidates, isGoodGuess: isSure(entry) && entry?.operation === operations[0] },
@@ -85,6 +93,7 @@ function pathsOf(proposal: Proposal, entry: Operation, wanted: ReadonlySet<Opera
     ...describe(node, operation),
     times,
     ...(hasFailed(node) && { hasFailed: true }),
+    ...(wanted.has(operation) && { isLikely: true }),
     children: children.map(treeOf),
     ...(omitted > 0 && { omitted }),
   });

@@ -35,6 +35,8 @@ export interface Candidate extends RecordedOperation {
 export interface CallTree extends RecordedOperation {
   readonly times: number;
   readonly hasFailed?: true | undefined;
+  /** It is the known or the likeliest meaning of some arrow. */
+  readonly isLikely?: true | undefined;
   readonly children: readonly CallTree[];
   /** The number of further children, which are left out to limit the size. */
   readonly omitted?: number | undefined;

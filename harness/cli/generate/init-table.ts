@@ -40,7 +40,7 @@ function rowOf(spec: Reviewed, all: readonly Reviewed[], trace: Trace): Row {
   const { file, name } = spec.diagram;
   const { glyph, word } = specHead(spec.verdict);
   const sharesFile = all.some((other) => other !== spec && other.diagram.file === file);
-  const strength = spec.verdict.outcome === 'conforms' ? strengthOfSpec(spec, trace) : '';
+  const strength = strengthOfSpec(spec, trace);
   return {
     result: `${glyph} ${word}`,
     name: `${configPath(file)}${sharesFile ? `#${name}` : ''}`,

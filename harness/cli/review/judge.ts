@@ -62,9 +62,9 @@ function problemsOf(verdict: SpecVerdict): string[] {
   return [where + text, test === undefined ? count : `${count}, such as "${test}"`];
 }
 
-/** How much a pass would be worth. Empty if no run conforms. */
+/** How much a pass would be worth. Empty unless the diagram passes. */
 export function strengthOfSpec({ diagram, contract, verdict }: Reviewed, trace: Trace): string {
-  if (diagram.dialect === 'steps' || verdict.instances.every(({ outcome }) => outcome !== 'conforms')) return '';
+  if (diagram.dialect === 'steps' || verdict.outcome !== 'conforms') return '';
   const strength = strengthOf(diagram, contract, trace, verdict);
   const { checked, drawn } = strength.calls;
   // The share of checked calls comes first: faults are planted only in those.

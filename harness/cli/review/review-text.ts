@@ -12,23 +12,38 @@ import type {
 import { printable } from '../../base/diagnostics/index.ts';
 import { NOT_A_CALL } from '../../diagrams/contract/index.ts';
 
-const NAME_MAX = 60;
+const NAME_MAX = 50;
+/** The JSON and the page have more. */
+const PATHS_MAX = 3;
+const SMALL_TREE = 25;
+const CALL_MAX = 70;
 
 /** A diagram that needs nothing gets one line, unless it is the only one. */
 export function reviewText({ diagrams }: Review): string {
-  const shown = new Set<string>();
   const sections = diagrams.map((diagram) => {
+    const shown = new Set<string>();
     const { file, name, result, details, strength, arrows, paths, binding } = diagram;
     const head = `${file}#${name}: ${[result, strength || []].flat().join('; ')}`;
     const pending = result === 'not exercised' ? [] : arrows.filter(needsAttention);
-    if (pending.length === 0 && diagrams.length > 1) return [head, ...details.map((line) => `  ${line}`)];
-    const trees = paths.flatMap((path) => pathLines(path, shown));
+    if (pending.length === 0 && diagrams.length > 1 && result !== 'violates')
+      return [head, ...details.map((line) => `  ${line}`)];
+    const isShared = diagrams.some((other) => other !== diagram && other.binding === binding);
+    const trees = paths
+      .map((path) => pathLines(path, shown))
+      .filter(({ length }) => length > 0)
+      .slice(0, PATHS_MAX)
+      .flat();
     return [
       '',
       head,
       ...details.map((line) => `  ${line}`),
       ...(trees.length === 0 ? [] : ['', 'Recorded calls:', ...trees]),
-      ...(pending.length === 0 ? [] : ['', `Put one line for each arrow under "messages" in ${binding}:`]),
+      ...(pending.length === 0
+        ? []
+        : [
+            '',
+            `Put one line for each arrow under "messages" in ${binding}${isShared ? `, in the part for ${name}` : ''}:`,
+          ]),
       ...pending.flatMap((arrow) => arrowLines(arrow, diagram)),
       '',
     ];
@@ -43,13 +58,25 @@ export function reviewText({ diagrams }: Review): string {
 
 const needsAttention = ({ state, candidates }: ReviewedArrow): boolean => state !== 'known' || candidates.length > 0;
 
-/** A path is left out if it has no call or failure that an earlier one lacks. */
+/** A path is left out if it has no call that an earlier one lacks. */
 function pathLines({ tree, tests, count }: RecordedPath, shown: Set<string>): string[] {
-  const lines = treeLines(tree, 2);
+  const lines = treeLines(sizeOf(tree) > SMALL_TREE ? pruned(tree) : tree, 2);
   const { size } = shown;
-  for (const line of lines) shown.add(`${tree.value} ${line}`);
+  for (const line of lines) shown.add(line.trim().replace(/; (?:fails|\d+ (?:times|more inside))/gu, ''));
   return shown.size === size ? [] : [`  ${testsText(tests, count)}`, ...lines];
 }
+
+const sizeOf = ({ children }: CallTree): number => children.reduce((sum, child) => sum + sizeOf(child), 1);
+const leadsToArrow = (tree: CallTree): boolean => tree.isLikely === true || tree.children.some(leadsToArrow);
+
+/** Keeps the calls of the entry, and below them only the way to each likely call. */
+function pruned(tree: CallTree, isEntry = true): CallTree {
+  const kept = tree.children.filter((child) => isEntry || leadsToArrow(child));
+  const omitted = (tree.omitted ?? 0) + tree.children.length - kept.length;
+  return { ...tree, children: kept.map((child) => pruned(child, false)), omitted };
+}
+
+const shortened = (call: string): string => (call.length > CALL_MAX ? `${call.slice(0, CALL_MAX)}…` : call);
 
 function treeLines(tree: CallTree, depth: number): string[] {
   const { call, value, location, isMock, hasFailed, times, children, omitted = 0 } = tree;
@@ -65,7 +92,7 @@ function treeLines(tree: CallTree, depth: number): string[] {
     marks.filter((mark) => typeof mark === 'string'),
   ];
   return [
-    `${'  '.repeat(depth)}${call}  ${notes.flat().join('; ')}`.trimEnd(),
+    `${'  '.repeat(depth)}${shortened(call)}  ${notes.flat().join('; ')}`.trimEnd(),
     ...children.flatMap((child) => treeLines(child, depth + 1)),
   ];
 }
@@ -81,7 +108,7 @@ function arrowLines(arrow: ReviewedArrow, { arrows }: DiagramReview): string[] {
     '',
     `  # ${lines}, ${from} -> ${to}: ${text.replace(/\s+/gu, ' ')} (${status})`,
     ...candidates.flatMap(candidateLines),
-    ...(state === 'open' ? [`  ${bindingLine(key, NOT_A_CALL)}`] : []),
+    ...(state === 'open' || (state === 'guessed' && from === to) ? [`  ${bindingLine(key, NOT_A_CALL)}`] : []),
   ];
 }
 
@@ -95,10 +122,10 @@ function candidateLines({
   testCount,
   participants = {},
 }: Candidate): string[] {
-  const place = location === undefined ? `to ${receiver}` : `at ${location}`;
+  const place = location === undefined ? receiver && ` to ${receiver}` : ` at ${location}`;
   const entries = Object.entries(participants).map(([name, traced]) => `${name}: [${traced.join(', ')}]`);
   return [
-    `  ${line}  # ${call} ${place}${isMock === true ? ', mock' : ''}; ${testsText(tests, testCount)}`,
+    `  ${line}  # ${shortened(call)}${place}${isMock === true ? ', mock' : ''}; ${testsText(tests, testCount)}`,
     ...(entries.length === 0 ? [] : [`    # and under "participants": ${entries.join('; ')}`]),
   ];
 }

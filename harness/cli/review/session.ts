@@ -53,11 +53,11 @@ export class Session implements ReviewSession {
     const lines: string[] = [];
     for (const [file, text] of edited.texts) {
       const failed = await writeText(file, text);
-      if (failed !== null) return { error: `${file} ${failed.problem.message}` };
+      if (failed !== null) return { error: [...lines, `${file} ${failed.problem.message}`].join('; ') };
       lines.push(`written: ${file}`);
     }
     const locked = await this.lock(this.#viewOf(edited.loaded), true);
-    return 'error' in locked ? locked : { lines: [...lines, ...locked.lines] };
+    return 'error' in locked ? { error: [...lines, locked.error].join('; ') } : { lines: [...lines, ...locked.lines] };
   };
 
   /** Brings the lock up to date with the bindings. Unless `addsEntries`, a diagram without an entry stays without one. */
@@ -150,11 +150,12 @@ export class Session implements ReviewSession {
     };
   }
 
-  #suggest({ diagram, contract, verdict }: Reviewed): Suggestions {
+  #suggest(spec: Reviewed): Suggestions {
+    const { diagram, contract, verdict } = spec;
     const { trace } = this.#input;
     if (diagram.dialect === 'steps') return { arrows: new Map(), paths: [] };
     return trace.calls !== undefined && verdict.isOfCalls === true
-      ? suggestForCalls(diagram, contract, { ...trace, calls: trace.calls })
+      ? suggestForCalls(spec, { ...trace, calls: trace.calls })
       : suggestForSpans(diagram, contract, this.#sample);
   }
 }

@@ -2,6 +2,7 @@
 import { NEEDS_REVIEW, rankOfPath, type Contract } from '../../../diagrams/contract/index.ts';
 import type { CallsFacts } from '../../../traces/trace/index.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
+import { perContract } from '../matching/per-contract.ts';
 import { statusFits } from '../matching/status.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { ResultBuilder } from '../results/result-builder.ts';
@@ -70,6 +71,9 @@ const ENTRY_DEPTH_MAX = 2;
 /** All runs in a call whose recording was cut are inconclusive, and it may have 100,000. */
 const CUT_RUNS_MAX = 100;
 
+/** Planted faults check one diagram against one source hundreds of times. */
+const diagramsOf = perContract(() => new Map<CallsFacts, CallDiagram>());
+
 /** Checks the calls of any number of tests against one diagram. */
 export class CallsChecker {
   readonly diagram: CallDiagram;
@@ -85,7 +89,7 @@ export class CallsChecker {
   #keepsTimings = false;
 
   constructor(contract: Contract, facts: CallsFacts, monitor: Monitor, listsAll = false) {
-    this.diagram = new CallDiagram(contract, facts);
+    this.diagram = getOrCompute(diagramsOf(contract), facts, () => new CallDiagram(contract, facts));
     this.#runs = new RunChecker(this.diagram, monitor);
     this.#tests = new TestSelection(contract.tests);
     this.#stale = new StaleNames(this.diagram);

@@ -2,6 +2,7 @@
 import type { CallArrow } from './arrows.ts';
 import { callsIn, hasBody, hasFailed, type CallNode } from './call-tree.ts';
 import type { CallDiagram, Candidate, Entry } from './diagram.ts';
+import { ancestorsOf } from './layers.ts';
 import { stepsOf, type DrawnCall, type Step } from './step-order.ts';
 
 export type { DrawnCall, Step };
@@ -209,7 +210,13 @@ function matchCall(
       .map((best) => fitting.filter(({ fit }) => fit === best))
       .filter(({ length }) => length > 0);
     if (sender.call === undefined || (isWrapped ? named : fitting).length === 0) continue;
-    return { sender, candidates: named.length > 0 ? named : fitting };
+    // One call is not both an arrow and one that is drawn inside it, as `create` may be at a service and at its store.
+    const all = named.length > 0 ? named : fitting;
+    const isOutermost = ({ arrow }: Candidate): boolean =>
+      ancestorsOf(diagram.layers, arrow.message.index).every((outer) =>
+        all.every((one) => one.arrow.message.index !== outer),
+      );
+    return { sender, candidates: all.filter(isOutermost) };
   }
   return { sender: frame, candidates: [] };
 }
