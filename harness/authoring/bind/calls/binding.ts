@@ -8,6 +8,7 @@ import { compileLines } from '../verify.ts';
 import { comment } from '../yaml-text.ts';
 import { draftLines, isSure, type Draft } from './draft.ts';
 import { proposalFor, type Recording } from './proposal.ts';
+import { effectOf } from './resemblance.ts';
 
 /** The lines of a binding, and the verdict of the sample with them. */
 export interface BindingLines {
@@ -70,7 +71,10 @@ const ruleLines = ([line, why]: Rule): string[] => [comment(`${REVIEW}: ${why}`)
 const resultOf = ({ outcome, arrows }: SpecVerdict): string =>
   JSON.stringify([outcome, arrows.map(({ status, events, violations }) => [status, events, violations])]);
 
-/** Leaves out each guess that the sample contradicts or does not show, the least certain first. Its arrow needs review. */
+/**
+ * Leaves out the guesses that the sample contradicts or does not show, so their arrows need review. One that the label's
+ * words single out stays, unless it is a read that repeats.
+ */
 function withoutContradictions(
   proposed: Draft,
   verdictOf: (draft: Draft) => SpecVerdict,
@@ -80,12 +84,16 @@ function withoutContradictions(
     const verdict = verdictOf(draft);
     const violations = verdict.instances.flatMap((run) => run.violations.slice(0, 1));
     const guesses = [...draft].filter(([, { kind }]) => kind === 'mapped');
-    const blamed = guesses.filter(([{ message }]) =>
-      violations.some(({ arrow, mustFollow }) => [arrow, mustFollow].includes(message.drawn)),
+    const blamed = guesses.find(([{ message }, entry]) =>
+      violations.some(
+        ({ kind, arrow, mustFollow }) =>
+          (!isSure(entry) && [arrow, mustFollow].includes(message.drawn)) ||
+          (kind === 'repeated' && arrow === message.drawn && effectOf(entry.operation) !== 'write'),
+      ),
     );
     const idle = guesses.filter(([{ message }]) => verdict.arrows[message.drawn]?.events === 0);
-    const dropped = blamed.length === 0 ? idle : [blamed.find(([, entry]) => !isSure(entry)) ?? blamed[0]];
+    const dropped = blamed === undefined ? (violations.length === 0 ? idle : []) : [blamed];
     if (dropped.length === 0) return { draft, verdict };
-    for (const [arrow] of dropped.filter((one) => one !== undefined)) draft.delete(arrow);
+    for (const [arrow] of dropped) draft.delete(arrow);
   }
 }
