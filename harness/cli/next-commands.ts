@@ -53,6 +53,7 @@ export function nextCommands(
       ),
       bind: `${io.command} bind ${[shellWord(file), source].join(' ')}`,
       explain: `${io.command} explain ${selection}`,
+      settle: [io.command, 'review', ...(options.isFromConfig === true ? [] : [shellWord(file), source])].join(' '),
       stories,
       ...(isUnproven && { review: `${io.command} explain ${selection} ${source}` }),
     };

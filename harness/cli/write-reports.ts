@@ -61,7 +61,7 @@ export async function conclude(
   io: Io,
   loaded: LoadedSpecs,
   { verdicts, sources, example, proposeUpdates, addInvariants, errors: otherErrors = [] }: Conclusion,
-  options: SpecOptions & TraceOptions & ReportFiles & Gate,
+  options: SpecOptions & TraceOptions & ReportFiles & Gate & { readonly isFromConfig?: boolean },
 ): Promise<number> {
   const specErrors = loaded.diagnostics.filter(({ severity }) => severity === 'error');
   const gated = applyGate(loaded, verdicts, options);
@@ -71,6 +71,7 @@ export async function conclude(
   const diagrams = loaded.specs.map(({ diagram }) => diagram);
   const canSuggest = options.json !== true && errors.length === 0 && example !== undefined;
   const text = {
+    isGate: options.isFromConfig === true,
     commandsFor: nextCommands(io, run.specs, { loaded, sources }, options),
     suggestions: canSuggest ? await suggestionsFor(io, loaded, { run, example }, options) : [],
   };

@@ -1,6 +1,7 @@
 import {
   isUncovered,
   neverSeen,
+  unsettledArrows,
   type ArrowVerdict,
   type ChoiceCoverage,
   type FragmentCoverage,
@@ -170,14 +171,15 @@ export function instancesLine(spec: SpecVerdict): string {
 export function arrowCounts(spec: SpecVerdict): readonly (readonly [string, number])[] {
   const having = (...statuses: readonly ArrowVerdict['status'][]): number =>
     spec.arrows.filter(({ status }) => statuses.includes(status)).length;
-  const unseen = neverSeen(spec).length;
+  const [unseen, unsettled] = [neverSeen(spec).length, unsettledArrows(spec).length];
   const rows: readonly (readonly [string, number])[] = [
     ['drawn', spec.arrows.length],
     ['checked', having('conforms', 'violates', 'unseen') - unseen],
     ['absent', having('absent')],
     ['errata', spec.arrows.filter(({ erratum }) => erratum).length],
     ['relayed', spec.arrows.filter(({ via }) => via !== undefined).length],
-    ['unobservable', having('unobservable')],
+    ['needs review', unsettled],
+    ['unobservable', having('unobservable') - unsettled],
     ['standing', having('standing')],
     ['never seen', unseen],
   ];

@@ -31,6 +31,8 @@ export interface ReportInput {
 export interface TextOptions {
   /** Show every note and cause, and several examples in full. */
   readonly verbose?: boolean;
+  /** The config chose the diagrams, so one that passes with its binding gets one line, and its warnings. */
+  readonly isGate?: boolean;
   /** The number of warnings about the input, which the last line of a pass repeats. */
   readonly warnings?: number;
   /** The number of lines that the run prints outside the report. A failing report leaves room for them. */
@@ -42,6 +44,8 @@ export interface TextOptions {
     /** Accepts the paths of the tests in the lock. */
     readonly accept?: string;
     readonly explain?: string;
+    /** Offers candidates for its arrows. */
+    readonly settle?: string;
     /** Shows what each arrow matches. Present if the binding did not fit the sample that it was inferred from. */
     readonly review?: string;
     /** The first arrow of each story, if the diagram has no binding and seems to hold several. */

@@ -1,5 +1,5 @@
 /** The candidates and call trees of a diagram that is checked against recorded calls. */
-import { hasFailed, type CallNode } from '../../checking/checker/index.ts';
+import { hasFailed, type CallArrow, type CallNode } from '../../checking/checker/index.ts';
 import { unsettledArrows } from '../../checking/verdict/index.ts';
 import { isSure, proposalFor, type Operation, type Proposal, type Recording } from '../bind/index.ts';
 import type { Reviewed } from './arrows.ts';
@@ -28,7 +28,7 @@ export function suggestForCalls({ diagram, contract, verdict }: Reviewed, trace:
     const operations =
       isInDoubt(arrow.message.drawn) || entry?.kind === 'mapped' ? ranking.of(arrow).slice(0, CANDIDATES_MAX) : [];
     const outer = proposal.calls.arrows.get(arrow.parent ?? -1);
-    const around = outer && ranking.likeliest(outer);
+    const around = operations.length > 0 && outer && ranking.likeliest(outer);
     const candidates = operations.map((operation) => {
       // Another caller may write the same call in another way.
       const use = operation.uses.find((one) => one.outer && proposal.operations.of(one.outer) === around);
@@ -50,7 +50,8 @@ export function suggestForCalls({ diagram, contract, verdict }: Reviewed, trace:
     const outer = own[0]?.uses.find((use) => use.outer !== undefined)?.outer;
     return [caller ?? (hasInner || outer === undefined ? undefined : proposal.operations.of(outer)), ...own];
   });
-  const wanted = new Set(arrows.flatMap((arrow) => ranking.likeliest(arrow) ?? []));
+  const isRanked = (arrow: CallArrow): boolean => proposal.draft.has(arrow) || isInDoubt(arrow.message.drawn);
+  const wanted = new Set(arrows.filter(isRanked).flatMap((arrow) => ranking.likeliest(arrow) ?? []));
   const paths = [...new Set(entries)].flatMap((entry) => (entry === undefined ? [] : pathsOf(proposal, entry, wanted)));
   return { arrows: new Map(suggested), paths: paths.slice(0, LIMITS.paths) };
 }

@@ -15,6 +15,8 @@ export function nextStep(spec: SpecVerdict, causes: readonly Cause[], { options 
       printable,
     );
   const { stories = [] } = commands;
+  if (spec.outcome !== 'violates' && spec.reason?.startsWith('needs review') === true)
+    return step('say which call each of these arrows means', commands.settle);
   const lines = (arrows: readonly (ArrowVerdict | undefined)[]): string => {
     const own = [...new Set(arrows.flatMap((arrow) => arrow?.line ?? []))].sort((one, other) => one - other);
     return own.length === 0
@@ -55,10 +57,7 @@ export function nextStep(spec: SpecVerdict, causes: readonly Cause[], { options 
       return step('this is neither a pass nor a violation; remove the cause above and check again');
     case 'vacuous':
       if (spec.isOfCalls === true)
-        return step(
-          'if the tests do run this flow, name the code of its participants in a binding; this writes a first one',
-          commands.bind,
-        );
+        return step('if the tests do run this flow, say which call each arrow means', commands.settle);
       // A suggested binding is the better next step.
       if (commands.explain === undefined || (options.suggestions ?? []).length > 0) return [];
       return step('check that the run exercises this flow, and see which events the diagram expects', commands.explain);

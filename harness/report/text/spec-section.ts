@@ -30,6 +30,9 @@ import { unmatchedLines } from './unmatched-events.ts';
 const EXAMPLES_MAX = 3;
 const NAMED_MAX = 10;
 const UNSEEN_MAX = 6;
+/** The notes that say how much was checked, which the heading sums up. They are the same in every run of a gate. */
+const BACKGROUND =
+  /^(?:needs review|never seen in|guessed|found no source|stopped with an|took an undrawn|the binding leaves|the \d+ calls from)|^lines? [\d, ]+: (?:not )?checked| was taken to begin /u;
 
 /** A diagram's verdict, with its display name and the causes of its failure. */
 export interface Section {
@@ -135,7 +138,12 @@ function ranges(lines: readonly number[]): string {
 }
 
 /** Beside a failure, the heading's counts stand for the arrows that were not checked and for the coverage. */
-function noteLines(spec: SpecVerdict, { detail, omissions }: TextContext): readonly string[] {
+function noteLines(spec: SpecVerdict, { detail, omissions, options }: TextContext): readonly string[] {
+  if (options.isGate === true && !detail.isVerbose && spec.outcome === 'conforms' && spec.binding !== null) {
+    const warnings = spec.remarks.filter((remark) => !BACKGROUND.test(remark));
+    omissions.add(spec.remarks.length - warnings.length + notedArrows(spec).length, 'note');
+    return warnings.map((remark) => `note: ${printable(remark)}`);
+  }
   const isFull = detail.isVerbose || (spec.outcome === 'conforms' && detail.notes === Infinity);
   // The heading lists the arrows that were never seen, and the reason of a vacuous diagram repeats its first note.
   const isRepeated = (remark: string): boolean =>

@@ -2,7 +2,9 @@
 import {
   childrenOf,
   messagesIn,
+  lockedName,
   NEEDS_REVIEW,
+  type LockEntry,
   NOT_A_CALL,
   type Contract,
   type Node,
@@ -78,6 +80,9 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
       factOf('from-code', arrow.index) && !unsettled.includes(arrow) && arrow.reason?.startsWith(WAITS) !== true,
   );
   const notes = warnings.map(({ first }) => first);
+  const callsOf = (one: LockEntry | undefined): string[] => one?.paths.flatMap(({ calls }) => calls) ?? [];
+  const isUnlocked = (name: string): boolean => callsOf(entry).includes(name) && !callsOf(locked).includes(name);
+  const unlocked = locked === undefined ? [] : arrows.filter((arrow) => isUnlocked(lockedName(arrow)));
   const unsure = [
     ...(unsettled.length === 0 ? [] : [`${NEEDS_REVIEW}: ${linesOf(unsettled)}; run "asdrawn review"`]),
     ...unsettled.flatMap((arrow) => (factOf('rebound', arrow.index) ? `${linesOf([arrow])} ${arrow.reason}` : [])),
@@ -98,6 +103,7 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
       ? []
       : [
           ...newSteps.map(newStepText),
+          ...(unlocked.length === 0 || base.outcome !== 'conforms' ? [] : [`${linesOf(unlocked)}: ${NEW_ARROWS}`]),
           ...testsText(NOT_LOCKED, locked === undefined || base.outcome !== 'conforms' ? [] : newTests),
         ]),
     ...(layered.length === 0 ? [] : [`${linesOf(layered)}: ${LAYERED}`]),
@@ -141,6 +147,7 @@ const UNRECORDED =
   'not checked, because no recorded call fits; if the receiver is a file, class or library, name it under "participants" in the binding';
 const NO_LOCK =
   'stopped early, and without a lock it is not known whether they always did ("check --update-lock" writes one)';
+const NEW_ARROWS = 'not in the lock yet, so a dropped call may go unnoticed ("check --update-lock" adds it)';
 const NOT_LOCKED = 'not in the lock yet, so an early return would go unnoticed ("check --update-lock" adds them)';
 const WAITS = 'waits for the review of line';
 const MOCKED = 'it is behind a mock';
