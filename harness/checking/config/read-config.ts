@@ -2,7 +2,7 @@ import type { DefinedError } from 'ajv';
 import { isMap, isNode, isScalar, LineCounter, parseDocument, visit, type Document } from 'yaml';
 import { editDistance, explainNoBreakSpaces, type Diagnostic, type Read } from '../../base/diagnostics/index.ts';
 import { configValidator } from './schema-validator.ts';
-import { CONFIG_SCHEMA, type Config } from './schema.ts';
+import type { Config } from './schema.ts';
 
 export type ConfigPath = readonly (string | number)[];
 type Problem = Pick<Diagnostic, 'code' | 'message' | 'hint'>;
