@@ -4,7 +4,7 @@
  */
 import { matchTemplate, readRequestLine, type Matcher, type UrlTemplate } from '../../diagrams/contract/index.ts';
 import type { SpanFacts, TraceEvent } from '../../traces/trace/index.ts';
-import { wordsOf } from './words.ts';
+import { stem, wordsOf } from './words.ts';
 
 const SQL = /^[^\p{L}\d_]*(SELECT|INSERT|UPDATE|DELETE)\b(?! \/)(.*)/su;
 /** `DECRBY stock:{sku}`. The key's first part is its namespace. */
@@ -50,7 +50,7 @@ function isOtherStatement(verb: string, rest: string, event: TraceEvent): boolea
   const drawn = wordsOf(rest).filter((word) => !SQL_WORDS.has(word));
   // The last word identifies a table: `shop_order` may be drawn as `orders`, but `orders_archive` may not.
   const traced = tables.split(/[\s,]+/u).flatMap((table) => wordsOf(table).slice(-1));
-  const hasTable = traced.some((word) => drawn.some((own) => own === word || word.endsWith(own)));
+  const hasTable = traced.some((word) => drawn.some((own) => stem(word).endsWith(stem(own))));
   return verb !== tracedVerb || (drawn.length > 0 && traced.length > 0 && !hasTable);
 }
 

@@ -21,7 +21,7 @@ const INFRASTRUCTURE_POINTS = 0.5;
 /** Verbs that occur in the operations of almost any system, and so are no evidence of a particular flow. */
 const COMMON_WORDS: ReadonlySet<string> = new Set(
   wordsOf(
-    'create insert add save update updateOne delete remove find select query list check validate execute process resolve',
+    'create insert add save update one delete remove find select query list check validate execute process resolve',
   ),
 );
 

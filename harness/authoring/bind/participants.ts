@@ -2,7 +2,7 @@ import { foldName, type Contract, type ContractMessage } from '../../diagrams/co
 import type { Trace } from '../../traces/trace/index.ts';
 import type { EventClass } from './event-classes.ts';
 import { likenessOfContent } from './likeness.ts';
-import { wordsOf } from './words.ts';
+import { stem, wordsOf } from './words.ts';
 
 /** The probable name of a participant in the trace. */
 export interface Namesake {
@@ -126,7 +126,7 @@ export function likenessOfNames(one: string, other: string): number {
   const [short, long] = a.length < b.length ? [a, b] : [b, a];
   if (short.length >= 3 && long.includes(short)) return 0.8;
   const [words, others] = [wordsOf(one), wordsOf(other)];
-  const common = words.filter((word) => others.includes(word)).length;
+  const common = words.filter((word) => others.map(stem).includes(stem(word))).length;
   if (common > 0) return 0.4 + (0.4 * common) / Math.max(words.length, others.length);
   const initials = (text: string): string =>
     text

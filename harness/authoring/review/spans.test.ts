@@ -28,7 +28,7 @@ describe('the first binding', () => {
   test('states no guess, and leaves a prose diagram inconclusive', () => {
     const { text } = known(prose)!;
     expect(text).toContain('Charge card: needs review # guess: POST /charges');
-    expect(Object.keys(parse(text))).toEqual(['messages']);
+    expect(parse(text)).toEqual({ messages: expect.anything() });
     expect(check(compile(prose, text), doubled!)).toMatchObject({
       outcome: 'inconclusive',
       reason: expect.stringMatching(/^needs review: lines /),

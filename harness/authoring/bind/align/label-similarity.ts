@@ -2,7 +2,7 @@ import { foldLabel, type UrlTemplate } from '../../../diagrams/contract/index.ts
 import { effectOf, effectOfVerb, type Effect } from '../../../traces/conventions/index.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
 import { namesOtherOperation } from '../contradictions.ts';
-import { likenessOfWords, wordsOf } from '../words.ts';
+import { hasWord, likenessOfLabel, wordsOf } from '../words.ts';
 import type { Arrow } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
 
@@ -55,7 +55,7 @@ export function labelSimilarity(
     access: accesses.has(undefined) ? 0 : accesses.size === 1 ? 1 : -1,
     isDistinctive: shared.some((word) => !ofRivals.has(word)),
     sharesWord: shared.length > 0,
-    words: (likenessOfWords(drawn, traced) + likenessOfWords(traced, [...drawn, ...shared])) / 2,
+    words: likenessOfLabel(drawn, traced),
   };
 }
 
@@ -64,7 +64,7 @@ export function sharedWords(drawnLabel: string, tracedLabel: string): readonly s
   const drawn = wordsOf(drawnLabel);
   const joined = drawn.slice(1).map((word, at) => `${drawn[at] ?? ''}${word}`);
   return wordsOf(tracedLabel).filter(
-    (word) => !PROTOCOL_VERBS.has(word) && (joined.includes(word) || drawn.some((own) => haveSameStem(own, word))),
+    (word) => !PROTOCOL_VERBS.has(word) && (joined.includes(word) || hasWord(drawn, word)),
   );
 }
 
@@ -108,12 +108,6 @@ export function accessOfNode({ text, shape }: CallNode): Access {
   );
 }
 
-/** Whether two words share a long prefix, like `reserv` and `reservation`, or `decrement` and `decrby`. */
-function haveSameStem(one: string, other: string): boolean {
-  const length = Math.max(4, Math.min(one.length, other.length) - 2);
-  return one.slice(0, length) === other.slice(0, length);
-}
-
 /** Whether the node is the drawn request, apart from IDs and a path prefix such as `/api/v1` on either side. */
 function isRequest({ method, segments }: UrlTemplate, { shape }: CallNode): boolean {
   const traced = shape.tokens.filter(({ text }) => text !== '/').reverse();
@@ -136,9 +130,7 @@ export function isRespelled({ template }: Arrow, { shape: { method, tokens } }: 
   if (template?.method !== method || template.segments.length !== segments.length) return false;
   return template.segments.every((segment, at) => {
     if (segment.kind !== 'text') return true;
-    const [drawn = [], traced = []] = [segment.text, segments[at]?.text ?? ''].map((text) =>
-      wordsOf(text.replace(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ')),
-    );
+    const [drawn, traced] = [wordsOf(segment.text), wordsOf(segments[at]?.text ?? '')];
     const common = drawn.filter((word) => traced.includes(word)).length;
     return segment.text === segments[at]?.text || common >= Math.max(2, drawn.length - 1, traced.length - 1);
   });

@@ -1,11 +1,9 @@
 /** Measures how much a label resembles an operation, and a participant a piece of code. */
-import { wordsOfName, type CallArrow } from '../../../checking/checker/index.ts';
+import type { CallArrow } from '../../../checking/checker/index.ts';
 import type { Lifeline } from '../../../diagrams/contract/index.ts';
 import { areOpposed, effectOfName, effectOfVerb, storeNamed, type Effect } from '../../../traces/conventions/index.ts';
+import { hasWord, likenessOfLabel, wordsOf as allWordsOf } from '../words.ts';
 import type { Operation } from './operations.ts';
-
-const EMPTY =
-  /^(?:an?|the|of|to|for|from|in|on|at|by|with|and|or|is|into|src|lib|index|api|v\d|[cm]?[jt]sx?|py|java|\d+)$/u;
 
 const TESTS_MAX = 20;
 const SQL = /^(?:SELECT|INSERT|UPDATE|DELETE) /u;
@@ -19,36 +17,10 @@ const VERBS: Readonly<Record<string, string>> = {
 
 const withVerb = (label: string): string => label.replace(/^[A-Z]+(?= \/)/u, (method) => VERBS[method] ?? method);
 
-/** Chinese and Japanese do not separate words. A run of katakana, or two other characters, is taken as one. */
-const UNSPACED_WORD = /[\p{sc=Kana}ー]+|\p{sc=Han}{1,2}/gu;
+const PATH_WORD = /^(?:src|lib|index|[cm]?[jt]sx?|py|java|\d+)$/u;
 
-const wordsOf = (text: string): string[] =>
-  wordsOfName(
-    text
-      .replace(UNSPACED_WORD, ' $& ')
-      .normalize('NFD')
-      .replace(/[\u0300-\u036f]/gu, '')
-      .normalize('NFC'),
-  ).filter((word) => !EMPTY.test(word) && !/^\p{sc=Hira}+$/u.test(word));
-
-/** Words with a long common start are taken as one, which finds `validate` in "validation" and in "validar". */
-function isSameWord(one: string, other: string): boolean {
-  const shorter = Math.min(one.length, other.length);
-  const length = shorter <= 4 ? shorter : Math.max(4, Math.min(6, shorter - 1));
-  return one === other || (shorter >= 4 && one.slice(0, length) === other.slice(0, length));
-}
-
-/** The share of `wanted` that occurs in `given`. Another verb with the same effect counts half. */
-function shareOf(wanted: readonly string[], given: readonly string[]): number {
-  const worthOf = (word: string): number => {
-    if (given.some((other) => isSameWord(word, other))) return 1;
-    const effect = effectOfVerb(word);
-    const isAlike = (other: string): boolean =>
-      effectOfVerb(other) === effect && !areOpposed(word, { label: other, effect });
-    return effect !== 'unknown' && given.slice(0, 2).some(isAlike) ? 0.5 : 0;
-  };
-  return wanted.reduce((sum, word) => sum + worthOf(word), 0) / Math.max(1, wanted.length);
-}
+/** The words of a text, without those that only make up the paths of files. */
+const wordsOf = (text: string): readonly string[] => allWordsOf(text).filter((word) => !PATH_WORD.test(word));
 
 const nameOf = ({ pattern }: Operation): string => pattern.replace(/^[\w$]+\.(?=[\w$]+$)/u, '');
 
@@ -64,11 +36,8 @@ export function labelLikeness(label: string, operation: Operation): number {
   const isModel = kind === 'foreign' && (first.call.receiver?.length ?? 0) > 1;
   const own = wordsOf(withVerb(isModel ? pattern : name));
   const around = wordsAround(operation);
-  const shares = [shareOf(own, drawn), shareOf(drawn, around)];
-  const likeness = (Math.max(...shares) + (shares[0] ?? 0) + (shares[1] ?? 0)) / 3;
-  const hasNoun = drawn.some(
-    (word) => effectOfVerb(word) === 'unknown' && around.some((other) => isSameWord(word, other)),
-  );
+  const likeness = likenessOfLabel(drawn, own, around);
+  const hasNoun = drawn.some((word) => effectOfVerb(word) === 'unknown' && hasWord(around, word));
   return hasNoun ? likeness : Math.min(likeness, SURE_LIKENESS - 0.1);
 }
 
@@ -77,13 +46,13 @@ export function testLikeness(label: string, { tests }: Operation): number {
   const drawn = wordsOf(label);
   const shares = [...tests].slice(0, TESTS_MAX).map((test) => {
     const given = wordsOf(test);
-    return drawn.filter((word) => given.some((other) => isSameWord(word, other))).length;
+    return drawn.filter((word) => hasWord(given, word)).length;
   });
   const shared = Math.max(0, ...shares);
   return shared < 2 ? 0 : shared / drawn.length;
 }
 
-const wordsAround = ({ pattern, place }: Operation): string[] =>
+const wordsAround = ({ pattern, place }: Operation): readonly string[] =>
   wordsOf(`${withVerb(pattern)} ${place.split('/').at(-1)}`);
 
 /** Whether an arrow that `check` does not match with the operation may still stand for it. */
@@ -94,8 +63,7 @@ export function mayMean(
 ): boolean {
   const isTechnical = operation.kind !== 'code' && operation.kind !== 'foreign';
   const around = wordsAround(operation);
-  const hasAll = (name: string): boolean =>
-    wordsOf(name).every((word) => around.some((other) => isSameWord(word, other)));
+  const hasAll = (name: string): boolean => wordsOf(name).every((word) => hasWord(around, word));
   // A drawn statement is never another statement, but an ORM or a mock may hide it.
   const isAlike =
     (operation.kind === 'code' || effectOf(operation) === effectOfVerb(verb)) && !contradicts(verb, operation);
@@ -130,8 +98,7 @@ export function placeLikeness(names: readonly string[], { place, kind, first }: 
   const parts = place.split('/');
   const held = kind === 'foreign' ? (first.call.receiver ?? []) : [];
   const [own, folders] = [wordsOf([parts.pop(), ...held].join(' ')), wordsOf(parts.join(' '))];
-  const worthOf = (word: string): number =>
-    own.some((other) => isSameWord(word, other)) ? 1 : folders.some((other) => isSameWord(word, other)) ? 0.5 : 0;
+  const worthOf = (word: string): number => (hasWord(own, word) ? 1 : hasWord(folders, word) ? 0.5 : 0);
   const likeness = (words: readonly string[]): number =>
     Math.min(1, words.reduce((sum, word) => sum + worthOf(word), 0) / Math.max(1, Math.min(2, words.length)));
   return Math.max(...names.map((name) => likeness(wordsOf(name))));
