@@ -32,6 +32,12 @@ asdrawn init -- npm run test:integration
 test "$(echo docs/*.yaml)" = 'docs/checkout.bindings.yaml docs/overview.bindings.yaml'
 grep 'docs/refund.mmd' asdrawn.config.yaml
 
+# The prose diagram needs review, until bind accepts the guesses.
+code=0
+asdrawn check || code=$?
+test "$code" -eq 3
+asdrawn bind docs/overview.mmd --force -- npm run test:integration
+
 asdrawn check
 test -s reports/asdrawn.html
 code=0

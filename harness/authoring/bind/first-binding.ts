@@ -1,5 +1,4 @@
-import { check } from '../../checking/checker/index.ts';
-import { NEEDS_REVIEW, type Contract } from '../../diagrams/contract/index.ts';
+import { NEEDS_REVIEW } from '../../diagrams/contract/index.ts';
 import { unsettledArrows } from '../../checking/verdict/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
@@ -213,22 +212,6 @@ function search(task: Task): Guess {
   const accepted = unbound.sample.outcome === 'conforms' ? unbound : undefined;
   const best = infer({ ...task, accepted });
   return { unbound, accepted, best, isRefused: showsOtherFlow(diagram, best, sample) };
-}
-
-/**
- * A binding with only strict rules (see rules/strict-rules.ts), for a diagram that already matches without a binding.
- * Null if the sample supports no rule.
- */
-export function rulesFor(diagram: Diagram, sample: Sample, options: BindingTextOptions): BindingText | null {
-  const unbound = withoutBinding(diagram, sample.trace);
-  const inferred = withStrictRules(diagram, { ...unbound, lines: [], open: [], orderOnly: [] }, sample);
-  const summary = summarize(inferred);
-  // Without a binding, a drawn placeholder is the instance key, but with a binding it is not. Propose no rules if that
-  // would change the instances.
-  const keysOf = (contract: Contract): string =>
-    JSON.stringify(check(contract, sample.trace).instances.map(({ key }) => key));
-  if (summary.rules === 0 || keysOf(unbound.contract) !== keysOf(inferred.contract)) return null;
-  return { text: fileOf(diagram, options, notesOn(summary), inferred.lines), ...summary };
 }
 
 const fileOf = (

@@ -4,7 +4,6 @@ export {
   firstBinding,
   guessFor,
   knownBindingFor,
-  rulesFor,
   type BindingText,
   type BindingTextOptions,
 } from './first-binding.ts';

@@ -29,13 +29,14 @@ afterEach(() => {
 });
 
 test.each(['shop', 'quotes'])(
-  'the inferred binding for the prose diagram of %s gives every expected verdict',
+  'the prose diagram of %s needs review, and gives every expected verdict once bind accepts the guesses',
   async (system) => {
     cpSync(data(system, 'prose.mmd'), 'prose.mmd');
     const good = data(system, 'good.jsonl.gz');
     expect((await run('check', 'prose.mmd', '--trace', good)).out).toContain(': asdrawn bind prose.mmd');
     await run('init', '--trace', good);
-    expect((await run('bind', 'prose.mmd', '--trace', good, '--out', '-')).out).toBe(read('prose.bindings.yaml'));
+    expect((await run('check')).code).toBe(3);
+    await run('bind', 'prose.mmd', '--trace', good, '--force');
     const rows = read(data(system, 'expected.tsv'))
       .split('\n')
       .filter((row) => row.startsWith('prose'));
@@ -54,10 +55,10 @@ describe('a project with a technical, a prose and an unexercised diagram', () =>
   beforeEach(() => {
     mkdirSync('docs');
     for (const file of ['prose.mmd', 'technical.mmd']) cpSync(data('shop', file), join('docs', file));
-    // The shape and some words of this flow also fit the start of a checkout.
+    // The shape and some words of this flow also fit the start of a checkout, but its route never occurs.
     writeFileSync(
       'docs/cancel.mmd',
-      'sequenceDiagram\nUser->>Gateway: Cancel\nGateway->>Orders: Cancel order\nOrders->>Payments: Refund\n',
+      'sequenceDiagram\nUser->>Gateway: POST /cancel\nGateway->>Orders: Cancel order\nOrders->>Payments: Refund\n',
     );
   });
 
@@ -77,15 +78,25 @@ describe('a project with a technical, a prose and an unexercised diagram', () =>
       closed: 'writes',
       checked: expect.arrayContaining(['Orders -> Payments: POST /charges']),
     });
+    expect((await run('check')).code).toBe(3);
+    await run('bind', 'docs/prose.mmd', '--trace', GOOD, '--force');
     expect((await run('check')).code).toBe(0);
     expect((await run('check', '--trace', data('shop', 'bug-double-charge.jsonl.gz'))).code).toBe(1);
   });
 
+  test('does not call a diagram unexercised that it could not map', async () => {
+    writeFileSync('docs/cancel.mmd', read('docs/cancel.mmd').replace('POST /cancel', 'Cancel'));
+    await run('init', 'docs/cancel.mmd', '--trace', GOOD);
+    expect(read('asdrawn.config.yaml')).not.toMatch(/^allowUnexercised/m);
+    expect((await run('check')).code).toBe(3);
+  });
+
   test('does not get a gate that excuses a bug in the sample', async () => {
     expect((await run('init', '--trace', data('shop', 'bug-skipped-call.jsonl.gz'))).out).toContain(
-      'The check will fail',
+      'check will return 1',
     );
-    expect((await run('check', 'docs/prose.mmd')).code).toBe(1);
+    expect((await run('check', 'docs/technical.mmd')).code).toBe(1);
+    expect((await run('check', 'docs/prose.mmd')).code).toBe(3);
   });
 
   test('gets one table, and a gate that an unreadable diagram does not block', async () => {
@@ -96,15 +107,17 @@ describe('a project with a technical, a prose and an unexercised diagram', () =>
     const { code, out, err } = await run('init', '--trace', GOOD);
     expect([code, err]).toEqual([0, '']);
     expect(out.match(/^[✓◐○?!✗] .*?  \S+/gmu)?.map((row) => row.replace(/ +/g, ' '))).toEqual([
-      expect.stringMatching(/^✓ holds README.md#/),
-      '✓ holds docs/prose.mmd',
-      '✓ holds docs/technical.mmd',
-      '○ not reached docs/cancel.mmd',
+      expect.stringMatching(/^✓ conforms README.md/),
+      '✓ conforms docs/technical.mmd',
+      '○ not exercised docs/cancel.mmd',
+      '? inconclusive docs/prose.mmd',
       '! unreadable README.md#Broken',
       '! unreadable docs/broken.mmd',
     ]);
-    expect(out).toMatch(/prose.mmd +\d+ runs; catches \d+ of \d+ planted faults/);
+    expect(out).toMatch(/technical.mmd +8 of 8 calls checked; catches \d+ of \d+ planted faults/);
+    expect(out).toMatch(/prose.mmd +needs review: 9 of 9 arrows/);
     expect(out).toMatch(/broken.mmd +line 2: message has no receiver/);
+    await run('bind', 'docs/prose.mmd', '--trace', GOOD, '--force');
     expect((await run('check')).code).toBe(0);
     expect((await run('check', 'README.md', '--trace', data('shop', 'bug-double-charge.jsonl.gz'))).code).toBe(1);
     expect((await run('check', 'README.md', '--diagram', 'Broken')).code).toBe(2);
@@ -119,7 +132,7 @@ describe('a project with a technical, a prose and an unexercised diagram', () =>
         .split('\n')
         .findIndex((text) => text.includes('POST /charges')) + 1;
     const { out } = await run('init', '--trace', data('shop', 'bug-double-charge.jsonl.gz'));
-    expect(out).toMatch(new RegExp(`✗ stale +docs/technical.mmd +line ${line}: .*POST /charges`));
+    expect(out).toMatch(new RegExp(`✗ violates +docs/technical.mmd +line ${line}: .*POST /charges`));
   });
 
   test('exits with 2 if its existing config may not exclude an unreadable diagram', async () => {

@@ -1,18 +1,16 @@
 /** Decides for each diagram whether `init` writes a binding, which has no guess, and what the lock gets. */
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
-import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { UNTESTED, type NewEntry } from '../gate/write-lock.ts';
-import { compileContract } from '../../diagrams/contract/index.ts';
+import { NEEDS_REVIEW, storiesOf } from '../../diagrams/contract/index.ts';
 import {
-  arrowsReached,
   bindingFor,
   bindScenarios,
   callsBindingFor,
   completeBinding,
   emptyBinding,
   judgeTogether,
-  rulesFor,
+  knownBindingFor,
   type Bound,
   verify,
   type BindingText,
@@ -75,16 +73,20 @@ async function draftsFor(spec: Found, input: Sample): Promise<readonly Draft[]> 
   // `completeBinding` names the diagram.
   const options = { isOneOfSeveral: false };
   const ofCalls = new Map<BindingText, () => BindingText>();
-  const ofSpans = new Set<BindingText>();
+  const ofSpans = new Map<BindingText, BindingText>();
   const parts = bindScenarios(spec.diagram, trace, (diagram) => {
     const { guessed, known } = callsBindingFor(diagram, input, options) ?? {};
     if (guessed !== undefined && known !== undefined) ofCalls.set(guessed, known);
-    const binding = guessed ?? spansBindingFor(diagram, input);
-    if (binding !== undefined) ofSpans.add(binding);
-    return binding ?? emptyBinding(diagram, trace);
+    const binding = guessed === undefined ? knownBindingFor(diagram, input, options) : null;
+    if (binding === null) return guessed ?? emptyBinding(diagram, trace);
+    // Only the guesses can tell whether stories in prose run independently.
+    const isUndecided = binding.text.includes(`: ${NEEDS_REVIEW}`) && storiesOf(spec.diagram).length > 0;
+    const mapped = isUndecided ? bindingFor(diagram, input, options) : binding;
+    ofSpans.set(mapped, binding);
+    return mapped;
   });
   return parts.map(({ diagram, binding: guessed }) => {
-    const binding = ofCalls.get(guessed)?.() ?? guessed;
+    const binding = ofCalls.get(guessed)?.() ?? ofSpans.get(guessed) ?? guessed;
     const isVacuous = binding.sample?.outcome === 'vacuous';
     const isUnmapped = isVacuous && guessed.matched > 0 && !binding.open.includes(diagram.messages[0]?.at.line ?? 0);
     const isUseful = ofCalls.has(guessed) ? !isVacuous || isUnmapped : ofSpans.has(guessed);
@@ -113,20 +115,3 @@ function completed(draft: Draft, trace: Trace, verdict: SpecVerdict | undefined)
 /** With a list under `checked`, even an empty one, an answered arrow need not be one that the tests reach. */
 const withRoomForAnswers = (text: string): string =>
   `${text}${/^checked:/mu.test(text) ? '' : 'checked: []\n'}# One line for each arrow whose label does not name its call. "asdrawn review" offers them.\nmessages:\n`;
-
-/** The binding for a diagram that is checked against spans, HTTP or native events. Undefined if it needs none. */
-function spansBindingFor(diagram: Diagram, input: Sample): BindingText | undefined {
-  const options = { isOneOfSeveral: false };
-  const contract = compileContract(diagram, []).value;
-  const unbound = verify(contract, input.trace);
-  const { sample, matched } = unbound;
-  const asDrawn = (): BindingText | undefined =>
-    (sample.outcome === 'conforms' ? rulesFor(diagram, input, options) : null) ?? undefined;
-  if (sample.outcome === 'conforms' && matched.size === contract.drawn.length) return asDrawn();
-  const binding = bindingFor(diagram, input, options);
-  const { sample: bound = sample, open, isShapeOnly } = binding;
-  const isBetter =
-    binding.matched > arrowsReached(unbound).size || (bound.outcome === 'conforms' && sample.outcome !== 'conforms');
-  if (!isBetter || binding.isRefused === true) return asDrawn();
-  return isShapeOnly !== true && (bound.conforming > 0 || open.length * 3 <= binding.matched) ? binding : undefined;
-}

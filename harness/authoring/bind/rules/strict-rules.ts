@@ -32,7 +32,7 @@ const RULES: readonly Rule[] = [
   withClosedWrites,
 ];
 
-/** While an arrow needs review, its branch cannot be told from another, and its write would count as undrawn. */
+/** While an arrow needs review, its branch looks like another, and its write would count as undrawn. */
 const NEED_ALL_ARROWS: readonly Rule[] = [withBranchStatuses, withBranchGuards, withLoopMinimums, withClosedWrites];
 
 /** Returns the binding with `retry` if the sample needs it, and with each further rule that fails no run of the sample. */
