@@ -163,7 +163,8 @@ export function replaceWord(events: Events, calls: Events, word: string, replace
   return events.map((sourced) => {
     if (!changing.has(sourced)) return sourced;
     const { label, span, attributes = {} } = sourced.event;
-    const isKept = (key: string): boolean => /system|address|peer|host|file|^asdrawn\.call|^test\./u.test(key);
+    const isKept = (key: string): boolean =>
+      /system|address|peer|host|file|^asdrawn\.call(?!\.written)|^test\./u.test(key);
     const entries = Object.entries(attributes).map(
       ([key, value]) => [key, typeof value === 'string' && !isKept(key) ? changed(value) : value] as const,
     );

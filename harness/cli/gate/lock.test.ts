@@ -85,8 +85,7 @@ describe('a gate that init has set up', () => {
     .slice(1)
     .map((row) => row.split('\t'));
 
-  // The binding names the function that step 07 renames, so that step fails until its line is corrected.
-  test.each(steps.filter(([step]) => !step!.startsWith('07')))('step %s exits with %s', (step, exit, lines) => {
+  test.each(steps)('step %s exits with %s', (step, exit, lines) => {
     const { status, stdout } = after(step).run('check', '--json');
     const blamed = (JSON.parse(stdout) as RunVerdict).specs.flatMap(({ arrows }) =>
       arrows.filter((arrow) => arrow.status === 'violates'),

@@ -97,6 +97,7 @@ test('init chooses --calls, and the check then needs no arguments and writes not
   expect(read('asdrawn.config.yaml')).toContain('calls: true');
   expect((await run('check')).status).toBe(0);
   expect(readdirSync(cwd).sort()).toEqual([
+    '.asdrawn',
     'asdrawn.config.yaml',
     'asdrawn.lock',
     'docs',

@@ -54,7 +54,7 @@ describe.each(['feature-flags', 'room-booking', 'statement-import'])('%s, with n
     expect(entries.filter((line) => !line.includes('REVIEW'))).toEqual([]);
   });
 
-  test('the binding accepts what plain check accepts, and catches what it catches', async () => {
+  test('the binding accepts what the labels alone accept, and catches what they catch', async () => {
     const trace = await recording(project, 'broad');
     fc.assert(
       fc.property(fc.noBias(fc.array(fc.boolean(), { minLength: 20, maxLength: 20 })), (replaced) => {

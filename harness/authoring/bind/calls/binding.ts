@@ -39,9 +39,8 @@ export function bindCalls(diagram: Diagram, trace: Recording): CallsBindings | u
   const { calls, draft: proposed } = proposalFor(diagram, unbound, trace);
   const verdictOf = (draft: Draft, lines: readonly string[] = []): SpecVerdict =>
     check(compileLines(diagram, ['order: lifeline', ...draftLines(calls, draft), ...lines]) ?? unbound, trace, JUDGING);
-  // A function that was not recorded by name cannot be required later.
   const isBroad = trace.calls.isBroad === true;
-  const { draft, verdict } = withoutContradictions(isBroad ? proposed : new Map(), verdictOf);
+  const { draft, verdict } = withoutContradictions(proposed, verdictOf);
   const holding = (rules: readonly Rule[], own: Draft, plain: SpecVerdict): readonly Rule[] => {
     const keepResult = (some: readonly Rule[]): boolean =>
       resultOf(verdictOf(own, some.map(lineOf))) === resultOf(plain);
@@ -50,7 +49,9 @@ export function bindCalls(diagram: Diagram, trace: Recording): CallsBindings | u
   const rules = verdict.outcome === 'vacuous' ? [] : holding(RULES, draft, verdict);
   const events = verdict.arrows.map((arrow) => arrow.events);
   const lines = [
-    ...(isBroad ? [] : [comment('To map labels to functions, let bind run the tests: bind SPEC --calls -- COMMAND')]),
+    ...(isBroad
+      ? []
+      : [comment('To choose among all functions, let bind run the tests: bind SPEC --calls -- COMMAND')]),
     ...rules.flatMap(ruleLines),
     ...draftLines(calls, draft, events),
   ];

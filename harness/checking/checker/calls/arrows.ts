@@ -88,7 +88,13 @@ export function callArrowsOf(
         : possible.map(foldIdentifier).filter(isPresent);
     const isDeclared =
       selects === undefined ? names.some((name) => declared.has(name)) : units.flatMap(functionsOf).some(selects);
-    const kindOfName = selects !== undefined || names.some((name) => recorded.has(name)) ? 'named' : 'unrecorded';
+    // Calls into a participant's file from another file are recorded whatever their names.
+    const senders = participants.unitsOf(message.from);
+    const isAcross = isDeclared && units.length > 0 && !units.some((unit) => senders.includes(unit));
+    const kindOfName =
+      selects !== undefined || names.some((name) => recorded.has(name)) || (isAcross && message.pattern !== undefined)
+        ? 'named'
+        : 'unrecorded';
     const kindOfText = message.match.template === undefined ? 'prose' : 'request';
     const text = textOfMessage(contract, message);
     const comment = text.replace(/\(.*\)/u, '');

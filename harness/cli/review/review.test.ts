@@ -1,0 +1,128 @@
+import { spawnSync } from 'node:child_process';
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import type { Review } from '../../authoring/review/index.ts';
+import { BUILT_CLI } from '../../testing/built-cli.ts';
+
+const FILES = {
+  'flow.mmd': `sequenceDiagram
+  actor Guest
+  Guest->>Front: Asks for a room
+  Front->>Inventory: Assign a room
+  Front->>Front: Marks the guest as arrived
+  Front->>Locks: Get token: door
+`,
+  'desk.mjs': `export class Desk {
+  constructor(rooms, bus) { Object.assign(this, { rooms, bus }); }
+  checkIn(guest) {
+    const room = this.rooms.assignRoom(guest);
+    if (!process.env.BUG) this.bus.call('Keys:getToken', room);
+    return room;
+  }
+}
+`,
+  'rooms.mjs': 'export class Rooms {\n  assignRoom() {\n    return 12;\n  }\n}\n',
+  'desk.test.mjs': `import { appendFileSync } from 'node:fs';
+import { mock, test } from 'node:test';
+import { Desk } from './desk.mjs';
+import { Rooms } from './rooms.mjs';
+test('gives the guest a room', () => {
+  appendFileSync('runs.log', 'x');
+  new Desk(new Rooms(), { call: mock.fn() }).checkIn('Ada');
+});
+`,
+};
+const ANSWERS = `  Asks for a room: Desk.checkIn
+  Assign a room: Rooms.assignRoom
+  Marks the guest as arrived: not a call
+  "Get token: door": "bus.call('Keys:getToken')"
+`;
+
+const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-review-'));
+const base = mkdtempSync(join(scratch, 'base-'));
+let initSaid = '';
+
+function at(cwd: string) {
+  const run = (args: string, env = {}) => {
+    const options = { cwd, encoding: 'utf8', env: { ...process.env, ...env } } as const;
+    const { status, stdout, stderr } = spawnSync(process.execPath, [BUILT_CLI, ...args.split(' ')], options);
+    return { status, stdout, said: stdout + stderr };
+  };
+  const append = (file: string, text: string) => {
+    appendFileSync(join(cwd, file), text);
+  };
+  return { run, append, read: (file: string) => readFileSync(join(cwd, file), 'utf8') };
+}
+
+function afterInit() {
+  const cwd = mkdtempSync(join(scratch, 'copy-'));
+  cpSync(base, cwd, { recursive: true });
+  return at(cwd);
+}
+
+beforeAll(() => {
+  for (const [file, text] of Object.entries(FILES)) writeFileSync(join(base, file), text);
+  initSaid = at(base).run('init -- node --test').said;
+});
+afterAll(() => {
+  rmSync(scratch, { recursive: true });
+});
+
+test('init writes no guess, excuses nothing, and says what check returns', () => {
+  const { run, read } = afterInit();
+  expect(initSaid).toMatch(/inconclusive +flow.mmd +needs review: 4 of 4 arrows/u);
+  expect(initSaid).toContain('check will return 3');
+  expect(read('flow.bindings.yaml')).not.toMatch(/assignRoom|checkIn/u);
+  expect(read('asdrawn.config.yaml')).not.toContain('allowUnexercised');
+  expect(read('.asdrawn/.gitignore')).toBe('*\n');
+  expect(run('check')).toMatchObject({ status: 3, said: expect.stringContaining('asdrawn review') });
+  // The smaller recording of that check has not replaced the first.
+  expect(run('review').said).not.toContain('warning');
+});
+
+test('review offers each right line without running the tests, and the lines make a gate', () => {
+  const { run, read, append } = afterInit();
+  const { diagrams } = JSON.parse(run('review --json').stdout) as Review;
+  const arrows = diagrams[0]!.arrows;
+  expect(arrows[1]!.candidates[0]).toMatchObject({
+    call: 'rooms.assignRoom(guest)',
+    location: 'desk.mjs:4',
+    tests: ['gives the guest a room'],
+  });
+  const text = run('review').stdout;
+  for (const line of ANSWERS.trimEnd().split('\n')) expect(text).toContain(`\n${line}`);
+  append('flow.bindings.yaml', ANSWERS);
+  expect(run('review').said).toMatch(/conforms;[^]*written: asdrawn.lock\ncheck will return 0/u);
+  expect(read('runs.log')).toBe('x');
+  const passed = run('check');
+  expect([passed.status, passed.stdout.split('\n\n')[0]]).toEqual([0, expect.stringMatching(/^✓ conforms .*$/u)]);
+  expect(run('check', { BUG: '1' })).toMatchObject({ status: 1, said: expect.stringContaining('line 6') });
+});
+
+test('after a change in the code, review warns and leaves the lock alone', () => {
+  const { run, read, append } = afterInit();
+  const lock = read('asdrawn.lock');
+  append('flow.bindings.yaml', ANSWERS);
+  append('rooms.mjs', '// changed\n');
+  expect(run('review').said).toContain('the code has changed since the recording (rooms.mjs)');
+  expect(read('asdrawn.lock')).toBe(lock);
+  expect(run('review -- node --test').said).toContain('written: asdrawn.lock');
+});
+
+test('review does not accept a lost call', () => {
+  const { run, read, append } = afterInit();
+  append('flow.bindings.yaml', ANSWERS);
+  run('review');
+  const lock = read('asdrawn.lock');
+  expect(run('review -- env BUG=1 node --test').said).toContain('check will return 1');
+  expect(read('asdrawn.lock')).toBe(lock);
+});
+
+test('a damaged cache is recorded again, and a missing command is an error with a hint', () => {
+  const { run, append } = afterInit();
+  append('.asdrawn/recording.json', '}');
+  expect(run('review --no-config')).toMatchObject({ status: 2, said: expect.stringContaining('CLI510') });
+  expect(run('review')).toMatchObject({ status: 0, said: expect.stringContaining('Rooms.assignRoom') });
+});
