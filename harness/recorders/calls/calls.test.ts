@@ -115,8 +115,9 @@ test('init checks calls if the source has OpenTelemetry but the tests send no sp
     'tracing.js': `require('@opentelemetry/api');\n`,
   });
   expect((await run('init -- node test.js')).stdout).toContain('sent no spans');
-  expect(read('docs/order.bindings.yaml')).toContain('Reserve the item: reserve');
-  expect((await run('check')).status).toBe(0);
+  expect(read('asdrawn.config.yaml')).toContain('calls: true');
+  expect((await run('review')).stdout).toContain('Reserve the item: reserve');
+  expect((await run('check')).status).toBe(3);
 });
 
 test('a stale name comes with the commit that renamed it, and update applies the rename', async () => {

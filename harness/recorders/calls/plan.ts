@@ -48,7 +48,9 @@ export function planCalls(
   const gaps = isCut
     ? [{ reason: `only the first ${FILES_MAX} source files were read; run asdrawn in a subfolder` }]
     : [];
-  const isBroad = 'contracts' in request && request.isForBinding === true;
+  // Until some diagram of a gate has a path, its participants may match no code that runs.
+  const isUnmapped = ({ lock }: Contract): boolean => lock?.entry?.paths.length === 0;
+  const isBroad = 'contracts' in request && (request.isForBinding === true || request.contracts.every(isUnmapped));
   // If every arrow is named, a broad recording would add nothing to choose from.
   const isOpen = isBroad && entries === undefined;
   const recorded = isOpen ? broadly(source, units) : units;

@@ -3,5 +3,5 @@
 /** The arrow is a change of state, a flow of data or a person's action. It does not count as a drawn call. */
 export const NOT_A_CALL = 'not a call';
 
-/** Nobody has said yet which operation the arrow means. */
+/** It is not yet known which operation the arrow means. */
 export const NEEDS_REVIEW = 'needs review';
