@@ -6,7 +6,7 @@ import { NONSTANDARD } from './vocabulary.ts';
 
 const filesIn = (folder: string) =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => !/node_modules|testdata/.test(file))
+    .filter((file) => !/node_modules|testdata|\.project\b/.test(file))
     .map((file) => join(folder, file));
 
 const PAGES = [

@@ -1,0 +1,133 @@
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { runProgram } from '../../harness/cli/index.ts';
+import * as library from '../../harness/index.ts';
+import { BUILT_CLI } from '../../harness/testing/built-cli.ts';
+import { captureIo } from '../../harness/testing/index.ts';
+import { openDurableStore } from '../../reference-impl/store/index.ts';
+import { startCluster } from '../../reference-impl/cluster.ts';
+import { PLAIN_START } from '../../harness/fuzzing/scenario-runner/index.ts';
+import { interfaceOf, type Interface } from './interface.ts';
+
+const ROOT = join(import.meta.dirname, '../..');
+const ENTRY = JSON.stringify(join(ROOT, 'harness/index.ts'));
+/** DOC103 refused PlantUML source, which is now read. */
+const RETIRED = ['DOC103'];
+const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-releases-'));
+afterAll(() => {
+  rmSync(scratch, { recursive: true });
+});
+
+const readJson = (file: string): unknown => JSON.parse(readFileSync(file, 'utf8'));
+
+const releases = readdirSync(import.meta.dirname)
+  .filter((name) => /^\d/.test(name))
+  .map((name) => {
+    const project = join(scratch, name);
+    cpSync(join(import.meta.dirname, name, '.project'), project, { recursive: true });
+    const programs = readdirSync(project)
+      .filter((file) => file.endsWith('.ts'))
+      .map((file) => join(project, file));
+    for (const file of programs) writeFileSync(file, readFileSync(file, 'utf8').replaceAll("'asdrawn'", ENTRY));
+    const stored = readJson(join(import.meta.dirname, name, 'release.json')) as {
+      runs: Record<string, { line: string; exitCode: number }>;
+      interface: Interface;
+    };
+    return { name, project, programs, ...stored };
+  });
+
+async function cli(args: string[]) {
+  // Recorders need the built preloads.
+  if (args.includes('--') || args.some((arg) => arg.startsWith('calls-gate/')))
+    return spawnSync(process.execPath, [BUILT_CLI, ...args], { encoding: 'utf8' });
+  const io = captureIo();
+  return { status: await runProgram(io, args, '0'), stdout: io.printed(), stderr: io.complained() };
+}
+
+/** The path of each field, without array indexes, and the value of each outcome. */
+function factsOf(value: unknown, path = ''): string[] {
+  if (Array.isArray(value)) return value.flatMap((item) => factsOf(item, `${path}[]`));
+  if (typeof value !== 'object' || value === null) return path.endsWith('.outcome') ? [`${path}=${String(value)}`] : [];
+  return Object.entries(value).flatMap(([key, child]) => [`${path}.${key}`, ...factsOf(child, `${path}.${key}`)]);
+}
+
+const missing = (old: readonly string[], now: readonly string[]) =>
+  [...new Set(old)].filter((one) => !now.includes(one));
+const outcomesOf = (json: unknown) =>
+  factsOf(json)
+    .filter((fact) => fact.includes('.outcome='))
+    .sort();
+let today: Promise<Interface> | undefined;
+
+describe.each(releases)('release $name', ({ project, programs, runs, interface: names }) => {
+  const cwd = process.cwd();
+  beforeEach(() => {
+    process.chdir(project);
+  });
+  afterEach(() => {
+    process.chdir(cwd);
+  });
+
+  test.each(Object.entries(runs))(
+    '%s has the same exit code, outcomes and fields',
+    async (name, { line, exitCode }) => {
+      const { status, stdout, stderr } = await cli(line.split(' ').map((word) => word.replace('$ROOT', ROOT)));
+      expect({ status, stderr }).toMatchObject({ status: exitCode });
+      const [old, now] = [readJson(`verdicts/${name}.json`), JSON.parse(stdout) as unknown];
+      expect(outcomesOf(now)).toEqual(outcomesOf(old));
+      expect(missing(factsOf(old), factsOf(now))).toEqual([]);
+    },
+  );
+
+  test('no export, flag, key or diagnostic code is gone', async () => {
+    const now = await (today ??= interfaceOf(ROOT, async (...args) => (await cli(args)).stdout));
+    for (const kind of Object.keys(names) as (keyof Interface)[])
+      expect([kind, missing(names[kind], [...now[kind], ...RETIRED])]).toEqual([kind, []]);
+    expect(
+      missing(
+        names.exports.filter((name) => !name.startsWith('type ')),
+        Object.keys(library),
+      ),
+    ).toEqual([]);
+  });
+
+  test('its programs pass their own assertions', async () => {
+    for (const file of programs) await expect(import(file)).resolves.toBeDefined();
+  });
+
+  if (existsSync(join(project, 'cluster')))
+    test('its cluster data directory has the same objects', async () => {
+      const cluster = await startCluster({ ...PLAIN_START, store: await openDurableStore('cluster') });
+      try {
+        const response = await fetch(`${cluster.apiUrl}/apis/apps/v1/namespaces/default/deployments`);
+        const { items } = readJson('deployments.json') as { items: { metadata: { uid: string }; spec: object }[] };
+        expect(items).not.toEqual([]);
+        expect(await response.json()).toMatchObject({
+          items: items.map(({ metadata: { uid }, spec }) => ({ metadata: { uid }, spec })),
+        });
+      } finally {
+        await cluster.stop();
+      }
+    });
+});
+
+test("the programs of all releases compile against today's types", () => {
+  const config = {
+    extends: join(ROOT, 'tsconfig.json'),
+    compilerOptions: {
+      noUncheckedIndexedAccess: false,
+      rewriteRelativeImportExtensions: false,
+      allowImportingTsExtensions: true,
+      typeRoots: [join(ROOT, 'node_modules/@types')],
+    },
+    include: [],
+    files: releases.flatMap(({ programs }) => programs),
+  };
+  writeFileSync(join(scratch, 'tsconfig.json'), JSON.stringify(config));
+  const tsc = join(ROOT, 'node_modules/typescript-native/bin/tsc');
+  const { status, stdout } = spawnSync(process.execPath, [tsc, '-p', scratch], { encoding: 'utf8' });
+  expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
+});
