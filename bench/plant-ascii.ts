@@ -259,7 +259,7 @@ function main(): void {
       'specs/create-pod',
       'package.json',
       'tsconfig.json',
-      'jest.config.mjs',
+      'jest.config.ts',
     ]) {
       cpSync(join(ROOT, part), join(copy, part), { recursive: true });
     }

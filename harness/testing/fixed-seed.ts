@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 
 /**
- * Runs in each test process (jest.config.mjs) and gives properties a fixed default seed, so that tests are
+ * Runs in each test process (jest.config.ts) and gives properties a fixed default seed, so that tests are
  * deterministic. `FC_SEED=random` explores new cases, and `FC_SEED=n` replays a seed.
  */
 const wanted = process.env['FC_SEED'] ?? '20261130';

@@ -1,4 +1,4 @@
-// Jest's runner (jest.config.mjs): jest-light-runner, with a separate pool for each worker process.
+// Jest's runner (jest.config.ts): jest-light-runner, with a separate pool for each worker process.
 // Version 0.7 sends a pool's configuration to all its workers when the first one asks, so a worker that starts later waits for ever.
 // Version 0.8 corrects that, but needs Node 22.
 import LightRunner from 'jest-light-runner/child-process';

@@ -1,4 +1,4 @@
-// Chooses and orders the test files of a run (jest.config.mjs).
+// Chooses and orders the test files of a run (jest.config.ts).
 import DefaultSequencer from '@jest/test-sequencer';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

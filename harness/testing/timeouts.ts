@@ -1,4 +1,4 @@
-// A setup file (jest.config.mjs). jest-light-runner ignores timeouts, so a test that hangs would block the whole run.
+// A setup file (jest.config.ts). jest-light-runner ignores timeouts, so a test that hangs would block the whole run.
 import { addEventHandler } from 'jest-circus';
 
 /** Tests that start processes can take many seconds on a busy machine. */

@@ -143,7 +143,7 @@ function main(): number {
     mkdirSync(join(copy, folder), { recursive: true });
     cpSync(join(project, folder), join(copy, folder), { recursive: true });
   }
-  for (const file of ['package.json', 'jest.config.mjs']) cpSync(join(project, file), join(copy, file));
+  for (const file of ['package.json', 'jest.config.ts']) cpSync(join(project, file), join(copy, file));
   symlinkSync(join(project, 'node_modules'), join(copy, 'node_modules'));
   const untouched = runTable();
   if (untouched.red) {

@@ -1,5 +1,7 @@
-/** @type {import('jest').Config} */
-const config = {
+/** @jest-config-loader-options {"transpileOnly": true} */
+import type { Config } from 'jest';
+
+const config: Config = {
   // Jest's default runner loads and compiles the whole product again for each test file, which doubles the time of a run.
   // Here the files of a worker share one process, so a test must restore what it changes, such as `process.env`.
   runner: '<rootDir>/harness/testing/runner.mjs',
