@@ -85,6 +85,8 @@ export class CallRanking {
     const likeness = labelLikeness(calls.contract.drawn[drawn]?.text ?? '', operation);
     const occurrences = entry && operations.inside(entry.operation).occurrences.get(operation);
     if (operation.kind === 'request' && entry !== undefined && occurrences === undefined) return false;
+    const hasInner = this.#arrows.some(({ parent }) => parent === arrow.message.index);
+    if (outer === undefined && hasInner && operation.bodies.length === 0) return false;
     if (likeness >= SURE_LIKENESS) return true;
     if (entry?.kind === 'named' && occurrences === undefined) return false;
     // Most self-arrows are no calls.

@@ -9,7 +9,7 @@ const MEANINGS: Readonly<Record<number, string>> = {
   0: 'every checked arrow holds',
   1: 'a run differs from a diagram',
   2: 'a file has an error',
-  3: 'a diagram cannot be checked yet',
+  3: 'a diagram cannot be checked, for the reason above',
   4: 'the recording does not reach a diagram',
 };
 

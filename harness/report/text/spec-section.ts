@@ -141,7 +141,7 @@ function ranges(lines: readonly number[]): string {
 function noteLines(spec: SpecVerdict, { detail, omissions, options }: TextContext): readonly string[] {
   if (options.isGate === true && !detail.isVerbose && spec.outcome === 'conforms' && spec.binding !== null) {
     const warnings = spec.remarks.filter((remark) => !BACKGROUND.test(remark));
-    omissions.add(spec.remarks.length - warnings.length + notedArrows(spec).length, 'note');
+    omissions.add(spec.remarks.length - warnings.length, 'note');
     return warnings.map((remark) => `note: ${printable(remark)}`);
   }
   const isFull = detail.isVerbose || (spec.outcome === 'conforms' && detail.notes === Infinity);

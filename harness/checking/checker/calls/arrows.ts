@@ -82,6 +82,12 @@ export function callArrowsOf(
     const isPresent = (name: string): boolean => declared.has(name) && recorded.has(name);
     const certain = phrase !== undefined && isPresent(foldIdentifier(phrase)) ? [phrase] : own.certain;
     const absent = facts.absent.find(({ name }) => certain.includes(name));
+    const listed =
+      certain.length > 0
+        ? certain
+        : own.isList === true
+          ? possible.filter((name) => isPresent(foldIdentifier(name)))
+          : [];
     const names =
       certain.length > 0
         ? [...certain, absent?.renamedTo ?? []].flat().map(foldIdentifier)
@@ -110,6 +116,8 @@ export function callArrowsOf(
     const isListed = !isKnown && contract.checked?.some((one) => one.arrows.includes(message.drawn)) === true;
     const isMarked = !isKnown && hasMark(contract, message.drawn, NEEDS_REVIEW);
     const allowsGuess = (contract.lock === undefined || isListed) && !isMarked;
+    // Dashed prose that ends no call is a flow of data, unless the binding says otherwise.
+    const isData = contract.drawn[message.drawn]?.style === 'dashed' && absent === undefined && !isMarked;
     const why = absent === undefined ? NEEDS_REVIEW : `${NEEDS_REVIEW}: the source has no function ${absent.name}`;
     const isOnlyBound = isBound && certain.some((name) => !drawn.text.includes(`${name}(`));
     const isNew = (name: string): boolean =>
@@ -118,15 +126,14 @@ export function callArrowsOf(
       message,
       parent: layer.parent,
       kind: absent !== undefined ? 'stale' : names.length > 0 || selects !== undefined ? kindOfName : kindOfText,
-      ...{ isKnown, allowsGuess, isLocked, unsettled: isKnown || allowsGuess ? undefined : why },
+      ...{ isKnown, allowsGuess, isLocked, unsettled: isKnown || allowsGuess || isData ? undefined : why },
       ...{ names, isDeclared, selects, strings, absent },
       drawnName: certain[0] ?? '',
       qualifier: !isBound && participants.isCalled(message.to, qualifier ?? '') ? undefined : qualifier,
       callbacks: identifiers.filter((name) => facts.functions.includes(name)),
-      parts:
-        own.isList === true ? certain.filter((name) => units.length > 0 && declared.has(foldIdentifier(name))) : [],
+      parts: own.isList === true ? listed.filter((name) => units.length > 0 && declared.has(foldIdentifier(name))) : [],
       verb: comment.split(' ').find((word) => effectOfVerb(word) !== 'unknown') ?? '',
-      mayRepeat: new Set(certain).size > 1 || repeated.has(index) || REPEATS.test(comment),
+      mayRepeat: new Set(listed).size > 1 || repeated.has(index) || REPEATS.test(comment),
       isBound: isBound && absent === undefined,
       isReplacedBy: isOnlyBound && (absent !== undefined || !isDeclared) ? isNew : undefined,
       hasLabel: labelTestOf(message.match),

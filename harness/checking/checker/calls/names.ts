@@ -7,7 +7,7 @@ import {
   stringsIn,
   wordsMatcher,
 } from '../../../diagrams/contract/index.ts';
-import type { Contract, ContractMessage, Forbidden } from '../../../diagrams/contract/index.ts';
+import type { Clause, Contract, ContractMessage, Forbidden } from '../../../diagrams/contract/index.ts';
 import { writeCall, type RecordedCall } from '../../../traces/conventions/index.ts';
 import type { SourceUnit } from '../../../traces/trace/index.ts';
 import { testOf } from '../matching/selectors.ts';
@@ -76,7 +76,8 @@ function namesInLabel(label: string): DrawnNames {
   const [[path = '', qualifier] = [], another] = calls;
   if (path === '') {
     const code = words.flatMap(({ text, isCode }) => (isCode ? (LAST_NAMES.exec(text)?.[2] ?? []) : []));
-    return { certain: [], possible: [whole, ...code] };
+    const isList = code.length > 1 && isConjunction(label, words, 'isCode');
+    return { certain: [], possible: [whole, ...code], isList };
   }
   const phrase = another === undefined && whole.includes(' ') && words.at(-1)?.isCall === true ? whole : undefined;
   return {
@@ -86,11 +87,14 @@ function namesInLabel(label: string): DrawnNames {
     // In `a().b()`, the receiver has no name.
     qualifier: label.includes(path) ? qualifier : undefined,
     strings: another === undefined ? stringsIn(label.slice(label.indexOf('('), label.lastIndexOf(')'))) : [],
-    isList:
-      !/[/|]/u.test(label.replace(/<br\s*\/>/giu, '')) &&
-      words.every(({ text, isCall }) => isCall || /^(?:and|then)$/u.test(text)),
+    isList: isConjunction(label, words, 'isCall'),
   };
 }
+
+/** Whether a label has only such words, and offers no choice between them. */
+const isConjunction = (label: string, words: Clause, kind: 'isCall' | 'isCode'): boolean =>
+  !/[/|]/u.test(label.replace(/<br\s*\/>/giu, '')) &&
+  words.every((word) => word[kind] || /^(?:and|then)$/u.test(word.text));
 
 function selectorOf({ match: { words, when }, pattern }: ContractMessage): DrawnNames['selects'] {
   if (pattern !== undefined && words?.length === 1) {

@@ -19,8 +19,13 @@ export function arrowsOfRun(
   const messageOf = (call: DrawnCall): number | undefined =>
     taken.get(call) ?? (call.isOptional ? undefined : call.messages[0]);
   const inner = run.entry.isFromOutside ? undefined : run.entry.arrow?.message.index;
+  const made = run.calls.map(messageOf);
+  // An arrow that stands for several calls is made only with all of them.
+  const unmade = sorted(
+    [...diagram.arrows.keys()].filter((one) => demands.get(one) === 'required' && !made.includes(one)),
+  );
   return {
-    calls: sorted(run.calls.map(messageOf).filter((one) => one !== inner)),
+    calls: sorted(made.filter((one) => one !== inner)).filter((arrow) => !unmade.includes(arrow)),
     failed: sorted(undrawnFailures.map(messageOf)),
     visible: sorted([...demands].map(([one, demand]) => (demand === 'required' && one !== inner ? one : undefined))),
   };
