@@ -37,6 +37,10 @@ const SCORE_MIN = 1.2;
 /** How many of an inner arrow's best operations count as evidence for the operation around them. */
 const INNER_MAX = 3;
 const CONSIDERED_MAX = 40;
+/** Requests to many paths must not crowd out the functions. */
+const REQUESTS_MAX = 2;
+
+const isRequest = ({ kind }: Operation): boolean => kind === 'request' || kind === 'outgoing';
 
 /** The operations of each arrow, the best first. */
 export class CallRanking {
@@ -65,7 +69,13 @@ export class CallRanking {
     const isPlausible = (operation: Operation): boolean =>
       draft.get(arrow)?.operation === operation ||
       (this.#isInReach(arrow, operation) && !this.#isSpokenFor(arrow, operation));
-    const ranked = best(scored).slice(0, CONSIDERED_MAX).filter(isPlausible);
+    const ranked = best(scored)
+      .slice(0, CONSIDERED_MAX)
+      .filter(isPlausible)
+      .filter(
+        (operation, at, all) =>
+          !isRequest(operation) || all.slice(0, at).filter(isRequest).length < REQUESTS_MAX || arrow.kind === 'request',
+      );
     this.#ranked.set(arrow, ranked);
     return ranked;
   }
@@ -185,7 +195,7 @@ export class CallRanking {
     const { contract, participants, calleeOf } = this.#proposal.calls;
     const { id = '', label = '' } = contract.lifelines[lifeline ?? -1] ?? {};
     const { owner, standsFor } = calleeOf(operation.first);
-    const isRemote = ['request', 'outgoing'].includes(operation.kind) && participants.mayBeRemote(lifeline);
+    const isRemote = isRequest(operation) && participants.mayBeRemote(lifeline);
     const isOwn = owner === lifeline || standsFor.includes(lifeline ?? -1);
     const fit = Math.max(
       placeLikeness([label, id], operation),

@@ -2,6 +2,8 @@ import { once } from 'node:events';
 import { plural } from '../../authoring/bind/index.ts';
 import { printable, printableJson, withoutWorkflowCommands } from '../../base/diagnostics/index.ts';
 import { NOT_A_CALL } from '../../diagrams/contract/index.ts';
+import { readCall } from '../../traces/conventions/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
 import { problem, reasonOf } from '../files.ts';
 import type { CheckFlags } from '../gate/check-flags.ts';
 import { projectOf } from '../gate/run-check.ts';
@@ -54,7 +56,11 @@ export async function reviewCommand(
   return withSample(io, source, loaded.sources.keys(), async (trace, { diagnostics, hasFailed }) => {
     const warnings = kept === undefined ? [] : warningsAbout(io, kept);
     const isCurrent = !hasFailed && (kept === undefined || (!kept.hasFailed && kept.changed.length === 0));
-    const session = new Session(io, { trace, diagnostics, paths, options, warnings, isCurrent }, loaded);
+    const session = new Session(
+      io,
+      { trace: kept === undefined ? trace : withSeenNames(trace), diagnostics, paths, options, warnings, isCurrent },
+      loaded,
+    );
     if (flags.page === true) return serve(io, session, flags.port, print);
     const { review, specs } = session.first;
     const locked = await session.lock(session.first, false);
@@ -68,7 +74,12 @@ export async function reviewCommand(
     const isGuessing = loaded.specs.some(
       ({ contract }, at) => contract.lock === undefined && specs[at]?.verdict.isOfCalls === true,
     );
+    const isBehind =
+      kept !== undefined &&
+      warnings.length === 0 &&
+      specs.some(({ verdict }) => verdict.reason?.endsWith('record them again'));
     const notes = [
+      ...(isBehind ? [`to record again: ${io.command} review ${kept.source}`] : []),
       ...warnings.map((one) => `warning: ${one}`),
       ...locked.lines,
       ...(isGuessing ? [STILL_GUESSES] : []),
@@ -77,6 +88,11 @@ export async function reviewCommand(
     io.out(lines([...notes, ...nextSteps(io, specs, review.exitCode, ANSWER)]));
     return 0;
   });
+}
+
+function withSeenNames(trace: Trace): Trace {
+  const seen = new Set(trace.events.flatMap(({ event }) => readCall(event.attributes ?? {})?.name ?? []));
+  return trace.calls === undefined ? trace : { ...trace, calls: { ...trace.calls, seen: [...seen] } };
 }
 
 function warningsAbout(io: Io, { changed, source, isNarrow, hasFailed }: KeptRecording): string[] {

@@ -23,7 +23,7 @@ const FILES = {
   }
 }
 `,
-  'rooms.mjs': 'export class Rooms {\n  assignRoom() {\n    return 12;\n  }\n}\n',
+  'rooms.mjs': 'export class Rooms {\n  assignRoom() {\n    return 12;\n  }\n  clean() {}\n}\n',
   'desk.test.mjs': `import { appendFileSync } from 'node:fs';
 import { mock, test } from 'node:test';
 import { Desk } from './desk.mjs';
@@ -125,4 +125,18 @@ test('a damaged cache is recorded again, and a missing command is an error with 
   append('.asdrawn/recording.json', '}');
   expect(run('review --no-config')).toMatchObject({ status: 2, said: expect.stringContaining('CLI510') });
   expect(run('review')).toMatchObject({ status: 0, said: expect.stringContaining('Rooms.assignRoom') });
+});
+
+test('a call that the recording may have missed is not reported as missing', () => {
+  const { run, append } = afterInit();
+  append('flow.bindings.yaml', ANSWERS.replace('Rooms.assignRoom', 'structuredClone'));
+  const { said } = run('review');
+  expect(said).toContain('without structuredClone; record them again');
+  expect(said).toMatch(/review --calls -- node --test\ncheck will return 3/u);
+});
+
+test('a function of the project that the run does not call is missing', () => {
+  const { run, append } = afterInit();
+  append('flow.bindings.yaml', ANSWERS.replace('Rooms.assignRoom', 'Rooms.clean'));
+  expect(run('review').said).toContain('check will return 1');
 });

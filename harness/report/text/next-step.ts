@@ -34,12 +34,17 @@ export function nextStep(spec: SpecVerdict, causes: readonly Cause[], { options 
     case 'violates': {
       const violated = causes.filter(({ outcome }) => outcome === 'violates');
       const remedies = [...new Set(violated.map((cause) => remedyOf(spec, cause, commands.review !== undefined)))];
-      return remedies.flatMap((remedy) => {
-        const own = violated.filter(
-          (cause) => remedies.length > 1 && remedyOf(spec, cause, commands.review !== undefined) === remedy,
-        );
-        return step(remedy.text + lines(own.map(({ arrow }) => arrow)), remedy.command && commands[remedy.command]);
-      });
+      const overlaps = violated.some(({ instances }) => instances[0].violations[0]?.text.endsWith('had not finished'));
+      const hint = overlaps ? ['if iterations may overlap, end the label of the loop with "in parallel"'] : [];
+      return [
+        ...hint,
+        ...remedies.flatMap((remedy) => {
+          const own = violated.filter(
+            (cause) => remedies.length > 1 && remedyOf(spec, cause, commands.review !== undefined) === remedy,
+          );
+          return step(remedy.text + lines(own.map(({ arrow }) => arrow)), remedy.command && commands[remedy.command]);
+        }),
+      ];
     }
     case 'incomplete':
       if (spec.reason?.startsWith(FEWER_ARROWS) === true)

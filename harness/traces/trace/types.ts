@@ -87,6 +87,8 @@ export interface CallsFacts {
   readonly unseenMocks?: boolean;
   /** All functions of `units` were recorded, whatever the diagrams name. */
   readonly isBroad?: boolean;
+  /** For a recording that may be older than its bindings: the names of all its calls. */
+  readonly seen?: readonly string[];
 }
 
 /** A source file with the names that it declares. */

@@ -24,7 +24,7 @@ export interface CallsBindings {
 }
 
 const RULES = [
-  ['unawaited: violate', 'every call in the sample returned before its caller went on'],
+  ['unawaited: violate', 'no checked call in the sample was left unawaited'],
   ['errors: violate', 'no run in the sample went on after an error that is not drawn'],
 ] as const;
 

@@ -21,7 +21,7 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram, ha
   for (const [message, layer] of layers) {
     const call = arrows.get(layer.kind === 'return' ? layer.parent : message);
     const arrow = contract.messages[message]?.drawn ?? -1;
-    const doubt = call && (diagram.gapOf(call) ?? (call.kind === 'unrecorded' ? NOT_RECORDED : undefined));
+    const doubt = call && (diagram.gapOf(call) ?? (call.kind === 'unrecorded' ? notRecorded(call) : undefined));
     const reason = layer.kind === 'other' ? layer.reason : call && whyUnobservable(diagram, call);
     const { from = null, to = null } = call?.message ?? {};
     const isCall = layer.kind === 'call' && (from !== to || call?.kind !== 'prose');
@@ -78,7 +78,8 @@ function participantNotes({ contract, participants, arrows }: CallDiagram): stri
 const hasCode = ({ participants, arrows }: CallDiagram, arrow: CallArrow | undefined): boolean =>
   participants.isFound(arrow?.message.from ?? null) || arrows.get(arrow?.parent ?? -1)?.kind === 'request';
 
-const NOT_RECORDED = 'the calls were recorded for another version of this diagram; record them again';
+const notRecorded = ({ drawnName }: CallArrow): string =>
+  `the calls were recorded for another version of this diagram or binding, without ${drawnName}; record them again`;
 
 /** Why no test may ever show the arrow. Undefined if the recorders would see it. */
 function whyUnobservable(diagram: CallDiagram, arrow: CallArrow): string | undefined {

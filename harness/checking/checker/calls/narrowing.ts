@@ -54,5 +54,11 @@ export function narrowing(
     }
     return roots;
   };
-  return { facts: { ...recorded, units, functions, isBroad: false }, narrow };
+  // Some library calls are recorded only by name, so one that a later binding names may have happened unseen.
+  const { seen } = recorded;
+  const possible =
+    seen &&
+    new Set([...seen, ...recorded.functions, ...recorded.units.flatMap((unit) => unit.functions)].map(foldIdentifier));
+  const covered = functions.filter((name) => possible?.has(foldIdentifier(name)) ?? true);
+  return { facts: { ...recorded, units, functions: covered, isBroad: false }, narrow };
 }
