@@ -27,12 +27,12 @@ export function nextSteps(io: Io, specs: readonly Reviewed[], exitCode: number, 
   return [
     `check will return ${exitCode}: ${counted.length === 0 ? 'the recording reaches no diagram' : MEANINGS[exitCode]}.`,
     stale !== undefined &&
-      `If the code is right, edit the diagram, or try: ${io.command} update ${shellWord(configPath(stale.diagram.file))}`,
+      `If the code is right, correct the binding or the diagram, or try: ${io.command} update ${shellWord(configPath(stale.diagram.file))}`,
     stale !== undefined && 'To decide later, list the diagram under "expectedFailures" in the config.',
     skipping.length > 0 &&
       `A test skips a drawn call that others make. If it does so on purpose, accept its path: ${io.command} review --update-lock`,
     violated.filter(({ verdict }) => verdict.isOfCalls !== true).length > 1 &&
       'If several diagrams show outcomes of one request, such as success and error, group them under "alternatives".',
-    `next: ${isUnsettled ? ifUnsettled : `${io.command} check`}`,
+    (isUnsettled || exitCode === 0) && `next: ${isUnsettled ? ifUnsettled : `${io.command} check`}`,
   ].filter((line) => line !== false);
 }

@@ -30,7 +30,7 @@ export class StaleNames {
     for (const arrow of diagram.arrows.values()) {
       const isStale =
         arrow.kind === 'stale' && [arrow.message.from, arrow.message.to].some((end) => participants.isFound(end));
-      if (arrow.unsettled === undefined && (isStale || arrow.isReplacedBy !== undefined))
+      if (arrow.unsettled === undefined && arrow.kind !== 'unrecorded' && (isStale || arrow.isReplacedBy !== undefined))
         this.#replacements.set(arrow, new Map());
     }
   }
