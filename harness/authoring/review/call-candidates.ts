@@ -28,7 +28,7 @@ const WEIGHTS = {
   /** For an outermost arrow: times the share of the arrows inside that it seems to make, and the likeness of its tests' names. */
   contains: 4,
   tests: 2,
-  opposed: -2,
+  opposed: -1,
   constructor: -1,
 };
 

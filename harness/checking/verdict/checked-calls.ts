@@ -26,7 +26,8 @@ const isUnchecked = ({ status }: ArrowVerdict): boolean => status === 'unseen' |
 export function ownCalls(contract: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] {
   const own = new Set(contract.lifelines.flatMap(({ label, isActor }) => (isActor === true ? [] : label)));
   const isOwn = ({ from, to }: ArrowVerdict): boolean => from !== to && own.has(from) && own.has(to);
-  return callsAmong(contract, arrows).filter((arrow) => isOwn(arrow) || isUnsettled(arrow));
+  const calls = callsAmong(contract, arrows);
+  return arrows.filter((arrow) => isUnsettled(arrow) || (calls.includes(arrow) && isOwn(arrow)));
 }
 
 /** The calls between the system's own participants that were not checked. */

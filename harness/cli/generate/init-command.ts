@@ -151,7 +151,7 @@ const closingAdvice = (plans: readonly Plan[], hasErrors: boolean, options: Samp
   [
     hasErrors && 'Some files have errors, which are shown above. The check will fail until they are fixed.',
     plans.some(({ binding }) => binding?.includes('# REVIEW')) &&
-      'The rules marked REVIEW in the bindings are not broken in this run. Remove any that a correct run may break.',
+      'The bindings have rules that are marked REVIEW. Remove any that a correct run may break.',
     sourceSetting(options) === null &&
       'The trace source contains a secret or cannot be repeated. Set "command" or "trace" in the config.',
   ].filter((line) => line !== false);

@@ -20,8 +20,8 @@ const CALL_MAX = 70;
 
 /** A diagram that needs nothing gets one line, unless it is the only one. */
 export function reviewText({ diagrams }: Review): string {
+  const shown = new Set<string>();
   const sections = diagrams.map((diagram) => {
-    const shown = new Set<string>();
     const { file, name, result, details, strength, arrows, paths, binding } = diagram;
     const head = `${file}#${name}: ${[result, strength || []].flat().join('; ')}`;
     const pending = result === 'not exercised' ? [] : arrows.filter(needsAttention);
@@ -37,7 +37,9 @@ export function reviewText({ diagrams }: Review): string {
       '',
       head,
       ...details.map((line) => `  ${line}`),
-      ...(trees.length === 0 ? [] : ['', 'Recorded calls:', ...trees]),
+      ...(paths.length === 0
+        ? []
+        : ['', trees.length === 0 ? 'Recorded calls: as above' : 'Recorded calls:', ...trees]),
       ...(pending.length === 0
         ? []
         : [

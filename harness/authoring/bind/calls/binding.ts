@@ -24,8 +24,8 @@ export interface CallsBindings {
 }
 
 const RULES = [
-  ['unawaited: violate', 'no checked call in the sample was left unawaited'],
-  ['errors: violate', 'no run in the sample went on after an error that is not drawn'],
+  ['unawaited: violate', 'a drawn call must be awaited before its caller goes on'],
+  ['errors: violate', 'a run may not go on after an error that is not drawn'],
 ] as const;
 
 /** Every run is listed, and none gets the costly search for its smallest fix. */

@@ -108,7 +108,10 @@ export function callArrowsOf(
     const isLocked = locked.has(lockedName(drawn));
     const isBound = (message.pattern ?? selects) !== undefined;
     const isIdentifier = !text.includes(' ') && wordsOfName(text).length > 1;
-    const isNamed = certain.length > 0 || (names.length > 0 && (isIdentifier || participants.isCertain(message.to)));
+    // In `Get or set key=hash(payload)`, the call is only an aside.
+    const isAside = own.isAmidProse === true && !isLocked && !(units.length > 0 && isDeclared);
+    const isNamed =
+      certain.length > 0 ? !isAside : names.length > 0 && (isIdentifier || participants.isCertain(message.to));
     const isKnown =
       absent === undefined
         ? isNamed || isBound || kindOfText === 'request' || SQL.test(text)
@@ -116,8 +119,9 @@ export function callArrowsOf(
     const isListed = !isKnown && contract.checked?.some((one) => one.arrows.includes(message.drawn)) === true;
     const isMarked = !isKnown && hasMark(contract, message.drawn, NEEDS_REVIEW);
     const allowsGuess = (contract.lock === undefined || isListed) && !isMarked;
-    // Dashed prose that ends no call is a flow of data, unless the binding says otherwise.
-    const isData = contract.drawn[message.drawn]?.style === 'dashed' && absent === undefined && !isMarked;
+    // Dashed prose back to whoever began the diagram is a result, and no call.
+    const isResult = message.to === contract.messages[0]?.from && message.from !== message.to;
+    const isData = isResult && contract.drawn[message.drawn]?.style === 'dashed' && absent === undefined && !isMarked;
     const why = absent === undefined ? NEEDS_REVIEW : `${NEEDS_REVIEW}: the source has no function ${absent.name}`;
     const isOnlyBound = isBound && certain.some((name) => !drawn.text.includes(`${name}(`));
     const isNew = (name: string): boolean =>

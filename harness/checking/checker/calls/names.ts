@@ -39,6 +39,8 @@ export interface DrawnNames {
   readonly identifiers?: readonly string[];
   /** The label lists calls that are all made, and no alternatives. */
   readonly isList?: boolean;
+  /** Several plain words come before the call. */
+  readonly isAmidProse?: boolean;
   /** For a glob or an expression: whether it selects a function. */
   readonly selects?: (call: RecordedCall) => boolean;
 }
@@ -84,12 +86,22 @@ function namesInLabel(label: string): DrawnNames {
     certain: calls.flatMap(([, , name]) => name ?? []),
     possible: phrase === undefined ? [] : [phrase],
     phrase,
+    isAmidProse:
+      words
+        .slice(
+          0,
+          words.findIndex(({ isCall }) => isCall),
+        )
+        .filter(isPlain).length > 1,
     // In `a().b()`, the receiver has no name.
     qualifier: label.includes(path) ? qualifier : undefined,
     strings: another === undefined ? stringsIn(label.slice(label.indexOf('('), label.lastIndexOf(')'))) : [],
     isList: isConjunction(label, words, 'isCall'),
   };
 }
+
+const isPlain = ({ text, isCode }: Clause[number]): boolean =>
+  !isCode && !/^(?:calls?|await|new|const|let)$/iu.test(text);
 
 /** Whether a label has only such words, and offers no choice between them. */
 const isConjunction = (label: string, words: Clause, kind: 'isCall' | 'isCode'): boolean =>
