@@ -87,8 +87,8 @@ function withoutContradictions(
     const guesses = [...draft].filter(([, { kind }]) => kind === 'mapped');
     const blamed = guesses.find(([{ message }, entry]) =>
       violations.some(
-        ({ kind, arrow, mustFollow }) =>
-          (!isSure(entry) && [arrow, mustFollow].includes(message.drawn)) ||
+        ({ kind, arrow, mustFollow, expected }) =>
+          (!isSure(entry) && [arrow, mustFollow, ...expected].includes(message.drawn)) ||
           (kind === 'repeated' && arrow === message.drawn && effectOf(entry.operation) !== 'write'),
       ),
     );
