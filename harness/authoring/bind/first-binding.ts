@@ -193,7 +193,18 @@ export function knownBindingFor(diagram: Diagram, sample: Sample, options: Bindi
   const keysOf = ({ instances }: Verified): string => JSON.stringify(instances.map(({ key }) => key));
   if (known.lines.length === 0 && (inferred.lines.length === 0 || keysOf(unbound) !== keysOf(inferred))) return null;
   const summary = summarize(inferred);
-  return { text: fileOf(diagram, options, notesOn(summary), inferred.lines), ...summary };
+  // What the sample did with this binding would be out of date after the first answer.
+  return {
+    text: fileOf(
+      diagram,
+      options,
+      summary.open.length > 0 || inferred.contract.notes.some(({ reason }) => reason === NEEDS_REVIEW)
+        ? []
+        : notesOn(summary),
+      inferred.lines,
+    ),
+    ...summary,
+  };
 }
 
 const guesses = new WeakMap<Sample, WeakMap<Diagram, Guess>>();

@@ -29,7 +29,9 @@ const WEIGHTS = {
   contains: 4,
   tests: 2,
   opposed: -1,
+  /** For a constructor, unless the label speaks of making an object, and if it does. */
   constructor: -1,
+  created: 3,
 };
 
 /** An operation with a lower score has nothing in common with the arrow. */
@@ -39,6 +41,11 @@ const INNER_MAX = 3;
 const CONSIDERED_MAX = 40;
 /** Requests to many paths must not crowd out the functions. */
 const REQUESTS_MAX = 2;
+
+const CREATES = /^(?:new|creates?|constructs?|init\w*|instantiates?)\b/iu;
+
+export const isConstructor = ({ pattern, first }: Operation): boolean =>
+  first.call.owners?.includes(pattern) === true && /^\p{Lu}/u.test(pattern);
 
 const isRequest = ({ kind }: Operation): boolean => kind === 'request' || kind === 'outgoing';
 
@@ -97,7 +104,7 @@ export class CallRanking {
     if (operation.kind === 'request' && entry !== undefined && occurrences === undefined) return false;
     const hasInner = this.#arrows.some(({ parent }) => parent === arrow.message.index);
     if (outer === undefined && hasInner && operation.bodies.length === 0) return false;
-    if (likeness >= SURE_LIKENESS) return true;
+    if (likeness >= SURE_LIKENESS || (isConstructor(operation) && this.#fit(to, operation) === 1)) return true;
     if (entry?.kind === 'named' && occurrences === undefined) return false;
     // Most self-arrows are no calls.
     return from !== to || likeness > 0 || operation.bodies.length > 0;
@@ -169,7 +176,7 @@ export class CallRanking {
       WEIGHTS.sender * Math.max(0, ...this.#callersOf(operation).map((caller) => this.#fit(from, caller))) +
       (arrow.parent === undefined ? WEIGHTS.tests * testLikeness(`${text} ${contract.spec.name}`, operation) : 0) +
       (contradicts(arrow.verb, operation) ? WEIGHTS.opposed : 0) +
-      (operation.pattern === operation.className ? WEIGHTS.constructor : 0);
+      (isConstructor(operation) ? (CREATES.test(text) ? WEIGHTS.created : WEIGHTS.constructor) : 0);
     const scores = new Map(this.#all.map((operation) => [operation, scoreOf(operation)]));
     this.#alone.set(arrow, scores);
     return scores;

@@ -3,7 +3,7 @@ import { hasFailed, type CallArrow, type CallNode } from '../../checking/checker
 import { unsettledArrows } from '../../checking/verdict/index.ts';
 import { isSure, proposalFor, type Operation, type Proposal, type Recording } from '../bind/index.ts';
 import type { Reviewed } from './arrows.ts';
-import { CallRanking } from './call-candidates.ts';
+import { CallRanking, isConstructor } from './call-candidates.ts';
 import type { CallTree, RecordedOperation, RecordedPath, Suggestions } from './types.ts';
 
 const CANDIDATES_MAX = 5;
@@ -62,7 +62,7 @@ function describer({ operations }: Proposal): (node: CallNode, operation: Operat
     operations.all.some(({ pattern, file, kind }) => kind === 'code' && pattern === one.pattern && file !== one.file);
   return ({ call }, operation) => {
     const { kind, pattern, className, file = '', place } = operation;
-    const isFunction = kind === 'code' && !pattern.includes('(') && pattern !== className;
+    const isFunction = kind === 'code' && !pattern.includes('(') && !isConstructor(operation);
     const stem = /([\w$]+)(?:\/(?:index|__init__))?\.[^/]*$/u.exec(file)?.[1];
     const qualifier = isFunction ? (className ?? (isShared(operation) ? stem : undefined)) : undefined;
     const value = qualifier === undefined ? pattern : `${qualifier}.${pattern}`;

@@ -103,7 +103,8 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
       result.exitCode,
       `${io.command} review   (or, in a browser: ${io.command} review --page)`,
     );
-    for (const line of [...closingAdvice(plans, hasErrors, options), ...next]) io.out(`${printable(line)}\n`);
+    for (const line of [...closingAdvice(plans, { hasErrors, isConfigNew: !isConfigKept }, options), ...next])
+      io.out(`${printable(line)}\n`);
     return hasErrors || (isConfigKept && exclude.length > 0) ? EXIT_AUTHOR_ERROR : 0;
   });
 }
@@ -147,8 +148,13 @@ async function create(io: Io, file: string, text: string): Promise<Problem | nul
   return null;
 }
 
-const closingAdvice = (plans: readonly Plan[], hasErrors: boolean, options: SampleOptions): readonly string[] =>
+const closingAdvice = (
+  plans: readonly Plan[],
+  { hasErrors, isConfigNew }: { readonly hasErrors: boolean; readonly isConfigNew: boolean },
+  options: SampleOptions,
+): readonly string[] =>
   [
+    isConfigNew && 'Commit these files. The check writes its report to reports/, which git should ignore.',
     hasErrors && 'Some files have errors, which are shown above. The check will fail until they are fixed.',
     plans.some(({ binding }) => binding?.includes('# REVIEW')) &&
       'The bindings have rules that are marked REVIEW. Remove any that a correct run may break.',

@@ -44,7 +44,7 @@ export function reviewText({ diagrams }: Review): string {
         ? []
         : [
             '',
-            `Put one line for each arrow under "messages" in ${binding}${isShared ? `, in the part for ${name}` : ''}:`,
+            `Add or replace one line for each arrow under "messages" in ${binding}${isShared ? `, in the part for ${name}` : ''}:`,
           ]),
       ...pending.flatMap((arrow) => arrowLines(arrow, diagram)),
       '',
@@ -110,7 +110,7 @@ function arrowLines(arrow: ReviewedArrow, { arrows }: DiagramReview): string[] {
     '',
     `  # ${lines}, ${from} -> ${to}: ${text.replace(/\s+/gu, ' ')} (${status})`,
     ...candidates.flatMap(candidateLines),
-    ...(state === 'open' || (state === 'guessed' && from === to) ? [`  ${bindingLine(key, NOT_A_CALL)}`] : []),
+    ...(state !== 'known' && !isGoodGuess ? [`  ${bindingLine(key, NOT_A_CALL)}`] : []),
   ];
 }
 

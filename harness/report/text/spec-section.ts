@@ -139,7 +139,8 @@ function ranges(lines: readonly number[]): string {
 
 /** Beside a failure, the heading's counts stand for the arrows that were not checked and for the coverage. */
 function noteLines(spec: SpecVerdict, { detail, omissions, options }: TextContext): readonly string[] {
-  if (options.isGate === true && !detail.isVerbose && spec.outcome === 'conforms' && spec.binding !== null) {
+  const isSettled = spec.waiver?.kind === 'unexercised' || (spec.outcome === 'conforms' && spec.binding !== null);
+  if (options.isGate === true && !detail.isVerbose && isSettled) {
     const warnings = spec.remarks.filter((remark) => !BACKGROUND.test(remark));
     omissions.add(spec.remarks.length - warnings.length, 'note');
     return warnings.map((remark) => `note: ${printable(remark)}`);

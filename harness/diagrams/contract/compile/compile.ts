@@ -162,7 +162,8 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
   ];
   const { concurrent } = choices;
   const drawnOrder = new DrawnOrder({ diagram, plans, order, mayPrecede, overtaken, unordered, concurrent });
-  if (messages.length === 0 && findings.diagnostics.length === 0)
+  const isWaiting = plans.some(({ omitted }) => omitted?.reason === NEEDS_REVIEW);
+  if (messages.length === 0 && findings.diagnostics.length === 0 && !isWaiting)
     findings.inDrawing(beginningOf(diagram), {
       code: 'CON107',
       severity: 'warning',
