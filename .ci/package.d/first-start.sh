@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A Node and a Python project without tracing go through `init` to a passing gate, which fails once the code has a bug.
+# A Node and a Python project without tracing go through `init` and `review` to a passing gate, which fails once the code has a bug.
 set -euo pipefail
 package=$(dirname "$(node -p "require.resolve('asdrawn/package.json')")")
 test -s "$package/docs/skills/asdrawn/SKILL.md"
@@ -9,7 +9,8 @@ start() (
   cp -r "$package/docs/examples/$1" .
   cd "$1"
   asdrawn check docs --calls -- "${@:3}"
-  asdrawn init -- "${@:3}" | grep 'holds .* planted faults'
+  asdrawn init -- "${@:3}" | grep 'conforms .* planted faults'
+  asdrawn review | grep 'check will return 0'
   asdrawn check
   code=0
   BUG=$2 asdrawn check || code=$?

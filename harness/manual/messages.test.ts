@@ -6,7 +6,7 @@ import { NONSTANDARD } from './vocabulary.ts';
 
 const filesIn = (folder: string) =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => !/node_modules|testdata|testing|\.test\.|\.generated\./.test(file))
+    .filter((file) => !/node_modules|^releases|testdata|testing|\.test\.|\.generated\./.test(file))
     .map((file) => join(folder, file));
 
 /** Paths and keys have no spaces, and public names such as `remarks` are in quotes or backticks. */
