@@ -5,6 +5,7 @@ import { check, checkCalls } from '../../checking/checker/index.ts';
 import { strengthOf } from '../../checking/strength/index.ts';
 import { callsAmong, unsettledArrows, type ArrowVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { hasErrors, type Diagnostic } from '../../base/diagnostics/index.ts';
+import { maskText } from '../../base/secrets/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { strengthText } from '../generate/binding-summary.ts';
 import { settleVerdicts } from '../input/conclude.ts';
@@ -59,7 +60,7 @@ function problemsOf(verdict: SpecVerdict): string[] {
   const text = problem.replace(` (${file}:${lines.join()})`, '').replaceAll(`(${file}:`, '(line ');
   const { test } = verdict.instances.find(({ violations }) => violations.length > 0)?.key ?? {};
   const count = `${instances - conforming} of ${plural(instances, 'run')} differ`;
-  return [where + text, test === undefined ? count : `${count}, such as "${test}"`];
+  return [where + text, test === undefined ? count : `${count}, such as "${maskText(test)}"`];
 }
 
 /** How much a pass would be worth. Empty unless the diagram passes. */
