@@ -104,11 +104,11 @@ describe('the README', () => {
 describe('the guides', () => {
   let tutorial: { shop: string; failure: string } | undefined;
 
-  /** Runs the shop guide once. Other guides continue in copies of its folder. */
+  /** Runs the spans guide once. Other guides continue in copies of its folder. */
   function runTutorial() {
     if (tutorial !== undefined) return tutorial;
     const project = createProject();
-    const failure = failureOf(guideBlocksOf('shop'), project);
+    const failure = failureOf(guideBlocksOf('spans'), project);
     return (tutorial = { shop: join(project, 'shop'), failure });
   }
 
@@ -116,13 +116,13 @@ describe('the guides', () => {
     expect(findUnrunBlocks(readGuide(name))).toEqual([]);
   });
 
-  test('shop works from top to bottom', () => {
+  test('spans works from top to bottom', () => {
     const { shop, failure } = runTutorial();
     expect(failure).toBe('');
     expect(readFileSync(join(shop, 'report.html'), 'utf8')).toContain('POST /charges');
   }, 180_000);
 
-  test.each(GUIDES.filter((name) => name !== 'shop' && !LIVE_GUIDES.includes(name)))(
+  test.each(GUIDES.filter((name) => name !== 'spans' && !LIVE_GUIDES.includes(name)))(
     '%s works from top to bottom',
     (name) => {
       const [guide, project] = [readGuide(name), createProject()];

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import picomatch from 'picomatch';
+import { readBinding } from '../diagrams/contract/index.ts';
 import { NONSTANDARD } from './vocabulary.ts';
 
 const filesIn = (folder: string) =>
@@ -68,9 +69,22 @@ test('the index links to every page of the manual', () => {
   expect(MANUAL.filter((page) => !linked.includes(page))).toEqual([]);
 });
 
-test('the guides have fewer than 10,000 words', () => {
-  const words = filesIn('docs/guides').flatMap((page) => readFileSync(page, 'utf8').split(/\s+/));
-  expect(words.length).toBeLessThan(10_000);
+describe('the first layer of the manual', () => {
+  const start = withoutBlocks('docs/README.md').split(/^## /m)[1]!;
+  const pages = ['README.md', ...captures(start, /\]\((guides[^)]+)\)/g).map((page) => join('docs', page))];
+
+  test('has seven pages and at most 6,000 words', () => {
+    expect(pages).toHaveLength(7);
+    expect(pages.flatMap((page) => readFileSync(page, 'utf8').split(/\s+/)).length).toBeLessThanOrEqual(6_000);
+  });
+
+  test('explains twelve binding keys, each with a valid example', () => {
+    const page = readFileSync('docs/guides/binding.md', 'utf8');
+    const example = captures(page, /```yaml\n([^`]*)```/g).join('');
+    expect(readBinding(example, 'binding.md').diagnostics).toEqual([]);
+    expect(captures(example, /^(\w+):/gm)).toEqual(captures(page, /^\| `(\w+)` +\|/gm));
+    expect(captures(example, /^(\w+):/gm)).toHaveLength(12);
+  });
 });
 
 test('pages in the package link only to files in the package', () => {

@@ -14,11 +14,11 @@ export const GUIDES: readonly string[] = readdirSync(GUIDES_FOLDER).map((file) =
 export const LIVE_GUIDES: readonly string[] = [
   'node',
   'python',
-  'calls-python',
+  'calls',
   'java',
   'calls-java',
   'go',
-  'login-flow',
+  'http',
   'llm-agent',
   'races',
 ];
@@ -67,7 +67,7 @@ export const guideBlocksOf = (name: string): CommandBlock[] => [
   ...commandBlocksOf(readGuide(name)),
 ];
 
-/** Whether a guide continues in the folder of the shop guide. Others start in an empty project. */
+/** Whether a guide continues in the folder of the spans guide. Others start in an empty project. */
 export const continuesTutorial = (markdown: string): boolean => /in the `shop` folder/.test(markdown);
 
 const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;

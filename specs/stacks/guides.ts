@@ -27,7 +27,7 @@ interface Setting {
   readonly env: NodeJS.ProcessEnv;
 }
 
-/** The folder that the shop guide leaves, once it has run. */
+/** The folder that the spans guide leaves, once it has run. */
 let shop: string | undefined;
 
 /** Runs a guide from top to bottom. Throws at the first wrong exit code or output. */
@@ -39,7 +39,7 @@ export async function testGuide(name: string, setting: Setting): Promise<void> {
     cpSync(join(setting.project, tarball), join(cwd, tarball));
     writeFileSync(join(cwd, 'package.json'), '{"private":true}');
   } else if (continuesTutorial(guide)) {
-    if (shop === undefined) await testGuide('shop', setting);
+    if (shop === undefined) await testGuide('spans', setting);
     await runOrThrow(['cp', '-a', `${shop ?? ''}/.`, cwd]);
   } else if (name === 'node') {
     // This guide describes the reader's own project, and has its diagram.
@@ -48,26 +48,14 @@ export async function testGuide(name: string, setting: Setting): Promise<void> {
     writeFileSync(join(cwd, 'docs/checkout.md'), guide);
   } else symlinkSync(join(setting.project, 'node_modules'), join(cwd, 'node_modules'));
   await runBlocks(guideBlocksOf(name), cwd, setting);
-  if (name === 'shop') shop = join(cwd, 'shop');
+  if (name === 'spans') shop = join(cwd, 'shop');
 }
 
-/** A word in a block, and the example and diagram that such a block needs instead of the shop. */
-const README_EXAMPLES = [
-  ['login', 'login', 'login.md'],
-  ['init', 'calls-node', 'purchase.md'],
-] as const;
-
-/** Runs the README's `shell` blocks: each in the example that it is about. */
+/** Runs the README's `shell` blocks in the Node example. */
 export async function testReadme(setting: Setting): Promise<void> {
-  for (const block of commandBlocksOf(readFileSync(join(ROOT, 'README.md'), 'utf8'), 'shell')) {
-    const [, example = 'shop', diagram = 'checkout.md'] =
-      README_EXAMPLES.find(([word]) => block.script.includes(word)) ?? [];
-    const cwd = createFolder('readme', setting);
-    cpSync(join(setting.project, 'node_modules/asdrawn/docs/examples', example), cwd, { recursive: true });
-    if (existsSync(join(cwd, diagram))) cpSync(join(cwd, diagram), join(cwd, 'docs', diagram));
-    const setUp = ['npm install', ...(example === 'login' ? ['HAR=har npm test', 'cp har/user1.har login.har'] : [])];
-    await runBlocks([{ script: setUp.join('\n'), output: [] }, block], cwd, setting);
-  }
+  const cwd = createFolder('readme', setting);
+  cpSync(join(setting.project, 'node_modules/asdrawn/docs/examples/calls-node'), cwd, { recursive: true });
+  await runBlocks(commandBlocksOf(readFileSync(join(ROOT, 'README.md'), 'utf8'), 'shell'), cwd, setting);
 }
 
 function createFolder(name: string, { project }: Setting): string {

@@ -17,7 +17,7 @@ const args = process.argv.slice(2);
 const isRecording = args.includes('--record');
 const isGuidesOnly = args.includes('--guides');
 const names = args.filter((arg) => arg !== '--record' && arg !== '--guides');
-const pages = [...new Set(['getting-started', 'shop', ...GUIDES, ...LIVE_GUIDES, 'readme'])];
+const pages = [...new Set(['getting-started', 'spans', ...GUIDES, ...LIVE_GUIDES, 'readme'])];
 const unknown = names.find((name) => !pages.includes(name));
 if (unknown !== undefined) {
   console.error(`Unknown name "${unknown}".`);
