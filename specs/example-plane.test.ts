@@ -28,7 +28,7 @@ async function checkPlane(...flags: string[]) {
 (hasPython ? describe : describe.skip)('the example control plane (needs python3 3.10 or later on PATH)', () => {
   test.concurrent('conforms, and its trace has every event', async () => {
     expect(await checkPlane()).toEqual({
-      conformance: { code: 0, out: expect.stringContaining('5 specs: 5 conform') },
+      conformance: { code: 0, out: expect.stringContaining('5 diagrams: 5 conform') },
       validation: { code: 0, out: expect.stringContaining('an event for every arrow') },
     });
   }, 60_000);

@@ -106,7 +106,7 @@ describe('a native trace', () => {
 
     test('a failure counts the other diagrams and the warnings', async () => {
       const output = await checkBriefly(folder, '--trace', skipped, '--html', file('report.html'));
-      expect(output).toMatch(/✓ conforms +18 specs/);
+      expect(output).toMatch(/✓ conforms +18 diagrams/);
       expect(output).toContain('and 8 more warnings');
     });
 

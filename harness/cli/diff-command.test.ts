@@ -68,7 +68,7 @@ describe('input that cannot be compared gives an error with a hint', () => {
       /--rename "Dev=" must name one participant of each/,
     ],
     ['a file that does not exist', [CREATE_POD, 'nowhere.mmd'], /no such file/],
-    ['one file only', [CREATE_POD], /spec-b/],
+    ['one file only', [CREATE_POD], /diagram-b/],
   ])('%s', async (_, args, says) => {
     const { code, said } = await diff(...args);
     expect(said).toMatch(says);
@@ -93,9 +93,9 @@ describe('hand-written diagrams', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('are undecided if the search reaches its limit: exit code 3', async () => {
+  test('are inconclusive if the search reaches its limit: exit code 3', async () => {
     const { code, said } = await diff(file('a.mmd'), file('b.mmd'));
-    expect(said).toMatch(/undecided: limit exceeded: 20000 pairs of states\n {2}no trace of up to \d+ messages/);
+    expect(said).toMatch(/inconclusive: limit exceeded: 20000 pairs of states\n {2}no trace of up to \d+ messages/);
     expect(code).toBe(3);
   });
 

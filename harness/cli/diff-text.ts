@@ -33,7 +33,7 @@ function outcomeLines(both: Both, comparison: Comparison): readonly string[] {
       return ['= same: both allow the same traces'];
     case 'unknown':
       return [
-        `? undecided: limit exceeded: ${comparison.bound}`,
+        `? inconclusive: limit exceeded: ${comparison.bound}`,
         `  no trace of up to ${comparison.depth} messages distinguishes the diagrams`,
       ];
     case 'different':

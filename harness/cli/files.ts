@@ -174,7 +174,7 @@ export async function outputProblem(
 async function protectedContent(file: string, replaces: InputKind | undefined): Promise<string | undefined> {
   const { inputKindOf } = await import('./input/protected-files.ts');
   const kind = await inputKindOf(file);
-  if (kind === 'document' && replaces === 'spec') return undefined;
+  if (kind === 'document' && replaces === 'diagram') return undefined;
   return kind === null || kind === replaces ? undefined : `it contains a ${kind}, which would be lost`;
 }
 

@@ -21,24 +21,14 @@ import { VERDICT_COMMANDS } from './gate/report-files.ts';
 import { CLEAR_LINE, EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { WarningLog } from './warning-log.ts';
 
-/** The commands, in the order of `--help`. Each imports its implementation only when it runs. */
-const COMMANDS = [
-  addInitCommand,
-  addReviewCommand,
-  addCheckCommand,
-  addBindCommand,
-  addRecordCommand,
-  addUpdateCommand,
-  addExplainCommand,
-  addParseCommand,
-  addConvertCommand,
-  addDiffCommand,
-  addValidateCommand,
-  addConformanceCommand,
-  addFuzzCommand,
-  addListenCommand,
-  addMergeCommand,
-];
+/** The commands under their headings, in the order of `--help`. Each imports its implementation only when it runs. */
+const COMMANDS = {
+  'Set up and run a gate:': [addInitCommand, addReviewCommand, addCheckCommand],
+  'Write diagrams and bindings from a trace:': [addUpdateCommand, addRecordCommand, addBindCommand],
+  'Inspect diagrams:': [addExplainCommand, addParseCommand, addConvertCommand, addDiffCommand],
+  'Check more runs:': [addFuzzCommand, addListenCommand, addMergeCommand],
+  'Test a control plane:': [addConformanceCommand, addValidateCommand],
+};
 
 /** Runs one command line; returns the exit code (docs/reference/verdicts.md). */
 export async function runProgram(world: Io, args: readonly string[], version: string): Promise<number> {
@@ -108,15 +98,13 @@ function createProgram(context: CommandContext, version: string): Command {
         write(`${text.trim()}\nhint: asdrawn --help\n`);
       },
     })
-    .addHelpText(
-      'after',
-      examples(
-        'check docs/checkout.md -- npm run test:integration',
-        'check docs/ --trace spans.jsonl --html report.html',
-        'explain docs/checkout.md',
-      ),
-    );
-  for (const addCommand of COMMANDS) addCommand(program, context);
+    .configureHelp({ subcommandTerm: (command) => command.name() })
+    .addHelpText('after', examples('init -- npm test', 'review', 'check'));
+  for (const [heading, commands] of Object.entries(COMMANDS)) {
+    program.commandsGroup(heading);
+    for (const addCommand of commands) addCommand(program, context);
+  }
+  program.commandsGroup('Help:').helpCommand('help [command]', 'display the options of a command');
   for (const command of program.commands) shortenHelp(command);
   return program;
 }

@@ -50,7 +50,7 @@ describe('a failed invariant in a run whose diagrams conform', () => {
     ]);
     expect(lines.slice(-2)).toEqual([
       'not checked: no-orphans, which needs owner.name',
-      '✗ violates: invariant bound-once failed; 1 spec: 1 conforms (exit code 1)',
+      '✗ violates: invariant bound-once failed; 1 diagram: 1 conforms (exit code 1)',
     ]);
   });
 
@@ -78,9 +78,9 @@ test('the earliest wrong event is the cause, and a wrong final state comes last'
   const labels = ['noise', 'second', 'first', 'noise'];
   expect(firstLine(inputFor(labels, 0))).toContain('failed invariant');
   expect(firstLine(inputFor(labels, 3))).toMatch(
-    /failed spec d.mmd:3: .*"second" \(A → B\) sent before "first" \(A → B\)/,
+    /failed diagram d.mmd:3: .*"second" \(A → B\) sent before "first" \(A → B\)/,
   );
-  expect(firstLine(inputFor(['first']))).toMatch(/failed spec d.mmd:3: .*"second" \(A → B\) is missing/);
+  expect(firstLine(inputFor(['first']))).toMatch(/failed diagram d.mmd:3: .*"second" \(A → B\) is missing/);
 });
 
 test.each([

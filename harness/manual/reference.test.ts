@@ -16,54 +16,64 @@ const OPTION = /^ {2}(?:-\w, )?(--[\w-]+).*\n(?: {3,}\S.*\n)*/gm;
 
 /** A heading of the help, and the options below it. */
 const GROUP = /^([^\s,:]+(?: [^\s,:]+)*).*:\n((?: {2}.*\n)+)/gm;
-const flagsIn = (text: string) => [...text.matchAll(OPTION)].map(([, flag]) => `\`${flag}\``);
 
-/** Lists the flags, with the heading of a group in place of its flags if all of them are there. */
-function abridged(flags: readonly string[], describingHelp: string): string {
-  const groups = [...describingHelp.matchAll(GROUP)]
-    .map(([, heading, options = '']) => ({ heading, members: flagsIn(options) }))
-    .filter(({ members }) => members.length > 2 && members.every((flag) => flags.includes(flag)));
-  const others = flags.filter((flag) => !groups.some(({ members }) => members.includes(flag)));
-  return [...others, ...groups.map(({ heading }) => `"${heading}"`)].join(', ');
+const unwrapped = (option: string) => option.split(/\s+/).join(' ');
+const optionsIn = (text: string) => [...text.matchAll(OPTION)].map(([option]) => unwrapped(option));
+
+/** What the page has described so far: the first description of each flag, and the groups by name. */
+interface Described {
+  readonly flags: Map<string, string>;
+  readonly groups: Map<string, readonly string[]>;
 }
 
-/** Replaces each option that an earlier command describes in the same words by a link to that command. */
-function withoutRepeats(name: string, text: string, describedBy: Map<string, string>, checkHelp: string): string {
-  const repeats = new Map<string, string[]>();
+/** Replaces the groups and options that an earlier command describes in the same words by their names. */
+function withoutRepeats(text: string, { flags, groups }: Described): string {
+  const ungrouped = new Set(optionsIn(text));
+  const names: string[] = [];
+  for (const [name, members] of groups)
+    if (members.every((option) => ungrouped.has(option))) {
+      for (const option of members) ungrouped.delete(option);
+      names.push(name);
+    }
   const rest = text.replace(OPTION, (option, flag: string) => {
-    if (flag.startsWith('--help')) return '';
-    const words = option.split(/\s+/).join(' ');
-    const first = describedBy.get(words);
-    if (first === undefined) describedBy.set(words, name);
-    else repeats.set(first, [...(repeats.get(first) ?? []), `\`${flag}\``]);
-    return first === undefined ? option : '';
+    if (flag.startsWith('--help') || !ungrouped.has(unwrapped(option))) return '';
+    if (flags.get(flag) !== unwrapped(option)) return option;
+    names.push(`\`${flag}\``);
+    return '';
   });
-  const links = [...repeats].map(
-    ([first, flags]) => `\nAs for [${first}](#${first}): ${abridged(flags, first === 'check' ? checkHelp : '')}.\n`,
-  );
-  const emptyGroup = /^\S.*:\n\n/gm;
-  return rest.replace(emptyGroup, '').replace(/\n+(?:\S.*:\n)?(?=```\n$)/, '\n') + links.join('');
+  const emptyGroup = /^\S.*:\n\n|^Options:\n/gm;
+  const also = names.length === 0 ? '' : `\nAlso: ${names.join(', ')}.\n`;
+  return rest.replace(emptyGroup, '').replace(/\n+(?:\S.*:\n)?(?=```\n$)/, '\n') + also;
 }
 
-/** Removes the description, the arguments and the examples. The overview and the page's introduction cover them. */
+function remember(command: string, text: string, { flags, groups }: Described): void {
+  const headed = [...text.matchAll(GROUP)].filter(([group, heading]) => heading !== 'Options' && /^ +--/m.test(group));
+  if (command === 'init') groups.set('the trace options', optionsIn(headed.map(([group]) => group).join('')));
+  for (const [group, heading] of headed) if (!groups.has(`"${heading}"`)) groups.set(`"${heading}"`, optionsIn(group));
+  for (const [option, flag = ''] of text.matchAll(OPTION)) if (!flags.has(flag)) flags.set(flag, unwrapped(option));
+}
+
+/** Keeps the usage and the options. The overview and the page's introduction cover the rest. */
 const withoutIntroduction = (text: string) =>
-  text.replace(/(?<=^Usage: .*\n\n)(?:\S.*\n)+\n/m, '').replace(/\n(?:Arguments|Examples):\n(?: .*\n)+/g, '');
+  text
+    .replace(/^Usage: (.*) \[options\](.*\n\n)(?:\S.*\n)+\n/m, '$1$2')
+    .replace(/\n(?:Arguments|Examples):\n(?: .*\n)+/g, '');
 
 test('docs/reference/cli.md is the help of every command', async () => {
   const overview = await help();
   const sections = [
     '# CLI reference\n',
-    'This page is generated from `asdrawn COMMAND --help-all`; `--help` lists the common options, with the arguments and examples. A `spec` is a file with diagrams or a folder to search. Without one, commands use `specs` in the config or, for a control plane, the Kubernetes diagrams in the package.\n',
-    overview,
+    'This page is generated from `asdrawn COMMAND --help-all`. A `diagram` argument is a file, or a folder to search. The default is `specs` in the config or, for a control plane, the Kubernetes diagrams in the package. A flag or group after "Also" has its first description on this page, and the trace options are the groups under `init`.\n',
+    withoutIntroduction(overview).replace(/\n(?:Options|Help):\n(?: .*\n)+/g, ''),
   ];
-  const checkHelp = await help('check');
-  const describedBy = new Map<string, string>();
-  for (const [, name = ''] of overview.matchAll(/^ {2}(\w+) \[options\]/gm)) {
-    const text = await help(name);
-    const section = withoutRepeats(name, withoutIntroduction(text), describedBy, checkHelp);
-    const namedGroups = [...checkHelp.matchAll(GROUP)].filter(([, heading]) => section.includes(`"${heading}"`));
-    const covered = section + namedGroups.map(([group]) => group).join('');
+  const described: Described = { flags: new Map(), groups: new Map() };
+  for (const [, name = ''] of overview.matchAll(/^ {2}(?!help)(\w+) {2}/gm)) {
+    const text = withoutIntroduction(await help(name));
+    const section = withoutRepeats(text, described);
+    const named = [...described.groups].flatMap(([group, members]) => (section.includes(group) ? members : []));
+    const covered = section + named.join('');
     for (const [, flag = ''] of text.matchAll(OPTION)) if (!flag.startsWith('--help')) expect(covered).toContain(flag);
+    remember(name, text, described);
     sections.push(`## ${name}\n`, section);
   }
   const page = sections.join('\n');

@@ -35,7 +35,7 @@ export function unexercisedLines(specs: readonly SpecVerdict[], paint: Paint): r
     const files = [...counts].map(([file, count]) => `  ${printable(file)}${count > 1 ? ` (${count})` : ''}`);
     const reasons = new Set(result === 'inconclusive' ? group.flatMap(({ reason }) => reason ?? []) : []);
     return [
-      `${paint(tone, `${glyph} ${word.padEnd(12)}`)} ${counted(group.length, 'spec')} matched no event, in:`,
+      `${paint(tone, `${glyph} ${word.padEnd(12)}`)} ${counted(group.length, 'diagram')} matched no event, in:`,
       ...files.slice(0, FILES_MAX),
       ...(files.length > FILES_MAX ? [`  and ${counted(files.length - FILES_MAX, 'more file')}`] : []),
       ...[...reasons].slice(0, EXPLAINED_MAX).map((reason) => `  because ${printable(reason)}`),

@@ -441,7 +441,7 @@ describe('text', () => {
         '✓ conforms     pod   2 instances   drawn 7 · checked 7',
         '',
         'replay: asdrawn check docs/pod.mmd --trace run.ndjson',
-        '✓ conforms: 1 spec: 1 conforms (exit code 0)',
+        '✓ conforms: 1 diagram: 1 conforms (exit code 0)',
         '',
       ].join('\n'),
     );
@@ -472,7 +472,7 @@ describe('text', () => {
 
 not shown: 3 notes, 3 paths never taken, 1 later violation, 12 unmatched events (use --verbose)
 replay: asdrawn check docs/pod.mmd --trace run.ndjson
-✗ violates: 1 spec: 1 violates (exit code 1)
+✗ violates: 1 diagram: 1 violates (exit code 1)
 `,
     );
   });
@@ -485,7 +485,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
     const lastLine = (change: Partial<SpecVerdict>, warnings = 0) =>
       render('text', { ...inputOf([{ ...GREEN, ...change }]), text: { warnings } }).split('(exit code 0)')[1];
     expect(lastLine({ remarks: ['a', 'b'] }, 1)).toBe(', with 1 warning and 2 notes\n');
-    expect(lastLine({ remarks: ['a'], unchecked: 1 })).toBe(', with 1 note; warning: not everything was checked\n');
+    expect(lastLine({ remarks: ['a'], unchecked: 1 })).toBe(', with 1 note; not everything was checked\n');
   });
 
   test.each(['text', 'html'])('%s does not list successful replies as unmatched events', (name) => {
@@ -539,7 +539,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
   next: fix the code or, if the change is intended, update the diagram
 
 replay: asdrawn check docs/pod.mmd --trace run.ndjson
-✗ violates: 1 spec: 1 violates (exit code 1)
+✗ violates: 1 diagram: 1 violates (exit code 1)
 `,
     );
   });
@@ -651,8 +651,8 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
       expect(render(name, input(73))).toContain('coverage 72 % is below --min-coverage 73 %');
       expect(render(name, input(72))).not.toContain('is below');
     }
-    expect(render('text', input(73))).toContain('\n✗ coverage too low: 1 spec');
-    expect(render('text', input(72))).toContain('\n✓ conforms: 1 spec');
+    expect(render('text', input(73))).toContain('\n✗ coverage too low: 1 diagram');
+    expect(render('text', input(72))).toContain('\n✓ conforms: 1 diagram');
     expect(render('html', input(73))).toContain('<title>✗ coverage too low');
   });
 
@@ -764,7 +764,7 @@ describe('junit', () => {
       expect(xml).toContain(`<failure type="${outcome}"`);
     }
     expect(render('junit', inputOf([GREEN]))).not.toContain('<failure');
-    expect(render('junit', inputOf([]))).toContain('<failure type="vacuous" message="no spec was checked">');
+    expect(render('junit', inputOf([]))).toContain('<failure type="vacuous" message="no diagram was checked">');
   });
 
   test('a failure describes each cause, with a few of its instances', () => {

@@ -50,9 +50,11 @@ export function scenarioCauses({ run }: Pick<ReportInput, 'run'>): readonly Scen
   ];
 }
 
-/** `failed invariant bound-once`, `failed spec diagram.mmd:12`. */
+/** `failed invariant bound-once`, `failed diagram flow.mmd:12`. */
 export const causeHeading = ({ kind, outcome, subject }: ScenarioCause): string =>
-  kind === 'stuck' ? 'the scenario got stuck' : `${outcome === 'violates' ? 'failed' : outcome} ${kind} ${subject}`;
+  kind === 'stuck'
+    ? 'the scenario got stuck'
+    : `${outcome === 'violates' ? 'failed' : outcome} ${kind === 'spec' ? 'diagram' : kind} ${subject}`;
 
 /** `not checked: settles, which needs a simulation`. Checks that need the same share a line. */
 export function notCheckedLines({ notChecked = [] }: Pick<RunVerdict, 'notChecked'>): readonly string[] {

@@ -273,7 +273,7 @@ export const waiverText = ({ kind, reason }: Waiver): string =>
 /** The exit code of the process that writes this report. */
 export const reportExitCode = ({ run, errors = [] }: ReportInput): number => (errors.length > 0 ? 2 : run.exitCode);
 
-/** `2 specs: 1 violates, 1 conforms`, followed by any other reason why the run fails. */
+/** `2 diagrams: 1 violates, 1 conforms`, followed by any other reason why the run fails. */
 export function resultSentence({ run, errors = [] }: ReportInput): string {
   const problems = [
     coverageGate(run) ?? [],
@@ -291,7 +291,7 @@ export function resultSentence({ run, errors = [] }: ReportInput): string {
   );
 }
 
-/** `✗ violates: 1 spec: 1 violates (exit code 1)`. It contains no user text. */
+/** `✗ violates: 1 diagram: 1 violates (exit code 1)`. It contains no user text. */
 export function resultLine(input: ReportInput, paint = (_tone: Outcome, text: string): string => text): string {
   const { glyph, word, tone } = runHead(input);
   return `${paint(tone, `${glyph} ${word}`)}: ${resultSentence(input)} (exit code ${reportExitCode(input)})`;
@@ -352,14 +352,14 @@ export function failingInstances(spec: SpecVerdict): readonly InstanceVerdict[] 
 
 /** One sentence about the whole run. */
 export function runSentence(run: RunVerdict): string {
-  if (run.specs.length === 0) return 'no spec was checked';
+  if (run.specs.length === 0) return 'no diagram was checked';
   const words = run.specs.map((spec) => specHead(spec).word);
   const parts = [...OUTCOMES, ...[IN_PART, ...Object.values(WAIVER_HEADS)].map(({ word }) => word)].flatMap((word) => {
     const count = words.filter((other) => other === word).length;
     const checked = word === IN_PART.word ? checkedCount(...run.specs) : '';
     return count === 0 ? [] : [counted(count, word, PLURALS[word] ?? word) + checked];
   });
-  return `${counted(run.specs.length, 'spec')}: ${parts.join(', ')}`;
+  return `${counted(run.specs.length, 'diagram')}: ${parts.join(', ')}`;
 }
 
 const PLURALS: Readonly<Record<string, string>> = {

@@ -51,7 +51,7 @@ export function updateFromCalls(subject: Subject, start: Draft, recorded: Trace,
     failed === undefined
       ? 'add a test that reaches these arrows; an arrow is never removed because the tests do not reach it'
       : mayBeAccepted(failed, verdict.instances)
-        ? 'the diagram still holds for other tests: fix the code or, if this test takes another path on purpose, run "check --update-lock"'
+        ? 'other tests still conform: fix the code or, if this test takes another path on purpose, run "check --update-lock"'
         : 'fix the code, or edit the diagram by hand';
   return { kind: 'refused', refusal: { kind, reason: remaining, hint, ...(line !== undefined && { line }) } };
 }

@@ -38,7 +38,7 @@ export function readLock(source: string, file: string): Read<readonly LockedDiag
   const newer = sides.flatMap(({ diagnostics }) => diagnostics).filter(({ code }) => code === NEWER_LOCK);
   const conflict = errorAt(file, marker + 1, {
     code: 'CFG108',
-    message: 'the lock has a merge conflict',
+    message: 'the lock file has a merge conflict',
     hint: REPAIR,
   });
   return { value: merged(sides.flatMap(({ value }) => value)), diagnostics: [conflict, ...newer.slice(0, 1)] };
@@ -50,14 +50,14 @@ function readVersion(text: string, file: string): Read<readonly LockedDiagram[]>
   const invalid = (offset: number, message: string): Diagnostic =>
     errorAt(file, lineCounter.linePos(offset).line, {
       code: 'CFG109',
-      message: `the lock is damaged: ${message}`,
+      message: `the lock file is damaged: ${message}`,
       hint: REPAIR,
     });
   const [error] = document.errors;
   if (error !== undefined) return { value: [], diagnostics: [invalid(error.pos[0], error.message)] };
   const { version, diagrams } = fieldsOf(plainValueOf(document));
   if (typeof version === 'number' && version > VERSION) {
-    const message = `the lock has version ${version}, but this release reads only version ${VERSION}`;
+    const message = `the lock file has version ${version}, but this release reads only version ${VERSION}`;
     return { value: [], diagnostics: [errorAt(file, 1, { code: NEWER_LOCK, message, hint: 'upgrade asdrawn' })] };
   }
   if (version !== VERSION || !Array.isArray(diagrams))

@@ -10,9 +10,9 @@ export function addBindCommand(program: Command, { io, exitWith, unmaskedOut }: 
   const command = program
     .command('bind')
     .description('write a binding, inferred from a sample trace')
-    .argument('<spec>', 'file or folder with diagrams')
-    .option('--out <file>', 'file to write, or - to print (default: next to the spec)', once)
-    .option('--diagram <name>', "bind only this diagram, and keep the other diagrams' bindings", once)
+    .argument('<diagram>', 'file or folder with diagrams')
+    .option('--out <file>', 'file to write, or - to print (default: next to the diagram)', once)
+    .option('--diagram <name>', 'bind only this diagram, and keep the other bindings', once)
     .option('--force', 'replace an existing binding, and keep a copy as FILE.bak')
     .option(
       '--search-width <n>',

@@ -10,11 +10,11 @@ import { addTraceOptions } from './trace-options.ts';
 
 const EXIT_CODES = `
 Exit codes:
-  0  the trace conforms
-  1  a diagram is violated, coverage is too low, or an expected failure passed
+  0  conforms
+  1  violates, coverage is too low, or an expected failure passed
   2  error in a diagram, binding, trace, config or command line
   3  incomplete or inconclusive
-  4  a diagram matched no event`;
+  4  vacuous: a diagram matched no event`;
 
 /** Adds `asdrawn check`. */
 export function addCheckCommand(program: Command, { io, exitWith }: CommandContext): void {
@@ -22,10 +22,10 @@ export function addCheckCommand(program: Command, { io, exitWith }: CommandConte
     .command('check')
     .description('check a trace against diagrams')
     .argument(
-      '[spec...]',
+      '[diagram...]',
       `${SPECS_HELP} (default: "specs" in the config; with --endpoint, the Kubernetes diagrams in this package)`,
     )
-    .option('--config <file>', 'config file (default: asdrawn.config.yaml, if it exists)', once)
+    .option('--config <file>', 'config file (default: asdrawn.config.yaml)', once)
     .option('--no-config', 'ignore asdrawn.config.yaml')
     .addOption(new Option('--config-participants-only').hideHelp());
   addTraceOptions(command);
@@ -34,23 +34,19 @@ export function addCheckCommand(program: Command, { io, exitWith }: CommandConte
   addResultOption(command);
   addLimitOptions(command);
   command
-    .option('-u, --update-lock', 'with recorded calls: accept the paths that the tests take now, in asdrawn.lock')
-    .option('--partial', 'the trace may continue: report missing messages as incomplete, not as violations')
-    .option('--finish', 'for incomplete instances, show the shortest sequence of messages that would complete them')
+    .option('-u, --update-lock', 'accept the paths that the tests take now, in asdrawn.lock')
+    .option('--partial', 'the trace may continue: report missing messages as incomplete')
+    .option('--finish', 'show the fewest messages that would complete an incomplete instance')
     .option('--sure', 'report inconclusive if a note says that something was not checked')
-    .option(
-      '--logs <participant=file>',
-      'log of one participant, or of several separated by commas; repeatable',
-      append,
-      [],
-    )
+    .option('--logs <participant=file>', 'log of these comma-separated participants; repeatable', append, [])
     .option('--cut', 'with --logs: each log may be truncated')
     .addHelpText(
       'after',
       examples(
+        'check       # with the config that init wrote',
+        'check -u    # after an intended change',
         'check docs/checkout.md -- npm run test:integration',
         'check docs/ --trace spans.jsonl --html report.html',
-        'check --github    # with asdrawn.config.yaml',
       ),
     )
     .addHelpText('after', EXIT_CODES)

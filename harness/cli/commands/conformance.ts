@@ -12,7 +12,7 @@ export function addConformanceCommand(program: Command, { io, exitWith }: Comman
   const command = program
     .command('conformance')
     .description('run a scenario on a control plane and check its trace')
-    .argument('[spec...]', `${SPECS_HELP} (default: the Kubernetes diagrams in this package)`);
+    .argument('[diagram...]', `${SPECS_HELP} (default: the Kubernetes diagrams in this package)`);
   addSpecOptions(command);
   addReportOptions(command);
   command
@@ -23,7 +23,7 @@ export function addConformanceCommand(program: Command, { io, exitWith }: Comman
     )
     .option('--wait-timeout <duration>', 'time limit of each step that waits for pods (default: 20s)', duration)
     .option('--save-trace <file>', "save the run's trace, for `check --trace`", once)
-    .option('--sure', 'report inconclusive if a step was not performed or something was not checked');
+    .option('--sure', 'report inconclusive if a step or check was skipped');
   addTargetOptions(command)
     .addHelpText(
       'after',

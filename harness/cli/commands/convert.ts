@@ -9,7 +9,7 @@ export function addConvertCommand(program: Command, { io, exitWith, unmaskedOut 
   program
     .command('convert')
     .description('print diagrams in another notation')
-    .argument('<spec...>', SPECS_HELP)
+    .argument('<diagram...>', SPECS_HELP)
     .addOption(
       chosenOnce(
         new Option('--to <notation>', 'notation to print').choices(['mermaid', 'ascii']),

@@ -9,13 +9,13 @@ export function addDiffCommand(program: Command, { io, exitWith }: CommandContex
   program
     .command('diff')
     .description('compare the message orders that two diagrams allow')
-    .argument('<spec-a>', 'file with the first diagram')
-    .argument('<spec-b>', 'file with the second diagram; may be the same file')
-    .option('--diagram-a <name>', 'diagram to use from the first file', once)
-    .option('--diagram-b <name>', 'diagram to use from the second file', once)
+    .argument('<diagram-a>', 'file with the first diagram')
+    .argument('<diagram-b>', 'file with the second diagram; may be the same file')
+    .option('--diagram-a <name>', 'diagram in the first file', once)
+    .option('--diagram-b <name>', 'diagram in the second file', once)
     .option('--rename <a=b>', 'treat participant a of the first diagram as b of the second; repeatable', append, [])
     .option('--ignore-text', 'compare only senders and receivers, not labels')
-    .option('--bound', 'apply the bindings next to the specs before comparing')
+    .option('--bound', "apply the diagrams' bindings first")
     .addOption(orderOption('compare under this ordering mode'))
     .addHelpText('after', examples('diff old.mmd new.mmd', 'diff old.mmd new.mmd --rename Db=Postgres --ignore-text'))
     .action(async (a: string, b: string, options: DiffOptions) => {

@@ -9,7 +9,7 @@ export function addExplainCommand(program: Command, { io, exitWith }: CommandCon
   const command = program
     .command('explain')
     .description('describe what a diagram requires; with a trace, what each arrow matches and catches')
-    .argument('<spec...>', SPECS_HELP)
+    .argument('<diagram...>', SPECS_HELP)
     .option('--json', "print JSON; needs a trace, by default the config's");
   addConfigOptions(addSampleOptions(addSpecOptions(command)));
   command

@@ -14,18 +14,18 @@ import { rewriteArguments } from './trace-options.ts';
 export function addFuzzCommand(program: Command, { io, exitWith }: CommandContext): void {
   const command = program
     .command('fuzz')
-    .description('search for a delay, failure or scenario that violates a diagram, and shrink it')
-    .argument('[spec...]', `${SPECS_HELP} (default for a cluster: the shipped Kubernetes specs)`)
-    .option('--system <module>', 'JavaScript or TypeScript module that exports the system under test', once);
+    .description('search for a delay, failure or scenario that violates a diagram')
+    .argument('[diagram...]', `${SPECS_HELP} (default for a cluster: the Kubernetes diagrams in this package)`)
+    .option('--system <module>', 'module that exports the system under test', once);
   addConfigOptions(addSpecOptions(command))
     .option(
       '--runs <n>',
-      'number of scenarios, or of runs with faults (default: 20; simulated: 400; with -- command, all single faults and 3 more runs; no limit with --time)',
+      'scenarios, or runs with faults (default: 20; simulated: 400; with -- command, all single faults and 3 more runs; no limit with --time)',
       count,
     )
-    .option('--time <duration>', 'stop generating scenarios after this long, for example 60s', duration)
+    .option('--time <duration>', 'stop generating scenarios after this long', duration)
     .option('--seed <n>', 'random seed', integerBetween(0, Number.MAX_SAFE_INTEGER), 1)
-    .option('--jobs <n>', 'number of processes that run scenarios', integerBetween(1, 256), 1)
+    .option('--jobs <n>', 'processes that run scenarios', integerBetween(1, 256), 1)
     .addOption(
       new Option('--replay <file>', 'run only this saved scenario or finding')
         .argParser(once)
@@ -37,17 +37,17 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
       'time limit for a cluster to settle (default: 20s; simulated: 10m) or for play() (60s)',
       duration,
     )
-    .option('--max-shrink-runs <n>', 'limit on the runs spent shrinking (default: 60; simulated: 2000)', count)
+    .option('--max-shrink-runs <n>', 'most runs for shrinking (default: 60; simulated: 2000)', count)
     .option('--max-inconclusive <percent>', 'share of inconclusive instances that still passes (default: 0)', percent)
     .option('--max-replicas <n>', 'largest replica count (default: 100; external cluster: 10)', integerBetween(0, 1000))
     .option('--max-nodes <n>', 'largest node count (default: 10)', integerBetween(1, 100))
     .option('--no-faults', 'generate no faults, latencies or delivery choices')
     .option('--free', 'let watch notifications overtake replies')
-    .option('--mutant <name...>', 'enable these planted bugs in the control plane')
+    .option('--mutant <name...>', 'plant these bugs in the control plane')
     .option('--out <folder>', 'folder for failing scenarios', 'reports/fuzz')
-    .option('--keep-traces', "write every scenario's trace to the traces folder in --out")
+    .option('--keep-traces', "write every scenario's trace to traces/ in --out")
     .option('--verbose', 'print a failing scenario in full, and what was explored')
-    .option('--json', 'print the result as JSON')
+    .option('--json', 'print JSON')
     // The last value wins, so that an argument can override the one in an npm script.
     .option('--html <file>', 'write an HTML summary')
     .option('--junit <file>', 'write a JUnit XML summary', once);
@@ -94,8 +94,8 @@ function addFaultOptions(command: Command): void {
   const group = command.optionsGroup();
   command
     .usage(`${command.usage()} [-- command...]`)
-    .optionsGroup('Injecting faults into the calls of -- command, instead of --system:')
-    .option('--fault-host <host>', 'also inject faults into calls to this host, besides loopback; repeatable', append)
+    .optionsGroup('Injecting faults, with -- command:')
+    .option('--fault-host <host>', 'inject faults for this host, besides loopback; repeatable', append)
     .option('--sure', 'report inconclusive if a possible fault was not tried')
     .addOption(
       new Option(
@@ -103,7 +103,7 @@ function addFaultOptions(command: Command): void {
         'delay function calls in Node.js and Python, mocks included, instead of network calls',
       ).conflicts(['capture', 'proxy', 'faultHost']),
     )
-    .option('--max-nested-calls <n>', 'most calls to record inside one outermost call (default: 100000)', positiveCount)
+    .option('--max-nested-calls <n>', 'most calls inside one outermost call (default: 100000)', positiveCount)
     .option('--no-calls', 'inject faults into network calls, even if the config sets calls');
   addReceiverOptions(addCaptureOptions(command), 'a free port on loopback').optionsGroup(group);
   rewriteArguments(command);

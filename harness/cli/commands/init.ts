@@ -7,10 +7,10 @@ import { examples, type CommandContext } from './definition.ts';
 export function addInitCommand(program: Command, { io, exitWith }: CommandContext): void {
   const command = program
     .command('init')
-    .description('find the diagrams of a project; with a trace or command, write the config and bindings')
+    .description('find the diagrams; with a command or trace, write the config and bindings')
     .argument('[path...]', 'files and folders to search (default: the current folder)');
   addSampleOptions(command)
-    .addHelpText('after', examples('init', 'init -- npm run test:integration', 'init docs --trace spans.jsonl'))
+    .addHelpText('after', examples('init -- npm test', 'init docs -- pytest', 'init docs --trace spans.jsonl'))
     .action(async (paths: readonly string[], options: SampleOptions) => {
       const { initCommand } = await import('../generate/init-command.ts');
       await exitWith(initCommand(io, paths, options));

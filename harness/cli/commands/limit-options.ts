@@ -34,20 +34,20 @@ const LIMITS: readonly Limit[] = [
     flag: '--max-partition-events',
     value: 'maxPartitionEvents',
     option: 'partitionEventsMax',
-    help: 'events that are checked together in memory (default: 1000000)',
+    help: 'events checked together in memory (default: 1000000)',
   },
   {
     flag: '--max-instances',
     value: 'maxInstances',
     option: 'instancesMax',
-    help: 'instances that are checked together (default: 100000)',
+    help: 'instances checked together (default: 100000)',
     reason: /exceeded: \d+ instances/,
   },
   {
     flag: '--max-runs',
     value: 'maxRuns',
     option: 'runsMax',
-    help: 'runs that are checked together (default: 100000)',
+    help: 'runs checked together (default: 100000)',
     reason: /exceeded: \d+ runs/,
   },
   {
@@ -61,7 +61,7 @@ const LIMITS: readonly Limit[] = [
     flag: '--max-order-states',
     value: 'maxOrderStates',
     option: 'orderStatesMax',
-    help: 'states in the search through the possible orders of one instance (default: 50000)',
+    help: "states in the search for one instance's order (default: 50000)",
     reason: /search over unordered events/,
   },
   {

@@ -18,10 +18,10 @@ export function addListenCommand(program: Command, { io, exitWith }: CommandCont
   const command = program
     .command('listen')
     .description('check live OpenTelemetry traffic until stopped')
-    .argument('[spec...]', `${SPECS_HELP} (default: "specs" in the config)`);
+    .argument('[diagram...]', `${SPECS_HELP} (default: "specs" in the config)`);
   addReceiverOptions(command, '127.0.0.1:4318')
-    .addOption(durationOption('--quiet-period', 'check a trace when none of its spans has arrived for this long', '7s'))
-    .addOption(durationOption('--late-period', 'if something is missing, wait this much longer for late spans', '1m'))
+    .addOption(durationOption('--quiet-period', 'check a trace after this long without a span', '7s'))
+    .addOption(durationOption('--late-period', 'wait this much longer for missing spans', '1m'))
     .addOption(durationOption('--max-trace-age', 'check a trace that is still active after this long', '10m'))
     .option(
       '--max-spans <n>',
@@ -72,5 +72,5 @@ const durationOption = (flag: string, description: string, preset: string): Opti
 const addVerdictOptions = (command: Command): Command =>
   addReportOptions(command)
     .option('--sure', 'report inconclusive if a note says that something was not checked')
-    .option('--config <file>', 'config file (default: asdrawn.config.yaml, if it exists)', once)
+    .option('--config <file>', 'config file (default: asdrawn.config.yaml)', once)
     .option('--no-config', 'ignore asdrawn.config.yaml');

@@ -6,9 +6,9 @@ import { SPECS_HELP } from './spec-options.ts';
 export function addParseCommand(program: Command, { io, exitWith, unmaskedOut }: CommandContext): void {
   program
     .command('parse')
-    .description('list the participants and messages of each diagram')
-    .argument('<spec...>', SPECS_HELP)
-    .option('--json', 'print the diagrams as JSON')
+    .description('list the participants and arrows of each diagram')
+    .argument('<diagram...>', SPECS_HELP)
+    .option('--json', 'print JSON')
     .addHelpText('after', examples('parse docs/', 'parse docs/checkout.md --json'))
     .action(async (paths: string[], options: { json?: boolean }) => {
       const { parseCommand } = await import('../parse-command.ts');

@@ -11,11 +11,7 @@ export function addRecordCommand(program: Command, { io, exitWith, unmaskedOut }
     .command('record')
     .description('write a Mermaid diagram for each entry point or flow of a trace')
     .option('--out <folder>', 'folder for the .mmd files (default: print them as Markdown)', once)
-    .option(
-      '--entry <text>',
-      'record only entry points whose service or label contains this text; with --calls, a function or test',
-      once,
-    )
+    .option('--entry <text>', 'only entry points whose service, label, function or test contains this text', once)
     .option('--internal', 'also draw internal spans, as self-messages')
     .option('--force', 'replace existing diagrams, and keep each as FILE.bak')
     .option('--max-diagrams <n>', 'most diagrams to write (default: 50)', positiveCount)

@@ -4,7 +4,9 @@ import { once, percent } from './option-values.ts';
 
 /** Adds the options for reports and the coverage threshold. Earlier reports are removed before the command runs. */
 export function addReportOptions(command: Command): Command {
+  const group = command.optionsGroup();
   return command
+    .optionsGroup('Reports:')
     .option('--verbose', 'print every warning, note and cause, and several examples in full')
     .option('--json', 'print the verdict as JSON')
     .option('--html <file>', 'write an HTML report', once)
@@ -14,6 +16,7 @@ export function addReportOptions(command: Command): Command {
     .option('--markdown <file>', 'write a Markdown summary', once)
     .addOption(new Option('--github', 'print GitHub Actions annotations and write the job summary').conflicts('json'))
     .option('--min-coverage <percent>', 'fail if diagram coverage is below this percentage', percent)
+    .optionsGroup(group)
     .hook('preAction', () => removeStaleReports(reportFiles(command.opts())));
 }
 

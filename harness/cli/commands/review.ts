@@ -9,13 +9,13 @@ import { addConfigOptions, SPECS_HELP } from './spec-options.ts';
 export function addReviewCommand(program: Command, { io, unmaskedOut, exitWith }: CommandContext): void {
   const command = program
     .command('review')
-    .description('say which recorded call each arrow means; uses the recording of the last init or check')
-    .argument('[spec...]', `${SPECS_HELP} (default: "specs" in the config)`)
+    .description('say which call each arrow means, from the last recording')
+    .argument('[diagram...]', `${SPECS_HELP} (default: "specs" in the config)`)
     .option('--diagram <name>', 'use only the diagram with this name')
-    .option('--page', 'serve a page on which to answer by mouse or keyboard')
+    .option('--page', 'answer on a web page')
     .option('--port <n>', 'with --page: the port on 127.0.0.1 (default: a free one)', count)
     .option('--json', 'print JSON')
-    .option('-u, --update-lock', 'accept the paths that the tests took in the recording, in asdrawn.lock');
+    .option('-u, --update-lock', 'accept the recorded paths, in asdrawn.lock');
   addConfigOptions(addSampleOptions(command))
     .addHelpText('after', examples('review', 'review --page', 'review docs/checkout.md -- npm test'))
     .action(async (paths: readonly string[], options: ReviewOptions) => {

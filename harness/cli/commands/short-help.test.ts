@@ -4,11 +4,11 @@ import { run } from '../../testing/har.ts';
 const flagsIn = async (...args: string[]): Promise<string[]> => {
   const { code, output } = await run(...args);
   expect(code).toBe(0);
-  return output.match(/(?<=^ {2})--[\w-]+/gm) ?? [];
+  return output.match(/(?<=^ {2}(?:-u, )?)--[\w-]+/gm) ?? [];
 };
 
 test('the help of every command lists at most 17 flags, and --help-all lists the others', async () => {
-  const commands = (await run('--help')).output.match(/(?<=^ {2})\w+(?= \[options\])/gm) ?? [];
+  const commands = (await run('--help')).output.match(/(?<=^ {2})(?!help)\w+(?= {2})/gm) ?? [];
   expect(commands).toContain('check');
   for (const command of commands) {
     const [common, all] = [await flagsIn(command, '--help'), await flagsIn(command, '--help-all')];
@@ -22,4 +22,17 @@ test('a flag that only --help-all lists is still suggested for a typo', async ()
   expect(await flagsIn('check', '--help')).not.toContain('--max-states');
   expect(await flagsIn('check', '--help-all')).toContain('--max-states');
   expect((await run('check', '--max-statse', '5')).output).toContain('Did you mean --max-states?');
+});
+
+test('the help starts with the commands of a gate, and their help with the most used flags', async () => {
+  const { output } = await run('--help');
+  expect(output.match(/(?<=^ {2})\w+(?= {2})/gm)?.slice(0, 3)).toEqual(['init', 'review', 'check']);
+  expect(output).toContain('Examples:\n  asdrawn init -- npm test\n  asdrawn review\n  asdrawn check\n');
+  expect((await flagsIn('check', '--help')).slice(0, 2)).toEqual(['--update-lock', '--verbose']);
+  expect((await flagsIn('review', '--help'))[0]).toBe('--page');
+});
+
+test('only --help-all names what is superseded', async () => {
+  expect((await run('check', '--help')).output).not.toContain('superseded');
+  expect((await run('check', '--help-all')).output).toMatch(/tests\.except +superseded by the lock file/);
 });

@@ -2,38 +2,48 @@
 import { Help, Option, type Command } from 'commander';
 
 const REPORTS = '--verbose --json --html --junit';
+const SOURCES = '--trace --calls --capture --proxy';
 
+/** In the order of `--help`: most used first. */
 const COMMON_OPTIONS: Readonly<Record<string, string>> = {
-  check: `--trace --calls --capture --proxy --save-trace --config --binding --diagram ${REPORTS} --github --min-coverage --partial --sure`,
+  init: SOURCES,
+  review: '--page --update-lock --json --diagram',
+  check: `--update-lock ${REPORTS} --github --diagram --sure --min-coverage --config ${SOURCES}`,
   conformance: `--system --target --kubeconfig --trace --endpoint --scenario --bindings --diagram ${REPORTS} --sure`,
-  fuzz: `--system --target --kubeconfig --calls --capture --runs --time --seed --jobs --replay --out --diagram ${REPORTS}`,
+  fuzz: `--calls --capture --runs --time --seed --replay --out --system --target --kubeconfig --jobs --diagram ${REPORTS}`,
   listen: `--listen --token-file --tls-cert --tls-key --quiet-period --sampled --save-result --config --diagram ${REPORTS} --sure`,
 };
 
 /** Any other command lists its own options, which have no group heading, and these. */
-const COMMON_TRACE_OPTIONS = '--trace --calls --capture --proxy --save-trace';
+const COMMON_SHARED_OPTIONS = `--diagram --binding ${REPORTS} --github --min-coverage ${SOURCES} --save-trace`;
+
+/** What still works but has a newer replacement. Only `--help-all` has this text. */
+const SUPERSEDED: Readonly<Record<string, string>> = {
+  check: `
+Still works in a binding:
+  tests.except  superseded by the lock file (--update-lock)`,
+};
 
 /** Shortens the help of a command whose options have all been added. */
 export function shortenHelp(command: Command): void {
-  const listed = COMMON_OPTIONS[command.name()];
-  const names = new Set((listed ?? COMMON_TRACE_OPTIONS).split(' '));
-  const isCommon = ({ long = '', helpGroupHeading }: Option): boolean =>
-    names.has(long) || (listed === undefined && (helpGroupHeading ?? '') === '');
   const visible = command.options.filter(({ hidden }) => !hidden);
-  const rare = new Set(visible.filter((option) => !isCommon(option)));
+  const own = visible.filter(({ helpGroupHeading = '' }) => helpGroupHeading === '').map(({ long }) => long);
+  const names = new Set(COMMON_OPTIONS[command.name()]?.split(' ') ?? [...own, ...COMMON_SHARED_OPTIONS.split(' ')]);
+  const common = [...names].flatMap((name) => visible.filter(({ long }) => long === name));
+  const hasRare = common.length < visible.length;
   let showsAll = false;
   command
-    .addOption(new Option('--help-all', `display help with all ${visible.length} options`).hideHelp(rare.size === 0))
+    .addOption(new Option('--help-all', `display help with all ${visible.length} options`).hideHelp(!hasRare))
     .on('option:help-all', () => {
       showsAll = true;
-      command.help();
+      command.addHelpText('after', SUPERSEDED[command.name()] ?? '').help();
     })
     .configureHelp({
       // The rare options are not hidden, because "Did you mean" would then not suggest them.
       formatHelp(_, helper) {
-        if (!showsAll && rare.size > 0) {
-          const options = helper.visibleOptions(command).filter((option) => !rare.has(option));
-          helper.visibleOptions = () => options;
+        if (!showsAll) {
+          const helpOptions = helper.visibleOptions(command).filter((option) => !visible.includes(option));
+          helper.visibleOptions = () => [...common, ...helpOptions];
           helper.groupItems = (_all, items) => new Map([['Options:', items]]);
         }
         return Help.prototype.formatHelp.call(helper, command, helper);

@@ -11,20 +11,23 @@ export const orderOption = (description: string): Option =>
 /** Adds the options that select the config file. */
 export const addConfigOptions = (command: Command): Command =>
   command
-    .option('--config <file>', 'config file (default: asdrawn.config.yaml, if it exists)', once)
+    .option('--config <file>', 'config file (default: asdrawn.config.yaml)', once)
     .option('--no-config', 'ignore asdrawn.config.yaml');
 
 /** Adds the options that select diagrams and their bindings. */
 export function addSpecOptions(command: Command): Command {
+  const group = command.optionsGroup();
   return command
-    .option('--binding <file>', 'use this binding instead of the .bindings.yaml file next to the spec', once)
+    .optionsGroup('Diagrams and bindings:')
+    .option('--binding <file>', 'use this binding instead of the one next to the diagram', once)
     .addOption(
-      new Option('--bindings <name>', 'use SPEC.<name>.bindings.yaml for each spec that has such a file')
+      new Option('--bindings <name>', 'use DIAGRAM.<name>.bindings.yaml where it exists')
         .argParser(once)
         .conflicts('binding'),
     )
-    .option('--max-files <n>', 'the most files that a folder of specs may contain (default: 1000000)', count)
+    .option('--max-files <n>', 'most files in a folder of diagrams (default: 1000000)', count)
     .option('--diagram <name>', 'use only the diagram with this name', once)
     .option('--no-errata', "ignore the binding's absent, erratum, unordered, ordered and exceptions entries")
-    .addOption(orderOption("override the binding's ordering mode"));
+    .addOption(orderOption("override the binding's ordering mode"))
+    .optionsGroup(group);
 }

@@ -19,25 +19,21 @@ export function addTraceOptions(command: Command): Command {
     )
     .option('--endpoint <url>', 'trace endpoint of a running system', once);
   withNativeTraceFlags(command)
-    .option('--max-spans <n>', 'most spans in one trace and the traces linked to it (default: 1000000)', positiveCount)
-    .option(
-      '--max-body-kb <n>',
-      'how much of each HTTP body or stream message to read, in KiB (default: 1024)',
-      positiveCount,
-    )
+    .option('--max-spans <n>', 'most spans in one trace and its linked traces (default: 1000000)', positiveCount)
+    .option('--max-body-kb <n>', 'KiB to read of each HTTP body or stream message (default: 1024)', positiveCount)
     .optionsGroup('Recording function calls, with -- command:')
-    .option('--calls', 'record the calls between the participants in Node.js, Python or Java; needs no instrumentation')
-    .option('--max-nested-calls <n>', 'most calls to record inside one outermost call (default: 100000)', positiveCount)
+    .option('--calls', 'record the calls between the participants in Node.js, Python or Java')
+    .option('--max-nested-calls <n>', 'most calls inside one outermost call (default: 100000)', positiveCount)
     .optionsGroup('Recording HTTP requests, with -- command:');
   addCaptureOptions(command)
     .optionsGroup('Receiving OpenTelemetry spans, with -- command or --listen:')
-    .option('--save-trace <file>', 'save the spans as OTLP JSON lines, gzipped if the name ends in .gz', once)
+    .option('--save-trace <file>', 'save the spans as OTLP JSON lines (gzipped for .gz)', once)
     .option(
       '--quiet-period <duration>',
       'wait until no span has arrived for this long (default: 1s; 6s with --listen)',
       duration,
     )
-    .option('--max-wait <duration>', 'stop waiting if spans keep arriving for this long (default: 30s)', duration);
+    .option('--max-wait <duration>', 'longest wait while spans keep arriving (default: 30s)', duration);
   addReceiverOptions(command, 'a free port on loopback').optionsGroup(group);
   rewriteArguments(command);
   return command;

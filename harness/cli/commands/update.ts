@@ -10,7 +10,7 @@ const EXIT_CODES = `
 Exit codes:
   0  each diagram is up to date, or an edit was found
   1  no edit was found
-  2  error in a diagram, binding, trace, config or command line
+  2  invalid input
   3  the trace is incomplete
   4  the trace shows another flow`;
 
@@ -19,16 +19,14 @@ export function addUpdateCommand(program: Command, { io, exitWith, unmaskedOut }
   const command = program
     .command('update')
     .description('edit diagrams so that they describe a trace')
-    .argument('[spec...]', `${SPECS_HELP} (default: "specs" in the config)`)
-    .option('--write', 'apply the diff, instead of only printing it')
+    .argument('[diagram...]', `${SPECS_HELP} (default: "specs" in the config)`)
+    .option('--write', 'apply the diff')
     .option('--partial', 'the trace may continue: refuse if a request has not finished')
-    .option('--no-undrawn-writes', 'do not add the undrawn writes that "check" only lists');
+    .option('--no-undrawn-writes', 'do not add the undrawn writes that "check" only lists')
+    .option('--max-candidates <n>', 'edits to try for one diagram (default: 2000)', positiveCount);
   addConfigOptions(command);
   addTraceOptions(command);
   addSpecOptions(command);
-  command
-    .optionsGroup('Limits:')
-    .option('--max-candidates <n>', 'candidate edits to check for one diagram (default: 2000)', positiveCount);
   addLimitOptions(command);
   command
     .addHelpText(

@@ -7,7 +7,7 @@ import { addSpecOptions, SPECS_HELP } from './spec-options.ts';
 const EXIT_CODES = `
 Exit codes:
   0  the trace has an event for every arrow
-  2  error in a diagram, binding, trace or command line
+  2  invalid input
   3  some events or attributes are missing`;
 
 /** Adds `asdrawn validate`. */
@@ -15,8 +15,8 @@ export function addValidateCommand(program: Command, { io, exitWith }: CommandCo
   const command = program
     .command('validate')
     .description('name the events and attributes that a trace lacks for each diagram')
-    .argument('[spec...]', `${SPECS_HELP} (default: the Kubernetes diagrams in this package)`)
-    .option('--json', 'print the result as JSON');
+    .argument('[diagram...]', `${SPECS_HELP} (default: the Kubernetes diagrams in this package)`)
+    .option('--json', 'print JSON');
   addSpecOptions(command);
   addSampleOptions(command)
     .addHelpText(

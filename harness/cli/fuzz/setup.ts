@@ -94,7 +94,7 @@ async function loadTarget(
   if (target === undefined)
     throw new FuzzError(
       'no system to fuzz was given',
-      'add --system MODULE, --target URL or --kubeconfig FILE; for your own tests, use fuzz SPEC -- COMMAND',
+      'add --system MODULE, --target URL or --kubeconfig FILE; for your own tests, use fuzz DIAGRAM -- COMMAND',
     );
   if ('problem' in target) throw toFuzzError(target);
   if (options.jobs > 1) throw new FuzzError('parallel jobs would share one cluster and its trace', 'remove --jobs');

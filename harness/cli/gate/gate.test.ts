@@ -165,7 +165,7 @@ describe('the config', () => {
     process.chdir('docs');
     expect(await run('check', '--config', '../asdrawn.config.yaml')).toMatchObject({
       code: 0,
-      out: expect.stringContaining('1 spec:'),
+      out: expect.stringContaining('1 diagram:'),
     });
     expect((await run('check', 'old/a.mmd', '--config', '../asdrawn.config.yaml')).code).toBe(4);
     expect(read('../out/r.sarif')).toContain('"uri": "docs/old/a.mmd"');

@@ -32,7 +32,7 @@ async function dispatch(io: Io, named: readonly string[], options: CheckFlags): 
   const paths = named.length === 0 && options.endpoint !== undefined ? [shippedSpecs()] : named;
   if (paths.length === 0) {
     io.err(
-      "asdrawn check: missing required argument 'spec'\n" +
+      "asdrawn check: missing required argument 'diagram'\n" +
         `hint: name a file or folder with diagrams, or list "specs" in asdrawn.config.yaml ("${io.command} init" writes it)\n`,
     );
     return EXIT_AUTHOR_ERROR;

@@ -41,7 +41,7 @@ export async function recordCommand(io: Io, options: RecordFlags, print: Io['out
     }
     const files = new Map(diagrams.map((diagram) => [join(out, `${diagram.name}.mmd`), diagram]));
     const refused =
-      (await outputProblem([...files.keys()], inputs, { replaces: 'spec' })) ??
+      (await outputProblem([...files.keys()], inputs, { replaces: 'diagram' })) ??
       (options.force === true ? null : await conflictIn(files));
     if (refused !== null) return fail(io, refused);
     for (const [file, diagram] of files) {

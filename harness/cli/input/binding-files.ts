@@ -59,7 +59,7 @@ export class BindingFiles {
         problem(
           'CLI302',
           paths[0] ?? '',
-          `no spec has a binding file named SPEC.${name}.bindings.yaml`,
+          `no diagram has a binding named DIAGRAM.${name}.bindings.yaml`,
           'check the name given to --bindings',
         ).problem,
       );

@@ -87,7 +87,7 @@ test.each<[string, Record<string, string>, RegExp]>([
   [
     'a violation in an included file has its own location, and the file is not a spec itself',
     { 'a/p.puml': '@startuml\nA ->> B: ping\n!include ../part.iuml\n@enduml', 'part.iuml': '\nB -> C: pong' },
-    /^exit 1.*docs\/part\.iuml:2.*2 specs/s,
+    /^exit 1.*docs\/part\.iuml:2.*2 diagrams/s,
   ],
   [
     'a reference to a broken diagram is not checked',
@@ -131,9 +131,9 @@ test.each(['../outside.txt', 'link.inc'])('!include %s is read only if it is ins
 
 test('!include is also looked for in the folders above, but not outside the project', async () => {
   write({ 'docs/a/b/p.md': '```plantuml\n!include parts/ping.iuml\n```', 'parts/ping.iuml': 'A ->> B: outside' });
-  expect(await run('check ./docs')).toMatch(/^exit 0.*PUM104.*1 spec/s);
+  expect(await run('check ./docs')).toMatch(/^exit 0.*PUM104.*1 diagram/s);
   write({ 'docs/parts/ping.iuml': 'A ->> B: ping' });
-  expect(await run('check ./docs --sure')).toMatch(/^exit 0.*2 specs: 2 conform/s);
+  expect(await run('check ./docs --sure')).toMatch(/^exit 0.*2 diagrams: 2 conform/s);
   write({ 'docs/a/b/parts/ping.iuml': 'A ->> B: ping\nB ->> A: nearest' });
   expect(await run('check ./docs')).toMatch(/^exit 1.*nearest/s);
 });
@@ -153,7 +153,7 @@ test('an aasvg figure fails a folder only if it is violated or has a binding', a
 test('a large folder gets a summary that names every failure and counts the rest', async () => {
   write({ 'docs/idle.md': page('X-)Y: z').repeat(30), 'docs/bad.md': page('A-)B: ping\nB->>A: pong').repeat(7) });
   const output = await run('check ./docs');
-  expect(output).toMatch(/^exit 1.*30 specs matched no event, in:\n {2}docs\/idle\.md \(30\).*specs in detail/s);
+  expect(output).toMatch(/^exit 1.*30 diagrams matched no event, in:\n {2}docs\/idle\.md \(30\).*diagrams in detail/s);
   expect(output.match(/^✗ violates .*bad\.md/gm)).toHaveLength(7);
   expect(output.match(/^ +because /gm)).toHaveLength(5);
   expect(output).toMatch(/^✓ conforms +ok\.md/m);

@@ -91,7 +91,7 @@ async function documentsAt(
       ? problem(
           'CLI101',
           '-',
-          'only --trace reads standard input, not a spec',
+          'only --trace reads standard input, not a diagram',
           'save the diagram in a file and pass its path',
         )
       : await filesBelow(path, maxFiles);

@@ -3,7 +3,7 @@ import { isOwnOutput } from '../gate/report-files.ts';
 import { readStart } from './file-start.ts';
 
 /** The kinds of file that are the user's work, and that an output must not replace by accident. */
-export type InputKind = 'spec' | 'binding' | 'trace' | 'configuration' | 'document';
+export type InputKind = 'diagram' | 'binding' | 'trace' | 'configuration' | 'document';
 
 const INSPECTED_BYTES_MAX = 4 * 1024 * 1024;
 const TRACE_FILE = /\.(?:ndjson|jsonl|pb|binpb|otlp|json\.gz)(?:\.gz)?$/i;
@@ -26,6 +26,6 @@ export async function inputKindOf(file: string): Promise<InputKind | null> {
   if (TRACE_FILE.test(file) || (/^\s*[{[]/.test(text) && TRACE_FIELD.test(text.slice(0, 4096)))) return 'trace';
   if (fileTypeOf(file) === null) return null;
   const { diagrams } = await loadDocument(text, file, { isDiscovered: true });
-  if (diagrams.length > 0) return 'spec';
+  if (diagrams.length > 0) return 'diagram';
   return DOCUMENT_FILE.test(file) ? 'document' : null;
 }

@@ -18,12 +18,12 @@ export function withNativeTraceFlags(command: Command): Command {
   return command
     .option(
       '--header <header>',
-      "send 'Name: value' to --endpoint; ${VAR} in the value is read from the environment (repeatable)",
+      "send 'Name: value' to --endpoint; ${VAR} is read from the environment; repeatable",
       (text: string, before: NativeTraceFlags['header']) => ({ ...before, ...parseHeader(text, command) }),
     )
     .option(
       '--timeout <duration>',
-      'time limit for the command, --listen or --endpoint, such as 90s or 5m (default for --endpoint: 30s, 10s per request)',
+      'time limit for the command, --listen or --endpoint, such as 5m (default for --endpoint: 30s, 10s per request)',
       parseTimeout,
     )
     .addOption(

@@ -124,7 +124,7 @@ async function readShard(file: string, earlier: readonly NamedResult[]): Promise
   if (first === undefined || !hasSpecs(shard)) return { ...shard, file };
   const results = alignResults(shard, first.specs);
   if (typeof results !== 'string') return { ...shard, file, specs: first.specs, results };
-  const message = `this result and ${first.file} are from different specs: "${results}" is not the same in both`;
+  const message = `this result and ${first.file} are from different diagrams: "${results}" is not the same in both`;
   return problem('CLI424', file, message, 'run every shard with the same diagrams, bindings and options');
 }
 

@@ -25,7 +25,8 @@ export interface ReviewOptions extends Omit<CheckFlags, 'logs'>, SampleOptions {
 
 const LISTED_MAX = 3;
 const ANSWER = `add the right lines, and run review again; an arrow may also be "${NOT_A_CALL}", or "{ unobservable: REASON }"`;
-const STILL_GUESSES = 'check still guesses for a diagram without an entry in the lock; "review --update-lock" adds one';
+const STILL_GUESSES =
+  'check still guesses for a diagram without an entry in the lock file; "review --update-lock" adds one';
 
 /** `asdrawn review`: shows what each arrow may mean. The exit code does not depend on the verdict. `print` does not mask. */
 export async function reviewCommand(

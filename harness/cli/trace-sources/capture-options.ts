@@ -5,10 +5,10 @@ import { positiveCount } from './receiver-options.ts';
 /** Adds the options that record the HTTP exchanges of `-- COMMAND`. */
 export function addCaptureOptions(command: Command): Command {
   return command
-    .option('--capture', "record the HTTP requests of the command's Node.js processes; needs no instrumentation")
+    .option('--capture', "record the HTTP requests of the command's Node.js processes")
     .option(
       '--proxy <variable=url>',
-      'record the requests to this URL through a proxy, whose address the command gets in this variable; repeatable',
+      'record requests to this URL through a proxy, whose address is in this variable; repeatable',
       addTarget,
     )
     .option('--max-capture-mb <n>', 'most memory for recorded requests, in MiB (default: 512)', positiveCount);

@@ -14,15 +14,15 @@ export function addReceiverOptions(command: Command, defaultAddress: string): Co
       `receive OTLP (HTTP and gRPC) at this address; repeatable (default: ${defaultAddress})`,
       (text: string, before: readonly Address[] | undefined) => [...(before ?? []), parseAddress(text)],
     )
-    .option('--token-file <file>', 'require the bearer token in this file from OTLP clients', once)
+    .option('--token-file <file>', 'require the bearer token in this file', once)
     .option('--tls-cert <file>', 'serve TLS with this PEM certificate', once)
     .option('--tls-key <file>', 'private key for --tls-cert', once)
     .option(
       '--cors-origin <origin>',
-      'accept spans from web pages at this origin, such as http://localhost:3000; the port may be *; repeatable',
+      'accept spans from pages at this origin; the port may be *; repeatable',
       (text: string, before: readonly string[] | undefined) => [...(before ?? []), parseOrigin(text)],
     )
-    .option('--insecure', 'allow an address other than loopback without a token and TLS')
+    .option('--insecure', 'allow a non-loopback address without a token and TLS')
     .option(
       '--max-batch-mb <n>',
       'largest batch of spans, in MiB (default: 64 in a request, 256 in a file)',

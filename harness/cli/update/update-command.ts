@@ -54,7 +54,7 @@ export async function updateCommand(
   const { paths, options } =
     config === undefined ? { paths: named, options: flags } : mergeConfig(config, named, { ...flags, logs: [] });
   if (paths.length === 0) {
-    io.err("asdrawn update: missing required argument 'spec'\nhint: name a file or folder with diagrams\n");
+    io.err("asdrawn update: missing required argument 'diagram'\nhint: name a file or folder with diagrams\n");
     return EXIT_AUTHOR_ERROR;
   }
   const loaded = await loadSpecs(paths, options);

@@ -65,7 +65,7 @@ export function findingsOf({ run, errors = [], scenario }: ReportInput): readonl
   const gate = coverageGate(run);
   if (gate !== null) addForRun('coverage', 'diagram coverage is below the threshold', gate);
   if (errors.length === 0 && run.specs.every((spec) => gateOutcome(spec) === null))
-    addForRun('vacuous', OUTCOME_MEANING.vacuous, 'no spec was checked');
+    addForRun('vacuous', OUTCOME_MEANING.vacuous, 'no diagram was checked');
   return findings.sort((a, b) => Number(a.level === 'note') - Number(b.level === 'note'));
 }
 

@@ -85,7 +85,7 @@ function runSuites({ run, errors = [] }: ReportInput): readonly Suite[] {
   return [
     { name: 'invariants', cases: invariantCases(run) },
     { name: 'coverage', cases: run.minCoverage === undefined ? [] : [coverage] },
-    { name: 'asdrawn', cases: isEmpty ? [failure(CASE_NAME, 'vacuous', 'no spec was checked')] : errorCases },
+    { name: 'asdrawn', cases: isEmpty ? [failure(CASE_NAME, 'vacuous', 'no diagram was checked')] : errorCases },
   ].filter(({ cases }) => cases.length > 0);
 }
 

@@ -54,7 +54,7 @@ function cellCase({ findings }: FaultReport, table: FaultTable, { arrow }: Fault
     status === 'violated'
       ? element('failure', own.flatMap(findingLines), reason)
       : status === 'held' || status === 'warning'
-        ? element('system-out', [`${status}: ${reason}`])
+        ? element('system-out', [`${status === 'held' ? 'conforms' : status}: ${reason}`])
         : element('skipped', [], reason);
   return testCase(table.name, `line ${arrow.line}, ${arrowName(arrow)}: ${FAULT_HEADINGS[fault]}`, body);
 }

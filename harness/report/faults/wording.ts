@@ -14,11 +14,18 @@ export const FAULT_HEADINGS: Readonly<Record<FaultCell['fault'], string>> = {
 
 /** `tone` selects the colour. */
 export const CELL_STYLES: Readonly<Record<CellStatus, { readonly text: string; readonly tone: Outcome }>> = {
-  held: { text: '✓ held', tone: 'conforms' },
+  held: { text: '✓ conforms', tone: 'conforms' },
   warning: { text: '! warning', tone: 'incomplete' },
-  violated: { text: '✗ violated', tone: 'violates' },
+  violated: { text: '✗ violates', tone: 'violates' },
   inconclusive: { text: '? inconclusive', tone: 'inconclusive' },
   'not-reached': { text: '○ not reached', tone: 'vacuous' },
+};
+
+/** The words for one cell and for several, where they are not the status itself. */
+const CELL_COUNTS: Readonly<Record<string, readonly [string, string]>> = {
+  held: ['conforms', 'conform'],
+  warning: ['conforms with a warning', 'conform with a warning'],
+  violated: ['violates', 'violate'],
 };
 
 /** The headings of the faults that a table has. */
@@ -53,7 +60,7 @@ export function totalsOf({ outcome, coverage, tables, findings, runs }: FaultRep
   const counts = Object.keys(CELL_STYLES).flatMap((status) => {
     const count = cells.filter((cell) => cell.status === status).length;
     if (count === 0 || status === 'not-reached') return [];
-    return `${count} ${status === 'warning' ? 'held with a warning' : status}`;
+    return counted(count, ...(CELL_COUNTS[status] ?? [status, status]));
   });
   const purposes = Object.entries(runs).flatMap(([purpose, count]) => (count === 0 ? [] : `${count} ${purpose}`));
   const total = Object.values(runs).reduce((sum, count) => sum + count, 1);

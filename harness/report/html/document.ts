@@ -47,7 +47,7 @@ export function renderHtml(input: ReportInput): string {
       <meta name="generator" content="asdrawn" />
       <meta name="viewport" content="width=device-width, initial-scale=1" />
       <meta http-equiv="Content-Security-Policy" content="${verbatim(POLICY)}" />
-      <title>${`${glyph} ${word} - ${views.length === 1 ? (views[0]?.name ?? '') : `${views.length} specs`}`}</title>
+      <title>${`${glyph} ${word} - ${views.length === 1 ? (views[0]?.name ?? '') : `${views.length} diagrams`}`}</title>
       ${verbatim(`<style>${STYLE}</style>`)}
     </head>
     <body>

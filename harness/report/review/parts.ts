@@ -119,7 +119,7 @@ function rowStyle(
 const KNOWN_BADGES: Readonly<Record<ArrowVerdict['status'], string>> = {
   conforms: '✓ known',
   standing: '✓ known',
-  violates: '✗ violated',
+  violates: '✗ violates',
   unseen: '○ never seen',
   absent: '⊘ absent',
   unobservable: '– not checked',

@@ -77,7 +77,7 @@ function briefLastLine(input: ReportInput): string {
   return [
     resultLine(input, input.colour === true ? ansi : plain),
     warnings > 0 ? `, with ${counted(warnings, 'warning')}` : '',
-    isPartial ? '; warning: not everything was checked' : '; --verbose shows more',
+    isPartial ? '; not everything was checked' : '; --verbose shows more',
   ].join('');
 }
 
@@ -102,8 +102,7 @@ function lastLine(input: ReportInput): string {
     .list()
     .join(', ')
     .replace(/, (?!.*, )/, ' and ');
-  const caveat = listed.includes('warning') ? '; not everything was checked' : '; warning: not everything was checked';
-  return `${line}${listed === '' ? '' : `, with ${listed}`}${isPartial ? caveat : ''}`;
+  return `${line}${listed === '' ? '' : `, with ${listed}`}${isPartial ? '; not everything was checked' : ''}`;
 }
 
 /** Composes the report at the first level of detail that fits, or at the last level. A pass is not shortened. */
@@ -195,7 +194,7 @@ function specLines(sections: readonly Section[], context: TextContext): readonly
   });
   const folded = foldedLines(sections.filter(isFolded), context);
   const unexercised = isSummary ? sections.filter((one) => !isFolded(one) && isUnexercised(one.spec)) : [];
-  context.omissions.add(unexplained.size + unexercised.length, 'spec in detail', 'specs in detail');
+  context.omissions.add(unexplained.size + unexercised.length, 'diagram in detail', 'diagrams in detail');
   return [
     ...folded,
     ...lines,
@@ -216,7 +215,7 @@ function foldedLines(sections: readonly Section[], { paint, omissions }: TextCon
     omissions.add(spec.remarks.length + notedArrows(spec).length, 'note');
     omissions.add(undrawnWritesOf(spec, 0).more, 'undrawn write');
   }
-  return [...counts].map(([head, count]) => `${head} ${counted(count, 'spec')}`);
+  return [...counts].map(([head, count]) => `${head} ${counted(count, 'diagram')}`);
 }
 
 function suggestionLines({ options: { suggestions = [] }, detail, omissions }: TextContext): readonly string[] {

@@ -51,7 +51,7 @@ export function bindCalls(diagram: Diagram, trace: Recording): CallsBindings | u
   const lines = [
     ...(isBroad
       ? []
-      : [comment('To choose among all functions, let bind run the tests: bind SPEC --calls -- COMMAND')]),
+      : [comment('To choose among all functions, let bind run the tests: bind DIAGRAM --calls -- COMMAND')]),
     ...rules.flatMap(ruleLines),
     ...draftLines(calls, draft, events),
   ];

@@ -165,7 +165,8 @@ function ruleLines(contract: Contract): string[] {
         `${placeName(contract, at)} refers to ${clean(text)}: ${clean(name)} (${clean(from)}) is included, ${arrows} arrows; this binding applies to them`,
     ),
     ...gaps.map(
-      ({ text, ...at }) => `${placeName(contract, at)} refers to ${clean(text)}: not among the specs, so not checked`,
+      ({ text, ...at }) =>
+        `${placeName(contract, at)} refers to ${clean(text)}: not among the diagrams, so not checked`,
     ),
   ];
 }
