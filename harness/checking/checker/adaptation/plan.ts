@@ -1,7 +1,7 @@
 /** Makes the decisions that depend on an entire trace: what an instance is, and which arrows are observable. */
 import { capturesOf, holdsConcurrent, type Contract, type ContractMessage } from '../../../diagrams/contract/index.ts';
 import type { Trace, TraceEvent } from '../../../traces/trace/index.ts';
-import { enclosingLoops } from '../algebra/lifetimes.ts';
+import { enclosingLoops } from '../algebra/paths.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { maxOccurrences } from '../matching/reply-limits.ts';
 import { statusFits } from '../matching/status.ts';

@@ -199,15 +199,8 @@ class TermBuilder implements NodeBuilder {
   }
 }
 
-function depthOf(root: Node): number {
-  let deepest = 0;
-  const pending: { readonly node: Node; readonly depth: number }[] = [{ node: root, depth: 0 }];
-  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    deepest = Math.max(deepest, next.depth);
-    for (const child of childrenOf(next.node)) pending.push({ node: child, depth: next.depth + 1 });
-  }
-  return deepest;
-}
+const depthOf = (node: Node): number =>
+  childrenOf(node).reduce((deepest, child) => Math.max(deepest, 1 + depthOf(child)), 0);
 
 /** Whether `node` is the outermost fragment that this entry copy enters. */
 function enters(

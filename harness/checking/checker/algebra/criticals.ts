@@ -1,4 +1,4 @@
-import { childrenOf, type Contract, type Node } from '../../../diagrams/contract/index.ts';
+import { nodesOf, type Contract, type Node } from '../../../diagrams/contract/index.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
 import { messageOf, receiptOf, sendOf, type Occurrence } from './occurrence.ts';
 
@@ -6,15 +6,10 @@ type Precedes<R> = (relation: R, earlier: Occurrence, later: Occurrence) => bool
 
 /** The critical fragments inside a branch of a `par`. While one is open, the other branches wait. */
 export function parallelCriticals(root: Node): ReadonlySet<number> {
-  const found = new Set<number>();
-  const pending: { readonly node: Node; readonly isInParallel: boolean }[] = [{ node: root, isInParallel: false }];
-  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    const { node, isInParallel } = next;
-    if (node.kind === 'critical' && isInParallel) found.add(node.fragment);
-    const hasSiblings = node.kind === 'par' && node.operands.length > 1;
-    for (const child of childrenOf(node)) pending.push({ node: child, isInParallel: isInParallel || hasSiblings });
-  }
-  return found;
+  const inParallel = nodesOf(root)
+    .filter((node) => node.kind === 'par' && node.operands.length > 1)
+    .flatMap(nodesOf);
+  return new Set(inParallel.flatMap((node) => (node.kind === 'critical' ? [node.fragment] : [])));
 }
 
 /** The ordering that critical fragments add, or null if the contract has none. */

@@ -89,7 +89,8 @@ const leadingIterations = (loop: Extract<Node, { kind: 'loop' }>): Node => ({
   max: loop.max === null ? null : Math.max(0, loop.max - 1),
 });
 
-function oneOf(operands: readonly Node[]): Node {
+/** A choice that no fragment of the diagram stands for. */
+export function oneOf(operands: readonly Node[]): Node {
   const [only] = operands;
   if (only !== undefined && operands.length === 1) return only;
   return { kind: 'alt', operands, optional: false, fragment: -1, keyed: false };

@@ -7,6 +7,7 @@ import {
   type Node,
 } from '../../../diagrams/contract/index.ts';
 import { messageOf, receiptOf, sendOf, type Occurrence } from './occurrence.ts';
+import { enclosingLoops, pathsOf, type Loop } from './paths.ts';
 
 /** Maps each copy of a message, made for one value of an `each` loop, to the original message. */
 export type Originals = ReadonlyMap<number, number>;
@@ -48,7 +49,7 @@ function resolveLifetime(
     const [creations, destructions] = [copies(created), copies(destroyed)];
     return [{ lifeline, created: new Set(creations), destroyed: new Set(destructions), iteration: null }];
   }
-  const innermost = (message: number): Node | undefined => loops.get(message)?.at(-1);
+  const innermost = (message: number): Loop | undefined => loops.get(message)?.at(-1);
   return copies(destroyed).map((end) => {
     const all = [...loops.keys()].filter((message) => innermost(message) === innermost(end));
     const loop = innermost(end);
@@ -135,30 +136,20 @@ export function lifetimePairs(contract: Contract, originals: Originals): readonl
   });
 }
 
-type Loop = Extract<Node, { kind: 'loop' }>;
-
-/** The messages that can only happen after `message` within one iteration of `root`. */
-function messagesAfter(message: number, root: Node | undefined): ReadonlySet<number> {
-  let successors = new Set<number>();
-  for (let node = root; node !== undefined && node.kind !== 'message';) {
-    // Messages after a fragment that can be skipped do not depend on its contents.
-    if (!isUnconditional(node) && node !== root) successors = new Set();
-    const parts = childrenOf(node);
-    const at = parts.findIndex((part) => messagesIn(part).includes(message));
-    if (node.kind === 'seq') for (const other of parts.slice(at + 1).flatMap(messagesIn)) successors.add(other);
-    node = parts[at];
-  }
-  return successors;
+/** The messages that can only happen after `message` within one iteration of the loop. */
+function messagesAfter(message: number, loop: Loop | undefined): ReadonlySet<number> {
+  const path = (loop && pathsOf(loop).get(message)) ?? [];
+  // Messages after a fragment that can be skipped do not depend on its contents.
+  const inner = path.slice(path.findLastIndex(({ node }) => !isUnconditional(node)) + 1);
+  return new Set(
+    inner.flatMap(({ node, child }) => (node.kind === 'seq' ? node.items.slice(child + 1).flatMap(messagesIn) : [])),
+  );
 }
 
 /** Whether the message happens exactly once in every iteration of the loop. */
 function happensInEveryIteration(message: number, loop: Node | undefined): boolean {
   if (loop === undefined || nodesOf(loop).some(({ kind }) => kind === 'break')) return false;
-  for (let node: Node | undefined = loop; node !== undefined && node.kind !== 'message';) {
-    if (node !== loop && !isUnconditional(node)) return false;
-    node = childrenOf(node).find((part) => messagesIn(part).includes(message));
-  }
-  return true;
+  return (pathsOf(loop).get(message) ?? []).every(({ node }) => node === loop || isUnconditional(node));
 }
 
 /** Whether all children of the node happen whenever the node does. */
@@ -182,16 +173,3 @@ function isUnconditional(node: Node): boolean {
 
 const concurrentLoops = (root: Node): ReadonlySet<Node> =>
   new Set(nodesOf(root).flatMap((node) => (node.kind === 'concurrent' ? childrenOf(node) : [])));
-
-/** By message: the enclosing loops, outermost first. */
-export function enclosingLoops(root: Node): ReadonlyMap<number, readonly Loop[]> {
-  const found = new Map<number, Loop[]>();
-  const pending: { readonly node: Node; readonly loops: readonly Loop[] }[] = [{ node: root, loops: [] }];
-  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    const { node, loops } = next;
-    if (node.kind === 'message') found.set(node.message, [...new Set([...(found.get(node.message) ?? []), ...loops])]);
-    const inside = node.kind === 'loop' ? [...loops, node] : loops;
-    for (const child of childrenOf(node)) pending.push({ node: child, loops: inside });
-  }
-  return found;
-}

@@ -1,6 +1,7 @@
-import { childrenOf, messagesIn, type Contract, type Node } from '../../../diagrams/contract/index.ts';
+import { messagesIn, type Contract, type Node } from '../../../diagrams/contract/index.ts';
 import { lifetimePairs, type LifetimePair, type Originals } from './lifetimes.ts';
 import { messageOf } from './occurrence.ts';
+import { forkOf, mayRepeat, type PathStep } from './paths.ts';
 
 /** Two contract messages that must happen in this order. */
 type Pair = readonly [earlier: number, later: number];
@@ -28,13 +29,8 @@ export function pairConstraintsOf(contract: Contract, originals: Originals | nul
   const counted: Pair[] = [];
   const pairs = originals === null ? [] : lifetimePairs(contract, originals);
   if (ordered.length + pairs.length === 0) return { structural, counted, lifetime: [] };
-  const messages = [...ordered, ...pairs.map(({ earlier, later }) => [messageOf(earlier), messageOf(later)])];
-  const paths = pathsTo(new Set(messages.flat()), term);
   const operands = new OperandOrder();
-  const isStructural = (earlier: number, later: number): boolean => {
-    const ancestor = commonAncestor(paths.get(earlier) ?? [], paths.get(later) ?? []);
-    return ancestor === null || canOrderAt(ancestor, operands);
-  };
+  const isStructural = (earlier: number, later: number): boolean => canOrder(...forkOf(term, earlier, later), operands);
   for (const pair of ordered) (isStructural(...pair) ? structural : counted).push(pair);
   const lifetime = pairs.filter(({ earlier, later }) => isStructural(messageOf(earlier), messageOf(later)));
   return { structural, counted, lifetime };
@@ -59,51 +55,15 @@ export function sortOperands(operands: readonly Node[], pairs: readonly Pair[]):
   return sorted;
 }
 
-/** A node on the path to a message, and the index of the child in which the path continues. */
-interface Step {
-  readonly node: Node;
-  readonly part: number;
-}
-
-/** The node where the paths to two messages diverge. `bothRepeat`: each message is in a loop below that node. */
-interface CommonAncestor {
-  readonly node: Node;
-  readonly earlier: number;
-  readonly later: number;
-  readonly bothRepeat: boolean;
-}
-
-function canOrderAt({ node, earlier, later, bothRepeat }: CommonAncestor, operands: OperandOrder): boolean {
-  switch (node.kind) {
-    case 'seq':
-    case 'critical':
-      return earlier < later;
-    case 'par':
-      return !bothRepeat && operands.add(node, earlier, later);
-    case 'concurrent':
-      return false;
-    case 'alt':
-    case 'opt':
-    case 'loop':
-    case 'guarded':
-    case 'break':
-    case 'message':
-      return true;
-  }
-}
-
-function commonAncestor(earlierPath: readonly Step[], laterPath: readonly Step[]): CommonAncestor | null {
-  const at = earlierPath.findIndex((step, index) => step.part !== laterPath[index]?.part);
-  const [earlierStep, laterStep] = [earlierPath[at], laterPath[at]];
-  if (earlierStep === undefined || laterStep === undefined || earlierStep.node !== laterStep.node) return null;
-  const repeats = (steps: readonly Step[]): boolean =>
-    steps.slice(at + 1).some(({ node }) => node.kind === 'loop' && node.max !== 1);
-  return {
-    node: earlierStep.node,
-    earlier: earlierStep.part,
-    later: laterStep.part,
-    bothRepeat: repeats(earlierPath) && repeats(laterPath),
-  };
+/** Whether the node at which these paths to two messages diverge can order them. */
+function canOrder(toEarlier: readonly PathStep[], toLater: readonly PathStep[], operands: OperandOrder): boolean {
+  const [earlier, later] = [toEarlier[0], toLater[0]];
+  if (earlier === undefined || later === undefined) return true;
+  const { node } = earlier;
+  if (node.kind === 'seq' || node.kind === 'critical') return earlier.child < later.child;
+  if (node.kind !== 'par') return node.kind !== 'concurrent';
+  const bothRepeat = [toEarlier, toLater].every((path) => path.some((step) => mayRepeat(step.node)));
+  return !bothRepeat && operands.add(node, earlier.child, later.child);
 }
 
 /** An acyclic order on the branches of each node. `add` rejects an edge that would close a cycle. */
@@ -119,23 +79,4 @@ class OperandOrder {
     this.#edges.set(node, [...edges, [earlier, later]]);
     return true;
   }
-}
-
-/** The path from the root to each of the messages. */
-function pathsTo(messages: ReadonlySet<number>, root: Node): ReadonlyMap<number, readonly Step[]> {
-  interface LinkedStep extends Step {
-    readonly parent: LinkedStep | null;
-  }
-  const found = new Map<number, readonly Step[]>();
-  const pending: { readonly node: Node; readonly path: LinkedStep | null }[] = [{ node: root, path: null }];
-  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    const { node, path } = next;
-    if (node.kind === 'message' && messages.has(node.message)) {
-      const steps: Step[] = [];
-      for (let at = path; at !== null; at = at.parent) steps.unshift(at);
-      found.set(node.message, steps);
-    }
-    childrenOf(node).forEach((child, part) => pending.push({ node: child, path: { node, part, parent: path } }));
-  }
-  return found;
 }

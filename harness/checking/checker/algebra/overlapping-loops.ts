@@ -2,9 +2,8 @@
  * Loops whose iterations may overlap. The monitor gives each iteration its own copy of the body (`expandEach`).
  * Searches that need less precision use `withUnorderedBodies` instead.
  */
-import { messagesIn, nodesOf, type Node } from '../../../diagrams/contract/index.ts';
-
-export type Loop = Extract<Node, { kind: 'loop' }>;
+import { mapChildren, messagesIn, nodesOf, type Node } from '../../../diagrams/contract/index.ts';
+import type { Loop } from './paths.ts';
 
 /** The loops that are marked `parallel`, outer before inner. */
 export const parallelLoops = (term: Node): readonly Loop[] =>
@@ -25,26 +24,5 @@ export const withUnorderedBodies = (term: Node, isRelaxed: (node: Node) => boole
   });
 
 /** Copies a term from the top down, using the result of `replace` wherever there is one. */
-export function rewrite(node: Node, replace: (node: Node) => Node | undefined): Node {
-  const replaced = replace(node);
-  if (replaced !== undefined) return replaced;
-  const one = (child: Node): Node => rewrite(child, replace);
-  switch (node.kind) {
-    case 'message':
-      return node;
-    case 'seq':
-      return { ...node, items: node.items.map(one) };
-    case 'alt':
-    case 'par':
-      return { ...node, operands: node.operands.map(one) };
-    case 'concurrent':
-      return { ...node, loops: node.loops.map(one) };
-    case 'critical':
-      return { ...node, body: one(node.body), options: node.options.map(one) };
-    case 'opt':
-    case 'loop':
-    case 'guarded':
-    case 'break':
-      return { ...node, body: one(node.body) };
-  }
-}
+export const rewrite = (node: Node, replace: (node: Node) => Node | undefined): Node =>
+  replace(node) ?? mapChildren(node, (child) => rewrite(child, replace));

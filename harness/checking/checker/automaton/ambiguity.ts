@@ -1,4 +1,5 @@
-import { childrenOf, overtakenPairs, type Contract, type Node } from '../../../diagrams/contract/index.ts';
+import { overtakenPairs, type Contract } from '../../../diagrams/contract/index.ts';
+import { pathsOf } from '../algebra/paths.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
 
 /** The set of messages that an event matches, as an index into `Ambiguity`. */
@@ -16,7 +17,6 @@ export class Ambiguity {
   readonly #sets: (readonly number[])[] = [];
   readonly #ids = new Map<string, CandidateSet>();
   readonly #cache = new Map<string, boolean>();
-  #branches: readonly ReadonlyMap<number, ReadonlySet<number>>[] | undefined;
 
   constructor(contract: Contract, bases: readonly number[]) {
     this.#contract = contract;
@@ -72,42 +72,14 @@ export class Ambiguity {
   }
 
   #areConcurrent(a: number, b: number): boolean {
-    this.#branches ??= branchesOf(this.#contract);
-    const [one, other] = [this.#branches[a], this.#branches[b]];
-    if (one === undefined || other === undefined) return false;
-    return [...one].some(([node, operands]) => {
-      const all = new Set([...operands, ...(other.get(node) ?? [])]);
-      return other.has(node) && (all.size > 1 || all.has(SELF_CONCURRENT));
+    const [path = [], otherPath = []] = [a, b].map((message) => pathsOf(this.#contract.term).get(message));
+    return path.some(({ node, child }, depth) => {
+      const other = otherPath[depth];
+      if (other?.node !== node) return false;
+      const isSelfConcurrent = node.kind === 'concurrent' || (node.kind === 'loop' && node.each !== undefined);
+      return isSelfConcurrent || (node.kind === 'par' && other.child !== child);
     });
   }
-}
-
-/** Marks a branch that can run concurrently with itself. */
-const SELF_CONCURRENT = -1;
-
-/** By message, then by enclosing parallel node: the branches that contain the message. */
-function branchesOf({ messages, term }: Contract): readonly ReadonlyMap<number, ReadonlySet<number>>[] {
-  const branches = messages.map(() => new Map<number, Set<number>>());
-  type Enclosing = { readonly node: number; readonly operand: number; readonly outer: Enclosing } | null;
-  const pending: { readonly node: Node; readonly enclosing: Enclosing }[] = [{ node: term, enclosing: null }];
-  let nodes = 0;
-  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    const { node, enclosing } = next;
-    if (node.kind === 'message')
-      for (let at = enclosing; at !== null; at = at.outer) {
-        const operands = branches[node.message]?.get(at.node);
-        if (operands === undefined) branches[node.message]?.set(at.node, new Set([at.operand]));
-        else operands.add(at.operand);
-      }
-    const id = nodes++;
-    const isSelfConcurrent = node.kind === 'concurrent' || (node.kind === 'loop' && node.each !== undefined);
-    const hasOperands = node.kind === 'par' || isSelfConcurrent;
-    childrenOf(node).forEach((child, index) => {
-      const operand = isSelfConcurrent ? SELF_CONCURRENT : index;
-      pending.push({ node: child, enclosing: hasOperands ? { node: id, operand, outer: enclosing } : enclosing });
-    });
-  }
-  return branches;
 }
 
 /** In-flight events that can share a tag, because their receipts cannot be confused. */

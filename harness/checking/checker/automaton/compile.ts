@@ -1,8 +1,9 @@
-import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../../../diagrams/contract/index.ts';
+import type { Contract } from '../../../diagrams/contract/index.ts';
 import { buildTerm } from '../algebra/build-term.ts';
 import { Deriver } from '../algebra/derivative.ts';
 import { pairConstraintsOf } from '../algebra/ordered-pairs.ts';
 import { relationsOf } from '../algebra/ordering.ts';
+import { mayRepeat, messagesUnder } from '../algebra/paths.ts';
 import { LimitExceeded, TermTable } from '../algebra/terms.ts';
 import { NestedCalls } from '../matching/nested-calls.ts';
 import { Ambiguity } from './ambiguity.ts';
@@ -27,29 +28,14 @@ export function machineOf(
     deriver,
     relations,
     initial,
-    recurring: messagesInLoops(contract.term),
-    inConcurrentLoop: new Set(
-      nodesOf(contract.term).flatMap((node) => (node.kind === 'concurrent' ? messagesIn(node) : [])),
-    ),
+    recurring: messagesUnder(contract.term, (node) => node.kind === 'concurrent' || mayRepeat(node)),
+    inConcurrentLoop: messagesUnder(contract.term, ({ kind }) => kind === 'concurrent'),
     bases,
     constraints: constraintPlanOf(contract, originals),
     ambiguity: new Ambiguity(contract, bases),
     nestedCalls: new NestedCalls(contract, relations),
     originals,
   };
-}
-
-/** The messages inside a loop that can repeat. */
-function messagesInLoops(root: Node): ReadonlySet<number> {
-  const found = new Set<number>();
-  const pending: { readonly node: Node; readonly inLoop: boolean }[] = [{ node: root, inLoop: false }];
-  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    const { node, inLoop } = next;
-    if (node.kind === 'message' && inLoop) found.add(node.message);
-    const isLoop = node.kind === 'concurrent' || (node.kind === 'loop' && node.max !== 1);
-    for (const child of childrenOf(node)) pending.push({ node: child, inLoop: inLoop || isLoop });
-  }
-  return found;
 }
 
 /** Returns the result of `compute`, or a message that names the limit it exceeded. */

@@ -1,19 +1,14 @@
-import { messagesIn, nodesOf, type Contract, type Node, type Timing } from '../../../diagrams/contract/index.ts';
+import { messagesIn, nodesOf, type Contract, type Timing } from '../../../diagrams/contract/index.ts';
 import { lifetimesOf, type Originals, type MonitoredLifetime } from '../algebra/lifetimes.ts';
 import { pairConstraintsOf } from '../algebra/ordered-pairs.ts';
 
 /** The constraints that the term cannot express, which are monitored separately. */
 export interface ConstraintPlan {
-  readonly ordered: readonly OrderedPair[];
+  /** The `ordered` pairs that are enforced by counting: the nth `earlier` precedes the nth `later`. */
+  readonly ordered: readonly { readonly earlier: number; readonly later: number }[];
   readonly lifetimes: readonly MonitoredLifetime[];
   readonly timings: readonly Timing[];
   readonly criticals: readonly ExclusiveFragment[];
-}
-
-/** An `ordered` pair that is enforced by counting: the nth `earlier` precedes the nth `later`. */
-export interface OrderedPair {
-  readonly earlier: number;
-  readonly later: number;
 }
 
 /** A critical fragment that excludes other instances. The monitor records when it is open. */
@@ -28,15 +23,9 @@ export function constraintPlanOf(contract: Contract, originals: Originals = new 
     ordered: pairConstraintsOf(contract).counted.map(([earlier, later]) => ({ earlier, later })),
     lifetimes: lifetimesOf(contract, originals),
     timings: contract.timings ?? [],
-    criticals: contract.exclusive === true ? criticalsIn(contract.term) : [],
+    criticals: (contract.exclusive === true ? nodesOf(contract.term) : []).flatMap((node) =>
+      node.kind === 'critical' ? { fragment: node.fragment, members: new Set(messagesIn(node)) } : [],
+    ),
   };
   return Object.values(plan).every((part: readonly unknown[]) => part.length === 0) ? null : plan;
-}
-
-function criticalsIn(root: Node): ExclusiveFragment[] {
-  const found = new Map<number, ExclusiveFragment>();
-  for (const node of nodesOf(root))
-    if (node.kind === 'critical')
-      found.set(node.fragment, { fragment: node.fragment, members: new Set(messagesIn(node)) });
-  return [...found.values()];
 }

@@ -3,8 +3,9 @@
  * iterations, and each belongs to every pod's slice. Once one pod has consumed them all, the other pods are checked
  * only with the iterations that caused their own events.
  */
-import { messagesIn, nodesOf, type Contract } from '../../../diagrams/contract/index.ts';
+import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
+import { messagesUnder } from '../algebra/paths.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
 
@@ -26,11 +27,7 @@ export class Background {
   /** `checked` is an instance that conforms and has consumed all of its shared events. */
   constructor(contract: Contract, checked: Slice) {
     this.#contract = contract;
-    const inLoops = new Set(
-      nodesOf(contract.term)
-        .filter(({ kind }) => kind === 'concurrent')
-        .flatMap(messagesIn),
-    );
+    const inLoops = messagesUnder(contract.term, ({ kind }) => kind === 'concurrent');
     const isPlain = ({ messages: [message = -1, ...others], rules }: MatchedEvent): boolean =>
       inLoops.has(message) && others.length === 0 && rules === undefined;
     const groups = linkedGroups(checked.events.filter((event) => !hasFullKey(checked, event)));

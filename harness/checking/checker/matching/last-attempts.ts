@@ -2,7 +2,8 @@
  * Handles a reply that is drawn below the loop that contains its call. Such an arrow stands for the reply to the last
  * call only.
  */
-import { messagesIn, nodesOf, repliesAfterLoops, type Contract } from '../../../diagrams/contract/index.ts';
+import { repliesAfterLoops, type Contract } from '../../../diagrams/contract/index.ts';
+import { messagesUnder } from '../algebra/paths.ts';
 import { askAboutFollowUps, instanceOf, type Question } from './follow-ups.ts';
 import { handlersOf } from './handled-errors.ts';
 import type { MatchedEvent } from './matcher.ts';
@@ -54,9 +55,7 @@ export function withoutEarlierReplies(
   });
 }
 
-const messagesInLoops = perContract(
-  ({ term }) => new Set(nodesOf(term).flatMap((node) => (node.kind === 'loop' ? messagesIn(node) : []))),
-);
+const messagesInLoops = perContract(({ term }) => messagesUnder(term, ({ kind }) => kind === 'loop'));
 
 /** Numbers the runs of each instance, by event index. A run starts when a request outside every loop is sent again. */
 function runNumbers(contract: Contract, events: readonly MatchedEvent[]): ReadonlyMap<number, number> {

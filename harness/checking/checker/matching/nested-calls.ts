@@ -1,7 +1,7 @@
 import type { Contract, ContractMessage } from '../../../diagrams/contract/index.ts';
-import { enclosingLoops } from '../algebra/lifetimes.ts';
 import { receiptOf, sendOf } from '../algebra/occurrence.ts';
 import type { Relations } from '../algebra/ordering.ts';
+import { enclosingLoops } from '../algebra/paths.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
 import { maxOccurrences } from './reply-limits.ts';
 

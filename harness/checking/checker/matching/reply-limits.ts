@@ -1,12 +1,6 @@
-import {
-  childrenOf,
-  nodesOf,
-  type Contract,
-  type ContractMessage,
-  type Node,
-} from '../../../diagrams/contract/index.ts';
+import { childrenOf, type Contract, type ContractMessage, type Node } from '../../../diagrams/contract/index.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
-import { enclosingLoops } from '../algebra/lifetimes.ts';
+import { enclosingLoops } from '../algebra/paths.ts';
 import { perContract } from './per-contract.ts';
 
 /**
@@ -56,16 +50,10 @@ export const closesImmediately = (call: readonly number[], answered: ReadonlySet
   call.length > 0 && !call.some((message) => answered.has(message));
 
 /** The most of these messages that can occur if every loop runs once. */
-export function maxOccurrences(root: Node, messages: ReadonlySet<number>): number {
-  const most = new Map<Node, number>();
-  // In reverse, children come before their parents.
-  for (const node of nodesOf(root).toReversed()) {
-    const parts = childrenOf(node).map((part) => most.get(part) ?? 0);
-    const all = parts.reduce((sum, part) => sum + part, 0);
-    if (node.kind === 'message') most.set(node, messages.has(node.message) ? 1 : 0);
-    else most.set(node, node.kind === 'alt' ? Math.max(0, ...parts) : all);
-  }
-  return most.get(root) ?? 0;
+export function maxOccurrences(node: Node, messages: ReadonlySet<number>): number {
+  if (node.kind === 'message') return messages.has(node.message) ? 1 : 0;
+  const parts = childrenOf(node).map((part) => maxOccurrences(part, messages));
+  return node.kind === 'alt' ? Math.max(0, ...parts) : parts.reduce((sum, part) => sum + part, 0);
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Contract, ContractException, Node } from '../../../diagrams/contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
+import { rewrite } from '../algebra/overlapping-loops.ts';
 import { TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
@@ -183,26 +184,9 @@ function withOptionalMessages(machine: Machine, messages: readonly number[]): Ma
   return withinLimits(() => cachedMachine(contract, `omit ${optional.join()}`, compile));
 }
 
-function makeOptional(node: Node, messages: readonly number[]): Node {
-  const visit = (child: Node): Node => makeOptional(child, messages);
-  switch (node.kind) {
-    case 'message':
-      return messages.includes(node.message)
-        ? { kind: 'loop', body: node, min: 0, max: 1, fragment: null, keyed: false }
-        : node;
-    case 'seq':
-      return { ...node, items: node.items.map(visit) };
-    case 'alt':
-    case 'par':
-      return { ...node, operands: node.operands.map(visit) };
-    case 'concurrent':
-      return { ...node, loops: node.loops.map(visit) };
-    case 'critical':
-      return { ...node, body: visit(node.body), options: node.options.map(visit) };
-    case 'loop':
-    case 'opt':
-    case 'guarded':
-    case 'break':
-      return { ...node, body: visit(node.body) };
-  }
-}
+const makeOptional = (term: Node, messages: readonly number[]): Node =>
+  rewrite(term, (node) =>
+    node.kind === 'message' && messages.includes(node.message)
+      ? { kind: 'loop', body: node, min: 0, max: 1, fragment: null, keyed: false }
+      : undefined,
+  );

@@ -1,7 +1,7 @@
 /** Reads the values of the diagram's own placeholders, which join requests even if they do not look like IDs. */
 import { capturesOf, isGenericName, type Contract, type ContractMessage } from '../../../diagrams/contract/index.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
-import { enclosingLoops } from '../algebra/lifetimes.ts';
+import { enclosingLoops } from '../algebra/paths.ts';
 import { groupBy } from '../base/group-by.ts';
 import { contentOf } from '../matching/content.ts';
 import { perContract } from '../matching/per-contract.ts';

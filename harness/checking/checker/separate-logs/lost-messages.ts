@@ -1,4 +1,6 @@
 import { nodesOf, type Contract, type ContractMessage, type Node } from '../../../diagrams/contract/index.ts';
+import { oneOf } from '../algebra/desugar.ts';
+import { rewrite } from '../algebra/overlapping-loops.ts';
 
 /** A contract in which each crossed arrow is a choice between a received and a lost message. */
 export interface LossyContract {
@@ -55,28 +57,8 @@ function canCopy({ messages, standing, term }: Contract, { index, entry }: Contr
   );
 }
 
-function withChoices(node: Node, copies: ReadonlyMap<number, number>): Node {
-  const rewrite = (child: Node): Node => withChoices(child, copies);
-  switch (node.kind) {
-    case 'message': {
-      const copy = copies.get(node.message);
-      if (copy === undefined) return node;
-      const operands: readonly Node[] = [node, { kind: 'message', message: copy }];
-      return { kind: 'alt', operands, optional: false, fragment: -1, keyed: false };
-    }
-    case 'seq':
-      return { ...node, items: node.items.map(rewrite) };
-    case 'alt':
-    case 'par':
-      return { ...node, operands: node.operands.map(rewrite) };
-    case 'opt':
-    case 'loop':
-    case 'guarded':
-    case 'break':
-      return { ...node, body: rewrite(node.body) };
-    case 'critical':
-      return { ...node, body: rewrite(node.body), options: node.options.map(rewrite) };
-    case 'concurrent':
-      return { ...node, loops: node.loops.map(rewrite) };
-  }
-}
+const withChoices = (term: Node, copies: ReadonlyMap<number, number>): Node =>
+  rewrite(term, (node) => {
+    const copy = node.kind === 'message' ? copies.get(node.message) : undefined;
+    return copy === undefined ? undefined : oneOf([node, { kind: 'message', message: copy }]);
+  });

@@ -1,11 +1,12 @@
 import {
-  childrenOf,
+  mapChildren,
+  messagesIn,
   nodesOf,
   type Contract,
   type ContractMessage,
-  type LateReceipt,
   type Node,
 } from '../../../diagrams/contract/index.ts';
+import type { Loop } from '../algebra/paths.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 
@@ -24,8 +25,6 @@ interface Copy {
 /** Whether the contract has a loop that is expanded for each instance: an `each` loop or a parallel one. */
 export const hasEach = ({ term }: Contract): boolean =>
   nodesOf(term).some((node) => node.kind === 'loop' && (node.each !== undefined || node.parallel === true));
-
-type Loop = Extract<Node, { kind: 'loop' }>;
 
 /** The parameter whose value is the number of an event's iteration in a parallel loop. No binding can declare this name. */
 export const iterationParameter = ({ fragment }: Loop): string => `iteration ${fragment ?? ''}`;
@@ -82,41 +81,20 @@ class Expansion {
 
   /** `names` maps each message to its copy in the current scope. */
   expand(node: Node, names: ReadonlyMap<number, number>, values: Values): Node {
-    switch (node.kind) {
-      case 'message':
-        return { ...node, message: names.get(node.message) ?? node.message };
-      case 'seq':
-        return {
-          ...node,
-          items: node.items.map((item) => this.expand(item, names, values)),
-          ...(node.late === undefined ? {} : { late: node.late.map((one) => renamedReceipt(one, names)) }),
-        };
-      case 'alt':
-      case 'par':
-        return { ...node, operands: node.operands.map((operand) => this.expand(operand, names, values)) };
-      case 'opt':
-      case 'guarded':
-      case 'break':
-        return { ...node, body: this.expand(node.body, names, values) };
-      case 'critical': {
-        const options = node.options.map((option) => this.expand(option, names, values));
-        const fragment = names.get(criticalName(node.fragment)) ?? node.fragment;
-        return { ...node, fragment, options, body: this.expand(node.body, names, values) };
-      }
-      case 'concurrent':
-        return { ...node, loops: node.loops.map((loop) => this.expand(loop, names, values)) };
-      case 'loop':
-        return node.parallel === true
-          ? this.#expandParallel(node, names, values)
-          : this.#expandLoop(node, names, values);
-    }
+    if (node.kind === 'message') return { ...node, message: names.get(node.message) ?? node.message };
+    if (node.kind === 'loop')
+      return node.parallel === true ? this.#expandParallel(node, names, values) : this.#expandLoop(node, names, values);
+    const copy = mapChildren(node, (child) => this.expand(child, names, values));
+    if (copy.kind === 'critical') return { ...copy, fragment: names.get(criticalName(copy.fragment)) ?? copy.fragment };
+    if (copy.kind !== 'seq' || copy.late === undefined) return copy;
+    return { ...copy, late: copy.late.map((one) => ({ ...one, message: names.get(one.message) ?? one.message })) };
   }
 
   /** One concurrent copy of the body for each iteration, of which the first `min` are required. */
   #expandParallel(loop: Loop, names: ReadonlyMap<number, number>, values: Values): Node {
     const { body, min, max, fragment, keyed } = loop;
     const parameter = iterationParameter(loop);
-    const { messages, fragments } = within(body);
+    const messages = new Set(messagesIn(body));
     const seen = this.#isUnseen ? 0 : this.#valuesOf(parameter, messages).length;
     if (seen === 0) return { kind: 'loop', body: this.expand(body, names, values), min, max, fragment, keyed };
     // An event that also matches an arrow outside the loop has an iteration number but may not need it, so allow spare
@@ -129,27 +107,23 @@ class Expansion {
     this.#lastIterations.set(parameter, count - 1);
     const operands = Array.from({ length: count }, (_, number): Node => {
       const own: Values = [...values, [parameter, String(number)]];
-      const copy = this.expand(body, this.#copy(messages, fragments, names, own), own);
+      const copy = this.expand(body, this.#copy(body, names, own), own);
       return number < min && spare === 0 ? copy : optional(copy);
     });
     return { kind: 'par', operands, fragment: -1, ...(min > 0 && spare > 0 && { some: true }) };
   }
 
-  #expandLoop(
-    { each: parameter, ...loop }: Extract<Node, { kind: 'loop' }>,
-    names: ReadonlyMap<number, number>,
-    values: Values,
-  ): Node {
+  #expandLoop({ each: parameter, ...loop }: Loop, names: ReadonlyMap<number, number>, values: Values): Node {
     // If an outer loop is already expanded over the same parameter, this loop has only that one value and is not
     // expanded again.
     const each = values.some(([name]) => name === parameter) ? undefined : parameter;
-    const { messages, fragments } = within(loop.body);
+    const messages = new Set(messagesIn(loop.body));
     const shown = each === undefined || this.#isUnseen ? [] : this.#valuesOf(each, messages);
     if (each !== undefined && !this.#isUnseen) this.#noteUnseen(messages, names, [...values, [each, null]]);
     if (each === undefined || shown.length === 0) return { ...loop, body: this.expand(loop.body, names, values) };
     const operands = shown.map((value): Node => {
       const own: Values = [...values, [each, value]];
-      return { ...loop, body: this.expand(loop.body, this.#copy(messages, fragments, names, own), own) };
+      return { ...loop, body: this.expand(loop.body, this.#copy(loop.body, names, own), own) };
     });
     // Further values may still appear in the trace, so one more copy of the loop stands for them and keeps the run
     // open.
@@ -189,15 +163,11 @@ class Expansion {
     return this.#contract.messages[message]?.entry?.of ?? message;
   }
 
-  #copy(
-    messages: ReadonlySet<number>,
-    fragments: ReadonlySet<number>,
-    outer: ReadonlyMap<number, number>,
-    values: Values,
-  ): ReadonlyMap<number, number> {
-    const names = new Map(outer);
+  #copy(body: Node, outer: ReadonlyMap<number, number>, values: Values): ReadonlyMap<number, number> {
+    const [messages, names] = [new Set(messagesIn(body)), new Map(outer)];
     const originals = this.#contract.messages.filter(({ index }) => messages.has(this.#baseOf(index)));
-    for (const fragment of fragments) names.set(criticalName(fragment), this.#fragments++);
+    for (const node of nodesOf(body))
+      if (node.kind === 'critical') names.set(criticalName(node.fragment), this.#fragments++);
     originals.forEach(({ index }, at) => names.set(index, this.#messages.length + at));
     if (this.#messages.length + originals.length > this.#messagesMax)
       throw new LimitExceeded(`${this.#messagesMax} messages with a copy for each value of a loop`);
@@ -283,11 +253,6 @@ class Expansion {
   }
 }
 
-const renamedReceipt = (late: LateReceipt, names: ReadonlyMap<number, number>): LateReceipt => ({
-  ...late,
-  message: names.get(late.message) ?? late.message,
-});
-
 const optional = (body: Node): Node => ({ kind: 'opt', body, fragment: -1, keyed: false });
 
 /**
@@ -321,15 +286,3 @@ const sameValue = (pair: Values[number], other: Values[number] | undefined): boo
 /** Whether no parameter has different values in the two lists. */
 const agree = (one: Values, other: Values): boolean =>
   one.every(([name, value]) => other.every(([otherName, otherValue]) => name !== otherName || value === otherValue));
-
-function within(root: Node): { readonly messages: ReadonlySet<number>; readonly fragments: ReadonlySet<number> } {
-  const messages = new Set<number>();
-  const fragments = new Set<number>();
-  const pending = [root];
-  for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
-    if (node.kind === 'message') messages.add(node.message);
-    if (node.kind === 'critical') fragments.add(node.fragment);
-    pending.push(...childrenOf(node));
-  }
-  return { messages, fragments };
-}

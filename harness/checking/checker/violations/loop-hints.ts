@@ -8,10 +8,8 @@ import {
   type Node,
 } from '../../../diagrams/contract/index.ts';
 import type { Violation } from '../../verdict/index.ts';
-import { enclosingLoops } from '../algebra/lifetimes.ts';
+import { enclosingLoops, type Loop } from '../algebra/paths.ts';
 import { nameArrow } from './messages.ts';
-
-type Loop = Extract<Node, { kind: 'loop' }>;
 
 const EACH_HINT = '; if iterations may overlap, add to the binding: ';
 

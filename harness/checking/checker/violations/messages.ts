@@ -1,13 +1,7 @@
-import {
-  childrenOf,
-  GRPC_ERRORS,
-  overtakenPairs,
-  type Contract,
-  type DrawnArrow,
-  type Node,
-} from '../../../diagrams/contract/index.ts';
+import { GRPC_ERRORS, overtakenPairs, type Contract, type DrawnArrow } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../../traces/trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
+import { enclosingLoops } from '../algebra/paths.ts';
 import { statusOf } from '../matching/matcher.ts';
 import { outcomeOf } from '../matching/outcome.ts';
 import type { RepeatedWrite, RuleMatch } from '../matching/rule-match.ts';
@@ -162,20 +156,9 @@ export const guardText = (contract: Contract, message: number): string => {
  * loops, where the total does not show which outer iteration fell short.
  */
 export function tooFewIterationsText({ term, messages, drawn }: Contract, arrow: number, count: number): string | null {
-  const pending: { readonly node: Node; readonly min: number | null; readonly isNested: boolean }[] = [
-    { node: term, min: null, isNested: false },
-  ];
-  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    const { node, min, isNested } = next;
-    if (node.kind === 'message' && messages[node.message]?.drawn === arrow)
-      return min === null || isNested || count === 0 || count >= min
-        ? null
-        : `${nameArrow(drawn, arrow)} happened in ${count} of ${min} iterations`;
-    const isLoop = node.kind === 'loop' || node.kind === 'concurrent';
-    const inner = { min: node.kind === 'loop' ? node.min : min, isNested: isNested || (isLoop && min !== null) };
-    for (const child of childrenOf(node)) pending.push({ node: child, ...inner });
-  }
-  return null;
+  const [, [loop, inner] = []] = [...enclosingLoops(term)].find(([one]) => messages[one]?.drawn === arrow) ?? [];
+  if (loop === undefined || inner !== undefined || count === 0 || count >= loop.min) return null;
+  return `${nameArrow(drawn, arrow)} happened in ${count} of ${loop.min} iterations`;
 }
 
 /** Formats a duration such as `1.5 s` or `250 ms`. Four significant digits keep a small overrun visible. */

@@ -1,7 +1,7 @@
 /** Counts the spans of one call once, where the diagram has fewer arrows than the recording has spans. */
 import { isRetryLabel } from '../../../../diagrams/contract/index.ts';
 import { effectOf } from '../../../../traces/conventions/index.ts';
-import { enclosingLoops } from '../../algebra/lifetimes.ts';
+import { enclosingLoops } from '../../algebra/paths.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { isUnsuccessful, outcomeOf } from '../../matching/outcome.ts';
 import { maxOccurrences } from '../../matching/reply-limits.ts';

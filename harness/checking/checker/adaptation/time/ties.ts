@@ -1,7 +1,7 @@
 /** Finds span events whose timestamps are too close to prove an order. */
 import { TOLERANCES } from '../../../../traces/trace/index.ts';
 import { messagesIn, nodesOf, type Contract, type ContractMessage } from '../../../../diagrams/contract/index.ts';
-import { enclosingLoops } from '../../algebra/lifetimes.ts';
+import { enclosingLoops } from '../../algebra/paths.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { perContract } from '../../matching/per-contract.ts';
 import { messageText } from '../../summary/arrow-names.ts';

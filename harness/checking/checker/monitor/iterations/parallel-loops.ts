@@ -1,7 +1,7 @@
 /** Numbers the iterations of parallel loops, so that `expandEach` can give each one its own copy of the body. */
 import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../../../../diagrams/contract/index.ts';
-import { enclosingLoops } from '../../algebra/lifetimes.ts';
-import { mayOverlap, parallelLoops, rewrite, type Loop } from '../../algebra/overlapping-loops.ts';
+import { mayOverlap, parallelLoops, rewrite } from '../../algebra/overlapping-loops.ts';
+import { enclosingLoops, type Loop } from '../../algebra/paths.ts';
 import type { End, Letter } from '../../automaton/step.ts';
 import { getOrCompute } from '../../base/get-or-compute.ts';
 import { groupBy } from '../../base/group-by.ts';

@@ -2,7 +2,8 @@
 import { messagesIn, nodesOf, type Contract } from '../../../../diagrams/contract/index.ts';
 import type { OccurrenceSet } from '../../algebra/occurrence-sets.ts';
 import { sendOf } from '../../algebra/occurrence.ts';
-import { mayOverlap, withUnorderedBodies, type Loop } from '../../algebra/overlapping-loops.ts';
+import { mayOverlap, withUnorderedBodies } from '../../algebra/overlapping-loops.ts';
+import type { Loop } from '../../algebra/paths.ts';
 import { TERMS_MAX } from '../../algebra/terms.ts';
 import { machineOf } from '../../automaton/compile.ts';
 import { cachedMachine } from '../../automaton/machine-cache.ts';
