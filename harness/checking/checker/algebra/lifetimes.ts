@@ -171,5 +171,6 @@ function isUnconditional(node: Node): boolean {
   }
 }
 
-const concurrentLoops = (root: Node): ReadonlySet<Node> =>
+/** The loops that run forever, concurrently. */
+export const concurrentLoops = (root: Node): ReadonlySet<Node> =>
   new Set(nodesOf(root).flatMap((node) => (node.kind === 'concurrent' ? childrenOf(node) : [])));

@@ -1,6 +1,7 @@
 import {
   childrenOf,
   messagesIn,
+  nodesOf,
   type Contract,
   type DrawnFragment,
   type Node,
@@ -13,6 +14,7 @@ import {
   type FragmentCoverage,
   type InstanceVerdict,
 } from '../../verdict/index.ts';
+import { concurrentLoops } from '../algebra/lifetimes.ts';
 import { identicalBranchesOf } from './identical-branches.ts';
 
 /**
@@ -28,11 +30,10 @@ export function coverageOf(
   instances: readonly InstanceVerdict[],
   unlisted: readonly { readonly instance: InstanceVerdict; readonly count: number }[] = [],
 ): Coverage {
-  const plan = planOf(contract);
   const tally = new Map<string, number>();
   for (const { instance, count } of contract.fragments === undefined ? [] : [...groupByCounts(instances), ...unlisted])
-    for (const name of new Set(seenBy(plan, instance))) tally.set(name, (tally.get(name) ?? 0) + count);
-  const fragments = coveredFragments(contract, plan, tally);
+    for (const name of new Set(seenBy(contract, instance))) tally.set(name, (tally.get(name) ?? 0) + count);
+  const fragments = coveredFragments(contract, tally);
   const choices = fragments.flatMap((fragment) => fragment.choices).filter(({ status }) => status !== 'left-out');
   const possible = arrows.filter(({ status }) => status !== 'absent' && status !== 'unobservable');
   const seenArrows = possible.filter(({ events, status }) => events > 0 || status === 'conforms');
@@ -56,213 +57,96 @@ function groupByCounts(
   return kinds.values();
 }
 
-/** A node of the term with its parent. Parents are listed before their children. */
-interface IndexedNode {
-  readonly node: Node;
-  readonly parent: number;
-  /** Its position among the children of its parent. */
-  readonly position: number;
-  /** Inside a concurrent loop, which other instances share. */
-  readonly isShared: boolean;
-  /** For a message, its arrow and whether it carries the key. */
-  readonly arrow: number;
-  readonly isKeyed: boolean;
-}
-
-interface Plan {
-  readonly places: readonly IndexedNode[];
-  /** The indexes of each node's children, in diagram order. */
-  readonly children: readonly (readonly number[])[];
-}
-
-function planOf({ term, messages }: Contract): Plan {
-  const places: IndexedNode[] = [];
-  const children: number[][] = [];
-  const pending = [{ node: term, parent: -1, position: 0, isShared: false }];
-  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    const { node } = next;
-    const message = node.kind === 'message' ? messages[node.message] : undefined;
-    const index = places.push({ ...next, arrow: message?.drawn ?? -1, isKeyed: message?.keyed ?? false }) - 1;
-    children.push([]);
-    children[next.parent]?.push(index);
-    const isShared = next.isShared || node.kind === 'concurrent';
-    const inside = childrenOf(node).map((child, position) => ({ node: child, parent: index, position, isShared }));
-    pending.push(...inside.reverse());
-  }
-  return { places, children };
-}
-
-/** How often one instance executed each node, counting all messages and counting only keyed ones. */
+/** How often one instance executed a node, counting all messages and counting only keyed ones. */
 interface Passes {
-  readonly all: Float64Array;
-  readonly keyed: Float64Array;
+  readonly node: Node;
+  readonly children: readonly Passes[];
+  readonly all: number;
+  readonly keyed: number;
   /** How often a `break` inside the node ended its enclosing fragment. */
-  readonly broken: Float64Array;
+  readonly broken: number;
 }
 
-function passesOf({ places, children }: Plan, taken: InstanceVerdict['taken']): Passes {
-  const passes = {
-    all: new Float64Array(places.length),
-    keyed: new Float64Array(places.length),
-    broken: new Float64Array(places.length),
-  };
-  for (let index = places.length - 1; index >= 0; index--) {
-    const place = places[index];
-    if (place === undefined) continue;
-    const count = taken[place.arrow] ?? 0;
-    const inside = children[index] ?? [];
-    passes.all[index] = timesOf(place.node, inside, passes.all, count);
-    passes.keyed[index] = timesOf(place.node, inside, passes.keyed, place.isKeyed ? count : 0);
-    passes.broken[index] = brokenIn(place.node, index, inside, passes);
+function passesOf(contract: Contract, node: Node, taken: InstanceVerdict['taken']): Passes {
+  if (node.kind === 'message') {
+    const { drawn = -1, keyed = false } = contract.messages[node.message] ?? {};
+    const all = taken[drawn] ?? 0;
+    return { node, children: [], all, keyed: keyed ? all : 0, broken: 0 };
   }
-  return passes;
+  const children = childrenOf(node).map((child) => passesOf(contract, child, taken));
+  const all = timesOf(node, children, 'all');
+  const broken = node.kind === 'break' ? all : brokenIn(node, children);
+  return { node, children, all, keyed: timesOf(node, children, 'keyed'), broken };
 }
+
+type Count = 'all' | 'keyed' | 'broken';
+const sumOf = (parts: readonly Passes[], count: Count): number => parts.reduce((sum, part) => sum + part[count], 0);
 
 /** Derives a node's execution count from those of its children. */
-function timesOf(node: Node, inside: readonly number[], times: Float64Array, count: number): number {
-  const of = (index: number): number => times[index] ?? 0;
-  const most = (indexes: readonly number[]): number => indexes.reduce((max, index) => Math.max(max, of(index)), 0);
-  const sum = (indexes: readonly number[]): number => indexes.reduce((total, index) => total + of(index), 0);
-  switch (node.kind) {
-    case 'message':
-      return count;
-    case 'alt':
-      return sum(inside);
-    case 'critical':
-      return Math.max(most(inside.slice(0, 1)), sum(inside.slice(1)));
-    case 'loop':
-      return node.max === null ? Math.min(1, most(inside)) : Math.ceil(most(inside) / Math.max(1, node.max));
-    case 'concurrent':
-      return Math.min(1, most(inside));
-    case 'seq':
-    case 'par':
-    case 'opt':
-    case 'guarded':
-    case 'break':
-      return most(inside);
-  }
+function timesOf(node: Node, children: readonly Passes[], count: Count): number {
+  if (node.kind === 'alt') return sumOf(children, count);
+  if (node.kind === 'critical') return Math.max(children[0]?.[count] ?? 0, sumOf(children.slice(1), count));
+  const most = children.reduce((max, child) => Math.max(max, child[count]), 0);
+  if (node.kind === 'loop') return node.max === null ? Math.min(1, most) : Math.ceil(most / Math.max(1, node.max));
+  return node.kind === 'concurrent' ? Math.min(1, most) : most;
 }
 
-function brokenIn(node: Node, index: number, inside: readonly number[], { all, broken }: Passes): number {
-  const sum = (indexes: readonly number[]): number => indexes.reduce((total, child) => total + (broken[child] ?? 0), 0);
-  switch (node.kind) {
-    case 'break':
-      return all[index] ?? 0;
-    case 'loop':
-    case 'par':
-    case 'concurrent':
-    case 'message':
-      return 0;
-    case 'critical':
-      return sum(inside.slice(0, 1));
-    case 'seq':
-    case 'alt':
-    case 'opt':
-    case 'guarded':
-      return sum(inside);
-  }
+function brokenIn({ kind }: Node, children: readonly Passes[]): number {
+  if (kind === 'loop' || kind === 'par' || kind === 'concurrent') return 0;
+  return sumOf(kind === 'critical' ? children.slice(0, 1) : children, 'broken');
 }
 
-/** How often each node was reached, whether it was executed or skipped. */
-function visitsOf({ places, children }: Plan, passes: Passes): Float64Array {
-  const visits = new Float64Array(places.length).fill(1);
-  places.forEach(({ node }, index) => {
-    let left = visits[index] ?? 0;
-    for (const [position, child] of (children[index] ?? []).entries()) {
-      visits[child] = visitsInside(node, { index, child, position, left, options: children[index] ?? [] }, passes);
-      if (node.kind === 'seq') left = Math.max(0, left - (passes.broken[child] ?? 0));
-    }
-  });
-  return visits;
-}
-
-function visitsInside(
-  node: Node,
-  at: {
-    readonly index: number;
-    readonly child: number;
-    readonly position: number;
-    readonly left: number;
-    readonly options: readonly number[];
-  },
-  { all }: Passes,
-): number {
-  const entered = all[at.child] ?? 0;
-  switch (node.kind) {
-    case 'seq':
-    case 'par':
-    case 'guarded':
-      return at.left;
-    case 'critical':
-      // For a `critical` fragment: each `option` that ran interrupted the body at an unknown point, so those passes do
-      // not count as visits of the body.
-      return at.position > 0
-        ? entered
-        : Math.max(0, at.left - at.options.slice(1).reduce((total, option) => total + (all[option] ?? 0), 0));
-    case 'alt':
-    case 'opt':
-    case 'break':
-    case 'loop':
-    case 'concurrent':
-    case 'message':
-      return entered;
-  }
+/** How an instance reached a node. */
+interface Visit {
+  /** How often the node was reached, whether it was executed or skipped. */
+  readonly visits: number;
+  /** How often this instance reached it: the keyed count of the nearest enclosing branch or loop body. */
+  readonly ownVisits: number;
+  /** Inside a concurrent loop, which other instances share. */
+  readonly isShared: boolean;
 }
 
 const nameOf = (fragment: number, kind: ChoiceCoverage['kind'], operand = 0): string =>
   `${fragment} ${kind} ${operand}`;
 
 /** The names of the choices that one instance covered. */
-function seenBy(plan: Plan, { taken, outcome, sharedChoices = [] }: InstanceVerdict): string[] {
-  const passes = passesOf(plan, taken);
-  const visits = visitsOf(plan, passes);
-  const isOver = outcome === 'conforms';
-  const names = plan.places.flatMap(({ node, isShared }, index): string[] => {
-    if (!('fragment' in node) || node.fragment === null || node.fragment < 0) return [];
-    const { fragment } = node;
-    const inside = plan.children[index] ?? [];
-    // A concurrent loop also has iterations for other instances. Only the iterations for this instance count as having
-    // skipped its keyed messages.
-    const shared = isShared && 'keyed' in node && node.keyed ? ownVisits(plan, passes, index) : Infinity;
-    const reached = isOver ? Math.min(visits[index] ?? 0, shared) : 0;
-    if (node.kind === 'loop') {
-      const [body = -1] = inside;
-      const own = isShared && node.keyed ? passes.keyed : passes.all;
-      const iterations = { all: passes.all[body] ?? 0, own: own[body] ?? 0 };
-      return loopNames(fragment, iterations, { reached, visits: visits[index] ?? 0 });
+function seenBy(contract: Contract, { taken, outcome, sharedChoices = [] }: InstanceVerdict): string[] {
+  const names = sharedChoices.map(({ fragment, kind }) => nameOf(fragment, kind));
+  const walk = (passes: Passes, visit: Visit): void => {
+    names.push(...seenAt(passes, visit, outcome === 'conforms'));
+    const { node, children } = passes;
+    const isShared = visit.isShared || node.kind === 'concurrent';
+    const runsAll = node.kind === 'seq' || node.kind === 'par' || node.kind === 'guarded';
+    // For a `critical` fragment: each `option` that ran interrupted the body at an unknown point, so those passes do
+    // not count as visits of the body.
+    let left = Math.max(0, visit.visits - (node.kind === 'critical' ? sumOf(children.slice(1), 'all') : 0));
+    for (const [position, child] of children.entries()) {
+      const visits = runsAll || (node.kind === 'critical' && position === 0) ? left : child.all;
+      walk(child, { visits, ownVisits: runsAll ? visit.ownVisits : child.keyed, isShared });
+      if (node.kind === 'seq') left = Math.max(0, left - child.broken);
     }
-    const operands = inside.flatMap((child, operand) =>
-      (passes.all[child] ?? 0) > 0 ? [nameOf(fragment, 'operand', operand)] : [],
-    );
-    const isPassedBy = isSkippable(node) && (passes.all[index] ?? 0) < reached;
-    return isPassedBy ? [...operands, nameOf(fragment, 'none')] : operands;
-  });
-  return [...names, ...sharedChoices.map(({ fragment, kind }) => nameOf(fragment, kind))];
+  };
+  walk(passesOf(contract, contract.term, taken), { visits: 1, ownVisits: 1, isShared: false });
+  return names;
 }
 
-/** How often this instance reached a node: the keyed count of the nearest enclosing branch or loop body. */
-function ownVisits({ places }: Plan, { keyed }: Passes, index: number): number {
-  for (let at = index; at >= 0; at = places[at]?.parent ?? -1) {
-    const parent = places[places[at]?.parent ?? -1]?.node.kind;
-    if (parent !== undefined && parent !== 'seq' && parent !== 'par' && parent !== 'guarded') return keyed[at] ?? 0;
-  }
-  return 1;
-}
-
-/**
- * The iteration counts (zero, one, several) that a loop covered. `own` counts the iterations for this instance, and
- * `reached` is how often the finished instance certainly reached the loop.
- */
-function loopNames(
-  fragment: number,
-  { all, own }: { readonly all: number; readonly own: number },
-  { reached, visits }: { readonly reached: number; readonly visits: number },
-): string[] {
+/** The choices of one fragment that an instance covered. `isOver`: the instance is finished. */
+function seenAt({ node, children, all }: Passes, { visits, ownVisits, isShared }: Visit, isOver: boolean): string[] {
+  if (!('fragment' in node) || node.fragment === null || node.fragment < 0) return [];
+  const { fragment } = node;
+  // A concurrent loop also has iterations for other instances. Only the iterations for this instance count as having
+  // skipped its keyed messages.
+  const isOwnOnly = isShared && 'keyed' in node && node.keyed;
+  const reached = isOver ? Math.min(visits, isOwnOnly ? ownVisits : Infinity) : 0;
+  const operands = children.flatMap((child, operand) => (child.all > 0 ? [nameOf(fragment, 'operand', operand)] : []));
+  if (node.kind !== 'loop')
+    return isSkippable(node) && all < reached ? [...operands, nameOf(fragment, 'none')] : operands;
+  const { all: iterations = 0, keyed = 0 } = children[0] ?? {};
   return [
-    ...(all < reached ? [nameOf(fragment, 'zero')] : []),
-    ...(all > 0 && all <= reached ? [nameOf(fragment, 'one')] : []),
-    ...(own > Math.max(1, visits) ? [nameOf(fragment, 'many')] : []),
-    ...(all > 0 ? [nameOf(fragment, 'operand')] : []),
+    ...(iterations < reached ? [nameOf(fragment, 'zero')] : []),
+    ...(iterations > 0 && iterations <= reached ? [nameOf(fragment, 'one')] : []),
+    ...((isOwnOnly ? keyed : iterations) > Math.max(1, visits) ? [nameOf(fragment, 'many')] : []),
+    ...operands,
   ];
 }
 
@@ -274,19 +158,18 @@ const isSkippable = (node: Node): boolean =>
 
 const isEmpty = (node: Node): boolean => node.kind === 'seq' && node.items.length === 0;
 
-function coveredFragments(contract: Contract, plan: Plan, tally: ReadonlyMap<string, number>): FragmentCoverage[] {
+function coveredFragments(contract: Contract, tally: ReadonlyMap<string, number>): FragmentCoverage[] {
   const { fragments = [] } = contract;
   const shown = operandVisibility(contract, fragments);
   const identical = identicalBranchesOf(contract);
-  const nodes = new Map<number, IndexedNode>();
-  for (const place of plan.places)
-    if ('fragment' in place.node && place.node.fragment !== null) nodes.set(place.node.fragment, place);
+  const nodes = new Map(nodesOf(contract.term).map((node) => ['fragment' in node ? node.fragment : null, node]));
+  const concurrent = concurrentLoops(contract.term);
   return fragments.flatMap((drawn, fragment): FragmentCoverage[] => {
     const kind = drawn.kind === 'par_over' ? 'par' : drawn.kind;
     if (kind === 'rect' || kind === 'group' || kind === 'ref') return [];
-    const place = nodes.get(fragment);
-    const isEndless = plan.places[place?.parent ?? -1]?.node.kind === 'concurrent';
-    const choices = choicesOf({ drawn, fragment, place, isEndless, shown: shown[fragment] ?? [], tally }).map(
+    const node = nodes.get(fragment);
+    const isEndless = node !== undefined && concurrent.has(node);
+    const choices = choicesOf({ drawn, fragment, node, isEndless, shown: shown[fragment] ?? [], tally }).map(
       (choice): ChoiceCoverage =>
         identical.fragments.has(fragment) || identical.operands.has(`${fragment} ${choice.operand ?? ''}`)
           ? { ...choice, instances: 0, status: 'left-out' }
@@ -326,19 +209,18 @@ interface Choosing {
   readonly drawn: DrawnFragment;
   readonly fragment: number;
   /** The fragment's node in the term, or undefined if the binding removed all of it. */
-  readonly place: IndexedNode | undefined;
+  readonly node: Node | undefined;
   /** A concurrent loop, whose iterations cannot be counted per instance. */
   readonly isEndless: boolean;
   readonly shown: readonly Visibility[];
   readonly tally: ReadonlyMap<string, number>;
 }
 
-function choicesOf({ drawn, fragment, place, isEndless, shown, tally }: Choosing): ChoiceCoverage[] {
+function choicesOf({ drawn, fragment, node, isEndless, shown, tally }: Choosing): ChoiceCoverage[] {
   const choice = (kind: ChoiceCoverage['kind'], isLeftOut: boolean, name = nameOf(fragment, kind)): ChoiceCoverage => {
     const instances = isLeftOut ? 0 : (tally.get(name) ?? 0);
     return { kind, instances, status: isLeftOut ? 'left-out' : instances > 0 ? 'seen' : 'unseen' };
   };
-  const node = place?.node;
   if (node?.kind === 'loop' && !isEndless) {
     const { min, max } = node;
     return [
