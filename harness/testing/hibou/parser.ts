@@ -1,12 +1,8 @@
 import { Deriver } from '../../checking/checker/algebra/derivative.ts';
-import {
-  coregion,
-  relationsOfLifelines,
-  type Occurrence,
-  type Relation,
-} from '../../checking/checker/algebra/ordering.ts';
+import type { Occurrence, Relation } from '../../checking/checker/algebra/ordering.ts';
 import { EMPTY, TermTable, type Term } from '../../checking/checker/algebra/terms.ts';
 import type { Interaction } from '../../checking/checker/separate-logs/logs.ts';
+import { coregion, relationsOfLifelines } from './relations.ts';
 
 /** An interaction written as text, with the names of its lifelines and actions. */
 export interface NamedInteraction extends Interaction {

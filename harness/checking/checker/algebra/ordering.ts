@@ -7,7 +7,7 @@ import { pairConstraintsOf, type PairConstraints } from './ordered-pairs.ts';
 
 export { isReceipt, messageOf, receiptOf, sendOf, type Occurrence };
 
-/** Lifeline order, except on the listed lifelines (ascending, separated by commas). */
+/** Lifeline order, except on the listed lifelines (ascending, separated by commas). Only HIBOU's terms have it. */
 export type Coregion = `coregion:${string}`;
 
 /**
@@ -38,16 +38,6 @@ export function isParallel(relation: Relation): relation is 'never' | 'atomic' {
 /** Whether a critical fragment that is open in one part blocks the other parts. */
 export function waitsForCriticals(relation: Relation): boolean {
   return relation === 'atomic' || relation === 'pairwise';
-}
-
-/** The relation that leaves these lifelines unordered. */
-export function coregion(lifelines: Iterable<number>): Coregion {
-  return `coregion:${[...new Set(lifelines)].sort((a, b) => a - b).join()}`;
-}
-
-function unorderedLifelines(relation: Coregion): ReadonlySet<number> {
-  const names = relation.slice(relation.indexOf(':') + 1);
-  return new Set(names === '' ? [] : names.split(',').map(Number));
 }
 
 /** The meaning of each relation for the occurrences of one contract. */
@@ -175,23 +165,12 @@ function modeOrder(contract: Contract): (relation: Mode, earlier: Occurrence, la
     if (isReceipt(later) || !shareLifeline(earlier, later)) return false;
     return isReceipt(earlier) || isNestedCall(a, b);
   };
-  const inOrder = (relation: Order | Coregion, earlier: Occurrence, later: Occurrence): boolean => {
-    switch (relation) {
-      case 'strict':
-        return true;
-      case 'lifeline':
-        return shareLifeline(earlier, later);
-      case 'causal':
-        return isCausal(earlier, later);
-      default:
-        return shareLifeline(earlier, later) && !unorderedLifelines(relation).has(lifelineOf(earlier) ?? -1);
-    }
-  };
   return (relation, earlier, later) => {
     const [a, b] = [messageOf(earlier), messageOf(later)];
     if (isUnordered(a, b)) return false;
     if (isReceipt(earlier) && !isReceipt(later) && isBridged(a, b)) return true;
-    return inOrder(relation === 'iteration' ? contract.order : relation, earlier, later);
+    const mode = relation === 'iteration' ? contract.order : relation;
+    return mode === 'strict' || (mode === 'causal' ? isCausal(earlier, later) : shareLifeline(earlier, later));
   };
 }
 
@@ -226,37 +205,4 @@ function guardedCopies({ messages }: Contract): readonly number[] {
     counts.set(entry.of, rank);
     return rank;
   });
-}
-
-/**
- * Relations for an interaction that has no contract, given the lifeline of each occurrence. `causal` is treated as
- * `lifeline`.
- */
-export function relationsOfLifelines(lifelines: readonly number[]): Relations {
-  return {
-    occurrences: lifelines.length,
-    between: 'lifeline',
-    pipeline: 'causal',
-    receiptOf: (send) => receiptOf(messageOf(send)),
-    guardedCopyRanks: [],
-    mayBeOvertaken: () => false,
-    mustPrecede(relation, earlier, later) {
-      const lifeline = lifelines[earlier];
-      switch (relation) {
-        case 'never':
-        case 'atomic':
-        case 'pairwise':
-          return false;
-        case 'always':
-        case 'strict':
-          return true;
-        case 'lifeline':
-        case 'causal':
-        case 'iteration':
-          return lifeline === lifelines[later];
-        default:
-          return lifeline === lifelines[later] && !unorderedLifelines(relation).has(lifeline ?? -1);
-      }
-    },
-  };
 }
