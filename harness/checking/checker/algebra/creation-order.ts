@@ -68,20 +68,10 @@ export class CreationOrder {
     if (!sets.intersects(this.#terms.alphabet(term), creations))
       return isInFlight ? term : this.#algebra.avoid(term, ends);
     const shape = this.#terms.shape(term);
-    switch (shape.kind) {
-      case 'fail':
-      case 'empty':
-      case 'occurrence':
-      // A loop is left unchanged: an end that would be too early in the first iteration may be valid in a later one.
-      case 'loop':
-      case 'power':
-        return term;
-      case 'open':
-      case 'alt':
-        return mapChildren(this.#terms, term, (child) => this.#restrict(child, { creations, ends, isInFlight }));
-      case 'seq':
-        return this.#restrictSequence(shape.relation, term, { creations, ends, isInFlight });
-    }
+    // A loop is left unchanged: an end that would be too early in the first iteration may be valid in a later one.
+    if (shape.kind === 'loop' || shape.kind === 'power') return term;
+    if (shape.kind === 'seq') return this.#restrictSequence(shape.relation, term, { creations, ends, isInFlight });
+    return mapChildren(this.#terms, term, (child) => this.#restrict(child, { creations, ends, isInFlight }));
   }
 
   /** An end is too early if it must precede every creation in the other parts. */

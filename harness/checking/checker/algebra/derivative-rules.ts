@@ -28,15 +28,7 @@ export class DerivativeRules {
   /** The derivative by `occurrence`, or FAIL if it is not enabled. */
   after(term: Term, occurrence: Occurrence): Term {
     const cached = this.#lookup(term, occurrence);
-    return cached === PENDING ? this.#computeAfter(term, occurrence) : cached;
-  }
-
-  #lookup(term: Term, occurrence: Occurrence): Term {
-    if (!this.#algebra.contains(term, occurrence)) return FAIL;
-    return this.#derivatives.get(term, occurrence);
-  }
-
-  #computeAfter(term: Term, occurrence: Occurrence): Term {
+    if (cached !== PENDING) return cached;
     return foldTerm(term, {
       lookup: (part) => this.#lookup(part, occurrence),
       compute: (part, need) => this.#derive(part, occurrence, need),
@@ -45,6 +37,11 @@ export class DerivativeRules {
         this.#derivatives.set(part, occurrence, next);
       },
     });
+  }
+
+  #lookup(term: Term, occurrence: Occurrence): Term {
+    if (!this.#algebra.contains(term, occurrence)) return FAIL;
+    return this.#derivatives.get(term, occurrence);
   }
 
   /** The derivative by an occurrence in the term's alphabet, or `PENDING` if that of a subterm is needed first. */

@@ -38,6 +38,10 @@ export function foldTerm(root: Term, fold: Fold): number {
   return result;
 }
 
+/** Reduces the results for one or more subterms. Returns `PENDING` if any of them is pending. */
+export const combine = (results: readonly number[], merge: (one: number, other: number) => number): number =>
+  results.includes(PENDING) ? PENDING : results.reduce(merge);
+
 /** Rebuilds a term from the results for its children. Returns `PENDING` if any of those is pending. */
 export function mapChildren(terms: TermTable, term: Term, need: Need): Term {
   const shape = terms.shape(term);

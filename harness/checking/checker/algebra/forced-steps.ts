@@ -65,9 +65,7 @@ export class ForcedSteps {
 
   #force(term: Term, occurrence: Occurrence, cache: SearchCache): ForcedStep | null {
     if (!this.#algebra.contains(term, occurrence)) return null;
-    let found = cache.forced.get(term);
-    if (found === undefined) cache.forced.set(term, (found = this.#computeForce(term, occurrence, cache)));
-    return found;
+    return getOrCompute(cache.forced, term, () => this.#computeForce(term, occurrence, cache));
   }
 
   #computeForce(term: Term, occurrence: Occurrence, cache: SearchCache): ForcedStep | null {
@@ -210,48 +208,27 @@ export class ForcedSteps {
   #criticalBlockers(term: Term, later: Occurrence, cache: SearchCache): readonly Occurrence[] {
     if (!this.#criticals.isOpen(term)) return [];
     const shape = this.#terms.shape(term);
-    switch (shape.kind) {
-      case 'fail':
-      case 'empty':
-      case 'occurrence':
-      case 'loop':
-        return [];
-      case 'open':
-        return this.#conflicts(shape.body, 'always', later, cache);
-      case 'alt':
-        return shortest(shape.choices.map((choice) => this.#criticalBlockers(choice, later, cache)));
-      case 'power':
-        return this.#criticalBlockers(shape.body, later, cache);
-      case 'seq':
-        return this.#terms.parts(shape.relation, term).flatMap((part) => this.#criticalBlockers(part, later, cache));
-    }
+    if (shape.kind === 'open') return this.#conflicts(shape.body, 'always', later, cache);
+    return this.#fewest(term, (part) => this.#criticalBlockers(part, later, cache));
   }
 
   /** The fewest occurrences of `term` that must precede `later` and cannot be avoided. */
   #conflicts(term: Term, relation: Relation, later: Occurrence, cache: SearchCache): readonly Occurrence[] {
     const byTerm = getOrCompute(cache.conflicts, relation, () => new Map<Term, readonly Occurrence[]>());
-    let found = byTerm.get(term);
-    if (found === undefined) byTerm.set(term, (found = this.#findConflicts(term, relation, later, cache)));
-    return found;
+    return getOrCompute(byTerm, term, () => {
+      const shape = this.#terms.shape(term);
+      if (shape.kind !== 'occurrence')
+        return this.#fewest(term, (part) => this.#conflicts(part, relation, later, cache));
+      return this.#terms.sets.has(this.#algebra.before(relation, later), shape.occurrence) ? [shape.occurrence] : [];
+    });
   }
 
-  #findConflicts(term: Term, relation: Relation, later: Occurrence, cache: SearchCache): readonly Occurrence[] {
+  /** The shortest list for a run of `term`, given that of each subterm. A loop can be skipped, so its list is empty. */
+  #fewest(term: Term, listOf: (part: Term) => readonly Occurrence[]): readonly Occurrence[] {
     const shape = this.#terms.shape(term);
-    switch (shape.kind) {
-      case 'fail':
-      case 'empty':
-      case 'loop':
-        return [];
-      case 'occurrence':
-        return this.#terms.sets.has(this.#algebra.before(relation, later), shape.occurrence) ? [shape.occurrence] : [];
-      case 'alt':
-        return shortest(shape.choices.map((choice) => this.#conflicts(choice, relation, later, cache)));
-      case 'power':
-      case 'open':
-        return this.#conflicts(shape.body, relation, later, cache);
-      case 'seq':
-        return this.#terms.parts(shape.relation, term).flatMap((part) => this.#conflicts(part, relation, later, cache));
-    }
+    if (shape.kind === 'alt') return shortest(shape.choices.map(listOf));
+    if (shape.kind === 'seq') return this.#terms.parts(shape.relation, term).flatMap(listOf);
+    return shape.kind === 'power' || shape.kind === 'open' ? listOf(shape.body) : [];
   }
 
   #decrement({ relation, body, count }: Extract<Shape, { kind: 'power' }>): Term {

@@ -66,7 +66,7 @@ export class KeyedCalls {
 }
 
 /** The call that a message replies to or is nested in, or the message that the binding names with `inside`. */
-function causeOf(message: ContractMessage | undefined): number | null {
+export function causeOf(message: ContractMessage | undefined): number | null {
   if (message === undefined) return null;
   const { replyOf, match } = message;
   if (replyOf !== undefined) return replyOf;

@@ -16,9 +16,7 @@ export class OccurrenceSets {
   readonly #differences = new PairMemo();
 
   singleton(occurrence: Occurrence): OccurrenceSet {
-    const bits = new Uint32Array((occurrence >>> 5) + 1);
-    bits[occurrence >>> 5] = 1 << (occurrence & 31);
-    return this.#intern(bits);
+    return this.of([occurrence]);
   }
 
   of(occurrences: Iterable<Occurrence>): OccurrenceSet {

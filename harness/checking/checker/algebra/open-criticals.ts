@@ -5,7 +5,7 @@ import { NONE, type OccurrenceSet } from './occurrence-sets.ts';
 import { messageOf, type Occurrence } from './occurrence.ts';
 import type { Relation } from './ordering.ts';
 import type { TermAlgebra } from './term-algebra.ts';
-import { EMPTY, FAIL, type Shape, type Term, type TermTable } from './terms.ts';
+import { EMPTY, FAIL, type Term, type TermTable } from './terms.ts';
 
 /**
  * `sequenceAfterStep` tries every subset of the classes that `#classifyBySuccessors` finds, but only up to this many
@@ -119,29 +119,11 @@ export class OpenCriticals {
   /** One level of a traversal that applies `change` to each open fragment. */
   #mapOpen(term: Term, need: Need, change: (open: Term) => Term): Term {
     const shape = this.#terms.shape(term);
-    switch (shape.kind) {
-      case 'fail':
-      case 'empty':
-      case 'occurrence':
-      case 'loop':
-        return term;
-      case 'open':
-        return change(term);
-      case 'power':
-        return mapChildren(this.#terms, term, need);
-      case 'alt':
-      case 'seq':
-        return this.#mapParts(term, shape, need);
-    }
-  }
-
-  #mapParts(term: Term, shape: Extract<Shape, { kind: 'alt' | 'seq' }>, need: Need): Term {
-    const parts = shape.kind === 'alt' ? shape.choices : this.#terms.parts(shape.relation, term);
+    if (shape.kind === 'open') return change(term);
+    if (shape.kind !== 'seq' || shape.relation !== 'always') return mapChildren(this.#terms, term, need);
     // In an `always` sequence only the first part has started, so critical fragments in the later parts are not open
     // yet.
-    const isStrict = shape.kind === 'seq' && shape.relation === 'always';
-    const results = parts.map((part, index) => (isStrict && index > 0 ? part : need(part)));
-    if (results.includes(PENDING)) return PENDING;
-    return shape.kind === 'alt' ? this.#terms.alt(results) : this.#terms.sequence(shape.relation, results);
+    const first = need(shape.first);
+    return first === PENDING ? PENDING : this.#terms.seq('always', first, shape.rest);
   }
 }

@@ -1,5 +1,5 @@
 import { PairMemo } from '../base/pair-memo.ts';
-import { foldTerm, PENDING, type Need } from './fold.ts';
+import { combine, foldTerm, PENDING, type Need } from './fold.ts';
 import { NONE, type OccurrenceSet } from './occurrence-sets.ts';
 import type { Occurrence } from './occurrence.ts';
 import type { TermAlgebra } from './term-algebra.ts';
@@ -22,29 +22,14 @@ export class RequiredOccurrences {
     if (!this.#algebra.contains(term, occurrence)) return 0;
     const cached = this.#counts.get(term, occurrence);
     if (cached !== PENDING) return cached;
-    const found = this.#count(term, occurrence);
+    const found = leastCost(
+      this.#terms,
+      term,
+      (part) => this.minCount(part, occurrence),
+      () => 1,
+    );
     this.#counts.set(term, occurrence, found);
     return found;
-  }
-
-  #count(term: Term, occurrence: Occurrence): number {
-    const shape = this.#terms.shape(term);
-    switch (shape.kind) {
-      case 'fail':
-      case 'empty':
-      case 'loop':
-        return 0;
-      case 'occurrence':
-        return 1;
-      case 'power':
-        return shape.count * this.minCount(shape.body, occurrence);
-      case 'open':
-        return this.minCount(shape.body, occurrence);
-      case 'alt':
-        return Math.min(...shape.choices.map((choice) => this.minCount(choice, occurrence)));
-      case 'seq':
-        return this.#terms.parts(shape.relation, term).reduce((sum, part) => sum + this.minCount(part, occurrence), 0);
-    }
   }
 
   /** The occurrences that are in every run of `term`. */
@@ -69,16 +54,33 @@ export class RequiredOccurrences {
       case 'power':
       case 'open':
         return need(shape.body);
-      case 'alt': {
-        const required = shape.choices.map(need);
-        return required.includes(PENDING)
-          ? PENDING
-          : required.reduce((common, other) => sets.intersection(common, other));
-      }
-      case 'seq': {
-        const required = this.#terms.parts(shape.relation, term).map(need);
-        return required.includes(PENDING) ? PENDING : required.reduce((all, other) => sets.union(all, other));
-      }
+      case 'alt':
+        return combine(shape.choices.map(need), (common, other) => sets.intersection(common, other));
+      case 'seq':
+        return combine(this.#terms.parts(shape.relation, term).map(need), (all, other) => sets.union(all, other));
     }
+  }
+}
+
+/** One level of a fold that finds the lowest total cost of the occurrences in a run of `term`. */
+export function leastCost(terms: TermTable, term: Term, need: Need, costOf: (leaf: Occurrence) => number): number {
+  const shape = terms.shape(term);
+  switch (shape.kind) {
+    case 'fail':
+    case 'empty':
+    case 'loop':
+      return 0;
+    case 'occurrence':
+      return costOf(shape.occurrence);
+    case 'power': {
+      const once = need(shape.body);
+      return once === PENDING ? PENDING : once * shape.count;
+    }
+    case 'open':
+      return need(shape.body);
+    case 'alt':
+      return combine(shape.choices.map(need), (least, cost) => Math.min(least, cost));
+    case 'seq':
+      return combine(terms.parts(shape.relation, term).map(need), (sum, cost) => sum + cost);
   }
 }

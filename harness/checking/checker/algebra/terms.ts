@@ -189,8 +189,18 @@ export class TermTable {
     // equal terms must have equal indexes.
     if (shape.kind === 'seq' && shape.relation === relation) return this.#unroll(relation, body, count);
     if (shape.kind === 'power' && shape.relation === relation)
-      return this.#power(relation, shape.body, count * shape.count);
-    return this.#power(relation, body, count);
+      return this.power(relation, shape.body, count * shape.count);
+    const memo = (this.#powers[this.relationNumber(relation)] ??= new PairMemo());
+    const cached = memo.get(body, count);
+    if (cached >= 0) return cached;
+    const term = this.#add(
+      { kind: 'power', relation, body, count },
+      this.alphabet(body),
+      this.isNullable(body),
+      this.openAlphabet(body),
+    );
+    memo.set(body, count, term);
+    return term;
   }
 
   /** Flattens a sequence under one relation into its parts. */
@@ -255,21 +265,6 @@ export class TermTable {
         : this.sets.union(this.openAlphabet(first), this.openAlphabet(rest)),
     );
     memo.set(first, rest, term);
-    return term;
-  }
-
-  #power(relation: Relation, body: Term, count: number): Term {
-    const memo = (this.#powers[this.relationNumber(relation)] ??= new PairMemo());
-    const cached = memo.get(body, count);
-    if (cached >= 0) return cached;
-    const isNullable = this.isNullable(body);
-    const term = this.#add(
-      { kind: 'power', relation, body, count },
-      this.alphabet(body),
-      isNullable,
-      this.openAlphabet(body),
-    );
-    memo.set(body, count, term);
     return term;
   }
 

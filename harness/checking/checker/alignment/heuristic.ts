@@ -1,6 +1,8 @@
-import { foldTerm, PENDING, type Need } from '../algebra/fold.ts';
+import { foldTerm, PENDING } from '../algebra/fold.ts';
 import type { OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import { isReceipt, messageOf, sendOf } from '../algebra/occurrence.ts';
+import type { Occurrence } from '../algebra/ordering.ts';
+import { leastCost } from '../algebra/required.ts';
 import type { Term, TermTable } from '../algebra/terms.ts';
 import type { Letter, Machine } from '../automaton/step.ts';
 import { countWhile } from '../base/binary-search.ts';
@@ -54,9 +56,11 @@ export class AlignmentHeuristic {
     const [costs, matchable] = [this.#missingCosts[suffixId], this.#matchable[suffixId]];
     if (costs === undefined || matchable === undefined)
       throw new Error('An offset is never past the end of the letters.');
+    // Adding a message includes its receipt.
+    const costOf = (end: Occurrence): number => (isReceipt(end) || matchable.has(messageOf(end)) ? 0 : 1);
     return foldTerm(term, {
       lookup: (part) => costs.get(part) ?? PENDING,
-      compute: (part, need) => this.#fewestMissing(part, matchable, need),
+      compute: (part, need) => leastCost(this.#terms, part, need, costOf),
       store: (part, cost) => void costs.set(part, cost),
     });
   }
@@ -86,34 +90,6 @@ export class AlignmentHeuristic {
         capacity: messages.reduce((sum, message) => sum + capacityOf(message), 0),
       }))
       .filter(({ offsets, capacity }) => capacity < offsets.length);
-  }
-
-  #fewestMissing(term: Term, matchable: ReadonlySet<number>, need: Need): number {
-    const shape = this.#terms.shape(term);
-    switch (shape.kind) {
-      case 'fail':
-        throw new Error('A term in normal form never contains FAIL.');
-      case 'empty':
-      case 'loop':
-        return 0;
-      case 'occurrence':
-        // Adding a message includes its receipt.
-        return isReceipt(shape.occurrence) || matchable.has(messageOf(shape.occurrence)) ? 0 : 1;
-      case 'power': {
-        const once = need(shape.body);
-        return once === PENDING ? PENDING : once * shape.count;
-      }
-      case 'open':
-        return need(shape.body);
-      case 'alt': {
-        const costs = shape.choices.map(need);
-        return costs.includes(PENDING) ? PENDING : costs.reduce((least, cost) => Math.min(least, cost));
-      }
-      case 'seq': {
-        const costs = this.#terms.parts(shape.relation, term).map(need);
-        return costs.includes(PENDING) ? PENDING : costs.reduce((sum, cost) => sum + cost, 0);
-      }
-    }
   }
 
   #indexSuffixes(letters: readonly Letter[]): void {

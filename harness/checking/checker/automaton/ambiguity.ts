@@ -100,11 +100,6 @@ export class InFlightGroup {
     return false;
   }
 
-  /** Whether every event of the group has been received by this position. */
-  isReceivedBy(received: number): boolean {
-    return [...this.#lastReceipts.values()].every((lastReceipt) => lastReceipt <= received);
-  }
-
   copy(): InFlightGroup {
     const copy = new InFlightGroup(this.#ambiguity);
     for (const [set, lastReceipt] of this.#lastReceipts) copy.add(set, lastReceipt);

@@ -16,15 +16,4 @@ export class BoundedMap<T> {
     if (this.#newer.size * 2 >= this.#max) [this.#older, this.#newer] = [this.#newer, new Map<string, T>()];
     this.#newer.set(key, value);
   }
-
-  /** The values that are still kept. A key that was set again may appear twice. */
-  *values(): Generator<T> {
-    yield* this.#newer.values();
-    yield* this.#older.values();
-  }
-
-  delete(key: string): void {
-    this.#newer.delete(key);
-    this.#older.delete(key);
-  }
 }

@@ -1,8 +1,9 @@
 import type { Contract, ContractMessage } from '../../../diagrams/contract/index.ts';
+import { causeOf } from '../algebra/keyed-calls.ts';
 import { receiptOf, sendOf } from '../algebra/occurrence.ts';
 import type { Relations } from '../algebra/ordering.ts';
 import { enclosingLoops } from '../algebra/paths.ts';
-import { BoundedMap } from '../base/bounded-map.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 import { maxOccurrences } from './reply-limits.ts';
 
 /** The diagram's constraints on messages that are nested in a call. */
@@ -22,19 +23,17 @@ export class NestedCalls {
   /** Whether the message's call is a precondition, and so belongs to no run. */
   isOfStanding(message: number): boolean {
     const { standing } = this.#contract;
-    const call = this.#relatedCall(message);
+    const call = causeOf(this.#contract.messages[message]);
     return standing.some((one) => one.message === call);
   }
 
   /** Whether the diagram orders the message after its call. If not, it may belong to an earlier run. */
   isAfterCall(message: number): boolean {
-    let isAfter = this.#afterCall.get(message);
-    if (isAfter === undefined) this.#afterCall.set(message, (isAfter = this.#findAfterCall(message)));
-    return isAfter;
+    return getOrCompute(this.#afterCall, message, () => this.#findAfterCall(message));
   }
 
   #findAfterCall(message: number): boolean {
-    const call = this.#relatedCall(message);
+    const call = causeOf(this.#contract.messages[message]);
     if (call === null) return false;
     // A reply always belongs to the run of its call.
     if (this.#contract.messages[message]?.replyOf !== undefined) return true;
@@ -53,10 +52,7 @@ export class NestedCalls {
 
   /** How often these messages may occur in one call. Infinity if they are in a loop that does not contain the call. */
   most(messages: readonly number[]): number {
-    const name = messages.join();
-    let most = this.#most.get(name);
-    if (most === undefined) this.#most.set(name, (most = this.#count(messages)));
-    return most;
+    return getOrCompute(this.#most, messages.join(), () => this.#count(messages));
   }
 
   #count(messages: readonly number[]): number {
@@ -82,12 +78,6 @@ export class NestedCalls {
     );
   }
 
-  #relatedCall(message: number): number | null {
-    const found = this.#contract.messages[message];
-    const inside = found?.match.inside;
-    return found?.replyOf ?? (inside?.kind === 'message' ? inside.message : this.#callOf(message));
-  }
-
   #callOf(message: number): number | null {
     const inside = this.#contract.messages[message]?.match.inside;
     return inside?.kind === 'caller' ? inside.call : null;
@@ -95,28 +85,6 @@ export class NestedCalls {
 
   #innermost(message: number): unknown {
     return this.#loops.get(message)?.at(-1);
-  }
-}
-
-/** Counts the indistinguishable child events of each call. */
-export class ChildEventCounts {
-  readonly #services: NestedCalls;
-  readonly #times: BoundedMap<number>;
-
-  /** Beyond `max` calls, the oldest are evicted. */
-  constructor(services: NestedCalls, max = Infinity) {
-    this.#services = services;
-    this.#times = new BoundedMap(max);
-  }
-
-  /** Counts one more child event, and returns whether that exceeds the diagram's number. */
-  isOneTooMany(call: number, messages: readonly number[]): boolean {
-    const most = this.#services.most(messages);
-    if (most === Infinity) return false;
-    const name = `${call} ${messages.join()}`;
-    const times = (this.#times.get(name) ?? 0) + 1;
-    this.#times.set(name, times);
-    return times > most;
   }
 }
 

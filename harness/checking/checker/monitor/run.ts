@@ -2,7 +2,6 @@ import type { Violation } from '../../verdict/index.ts';
 import { isReceipt, messageOf } from '../algebra/occurrence.ts';
 import { FAIL } from '../algebra/terms.ts';
 import { candidatesOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
-import { ChildEventCounts } from '../matching/nested-calls.ts';
 import { callOfReply } from '../matching/reply-limits.ts';
 import { statusFits } from '../matching/status.ts';
 import {
@@ -46,7 +45,8 @@ export class Run {
   /** The position of each consumed event, by index. Recorded only if the contract has preconditions. */
   readonly #positions = new Map<number, number>();
   #residual: Residual;
-  #childCounts: ChildEventCounts | null = null;
+  /** How many indistinguishable child events each call has had, by its index and their messages. */
+  #childCounts: Map<string, number> | null = null;
   #hasConsumedFullKey = false;
   /** The run breaks `runs: once`, so its pending messages are not reported as missing. */
   isSurplus = false;
@@ -208,8 +208,12 @@ export class Run {
     // have been sent before the reply.
     const isAfterReply = matchedEvent.isLate === true && end !== 'only-receive' && nesting.isBeforeAnswer(message);
     if (isAfterReply && !this.log.wasOvertaken(message)) return 'answered';
-    this.#childCounts ??= new ChildEventCounts(nesting);
-    return this.#childCounts.isOneTooMany(call, candidatesOf(letter)) ? 'served' : null;
+    const most = nesting.most(candidatesOf(letter));
+    if (most === Infinity) return null;
+    const name = `${call} ${candidatesOf(letter).join()}`;
+    const count = (this.#childCounts?.get(name) ?? 0) + 1;
+    (this.#childCounts ??= new Map<string, number>()).set(name, count);
+    return count > most ? 'served' : null;
   }
 
   /** Whether the letter is the receipt of one of these events, replies to one, or is nested in one. */

@@ -5,6 +5,7 @@ import {
   type ContractMessage,
   type Node,
 } from '../../../diagrams/contract/index.ts';
+import { causeOf } from '../algebra/keyed-calls.ts';
 import { errorOf } from '../matching/error-replies.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
@@ -81,8 +82,6 @@ function requiredMessages(node: Node): readonly number[] {
 /** Whether the message is the call, replies to it, or is nested in it at any depth. */
 function isPartOf(message: ContractMessage, call: ContractMessage, messages: Contract['messages']): boolean {
   if (message === call) return true;
-  const { inside } = message.match;
-  const enclosing = inside.kind === 'caller' ? inside.call : inside.kind === 'message' ? inside.message : null;
-  const parent = messages[message.replyOf ?? enclosing ?? -1];
+  const parent = messages[causeOf(message) ?? -1];
   return parent !== undefined && parent.index < message.index && isPartOf(parent, call, messages);
 }
