@@ -225,7 +225,7 @@ const exchangeOf = ({ from, to, traceId }: Pick<OpenCall, 'from' | 'to' | 'trace
   `${from}>${to}#${traceId ?? ''}`;
 
 /** The number of values that two events share, or 0 if any conflict. */
-function sharedValues(a: Values, b: Values): number {
+export function sharedValues(a: Values, b: Values): number {
   let shared = 0;
   for (const [name, value] of a) {
     const other = b.get(name);

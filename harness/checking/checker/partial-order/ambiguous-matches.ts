@@ -7,6 +7,9 @@ import {
   type TraceEvent,
 } from '../../../traces/trace/index.ts';
 import { isChain } from '../automaton/letters.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
+import { append } from '../base/group-by.ts';
+import { attributeOf } from '../matching/content.ts';
 import {
   callsRepliedTo,
   compileSelector,
@@ -17,6 +20,7 @@ import {
   type Candidate,
   type MatchResult,
 } from '../matching/matcher.ts';
+import { sharedValues } from '../matching/open-calls.ts';
 import { allowsRetries, attemptKeyOf, isRetryable } from '../retries/chains.ts';
 import type { Slice } from '../slicing/slices.ts';
 
@@ -146,7 +150,8 @@ class AmbiguityAnalysis {
   }
 
   #exchange(from: string, to: string, traceId = ''): Exchange {
-    return exchangeIn(this.#exchanges, `${participantsKey(from, to)} ${traceId}`);
+    const key = JSON.stringify([foldName(from), foldName(to), traceId]);
+    return getOrCompute(this.#exchanges, key, () => ({ calls: [], all: [] }));
   }
 
   #attemptKey(index: number, event: TraceEvent): string {
@@ -217,7 +222,7 @@ class AmbiguityAnalysis {
     const enclosing = calls.filter((other) => {
       const values = this.#matches[other]?.values;
       // A call is a candidate unless it is known to belong to another instance.
-      return own === undefined || own.size === 0 || values === undefined || sharesValue(own, values);
+      return own === undefined || own.size === 0 || values === undefined || sharedValues(own, values) > 0;
     });
     if (this.#allMatch(enclosing, [call])) return false;
     if (this.#isAnyAmbiguous(enclosing)) return true;
@@ -269,15 +274,8 @@ class AmbiguityAnalysis {
   }
 
   #isChain(indexes: readonly number[]): boolean {
-    let known = this.#chains.get(indexes);
-    if (known === undefined) {
-      known = isChain(
-        this.#order,
-        indexes.map((index) => this.#endOf(index)),
-      );
-      this.#chains.set(indexes, known);
-    }
-    return known;
+    const ends = (): number[] => indexes.map((index) => this.#endOf(index));
+    return getOrCompute(this.#chains, indexes, () => isChain(this.#order, ends()));
   }
 
   #endOf(index: number): number {
@@ -292,33 +290,5 @@ const NESTING_REASON = 'it has no "parent", and the calls that it could be neste
 
 const RETRY_REASON = 'the attempts of a retried call are unordered';
 
-const participantsKey = (from: string, to: string): string => JSON.stringify([foldName(from), foldName(to)]);
-
-function exchangeIn(exchanges: Map<string, Exchange>, key: string): Exchange {
-  let exchange = exchanges.get(key);
-  if (exchange === undefined) exchanges.set(key, (exchange = { calls: [], all: [] }));
-  return exchange;
-}
-
 const hopKey = (link: string, value: unknown, from: string, to: string): string =>
   JSON.stringify([link, String(value), from, to]);
-
-const attributeOf = ({ attributes }: TraceEvent, name: string): unknown =>
-  attributes !== undefined && Object.hasOwn(attributes, name) ? attributes[name] : undefined;
-
-/** Whether the maps agree on at least one parameter and conflict on none. */
-function sharesValue(a: ReadonlyMap<string, string>, b: ReadonlyMap<string, string>): boolean {
-  let isShared = false;
-  for (const [name, value] of a) {
-    const other = b.get(name);
-    if (other !== undefined && other !== value) return false;
-    isShared ||= other === value;
-  }
-  return isShared;
-}
-
-function append<K>(lists: Map<K, number[]>, key: K, item: number): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [item]);
-  else list.push(item);
-}

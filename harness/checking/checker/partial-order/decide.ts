@@ -4,6 +4,7 @@ import type { Excerpt, InstanceVerdict } from '../../verdict/index.ts';
 import { PartialOrder, unorderedNeighbours } from '../automaton/letters.ts';
 import type { TransitionContext } from '../automaton/run-state.ts';
 import { candidatesOf, occurrencesOf, type Letter, type Machine } from '../automaton/step.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 import { candidatesOfEvent, type MatchResult, type MatchedEvent } from '../matching/matcher.ts';
 import { TRACE_KEY, type Slice } from '../slicing/slices.ts';
 import { quote } from '../violations/excerpt.ts';
@@ -32,11 +33,8 @@ export interface OrderAmbiguity {
 }
 
 /** The happens-before order, null for a single clock domain, or the reason why the order cannot be computed. */
-export function orderOfTrace(events: readonly SourcedEvent[]): ProvenOrder | string | null {
-  let cached = orderCache.get(events);
-  if (cached === undefined) orderCache.set(events, (cached = findOrder(events)));
-  return cached;
-}
+export const orderOfTrace = (events: readonly SourcedEvent[]): ProvenOrder | string | null =>
+  getOrCompute(orderCache, events, () => findOrder(events));
 
 /** Cached because one trace is checked against many contracts. */
 const orderCache = new WeakMap<readonly SourcedEvent[], ProvenOrder | string | null>();

@@ -1,9 +1,9 @@
 import { holdsConcurrent } from '../../../diagrams/contract/index.ts';
 import { receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
-import type { Relation } from '../algebra/ordering.ts';
 import type { PartialOrder } from '../automaton/letters.ts';
 import { candidatesOf, occurrencesOf, type Letter, type Machine } from '../automaton/step.ts';
 import { countWhile } from '../base/binary-search.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 import { groupBy } from '../base/group-by.ts';
 
 /**
@@ -18,79 +18,52 @@ export function candidateOccurrences({ bases }: Machine, letter: Letter): readon
   );
 }
 
-/**
- * The relations that sequence a diagram, or null if its language is not closed under swapping adjacent independent
- * letters. Concurrent loops, guards and critical fragments depend on which event comes first.
- */
-export function dependenceRelations({
-  contract: { order, messages, term },
-  relations,
-}: Machine): readonly Relation[] | null {
-  if (messages.some(({ entry }) => entry !== undefined) || holdsConcurrent(term)) return null;
-  return [...new Set([order, relations.between])];
+/** Whether consuming this letter before all other enabled letters preserves every outcome. */
+export type IndependenceTest = (letter: number, positions: readonly number[]) => boolean;
+
+/** Computes the dependence relation once per class of letters with the same candidates and ends. */
+export function independenceTest(machine: Machine, order: PartialOrder): IndependenceTest {
+  const { messages, term } = machine.contract;
+  // Concurrent loops, guards and critical fragments depend on which event comes first, so the language is not closed
+  // under swapping adjacent independent letters.
+  if (messages.some(({ entry }) => entry !== undefined) || holdsConcurrent(term)) return () => false;
+  const classes = order.letters.map((letter) => `${letter.end} ${candidatesOf(letter).join()}`);
+  const examples = new Map(classes.map((name, index) => [name, order.letters[index]]));
+  const dependence = new Map<string, boolean>();
+  const areClassesDependent = (a = '', b = ''): boolean =>
+    getOrCompute(dependence, `${a}/${b}`, () => areDependent(machine, examples.get(a), examples.get(b)));
+  /** For each chain and class, the ascending offsets of the class's letters in the chain. */
+  const offsetsByChain = order.chains.map((chain) =>
+    groupBy([...chain.keys()], (offset) => classes[chain[offset] ?? -1]),
+  );
+  /** For each chain, the offset of the last dependent letter that may precede this one, or -1. */
+  const findLastDependent = (letter: number): readonly number[] =>
+    offsetsByChain.map((offsetsByClass, chain) => {
+      if (chain === order.chainOf(letter)) return -1;
+      const limit = order.firstAfter(letter, chain);
+      let last = -1;
+      for (const [other, offsets] of offsetsByClass) {
+        const offset = lastBelow(offsets, limit);
+        if (offset > last && areClassesDependent(classes[letter], other)) last = offset;
+      }
+      return last;
+    });
+  const lastDependent: (readonly number[])[] = [];
+  return (letter, positions) =>
+    (lastDependent[letter] ??= findLastDependent(letter)).every((offset, chain) => (positions[chain] ?? 0) > offset);
 }
 
-/** The dependence relation between letters, computed once per class of letters with the same candidates and ends. */
-export class LetterClasses {
-  readonly #machine: Machine;
-  readonly #relations: readonly Relation[];
-  readonly #classOf: readonly number[];
-  readonly #representatives: Letter[] = [];
-  /** For each chain and class, the ascending offsets of the class's letters in the chain. */
-  readonly #offsets: readonly ReadonlyMap<number, readonly number[]>[];
-  readonly #cache = new Map<string, boolean>();
-
-  constructor(machine: Machine, order: PartialOrder, relations: readonly Relation[]) {
-    this.#machine = machine;
-    this.#relations = relations;
-    const classIds = new Map<string, number>();
-    this.#classOf = order.letters.map((letter) => {
-      const key = `${letter.end} ${candidatesOf(letter).join()}`;
-      let classId = classIds.get(key);
-      if (classId === undefined) classIds.set(key, (classId = this.#representatives.push(letter) - 1));
-      return classId;
-    });
-    this.#offsets = order.chains.map((chain) =>
-      groupBy([...chain.keys()], (offset) => this.#classOf[chain[offset] ?? -1] ?? 0),
-    );
-  }
-
-  /** The last offset below `limit` at which the chain has a letter dependent on this one, or -1. */
-  lastDependent(letter: number, chain: number, limit: number): number {
-    let last = -1;
-    for (const [other, offsets] of this.#offsets[chain] ?? []) {
-      const offset = lastBelow(offsets, limit);
-      if (offset > last && this.#areDependent(this.#classOf[letter] ?? 0, other)) last = offset;
-    }
-    return last;
-  }
-
-  #areDependent(a: number, b: number): boolean {
-    const key = a < b ? `${a} ${b}` : `${b} ${a}`;
-    let cached = this.#cache.get(key);
-    if (cached === undefined)
-      this.#cache.set(key, (cached = this.#computeDependence(this.#representatives[a], this.#representatives[b])));
-    return cached;
-  }
-
-  #computeDependence(a: Letter | undefined, b: Letter | undefined): boolean {
-    if (a === undefined || b === undefined) return true;
-    // An unobserved end can happen anywhere, so it may depend on any letter.
-    if (a.end.startsWith('only') || b.end.startsWith('only')) return true;
-    const others = candidateOccurrences(this.#machine, b);
-    return candidateOccurrences(this.#machine, a).some((one) =>
-      others.some((other) => this.#mustKeepOrder(one, other)),
-    );
-  }
-
-  #mustKeepOrder(one: Occurrence, other: Occurrence): boolean {
-    const { deriver, terms } = this.#machine;
-    if (one >> 1 === other >> 1) return true;
-    return this.#relations.some(
-      (relation) =>
-        terms.sets.has(deriver.before(relation, one), other) || terms.sets.has(deriver.before(relation, other), one),
-    );
-  }
+function areDependent(machine: Machine, a: Letter | undefined, b: Letter | undefined): boolean {
+  if (a === undefined || b === undefined) return true;
+  // An unobserved end can happen anywhere, so it may depend on any letter.
+  if (a.end.startsWith('only') || b.end.startsWith('only')) return true;
+  const { contract, deriver, relations, terms } = machine;
+  const precedes = (one: Occurrence, other: Occurrence): boolean =>
+    [contract.order, relations.between].some((relation) => terms.sets.has(deriver.before(relation, other), one));
+  const others = candidateOccurrences(machine, b);
+  return candidateOccurrences(machine, a).some((one) =>
+    others.some((other) => one >> 1 === other >> 1 || precedes(one, other) || precedes(other, one)),
+  );
 }
 
 /** The greatest value below the limit, or -1. */

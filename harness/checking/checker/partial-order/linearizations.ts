@@ -1,5 +1,5 @@
 import type { Occurrence } from '../algebra/occurrence.ts';
-import { LimitExceeded, FAIL, type Term } from '../algebra/terms.ts';
+import { LimitExceeded, FAIL } from '../algebra/terms.ts';
 import type { PartialOrder } from '../automaton/letters.ts';
 import {
   breaksRule,
@@ -9,7 +9,7 @@ import {
   type InstanceState,
 } from '../automaton/run-state.ts';
 import type { Letter } from '../automaton/step.ts';
-import { candidateOccurrences, LetterClasses, dependenceRelations } from './independence.ts';
+import { candidateOccurrences, independenceTest, type IndependenceTest } from './independence.ts';
 
 /** A total order of an instance's letters, as indexes, and its outcome. */
 export interface Linearization {
@@ -31,23 +31,21 @@ export interface SearchResult {
  */
 export function searchLinearizations(setting: TransitionContext, order: PartialOrder, statesMax: number): SearchResult {
   const steps = new InstanceTransitions(setting, order.letters);
-  const budget = new Budget(statesMax);
+  let statesLeft = statesMax;
+  const countState = (): void => {
+    if (--statesLeft < 0) throw new LimitExceeded(`${statesMax} states in the search over unordered events`);
+  };
   if (!order.letters.some(needsMultiRunModel)) {
-    const isSingleRun = mustBeSingleRun(setting, order, steps);
-    const found = new LinearizationSearch(
-      order,
-      budget,
-      new SingleRunModel(setting, order, { steps, isSingleRun }),
-    ).search();
+    const found = search(order, steps, singleRunModel(setting, order, steps), countState);
     if (found !== null) return { found, mayHaveSeveralRuns: false };
   }
-  const found = new LinearizationSearch(order, budget, new MultiRunModel(steps)).search();
+  const found = search(order, steps, multiRunModel(steps), countState);
   if (found === null) throw new Error('The multi-run model decides every letter.');
   return { found, mayHaveSeveralRuns: true };
 }
 
 /**
- * Whether the letter needs `MultiRunModel`: it breaks a rule, ends the run or has a wrong status, so the residual term
+ * Whether the letter needs `multiRunModel`: it breaks a rule, ends the run or has a wrong status, so the residual term
  * alone does not determine its effect.
  */
 const needsMultiRunModel = (letter: Letter): boolean =>
@@ -71,202 +69,90 @@ function mustBeSingleRun(setting: TransitionContext, order: PartialOrder, steps:
   return [...machine.deriver.required(machine.initial)].some((occurrence) => (counts.get(occurrence) ?? 0) < 2);
 }
 
-class Budget {
-  readonly #max: number;
-  #left: number;
-
-  constructor(max: number) {
-    this.#max = max;
-    this.#left = max;
-  }
-
-  spend(): void {
-    if (--this.#left < 0) throw new LimitExceeded(`${this.#max} states in the search over unordered events`);
-  }
-}
-
 /** The transition system to search. `unknown` means that this model cannot decide the letter. */
-interface Model<S> {
-  readonly initial: S;
-  keyOf(state: S): string;
-  take(state: S, letter: Letter): S | OrderOutcome | 'unknown';
-  end(state: S): OrderOutcome;
-  /** Whether consuming this letter before all other enabled letters preserves every outcome. */
-  isIndependent(letter: number, positions: readonly number[]): boolean;
+interface Model {
+  readonly take: (state: InstanceState, letter: Letter) => InstanceState | OrderOutcome | 'unknown';
+  readonly isIndependent: IndependenceTest;
 }
 
-interface SearchNode<S> {
+interface SearchNode {
   readonly positions: readonly number[];
-  readonly state: S;
-  readonly parent: SearchNode<S> | null;
-  /** The letter that led here; -1 at the start. */
-  readonly letter: number;
+  readonly state: InstanceState;
+  /** The node before this one, and the letter that led here. Null at the start. */
+  readonly from: { readonly node: SearchNode; readonly letter: number } | null;
 }
 
-class LinearizationSearch<S> {
-  readonly #order: PartialOrder;
-  readonly #budget: Budget;
-  readonly #model: Model<S>;
-  readonly #visited = new Set<string>();
-  readonly #found = new Map<OrderOutcome, Linearization>();
-
-  constructor(order: PartialOrder, budget: Budget, model: Model<S>) {
-    this.#order = order;
-    this.#budget = budget;
-    this.#model = model;
-  }
-
-  /** Searches depth first, starting with the order of the trace. Returns null if the model cannot decide a letter. */
-  search(): readonly Linearization[] | null {
-    const positions = this.#order.chains.map(() => 0);
-    const stack: SearchNode<S>[] = [{ positions, state: this.#model.initial, parent: null, letter: -1 }];
-    for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
-      const successors = this.#expand(node);
-      if (successors === null) return null;
-      stack.push(...successors);
-      if (this.#found.size > 1) break;
-    }
-    return [...this.#found.values()];
-  }
-
-  #expand(node: SearchNode<S>): SearchNode<S>[] | null {
+/** Searches depth first, starting with the order of the trace. Returns null if the model cannot decide a letter. */
+function search(
+  order: PartialOrder,
+  steps: InstanceTransitions,
+  model: Model,
+  countState: () => void,
+): readonly Linearization[] | null {
+  const visited = new Set<string>();
+  const found = new Map<OrderOutcome, Linearization>();
+  const record = (ending: OrderOutcome, last: SearchNode['from']): void => {
+    if (!found.has(ending)) found.set(ending, { ending, letters: lettersThrough(order, last) });
+  };
+  const stack: SearchNode[] = [{ positions: order.chains.map(() => 0), state: steps.initial, from: null }];
+  for (let node = stack.pop(); node !== undefined && found.size < 2; node = stack.pop()) {
     const { positions, state } = node;
-    const enabled = this.#order.next(positions);
-    if (enabled.length === 0) this.#record(this.#model.end(state), node);
-    const independent =
-      enabled.length < 2 ? undefined : enabled.find((letter) => this.#model.isIndependent(letter, positions));
-    const ample = independent === undefined ? [...enabled].sort((a, b) => b - a) : [independent];
-    const successors: SearchNode<S>[] = [];
-    for (const letterIndex of ample) {
-      const letter = this.#order.letters[letterIndex];
+    const enabled = order.next(positions);
+    if (enabled.length === 0) record(steps.end(state), node.from);
+    const independent = enabled.length < 2 ? undefined : enabled.find((index) => model.isIndependent(index, positions));
+    for (const index of independent === undefined ? enabled.toSorted((a, b) => b - a) : [independent]) {
+      const letter = order.letters[index];
       if (letter === undefined) continue;
-      const next = this.#model.take(state, letter);
+      const next = model.take(state, letter);
       if (next === 'unknown') return null;
-      const chain = this.#order.chainOf(letterIndex);
-      const moved = positions.with(chain, (positions[chain] ?? 0) + 1);
-      const at = { positions: moved, parent: node, letter: letterIndex };
-      if (isEnding(next)) this.#record(next, { ...at, state });
-      else if (this.#isNew(moved, next)) successors.push({ ...at, state: next });
+      const from = { node, letter: index };
+      if (typeof next === 'string') {
+        record(next, from);
+        continue;
+      }
+      const chain = order.chainOf(index);
+      const successor = { positions: positions.with(chain, (positions[chain] ?? 0) + 1), state: next, from };
+      const key = keyOf(successor);
+      if (visited.has(key)) continue;
+      visited.add(key);
+      countState();
+      stack.push(successor);
     }
-    return successors;
   }
-
-  #isNew(positions: readonly number[], state: S): boolean {
-    const key = `${positions.join()} ${this.#model.keyOf(state)}`;
-    if (this.#visited.has(key)) return false;
-    this.#visited.add(key);
-    this.#budget.spend();
-    return true;
-  }
-
-  /**
-   * Records an order with this outcome: the letters consumed up to `last`, and then the remaining ones in trace order.
-   */
-  #record(ending: OrderOutcome, last: SearchNode<S>): void {
-    if (this.#found.has(ending)) return;
-    const consumed = new Set<number>();
-    for (let node: SearchNode<S> | null = last; node !== null; node = node.parent)
-      if (node.letter >= 0) consumed.add(node.letter);
-    const path = [...consumed].reverse();
-    const rest = this.#order.letters.flatMap((_, index) => (consumed.has(index) ? [] : [index]));
-    this.#found.set(ending, { ending, letters: [...path, ...rest] });
-  }
+  return [...found.values()];
 }
 
-const ENDINGS: readonly unknown[] = [
-  'conforms',
-  'incomplete',
-  'begun-before',
-  'violates',
-] satisfies readonly OrderOutcome[];
-const isEnding = (next: unknown): next is OrderOutcome => ENDINGS.includes(next);
+const keyOf = ({ positions, state: { term, isFresh, isLaterRun, hasKeyedEvent, consumed } }: SearchNode): string =>
+  `${positions.join()} ${term} ${Number(isFresh)}${Number(isLaterRun)}${Number(hasKeyedEvent)} ${consumed}`;
+
+/** The letters consumed up to `last`, and then the remaining ones in trace order. */
+function lettersThrough(order: PartialOrder, last: SearchNode['from']): number[] {
+  const consumed: number[] = [];
+  for (let from = last; from !== null; from = from.node.from) consumed.push(from.letter);
+  return [...new Set([...consumed.reverse(), ...order.letters.keys()])];
+}
 
 /**
  * The full model of an instance, with repeated runs and skipped events. No letters are independent in it, so every
  * order is explored.
  */
-class MultiRunModel implements Model<InstanceState> {
-  readonly #steps: InstanceTransitions;
-  readonly initial: InstanceState;
-
-  constructor(steps: InstanceTransitions) {
-    this.#steps = steps;
-    this.initial = steps.initial;
-  }
-
-  keyOf({ term, isFresh, isLaterRun, hasKeyedEvent, consumed }: InstanceState): string {
-    return `${term} ${Number(isFresh)}${Number(isLaterRun)}${Number(hasKeyedEvent)} ${consumed}`;
-  }
-
-  take(state: InstanceState, letter: Letter): InstanceState | OrderOutcome {
-    return this.#steps.consume(state, letter);
-  }
-
-  end(state: InstanceState): OrderOutcome {
-    return this.#steps.end(state);
-  }
-
-  isIndependent(): boolean {
-    return false;
-  }
-}
+const multiRunModel = (steps: InstanceTransitions): Model => ({
+  take: (state, letter) => steps.consume(state, letter),
+  isIndependent: () => false,
+});
 
 /**
  * Tests membership in the diagram's language, with partial-order reduction. The language is closed under swapping
  * adjacent independent letters. So once all dependent letters that could precede a letter are consumed, only that
  * letter needs to be explored.
  */
-class SingleRunModel implements Model<{ readonly term: Term }> {
-  readonly #setting: TransitionContext;
-  readonly #order: PartialOrder;
-  readonly #steps: InstanceTransitions;
-  /** A rejected letter is certainly a violation. */
-  readonly #isSingleRun: boolean;
-  readonly #classes: LetterClasses | null;
-  /** For each letter and chain, the offset of the last dependent letter that may precede it, or -1. */
-  readonly #lastDependent = new Map<number, readonly number[]>();
-  readonly initial: { readonly term: Term };
-
-  constructor(
-    setting: TransitionContext,
-    order: PartialOrder,
-    { steps, isSingleRun }: { readonly steps: InstanceTransitions; readonly isSingleRun: boolean },
-  ) {
-    this.#setting = setting;
-    this.#order = order;
-    this.#steps = steps;
-    this.#isSingleRun = isSingleRun;
-    const relations = dependenceRelations(setting.machine);
-    this.#classes = relations === null ? null : new LetterClasses(setting.machine, order, relations);
-    this.initial = { term: setting.machine.initial };
-  }
-
-  keyOf({ term }: { readonly term: Term }): string {
-    return String(term);
-  }
-
-  take({ term }: { readonly term: Term }, letter: Letter): { readonly term: Term } | OrderOutcome | 'unknown' {
-    const next = this.#steps.after(term, letter);
-    if (next !== FAIL) return { term: next };
-    return this.#isSingleRun ? 'violates' : 'unknown';
-  }
-
-  end({ term }: { readonly term: Term }): OrderOutcome {
-    if (this.#setting.machine.deriver.accepts(term)) return 'conforms';
-    return this.#setting.complete ? 'violates' : 'incomplete';
-  }
-
-  isIndependent(letter: number, positions: readonly number[]): boolean {
-    if (this.#classes === null) return false;
-    let last = this.#lastDependent.get(letter);
-    if (last === undefined) this.#lastDependent.set(letter, (last = this.#findLastDependent(letter, this.#classes)));
-    return last.every((offset, chain) => (positions[chain] ?? 0) > offset);
-  }
-
-  #findLastDependent(letter: number, classes: LetterClasses): readonly number[] {
-    const ownChain = this.#order.chainOf(letter);
-    return this.#order.chains.map((_, chain) =>
-      chain === ownChain ? -1 : classes.lastDependent(letter, chain, this.#order.firstAfter(letter, chain)),
-    );
-  }
+function singleRunModel(setting: TransitionContext, order: PartialOrder, steps: InstanceTransitions): Model {
+  const rejected = mustBeSingleRun(setting, order, steps) ? 'violates' : 'unknown';
+  return {
+    take(state, letter) {
+      const term = steps.after(state.term, letter);
+      return term === FAIL ? rejected : { ...state, term };
+    },
+    isIndependent: independenceTest(setting.machine, order),
+  };
 }

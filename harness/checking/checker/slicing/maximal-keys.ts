@@ -1,3 +1,4 @@
+import { append } from '../base/group-by.ts';
 import type { Values } from '../matching/matcher.ts';
 import { join, restrict } from './key-propagation.ts';
 
@@ -78,9 +79,3 @@ class KeyClosure {
 }
 
 export const valueKey = ([name, value]: readonly [string, string]): string => `${name}=${value}`;
-
-export function append<T>(index: Map<string, T[]>, key: string, value: T): void {
-  const list = index.get(key);
-  if (list === undefined) index.set(key, [value]);
-  else list.push(value);
-}

@@ -1,7 +1,7 @@
 import { countWhile } from '../base/binary-search.ts';
+import { append } from '../base/group-by.ts';
 import { candidatesOfEvent, type MatchedEvent, type Values } from '../matching/matcher.ts';
 import { firstMissing, nearestKnown, restrict, type ParentIndex, type PropagatedKeys } from './key-propagation.ts';
-import { append } from './maximal-keys.ts';
 
 /** An event and its descendants, with their own values, in trace order. */
 interface Exchange {

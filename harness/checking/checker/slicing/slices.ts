@@ -1,7 +1,8 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
+import { append } from '../base/group-by.ts';
 import { candidatesOfEvent, type MatchedEvent, type Values } from '../matching/matcher.ts';
 import { join, NO_PARENTS, propagateKeys, type EventKeys, type ParentIndex } from './key-propagation.ts';
-import { append, maximalKeys, valueKey } from './maximal-keys.ts';
+import { maximalKeys, valueKey } from './maximal-keys.ts';
 import { adoptOrphans } from './orphans.ts';
 import { SharedCandidates } from './shared-candidates.ts';
 
