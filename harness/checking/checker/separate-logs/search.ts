@@ -38,36 +38,29 @@ export class MultiTraceChecker {
 
   /** Searches for an interleaving that conforms. The result is exact, or `inconclusive` if a limit was exceeded. */
   check(logs: readonly Log[], { mode, bounds = {} }: { mode: LogMode; bounds?: LogBounds }): SearchResult {
-    const { stepsMax = STEPS_MAX } = bounds;
-    return this.#withinLimits(bounds, {
-      find: (statesMax) => new Search(this.#stepper, logs, { mode, statesMax }).check(),
-      onLimit: (error): SearchResult => {
-        const bound = error.bound === 'steps of the search' ? `${stepsMax} ${error.bound}` : error.bound;
-        return { outcome: 'inconclusive', bound };
-      },
-    });
+    return this.#withinLimits(bounds, (statesMax) => new Search(this.#stepper, logs, { mode, statesMax }).check());
   }
 
   /** Checks one log on its own. Returns null if a limit was exceeded. */
   progress(log: Log, bounds: LogBounds = {}): LogProgress | null {
-    return this.#withinLimits(bounds, {
-      find: (statesMax): LogProgress | null =>
-        new Search(this.#stepper, [log], { mode: 'whole', statesMax }).progress(),
-      onLimit: () => null,
-    });
+    const found = this.#withinLimits(bounds, (statesMax) =>
+      new Search(this.#stepper, [log], { mode: 'whole', statesMax }).progress(),
+    );
+    return 'bound' in found ? null : found;
   }
 
   #withinLimits<T>(
     { statesMax = STATES_MAX, stepsMax = STEPS_MAX }: LogBounds,
-    { find, onLimit }: { readonly find: (statesMax: number) => T; readonly onLimit: (error: LimitExceeded) => T },
-  ): T {
+    find: (statesMax: number) => T,
+  ): T | Extract<SearchResult, { outcome: 'inconclusive' }> {
     const { deriver } = this.#stepper.interaction;
     deriver.allowSteps(stepsMax);
     try {
       return find(statesMax);
     } catch (error) {
       if (!(error instanceof LimitExceeded)) throw error;
-      return onLimit(error);
+      const bound = error.bound === 'steps of the search' ? `${stepsMax} ${error.bound}` : error.bound;
+      return { outcome: 'inconclusive', bound };
     } finally {
       deriver.allowSteps(Infinity);
     }
@@ -89,8 +82,6 @@ class Search {
   readonly #statesMax: number;
   /** The occurrences that no log records. */
   readonly #unobservable: OccurrenceSet;
-  /** The factors that encode a position vector as one number; null if it does not fit. */
-  readonly #factors: readonly number[] | null;
   readonly #projections: ProjectionFilter;
   #statesLeft: number;
 
@@ -105,7 +96,6 @@ class Search {
     const alphabet = this.#terms.alphabet(stepper.interaction.initial);
     const observed = logs.reduce((all, log) => sets.union(all, log.observable), NONE);
     this.#unobservable = sets.difference(alphabet, observed);
-    this.#factors = factorsOf(logs);
     this.#projections = new ProjectionFilter(stepper, logs, mode);
   }
 
@@ -142,7 +132,7 @@ class Search {
     let layer: State[] = first.terms.size > 0 ? [first] : [];
     let furthest = first.positions;
     while (layer.length > 0) {
-      const next = new Map<number | string, State>();
+      const next = new Map<string, State>();
       for (const state of layer) {
         furthest = state.positions;
         const unfinished = this.#unfinishedLogs(state.positions);
@@ -184,8 +174,8 @@ class Search {
     return sum;
   }
 
-  #merge(layer: Map<number | string, State>, state: State): void {
-    const key = this.#keyOf(state.positions);
+  #merge(layer: Map<string, State>, state: State): void {
+    const key = state.positions.join();
     const known = layer.get(key);
     if (known === undefined) layer.set(key, state);
     else for (const term of state.terms) known.terms.add(term);
@@ -215,7 +205,7 @@ class Search {
       case 'cut': {
         const hidden = this.#hidden(positions);
         return terms.map((term) =>
-          this.#stepper.links.canErase(term, hidden) ? this.#deriver.erase(term, hidden) : term,
+          this.#stepper.order.canErase(term, hidden) ? this.#deriver.erase(term, hidden) : term,
         );
       }
     }
@@ -277,21 +267,4 @@ class Search {
     const hidden = this.#hidden(positions);
     return [...terms].some((term) => this.#deriver.accepts(this.#deriver.erase(term, hidden)));
   }
-
-  #keyOf(positions: readonly number[]): number | string {
-    const factors = this.#factors;
-    if (factors === null) return positions.join();
-    return positions.reduce((key, position, index) => key + position * (factors[index] ?? 0), 0);
-  }
-}
-
-/** Mixed-radix factors for position vectors; null if the encoding would exceed the safe integers. */
-function factorsOf(logs: readonly Log[]): readonly number[] | null {
-  let factor = 1;
-  const factors = logs.map((log) => {
-    const current = factor;
-    factor *= log.entries.length + 1;
-    return current;
-  });
-  return factor <= Number.MAX_SAFE_INTEGER ? factors : null;
 }

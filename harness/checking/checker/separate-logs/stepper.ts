@@ -2,27 +2,25 @@ import type { Deriver } from '../algebra/derivative.ts';
 import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import type { Occurrence } from '../algebra/ordering.ts';
 import { FAIL, type Term, type TermTable } from '../algebra/terms.ts';
-import { HiddenLinks } from './hidden-links.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 import type { Interaction, LogEntry } from './logs.ts';
-import { ForcedBefore } from './reduction.ts';
+import { OrderAnalysis } from './order-analysis.ts';
 import { WeakDeriver } from './weak-derivative.ts';
 
 /** Takes derivatives by log entries, and holds the caches that all searches on one interaction share. */
 export class LogStepper {
   readonly interaction: Interaction;
-  readonly links: HiddenLinks;
+  readonly order: OrderAnalysis;
   readonly #terms: TermTable;
   readonly #deriver: Deriver;
-  readonly #forced: ForcedBefore;
   readonly #weakDerivers = new Map<OccurrenceSet, WeakDeriver>();
 
   constructor(interaction: Interaction) {
     const { terms, deriver } = interaction;
     this.interaction = interaction;
-    this.links = new HiddenLinks(terms, deriver);
+    this.order = new OrderAnalysis(deriver);
     this.#terms = terms;
     this.#deriver = deriver;
-    this.#forced = new ForcedBefore(terms, deriver);
   }
 
   /** The derivatives of the terms by every interpretation of the entry. */
@@ -50,28 +48,26 @@ export class LogStepper {
     if (relevant === NONE) {
       const next = this.#deriver.after(term, occurrence);
       if (next !== FAIL) found.push(next);
-    } else for (const next of this.#weakDeriver(relevant).after(term, occurrence)) found.push(next);
+      return;
+    }
+    const weak = getOrCompute(
+      this.#weakDerivers,
+      relevant,
+      () => new WeakDeriver(this.#terms, this.#deriver, relevant),
+    );
+    for (const next of weak.after(term, occurrence)) found.push(next);
   }
 
   /** The possible predecessors of an occurrence, followed transitively through hidden occurrences. */
   forcedBefore(term: Term, occurrence: Occurrence, hidden: OccurrenceSet): OccurrenceSet {
     const { sets } = this.#terms;
-    let forced = this.#forced.find(term, occurrence);
+    let forced = this.order.forcedBefore(term, occurrence);
     let done: OccurrenceSet = NONE;
     for (;;) {
       const frontier = sets.difference(sets.intersection(forced, hidden), done);
       if (frontier === NONE) return forced;
       done = sets.union(done, frontier);
-      for (const through of sets.members(frontier)) forced = sets.union(forced, this.#forced.find(term, through));
+      for (const through of sets.members(frontier)) forced = sets.union(forced, this.order.forcedBefore(term, through));
     }
-  }
-
-  #weakDeriver(hidden: OccurrenceSet): WeakDeriver {
-    let deriver = this.#weakDerivers.get(hidden);
-    if (deriver === undefined) {
-      deriver = new WeakDeriver(this.#terms, this.#deriver, hidden);
-      this.#weakDerivers.set(hidden, deriver);
-    }
-    return deriver;
   }
 }

@@ -3,6 +3,7 @@ import { foldTerm, PENDING } from '../algebra/fold.ts';
 import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import type { Occurrence, Relation } from '../algebra/ordering.ts';
 import { LimitExceeded, EMPTY, FAIL, type Shape, type Term, type TermTable } from '../algebra/terms.ts';
+import { unique } from '../automaton/step.ts';
 import { PairMemo } from '../base/pair-memo.ts';
 
 /** The maximum number of paths through one subterm. */
@@ -25,6 +26,7 @@ interface Goal {
 type Discharge = (part: Term, preceding: OccurrenceSet) => readonly Path[];
 
 const NO_PATHS: readonly Path[] = [];
+const EMPTY_PATH: Path = { executed: NONE, residual: EMPTY };
 
 const CRITICAL_UNSUPPORTED = 'atomicity of critical fragments is never compiled for separate logs';
 
@@ -76,7 +78,7 @@ export class WeakDeriver {
       case 'empty':
         return NO_PATHS;
       case 'occurrence':
-        return [{ executed: NONE, residual: EMPTY }];
+        return [EMPTY_PATH];
       case 'alt':
         return allOf(shape.choices.map(need));
       case 'loop': {
@@ -104,17 +106,8 @@ export class WeakDeriver {
       this.#rejectHidden(body);
       return inner.map(({ residual }) => ({ executed: NONE, residual: this.#terms.seq(relation, residual, term) }));
     }
-    return distinct(
-      inner.flatMap(({ executed, residual }) => {
-        const from = this.#terms.seq(relation, residual, term);
-        return this.#dischargeBefore(
-          relation,
-          term,
-          { executed, residual: from },
-          this.#deriver.before(relation, occurrence),
-        );
-      }),
-    );
+    const paths = this.#followedBy(relation, inner, term);
+    return this.#dischargeBefore(relation, [term], paths, this.#deriver.before(relation, occurrence));
   }
 
   #derivePower(
@@ -127,12 +120,8 @@ export class WeakDeriver {
     const found: Path[] = [];
     for (let earlier = 0; earlier < count; earlier++) {
       const later = this.#terms.power(relation, body, count - 1 - earlier);
-      let paths: readonly Path[] = inner.map(({ executed, residual }) => ({
-        executed,
-        residual: this.#terms.seq(relation, residual, later),
-      }));
-      for (let index = 0; index < earlier && paths.length > 0; index++)
-        paths = distinct(paths.flatMap((path) => this.#dischargeBefore(relation, body, path, needed)));
+      const before = new Array<Term>(earlier).fill(body);
+      const paths = this.#dischargeBefore(relation, before, this.#followedBy(relation, inner, later), needed);
       if (paths.length === 0 && earlier > 0) break;
       found.push(...paths);
       // Parallel repetitions are interchangeable.
@@ -161,27 +150,34 @@ export class WeakDeriver {
     }
     for (const [index, partPaths] of inner.entries()) {
       if (partPaths === null) return null;
-      let paths: readonly Path[] = partPaths.map(({ executed, residual }) => ({
-        executed,
-        residual: this.#terms.seq(relation, residual, tails[index] ?? EMPTY),
-      }));
-      for (let earlier = index - 1; earlier >= 0 && paths.length > 0; earlier--) {
-        const part = parts[earlier] ?? EMPTY;
-        paths = distinct(paths.flatMap((path) => this.#dischargeBefore(relation, part, path, needed)));
-      }
-      found.push(...paths);
+      if (partPaths.length === 0) continue;
+      const paths = this.#followedBy(relation, partPaths, tails[index] ?? EMPTY);
+      found.push(...this.#dischargeBefore(relation, parts.slice(0, index), paths, needed));
     }
     return distinct(found);
   }
 
-  /** Discharges the predecessors in `part`, and prepends its residual to that of the path. */
-  #dischargeBefore(relation: Relation, part: Term, path: Path, needed: OccurrenceSet): readonly Path[] {
+  #followedBy(relation: Relation, paths: readonly Path[], rest: Term): readonly Path[] {
+    return paths.map(({ executed, residual }) => ({ executed, residual: this.#terms.seq(relation, residual, rest) }));
+  }
+
+  /** Discharges the predecessors in `parts`, from last to first, and prepends their residuals to those of the paths. */
+  #dischargeBefore(
+    relation: Relation,
+    parts: readonly Term[],
+    paths: readonly Path[],
+    needed: OccurrenceSet,
+    discharge: Discharge = (part, preceding) => this.#discharge(part, preceding),
+  ): readonly Path[] {
     const { sets } = this.#terms;
-    const preceding = sets.union(needed, this.#deriver.beforeAny(relation, path.executed));
-    return this.#discharge(part, preceding).map(({ executed, residual }) => ({
-      executed: sets.union(executed, path.executed),
-      residual: this.#terms.seq(relation, residual, path.residual),
-    }));
+    const prepend = (part: Term, path: Path): readonly Path[] =>
+      discharge(part, sets.union(needed, this.#deriver.beforeAny(relation, path.executed))).map(
+        ({ executed, residual }) => ({
+          executed: sets.union(executed, path.executed),
+          residual: this.#terms.seq(relation, residual, path.residual),
+        }),
+      );
+    return parts.reduceRight((later, part) => distinct(later.flatMap((path) => prepend(part, path))), paths);
   }
 
   /** All paths through `term` that avoid or silently execute every occurrence in `preceding`. */
@@ -250,36 +246,19 @@ export class WeakDeriver {
       case 'power': {
         this.#limitCount(shape.count);
         const parts = Array.from({ length: shape.count }, () => shape.body);
-        return this.#dischargeSequence(shape.relation, parts, preceding, discharge);
+        return this.#dischargeBefore(shape.relation, parts, [EMPTY_PATH], preceding, discharge);
       }
       case 'open':
         throw new Error(CRITICAL_UNSUPPORTED);
       case 'seq':
-        return this.#dischargeSequence(shape.relation, this.#terms.parts(shape.relation, term), preceding, discharge);
+        return this.#dischargeBefore(
+          shape.relation,
+          this.#terms.parts(shape.relation, term),
+          [EMPTY_PATH],
+          preceding,
+          discharge,
+        );
     }
-  }
-
-  #dischargeSequence(
-    relation: Relation,
-    parts: readonly Term[],
-    preceding: OccurrenceSet,
-    discharge: Discharge,
-  ): readonly Path[] {
-    const { sets } = this.#terms;
-    return parts.reduceRight<readonly Path[]>(
-      (paths, part) =>
-        distinct(
-          paths.flatMap((path) =>
-            discharge(part, sets.union(preceding, this.#deriver.beforeAny(relation, path.executed))).map(
-              ({ executed, residual }) => ({
-                executed: sets.union(executed, path.executed),
-                residual: this.#terms.seq(relation, residual, path.residual),
-              }),
-            ),
-          ),
-        ),
-      [{ executed: NONE, residual: EMPTY }],
-    );
   }
 
   /**
@@ -295,7 +274,7 @@ export class WeakDeriver {
     const { sets } = this.#terms;
     const found: Path[] = [];
     const seen = new PairMemo();
-    const pending: Path[] = [{ executed: NONE, residual: EMPTY }];
+    const pending: Path[] = [EMPTY_PATH];
     for (let path = pending.pop(); path !== undefined; path = pending.pop()) {
       const { executed, residual } = path;
       if (seen.get(executed, residual) >= 0) continue;
@@ -347,8 +326,6 @@ function allOf(lists: readonly (readonly Path[] | null)[]): readonly Path[] | nu
   const known = lists.filter((list) => list !== null);
   return known.length < lists.length ? null : distinct(known.flat());
 }
-
-const unique = (terms: readonly Term[]): readonly Term[] => (terms.length < 2 ? terms : [...new Set(terms)]);
 
 function distinct(paths: readonly Path[]): readonly Path[] {
   if (paths.length < 2) return paths;
