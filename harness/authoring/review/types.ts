@@ -79,7 +79,7 @@ export interface DiagramReview {
   /** The result in the words of `check`, such as `conforms in part`, and the sentences that explain it. */
   readonly result: string;
   readonly details: readonly string[];
-  /** Such as `5 of 12 arrows checked; catches 14 of 15 planted faults`. Empty if no call was checked. */
+  /** Such as `5 of 12 calls checked; catches 14 of 15 planted faults`. Empty if no call was checked. */
   readonly strength: string;
   readonly arrows: readonly ReviewedArrow[];
   readonly paths: readonly RecordedPath[];

@@ -3,7 +3,7 @@ import { plural, sampleCheckOf } from '../../authoring/bind/index.ts';
 import type { Reviewed } from '../../authoring/review/index.ts';
 import { check, checkCalls } from '../../checking/checker/index.ts';
 import { strengthOf } from '../../checking/strength/index.ts';
-import { callsAmong, unsettledArrows, type ArrowVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
+import { callsAmong, ownCalls, unsettledArrows, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { hasErrors, type Diagnostic } from '../../base/diagnostics/index.ts';
 import { maskText } from '../../base/secrets/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
@@ -44,8 +44,8 @@ export function judgeRecording(
 /** The sentences that explain a result. */
 export function detailsOf({ contract, verdict }: Reviewed): string[] {
   const unsettled = unsettledArrows(verdict);
-  const drawn = drawnCalls({ contract, verdict }).length;
-  const review = unsettled.length === 0 ? [] : [`needs review: ${unsettled.length} of ${plural(drawn, 'arrow')}`];
+  const drawn = ownCalls(contract, verdict.arrows).length;
+  const review = unsettled.length === 0 ? [] : [`needs review: ${unsettled.length} of ${plural(drawn, 'call')}`];
   return [...(verdict.outcome === 'vacuous' ? [] : review), ...problemsOf(verdict)];
 }
 
@@ -67,17 +67,11 @@ function problemsOf(verdict: SpecVerdict): string[] {
 export function strengthOfSpec({ diagram, contract, verdict }: Reviewed, trace: Trace): string {
   if (diagram.dialect === 'steps' || verdict.outcome !== 'conforms') return '';
   const strength = strengthOf(diagram, contract, trace, verdict);
-  const drawn = drawnCalls({ contract, verdict });
-  const unchecked = drawn.filter(({ events }) => events === 0).map(({ index }) => index);
+  const { checked, drawn } = strength.calls;
+  // Self-arrows and those of actors are not in the count, so their lines are named if they are unchecked.
+  const unchecked = callsAmong(contract, verdict.arrows).flatMap(({ index, events }) => (events === 0 ? index : []));
   const unprotected = [...new Set([...strength.unprotected, ...unchecked])].sort((one, other) => one - other);
   // The share of checked calls comes first: faults are planted only in those.
-  const faults = strengthText([{ diagram, strength: { ...strength, unprotected } }]);
-  return [`${drawn.length - unchecked.length} of ${plural(drawn.length, 'arrow')} checked`, faults || []]
-    .flat()
-    .join('; ');
+  const share = drawn === 0 ? '' : `${checked} of ${plural(drawn, 'call')} checked`;
+  return [share, strengthText([{ diagram, strength: { ...strength, unprotected } }])].filter(Boolean).join('; ');
 }
-
-/** All drawn calls, including self-arrows and those of actors. */
-const drawnCalls = ({ contract, verdict }: Omit<Reviewed, 'diagram'>): readonly ArrowVerdict[] => [
-  ...new Set([...callsAmong(contract, verdict.arrows), ...unsettledArrows(verdict)]),
-];

@@ -72,7 +72,7 @@ afterAll(() => {
 
 test('init writes no guess, excuses nothing, and says what check returns', () => {
   const { run, read } = afterInit();
-  expect(initSaid).toMatch(/inconclusive +flow.mmd +needs review: 4 of 4 arrows/u);
+  expect(initSaid).toMatch(/inconclusive +flow.mmd +needs review: 4 of 4 calls/u);
   expect(initSaid).toContain('check will return 3');
   expect(read('flow.bindings.yaml')).not.toMatch(/assignRoom|checkIn/u);
   expect(read('asdrawn.config.yaml')).not.toContain('allowUnexercised');
