@@ -1,5 +1,6 @@
 /** Decides for each diagram whether `init` writes a binding, which has no guess, and what the lock gets. */
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
+import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { UNTESTED, type NewEntry } from '../gate/write-lock.ts';
 import { NEEDS_REVIEW, storiesOf } from '../../diagrams/contract/index.ts';
@@ -69,40 +70,48 @@ export async function plansFor(specs: readonly Found[], input: Sample): Promise<
 
 async function draftsFor(spec: Found, input: Sample): Promise<readonly Draft[]> {
   if ((await findBindingFile(spec.diagram.file)) !== null) return [{ spec }];
-  const trace = input.withCalls ?? input.trace;
-  // `completeBinding` names the diagram.
-  const options = { isOneOfSeveral: false };
-  const ofCalls = new Map<BindingText, () => BindingText>();
-  const ofSpans = new Map<BindingText, BindingText>();
-  const parts = bindScenarios(spec.diagram, trace, (diagram) => {
-    const { guessed, known } = callsBindingFor(diagram, input, options) ?? {};
-    if (guessed !== undefined && known !== undefined) ofCalls.set(guessed, known);
-    const binding = guessed === undefined ? knownBindingFor(diagram, input, options) : null;
-    if (binding === null) return guessed ?? emptyBinding(diagram, trace);
-    // Only the guesses can tell whether stories in prose run independently.
-    const isUndecided = binding.text.includes(`: ${NEEDS_REVIEW}`) && storiesOf(spec.diagram).length > 0;
-    const mapped = isUndecided ? bindingFor(diagram, input, options) : binding;
-    ofSpans.set(mapped, binding);
-    return mapped;
+  const knownOf = new Map<BindingText, Bindings['known']>();
+  const parts = bindScenarios(spec.diagram, input.withCalls ?? input.trace, (diagram) => {
+    const { guessed, known } = bindingsFor(diagram, input, storiesOf(spec.diagram).length > 0);
+    knownOf.set(guessed, known);
+    return guessed;
   });
   return parts.map(({ diagram, binding: guessed }) => {
-    const binding = ofCalls.get(guessed)?.() ?? ofSpans.get(guessed) ?? guessed;
+    const known = knownOf.get(guessed)?.();
+    const binding = known ?? guessed;
     const isVacuous = binding.sample?.outcome === 'vacuous';
     const isUnmapped = isVacuous && guessed.matched > 0 && !binding.open.includes(diagram.messages[0]?.at.line ?? 0);
-    const isUseful = ofCalls.has(guessed) ? !isVacuous || isUnmapped : ofSpans.has(guessed);
+    const isUseful = binding.isOfCalls === true ? !isVacuous || isUnmapped : known !== undefined;
     const isNeeded = parts.length > 1 ? parts.some((one) => one.binding.matched > 0) : isUseful;
     return { spec: { ...spec, diagram }, part: { diagram, binding }, isNeeded, isUnmapped };
   });
 }
 
+/** The guesses only decide how a diagram is cut into scenarios. `known` gives the binding to write, if there is one. */
+interface Bindings {
+  readonly guessed: BindingText;
+  readonly known?: () => BindingText;
+}
+
+function bindingsFor(diagram: Diagram, input: Sample, hasStories: boolean): Bindings {
+  // `completeBinding` names the diagram.
+  const options = { isOneOfSeveral: false };
+  const ofCalls = callsBindingFor(diagram, input, options);
+  if (ofCalls !== undefined) return ofCalls;
+  const known = knownBindingFor(diagram, input, options);
+  if (known === null) return { guessed: emptyBinding(diagram, input.withCalls ?? input.trace) };
+  // Only the guesses can tell whether stories in prose run independently.
+  const isUndecided = hasStories && known.text.includes(`: ${NEEDS_REVIEW}`);
+  return { guessed: isUndecided ? bindingFor(diagram, input, options) : known, known: () => known };
+}
+
 function completed(draft: Draft, trace: Trace, verdict: SpecVerdict | undefined): Plan {
   const { spec, part, isNeeded = false, isUnmapped = false } = draft;
   const { binding } = part === undefined ? {} : completeBinding(part, trace, spec.isOneOfSeveral, verdict);
-  const unbound = binding?.sample && verdict !== undefined ? binding.sample : verify(spec.contract, trace).sample;
-  const { outcome, instances } = (isNeeded ? binding?.sample : undefined) ?? unbound;
+  const bound = binding?.sample;
+  const { outcome, instances } = bound && (isNeeded || verdict) ? bound : verify(spec.contract, trace).sample;
   // Any binding stops a drawn placeholder from being the instance key, so one that only lists arrows may do harm.
-  const isHarmless =
-    outcome === 'conforms' && binding?.sample?.outcome === outcome && binding.sample.instances === instances;
+  const isHarmless = outcome === 'conforms' && bound?.outcome === outcome && bound.instances === instances;
   const isOpen = binding?.isOfCalls === true && (binding.open.length > 0 || isUnmapped);
   const text = isOpen ? withRoomForAnswers(binding.text) : binding?.text;
   return {
