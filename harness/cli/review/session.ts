@@ -105,18 +105,11 @@ export class Session implements ReviewSession {
       const [{ binding = '', arrows = [] } = {}, diagram] = [review.diagrams[at], specs[at]?.diagram];
       const own = answers
         .filter((answer) => answer.diagram === at)
-        .flatMap((answer) =>
-          arrows.flatMap(({ index, key, line }) => (index === answer.arrow ? { ...answer, key, line } : [])),
-        );
+        .flatMap((answer) => arrows.flatMap(({ index, key }) => (index === answer.arrow ? { ...answer, key } : [])));
       if (diagram === undefined || own.length === 0) return { error: 'there is no such arrow; reload the page' };
-      const keyed = own.map((one) =>
-        own.some(({ key, value }) => key === one.key && value !== one.value)
-          ? { ...one, key: `line ${one.line}` }
-          : one,
-      );
       const text = texts.get(binding) ?? ((await exists(binding)) ? await readText(binding) : '');
       const isOneOfSeveral = (loaded.documented ?? []).filter(({ file }) => file === diagram.file).length > 1;
-      const edited = typeof text === 'string' ? withAnswers(text, diagram, isOneOfSeveral, keyed) : null;
+      const edited = typeof text === 'string' ? withAnswers(text, diagram, isOneOfSeveral, own) : null;
       if (edited === null) return { error: `${binding} cannot be read as YAML; fix it first` };
       texts.set(binding, edited);
     }
