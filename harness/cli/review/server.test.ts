@@ -7,8 +7,7 @@ import { compileContract } from '../../diagrams/contract/index.ts';
 import { readDocument } from '../../diagrams/dialects/index.ts';
 import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/browser.ts';
 import { readShorthand } from '../../testing/index.ts';
-import { serveReview, type ReviewServer } from './server.ts';
-import type { ReviewSession } from './types.ts';
+import { serveReview, type ReviewServer, type ReviewSession } from './server.ts';
 
 const HOSTILE = `</script><img src=x onerror="document.title='run'">`;
 const NAMES = ['Shop', 'Orders', 'Stock', 'Payments', 'Database'];

@@ -5,7 +5,10 @@ import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Answer } from '../../authoring/review/index.ts';
 import { REVIEW_SOURCES, reviewDocument, reviewParts, type PageState, type PageUpdate } from '../../report/index.ts';
-import type { ReviewSession, ReviewView } from './types.ts';
+import type { ReviewView } from '../../report/index.ts';
+import type { Session } from './session.ts';
+
+export type ReviewSession = Pick<Session, 'view' | 'save'>;
 
 const BODY_MAX_BYTES = 1_000_000;
 

@@ -4,7 +4,7 @@ import { reviewArrows, suggestForCalls, suggestForSpans, withAnswers } from '../
 import type { Answer, DiagramReview, Reviewed, Suggestions } from '../../authoring/review/index.ts';
 import { maskData } from '../../base/secrets/index.ts';
 import type { LockEntry } from '../../diagrams/contract/index.ts';
-import { specHead } from '../../report/index.ts';
+import { specHead, type ReviewView } from '../../report/index.ts';
 import { bindingFileOf } from '../binding-file.ts';
 import { exists, readText, writeText } from '../files.ts';
 import type { CheckFlags } from '../gate/check-flags.ts';
@@ -12,7 +12,6 @@ import { updateLock } from '../gate/write-lock.ts';
 import type { Io } from '../io.ts';
 import { loadSpecs, type LoadedSpecs } from '../specs.ts';
 import { detailsOf, judgeRecording, strengthOfSpec, type Recorded } from './judge.ts';
-import type { Refusal, ReviewSession, ReviewView } from './types.ts';
 
 /** The diagrams to review, and the recording. */
 export interface ReviewInput extends Recorded {
@@ -28,7 +27,15 @@ interface View extends ReviewView {
   readonly loaded: LoadedSpecs;
 }
 
-export class Session implements ReviewSession {
+/** Why answers cannot be checked or saved, in a sentence for the user. */
+interface Refusal {
+  readonly error: string;
+}
+
+/** A line for each file that was written. */
+type Saved = { readonly lines: readonly string[] } | Refusal;
+
+export class Session {
   readonly #io: Io;
   readonly #input: ReviewInput;
   readonly #sample: ReturnType<typeof sampleOf>;
@@ -42,12 +49,14 @@ export class Session implements ReviewSession {
     this.first = this.#viewOf(withLocks(loaded));
   }
 
+  /** The review as it would be with these answers in the bindings. It writes nothing. */
   readonly view = async (answers: readonly Answer[]): Promise<ReviewView | Refusal> => {
     const edited = await this.#load(answers);
     return 'error' in edited ? edited : this.#viewOf(edited.loaded);
   };
 
-  readonly save = async (answers: readonly Answer[]): ReturnType<ReviewSession['save']> => {
+  /** Writes the answers to the bindings, and updates the lock. */
+  readonly save = async (answers: readonly Answer[]): Promise<Saved> => {
     const edited = await this.#load(answers);
     if ('error' in edited) return edited;
     const lines: string[] = [];
@@ -61,7 +70,7 @@ export class Session implements ReviewSession {
   };
 
   /** Brings the lock up to date with the bindings. Unless `addsEntries`, a diagram without an entry stays without one. */
-  async lock({ loaded, specs }: View, addsEntries: boolean): ReturnType<ReviewSession['save']> {
+  async lock({ loaded, specs }: View, addsEntries: boolean): Promise<Saved> {
     // Only `--update-lock` accepts a change in the code, so an entry otherwise changes only with its arrows.
     const hasChanged = ({ contract: { lock }, verdict: { outcome, paths } }: Reviewed): boolean =>
       lock?.acceptsChanges === true ||
