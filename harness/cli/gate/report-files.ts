@@ -1,4 +1,5 @@
-import { lstat, open, rm, stat, truncate } from 'node:fs/promises';
+import { lstat, rm, stat, truncate } from 'node:fs/promises';
+import { readStart } from '../input/file-start.ts';
 
 /** The reports that are written to a file. Each name is a reporter, a flag and a key under `reports` in the config. */
 export const FILE_REPORTS = ['html', 'junit', 'sarif', 'markdown'] as const;
@@ -20,7 +21,11 @@ const SIGNATURES = [
 ];
 const RESULT_SIGNATURE = /^\{"v":\d+,"format":"asdrawn/;
 /** How much of a file's start is needed to recognize it. */
-export const SIGNATURE_BYTES = 4096;
+const SIGNATURE_BYTES = 4096;
+
+/** The start of a file, by which to recognize it. Empty for any other path, since opening a named pipe would block. */
+export const startOf = async (file: string): Promise<string> =>
+  (await stat(file).catch(() => null))?.isFile() === true ? (await readStart(file, SIGNATURE_BYTES)).toString() : '';
 
 /** Whether this is the start of a report or result file that asdrawn wrote. */
 export const isOwnOutput = (start: string): boolean =>
@@ -32,21 +37,12 @@ export const isOwnOutput = (start: string): boolean =>
  */
 export async function removeStaleReports(files: readonly string[]): Promise<void> {
   for (const file of files) {
+    const start = await startOf(file);
+    if (!SIGNATURES.some((signature) => signature.test(start))) continue;
     try {
-      if (await isOwnReport(file)) await ((await lstat(file)).isSymbolicLink() ? truncate(file) : rm(file));
+      await ((await lstat(file)).isSymbolicLink() ? truncate(file) : rm(file));
     } catch {
       // A missing file needs no removal, and an unwritable one is reported when the report is written.
     }
-  }
-}
-
-async function isOwnReport(file: string): Promise<boolean> {
-  if (!(await stat(file)).isFile()) return false;
-  const handle = await open(file);
-  try {
-    const start = (await handle.read(Buffer.alloc(SIGNATURE_BYTES))).buffer.toString();
-    return SIGNATURES.some((signature) => signature.test(start));
-  } finally {
-    await handle.close();
   }
 }
