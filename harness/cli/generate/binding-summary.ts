@@ -33,37 +33,25 @@ export function bindingSummary(name: string, binding: BindingText): string {
 
 /** The doubtful parts of a binding. */
 function reviewNotes(binding: BindingText): readonly string[] {
-  const { orderOnly, unobservable } = binding;
+  const { isRefused, isUnbound, isCut, isHappyPath, isShapeOnly, areRunsMixed } = binding;
   return [
-    ...(binding.isRefused === true
-      ? [
-          'too few names and labels resemble the trace, so the entries are only comments: uncomment them if they are right',
-        ]
-      : []),
-    ...(binding.isUnbound === true
-      ? ['the sample conforms without a binding, but does worse with the inferred entries, so they are only comments']
-      : []),
-    ...(binding.isCut === true
-      ? ['the search for repairs stopped at its limit: raise --search-width to try more']
-      : []),
-    ...(binding.isHappyPath === true
-      ? ['only failed requests violate it: to exclude them, uncomment "entryStatus" in the binding']
-      : []),
+    isRefused &&
+      'too few names and labels resemble the trace, so the entries are only comments: uncomment them if they are right',
+    isUnbound &&
+      'the sample conforms without a binding, but does worse with the inferred entries, so they are only comments',
+    isCut && 'the search for repairs stopped at its limit: raise --search-width to try more',
+    isHappyPath && 'only failed requests violate it: to exclude them, uncomment "entryStatus" in the binding',
     ...listLines('seen in both orders', binding.races).map(
       (line) => `${line}; if that is a harmless race, uncomment "unordered" in the binding`,
     ),
     ...listLines('the sample DIFFERS from the diagram', binding.differing).map(
       (line) => `${line}; if that is a bug, fix it and bind again, or the binding will hide it`,
     ),
-    ...listLines('mapped by order alone, please review', orderOnly),
-    ...listLines(`${binding.isOfCalls === true ? '' : 'marked '}unobservable, so not checked`, unobservable),
-    ...(binding.isShapeOnly === true
-      ? ['few labels resemble their events: make sure that the sample shows this flow']
-      : []),
-    ...(binding.areRunsMixed === true
-      ? ['concurrent runs cannot be separated: record a trace ID or an ID attribute']
-      : []),
-  ];
+    ...listLines('mapped by order alone, please review', binding.orderOnly),
+    ...listLines(`${binding.isOfCalls === true ? '' : 'marked '}unobservable, so not checked`, binding.unobservable),
+    isShapeOnly && 'few labels resemble their events: make sure that the sample shows this flow',
+    areRunsMixed && 'concurrent runs cannot be separated: record a trace ID or an ID attribute',
+  ].filter((note) => typeof note === 'string');
 }
 
 /** `strengthText` as a line that is safe to print. */
