@@ -90,7 +90,7 @@ export class CallRanking {
   /** The operation that the arrow is known to mean, or else its best candidate. */
   likeliest(arrow: CallArrow): Operation | undefined {
     const entry = this.#proposal.draft.get(arrow);
-    return entry?.kind === 'named' ? entry.operation : this.of(arrow)[0];
+    return entry?.isNamed === true ? entry.operation : this.of(arrow)[0];
   }
 
   /** Without a word in common, an operation must occur where the arrow is drawn: inside the outer call, if that is known. */
@@ -105,7 +105,7 @@ export class CallRanking {
     const hasInner = this.#arrows.some(({ parent }) => parent === arrow.message.index);
     if (outer === undefined && hasInner && operation.bodies.length === 0) return false;
     if (likeness >= SURE_LIKENESS || (isConstructor(operation) && this.#fit(to, operation) === 1)) return true;
-    if (entry?.kind === 'named' && occurrences === undefined) return false;
+    if (entry?.isNamed === true && occurrences === undefined) return false;
     // Most self-arrows are no calls.
     return from !== to || likeness > 0 || operation.bodies.length > 0;
   }
@@ -115,7 +115,7 @@ export class CallRanking {
     const { calls, operations, draft } = this.#proposal;
     const known = [...draft].filter(
       ([other, entry]) =>
-        other !== arrow && other.parent === arrow.parent && entry.kind === 'named' && entry.operation === operation,
+        other !== arrow && other.parent === arrow.parent && entry.isNamed && entry.operation === operation,
     );
     const parent = calls.arrows.get(arrow.parent ?? -1);
     const around = known.length > 0 && parent ? this.likeliest(parent) : undefined;

@@ -26,7 +26,7 @@ export function suggestForCalls({ diagram, contract, verdict }: Reviewed, trace:
     const entry = proposal.draft.get(arrow);
     // A known arrow that a mock hides, or that no test reaches, needs no other meaning.
     const operations =
-      isInDoubt(arrow.message.drawn) || entry?.kind === 'mapped' ? ranking.of(arrow).slice(0, CANDIDATES_MAX) : [];
+      isInDoubt(arrow.message.drawn) || entry?.isNamed === false ? ranking.of(arrow).slice(0, CANDIDATES_MAX) : [];
     const outer = proposal.calls.arrows.get(arrow.parent ?? -1);
     const around = operations.length > 0 && outer && ranking.likeliest(outer);
     const candidates = operations.map((operation) => {
@@ -43,9 +43,9 @@ export function suggestForCalls({ diagram, contract, verdict }: Reviewed, trace:
   });
   const outermost = arrows.filter(({ parent }) => parent === undefined);
   const entries = outermost.flatMap((arrow) => {
-    const { kind, caller } = proposal.draft.get(arrow) ?? {};
+    const { isNamed = false, caller } = proposal.draft.get(arrow) ?? {};
     const hasInner = arrows.some(({ parent }) => parent === arrow.message.index);
-    const own = kind === 'named' ? [ranking.likeliest(arrow)] : ranking.of(arrow).slice(0, 2);
+    const own = isNamed ? [ranking.likeliest(arrow)] : ranking.of(arrow).slice(0, 2);
     // Calls that a participant makes on its own are shown inside the function that makes them.
     const outer = own[0]?.uses.find((use) => use.outer !== undefined)?.outer;
     return [caller ?? (hasInner || outer === undefined ? undefined : proposal.operations.of(outer)), ...own];

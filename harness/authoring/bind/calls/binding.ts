@@ -84,7 +84,7 @@ function withoutContradictions(
   for (;;) {
     const verdict = verdictOf(draft);
     const violations = verdict.instances.flatMap((run) => run.violations.slice(0, 1));
-    const guesses = [...draft].filter(([, { kind }]) => kind === 'mapped');
+    const guesses = [...draft].filter(([, { isNamed }]) => !isNamed);
     const blamed = guesses.find(([{ message }, entry]) =>
       violations.some(
         ({ kind, arrow, mustFollow, expected }) =>

@@ -6,21 +6,17 @@ import { comment, scalar, section } from '../yaml-text.ts';
 import type { Mapped } from './evidence.ts';
 import { placeLikeness, SURE_LIKENESS } from './resemblance.ts';
 
-/** What the binding says about a call arrow. */
-export type Entry =
-  | (Mapped & {
-      readonly kind: 'mapped';
-      /** Another operation that fits almost as well. */
-      readonly rival?: Mapped | undefined;
-    })
-  /** The label names its operation, so the entry only tells whose code that is. */
-  | (Mapped & { readonly kind: 'named' });
+/** What the binding says about a call arrow. If its label names the operation, that is only whose code it is. */
+export interface Entry extends Mapped {
+  /** Another operation that fits almost as well. */
+  readonly rival?: Mapped | undefined;
+}
 
 export type Draft = ReadonlyMap<CallArrow, Entry>;
 
 /** Whether the label's words single out the operation, so that a difference from it is not the search's own mistake. */
 export const isSure = (entry: Entry | undefined): boolean =>
-  entry?.kind === 'named' || (entry?.kind === 'mapped' && entry.likeness >= SURE_LIKENESS && entry.rival === undefined);
+  entry !== undefined && (entry.isNamed || (entry.likeness >= SURE_LIKENESS && entry.rival === undefined));
 
 /** The `participants` and `messages` of a draft. `events` has the number of events of each arrow, for the comments. */
 export function draftLines(diagram: CallDiagram, draft: Draft, events: readonly number[] = []): string[] {
@@ -28,7 +24,7 @@ export function draftLines(diagram: CallDiagram, draft: Draft, events: readonly 
   const byDrawn = new Map([...draft].map(([{ message }, entry]) => [message.drawn, entry]));
   const entries = contract.drawn.map((drawn) => {
     const entry = byDrawn.get(drawn.index);
-    const details = entry?.kind === 'mapped' ? { match: entry.operation.pattern } : {};
+    const details = entry?.isNamed === false ? { match: entry.operation.pattern } : {};
     return { arrow: { drawn }, choice: { kind: 'call' }, details, entry };
   });
   const messages = messageLines(contract, entries, events, (group) => [
@@ -38,7 +34,7 @@ export function draftLines(diagram: CallDiagram, draft: Draft, events: readonly 
 }
 
 function notesOn(entry: Entry | undefined): string[] {
-  if (entry?.kind !== 'mapped') return [];
+  if (entry?.isNamed !== false) return [];
   const basis = isSure(entry) ? 'its words' : 'its participants and order';
   return [
     `${REVIEW}: guessed from ${basis}${entry.rival === undefined ? '' : `; or ${entry.rival.operation.pattern}`}`,

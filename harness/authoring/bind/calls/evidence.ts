@@ -67,7 +67,7 @@ export interface Mapped {
   readonly operation: Operation;
   readonly likeness: number;
   /** `check` matches the operation by the label, without a binding. */
-  readonly isNamed?: boolean | undefined;
+  readonly isNamed: boolean;
   /** The sender's function that makes the call, if no arrow calls the sender. */
   readonly caller?: Operation | undefined;
 }
@@ -190,7 +190,7 @@ export class Evidence {
 
   /** Many functions have the shape of a story. One that the tests never tell must not take the most similar function. */
   #entryGain(arrow: CallArrow, { operation, likeness, isNamed, nameGain }: Candidate): number {
-    if (isNamed === true) return 0;
+    if (isNamed) return 0;
     const { contract, arrows, participants, calleeOf } = this.#diagram;
     const texts = [contract.spec.name];
     for (let outer = arrows.get(arrow.parent ?? -1); outer !== undefined; outer = arrows.get(outer.parent ?? -1))

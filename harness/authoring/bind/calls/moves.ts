@@ -54,7 +54,7 @@ export class CallMoves implements Alignment<State, Choice> {
     const { from, to, index } = arrow.message;
     const isDue =
       from !== to && this.#turns.get(index)?.length === this.#turns.get(outer?.arrow.message.index ?? -1)?.length;
-    const isMissing = isDue && outer !== undefined && outer.operation.bodies.length > 0 && outer.isNamed !== true;
+    const isMissing = isDue && outer !== undefined && outer.operation.bodies.length > 0 && !outer.isNamed;
     const unmapped = { choice: undefined, gain: isMissing ? WEIGHTS.missing : 0, next: () => state };
     const moves = this.#evidence.candidatesOf(arrow, outer?.operation).flatMap((candidate) => {
       const { operation, likeness, isNamed, outlook } = candidate;
@@ -62,20 +62,14 @@ export class CallMoves implements Alignment<State, Choice> {
       const fitted = outer && this.#fit(arrow, operation, outer, state);
       const isTaken = outer === undefined && state.placed.some((one) => one.operation === operation);
       if (owned === undefined || (outer !== undefined && fitted === undefined) || isTaken) return [];
-      const placed = {
-        arrow,
-        operation,
-        likeness,
-        isNamed,
-        outer,
-        positions: fitted?.positions ?? new Map<number, number>(),
-      };
+      const mapped = { operation, likeness, isNamed };
+      const placed = { ...mapped, arrow, outer, positions: fitted?.positions ?? new Map<number, number>() };
       const next = (): State => ({
         placed: [...state.placed, placed],
         claims: owned.claim === undefined ? state.claims : new Map(state.claims).set(operation.place, owned.claim),
       });
       const gain = candidate.gain + owned.gain + (fitted?.gain ?? 0);
-      return { choice: { operation, likeness, isNamed, isEntry: outer === undefined }, gain, outlook, next };
+      return { choice: { ...mapped, isEntry: outer === undefined }, gain, outlook, next };
     });
     return [unmapped, ...moves];
   };
@@ -92,7 +86,7 @@ export class CallMoves implements Alignment<State, Choice> {
     { claims }: State,
   ): { readonly gain: number; readonly claim?: Claim } | undefined {
     const claim = operation.kind === 'request' ? undefined : claims.get(operation.place);
-    if (isNamed === true && claim?.lifeline === from && !this.#diagram.participants.isFound(to)) return { gain: 0 };
+    if (isNamed && claim?.lifeline === from && !this.#diagram.participants.isFound(to)) return { gain: 0 };
     if (claim !== undefined && claim.lifeline !== to) return undefined;
     if (from === to || operation.kind === 'request') return { gain: ownGain ?? 0 };
     const trust = Math.min(WEIGHTS.guessed, ownGain ?? nameGain + (WEIGHTS.words * likeness) / 2);

@@ -17,7 +17,7 @@ export function proposeOwnStart(diagram: Diagram, calls: CallDiagram, propose: (
   if (own.length < 2 || calls.contract.lifelines[sender]?.isActor === true) return new Map();
   const proposal = [...propose(new CallDiagram(compileContract(withCaller(diagram), []).value, calls.facts))];
   const [, start] = proposal.find(([{ message }]) => message.drawn === 0) ?? [];
-  if (start?.kind !== 'mapped') return new Map();
+  if (start?.isNamed !== false) return new Map();
   return new Map(
     proposal.flatMap(([{ message }, entry]): [CallArrow, Entry][] => {
       const arrow = arrows.find((one) => one.message.drawn === message.drawn - 1);

@@ -4,7 +4,7 @@ import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { Diagram } from '../../../diagrams/diagram/index.ts';
 import type { CallsFacts, Trace } from '../../../traces/trace/index.ts';
 import { bestPaths, decisionsOf } from '../search/beam.ts';
-import { isSure, type Draft, type Entry } from './draft.ts';
+import { isSure, type Draft } from './draft.ts';
 import { CallMoves, type Choice } from './moves.ts';
 import { Operations } from './operations.ts';
 import { proposeOwnStart } from './own-start.ts';
@@ -50,12 +50,9 @@ function propose(calls: CallDiagram, operations: Operations): Draft {
       const inside = drawnInside(calls.contract, arrow.message.drawn);
       const isMapped = (one: CallArrow, at: number): boolean =>
         inside.includes(one.message.drawn) && decisions[at]?.choice !== undefined;
-      if (choice === undefined || (choice.isEntry && choice.isNamed !== true && !moves.arrows.some(isMapped)))
-        return [];
+      if (choice === undefined || (choice.isEntry && !choice.isNamed && !moves.arrows.some(isMapped))) return [];
       const close = rival !== undefined && rival.margin < CLOSE_MARGIN ? rival.choice : undefined;
-      const entry: Entry =
-        choice.isNamed !== true ? { kind: 'mapped', ...choice, rival: close } : { kind: 'named', ...choice };
-      return [[arrow, entry] as const];
+      return [[arrow, { ...choice, rival: close }] as const];
     }),
   );
 }
