@@ -8,6 +8,7 @@ export {
   type BindingTextOptions,
 } from './first-binding.ts';
 export { isSure } from './calls/draft.ts';
+export { memoized } from './calls/memoized.ts';
 export type { Operation, Operations } from './calls/operations.ts';
 export { proposalFor, type Proposal, type Recording } from './calls/proposal.ts';
 export {

@@ -4,6 +4,7 @@ import {
   contradicts,
   isAdapterOf,
   labelLikeness,
+  memoized,
   placeLikeness,
   SURE_LIKENESS,
   testLikeness,
@@ -54,17 +55,13 @@ export class CallRanking {
   readonly #proposal: Proposal;
   readonly #all: readonly Operation[];
   readonly #arrows: readonly CallArrow[];
-  readonly #alone = new Map<CallArrow, ReadonlyMap<Operation, number>>();
-  readonly #ranked = new Map<CallArrow, readonly Operation[]>();
 
   constructor(proposal: Proposal) {
     [this.#proposal, this.#all] = [proposal, proposal.operations.all];
     this.#arrows = [...proposal.calls.arrows.values()];
   }
 
-  of(arrow: CallArrow): readonly Operation[] {
-    const known = this.#ranked.get(arrow);
-    if (known !== undefined) return known;
+  readonly of = memoized((arrow: CallArrow): readonly Operation[] => {
     const { draft } = this.#proposal;
     const taken = new Set([...draft.values()].map(({ operation }) => operation));
     const inContext = this.#contextOf(arrow);
@@ -76,16 +73,14 @@ export class CallRanking {
     const isPlausible = (operation: Operation): boolean =>
       draft.get(arrow)?.operation === operation ||
       (this.#isInReach(arrow, operation) && !this.#isSpokenFor(arrow, operation));
-    const ranked = best(scored)
+    return best(scored)
       .slice(0, CONSIDERED_MAX)
       .filter(isPlausible)
       .filter(
         (operation, at, all) =>
           !isRequest(operation) || all.slice(0, at).filter(isRequest).length < REQUESTS_MAX || arrow.kind === 'request',
       );
-    this.#ranked.set(arrow, ranked);
-    return ranked;
-  }
+  });
 
   /** The operation that the arrow is known to mean, or else its best candidate. */
   likeliest(arrow: CallArrow): Operation | undefined {
@@ -164,9 +159,7 @@ export class CallRanking {
   }
 
   /** The evidence from the arrow's own label and ends. */
-  #scoresAlone(arrow: CallArrow): ReadonlyMap<Operation, number> {
-    const known = this.#alone.get(arrow);
-    if (known !== undefined) return known;
+  readonly #scoresAlone = memoized((arrow: CallArrow): ReadonlyMap<Operation, number> => {
     const { contract } = this.#proposal.calls;
     const { from, to, drawn } = arrow.message;
     const text = contract.drawn[drawn]?.text ?? '';
@@ -177,42 +170,27 @@ export class CallRanking {
       (arrow.parent === undefined ? WEIGHTS.tests * testLikeness(`${text} ${contract.spec.name}`, operation) : 0) +
       (contradicts(arrow.verb, operation) ? WEIGHTS.opposed : 0) +
       (isConstructor(operation) ? (CREATES.test(text) ? WEIGHTS.created : WEIGHTS.constructor) : 0);
-    const scores = new Map(this.#all.map((operation) => [operation, scoreOf(operation)]));
-    this.#alone.set(arrow, scores);
-    return scores;
-  }
+    return new Map(this.#all.map((operation) => [operation, scoreOf(operation)]));
+  });
 
-  readonly #callers = new Map<Operation, readonly Operation[]>();
-
-  #callersOf(operation: Operation): readonly Operation[] {
-    const callers = this.#callers.get(operation) ?? [
-      ...new Set(operation.uses.flatMap(({ outer }) => (outer && this.#proposal.operations.of(outer)) ?? [])),
-    ];
-    this.#callers.set(operation, callers);
-    return callers;
-  }
-
-  readonly #fits = new Map<number | null, Map<Operation, number>>();
+  readonly #callersOf = memoized(({ uses }: Operation): readonly Operation[] => [
+    ...new Set(uses.flatMap(({ outer }) => (outer && this.#proposal.operations.of(outer)) ?? [])),
+  ]);
 
   /** From 0 to 1: how likely the operation is the participant's. */
-  #fit(lifeline: number | null, operation: Operation): number {
-    const fits = this.#fits.get(lifeline) ?? new Map<Operation, number>();
-    const known = this.#fits.set(lifeline, fits).get(lifeline)?.get(operation);
-    if (known !== undefined) return known;
+  readonly #fit = memoized((lifeline: number | null, operation: Operation): number => {
     const { contract, participants, calleeOf } = this.#proposal.calls;
     const { id = '', label = '' } = contract.lifelines[lifeline ?? -1] ?? {};
     const { owner, standsFor } = calleeOf(operation.first);
     const isRemote = isRequest(operation) && participants.mayBeRemote(lifeline);
     const isOwn = owner === lifeline || standsFor.includes(lifeline ?? -1);
-    const fit = Math.max(
+    return Math.max(
       placeLikeness([label, id], operation),
       isOwn ? (participants.unitsOf(lifeline).length > 1 && !participants.isCertain(lifeline) ? 0.4 : 1) : 0,
       isAdapterOf(contract.lifelines, lifeline, operation) ? 0.8 : 0,
       isRemote ? 0.4 : 0,
     );
-    fits.set(operation, fit);
-    return fit;
-  }
+  });
 }
 
 const best = (scored: readonly (readonly [Operation, number])[]): Operation[] =>

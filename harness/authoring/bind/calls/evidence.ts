@@ -1,5 +1,6 @@
 /** Weighs the evidence that an arrow means an operation, whatever the other arrows are mapped to. */
 import type { CallArrow, CallDiagram } from '../../../checking/checker/index.ts';
+import { memoized } from './memoized.ts';
 import type { Operation, Operations } from './operations.ts';
 import {
   contradicts,
@@ -88,8 +89,6 @@ export class Evidence {
   readonly #operations: Operations;
   readonly #arrows: readonly CallArrow[];
   readonly #storeGain: number;
-  readonly #known = new Map<CallArrow, Map<Operation, Candidate | undefined>>();
-  readonly #ranked = new Map<CallArrow, Map<Operation | undefined, Ranked[]>>();
 
   constructor(diagram: CallDiagram, operations: Operations) {
     [this.#diagram, this.#operations, this.#arrows] = [diagram, operations, [...diagram.arrows.values()]];
@@ -99,10 +98,7 @@ export class Evidence {
   }
 
   /** The best operations for an arrow inside `outer`. The outlook of each is what the arrows drawn inside it may gain. */
-  candidatesOf(arrow: CallArrow, outer: Operation | undefined): readonly Ranked[] {
-    const ranked = this.#ranked.get(arrow) ?? new Map<Operation | undefined, Ranked[]>();
-    const known = this.#ranked.set(arrow, ranked).get(arrow)?.get(outer);
-    if (known !== undefined) return known;
+  readonly candidatesOf = memoized((arrow: CallArrow, outer: Operation | undefined): readonly Ranked[] => {
     const inner = this.#arrows.filter(({ parent }) => parent === arrow.message.index);
     const gainOf = (one: Candidate | undefined): number =>
       one ? one.gain + (one.ownGain ?? WEIGHTS.unowned + one.nameGain) : 0;
@@ -123,7 +119,7 @@ export class Evidence {
     const operations = outer
       ? [...this.#operations.inside(outer).occurrences.keys()]
       : this.#operations.all.filter(isEntry);
-    const candidates = operations
+    return operations
       .flatMap((operation) => this.#candidate(arrow, operation) ?? [])
       .map((candidate) =>
         outer ? candidate : { ...candidate, gain: candidate.gain + this.#entryGain(arrow, candidate) },
@@ -132,17 +128,9 @@ export class Evidence {
       .map((candidate) => ({ ...candidate, outlook: outlookOf(candidate.operation) }))
       .sort((one, other) => gainOf(other) + other.outlook - gainOf(one) - one.outlook)
       .slice(0, outer ? CANDIDATES_MAX.inner : CANDIDATES_MAX.entry);
-    ranked.set(outer, candidates);
-    return candidates;
-  }
+  });
 
-  #candidate(arrow: CallArrow, operation: Operation): Candidate | undefined {
-    const known = this.#known.get(arrow) ?? new Map<Operation, Candidate | undefined>();
-    if (!known.has(operation)) this.#known.set(arrow, known.set(operation, this.#weigh(arrow, operation)));
-    return known.get(operation);
-  }
-
-  #weigh(arrow: CallArrow, operation: Operation): Candidate | undefined {
+  readonly #candidate = memoized((arrow: CallArrow, operation: Operation): Candidate | undefined => {
     const { contract, participants } = this.#diagram;
     const { from, to, drawn } = arrow.message;
     const { kind, first, pattern, className } = operation;
@@ -186,7 +174,7 @@ export class Evidence {
       ownGain: from === to ? WEIGHTS.selfArrow : isOwn ? known : kind === 'request' ? Number(isServer) / 2 : undefined,
       nameGain: WEIGHTS.name * (ownLikeness - Math.max(0, Math.max(...likenesses) - ownLikeness)) + Number(isServer),
     };
-  }
+  });
 
   /** Many functions have the shape of a story. One that the tests never tell must not take the most similar function. */
   #entryGain(arrow: CallArrow, { operation, likeness, isNamed, nameGain }: Candidate): number {

@@ -10,6 +10,7 @@ import {
 import { maskText } from '../../../base/secrets/index.ts';
 import type { CallsFacts, SourceUnit, Trace } from '../../../traces/trace/index.ts';
 import { labelShapes, printShape } from '../label-shapes.ts';
+import { memoized } from './memoized.ts';
 
 /** The calls of one function, route or statement. A mock of the project's function counts as that function. */
 export interface Operation {
@@ -62,7 +63,6 @@ export class Operations {
   readonly #dispatchers: ReadonlySet<string | undefined>;
   readonly #byKey = new Map<string, Operation>();
   readonly #byNode = new Map<CallNode, Operation | undefined>();
-  readonly #insides = new Map<Operation, Inside>();
 
   constructor({ events }: Trace, { units }: CallsFacts) {
     this.roots = callTreesOf(events);
@@ -120,9 +120,7 @@ export class Operations {
     return this.#byNode.get(node);
   }
 
-  inside(operation: Operation): Inside {
-    const known = this.#insides.get(operation);
-    if (known !== undefined) return known;
+  readonly inside = memoized((operation: Operation): Inside => {
     const different = new Map(operation.bodies.slice(0, LIMITS.calls).map((body) => [shapeOf(body, 3), body]));
     const bodies = [...different.values()].sort((one, other) => Number(hasFailed(one)) - Number(hasFailed(other)));
     const occurrences = new Map<Operation, Occurrence[]>();
@@ -133,10 +131,8 @@ export class Operations {
           occurrences.set(inner, [...(occurrences.get(inner) ?? []), { body, position, path }]);
       }
     const count = bodies.filter((body) => !hasFailed(body)).length || bodies.length;
-    const inside = { occurrences, succeeded: new Set(bodies.slice(0, Math.min(count, LIMITS.bodies)).keys()) };
-    this.#insides.set(operation, inside);
-    return inside;
-  }
+    return { occurrences, succeeded: new Set(bodies.slice(0, Math.min(count, LIMITS.bodies)).keys()) };
+  });
 
   #callsInside(root: CallNode): { readonly node: CallNode; readonly path: readonly string[] }[] {
     const found = [];

@@ -1,0 +1,13 @@
+import { getOrCompute } from '../../../checking/checker/index.ts';
+
+/** Remembers the results of a function of one or two arguments, which are compared by identity. */
+export function memoized<Args extends readonly [unknown, unknown?], Result>(
+  compute: (...args: Args) => Result,
+): (...args: Args) => Result {
+  const results = new Map<unknown, Map<unknown, Result>>();
+  return (...args) => {
+    const own = getOrCompute(results, args[0], () => new Map<unknown, Result>());
+    if (!own.has(args[1])) own.set(args[1], compute(...args));
+    return own.get(args[1]) as Result;
+  };
+}
