@@ -1,12 +1,5 @@
 /** Merges recorded calls into operations, and lists what happens inside each, over all tests. */
-import {
-  callsIn,
-  callTreesOf,
-  hasBody,
-  hasFailed,
-  wordsOfName,
-  type CallNode,
-} from '../../../checking/checker/index.ts';
+import { callTreesOf, hasBody, hasFailed, wordsOfName, type CallNode } from '../../../checking/checker/index.ts';
 import { maskText } from '../../../base/secrets/index.ts';
 import type { CallsFacts, SourceUnit, Trace } from '../../../traces/trace/index.ts';
 import { labelShapes, printShape } from '../label-shapes.ts';
@@ -58,36 +51,25 @@ const IDENTIFIER = /^[A-Za-z_$][\w$]*$/u;
 
 /** The operations of one recording. */
 export class Operations {
-  readonly roots: readonly CallNode[];
   readonly #units: ReadonlyMap<string, readonly SourceUnit[]>;
   readonly #dispatchers: ReadonlySet<string | undefined>;
   readonly #byKey = new Map<string, Operation>();
   readonly #byNode = new Map<CallNode, Operation | undefined>();
 
   constructor({ events }: Trace, { units }: CallsFacts) {
-    this.roots = callTreesOf(events);
     const declaring = new Map<string, SourceUnit[]>();
     for (const unit of units)
       for (const name of unit.functions) declaring.set(name, [...(declaring.get(name) ?? []), unit]);
     this.#units = declaring;
-    const nodes = this.roots.flatMap(callsIn);
+    const uses = callTreesOf(events).flatMap(usesIn);
+    const nodes = uses.map(({ node }) => node);
     const requests = nodes.filter(({ call }) => call.role !== 'function');
     const shapes = labelShapes(requests.map(({ start }) => start.event));
     const routes = new Map(shapes.map((shape, at) => [requests[at], maskText(printShape(shape))]));
-    const helpers = new Set(
-      nodes.flatMap(({ call, children }) =>
-        children.filter((one) => one.call.file === call.file && call.role === 'function'),
-      ),
-    );
-    const uses = new Map<CallNode, Use>();
-    for (const node of nodes) {
-      const use = uses.get(node) ?? { node, outer: undefined, test: node.call.test };
-      uses.set(node, use);
-      for (const child of node.children) uses.set(child, { node: child, outer: node, test: use.test });
-    }
     this.#dispatchers = dispatchersAmong(nodes);
     // Real calls come first, since a mock may not tell its function's class.
-    for (const node of [...nodes.filter(hasBody), ...nodes.filter((one) => !hasBody(one))]) {
+    for (const use of [...uses.filter(({ node }) => hasBody(node)), ...uses.filter(({ node }) => !hasBody(node))]) {
+      const { node, outer } = use;
       const described = this.#describe(node, routes.get(node));
       if (described === undefined) continue;
       const { kind, pattern, file, className, place } = described;
@@ -101,10 +83,10 @@ export class Operations {
         tests: new Set(),
         uses: [],
       };
-      operation.uses.push(uses.get(node) ?? { node, outer: undefined, test: undefined });
+      operation.uses.push(use);
       if (hasBody(node)) operation.bodies.push(node);
       if (node.call.test !== undefined) operation.tests.add(node.call.test);
-      operation.isCalledFromOutside ||= !helpers.has(node);
+      operation.isCalledFromOutside ||= outer?.call.role !== 'function' || outer.call.file !== node.call.file;
       this.#byKey.set(hasBody(node) ? key : general, operation);
       if (!this.#byKey.has(general)) this.#byKey.set(general, operation);
       this.#byNode.set(node, operation);
@@ -183,6 +165,13 @@ export class Operations {
   }
 }
 
+/** A call and all the calls inside it, each before its children. */
+function usesIn(root: CallNode): Use[] {
+  const uses: Use[] = [{ node: root, outer: undefined, test: root.call.test }];
+  for (const { node: outer, test } of uses) for (const node of outer.children) uses.push({ node, outer, test });
+  return uses;
+}
+
 /** The first argument of a written call, if it is a string that names something, such as an action, an event or a table. */
 const keyOf = (written = ''): string | undefined => /^[^(']*\(('[\w/:.@#{}<>-]+')/u.exec(written)?.[1];
 
@@ -202,7 +191,7 @@ function dispatchersAmong(nodes: readonly CallNode[]): Set<string | undefined> {
 }
 
 /** A text that is equal for calls which made the same calls, down to `depth`, with the same outcomes. */
-export function shapeOf(node: CallNode, depth: number): string {
+function shapeOf(node: CallNode, depth: number): string {
   const inner = depth === 0 ? [] : node.children.map((child) => shapeOf(child, depth - 1));
   const { file = '', role, written } = node.call;
   const { label } = node.start.event;
