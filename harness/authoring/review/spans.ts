@@ -1,7 +1,7 @@
 /** The candidates and recorded paths of a diagram that is checked against spans, HTTP exchanges or native events. */
 import type { Contract } from '../../diagrams/contract/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
-import { isUnsuccessful } from '../../checking/checker/index.ts';
+import { groupBy, isUnsuccessful } from '../../checking/checker/index.ts';
 import {
   guessFor,
   patternOf,
@@ -11,24 +11,15 @@ import {
   type Ranked,
   type Sample,
 } from '../bind/index.ts';
-import type { CallTree, Candidate, RecordedOperation, RecordedPath } from './types.ts';
+import type { CallTree, RecordedOperation, RecordedPath, Suggested, Suggestions } from './types.ts';
 
 const CANDIDATES_MAX = 5;
 const PATHS_MAX = 5;
 const CHILDREN_MAX = 40;
 const DEPTH_MAX = 20;
 
-interface Suggestions {
-  readonly candidates: readonly Omit<Candidate, 'line'>[];
-  readonly isGoodGuess: boolean;
-}
-
 /** The candidates of each call by its index, and the distinct request trees of the likely entry points. */
-export function suggestForSpans(
-  diagram: Diagram,
-  contract: Contract,
-  sample: Sample,
-): { readonly arrows: ReadonlyMap<number, Suggestions>; readonly paths: readonly RecordedPath[] } {
+export function suggestForSpans(diagram: Diagram, contract: Contract, sample: Sample): Suggestions {
   const { tree, arrows } = rankCandidates({ diagram, sample }, guessFor(diagram, sample), contract);
   const likely = [...arrows.values()].flatMap(([first]) => first?.node ?? []);
   return {
@@ -44,7 +35,7 @@ const operationOf = (node: CallNode): RecordedOperation => ({
 });
 
 /** The same operation in several requests is one candidate. */
-function suggestionsOf({ roots }: Requests, ranked: readonly Ranked[]): Suggestions {
+function suggestionsOf({ roots }: Requests, ranked: readonly Ranked[]): Suggested {
   const keyOf = ({ node, participants }: Ranked): string => JSON.stringify([node.text, participants]);
   const best = new Map<string, Ranked>();
   for (const one of ranked) if (best.size < CANDIDATES_MAX && !best.has(keyOf(one))) best.set(keyOf(one), one);
@@ -59,12 +50,7 @@ function suggestionsOf({ roots }: Requests, ranked: readonly Ranked[]): Suggesti
 
 /** The trees of the requests that have these nodes. Each entry point gets its most frequent tree before any gets a second. */
 function pathsOf(requests: Requests, likely: readonly CallNode[]): readonly RecordedPath[] {
-  const children = new Map<number | undefined, number[]>();
-  for (const event of requests.nodeOf.keys()) {
-    const siblings = children.get(requests.parents[event]) ?? [];
-    children.set(requests.parents[event], siblings);
-    siblings.push(event);
-  }
+  const children = groupBy([...requests.nodeOf.keys()], (event) => requests.parents[event]);
   const entries = new Set(likely.map(({ events: [first = -1] }) => requests.nodeOf.get(requests.roots[first] ?? -1)));
   return [...entries]
     .flatMap((entry) => {

@@ -100,11 +100,14 @@ export interface Answer extends Meaning {
   readonly arrow: number;
 }
 
+/** What a recording offers for one arrow. */
+export interface Suggested {
+  readonly candidates: readonly Omit<Candidate, 'line'>[];
+  readonly isGoodGuess: boolean;
+}
+
 /** What a recording offers for one diagram: the candidates of each arrow, by its index, and the likely paths. */
 export interface Suggestions {
-  readonly arrows: ReadonlyMap<
-    number,
-    { readonly candidates: readonly Omit<Candidate, 'line'>[]; readonly isGoodGuess: boolean }
-  >;
+  readonly arrows: ReadonlyMap<number, Suggested>;
   readonly paths: readonly RecordedPath[];
 }
