@@ -6,7 +6,15 @@ export type { CheckOptions, PartitionOptions, Progress } from './in-memory/optio
 export { emptyResult, type PartitionResult } from './results/partition-result.ts';
 export { mergeResults, ResultBuilder } from './results/result-builder.ts';
 export { verdictOfResult } from './calls/verdict.ts';
-export { callsIn, callTreesOf, hasBody, hasFailed, withoutCalls, type CallNode } from './calls/call-tree.ts';
+export {
+  callsIn,
+  callTreesOf,
+  hasBody,
+  hasFailed,
+  isCallEvent,
+  withoutCalls,
+  type CallNode,
+} from './calls/call-tree.ts';
 export { timedRunsOf } from './driver/check-calls.ts';
 export type { TimedCall, TimedRun } from './calls/timings.ts';
 export type { CallArrow } from './calls/arrows.ts';

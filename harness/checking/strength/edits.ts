@@ -1,5 +1,5 @@
 /** Plants one fault in a list of events. An operation is given by its first event, and includes everything that it caused. */
-import { readCall } from '../../traces/conventions/index.ts';
+import { groupBy, isCallEvent } from '../checker/index.ts';
 import {
   sequenceEvents,
   type SourcedEvent,
@@ -44,7 +44,7 @@ interface Extent {
 function extentOf(events: Events, first: SourcedEvent): Extent {
   const { seq, receivedSeq = seq, time = 0, span } = first.event;
   const reply = replyOf(events, first)?.event;
-  const isTimedByEnds = span !== undefined && !isRecordedCall(first);
+  const isTimedByEnds = span !== undefined && !isCallEvent(first);
   const start = isTimedByEnds ? span.sender.tickMs : time;
   const end = isTimedByEnds ? (reply?.span?.receiver ?? span.component?.end)?.tickMs : reply?.time;
   return { seq: [seq, (reply?.receivedSeq ?? reply?.seq ?? receivedSeq) + 0.5], ms: [start, end ?? start] };
@@ -114,17 +114,16 @@ function renumbered(events: Events): Events {
   const ranks = new Map(
     [...new Set(positions)].sort((one, other) => one - other).map((at, rank) => [at, 2 * rank + 1]),
   );
-  const traces = new Map<string | undefined, SpanEvent[]>();
+  const ofSpans: SpanEvent[] = [];
   const others: SourcedEvent[] = [];
   for (const one of sorted) {
-    const { seq, receivedSeq, traceId, span } = one.event;
+    const { seq, receivedSeq, span } = one.event;
     const received = receivedSeq !== undefined && { receivedSeq: ranks.get(receivedSeq) ?? 0 };
-    if (span === undefined || isRecordedCall(one)) others.push(edited(one, { seq: ranks.get(seq) ?? 0, ...received }));
-    else if (traces.get(traceId)?.push({ ...one, event: { ...one.event, span } }) === undefined)
-      traces.set(traceId, [{ ...one, event: { ...one.event, span } }]);
+    if (span === undefined || isCallEvent(one)) others.push(edited(one, { seq: ranks.get(seq) ?? 0, ...received }));
+    else ofSpans.push({ ...one, event: { ...one.event, span } });
   }
   let next = 2 * ranks.size + 1;
-  for (const trace of traces.values()) {
+  for (const trace of groupBy(ofSpans, ({ event }) => event.traceId).values()) {
     for (const one of sequenceEvents(trace, next)) others.push(one);
     next += 2 * trace.length;
   }
@@ -175,8 +174,6 @@ export function replaceWord(events: Events, calls: Events, word: string, replace
     });
   });
 }
-
-const isRecordedCall = ({ event }: SourcedEvent): boolean => readCall(event.attributes ?? {}) !== undefined;
 
 const edited = (sourced: SourcedEvent, change: Partial<TraceEvent>): SourcedEvent => ({
   ...sourced,

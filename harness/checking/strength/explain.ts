@@ -1,6 +1,6 @@
 /** Describes what each arrow matched in a sample, which faults it catches, and what else it might mean. */
-import { arrowsOfEvents, withoutCalls } from '../checker/index.ts';
-import { partsOfName, type Contract } from '../../diagrams/contract/index.ts';
+import { arrowsOfEvents, withoutCalls, wordsOfName } from '../checker/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Attribute, Trace, TraceEvent } from '../../traces/trace/index.ts';
 import { callsAmong, type ArrowVerdict, type SpecVerdict } from '../verdict/index.ts';
@@ -104,12 +104,7 @@ function operationsOf(events: readonly Described[]): SampleOperation[] {
 }
 
 const wordsOf = (texts: readonly string[]): ReadonlySet<string> =>
-  new Set(
-    texts
-      .flatMap((text) => text.split(/[^\p{L}]+/u).flatMap(partsOfName))
-      .map((word) => word.toLowerCase().replace(/s$/u, ''))
-      .filter((word) => word.length > 1),
-  );
+  new Set(wordsOfName(texts.join(' ').replace(/\p{N}/gu, ' ')).filter((word) => word.length > 1));
 
 /** Ranks operations by their two ends, and then by the words of their labels. */
 function nearestTo(

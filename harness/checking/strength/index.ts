@@ -1,13 +1,6 @@
 export { hasPath, type Token } from './diagram-paths.ts';
 export { drop, fail, repeat, replaceWord, swap } from './edits.ts';
-export {
-  operationsOf,
-  plantFaults,
-  type Operation,
-  type FaultKind,
-  type PlantedFault,
-  type Planting,
-} from './faults.ts';
+export { operationsOf, plantFaults, type Operation, type FaultKind } from './faults.ts';
 export { judge, strengthOf, type Judged, type Strength } from './strength.ts';
 export { callsOf, checkRuns } from './runs.ts';
 export { explainSample, type ExplainedArrow, type SampleOperation } from './explain.ts';
