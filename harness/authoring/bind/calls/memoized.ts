@@ -4,10 +4,9 @@ import { getOrCompute } from '../../../checking/checker/index.ts';
 export function memoized<Args extends readonly [unknown, unknown?], Result>(
   compute: (...args: Args) => Result,
 ): (...args: Args) => Result {
-  const results = new Map<unknown, Map<unknown, Result>>();
+  const results = new Map<unknown, Map<unknown, { readonly result: Result }>>();
   return (...args) => {
-    const own = getOrCompute(results, args[0], () => new Map<unknown, Result>());
-    if (!own.has(args[1])) own.set(args[1], compute(...args));
-    return own.get(args[1]) as Result;
+    const own = getOrCompute(results, args[0], () => new Map<unknown, { readonly result: Result }>());
+    return getOrCompute(own, args[1], () => ({ result: compute(...args) })).result;
   };
 }
