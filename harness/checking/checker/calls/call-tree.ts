@@ -2,6 +2,8 @@
 import { readFunction, type WrittenCall } from '../../../diagrams/contract/index.ts';
 import { readCall, type RecordedCall } from '../../../traces/conventions/index.ts';
 import type { SourcedEvent, Trace } from '../../../traces/trace/index.ts';
+import { BoundedMap } from '../base/bounded-map.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
 import { foldIdentifier } from './names.ts';
 import type { Participants } from './participants.ts';
@@ -95,31 +97,22 @@ export function calleeFinder(
   senders: ReadonlySet<number | null>,
 ): (node: CallNode) => Callee {
   const byCall = new WeakMap<RecordedCall, Callee>();
-  const byText = new Map<string, Omit<Callee, 'call'>>();
-  return ({ call, start }) => {
-    const known = byCall.get(call);
-    if (known !== undefined) return known;
+  const byText = new BoundedMap<Omit<Callee, 'call'>>(CALLEES_MAX);
+  const find = ({ call, start }: CallNode): Omit<Callee, 'call'> => {
     const peers = start.event.span?.receiver.aliases ?? [];
     const { name = '', file, owners, receiver, module, library, isMock, written = '', registration = '' } = call;
     const key = JSON.stringify([name, file, owners, receiver, module, library, isMock, peers, written, registration]);
-    let found = byText.get(key);
-    if (found === undefined) {
+    return getOrCompute(byText, key, () => {
       const owner = participants.ownerOf(call);
-      const standsFor =
-        owner === undefined ? participants.standsFor(call, peers).filter((one) => !senders.has(one)) : [];
-      const isInSubclass = owner !== participants.ownerOf({ ...call, owners: owners?.slice(0, 1) });
-      found = {
+      return {
         name: foldIdentifier(name),
         owner,
-        standsFor,
-        isInSubclass,
+        standsFor: owner === undefined ? participants.standsFor(call, peers).filter((one) => !senders.has(one)) : [],
+        isInSubclass: owner !== participants.ownerOf({ ...call, owners: owners?.slice(0, 1) }),
         written: readFunction(written),
         registration: readFunction(registration),
       };
-      if (byText.size < CALLEES_MAX) byText.set(key, found);
-    }
-    const callee = { ...found, call };
-    byCall.set(call, callee);
-    return callee;
+    });
   };
+  return (node) => getOrCompute(byCall, node.call, () => ({ ...find(node), call: node.call }));
 }

@@ -6,7 +6,7 @@ import { nameArrow } from '../violations/messages.ts';
 import type { CallArrow } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
 import type { CheckedRun } from './check-run.ts';
-import { siteOf } from './code-sites.ts';
+import { emptyRun, siteOf } from './code-sites.ts';
 import type { CallDiagram } from './diagram.ts';
 import { foldIdentifier } from './names.ts';
 import type { Reading } from './readings.ts';
@@ -126,15 +126,11 @@ export class StaleNames {
     const event = replacement === undefined ? null : quote(replacement.node.start);
     const site = siteOf(replacement?.node, 'call') ?? siteOf(replacement?.node, 'definition');
     return {
+      ...emptyRun('violates'),
       key: replacement?.test === undefined ? { function: name } : { test: replacement.test },
-      run: 1,
-      outcome: 'violates',
-      events: 0,
       violations: [{ kind: 'missing', arrow: message.drawn, event, mustFollow: null, expected: [], text }],
-      expected: [],
       excerpt: event === null ? [] : [{ event, arrow: null, violating: true }],
       ...(site && { codeSites: [site] }),
-      taken: {},
     };
   }
 }
