@@ -1,11 +1,10 @@
 /** Copies a project's own traces as call records, so that a span's class or module can be its participant. */
-import { createReadStream } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { isAbsolute, join, posix, relative, sep } from 'node:path';
-import { createInterface } from 'node:readline';
 import type { Span } from '../../traces/spans/index.ts';
 import type { SourceUnit } from '../../traces/trace/index.ts';
-import type { CallsRecord, RecordingPlan } from './protocol.ts';
+import type { RecordingPlan } from './protocol.ts';
+import { readRecords } from './record-file.ts';
 import { callOf, functionOf, recordsOf, textOf, writeRecords, type SpanCall, type SpanCode } from './span-records.ts';
 
 /** Takes the batches that no recorder claimed. */
@@ -94,25 +93,13 @@ function fileFinder(source: readonly SourceUnit[]): FindFile {
 async function recordedPids(folder: string): Promise<ReadonlySet<number>> {
   const pids = new Set<number>();
   for (const file of (await readdir(folder)).filter((name) => name.endsWith('.ndjson'))) {
-    const input = createReadStream(join(folder, file));
     let pid = 0;
-    for await (const line of createInterface(input)) {
-      const record = parseRecord(line);
-      if (record?.kind === 'process') pid = record.pid;
-      if (record?.kind !== 'code') continue;
+    for await (const records of readRecords(join(folder, file))) {
+      pid = records.find((record) => record.kind === 'process')?.pid ?? pid;
+      if (!records.some(({ kind }) => kind === 'code')) continue;
       pids.add(pid);
       break;
     }
-    input.destroy();
   }
   return pids;
-}
-
-/** A process that was killed may leave half a line. */
-function parseRecord(line: string): CallsRecord | undefined {
-  try {
-    return JSON.parse(line) as CallsRecord;
-  } catch {
-    return undefined;
-  }
 }

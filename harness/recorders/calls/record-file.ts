@@ -48,7 +48,7 @@ export async function indexRecords(file: string, plan: RecordingPlan): Promise<R
     pruning: new Pruning(plan),
     isSearch: plan.delay !== undefined,
   };
-  for await (const records of recordsOf(file)) for (const record of records) addRecord(index, record, plan);
+  for await (const records of readRecords(file)) for (const record of records) addRecord(index, record, plan);
   return index;
 }
 
@@ -102,7 +102,7 @@ export async function* spansOf(file: string, number: number, index: RecordIndex)
   };
   const isKept = (record: CallsRecord): record is CallRecord =>
     record.kind === 'call' && !index.setupRoots.has(record.root ?? record.id) && index.pruning.isKept(record);
-  for await (const records of recordsOf(file)) yield records.filter(isKept).map(spanOf);
+  for await (const records of readRecords(file)) yield records.filter(isKept).map(spanOf);
 }
 
 /** Most calls have only the attributes of their code, and share them. */
@@ -165,7 +165,8 @@ export const maskLiterals = (statement: string): string =>
     )
     .replace(/(?<=\bVALUES\s*\(.*|[=<>]\s*|\bLIKE\s+)"[^"]*"(?!\.)|(?<![\w$.?:"])\d[\w.]*/gisu, '?');
 
-async function* recordsOf(file: string): AsyncGenerator<CallsRecord[]> {
+/** The records of a file, in batches. */
+export async function* readRecords(file: string): AsyncGenerator<CallsRecord[]> {
   let rest = '';
   for await (const chunk of createReadStream(file, 'utf8')) {
     const lines = `${rest}${String(chunk)}`.split('\n');
