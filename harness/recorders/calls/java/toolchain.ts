@@ -4,8 +4,8 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
-import { delimiter, dirname, join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { delimiter, join, resolve } from 'node:path';
+import { packagePath } from '../../capture/index.ts';
 
 /** The version of the agent that is downloaded. */
 export const AGENT_VERSION = '2.34.0';
@@ -83,7 +83,8 @@ function downloadCommands(root: string, folder: string): readonly (readonly stri
 /** Puts `recorder.jar` and `extension.jar` into the folder. Compiling takes seconds, so the user's cache keeps them. */
 export async function buildExtension(setting: Setting): Promise<Failure | undefined> {
   const { folder, env } = setting;
-  const files = (await readdir(sourceFolder())).sort().map((file) => join(sourceFolder(), file));
+  const source = packagePath('harness/recorders/calls/java/agent');
+  const files = (await readdir(source)).sort().map((file) => join(source, file));
   const hash = createHash('sha256').update(`${AGENT_VERSION} ${(await stat(join(folder, 'agent.jar'))).size}`);
   for (const file of files) hash.update(await readFile(file));
   const caches = env['XDG_CACHE_HOME'] ?? join(env['HOME'] ?? homedir(), '.cache');
@@ -145,14 +146,6 @@ async function revealClasses(folder: string): Promise<string | undefined> {
   for (const file of await readdir(folder, { recursive: true }))
     if (file.endsWith('.classdata')) await rename(join(folder, file), join(folder, file.replace(/data$/, '')));
   return undefined;
-}
-
-/** The folder is searched for, because this file's depth differs in a bundle. */
-function sourceFolder(): string {
-  const path = 'harness/recorders/calls/java/agent';
-  for (let folder = dirname(fileURLToPath(import.meta.url)); dirname(folder) !== folder; folder = dirname(folder))
-    if (existsSync(join(folder, path))) return join(folder, path);
-  throw new Error(`${path} is part of the package`);
 }
 
 /** Resolves to the reason why the command failed, if it did. The user's agents are meant for the tests, not for this. */

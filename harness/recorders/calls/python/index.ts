@@ -1,7 +1,7 @@
 /** Makes a command's Python processes load the recorder in `recorder/`. */
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { basename, delimiter, dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { basename, delimiter, join } from 'node:path';
+import { packagePath } from '../../capture/index.ts';
 import type { Recorder } from '../protocol.ts';
 
 /** Python imports `sitecustomize` from PYTHONPATH at start-up. */
@@ -9,7 +9,7 @@ export const pythonRecorder: Recorder = {
   environment(env, plan) {
     // Python writes bytecode next to the source, so it gets a temporary copy.
     const folder = join(plan.folder, 'python');
-    cpSync(recorderSource(), folder, { recursive: true, filter: (path) => basename(path) !== '__pycache__' });
+    cpSync(packagePath('dist/python'), folder, { recursive: true, filter: (path) => basename(path) !== '__pycache__' });
     const { PATH, PYTHONPATH } = env;
     return {
       ...env,
@@ -41,12 +41,4 @@ function withLaunchers(path: string, recorder: string): string {
     writeFileSync(join(folder, program), `${script.join('\n')}\n`, { mode: 0o755 });
   }
   return `${folder}:${path}`;
-}
-
-/** The recorder is next to this file in a checkout, and in dist/python after the build. */
-function recorderSource(): string {
-  for (let folder = dirname(fileURLToPath(import.meta.url)); dirname(folder) !== folder; folder = dirname(folder))
-    for (const name of ['recorder', 'python'])
-      if (existsSync(join(folder, name, 'asdrawn_calls'))) return join(folder, name);
-  throw new Error('The Python recorder is missing, although the build copies it to dist/python.');
 }
