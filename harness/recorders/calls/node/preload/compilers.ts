@@ -37,14 +37,10 @@ export function observeCompilers(): void {
     const { filename, parsingContext } = optionsOf(rest[1]);
     return compile.call(self, intercept(code, filename, parsingContext), ...rest);
   });
-  for (const [name, position] of [
-    ['runInThisContext', 0],
-    ['runInContext', 1],
-  ] as const)
-    wrap(vm, name, (run, self, [code, ...rest]) => {
-      const context = position === 0 ? undefined : (rest[0] as object);
-      return run.call(self, interceptScript(code, rest[position], context), ...rest);
-    });
+  wrap(vm, 'runInThisContext', (run, self, [code, ...rest]) => run.call(self, interceptScript(code, rest[0]), ...rest));
+  wrap(vm, 'runInContext', (run, self, [code, ...rest]) =>
+    run.call(self, interceptScript(code, rest[1], rest[0] as object), ...rest),
+  );
   wrapClass('Script', interceptScript);
   wrapClass('SourceTextModule', (code, options) =>
     intercept(code, optionsOf(options).identifier, optionsOf(options).context),
