@@ -76,7 +76,7 @@ export async function startCalls({
   const languages = new Set(source.units.flatMap(({ file }) => languageOf(file) ?? []));
   const recorders = [...languages].flatMap((language) => RECORDERS[language] ?? []);
   const dispose = (): Promise<void> => rm(folder, { recursive: true, force: true });
-  const java = kinds.has('java') ? await startJavaRecorder(plan, { err }) : undefined;
+  const java = await startJavaRecorder(plan, { err });
   if (java !== undefined && 'problem' in java) return dispose().then(() => java);
   if (java !== undefined) recorders.push(java);
   const copier = createSpanCopier(plan, source.units);

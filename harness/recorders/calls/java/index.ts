@@ -1,5 +1,4 @@
 /** Records Java calls with the OpenTelemetry agent, and an extension of it that is in `agent/`. */
-import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Diagnostic } from '../../../base/diagnostics/index.ts';
@@ -9,8 +8,6 @@ import { findClasses } from './classes.ts';
 import { createRecording, writeGaps, type JavaRecording } from './recording.ts';
 import { javaEnvironment, writeSettings } from './settings.ts';
 import { buildExtension, fetchAgent, type Setting } from './toolchain.ts';
-
-const BUILD_FILES = ['pom.xml', 'build.gradle', 'build.gradle.kts'];
 
 /** `environment` expects variables that already point OpenTelemetry exporters at the receiver. */
 export type JavaRecorder = Recorder & JavaRecording;
@@ -24,7 +21,7 @@ export async function startJavaRecorder(
   { env = process.env, err }: Partial<Pick<Setting, 'env' | 'err'>> = {},
 ): Promise<JavaRecorder | { readonly problem: Diagnostic } | undefined> {
   const files = plan.files.filter((file) => languageOf(file) === 'java');
-  if (files.length === 0 && !BUILD_FILES.some((file) => existsSync(join(plan.root, file)))) return undefined;
+  if (files.length === 0) return undefined;
   const folder = join(plan.folder, 'java');
   await mkdir(folder, { recursive: true });
   const setting = { root: plan.root, folder, env, err };

@@ -4,12 +4,14 @@ import { basename, delimiter, join } from 'node:path';
 import { packagePath } from '../../capture/index.ts';
 import type { Recorder } from '../protocol.ts';
 
+const SOURCE = import.meta.url.endsWith('.ts') ? 'harness/recorders/calls/python/recorder' : 'dist/python';
+
 /** Python imports `sitecustomize` from PYTHONPATH at start-up. */
 export const pythonRecorder: Recorder = {
   environment(env, plan) {
     // Python writes bytecode next to the source, so it gets a temporary copy.
     const folder = join(plan.folder, 'python');
-    cpSync(packagePath('dist/python'), folder, { recursive: true, filter: (path) => basename(path) !== '__pycache__' });
+    cpSync(packagePath(SOURCE), folder, { recursive: true, filter: (path) => basename(path) !== '__pycache__' });
     const { PATH, PYTHONPATH } = env;
     return {
       ...env,
