@@ -4,59 +4,46 @@
  */
 import type { Contract, Node } from '../../diagrams/contract/index.ts';
 
-/** A message that happened, and the arrows that it could match. */
-export interface Token {
-  readonly arrows: readonly number[];
-  /** Tokens in the same queue must be used in order. */
-  readonly queue?: string;
-  /** True for a reply, which does not need an arrow. */
-  readonly isOptional?: boolean;
-}
-
-/** For each queue, how many tokens are used, as a string with one character each. */
-type State = string;
-
 /** The states after a node, and those that left it through a `break`. */
-interface Ends {
+interface Ends<State> {
   readonly done: readonly State[];
   readonly broken: readonly State[];
 }
 
-/** Whether some path uses every required token. The `silent` arrows can be passed without a token. */
-export function hasPath({ term, messages }: Contract, tokens: readonly Token[], silent: ReadonlySet<number>): boolean {
-  const byQueue = new Map<string, Token[]>();
-  for (const token of tokens) {
-    const key = token.queue ?? token.arrows.join();
-    byQueue.set(key, [...(byQueue.get(key) ?? []), token]);
-  }
-  const queues = [...byQueue.values()];
-  const use = (state: State, arrow: number): readonly State[] =>
-    queues.flatMap((queue, at) => {
-      const used = state.charCodeAt(at);
-      if (queue[used]?.arrows.includes(arrow) !== true) return [];
-      return [state.slice(0, at) + String.fromCharCode(used + 1) + state.slice(at + 1)];
-    });
-  const step = (message: number, states: readonly State[]): readonly State[] => {
-    const arrow = messages[message]?.drawn ?? -1;
-    return silent.has(arrow) ? states : states.flatMap((state) => use(state, arrow));
-  };
-  const { done, broken } = walk(term, ['\0'.repeat(queues.length)], step);
-  return [...done, ...broken].some((state) =>
-    queues.every((queue, at) => queue.slice(state.charCodeAt(at)).every(({ isOptional }) => isOptional === true)),
-  );
+/** Whether some path has exactly these arrows, in this order. The `silent` arrows can be passed without one. */
+export function hasPath(contract: Contract, arrows: readonly number[], silent: ReadonlySet<number>): boolean {
+  const use = (used: number, arrow: number): number[] => (arrows[used] === arrow ? [used + 1] : []);
+  return endStates(contract, 0, use, silent).includes(arrows.length);
 }
 
-type Step = (message: number, states: readonly State[]) => readonly State[];
+/** The states at the ends of all paths. `use` gives the states in which an arrow can leave one. */
+export function endStates<State>(
+  { term, messages }: Contract,
+  start: State,
+  use: (state: State, arrow: number) => readonly State[],
+  silent: ReadonlySet<number>,
+): State[] {
+  const { done, broken } = walk(term, [start], (message, states) => {
+    const arrow = messages[message]?.drawn ?? -1;
+    return silent.has(arrow) ? states : states.flatMap((state) => use(state, arrow));
+  });
+  return [...done, ...broken];
+}
 
-const union = (ends: readonly Ends[]): Ends => ({
+type Step<State> = (message: number, states: readonly State[]) => readonly State[];
+
+const union = <State>(ends: readonly Ends<State>[]): Ends<State> => ({
   done: [...new Set(ends.flatMap(({ done }) => done))],
   broken: [...new Set(ends.flatMap(({ broken }) => broken))],
 });
 
-function walk(node: Node, states: readonly State[], step: Step): Ends {
+function walk<State>(node: Node, states: readonly State[], step: Step<State>): Ends<State> {
   const skipped = { done: states, broken: [] };
-  const inSequence = (nodes: readonly Node[]): Ends =>
-    nodes.reduce<Ends>((before, item) => union([{ ...before, done: [] }, walk(item, before.done, step)]), skipped);
+  const inSequence = (nodes: readonly Node[]): Ends<State> =>
+    nodes.reduce<Ends<State>>(
+      (before, item) => union([{ ...before, done: [] }, walk(item, before.done, step)]),
+      skipped,
+    );
   switch (node.kind) {
     case 'message':
       return { done: step(node.message, states), broken: [] };
@@ -86,7 +73,11 @@ function walk(node: Node, states: readonly State[], step: Step): Ends {
   }
 }
 
-function walkLoop({ body, min, max }: Extract<Node, { kind: 'loop' }>, states: readonly State[], step: Step): Ends {
+function walkLoop<State>(
+  { body, min, max }: Extract<Node, { kind: 'loop' }>,
+  states: readonly State[],
+  step: Step<State>,
+): Ends<State> {
   const exits = new Set<State>();
   const visited = new Set<State>();
   for (let [count, current] = [0, states]; current.length > 0; count += 1) {

@@ -133,17 +133,11 @@ const FAULT_KINDS = ['dropped', 'doubled', 'swapped', 'failed', 'retargeted'] as
 function pathTestOf(contract: Contract, operations: readonly Operation[]): (arrows: readonly number[]) => boolean {
   const taken = operations.map(({ arrow }) => arrow).sort((one, other) => one - other);
   const others = contract.drawn.filter(({ index }) => !taken.includes(index));
-  const allows = (arrows: readonly number[], silent: ReadonlySet<number>): boolean =>
-    hasPath(
-      contract,
-      arrows.map((arrow) => ({ arrows: [arrow], queue: 'run' })),
-      silent,
-    );
   // A call that the run lacks may be unobservable or behind a mock. It is skipped only if no path does without that.
   const silent = new Set(others.map(({ index }) => index));
   for (const { index, style } of others)
-    if (style !== 'dashed' && silent.delete(index) && !allows(taken, silent)) silent.add(index);
-  return (arrows) => allows(arrows, silent);
+    if (style !== 'dashed' && silent.delete(index) && !hasPath(contract, taken, silent)) silent.add(index);
+  return (arrows) => hasPath(contract, arrows, silent);
 }
 
 /** Whether one participant makes both calls while it handles the same call. */

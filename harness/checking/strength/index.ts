@@ -1,4 +1,4 @@
-export { hasPath, type Token } from './diagram-paths.ts';
+export { endStates } from './diagram-paths.ts';
 export { drop, fail, repeat, replaceWord, swap } from './edits.ts';
 export { operationsOf, plantFaults, type Operation, type FaultKind } from './faults.ts';
 export { judge, strengthOf, type Judged, type Strength } from './strength.ts';

@@ -13,14 +13,13 @@ import {
   callsOf,
   drop,
   fail,
-  hasPath,
   operationsOf,
   repeat,
   replaceWord,
   swap,
   type Operation as Planted,
-  type Token,
 } from '../../checking/strength/index.ts';
+import { hasPath, type Token } from './token-paths.ts';
 import type { SourcedEvent, Trace } from '../../traces/trace/index.ts';
 import type { InstanceVerdict } from '../../checking/verdict/index.ts';
 
