@@ -1,5 +1,5 @@
 /** Describes what each arrow matched in a sample, which faults it catches, and what else it might mean. */
-import { arrowsOfEvents, withoutCalls, wordsOfName } from '../checker/index.ts';
+import { arrowsOfEvents, groupBy, withoutCalls, wordsOfName } from '../checker/index.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Attribute, Trace, TraceEvent } from '../../traces/trace/index.ts';
@@ -88,19 +88,11 @@ const shapeOf = ({ from, to, label }: Described): string =>
   JSON.stringify([from, to, label.replace(/(?<=[/:=])[^/:&]*\d[^/:&]*/gu, '')]);
 
 function operationsOf(events: readonly Described[]): SampleOperation[] {
-  const found = new Map<string, SampleOperation>();
-  for (const event of events) {
-    const { from, to, label, span, attributes = {} } = event;
-    const first = found.get(shapeOf(event)) ?? {
-      from,
-      to,
-      labels: [label, ...(span?.labels ?? [])],
-      attributes,
-      count: 0,
-    };
-    found.set(shapeOf(event), { ...first, count: first.count + 1 });
-  }
-  return [...found.values()];
+  return [...groupBy(events, shapeOf).values()].flatMap((alike) =>
+    alike.slice(0, 1).map(({ from, to, label, span, attributes = {} }) => {
+      return { from, to, labels: [label, ...(span?.labels ?? [])], attributes, count: alike.length };
+    }),
+  );
 }
 
 const wordsOf = (texts: readonly string[]): ReadonlySet<string> =>

@@ -4,18 +4,14 @@ import type { ResultBuilder } from '../results/result-builder.ts';
 import { nameArrow } from '../violations/messages.ts';
 import { callsIn } from './call-tree.ts';
 import { inconclusive, type CheckedRun } from './check-run.ts';
-import { violatedAt } from './code-sites.ts';
+import { violatedAt, type Fault } from './code-sites.ts';
 import type { CallDiagram } from './diagram.ts';
 import { addWarning } from './facts.ts';
 import { ancestorsOf } from './layers.ts';
 import { foldIdentifier } from './names.ts';
 import { overlapping } from './overlapping.ts';
-import type { DrawnCall } from './steps.ts';
 
-interface Finding {
-  readonly call: DrawnCall;
-  readonly kind: Violation['kind'];
-  readonly text: string;
+interface Finding extends Fault {
   /** The binding rule that makes it a violation, and whether the binding has that rule. */
   readonly rule: string;
   readonly isViolation: boolean;
