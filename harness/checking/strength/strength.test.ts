@@ -3,7 +3,8 @@ import { wantedCalls } from '../checker/index.ts';
 import { compileContract, readBinding } from '../../diagrams/contract/index.ts';
 import { readDocument } from '../../diagrams/dialects/index.ts';
 import { readCalls, unitsIn } from '../../testing/call-shorthand.ts';
-import { explainSample, judge, plantFaults, type PlantedFault } from './index.ts';
+import type { PlantedFault } from './faults.ts';
+import { explainSample, judge, plantFaults } from './index.ts';
 
 const CALLS = `test pays
   Checkout.pay
