@@ -47,6 +47,8 @@ const CASES: [string, string, ReturnType<typeof answer>[], string][] = [
   ['arrows with one key and one answer share an entry', 'messages:\n  notify: needs review # guess: a\n', [1, 2].map((arrow) => ({ ...answer(arrow, 'send'), key: 'notify' })),
     'messages:\n  notify: send\n'],
   ['one of two arrows with one key is answered alone', '', [{ ...answer(2, 'send'), key: 'notify' }], 'messages:\n  line 8: send\n'],
+  ['arrows with one key and different answers get an entry each', '', [answer(1, 'mail'), answer(2, 'send')].map((one) => ({ ...one, key: 'notify' })),
+    'messages:\n  line 7: mail\n  line 8: send\n'],
   ['a commented guess becomes the live line', 'messages:\n  # store the order: put  # a.js:3\n  # "charge: card": pay\nretry: 1\n', [answer(3, 'pay'), save],
     'messages:\n  store the order: Repo.save\n  "charge: card": pay\nretry: 1\n'],
   ['a commented section becomes live', 'retry: 1\n# messages:\n  # line 7: a\n  # store the order: put\n', [save],
