@@ -2,19 +2,18 @@ import { describe, expect, test } from '@jest/globals';
 import {
   checkOvertaking,
   describeDifference,
-  type Diagram,
-  type DrawnEnd,
-  type Fragment,
-  type Item,
   marksMoved,
-  type Message,
   overtakings,
   pathOf,
   printMermaid,
   receivedFrom,
   walkDiagram,
-  walkMessages,
   wholeFile,
+  type Diagram,
+  type DrawnEnd,
+  type Fragment,
+  type Item,
+  type Message,
 } from './index.ts';
 
 const AT = { line: 3, column: 5 };
@@ -70,9 +69,9 @@ describe('walking a diagram', () => {
   });
 
   test('gives each message the path of its enclosing operands', () => {
-    const paths = [...walkMessages(NESTED)].map(({ inside }) =>
-      pathOf(inside).map(({ fragment, operand }) => [fragment, operand]),
-    );
+    const paths = [...walkDiagram(NESTED)]
+      .filter(({ kind }) => kind === 'message')
+      .map(({ inside }) => pathOf(inside).map(({ fragment, operand }) => [fragment, operand]));
     expect(paths).toEqual([
       [],
       [[0, 0]],

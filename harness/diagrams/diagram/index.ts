@@ -1,7 +1,8 @@
 export type * from './types.ts';
+export { append, countWhile, groupBy } from './collections.ts';
 export { type TextSource, wholeFile } from './source.ts';
-export { type DiagramEvent, type Enclosing, type PlacedMessage, pathOf, walkDiagram, walkMessages } from './walk.ts';
-export { type DifferenceOptions, describeDifference } from './difference.ts';
+export { type DiagramEvent, type Enclosing, pathOf, walkDiagram } from './walk.ts';
+export { describeDifference } from './difference.ts';
 export {
   type DrawnEnd,
   type Overtaking,
@@ -14,6 +15,5 @@ export {
 } from './overtaking.ts';
 export { isParticipantKind, PARTICIPANT_KINDS } from './participant-kinds.ts';
 export { printAscii } from './print-ascii.ts';
-export { type CellsOf } from './print-ascii-layout.ts';
 export { marksMoved, printMermaid } from './print-mermaid.ts';
 export { checkTopology, connectedParticipants, type TopologyFinding } from './topology.ts';

@@ -1,4 +1,6 @@
-import type { Diagram, Item, Message } from './types.ts';
+import { append } from './collections.ts';
+import type { Diagram, Message } from './types.ts';
+import { walkDiagram } from './walk.ts';
 
 /** The send or the receipt of a message. `message` is an index into `Diagram.messages`. */
 export interface DrawnEnd {
@@ -70,9 +72,7 @@ function endsOf(messages: readonly Message[], first: number, last: number): read
     if (received === undefined) continue;
     // Treat a receipt before the send, or past the end of the diagram, as directly following the send.
     const after = received.after >= message && received.after <= last ? received.after : message;
-    const here = waiting.get(after);
-    if (here === undefined) waiting.set(after, [{ message, nth: received.nth }]);
-    else here.push({ message, nth: received.nth });
+    append(waiting, after, { message, nth: received.nth });
   }
   const ends: DrawnEnd[] = [];
   for (let message = first; message <= last; message++) {
@@ -124,25 +124,13 @@ export function checkOvertaking(diagram: Diagram): readonly OvertakingFinding[] 
 }
 
 /** Maps each message to the number of its run: consecutive messages in one operand, with no fragment between them. */
-function runsOf({ items, fragments }: Diagram): ReadonlyMap<number, number> {
+function runsOf(diagram: Diagram): ReadonlyMap<number, number> {
   const runs = new Map<number, number>();
   let run = 0;
-  const pending: (readonly Item[])[] = [items];
-  for (let list = pending.pop(); list !== undefined; list = pending.pop()) {
-    run++;
-    let above = -1;
-    for (const item of list) {
-      if ('message' in item) {
-        // A gap in the indices means that something else lies between the two messages.
-        if (above >= 0 && item.message !== above + 1) run++;
-        above = item.message;
-        runs.set(item.message, run);
-        continue;
-      }
-      run++;
-      above = -1;
-      for (const { items: inside } of fragments[item.fragment]?.operands ?? []) pending.push(inside);
-    }
+  for (const { kind, index } of walkDiagram(diagram)) {
+    // A gap in the indices means that something else lies between the two messages.
+    if (kind !== 'message' || runs.get(index - 1) !== run) run++;
+    if (kind === 'message') runs.set(index, run);
   }
   return runs;
 }

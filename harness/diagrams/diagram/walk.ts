@@ -16,73 +16,38 @@ export type DiagramEvent =
   | { readonly kind: 'operand'; readonly operand: Operand; readonly index: number; readonly inside: Enclosing }
   | { readonly kind: 'leave'; readonly fragment: Fragment; readonly index: number; readonly inside: Enclosing | null };
 
-/** An item list being read: the top level, or one operand of an open fragment. */
-interface Level {
-  items: readonly Item[];
-  next: number;
-  inside: Enclosing | null;
-  readonly open: { readonly fragment: Fragment; readonly index: number; readonly outer: Enclosing | null } | null;
-}
-
 /**
  * Walks a diagram from top to bottom, yielding each message and the start, operands and end of each fragment. It uses
  * an explicit stack, so deep nesting cannot overflow the call stack.
  */
 export function* walkDiagram(diagram: Diagram): Generator<DiagramEvent, void, undefined> {
-  const levels: Level[] = [{ items: diagram.items, next: 0, inside: null, open: null }];
-  for (let level = levels.at(-1); level !== undefined; level = levels.at(-1)) {
-    const item = level.items[level.next];
-    level.next += 1;
-    if (item === undefined) {
-      yield* nextOperand(level, levels);
-    } else if ('message' in item) {
-      const message = diagram.messages[item.message];
-      if (message !== undefined) yield { kind: 'message', message, index: item.message, inside: level.inside };
-    } else {
-      const fragment = diagram.fragments[item.fragment];
-      if (fragment === undefined) continue;
-      yield { kind: 'enter', fragment, index: item.fragment, inside: level.inside };
-      levels.push({
-        items: [],
-        next: 0,
-        inside: null,
-        open: { fragment, index: item.fragment, outer: level.inside },
-      });
+  const pending = eventsOf(diagram, diagram.items, null).reverse();
+  for (let event = pending.pop(); event !== undefined; event = pending.pop()) {
+    yield event;
+    for (const next of eventsInside(diagram, event).reverse()) pending.push(next);
+  }
+}
+
+function eventsOf({ messages, fragments }: Diagram, items: readonly Item[], inside: Enclosing | null): DiagramEvent[] {
+  return items.flatMap((item): DiagramEvent | [] => {
+    if ('message' in item) {
+      const message = messages[item.message];
+      return message === undefined ? [] : { kind: 'message', message, index: item.message, inside };
     }
-  }
+    const fragment = fragments[item.fragment];
+    return fragment === undefined ? [] : { kind: 'enter', fragment, index: item.fragment, inside };
+  });
 }
 
-function* nextOperand(level: Level, levels: Level[]): Generator<DiagramEvent, void, undefined> {
-  if (level.open === null) {
-    levels.pop();
-    return;
-  }
-  const { fragment, index, outer } = level.open;
-  const following = level.inside === null ? 0 : level.inside.operand + 1;
-  const operand = fragment.operands[following];
-  if (operand === undefined) {
-    levels.pop();
-    yield { kind: 'leave', fragment, index, inside: outer };
-    return;
-  }
-  level.inside = { fragment: index, operand: following, outer };
-  level.items = operand.items;
-  level.next = 0;
-  yield { kind: 'operand', operand, index: following, inside: level.inside };
-}
-
-/** A message with its index and its innermost enclosing operand. */
-export interface PlacedMessage {
-  readonly message: Message;
-  readonly index: number;
-  readonly inside: Enclosing | null;
-}
-
-/** Every message in drawn order, with the path of fragments and operands that encloses it. */
-export function* walkMessages(diagram: Diagram): Generator<PlacedMessage, void, undefined> {
-  for (const event of walkDiagram(diagram)) {
-    if (event.kind === 'message') yield { message: event.message, index: event.index, inside: event.inside };
-  }
+/** The items of an operand, or the operands and the end of a fragment. */
+function eventsInside(diagram: Diagram, event: DiagramEvent): DiagramEvent[] {
+  if (event.kind === 'operand') return eventsOf(diagram, event.operand.items, event.inside);
+  if (event.kind !== 'enter') return [];
+  const operands = event.fragment.operands.map((operand, index): DiagramEvent => {
+    const inside = { fragment: event.index, operand: index, outer: event.inside };
+    return { kind: 'operand', operand, index, inside };
+  });
+  return [...operands, { ...event, kind: 'leave' }];
 }
 
 /** The path to an operand, outermost first. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
-import { type Diagram, pathOf, type TextSource, walkMessages } from '../../diagram/index.ts';
+import { type Diagram, pathOf, type TextSource, walkDiagram } from '../../diagram/index.ts';
 import { readMermaid } from './index.ts';
 
 /** The document has both diagrams without a fence. They are selected by line here, to test only the Mermaid reader. */
@@ -72,11 +72,13 @@ describe('the complicated diagram', () => {
       'loop 44:5 Watch Pods without Node assignment',
       'loop 54:1 Watch Pods with Node assignment',
     ]);
-    const paths = [...walkMessages(diagram)].map(({ inside }) =>
-      pathOf(inside)
-        .map(({ fragment, operand }) => `${fragment}.${operand}`)
-        .join(' '),
-    );
+    const paths = [...walkDiagram(diagram)]
+      .filter(({ kind }) => kind === 'message')
+      .map(({ inside }) =>
+        pathOf(inside)
+          .map(({ fragment, operand }) => `${fragment}.${operand}`)
+          .join(' '),
+      );
     const times = (path: string, count: number): readonly string[] => new Array<string>(count).fill(path);
     expect(paths).toEqual([
       ...times('', 4),
