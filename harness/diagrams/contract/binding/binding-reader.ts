@@ -1,16 +1,9 @@
 import { explainNoBreakSpaces, type Diagnostic, type Read } from '../../../base/diagnostics/index.ts';
 import { compileExpression } from '../expressions/expression.ts';
+import type { ExpressionError } from '../expressions/syntax-error.ts';
 import { readArrowPattern } from '../patterns/event-pattern.ts';
 import { conditionError, readPattern } from '../patterns/pattern.ts';
-import {
-  isList,
-  pointerOf,
-  type Binding,
-  type BindingContent,
-  type EventBinding,
-  type Path,
-  type Spot,
-} from './binding.ts';
+import { isList, pointerOf, type Binding, type BindingContent, type EventBinding, type Path } from './binding.ts';
 import { correctNumberSpellings } from './number-spellings.ts';
 import { isBindingContent, schemaDiagnostics } from './schema-diagnostics.ts';
 import { readYaml } from './yaml-document.ts';
@@ -42,12 +35,10 @@ function readDocuments(text: string, file: string): Read<readonly Binding[]> {
   return { value: bindings, diagnostics: found.slice(0, DIAGNOSTICS_MAX) };
 }
 
-type Finding = { readonly error: string; readonly offset: number } | null;
-
 /** Compiles every expression and pattern, so that each mistake is reported at its own location. */
 function expressionDiagnostics(content: BindingContent, binding: Binding): Diagnostic[] {
   const diagnostics: Diagnostic[] = [];
-  const tell = (path: Path, finding: Finding): void => {
+  const tell = (path: Path, finding: ExpressionError | null): void => {
     if (finding !== null) diagnostics.push(expressionDiagnostic(finding, path, binding));
   };
   const condition = (path: Path, cel: string): void => {
@@ -132,28 +123,15 @@ function* textsOf(path: Path, value: unknown, isPattern: boolean): Generator<Fou
   }
 }
 
-function expressionDiagnostic(
-  finding: { readonly error: string; readonly offset: number },
-  path: Path,
-  binding: Binding,
-): Diagnostic {
-  const spot = binding.spots.get(pointerOf(path));
+function expressionDiagnostic({ error, offset }: ExpressionError, path: Path, binding: Binding): Diagnostic {
+  const { value = binding.at, lead = null } = binding.spots.get(pointerOf(path)) ?? {};
   return {
     code: 'BND110',
     severity: 'error',
-    message: `invalid pattern or expression: ${finding.error}`,
+    message: `invalid pattern or expression: ${error}`,
     hint: 'write METHOD /path, a plain label, or a CEL condition; for a label with special characters, write label == "…"',
     file: binding.file,
-    ...placeInText(spot, finding.offset, binding),
+    line: value.line,
+    column: lead === null ? value.column : value.column + lead + offset,
   };
-}
-
-function placeInText(
-  spot: Spot | undefined,
-  offset: number,
-  binding: Binding,
-): { readonly line: number; readonly column: number } {
-  if (spot === undefined) return binding.at;
-  if (spot.lead === null) return spot.value;
-  return { line: spot.value.line, column: spot.value.column + spot.lead + offset };
 }

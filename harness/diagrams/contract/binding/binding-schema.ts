@@ -156,6 +156,51 @@ const times = {
 
 const DURATION = String.raw`^[0-9]+(\.[0-9]+)?(ms|s|m|h)$`;
 
+const textOrMap = { type: ['string', 'object'], minLength: 1, minProperties: 1, additionalProperties: false } as const;
+
+const part = {
+  ...textOrMap,
+  properties: { match: { $ref: '#/definitions/pattern' }, when: { $ref: '#/definitions/cel' } },
+} as const;
+
+const message = {
+  ...textOrMap,
+  properties: { ...ways, ...omitted, reply, call, status },
+  dependencies: MESSAGE_CONFLICTS,
+} as const;
+
+const selector = {
+  type: ['string', 'object'],
+  minLength: 1,
+  required: ['is', 'when'],
+  additionalProperties: false,
+  properties: { is: { type: 'string', minLength: 1 }, when: { $ref: '#/definitions/cel' } },
+} as const;
+
+const shownMessages = {
+  type: 'array',
+  minItems: 1,
+  maxItems: 100,
+  items: {
+    type: 'object',
+    minProperties: 1,
+    maxProperties: 1,
+    propertyNames: { pattern: STEP_ARROW },
+    additionalProperties: { $ref: '#/definitions/shown' },
+  },
+} as const;
+
+/** Lets a string or a map also be a list of them. */
+const orListOf = (definition: string) =>
+  ({ type: ['string', 'object', 'array'], minItems: 1, items: { $ref: `#/definitions/${definition}` } }) as const;
+
+const names = {
+  type: ['string', 'array'],
+  minLength: 1,
+  minItems: 1,
+  items: { type: 'string', minLength: 1 },
+} as const;
+
 /** JSON Schema (draft 7) of one YAML document. */
 export const BINDING_SCHEMA = {
   $schema: 'http://json-schema.org/draft-07/schema#',
@@ -169,68 +214,15 @@ export const BINDING_SCHEMA = {
     pattern,
     why,
     address,
-    eventPattern: {
-      type: ['string', 'object'],
-      minLength: 1,
-      minProperties: 1,
-      additionalProperties: false,
-      properties: { match: { $ref: '#/definitions/pattern' }, when: { $ref: '#/definitions/cel' } },
-      description: 'From -> To: pattern, or just a pattern to match any participants.',
-    },
-    part: {
-      type: ['string', 'object'],
-      minLength: 1,
-      minProperties: 1,
-      additionalProperties: false,
-      properties: { match: { $ref: '#/definitions/pattern' }, when: { $ref: '#/definitions/cel' } },
-    },
-    shown: {
-      type: ['string', 'object'],
-      minLength: 1,
-      minProperties: 1,
-      additionalProperties: false,
-      properties: ways,
-      dependencies: WAY_CONFLICTS,
-    },
-    message: {
-      type: ['string', 'object'],
-      minLength: 1,
-      minProperties: 1,
-      additionalProperties: false,
-      properties: { ...ways, ...omitted, reply, call, status },
-      dependencies: MESSAGE_CONFLICTS,
-    },
-    messageOrOccurrences: {
-      type: ['string', 'object', 'array'],
-      minLength: 1,
-      minProperties: 1,
-      additionalProperties: false,
-      properties: { ...ways, ...omitted, reply, call, status },
-      dependencies: MESSAGE_CONFLICTS,
-      minItems: 1,
-      items: { $ref: '#/definitions/message' },
-    },
-    selector: {
-      type: ['string', 'object'],
-      minLength: 1,
-      required: ['is', 'when'],
-      additionalProperties: false,
-      properties: { is: { type: 'string', minLength: 1 }, when: { $ref: '#/definitions/cel' } },
-    },
-    participant: {
-      type: ['string', 'object', 'array'],
-      minLength: 1,
-      required: ['is', 'when'],
-      additionalProperties: false,
-      properties: { is: { type: 'string', minLength: 1 }, when: { $ref: '#/definitions/cel' } },
-      minItems: 1,
-      items: { $ref: '#/definitions/selector' },
-    },
+    eventPattern: { ...part, description: 'From -> To: pattern, or just a pattern to match any participants.' },
+    part,
+    shown: { ...textOrMap, properties: ways, dependencies: WAY_CONFLICTS },
+    message,
+    messageOrOccurrences: { ...message, ...orListOf('message') },
+    selector,
+    participant: { ...selector, ...orListOf('selector') },
     parameter: {
-      type: ['string', 'object'],
-      minLength: 1,
-      minProperties: 1,
-      additionalProperties: false,
+      ...textOrMap,
       properties: {
         example: {
           type: 'string',
@@ -242,29 +234,10 @@ export const BINDING_SCHEMA = {
       },
       description: 'A CEL expression that reads the value from an event, or a map with example and from.',
     },
-    shownMessages: {
-      type: 'array',
-      minItems: 1,
-      maxItems: 100,
-      items: {
-        type: 'object',
-        minProperties: 1,
-        maxProperties: 1,
-        propertyNames: { pattern: STEP_ARROW },
-        additionalProperties: { $ref: '#/definitions/shown' },
-      },
-    },
+    shownMessages,
     step: {
+      ...shownMessages,
       type: ['array', 'object'],
-      minItems: 1,
-      maxItems: 100,
-      items: {
-        type: 'object',
-        minProperties: 1,
-        maxProperties: 1,
-        propertyNames: { pattern: STEP_ARROW },
-        additionalProperties: { $ref: '#/definitions/shown' },
-      },
       minProperties: 1,
       additionalProperties: false,
       properties: {
@@ -306,18 +279,12 @@ export const BINDING_SCHEMA = {
       description: 'Lists [a, b, c]: a must come before b, and b before c, although the diagram does not order them.',
     },
     instance: {
-      type: ['string', 'array'],
-      minLength: 1,
-      minItems: 1,
-      items: { type: 'string', minLength: 1 },
+      ...names,
       description:
         'The parameters that identify an instance, outermost first, or traceId. Default: the last declared parameter.',
     },
     join: {
-      type: ['string', 'array'],
-      minLength: 1,
-      minItems: 1,
-      items: { type: 'string', minLength: 1 },
+      ...names,
       description:
         'Joins requests into runs by the values of these query parameters, headers, cookies or body fields, or of a path.',
     },

@@ -42,8 +42,6 @@ function schemaDiagnostic(error: DefinedError, document: YamlDocument, file: str
 
 function schemaMessage(error: DefinedError): Told {
   const where = nameOf(error.instancePath);
-  const form = (message: string, hint: string, key?: string): Told =>
-    key === undefined ? { code: 'BND105', message, hint } : { code: 'BND105', message, hint, key };
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- the rest of the keywords the schema does not use
   switch (error.keyword) {
     case 'additionalProperties':
@@ -61,14 +59,16 @@ function schemaMessage(error: DefinedError): Told {
       return wrongName(error.params.propertyName, error.instancePath);
     case 'required':
       return error.params.missingProperty === 'show'
-        ? WITHOUT_SHOW
-        : form(...withoutSelector(where, error.params.missingProperty));
+        ? form('the step needs "show"', 'add show, with a list of From -> To: pattern entries')
+        : form(
+            `${where} has no ${quoted(error.params.missingProperty)}`,
+            'give both `is` (the traced name) and `when` (the condition that selects this participant)',
+          );
     case 'anyOf':
-      return {
-        ...WITHOUT_SHOW,
-        message: '"show" needs "while" or "standing"',
-        hint: 'otherwise, write the list of messages directly under the step number',
-      };
+      return form(
+        '"show" needs "while" or "standing"',
+        'otherwise, write the list of messages directly under the step number',
+      );
     case 'not':
       return conflict(error);
     case 'minItems':
@@ -94,16 +94,7 @@ function schemaMessage(error: DefinedError): Told {
   }
 }
 
-const WITHOUT_SHOW: Told = {
-  code: 'BND105',
-  message: 'the step needs "show"',
-  hint: 'add show, with a list of From -> To: pattern entries',
-};
-
-const withoutSelector = (where: string, key: string): [string, string] => [
-  `${where} has no ${quoted(key)}`,
-  'give both `is` (the traced name) and `when` (the condition that selects this participant)',
-];
+const form = (message: string, hint: string): Told => ({ code: 'BND105', message, hint });
 
 /** Maps with user-chosen keys. A number under one of them is a key, not a list index. */
 const OF_OWN_KEYS = new Set(['participants', 'parameters', 'messages', 'steps', 'loops', 'guards', 'within', 'forbid']);

@@ -1,4 +1,4 @@
-import { Composer, isAlias, isMap, isScalar, isSeq, LineCounter, Parser } from 'yaml';
+import { Composer, isAlias, isMap, isNode, isScalar, isSeq, LineCounter, Parser } from 'yaml';
 import type { CST, Document, Node, Pair, YAMLError } from 'yaml';
 import type { Diagnostic } from '../../../base/diagnostics/index.ts';
 import type { Place } from '../../diagram/index.ts';
@@ -25,19 +25,23 @@ export function readYaml(
   text: string,
   file: string,
 ): { readonly documents: readonly YamlDocument[]; readonly diagnostics: readonly Diagnostic[] } {
-  const tell = (message: string, hint: string): Diagnostic => ({ ...TOO_LARGE, message, hint, file });
+  const refuse = (message: string, hint: string) => ({
+    documents: [],
+    diagnostics: [{ ...TOO_LARGE, message, hint, file }],
+  });
   if (text.length > LENGTH_MAX)
-    return {
-      documents: [],
-      diagnostics: [
-        tell(`the file is longer than ${LENGTH_MAX} characters`, 'check that this is the binding file, or split it'),
-      ],
-    };
+    return refuse(
+      `the file is longer than ${LENGTH_MAX} characters`,
+      'check that this is the binding file, or split it',
+    );
   const lines = new LineCounter();
   const parsed = parseDocuments(text, lines);
-  if (parsed === null) return { documents: [], diagnostics: [{ ...TOO_DEEP, file }] };
-  if (parsed.length > DOCUMENTS_MAX)
-    return { documents: [], diagnostics: [tell(`the file has more than ${DOCUMENTS_MAX} documents`, 'split it')] };
+  if (parsed === null)
+    return refuse(
+      'the file is nested too deeply to be read',
+      'remove the extra nesting; a binding needs about five levels',
+    );
+  if (parsed.length > DOCUMENTS_MAX) return refuse(`the file has more than ${DOCUMENTS_MAX} documents`, 'split it');
   const documents: YamlDocument[] = [];
   const diagnostics: Diagnostic[] = [];
   for (const document of parsed) {
@@ -50,11 +54,6 @@ export function readYaml(
 }
 
 const TOO_LARGE = { code: 'BND102', severity: 'error', line: 1, column: 1 } as const;
-const TOO_DEEP = {
-  ...TOO_LARGE,
-  message: 'the file is nested too deeply to be read',
-  hint: 'remove the extra nesting; a binding needs about five levels',
-} as const;
 
 /** Returns null if the nesting is too deep. That is checked before composing, because the composer is recursive. */
 function parseDocuments(text: string, lines: LineCounter): readonly Document.Parsed[] | null {
@@ -175,8 +174,6 @@ function childrenOf(node: unknown, path: Path, parent: Parent, lines: LineCounte
   if (!isSeq(node)) return [];
   return node.items.map((item, index) => ({ node: item, path: [...path, index], key: null, parent }));
 }
-
-const isNode = (node: unknown): node is Node => isScalar(node) || isMap(node) || isSeq(node) || isAlias(node);
 
 function containerOf(node: unknown): Parent | null {
   // No prototype, so that `__proto__` is an ordinary key.
