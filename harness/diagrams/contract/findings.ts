@@ -3,7 +3,7 @@ import type { Place } from '../diagram/index.ts';
 import { pointerOf, type Binding, type Path } from './binding/binding.ts';
 
 /** A diagnostic without its location. `severity` defaults to error. */
-interface Told {
+export interface Told {
   readonly code: string;
   readonly message: string;
   readonly hint: string;
@@ -32,8 +32,10 @@ export class Findings {
     return this.#binding?.spots.has(pointerOf([...path, 'match'])) === false;
   }
 
-  inDrawing(at: Place, told: Told): void {
-    this.#add({ severity: 'error', ...told, file: at.file ?? this.#drawing, line: at.line, column: at.column });
+  /** Reports a diagnostic in the diagram, or at the start of its file if the location is unknown. */
+  inDrawing(at: Place | undefined, told: Told): void {
+    const { file = this.#drawing, line = 1, column = 1 } = at ?? {};
+    this.#add({ severity: 'error', ...told, file, line, column });
   }
 
   /** Reports a diagnostic at the value with this path in the binding. */

@@ -1,5 +1,26 @@
-import { childrenOf } from './compile/entries.ts';
 import type { Contract, Node } from './types.ts';
+
+/** The direct children of a node, in diagram order. */
+export function childrenOf(node: Node): readonly Node[] {
+  switch (node.kind) {
+    case 'message':
+      return [];
+    case 'seq':
+      return node.items;
+    case 'alt':
+    case 'par':
+      return node.operands;
+    case 'opt':
+    case 'loop':
+    case 'guarded':
+    case 'break':
+      return [node.body];
+    case 'critical':
+      return [node.body, ...node.options];
+    case 'concurrent':
+      return node.loops;
+  }
+}
 
 /** All nodes of a term, in diagram order. */
 export function nodesOf(root: Node): Node[] {
@@ -15,6 +36,25 @@ export function nodesOf(root: Node): Node[] {
 /** Contract messages in drawn order. */
 export const messagesIn = (root: Node): number[] =>
   nodesOf(root).flatMap((node) => (node.kind === 'message' ? [node.message] : []));
+
+/**
+ * The messages of a term in drawn order, each with the scopes around it, outermost first. `scopeOf` gives the scope
+ * that a node opens for its child at a position, if any.
+ */
+export function scopedMessages<Scope>(
+  root: Node,
+  scopeOf: (node: Node, position: number) => Scope | null,
+): (readonly [message: number, scopes: readonly Scope[]])[] {
+  const around = new Map<Node, readonly Scope[]>();
+  return nodesOf(root).flatMap((node) => {
+    const scopes = around.get(node) ?? [];
+    for (const [position, child] of childrenOf(node).entries()) {
+      const scope = scopeOf(node, position);
+      around.set(child, scope === null ? scopes : [...scopes, scope]);
+    }
+    return node.kind === 'message' ? [[node.message, scopes] as const] : [];
+  });
+}
 
 /** The items of a sequence, with nested sequences flattened. The nested sequences are added to `visited`. */
 export const flatItems = ({ items }: Extract<Node, { kind: 'seq' }>, visited?: Set<Node>): Node[] =>
@@ -64,6 +104,10 @@ export function placeName(
 /** The source location of a message's arrow, such as `line 18`. */
 export const lineName = (contract: Contract, message: number): string =>
   placeName(contract, contract.drawn[contract.messages[message]?.drawn ?? -1]);
+
+/** The source locations of the arrows of these messages, each once. */
+export const lineNames = (contract: Contract, messages: readonly number[]): string =>
+  [...new Set(messages.map((message) => lineName(contract, message)))].join(', ');
 
 /** Puts untrusted text on one line, and removes control characters so that they cannot reach the terminal. */
 export const clean = (text: string): string => text.replace(/[\s\p{Cc}\p{Cf}]+/gu, ' ').trim();

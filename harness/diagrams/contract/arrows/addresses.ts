@@ -1,6 +1,8 @@
 import type { Diagram } from '../../diagram/index.ts';
-import { beginsAtWord, foldLabel, foldName } from '../patterns/names.ts';
-import type { Lifeline } from '../types.ts';
+import type { Path } from '../binding/binding.ts';
+import type { Findings, Told } from '../findings.ts';
+import { beginsAtWord, foldLabel, foldName, quoted, suggest } from '../patterns/names.ts';
+import type { Lifeline, Selector } from '../types.ts';
 import { drawingOf, type Arrow, type Drawing } from './drawing.ts';
 
 /**
@@ -28,32 +30,27 @@ export class Addresses {
   /** Tries the full label, then `From -> To`, then the label's first words, then `line N`. Null if nothing matches. */
   find(address: string): Addressed | null {
     const folded = foldLabel(address);
-    const exact = this.#where((index) => this.#labels[index] === folded);
+    const exact = this.#where(({ index }) => this.#labels[index] === folded);
     if (exact.length > 0) return { arrows: exact, rank: 5 };
     const form = ARROW_FORM.exec(address.trim());
     const byArrow = form === null ? null : this.#byArrow(form);
     if (byArrow !== null) return byArrow;
-    const prefix = this.#where((index) => beginsAtWord(this.#labels[index] ?? '', folded));
+    const prefix = this.#where(({ index }) => beginsAtWord(this.#labels[index] ?? '', folded));
     return prefix.length > 0 ? { arrows: prefix, rank: 3 } : this.#byLine(address);
   }
 
   /** `line 15` selects one of several arrows that have the same participants and label. */
   #byLine(address: string): Addressed | null {
     const line = Number(/^line (\d+)$/i.exec(address.trim())?.[1]);
-    const arrows = this.#where((index) => this.#drawing.arrows[index]?.at.line === line);
+    const arrows = this.#where(({ at }) => at.line === line);
     return arrows.length > 0 ? { arrows, rank: 7 } : null;
   }
 
   #byArrow([, from = '', shaft = '', to = '', text]: RegExpExecArray): Addressed | null {
-    const between = this.#where((index) => {
-      const arrow = this.#drawing.arrows[index];
-      return (
-        arrow !== undefined &&
-        arrow.line === (shaft.startsWith('--') ? 'dashed' : 'solid') &&
-        this.#isCalled(arrow.from, from) &&
-        this.#isCalled(arrow.to, to)
-      );
-    });
+    const line = shaft.startsWith('--') ? 'dashed' : 'solid';
+    const between = this.#where(
+      (arrow) => arrow.line === line && this.#isCalled(arrow.from, from) && this.#isCalled(arrow.to, to),
+    );
     if (text === undefined || text === '') return between.length > 0 ? { arrows: between, rank: 1 } : null;
     const folded = foldLabel(text);
     const exact = between.filter((index) => this.#labels[index] === folded);
@@ -62,20 +59,27 @@ export class Addresses {
     return prefix.length > 0 ? { arrows: prefix, rank: 4 } : null;
   }
 
-  #where(test: (index: number) => boolean): number[] {
-    return this.#drawing.arrows.flatMap(({ index }) => (test(index) ? [index] : []));
+  #where(test: (arrow: Arrow) => boolean): number[] {
+    return this.#drawing.arrows.filter(test).map(({ index }) => index);
   }
 
   #isCalled(lifeline: number | null, name: string): boolean {
     return lifeline !== null && lifelineNamed([this.#drawing.lifelines[lifeline]], name) === 0;
   }
 
-  /** Valid addresses, to suggest after a typo. */
-  get all(): readonly string[] {
+  /** The arrows that the value at this path of the binding selects. It is an error if there are none. */
+  require(address: string, path: Path, findings: Findings): readonly number[] {
+    const found = this.find(address);
+    if (found === null) findings.atValue(path, this.notFound(address));
+    return found?.arrows ?? [];
+  }
+
+  /** The error for an address that selects no arrow. Its hint suggests valid addresses. */
+  notFound(address: string): Told {
     const { arrows, lifelines } = this.#drawing;
-    return [
-      ...new Set(arrows.map((arrow) => (arrow.text.trim() === '' ? printEnds(arrow, lifelines) : arrow.text.trim()))),
-    ];
+    const all = new Set(arrows.map((arrow) => arrow.text.trim() || printEnds(arrow, lifelines)));
+    const hint = suggest(address, [...all], 'arrows');
+    return { code: 'BND121', message: `the diagram has no arrow ${quoted(address)}`, hint };
   }
 }
 
@@ -95,6 +99,10 @@ export function lifelineNamed(lifelines: readonly (Lifeline | undefined)[], name
   if (byId >= 0) return byId;
   return lifelines.findIndex((lifeline) => lifeline !== undefined && foldName(lifeline.label) === folded);
 }
+
+/** The traced names of a participant. One that is not in the diagram is traced by this name. */
+export const selectorsNamed = (lifelines: readonly Lifeline[], name: string): readonly Selector[] =>
+  lifelines[lifelineNamed(lifelines, name)]?.traced ?? [{ name }];
 
 /** An address of an arrow that does not depend on its line. */
 export function addressOf(diagram: Diagram, arrow: number): string {

@@ -6,7 +6,7 @@ import {
   type Path,
 } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
-import { quoted, suggest } from '../patterns/names.ts';
+import { quoted } from '../patterns/names.ts';
 import { readWrittenCalls } from '../patterns/written-call.ts';
 import type { Addresses } from './addresses.ts';
 import type { Drawing } from './drawing.ts';
@@ -27,6 +27,18 @@ export function detailsOf(message: MessageBinding): MessageDetails {
   return calls.length > 1 ? { ...rest, fold: calls.map(({ text }) => text) } : details;
 }
 
+/** Why an arrow or a step has no message. */
+export interface Omission {
+  readonly kind: 'absent' | 'unobservable';
+  readonly reason: string;
+}
+
+/** The omission that an entry declares, if any. */
+export function omissionOf({ absent, unobservable }: MessageDetails): Omission | null {
+  if (absent !== undefined) return { kind: 'absent', reason: absent };
+  return unobservable === undefined ? null : { kind: 'unobservable', reason: unobservable };
+}
+
 /** Maps each arrow to its `messages` entry. The most specific entry wins, and a tie is an error. */
 export function boundArrows(
   messages: BindingContent['messages'],
@@ -39,8 +51,7 @@ export function boundArrows(
     const path: Path = ['messages', key];
     const addressed = addresses.find(key);
     if (addressed === null) {
-      const hint = suggest(key, addresses.all, 'arrows');
-      findings.atKey(path, { code: 'BND121', message: `the diagram has no arrow ${quoted(key)}`, hint });
+      findings.atKey(path, addresses.notFound(key));
       continue;
     }
     const { arrows, rank } = addressed;

@@ -1,4 +1,12 @@
-import type { Diagram, Message, Operand, Place } from '../../diagram/index.ts';
+import {
+  walkDiagram,
+  type Diagram,
+  type DiagramEvent,
+  type Enclosing,
+  type Message,
+  type Operand,
+  type Place,
+} from '../../diagram/index.ts';
 import { foldName, onOneLine } from '../patterns/names.ts';
 import type { DrawnArrow, DrawnFragment, Lifeline } from '../types.ts';
 
@@ -18,23 +26,12 @@ export interface Arrow {
   /** Drawn with a cross: the message must be sent, but need not arrive. */
   readonly mayBeLost: boolean;
   /** The innermost enclosing operand, or null at the top level. */
-  readonly within: Enclosure | null;
+  readonly within: Enclosing | null;
   readonly at: Place;
 }
 
-/** An operand of a fragment, linked to the operand that encloses that fragment. */
-export interface Enclosure {
-  readonly fragment: number;
-  readonly operand: number;
-  readonly outer: Enclosure | null;
-  readonly depth: number;
-}
-
 /** One step of a depth-first walk through a diagram. */
-export type Visit =
-  | { readonly kind: 'arrow'; readonly arrow: number }
-  | { readonly kind: 'open' | 'close'; readonly fragment: number }
-  | { readonly kind: 'operand'; readonly fragment: number; readonly operand: number };
+export type Visit = Pick<DiagramEvent, 'kind' | 'index'>;
 
 /** A flattened diagram, before the binding is applied. */
 export interface Drawing {
@@ -59,7 +56,10 @@ export function drawingOf(diagram: Diagram): Drawing {
   const indexById = new Map(diagram.participants.map(({ id }, index) => [id, index]));
   const endOf = (id: string | null): number | null => (id === null ? null : (indexById.get(id) ?? null));
   const nameOf = (id: string | null): string => (id === null ? '' : (lifelines[endOf(id) ?? -1]?.label ?? id));
-  const { visits, enclosures } = walk(diagram);
+  const visits = [...walkDiagram(diagram)];
+  const enclosures = new Map(
+    visits.flatMap(({ kind, index, inside }) => (kind === 'message' ? [[index, inside]] : [])),
+  );
   return {
     lifelines,
     visits,
@@ -124,33 +124,21 @@ function exitOf({ notes }: Diagram, { items }: Operand): { readonly exitOf: stri
 
 const isOneWay = ({ head }: Message): boolean => head === 'cross' || head === 'open';
 
-/** Uses an explicit stack, so deep nesting cannot overflow the call stack. */
-function walk(diagram: Diagram): { readonly visits: Visit[]; readonly enclosures: ReadonlyMap<number, Enclosure> } {
-  const visits: Visit[] = [];
-  const enclosures = new Map<number, Enclosure>();
-  type Task = { readonly visit: Visit; readonly within: Enclosure | null };
-  const tasksOf = (items: Diagram['items'], within: Enclosure | null): Task[] =>
-    items.map((item) => ({
-      visit: 'message' in item ? { kind: 'arrow', arrow: item.message } : { kind: 'open', fragment: item.fragment },
-      within,
-    }));
-  const pending = tasksOf(diagram.items, null).reverse();
-  for (let task = pending.pop(); task !== undefined; task = pending.pop()) {
-    const { visit, within } = task;
-    visits.push(visit);
-    if (visit.kind === 'arrow' && within !== null) enclosures.set(visit.arrow, within);
-    if (visit.kind !== 'open') continue;
-    const { fragment } = visit;
-    const inside: Task[] = [];
-    for (const [operand, { items }] of (diagram.fragments[fragment]?.operands ?? []).entries()) {
-      const enclosure = { fragment, operand, outer: within, depth: (within?.depth ?? 0) + 1 };
-      inside.push({ visit: { kind: 'operand', fragment, operand }, within: enclosure }, ...tasksOf(items, enclosure));
-    }
-    inside.push({ visit: { kind: 'close', fragment }, within });
-    pending.push(...inside.reverse());
-  }
-  return { visits, enclosures };
+/** Maps each fragment around an arrow to the operand that holds the arrow, innermost first. */
+export function operandsAround(arrow: Arrow | undefined): ReadonlyMap<number, number> {
+  const operands = new Map<number, number>();
+  for (let at = arrow?.within ?? null; at !== null; at = at.outer) operands.set(at.fragment, at.operand);
+  return operands;
 }
+
+/** Whether one loop contains both arrows. */
+export function shareLoop({ fragments }: Diagram, one: Arrow | undefined, other: Arrow | undefined): boolean {
+  const around = operandsAround(other);
+  return [...operandsAround(one).keys()].some((index) => fragments[index]?.kind === 'loop' && around.has(index));
+}
+
+/** A key for the messages from one lifeline to another. */
+export const pairKey = (from: number | null, to: number | null): string => `${from ?? ''}>${to ?? ''}`;
 
 /** Collects lifelines by name as steps mention them, in order of appearance. */
 export class Lifelines {

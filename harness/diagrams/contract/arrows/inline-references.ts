@@ -1,5 +1,17 @@
 import type { Read } from '../../../base/diagnostics/index.ts';
-import type { Activation, Diagram, Fragment, Item, Message, Note, Participant, Place } from '../../diagram/index.ts';
+import {
+  append,
+  groupBy,
+  walkDiagram,
+  type Activation,
+  type Diagram,
+  type Fragment,
+  type Item,
+  type Message,
+  type Note,
+  type Participant,
+  type Place,
+} from '../../diagram/index.ts';
 import { Findings } from '../findings.ts';
 import { foldName, quoted } from '../patterns/names.ts';
 
@@ -31,10 +43,6 @@ interface Copy {
   readonly messages: Map<number, number>;
 }
 
-type Task =
-  | { readonly kind: 'item'; readonly copy: Copy; readonly item: Item; readonly out: Item[] }
-  | { readonly kind: 'finish'; readonly copy: Copy };
-
 class Inliner {
   readonly #root: Diagram;
   readonly #named: ReadonlyMap<string, readonly Diagram[]>;
@@ -44,7 +52,6 @@ class Inliner {
   readonly #fragments: Fragment[] = [];
   readonly #notes: Note[] = [];
   readonly #activations: Activation[] = [];
-  readonly #pending: Task[] = [];
   /** Participants that more than one diagram creates or destroys. Their lifetimes are not checked. */
   readonly #reborn = new Set<string>();
   #inlined = 0;
@@ -61,11 +68,6 @@ class Inliner {
     this.#participants.push(...this.#root.participants.map(withoutLifetime));
     const ids = new Map(this.#root.participants.map(({ id }) => [id, id]));
     this.#copy({ diagram: this.#root, chain: [this.#root], ids, messages: new Map() }, items);
-    for (let task = this.#pending.pop(); task !== undefined; task = this.#pending.pop()) {
-      if (task.kind === 'finish') this.#finish(task.copy);
-      else if ('message' in task.item) this.#addMessage(task.copy, task.item.message, task.out);
-      else this.#addFragment(task.copy, task.item.fragment, task.out);
-    }
     return {
       ...this.#root,
       participants: this.#participants,
@@ -77,41 +79,40 @@ class Inliner {
     };
   }
 
-  #copy(copy: Copy, out: Item[]): void {
-    this.#pending.push({ kind: 'finish', copy });
-    this.#copyItems(copy, copy.diagram.items, out);
+  #copy(copy: Copy, top: Item[]): void {
+    const operandsOf = new Map<number, readonly { readonly items: Item[] }[]>();
+    for (const event of walkDiagram(copy.diagram)) {
+      const { fragment = -1, operand = 0 } = event.inside ?? {};
+      const out = operandsOf.get(fragment)?.[operand]?.items ?? top;
+      if (event.kind === 'message') this.#addMessage(copy, event.message, event.index, out);
+      else if (event.kind === 'enter') operandsOf.set(event.index, this.#addFragment(copy, event.fragment, out));
+    }
+    this.#finish(copy);
   }
 
-  #copyItems(copy: Copy, items: readonly Item[], out: Item[]): void {
-    for (const item of [...items].reverse()) this.#pending.push({ kind: 'item', copy, item, out });
-  }
-
-  #addMessage(copy: Copy, index: number, out: Item[]): void {
-    const message = copy.diagram.messages[index];
-    if (message === undefined) return;
+  #addMessage(copy: Copy, message: Message, index: number, out: Item[]): void {
     this.#count(copy);
     const added = this.#messages.length;
     this.#messages.push({
       ...message,
       from: idOf(copy, message.from),
       to: idOf(copy, message.to),
-      at: this.#placeOf(copy, message.at),
+      at: this.#placeIn(copy.diagram, message.at),
       ...arrivalAt(message.received, added - index),
     });
     copy.messages.set(index, added);
     out.push({ message: added });
   }
 
-  #addFragment(copy: Copy, index: number, out: Item[]): void {
-    const fragment = copy.diagram.fragments[index];
-    if (fragment === undefined) return;
+  /** Returns the operands of the copy. They are still empty, unless the fragment is a reference. */
+  #addFragment(copy: Copy, fragment: Fragment, out: Item[]): readonly { readonly items: Item[] }[] {
     this.#count(copy);
     const operands = fragment.operands.map(({ guard, at }) => ({
       guard,
-      at: this.#placeOf(copy, at),
+      at: this.#placeIn(copy.diagram, at),
       items: [] as Item[],
     }));
-    const at = this.#placeOf(copy, fragment.at);
+    const at = this.#placeIn(copy.diagram, fragment.at);
     const target = isReference(fragment) ? this.#targetOf(copy, fragment, at) : null;
     const inlined = target === null ? {} : { inlined: { name: target.name, file: target.file } };
     out.push({ fragment: this.#fragments.push({ ...fragment, at, operands, ...inlined }) - 1 });
@@ -119,11 +120,8 @@ class Inliner {
     if (target !== null && first !== undefined) {
       const ids = this.#joined(target);
       this.#copy({ diagram: target, chain: [...copy.chain, target], ids, messages: new Map() }, first.items);
-      return;
     }
-    // Push in reverse, so that the first operand is processed first.
-    for (const [operand, { items }] of [...fragment.operands.entries()].reverse())
-      this.#copyItems(copy, items, operands[operand]?.items ?? []);
+    return operands;
   }
 
   /** The diagram that a reference names. Null if there is none, or if it cannot be inlined. */
@@ -167,18 +165,14 @@ class Inliner {
       return false;
     }
     if (chain.length <= DEPTH_MAX && this.#inlined <= INLINED_MAX) return true;
-    this.#tellTooMuch(at);
-    return false;
-  }
-
-  #tellTooMuch(at: Place): void {
-    if (this.#isFull) return;
+    if (this.#isFull) return false;
     this.#isFull = true;
     this.#findings.inDrawing(at, {
       code: 'CON112',
       message: `references are nested more than ${DEPTH_MAX} levels deep, or add more than ${INLINED_MAX} arrows and fragments`,
       hint: 'check the diagrams separately',
     });
+    return false;
   }
 
   #count({ chain }: Copy): void {
@@ -218,7 +212,7 @@ class Inliner {
       this.#notes.push({
         ...note,
         participants: note.participants.map((id) => copy.ids.get(id) ?? id),
-        at: this.#placeOf(copy, note.at),
+        at: this.#placeIn(copy.diagram, note.at),
         before: before(note.before),
       });
     for (const activation of diagram.activations)
@@ -248,10 +242,6 @@ class Inliner {
   }
 
   /** Adds the file name to a location, unless it is in the root diagram's file. */
-  #placeOf({ diagram }: Copy, at: Place): Place {
-    return this.#placeIn(diagram, at);
-  }
-
   #placeIn({ file }: Diagram, at: Place): Place {
     return file === this.#root.file ? at : { file, ...at };
   }
@@ -282,14 +272,13 @@ const labelOf = ({ id, label }: Participant): string => (label === '' ? id : lab
 function byNames(library: readonly Diagram[]): ReadonlyMap<string, readonly Diagram[]> {
   // A file may be listed twice: directly, and through its folder.
   const drawings = [...new Map(library.map((one) => [nameInAll(one), one])).values()];
-  const inFile = new Map<string, number>();
-  for (const { file } of drawings) inFile.set(file, (inFile.get(file) ?? 0) + 1);
+  const inFile = groupBy(drawings, ({ file }) => file);
   const named = new Map<string, Diagram[]>();
   for (const drawing of drawings) {
     const { name, title, file } = drawing;
-    const stem = inFile.get(file) === 1 ? [withoutExtension(file.slice(file.search(/[^/\\]*$/u)))] : [];
+    const stem = inFile.get(file)?.length === 1 ? [withoutExtension(file.slice(file.search(/[^/\\]*$/u)))] : [];
     const names = [name, withoutExtension(name), ...(title === undefined ? [] : [title]), ...stem].map(foldName);
-    for (const called of new Set(names)) named.set(called, [...(named.get(called) ?? []), drawing]);
+    for (const called of new Set(names)) append(named, called, drawing);
   }
   return named;
 }

@@ -2,7 +2,7 @@
 import { foldName } from '../patterns/names.ts';
 import type { Lifeline } from '../types.ts';
 import type { Bound } from './bound-arrows.ts';
-import type { Arrow, Drawing } from './drawing.ts';
+import { pairKey, type Arrow, type Drawing } from './drawing.ts';
 
 /** The layers that are running at some point of the diagram, each with the lifelines that wait for it, outermost first. */
 type CallStacks = ReadonlyMap<number, readonly number[]>;
@@ -42,8 +42,6 @@ export function withLayersMerged(
   return { ...drawing, arrows };
 }
 
-const pairKey = (from: number | null, to: number | null): string => `${from ?? ''}>${to ?? ''}`;
-
 function isSameProcess(one: Lifeline | undefined, other: Lifeline | undefined): boolean {
   const namesOf = (lifeline: Lifeline | undefined): readonly string[] =>
     lifeline === undefined || lifeline.isActor === true || lifeline.traced.some(({ when }) => when !== undefined)
@@ -61,10 +59,10 @@ function stacksByArrow({ arrows, visits }: Drawing, inProcess: ReadonlySet<strin
   const frames: { readonly entry: CallStacks; readonly exits: CallStacks[] }[] = [];
   let stacks: CallStacks = new Map();
   for (const visit of visits) {
-    if (visit.kind === 'open') frames.push({ entry: stacks, exits: [] });
-    else if (visit.kind === 'arrow') {
-      found.set(visit.arrow, stacks);
-      const arrow = arrows[visit.arrow];
+    if (visit.kind === 'enter') frames.push({ entry: stacks, exits: [] });
+    else if (visit.kind === 'message') {
+      found.set(visit.index, stacks);
+      const arrow = arrows[visit.index];
       if (arrow !== undefined) stacks = stacksAfter(stacks, arrow, inProcess.has(pairKey(arrow.from, arrow.to)));
     } else if (visit.kind === 'operand') {
       frames.at(-1)?.exits.push(stacks);

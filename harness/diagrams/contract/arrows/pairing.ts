@@ -1,5 +1,6 @@
-import type { FragmentKind } from '../../diagram/index.ts';
-import type { Arrow, Visit } from './drawing.ts';
+import { arrivals, groupBy, type Diagram, type FragmentKind } from '../../diagram/index.ts';
+import type { Findings } from '../findings.ts';
+import { pairKey, type Arrow, type Drawing, type Visit } from './drawing.ts';
 
 /** The call of each reply, and the call that each arrow is nested in. Keys and values are arrow indexes. */
 export interface Pairing {
@@ -15,29 +16,21 @@ export interface Pairing {
   readonly isTooBranched: boolean;
 }
 
-/** The control flow of a fragment, as far as pairing needs it. */
-export interface FragmentForm {
-  readonly kind: FragmentKind;
-  /** All its operands may be skipped. */
-  readonly isSkippable: boolean;
-}
-
-/** A stack of the open calls between two participants on one path, with the latest on top. */
-interface Open {
-  readonly call: number;
-  readonly below: Stack;
-}
-type Stack = Open | null;
+/** The open calls between two participants on one path, latest first. */
+type Stack = readonly number[];
 /** For each caller and callee, the distinct stacks of all paths that lead to this point. */
 type State = Map<string, readonly Stack[]>;
 
+const SKIPPABLE: ReadonlySet<string> = new Set(['opt', 'loop', 'break']);
 const PATHS_MAX = 64;
-const EMPTY: readonly Stack[] = [null];
+const EMPTY: readonly Stack[] = [[]];
 
 /** The input of a `Follower`: a diagram's arrows and the control flow of its fragments. */
 interface Followed {
   readonly arrows: readonly Arrow[];
-  readonly formOf: (fragment: number) => FragmentForm;
+  readonly fragments: Diagram['fragments'];
+  /** The `alt` fragments that the binding allows to be skipped. */
+  readonly optional: ReadonlySet<number>;
   /** For overtaking messages: maps an arrow to the arrows that are received between its send and the next send. */
   readonly arrivals: ReadonlyMap<number, readonly number[]>;
 }
@@ -48,14 +41,27 @@ interface Followed {
  * reply looks only at calls in the opposite direction, and it keeps five unrelated `opt`s from becoming 32 paths.
  */
 export function pairReplies(
-  arrows: readonly Arrow[],
-  visits: readonly Visit[],
-  formOf: (fragment: number) => FragmentForm,
-  arrivals: ReadonlyMap<number, readonly number[]> = new Map(),
+  diagram: Diagram,
+  { arrows, visits }: Drawing,
+  optional: ReadonlySet<number>,
+  findings: Findings,
 ): Pairing {
-  const followed = { arrows, formOf, arrivals };
+  const followed = { arrows, fragments: diagram.fragments, optional, arrivals: arrivals(diagram) };
   const opens = (arrow: Arrow): boolean => arrow.line === 'solid' && !arrow.isOneWay;
   const first = new Follower(followed, opens).follow(visits);
+  for (const reply of first.ambiguous)
+    findings.inDrawing(arrows[reply]?.at, {
+      code: 'CON105',
+      severity: 'warning',
+      message: 'this reply belongs to different calls on different paths, so it is not checked',
+      hint: 'to check it, draw the reply in each branch, after its call',
+    });
+  if (first.isTooBranched)
+    findings.inDrawing(diagram.fragments[0]?.at, {
+      code: 'CON104',
+      message: 'too many paths have open calls, so replies cannot be paired with their calls',
+      hint: 'draw each reply in the branch of its call',
+    });
   const answered = new Set(first.callOf.values());
   // A call without a reply arrow would stay open forever, so nesting is computed in a second walk that ignores it.
   const second = new Follower(followed, (arrow) => answered.has(arrow.index)).follow(visits);
@@ -65,48 +71,38 @@ export function pairReplies(
 interface Frame {
   readonly entry: State;
   readonly exits: State[];
-  readonly form: FragmentForm;
+  readonly kind: FragmentKind;
+  /** All its operands may be skipped. */
+  readonly isSkippable: boolean;
   /** For a `critical` fragment: the state after each arrow of its body, since an option may follow any of them. */
   readonly begun: State[];
 }
 
 class Follower {
-  readonly #arrows: readonly Arrow[];
-  readonly #arrivals: ReadonlyMap<number, readonly number[]>;
-  readonly #formOf: (fragment: number) => FragmentForm;
+  readonly #followed: Followed;
   readonly #opens: (arrow: Arrow) => boolean;
   readonly #callOf = new Map<number, number>();
   readonly #servedCallOf = new Map<number, number>();
   readonly #ambiguous: number[] = [];
   readonly #frames: Frame[] = [];
-  readonly #repliesTo: ReadonlyMap<string, readonly number[]>;
+  readonly #repliesTo: ReadonlyMap<string, readonly Arrow[]>;
   #isTooBranched = false;
   #state: State = new Map();
   #at = -1;
 
-  constructor({ arrows, formOf, arrivals }: Followed, opens: (arrow: Arrow) => boolean) {
-    this.#arrivals = arrivals;
-    this.#arrows = arrows;
-    this.#formOf = formOf;
+  constructor(followed: Followed, opens: (arrow: Arrow) => boolean) {
+    this.#followed = followed;
     this.#opens = opens;
-    this.#repliesTo = repliesByPair(arrows);
+    const replies = followed.arrows.filter(({ line }) => line === 'dashed');
+    this.#repliesTo = groupBy(replies, ({ from, to }) => pairKey(to, from));
   }
 
   follow(visits: readonly Visit[]): Pairing {
-    for (const visit of visits) {
-      switch (visit.kind) {
-        case 'arrow':
-          this.#pass(visit.arrow);
-          break;
-        case 'open':
-          this.#frames.push({ entry: this.#state, exits: [], begun: [], form: this.#formOf(visit.fragment) });
-          break;
-        case 'operand':
-          this.#enter(visit.operand);
-          break;
-        case 'close':
-          this.#leave();
-      }
+    for (const { kind, index } of visits) {
+      if (kind === 'message') this.#pass(index);
+      else if (kind === 'enter') this.#begin(index);
+      else if (kind === 'operand') this.#enter(index);
+      else this.#leave();
     }
     return {
       callOf: this.#callOf,
@@ -117,29 +113,25 @@ class Follower {
   }
 
   #pass(index: number): void {
-    const arrow = this.#arrows[index];
+    const arrow = this.#followed.arrows[index];
     if (arrow === undefined) return;
     this.#at = index;
     const served = this.#served(arrow.from);
     if (served !== null) this.#servedCallOf.set(index, served);
     if (arrow.line === 'dashed') this.#answer(arrow);
     // A call is open only once it has been received.
-    for (const received of this.#arrivals.get(index) ?? [index]) this.#open(received);
+    for (const received of this.#followed.arrivals.get(index) ?? [index]) this.#open(received);
     for (const frame of this.#frames)
-      if (frame.form.kind === 'critical' && frame.exits.length === 0 && frame.begun.length < PATHS_MAX)
+      if (frame.kind === 'critical' && frame.exits.length === 0 && frame.begun.length < PATHS_MAX)
         frame.begun.push(new Map(this.#state));
   }
 
   #open(index: number): void {
-    const arrow = this.#arrows[index];
+    const arrow = this.#followed.arrows[index];
     if (arrow === undefined || arrow.line === 'dashed' || !this.#opens(arrow)) return;
     const key = pairKey(arrow.from, arrow.to);
-    const stacks = this.#state.get(key) ?? EMPTY;
-    if (this.#repliesLeft(key) === 0) return;
-    this.#state.set(
-      key,
-      stacks.map((below) => ({ call: index, below })),
-    );
+    const stacks = (this.#state.get(key) ?? EMPTY).map((below) => [index, ...below]);
+    if (this.#repliesLeft(key) > 0) this.#state.set(key, stacks);
   }
 
   /**
@@ -150,7 +142,7 @@ class Follower {
     let latest = -1;
     for (const [key, stacks] of this.#state) {
       if (!key.endsWith(`>${lifeline}`)) continue;
-      const tops = new Set(stacks.map((stack) => stack?.call ?? -1));
+      const tops = new Set(stacks.map((stack) => stack[0] ?? -1));
       if (tops.size > 1) return null;
       latest = Math.max(latest, ...tops);
     }
@@ -160,35 +152,35 @@ class Follower {
   #answer(reply: Arrow): void {
     const key = pairKey(reply.to, reply.from);
     const stacks = this.#state.get(key) ?? EMPTY;
-    const calls = new Set(stacks.flatMap((stack) => (stack === null ? [] : [stack.call])));
+    const calls = new Set(stacks.flatMap((stack) => stack.slice(0, 1)));
     const [call] = calls;
     if (call === undefined) return;
     if (calls.size > 1) this.#ambiguous.push(reply.index);
     else this.#callOf.set(reply.index, call);
-    this.#state.set(
-      key,
-      this.#distinct(
-        key,
-        stacks.map((stack) => stack?.below ?? null),
-      ),
-    );
+    const closed = stacks.map((stack) => stack.slice(1));
+    this.#state.set(key, this.#distinct(key, closed));
+  }
+
+  #begin(fragment: number): void {
+    const { fragments, optional } = this.#followed;
+    const { kind = 'group', operands = [] } = fragments[fragment] ?? {};
+    const isSkippable = kind === 'alt' ? operands.length < 2 || optional.has(fragment) : SKIPPABLE.has(kind);
+    this.#frames.push({ entry: this.#state, exits: [], begun: [], kind, isSkippable });
   }
 
   #enter(operand: number): void {
     const frame = this.#frames.at(-1);
-    if (frame === undefined || isTransparent(frame.form.kind)) return;
+    if (frame === undefined || isTransparent(frame.kind)) return;
     if (operand > 0) frame.exits.push(this.#state);
     this.#state =
-      operand > 0 && frame.form.kind === 'critical'
-        ? this.#afterOne([...frame.begun, frame.entry])
-        : new Map(frame.entry);
+      operand > 0 && frame.kind === 'critical' ? this.#afterOne([...frame.begun, frame.entry]) : new Map(frame.entry);
   }
 
   #leave(): void {
     const frame = this.#frames.pop();
-    if (frame === undefined || isTransparent(frame.form.kind)) return;
+    if (frame === undefined || isTransparent(frame.kind)) return;
     frame.exits.push(this.#state);
-    const { kind, isSkippable } = frame.form;
+    const { kind, isSkippable } = frame;
     if (kind === 'break') {
       // The arrows below a `break` run only if it was not taken.
       this.#state = frame.entry;
@@ -201,36 +193,20 @@ class Follower {
   }
 
   #afterOne(exits: readonly State[]): State {
-    const keys = new Set(exits.flatMap((exit) => [...exit.keys()]));
-    const after: State = new Map();
-    for (const key of keys)
-      after.set(
-        key,
-        this.#distinct(
-          key,
-          exits.flatMap((exit) => exit.get(key) ?? EMPTY),
-        ),
-      );
-    return after;
+    const stacksOf = (key: string): Stack[] => exits.flatMap((exit) => exit.get(key) ?? EMPTY);
+    return new Map(keysOf(exits).map((key) => [key, this.#distinct(key, stacksOf(key))]));
   }
 
   /** Merges the operands of a `par`: a call is closed if any operand replied to it, and open if any opened it. */
   #afterAll({ entry, exits }: Frame): State {
     const after: State = new Map();
-    for (const key of new Set(exits.flatMap((exit) => [...exit.keys()]))) {
-      const before = new Set((entry.get(key) ?? EMPTY).flatMap((stack) => callsOf(stack, Infinity)));
-      let merged: readonly Stack[] | null = null;
-      for (const exit of exits) {
-        const stacks = exit.get(key) ?? EMPTY;
-        merged =
-          merged === null
-            ? stacks
-            : this.#distinct(
-                key,
-                merged.flatMap((one) => stacks.map((other) => join(one, other, before))),
-              );
-      }
-      after.set(key, merged ?? EMPTY);
+    for (const key of keysOf(exits)) {
+      const before = new Set((entry.get(key) ?? EMPTY).flat());
+      const merge = (ones: readonly Stack[], others: readonly Stack[]): readonly Stack[] => {
+        const joined = ones.flatMap((one) => others.map((other) => join(one, other, before)));
+        return this.#distinct(key, joined);
+      };
+      after.set(key, exits.map((exit) => exit.get(key) ?? EMPTY).reduce(merge));
     }
     return after;
   }
@@ -241,50 +217,24 @@ class Follower {
    */
   #distinct(key: string, stacks: readonly Stack[]): readonly Stack[] {
     const depth = this.#repliesLeft(key);
-    const byCalls = new Map<string, Stack>();
-    for (const stack of stacks) {
-      const calls = callsOf(stack, depth);
-      const name = calls.join(' ');
-      if (!byCalls.has(name)) byCalls.set(name, stackOf(calls));
-    }
+    const byCalls = new Map(stacks.map((stack) => stack.slice(0, depth)).map((calls) => [calls.join(' '), calls]));
     if (byCalls.size > PATHS_MAX) this.#isTooBranched = true;
     return [...byCalls.values()].slice(0, PATHS_MAX);
   }
 
   /** The number of reply arrows below the current arrow that could close a call between this caller and callee. */
   #repliesLeft(key: string): number {
-    return this.#repliesTo.get(key)?.filter((index) => index > this.#at).length ?? 0;
+    return this.#repliesTo.get(key)?.filter(({ index }) => index > this.#at).length ?? 0;
   }
 }
 
-function repliesByPair(arrows: readonly Arrow[]): ReadonlyMap<string, readonly number[]> {
-  const replies = new Map<string, number[]>();
-  for (const { line, from, to, index } of arrows) {
-    if (line !== 'dashed') continue;
-    const key = pairKey(to, from);
-    const known = replies.get(key);
-    if (known === undefined) replies.set(key, [index]);
-    else known.push(index);
-  }
-  return replies;
-}
-
-const pairKey = (from: number | null, to: number | null): string => `${from ?? ''}>${to ?? ''}`;
+const keysOf = (states: readonly State[]): string[] => [...new Set(states.flatMap((state) => [...state.keys()]))];
 
 const isTransparent = (kind: FragmentKind): boolean => kind === 'rect' || kind === 'group' || kind === 'ref';
 
-/** At most `limit` calls of the stack, latest first. */
-function callsOf(stack: Stack, limit: number): number[] {
-  const calls: number[] = [];
-  for (let open = stack; open !== null && calls.length < limit; open = open.below) calls.push(open.call);
-  return calls;
-}
-
-const stackOf = (calls: readonly number[]): Stack => calls.reduceRight<Stack>((below, call) => ({ call, below }), null);
-
 function join(one: Stack, other: Stack, before: ReadonlySet<number>): Stack {
-  const inOne = new Set(callsOf(one, Infinity));
-  const inOther = new Set(callsOf(other, Infinity));
+  const inOne = new Set(one);
+  const inOther = new Set(other);
   const open = [...inOne, ...inOther].filter((call) => !before.has(call) || (inOne.has(call) && inOther.has(call)));
-  return stackOf([...new Set(open)].sort((a, b) => b - a));
+  return [...new Set(open)].sort((a, b) => b - a);
 }

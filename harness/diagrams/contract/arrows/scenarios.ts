@@ -80,7 +80,8 @@ export function cutScenarios(diagram: Diagram, keys: readonly string[]): Diagram
   });
 }
 
-function contentOf(diagram: Diagram, items: readonly Item[]): { messages: number[]; fragments: number[] } {
+/** The indexes of the messages and fragments in these items, at any depth. */
+export function contentOf(diagram: Diagram, items: readonly Item[]): { messages: number[]; fragments: number[] } {
   const events = [...walkDiagram({ ...diagram, items })];
   const indexesOf = (wanted: string): number[] => events.flatMap(({ kind, index }) => (kind === wanted ? index : []));
   return { messages: indexesOf('message'), fragments: indexesOf('enter') };

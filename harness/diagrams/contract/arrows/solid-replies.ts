@@ -1,5 +1,5 @@
-import type { Diagram } from '../../diagram/index.ts';
-import type { Arrow, Enclosure } from './drawing.ts';
+import { append, type Diagram } from '../../diagram/index.ts';
+import { operandsAround, pairKey, type Arrow } from './drawing.ts';
 
 /** Limits on how many of the latest open calls between two participants are examined, and on how many are returned. */
 const LOOKED_AT_MAX = 64;
@@ -15,23 +15,16 @@ export function answerableCalls(
   answered: ReadonlySet<number>,
   fragments: Diagram['fragments'],
 ): ReadonlyMap<number, readonly number[]> {
-  const kindOf = (fragment: number): string => fragments[fragment]?.kind ?? 'group';
   const open = new Map<string, Arrow[]>();
   const answerable = new Map<number, readonly number[]>();
   for (const arrow of arrows) {
     const { from, to, line, isOneWay, index } = arrow;
     if (from === null || to === null || from === to || line === 'dashed' || isOneWay || answered.has(index)) continue;
-    const calls = (open.get(`${to}>${from}`) ?? []).slice(-LOOKED_AT_MAX).reverse();
-    const found = calls.filter((call) => isOnPath(call.within, arrow.within, kindOf)).slice(0, CALLS_MAX);
-    if (found.length > 0)
-      answerable.set(
-        index,
-        found.map((call) => call.index),
-      );
-    const key = `${from}>${to}`;
-    const known = open.get(key);
-    if (known === undefined) open.set(key, [arrow]);
-    else known.push(arrow);
+    const calls = (open.get(pairKey(to, from)) ?? []).slice(-LOOKED_AT_MAX).reverse();
+    const found = calls.filter((call) => isOnPath(call, arrow, fragments)).slice(0, CALLS_MAX);
+    const indexes = found.map((call) => call.index);
+    if (indexes.length > 0) answerable.set(index, indexes);
+    append(open, pairKey(from, to), arrow);
   }
   return answerable;
 }
@@ -40,13 +33,10 @@ export function answerableCalls(
  * Whether a path leads from the call to the reply. None leads out of a `break` or into a sibling operand, except from
  * the body of a `critical` to its options.
  */
-function isOnPath(call: Enclosure | null, reply: Enclosure | null, kindOf: (fragment: number) => string): boolean {
-  const operands = new Map<number, number>();
-  for (let around = reply; around !== null; around = around.outer) operands.set(around.fragment, around.operand);
-  for (let around = call; around !== null; around = around.outer) {
-    const operand = operands.get(around.fragment);
-    const kind = kindOf(around.fragment);
-    if (operand === undefined ? kind === 'break' : operand !== around.operand && kind !== 'critical') return false;
-  }
-  return true;
+function isOnPath(call: Arrow, reply: Arrow, fragments: Diagram['fragments']): boolean {
+  const aroundReply = operandsAround(reply);
+  return [...operandsAround(call)].every(([fragment, operand]) => {
+    const kind = fragments[fragment]?.kind;
+    return aroundReply.has(fragment) ? aroundReply.get(fragment) === operand || kind === 'critical' : kind !== 'break';
+  });
 }

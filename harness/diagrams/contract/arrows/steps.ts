@@ -1,4 +1,4 @@
-import type { Diagram } from '../../diagram/index.ts';
+import { append, type Diagram } from '../../diagram/index.ts';
 import {
   isList,
   type BindingContent,
@@ -11,7 +11,7 @@ import { sequence, type Built } from '../compile/term.ts';
 import type { Findings } from '../findings.ts';
 import { quoted, suggest } from '../patterns/names.ts';
 import type { DrawnArrow, Node } from '../types.ts';
-import { detailsOf, type Bound } from './bound-arrows.ts';
+import { detailsOf, omissionOf, type Bound, type Omission } from './bound-arrows.ts';
 import { Lifelines, type Arrow, type Drawing } from './drawing.ts';
 
 /** A numbered step, with the arrows and settings from its binding entry. */
@@ -19,7 +19,7 @@ export interface ShownStep {
   readonly drawn: number;
   /** Its messages, by arrow index. */
   readonly arrows: readonly number[];
-  readonly omitted: { readonly kind: 'absent' | 'unobservable'; readonly reason: string } | null;
+  readonly omitted: Omission | null;
   /** If the step is a precondition, the reason that the binding gives. */
   readonly standing: string | null;
   /** The index of the step that this one is concurrent with (`while`), or else its own index. */
@@ -33,7 +33,7 @@ export interface ShownSteps {
 }
 
 /** Builds the arrows of a list of steps from the binding, since the list itself has none. */
-export function showSteps(diagram: Diagram, content: BindingContent | null, findings: Findings): ShownSteps {
+export function showSteps(diagram: Diagram, content: BindingContent, findings: Findings): ShownSteps {
   const entries = entriesByNumber(diagram, content, findings);
   const lifelines = new Lifelines();
   const arrows: Arrow[] = [];
@@ -67,7 +67,7 @@ export function showSteps(diagram: Diagram, content: BindingContent | null, find
       beside: besideOf(diagram, drawn, details, steps, findings),
     });
   }
-  const visits = arrows.map(({ index }) => ({ kind: 'arrow', arrow: index }) as const);
+  const visits = arrows.map(({ index }) => ({ kind: 'message', index }) as const);
   return {
     drawing: { lifelines: lifelines.list, drawn: drawnSteps(diagram, arrows, lifelines), arrows, visits },
     bound,
@@ -79,10 +79,10 @@ const isShown = (entry: StepBinding): entry is readonly ShownMessage[] => isList
 
 function entriesByNumber(
   diagram: Diagram,
-  content: BindingContent | null,
+  content: BindingContent,
   findings: Findings,
 ): ReadonlyMap<number, StepBinding> {
-  const entries = new Map(Object.entries(content?.steps ?? {}).map(([number, step]) => [Number(number), step]));
+  const entries = new Map(Object.entries(content.steps ?? {}).map(([number, step]) => [Number(number), step]));
   const numbers = diagram.steps.map(({ number }) => number);
   for (const number of entries.keys())
     if (!numbers.includes(number))
@@ -93,7 +93,7 @@ function entriesByNumber(
       });
   const unbound = diagram.steps.filter(({ number }) => !entries.has(number));
   // If the binding has no `steps` at all, one diagnostic is enough.
-  for (const { number, text, at } of content?.steps === undefined ? unbound.slice(0, 1) : unbound)
+  for (const { number, text, at } of content.steps === undefined ? unbound.slice(0, 1) : unbound)
     findings.inDrawing(at, {
       code: 'CON106',
       message: `step ${number} has no binding: ${quoted(text)}`,
@@ -124,11 +124,6 @@ function arrowOf(text: string, place: Pick<Arrow, 'index' | 'drawn' | 'at' | 'te
     mayBeLost: shaft === '-x',
     within: null,
   };
-}
-
-function omissionOf({ absent, unobservable }: StepDetails): ShownStep['omitted'] {
-  if (absent !== undefined) return { kind: 'absent', reason: absent };
-  return unobservable === undefined ? null : { kind: 'unobservable', reason: unobservable };
 }
 
 function besideOf(
@@ -175,7 +170,7 @@ export function stepsTerm(steps: readonly ShownStep[], termOf: (arrow: number) =
   const groups = new Map<number, Built[]>();
   for (const { beside, arrows, standing } of steps) {
     if (standing !== null || arrows.length === 0) continue;
-    groups.set(beside, [...(groups.get(beside) ?? []), sequence(arrows.map(termOf))]);
+    append(groups, beside, sequence(arrows.map(termOf)));
   }
   const inOrder = [...groups].sort(([one], [other]) => one - other).map(([, group]) => group);
   return sequence(inOrder.map(besides)).node;

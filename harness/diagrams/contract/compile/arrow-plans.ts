@@ -1,4 +1,4 @@
-import type { Bound } from '../arrows/bound-arrows.ts';
+import { omissionOf, type Bound, type Omission } from '../arrows/bound-arrows.ts';
 import type { Arrow, Drawing } from '../arrows/drawing.ts';
 import type { Pairing } from '../arrows/pairing.ts';
 import { NEEDS_REVIEW, NOT_A_CALL } from '../arrows/unsettled.ts';
@@ -15,10 +15,9 @@ export interface ArrowPlan {
   readonly kind: 'call' | 'reply' | 'send';
   /** For a reply, the arrow of its call. */
   readonly replyOf: number | null;
-  readonly omitted: { readonly kind: 'absent' | 'unobservable'; readonly reason: string } | null;
-  /** The arrow's messages in the contract are the `count` messages starting at index `first`. */
-  readonly first: number;
-  readonly count: number;
+  readonly omitted: Omission | null;
+  /** The indexes of the arrow's messages in the contract. A `fold` has several. */
+  readonly messages: readonly number[];
   readonly times: Bounds | null;
   readonly retry: NonNullable<ContractMessage['retry']> | null;
 }
@@ -54,12 +53,14 @@ export function planArrows(
     const replyOf = pairing.callOf.get(arrow.index) ?? null;
     const kind = replyOf !== null ? 'reply' : answered.has(arrow.index) ? 'call' : 'send';
     const omitted =
-      omissionOf(entry, replyOf === null ? null : (plans[replyOf] ?? null), findings) ??
+      omissionOf(entry?.details ?? {}) ??
+      omissionByCall(entry, replyOf === null ? null : (plans[replyOf] ?? null), findings) ??
       (pairing.ambiguous.includes(arrow.index) ? AMBIGUOUS_REPLY : null);
     const count = omitted === null ? (entry?.details.fold?.length ?? 1) : 0;
+    const messages = Array.from({ length: count }, (_, part) => first + part);
     const times = timesOf(entry, kind, findings);
     const retry = retryOf(arrow, entry, kind, content, findings);
-    plans.push({ arrow, bound: entry, kind, replyOf, omitted, first, count, times, retry });
+    plans.push({ arrow, bound: entry, kind, replyOf, omitted, messages, times, retry });
     if (kind === 'call' && entry?.details.lost === true)
       findings.atValue([...entry.path, 'lost'], {
         code: 'BND136',
@@ -77,10 +78,15 @@ export function planArrows(
   return plans;
 }
 
-function omissionOf(entry: Bound | null, call: ArrowPlan | null, findings: Findings): ArrowPlan['omitted'] {
-  const { absent, unobservable } = entry?.details ?? {};
-  if (absent !== undefined) return { kind: 'absent', reason: absent };
-  if (unobservable !== undefined) return { kind: 'unobservable', reason: unobservable };
+/** The messages of these arrows. */
+export const messagesOf = (plans: readonly ArrowPlan[], arrows: readonly number[]): number[] =>
+  arrows.flatMap((arrow) => plans[arrow]?.messages ?? []);
+
+/** The arrows that have a binding entry, as indexes into `Drawing.drawn`. */
+export const boundDrawn = (plans: readonly ArrowPlan[]): number[] =>
+  plans.flatMap(({ arrow, bound }) => (bound === null ? [] : arrow.drawn));
+
+function omissionByCall(entry: Bound | null, call: ArrowPlan | null, findings: Findings): Omission | null {
   if (call?.omitted == null) return null;
   const { kind, reason } = call.omitted;
   if (entry !== null && reason !== NEEDS_REVIEW && reason !== NOT_A_CALL)

@@ -5,6 +5,7 @@ import { quoted } from '../patterns/names.ts';
 import { readStatusRule } from '../patterns/status-rule.ts';
 import type { Matcher, SingleStatusRule } from '../types.ts';
 import type { ArrowPlan } from './arrow-plans.ts';
+import type { Sources } from './sources.ts';
 
 /** The alternatives that the value at `path` lists. */
 export function boundStatuses(statuses: StatusBinding, path: Path, findings: Findings): readonly SingleStatusRule[] {
@@ -22,7 +23,7 @@ export function boundStatuses(statuses: StatusBinding, path: Path, findings: Fin
 }
 
 /** Replaces the drawn status of a reply with the `status` of its entry. */
-export function withBoundStatus(match: Matcher, { kind, bound }: ArrowPlan, findings: Findings): Matcher {
+export function withBoundStatus(match: Matcher, { kind, bound }: ArrowPlan, { findings }: Sources): Matcher {
   if (bound?.details.status === undefined) return match;
   const path = [...bound.path, 'status'];
   if (kind !== 'reply') {

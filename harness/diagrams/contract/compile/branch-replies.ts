@@ -1,18 +1,12 @@
 /** Keeps a prose reply from matching a status that belongs to another branch. */
-import {
-  covers,
-  describesError,
-  isErrorRule,
-  mentionsError,
-  overlaps,
-  readBranchStatus,
-  rulesIn,
-} from '../patterns/branch-labels.ts';
+import { append } from '../../diagram/index.ts';
+import { enclosingOperands, type PlacedOperand } from '../drawn-operands.ts';
+import { covers, isErrorRule, overlaps, readBranchStatus, rulesIn } from '../patterns/branch-labels.ts';
+import { describesError, mentionsError } from '../patterns/error-words.ts';
 import type {
   BranchCondition,
   Contract,
   ContractMessage,
-  DrawnFragment,
   DrawnOperand,
   SingleStatusRule,
   StatusRule,
@@ -50,7 +44,7 @@ export const NOT_FOUND = /\b(?:not ?found|no such|missing)\b/iu;
 export function withBranchConditions(contract: Drawn): readonly ContractMessage[] {
   const { messages, fragments } = contract;
   if (fragments === undefined) return messages;
-  const operands = conditionalOperands(fragments);
+  const operands = enclosingOperands(fragments);
   const byCall = new Map<string, Reply[]>();
   for (const message of messages) {
     const call = messages[message.replyOf ?? -1];
@@ -59,9 +53,8 @@ export function withBranchConditions(contract: Drawn): readonly ContractMessage[
     // cannot be distinguished in a trace, so their replies are alternatives.
     const { inside, ...match } = call.match;
     const key = JSON.stringify([call.from, call.to, match, inside.kind]);
-    const known = byCall.get(key) ?? [];
-    if (known.length < SIBLINGS_MAX)
-      byCall.set(key, [...known, replyOf(contract, message, operands.get(message.drawn))]);
+    if ((byCall.get(key)?.length ?? 0) < SIBLINGS_MAX)
+      append(byCall, key, replyOf(contract, message, operands(message.drawn)));
   }
   const conditions = new Map(
     [...byCall.values()].flatMap((replies) =>
@@ -81,36 +74,15 @@ export function withBranchConditions(contract: Drawn): readonly ContractMessage[
 export const isProse = ({ match }: ContractMessage): boolean =>
   (match.status ?? match.httpStatus ?? match.when ?? match.label ?? match.words ?? match.template) === undefined;
 
-interface Enclosing {
-  readonly operand: DrawnOperand;
-  readonly isLoop: boolean;
-}
-
 const CONDITIONAL: ReadonlySet<string> = new Set(['alt', 'opt', 'break', 'loop', 'critical']);
 
-/** Maps each arrow to the innermost enclosing operand that a run may skip. */
-function conditionalOperands(fragments: readonly DrawnFragment[]): ReadonlyMap<number, Enclosing> {
-  const found = new Map<number, Enclosing>();
-  const enclosing = (fragment: DrawnFragment | undefined, index: number): Enclosing | undefined => {
-    const operand = fragment?.operands[index];
-    if (fragment === undefined || operand === undefined) return undefined;
-    if (CONDITIONAL.has(fragment.kind)) return { operand, isLoop: fragment.kind === 'loop' };
-    return enclosing(fragments[fragment.outer?.fragment ?? -1], fragment.outer?.operand ?? 0);
-  };
-  for (const fragment of fragments)
-    fragment.operands.forEach(({ arrows }, index) => {
-      const around = enclosing(fragment, index);
-      if (around !== undefined) for (const arrow of arrows) found.set(arrow, around);
-    });
-  return found;
-}
-
-function replyOf({ messages, drawn }: Drawn, message: ContractMessage, around: Enclosing | undefined): Reply {
+function replyOf({ messages, drawn }: Drawn, message: ContractMessage, enclosing: readonly PlacedOperand[]): Reply {
+  const around = enclosing.find(({ fragment }) => CONDITIONAL.has(fragment.kind));
   const { status, httpStatus } = message.match;
   const own = rulesIn(httpStatus === undefined ? status : { kind: 'exact', status: httpStatus });
   const operand = around?.operand;
   // A branch label applies only to a reply that begins the branch.
-  const label = around?.isLoop === false && operand?.arrows[0] === message.drawn ? operand.text : '';
+  const label = around?.fragment.kind !== 'loop' && operand?.arrows[0] === message.drawn ? operand.text : '';
   const text = `${drawn[message.drawn]?.text ?? ''}\n${label}`;
   const read = own.length === 0 ? readBranchStatus(label) : undefined;
   if (read === undefined) return { message, operand, text, named: own, claimed: own, only: undefined };

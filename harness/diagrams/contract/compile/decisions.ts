@@ -5,14 +5,8 @@
  */
 import { namesRead } from '../expressions/expression-names.ts';
 import type { Findings } from '../findings.ts';
-import {
-  isErrorRule,
-  mentionsError,
-  overlaps,
-  readBranchStatus,
-  rulesIn,
-  type BranchStatus,
-} from '../patterns/branch-labels.ts';
+import { isErrorRule, overlaps, readBranchStatus, rulesIn, type BranchStatus } from '../patterns/branch-labels.ts';
+import { mentionsError } from '../patterns/error-words.ts';
 import { quoted } from '../patterns/names.ts';
 import type { ContractMessage, Guard, Node, SingleStatusRule, StatusRule, UntiedFragment } from '../types.ts';
 import { flatItems, mapChildren, messagesIn, nodesOf } from '../walk-term.ts';

@@ -1,14 +1,14 @@
 /** Finds the parts of a diagram that handle a failed call: error branches, and loops that try again. */
+import { enclosingOperands } from '../drawn-operands.ts';
 import {
-  describesError,
-  describesRefusal,
   endsAtSuccess,
   isErrorRule,
-  isServerError,
   isRetryLabel,
+  isServerError,
   readBranchStatus,
   rulesIn,
 } from '../patterns/branch-labels.ts';
+import { describesError, describesRefusal } from '../patterns/error-words.ts';
 import type { Contract, DrawnFragment, DrawnOperand, Node } from '../types.ts';
 import { messagesIn, nodesOf } from '../walk-term.ts';
 
@@ -24,6 +24,8 @@ export interface ErrorBranches {
   readonly retried: ReadonlySet<number>;
 }
 
+const CHOICES: ReadonlySet<string> = new Set(['alt', 'opt', 'break']);
+
 /**
  * Finds the error branches and retry loops by their labels. A branch whose guard tests a reply counts too, because the
  * binding then says which replies lead to it.
@@ -36,25 +38,23 @@ export function errorBranches({ fragments = [], guards = [] }: Contract): ErrorB
         : [],
     ),
   );
-  const branches = new Map<number, readonly DrawnOperand[]>();
+  const branches = new Map<number, DrawnOperand[]>();
   const conditional = new Map<number, readonly DrawnOperand[]>();
   const retried = new Set<number>();
-  for (const fragment of fragments)
-    fragment.operands.forEach(({ arrows }, index) => {
-      const around = enclosing(fragments, fragment, index);
-      const errors = around.filter(([one, operand]) => tested.has(operand) || isErrorBranch(one, operand));
-      const isRetried = around.some(([{ kind }, { text }]) => kind === 'loop' && isRetryLabel(text));
-      const choices = around.flatMap(([{ kind }, operand]) => (['alt', 'opt', 'break'].includes(kind) ? operand : []));
-      for (const arrow of arrows) {
-        conditional.set(arrow, choices);
-        if (errors.length > 0)
-          branches.set(
-            arrow,
-            errors.map(([, operand]) => operand),
-          );
-        if (isRetried) retried.add(arrow);
-      }
-    });
+  const enclosing = enclosingOperands(fragments);
+  for (const { arrows } of fragments.flatMap(({ operands }) => operands)) {
+    const around = enclosing(arrows[0] ?? -1);
+    const errors = around.flatMap(({ fragment, operand }) =>
+      tested.has(operand) || isErrorBranch(fragment, operand) ? operand : [],
+    );
+    const isRetried = around.some(({ fragment, operand }) => fragment.kind === 'loop' && isRetryLabel(operand.text));
+    const choices = around.flatMap(({ fragment, operand }) => (CHOICES.has(fragment.kind) ? operand : []));
+    for (const arrow of arrows) {
+      conditional.set(arrow, choices);
+      if (errors.length > 0) branches.set(arrow, errors);
+      if (isRetried) retried.add(arrow);
+    }
+  }
   const refusals = new Set([...branches.values()].flat().filter((one) => !tested.has(one) && isRefusalLabel(one.text)));
   return { around: conditional, branches, refusals, retried };
 }
@@ -68,21 +68,9 @@ function isRefusalLabel(text: string): boolean {
   );
 }
 
-function enclosing(
-  fragments: readonly DrawnFragment[],
-  fragment: DrawnFragment | undefined,
-  index: number,
-): (readonly [DrawnFragment, DrawnOperand])[] {
-  const operand = fragment?.operands[index];
-  if (fragment === undefined || operand === undefined) return [];
-  const { outer } = fragment;
-  return [[fragment, operand], ...enclosing(fragments, fragments[outer?.fragment ?? -1], outer?.operand ?? 0)];
-}
-
 /** Whether the operand's label names an error, or it is a bare `else` after branches that name successful statuses. */
 function isErrorBranch({ kind, operands }: DrawnFragment, operand: DrawnOperand): boolean {
-  if (kind !== 'alt' && kind !== 'opt' && kind !== 'break' && (kind !== 'critical' || operand === operands[0]))
-    return false;
+  if (!CHOICES.has(kind) && (kind !== 'critical' || operand === operands[0])) return false;
   const rules = rulesIn(readBranchStatus(operand.text)?.rule);
   if (rules.length > 0) return rules.some(isErrorRule);
   if (!/^\W*(?:else|otherwise)?\W*$/iu.test(operand.text)) return describesError(operand.text);

@@ -1,15 +1,13 @@
-import type { BindingContent } from '../binding/binding.ts';
+import type { Path } from '../binding/binding.ts';
 import { eventPattern } from '../patterns/event-pattern.ts';
-import { quoted, suggest } from '../patterns/names.ts';
+import { quoted } from '../patterns/names.ts';
 import type { ContractException } from '../types.ts';
-import type { MessageSources } from './messages.ts';
+import { messagesOf } from './arrow-plans.ts';
+import type { Sources } from './sources.ts';
 
 /** Compiles the `exceptions` of a binding. See docs/reference/exceptions.md. */
-export function compileExceptions(
-  { exceptions = {} }: BindingContent,
-  sources: MessageSources,
-): readonly ContractException[] {
-  return Object.entries(exceptions).map(
+export function compileExceptions(sources: Sources): readonly ContractException[] {
+  return Object.entries(sources.content.exceptions ?? {}).map(
     ([reason, { after, stop = false, omit = [], repeat = [], ignore = [], fail = [] }]) => {
       const path = ['exceptions', reason];
       if (!stop && omit.length + repeat.length + ignore.length + fail.length === 0)
@@ -20,7 +18,7 @@ export function compileExceptions(
         });
       return {
         reason,
-        after: after.map((event, index) => eventPattern(event, [...path, 'after', index], sources.lifelines, sources)),
+        after: after.map((event, index) => eventPattern(event, [...path, 'after', index], sources)),
         stop,
         omit: messagesAt(omit, [...path, 'omit'], sources),
         repeat: messagesAt(repeat, [...path, 'repeat'], sources),
@@ -31,24 +29,10 @@ export function compileExceptions(
   );
 }
 
-function messagesAt(
-  names: readonly string[],
-  path: readonly string[],
-  { addresses, plans, findings }: MessageSources,
-): readonly number[] {
+function messagesAt(names: readonly string[], path: Path, { addresses, plans, findings }: Sources): number[] {
   return names.flatMap((address, index) => {
-    const found = addresses.find(address);
-    const parts = found === null ? foldedCalls(address, plans) : [];
-    if (parts.length > 0) return parts;
-    if (found === null)
-      findings.atValue([...path, index], {
-        code: 'BND121',
-        message: `the diagram has no arrow ${quoted(address)}`,
-        hint: suggest(address, addresses.all, 'arrows'),
-      });
-    return (found?.arrows ?? [])
-      .flatMap((arrow) => plans[arrow] ?? [])
-      .flatMap(({ first, count }) => Array.from({ length: count }, (_, part) => first + part));
+    const parts = addresses.find(address) === null ? foldedCalls(address, plans) : [];
+    return parts.length > 0 ? parts : messagesOf(plans, addresses.require(address, [...path, index], findings));
   });
 }
 
@@ -56,7 +40,5 @@ function messagesAt(
  * The messages that are parts of a `fold` and have this pattern. An exception can select one part of an arrow in this
  * way.
  */
-const foldedCalls = (pattern: string, plans: MessageSources['plans']): readonly number[] =>
-  plans.flatMap(({ bound, first, count }) =>
-    (bound?.details.fold ?? []).flatMap((part, index) => (part === pattern && index < count ? [first + index] : [])),
-  );
+const foldedCalls = (pattern: string, plans: Sources['plans']): number[] =>
+  plans.flatMap(({ bound, messages }) => messages.filter((_, part) => bound?.details.fold?.[part] === pattern));

@@ -1,6 +1,6 @@
 import type { Diagram, Fragment } from '../../diagram/index.ts';
 import type { Addresses } from '../arrows/addresses.ts';
-import type { BindingContent, Path } from '../binding/binding.ts';
+import type { BindingContent, LoopBinding, Path } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
 import { readLoopLabel } from '../patterns/loop-label.ts';
 import { beginsAtWord, foldLabel, quoted, suggest } from '../patterns/names.ts';
@@ -32,14 +32,12 @@ export function chooseFragments(
     findings[tell](path, { code: 'BND126', message: `the diagram has no ${kind} ${quoted(address)}`, hint });
     return [];
   };
-  for (const [address, binding] of Object.entries(content.loops ?? {})) {
-    const { times, each } = typeof binding === 'object' ? binding : { times: binding };
-    const text = times === undefined ? '0+' : String(times);
-    const bounds = readBounds(text);
+  const loops = loopEntries(diagram, content);
+  for (const { address, timesPath, times, each, bounds } of loops) {
     if (bounds === null)
-      findings.atValue(typeof binding === 'object' ? ['loops', address, 'times'] : ['loops', address], {
+      findings.atValue(timesPath, {
         code: 'BND105',
-        message: `${quoted(text)} is not a valid range`,
+        message: `${quoted(String(times))} is not a valid range`,
         hint: 'put the smaller number first: 1..5',
       });
     for (const fragment of find(address, 'loop', 'atKey', ['loops', address]))
@@ -67,9 +65,8 @@ export function chooseFragments(
       });
     for (const fragment of found) choices.concurrent.add(fragment);
   }
-  for (const [address, binding] of Object.entries(content.loops ?? {})) {
-    const named = fragmentsNamed(diagram, 'loop', address);
-    for (const fragment of typeof binding === 'object' && binding.required === true ? named : []) {
+  for (const { address, named, required, each, bounds } of loops) {
+    for (const fragment of required === true ? named : []) {
       choices.bounds.set(fragment, { min: 0, max: null, required: true });
       if (choices.concurrent.has(fragment)) continue;
       findings.atKey(['loops', address, 'required'], {
@@ -79,8 +76,6 @@ export function chooseFragments(
       });
     }
     if (named.length === 0 || !named.every((fragment) => choices.concurrent.has(fragment))) continue;
-    const { times, each } = typeof binding === 'object' ? binding : { times: binding };
-    const bounds = readBounds(String(times ?? '0+'));
     if (each === undefined && (bounds === null || (bounds.min === 0 && bounds.max === null))) continue;
     findings.atKey(['loops', address], {
       code: 'BND144',
@@ -89,26 +84,29 @@ export function chooseFragments(
       hint: 'remove this setting, or remove the loop from `concurrent`',
     });
   }
-  return { ...choices, bounds: withLoopLabels(diagram, content, choices) };
+  return { ...choices, bounds: withLoopLabels(diagram, loops, choices) };
 }
+
+/** The entries of `loops` in their long form, each with its bounds and the fragments that it names. */
+const loopEntries = (diagram: Diagram, { loops = {} }: BindingContent) =>
+  Object.entries(loops).map(([address, binding]) => {
+    const setting: LoopBinding = typeof binding === 'object' ? binding : { times: binding };
+    const timesPath = typeof binding === 'object' ? ['loops', address, 'times'] : ['loops', address];
+    const bounds = readBounds(String(setting.times ?? '0+'));
+    return { ...setting, address, timesPath, bounds, named: fragmentsNamed(diagram, 'loop', address) };
+  });
 
 /** Adds what the labels of loops say. The binding overrides the bounds and the concurrency separately. */
 function withLoopLabels(
   diagram: Diagram,
-  { loops = {} }: BindingContent,
+  loops: ReturnType<typeof loopEntries>,
   { bounds, each, concurrent }: FragmentChoices,
 ): FragmentChoices['bounds'] {
-  const settings = new Map(
-    Object.entries(loops).flatMap(([address, binding]) => {
-      const setting = typeof binding === 'object' ? binding : { times: binding };
-      return fragmentsNamed(diagram, 'loop', address).map((fragment) => [fragment, setting] as const);
-    }),
-  );
   const all = new Map(bounds);
   for (const [fragment, { kind, operands }] of diagram.fragments.entries()) {
     if (kind !== 'loop' || concurrent.has(fragment) || each.has(fragment)) continue;
     const { min, max, isParallel } = readLoopLabel(operands[0]?.guard ?? '');
-    const { times, parallel = isParallel } = settings.get(fragment) ?? {};
+    const { times, parallel = isParallel } = loops.findLast(({ named }) => named.includes(fragment)) ?? {};
     const counted = (times === undefined ? undefined : bounds.get(fragment)) ?? { min, max };
     all.set(fragment, parallel ? { ...counted, parallel: true } : counted);
   }
@@ -127,6 +125,7 @@ function guardsOf(
       ? []
       : fragment.operands.map(({ guard }, operand) => ({ text: foldLabel(guard), guard, fragment: index, operand })),
   );
+  const labels = operands.map(({ guard }) => guard).filter((guard) => guard !== '');
   return Object.entries(content.guards ?? {}).flatMap(([address, value]) => {
     const of =
       typeof value === 'string' || value.of === undefined ? {} : { of: addresses.find(value.of)?.arrows ?? [] };
@@ -134,16 +133,11 @@ function guardsOf(
     const folded = foldLabel(address);
     const exact = operands.filter(({ text }) => text === folded);
     const found = exact.length > 0 ? exact : operands.filter(({ text }) => beginsAtWord(text, folded));
-    const hint = suggest(
-      address,
-      operands.map(({ guard }) => guard).filter((guard) => guard !== ''),
-      'branch labels',
-    );
     if (found.length === 0)
       findings.atKey(['guards', address], {
         code: 'BND126',
         message: `the diagram has no branch ${quoted(address)}`,
-        hint,
+        hint: suggest(address, labels, 'branch labels'),
       });
     return found.map(({ guard, fragment, operand }) => ({ text: guard, ...test, fragment, operand }));
   });

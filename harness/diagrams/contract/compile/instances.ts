@@ -41,11 +41,7 @@ export function instanceKey(
         message: `${quoted(name)} is not a declared parameter`,
         hint: /^trace[_.-]?id$/iu.test(name)
           ? 'to check each trace separately, write instance: traceId'
-          : suggest(
-              name,
-              parameters.list.map((parameter) => parameter.name),
-              'parameters',
-            ),
+          : suggest(name, parameters.names, 'parameters'),
       });
   return { key: names.filter((name) => parameters.get(name) !== undefined), instance: 'key' };
 }

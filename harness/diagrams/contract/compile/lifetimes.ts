@@ -1,24 +1,16 @@
 import type { Diagram } from '../../diagram/index.ts';
+import { operandsAround } from '../arrows/drawing.ts';
 import type { Lifetime } from '../types.ts';
 import type { ArrowPlan } from './arrow-plans.ts';
 
 /** The lifetimes of participants that an arrow creates or destroys. Arrows that the binding omits do not count. */
 export function lifetimesOf(diagram: Diagram, plans: readonly ArrowPlan[]): readonly Lifetime[] {
-  const loopsAround = (arrow: number | undefined): number[] => {
-    const loops: number[] = [];
-    for (let at = plans[arrow ?? -1]?.arrow.within ?? null; at !== null; at = at.outer)
-      if (diagram.fragments[at.fragment]?.kind === 'loop') loops.push(at.fragment);
-    return loops;
-  };
-  const messageOf = (arrow: number | undefined, part: 'first' | 'last'): number | null => {
-    const plan = plans[arrow ?? -1];
-    if (plan === undefined || plan.count === 0) return null;
-    return part === 'first' ? plan.first : plan.first + plan.count - 1;
-  };
   return diagram.participants.flatMap(({ createdBy, destroyedBy }, lifeline): Lifetime[] => {
-    const [created, destroyed] = [messageOf(createdBy, 'first'), messageOf(destroyedBy, 'last')];
+    const [creation, destruction] = [plans[createdBy ?? -1], plans[destroyedBy ?? -1]];
+    const [created, destroyed] = [creation?.messages[0] ?? null, destruction?.messages.at(-1) ?? null];
     if (created === null && destroyed === null) return [];
-    const renewed = created === null && createdBy === undefined && loopsAround(destroyedBy).length > 0;
+    const around = [...operandsAround(destruction?.arrow).keys()];
+    const renewed = createdBy === undefined && around.some((index) => diagram.fragments[index]?.kind === 'loop');
     return [{ lifeline, created, destroyed, renewed }];
   });
 }

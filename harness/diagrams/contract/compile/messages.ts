@@ -1,30 +1,16 @@
-import { lifelineNamed, type Addresses } from '../arrows/addresses.ts';
-import type { Pairing } from '../arrows/pairing.ts';
+import { selectorsNamed } from '../arrows/addresses.ts';
 import type { MessageDetails, PartBinding, Path } from '../binding/binding.ts';
 import { namesDemanded, namesRead } from '../expressions/expression-names.ts';
-import type { Findings } from '../findings.ts';
 import { mistypedFrom, quoted, suggest } from '../patterns/names.ts';
 import { readFrame } from '../patterns/frames.ts';
 import { readPattern } from '../patterns/pattern.ts';
 import { capturesOf, matchDrawnText, Parameters, showsExample } from '../patterns/placeholders.ts';
 import { readHttpOnlyStatus, readStatusRule } from '../patterns/status-rule.ts';
-import type { ContractMessage, DrawnArrow, Lifeline, Matcher, Replaced } from '../types.ts';
-import type { ArrowPlan } from './arrow-plans.ts';
+import type { ContractMessage, Matcher, Replaced } from '../types.ts';
+import { boundDrawn, type ArrowPlan } from './arrow-plans.ts';
 import { withBoundStatus } from './bound-statuses.ts';
 import { preferSpecific, withRivals } from './overlaps.ts';
-
-/** The inputs for compiling a contract's messages. */
-export interface MessageSources {
-  readonly plans: readonly ArrowPlan[];
-  readonly lifelines: readonly Lifeline[];
-  readonly drawn: readonly DrawnArrow[];
-  readonly pairing: Pairing;
-  /** For each solid arrow, the calls that it could be the reply to. See `answerableCalls`. */
-  readonly answerable: ReadonlyMap<number, readonly number[]>;
-  readonly parameters: Parameters;
-  readonly addresses: Addresses;
-  readonly findings: Findings;
-}
+import type { Sources } from './sources.ts';
 
 type Draft = Omit<ContractMessage, 'keyed'>;
 type Match = Omit<Matcher, 'inside'>;
@@ -33,38 +19,35 @@ type Match = Omit<Matcher, 'inside'>;
 const LINK = 'etcd.revision';
 
 /** Compiles the messages except for `keyed`. The key is chosen later, because this step discovers the placeholders. */
-export function draftMessages(sources: MessageSources): readonly Draft[] {
+export function draftMessages(sources: Sources): readonly Draft[] {
   const drafts = sources.plans.flatMap((plan) => (plan.omitted === null ? draftsOf(plan, sources) : []));
-  const bound = new Set(sources.plans.flatMap(({ arrow, bound: entry }) => (entry === null ? [] : [arrow.drawn])));
   const replaced = sources.plans.filter(
     ({ bound: entry }) => (entry?.details.match ?? entry?.details.fold) !== undefined,
   );
-  return withRivals(preferSpecific(drafts, bound), new Set(replaced.map(({ arrow }) => arrow.drawn)));
+  return withRivals(
+    preferSpecific(drafts, new Set(boundDrawn(sources.plans))),
+    new Set(replaced.map(({ arrow }) => arrow.drawn)),
+  );
 }
 
-function draftsOf(plan: ArrowPlan, sources: MessageSources): Draft[] {
-  const { arrow, bound, kind, replyOf, first } = plan;
+function draftsOf(plan: ArrowPlan, sources: Sources): Draft[] {
+  const { arrow, bound, kind, replyOf, messages } = plan;
   const call = replyOf === null ? undefined : lastMessage(sources.plans[replyOf]);
   const inside = insideOf(plan, sources);
-  const parts = bound?.details.fold ?? [null];
-  return parts.map((part, position) => ({
-    index: first + position,
+  return messages.map((index, position) => ({
+    index,
     drawn: arrow.drawn,
     from: arrow.from,
     to: arrow.to,
     kind,
     ...(call === undefined ? {} : { replyOf: call }),
     ...(arrow.isOneWay && kind === 'send' ? { oneWay: true as const } : {}),
-    ...patternOf(part ?? bound?.details),
+    ...patternOf(bound?.details.fold?.[position] ?? bound?.details),
     ...receiptOf(plan),
     ...(plan.retry === null ? {} : plan.retry.max === 0 ? { isNeverRetried: true as const } : { retry: plan.retry }),
     ...(bound?.details.idempotent === true ? { idempotent: true as const } : {}),
     ...(bound?.details.mayFail === undefined ? {} : { mayFail: bound.details.mayFail }),
-    match: withBoundStatus(
-      { ...withReply(matchOf(plan, part, position, sources), plan, sources), inside },
-      plan,
-      sources.findings,
-    ),
+    match: withBoundStatus({ ...withReply(matchOf(plan, position, sources), plan, sources), inside }, plan, sources),
   }));
 }
 
@@ -73,9 +56,9 @@ function draftsOf(plan: ArrowPlan, sources: MessageSources): Draft[] {
  * label, `kind` or `status`. A matcher that tests only attributes was written for a request, and would wrongly match
  * replies, which often have the same attributes.
  */
-function withReply(match: Match, { kind, arrow, bound }: ArrowPlan, sources: MessageSources): Match {
+function withReply(match: Match, { kind, arrow, bound }: ArrowPlan, sources: Sources): Match {
   const { match: pattern, when, fold, via, lost, erratum } = bound?.details ?? {};
-  if (kind !== 'send' || sources.drawn[arrow.drawn]?.style !== 'solid') return match;
+  if (kind !== 'send' || sources.drawing.drawn[arrow.drawn]?.style !== 'solid') return match;
   if (fold !== undefined || via !== undefined || lost === true) return match;
   const read = new Set(match.when === undefined ? [] : namesRead(match.when).map(({ name }) => name));
   if (read.has('kind')) return { ...match, orReply: { calls: null } };
@@ -98,19 +81,19 @@ const receiptOf = ({ arrow, bound }: ArrowPlan): Pick<ContractMessage, 'receipt'
 };
 
 /** The message that represents an arrow. For a fold it is the last part, to which the drawn reply belongs. */
-const lastMessage = (plan: ArrowPlan | undefined): number | undefined =>
-  plan === undefined || plan.count === 0 ? undefined : plan.first + plan.count - 1;
+const lastMessage = (plan: ArrowPlan | undefined): number | undefined => plan?.messages.at(-1);
 
-function matchOf(plan: ArrowPlan, part: PartBinding | null, position: number, sources: MessageSources): Match {
+function matchOf(plan: ArrowPlan, position: number, sources: Sources): Match {
   const { bound } = plan;
   if (bound === null) return drawnMatch(plan, sources);
-  if (part === null) return boundMatch(plan, bound.details, bound.path, sources);
+  const part = bound.details.fold?.[position];
+  if (part === undefined) return boundMatch(plan, bound.details, bound.path, sources);
   const details = typeof part === 'string' ? { match: part } : part;
   const path = [...bound.path, 'fold', position, ...(typeof part === 'string' ? [] : ['match'])];
   return arrowMatch(details.match, [details.when, bound.details.when], path, sources);
 }
 
-function drawnMatch({ kind, arrow }: ArrowPlan, { parameters }: Pick<MessageSources, 'parameters'>): Match {
+function drawnMatch({ kind, arrow }: ArrowPlan, { parameters }: Pick<Sources, 'parameters'>): Match {
   const drawn = matchDrawnText(arrow.text, parameters);
   const frame = drawn.template === undefined ? readFrame(arrow.text) : undefined;
   if (kind !== 'reply') return { ...drawn, ...(frame && { frame }) };
@@ -128,7 +111,7 @@ function drawnMatch({ kind, arrow }: ArrowPlan, { parameters }: Pick<MessageSour
  * Builds a matcher from a binding entry. `match` or `erratum` replaces the drawn label. `when` alone is added to a
  * drawn request or status, but replaces a prose label.
  */
-function boundMatch(plan: ArrowPlan, details: MessageDetails, path: Path, sources: MessageSources): Match {
+function boundMatch(plan: ArrowPlan, details: MessageDetails, path: Path, sources: Sources): Match {
   const { match, when, via, erratum } = details;
   const relayed = viaOf(details, sources);
   if (match !== undefined || erratum !== undefined) {
@@ -165,25 +148,19 @@ const arrowMatch: typeof patternMatch = (match, conditions, path, sources) => {
   return patternMatch(match, conditions, path, sources);
 };
 
-/** The inputs for compiling a pattern. */
-export type PatternSources = Pick<MessageSources, 'parameters' | 'findings'>;
-
 /** Compiles a pattern and additional conditions into a matcher. */
 export function patternMatch(
   match: string | undefined,
   conditions: readonly (string | undefined)[],
   path: Path,
-  { parameters, findings }: PatternSources,
+  { parameters, findings }: Sources,
 ): Match {
   const pattern = match === undefined ? null : readPattern(match);
   if (pattern?.kind === 'template' || pattern?.kind === 'words')
     for (const name of capturesOf(pattern)) {
       if (parameters.get(name) !== undefined) continue;
-      const hint = `${suggest(
-        name,
-        parameters.list.map((parameter) => parameter.name),
-        'parameters',
-      )}${pattern.kind === 'template' ? '; * is any one segment' : ''}`;
+      const hint =
+        suggest(name, parameters.names, 'parameters') + (pattern.kind === 'template' ? '; * is any one segment' : '');
       findings.atValue(path, { code: 'BND123', message: `${quoted(name)} is not a declared parameter`, hint });
     }
   return {
@@ -201,13 +178,13 @@ function conjunction(conditions: readonly (string | undefined)[]): { readonly wh
   return { when: given.length === 1 ? only : given.map((condition) => `(${condition})`).join(' && ') };
 }
 
-function viaOf({ via, link }: MessageDetails, { lifelines }: MessageSources): Pick<Matcher, 'via'> {
+function viaOf({ via, link }: MessageDetails, { lifelines }: Sources): Pick<Matcher, 'via'> {
   if (via === undefined) return {};
-  const relays = [via].flat().map((name) => lifelines[lifelineNamed(lifelines, name)]?.traced ?? [{ name }]);
+  const relays = [via].flat().map((name) => selectorsNamed(lifelines, name));
   return { via: { relays, link: link ?? LINK } };
 }
 
-function insideOf(plan: ArrowPlan, sources: MessageSources): Matcher['inside'] {
+function insideOf(plan: ArrowPlan, sources: Sources): Matcher['inside'] {
   const { inside, via } = plan.bound?.details ?? {};
   if (typeof inside === 'string') return insideMessage(plan, inside, sources);
   // Require no nesting of a reply, which is already linked to its call, or of a relayed message, which is linked to its
@@ -217,16 +194,14 @@ function insideOf(plan: ArrowPlan, sources: MessageSources): Matcher['inside'] {
   return { kind: 'caller', call: served === undefined ? null : (lastMessage(sources.plans[served]) ?? null) };
 }
 
-function insideMessage(plan: ArrowPlan, address: string, sources: MessageSources): Matcher['inside'] {
+function insideMessage(plan: ArrowPlan, address: string, sources: Sources): Matcher['inside'] {
   const { addresses, plans, findings } = sources;
   const path = [...(plan.bound?.path ?? []), 'inside'];
-  const arrows = addresses.find(address)?.arrows ?? [];
+  const arrows = addresses.require(address, path, findings);
   const [arrow] = arrows;
-  const message = arrow === undefined ? undefined : lastMessage(plans[arrow]);
-  if (arrow === undefined) {
-    const hint = suggest(address, addresses.all, 'arrows');
-    findings.atValue(path, { code: 'BND121', message: `the diagram has no arrow ${quoted(address)}`, hint });
-  } else if (arrows.length > 1) {
+  if (arrow === undefined) return { kind: 'free' };
+  const message = lastMessage(plans[arrow]);
+  if (arrows.length > 1) {
     const hint = 'select one arrow with From -> To: text';
     findings.atValue(path, {
       code: 'BND125',
@@ -238,7 +213,7 @@ function insideMessage(plan: ArrowPlan, address: string, sources: MessageSources
     const hint = 'name the message that really causes it, or write inside: false';
     findings.atValue(path, { code: 'BND125', message: `${quoted(address)} ${why}`, hint });
   }
-  if (message === undefined || arrow === undefined) return { kind: 'free' };
+  if (message === undefined) return { kind: 'free' };
   return isServedBy(plan, plans[arrow], sources)
     ? { kind: 'caller', call: message, isBound: true }
     : { kind: 'message', message };
@@ -249,17 +224,17 @@ function insideMessage(plan: ArrowPlan, address: string, sources: MessageSources
  * call, not just somewhere below it. A list of steps has no reply arrows, so there every solid arrow that is not
  * one-way counts as a call.
  */
-const isServedBy = (plan: ArrowPlan, cause: ArrowPlan | undefined, { drawn }: MessageSources): boolean =>
+const isServedBy = (plan: ArrowPlan, cause: ArrowPlan | undefined, { drawing }: Sources): boolean =>
   cause !== undefined &&
   cause.arrow.to !== null &&
   cause.arrow.to === plan.arrow.from &&
   (cause.kind === 'call' ||
-    (drawn[cause.arrow.drawn]?.style === 'step' && cause.arrow.line === 'solid' && !cause.arrow.isOneWay));
+    (drawing.drawn[cause.arrow.drawn]?.style === 'step' && cause.arrow.line === 'solid' && !cause.arrow.isOneWay));
 
 /**
  * The original matchers of arrows marked `absent` or `erratum`. Empty matchers are left out, as they match too much.
  */
-export function replacedArrows({ plans, parameters }: MessageSources): readonly Replaced[] {
+export function replacedArrows({ plans, parameters }: Sources): readonly Replaced[] {
   // Use a copy, so that placeholders in these labels do not become parameters of the contract.
   const own = { parameters: new Parameters(parameters.list) };
   return plans.flatMap((plan): Replaced[] => {
@@ -282,17 +257,13 @@ function asksFor(when: string | undefined, from: string | undefined): boolean {
  * Marks the messages that carry the last parameter of the instance key (`Contract.key`): through a pattern, `when`, the
  * drawn label, or their call.
  */
-export function withKeys(
-  drafts: readonly Draft[],
-  key: string | undefined,
-  sources: MessageSources,
-): ContractMessage[] {
+export function withKeys(drafts: readonly Draft[], key: string | undefined, sources: Sources): ContractMessage[] {
   const parameter = key === undefined ? undefined : sources.parameters.get(key);
   const carries = ({ match, drawn }: Draft): boolean =>
     parameter !== undefined &&
     (capturesOf(match).includes(parameter.name) ||
       asksFor(match.when, parameter.from) ||
-      showsExample(sources.drawn[drawn]?.text ?? '', parameter));
+      showsExample(sources.drawing.drawn[drawn]?.text ?? '', parameter));
   const keyed: boolean[] = [];
   for (const draft of drafts)
     keyed.push(carries(draft) || (draft.replyOf !== undefined && keyed[draft.replyOf] === true));

@@ -1,4 +1,4 @@
-import type { Diagram, Item } from '../../diagram/index.ts';
+import { pathOf, type Diagram, type Item } from '../../diagram/index.ts';
 import type { Drawing } from '../arrows/drawing.ts';
 import type { BindingContent } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
@@ -48,7 +48,7 @@ export function refuseBreaks(diagram: Diagram, concurrent: ReadonlySet<number>, 
 
 /** Reports a diagram that is nested too deeply. */
 export function refuseDepth(drawing: Drawing, findings: Findings): void {
-  const deep = drawing.arrows.find(({ within }) => (within?.depth ?? 0) > NESTING_MAX);
+  const deep = drawing.arrows.find(({ within }) => pathOf(within).length > NESTING_MAX);
   if (deep !== undefined)
     findings.inDrawing(deep.at, {
       code: 'CON103',

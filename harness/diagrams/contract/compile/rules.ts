@@ -1,19 +1,13 @@
-import type { Diagram } from '../../diagram/index.ts';
-import type { Addresses } from '../arrows/addresses.ts';
-import type { Drawing } from '../arrows/drawing.ts';
+import { shareLoop } from '../arrows/drawing.ts';
+import type { ShownStep } from '../arrows/steps.ts';
 import type { BindingContent } from '../binding/binding.ts';
-import type { Findings } from '../findings.ts';
 import type { DrawnOrder } from '../ordering/drawn-order.ts';
+import { pairsOf } from '../ordering/order.ts';
 import { eventPattern } from '../patterns/event-pattern.ts';
-import { quoted, suggest } from '../patterns/names.ts';
-import type { Contract, EventPattern, Forbidden, Lifeline, Timing } from '../types.ts';
-import type { PatternSources } from './messages.ts';
-
-/** A time limit between arrows, before arrow indexes are converted to message indexes. */
-export interface ArrowTiming extends Omit<Timing, 'from' | 'to'> {
-  readonly from: readonly number[];
-  readonly to: readonly number[];
-}
+import { quoted } from '../patterns/names.ts';
+import type { Contract, Forbidden, Timing } from '../types.ts';
+import { messagesOf, type ArrowPlan } from './arrow-plans.ts';
+import type { Sources } from './sources.ts';
 
 const UNITS: ReadonlyMap<string, number> = new Map([
   ['ms', 1],
@@ -26,27 +20,15 @@ const UNITS: ReadonlyMap<string, number> = new Map([
 const PAIRS_MAX = 100;
 
 /** Compiles the entries of `within`, such as `"a .. b": 30s`. */
-export function timedArrows(
-  content: BindingContent,
-  drawing: Drawing,
-  diagram: Diagram,
-  { addresses, drawnOrder }: { readonly addresses: Addresses; readonly drawnOrder: DrawnOrder },
-  findings: Findings,
-): readonly ArrowTiming[] {
+export function timingsOf(sources: Sources, drawnOrder: DrawnOrder): readonly Timing[] {
+  const { diagram, content, drawing, addresses, plans, findings } = sources;
   return Object.entries(content.within ?? {}).map(([key, duration]) => {
-    const [from, to] = key.split(' .. ').map((address) => {
+    const [from = [], to = []] = key.split(' .. ').map((address) => {
       const found = addresses.find(address);
-      const hint = suggest(address, addresses.all, 'arrows');
-      if (found === null)
-        findings.atKey(['within', key], {
-          code: 'BND121',
-          message: `the diagram has no arrow ${quoted(address)}`,
-          hint,
-        });
+      if (found === null) findings.atKey(['within', key], addresses.notFound(address));
       return found?.arrows ?? [];
     });
-    const arrows = { from: from ?? [], to: to ?? [] };
-    const pairs = arrows.from.flatMap((one) => arrows.to.map((other) => [one, other] as const));
+    const pairs = pairsOf(from, to);
     if (
       pairs.length > 0 &&
       pairs.length <= PAIRS_MAX &&
@@ -58,7 +40,15 @@ export function timedArrows(
         message: `${quoted(key)}: the second message always comes before the first, so this limit has no effect`,
         hint: `put the earlier message first: ${quoted(key.split(' .. ').toReversed().join(' .. '))}`,
       });
-    return { ...arrows, text: key, maxMs: millisecondsOf(duration), perIteration: shareLoop(arrows, drawing, diagram) };
+    return {
+      text: key,
+      maxMs: millisecondsOf(duration),
+      perIteration: pairs.every(([one, other]) => shareLoop(diagram, drawing.arrows[one], drawing.arrows[other])),
+      // An arrow with `fold` has several messages. The time limit starts at the first message of `from`, and ends at
+      // the last message of `to`.
+      from: from.flatMap((arrow) => plans[arrow]?.messages[0] ?? []),
+      to: to.flatMap((arrow) => plans[arrow]?.messages.at(-1) ?? []),
+    };
   });
 }
 
@@ -67,36 +57,12 @@ function millisecondsOf(duration: string): number {
   return Number(number) * (UNITS.get(unit) ?? 1);
 }
 
-/** Whether every `from` arrow shares a loop with every `to` arrow. Then the limit applies to each iteration. */
-function shareLoop({ from, to }: Pick<ArrowTiming, 'from' | 'to'>, drawing: Drawing, diagram: Diagram): boolean {
-  const loopsAround = (arrow: number): number[] => {
-    const found: number[] = [];
-    for (let at = drawing.arrows[arrow]?.within ?? null; at !== null; at = at.outer)
-      if (diagram.fragments[at.fragment]?.kind === 'loop') found.push(at.fragment);
-    return found;
-  };
-  return from.every((one) => to.every((other) => loopsAround(one).some((loop) => loopsAround(other).includes(loop))));
-}
-
 /** The entries of `forbid`. */
-export function forbiddenEvents(
-  content: BindingContent,
-  lifelines: readonly Lifeline[],
-  sources: PatternSources,
-): readonly Forbidden[] {
-  return Object.entries(content.forbid ?? {}).map(([name, binding]) => ({
+export function forbiddenEvents(sources: Sources): readonly Forbidden[] {
+  return Object.entries(sources.content.forbid ?? {}).map(([name, binding]) => ({
     name,
-    ...eventPattern(binding, ['forbid', name], lifelines, sources),
+    ...eventPattern(binding, ['forbid', name], sources),
   }));
-}
-
-/** The event that ends an instance. */
-export function endingEvent(
-  content: BindingContent,
-  lifelines: readonly Lifeline[],
-  sources: PatternSources,
-): { readonly ends?: EventPattern } {
-  return content.ends === undefined ? {} : { ends: eventPattern(content.ends, ['ends'], lifelines, sources) };
 }
 
 /** The binding's `runs`, `errors` and `exclusive` settings, where they differ from the default. */
@@ -106,4 +72,34 @@ export function switches(content: BindingContent): Pick<Contract, 'runs' | 'erro
     ...(content.errors === 'violate' ? { errors: content.errors } : {}),
     ...(content.exclusive === true ? { exclusive: true } : {}),
   };
+}
+
+/** An entry that no longer fits only gives a warning, so that editing the diagram does not stop the check. */
+export function checkedArrows({ content: { checked }, addresses, findings }: Sources): Pick<Contract, 'checked'> {
+  if (checked === undefined) return {};
+  const groups = new Map<string, { arrows: readonly number[]; count: number }>();
+  for (const [at, address] of checked.entries()) {
+    const { arrows = [] } = addresses.find(address) ?? {};
+    const count = (groups.get(arrows.join())?.count ?? 0) + 1;
+    if (count <= arrows.length) groups.set(arrows.join(), { arrows, count });
+    else
+      findings.atValue(['checked', at], {
+        code: 'BND146',
+        severity: 'warning',
+        message: `the diagram no longer has the arrow ${quoted(address)}`,
+        hint: 'correct or remove this line',
+      });
+  }
+  return { checked: [...groups.values()] };
+}
+
+/** Each precondition must occur before the first message of the next step that has one. */
+export function standingMessages(steps: readonly ShownStep[], plans: readonly ArrowPlan[]): Contract['standing'] {
+  const firstOf = ({ arrows }: ShownStep): number | null => messagesOf(plans, arrows)[0] ?? null;
+  return steps.flatMap((step, position) => {
+    const message = firstOf(step);
+    if (step.standing === null || message === null) return [];
+    const next = steps.slice(position + 1).find((one) => one.standing === null && firstOf(one) !== null);
+    return [{ message, before: next === undefined ? null : firstOf(next) }];
+  });
 }

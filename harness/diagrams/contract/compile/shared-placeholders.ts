@@ -1,20 +1,11 @@
 /** Finds the placeholders that must have the same value on several arrows. */
-import type { Diagram } from '../../diagram/index.ts';
-import type { BindingContent } from '../binding/binding.ts';
-import type { Findings } from '../findings.ts';
+import { groupBy, type Diagram } from '../../diagram/index.ts';
 import { quoted, suggest } from '../patterns/names.ts';
 import type { Parameters } from '../patterns/placeholders.ts';
 import { parametersIn } from '../patterns/segments.ts';
-import type {
-  Contract,
-  ContractMessage,
-  DrawnArrow,
-  Node,
-  Parameter,
-  PlaceholderUse,
-  SharedPlaceholder,
-} from '../types.ts';
-import { childrenOf } from './entries.ts';
+import type { Contract, ContractMessage, Node, Parameter, PlaceholderUse, SharedPlaceholder } from '../types.ts';
+import { scopedMessages } from '../walk-term.ts';
+import type { Sources } from './sources.ts';
 
 /**
  * Generic names, such as `{id}`, which say what kind of value it is but not what it identifies. They may end in a
@@ -31,18 +22,10 @@ export const isGenericName = (name: string): boolean => GENERIC.test(name);
 const GENERIC_IN_FRAME =
   /^(?:string|str|number|int|integer|float|bool|boolean|any|data|payload|params|body|content|text|message|msg|event|result|error|reason|status|code|time|ts|seq|count)$/iu;
 
-interface Sources {
-  readonly drawn: readonly DrawnArrow[];
-  readonly diagram: Diagram;
-  readonly content: BindingContent;
-  readonly messages: readonly ContractMessage[];
-  readonly term: Node;
-  readonly parameters: Parameters;
-  readonly findings: Findings;
-}
+type Compiled = Sources & Pick<Contract, 'messages' | 'term'>;
 
 /** The placeholders whose values are compared, each with the arrows that share one value. */
-export function sharedPlaceholders(sources: Sources): Pick<Contract, 'placeholders' | 'uncompared'> {
+export function sharedPlaceholders(sources: Compiled): Pick<Contract, 'placeholders' | 'uncompared'> {
   const { diagram, content, parameters, findings } = sources;
   const settings = new Map(
     Object.entries(content.parameters ?? {}).flatMap(([name, one]) =>
@@ -50,7 +33,7 @@ export function sharedPlaceholders(sources: Sources): Pick<Contract, 'placeholde
     ),
   );
   const inFrames = sources.messages.flatMap((message) => namesInFrame(message, parameters).map(({ name }) => name));
-  const names = [...new Set([...parameters.list.map(({ name }) => name), ...inFrames])];
+  const names = [...new Set([...parameters.names, ...inFrames])];
   for (const name of settings.keys())
     if (!names.includes(name))
       findings.atKey(['parameters', name], {
@@ -68,12 +51,9 @@ export function sharedPlaceholders(sources: Sources): Pick<Contract, 'placeholde
   });
   if (compared.length === 0) return {};
   const required = parameters.list.filter(({ name }) => settings.get(name) === true);
-  const uses = usesOf(sources, required);
+  const uses = groupBy(usesOf(sources, required), ({ name }) => name);
   const placeholders = compared.flatMap((name) => {
-    const groups = groupByScope(
-      name,
-      uses.filter((use) => use.name === name),
-    );
+    const groups = groupByScope(name, uses.get(name) ?? []);
     if (!settings.has(name)) return groups;
     if (groups.length === 0)
       findings.atKey(['parameters', name, 'same'], {
@@ -86,10 +66,8 @@ export function sharedPlaceholders(sources: Sources): Pick<Contract, 'placeholde
   });
   const isChosenByRecord = ({ name }: SharedPlaceholder): boolean =>
     isRecorded && !settings.has(name) && parameters.get(name)?.example !== undefined;
-  const [uncompared, kept] = [
-    placeholders.filter(isChosenByRecord),
-    placeholders.filter((one) => !isChosenByRecord(one)),
-  ];
+  const uncompared = placeholders.filter(isChosenByRecord);
+  const kept = placeholders.filter((one) => !isChosenByRecord(one));
   return { ...(kept.length > 0 && { placeholders: kept }), ...(uncompared.length > 0 && { uncompared }) };
 }
 
@@ -125,16 +103,15 @@ interface LocatedUse {
 }
 
 /** Every occurrence of a placeholder, from top to bottom. A `required` one also occurs where no pattern captures it. */
-function usesOf({ term, messages, drawn, parameters }: Sources, required: readonly Parameter[]): readonly LocatedUse[] {
+function usesOf(
+  { term, messages, drawing, parameters }: Compiled,
+  required: readonly Parameter[],
+): readonly LocatedUse[] {
   const uses: LocatedUse[] = [];
-  const pending: { readonly node: Node; readonly ancestors: readonly Ancestor[] }[] = [{ node: term, ancestors: [] }];
-  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    const { node, ancestors } = next;
-    for (const [at, child] of [...childrenOf(node).entries()].reverse())
-      pending.push({ node: child, ancestors: isScope(node) ? [...ancestors, [node, at]] : ancestors });
-    const message = node.kind === 'message' ? messages[node.message] : undefined;
+  for (const [index, ancestors] of scopedMessages(term, ancestorOf)) {
+    const message = messages[index];
     if (message === undefined) continue;
-    const { index, match } = message;
+    const { match } = message;
     const start = uses.length;
     for (const name of new Set((match.template?.segments ?? match.words ?? []).flatMap(parametersIn)))
       uses.push({ name, use: { message: index }, ancestors });
@@ -151,12 +128,14 @@ function usesOf({ term, messages, drawn, parameters }: Sources, required: readon
       });
     };
     for (const { name, field } of namesInFrame(message, parameters)) add(name, field);
-    for (const parameter of required) if (isShown(drawn[message.drawn]?.text ?? '', parameter)) add(parameter.name);
+    for (const parameter of required)
+      if (isShown(drawing.drawn[message.drawn]?.text ?? '', parameter)) add(parameter.name);
   }
   return uses;
 }
 
-const isScope = ({ kind }: Node): boolean => kind === 'loop' || kind === 'alt';
+const ancestorOf = (node: Node, position: number): Ancestor | null =>
+  node.kind === 'loop' || node.kind === 'alt' ? [node, position] : null;
 
 /**
  * Groups the uses that must have the same value. A use joins an earlier use, unless the earlier use is in a loop that

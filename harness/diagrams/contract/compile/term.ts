@@ -41,8 +41,8 @@ export function arrowTerm(messages: readonly ContractMessage[], times: Bounds | 
   return times === null ? body : loopOf(body, times, null);
 }
 
-const loopOf = (body: Built, bounds: Bounds, fragment: number | null): Built => ({
-  node: { kind: 'loop', body: body.node, ...bounds, fragment, keyed: body.keyed },
+const loopOf = (body: Built, bounds: Bounds, fragment: number | null, each?: string): Built => ({
+  node: { kind: 'loop', body: body.node, ...bounds, fragment, keyed: body.keyed, ...(each !== undefined && { each }) },
   keyed: body.keyed,
 });
 
@@ -80,20 +80,20 @@ export function diagramTerm(
   let group: Group | null = null;
   for (const visit of visits) {
     switch (visit.kind) {
-      case 'arrow': {
-        const built = termOf(visit.arrow);
+      case 'message': {
+        const built = termOf(visit.index);
         if (!isEmpty(built)) items.push(built);
         break;
       }
-      case 'open':
-        frames.push({ fragment: visit.fragment, operands: [], before: items });
+      case 'enter':
+        frames.push({ fragment: visit.index, operands: [], before: items });
         items = [];
         break;
       case 'operand':
-        if (visit.operand > 0) frames.at(-1)?.operands.push(sequence(items));
+        if (visit.index > 0) frames.at(-1)?.operands.push(sequence(items));
         items = [];
         break;
-      case 'close': {
+      case 'leave': {
         const frame = frames.pop();
         if (frame === undefined) throw new Error('a fragment closes that was not opened: the walk pairs them');
         frame.operands.push(sequence(items));
@@ -121,50 +121,38 @@ function fragmentTerm(diagram: Diagram, { fragment, operands: built }: Frame, ch
   const kind = diagram.fragments[fragment]?.kind ?? 'group';
   // The binding omits all of the fragment's arrows, so nothing is left to choose or repeat.
   if (built.every(isEmpty)) return EMPTY;
-  const guarded = built.map((operand, index) => guardedTerm(operand, fragment, index, choices.guards));
-  const operands = guarded.map((operand) => operand.built);
+  const guards = built.map((_, operand) =>
+    choices.guards.findIndex((guard) => guard.fragment === fragment && guard.operand === operand),
+  );
+  const operands = built.map((operand, index): Built => {
+    const guard = guards[index] ?? -1;
+    return guard < 0 || isEmpty(operand)
+      ? operand
+      : { ...operand, node: { kind: 'guarded', guard, body: operand.node } };
+  });
   const body = operands[0] ?? EMPTY;
   const keyed = operands.some((operand) => operand.keyed);
   const nodes = operands.map(({ node }) => node);
   switch (kind) {
     case 'alt': {
       // If every branch has a guard, all guards may be false, and then the `alt` is skipped.
-      const mayBeNone = nodes.length < 2 || guarded.every(({ hasGuard }) => hasGuard);
+      const mayBeNone = nodes.length < 2 || guards.every((guard) => guard >= 0);
       const optional = mayBeNone || choices.optional.has(fragment);
       return { node: { kind: 'alt', operands: nodes, optional, fragment, keyed }, keyed };
     }
     case 'opt':
-      return { node: { kind: 'opt', body: body.node, fragment, keyed }, keyed };
+    case 'break':
+      return { node: { kind, body: body.node, fragment, keyed }, keyed };
     case 'loop':
-      return eachOf(loopOf(body, choices.bounds.get(fragment) ?? { min: 0, max: null }, fragment), choices);
+      return loopOf(body, choices.bounds.get(fragment) ?? { min: 0, max: null }, fragment, choices.each.get(fragment));
     case 'par':
     case 'par_over':
       return { node: { kind: 'par', operands: nodes, fragment }, keyed };
     case 'critical':
       return { node: { kind: 'critical', body: body.node, options: nodes.slice(1), fragment, keyed }, keyed };
-    case 'break':
-      return { node: { kind: 'break', body: body.node, fragment, keyed }, keyed };
     case 'rect':
     case 'group':
     case 'ref':
       return sequence(operands);
   }
-}
-
-function guardedTerm(
-  built: Built,
-  fragment: number,
-  operand: number,
-  guards: readonly Guard[],
-): { readonly built: Built; readonly hasGuard: boolean } {
-  const guard = guards.findIndex((one) => one.fragment === fragment && one.operand === operand);
-  if (guard < 0) return { built, hasGuard: false };
-  if (isEmpty(built)) return { built, hasGuard: true };
-  return { built: { node: { kind: 'guarded', guard, body: built.node }, keyed: built.keyed }, hasGuard: true };
-}
-
-function eachOf(built: Built, { each }: FragmentChoices): Built {
-  const { node, keyed } = built;
-  const parameter = node.kind === 'loop' && node.fragment !== null ? each.get(node.fragment) : undefined;
-  return node.kind !== 'loop' || parameter === undefined ? built : { node: { ...node, each: parameter }, keyed };
 }

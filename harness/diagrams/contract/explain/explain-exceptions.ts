@@ -1,19 +1,20 @@
 import type { Contract, EventPattern } from '../types.ts';
-import { clean, lineName, messagesIn, nodesOf } from '../walk-term.ts';
+import { clean, lineNames, messagesIn, nodesOf } from '../walk-term.ts';
 
 /** One line for each required concurrent loop and each exception. */
 export function exceptionLines(contract: Contract, describe: (pattern: EventPattern) => string): string[] {
-  const linesOf = (messages: readonly number[]): string =>
-    [...new Set(messages.map((message) => lineName(contract, message)))].join(', ');
   const required = nodesOf(contract.term)
     .filter((node) => node.kind === 'loop' && node.required === true)
-    .map((loop) => `the loop at ${linesOf(messagesIn(loop).slice(0, 1))} must handle every instance that reaches it`);
+    .map(
+      (loop) =>
+        `the loop at ${lineNames(contract, messagesIn(loop).slice(0, 1))} must handle every instance that reaches it`,
+    );
   const exceptions = (contract.exceptions ?? []).map(({ reason, after, stop, omit, repeat, ignore, fail }) => {
     const allowed = [
       ...(stop ? ['the instance may stop early'] : []),
-      ...(omit.length > 0 ? [`${linesOf(omit)} may be missing`] : []),
-      ...(repeat.length > 0 ? [`${linesOf(repeat)} may repeat`] : []),
-      ...(ignore === undefined ? [] : [`the events of ${linesOf(ignore)} are ignored`]),
+      ...(omit.length > 0 ? [`${lineNames(contract, omit)} may be missing`] : []),
+      ...(repeat.length > 0 ? [`${lineNames(contract, repeat)} may repeat`] : []),
+      ...(ignore === undefined ? [] : [`the events of ${lineNames(contract, ignore)} are ignored`]),
       ...(fail.length > 0 ? [`calls may fail with ${fail.join(', ')}`] : []),
     ];
     return `exception "${clean(reason)}": ${allowed.join('; ')} (after ${after.map(describe).join(' or ')})`;

@@ -1,11 +1,9 @@
+import { enclosingOperands, type PlacedOperand } from '../drawn-operands.ts';
 import type { Contract, DrawnFragment, Node } from '../types.ts';
 import { clean, messagesIn, nodesOf } from '../walk-term.ts';
 
 /** An operand of a fragment. */
-interface Position {
-  readonly fragment: number;
-  readonly operand: number;
-}
+type Position = PlacedOperand['at'];
 
 /** Fragments that do not affect order. Their contents are printed without a heading. */
 const PLAIN: ReadonlySet<string> = new Set(['rect', 'group', 'ref']);
@@ -20,11 +18,7 @@ const NOTHING = 'nothing';
 export function structuredLines(contract: Contract, linesOf: (drawn: number) => readonly string[]): string[] {
   const { fragments = [] } = contract;
   const heads = headsOf(contract);
-  const places = new Map(
-    fragments.flatMap(({ operands }, fragment) =>
-      operands.flatMap(({ arrows }, operand) => arrows.map((arrow) => [arrow, { fragment, operand }] as const)),
-    ),
-  );
+  const enclosing = enclosingOperands(fragments);
   const lines: string[] = [];
   const open: Position[] = [];
   const add = (depth: number, ...texts: readonly string[]): void => {
@@ -50,7 +44,8 @@ export function structuredLines(contract: Contract, linesOf: (drawn: number) => 
     open.push(at);
   };
   for (const { index } of contract.drawn) {
-    const path = pathTo(places.get(index), fragments);
+    const headed = enclosing(index).filter(({ fragment }) => !PLAIN.has(fragment.kind));
+    const path = headed.map(({ at }) => at).reverse();
     const same = sharedDepth(open, path);
     const next = path[same];
     const before = open[same];
@@ -74,14 +69,6 @@ function sharedDepth(one: readonly Position[], other: readonly Position[]): numb
   return different < 0 ? one.length : different;
 }
 
-/** The operands around an arrow that get a heading, outermost first. */
-function pathTo(place: Position | undefined, fragments: readonly DrawnFragment[]): readonly Position[] {
-  const path: Position[] = [];
-  for (let at: Position | null = place ?? null; at !== null; at = fragments[at.fragment]?.outer ?? null)
-    if (!PLAIN.has(fragments[at.fragment]?.kind ?? 'group')) path.push(at);
-  return path.reverse();
-}
-
 interface Heads {
   /** The heading of an operand. */
   readonly head: (at: Position) => string;
@@ -102,8 +89,10 @@ function headsOf({ term, fragments = [] }: Contract): Heads {
       const text = clean(operands[operand]?.text ?? '');
       const node = nodes.get(fragment);
       const isConcurrent = node !== undefined && concurrent.has(node);
-      const words = operand === 0 ? firstWords(kind, operands.length, { node, isConcurrent }) : NEXT_WORDS[kind];
-      const word = operand === 0 ? kind : (NEXT_KEYWORDS.get(kind) ?? kind);
+      const [word, words] =
+        operand === 0
+          ? [kind, firstWords(kind, operands.length, { node, isConcurrent })]
+          : (NEXT_OPERANDS[kind] ?? [kind, 'then']);
       return `${words} (${text === '' ? word : `${word} ${text}`})`;
     },
     tail: (fragment) => {
@@ -114,25 +103,13 @@ function headsOf({ term, fragments = [] }: Contract): Heads {
   };
 }
 
-/** The Mermaid keyword that starts each operand after the first. */
-const NEXT_KEYWORDS: ReadonlyMap<string, string> = new Map([
-  ['alt', 'else'],
-  ['par', 'and'],
-  ['par_over', 'and'],
-  ['critical', 'option'],
-]);
-
-const NEXT_WORDS: Readonly<Record<DrawnFragment['kind'], string>> = {
-  alt: 'or',
-  opt: 'or',
-  loop: 'then',
-  par: 'and concurrently',
-  par_over: 'and concurrently',
-  critical: 'or, after a part of it',
-  break: 'then',
-  rect: 'then',
-  group: 'then',
-  ref: 'then',
+/** The Mermaid keyword that starts each operand after the first, and its meaning. Other operands just follow. */
+const NEXT_OPERANDS: Partial<Record<DrawnFragment['kind'], readonly [keyword: string, words: string]>> = {
+  alt: ['else', 'or'],
+  opt: ['opt', 'or'],
+  par: ['and', 'and concurrently'],
+  par_over: ['and', 'and concurrently'],
+  critical: ['option', 'or, after a part of it'],
 };
 
 function firstWords(

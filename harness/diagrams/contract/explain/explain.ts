@@ -14,7 +14,7 @@ import type {
   Selector,
   StatusRule,
 } from '../types.ts';
-import { clean, lineName, lineOf, messagesIn, nodesOf, placeName } from '../walk-term.ts';
+import { clean, lineName, lineNames, lineOf, messagesIn, nodesOf, placeName } from '../walk-term.ts';
 import { conditionText, guardLines, lastAttemptLines, retryLoopLines, untiedText } from './explain-branches.ts';
 import { exceptionLines } from './explain-exceptions.ts';
 import { repetitions, structuredLines } from './explain-structure.ts';
@@ -55,11 +55,13 @@ export function explainContract(contract: Contract): string {
 
 const participantLine = ({ id, label, traced }: Lifeline): string => {
   const name = foldName(id) === foldName(label) ? clean(label) : `${clean(label)} (${clean(id)})`;
-  return `${name}: traced as ${traced.map(selectorText).join(' or ')}`;
+  return `${name}: traced as ${selectorsText(traced)}`;
 };
 
-const selectorText = ({ name, when }: Selector): string =>
-  when === undefined ? clean(name) : `${clean(name)} when ${clean(when)}`;
+const selectorsText = (selectors: readonly Selector[]): string =>
+  selectors
+    .map(({ name, when }) => (when === undefined ? clean(name) : `${clean(name)} when ${clean(when)}`))
+    .join(' or ');
 
 function instanceLines(contract: Contract): string[] {
   const { key, join, parameters, only, closed, closedToWrites, binding, entryStatus } = contract;
@@ -116,9 +118,8 @@ function drawnLines(contract: Contract): string[] {
 /** Describes the rules other than ordering, such as guards, time limits and forbidden messages. */
 function ruleLines(contract: Contract): string[] {
   const { guards = [], timings = [], forbidden = [], lifetimes = [], gaps = [], inlined = [], lifelines } = contract;
-  const linesOf = (messages: readonly number[]): string =>
-    [...new Set(messages.map((message) => lineName(contract, message)))].join(', ');
-  const retried = contract.messages.filter(({ retry, entry }) => retry !== undefined && entry === undefined);
+  const linesOf = (messages: readonly number[]): string => lineNames(contract, messages);
+  const messages = contract.messages.filter(({ entry }) => entry === undefined);
   return [
     ...guards.flatMap((guard) => guardLines(contract, guard)),
     ...(contract.untied ?? []).map((untied) => untiedText(contract, untied)),
@@ -143,17 +144,15 @@ function ruleLines(contract: Contract): string[] {
           `replying while a call without a reply arrow is open is ${contract.unawaited === 'allow' ? 'allowed' : 'a violation'}`,
         ]),
     ...(contract.exclusive === true ? ['no two instances are in one critical fragment at the same time'] : []),
-    ...contract.messages
-      .filter(({ idempotent, entry }) => idempotent === true && entry === undefined)
-      .map(({ index }) => `a retry may repeat the write of ${linesOf([index])}`),
-    ...contract.messages.flatMap(({ mayFail, entry, index }) =>
-      mayFail === undefined || entry !== undefined
-        ? []
-        : `under fuzz, the call of ${linesOf([index])} may fail: ${clean(mayFail)}`,
+    ...messages.flatMap(({ index, idempotent }) =>
+      idempotent === undefined ? [] : `a retry may repeat the write of ${linesOf([index])}`,
     ),
-    ...retried.map(({ index, retry }) => {
-      const statuses = retry?.on.join(', ') ?? '';
-      return `${linesOf([index])} may be retried ${retry?.max ?? 0} times, after no reply or status ${statuses}`;
+    ...messages.flatMap(({ index, mayFail }) =>
+      mayFail === undefined ? [] : `under fuzz, the call of ${linesOf([index])} may fail: ${clean(mayFail)}`,
+    ),
+    ...messages.flatMap(({ index, retry }) => {
+      if (retry === undefined) return [];
+      return `${linesOf([index])} may be retried ${retry.max} times, after no reply or status ${retry.on.join(', ')}`;
     }),
     ...lifetimes.map(({ lifeline, created, destroyed }) => {
       const name = clean(lifelines[lifeline]?.label ?? '');
@@ -172,14 +171,8 @@ function ruleLines(contract: Contract): string[] {
 }
 
 function patternText(contract: Contract, { from, to, isReply, match }: EventPattern): string {
-  const ends =
-    from === null || to === null
-      ? []
-      : [
-          [from, to]
-            .map((selectors) => selectors.map(selectorText).join(' or '))
-            .join(isReply === true ? ' --> ' : ' -> '),
-        ];
+  const shaft = isReply === true ? '-->' : '->';
+  const ends = from === null || to === null ? [] : [`${selectorsText(from)} ${shaft} ${selectorsText(to)}`];
   return [...ends, ...matcherTexts(contract, match)].join(', ');
 }
 
@@ -220,7 +213,7 @@ function matcherTexts(contract: Contract, match: Matcher): string[] {
   if (match.httpStatus !== undefined) texts.push(`status ${match.httpStatus} if it is an HTTP reply`);
   if (match.branch !== undefined) texts.push(conditionText(match.branch));
   if (match.via !== undefined) {
-    const relays = match.via.relays.map((relay) => relay.map(selectorText).join(' or ')).join(', ');
+    const relays = match.via.relays.map(selectorsText).join(', ');
     texts.push(`relayed by ${relays}, hops linked by ${clean(match.via.link)}`);
   }
   if (match.inside.kind === 'message') texts.push(`caused by ${lineName(contract, match.inside.message)}`);
@@ -232,9 +225,8 @@ function matcherTexts(contract: Contract, match: Matcher): string[] {
 function statusText(rule: StatusRule): string {
   switch (rule.kind) {
     case 'exact':
-      return `status ${printStatusRule(rule)}`;
     case 'class':
-      return `status ${rule.hundreds}xx`;
+      return `status ${printStatusRule(rule)}`;
     case 'success':
     case 'error':
       return `any ${rule.kind} status`;

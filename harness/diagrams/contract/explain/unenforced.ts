@@ -1,8 +1,8 @@
-import { childrenOf } from '../compile/entries.ts';
-import { mustPrecede } from '../ordering/order.ts';
+import { groupBy } from '../../diagram/index.ts';
+import { mustPrecede, pairsOf } from '../ordering/order.ts';
 import { capturesOf } from '../patterns/placeholders.ts';
 import type { Contract, ContractMessage, Node, Parameter } from '../types.ts';
-import { clean, lineName, lineOf, messagesIn, nameMessage, nodesOf, placeName } from '../walk-term.ts';
+import { childrenOf, clean, lineName, lineOf, messagesIn, nameMessage, nodesOf, placeName } from '../walk-term.ts';
 
 /** The maximum number of sentences in a section. The rest are only counted. */
 const TOLD_MAX = 20;
@@ -36,7 +36,7 @@ function neighbours(root: Node): readonly (readonly [number, number])[] {
     return node.items.slice(1).flatMap((later, index) => {
       const earlier = node.items[index];
       const lasts = earlier === undefined ? [] : edgesOf(earlier, 'last');
-      return lasts.flatMap((one) => edgesOf(later, 'first').map((other) => [one, other] as const));
+      return pairsOf(lasts, edgesOf(later, 'first'));
     });
   });
 }
@@ -65,7 +65,8 @@ export function indistinctBranches(contract: Contract): readonly string[] {
     const branches = node.operands.map((operand) => beginningsOf(contract, operand));
     return contract.lifelines.flatMap(({ label }, lifeline) => {
       const alike = branches.filter((branch) => branch.firsts.has(lifeline) && branch.chooser !== lifeline);
-      return groupBy(alike, lifeline).map((group) => {
+      return [...groupBy(alike, ({ firsts }) => firsts.get(lifeline)?.looks).values()].flatMap((group) => {
+        if (group.length < 2) return [];
         const lines = group.map((branch) => lineName(contract, branch.firsts.get(lifeline)?.message ?? -1));
         const verb = group[0]?.firsts.get(lifeline)?.isSent === true ? 'sends' : 'receives';
         return `${listed(lines)}: ${clean(label)} ${verb} the same first message in these branches, so that message does not identify the branch`;
@@ -103,15 +104,6 @@ function beginningsOf(contract: Contract, operand: Node): Branch {
 function looksOf({ from, to, kind, match }: ContractMessage): string {
   const { template, words, label, when, status, via } = match;
   return JSON.stringify([from, to, kind === 'reply', template, words, label, when, status, via]);
-}
-
-function groupBy(branches: readonly Branch[], lifeline: number): readonly (readonly Branch[])[] {
-  const groups = new Map<string, Branch[]>();
-  for (const branch of branches) {
-    const looks = branch.firsts.get(lifeline)?.looks ?? '';
-    groups.set(looks, [...(groups.get(looks) ?? []), branch]);
-  }
-  return [...groups.values()].filter((group) => group.length > 1);
 }
 
 /**
@@ -154,13 +146,7 @@ function aheadOf(messages: readonly ContractMessage[]): readonly (readonly [numb
 
 function reachedFrom(start: number, edges: ReadonlyMap<number, ReadonlySet<number>>): ReadonlySet<number> {
   const reached = new Set([start]);
-  const pending = [start];
-  for (let next = pending.pop(); next !== undefined; next = pending.pop())
-    for (const other of edges.get(next) ?? [])
-      if (!reached.has(other)) {
-        reached.add(other);
-        pending.push(other);
-      }
+  for (const next of reached) for (const other of edges.get(next) ?? []) reached.add(other);
   return reached;
 }
 

@@ -9,8 +9,6 @@ import type { ExpressionError } from './syntax-error.ts';
 import { parseExpression } from './syntax-tree.ts';
 import { typeMismatchDetectors } from './type-mismatches.ts';
 
-export type { ExpressionError } from './syntax-error.ts';
-
 /** A CEL expression over one event. Evaluation never throws; its errors go to the running `ExpressionErrors`. */
 export interface CompiledExpression {
   readonly text: string;

@@ -1,32 +1,20 @@
-import type { Diagram, FragmentKind } from '../../diagram/index.ts';
-import type { Arrow, Enclosure } from '../arrows/drawing.ts';
-import type { ArrowPlan } from '../compile/arrow-plans.ts';
-import type { Order } from '../types.ts';
-import { mustPrecede, type Ordered } from './order.ts';
-
-/** The facts about fragments that `bridgedArrows` needs. */
-export interface FragmentFacts {
-  readonly fragments: Diagram['fragments'];
-  readonly concurrent: ReadonlySet<number>;
-  /** Maps an arrow to the later arrows that are sent before it is received. */
-  readonly overtaken: ReadonlyMap<number, ReadonlySet<number>>;
-  /** Maps an arrow to the later arrows that it need not precede. */
-  readonly unordered: ReadonlyMap<number, ReadonlySet<number>>;
-}
+import type { FragmentKind } from '../../diagram/index.ts';
+import { operandsAround } from '../arrows/drawing.ts';
+import type { Sources } from '../compile/sources.ts';
+import type { Contract } from '../types.ts';
+import { messagePairs, mustPrecede, orderedOf, pairsOf, type Ordered } from './order.ts';
+import type { Unordered } from './unordered.ts';
 
 const STEPS_MAX = 1_000_000;
 
 /**
- * Finds the pairs of arrows that are ordered only through an unobservable arrow between them. Unobservable arrows are
+ * Finds the pairs of messages that are ordered only through an unobservable arrow between them. Unobservable arrows are
  * removed one at a time, linking each one's predecessors to its successors. Pairs that the binding declares `unordered`
- * are never linked. Returns null if the step limit is exceeded.
+ * are never linked.
  */
-export function bridgedArrows(
-  plans: readonly ArrowPlan[],
-  order: Order,
-  facts: FragmentFacts,
-): readonly (readonly [number, number])[] | null {
-  const relation = new ArrowRelation(plans, order, facts);
+export function bridgedPairs(sources: Sources, unordered: readonly Unordered[]): Contract['bridged'] {
+  const { plans, findings } = sources;
+  const relation = new ArrowRelation(sources, unordered);
   const hidden = plans.filter(({ omitted }) => omitted?.kind === 'unobservable');
   const alive = new Set(plans.filter(({ omitted }) => omitted?.kind !== 'absent').map(({ arrow }) => arrow.index));
   const joined = new Map<number, Set<number>>();
@@ -38,7 +26,14 @@ export function bridgedArrows(
     const before = candidates.filter((index) => index < arrow.index && holds(index, arrow.index));
     const after = candidates.filter((index) => index > arrow.index && holds(arrow.index, index));
     steps += candidates.length + before.length * after.length;
-    if (steps > STEPS_MAX) return null;
+    if (steps > STEPS_MAX) {
+      findings.inDrawing(plans[0]?.arrow.at, {
+        code: 'CON102',
+        message: 'there are too many unobservable messages to compute the order that they imply',
+        hint: 'split the diagram, or use absent where the order does not matter',
+      });
+      return [];
+    }
     alive.delete(arrow.index);
     for (const earlier of before)
       for (const later of after)
@@ -46,31 +41,23 @@ export function bridgedArrows(
           joined.set(earlier, (joined.get(earlier) ?? new Set()).add(later));
   }
   return [...joined]
-    .filter(([earlier]) => alive.has(earlier))
-    .flatMap(([earlier, laters]) =>
-      [...laters].filter((later) => alive.has(later)).map((later) => [earlier, later] as const),
-    )
-    .sort((one, other) => one[0] - other[0] || one[1] - other[1]);
+    .flatMap(([earlier, laters]) => pairsOf([earlier], [...laters]))
+    .sort((one, other) => one[0] - other[0] || one[1] - other[1])
+    .flatMap((pair) => messagePairs(plans, pair));
 }
 
 /** The must-precede relation on arrows, taking their fragments into account. */
 class ArrowRelation {
-  readonly #arrows: readonly Arrow[];
+  readonly #sources: Sources;
   readonly #ordered: readonly Ordered[];
-  readonly #order: Order;
-  readonly #facts: FragmentFacts;
+  /** Maps an arrow to the later arrows that it need not precede. */
+  readonly #unordered = new Map<number, ReadonlySet<number>>();
 
-  constructor(plans: readonly ArrowPlan[], order: Order, facts: FragmentFacts) {
-    this.#arrows = plans.map(({ arrow }) => arrow);
-    this.#ordered = plans.map(({ arrow, kind, replyOf }) => ({
-      index: arrow.index,
-      from: arrow.from,
-      to: arrow.to,
-      kind,
-      ...(replyOf === null ? {} : { replyOf }),
-    }));
-    this.#order = order;
-    this.#facts = facts;
+  constructor(sources: Sources, unordered: readonly Unordered[]) {
+    this.#sources = sources;
+    this.#ordered = sources.plans.map(orderedOf);
+    for (const { arrow, others } of unordered)
+      this.#unordered.set(arrow, new Set([...(this.#unordered.get(arrow) ?? []), ...others]));
   }
 
   holds(earlier: number, later: number): boolean {
@@ -78,11 +65,11 @@ class ArrowRelation {
     if (one === undefined || other === undefined) return false;
     if (this.#isUnordered(earlier, later)) return false;
     // The earlier message is still in flight when the later one is sent, so neither precedes the other as a whole.
-    if (this.#facts.overtaken.get(earlier)?.has(later) === true) return false;
+    if (this.#sources.overtaken.get(earlier)?.has(later) === true) return false;
     const composition = this.#composition(earlier, later);
     // A message sent before the call was received is not part of handling it, so the reply need not wait for it.
-    const isApart = this.#facts.overtaken.get(other.replyOf ?? -1)?.has(earlier) === true;
-    const order = composition === 'pipeline' ? 'causal' : this.#order;
+    const isApart = this.#sources.overtaken.get(other.replyOf ?? -1)?.has(earlier) === true;
+    const order = composition === 'pipeline' ? 'causal' : this.#sources.order;
     return composition !== 'unordered' && mustPrecede(order, one, isApart ? { ...other, kind: 'send' } : other);
   }
 
@@ -95,29 +82,28 @@ class ArrowRelation {
    * Whether the hidden arrow occurs whenever the other two do: every optional fragment around it contains one of them.
    */
   #surelyLiesBetween(earlier: number, hidden: number, later: number): boolean {
-    const around = new Set([...this.#enclosures(earlier), ...this.#enclosures(later)].map(({ fragment }) => fragment));
-    return this.#enclosures(hidden).every(({ fragment }) => around.has(fragment) || !this.#mayBeLeftOut(fragment));
+    const around = new Map([...this.#around(earlier), ...this.#around(later)]);
+    return [...this.#around(hidden).keys()].every((fragment) => around.has(fragment) || !this.#mayBeLeftOut(fragment));
   }
 
   #isUnordered(earlier: number, later: number): boolean {
-    return this.#facts.unordered.get(earlier)?.has(later) === true;
+    return this.#unordered.get(earlier)?.has(later) === true;
   }
 
   #composition(earlier: number, later: number): 'sequence' | 'pipeline' | 'unordered' {
-    const operandOf = new Map(this.#enclosures(earlier).map(({ fragment, operand }) => [fragment, operand]));
-    const loop = [...operandOf.keys()].find((fragment) => this.#facts.concurrent.has(fragment));
-    for (const { fragment, operand } of this.#enclosures(later)) {
+    const { concurrent } = this.#sources.choices;
+    const operandOf = this.#around(earlier);
+    const loop = [...operandOf.keys()].find((fragment) => concurrent.has(fragment));
+    for (const [fragment, operand] of this.#around(later)) {
       const other = operandOf.get(fragment);
       if (other !== undefined && other !== operand && isApart(this.#kindOf(fragment))) return 'unordered';
-      if (loop !== undefined && loop !== fragment && this.#facts.concurrent.has(fragment)) return 'pipeline';
+      if (loop !== undefined && loop !== fragment && concurrent.has(fragment)) return 'pipeline';
     }
     return 'sequence';
   }
 
-  #enclosures(arrow: number): Enclosure[] {
-    const enclosures: Enclosure[] = [];
-    for (let next = this.#arrows[arrow]?.within ?? null; next !== null; next = next.outer) enclosures.push(next);
-    return enclosures;
+  #around(arrow: number): ReadonlyMap<number, number> {
+    return operandsAround(this.#sources.drawing.arrows[arrow]);
   }
 
   #mayBeLeftOut(fragment: number): boolean {
@@ -126,7 +112,7 @@ class ArrowRelation {
   }
 
   #kindOf(fragment: number): FragmentKind {
-    return this.#facts.fragments[fragment]?.kind ?? 'group';
+    return this.#sources.diagram.fragments[fragment]?.kind ?? 'group';
   }
 }
 

@@ -1,3 +1,4 @@
+import { messagesOf, type ArrowPlan } from '../compile/arrow-plans.ts';
 import type { Order } from '../types.ts';
 
 /** The fields of a message that ordering depends on. `index` increases in diagram order. */
@@ -8,6 +9,23 @@ export interface Ordered {
   readonly kind: 'call' | 'reply' | 'send';
   readonly replyOf?: number;
 }
+
+/** An arrow in the form of a message. */
+export const orderedOf = ({ arrow: { index, from, to }, kind, replyOf }: ArrowPlan): Ordered => ({
+  index,
+  from,
+  to,
+  kind,
+  ...(replyOf === null ? {} : { replyOf }),
+});
+
+/** Pairs each earlier arrow or message with each later one. */
+export const pairsOf = (earlier: readonly number[], later: readonly number[]): (readonly [number, number])[] =>
+  earlier.flatMap((one) => later.map((other) => [one, other] as const));
+
+/** The pairs of messages that a pair of arrows stands for. */
+export const messagePairs = (plans: readonly ArrowPlan[], [one, other]: readonly [number, number]) =>
+  pairsOf(messagesOf(plans, [one]), messagesOf(plans, [other]));
 
 /**
  * Whether `earlier`, drawn above `later`, must precede it under this ordering mode. The caller handles fragments, such

@@ -1,36 +1,16 @@
-import type { Addresses } from '../arrows/addresses.ts';
-import type { BindingContent } from '../binding/binding.ts';
-import type { Findings } from '../findings.ts';
-import { quoted, suggest } from '../patterns/names.ts';
+import type { Sources } from '../compile/sources.ts';
+import { quoted } from '../patterns/names.ts';
 import type { DrawnOrder } from './drawn-order.ts';
-
-interface DrawnOvertaking {
-  readonly addresses: Addresses;
-  /** Maps an arrow to the later arrows that are sent before it is received. */
-  readonly overtaken: ReadonlyMap<number, ReadonlySet<number>>;
-  readonly drawnOrder: DrawnOrder;
-}
+import { messagePairs, pairsOf } from './order.ts';
 
 /** If an `ordered` entry covers more pairs of arrows than this, it is not compared with the diagram's order. */
 const PAIRS_MAX = 1_000;
 
-/** Compiles the binding's `ordered` lists into pairs of arrows, with the earlier arrow first. */
-export function orderedArrows(
-  content: BindingContent,
-  { addresses, overtaken, drawnOrder }: DrawnOvertaking,
-  findings: Findings,
-): readonly (readonly [number, number])[] {
+/** Compiles the binding's `ordered` lists into pairs of messages, with the earlier message first. */
+export function orderedPairs(sources: Sources, drawnOrder: DrawnOrder): readonly (readonly [number, number])[] {
+  const { content, addresses, plans, overtaken, findings } = sources;
   return (content.ordered ?? []).flatMap((entry, position) => {
-    const places = entry.map((address, place) => {
-      const found = addresses.find(address);
-      if (found === null)
-        findings.atValue(['ordered', position, place], {
-          code: 'BND121',
-          message: `the diagram has no arrow ${quoted(address)}`,
-          hint: suggest(address, addresses.all, 'arrows'),
-        });
-      return found?.arrows ?? [];
-    });
+    const places = entry.map((address, place) => addresses.require(address, ['ordered', position, place], findings));
     const pairs = places.slice(1).flatMap((laters, index) => pairsOf(places[index] ?? [], laters));
     if (pairs.some(([earlier, later]) => earlier === later))
       findings.atValue(['ordered', position], {
@@ -58,9 +38,6 @@ export function orderedArrows(
         hint: 'list the earlier message first; if the diagram is wrong, correct it or list the two arrows under unordered',
       });
     }
-    return pairs.filter(([earlier, later]) => earlier !== later);
+    return pairs.filter(([earlier, later]) => earlier !== later).flatMap((pair) => messagePairs(plans, pair));
   });
 }
-
-const pairsOf = (earlier: readonly number[], later: readonly number[]): (readonly [number, number])[] =>
-  earlier.flatMap((one) => later.map((other) => [one, other] as const));

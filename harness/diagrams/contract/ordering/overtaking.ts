@@ -1,5 +1,5 @@
 import { checkOvertaking, isLate, overtakings, type Diagram, type DrawnEnd } from '../../diagram/index.ts';
-import type { ArrowPlan } from '../compile/arrow-plans.ts';
+import { messagesOf, type ArrowPlan } from '../compile/arrow-plans.ts';
 import { EMPTY, sequence, type Built } from '../compile/term.ts';
 import type { Findings } from '../findings.ts';
 import { quoted } from '../patterns/names.ts';
@@ -9,14 +9,14 @@ import { messagesIn, nodesOf } from '../walk-term.ts';
 /** Reports receipts drawn at an impossible position, and overtaken arrows that use `fold` or `times`. */
 export function refuseOvertaking(diagram: Diagram, plans: readonly ArrowPlan[], findings: Findings): void {
   for (const { message, text } of checkOvertaking(diagram))
-    findings.inDrawing(diagram.messages[message]?.at ?? { line: 1, column: 1 }, {
+    findings.inDrawing(diagram.messages[message]?.at, {
       code: 'CON114',
       message: `${quoted(diagram.messages[message]?.text ?? '')}: ${text}`,
       hint: 'draw the receipt below the send, in the same branch of the same fragment',
     });
   for (const arrow of lateArrows(diagram)) {
     const plan = plans[arrow];
-    if (plan?.bound == null || (plan.count <= 1 && plan.times === null)) continue;
+    if (plan?.bound == null || (plan.messages.length <= 1 && plan.times === null)) continue;
     findings.atKey([...plan.bound.path, plan.times === null ? 'fold' : 'times'], {
       code: 'BND138',
       message: `${quoted(plan.arrow.text)} is overtaken by other messages, so it cannot use fold or times`,
@@ -60,7 +60,7 @@ export function withOvertaking(
     overtakings(diagram).flatMap((group) => range(group.first, group.last).map((arrow) => [arrow, group])),
   );
   if (groups.size === 0) return termOf;
-  const isThere = ({ message }: DrawnEnd): boolean => (plans[message]?.count ?? 0) > 0;
+  const isThere = ({ message }: DrawnEnd): boolean => (plans[message]?.messages.length ?? 0) > 0;
   return (arrow) => {
     const group = groups.get(arrow);
     if (group === undefined) return termOf(arrow);
@@ -76,10 +76,11 @@ function groupTerm(ends: readonly DrawnEnd[], plans: readonly ArrowPlan[], termO
   const parts: Built[] = [];
   const late: LateReceipt[] = [];
   ends.forEach(({ message, end }, at) => {
-    if (end === 'sending') parts.push(termOf(message));
+    const [only, more] = messagesOf(plans, [message]);
     // An arrow with `fold` or `times`, which `refuseOvertaking` reports, gets no late receipt.
-    else if (isLate(ends, at) && parts.length > 0 && plans[message]?.count === 1 && plans[message].times === null)
-      late.push({ message: plans[message].first, after: parts.length - 1 });
+    const isSingle = only !== undefined && more === undefined && plans[message]?.times === null;
+    if (end === 'sending') parts.push(termOf(message));
+    else if (isLate(ends, at) && parts.length > 0 && isSingle) late.push({ message: only, after: parts.length - 1 });
   });
   if (late.length === 0) return sequence(parts);
   const items = parts.map(({ node }) => node);

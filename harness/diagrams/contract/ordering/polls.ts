@@ -3,7 +3,7 @@
  * they overlap.
  */
 import type { Diagram } from '../../diagram/index.ts';
-import type { Arrow } from '../arrows/drawing.ts';
+import { operandsAround, type Arrow } from '../arrows/drawing.ts';
 import type { Unordered } from './unordered.ts';
 
 const POLL = /\bpoll/iu;
@@ -17,7 +17,7 @@ const REASON = 'a poll may overlap the steps of other participants';
 export function backgroundPolls({ fragments }: Diagram, arrows: readonly Arrow[]): Unordered[] {
   return fragments.flatMap(({ kind, operands }, fragment) => {
     if (kind !== 'loop') return [];
-    const inside = arrows.filter((arrow) => isWithin(arrow, fragment));
+    const inside = arrows.filter((arrow) => operandsAround(arrow).has(fragment));
     const request = inside.find(({ from, to }) => from !== to);
     if (request === undefined || !(WAITING.test(operands[0]?.guard ?? '') || POLL.test(request.text))) return [];
     const involvesPoller = ({ from, to }: Arrow): boolean => from === request.from || to === request.from;
@@ -36,9 +36,4 @@ export function backgroundPolls({ fragments }: Diagram, arrows: readonly Arrow[]
       ...(later.length === 0 ? [] : polls.map((arrow) => ({ arrow, others: later, reason: REASON }))),
     ];
   });
-}
-
-function isWithin({ within }: Arrow, fragment: number): boolean {
-  for (let around = within; around !== null; around = around.outer) if (around.fragment === fragment) return true;
-  return false;
 }

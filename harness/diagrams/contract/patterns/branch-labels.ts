@@ -4,8 +4,6 @@ import { plainLabel } from './spellings.ts';
 import { REASON_PHRASES } from './status-names.ts';
 import { readStatusRule } from './status-rule.ts';
 
-export { describesError, describesRefusal, mentionsError } from './error-words.ts';
-
 /** Whether a loop repeats one call until it gets the reply that it wants. */
 export const isRetryLabel = (text: string): boolean =>
   /\b(?:re-?tr(?:y|ies|ying)|poll\w*|until|while|attempts?|tries|again|back-?off|wait\w*|ready|pending|every \d)/iu.test(

@@ -1,7 +1,8 @@
-import { lifelineNamed } from '../arrows/addresses.ts';
+import { selectorsNamed } from '../arrows/addresses.ts';
 import type { EventBinding, Path } from '../binding/binding.ts';
-import { patternMatch, type PatternSources } from '../compile/messages.ts';
-import type { EventPattern, Lifeline, Selector } from '../types.ts';
+import { patternMatch } from '../compile/messages.ts';
+import type { Sources } from '../compile/sources.ts';
+import type { EventPattern } from '../types.ts';
 
 /** `From -> To: pattern`; without the arrow the whole text is the pattern. */
 export interface ArrowPattern {
@@ -21,24 +22,15 @@ export function readArrowPattern(text: string): ArrowPattern {
   return { ends, pattern: text.slice(head.length), offset: head.length };
 }
 
-/**
- * Compiles a pattern for an event outside the diagram's arrows. Participants not in the diagram use their traced names.
- */
-export function eventPattern(
-  binding: EventBinding,
-  path: Path,
-  lifelines: readonly Lifeline[],
-  sources: PatternSources,
-): EventPattern {
+/** Compiles a pattern for an event outside the diagram's arrows. */
+export function eventPattern(binding: EventBinding, path: Path, sources: Sources): EventPattern {
   const { match, when } = typeof binding === 'string' ? { match: binding } : binding;
-  const arrow = match === undefined ? null : readArrowPattern(match);
-  const selectors = (name: string): readonly Selector[] =>
-    lifelines[lifelineNamed(lifelines, name)]?.traced ?? [{ name }];
+  const { ends = null, pattern } = match === undefined ? {} : readArrowPattern(match);
   const place = typeof binding === 'string' ? path : [...path, 'match'];
   return {
-    from: arrow?.ends == null ? null : selectors(arrow.ends.from),
-    to: arrow?.ends == null ? null : selectors(arrow.ends.to),
-    isReply: arrow?.ends?.isReply ?? null,
-    match: { ...patternMatch(arrow?.pattern, [when], place, sources), inside: { kind: 'free' } },
+    from: ends && selectorsNamed(sources.lifelines, ends.from),
+    to: ends && selectorsNamed(sources.lifelines, ends.to),
+    isReply: ends?.isReply ?? null,
+    match: { ...patternMatch(pattern, [when], place, sources), inside: { kind: 'free' } },
   };
 }

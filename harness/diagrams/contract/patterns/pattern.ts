@@ -1,4 +1,5 @@
 import { compileExpression } from '../expressions/expression.ts';
+import type { ExpressionError } from '../expressions/syntax-error.ts';
 import type { TemplateSegment, UrlTemplate } from '../types.ts';
 import { readWords } from './label-words.ts';
 import { readTemplate } from './template.ts';
@@ -37,7 +38,7 @@ export function readPattern(text: string): Pattern {
 }
 
 /** The reason why the text is not a valid CEL condition, or null. */
-export function conditionError(cel: string): { readonly error: string; readonly offset: number } | null {
+export function conditionError(cel: string): ExpressionError | null {
   const compiled = compileExpression(cel);
   if ('error' in compiled) return compiled;
   if (!compiled.isCondition) return { error: 'this is a value, not a condition', offset: 0 };

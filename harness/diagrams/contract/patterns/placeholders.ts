@@ -18,6 +18,10 @@ export class Parameters {
     return [...this.#byName.values()];
   }
 
+  get names(): readonly string[] {
+    return [...this.#byName.keys()];
+  }
+
   /** The last guessed parameter, preferring those that fill a word or path segment. */
   get guessedKey(): Parameter | undefined {
     return this.list.findLast(({ name }) => this.#standalone.has(name)) ?? this.list.at(-1);

@@ -1,3 +1,4 @@
+import type { ExpressionError } from '../expressions/syntax-error.ts';
 import type { QueryParameter, TemplateSegment, UrlTemplate } from '../types.ts';
 import { readRequestLine } from './request-line.ts';
 import { matchSegment, parametersIn, printSegment, readSegment } from './segments.ts';
@@ -21,14 +22,8 @@ export const queryOf = (query: string | null): UrlTemplate['query'] =>
       return { key: decodedQuery(part.slice(0, equals)), value: decodedQuery(part.slice(equals + 1)) };
     });
 
-/** An error in a template, with its offset in the text. */
-export interface TemplateError {
-  readonly error: string;
-  readonly offset: number;
-}
-
 /** Parses `METHOD /path` with `*` and `{name}`. Null if the text is not a request. */
-export function readTemplate(pattern: string): UrlTemplate | TemplateError | null {
+export function readTemplate(pattern: string): UrlTemplate | ExpressionError | null {
   const request = readRequestLine(pattern);
   if (request === null) return null;
   const segments: TemplateSegment[] = [];
