@@ -36,6 +36,7 @@ export {
 } from './invariant-table.ts';
 export { desiredState } from './desired-state.ts';
 export { CustomPlayer, type PlayableSystem, type PlayContext } from './custom-player.ts';
+export { findInvalid, optional, type FieldRule, type FieldRules } from './field-rules.ts';
 export { fieldAt } from './user-client.ts';
 export { checkHistory, CONDITIONS, type Condition } from './invariants/index.ts';
 export { specName, uncheckedParts } from './recorded-attributes.ts';

@@ -1,4 +1,5 @@
 import { CHANNELS, COMPONENTS, REQUEST_FAILURES, type Fault } from './faults.ts';
+import { findInvalid, optional, type FieldRule, type FieldRules } from './field-rules.ts';
 import type { StartOptions } from './types.ts';
 
 export type Kind = 'pod' | 'replicaset' | 'deployment';
@@ -108,8 +109,6 @@ export const PLAIN_START: StartOptions = {
   mutants: [],
 };
 
-const START_KEYS = [...Object.keys(PLAIN_START), 'latencyMs', 'choices'];
-
 export const STEPS_MAX = 1_000;
 
 /** Reads a scenario from untrusted JSON. Returns an error message with the path of the field if it is invalid. */
@@ -139,133 +138,85 @@ export function readScenario(text: string): Scenario | string {
 
 function readStart(value: unknown): StartOptions | string {
   if (!isRecord(value)) return 'start: expected an object {nodes, dispatch, replyDelaysMs, watchDelaysMs, mutants}';
-  const unknown = Object.keys(value).find((key) => !START_KEYS.includes(key));
-  if (unknown !== undefined) return `start.${unknown}: not known; write one of ${START_KEYS.join(', ')}`;
-  const merged = { ...PLAIN_START, ...value };
-  const { nodes, dispatch, replyDelaysMs, watchDelaysMs, mutants } = merged as Record<string, unknown>;
-  if (!isCount(nodes, 1, 100)) return 'start.nodes: expected an integer from 1 to 100';
-  if (dispatch !== 'free' && dispatch !== 'respond-first') return 'start.dispatch: expected "free" or "respond-first"';
-  if (!isList(replyDelaysMs, isDelay))
-    return 'start.replyDelaysMs: expected a list of milliseconds, each at most 60000';
-  if (!isList(watchDelaysMs, isDelay))
-    return 'start.watchDelaysMs: expected a list of milliseconds, each at most 60000';
-  if (!isList(mutants, isText)) return 'start.mutants: expected a list of names';
-  const { latencyMs, choices } = value;
-  if (latencyMs !== undefined && !isLatencies(latencyMs))
-    return `start.latencyMs: expected milliseconds (at most 60000) for any of ${CHANNELS.join(', ')}`;
-  if (choices !== undefined && !isList(choices, isIndex))
-    return 'start.choices: expected a list of integers from 0 to 100000';
-  return {
-    nodes,
-    dispatch,
-    replyDelaysMs,
-    watchDelaysMs,
-    mutants,
-    ...(latencyMs && { latencyMs }),
-    ...(choices && { choices }),
-  };
+  const keys = Object.keys(START_FIELDS);
+  const unknown = Object.keys(value).find((key) => !keys.includes(key));
+  if (unknown !== undefined) return `start.${unknown}: not known; write one of ${keys.join(', ')}`;
+  const start = readFields({ ...PLAIN_START, ...value }, START_FIELDS);
+  return typeof start === 'string' ? `start.${start}` : (start as StartOptions);
 }
 
 function readStep(value: unknown): Step | string {
   if (!isRecord(value)) return 'a step is an object {do, …}';
-  const { kind, name, replicas, component, pods, running, node, by } = value;
   const flag = ['force', 'restart', 'taint', 'unschedulable'].find((key) => typeof (value[key] ?? false) !== 'boolean');
   if (flag !== undefined) return `${flag}: expected true or false`;
-  const force = value['force'] === true && ({ force: true } as const);
-  switch (value['do']) {
-    case 'pause':
-    case 'resume':
-      return isText(component) ? { do: value['do'], component } : 'component: a name is missing';
-    case 'cordon':
-    case 'uncordon':
-      return isCount(node, 0, 100)
-        ? { do: value['do'], node, ...(value['taint'] === true && { taint: true }) }
-        : 'node: expected an integer from 0 to 100';
-    case 'create':
-      if (!isKind(kind) || !isText(name)) return 'create needs kind (pod, replicaset, deployment) and name';
-      if (replicas !== undefined && !isCount(replicas, 0, 1_000)) return 'replicas: expected an integer from 0 to 1000';
-      return withSettings({ do: 'create', kind, name, ...(replicas === undefined ? {} : { replicas }) }, value);
-    case 'scale':
-      if (!isKind(kind) || kind === 'pod' || !isText(name)) return 'scale needs kind (replicaset, deployment) and name';
-      return isCount(replicas, 0, 1_000)
-        ? { do: 'scale', kind, name, replicas }
-        : 'replicas: expected an integer from 0 to 1000';
-    case 'delete':
-      if (force && kind !== 'pod') return 'force: only a pod can be deleted by force';
-      return isKind(kind) && isText(name) ? { do: 'delete', kind, name, ...force } : 'delete needs kind and name';
-    case 'await':
-      if (!isKind(kind) || !isText(name)) return 'await needs kind and name';
-      if (!isCount(pods, 0, 1_000) || !isCount(running, 0, 1_000)) return 'await needs pods and running, both integers';
-      return { do: 'await', kind, name, pods, running };
-    case 'rollout':
-      return kind === 'deployment' && isText(name)
-        ? {
-            do: 'rollout',
-            kind,
-            name,
-            ...(value['restart'] === true && { restart: true }),
-            ...(value['unschedulable'] === true && { unschedulable: true }),
-          }
-        : 'rollout needs kind (deployment) and name';
-    case 'pause-rollout':
-    case 'resume-rollout':
-      return kind === 'deployment' && isText(name)
-        ? { do: value['do'], kind, name }
-        : `${value['do']} needs kind (deployment) and name`;
-    case 'evict':
-      return isKind(kind) && kind !== 'pod' && isText(name)
-        ? { do: 'evict', kind, name, ...force }
-        : 'evict needs kind (replicaset, deployment) and name';
-    case 'relabel':
-      return kind === 'replicaset' && isText(name)
-        ? { do: 'relabel', kind, name }
-        : 'relabel needs kind (replicaset) and name';
-    case 'disrupt':
-      if (!isKind(kind) || kind === 'pod' || !isText(name))
-        return 'disrupt needs kind (replicaset, deployment) and name';
-      return isOneOf(by, DISRUPTIONS)
-        ? { do: 'disrupt', kind, name, by }
-        : `by: expected one of ${DISRUPTIONS.join(', ')}`;
-    case 'update':
-      return isKind(kind) && isText(name) ? { do: 'update', kind, name } : 'update needs kind and name';
-    case 'wait':
-      return isDelay(value['ms']) ? { do: 'wait', ms: value['ms'] } : 'ms: expected a number from 0 to 60000';
-    case 'settle':
-      return { do: 'settle' };
-    case 'fault':
-      return readFault(value);
-    default:
-      return 'do: expected one of create, scale, rollout, pause-rollout, resume-rollout, update, evict, disrupt, relabel, delete, cordon, uncordon, pause, resume, wait, await, settle, fault';
-  }
+  const [verb, form] = Object.entries(STEP_FORMS).find(([name]) => name === value['do']) ?? [];
+  if (form === undefined) return `do: expected one of ${Object.keys(STEP_FORMS).join(', ')}`;
+  const { kinds, fields = {}, flags = [] } = form;
+  const { kind, name } = value;
+  if (kinds?.some((one) => one === kind && isText(name)) === false)
+    return `${verb} needs kind (${kinds.join(', ')}) and name`;
+  if (verb === 'delete' && value['force'] === true && kind !== 'pod')
+    return 'force: only a pod can be deleted by force';
+  const rules = typeof fields === 'function' ? fields(value) : fields;
+  const read = readFields({ skip: 0, ...value }, rules);
+  if (typeof read === 'string') return read;
+  const setFlags = Object.fromEntries(flags.filter((key) => value[key] === true).map((key) => [key, true]));
+  // The form of this step has validated every field.
+  return { do: verb, ...(kinds && { kind, name }), ...read, ...setFlags } as Step;
 }
 
-/** A description of a field's valid values, and the test for them. */
-type Rule = readonly [expected: string, isValid: (value: unknown) => boolean];
+/** The fields that have a rule, in the order of the rules. A string describes the first invalid one. */
+function readFields(value: Record<string, unknown>, rules: FieldRules): object | string {
+  const invalid = findInvalid(value, rules);
+  if (invalid !== undefined) return `${invalid.field}: expected ${invalid.expected}`;
+  return Object.fromEntries(Object.keys(rules).flatMap((key) => (value[key] === undefined ? [] : [[key, value[key]]])));
+}
 
-const count = (min: number, max: number): Rule => [
+const count = (min: number, max: number): FieldRule => [
   `an integer from ${min} to ${max}`,
   (value) => isCount(value, min, max),
 ];
-const oneOf = (allowed: readonly unknown[]): Rule => [
+const oneOf = (allowed: readonly unknown[]): FieldRule => [
   `one of ${allowed.join(', ')}`,
   (value) => allowed.includes(value),
 ];
-const optional = ([expected, isValid]: Rule): Rule => [expected, (value) => value === undefined || isValid(value)];
-const MS: Rule = ['a number from 0 to 60000', (value) => isDelay(value)];
-const SHARE: Rule = [
+const nameOf = (what: string): FieldRule => [`the name of ${what}`, (value) => isText(value)];
+const listOf = (what: string, [, isValid]: FieldRule): FieldRule => [
+  `a list of ${what}`,
+  (value) => Array.isArray(value) && value.length <= 1_000 && value.every(isValid),
+];
+const MS: FieldRule = ['a number from 0 to 60000', (value) => isDelay(value)];
+const DELAYS = listOf('milliseconds, each at most 60000', MS);
+const INDEX = count(0, 100_000);
+const PODS = count(0, 1_000);
+const SHARE: FieldRule = [
   'an integer from 0 to 1000, or a percentage such as "25%"',
   (value) => isCount(value, 0, 1_000) || (typeof value === 'string' && /^(\d\d?|100)%$/.test(value)),
 ];
+const LATENCIES: FieldRule = [
+  `milliseconds (at most 60000) for any of ${CHANNELS.join(', ')}`,
+  (value) => isRecord(value) && Object.entries(value).every(([key, ms]) => isChannel(key) && isDelay(ms)),
+];
+
+const START_FIELDS: Readonly<Record<keyof StartOptions, FieldRule>> = {
+  nodes: count(1, 100),
+  dispatch: oneOf(['free', 'respond-first']),
+  replyDelaysMs: DELAYS,
+  watchDelaysMs: DELAYS,
+  mutants: listOf('names', nameOf('a planted bug')),
+  latencyMs: optional(LATENCIES),
+  choices: optional(listOf('integers from 0 to 100000', INDEX)),
+};
 
 /** The validation rule of each setting and, if it applies to only one kind of object, that kind. */
-const SETTINGS: Readonly<Record<keyof Settings, readonly [Rule, Kind?]>> = {
+const SETTINGS: Readonly<Record<keyof Settings, readonly [FieldRule, Kind?]>> = {
   cpu: [count(1, 1_000)],
   memoryGi: [count(1, 1_000)],
   toleration: [oneOf(TOLERATION_NAMES)],
-  nodeSelector: [['the name of a node', (value) => isText(value)]],
+  nodeSelector: [nameOf('a node')],
   graceSeconds: [count(1, 3_600)],
   restartPolicy: [oneOf(['Always', 'OnFailure', 'Never']), 'pod'],
-  app: [['the name of a ReplicaSet', (value) => isText(value)], 'pod'],
+  app: [nameOf('a ReplicaSet'), 'pod'],
   strategy: [oneOf(['RollingUpdate', 'Recreate']), 'deployment'],
   unschedulable: [oneOf([true]), 'deployment'],
   maxSurge: [SHARE, 'deployment'],
@@ -274,18 +225,17 @@ const SETTINGS: Readonly<Record<keyof Settings, readonly [Rule, Kind?]>> = {
   revisionHistoryLimit: [count(0, 100), 'deployment'],
 };
 
-function withSettings(step: CreateStep, value: Record<string, unknown>): Step | string {
-  const given = Object.entries(SETTINGS).filter(([key]) => value[key] !== undefined);
-  for (const [key, [[expected, isValid], kind = step.kind]] of given) {
-    if (kind !== step.kind) return `${key}: only a ${kind} has this setting`;
-    if (!isValid(value[key])) return `${key}: expected ${expected}`;
-  }
-  return { ...step, ...Object.fromEntries(given.map(([key]) => [key, value[key]])) };
+function createFields({ kind }: Record<string, unknown>): FieldRules {
+  const settings = Object.entries(SETTINGS).map(([key, [rule, only]]): [string, FieldRule] => {
+    const misplaced: FieldRule = [`nothing, since only a ${only} has this setting`, () => false];
+    return [key, optional(only === undefined || only === kind ? rule : misplaced)];
+  });
+  return { replicas: optional(PODS), ...Object.fromEntries(settings) };
 }
 
 const COMPONENT = { component: oneOf(COMPONENTS) };
 
-const FAULT_FIELDS: Readonly<Record<Fault['fault'], Readonly<Record<string, Rule>>>> = {
+const FAULT_FIELDS: Readonly<Record<Fault['fault'], FieldRules>> = {
   'break-watch': COMPONENT,
   'expire-watch': COMPONENT,
   'lose-reply': COMPONENT,
@@ -299,17 +249,42 @@ const FAULT_FIELDS: Readonly<Record<Fault['fault'], Readonly<Record<string, Rule
   delay: { channel: oneOf(CHANNELS), ms: MS },
 };
 
-function readFault(value: Record<string, unknown>): Step | string {
-  const { fault, skip = 0 } = value;
-  if (!isIndex(skip)) return 'skip: expected an integer from 0 to 100000';
-  const rules = Object.entries(FAULT_FIELDS).find(([name]) => name === fault)?.[1];
-  if (rules === undefined) return `fault: expected one of ${Object.keys(FAULT_FIELDS).join(', ')}`;
-  for (const [key, [expected, isValid]] of Object.entries(rules))
-    if (!isValid(value[key])) return `${key}: expected ${expected}`;
-  const fields = Object.keys(rules).flatMap((key) => (value[key] === undefined ? [] : [[key, value[key]] as const]));
-  // The rules of this kind of fault have validated every field.
-  return { do: 'fault', fault, ...Object.fromEntries(fields), skip } as Step;
+function faultFields({ fault }: Record<string, unknown>): FieldRules {
+  const own = Object.entries(FAULT_FIELDS).find(([name]) => name === fault)?.[1];
+  return { fault: oneOf(Object.keys(FAULT_FIELDS)), ...own, skip: INDEX };
 }
+
+interface StepForm {
+  /** The step names an object of one of these kinds. */
+  readonly kinds?: readonly Kind[];
+  readonly fields?: FieldRules | ((step: Record<string, unknown>) => FieldRules);
+  /** Kept only if they are true. */
+  readonly flags?: readonly string[];
+}
+
+const WORKLOADS = ['replicaset', 'deployment'] as const;
+const KINDS = ['pod', ...WORKLOADS] as const;
+
+const STEP_FORMS: Readonly<Record<Step['do'], StepForm>> = {
+  create: { kinds: KINDS, fields: createFields },
+  scale: { kinds: WORKLOADS, fields: { replicas: PODS } },
+  rollout: { kinds: ['deployment'], flags: ['restart', 'unschedulable'] },
+  'pause-rollout': { kinds: ['deployment'] },
+  'resume-rollout': { kinds: ['deployment'] },
+  update: { kinds: KINDS },
+  evict: { kinds: WORKLOADS, flags: ['force'] },
+  disrupt: { kinds: WORKLOADS, fields: { by: oneOf(DISRUPTIONS) } },
+  relabel: { kinds: ['replicaset'] },
+  delete: { kinds: KINDS, flags: ['force'] },
+  cordon: { fields: { node: count(0, 100) }, flags: ['taint'] },
+  uncordon: { fields: { node: count(0, 100) }, flags: ['taint'] },
+  pause: { fields: { component: nameOf('a component') } },
+  resume: { fields: { component: nameOf('a component') } },
+  wait: { fields: { ms: MS } },
+  await: { kinds: KINDS, fields: { pods: PODS, running: PODS } },
+  settle: {},
+  fault: { fields: faultFields },
+};
 
 /** Whether the scenario has faults, latencies or delivery choices, or changes nodes. Only a simulation supports those. */
 export function needsSimulation({ start: { latencyMs = {}, choices = [] }, steps }: Scenario): boolean {
@@ -324,13 +299,7 @@ const NAME = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const isText = (value: unknown): value is string => typeof value === 'string' && NAME.test(value);
-const isKind = (value: unknown): value is Kind => value === 'pod' || value === 'replicaset' || value === 'deployment';
+const isChannel = (name: string): boolean => CHANNELS.some((channel) => channel === name);
 const isCount = (value: unknown, min: number, max: number): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max;
 const isDelay = (value: unknown): value is number => typeof value === 'number' && value >= 0 && value <= 60_000;
-const isList = <T>(value: unknown, item: (entry: unknown) => entry is T): value is readonly T[] =>
-  Array.isArray(value) && value.length <= 1_000 && value.every(item);
-const isIndex = (value: unknown): value is number => isCount(value, 0, 100_000);
-const isOneOf = <T>(value: unknown, allowed: readonly T[]): value is T => allowed.some((one) => one === value);
-const isLatencies = (value: unknown): value is NonNullable<StartOptions['latencyMs']> =>
-  isRecord(value) && Object.entries(value).every(([channel, ms]) => isOneOf(channel, CHANNELS) && isDelay(ms));

@@ -1,17 +1,13 @@
-import { fieldAt } from '../scenario-runner/index.ts';
+import { fieldAt, findInvalid, optional, type FieldRule, type FieldRules } from '../scenario-runner/index.ts';
 import { FuzzError } from './target.ts';
 import type { FuzzOptions } from './types.ts';
 
-type Rule = readonly [expected: string, isValid: (value: unknown) => boolean];
-type Rules = Readonly<Record<string, Rule>>;
-
-const optional = ([expected, isValid]: Rule): Rule => [expected, (value) => value === undefined || isValid(value)];
-const STRING: Rule = ['a string', (value) => typeof value === 'string'];
-const FUNCTION: Rule = ['a function', (value) => typeof value === 'function'];
+const STRING: FieldRule = ['a string', (value) => typeof value === 'string'];
+const FUNCTION: FieldRule = ['a function', (value) => typeof value === 'function'];
 const AMOUNT = optional(['a number, 0 or more', (value) => typeof value === 'number' && value >= 0]);
 
-const CONTROL_PLANE: Rules = { name: STRING, start: FUNCTION };
-const CUSTOM_SYSTEM: Rules = {
+const CONTROL_PLANE: FieldRules = { name: STRING, start: FUNCTION };
+const CUSTOM_SYSTEM: FieldRules = {
   name: STRING,
   scenarios: ['a fast-check arbitrary, or a function that returns one', (value) => value !== undefined],
   play: FUNCTION,
@@ -21,7 +17,7 @@ const CUSTOM_SYSTEM: Rules = {
   spansMax: AMOUNT,
   otlpPort: AMOUNT,
 };
-const OPTIONS: Rules = {
+const OPTIONS: FieldRules = {
   contracts: [
     'an array of the values that compileContract returns',
     (value) => Array.isArray(value) && value.every((contract) => fieldAt(contract, 'spec') !== undefined),
@@ -56,7 +52,7 @@ export function validateOptions(options: FuzzOptions): void {
   assertSystem(options.system, 'fuzz()');
 }
 
-function findProblem(object: unknown, rules: Rules, prefix: string): string | undefined {
-  const broken = Object.entries(rules).find(([field, [, isValid]]) => !isValid(fieldAt(object, field)));
-  return broken && `\`${prefix}${broken[0]}\` must be ${broken[1][0]}`;
+function findProblem(object: unknown, rules: FieldRules, prefix: string): string | undefined {
+  const invalid = findInvalid(object, rules);
+  return invalid && `\`${prefix}${invalid.field}\` must be ${invalid.expected}`;
 }
