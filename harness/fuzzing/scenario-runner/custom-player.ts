@@ -66,8 +66,8 @@ export class CustomPlayer<Scenario> {
   /** Starts the receiver and the system, unless they are running. */
   async start(): Promise<SpanCapture> {
     if (this.#capture !== undefined) return this.#capture;
-    const { quietMs = QUIET_MS, spansMax = 100_000, otlpPort: port } = this.#system;
-    const capture = (this.#capture = await captureSpans({ quietMs, spansMax, port }));
+    const { quietMs = QUIET_MS, spansMax = 100_000, otlpPort = 0 } = this.#system;
+    const capture = (this.#capture = await captureSpans(quietMs, spansMax, otlpPort));
     await this.#call('start()', Math.max(TIMEOUTS.startMs, this.#timeoutMs), () =>
       withErrorDetails(() => this.#system.start?.({ otlpUrl: capture.url, signal: this.#signal })),
     );

@@ -18,12 +18,7 @@ export interface DriveOptions {
 /** The result of the steps. `stuck`: the system did not reach an awaited state. `refused`: its API rejected a request. */
 export type Driven =
   | { readonly kind: 'done'; readonly notChecked: readonly NotChecked[] }
-  | {
-      readonly kind: 'stuck' | 'refused';
-      readonly step: number;
-      readonly message: string;
-      readonly broken: readonly BrokenInvariant[];
-    };
+  | { readonly kind: 'stuck' | 'refused'; readonly step: number; readonly broken: readonly BrokenInvariant[] };
 
 const AWAIT_TIMEOUT_MS = 20_000;
 const VIRTUAL_AWAIT_TIMEOUT_MS = 600_000;
@@ -61,16 +56,10 @@ export async function drive(system: RunningSystem, { steps }: Scenario, options:
         settled = { history, snapshot: { ...snapshot, earlierPods: earlier } };
         return checkState(history, settled.snapshot);
       });
-      if (broken.length > 0)
-        return { kind: 'stuck', step: index, message: broken.map(({ message }) => message).join('; '), broken };
+      if (broken.length > 0) return { kind: 'stuck', step: index, broken };
     } catch (error) {
       if (!(error instanceof RejectedRequest)) throw error;
-      return {
-        kind: 'refused',
-        step: index,
-        message: error.message,
-        broken: [{ invariant: 'accepts-requests', message: error.message }],
-      };
+      return { kind: 'refused', step: index, broken: [{ invariant: 'accepts-requests', message: error.message }] };
     }
   }
   return { kind: 'done', notChecked: settled === undefined ? [] : uncheckedInState(settled.history, settled.snapshot) };

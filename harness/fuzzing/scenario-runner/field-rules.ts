@@ -5,6 +5,12 @@ import { fieldAt } from './user-client.ts';
 export type FieldRule = readonly [expected: string, isValid: (value: unknown) => boolean];
 export type FieldRules = Readonly<Record<string, FieldRule>>;
 
+export const STRING: FieldRule = ['a string', (value) => typeof value === 'string'];
+export const FUNCTION: FieldRule = ['a function', (value) => typeof value === 'function'];
+
+/** The shape of a `SystemUnderTest`. */
+export const CONTROL_PLANE: FieldRules = { name: STRING, start: FUNCTION };
+
 /** The same rule for a field that may be left out. */
 export const optional = ([expected, isValid]: FieldRule): FieldRule => [
   expected,

@@ -6,7 +6,6 @@ export {
   STEPS_MAX,
   TOLERATION_NAMES,
   type CreateStep,
-  type Disruption,
   type Kind,
   type Settings,
   type Scenario,
@@ -14,9 +13,9 @@ export {
 } from './scenario.ts';
 export { probeApi } from './api-probe.ts';
 export { checkRecording, hasScenarioEvents, namespaceOf, type InvariantResults } from './recording.ts';
-export { drive, type Driven, type DriveOptions } from './drive.ts';
+export { drive } from './drive.ts';
 export { importSystem, loadSystem } from './load.ts';
-export { asError, TimeoutError, TIMEOUTS, type Timeouts } from './timeouts.ts';
+export { asError, TimeoutError } from './timeouts.ts';
 export { play, skippedChecks, type Played, type PlayOptions } from './play.ts';
 export {
   CHANNELS,
@@ -27,16 +26,10 @@ export {
   type ComponentName,
   type Fault,
 } from './faults.ts';
-export {
-  INVARIANT_TABLE,
-  INVARIANTS,
-  type BrokenInvariant,
-  type InvariantName,
-  type NotChecked,
-} from './invariant-table.ts';
+export { INVARIANT_TABLE, INVARIANTS, type NotChecked } from './invariant-table.ts';
 export { desiredState } from './desired-state.ts';
 export { CustomPlayer, type PlayableSystem, type PlayContext } from './custom-player.ts';
-export { findInvalid, optional, type FieldRule, type FieldRules } from './field-rules.ts';
+export { CONTROL_PLANE, findInvalid, FUNCTION, optional, STRING, type FieldRules } from './field-rules.ts';
 export { fieldAt } from './user-client.ts';
 export { checkHistory, CONDITIONS, type Condition } from './invariants/index.ts';
 export { specName, uncheckedParts } from './recorded-attributes.ts';

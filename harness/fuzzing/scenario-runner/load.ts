@@ -2,30 +2,26 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
+import { CONTROL_PLANE, findInvalid } from './field-rules.ts';
+import { asError, TIMEOUTS, within } from './timeouts.ts';
 import type { SystemUnderTest } from './types.ts';
 import { fieldAt } from './user-client.ts';
 
 /** Loads a control plane from the module named by `--system`. A string describes what is wrong with the module. */
-export async function loadSystem(
-  module: string,
-  timeouts: Pick<Timeouts, 'loadMs'> = TIMEOUTS,
-): Promise<SystemUnderTest | string> {
-  const loaded = await importSystem(module, timeouts);
+export async function loadSystem(module: string): Promise<SystemUnderTest | string> {
+  const loaded = await importSystem(module);
   if (typeof loaded === 'string') return loaded;
-  if (isControlPlane(loaded.system)) return loaded.system;
-  if (fieldAt(loaded.system, 'scenarios') !== undefined)
+  const { system } = loaded;
+  if (fieldAt(system, 'scenarios') !== undefined)
     return `${module} defines its own scenarios, so only \`asdrawn fuzz\` can run it`;
+  if (findInvalid(system, CONTROL_PLANE) === undefined) return system as SystemUnderTest;
   return `${module} has no export "system" with a name and a start function`;
 }
 
 /** The `system` or default export of a JavaScript or TypeScript module, not yet validated. A string says why loading failed. */
-export async function importSystem(
-  module: string,
-  { loadMs }: Pick<Timeouts, 'loadMs'> = TIMEOUTS,
-): Promise<{ readonly system: unknown } | string> {
+export async function importSystem(module: string): Promise<{ readonly system: unknown } | string> {
   try {
-    const loaded = await within(loadMs, 'loading it', () => importModule(pathToFileURL(resolve(module)).href));
+    const loaded = await within(TIMEOUTS.loadMs, 'loading it', () => importModule(pathToFileURL(resolve(module)).href));
     // The exports of a CommonJS module may only be found under `default`.
     const named = fieldAt(loaded, 'system') ?? fieldAt(loaded, 'default', 'system');
     const defaults = [fieldAt(loaded, 'default', 'default'), fieldAt(loaded, 'default')];
@@ -36,15 +32,6 @@ export async function importSystem(
     if (!existsSync(module)) return `cannot load ${module}: there is no such file`;
     return `cannot load ${module}: ${asError(error).message.split('\n', 2).join(' ')}`;
   }
-}
-
-/** Whether the value has the shape of a `SystemUnderTest`. */
-function isControlPlane(value: unknown): value is SystemUnderTest {
-  return (
-    typeof fieldAt(value, 'name') === 'string' &&
-    typeof fieldAt(value, 'start') === 'function' &&
-    fieldAt(value, 'scenarios') === undefined
-  );
 }
 
 async function importModule(url: string): Promise<unknown> {

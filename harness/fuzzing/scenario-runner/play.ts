@@ -84,27 +84,35 @@ interface RunOptions extends PlayOptions {
 
 async function playOnce(system: SystemUnderTest, scenario: Scenario, options: RunOptions): Promise<Played> {
   const { timeouts } = options;
+  const notStarted = (reason: string, hint: string): Played => failed(`${system.name} did not start: ${reason}`, hint);
   let started: unknown;
   try {
     started = await start(system, scenario, options);
   } catch (error) {
-    return {
-      kind: 'failed',
-      message: `${system.name} did not start: ${asError(error).message}`,
-      hint: 'check the `start` part of the scenario',
-    };
+    return notStarted(asError(error).message, 'check the `start` part of the scenario');
   }
   const missing = findMissingMember(started);
   if (missing !== null) {
     await abandon(started, timeouts);
-    return notRunning(system, missing);
+    return notStarted(missing, START_HINT);
   }
   // findMissingMember has validated the shape.
   const running = started as RunningSystem;
   const played = await driveAndReadTrace(system, running, scenario, options);
-  const stopFailure = await stop(system, running, timeouts);
-  return played.kind === 'failed' || stopFailure === null ? played : stopFailure;
+  try {
+    // No abort signal is passed, because the system must also be stopped after an interruption.
+    await within(timeouts.stopMs, 'stop()', () => running.stop());
+    return played;
+  } catch (error) {
+    const message = `${system.name} could not be stopped: ${asError(error).message}`;
+    return played.kind === 'failed'
+      ? played
+      : failed(message, 'its processes may still be running; find and stop them');
+  }
 }
+
+const messageOf = ({ broken }: Pick<InvariantResults, 'broken'>): string => broken.map((one) => one.message).join('; ');
+const failed = (message: string, hint: string): Played => ({ kind: 'failed', message, hint });
 
 async function start(system: SystemUnderTest, scenario: Scenario, { timeouts, signal }: RunOptions): Promise<unknown> {
   const cancelled = new AbortController();
@@ -147,7 +155,7 @@ async function driveAndReadTrace(
     if (driven.kind === 'refused' && options.areStepsValid !== true)
       return {
         kind: 'failed',
-        message: `step ${driven.step + 1} of "${scenario.name}": ${driven.message}`,
+        message: `step ${driven.step + 1} of "${scenario.name}": ${messageOf(driven)}`,
         hint: 'correct the scenario',
         isDuringSteps: true,
       };
@@ -189,7 +197,7 @@ async function driveAndReadTrace(
       kind: 'played',
       trace,
       diagnostics,
-      stuck: isBehind ? stuck.message : null,
+      stuck: isBehind ? messageOf(stuck) : null,
       broken,
       notChecked,
       held,
@@ -206,20 +214,7 @@ async function driveAndReadTrace(
   }
 }
 
-async function stop(system: SystemUnderTest, running: RunningSystem, { stopMs }: Timeouts): Promise<Played | null> {
-  try {
-    // No abort signal is passed, because the system must also be stopped after an interruption.
-    await within(stopMs, 'stop()', () => running.stop());
-    return null;
-  } catch (error) {
-    return {
-      kind: 'failed',
-      message: `${system.name} could not be stopped: ${asError(error).message}`,
-      hint: 'its processes may still be running; find and stop them',
-    };
-  }
-}
-
+const START_HINT = 'start() must return {apiUrl, traceUrl, pause, resume, finish, stop}; see the RunningSystem type';
 const URLS = ['apiUrl', 'traceUrl'];
 const FUNCTIONS = ['pause', 'resume', 'finish', 'stop'];
 
@@ -232,9 +227,3 @@ function findMissingMember(started: unknown): string | null {
   const method = FUNCTIONS.find((name) => typeOf(name) !== 'function');
   return method === undefined ? null : `the result of start() has no function "${method}"`;
 }
-
-const notRunning = (system: SystemUnderTest, missing: string): Played => ({
-  kind: 'failed',
-  message: `${system.name} did not start: ${missing}`,
-  hint: 'start() must return {apiUrl, traceUrl, pause, resume, finish, stop}; see the RunningSystem type',
-});

@@ -13,20 +13,13 @@ export interface SpanCapture {
   close(): Promise<void>;
 }
 
-export interface CaptureOptions {
-  readonly quietMs: number;
-  readonly spansMax: number;
-  /** Default: a free port. */
-  readonly port: number | undefined;
-}
-
 /** The maximum number of quiet periods to wait while some spans are known to be missing. */
 const QUIET_PERIODS_MAX = 10;
 /** How many trace IDs of earlier scenarios are kept to recognize late spans. */
 const CHECKED_TRACES_MAX = 100_000;
 
 /** Starts a receiver on loopback, and points the `OTEL_*` variables of this process at it until `close`. */
-export async function captureSpans({ quietMs, spansMax, port = 0 }: CaptureOptions): Promise<SpanCapture> {
+export async function captureSpans(quietMs: number, spansMax: number, port: number): Promise<SpanCapture> {
   const [{ LOOPBACK, startReceiver }, { traceOfSpans }] = await Promise.all([
     import('../../recorders/receiver/index.ts'),
     import('../../traces/spans/index.ts'),

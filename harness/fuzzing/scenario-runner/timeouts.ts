@@ -31,48 +31,33 @@ export class TimeoutError extends Error {}
  * Runs `work`, and rejects after `ms` or when `signal` is aborted. The work itself cannot be cancelled, so a later result is
  * ignored.
  */
-export function within<T>(ms: number, what: string, work: () => T | PromiseLike<T>, signal?: AbortSignal): Promise<T> {
-  return new Promise((resolve, reject) => {
-    // The timer also keeps the process alive, which would otherwise exit silently if the work never settles.
-    const timer = setTimeout(
-      () => {
-        done(() => {
-          reject(new TimeoutError(`${what} took longer than ${ms / 1000} s`));
-        });
-      },
-      Math.min(ms, TIMER_MAX_MS),
-    );
-    const aborted = (): void => {
-      done(() => {
-        reject(new Error('interrupted'));
-      });
-    };
-    const done = (settle: () => void): void => {
-      clearTimeout(timer);
-      signal?.removeEventListener('abort', aborted);
-      settle();
-    };
-    if (signal?.aborted === true) {
-      aborted();
-      return;
-    }
-    signal?.addEventListener('abort', aborted);
+export async function within<T>(
+  ms: number,
+  what: string,
+  work: () => T | PromiseLike<T>,
+  signal?: AbortSignal,
+): Promise<T> {
+  if (signal?.aborted === true) throw new Error('interrupted');
+  let fail: (error: Error) => void;
+  const failure = new Promise<never>((_, reject) => (fail = reject));
+  const expire = (): void => {
+    fail(new TimeoutError(`${what} took longer than ${ms / 1000} s`));
+  };
+  const interrupt = (): void => {
+    fail(new Error('interrupted'));
+  };
+  // The timer also keeps the process alive, which would otherwise exit silently if the work never settles.
+  const timer = setTimeout(expire, Math.min(ms, TIMER_MAX_MS));
+  signal?.addEventListener('abort', interrupt);
+  try {
     // Inside a promise, so that a synchronous exception is handled like a rejection.
-    Promise.resolve()
-      .then(work)
-      .then(
-        (value) => {
-          done(() => {
-            resolve(value);
-          });
-        },
-        (error: unknown) => {
-          done(() => {
-            reject(asError(error));
-          });
-        },
-      );
-  });
+    return await Promise.race([failure, Promise.resolve().then(work)]);
+  } catch (error) {
+    throw asError(error);
+  } finally {
+    clearTimeout(timer);
+    signal?.removeEventListener('abort', interrupt);
+  }
 }
 
 /** Converts any thrown value to an `Error`. */

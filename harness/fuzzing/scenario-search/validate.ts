@@ -1,12 +1,17 @@
-import { fieldAt, findInvalid, optional, type FieldRule, type FieldRules } from '../scenario-runner/index.ts';
+import {
+  CONTROL_PLANE,
+  fieldAt,
+  findInvalid,
+  FUNCTION,
+  optional,
+  STRING,
+  type FieldRules,
+} from '../scenario-runner/index.ts';
 import { FuzzError } from './target.ts';
 import type { FuzzOptions } from './types.ts';
 
-const STRING: FieldRule = ['a string', (value) => typeof value === 'string'];
-const FUNCTION: FieldRule = ['a function', (value) => typeof value === 'function'];
 const AMOUNT = optional(['a number, 0 or more', (value) => typeof value === 'number' && value >= 0]);
 
-const CONTROL_PLANE: FieldRules = { name: STRING, start: FUNCTION };
 const CUSTOM_SYSTEM: FieldRules = {
   name: STRING,
   scenarios: ['a fast-check arbitrary, or a function that returns one', (value) => value !== undefined],
