@@ -1,11 +1,5 @@
 import type { Trace } from '../../../traces/trace/index.ts';
-import {
-  INVARIANT_TABLE,
-  INVARIANTS,
-  type BrokenInvariant,
-  type InvariantName,
-  type NotChecked,
-} from '../invariant-table.ts';
+import { INVARIANT_TABLE, type BrokenInvariant, type InvariantName, type NotChecked } from '../invariant-table.ts';
 import type { Step } from '../scenario.ts';
 import {
   killedContainers,
@@ -32,34 +26,35 @@ import { compareValues, VALUE_INVARIANTS } from './values.ts';
 import { wrongWatchVersions } from './watches.ts';
 
 /** Of two invariants that the same event breaks, the one listed first is reported first. */
-const CHECKS: readonly (readonly [InvariantName, (history: History) => Iterable<Breach>])[] = [
-  ['failures-respected', ignoredFailures],
-  ['watch-versions', wrongWatchVersions],
-  ['live-owners-adopt', adoptionsByDeleted],
-  ['same-object', mistakenIdentities],
-  ['owned-objects-kept', wrongDeletions],
-  ['bound-once', repeatedBindings],
-  ['node-fits', unfitBindings],
-  ['replicas-bounded', replicasOutOfBounds],
-  ['no-extra-pods', extraPods],
-  ['scale-down-order', wrongVictims],
-  ['rollout-available', unavailableRollouts],
-  ['rollout-surge', excessSurges],
-  ['recreate-exclusive', overlappingRevisions],
-  ['pause-holds', rolloutsWhilePaused],
-  ['retries-back-off', hotLoops],
-  ['generations-count', wrongGenerations],
-  ['containers-kept', killedContainers],
-  ['containers-stopped', ungracefulDeletions],
-  ['one-container', misplacedContainers],
-  ['restart-policy', wrongRestarts],
-  ['pod-moves-forward', podRegressions],
-  ['pod-status-true', untrueStatuses],
-];
+const CHECKS: Partial<Record<InvariantName, (history: History) => Iterable<Breach>>> = {
+  'failures-respected': ignoredFailures,
+  'watch-versions': wrongWatchVersions,
+  'live-owners-adopt': adoptionsByDeleted,
+  'same-object': mistakenIdentities,
+  'owned-objects-kept': wrongDeletions,
+  'bound-once': repeatedBindings,
+  'node-fits': unfitBindings,
+  'replicas-bounded': replicasOutOfBounds,
+  'no-extra-pods': extraPods,
+  'scale-down-order': wrongVictims,
+  'rollout-available': unavailableRollouts,
+  'rollout-surge': excessSurges,
+  'recreate-exclusive': overlappingRevisions,
+  'pause-holds': rolloutsWhilePaused,
+  'retries-back-off': hotLoops,
+  'generations-count': wrongGenerations,
+  'containers-kept': killedContainers,
+  'containers-stopped': ungracefulDeletions,
+  'one-container': misplacedContainers,
+  'restart-policy': wrongRestarts,
+  'pod-moves-forward': podRegressions,
+  'pod-status-true': untrueStatuses,
+};
+
+const HISTORY_INVARIANTS = [...(Object.keys(CHECKS) as InvariantName[]), ...VALUE_INVARIANTS];
 
 /** Whether the invariant is checked on the trace, and not on the settled state. */
-export const isHistoryInvariant = (name: InvariantName): boolean =>
-  VALUE_INVARIANTS.includes(name) || CHECKS.some(([invariant]) => invariant === name);
+export const isHistoryInvariant = (name: InvariantName): boolean => HISTORY_INVARIANTS.includes(name);
 
 /** The result of the invariants that hold at every point of a run. */
 export interface HistoryResult {
@@ -84,13 +79,7 @@ export function checkHistory(
   const byPosition = (a: Pick<BrokenInvariant, 'events'>, b: typeof a): number => positionOf(a) - positionOf(b);
   const broken: BrokenInvariant[] = [];
   const notChecked: NotChecked[] = [];
-  const checks = [
-    ...CHECKS.map(
-      ([invariant, check]) => [invariant, () => ({ breaches: check(history), lacks: [], isChecked: true })] as const,
-    ),
-    ...VALUE_INVARIANTS.map((invariant) => [invariant, () => compareValues(history, invariant)] as const),
-  ];
-  for (const [invariant, check] of checks) {
+  for (const invariant of HISTORY_INVARIANTS) {
     const { needs }: { readonly needs: readonly string[] } = INVARIANT_TABLE[invariant];
     // A gap in the trace prevents the check of most invariants. `bound-once` and `no-extra-pods` only look for too many
     // requests, so missing events cannot break them.
@@ -102,9 +91,9 @@ export function checkHistory(
       notChecked.push({ name: invariant, needs: missing });
       continue;
     }
-    const { breaches, lacks, isChecked } = check();
+    const { breaches, lacks, isChecked } = compareValues(history, invariant);
     if (lacks.length > 0) notChecked.push({ name: isChecked ? `a part of ${invariant}` : invariant, needs: lacks });
-    const [first, ...others] = [...breaches]
+    const [first, ...others] = [...breaches, ...(CHECKS[invariant]?.(history) ?? [])]
       .map(({ message, events }) => ({ message, events: [...new Set(events)].filter((event) => event !== undefined) }))
       .sort(byPosition);
     if (first === undefined) continue;
@@ -168,7 +157,6 @@ function lackingEvidence({ versions, objects, steps }: History, { events }: Trac
   const hasRuntime = events.some(({ event }) => event.label === 'CreateContainer' || event.label === 'StartContainer');
   if (hasRun && !hasRuntime) lacking.add('runtime calls');
   if (versions.length === 0 && steps.some((step) => step.do === 'create'))
-    for (const invariant of INVARIANTS.filter(isHistoryInvariant))
-      for (const need of INVARIANT_TABLE[invariant].needs) lacking.add(need);
+    for (const invariant of HISTORY_INVARIANTS) for (const need of INVARIANT_TABLE[invariant].needs) lacking.add(need);
   return lacking;
 }
