@@ -26,7 +26,7 @@ export {
   type ComponentName,
   type Fault,
 } from './faults.ts';
-export { INVARIANT_TABLE, INVARIANTS, type NotChecked } from './invariant-table.ts';
+export { INVARIANT_TABLE, INVARIANTS, type BrokenInvariant, type NotChecked } from './invariant-table.ts';
 export { desiredState } from './desired-state.ts';
 export { CustomPlayer, type PlayableSystem, type PlayContext } from './custom-player.ts';
 export { CONTROL_PLANE, findInvalid, FUNCTION, optional, STRING, type FieldRules } from './field-rules.ts';

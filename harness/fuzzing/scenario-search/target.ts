@@ -1,9 +1,8 @@
 import type { Contract } from '../../diagrams/contract/index.ts';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
-import type { Condition, NotChecked } from '../scenario-runner/index.ts';
-import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
+import type { BrokenInvariant, Condition } from '../scenario-runner/index.ts';
 import type { Recipe } from './steering.ts';
-import type { Sample } from './types.ts';
+import type { FuzzRun } from './types.ts';
 
 /** The search cannot continue, for example because the system does not start. This is not a finding. */
 export class FuzzError extends Error {
@@ -20,21 +19,11 @@ export class FuzzError extends Error {
 }
 
 /** What playing a scenario produced. */
-export interface Observation {
-  readonly scenario: unknown;
-  readonly trace: Trace;
+export interface Observation extends Omit<FuzzRun, 'verdicts' | 'findings'> {
   readonly diagnostics: readonly Diagnostic[];
-  readonly isComplete: boolean;
-  readonly broken: readonly {
-    readonly invariant: string;
-    readonly message: string;
-    readonly events?: readonly TraceEvent[];
-  }[];
-  readonly notChecked?: readonly NotChecked[];
-  readonly reached?: readonly Condition[];
+  readonly broken: readonly (Omit<BrokenInvariant, 'invariant'> & { readonly invariant: string })[];
   /** The specs that cannot be checked, because the system does not record the attributes that they need. */
   readonly skipped?: ReadonlySet<Contract>;
-  readonly samples: readonly Sample[];
 }
 
 /** A scenario, and the seed that generated it. An example has none. */
