@@ -1,8 +1,6 @@
 import type * as Target from './target/index.ts';
 
 export { adaptScenario } from './target/adapt-scenario.ts';
-export type { Connection } from './target/connection.ts';
-export type { TargetSystemOptions } from './target/system.ts';
 export { TargetError } from './target/target-error.ts';
 
 /** Loads the cluster client. Reading an audit log does not need it, and TLS is slow to load. */
