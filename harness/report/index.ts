@@ -8,7 +8,7 @@ export { renderSummaryPage } from './html/summary-page.ts';
 export { notCheckedLines, scenarioCauses } from './scenario-causes.ts';
 export { causesText, specsText } from './text/report.ts';
 export { faultsHtml } from './faults/html.ts';
-export { faultsJunit } from './faults/junit.ts';
+export { element, faultsJunit, fuzzJunit, testCase } from './faults/junit.ts';
 export { faultsText } from './faults/text.ts';
 export { isLargeRun } from './large-run.ts';
 export type { ProposedUpdate } from './types.ts';

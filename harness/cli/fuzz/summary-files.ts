@@ -1,6 +1,7 @@
 import { dirname, relative, sep } from 'node:path';
 import type { Exploration, FuzzFinding, SpecExploration } from '../../fuzzing/scenario-search/index.ts';
-import { escapeText, renderSummaryPage, type ReportInput, type SummaryTable } from '../../report/index.ts';
+import { element, escapeText, fuzzJunit, renderSummaryPage, testCase } from '../../report/index.ts';
+import type { ReportInput, SummaryTable } from '../../report/index.ts';
 import { requirementOf, scenarioView } from '../scenario-view.ts';
 import {
   conditionTotals,
@@ -16,7 +17,6 @@ import {
   type Summary,
 } from './summary.ts';
 
-const escapeLines = (lines: readonly string[]): string => lines.map(escapeText).join('\n');
 const headline = (summary: Summary): string => `${summary.outcome}: ${totals(summary)}`;
 
 /** A self-contained page with the outcome, the failure and what was explored. `file` is where it will be written. */
@@ -112,21 +112,15 @@ function invariantTable({ invariants, notChecked = [], failure, explored }: Summ
 /** One test case for each spec and invariant, and one for the search, so that the file fails whenever the command does. */
 export function summaryJunit(summary: Summary): string {
   const { system, seed, explored, failure, invariants, notChecked = [], exitCode } = summary;
-  const failed = (message: string, lines: readonly string[]): string =>
-    `<failure message="${escapeText(message)}">${escapeLines(lines)}</failure>`;
   const resultOf = (kind: FuzzFinding['kind'], name: string): string | undefined => {
     const finding = failure?.findings.find((one) => one.kind === kind && one.name === name);
-    return failure && finding && failed(finding.message, failureLines(failure));
+    return failure && finding && element('failure', failureLines(failure), finding.message);
   };
   const cases = [
     ...explored.specs.map((spec) => {
       const result = resultOf('spec', spec.name) ?? (spec.instances === 0 ? '<skipped message="no instance"/>' : '');
       const paths = spec.paths.map(({ kind, name, instances }) => `${kind} ${name}: ${instances}`);
-      return testCase(
-        'spec',
-        spec.name,
-        `${result}<system-out>${escapeLines([specLine(spec), ...paths])}</system-out>`,
-      );
+      return testCase('spec', spec.name, result + element('system-out', [specLine(spec), ...paths]));
     }),
     ...invariants.map((name) =>
       testCase(
@@ -141,23 +135,9 @@ export function summaryJunit(summary: Summary): string {
     testCase(
       'search',
       'search',
-      exitCode !== 0 && failure === undefined ? failed(headline(summary), warningLines(summary)) : '',
+      exitCode !== 0 && failure === undefined ? element('failure', warningLines(summary), headline(summary)) : '',
     ),
   ];
-  const countWith = (tag: string): number => cases.filter((text) => text.includes(`<${tag} `)).length;
-  const counts = `tests="${cases.length}" failures="${countWith('failure')}" errors="0"`;
   const properties = [['seed', String(seed)] as const, ['result', headline(summary)] as const, ...rangeRows(explored)];
-  return `<?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="asdrawn" ${counts}>
-<testsuite name="${escapeText(`fuzz ${system}`)}" ${counts} skipped="${countWith('skipped')}">
-<properties>
-${properties.map(([name, value]) => `<property name="${escapeText(name)}" value="${escapeText(value)}"/>`).join('\n')}
-</properties>
-${cases.join('\n')}
-</testsuite>
-</testsuites>
-`;
+  return fuzzJunit(`fuzz ${system}`, properties, cases);
 }
-
-const testCase = (kind: string, name: string, body: string): string =>
-  `<testcase classname="fuzz.${kind}" name="${escapeText(name)}">${body}</testcase>`;

@@ -29,14 +29,18 @@ export function faultsJunit(report: FaultReport): string {
       exitCode === 0 ? element('system-out', warnings) : element('failure', details, headline),
     ),
   ];
+  return fuzzJunit('fuzz', Object.entries({ seed: String(seed), result: headline }), cases);
+}
+
+/** The document of either kind of fuzzing. `cases` are the results of `testCase`. */
+export function fuzzJunit(name: string, properties: readonly (readonly [string, string])[], cases: string[]): string {
   const countWith = (tag: string): number => cases.filter((text) => text.includes(`<${tag} `)).length;
   const counts = `tests="${cases.length}" failures="${countWith('failure')}" errors="0"`;
   return `<?xml version="1.0" encoding="UTF-8"?>
 <testsuites name="asdrawn" ${counts}>
-<testsuite name="fuzz" ${counts} skipped="${countWith('skipped')}">
+<testsuite name="${escapeText(name)}" ${counts} skipped="${countWith('skipped')}">
 <properties>
-<property name="seed" value="${seed}"/>
-<property name="result" value="${escapeText(headline)}"/>
+${properties.map(([key, value]) => `<property name="${escapeText(key)}" value="${escapeText(value)}"/>`).join('\n')}
 </properties>
 ${cases.join('\n')}
 </testsuite>
@@ -69,8 +73,8 @@ const findingLines = (finding: Finding): string[] => [
   `replay: ${finding.replay}`,
 ];
 
-const element = (tag: string, lines: readonly string[], message?: string): string =>
+export const element = (tag: string, lines: readonly string[], message?: string): string =>
   `<${tag}${message === undefined ? '' : ` message="${escapeText(message)}"`}>${lines.map(escapeText).join('\n')}</${tag}>`;
 
-const testCase = (group: string, name: string, body: string): string =>
+export const testCase = (group: string, name: string, body: string): string =>
   `<testcase classname="fuzz.${escapeText(group)}" name="${escapeText(name)}">${body}</testcase>`;
