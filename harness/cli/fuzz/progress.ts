@@ -1,10 +1,7 @@
-import type { Io } from '../io.ts';
+import { CLEAR_LINE, type Io } from '../io.ts';
 
 /** The interval between progress lines when standard error is not a terminal. */
 const QUIET_MS = 10_000;
-
-/** Returns to the start of the line and clears it. */
-const CLEARED_LINE = '\r\u001b[K';
 
 export interface FuzzProgress {
   /** A run has ended. After the first one with `hasFailed`, runs count as shrinking. */
@@ -30,7 +27,7 @@ export function createFuzzProgress(
       shrinks === 0
         ? `${done}${runs === Infinity ? '' : ` of ${runs}`} runs`
         : `failed after ${done} runs, shrunk in ${shrinks} more so far`;
-    io.err(isTerminal ? `${CLEARED_LINE}fuzz: ${status}, ${seconds} s` : `fuzz: ${status}, ${seconds} s\n`);
+    io.err(isTerminal ? `${CLEAR_LINE}fuzz: ${status}, ${seconds} s` : `fuzz: ${status}, ${seconds} s\n`);
   };
   if (isTerminal) print();
   let isShrinking = false;
@@ -44,7 +41,7 @@ export function createFuzzProgress(
       print();
     },
     end() {
-      if (isTerminal) io.err(CLEARED_LINE);
+      if (isTerminal) io.err(CLEAR_LINE);
     },
   };
 }

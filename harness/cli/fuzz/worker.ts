@@ -1,5 +1,6 @@
 import { on } from 'node:events';
-import { createTarget, FuzzError, runScenario, type FuzzRun } from '../../fuzzing/scenario-search/index.ts';
+import { createTarget, FuzzError, runScenario } from '../../fuzzing/scenario-search/index.ts';
+import type { FuzzOptions, FuzzRun, Target } from '../../fuzzing/scenario-search/index.ts';
 import { interruptible } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { loadFuzzSpecs, toFuzzOptions, type Invocation } from './setup.ts';
@@ -35,38 +36,29 @@ export async function workerCommand(io: Io): Promise<number> {
 async function serve(io: Io, signal: AbortSignal): Promise<number> {
   // Only the pool writes to this channel.
   const requests = on(process, 'message', { close: ['disconnect'] }) as AsyncIterable<[WorkerRequest]>;
-  let session: Session | undefined;
+  let options: FuzzOptions | undefined;
+  let target: Target | undefined;
   try {
     for await (const [{ invocation, scenario }] of requests) {
-      session ??= await openSession(io, invocation, signal);
+      options ??= await toFuzzOptions(io, await loadFuzzSpecs(invocation), invocation.options);
+      target ??= createTarget({ ...options, signal });
+      const reply = await replyOf(runScenario(target, options.contracts, scenario), invocation);
       // The callback absorbs the error of a channel that has closed meanwhile.
-      process.send?.(await session.run(scenario), () => undefined);
+      process.send?.(reply, () => undefined);
     }
     return 0;
   } finally {
-    await session?.stop();
+    await target?.stop();
   }
 }
 
-interface Session {
-  run(scenario: unknown): Promise<WorkerReply>;
-  stop(): Promise<void>;
-}
-
-async function openSession(io: Io, invocation: Invocation, signal: AbortSignal): Promise<Session> {
-  const options = await toFuzzOptions(io, await loadFuzzSpecs(invocation), invocation.options);
-  const target = createTarget({ ...options, signal });
-  return {
-    run: async (scenario) => {
-      try {
-        const run = await runScenario(target, options.contracts, scenario);
-        const needsTrace = run.findings.length > 0 || invocation.options.keepTraces === true;
-        return { run: needsTrace ? run : { ...run, trace: { ...run.trace, events: [] } } };
-      } catch (error) {
-        if (!(error instanceof FuzzError)) throw error;
-        return { message: error.message, hint: error.hint, scenario: error.scenario };
-      }
-    },
-    stop: () => target.stop(),
-  };
+async function replyOf(running: Promise<FuzzRun>, { options }: Invocation): Promise<WorkerReply> {
+  try {
+    const run = await running;
+    const needsTrace = run.findings.length > 0 || options.keepTraces === true;
+    return { run: needsTrace ? run : { ...run, trace: { ...run.trace, events: [] } } };
+  } catch (error) {
+    if (!(error instanceof FuzzError)) throw error;
+    return { message: error.message, hint: error.hint, scenario: error.scenario };
+  }
 }

@@ -4,4 +4,4 @@ export { fuzz, fuzzWith, runCount, type Executor } from './fuzz.ts';
 export { checkAfresh, createTarget, runScenario } from './run.ts';
 export { simplerScenarios, sizeOf } from './simplify.ts';
 export { assertSystem } from './validate.ts';
-export { FuzzError } from './target.ts';
+export { FuzzError, type Target } from './target.ts';
