@@ -1,12 +1,11 @@
 /** The table of drawn calls by fault kind: which combinations remain to be tried, and the result of each. */
 import type { ContractMessage } from '../../diagrams/contract/index.ts';
-import type { FaultKind } from '../../recorders/inject/index.ts';
+import { FAULT_KINDS, type FaultKind } from '../../recorders/inject/index.ts';
+import { isUsable, type Baseline } from './baseline.ts';
 import type { Drawing } from './drawing.ts';
-import type { Obstacle } from './reach.ts';
 import type { Site, Variant } from './sites.ts';
 import type { CallArrow, CellStatus, FaultCell, FaultTable } from './types.ts';
 
-export const FAULT_KINDS: readonly FaultKind[] = ['delay', 'refuse', 'unavailable', 'lose-reply'];
 const BY_SEVERITY: readonly CellStatus[] = ['not-reached', 'inconclusive', 'held', 'warning', 'violated'];
 /** A fault is abandoned after this many attempts without a result. */
 const MISSES_MAX = 2;
@@ -32,16 +31,17 @@ export interface Cell {
 export class Board {
   readonly cells: Cell[];
   readonly sites: Site[] = [];
-  readonly #drawings: readonly Drawing[];
+  readonly #baselines: readonly Baseline[];
 
-  constructor(drawings: readonly Drawing[], whyNoSite: (drawing: Drawing, message: ContractMessage) => Obstacle) {
-    this.#drawings = drawings;
-    this.cells = drawings.flatMap((drawing) =>
+  constructor(baselines: readonly Baseline[]) {
+    this.#baselines = baselines;
+    this.cells = baselines.flatMap(({ drawing, whyNoSite }) =>
       drawing.calls.flatMap((message) => {
-        const start = { status: 'not-reached', ...whyNoSite(drawing, message), requests: 0, misses: 0 } as const;
+        const start = { status: 'not-reached', ...whyNoSite(message), requests: 0, misses: 0 } as const;
         return FAULT_KINDS.map((kind): Cell => ({ drawing, message, kind, sites: [], ...start }));
       }),
     );
+    for (const site of baselines.flatMap(({ sites }) => sites)) this.add(site);
   }
 
   /** The cells that can still be tried and have no result. */
@@ -93,12 +93,12 @@ export class Board {
       Object.assign(cell, { status, reason });
   }
 
-  tables(instancesOf: (drawing: Drawing) => number): readonly FaultTable[] {
-    return this.#drawings.map((drawing) => ({
+  tables(): readonly FaultTable[] {
+    return this.#baselines.map(({ drawing, verdict }) => ({
       name: drawing.contract.spec.name,
       file: drawing.contract.spec.file,
       participants: drawing.contract.lifelines.map(({ label }) => label),
-      instances: instancesOf(drawing),
+      instances: (verdict.unlisted ?? 0) + verdict.instances.filter(isUsable).length,
       rows: drawing.calls.map((message) => ({
         arrow: arrowOf(drawing, message),
         cells: this.cells

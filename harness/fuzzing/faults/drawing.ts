@@ -123,8 +123,9 @@ export class Drawing {
   /** Whether this reply arrow stands for a failure of its call. A declined request, such as 404, is not a failure. */
   isFailureReply(reply: ContractMessage): boolean {
     const { status, httpStatus } = reply.match;
-    if (status !== undefined) return status.kind === 'error' ? this.#namesFailure(reply) : namesFailureStatus(status);
-    return httpStatus === undefined ? FAILURE_WORDS.test(this.#textOf(reply)) : httpStatus >= 500;
+    if (status !== undefined && status.kind !== 'error') return namesFailureStatus(status);
+    if (status === undefined && httpStatus !== undefined) return httpStatus >= 500;
+    return FAILURE_WORDS.test(this.#textOf(reply));
   }
 
   /** Whether the message is drawn in a branch for any error, including a refusal. */
@@ -164,10 +165,6 @@ export class Drawing {
   #answersOther({ messages }: Branch, call: ContractMessage): boolean {
     const [first] = messages;
     return first?.replyOf !== undefined && first.to === call.from && first.replyOf !== call.index;
-  }
-
-  #namesFailure(reply: ContractMessage): boolean {
-    return FAILURE_WORDS.test(this.#textOf(reply));
   }
 
   #isSolidReply({ match: { orReply } }: ContractMessage): boolean {

@@ -1,6 +1,6 @@
 /** Describes a violation for reports. */
-import type { Fault } from '../../recorders/inject/index.ts';
-import { arrowOf, FAULT_KINDS } from './board.ts';
+import { FAULT_KINDS, type Fault } from '../../recorders/inject/index.ts';
+import { arrowOf } from './board.ts';
 import { isDrawn, returnedMs, type Call } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
 import type { Judgement } from './judge.ts';

@@ -1,7 +1,7 @@
 /** The search: saved failures, every single fault, combinations, and then the shrinking of what they found. */
 import type { RequestPlan } from '../../recorders/inject/index.ts';
 import type { Outcome } from '../../checking/verdict/index.ts';
-import { isUsable, type Baseline } from './baseline.ts';
+import type { Baseline } from './baseline.ts';
 import { Board } from './board.ts';
 import type { CallTree } from './call-tree.ts';
 import type { Drawing } from './drawing.ts';
@@ -13,7 +13,7 @@ import { callKey, everyAttemptAt, requestKey, shotsAt, sitesIn, type Shot, type 
 import { wasRetried, whyUndecided } from './strike.ts';
 import type { FaultFinding, FaultResult, FaultRun } from './types.ts';
 
-export type Phase = keyof FaultResult['runs'];
+type Phase = keyof FaultResult['runs'];
 
 export interface SearchOptions {
   readonly baselines: readonly Baseline[];
@@ -72,13 +72,8 @@ class Search {
   #hasBrokenRun = false;
 
   constructor(options: SearchOptions) {
-    const { baselines } = options;
     this.#options = options;
-    this.#board = new Board(
-      baselines.map(({ drawing }) => drawing),
-      (drawing, message) => baselines.find((one) => one.drawing === drawing)?.whyNoSite(message) ?? { reason: '' },
-    );
-    for (const site of baselines.flatMap(({ sites }) => sites)) this.#board.add(site);
+    this.#board = new Board(options.baselines);
   }
 
   async trySaved(plans: readonly RequestPlan[]): Promise<void> {
@@ -146,11 +141,6 @@ class Search {
   }
 
   result(findings: readonly FaultFinding[]): FaultResult {
-    const instancesOf = (drawing: Drawing): number => {
-      const { instances = [], unlisted = 0 } =
-        this.#options.baselines.find((one) => one.drawing === drawing)?.verdict ?? {};
-      return unlisted + instances.filter(isUsable).length;
-    };
     const doubts = this.#options.baselines.flatMap(({ verdict: { spec, instances } }) => {
       const doubt = findings.length > 0 ? undefined : instances.find(({ outcome }) => outcome === 'inconclusive');
       return doubt === undefined ? [] : `${spec.name} is inconclusive without faults: ${whyUndecided(doubt)}`;
@@ -159,7 +149,7 @@ class Search {
       outcome: this.#outcome(),
       runs: this.#runs,
       injected: this.#injected,
-      tables: this.#board.tables(instancesOf),
+      tables: this.#board.tables(),
       findings,
       warnings: [...doubts, ...this.#warnings],
     };
