@@ -65,8 +65,8 @@ export async function tryEveryFault(args: readonly string[], variables = {}) {
   const lines = (suffix: string): string[] =>
     plans
       .flatMap(({ request }, index) => {
-        const [name, result] = [request?.entry.split(' ')[1] ?? '', results[index]];
-        const isWanted = result !== undefined && request?.entry.endsWith(suffix) === true;
+        const [name, result] = [request.entry.split(' ')[1] ?? '', results[index]];
+        const isWanted = result !== undefined && request.entry.endsWith(suffix);
         return isWanted ? `${name} ${result.fault.kind}: ${describe(result, outcomes, run.spans)}` : [];
       })
       .sort();

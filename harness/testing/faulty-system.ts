@@ -249,7 +249,7 @@ export function simulateRun(
   for (const [position, next] of queue.entries()) {
     const [entry, handler] = next;
     const ordinal = 1 + made.filter(({ target }) => target.entry === entry).length;
-    const faults = plans.find(({ request }) => request?.entry === entry && request.ordinal === ordinal)?.faults ?? [];
+    const faults = plans.find(({ request }) => request.entry === entry && request.ordinal === ordinal)?.faults ?? [];
     const traceId = (made.length + 1).toString(16).padStart(32, 'a');
     const request: Request = {
       traceId,
@@ -274,7 +274,7 @@ export function simulateRun(
     }
   }
   const resultOf = ({ request }: RequestPlan, fault: Fault): FaultResult => {
-    const own = made.find(({ target }) => target.entry === request?.entry && target.ordinal === request.ordinal);
+    const own = made.find(({ target }) => target.entry === request.entry && target.ordinal === request.ordinal);
     const at = own?.calls.find(({ call }) => isSameCall(call, fault.call));
     const later = own?.calls.filter(({ call }) => isRetry(call, fault)) ?? [];
     const retries = later.map((one) => ({ ...one, isFaulted: fault.everyAttempt === true }));

@@ -112,7 +112,7 @@ export function plansOf(shots: readonly Shot[]): readonly RequestPlan[] {
 }
 
 export const shotsOf = (plans: readonly RequestPlan[]): Shot[] =>
-  plans.flatMap(({ request, faults }) => (request === undefined ? [] : faults.map((fault) => ({ request, fault }))));
+  plans.flatMap(({ request, faults }) => faults.map((fault) => ({ request, fault })));
 
 function shuffled<T>(items: readonly T[], seed: number): T[] {
   return fc.sample(fc.shuffledSubarray([...items], { minLength: items.length }), { seed, numRuns: 1 })[0] ?? [];

@@ -38,11 +38,6 @@ test('a retry is the next occurrence, but the same span seen twice is one call',
   expect(struck([nth(1, refuse('pay'), refuse('pay', 2))], records)).toEqual([1, 3]);
 });
 
-test('a plan without a request goes to the first request that has no plan', () => {
-  const records = [enter('a'), call('a', 'pay'), enter('b'), call('b', 'hold'), call('b', 'pay')];
-  expect(struck([{ faults: [refuse('pay')] }, nth(1, refuse('hold'))], records)).toEqual([4, 'call-not-made']);
-});
-
 test('without trace IDs, the port of the caller links a nested request to its cause', () => {
   const records = [enter('a'), call('a', 'hold', { clientPort: 7 }), enter('nested', 7), call('nested', 'pay')];
   expect(struck([nth(1, refuse('pay')), nth(2, refuse('pay'))], records)).toEqual([3, 'request-not-made']);

@@ -2,7 +2,7 @@
  * Decides which call gets which fault. The decisions depend only on the order of the records in the ledger (see
  * ledger.ts), so every process reaches the same ones.
  */
-import { traceIdIn, type CallRecord, type EntryRecord } from './ledger.ts';
+import { traceIdIn, type CallRecord, type EntryRecord, type LedgerRecord } from './ledger.ts';
 import type { CallTarget, Fault, RequestPlan, RequestTarget } from './types.ts';
 
 /** A fault on every attempt ends at either limit, because some clients never give up. */
@@ -33,11 +33,11 @@ interface Faulted {
 interface Request {
   readonly target: RequestTarget;
   readonly occurrences: Map<string, number>;
-  plan: RequestPlan | undefined;
+  readonly plan: RequestPlan | undefined;
 }
 
 export class Assignment {
-  readonly #waiting: Set<RequestPlan>;
+  readonly #plans: readonly RequestPlan[];
   readonly #requests = new Map<string, Request>();
   readonly #requestOfPort = new Map<number, Request>();
   readonly #ordinals = new Map<string, number>();
@@ -45,15 +45,21 @@ export class Assignment {
   readonly #faulted = new Map<string, readonly Faulted[]>();
 
   constructor(plans: readonly RequestPlan[]) {
-    this.#waiting = new Set(plans);
+    this.#plans = plans;
   }
 
-  /** Whether no request has taken this plan. */
-  isWaiting(plan: RequestPlan): boolean {
-    return this.#waiting.has(plan);
+  /** Whether the run has made this request. */
+  has({ entry, ordinal }: RequestTarget): boolean {
+    return ordinal <= (this.#ordinals.get(entry) ?? 0);
   }
 
-  enter({ requestId, entry, clientPort = 0 }: EntryRecord): void {
+  /** Takes the ledger's next record. Returns its place in the run if it is a new call. */
+  add(record: LedgerRecord): AssignedCall | undefined {
+    if (record.type === 'entry') this.#enter(record);
+    return record.type === 'call' ? this.#call(record) : undefined;
+  }
+
+  #enter({ requestId, entry, clientPort = 0 }: EntryRecord): void {
     const caller = this.#requestOfPort.get(clientPort);
     this.#requestOfPort.delete(clientPort);
     if (caller === undefined) this.#requestOf(requestId, entry);
@@ -61,7 +67,7 @@ export class Assignment {
   }
 
   /** Undefined if the call was seen before: by the preload, and now by a proxy. */
-  call(record: CallRecord): AssignedCall | undefined {
+  #call(record: CallRecord): AssignedCall | undefined {
     const { service, protocol, label, requestId, spanId, fingerprint, digest } = record;
     const seen = this.#bySpan.get(requestId + (spanId ?? ''));
     if (seen !== undefined && seen.record.service !== service) return undefined;
@@ -86,25 +92,18 @@ export class Assignment {
     if (clientPort !== undefined) this.#requestOfPort.set(clientPort, request);
     const occurrence = increment(request.occurrences, JSON.stringify([service, protocol, label]));
     const call = { service, protocol, label, occurrence };
-    const faultIn = (plan: RequestPlan | undefined): Fault | undefined =>
-      plan?.faults.find((fault) => isSameCall(fault.call, call));
-    request.plan ??= this.#take((plan) => plan.request === undefined && faultIn(plan) !== undefined);
-    return { record, request: request.target, call, fault: faultIn(request.plan), isResent: false, isUnlinked };
+    const fault = request.plan?.faults.find((one) => isSameCall(one.call, call));
+    return { record, request: request.target, call, fault, isResent: false, isUnlinked };
   }
 
   #requestOf(requestId: string, entry: string): Request {
     const known = this.#requests.get(requestId);
     if (known !== undefined) return known;
     const ordinal = increment(this.#ordinals, entry);
-    const plan = this.#take(({ request }) => request?.entry === entry && request.ordinal === ordinal);
+    const plan = this.#plans.find(({ request }) => request.entry === entry && request.ordinal === ordinal);
     const request = { target: { entry, ordinal }, occurrences: new Map<string, number>(), plan };
     this.#requests.set(requestId, request);
     return request;
-  }
-
-  #take(fits: (plan: RequestPlan) => boolean): RequestPlan | undefined {
-    for (const plan of this.#waiting) if (fits(plan) && this.#waiting.delete(plan)) return plan;
-    return undefined;
   }
 }
 

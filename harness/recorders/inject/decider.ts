@@ -24,7 +24,7 @@ export class Decider {
     if (settings?.type !== 'settings') throw new Error(`${file} is not a ledger of faults`);
     this.#settings = settings;
     this.#assignment = new Assignment(settings.plans);
-    this.#replay(records);
+    for (const record of records) this.#assignment.add(record);
   }
 
   note(record: Exclude<LedgerRecord, Settings | CallRecord>): void {
@@ -38,22 +38,12 @@ export class Decider {
     const id = randomUUID();
     this.#ledger.append({ type: 'call', id, atMs: now(), ...call });
     if (this.#settings.plans.length === 0) return undefined;
-    const fault = this.#replay(this.#ledger.read(), id);
+    const assigned = this.#ledger.read().map((record) => this.#assignment.add(record));
+    const fault = assigned.find((one) => one?.record.id === id)?.fault;
     return fault !== undefined && call.kinds.includes(fault.kind) ? { ...fault, callId: id } : undefined;
   }
 
   close(): void {
     this.#ledger.close();
-  }
-
-  #replay(records: readonly LedgerRecord[], callId?: string): FaultAction | undefined {
-    let fault: FaultAction | undefined;
-    for (const record of records) {
-      if (record.type === 'entry') this.#assignment.enter(record);
-      if (record.type !== 'call') continue;
-      const assigned = this.#assignment.call(record);
-      if (record.id === callId) fault = assigned?.fault;
-    }
-    return fault;
   }
 }

@@ -20,12 +20,7 @@ export function resultOf(
   const ownPlans = plans.map((plan) => ({ ...plan, faults: plan.faults.map((fault) => ({ ...fault })) }));
   const assignment = new Assignment(ownPlans);
   const index = new SpanIndex(spans);
-  const calls: LocatedCall[] = [];
-  for (const record of records) {
-    if (record.type === 'entry') assignment.enter(record);
-    const assigned = record.type === 'call' ? assignment.call(record) : undefined;
-    if (assigned !== undefined) calls.push(locate(assigned, index));
-  }
+  const calls = records.flatMap((record) => assignment.add(record) ?? []).map((assigned) => locate(assigned, index));
   const byFault = new Map(calls.toReversed().map((call) => [call.fault, call]));
   return {
     calls: calls.flatMap(({ observed, isResent }) => (isResent ? [] : observed)),
@@ -66,10 +61,9 @@ function locate(assigned: AssignedCall, index: SpanIndex): LocatedCall {
 }
 
 function notReached(fault: Fault, plan: RequestPlan, assignment: Assignment): FaultResult {
-  if (plan.request !== undefined && assignment.isWaiting(plan))
-    return { status: 'request-not-made', fault, reason: 'the tests did not make the request in this run' };
-  const reason = assignment.isWaiting(plan) ? 'no free request made the call' : 'the request did not make the call';
-  return { status: 'call-not-made', fault, reason };
+  return assignment.has(plan.request)
+    ? { status: 'call-not-made', fault, reason: 'the request did not make the call' }
+    : { status: 'request-not-made', fault, reason: 'the tests did not make the request in this run' };
 }
 
 function injected(

@@ -49,8 +49,7 @@ export type Fault = FaultAction & {
 
 /** The faults of one request. It is plain JSON. */
 export interface RequestPlan {
-  /** If absent, the plan goes to the first request that has no plan and makes one of the calls. */
-  readonly request?: RequestTarget | undefined;
+  readonly request: RequestTarget;
   readonly faults: readonly Fault[];
 }
 

@@ -128,7 +128,7 @@ async function fuzzWithFaults(context: Context): Promise<number> {
 }
 
 const isAbout = ({ injection: { calls } }: Played, plans: readonly RequestPlan[]): boolean =>
-  plans.every((plan) => calls.some(({ request }) => request.entry === plan.request?.entry));
+  plans.every((plan) => calls.some(({ request }) => request.entry === plan.request.entry));
 
 /** The options for a run. `delay` matters only with `--calls`. */
 const withDelay = ({ options, loaded }: Context, delay: CallDelay): FaultOptions => ({

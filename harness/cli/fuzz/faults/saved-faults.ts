@@ -35,9 +35,7 @@ export async function readFaultFile(file: string): Promise<readonly RequestPlan[
 
 /** The name depends on the faulted calls but not on a delay's length, so a finding that recurs replaces its file. */
 export async function saveFinding(out: string, finding: FaultFinding): Promise<string> {
-  const faults = finding.plans.flatMap((plan) =>
-    plan.faults.map(({ kind, call }) => [plan.request?.entry, kind, call]),
-  );
+  const faults = finding.plans.flatMap((plan) => plan.faults.map(({ kind, call }) => [plan.request.entry, kind, call]));
   const name = createHash('sha256').update(JSON.stringify(faults)).digest('hex').slice(0, 12);
   const file = join(folderOf(out), `${name}.json`);
   await writeOrThrow(file, formatJson(savedFormOf({ ...finding, message: maskData(finding.message) })));

@@ -62,7 +62,10 @@ test('only traced calls to loopback or to a named host are faulted, and never an
   const paths = ['/local', '/remote', '/allowed', '/proxied', '/v1/traces', '/untraced'];
   const plans = paths.map((path) => {
     const call = { service: 'app', protocol: 'http', label: `GET ${path}`, occurrence: 1 } as const;
-    return { faults: [{ kind: 'unavailable', call } as const] };
+    return {
+      request: { entry: `app calls GET ${path}`, ordinal: 1 },
+      faults: [{ kind: 'unavailable', call } as const],
+    };
   });
   const run = await runWithFaults([testdata('peers.mjs')], { plans, hosts: ['192.0.2.2'] });
   expect(run.stdout.match(/\d+$/gm)).toEqual(['503', '200', '503', '200', '200', '200']);
@@ -71,8 +74,8 @@ test('only traced calls to loopback or to a named host are faulted, and never an
     '192.0.2.1 is not a loopback address, and was not allowed',
     'injected',
     'example.invalid is not a loopback address, and was not allowed',
-    'call-not-made',
-    'call-not-made',
+    'request-not-made',
+    'request-not-made',
   ]);
 });
 

@@ -22,7 +22,9 @@ afterEach(async () => {
 async function proxyFor(server: Server, url: string, shape: Omit<CallShape, 'service'>, actions = ACTIONS) {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const call = { ...shape, service: 'URL', occurrence: 1 };
-  const injector = startInjector({ plans: actions.map((action) => ({ faults: [{ ...action, call }] })) });
+  const entry = `URL calls ${shape.label}`;
+  const plans = actions.map((action, at) => ({ request: { entry, ordinal: at + 1 }, faults: [{ ...action, call }] }));
+  const injector = startInjector({ plans });
   const port = String((server.address() as AddressInfo).port);
   const proxy = await injector.startProxy({ variable: 'URL', url: url.replace('PORT', port) });
   cleanUps.push(() => server.close(), injector.close, proxy.close);
