@@ -8,11 +8,9 @@ import http2, {
   type OutgoingHttpHeaders,
   type ServerHttp2Stream,
 } from 'node:http2';
-import type { Duplex } from 'node:stream';
-import stream from 'node:stream';
-import { INJECTED } from '../types.ts';
+import stream, { type Duplex } from 'node:stream';
 import { isGrpc, UNAVAILABLE_BODY, type HttpHead } from '../http-call.ts';
-import type { FaultAction } from '../types.ts';
+import { INJECTED, type FaultAction } from '../types.ts';
 import type { ProcessState } from './process-state.ts';
 import { networkError } from './socket-hook.ts';
 import { setTimeout } from './real-time.ts';

@@ -7,9 +7,9 @@ import { tcpAddressOf, urlThroughProxy, type ProxyTarget, type RunningProxy } fr
 import type { Decider, Decision } from '../decider.ts';
 import { FAULT_KINDS } from '../types.ts';
 import { spoilVerb } from '../wire-words.ts';
-import { recognizeCall } from './tcp-call.ts';
+import { recognizeCall, type TcpCall } from './tcp-call.ts';
 
-const OPAQUE = { protocol: 'tcp', label: 'data' } as const;
+const OPAQUE: TcpCall = { protocol: 'tcp', label: 'data' };
 const WITHOUT_TEXT = {
   kinds: FAULT_KINDS.filter((kind) => kind !== 'unavailable'),
   limit: 'an error reply needs the text of a statement',
@@ -22,7 +22,7 @@ export async function startTcpProxy(target: ProxyTarget, decider: Decider): Prom
   const server = createServer({ allowHalfOpen: true, noDelay: true }, (client) => {
     const upstream = connect({ ...address, allowHalfOpen: true, noDelay: true });
     for (const socket of [client, upstream]) sockets.add(socket.on('close', () => sockets.delete(socket)));
-    new Connection({ client, upstream, decider, service: target.variable, host: address.host }).start();
+    relay(client, upstream, decider, { service: target.variable, host: address.host });
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return {
@@ -35,86 +35,58 @@ export async function startTcpProxy(target: ProxyTarget, decider: Decider): Prom
   };
 }
 
-interface Ends {
-  readonly client: Socket;
-  readonly upstream: Socket;
-  readonly decider: Decider;
-  readonly service: string;
-  readonly host: string;
-}
-
-class Connection {
-  readonly #ends: Ends;
-  #awaitsReply = false;
+/** Passes the bytes of one connection on, with the faults of its calls. */
+function relay(
+  client: Socket,
+  upstream: Socket,
+  decider: Decider,
+  { service, host }: { service: string; host: string },
+): void {
+  let awaitsReply = false;
   /** The delayed call that the next bytes have waited for. */
-  #heldBy: string | undefined;
-  #timer: NodeJS.Timeout | undefined;
-  readonly #requests = new Transform({
-    transform: (bytes: Buffer, _, done) => {
-      this.#send(bytes, () => {
-        done(null, bytes);
-      });
-    },
-  });
+  let nextHeldBy: string | undefined;
+  let timer: NodeJS.Timeout | undefined;
 
-  constructor(ends: Ends) {
-    this.#ends = ends;
-  }
-
-  start(): void {
-    const { client, upstream } = this.#ends;
-    client.pipe(this.#requests).pipe(upstream).pipe(client);
-    upstream.on('data', () => (this.#awaitsReply = false)).on('error', this.#reset);
-    client.on('error', this.#reset).on('close', () => {
-      clearTimeout(this.#timer);
-      upstream.destroySoon();
-    });
-  }
-
-  #send(bytes: Buffer, pass: () => void): void {
-    const { client, upstream } = this.#ends;
-    const fault = this.#decide(bytes);
-    if (fault?.kind === 'refuse') this.#reset();
-    else if (fault?.kind === 'delay')
-      this.#timer = setTimeout(() => {
-        if (this.#requests.writableLength > bytes.length) this.#heldBy = fault.callId;
-        pass();
-      }, fault.delayMs);
-    else {
-      if (fault?.kind === 'lose-reply')
-        upstream.unpipe(client).once('data', this.#reset).once('end', this.#reset).resume();
-      pass();
-    }
-  }
-
-  /** Decides the fault for these bytes. Also injects `unavailable`, which only needs to change them. */
-  #decide(bytes: Buffer): Decision | undefined {
-    const { client, decider, service, host } = this.#ends;
-    const known = recognizeCall(bytes);
-    const [isContinuation, heldBy] = [known === undefined && this.#awaitsReply, this.#heldBy];
-    [this.#awaitsReply, this.#heldBy] = [true, undefined];
-    if (isContinuation) return undefined;
-    const { protocol, label } = known ?? OPAQUE;
-    const ids = known?.ids ?? { requestId: randomUUID() };
-    const limits = known?.verbAt === undefined ? WITHOUT_TEXT : { kinds: FAULT_KINDS };
-    if (heldBy !== undefined) decider.note({ type: 'touch', callId: heldBy, requestId: ids.requestId });
-    const call = {
-      service,
-      protocol,
-      label,
-      fingerprint: known?.fingerprint,
-      ...ids,
-      ...limits,
-      serverPort: client.localPort,
-    };
-    const fault = decider.decide(call, { address: host });
-    if (fault?.kind === 'unavailable' && known?.verbAt !== undefined) spoilVerb(bytes, known.verbAt);
-    return fault;
-  }
-
-  readonly #reset = (): void => {
-    const { client, upstream } = this.#ends;
+  const reset = (): void => {
     if (!client.destroyed) client.resetAndDestroy();
     upstream.destroy();
   };
+
+  /** Decides the fault for these bytes. Also injects `unavailable`, which only needs to change them. */
+  const decide = (bytes: Buffer): Decision | undefined => {
+    const known = recognizeCall(bytes);
+    const [isContinuation, heldBy] = [known === undefined && awaitsReply, nextHeldBy];
+    [awaitsReply, nextHeldBy] = [true, undefined];
+    if (isContinuation) return undefined;
+    const { protocol, label, fingerprint, verbAt, ids = { requestId: randomUUID() } } = known ?? OPAQUE;
+    const limits = verbAt === undefined ? WITHOUT_TEXT : { kinds: FAULT_KINDS };
+    if (heldBy !== undefined) decider.note({ type: 'touch', callId: heldBy, requestId: ids.requestId });
+    const call = { service, protocol, label, fingerprint, ...ids, ...limits, serverPort: client.localPort };
+    const fault = decider.decide(call, { address: host });
+    if (fault?.kind === 'unavailable' && verbAt !== undefined) spoilVerb(bytes, verbAt);
+    return fault;
+  };
+
+  const requests = new Transform({
+    transform(bytes: Buffer, _, done) {
+      const fault = decide(bytes);
+      if (fault?.kind === 'refuse') reset();
+      else if (fault?.kind === 'delay')
+        timer = setTimeout(() => {
+          if (requests.writableLength > bytes.length) nextHeldBy = fault.callId;
+          done(null, bytes);
+        }, fault.delayMs);
+      else {
+        if (fault?.kind === 'lose-reply') upstream.unpipe(client).once('data', reset).once('end', reset).resume();
+        done(null, bytes);
+      }
+    },
+  });
+
+  client.pipe(requests).pipe(upstream).pipe(client);
+  upstream.on('data', () => (awaitsReply = false)).on('error', reset);
+  client.on('error', reset).on('close', () => {
+    clearTimeout(timer);
+    upstream.destroySoon();
+  });
 }
