@@ -3,7 +3,7 @@ import type { Capture, CaptureOptions } from './session.ts';
 
 export { withPreload } from './node-options.ts';
 export { packagePath, preloadPath } from './preload-path.ts';
-export type { ProxiedCall, ProxyOptions, RunningProxy } from './proxy/proxy.ts';
+export type { ProxiedCall, RunningProxy } from './proxy/proxy.ts';
 export { isHttpTarget, parseProxyTarget, tcpAddressOf, urlThroughProxy } from './proxy/target.ts';
 export type { ProxyTarget } from './proxy/target.ts';
 export type { Capture, CaptureOptions, CaptureResult } from './session.ts';

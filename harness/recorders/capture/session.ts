@@ -65,7 +65,7 @@ export async function startCapture(options: CaptureOptions): Promise<Capture> {
   const { captureBytesMax = CAPTURE_BYTES_MAX } = options;
   const collector = new Collector(captureBytesMax);
   const own = new OwnSpans();
-  const converter = new ExchangeConverter({ bodyBytesMax });
+  const converter = new ExchangeConverter(bodyBytesMax);
   const { losses } = collector;
   const epochMs = performance.timeOrigin + performance.now() - nowMs();
   const preload = options.usesPreload ? preloadPath('capture') : undefined;

@@ -9,15 +9,12 @@ import { OpenCalls } from './open-calls.ts';
 import { BATCH, REMOTE_PARENT, type Operation } from './operation.ts';
 import { transportOf } from './transport.ts';
 
-/** Options for the conversion of exchanges. */
-export interface ExchangeOptions {
-  /** The part of each body or stream message that is read. Default: 1 MiB. */
-  readonly bodyBytesMax?: number | undefined;
-}
-
 /** Converts all exchanges of one capture, in any order, and hashes their credentials. They share a clock. */
-export function exchangesToSpans(exchanges: readonly Exchange[], source: string, options?: ExchangeOptions): Span[] {
-  const converter = new ExchangeConverter(options);
+export function exchangesToSpans(
+  exchanges: readonly Exchange[],
+  source: string,
+  converter = new ExchangeConverter(),
+): Span[] {
   const spans = exchanges.flatMap((exchange, index) => converter.add(exchange, { source, line: index + 1 }));
   return [...spans, ...converter.finish()].map((span) => converter.withoutKnownSecrets(span));
 }
@@ -42,7 +39,8 @@ export class ExchangeConverter {
   readonly #resources = new Map<string, SpanResource>();
   readonly #counts = new Map<string, number>();
 
-  constructor({ bodyBytesMax = BODY_BYTES_MAX }: ExchangeOptions = {}) {
+  /** `bodyBytesMax` is the part of each body or stream message that is read. Default: 1 MiB. */
+  constructor(bodyBytesMax = BODY_BYTES_MAX) {
     this.#bodyBytesMax = bodyBytesMax;
     const writer = new AttributeWriter(bodyBytesMax);
     const graphql = new GraphqlRequests(writer.credentials);
@@ -53,7 +51,8 @@ export class ExchangeConverter {
   add(exchange: Exchange, origin: SpanOrigin, onId?: (spanId: string) => void): Span[] {
     const { writer, recordedSessions } = this.#recording;
     writer.credentials.table.salt ||= String(exchange.startMs);
-    const url = parseUrl(exchange.request.url);
+    // A server may receive a target that is no valid URL.
+    const url = URL.parse(exchange.request.url) ?? new URL('http://invalid/');
     const transport = transportOf(exchange, url, writer, this.#bodyBytesMax);
     if (transport.stream === 'events' && transport.response.loss === undefined) recordedSessions.add(transport.session);
     const frame = this.#frameOf(exchange, transport.http, url, origin);
@@ -137,15 +136,6 @@ export class ExchangeConverter {
     const resource = this.#resources.get(key) ?? createResource({ 'service.name': service, [CLOCK]: source });
     this.#resources.set(key, resource);
     return resource;
-  }
-}
-
-/** A server may receive a target that is no valid URL. */
-function parseUrl(text: string): URL {
-  try {
-    return new URL(text);
-  } catch {
-    return new URL('http://invalid/');
   }
 }
 

@@ -1,9 +1,9 @@
 export type * from './exchange.ts';
 export { CAPTURE_SOURCE } from '../trace/index.ts';
 export { BODY_BYTES_MAX } from './exchange.ts';
-export { ExchangeConverter, exchangesToSpans, type ExchangeOptions } from './converter.ts';
+export { ExchangeConverter, exchangesToSpans } from './converter.ts';
 export { gapPastProxy, GAPS, gapsOf, gapsOfEarlierProxy, withGaps } from './gaps.ts';
-export { isAssetEntry, readHarEntry, type AttachmentReader } from './har.ts';
+export { isAssetEntry, readHarEntry } from './har.ts';
 export {
   BATCH,
   GUESSED_NAMES,
@@ -14,3 +14,4 @@ export {
   REMOTE_PARENT,
   UNRECORDED_SERVER,
 } from './operation.ts';
+export { percentDecoded } from './secret-table.ts';

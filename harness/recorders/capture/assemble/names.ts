@@ -1,4 +1,5 @@
 /** Names the services of a run. docs/reference/capture.md gives the rules. */
+import { groupBy } from '../group-by.ts';
 import type { ProcessPart } from '../record/part.ts';
 import type { Collector, View } from './collector.ts';
 import type { Chain } from './pairing.ts';
@@ -171,14 +172,3 @@ function nameServers(
 
 const hasSeveralVariables = (servers: readonly Server[]): boolean =>
   new Set(servers.flatMap(({ site }) => site?.variable ?? [])).size > 1;
-
-function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): ReadonlyMap<K, readonly T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key) ?? [];
-    group.push(item);
-    groups.set(key, group);
-  }
-  return groups;
-}

@@ -2,6 +2,7 @@
 import {
   CAPTURE_SOURCE,
   ExchangeConverter,
+  exchangesToSpans,
   UNRECORDED_SERVER,
   type Exchange,
 } from '../../../traces/exchanges/index.ts';
@@ -129,11 +130,8 @@ function place(twins: ReadonlyMap<Captured, Twins>, { traceIds }: OwnSpans): rea
  */
 function spansOf(placed: readonly Placed[], converter: ExchangeConverter): readonly Span[] {
   const byServerId = new Map(placed.map((one) => [one.exchange.spanId, one]));
-  const spans = placed.flatMap(({ exchange }, index) =>
-    converter.add(exchange, { source: CAPTURE_SOURCE, line: index + 1 }),
-  );
-  return [...spans, ...converter.finish()].map((converted) => {
-    const span = converter.withoutKnownSecrets(converted);
+  const exchanges = placed.map(({ exchange }) => exchange);
+  return exchangesToSpans(exchanges, CAPTURE_SOURCE, converter).map((span) => {
     const one = byServerId.get(span.spanId);
     if (one === undefined) return span;
     // Keep an end time that the converter changed, as it does for a stream and for a call whose reply came in a stream.

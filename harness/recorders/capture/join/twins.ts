@@ -1,7 +1,8 @@
 /** Finds the spans in which a command's own instrumentation recorded the same requests as we did. */
-import type { Exchange } from '../../../traces/exchanges/index.ts';
+import { percentDecoded, type Exchange } from '../../../traces/exchanges/index.ts';
 import type { Span } from '../../../traces/spans/index.ts';
 import type { Captured } from '../assemble/assemble.ts';
+import { groupBy } from '../group-by.ts';
 
 /** How far an SDK's clock may be from ours. Both are on one machine, but SDKs round and drift. */
 const SKEW_MS = 100;
@@ -61,10 +62,11 @@ export function traceparentOf({ request }: Exchange): Pick<Span, 'traceId' | 'sp
 export function findTwins(captured: readonly Captured[], spans: readonly HttpSpan[]): ReadonlyMap<Captured, Twins> {
   const twins = new Map<Captured, Twins>(captured.map((one) => [one, {}]));
   const unclaimed = new Set(spans);
-  const byContext = indexBy(spans, ({ traceId, spanId, parentSpanId, kind }) =>
+  const byTime = spans.toSorted((a, b) => a.startMs - b.startMs);
+  const byContext = groupBy(byTime, ({ traceId, spanId, parentSpanId, kind }) =>
     [kind, traceId, kind === 'client' ? spanId : parentSpanId].join(),
   );
-  const byRequest = indexBy(spans, ({ kind, method, path }) => [kind, method, path].join());
+  const byRequest = groupBy(byTime, ({ kind, method, path }) => [kind, method, path].join());
   const claim = (kind: keyof Twins, candidatesOf: (one: Captured) => readonly HttpSpan[]): void => {
     for (const [one, found] of twins) {
       if (found[kind] !== undefined) continue;
@@ -97,28 +99,7 @@ export function findTwins(captured: readonly Captured[], spans: readonly HttpSpa
 }
 
 /** Some SDKs record the path with its escapes decoded. */
-function pathOf(url: string): string {
-  const path = url.replace(/^\w+:\/\/[^/]*|[?#].*/gs, '') || '/';
-  try {
-    return decodeURIComponent(path);
-  } catch {
-    return path;
-  }
-}
-
-/** Each group is ordered by time. */
-function indexBy(
-  spans: readonly HttpSpan[],
-  keyOf: (span: HttpSpan) => string,
-): ReadonlyMap<string, readonly HttpSpan[]> {
-  const groups = new Map<string, HttpSpan[]>();
-  for (const span of spans.toSorted((a, b) => a.startMs - b.startMs)) {
-    const group = groups.get(keyOf(span)) ?? [];
-    group.push(span);
-    groups.set(keyOf(span), group);
-  }
-  return groups;
-}
+const pathOf = (url: string): string => percentDecoded(url.replace(/^\w+:\/\/[^/]*|[?#].*/gs, '') || '/');
 
 function firstAfter(spans: readonly HttpSpan[], timeMs: number): number {
   let [low, high] = [0, spans.length];

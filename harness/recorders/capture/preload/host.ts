@@ -15,7 +15,7 @@ const exchanges = channel('asdrawn:exchange');
 
 /** Tells other preloads which request a connection is about to carry. `id` becomes the ID of that end's span. */
 export function announce(socket: Socket, { id, role, cause: parentId }: Recording): void {
-  if (exchanges.hasSubscribers) exchanges.publish({ role, socket, id, parentId, service: identity().service });
+  if (exchanges.hasSubscribers) exchanges.publish({ role, socket, id, parentId });
 }
 
 /** The variables are read for each request, because a program may load them from a file after it has started. */

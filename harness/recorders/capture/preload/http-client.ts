@@ -2,7 +2,7 @@
 import { ClientRequest, type IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { headerOf } from '../record/part.ts';
-import { errorTypeOf, nowMs, Recording } from '../record/recording.ts';
+import { errorTypeOf, Recording } from '../record/recording.ts';
 import { headersOf, urlOf } from '../record/served-request.ts';
 import { recordUpgradedSocket } from '../record/upgraded-socket.ts';
 import { before, safely, wrap } from '../record/wrap.ts';
@@ -33,15 +33,7 @@ function record({ output, recordings }: Host, request: ClientRequest): Recording
   const headers = headersOf(request);
   const url = urlOf(`${protocol}//${headerOf(headers, 'host') ?? request.host}`, path);
   const cause = currentCause();
-  const recording = new Recording(output, {
-    role: 'client',
-    timeMs: nowMs(),
-    method,
-    url,
-    headers,
-    cause,
-    ...identity(),
-  });
+  const recording = new Recording(output, { role: 'client', method, url, headers, cause, ...identity() });
   recordings.set(request, recording);
   if (socket !== null) announce(socket, recording);
   let response: IncomingMessage | undefined;

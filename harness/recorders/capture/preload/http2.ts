@@ -2,7 +2,7 @@
 import http2, { type ClientHttp2Session, type Http2Stream, type ServerHttp2Session } from 'node:http2';
 import { promisify } from 'node:util';
 import { headerOf, type RawHeaders, type RequestPart, type Sender } from '../record/part.ts';
-import { errorTypeOf, nowMs, portsOf, rawHeadersOf, Recording } from '../record/recording.ts';
+import { errorTypeOf, portsOf, rawHeadersOf, Recording } from '../record/recording.ts';
 import { after, before, safely, wrap } from '../record/wrap.ts';
 import { bindEvents, currentCause, withCause } from './context.ts';
 import { identity, stackTrace, type Host } from './host.ts';
@@ -82,13 +82,13 @@ export function observeServerSession({ output }: Host, session: ServerHttp2Sessi
 const isGrpc = (headers: RawHeaders): boolean =>
   /^application\/grpc(?!-web)/i.test(headerOf(headers, 'content-type') ?? '');
 
-function requestOf(headers: RawHeaders): Omit<RequestPart, 'kind' | 'id' | 'role'> | undefined {
+function requestOf(headers: RawHeaders): Omit<RequestPart, 'kind' | 'id' | 'timeMs' | 'role'> | undefined {
   const [method = 'GET', scheme = 'https', host, path = '/'] = [':method', ':scheme', ':authority', ':path'].map(
     (name) => headerOf(headers, name),
   );
   if (method === 'CONNECT' || isGrpc(headers)) return undefined;
   const url = `${scheme}://${host ?? headerOf(headers, 'host') ?? 'localhost'}${path}`;
-  return { timeMs: nowMs(), method, url, headers, ...identity() };
+  return { method, url, headers, ...identity() };
 }
 
 function respond(recording: Recording, fields: unknown): void {

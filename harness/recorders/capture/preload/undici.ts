@@ -1,7 +1,7 @@
 /** Observes `fetch`, the global `WebSocket` and the undici package, through undici's diagnostics channels. */
 import { subscribe } from 'node:diagnostics_channel';
 import type { Socket } from 'node:net';
-import { errorTypeOf, nowMs, parseHead, rawHeadersOf, Recording } from '../record/recording.ts';
+import { errorTypeOf, parseHead, rawHeadersOf, Recording } from '../record/recording.ts';
 import { urlOf } from '../record/served-request.ts';
 import { recordUpgradedSocket } from '../record/upgraded-socket.ts';
 import { before, safely } from '../record/wrap.ts';
@@ -73,7 +73,6 @@ function record({ output, recordings }: Host, request: UndiciRequest): void {
   if (method === 'CONNECT') return;
   const recording = new Recording(output, {
     role: 'client',
-    timeMs: nowMs(),
     method,
     url: urlOf(typeof origin === 'string' ? origin : origin.origin, path),
     headers: rawHeadersOf(request.headers),

@@ -42,12 +42,12 @@ export class Recording {
   #writeBytesMin = 0;
   #ending: 'complete' | 'failed' | undefined;
 
-  constructor(output: Output, request: Omit<RequestPart, 'kind' | 'id'>) {
+  constructor(output: Output, request: Omit<RequestPart, 'kind' | 'id' | 'timeMs'>) {
     this.role = request.role;
     this.cause = request.cause;
     this.#output = output;
     this.#room = { client: output.bodyBytesMax, server: output.bodyBytesMax };
-    output.sink({ kind: 'request', id: this.id, ...request });
+    output.sink({ kind: 'request', id: this.id, timeMs: nowMs(), ...request });
   }
 
   /** Records the connection on which the request leaves, once it is open. */

@@ -1,7 +1,7 @@
 /** Records a request that a `node:http` server handles, in the command's processes and in our proxy. */
 import type { IncomingMessage, OutgoingMessage, ServerResponse } from 'node:http';
 import type { RawHeaders, RequestPart } from './part.ts';
-import { errorTypeOf, nowMs, parseHead, portsOf, Recording, type Output } from './recording.ts';
+import { errorTypeOf, parseHead, portsOf, Recording, type Output } from './recording.ts';
 import { recordUpgradedSocket } from './upgraded-socket.ts';
 import { after, before } from './wrap.ts';
 
@@ -23,14 +23,7 @@ export function recordServedRequest(
   const { socket, method = 'GET', url = '/', rawHeaders: headers } = request;
   const base = origin ?? `${'encrypted' in socket ? 'https' : 'http'}://${request.headers.host ?? 'localhost'}`;
   const ports = portsOf(socket.remotePort, socket.localPort);
-  const recording = new Recording(output, {
-    ...labels,
-    timeMs: nowMs(),
-    method,
-    url: urlOf(base, url),
-    headers,
-    ports,
-  });
+  const recording = new Recording(output, { ...labels, method, url: urlOf(base, url), headers, ports });
   if (response === undefined) {
     recordUpgradedSocket(recording, socket, 'server', head);
     return recording;

@@ -46,7 +46,7 @@ export class HarDecoder implements SpanDecoder {
 
   constructor({ bodyBytesMax = BODY_BYTES_MAX }: DecoderOptions) {
     this.#bodyBytesMax = bodyBytesMax;
-    this.#converter = new ExchangeConverter({ bodyBytesMax });
+    this.#converter = new ExchangeConverter(bodyBytesMax);
   }
 
   decode(document: unknown, origin: SpanOrigin): DecodedSpans {
