@@ -2,8 +2,8 @@
  * An append-only file that all processes of a run share. Appending gives their records one order, so every process that
  * replays the file reaches the same decisions. Unlike a request to a server, this is synchronous and needs no port.
  */
-import { closeSync, constants, openSync, readSync, writeSync } from 'node:fs';
-import type { CallShape, Crash, FaultKind, RequestPlan } from './types.ts';
+import { closeSync, constants, fstatSync, openSync, readSync, writeSync } from 'node:fs';
+import type { CallShape, Crash, ObservedCall, RequestPlan } from './types.ts';
 
 /** Names the ledger's file in the command's environment. */
 export const LEDGER_VARIABLE = 'ASDRAWN_FAULTS';
@@ -26,7 +26,8 @@ export interface EntryRecord {
 }
 
 /** A call is about to leave. */
-export interface CallRecord extends CallShape {
+export interface CallRecord
+  extends CallShape, Pick<ObservedCall, 'atMs' | 'idempotencyKey' | 'digest' | 'kinds' | 'limit'> {
   readonly type: 'call';
   readonly id: string;
   /** The trace ID, or else an ID that the calls of one incoming request share. */
@@ -35,14 +36,8 @@ export interface CallRecord extends CallShape {
   readonly clientPort?: number | undefined;
   /** Distinguishes statements with one label, when no trace says which request they belong to. */
   readonly fingerprint?: string | undefined;
-  /** Distinguishes HTTP requests with one label. It is the same for each attempt. */
-  readonly digest?: string | undefined;
   /** The port of the proxy that saw the call, if the call names no span of its sender. */
   readonly serverPort?: number | undefined;
-  readonly atMs: number;
-  readonly idempotencyKey?: string | undefined;
-  readonly kinds: readonly FaultKind[];
-  readonly limit?: string | undefined;
 }
 
 /** The fault of a call may have affected another request. */
@@ -63,9 +58,8 @@ const NEWLINE = 10;
 
 export class Ledger {
   readonly #descriptor: number;
-  readonly #buffer = Buffer.allocUnsafe(65_536);
+  /** The start of the first line that has not been read. */
   #position = 0;
-  #partial = Buffer.alloc(0);
 
   /** The file must exist. */
   constructor(file: string) {
@@ -78,16 +72,10 @@ export class Ledger {
 
   /** The records that were appended since the last read, by any process. */
   read(): LedgerRecord[] {
-    const chunks = [this.#partial];
-    for (;;) {
-      const size = readSync(this.#descriptor, this.#buffer, 0, this.#buffer.length, this.#position);
-      if (size === 0) break;
-      this.#position += size;
-      chunks.push(Buffer.from(this.#buffer.subarray(0, size)));
-    }
-    const bytes = Buffer.concat(chunks);
+    const bytes = Buffer.alloc(Math.max(0, fstatSync(this.#descriptor).size - this.#position));
+    readSync(this.#descriptor, bytes, 0, bytes.length, this.#position);
     const end = bytes.lastIndexOf(NEWLINE) + 1;
-    this.#partial = bytes.subarray(end);
+    this.#position += end;
     return bytes.toString('utf8', 0, end).split('\n').flatMap(parseRecord);
   }
 

@@ -1,6 +1,7 @@
 /** Finds the spans that recorded a call. */
 import { normalizeAttributes } from '../../traces/conventions/index.ts';
 import type { Span } from '../../traces/spans/index.ts';
+import { groupBy } from '../capture/index.ts';
 import type { CallRecord } from './ledger.ts';
 import { peerPortOf, shapeOfSpan } from './shapes.ts';
 import type { FaultAction } from './types.ts';
@@ -12,21 +13,16 @@ const isOutgoing = ({ kind }: Span): boolean => kind === 'client' || kind === 'p
 
 export class SpanIndex {
   /** By span ID alone, because a capture may move a span into its caller's trace. */
-  readonly #byId = new Map<string | undefined, Span>();
-  readonly #children = new Map<string | undefined, Span[]>();
+  readonly #byId: ReadonlyMap<string | undefined, Span>;
+  readonly #children: ReadonlyMap<string | undefined, readonly Span[]>;
   /** Client spans by their start. */
   readonly #outgoing: readonly Span[];
   readonly #longestMs: number;
   readonly #taken = new Set<Span>();
 
   constructor(spans: readonly Span[]) {
-    for (const span of spans) {
-      this.#byId.set(span.spanId, span);
-      const parent = span.parentSpanId;
-      const siblings = this.#children.get(parent);
-      if (siblings === undefined) this.#children.set(parent, [span]);
-      else siblings.push(span);
-    }
+    this.#byId = new Map(spans.map((span) => [span.spanId, span]));
+    this.#children = groupBy(spans, ({ parentSpanId }) => parentSpanId);
     this.#outgoing = spans.filter(isOutgoing).sort((a, b) => a.startMs - b.startMs);
     this.#longestMs = this.#outgoing.reduce((longest, span) => Math.max(longest, span.endMs - span.startMs), 0);
   }

@@ -16,13 +16,9 @@ export function wordsOf(attributes: Attributes): readonly string[] {
 }
 
 /** The range of `text`, which is in lowercase, from the first of the words to the last. */
-export function findWords(
-  text: string,
-  words: readonly string[],
-  from = 0,
-): { start: number; end: number } | undefined {
+export function findWords(text: string, words: readonly string[]): { start: number; end: number } | undefined {
   const positions: number[] = [];
-  let end = from;
+  let end = 0;
   for (const word of words) {
     let at = text.indexOf(word, end);
     // Require a word boundary only at the end. The byte before a statement is often its length, which may look like a
@@ -34,7 +30,7 @@ export function findWords(
   }
   // The name of a prepared statement comes before its text, and may contain the verb too.
   const [verb = ''] = words;
-  const [first = from, second] = positions;
+  const [first = 0, second] = positions;
   return { start: second === undefined ? first : text.lastIndexOf(verb, second - verb.length), end };
 }
 
