@@ -1,3 +1,4 @@
+import type { EventEmitter } from 'node:events';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { fetchTrace, type Trace } from '../../traces/trace/index.ts';
 import { probeApi } from './api-probe.ts';
@@ -8,7 +9,7 @@ import { busyLoops, checkHistory, conditionsIn, isHistoryInvariant, readHistory 
 import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { InvariantResults } from './recording.ts';
 import { needsSimulation, type Scenario } from './scenario.ts';
-import { watchUncaughtErrors, type ErrorSource } from './uncaught-errors.ts';
+import { watchUncaughtErrors } from './uncaught-errors.ts';
 import type { RunningSystem, SystemUnderTest } from './types.ts';
 import { fieldAt } from './user-client.ts';
 
@@ -38,7 +39,7 @@ export interface PlayOptions {
   readonly areStepsValid?: boolean;
   readonly timeouts?: Partial<Timeouts>;
   /** Reports errors that the system throws outside of any call. Default: this process. */
-  readonly errorSource?: ErrorSource;
+  readonly errorSource?: EventEmitter;
 }
 
 /** Starts the system, plays the scenario, and fetches the trace from its endpoint. Always stops the system. */

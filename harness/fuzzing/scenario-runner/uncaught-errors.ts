@@ -1,12 +1,5 @@
+import type { EventEmitter } from 'node:events';
 import { asError } from './timeouts.ts';
-
-type Listener = (error: unknown) => void;
-
-/** Emits uncaught errors, as `process` does. */
-export interface ErrorSource {
-  on(event: 'uncaughtException' | 'unhandledRejection', listener: Listener): unknown;
-  off(event: 'uncaughtException' | 'unhandledRejection', listener: Listener): unknown;
-}
 
 export interface UncaughtErrors {
   /** Aborted on the first error, because the state of the system is unknown after it. */
@@ -16,10 +9,10 @@ export interface UncaughtErrors {
 }
 
 /** Records uncaught errors. A system under test shares our process, so an error in its timers would otherwise crash asdrawn. */
-export function watchUncaughtErrors(source: ErrorSource): UncaughtErrors {
+export function watchUncaughtErrors(source: EventEmitter): UncaughtErrors {
   const controller = new AbortController();
   let first: Error | null = null;
-  const listener: Listener = (error) => {
+  const listener = (error: unknown): void => {
     first ??= asError(error);
     controller.abort();
   };

@@ -45,8 +45,8 @@ export const ran =
   (history) =>
     objectsOf(history, 'pod').some((pod) => pod.actions.some((one) => one.action === wanted && test(pod, one)));
 
-export const startsOf = ({ actions }: ClusterObject, until = Infinity): number =>
-  actions.filter(({ action, at }) => action === 'start' && at <= until).length;
+export const startsOf = ({ actions }: ClusterObject): number =>
+  actions.filter(({ action }) => action === 'start').length;
 
 export const isBinding = ({ request }: Version): boolean => request.event.label.endsWith('/binding');
 export const isDeletion = ({ before, isGone, isTerminating }: Version): boolean =>
