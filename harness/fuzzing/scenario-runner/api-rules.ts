@@ -1,6 +1,7 @@
 /** A declarative model of the API: requests, and the replies that Kubernetes gives. Its pods are never scheduled. */
 import { ABSENT, oneOf, Rule, sameAs, TEXT, TIME, type Fields, type Shape } from './shape.ts';
-import { fieldAt, type UserClient } from './user-client.ts';
+import { fieldAt } from './field-at.ts';
+import { type UserClient } from './user-client.ts';
 
 /** One request and its reply. A body that is a string is sent as it is. */
 export interface ApiRule {

@@ -5,7 +5,7 @@ import { readReturnedTrace } from './returned-trace.ts';
 import { asError, TIMEOUTS, within } from './timeouts.ts';
 import { captureSpans, type SpanCapture } from './span-capture.ts';
 import { watchUncaughtErrors } from './uncaught-errors.ts';
-import { fieldAt } from './user-client.ts';
+import { fieldAt } from './field-at.ts';
 
 const QUIET_MS = 300;
 /** How long an aborted play() may take to clean up before stop() is called. */

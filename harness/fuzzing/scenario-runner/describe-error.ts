@@ -1,4 +1,4 @@
-import { fieldAt } from './user-client.ts';
+import { fieldAt } from './field-at.ts';
 import { asError } from './timeouts.ts';
 
 const STACK_FRAME = /^\s+at (?:.*? \()?(?:async )?(?:file:\/\/)?(.+?:\d+:\d+)\)?$/gm;

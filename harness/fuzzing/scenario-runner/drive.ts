@@ -6,7 +6,8 @@ import { disruptionPatchOf, manifestOf, RELABELLED, TAINT, templatePatchOf } fro
 import { TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { Kind, Scenario, Step } from './scenario.ts';
 import type { RunningSystem } from './types.ts';
-import { fieldAt, RejectedRequest, UserClient } from './user-client.ts';
+import { fieldAt } from './field-at.ts';
+import { RejectedRequest, UserClient } from './user-client.ts';
 
 export interface DriveOptions {
   /** The time limit of one `await` or `settle` step. Default: 20 s, or 10 virtual minutes in a simulation. */

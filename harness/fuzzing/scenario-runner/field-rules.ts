@@ -1,5 +1,5 @@
 /** Validates the fields of scenarios, system modules and options against a table of rules. */
-import { fieldAt } from './user-client.ts';
+import { fieldAt } from './field-at.ts';
 
 /** A description of a field's valid values, and the test for them. */
 export type FieldRule = readonly [expected: string, isValid: (value: unknown) => boolean];

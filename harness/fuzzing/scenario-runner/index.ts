@@ -30,6 +30,6 @@ export { INVARIANT_TABLE, INVARIANTS, type BrokenInvariant, type NotChecked } fr
 export { desiredState } from './desired-state.ts';
 export { CustomPlayer, type PlayableSystem, type PlayContext } from './custom-player.ts';
 export { CONTROL_PLANE, findInvalid, FUNCTION, optional, STRING, type FieldRules } from './field-rules.ts';
-export { fieldAt } from './user-client.ts';
+export { fieldAt } from './field-at.ts';
 export { checkHistory, CONDITIONS, type Condition } from './invariants/index.ts';
 export { specName, uncheckedParts } from './recorded-attributes.ts';

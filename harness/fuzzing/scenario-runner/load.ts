@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { CONTROL_PLANE, findInvalid } from './field-rules.ts';
 import { asError, TIMEOUTS, within } from './timeouts.ts';
 import type { SystemUnderTest } from './types.ts';
-import { fieldAt } from './user-client.ts';
+import { fieldAt } from './field-at.ts';
 
 /** Loads a control plane from the module named by `--system`. A string describes what is wrong with the module. */
 export async function loadSystem(module: string): Promise<SystemUnderTest | string> {

@@ -1,6 +1,6 @@
 import { RESTARTS, type Workload } from './desired-state.ts';
 import type { CreateStep, Disruption } from './scenario.ts';
-import { fieldAt } from './user-client.ts';
+import { fieldAt } from './field-at.ts';
 
 /** The node label whose value is the node's name. */
 export const HOSTNAME_LABEL = 'kubernetes.io/hostname';

@@ -11,7 +11,7 @@ import type { InvariantResults } from './recording.ts';
 import { needsSimulation, type Scenario } from './scenario.ts';
 import { watchUncaughtErrors } from './uncaught-errors.ts';
 import type { RunningSystem, SystemUnderTest } from './types.ts';
-import { fieldAt } from './user-client.ts';
+import { fieldAt } from './field-at.ts';
 
 export type Played =
   | (InvariantResults & {

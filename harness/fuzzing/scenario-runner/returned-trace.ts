@@ -1,6 +1,6 @@
 import type { Read } from '../../base/diagnostics/index.ts';
 import { pollTrace, readTraceText, type PollTraceOptions, type Trace } from '../../traces/trace/index.ts';
-import { fieldAt } from './user-client.ts';
+import { fieldAt } from './field-at.ts';
 
 const SOURCE = '<trace returned by play()>';
 const NO_EVENTS = 'TRC111';

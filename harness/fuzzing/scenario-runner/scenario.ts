@@ -227,7 +227,7 @@ const SETTINGS: Readonly<Record<keyof Settings, readonly [FieldRule, Kind?]>> = 
 
 function createFields({ kind }: Record<string, unknown>): FieldRules {
   const settings = Object.entries(SETTINGS).map(([key, [rule, only]]): [string, FieldRule] => {
-    const misplaced: FieldRule = [`nothing, since only a ${only} has this setting`, () => false];
+    const misplaced: FieldRule = [`no value, because only a ${only} has this setting`, () => false];
     return [key, optional(only === undefined || only === kind ? rule : misplaced)];
   });
   return { replicas: optional(PODS), ...Object.fromEntries(settings) };

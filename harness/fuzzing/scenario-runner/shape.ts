@@ -1,5 +1,5 @@
 /** Compares parsed JSON with a declared shape. The models of the settled state and of the API are written in shapes. */
-import { fieldAt } from './user-client.ts';
+import { fieldAt } from './field-at.ts';
 
 /** A test of one value, and the words for what it wants. */
 export class Rule {

@@ -1,3 +1,4 @@
+import { fieldAt } from './field-at.ts';
 import { within } from './timeouts.ts';
 import type { Kind } from './scenario.ts';
 import type { RunningSystem } from './types.ts';
@@ -101,14 +102,6 @@ export class UserClient {
       throw error;
     }
   }
-}
-
-/** A nested field of parsed JSON, or undefined. */
-export function fieldAt(value: unknown, ...path: readonly (string | number)[]): unknown {
-  return path.reduce<unknown>(
-    (parent, key) => (typeof parent === 'object' && parent !== null ? Reflect.get(parent, key) : undefined),
-    value,
-  );
 }
 
 function causeOf(error: unknown): string {

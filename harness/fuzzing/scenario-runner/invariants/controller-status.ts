@@ -1,7 +1,7 @@
 /** Invariants on the status that controllers must have written once the cluster has settled. */
 import { RESTARTS, type Workload } from '../desired-state.ts';
 import { templatePatchOf } from '../manifest.ts';
-import { fieldAt } from '../user-client.ts';
+import { fieldAt } from '../field-at.ts';
 import { hasCondition, imageOf, isLive, isOwnedBy, nameOf, numberAt, type Snapshot } from './snapshot.ts';
 import { limitsOf } from './rollouts.ts';
 

@@ -14,7 +14,7 @@ import {
   type Fields,
   type Shape,
 } from '../shape.ts';
-import { fieldAt } from '../user-client.ts';
+import { fieldAt } from '../field-at.ts';
 import { DEFAULT_HISTORY_LIMIT, REVISION, revisionOf, templateOf } from './controller-status.ts';
 import {
   hasCondition,

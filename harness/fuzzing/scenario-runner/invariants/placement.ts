@@ -2,7 +2,7 @@
 import { HOSTNAME_LABEL, TOLERATIONS } from '../manifest.ts';
 import type { Step } from '../scenario.ts';
 import { differences } from '../shape.ts';
-import { fieldAt } from '../user-client.ts';
+import { fieldAt } from '../field-at.ts';
 import { hasEnded, isLive, isRunning, nameOf, nodeOf, type Snapshot } from './snapshot.ts';
 
 const UNITS: Readonly<Record<string, number>> = { m: 1e-3, Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40 };

@@ -2,7 +2,7 @@ import { COUNTER, desiredState, type Workload } from '../desired-state.ts';
 import type { BrokenInvariant, NotChecked } from '../invariant-table.ts';
 import { RELABELLED } from '../manifest.ts';
 import type { Step } from '../scenario.ts';
-import { fieldAt } from '../user-client.ts';
+import { fieldAt } from '../field-at.ts';
 import { hasStatus, revisionOf, templateOf, wrongHistory, wrongRevisions, wrongStatus } from './controller-status.ts';
 import { modelDifferences } from './model.ts';
 import { describeDelay, hasNoRoom, overfullNodes } from './placement.ts';

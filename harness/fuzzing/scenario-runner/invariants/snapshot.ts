@@ -1,7 +1,7 @@
 import { ENDED_BY_STEP } from '../manifest.ts';
 import type { Kind } from '../scenario.ts';
 import type { RunningContainer } from '../types.ts';
-import { fieldAt } from '../user-client.ts';
+import { fieldAt } from '../field-at.ts';
 
 /** The state of a cluster, as its API returns it. */
 export interface Snapshot {
