@@ -1,4 +1,3 @@
-import type { EventEmitter } from 'node:events';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { fetchTrace, type Trace } from '../../traces/trace/index.ts';
 import { probeApi } from './api-probe.ts';
@@ -39,7 +38,7 @@ export interface PlayOptions {
   readonly areStepsValid?: boolean;
   readonly timeouts?: Partial<Timeouts>;
   /** Reports errors that the system throws outside of any call. Default: this process. */
-  readonly errorSource?: EventEmitter;
+  readonly errorSource?: NodeJS.EventEmitter;
 }
 
 /** Starts the system, plays the scenario, and fetches the trace from its endpoint. Always stops the system. */

@@ -1,4 +1,3 @@
-import type { EventEmitter } from 'node:events';
 import { asError } from './timeouts.ts';
 
 export interface UncaughtErrors {
@@ -9,7 +8,7 @@ export interface UncaughtErrors {
 }
 
 /** Records uncaught errors. A system under test shares our process, so an error in its timers would otherwise crash asdrawn. */
-export function watchUncaughtErrors(source: EventEmitter): UncaughtErrors {
+export function watchUncaughtErrors(source: NodeJS.EventEmitter): UncaughtErrors {
   const controller = new AbortController();
   let first: Error | null = null;
   const listener = (error: unknown): void => {
