@@ -1,7 +1,7 @@
-import { check, checkStream, type StreamedCheck } from '../checking/checker/index.ts';
+import { checkStream, type StreamedCheck } from '../checking/checker/index.ts';
 import type { ProposedUpdate } from '../report/index.ts';
 import type { Trace } from '../traces/trace/index.ts';
-import { judgeRun, neverSeen, type RunVerdict } from '../checking/verdict/index.ts';
+import { neverSeen, type RunVerdict } from '../checking/verdict/index.ts';
 import { eventsThatFit, limitHints, limitOptions, type LimitFlags } from './commands/limit-options.ts';
 import { outputProblem } from './files.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
@@ -116,19 +116,5 @@ function checkOpened(
         },
       }),
     ),
-  );
-}
-
-/** Checks a trace that is in memory against all loaded specs. */
-export function judgeAll(
-  loaded: LoadedSpecs,
-  trace: Trace,
-  complete: boolean,
-  { replay, minCoverage }: { readonly replay?: string; readonly minCoverage?: number | undefined } = {},
-): RunVerdict {
-  return judgeRun(
-    loaded.specs.map(({ contract }) => check(contract, trace, { complete })),
-    replay,
-    minCoverage,
   );
 }

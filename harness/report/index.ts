@@ -1,8 +1,15 @@
-export type { Reporter, ReportInput, ScenarioView, Suggestion, SummaryTable, TextOptions } from './types.ts';
+export type {
+  ProposedUpdate,
+  Reporter,
+  ReportInput,
+  ScenarioView,
+  Suggestion,
+  SummaryTable,
+  TextOptions,
+} from './types.ts';
 export { reporters } from './reporters.ts';
 export { shortenedLines } from './long-text.ts';
 export { reportExitCode, specHead, specNames } from './summary.ts';
-export { withoutWorkflowCommands } from '../base/diagnostics/index.ts';
 export { escapeText } from './markup.ts';
 export { renderSummaryPage } from './html/summary-page.ts';
 export { notCheckedLines, scenarioCauses } from './scenario-causes.ts';
@@ -11,7 +18,6 @@ export { faultsHtml } from './faults/html.ts';
 export { element, faultsJunit, fuzzJunit, testCase } from './faults/junit.ts';
 export { faultsText } from './faults/text.ts';
 export { isLargeRun } from './large-run.ts';
-export type { ProposedUpdate } from './types.ts';
 export { REVIEW_SOURCES, reviewDocument } from './review/document.ts';
 export { reviewParts } from './review/parts.ts';
 export type { PageState, PageUpdate, ReviewView } from './review/types.ts';

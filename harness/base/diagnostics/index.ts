@@ -1,7 +1,7 @@
 export type * from './types.ts';
 export { hasErrors } from './types.ts';
 export { editDistance } from './edit-distance.ts';
-export { renderDiagnostic, renderDiagnostics, sortDiagnostics } from './render.ts';
+export { renderDiagnostic } from './render.ts';
 export { displayWidth, expandTabs, printable, printableJson, printableLines } from './display-width.ts';
 export { withoutWorkflowCommands } from './workflow-commands.ts';
 export { explainNoBreakSpaces } from './no-break-space.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { displayWidth, expandTabs, printable, renderDiagnostic, renderDiagnostics, sortDiagnostics } from './index.ts';
+import { displayWidth, expandTabs, printable, renderDiagnostic } from './index.ts';
 import type { Diagnostic } from './index.ts';
 
 const diagnostic = (change: Partial<Diagnostic> = {}): Diagnostic => ({
@@ -78,32 +78,6 @@ test('control characters from the input never reach the terminal', () => {
   );
   expect(rendered.replaceAll('\n', '')).not.toMatch(/[\u0000-\u001f\u202e]/);
   expect(rendered).toContain('bad ␛[32mPASS');
-});
-
-test('diagnostics are sorted by file, line, column, severity, code', () => {
-  const sorted = sortDiagnostics([
-    diagnostic({ file: 'b', line: 1 }),
-    diagnostic({ file: 'a', line: 10 }),
-    diagnostic({ file: 'a', line: 9, column: 2, severity: 'warning' }),
-    diagnostic({ file: 'a', line: 9, column: 2 }),
-    diagnostic({ file: 'a', line: 9, column: 2, code: 'MER001' }),
-  ]);
-  expect(sorted.map((d) => `${d.file}${d.line}:${d.column}${d.severity[0] ?? ''}${d.code}`)).toEqual([
-    'a9:2eMER001',
-    'a9:2eMER104',
-    'a9:2wMER104',
-    'a10:1eMER104',
-    'b1:1eMER104',
-  ]);
-});
-
-test('only the first twenty diagnostics are printed, followed by a count of the rest', () => {
-  const many = Array.from({ length: 23 }, (_, index) => diagnostic({ line: index + 1 }));
-  const rendered = renderDiagnostics(many, new Map([['a.mmd', 'A->>: x']]));
-  expect(rendered.match(/MER104/g)).toHaveLength(20);
-  expect(rendered.endsWith('\n\nand 3 more')).toBe(true);
-  expect(rendered).toContain(' 1 | A->>: x');
-  expect(renderDiagnostics([])).toBe('');
 });
 
 test('tabs go to the next multiple of four columns', () => {

@@ -1,10 +1,9 @@
 import { maskKeepingLength, maskText } from '../secrets/index.ts';
 import { displayWidth, expandTabs, printable } from './display-width.ts';
-import type { Diagnostic, Severity } from './types.ts';
+import type { Diagnostic } from './types.ts';
 
 /** The width of a code frame, in columns. A longer line is cut to a window around the diagnostic's position. */
 const FRAME_COLUMNS = 120;
-const DIAGNOSTICS_MAX = 20;
 
 /**
  * Formats a diagnostic for a terminal: `file:line:col CODE message`, a code frame if the source text is given, and
@@ -16,38 +15,6 @@ export function renderDiagnostic(diagnostic: Diagnostic, sourceText?: string): s
   if (diagnostic.hint !== '') lines.push(`hint: ${printable(maskText(diagnostic.hint))}`);
   return lines.join('\n');
 }
-
-/**
- * Formats diagnostics in order of position, separated by blank lines. `sources` maps each file to its text. After
- * `limit` diagnostics (20 by default), it only says how many more there are.
- */
-export function renderDiagnostics(
-  diagnostics: readonly Diagnostic[],
-  sources: ReadonlyMap<string, string> = new Map(),
-  limit = DIAGNOSTICS_MAX,
-): string {
-  const sorted = sortDiagnostics(diagnostics);
-  const shown = sorted.slice(0, limit).map((diagnostic) => renderDiagnostic(diagnostic, sources.get(diagnostic.file)));
-  if (sorted.length > limit) shown.push(`and ${sorted.length - limit} more`);
-  return shown.join('\n\n');
-}
-
-/** Sorts by file, line, column, severity and code, so that the output is deterministic. */
-export function sortDiagnostics(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
-  return [...diagnostics].sort(
-    (a, b) =>
-      compare(a.file, b.file) ||
-      a.line - b.line ||
-      a.column - b.column ||
-      SEVERITY_RANK[a.severity] - SEVERITY_RANK[b.severity] ||
-      compare(a.code, b.code),
-  );
-}
-
-const SEVERITY_RANK: Readonly<Record<Severity, number>> = { error: 0, warning: 1, info: 2 };
-
-// Not localeCompare: the order must not depend on the machine.
-const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 function headLine({ file, line, column, code, severity, message }: Diagnostic): string {
   const said = severity === 'error' ? message : `${severity}: ${message}`;

@@ -1,4 +1,4 @@
 export { hasSecret, MASK, maskKeepingLength, maskOutput, maskText, replaceSecrets } from './mask-text.ts';
 export { maskData } from './mask-data.ts';
 export { isSecretName, looksGenerated } from './patterns.ts';
-export { isCustomSecretName, setCustomSecrets, type CustomSecrets } from './custom.ts';
+export { isCustomSecretName, setCustomSecrets } from './custom.ts';

@@ -1,4 +1,4 @@
-export { findMissing, type MissingEvent, type SpecGaps } from './missing-events.ts';
+export { findMissing, type MissingEvent } from './missing-events.ts';
 export {
   attributesNeeded,
   describeEvent,
