@@ -3,7 +3,7 @@ const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', f
 
 /** The stages and their modules, lowest first. A stage may import only from the stages before it. */
 const STAGES = {
-  base: ['diagnostics', 'secrets'],
+  base: ['collections', 'text', 'diagnostics', 'secrets'],
   diagrams: ['diagram', 'dialects', 'contract'],
   traces: ['trace', 'conventions', 'spans', 'exchanges', 'audit'],
   recorders: ['receiver', 'capture', 'calls', 'inject'],
@@ -31,7 +31,7 @@ const mayOnlyUse = (r, ...allowed) =>
     `${r}-imports`,
     `${r} may use only: ${allowed.join(', ') || 'nothing'}. Move the code, or change this list and say why.`,
     { path: folder(r), pathNot: TEST },
-    { path: '^harness/', pathNot: [folder(r), ...allowed.map(folder), folder('secrets')] },
+    { path: '^harness/', pathNot: [folder(r), ...[...allowed, 'collections', 'text', 'secrets'].map(folder)] },
   );
 
 /** The call recorder asks the checker which functions the diagrams name, so that both read a label in the same way. */

@@ -1,3 +1,4 @@
+import { counted } from '../base/text/index.ts';
 import { compileContract, inlineReferences } from '../diagrams/contract/index.ts';
 import { printable, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
 import type { Diagram } from '../diagrams/diagram/index.ts';
@@ -7,7 +8,6 @@ import {
   completeBinding,
   judgeTogether,
   mergeBindings,
-  plural,
   sampleOf,
   type Bound,
   type Completed,
@@ -137,7 +137,7 @@ function draftBindings(io: Io, diagrams: readonly Diagram[], sample: Sample, opt
       diagrams.flatMap((diagram) => {
         let checks = 0;
         const onCheck = (): void => {
-          show(`binding ${diagram.name.slice(-50)}: ${plural(++checks, 'candidate')} checked`);
+          show(`binding ${diagram.name.slice(-50)}: ${counted(++checks, 'candidate')} checked`);
         };
         return bindScenarios(diagram, sample.withCalls ?? sample.trace, (part) =>
           bindingFor(part, sample, { ...options, onCheck, isOneOfSeveral: false }),

@@ -1,3 +1,4 @@
+import { firstOf } from '../base/text/index.ts';
 import type { ComparedStep, Comparison } from '../checking/checker/index.ts';
 import type { Contract, DrawnArrow } from '../diagrams/contract/index.ts';
 import { printable } from '../base/diagnostics/index.ts';
@@ -87,10 +88,6 @@ const EXPECTED_MAX = 6;
 function expectedLines(contract: Contract, expected: readonly number[], side: string): readonly string[] {
   if (expected.length === 0) return [`there ${side} allows nothing more`];
   const arrows = expected.flatMap((index) => contract.drawn[index] ?? []);
-  const rest = arrows.length > EXPECTED_MAX ? [`  and ${arrows.length - EXPECTED_MAX} more`] : [];
-  return [
-    `there ${side} allows:`,
-    ...arrows.slice(0, EXPECTED_MAX).map((arrow) => `  ${arrow.file}:${arrow.line}  ${arrowText(arrow)}`),
-    ...rest,
-  ];
+  const lines = arrows.map((arrow) => `${arrow.file}:${arrow.line}  ${arrowText(arrow)}`);
+  return [`there ${side} allows:`, ...firstOf(lines, EXPECTED_MAX).map((line) => `  ${line}`)];
 }

@@ -1,4 +1,6 @@
+import { groupsOf } from '../base/collections/index.ts';
 import { hasErrors, printable, renderDiagnostic, type Diagnostic } from '../base/diagnostics/index.ts';
+import { counted } from '../base/text/index.ts';
 import { isLinkToPrivateFile, withoutPrivateText } from './input/project.ts';
 import type { Io } from './io.ts';
 
@@ -26,14 +28,13 @@ export function printHeldWarnings(io: Io): void {
 /** Prints the first warnings that were held back, without code frames, and counts the others. */
 export function printHeldWarningsBriefly(io: Io): void {
   const all = withoutPrivateText((io.warnings?.release() ?? []).flatMap(({ diagnostics }) => diagnostics));
-  const shown = groupBy(all, ({ code }) => code)
+  const shown = groupsOf(all, ({ code }) => code)
     .slice(0, BRIEF_MAX)
     .map(([first]) => first);
   for (const warning of shown) io.err(`${renderDiagnostic(warning)}\n`);
   const rest = all.filter((warning) => !shown.includes(warning));
   const codes = [...new Set(rest.map(({ code }) => code))].join(', ');
-  if (rest.length > 0)
-    io.err(`… and ${rest.length} more ${rest.length === 1 ? 'warning' : 'warnings'}: ${codes} (use --verbose)\n`);
+  if (rest.length > 0) io.err(`… and ${counted(rest.length, 'more warning')}: ${codes} (use --verbose)\n`);
 }
 
 /** Prints diagnostics of every severity, errors first. Repeats are printed once, with their count and locations. */
@@ -42,14 +43,14 @@ export function printAllDiagnostics(io: Io, all: readonly Diagnostic[], sources:
   const errorsFirst = withoutConsequences(diagnostics).toSorted(
     (a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'),
   );
-  const groups = groupBy(errorsFirst, ({ code, severity, message, hint }) =>
+  const groups = groupsOf(errorsFirst, ({ code, severity, message, hint }) =>
     JSON.stringify([code, severity, message, hint]),
   );
   for (const [first, ...repeats] of groups.slice(0, PRINTED_MAX)) {
     io.err(`${renderDiagnostic(first, isLinkToPrivateFile(first.file) ? undefined : sources.get(first.file))}\n`);
     if (repeats.length > 0) io.err(`(${repeats.length + 1} times; also at ${locationsOf(repeats)})\n`);
   }
-  for (const rest of groupBy(groups.slice(PRINTED_MAX).flat(), ({ code }) => code))
+  for (const rest of groupsOf(groups.slice(PRINTED_MAX).flat(), ({ code }) => code))
     io.err(`… and ${rest.length} more ${rest[0].code} at ${locationsOf(rest)}\n`);
   io.onErrors?.(diagnostics.filter(({ severity }) => severity === 'error'));
   return hasErrors(diagnostics);
@@ -66,19 +67,9 @@ function withoutConsequences(diagnostics: readonly Diagnostic[]): readonly Diagn
 
 /** Names every file, so that no unchecked diagram goes unmentioned. */
 function locationsOf(diagnostics: readonly Diagnostic[]): string {
-  const files = groupBy(diagnostics, ({ file }) => file).map((inFile) => {
+  const files = groupsOf(diagnostics, ({ file }) => file).map((inFile) => {
     const lines = [...new Set(inFile.map(({ line }) => line))];
     return `${printable(inFile[0].file)}:${lines.slice(0, LINES_PER_FILE_MAX).join(',')}${lines.length > LINES_PER_FILE_MAX ? ',…' : ''}`;
   });
   return files.join(', ');
-}
-
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): [T, ...T[]][] {
-  const groups = new Map<string, [T, ...T[]]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group === undefined) groups.set(keyOf(item), [item]);
-    else group.push(item);
-  }
-  return [...groups.values()];
 }

@@ -1,3 +1,4 @@
+import { ellipsized } from '../base/text/index.ts';
 import type { Contract } from '../diagrams/contract/index.ts';
 import { printable, printableJson, withoutWorkflowCommands } from '../base/diagnostics/index.ts';
 import { notCheckedLines, shortenedLines, specNames } from '../report/index.ts';
@@ -79,7 +80,7 @@ function toGap({ required, problem, attributes, closest }: MissingEvent): Gap {
   return {
     file,
     line,
-    event: `${participants}, ${kind}${label === undefined ? ` (${text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX - 1)}…` : text})` : `: ${label}`}`,
+    event: `${participants}, ${kind}${label === undefined ? ` (${ellipsized(text, TEXT_MAX)})` : `: ${label}`}`,
     problem,
     attributes,
     ...(closest && { closest: `${closest.source}:${closest.line} ${closest.event.label}` }),

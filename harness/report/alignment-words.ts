@@ -1,5 +1,6 @@
+import { counted, ellipsized } from '../base/text/index.ts';
 import type { Alignment, AlignmentEdit, ArrowVerdict, QuotedEvent, SpecVerdict } from '../checking/verdict/index.ts';
-import { arrowName, counted } from './summary.ts';
+import { arrowName } from './summary.ts';
 
 /** A numbered step can be several sentences long. Its beginning identifies it. */
 const NAME_MAX = 80;
@@ -68,7 +69,7 @@ function sentenceOf(arrows: readonly ArrowVerdict[], move: Move): string {
 function nameOf(arrow: ArrowVerdict | undefined): string {
   if (arrow === undefined) return 'a message';
   const text = arrow.text === '' ? arrowName(arrow) : arrow.text;
-  return `"${text.length > NAME_MAX ? `${text.slice(0, NAME_MAX - 1)}…` : text}" (${arrow.file}:${arrow.line})`;
+  return `"${ellipsized(text, NAME_MAX)}" (${arrow.file}:${arrow.line})`;
 }
 
 const statusName = ({ status }: QuotedEvent): string => (status === undefined ? 'a status' : `status ${status}`);

@@ -1,3 +1,5 @@
+import { groupsOf } from '../base/collections/index.ts';
+import { counted, ellipsized } from '../base/text/index.ts';
 import type {
   ArrowVerdict,
   Excerpt,
@@ -8,7 +10,6 @@ import type {
 } from '../checking/verdict/index.ts';
 import {
   arrowName,
-  counted,
   failingInstances,
   instanceNoun,
   instanceTotal,
@@ -33,14 +34,7 @@ const LABEL_MAX = 80;
 /** Groups the failing instances of a spec: violations first, then by frequency. */
 export function causesOf(spec: SpecVerdict, { isOfScenario = false } = {}): readonly Cause[] {
   const names = arrowNames(spec, isOfScenario);
-  const groups = new Map<string, [InstanceVerdict, ...InstanceVerdict[]]>();
-  for (const instance of failingInstances(spec)) {
-    const signature = signatureOf(spec, instance);
-    const group = groups.get(signature);
-    if (group === undefined) groups.set(signature, [instance]);
-    else group.push(instance);
-  }
-  return [...groups.values()]
+  return groupsOf(failingInstances(spec), (instance) => signatureOf(spec, instance))
     .map((instances): Cause => {
       const [first] = instances;
       const arrow = spec.arrows[first.violations[0]?.arrow ?? first.expected[0] ?? -1];
@@ -172,7 +166,7 @@ function pendingCall({ arrows }: SpecVerdict, violation: Violation | undefined):
   return isCall(last) && !isCall(previous) ? last : undefined;
 }
 
-const quote = (text: string): string => `"${text.length > LABEL_MAX ? `${text.slice(0, LABEL_MAX - 1)}…` : text}"`;
+const quote = (text: string): string => `"${ellipsized(text, LABEL_MAX)}"`;
 
 interface ArrowNames {
   /** A step has no participants of its own, so it gets those of its event. */

@@ -1,6 +1,8 @@
+import { groupBy } from '../base/collections/index.ts';
 import { printable } from '../base/diagnostics/index.ts';
+import { counted, firstOf } from '../base/text/index.ts';
 import type { SpecVerdict } from '../checking/verdict/index.ts';
-import { counted, specHead } from './summary.ts';
+import { specHead } from './summary.ts';
 import type { Paint } from './terminal.ts';
 
 /** With more specs than this, the terminal report is a summary. */
@@ -27,17 +29,14 @@ export function unexercisedLines(specs: readonly SpecVerdict[], paint: Paint): r
     if (group[0] === undefined) return [];
     const { glyph, word, tone } = specHead(group[0]);
     const isNamed = result === 'vacuous' && group.length <= FILES_MAX;
-    const counts = new Map<string, number>();
-    for (const { spec } of group) {
-      const place = isNamed && !spec.file.endsWith(spec.name) ? `${spec.file}#${spec.name}` : spec.file;
-      counts.set(place, (counts.get(place) ?? 0) + 1);
-    }
-    const files = [...counts].map(([file, count]) => `  ${printable(file)}${count > 1 ? ` (${count})` : ''}`);
+    const byPlace = groupBy(group, ({ spec: { file, name } }) =>
+      isNamed && !file.endsWith(name) ? `${file}#${name}` : file,
+    );
+    const files = [...byPlace].map(([file, { length }]) => `  ${printable(file)}${length > 1 ? ` (${length})` : ''}`);
     const reasons = new Set(result === 'inconclusive' ? group.flatMap(({ reason }) => reason ?? []) : []);
     return [
       `${paint(tone, `${glyph} ${word.padEnd(12)}`)} ${counted(group.length, 'diagram')} matched no event, in:`,
-      ...files.slice(0, FILES_MAX),
-      ...(files.length > FILES_MAX ? [`  and ${counted(files.length - FILES_MAX, 'more file')}`] : []),
+      ...firstOf(files, FILES_MAX, (count) => `  and ${counted(count, 'more file')}`),
       ...[...reasons].slice(0, EXPLAINED_MAX).map((reason) => `  because ${printable(reason)}`),
       ...(result === 'vacuous'
         ? ['  next: add a test for each, or list it under "allowUnexercised" in the config']

@@ -1,3 +1,4 @@
+import { getOrCompute } from '../base/collections/index.ts';
 import { shortened } from './long-text.ts';
 
 /**
@@ -33,13 +34,8 @@ export function html(texts: TemplateStringsArray, ...parts: readonly Part[]): Ma
 }
 
 /** Collapses the line breaks in a template's literal parts. Interpolated values are never changed. */
-function folded(texts: TemplateStringsArray): readonly string[] {
-  const known = FOLDED.get(texts);
-  if (known !== undefined) return known;
-  const made = texts.map((text) => text.replace(/\s*\n\s*/g, ' '));
-  FOLDED.set(texts, made);
-  return made;
-}
+const folded = (texts: TemplateStringsArray): readonly string[] =>
+  getOrCompute(FOLDED, texts, () => texts.map((text) => text.replace(/\s*\n\s*/g, ' ')));
 
 const FOLDED = new WeakMap<TemplateStringsArray, readonly string[]>();
 

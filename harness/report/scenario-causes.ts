@@ -1,3 +1,4 @@
+import { groupBy } from '../base/collections/index.ts';
 import type { FailedInvariant, Outcome, QuotedEvent, RunVerdict, SpecVerdict } from '../checking/verdict/index.ts';
 import { causeLine, causesOf, type Cause } from './causes.ts';
 import { instanceName } from './summary.ts';
@@ -58,8 +59,8 @@ export const causeHeading = ({ kind, outcome, subject }: ScenarioCause): string 
 
 /** `not checked: settles, which needs a simulation`. Checks that need the same share a line. */
 export function notCheckedLines({ notChecked = [] }: Pick<RunVerdict, 'notChecked'>): readonly string[] {
-  return [...new Set(notChecked.map(({ needs }) => needs.join(' and ')))].map((needed) => {
-    const names = notChecked.filter(({ needs }) => needs.join(' and ') === needed).map(({ name }) => name);
+  return [...groupBy(notChecked, ({ needs }) => needs.join(' and '))].map(([needed, checks]) => {
+    const names = checks.map(({ name }) => name);
     return `not checked: ${names.join(', ')}, which ${names.length === 1 ? 'needs' : 'need'} ${needed}`;
   });
 }

@@ -1,3 +1,4 @@
+import { counted } from '../base/text/index.ts';
 import {
   isUncovered,
   neverSeen,
@@ -71,9 +72,6 @@ export const VIOLATION_WORDS: Readonly<Record<ViolationKind, string>> = {
   forbidden: 'forbidden',
   'wrong-participant': 'wrong participant',
 };
-
-/** `1 instance`, `3 instances`. */
-export const counted = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`;
 
 /** `line 18`, or `line 18 of login.mmd` where that is not the spec's own file. */
 export const placeName = (

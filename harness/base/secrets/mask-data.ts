@@ -1,3 +1,4 @@
+import { getOrCompute } from '../collections/index.ts';
 import { customRanges, isCustomSecretName } from './custom.ts';
 import { createMasker, MASK } from './mask-text.ts';
 import { isHashed, isSecretName, looksGenerated } from './patterns.ts';
@@ -65,11 +66,5 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
 /** Verdicts repeat the same few names and labels many thousands of times. */
 function memoized<T>(compute: (text: string) => T): (text: string) => T {
   const cache = new Map<string, T>();
-  return (text) => {
-    const cached = cache.get(text);
-    if (cached !== undefined) return cached;
-    const result = compute(text);
-    cache.set(text, result);
-    return result;
-  };
+  return (text) => getOrCompute(cache, text, () => compute(text));
 }

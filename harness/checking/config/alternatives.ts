@@ -1,3 +1,5 @@
+import { getOrCompute } from '../../base/collections/index.ts';
+import { counted } from '../../base/text/index.ts';
 import {
   BY_DIAGRAM_FIT,
   percentOf,
@@ -61,11 +63,8 @@ const keyOf = ({ key }: InstanceVerdict): string => JSON.stringify(key);
 
 function runsByKey({ instances }: SpecVerdict): ReadonlyMap<string, readonly InstanceVerdict[]> {
   const byKey = new Map<string, InstanceVerdict[]>();
-  for (const instance of instances.filter(isRequest)) {
-    const runs = byKey.get(keyOf(instance)) ?? [];
-    runs[instance.run - 1] = instance;
-    byKey.set(keyOf(instance), runs);
-  }
+  for (const instance of instances.filter(isRequest))
+    getOrCompute(byKey, keyOf(instance), () => [])[instance.run - 1] = instance;
   return byKey;
 }
 
@@ -98,7 +97,6 @@ function without(spec: SpecVerdict, moved: ReadonlySet<InstanceVerdict>): SpecVe
   const arrows = spec.arrows.map((arrow) => arrowWithout(arrow, moved));
   // The advice to exclude error replies is wrong once another diagram covers them.
   const notes = spec.remarks.filter((note) => !note.includes('add `entryStatus:'));
-  const subject = moved.size === 1 ? '1 instance is' : `${moved.size} instances are`;
   return {
     ...rest,
     ...(outcome === spec.outcome && reason !== undefined ? { reason } : {}),
@@ -106,7 +104,7 @@ function without(spec: SpecVerdict, moved: ReadonlySet<InstanceVerdict>): SpecVe
     instances,
     arrows,
     coverage: coverageWith(spec, arrows),
-    remarks: [...notes, `${subject} reported under an alternative diagram`],
+    remarks: [...notes, `${counted(moved.size, 'instance is', 'instances are')} reported under an alternative diagram`],
   };
 }
 

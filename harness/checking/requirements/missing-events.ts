@@ -1,3 +1,4 @@
+import { someOf } from '../../base/text/index.ts';
 import { compare, EventMatcher, matchEvents, wordsInCommon, type Part } from '../checker/index.ts';
 import { foldName, placeName, type Contract, type Matcher, type Selector } from '../../diagrams/contract/index.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../../traces/trace/index.ts';
@@ -197,5 +198,5 @@ function keyTest(
 
 function examples(events: readonly SourcedEvent[], read: (event: TraceEvent) => string): string {
   const values = [...new Set(events.map(({ event }) => JSON.stringify(read(event))))];
-  return values.slice(0, EXAMPLES_MAX).join(', ') + (values.length > EXAMPLES_MAX ? ', …' : '');
+  return someOf(values, EXAMPLES_MAX);
 }

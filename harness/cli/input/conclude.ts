@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import { someAndMore } from '../../base/text/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import { specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Io } from '../io.ts';
@@ -22,7 +23,8 @@ export function settleVerdicts(
   verdicts: readonly SpecVerdict[],
   traceDiagnostics: readonly Diagnostic[],
 ): { readonly verdicts: readonly SpecVerdict[]; readonly diagrams: readonly Diagram[] } {
-  reportProseLists(io, loaded.passedOver);
+  if (loaded.passedOver.length > 0)
+    io.err(`skipped numbered lists without a binding: ${someAndMore(loaded.passedOver, LISTED_FILES_MAX)}\n`);
   const loss = traceDiagnostics.find(({ code }) => LOSS_CODES.has(code));
   const untestedBeside = (diagram: Diagram | undefined): string[] => {
     const whole = diagram?.scenario?.whole;
@@ -52,10 +54,4 @@ function withLoss(verdict: SpecVerdict, { message }: Diagnostic): SpecVerdict {
   return verdict.outcome === 'violates'
     ? withUncheckedNotes(verdict, [reason])
     : specWithMissingEvidence(verdict, reason, 'incomplete');
-}
-
-function reportProseLists(io: Io, files: readonly string[]): void {
-  if (files.length === 0) return;
-  const more = files.length > LISTED_FILES_MAX ? ` and ${files.length - LISTED_FILES_MAX} more` : '';
-  io.err(`skipped numbered lists without a binding: ${files.slice(0, LISTED_FILES_MAX).join(', ')}${more}\n`);
 }

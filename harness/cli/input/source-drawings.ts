@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import { counted, someOf } from '../../base/text/index.ts';
 import { loadDocument, mentionsDiagram, overlookedDiagrams } from '../../diagrams/dialects/lazy.ts';
 import { warning } from '../files.ts';
 import { readStart } from './file-start.ts';
@@ -48,16 +49,13 @@ export async function diagramsInOtherFiles(folder: string, files: readonly strin
   return withAscii.length === 0 ? diagnostics : [...diagnostics, unreadSources(folder, withAscii)];
 }
 
-function unreadSources(folder: string, files: readonly string[]): Diagnostic {
-  const names = `${files.slice(0, LISTED_FILES_MAX).join(', ')}${files.length > LISTED_FILES_MAX ? ', …' : ''}`;
-  const subject = files.length === 1 ? '1 source file' : `${files.length} source files`;
-  return warning(
+const unreadSources = (folder: string, files: readonly string[]): Diagnostic =>
+  warning(
     'CLI111',
     folder,
-    `diagrams in the comments of ${subject} were not checked: ${names}`,
+    `diagrams in the comments of ${counted(files.length, 'source file')} were not checked: ${someOf(files, LISTED_FILES_MAX)}`,
     'to check a source file, pass its path',
   );
-}
 
 /** A cheap test for arrows and lifelines in comments, before the file is parsed. */
 function mayHoldDrawing(text: string): boolean {

@@ -1,4 +1,5 @@
 import type { Diagnostic, Read } from '../../base/diagnostics/index.ts';
+import { counted } from '../../base/text/index.ts';
 import { countsOfShards, countsText, verdictsOfShards } from '../../checking/live/index.ts';
 import { judgeRun } from '../../checking/verdict/index.ts';
 import { filesBelow, outputProblem, problem, type Problem } from '../files.ts';
@@ -50,9 +51,7 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Merg
   };
   printDiagnostics(io, diagnostics, loaded.sources);
   const counts = countsOfShards(shards);
-  io.err(
-    `merged ${shards.length} ${shards.length === 1 ? 'result' : 'results'}\n${counts === undefined ? '' : `${countsText(counts)}\n`}`,
-  );
+  io.err(`merged ${counted(shards.length, 'result')}\n${counts === undefined ? '' : `${countsText(counts)}\n`}`);
   const unfinished = shards.filter(({ unfinishedRuns = 0 }) => unfinishedRuns > 0).map(unfinishedError);
   const losses = [...absences, ...unfinished].map(({ file, message }) => `${file}: ${message}`);
   const merged = verdictsOfShards(

@@ -1,5 +1,6 @@
 /** Starts the recording of `--calls`, and explains why it is empty. */
 import { readdir } from 'node:fs/promises';
+import { someOf } from '../../base/text/index.ts';
 import type { CallsSession, CallsSummary } from '../../recorders/calls/index.ts';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { problem, reasonOf, warning, type Problem } from '../files.ts';
@@ -60,7 +61,7 @@ function whyEmpty({ plan, languages }: CallsSession, summary: CallsSummary): rea
       'check that the tests ran; calls are recorded in Node.js, Python and Java, outside containers; a script or task runner must pass on ASDRAWN_CALLS, NODE_OPTIONS, PYTHONPATH and JAVA_TOOL_OPTIONS; other languages need OpenTelemetry spans or --proxy',
     ];
   return [
-    `no test called the participants' code (${plan.files.slice(0, 3).join(', ')}${plan.files.length > 3 ? ', …' : ''})`,
+    `no test called the participants' code (${someOf(plan.files, 3)})`,
     'check that the tests ran, and that they load the source in this folder rather than an installed or bundled copy',
   ];
 }

@@ -1,6 +1,7 @@
 /** Adds the exchanges of `--capture` and `--proxy` to the spans of a command. */
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
+import { counted } from '../../base/text/index.ts';
 import { isHttpTarget, startCapture, type Capture, type CaptureResult } from '../../recorders/capture/index.ts';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { proxyExemption, type Environment } from '../../recorders/receiver/index.ts';
@@ -126,10 +127,9 @@ function preloadReason({ scripts }: CaptureResult, { command = [] }: TraceOption
       `--capture recorded no HTTP request; ${runner} filters the environment of its tasks, and may replay them from its cache`,
       `the tasks must run, and get NODE_OPTIONS and ASDRAWN_CAPTURE: ${fix}`,
     ];
-  const processCount = scripts.length;
-  if (processCount > 0)
+  if (scripts.length > 0)
     return [
-      `--capture recorded no HTTP request in ${processCount} Node.js ${processCount === 1 ? 'process' : 'processes'}`,
+      `--capture recorded no HTTP request in ${counted(scripts.length, 'Node.js process', 'Node.js processes')}`,
       'check that the tests ran and use real connections: mocks and app.inject() need --calls, and gRPC needs OpenTelemetry; a service that the command does not start, or one in another language, needs --proxy VARIABLE=URL',
     ];
   const isContainer = wordsOf(command).some((word) => /(?:^|[\\/])(?:docker|podman|kubectl)/.test(word));

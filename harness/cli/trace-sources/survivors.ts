@@ -1,5 +1,6 @@
 /** Processes that outlive the command. Their later spans are not checked. */
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import { someAndMore } from '../../base/text/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { warning } from '../files.ts';
 import { COMMAND_SOURCE } from './types.ts';
@@ -7,15 +8,13 @@ import { COMMAND_SOURCE } from './types.ts';
 const CODE = 'CLI417';
 const LISTED_MAX = 5;
 
-export function survivorWarning(survivors: readonly string[]): Diagnostic {
-  const more = survivors.length > LISTED_MAX ? ` and ${survivors.length - LISTED_MAX} more` : '';
-  return warning(
+export const survivorWarning = (survivors: readonly string[]): Diagnostic =>
+  warning(
     CODE,
     COMMAND_SOURCE,
-    `the command left processes running, whose later spans are not checked: ${survivors.slice(0, LISTED_MAX).join(', ')}${more}`,
+    `the command left processes running, whose later spans are not checked: ${someAndMore(survivors, LISTED_MAX)}`,
     'make the command stop them and wait for them, or raise --quiet-period',
   );
-}
 
 /** Adds the warning to each verdict as a note, which `--sure` counts. */
 export function noteSurvivors(

@@ -1,9 +1,9 @@
+import { counted } from '../../base/text/index.ts';
 import { codeSiteText, gateOutcome, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { causeLine, causesOf } from '../causes.ts';
 import {
   checkedCount,
   conformsInPart,
-  counted,
   coverageGate,
   instanceName,
   instanceNoun,

@@ -1,6 +1,8 @@
+import { groupsOf } from '../../base/collections/index.ts';
 import { printable, withoutWorkflowCommands } from '../../base/diagnostics/index.ts';
+import { counted } from '../../base/text/index.ts';
 import { shortened } from '../long-text.ts';
-import { counted, OUTCOME_MEANING, resultLine, VIOLATION_WORDS } from '../summary.ts';
+import { OUTCOME_MEANING, resultLine, VIOLATION_WORDS } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
 import { findingsOf, type Finding } from './findings.ts';
 
@@ -22,16 +24,13 @@ const isViolation = ({ rule }: Finding): boolean => rule in VIOLATION_WORDS;
 
 /** Errors and violations come first. A problem that several files share, such as lost spans, becomes one finding that names them. */
 function distinctCauses(findings: readonly Finding[]): readonly Finding[] {
-  const groups = new Map<string, [Finding, ...Finding[]]>();
-  for (const finding of findings.filter((one) => one.isRemainder !== true)) {
+  const keyOf = (finding: Finding): string => {
     const { level, rule, message, location } = finding;
     const place = isViolation(finding) && [location?.file, location?.line];
-    const key = JSON.stringify([level, rule, rule === 'vacuous' || message, place]);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [finding]);
-    else group.push(finding);
-  }
-  return [...groups.values()]
+    return JSON.stringify([level, rule, rule === 'vacuous' || message, place]);
+  };
+  const causes = findings.filter((one) => one.isRemainder !== true);
+  return groupsOf(causes, keyOf)
     .map(([first, ...others]): Finding => {
       if (others.length === 0) return first;
       const also = `Also at ${placesOf(others)}`;

@@ -1,3 +1,4 @@
+import { counted, firstOf } from '../../base/text/index.ts';
 import { codeSiteText, gateOutcome, type InstanceVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { alignmentWords, type AlignmentWords } from '../alignment-words.ts';
 import { causeLine, causesOf, type Cause } from '../causes.ts';
@@ -6,7 +7,6 @@ import {
   arrowCounts,
   checkedCount,
   conformsInPart,
-  counted,
   coverageGate,
   instanceCounts,
   instanceName,
@@ -159,9 +159,8 @@ function causeText(spec: SpecVerdict, cause: Cause): string {
 function bodyOf(spec: SpecVerdict, { violations, expected, alignment, codeSites = [] }: InstanceVerdict): string {
   const places = (indexes: readonly number[]): string => {
     const arrows = indexes.flatMap((index) => spec.arrows[index] ?? []);
-    const named = arrows.slice(0, EXPECTED_MAX).map(({ file, line, text }) => `${file}:${line} ${shortened(text)}`);
-    const more = arrows.length > EXPECTED_MAX ? [`and ${arrows.length - EXPECTED_MAX} more`] : [];
-    return [...named, ...more].join('\n          ');
+    const named = arrows.map(({ file, line, text }) => `${file}:${line} ${shortened(text)}`);
+    return firstOf(named, EXPECTED_MAX).join('\n          ');
   };
   const told = violations.map(({ kind, text, event, expected: enabled }) =>
     [

@@ -1,4 +1,5 @@
 import { printable } from '../../base/diagnostics/index.ts';
+import { firstOf } from '../../base/text/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { notCheckedLines } from '../scenario-causes.ts';
@@ -83,7 +84,7 @@ function findingItem({ level, message, detail = '', sites = [], location }: Find
 }
 
 const limited = (lines: readonly string[], max: number): readonly string[] =>
-  lines.length <= max ? lines : [...lines.slice(0, max), '', `And ${lines.length - max} more: see the HTML report.`];
+  firstOf(lines, max, (count) => `\nAnd ${count} more: see the HTML report.`);
 
 /** User text goes in a code span: backslash escapes would not stop autolinks, @mentions or issue references. */
 function code(text: string): string {

@@ -1,5 +1,6 @@
+import { groupsOf } from '../../base/collections/index.ts';
 import { displayWidth, printable } from '../../base/diagnostics/index.ts';
-import type { FaultCell, FaultReport, FaultStep, FaultTable } from '../../fuzzing/faults/index.ts';
+import type { FaultReport, FaultStep, FaultTable } from '../../fuzzing/faults/index.ts';
 import { ansi, joinLines, padded, plain, type Paint } from '../terminal.ts';
 import { shortened } from '../long-text.ts';
 import {
@@ -61,10 +62,10 @@ function tableLines(table: FaultTable, paint: Paint): string[] {
 /** The reason for every result but "held", once. */
 function reasonLines({ rows }: FaultTable): string[] {
   const cells = rows.flatMap(({ arrow, cells }) => cells.map((cell) => ({ ...cell, arrow, kind: cell.fault })));
-  const keyOf = ({ status, reason }: FaultCell): string => `${CELL_STYLES[status].text.charAt(0)}${reason}`;
-  return [...new Set(cells.filter(({ status }) => status !== 'held').map(keyOf))].map((key) => {
-    const places = placesOf(cells.filter((cell) => keyOf(cell) === key));
-    return `  ${key.charAt(0)} ${places}: ${printable(key.slice(1))}`;
+  const explained = cells.filter(({ status }) => status !== 'held');
+  return groupsOf(explained, ({ status, reason }) => status + reason).map((group) => {
+    const [{ status, reason }] = group;
+    return `  ${CELL_STYLES[status].text.charAt(0)} ${placesOf(group)}: ${printable(reason)}`;
   });
 }
 

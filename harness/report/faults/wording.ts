@@ -1,7 +1,9 @@
 /** Wording that the formats of a fault report share. */
+import { groupBy } from '../../base/collections/index.ts';
+import { counted } from '../../base/text/index.ts';
 import type { CallArrow, CellStatus, FaultCell, FaultReport, FaultTable } from '../../fuzzing/faults/index.ts';
 import type { Outcome } from '../../checking/verdict/index.ts';
-import { counted, IN_PART, OUTCOME_GLYPH, type Head } from '../summary.ts';
+import { IN_PART, OUTCOME_GLYPH, type Head } from '../summary.ts';
 
 export type Finding = FaultReport['findings'][number];
 
@@ -86,13 +88,11 @@ export const otherFaultsOf = ({ otherFaults }: Finding): readonly string[] =>
 
 /** Formats faults by line: `line 14 (delay), lines 16, 20 (all faults)`. */
 export function placesOf(faults: Finding['otherFaults']): string {
-  const linesByKinds = new Map<string, number[]>();
-  for (const line of new Set(faults.map(({ arrow }) => arrow.line))) {
+  const kindsAt = (line: number): string => {
     const kinds = new Set(faults.flatMap(({ arrow, kind }) => (arrow.line === line ? FAULT_HEADINGS[kind] : [])));
-    const text = kinds.size === Object.keys(FAULT_HEADINGS).length ? 'all faults' : [...kinds].join(', ');
-    linesByKinds.set(text, [...(linesByKinds.get(text) ?? []), line]);
-  }
-  return [...linesByKinds]
+    return kinds.size === Object.keys(FAULT_HEADINGS).length ? 'all faults' : [...kinds].join(', ');
+  };
+  return [...groupBy([...new Set(faults.map(({ arrow }) => arrow.line))], kindsAt)]
     .map(([kinds, lines]) => `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')} (${kinds})`)
     .join(', ');
 }

@@ -1,8 +1,8 @@
+import { counted } from '../../base/text/index.ts';
 import { causeShare } from '../causes.ts';
 import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
 import { notCheckedLines, scenarioCauses } from '../scenario-causes.ts';
 import {
-  counted,
   instanceCounts,
   instancesLine,
   OUTCOME_MEANING,

@@ -1,3 +1,4 @@
+import { firstOf } from '../../base/text/index.ts';
 import { codeSiteText, type InstanceVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { alignmentWords } from '../alignment-words.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
@@ -71,7 +72,5 @@ function explain(
   ];
 }
 
-function facts(name: string, lines: readonly string[]): readonly Fact[] {
-  const more = lines.length > LISTED_MAX ? [`and ${lines.length - LISTED_MAX} more`] : [];
-  return lines.length === 0 ? [] : [[name, [...lines.slice(0, LISTED_MAX), ...more].join('\n')]];
-}
+const facts = (name: string, lines: readonly string[]): readonly Fact[] =>
+  lines.length === 0 ? [] : [[name, firstOf(lines, LISTED_MAX).join('\n')]];

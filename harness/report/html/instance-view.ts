@@ -1,8 +1,9 @@
 // The markup for one instance. The reporter renders the first instance with it, and the page's script all others.
+import { counted } from '../../base/text/index.ts';
 import type { Diagram, Message } from '../../diagrams/diagram/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { drawSequence } from '../sequence/sequence-svg.ts';
-import { counted, milliseconds, withoutBreaks } from '../summary.ts';
+import { milliseconds, withoutBreaks } from '../summary.ts';
 import { factList, outcomeText, section, table } from './elements.ts';
 import type { Detail, PageInstance, PageSpec, Step } from './model.ts';
 

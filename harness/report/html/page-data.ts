@@ -1,6 +1,7 @@
+import { counted } from '../../base/text/index.ts';
 import type { ArrowVerdict, InstanceVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
-import { ARROW_MEANING, arrowName, counted, instanceName, instanceNoun, latencyText } from '../summary.ts';
+import { ARROW_MEANING, arrowName, instanceName, instanceNoun, latencyText } from '../summary.ts';
 import { withUniqueNames } from '../unique-names.ts';
 import { detailOf } from './instance-detail.ts';
 import type { Detail, Fact, PackedDetail, PageData, PageInstance, PageSpec, StepShape } from './model.ts';

@@ -1,7 +1,8 @@
+import { counted } from '../../base/text/index.ts';
 import type { QuotedEvent } from '../../checking/verdict/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { causeHeading, scenarioCauses, type ScenarioCause } from '../scenario-causes.ts';
-import { counted, labelWithStatus } from '../summary.ts';
+import { labelWithStatus } from '../summary.ts';
 import type { ReportInput, ScenarioView } from '../types.ts';
 import { factList, OUTCOME_TONES, outcomeText, section, table } from './elements.ts';
 import { drawSteps } from './instance-view.ts';

@@ -1,3 +1,4 @@
+import { counted } from '../../base/text/index.ts';
 import type { ArrowVerdict, SpecVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
@@ -7,7 +8,6 @@ import {
   ARROW_MEANING,
   arrowCounts,
   arrowName,
-  counted,
   instanceNoun,
   instancesLine,
   instanceTotal,

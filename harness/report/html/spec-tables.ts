@@ -1,3 +1,4 @@
+import { counted } from '../../base/text/index.ts';
 import type { ArrowVerdict, ChoiceCoverage, SpecVerdict } from '../../checking/verdict/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
@@ -6,7 +7,6 @@ import {
   ARROW_MEANING,
   arrowName,
   choiceName,
-  counted,
   milliseconds,
   notedArrows,
   unmatchedTraffic,

@@ -1,5 +1,5 @@
+import { counted } from '../../base/text/index.ts';
 import type { PageData, PageInstance } from '../html/model.ts';
-import { counted } from '../summary.ts';
 import { Card } from './card.ts';
 import { required } from './dom.ts';
 import { showInspector } from './inspector.ts';

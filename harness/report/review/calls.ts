@@ -7,11 +7,12 @@ import type {
   RecordedPath,
   ReviewedArrow,
 } from '../../authoring/review/index.ts';
+import { counted } from '../../base/text/index.ts';
 import { NOT_A_CALL } from '../../diagrams/contract/arrows/unsettled.ts';
 import { factList, section } from '../html/elements.ts';
 import { shortened } from '../long-text.ts';
 import { escapeText, html, NOTHING, verbatim, type Markup } from '../markup.ts';
-import { counted, withoutBreaks } from '../summary.ts';
+import { withoutBreaks } from '../summary.ts';
 
 const TEXT_MAX = 300;
 const OPEN_PATHS_MAX = 3;

@@ -1,11 +1,12 @@
 /** Renders the parts of the review page that change: the actions, the result and the diagram. */
 import type { Answer, DiagramReview, Review, ReviewedArrow } from '../../authoring/review/index.ts';
+import { counted } from '../../base/text/index.ts';
 import type { ArrowVerdict } from '../../checking/verdict/index.ts';
 import { NOT_A_CALL } from '../../diagrams/contract/arrows/unsettled.ts';
 import { OUTCOME_TONES, warningCard } from '../html/elements.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { drawSequence, type RowStyle } from '../sequence/sequence-svg.ts';
-import { counted, specHead } from '../summary.ts';
+import { specHead } from '../summary.ts';
 import { answerPanel, arrowTitle, guessList, jsonAttribute, meaningOf, pathList } from './calls.ts';
 import type { PageParts, PageState, ReviewView, Selection } from './types.ts';
 

@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/collections/index.ts';
 import { arrivals, walkDiagram } from '../../diagrams/diagram/index.ts';
 import type { Diagram, Fragment, FragmentKind, Message, Note, ParticipantKind } from '../../diagrams/diagram/index.ts';
 import { LINE_BREAK, textWidth, wrapText } from './text-width.ts';
@@ -245,7 +246,7 @@ function placeRows(
   const frames: Frame[] = [];
   const notes: NoteBox[] = [];
   const open: OpenFrame[] = [];
-  const pendingNotes = notesByMessage(diagram.notes);
+  const pendingNotes = groupBy(diagram.notes, ({ before }) => before);
   const arriving = arrivals(diagram);
   let y = top;
 
@@ -324,16 +325,6 @@ function placeRows(
 }
 
 export const hasTab = (kind: FragmentKind): boolean => kind !== 'rect';
-
-function notesByMessage(notes: readonly Note[]): ReadonlyMap<number, readonly Note[]> {
-  const byMessage = new Map<number, Note[]>();
-  for (const note of notes) {
-    const known = byMessage.get(note.before);
-    if (known === undefined) byMessage.set(note.before, [note]);
-    else known.push(note);
-  }
-  return byMessage;
-}
 
 function placeNote(note: Note, places: ReadonlyMap<string, number>, xs: readonly number[], y: number): NoteBox {
   const size = noteSize(note);

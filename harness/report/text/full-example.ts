@@ -1,5 +1,6 @@
 /** One failing instance with everything that the verdict knows about it, for `--verbose`. */
 import { displayWidth, printable } from '../../base/diagnostics/index.ts';
+import { firstOf } from '../../base/text/index.ts';
 import {
   codeSiteText,
   type ArrowVerdict,
@@ -49,7 +50,7 @@ export function fullExample(spec: SpecVerdict, instance: InstanceVerdict, paint:
 }
 
 function violationLines(spec: SpecVerdict, violation: Violation): readonly string[] {
-  const arrow = arrowAt(spec, violation.arrow);
+  const arrow = spec.arrows[violation.arrow ?? -1];
   const { event } = violation;
   return [
     ...(arrow === undefined ? [] : [`arrow     ${placed(arrow)}`]),
@@ -65,11 +66,9 @@ function violationLines(spec: SpecVerdict, violation: Violation): readonly strin
 }
 
 function expectedLines(spec: SpecVerdict, expected: readonly number[]): readonly string[] {
-  const arrows = expected.flatMap((index) => arrowAt(spec, index) ?? []);
-  const lines = arrows
-    .slice(0, EXPECTED_MAX)
-    .map((arrow, index) => `${index === 0 ? 'expected' : '      or'}  ${placed(arrow)}`);
-  return arrows.length > EXPECTED_MAX ? [...lines, `          and ${arrows.length - EXPECTED_MAX} more`] : lines;
+  const arrows = expected.flatMap((index) => spec.arrows[index] ?? []);
+  const lines = arrows.map((arrow, index) => `${index === 0 ? 'expected' : '      or'}  ${placed(arrow)}`);
+  return firstOf(lines, EXPECTED_MAX, (count) => `          and ${count} more`);
 }
 
 /** The errors that the spans recorded, and the code location of the violation. */
@@ -78,12 +77,8 @@ export const codeLines = ({ codeSites = [] }: InstanceVerdict): readonly string[
 
 function laterLines(later: readonly Violation[]): readonly string[] {
   if (later.length === 0) return [];
-  const more = later.length > LATER_MAX ? [`  and ${later.length - LATER_MAX} more`] : [];
-  return [
-    'later violations (may follow from the first):',
-    ...later.slice(0, LATER_MAX).map(({ text }) => `  ${printable(text)}`),
-    ...more,
-  ];
+  const texts = later.map(({ text }) => printable(text));
+  return ['later violations (may follow from the first):', ...indent(2, firstOf(texts, LATER_MAX))];
 }
 
 /** The smallest change that would make the instance conform. */
@@ -123,15 +118,12 @@ const eventCells = (event: QuotedEvent, labelColumns: number): readonly string[]
   ].map(printable);
 
 function excerptCells(spec: SpecVerdict, { event, arrow }: Excerpt): readonly string[] {
-  const taken = arrowAt(spec, arrow);
+  const taken = spec.arrows[arrow ?? -1];
   return [
     ...eventCells(event, 60),
     taken === undefined ? '' : printable(`${placeName(spec, taken)} ${cut(taken.text, 40)}`),
   ];
 }
-
-const arrowAt = (spec: SpecVerdict, index: number | null): ArrowVerdict | undefined =>
-  index === null ? undefined : spec.arrows[index];
 
 const placed = (arrow: ArrowVerdict): string =>
   printable(`${arrow.file}:${arrow.line}:${arrow.column}  ${arrowName(arrow)}`);

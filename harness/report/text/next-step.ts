@@ -1,5 +1,6 @@
 /** What to do about a diagram that does not conform. */
 import { printable } from '../../base/diagnostics/index.ts';
+import { someOf } from '../../base/text/index.ts';
 import { FEWER_ARROWS, type ArrowVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Cause } from '../causes.ts';
 import { remedyOf } from '../remedies.ts';
@@ -19,9 +20,7 @@ export function nextStep(spec: SpecVerdict, causes: readonly Cause[], { options 
     return step('say which call each of these arrows means', commands.settle);
   const lines = (arrows: readonly (ArrowVerdict | undefined)[]): string => {
     const own = [...new Set(arrows.flatMap((arrow) => arrow?.line ?? []))].sort((one, other) => one - other);
-    return own.length === 0
-      ? ''
-      : ` (line${own.length === 1 ? '' : 's'} ${own.slice(0, LINES_MAX).join(', ')}${own.length > LINES_MAX ? ', …' : ''})`;
+    return own.length === 0 ? '' : ` (line${own.length === 1 ? '' : 's'} ${someOf(own.map(String), LINES_MAX)})`;
   };
   if (stories.length > 0 && (spec.outcome === 'violates' || spec.outcome === 'incomplete')) {
     const starts = lines(stories.map((arrow) => spec.arrows[arrow]));

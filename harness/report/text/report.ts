@@ -1,11 +1,11 @@
 /** The terminal report. A failing run is shortened until it fits, and counts what it leaves out. */
 import { displayWidth, printable } from '../../base/diagnostics/index.ts';
+import { counted } from '../../base/text/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { causesOf, type Cause } from '../causes.ts';
 import { EXPLAINED_MAX, isLargeRun, isUnexercised, unexercisedLines } from '../large-run.ts';
 import { causeHeading, INVARIANTS_ONLY, notCheckedLines, scenarioCauses } from '../scenario-causes.ts';
 import {
-  counted,
   notedArrows,
   OUTCOME_GLYPH,
   OUTCOMES,

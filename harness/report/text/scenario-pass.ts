@@ -1,7 +1,9 @@
 /** The terminal report of a scenario that passed. It fits on one screen; `--verbose` prints the full report instead. */
+import { groupsOf } from '../../base/collections/index.ts';
 import { displayWidth, printable } from '../../base/diagnostics/index.ts';
+import { counted } from '../../base/text/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
-import { counted, notedArrows, OUTCOME_GLYPH, shortSpecNames } from '../summary.ts';
+import { notedArrows, OUTCOME_GLYPH, shortSpecNames } from '../summary.ts';
 import { indent, padded, type Paint } from '../terminal.ts';
 import type { ScenarioView } from '../types.ts';
 import { headLine } from './spec-section.ts';
@@ -28,11 +30,10 @@ function differenceLines(spec: SpecVerdict): readonly string[] {
     .map((row) => ({ ...row, reason: row.reason.replace(/^its call is absent: /, '') }));
   // The name of a diagram may be a heading in its file.
   const file = spec.spec.file.replace(/^.*[/\\]/, '');
-  const lines = rows.map(({ word, reason }) => {
-    const numbers = rows.filter((row) => row.word === word && row.reason === reason).map(({ arrow }) => arrow.line);
-    return printable(`${word.padEnd(7)} ${file}:${numbers.join(',')}  ${reason}`);
+  return groupsOf(rows, ({ word, reason }) => `${word} ${reason}`).map((group) => {
+    const [{ word, reason }] = group;
+    return printable(`${word.padEnd(7)} ${file}:${group.map(({ arrow }) => arrow.line).join(',')}  ${reason}`);
   });
-  return [...new Set(lines)];
 }
 
 /** `✓ hold         31 invariants, in the scenario "scale down" (4 steps)`. */

@@ -1,12 +1,12 @@
 /** The part of the terminal report that describes one diagram. */
 import { displayWidth, printable } from '../../base/diagnostics/index.ts';
+import { counted, firstOf } from '../../base/text/index.ts';
 import { neverSeen, type InstanceVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { causeLine, type Cause } from '../causes.ts';
 import {
   arrowCounts,
   arrowName,
   checkedCount,
-  counted,
   instanceName,
   instancesLine,
   notedArrows,
@@ -175,16 +175,14 @@ function arrowNotes(spec: SpecVerdict): readonly string[] {
 function coverage(spec: SpecVerdict, unseen: readonly string[], max: number): readonly string[] {
   if (unseen.length === 0) return [];
   const { seen, possible, percent } = spec.coverage;
-  const named = unseen.slice(0, max).map((name) => cut(printable(name), 60));
-  const more = unseen.length > max ? `, and ${unseen.length - max} more` : '';
-  return [`coverage: ${percent} % (${seen} of ${possible}), never seen: ${named.join(', ')}${more}`];
+  const named = unseen.map((name) => cut(printable(name), 60));
+  return [`coverage: ${percent} % (${seen} of ${possible}), never seen: ${firstOf(named, max).join(', ')}`];
 }
 
 function restLine(rest: readonly InstanceVerdict[]): readonly string[] {
   if (rest.length === 0) return [];
-  const names = rest.slice(0, NAMED_MAX).map((instance) => printable(instanceName(instance)));
-  const more = rest.length > NAMED_MAX ? `, and ${rest.length - NAMED_MAX} more` : '';
-  return ['', `and ${counted(rest.length, 'more instance')} did not conform: ${names.join(', ')}${more}`];
+  const names = firstOf(rest.map(instanceName), NAMED_MAX).map(printable);
+  return ['', `and ${counted(rest.length, 'more instance')} did not conform: ${names.join(', ')}`];
 }
 
 function undrawnWrites(spec: SpecVerdict, { detail }: TextContext): readonly string[] {
