@@ -26,7 +26,12 @@ export interface ConvertOptions {
  * `asdrawn convert SPEC… --to mermaid|ascii`: prints diagrams in another notation. A diagram with errors is not
  * printed, since the result would differ from what its author drew.
  */
-export async function convertCommand(io: Io, paths: readonly string[], options: ConvertOptions): Promise<number> {
+export async function convertCommand(
+  io: Io,
+  paths: readonly string[],
+  options: ConvertOptions,
+  unmaskedOut: Io['out'],
+): Promise<number> {
   const { diagrams, diagnostics, sources } = await readDiagrams(paths, options.diagram);
   if (printDiagnostics(io, diagnostics, sources)) return EXIT_AUTHOR_ERROR;
   const found: Diagnostic[] = [];
@@ -36,7 +41,7 @@ export async function convertCommand(io: Io, paths: readonly string[], options: 
     if (text !== null) printed.push(diagrams.length > 1 ? `${captionOf(diagram, options.to)}${text}` : text);
     found.push(...told);
   }
-  io.out(printed.join('\n'));
+  unmaskedOut(printed.join('\n'));
   printDiagnostics(io, found, new Map());
   return hasErrors(found) ? EXIT_AUTHOR_ERROR : 0;
 }

@@ -10,11 +10,12 @@ export async function parseCommand(
   io: Io,
   paths: readonly string[],
   options: { readonly json?: boolean },
+  unmaskedOut: Io['out'],
 ): Promise<number> {
   const { diagrams, refused, diagnostics: found, sources } = await readDiagrams(paths);
   const inlined = diagrams.map((diagram) => inlineReferences(diagram, diagrams));
   const diagnostics = [...found, ...inlined.flatMap((one) => one.diagnostics)];
-  if (options.json === true) io.out(`${printableJson({ v: 1, diagrams, diagnostics })}\n`);
+  if (options.json === true) unmaskedOut(`${printableJson({ v: 1, diagrams, diagnostics })}\n`);
   else {
     for (const [index, diagram] of diagrams.entries()) {
       const summary = summaryOf(diagram, refused.has(diagram));

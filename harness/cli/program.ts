@@ -16,7 +16,7 @@ import { addReviewCommand } from './commands/review.ts';
 import { addUpdateCommand } from './commands/update.ts';
 import { shortenHelp } from './commands/short-help.ts';
 import { addValidateCommand } from './commands/validate.ts';
-import { examples, type CommandContext } from './commands/definition.ts';
+import { examples, type Run } from './commands/definition.ts';
 import { VERDICT_COMMANDS } from './gate/report-files.ts';
 import { CLEAR_LINE, EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { WarningLog } from './warning-log.ts';
@@ -52,7 +52,7 @@ export async function runProgram(world: Io, args: readonly string[], version: st
     onReported: () => (run.isReported = true),
   };
   try {
-    const code = await parseAndRun({ io: observed, unmaskedOut: world.out }, args, version);
+    const code = await parseAndRun(observed, world.out, args, version);
     // `lastText` may be the error that ended the run, which a late warning must not replace.
     const { lastText } = run;
     if (warnings.isHolding) (await import('./print-diagnostics.ts')).printHeldWarnings(observed);
@@ -68,16 +68,22 @@ export async function runProgram(world: Io, args: readonly string[], version: st
 }
 
 async function parseAndRun(
-  context: Omit<CommandContext, 'exitWith'>,
+  io: Io,
+  unmaskedOut: Io['out'],
   args: readonly string[],
   version: string,
 ): Promise<number | 'usage-error'> {
   let code = 0;
-  const exitWith = (run: Promise<number>): Promise<void> => run.then((value) => void (code = value));
+  const run: Run = (load) =>
+    async function () {
+      // Commander has parsed these as the command declared them.
+      const rest = [...(this.processedArgs as unknown[]), this.opts(), unmaskedOut] as never[];
+      code = await (await load())(io, ...rest);
+    };
   // Only commands have options that --help leaves out.
   const words = args[0] === '--help-all' ? ['--help'] : args;
   try {
-    await createProgram({ ...context, exitWith }, version).parseAsync(words, { from: 'user' });
+    await createProgram(io, run, version).parseAsync(words, { from: 'user' });
     return code;
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
@@ -86,14 +92,14 @@ async function parseAndRun(
   }
 }
 
-function createProgram(context: CommandContext, version: string): Command {
+function createProgram(io: Io, run: Run, version: string): Command {
   const program = new Command('asdrawn')
     .description('Check traces against the sequence diagrams in your docs.')
     .version(version)
     .exitOverride()
     .configureOutput({
-      writeOut: context.io.out,
-      writeErr: context.io.err,
+      writeOut: io.out,
+      writeErr: io.err,
       outputError: (text, write) => {
         write(`${text.trim()}\nhint: asdrawn --help\n`);
       },
@@ -102,7 +108,7 @@ function createProgram(context: CommandContext, version: string): Command {
     .addHelpText('after', examples('init -- npm test', 'review', 'check'));
   for (const [heading, commands] of Object.entries(COMMANDS)) {
     program.commandsGroup(heading);
-    for (const addCommand of commands) addCommand(program, context);
+    for (const addCommand of commands) addCommand(program, run);
   }
   program.commandsGroup('Help:').helpCommand('help [command]', 'display the options of a command');
   for (const command of program.commands) shortenHelp(command);

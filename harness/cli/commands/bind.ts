@@ -1,12 +1,11 @@
 import type { Command } from 'commander';
-import type { BindOptions } from '../bind-command.ts';
 import { addSampleOptions } from '../generate/sample-options.ts';
 import { positiveCount } from '../trace-sources/receiver-options.ts';
-import { examples, type CommandContext } from './definition.ts';
+import { examples, type Run } from './definition.ts';
 import { once } from './option-values.ts';
 
 /** Adds `asdrawn bind`. */
-export function addBindCommand(program: Command, { io, exitWith, unmaskedOut }: CommandContext): void {
+export function addBindCommand(program: Command, run: Run): void {
   const command = program
     .command('bind')
     .description('write a binding, inferred from a sample trace')
@@ -28,8 +27,5 @@ export function addBindCommand(program: Command, { io, exitWith, unmaskedOut }: 
         'bind docs/flows.md --diagram Refund --force --trace spans.jsonl',
       ),
     )
-    .action(async (spec: string, options: BindOptions) => {
-      const { bindCommand } = await import('../bind-command.ts');
-      await exitWith(bindCommand(io, spec, options, unmaskedOut));
-    });
+    .action(run(async () => (await import('../bind-command.ts')).bindCommand));
 }

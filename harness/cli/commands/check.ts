@@ -1,7 +1,6 @@
 import { Option, type Command } from 'commander';
-import type { CheckFlags } from '../gate/check-flags.ts';
 import { addResultOption } from '../live/result-option.ts';
-import { examples, type CommandContext } from './definition.ts';
+import { examples, type Run } from './definition.ts';
 import { addLimitOptions } from './limit-options.ts';
 import { append, once } from './option-values.ts';
 import { addReportOptions } from './report-options.ts';
@@ -17,7 +16,7 @@ Exit codes:
   4  vacuous: a diagram matched no event`;
 
 /** Adds `asdrawn check`. */
-export function addCheckCommand(program: Command, { io, exitWith }: CommandContext): void {
+export function addCheckCommand(program: Command, run: Run): void {
   const command = program
     .command('check')
     .description('check a trace against diagrams')
@@ -50,8 +49,5 @@ export function addCheckCommand(program: Command, { io, exitWith }: CommandConte
       ),
     )
     .addHelpText('after', EXIT_CODES)
-    .action(async (paths: string[], flags: CheckFlags) => {
-      const { runCheck } = await import('../gate/run-check.ts');
-      await exitWith(runCheck(io, paths, flags));
-    });
+    .action(run(async () => (await import('../gate/run-check.ts')).runCheck));
 }

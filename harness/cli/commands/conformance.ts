@@ -1,14 +1,13 @@
 import type { Command } from 'commander';
-import type { ConformanceOptions } from '../conformance-command.ts';
 import { addTargetOptions } from '../target/options.ts';
 import { duration } from '../trace-sources/receiver-options.ts';
-import { examples, type CommandContext } from './definition.ts';
+import { examples, type Run } from './definition.ts';
 import { once } from './option-values.ts';
 import { addReportOptions } from './report-options.ts';
 import { addSpecOptions, SPECS_HELP } from './spec-options.ts';
 
 /** Adds `asdrawn conformance`. */
-export function addConformanceCommand(program: Command, { io, exitWith }: CommandContext): void {
+export function addConformanceCommand(program: Command, run: Run): void {
   const command = program
     .command('conformance')
     .description('run a scenario on a control plane and check its trace')
@@ -33,8 +32,5 @@ export function addConformanceCommand(program: Command, { io, exitWith }: Comman
         'conformance --kubeconfig test.kubeconfig --trace audit.log --html report.html',
       ),
     )
-    .action(async (paths: string[], options: ConformanceOptions) => {
-      const { conformanceCommand } = await import('../conformance-command.ts');
-      await exitWith(conformanceCommand(io, paths, options));
-    });
+    .action(run(async () => (await import('../conformance-command.ts')).conformanceCommand));
 }

@@ -1,11 +1,10 @@
 import { Option, type Command } from 'commander';
-import type { ConvertOptions } from '../convert-command.ts';
-import { examples, type CommandContext } from './definition.ts';
+import { examples, type Run } from './definition.ts';
 import { chosenOnce, once } from './option-values.ts';
 import { SPECS_HELP } from './spec-options.ts';
 
 /** Adds `asdrawn convert`. */
-export function addConvertCommand(program: Command, { io, exitWith, unmaskedOut }: CommandContext): void {
+export function addConvertCommand(program: Command, run: Run): void {
   program
     .command('convert')
     .description('print diagrams in another notation')
@@ -20,8 +19,5 @@ export function addConvertCommand(program: Command, { io, exitWith, unmaskedOut 
       'after',
       examples('convert diagram.txt --to mermaid', 'convert docs/flows.md --diagram Checkout --to ascii'),
     )
-    .action(async (paths: string[], options: ConvertOptions) => {
-      const { convertCommand } = await import('../convert-command.ts');
-      await exitWith(convertCommand({ ...io, out: unmaskedOut }, paths, options));
-    });
+    .action(run(async () => (await import('../convert-command.ts')).convertCommand));
 }

@@ -1,13 +1,14 @@
+import type { Command } from 'commander';
 import type { Io } from '../io.ts';
 
-/** What a command's action needs from the program. */
-export interface CommandContext {
-  readonly io: Io;
-  /** Standard output without secret masking, for converting the user's own document, which must stay intact. */
-  readonly unmaskedOut: Io['out'];
-  /** Waits for the command and makes its result the exit code. */
-  readonly exitWith: (run: Promise<number>) => Promise<void>;
-}
+/**
+ * The implementation of a command. It gets the command's arguments, its options, and then standard output without secret
+ * masking, for the user's own document, which must stay intact. It returns the exit code.
+ */
+type Implementation = (io: Io, ...rest: never[]) => Promise<number>;
+
+/** Makes the action of a command. `load` imports the implementation, and is called only if the command runs. */
+export type Run = (load: () => Promise<Implementation>) => (this: Command) => Promise<void>;
 
 /** The "Examples" section of `--help`. Each line is what follows `asdrawn`. */
 export const examples = (...lines: readonly string[]): string =>

@@ -1,11 +1,10 @@
 import type { Command } from 'commander';
-import type { DiffOptions } from '../diff-command.ts';
-import { examples, type CommandContext } from './definition.ts';
+import { examples, type Run } from './definition.ts';
 import { append, once } from './option-values.ts';
 import { orderOption } from './spec-options.ts';
 
 /** Adds `asdrawn diff`. */
-export function addDiffCommand(program: Command, { io, exitWith }: CommandContext): void {
+export function addDiffCommand(program: Command, run: Run): void {
   program
     .command('diff')
     .description('compare the message orders that two diagrams allow')
@@ -18,8 +17,5 @@ export function addDiffCommand(program: Command, { io, exitWith }: CommandContex
     .option('--bound', "apply the diagrams' bindings first")
     .addOption(orderOption('compare under this ordering mode'))
     .addHelpText('after', examples('diff old.mmd new.mmd', 'diff old.mmd new.mmd --rename Db=Postgres --ignore-text'))
-    .action(async (a: string, b: string, options: DiffOptions) => {
-      const { diffCommand } = await import('../diff-command.ts');
-      await exitWith(diffCommand(io, a, b, options));
-    });
+    .action(run(async () => (await import('../diff-command.ts')).diffCommand));
 }

@@ -1,11 +1,10 @@
 import type { Command } from 'commander';
-import type { ExplainOptions } from '../explain-command.ts';
 import { addSampleOptions } from '../generate/sample-options.ts';
-import { examples, type CommandContext } from './definition.ts';
+import { examples, type Run } from './definition.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
 
 /** Adds `asdrawn explain`. */
-export function addExplainCommand(program: Command, { io, exitWith }: CommandContext): void {
+export function addExplainCommand(program: Command, run: Run): void {
   const command = program
     .command('explain')
     .description('describe what a diagram requires; with a trace, what each arrow matches and catches')
@@ -21,8 +20,5 @@ export function addExplainCommand(program: Command, { io, exitWith }: CommandCon
         'explain docs/checkout.md -- npm test',
       ),
     )
-    .action(async (paths: string[], options: ExplainOptions) => {
-      const { explainCommand } = await import('../explain-command.ts');
-      await exitWith(explainCommand(io, paths, options));
-    });
+    .action(run(async () => (await import('../explain-command.ts')).explainCommand));
 }

@@ -1,17 +1,17 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { FaultOptions } from '../fuzz/faults/options.ts';
 import type { FuzzCommandOptions } from '../fuzz/setup.ts';
-import { EXIT_AUTHOR_ERROR } from '../io.ts';
+import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { addTargetOptions } from '../target/options.ts';
 import { addCaptureOptions } from '../trace-sources/capture-options.ts';
 import { addReceiverOptions, duration, positiveCount } from '../trace-sources/receiver-options.ts';
-import { examples, type CommandContext } from './definition.ts';
+import { examples, type Run } from './definition.ts';
 import { append, count, once, percent } from './option-values.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
 import { rewriteArguments } from './trace-options.ts';
 
 /** Adds `asdrawn fuzz`, and the hidden command that its worker processes run. */
-export function addFuzzCommand(program: Command, { io, exitWith }: CommandContext): void {
+export function addFuzzCommand(program: Command, run: Run): void {
   const command = program
     .command('fuzz')
     .description('search for a delay, failure or scenario that violates a diagram')
@@ -62,26 +62,30 @@ export function addFuzzCommand(program: Command, { io, exitWith }: CommandContex
         'fuzz docs/checkout.md --system system.ts --replay reports/fuzz/scenario.json',
       ),
     )
-    .action(async (paths: string[], flags: FuzzCommandOptions & Partial<FaultOptions>) => {
-      rejectOtherMode(command, flags.command);
-      const { withProjectSettings } = await import('../gate/project-settings.ts');
-      const mayUseCalls =
-        flags.command !== undefined && (flags.capture ?? flags.proxy ?? flags.faultHost) === undefined;
-      // A project's config does not apply to the shipped specs.
-      const options = paths.length === 0 ? flags : await withProjectSettings(io, flags, mayUseCalls);
-      if (options === null) return exitWith(Promise.resolve(EXIT_AUTHOR_ERROR));
-      if (options.command !== undefined) {
-        const { faultsCommand } = await import('../fuzz/faults/command.ts');
-        return exitWith(faultsCommand(io, paths, { ...options, command: options.command }));
-      }
-      const { fuzzCommand } = await import('../fuzz/command.ts');
-      const { withShippedSpecs } = await import('../target/shipped-specs.ts');
-      await exitWith(fuzzCommand(io, withShippedSpecs(paths, options)));
-    });
-  program.command('fuzz-worker', { hidden: true }).action(async () => {
-    const { workerCommand } = await import('../fuzz/worker.ts');
-    await exitWith(workerCommand(io));
-  });
+    .hook('preAction', () => {
+      rejectOtherMode(command, command.opts<FuzzFlags>().command);
+    })
+    .action(run(() => Promise.resolve(runFuzz)));
+  program
+    .command('fuzz-worker', { hidden: true })
+    .action(run(async () => (await import('../fuzz/worker.ts')).workerCommand));
+}
+
+type FuzzFlags = FuzzCommandOptions & Partial<FaultOptions>;
+
+async function runFuzz(io: Io, paths: readonly string[], flags: FuzzFlags): Promise<number> {
+  const { withProjectSettings } = await import('../gate/project-settings.ts');
+  const mayUseCalls = flags.command !== undefined && (flags.capture ?? flags.proxy ?? flags.faultHost) === undefined;
+  // A project's config does not apply to the shipped specs.
+  const options = paths.length === 0 ? flags : await withProjectSettings(io, flags, mayUseCalls);
+  if (options === null) return EXIT_AUTHOR_ERROR;
+  if (options.command !== undefined) {
+    const { faultsCommand } = await import('../fuzz/faults/command.ts');
+    return faultsCommand(io, paths, { ...options, command: options.command });
+  }
+  const { fuzzCommand } = await import('../fuzz/command.ts');
+  const { withShippedSpecs } = await import('../target/shipped-specs.ts');
+  return fuzzCommand(io, withShippedSpecs(paths, options));
 }
 
 /** The options that only `-- COMMAND` takes, and those that it does not take, by attribute name. */

@@ -1,9 +1,7 @@
 import { Option, type Command } from 'commander';
-import type { ListenOptions } from '../live/listener.ts';
 import { addResultOption } from '../live/result-option.ts';
-import type { MergeOptions } from '../live/merge-command.ts';
 import { addReceiverOptions, duration, positiveCount } from '../trace-sources/receiver-options.ts';
-import { examples, type CommandContext } from './definition.ts';
+import { examples, type Run } from './definition.ts';
 import { addLimitOptions } from './limit-options.ts';
 import { once } from './option-values.ts';
 import { addReportOptions } from './report-options.ts';
@@ -14,7 +12,7 @@ The same port serves /report, /report.json, /result.json, /metrics and /healthz.
 On SIGTERM or Ctrl-C, it checks the remaining spans, writes the reports and exits as check does.`;
 
 /** Adds `asdrawn listen`. */
-export function addListenCommand(program: Command, { io, exitWith }: CommandContext): void {
+export function addListenCommand(program: Command, run: Run): void {
   const command = program
     .command('listen')
     .description('check live OpenTelemetry traffic until stopped')
@@ -39,14 +37,11 @@ export function addListenCommand(program: Command, { io, exitWith }: CommandCont
       'after',
       examples('listen docs/ --html report.html', 'listen docs/ --listen 14317 --save-result results/1.json'),
     )
-    .action(async (paths: string[], options: ListenOptions) => {
-      const { listenCommand } = await import('../live/listen-command.ts');
-      await exitWith(listenCommand(io, paths, options));
-    });
+    .action(run(async () => (await import('../live/listen-command.ts')).listenCommand));
 }
 
 /** Adds `asdrawn merge`. */
-export function addMergeCommand(program: Command, { io, exitWith }: CommandContext): void {
+export function addMergeCommand(program: Command, run: Run): void {
   const command = program
     .command('merge')
     .description('combine the results of listeners or CI shards into one verdict')
@@ -60,10 +55,7 @@ export function addMergeCommand(program: Command, { io, exitWith }: CommandConte
         'merge results/ --min-coverage 90 --html report.html',
       ),
     )
-    .action(async (paths: string[], options: MergeOptions) => {
-      const { mergeCommand } = await import('../live/merge-command.ts');
-      await exitWith(mergeCommand(io, paths, options));
-    });
+    .action(run(async () => (await import('../live/merge-command.ts')).mergeCommand));
 }
 
 const durationOption = (flag: string, description: string, preset: string): Option =>

@@ -1,12 +1,11 @@
 import type { Command } from 'commander';
-import type { RecordFlags } from '../generate/record-command.ts';
 import { addSampleOptions } from '../generate/sample-options.ts';
 import { positiveCount } from '../trace-sources/receiver-options.ts';
-import { examples, type CommandContext } from './definition.ts';
+import { examples, type Run } from './definition.ts';
 import { once } from './option-values.ts';
 
 /** Adds `asdrawn record`. */
-export function addRecordCommand(program: Command, { io, exitWith, unmaskedOut }: CommandContext): void {
+export function addRecordCommand(program: Command, run: Run): void {
   const command = program
     .command('record')
     .description('write a Mermaid diagram for each entry point or flow of a trace')
@@ -21,8 +20,5 @@ export function addRecordCommand(program: Command, { io, exitWith, unmaskedOut }
       'after',
       examples('record --out docs/flows -- npm run test:integration', 'record --trace spans.jsonl --entry checkout'),
     )
-    .action(async (options: RecordFlags) => {
-      const { recordCommand } = await import('../generate/record-command.ts');
-      await exitWith(recordCommand(io, options, unmaskedOut));
-    });
+    .action(run(async () => (await import('../generate/record-command.ts')).recordCommand));
 }

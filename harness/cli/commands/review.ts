@@ -1,12 +1,11 @@
 import type { Command } from 'commander';
 import { addSampleOptions } from '../generate/sample-options.ts';
-import type { ReviewOptions } from '../review/review-command.ts';
-import { examples, type CommandContext } from './definition.ts';
+import { examples, type Run } from './definition.ts';
 import { count } from './option-values.ts';
 import { addConfigOptions, SPECS_HELP } from './spec-options.ts';
 
 /** Adds `asdrawn review`. */
-export function addReviewCommand(program: Command, { io, unmaskedOut, exitWith }: CommandContext): void {
+export function addReviewCommand(program: Command, run: Run): void {
   const command = program
     .command('review')
     .description('say which call each arrow means, from the last recording')
@@ -18,8 +17,5 @@ export function addReviewCommand(program: Command, { io, unmaskedOut, exitWith }
     .option('-u, --update-lock', 'accept the recorded paths, in asdrawn.lock');
   addConfigOptions(addSampleOptions(command))
     .addHelpText('after', examples('review', 'review --page', 'review docs/checkout.md -- npm test'))
-    .action(async (paths: readonly string[], options: ReviewOptions) => {
-      const { reviewCommand } = await import('../review/review-command.ts');
-      await exitWith(reviewCommand(io, paths, options, unmaskedOut));
-    });
+    .action(run(async () => (await import('../review/review-command.ts')).reviewCommand));
 }

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { positiveCount } from '../trace-sources/receiver-options.ts';
-import type { UpdateFlags } from '../update/update-command.ts';
-import { examples, type CommandContext } from './definition.ts';
+import { examples, type Run } from './definition.ts';
 import { addLimitOptions } from './limit-options.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
 import { addTraceOptions } from './trace-options.ts';
@@ -15,7 +14,7 @@ Exit codes:
   4  the trace shows another flow`;
 
 /** Adds `asdrawn update`. */
-export function addUpdateCommand(program: Command, { io, exitWith, unmaskedOut }: CommandContext): void {
+export function addUpdateCommand(program: Command, run: Run): void {
   const command = program
     .command('update')
     .description('edit diagrams so that they describe a trace')
@@ -34,8 +33,5 @@ export function addUpdateCommand(program: Command, { io, exitWith, unmaskedOut }
       examples('update docs/checkout.md --trace spans.jsonl', 'update docs/ --write -- npm run test:integration'),
     )
     .addHelpText('after', EXIT_CODES)
-    .action(async (paths: string[], flags: UpdateFlags) => {
-      const { updateCommand } = await import('../update/update-command.ts');
-      await exitWith(updateCommand(io, paths, flags, unmaskedOut));
-    });
+    .action(run(async () => (await import('../update/update-command.ts')).updateCommand));
 }

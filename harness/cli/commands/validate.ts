@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { addSampleOptions } from '../generate/sample-options.ts';
-import type { ValidateOptions } from '../validate-command.ts';
-import { examples, type CommandContext } from './definition.ts';
+import { examples, type Run } from './definition.ts';
 import { addSpecOptions, SPECS_HELP } from './spec-options.ts';
 
 const EXIT_CODES = `
@@ -11,7 +10,7 @@ Exit codes:
   3  some events or attributes are missing`;
 
 /** Adds `asdrawn validate`. */
-export function addValidateCommand(program: Command, { io, exitWith }: CommandContext): void {
+export function addValidateCommand(program: Command, run: Run): void {
   const command = program
     .command('validate')
     .description('name the events and attributes that a trace lacks for each diagram')
@@ -24,8 +23,5 @@ export function addValidateCommand(program: Command, { io, exitWith }: CommandCo
       examples('validate --endpoint http://127.0.0.1:8001', 'validate docs/checkout.md --trace trace.ndjson'),
     )
     .addHelpText('after', EXIT_CODES)
-    .action(async (paths: string[], options: ValidateOptions) => {
-      const { validateCommand } = await import('../validate-command.ts');
-      await exitWith(validateCommand(io, paths, options));
-    });
+    .action(run(async () => (await import('../validate-command.ts')).validateCommand));
 }
