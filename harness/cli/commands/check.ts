@@ -2,9 +2,9 @@ import { Option, type Command } from 'commander';
 import { addResultOption } from '../live/result-option.ts';
 import { examples, type Run } from './definition.ts';
 import { addLimitOptions } from './limit-options.ts';
-import { append, once } from './option-values.ts';
-import { addReportOptions } from './report-options.ts';
-import { addSpecOptions, SPECS_HELP } from './spec-options.ts';
+import { append } from './option-values.ts';
+import { addReportOptions, SURE_HELP } from './report-options.ts';
+import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
 import { addTraceOptions } from './trace-options.ts';
 
 const EXIT_CODES = `
@@ -23,10 +23,8 @@ export function addCheckCommand(program: Command, run: Run): void {
     .argument(
       '[diagram...]',
       `${SPECS_HELP} (default: "specs" in the config; with --endpoint, the Kubernetes diagrams in this package)`,
-    )
-    .option('--config <file>', 'config file (default: asdrawn.config.yaml)', once)
-    .option('--no-config', 'ignore asdrawn.config.yaml')
-    .addOption(new Option('--config-participants-only').hideHelp());
+    );
+  addConfigOptions(command).addOption(new Option('--config-participants-only').hideHelp());
   addTraceOptions(command);
   addSpecOptions(command);
   addReportOptions(command);
@@ -36,7 +34,7 @@ export function addCheckCommand(program: Command, run: Run): void {
     .option('-u, --update-lock', 'accept the paths that the tests take now, in asdrawn.lock')
     .option('--partial', 'the trace may continue: report missing messages as incomplete')
     .option('--finish', 'show the fewest messages that would complete an incomplete instance')
-    .option('--sure', 'report inconclusive if a note says that something was not checked')
+    .option('--sure', SURE_HELP)
     .option('--logs <participant=file>', 'log of these comma-separated participants; repeatable', append, [])
     .option('--cut', 'with --logs: each log may be truncated')
     .addHelpText(

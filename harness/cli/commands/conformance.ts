@@ -1,8 +1,7 @@
 import type { Command } from 'commander';
 import { addTargetOptions } from '../target/options.ts';
-import { duration } from '../trace-sources/receiver-options.ts';
 import { examples, type Run } from './definition.ts';
-import { once } from './option-values.ts';
+import { duration, once } from './option-values.ts';
 import { addReportOptions } from './report-options.ts';
 import { addSpecOptions, SPECS_HELP } from './spec-options.ts';
 

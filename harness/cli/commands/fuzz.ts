@@ -1,12 +1,12 @@
-import { InvalidArgumentError, Option, type Command } from 'commander';
+import { Option, type Command } from 'commander';
 import type { FaultOptions } from '../fuzz/faults/options.ts';
 import type { FuzzCommandOptions } from '../fuzz/setup.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { addTargetOptions } from '../target/options.ts';
 import { addCaptureOptions } from '../trace-sources/capture-options.ts';
-import { addReceiverOptions, duration, positiveCount } from '../trace-sources/receiver-options.ts';
+import { addReceiverOptions } from '../trace-sources/receiver-options.ts';
 import { examples, type Run } from './definition.ts';
-import { append, count, once, percent } from './option-values.ts';
+import { append, count, duration, integerBetween, once, percent, positiveCount } from './option-values.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
 import { rewriteArguments } from './trace-options.ts';
 
@@ -122,11 +122,4 @@ function rejectOtherMode(command: Command, words: readonly string[] | undefined)
   if (option !== undefined)
     command.error(`${option.long ?? ''} ${words === undefined ? 'needs' : 'cannot be used with'} -- COMMAND`);
   if (words?.length === 0) command.error('no command follows --');
-}
-
-function integerBetween(min: number, max: number): (text: string) => number {
-  return (text) => {
-    if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
-    throw new InvalidArgumentError(`Use an integer from ${min} to ${max}.`);
-  };
 }

@@ -1,11 +1,11 @@
 import { Option, type Command } from 'commander';
 import { addResultOption } from '../live/result-option.ts';
-import { addReceiverOptions, duration, positiveCount } from '../trace-sources/receiver-options.ts';
+import { addReceiverOptions } from '../trace-sources/receiver-options.ts';
 import { examples, type Run } from './definition.ts';
 import { addLimitOptions } from './limit-options.ts';
-import { once } from './option-values.ts';
-import { addReportOptions } from './report-options.ts';
-import { addSpecOptions, SPECS_HELP } from './spec-options.ts';
+import { duration, positiveCount } from './option-values.ts';
+import { addReportOptions, SURE_HELP } from './report-options.ts';
+import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
 
 const PAGES = `
 The same port serves /report, /report.json, /result.json, /metrics and /healthz.
@@ -62,7 +62,4 @@ const durationOption = (flag: string, description: string, preset: string): Opti
   new Option(`${flag} <duration>`, description).argParser(duration).default(duration(preset), preset);
 
 const addVerdictOptions = (command: Command): Command =>
-  addReportOptions(command)
-    .option('--sure', 'report inconclusive if a note says that something was not checked')
-    .option('--config <file>', 'config file (default: asdrawn.config.yaml)', once)
-    .option('--no-config', 'ignore asdrawn.config.yaml');
+  addConfigOptions(addReportOptions(command).option('--sure', SURE_HELP));

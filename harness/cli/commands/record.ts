@@ -1,8 +1,7 @@
 import type { Command } from 'commander';
 import { addSampleOptions } from '../generate/sample-options.ts';
-import { positiveCount } from '../trace-sources/receiver-options.ts';
 import { examples, type Run } from './definition.ts';
-import { once } from './option-values.ts';
+import { once, positiveCount } from './option-values.ts';
 
 /** Adds `asdrawn record`. */
 export function addRecordCommand(program: Command, run: Run): void {

@@ -2,6 +2,8 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { removeStaleReports, reportFiles } from '../gate/report-files.ts';
 import { once, percent } from './option-values.ts';
 
+export const SURE_HELP = 'report inconclusive if a note says that something was not checked';
+
 /** Adds the options for reports and the coverage threshold. Earlier reports are removed before the command runs. */
 export function addReportOptions(command: Command): Command {
   const group = command.optionsGroup();

@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { withNativeTraceFlags } from '../input/trace-flags.ts';
 import { addCaptureOptions } from '../trace-sources/capture-options.ts';
 import { hasTraceExtension } from '../trace-sources/file-names.ts';
-import { addReceiverOptions, duration, positiveCount } from '../trace-sources/receiver-options.ts';
-import { append, once } from './option-values.ts';
+import { addReceiverOptions } from '../trace-sources/receiver-options.ts';
+import { append, duration, once, positiveCount } from './option-values.ts';
 
 /** Adds the options that say where the trace comes from, and `-- COMMAND`. Call it after declaring the arguments. */
 export function addTraceOptions(command: Command): Command {

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import { positiveCount } from '../trace-sources/receiver-options.ts';
 import { examples, type Run } from './definition.ts';
 import { addLimitOptions } from './limit-options.ts';
+import { positiveCount } from './option-values.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
 import { addTraceOptions } from './trace-options.ts';
 

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
+import { positiveCount } from '../commands/option-values.ts';
 import { addTraceOptions } from '../commands/trace-options.ts';
-import { positiveCount } from '../trace-sources/receiver-options.ts';
 
 /** Adds the trace options and the size of the sample. */
 export const addSampleOptions = (command: Command): Command =>

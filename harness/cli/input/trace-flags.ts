@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { Contract } from '../../diagrams/contract/index.ts';
 import type { PollTraceOptions, TimeUnit, TraceReadOptions } from '../../traces/trace/index.ts';
-import { chosenOnce } from '../commands/option-values.ts';
+import { chosenOnce, UNIT_MS } from '../commands/option-values.ts';
 
 /** The parsed options for native traces and trace endpoints. */
 export interface NativeTraceFlags {
@@ -67,12 +67,11 @@ function parseHeader(text: string, command: Command): Record<string, string> {
   return { [name.toLowerCase()]: value };
 }
 
-const MILLISECONDS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 const TIMEOUT_MAX_MS = 24 * 3_600_000;
 
 function parseTimeout(text: string): number {
   const [, amount, unit = 's'] = /^(\d+(?:\.\d+)?) ?(ms|s|m|h)?$/.exec(text) ?? [];
-  const ms = Math.round(Number(amount) * (MILLISECONDS[unit] ?? NaN));
+  const ms = Math.round(Number(amount) * (UNIT_MS[unit] ?? NaN));
   if (ms >= 1 && ms <= TIMEOUT_MAX_MS) return ms;
   throw new InvalidArgumentError('Use a duration from 1ms to 24h, such as 90s or 5m.');
 }

@@ -1,8 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { append, once } from '../commands/option-values.ts';
+import { append, duration, once, positiveCount } from '../commands/option-values.ts';
 import { type NativeTraceFlags, withNativeTraceFlags } from '../input/trace-flags.ts';
 import { shellWord } from '../shell-word.ts';
-import { duration, positiveCount } from '../trace-sources/receiver-options.ts';
 
 /** The options that select a running control plane and its trace. Durations are in milliseconds. */
 export interface TargetOptions extends NativeTraceFlags {

@@ -1,6 +1,6 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import { parseProxyTarget, type ProxyTarget } from '../../recorders/capture/index.ts';
-import { positiveCount } from './receiver-options.ts';
+import { positiveCount } from '../commands/option-values.ts';
 
 /** Adds the options that record the HTTP exchanges of `-- COMMAND`. */
 export function addCaptureOptions(command: Command): Command {

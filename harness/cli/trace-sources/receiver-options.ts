@@ -1,10 +1,9 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import type { Address } from '../../recorders/receiver/index.ts';
-import { count, once } from '../commands/option-values.ts';
+import { integerBetween, once } from '../commands/option-values.ts';
 
 /** A larger document does not fit in a JavaScript string. */
 const BATCH_MB_MAX = 500;
-const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 
 /** Adds the options of the OTLP receiver. */
 export function addReceiverOptions(command: Command, defaultAddress: string): Command {
@@ -26,7 +25,7 @@ export function addReceiverOptions(command: Command, defaultAddress: string): Co
     .option(
       '--max-batch-mb <n>',
       'largest batch of spans, in MiB (default: 64 in a request, 256 in a file)',
-      batchSize,
+      integerBetween(1, BATCH_MB_MAX),
     );
 }
 
@@ -44,22 +43,4 @@ function parseOrigin(text: string): string {
   const [, origin = '', anyPort = ''] = /^(https?:\/\/[^/*?#@]+?)(:\*)?\/?$/i.exec(text) ?? [];
   if (!URL.canParse(origin)) throw new InvalidArgumentError('Use SCHEME://HOST[:PORT], such as http://localhost:3000.');
   return new URL(origin).origin + anyPort;
-}
-
-/** Parses a duration into milliseconds. */
-export function duration(text: string): number {
-  const [, amount, unit = ''] = /^(\d{1,9}(?:\.\d+)?)(ms|s|m|h)$/.exec(text) ?? [];
-  const ms = text === '0' ? 0 : Number(amount) * (UNIT_MS[unit] ?? NaN);
-  if (Number.isNaN(ms)) throw new InvalidArgumentError('Use a number with a unit, such as 500ms, 10s or 2m.');
-  return ms;
-}
-
-export function positiveCount(text: string): number {
-  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('Use a positive integer.');
-  return count(text);
-}
-
-function batchSize(text: string): number {
-  if (positiveCount(text) > BATCH_MB_MAX) throw new InvalidArgumentError(`Use at most ${BATCH_MB_MAX}.`);
-  return Number(text);
 }
