@@ -1,36 +1,23 @@
 import { checkLogs, problemOfLogs } from '../checking/checker/index.ts';
-import type { Diagnostic } from '../base/diagnostics/index.ts';
+import type { Diagnostic, Read } from '../base/diagnostics/index.ts';
 import { readTraceText, type Trace, type TraceReadOptions } from '../traces/trace/index.ts';
-import { conclude, reportFiles, type Gate, type ReportFiles } from './write-reports.ts';
+import { conclude, reportFiles } from './write-reports.ts';
 import { outputProblem, readText } from './files.ts';
+import type { CheckFlags } from './gate/check-flags.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
 import { traceReadOptions } from './input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
-import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
+import { loadSpecs, type LoadedSpecs } from './specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
-import type { TraceOptions } from './trace-input.ts';
-
-export interface CheckLogsCommandOptions extends SpecOptions, TraceOptions, ReportFiles, Gate {
-  /** `A=a.ndjson`, or `A,B=ab.ndjson` for participants that share a clock. */
-  readonly logs: readonly string[];
-  readonly cut?: boolean;
-  readonly partial?: boolean;
-  readonly finish?: boolean;
-  readonly sure?: boolean;
-}
 
 /** `asdrawn check SPEC… --logs A=FILE --logs B=FILE [--cut]`: checks logs that share no clock. */
-export async function checkLogsCommand(
-  io: Io,
-  paths: readonly string[],
-  options: CheckLogsCommandOptions,
-): Promise<number> {
+export async function checkLogsCommand(io: Io, paths: readonly string[], options: CheckFlags): Promise<number> {
   const named = namesOf(options);
   if (typeof named === 'string') return refuse(io, named);
   const loaded = await loadSpecs(paths, options);
   const contracts = loaded.specs.map(({ contract }) => contract);
-  const read = await readLogs(named, traceReadOptions(options, contracts));
-  const sources = new Map([...loaded.sources, ...read.sources]);
+  const sources = new Map(loaded.sources);
+  const read = await readLogs(named, traceReadOptions(options, contracts), sources);
   const hasNoSpec = printDiagnostics(io, loaded.diagnostics, sources) && contracts.length === 0;
   if (printDiagnostics(io, read.diagnostics, sources) || hasNoSpec) return EXIT_AUTHOR_ERROR;
   const blocked = await outputProblem(reportFiles(options), sources.keys());
@@ -38,7 +25,7 @@ export async function checkLogsCommand(
   const unfit = problemOf(loaded, [...named.keys()]);
   if (unfit !== null) return refuse(io, unfit);
   const cut = options.cut === true || hasLostEvents(read.diagnostics);
-  const checked = contracts.map((contract) => checkLogs(contract, read.logs, { cut }));
+  const checked = contracts.map((contract) => checkLogs(contract, read.value, { cut }));
   const { verdicts } = settleVerdicts(io, loaded, checked, read.diagnostics);
   return conclude(io, loaded, { verdicts, sources }, options);
 }
@@ -58,7 +45,7 @@ function namesOf({
   command,
   partial,
   finish,
-}: CheckLogsCommandOptions): ReadonlyMap<string, string> | string {
+}: CheckFlags): ReadonlyMap<string, string> | string {
   if (logs.length === 0) return '--cut requires --logs\nhint: add --logs PARTICIPANT=FILE';
   if ((trace ?? endpoint ?? command) !== undefined)
     return '--logs cannot be combined with another trace source\nhint: use only one of --logs, --trace, --endpoint and -- COMMAND';
@@ -76,17 +63,14 @@ function namesOf({
   return named;
 }
 
+/** Adds the text of each log to `sources`. */
 async function readLogs(
   named: ReadonlyMap<string, string>,
   options: TraceReadOptions,
-): Promise<{
-  readonly logs: ReadonlyMap<string, Trace>;
-  readonly diagnostics: readonly Diagnostic[];
-  readonly sources: ReadonlyMap<string, string>;
-}> {
+  sources: Map<string, string>,
+): Promise<Read<ReadonlyMap<string, Trace>>> {
   const logs = new Map<string, Trace>();
   const diagnostics: Diagnostic[] = [];
-  const sources = new Map<string, string>();
   for (const [name, file] of named) {
     const text = await readText(file);
     if (typeof text !== 'string') {
@@ -98,7 +82,7 @@ async function readLogs(
     diagnostics.push(...read.diagnostics.filter(({ code }) => code !== SAW_NOTHING));
     sources.set(file, text);
   }
-  return { logs, diagnostics, sources };
+  return { value: logs, diagnostics };
 }
 
 /** Each name must be a participant of at least one spec, and no participant may have two logs. */

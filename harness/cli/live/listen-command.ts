@@ -1,18 +1,20 @@
 import { countsText } from '../../checking/live/index.ts';
 import { outputProblem } from '../files.ts';
+import { removeStaleReports } from '../gate/report-files.ts';
+import { projectOf } from '../gate/run-check.ts';
 import { interruptible } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { loadSpecs } from '../specs.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
 import { conclude, reportFiles } from '../write-reports.ts';
 import { Listener, type ListenOptions } from './listener.ts';
-import { withConfig } from './with-config.ts';
 
 /** `asdrawn listen`: checks OTLP traffic until a signal arrives, then writes the reports and returns the exit code. */
 export async function listenCommand(io: Io, named: readonly string[], flags: ListenOptions): Promise<number> {
-  const configured = await withConfig(io, named, flags);
-  if (configured === null) return EXIT_AUTHOR_ERROR;
-  const { paths, options } = configured;
+  const project = await projectOf(io, named, { ...flags, logs: [] }, removeStaleReports);
+  if (project === null) return EXIT_AUTHOR_ERROR;
+  const { paths } = project;
+  const options = { ...project.options, ...flags };
   if (paths.length === 0) {
     io.err(
       'asdrawn listen: no diagrams were given\nhint: name a file or folder, or list "specs" in asdrawn.config.yaml\n',

@@ -6,6 +6,7 @@ import { GroupChecker, LiveChecker, verdictsOfShards, type Shard } from '../../c
 import { LOOPBACK, type Page, type Receiver } from '../../recorders/receiver/index.ts';
 import { reporters } from '../../report/index.ts';
 import { judgeRun, onlyIfSure, type SpecVerdict } from '../../checking/verdict/index.ts';
+import type { CheckOptions } from '../check-command.ts';
 import { limitOptions } from '../commands/limit-options.ts';
 import type { Problem } from '../files.ts';
 import { settleVerdicts } from '../input/conclude.ts';
@@ -15,16 +16,14 @@ import { openReceiver } from '../trace-sources/open-receiver.ts';
 import { ListenerResult } from './listener-result.ts';
 import { LiveLog } from './live-log.ts';
 import { Metrics } from './metrics.ts';
-import type { ConfigurableOptions } from './with-config.ts';
 
 /** The options of `asdrawn listen`. Durations are in milliseconds. */
-export interface ListenOptions extends ConfigurableOptions {
+export interface ListenOptions extends CheckOptions {
   readonly quietPeriod: number;
   readonly latePeriod: number;
   readonly maxTraceAge: number;
   readonly maxSpans?: number;
   readonly sampled?: boolean;
-  readonly saveResult?: string;
 }
 
 const OTLP_HTTP_PORT = 4318;

@@ -2,7 +2,10 @@ import type { Diagnostic, Read } from '../../base/diagnostics/index.ts';
 import { counted } from '../../base/text/index.ts';
 import { countsOfShards, countsText, verdictsOfShards } from '../../checking/live/index.ts';
 import { judgeRun } from '../../checking/verdict/index.ts';
+import type { CheckOptions } from '../check-command.ts';
 import { filesBelow, outputProblem, problem, type Problem } from '../files.ts';
+import { removeStaleReports } from '../gate/report-files.ts';
+import { projectOf } from '../gate/run-check.ts';
 import { settleVerdicts } from '../input/conclude.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
@@ -11,19 +14,18 @@ import { conclude, reportFiles } from '../write-reports.ts';
 import { alignResults } from './align-results.ts';
 import { readResult, runIdsOf, type SavedResult } from './result-file.ts';
 import { NOT_STARTED, withoutStartMark } from './save-result.ts';
-import { withConfig, type ConfigurableOptions } from './with-config.ts';
 
 type NamedResult = SavedResult & { readonly file: string };
 
 /** The options of `asdrawn merge`. */
-export interface MergeOptions extends ConfigurableOptions {
+export interface MergeOptions extends CheckOptions {
   /** The expected number of result files. */
   readonly shards?: number;
 }
 
 /** `asdrawn merge RESULT...`: combines saved results into one verdict, writes the reports and returns the exit code. */
 export async function mergeCommand(io: Io, paths: readonly string[], flags: MergeOptions): Promise<number> {
-  const options = (await withConfig(io, paths, flags))?.options;
+  const options = (await projectOf(io, paths, { ...flags, logs: [] }, removeStaleReports))?.options;
   if (options === undefined) return EXIT_AUTHOR_ERROR;
   const { value: shards, diagnostics: problems } = await readShards(paths);
   const blocked = await outputProblem(
@@ -32,7 +34,7 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Merg
   );
   if (printDiagnostics(io, blocked === null ? problems : [...problems, blocked.problem], new Map()))
     return EXIT_AUTHOR_ERROR;
-  const absences = [...shards.flatMap(failureToStart), ...wrongCount(paths, shards.length, options.shards)];
+  const absences = [...shards.flatMap(failureToStart), ...wrongCount(paths, shards.length, flags.shards)];
   const first = shards.find(hasSpecs);
   if (first === undefined) {
     printDiagnostics(io, absences, new Map());

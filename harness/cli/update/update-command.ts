@@ -4,8 +4,7 @@ import { editLines, type Refusal } from '../../authoring/update/index.ts';
 import { limitOptions } from '../commands/limit-options.ts';
 import { outputProblem, problem } from '../files.ts';
 import type { CheckFlags } from '../gate/check-flags.ts';
-import { findConfig, loadConfig } from '../gate/load-config.ts';
-import { mergeConfig } from '../gate/merge-config.ts';
+import { projectOf } from '../gate/run-check.ts';
 import { hasLostEvents } from '../input/conclude.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
@@ -48,11 +47,9 @@ export async function updateCommand(
   flags: UpdateFlags,
   unmaskedOut: Io['out'],
 ): Promise<number> {
-  const file = findConfig(flags.config);
-  const config = file === undefined ? undefined : (await loadConfig(io, file)).loaded;
-  if (config === null) return EXIT_AUTHOR_ERROR;
-  const { paths, options } =
-    config === undefined ? { paths: named, options: flags } : mergeConfig(config, named, { ...flags, logs: [] });
+  const project = await projectOf(io, named, { ...flags, logs: [] });
+  if (project === null) return EXIT_AUTHOR_ERROR;
+  const { paths, options } = project;
   if (paths.length === 0) {
     io.err("asdrawn update: missing required argument 'diagram'\nhint: name a file or folder with diagrams\n");
     return EXIT_AUTHOR_ERROR;
