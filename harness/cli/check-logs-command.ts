@@ -6,14 +6,14 @@ import { outputProblem, readText } from './files.ts';
 import type { CheckFlags } from './gate/check-flags.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
 import { traceReadOptions } from './input/trace-flags.ts';
-import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
+import { EXIT_AUTHOR_ERROR, refuse, type Io } from './io.ts';
 import { loadSpecs, type LoadedSpecs } from './specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 
 /** `asdrawn check SPEC… --logs A=FILE --logs B=FILE [--cut]`: checks logs that share no clock. */
 export async function checkLogsCommand(io: Io, paths: readonly string[], options: CheckFlags): Promise<number> {
   const named = namesOf(options);
-  if (typeof named === 'string') return refuse(io, named);
+  if (typeof named === 'string') return refuse(io, `asdrawn check: ${named}`);
   const loaded = await loadSpecs(paths, options);
   const contracts = loaded.specs.map(({ contract }) => contract);
   const sources = new Map(loaded.sources);
@@ -23,7 +23,7 @@ export async function checkLogsCommand(io: Io, paths: readonly string[], options
   const blocked = await outputProblem(reportFiles(options), sources.keys());
   if (blocked !== null) return printDiagnostics(io, [blocked.problem], sources) ? EXIT_AUTHOR_ERROR : 0;
   const unfit = problemOf(loaded, [...named.keys()]);
-  if (unfit !== null) return refuse(io, unfit);
+  if (unfit !== null) return refuse(io, `asdrawn check: ${unfit}`);
   const cut = options.cut === true || hasLostEvents(read.diagnostics);
   const checked = contracts.map((contract) => checkLogs(contract, read.value, { cut }));
   const { verdicts } = settleVerdicts(io, loaded, checked, read.diagnostics);
@@ -32,11 +32,6 @@ export async function checkLogsCommand(io: Io, paths: readonly string[], options
 
 /** The diagnostic for a trace without events. An empty log is valid here, and only gets a note in the verdict. */
 const SAW_NOTHING = 'TRC111';
-
-function refuse(io: Io, text: string): number {
-  io.err(`asdrawn check: ${text}\n`);
-  return EXIT_AUTHOR_ERROR;
-}
 
 function namesOf({
   logs,

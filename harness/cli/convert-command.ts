@@ -10,11 +10,10 @@ import {
   wholeFile,
 } from '../diagrams/diagram/index.ts';
 import { cellsOf, readAscii } from '../diagrams/dialects/index.ts';
+import { fileError, warning } from './files.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { readDiagrams } from './specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
-
-/** The notations that a diagram can be printed in. */
 
 export interface ConvertOptions {
   readonly to: 'mermaid' | 'ascii';
@@ -37,7 +36,7 @@ export async function convertCommand(
   const found: Diagnostic[] = [];
   const printed: string[] = [];
   for (const diagram of diagrams) {
-    const { text, told } = options.to === 'mermaid' ? asMermaid(diagram) : asArt(diagram);
+    const { text, told } = convert(diagram, options.to);
     if (text !== null) printed.push(diagrams.length > 1 ? `${captionOf(diagram, options.to)}${text}` : text);
     found.push(...told);
   }
@@ -55,22 +54,27 @@ interface Printed {
 const captionOf = ({ name }: Diagram, to: ConvertOptions['to']): string =>
   to === 'mermaid' ? `%% ${name.replace(/[\r\n]/g, ' ')}\n` : `${name.replace(/[\r\n]/g, ' ')}\n\n`;
 
+function convert(diagram: Diagram, to: ConvertOptions['to']): Printed {
+  if (diagram.dialect !== 'steps') return to === 'mermaid' ? asMermaid(diagram) : asArt(diagram);
+  const message = `"${diagram.name}" is a list of steps, which names no participants`;
+  return { text: null, told: [fileError('CLI142', diagram.file, message, 'only diagrams can be converted')] };
+}
+
 function asMermaid(diagram: Diagram): Printed {
-  if (diagram.dialect === 'steps') return stepsRefused(diagram);
   const told: Diagnostic[] = [];
   const unnamed = diagram.fragments.find(({ kind }) => kind === 'group' || kind === 'ref');
   if (unnamed !== undefined) {
     const name = unnamed.operands[0]?.guard ?? '';
     const message = `Mermaid has no ${unnamed.kind}: ${name === '' ? 'it becomes' : `"${name}" becomes`} a rect without a name`;
     const hint = 'put its name in a note; only the first group or reference is reported';
-    told.push(placed(problem(diagram, 'CLI143', 'warning', message, hint), unnamed.at));
+    told.push(placed(warning('CLI143', diagram.file, message, hint), unnamed.at));
   }
   const outside = diagram.messages.find(({ from, to }) => from === null || to === null);
   if (outside !== undefined) {
     const message =
       'Mermaid has no messages from or to the outside: they use the added participants "found" and "lost"';
     const hint = 'name the sender or receiver; only the first such message is reported';
-    told.push(placed(problem(diagram, 'CLI144', 'warning', message, hint), outside.at));
+    told.push(placed(warning('CLI144', diagram.file, message, hint), outside.at));
   }
   const [overtaken] = overtakings(diagram);
   const late = diagram.messages[overtaken?.first ?? -1];
@@ -78,7 +82,7 @@ function asMermaid(diagram: Diagram): Printed {
     const message = `Mermaid has no messages that overtake each other: ${late.text === '' ? 'this one' : `"${late.text}"`} is received where it is sent`;
     const hint =
       'keep the text diagram, or list both messages under "unordered" in the binding; only the first pair is reported';
-    told.push(placed(problem(diagram, 'CLI145', 'warning', message, hint), late.at));
+    told.push(placed(warning('CLI145', diagram.file, message, hint), late.at));
   }
   const [early] = marksMoved(diagram);
   if (early !== undefined) {
@@ -87,20 +91,18 @@ function asMermaid(diagram: Diagram): Printed {
     const [what, at] = 'on' in early ? ['bars', created?.at] : ['notes', early.at];
     const message = `Mermaid has no ${what} on a participant before its creation: this one moves to where ${created?.label ?? 'that'} is created`;
     const hint = 'draw it below the creation; only the first case is reported';
-    const found = problem(diagram, 'CLI146', 'warning', message, hint);
-    told.push(at === undefined ? found : placed(found, at));
+    told.push(placed(warning('CLI146', diagram.file, message, hint), at));
   }
   return { text: printMermaid(diagram), told };
 }
 
 /** Prints ASCII art and verifies it by parsing it again, because a label that contains lines may look like an arrow. */
 function asArt(diagram: Diagram): Printed {
-  if (diagram.dialect === 'steps') return stepsRefused(diagram);
   const shown = withBreaks(diagram);
   const text = printAscii(shown, cellsOf);
   if (text === null) {
     const message = `"${diagram.name}" is too large to be drawn`;
-    return { text, told: [problem(diagram, 'CLI140', 'error', message, 'convert it with --to mermaid')] };
+    return { text, told: [fileError('CLI140', diagram.file, message, 'convert it with --to mermaid')] };
   }
   const { value, diagnostics } = readAscii(text, wholeFile(diagram.file, diagram.name));
   const difference =
@@ -111,7 +113,7 @@ function asArt(diagram: Diagram): Printed {
   const message = `the text rendering of "${diagram.name}" does not read back as the same diagram: ${difference}`;
   return {
     text,
-    told: [problem(diagram, 'CLI141', 'warning', message, 'convert it with --to mermaid, or change that text')],
+    told: [warning('CLI141', diagram.file, message, 'convert it with --to mermaid, or change that text')],
   };
 }
 
@@ -165,27 +167,5 @@ function detailLost(drawn: Diagram, read: Diagram): string | undefined {
   return lost === undefined ? undefined : `${lost[0]} is lost or changed`;
 }
 
-const stepsRefused = (diagram: Diagram): Printed => ({
-  text: null,
-  told: [
-    problem(
-      diagram,
-      'CLI142',
-      'error',
-      `"${diagram.name}" is a list of steps, which names no participants`,
-      'only diagrams can be converted',
-    ),
-  ],
-});
-
-function problem(
-  { file }: Diagram,
-  code: string,
-  severity: 'error' | 'warning',
-  message: string,
-  hint: string,
-): Diagnostic {
-  return { code, severity, message, hint, file, line: 1, column: 1 };
-}
-
-const placed = (diagnostic: Diagnostic, { line, column }: Place): Diagnostic => ({ ...diagnostic, line, column });
+const placed = (diagnostic: Diagnostic, at: Place | undefined): Diagnostic =>
+  at === undefined ? diagnostic : { ...diagnostic, line: at.line, column: at.column };

@@ -4,7 +4,7 @@ import { hasErrors, printable, printableLines, type Diagnostic } from '../base/d
 import { shortenedLines } from '../report/index.ts';
 import { printComparison } from './diff-text.ts';
 import { problem } from './files.ts';
-import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
+import { EXIT_AUTHOR_ERROR, refuse, type Io } from './io.ts';
 import { loadSpecs, readDiagrams } from './specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 
@@ -35,12 +35,11 @@ export async function diffCommand(io: Io, fileA: string, fileB: string, options:
   const renames = (options.rename ?? []).map(splitRename);
   const pairs = pairLifelines(first, second, renames);
   const [wrong] = pairs.unknown;
-  if (wrong !== undefined) {
-    io.err(
-      `asdrawn diff: --rename "${wrong.join('=')}" must name one participant of each diagram\n${renameHint(first, second)}\n`,
+  if (wrong !== undefined)
+    return refuse(
+      io,
+      `asdrawn diff: --rename "${wrong.join('=')}" must name one participant of each diagram\n${renameHint(first, second)}`,
     );
-    return EXIT_AUTHOR_ERROR;
-  }
   const compare = (ignoreText: boolean): Comparison =>
     compareContracts(first, second, pairs.counterparts, { ignoreText });
   const ignoreText = options.ignoreText === true;

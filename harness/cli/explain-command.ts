@@ -4,7 +4,7 @@ import { shortenedLines } from '../report/index.ts';
 import { findConfig, loadConfig } from './gate/load-config.ts';
 import { withProjectSettings } from './gate/project-settings.ts';
 import type { SampleOptions } from './generate/sample-input.ts';
-import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
+import { EXIT_AUTHOR_ERROR, refuse, type Io } from './io.ts';
 import { loadSpecs, type SpecOptions } from './specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 import { hasTraceSource } from './trace-input.ts';
@@ -25,10 +25,8 @@ export async function explainCommand(io: Io, paths: readonly string[], flags: Ex
     if (printDiagnostics(io, diagnostics, sources)) return EXIT_AUTHOR_ERROR;
     return (await import('./explain-sample.ts')).explainWithSample(io, loaded, options);
   }
-  if (options.json === true) {
-    io.err('asdrawn explain: --json needs a trace\nhint: add --trace FILE, or a test command after --\n');
-    return EXIT_AUTHOR_ERROR;
-  }
+  if (options.json === true)
+    return refuse(io, 'asdrawn explain: --json needs a trace\nhint: add --trace FILE, or a test command after --');
   io.out(printableLines(shortenedLines(specs.map(({ contract }) => explainContract(contract)).join('\n'))));
   return printDiagnostics(io, diagnostics, sources) ? EXIT_AUTHOR_ERROR : 0;
 }

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { createReadStream } from 'node:fs';
+import { createReadStream, type Stats } from 'node:fs';
 import { access, constants, mkdir, readdir, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { TextDecoder } from 'node:util';
@@ -20,12 +20,7 @@ export async function readText(file: string): Promise<string | Problem> {
   try {
     return await textOf(createReadStream(file), file);
   } catch (error) {
-    return problem(
-      'CLI101',
-      file,
-      `cannot be read: ${reasonOf(error)}`,
-      'check the path, which is relative to the current folder',
-    );
+    return unreadable(file, error);
   }
 }
 
@@ -104,7 +99,7 @@ export async function writeText(file: string, text: string): Promise<Problem | n
   try {
     await makeFolder(dirname(file));
     const target = await realpath(file).catch(() => file);
-    const found = await stat(target).catch(() => null);
+    const found = await statOf(target);
     if (found !== null && !found.isFile()) await writeFile(target, text);
     else await replace(target, text);
     return null;
@@ -123,11 +118,7 @@ async function makeFolder(folder: string): Promise<void> {
   for (; !(await exists(above)) && above !== dirname(above); above = dirname(above)) missing.push(above);
   for (const next of [above, ...missing.reverse()])
     await mkdir(next).catch(async (error: unknown) => {
-      const isThere = await stat(next).then(
-        (found) => found.isDirectory(),
-        () => false,
-      );
-      if (!isThere) throw error;
+      if ((await statOf(next))?.isDirectory() !== true) throw error;
     });
 }
 
@@ -162,7 +153,7 @@ export async function outputProblem(
     const failed = await writable(file);
     if (failed !== null) return failed;
     const place = await placeOf(file);
-    const isFile = (await stat(place).catch(() => null))?.isFile();
+    const isFile = (await statOf(place))?.isFile();
     const use = taken.get(place) ?? (isFile === true ? await protectedContent(place, replaces) : undefined);
     if (use !== undefined) return problem('CLI109', file, `cannot be written: ${use}`, 'choose another output file');
     // Several outputs may share a device, such as standard output.
@@ -185,7 +176,7 @@ const placeOf = async (file: string): Promise<string> => {
 
 async function writable(file: string): Promise<Problem | null> {
   try {
-    const found = await stat(file).catch(() => null);
+    const found = await statOf(file);
     if (file === '' || found?.isDirectory() === true)
       return problem('CLI102', file, 'cannot be written: it is a folder', 'add a file name to the path');
     await makeFolder(dirname(file));
@@ -196,12 +187,10 @@ async function writable(file: string): Promise<Problem | null> {
   }
 }
 
-export async function exists(file: string): Promise<boolean> {
-  return stat(file).then(
-    () => true,
-    () => false,
-  );
-}
+/** Null if there is no such file, or it cannot be reached. */
+export const statOf = (file: string): Promise<Stats | null> => stat(file).catch(() => null);
+
+export const exists = async (file: string): Promise<boolean> => (await statOf(file)) !== null;
 
 /** The files that a path expands to: the path itself, or all files below a directory. */
 export interface FilesBelow {
@@ -242,12 +231,7 @@ export async function filesBelow(path: string, filesMax = WALK_FILES_MAX): Promi
     const strayLinks = links.length === 0 ? [] : await followLinks(path, links, found);
     return { isFolder: true, files: found.sort(), strayLinks };
   } catch (error) {
-    return problem(
-      'CLI101',
-      path,
-      `cannot be read: ${reasonOf(error)}`,
-      'check the path, which is relative to the current folder',
-    );
+    return unreadable(path, error);
   }
 }
 
@@ -268,15 +252,27 @@ async function followLinks(root: string, links: readonly string[], found: string
   return stray;
 }
 
-export function problem(code: string, file: string, message: string, hint: string): Problem {
-  return { problem: { code, severity: 'error', message, hint, file: file === '' ? '""' : file, line: 1, column: 1 } };
+/** An error about an entire file. */
+export function fileError(code: string, file: string, message: string, hint: string): Diagnostic {
+  return { code, severity: 'error', message, hint, file: file === '' ? '""' : file, line: 1, column: 1 };
 }
 
+export const problem = (...error: Parameters<typeof fileError>): Problem => ({ problem: fileError(...error) });
+
 /** A warning about an entire file. */
-export const warning = (code: string, file: string, message: string, hint: string): Diagnostic => ({
-  ...problem(code, file, message, hint).problem,
+export const warning = (...parts: Parameters<typeof fileError>): Diagnostic => ({
+  ...fileError(...parts),
   severity: 'warning',
 });
+
+/** The error for a file or folder that cannot be read. */
+const unreadable = (file: string, error: unknown): Problem =>
+  problem(
+    'CLI101',
+    file,
+    `cannot be read: ${reasonOf(error)}`,
+    'check the path, which is relative to the current folder',
+  );
 
 const REASONS: ReadonlyMap<string, string> = new Map([
   ['ENOENT', 'there is no such file'],

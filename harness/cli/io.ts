@@ -25,5 +25,11 @@ export interface Io {
 /** The exit code for an invalid diagram, binding, trace or command line. See docs/reference/verdicts.md. */
 export const EXIT_AUTHOR_ERROR = 2;
 
+/** Prints an error in the command line, and returns the exit code for it. */
+export function refuse(io: Io, message: string): number {
+  io.err(`${message}\n`);
+  return EXIT_AUTHOR_ERROR;
+}
+
 /** Erases a progress line. `err` escapes all control sequences, except this one at the start of a text on a terminal. */
 export const CLEAR_LINE = '\r\u001b[K';

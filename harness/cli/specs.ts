@@ -9,7 +9,7 @@ import {
 } from '../diagrams/contract/index.ts';
 import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
 import type { Diagram } from '../diagrams/diagram/index.ts';
-import { problem } from './files.ts';
+import { fileError, problem } from './files.ts';
 import { entriesFor, loadLock, type Lock, type LockOptions } from './gate/load-lock.ts';
 import { BindingFiles, type BindingOptions, type BindingsRead } from './input/binding-files.ts';
 import { findSpecs, type FoundDiagram, type SearchOptions } from './input/find-specs.ts';
@@ -198,7 +198,7 @@ function refuseUnboundList(entry: Entry): Entry {
   const hint = `to check the numbered list on line ${steps[0]?.at.line ?? 1} as a sequence of steps, give it a binding with \`asdrawn bind ${file} --trace FILE\``;
   return {
     ...entry,
-    diagnostics: [problem('DOC101', file, 'there is no sequence diagram in this document', hint).problem],
+    diagnostics: [fileError('DOC101', file, 'there is no sequence diagram in this document', hint)],
   };
 }
 
@@ -223,7 +223,7 @@ function compile(entry: Entry, all: readonly Entry[], options: SpecOptions): Rea
 
 function noSuchDiagram(known: readonly Diagram[], { diagram = '' }: SpecOptions): Diagnostic {
   const hint = `choose one of: ${known.map(({ name }) => name).join(', ')}`;
-  return problem('CLI106', known[0]?.file ?? '', `no diagram is called "${diagram}"`, hint).problem;
+  return fileError('CLI106', known[0]?.file ?? '', `no diagram is called "${diagram}"`, hint);
 }
 
 function compileOne(entry: Entry, inlined: Read<Diagram>, options: SpecOptions): Read<LoadedSpec | null> {

@@ -2,7 +2,7 @@
 import { hasErrors, type Diagnostic } from '../base/diagnostics/index.ts';
 import { pollRecords } from '../traces/trace/index.ts';
 import { endpointOptions } from './input/trace-flags.ts';
-import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
+import { EXIT_AUTHOR_ERROR, refuse, type Io } from './io.ts';
 import { shellWord } from './shell-word.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 import { commandArguments } from './trace-sources/command-arguments.ts';
@@ -36,10 +36,7 @@ export async function withTrace(
   use: (opened: OpenedTrace) => Promise<number>,
 ): Promise<number> {
   const usageError = problemOfSource(options);
-  if (usageError !== null) {
-    io.err(`${usageError}\n`);
-    return EXIT_AUTHOR_ERROR;
-  }
+  if (usageError !== null) return refuse(io, usageError);
   const resources: { readonly dispose: () => Promise<void> }[] = [];
   const own: OpenContext['own'] = (resource) => {
     resources.push(resource);

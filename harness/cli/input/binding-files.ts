@@ -3,7 +3,7 @@ import { basename, dirname, join, parse } from 'node:path';
 import { type Binding, readBinding } from '../../diagrams/contract/index.ts';
 import { type Diagnostic, editDistance, type Read } from '../../base/diagnostics/index.ts';
 import { bindingFileOf, findBindingFile } from '../binding-file.ts';
-import { problem, readText, warning } from '../files.ts';
+import { fileError, readText, warning } from '../files.ts';
 
 /** Options that choose binding files. */
 export interface BindingOptions {
@@ -56,12 +56,12 @@ export class BindingFiles {
     const diagnostics: Diagnostic[] = [];
     if (name !== undefined && !this.#hasVariant)
       diagnostics.push(
-        problem(
+        fileError(
           'CLI302',
           paths[0] ?? '',
           `no diagram has a binding named DIAGRAM.${name}.bindings.yaml`,
           'check the name given to --bindings',
-        ).problem,
+        ),
       );
     const listings = new Map<string, readonly string[]>();
     for (const spec of this.#specs) {

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { type Diagnostic, hasErrors, type Read } from '../../base/diagnostics/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import { fileTypeOf, type IncludeResolver, loadDocument, mentionsDiagram } from '../../diagrams/dialects/lazy.ts';
-import { exists, filesBelow, problem, readText, warning } from '../files.ts';
+import { exists, fileError, filesBelow, problem, readText, warning } from '../files.ts';
 import { createIncludeResolver } from './includes.ts';
 import { isOwnReport } from './protected-files.ts';
 import { diagramsInOtherFiles } from './source-drawings.ts';
@@ -61,12 +61,12 @@ export async function findSpecs(paths: readonly string[], options: SearchOptions
     const isEmptyFolder = files[0] !== path && files.every((file) => counts.get(resolve(file)) === 0);
     if (isEmptyFolder && !hasErrors(found.diagnostics))
       found.diagnostics.push(
-        problem(
+        fileError(
           'CLI105',
           path,
           'no file in this folder contains a sequence diagram',
           'check the path; docs/reference/finding-diagrams.md lists the supported formats',
-        ).problem,
+        ),
       );
   }
   const own = found.diagrams.filter(({ isNamed, value: { file } }) => isNamed || !isIncludedPart(file, included));

@@ -3,7 +3,7 @@ import { outputProblem } from '../files.ts';
 import { removeStaleReports } from '../gate/report-files.ts';
 import { projectOf } from '../gate/run-check.ts';
 import { interruptible } from '../interrupt.ts';
-import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
+import { EXIT_AUTHOR_ERROR, refuse, type Io } from '../io.ts';
 import { loadSpecs } from '../specs.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
 import { conclude, reportFiles } from '../write-reports.ts';
@@ -15,12 +15,11 @@ export async function listenCommand(io: Io, named: readonly string[], flags: Lis
   if (project === null) return EXIT_AUTHOR_ERROR;
   const { paths } = project;
   const options = { ...project.options, ...flags };
-  if (paths.length === 0) {
-    io.err(
-      'asdrawn listen: no diagrams were given\nhint: name a file or folder, or list "specs" in asdrawn.config.yaml\n',
+  if (paths.length === 0)
+    return refuse(
+      io,
+      'asdrawn listen: no diagrams were given\nhint: name a file or folder, or list "specs" in asdrawn.config.yaml',
     );
-    return EXIT_AUTHOR_ERROR;
-  }
   const loaded = await loadSpecs(paths, options);
   const { sources } = loaded;
   // A listener runs for a long time, so every error that can be found now stops it from starting.

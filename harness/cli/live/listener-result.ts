@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { copyFile, stat } from 'node:fs/promises';
+import { copyFile } from 'node:fs/promises';
 import { printable, type Diagnostic } from '../../base/diagnostics/index.ts';
 import { sumOfShards, withFewerDetails, type Shard } from '../../checking/live/index.ts';
-import { problem, reasonOf, writeText, type Problem } from '../files.ts';
+import { problem, reasonOf, statOf, writeText, type Problem } from '../files.ts';
 import { writeOutput } from '../gate/write-output.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
@@ -40,7 +40,7 @@ export class ListenerResult {
   /** Takes over the result that is already in the file, and writes the first checkpoint. */
   async begin(): Promise<Problem | null> {
     if (this.#file === undefined) return null;
-    this.#hasCheckpoints = (await stat(this.#file).catch(() => null))?.isFile() ?? true;
+    this.#hasCheckpoints = (await statOf(this.#file))?.isFile() ?? true;
     return ((await isResultFile(this.#file)) ? await this.#resume(this.#file) : null) ?? this.checkpoint();
   }
 

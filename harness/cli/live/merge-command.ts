@@ -3,7 +3,7 @@ import { counted } from '../../base/text/index.ts';
 import { countsOfShards, countsText, verdictsOfShards } from '../../checking/live/index.ts';
 import { judgeRun } from '../../checking/verdict/index.ts';
 import type { CheckOptions } from '../check-command.ts';
-import { filesBelow, outputProblem, problem, type Problem } from '../files.ts';
+import { fileError, filesBelow, outputProblem, problem, type Problem } from '../files.ts';
 import { removeStaleReports } from '../gate/report-files.ts';
 import { projectOf } from '../gate/run-check.ts';
 import { settleVerdicts } from '../input/conclude.ts';
@@ -77,16 +77,16 @@ function wrongCount([path = '']: readonly string[], found: number, expected = fo
   if (found === expected) return [];
   const hint =
     found < expected ? 'find the shard that wrote no result, and repeat it' : 'remove the results of earlier runs';
-  return [problem('CLI426', path, `--shards is ${expected}, but the number of results is ${found}`, hint).problem];
+  return [fileError('CLI426', path, `--shards is ${expected}, but the number of results is ${found}`, hint)];
 }
 
 const unfinishedError = ({ file }: NamedResult): Diagnostic =>
-  problem(
+  fileError(
     'CLI427',
     file,
     'this result is unfinished: its listener is still running, or was killed in this or an earlier run, so traces may be missing',
     'stop listeners with SIGTERM before merging; to forget an earlier kill, delete the file before the next start',
-  ).problem;
+  );
 
 async function readShards(paths: readonly string[]): Promise<Read<readonly NamedResult[]>> {
   const shards: NamedResult[] = [];

@@ -1,10 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { stat } from 'node:fs/promises';
 import { emptyResult, type StreamedCheck } from '../../checking/checker/index.ts';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { planOfResult, specResultOf } from '../../checking/live/index.ts';
 import { maskData } from '../../base/secrets/index.ts';
-import { exists, problem, writeText } from '../files.ts';
+import { exists, problem, statOf, writeText } from '../files.ts';
 import { writeOutput } from '../gate/write-output.ts';
 import { readStart } from '../input/file-start.ts';
 import type { Io } from '../io.ts';
@@ -67,7 +66,7 @@ export const withoutStartMark = (result: SavedResult): SavedResult => ({
 
 /** Whether a regular file begins like a result. Opening a named pipe to read it would block. */
 export const isResultFile = async (file: string): Promise<boolean> =>
-  (await stat(file).catch(() => null))?.isFile() === true && isResultText((await readStart(file, 100)).toString());
+  (await statOf(file))?.isFile() === true && isResultText((await readStart(file, 100)).toString());
 
 /** Writes a result file. Prints and returns the error, if there is one. */
 export async function saveResult(

@@ -3,7 +3,7 @@ import { readdir } from 'node:fs/promises';
 import { someOf } from '../../base/text/index.ts';
 import type { CallsSession, CallsSummary } from '../../recorders/calls/index.ts';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
-import { problem, reasonOf, warning, type Problem } from '../files.ts';
+import { fileError, problem, reasonOf, warning, type Problem } from '../files.ts';
 import { unsupportedLanguage } from './sdk-hints.ts';
 import { COMMAND_SOURCE, type OpenContext } from './types.ts';
 
@@ -39,12 +39,7 @@ export async function callsDiagnostics(
   if (summary.callCount > 0) return gaps;
   const [why, hint] = unsupportedLanguage(command, await readdir('.').catch(() => [])) ?? whyEmpty(session, summary);
   const message = `--calls recorded nothing, because ${why}`;
-  return [
-    ...gaps,
-    hasSpans
-      ? warning('CLI450', COMMAND_SOURCE, message, hint)
-      : problem('CLI450', COMMAND_SOURCE, message, hint).problem,
-  ];
+  return [...gaps, (hasSpans ? warning : fileError)('CLI450', COMMAND_SOURCE, message, hint)];
 }
 
 function whyEmpty({ plan, languages }: CallsSession, summary: CallsSummary): readonly [why: string, hint: string] {

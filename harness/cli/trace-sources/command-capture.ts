@@ -6,7 +6,7 @@ import { isHttpTarget, startCapture, type Capture, type CaptureResult } from '..
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { proxyExemption, type Environment } from '../../recorders/receiver/index.ts';
 import { encodeOtlpJson, lossDocument, otlpJsonEditor, type ByteInput } from '../../traces/spans/index.ts';
-import { problem, reasonOf, warning, type Problem } from '../files.ts';
+import { fileError, problem, reasonOf, warning, type Problem } from '../files.ts';
 import { wordsOf } from './sdk-hints.ts';
 import { COMMAND_SOURCE, MEBIBYTE, type OpenContext, type TraceOptions } from './types.ts';
 
@@ -90,7 +90,7 @@ export function captureProblems(
   if (result.messagesMax !== undefined) {
     const message = `the recorded streams have more than ${result.messagesMax.toLocaleString('en-US')} messages, which is too many to check`;
     const hint = 'run fewer tests or shorter streams, or raise --max-capture-mb: each MiB allows 128 messages';
-    return [problem('CLI442', COMMAND_SOURCE, message, hint).problem];
+    return [fileError('CLI442', COMMAND_SOURCE, message, hint)];
   }
   const reasons = result.idleTargets.map(({ variable }): Reason => [
     `no request reached the proxy in ${variable}`,
@@ -103,11 +103,7 @@ export function captureProblems(
       'check that the service runs at that URL; for a private certificate, set NODE_EXTRA_CA_CERTS',
     ]);
   if (options.capture === true && result.exchanges.length === 0) reasons.unshift(preloadReason(result, options));
-  return reasons.map(([message, hint]) =>
-    hasTrace
-      ? warning('CLI440', COMMAND_SOURCE, message, hint)
-      : problem('CLI440', COMMAND_SOURCE, message, hint).problem,
-  );
+  return reasons.map((reason) => (hasTrace ? warning : fileError)('CLI440', COMMAND_SOURCE, ...reason));
 }
 
 type Reason = readonly [message: string, hint: string];

@@ -1,7 +1,7 @@
 import type { Diagnostic, Read } from '../../base/diagnostics/index.ts';
 import { canReadZstd, headOf, holdsSpans, isZstd, openSpanSource, type ByteInput } from '../../traces/spans/index.ts';
 import { collectTrace, type EventSource, type Trace } from '../../traces/trace/index.ts';
-import { problem, type Problem } from '../files.ts';
+import { fileError, problem, type Problem } from '../files.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
 import { formats } from './formats.ts';
 import { formatProblems, openNative } from './native-content.ts';
@@ -104,6 +104,6 @@ async function loadUpTo(source: EventSource, eventsMax: number): Promise<Read<Tr
   const message = `this command holds the trace in memory, and it has more than ${eventsMax} events`;
   return {
     ...read,
-    diagnostics: [problem('CLI405', source.name, message, 'use a shorter recording, or raise --max-spans').problem],
+    diagnostics: [fileError('CLI405', source.name, message, 'use a shorter recording, or raise --max-spans')],
   };
 }

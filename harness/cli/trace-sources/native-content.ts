@@ -9,7 +9,7 @@ import {
   type Trace,
   type TraceReadOptions,
 } from '../../traces/trace/index.ts';
-import { problem, textOf, type Problem } from '../files.ts';
+import { fileError, problem, textOf, type Problem } from '../files.ts';
 import { formats } from './formats.ts';
 import { STREAM_BYTES_MIN } from './spool.ts';
 import { NATIVE_FIELD, unreadable } from './trace-files.ts';
@@ -62,7 +62,7 @@ export async function formatProblems(inputs: readonly ByteInput[]): Promise<read
     if (NATIVE_FIELD.test((await headOf(bytesOf(input), HEAD_BYTES)).toString('latin1', 0, HEAD_BYTES))) continue;
     const { value, diagnostics } = await sampleOf(input, { partial: true });
     if (value.events.length === 0 && hasErrors(diagnostics))
-      problems.push(problem('CLI406', input.name, 'this is not a known trace format', hint).problem);
+      problems.push(fileError('CLI406', input.name, 'this is not a known trace format', hint));
   }
   return problems;
 }

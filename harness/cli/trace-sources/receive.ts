@@ -11,7 +11,7 @@ import type { Capture } from '../../recorders/capture/index.ts';
 import { hasErrors, type Diagnostic } from '../../base/diagnostics/index.ts';
 import { RECEIVER_SOURCE, type Receiver } from '../../recorders/receiver/index.ts';
 import { decodeOtlpJson, isOtlpJson, lossDocument, type ByteInput } from '../../traces/spans/index.ts';
-import { outputProblem, problem, reasonOf, type Problem } from '../files.ts';
+import { fileError, outputProblem, problem, reasonOf, type Problem } from '../files.ts';
 import { interruptible, type Interruption } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
@@ -156,7 +156,7 @@ async function record(
   trial?.onEnd({ failure: failure?.message ?? null, timedOutAtMs: ended.timedOutAtMs, isPrompt });
   if (failure === undefined || trial !== undefined) return { diagnostics };
   await recording.write(lossDocument(`${ended.failure}, so ${calls === undefined ? 'spans' : 'calls'} may be missing`));
-  const error = problem('CLI415', COMMAND_SOURCE, failure.message, failure.hint).problem;
+  const error = fileError('CLI415', COMMAND_SOURCE, failure.message, failure.hint);
   return { diagnostics, failure: { error, exitCode: interruption.code() ?? EXIT_AUTHOR_ERROR } };
 }
 

@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { contentOf, headOf, holdsSpans, type ByteInput } from '../../traces/spans/index.ts';
-import { filesBelow, problem, reasonOf, type Problem } from '../files.ts';
+import { filesBelow, problem, reasonOf, warning, type Problem } from '../files.ts';
 import { hasTraceExtension } from './file-names.ts';
 import { formats } from './formats.ts';
 import { CHUNK_BYTES, Spool } from './spool.ts';
@@ -95,10 +95,8 @@ async function classify(input: ByteInput): Promise<'trace' | 'other-json' | 'oth
   return head.includes(':') || /[\]}]\s*$/.test(head) || !hasTraceExtension(input.name) ? 'other-json' : 'trace';
 }
 
-const skipped = (file: string, reason: string): Diagnostic => ({
-  ...problem('CLI402', file, `skipped: ${reason}`, 'if this is a trace, pass it to --trace by name').problem,
-  severity: 'warning',
-});
+const skipped = (file: string, reason: string): Diagnostic =>
+  warning('CLI402', file, `skipped: ${reason}`, 'if this is a trace, pass it to --trace by name');
 
 async function readStdin(context: OpenContext): Promise<RawTrace> {
   const { io } = context;

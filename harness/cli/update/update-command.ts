@@ -7,7 +7,7 @@ import type { CheckFlags } from '../gate/check-flags.ts';
 import { projectOf } from '../gate/run-check.ts';
 import { hasLostEvents } from '../input/conclude.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
-import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
+import { EXIT_AUTHOR_ERROR, refuse, type Io } from '../io.ts';
 import { loadSpecs, type LoadedSpecs } from '../specs.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
 import { withTrace, type OpenedTrace } from '../trace-input.ts';
@@ -50,10 +50,8 @@ export async function updateCommand(
   const project = await projectOf(io, named, { ...flags, logs: [] });
   if (project === null) return EXIT_AUTHOR_ERROR;
   const { paths, options } = project;
-  if (paths.length === 0) {
-    io.err("asdrawn update: missing required argument 'diagram'\nhint: name a file or folder with diagrams\n");
-    return EXIT_AUTHOR_ERROR;
-  }
+  if (paths.length === 0)
+    return refuse(io, "asdrawn update: missing required argument 'diagram'\nhint: name a file or folder with diagrams");
   const loaded = await loadSpecs(paths, options);
   if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   const blocked = await outputProblem([options.saveTrace], loaded.sources.keys(), { replaces: 'trace' });

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { access, chmod, constants, readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { problem, reasonOf, type Problem } from '../files.ts';
+import { problem, reasonOf, statOf, type Problem } from '../files.ts';
 import type { FileChange } from './plan.ts';
 
 const BOM = '\ufeff';
@@ -16,7 +16,7 @@ const ENCODINGS: readonly ((text: string) => Buffer)[] = [
 ];
 
 const bytesOf = async (file: string): Promise<Buffer | null> =>
-  (await stat(file).catch(() => null))?.isFile() === true ? readFile(file) : null;
+  (await statOf(file))?.isFile() === true ? readFile(file) : null;
 
 /** Adds the byte order mark of a UTF-8 file to both versions, so that a diff applies to its first line. */
 export async function withByteOrderMark(change: FileChange): Promise<FileChange> {
