@@ -20,7 +20,7 @@ import { writeWithBackup } from './generate/backup.ts';
 import { bindingSummary, strengthLine, type Measured } from './generate/binding-summary.ts';
 import { emptySample, fail, withSample, type SampleOptions } from './generate/sample-input.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
-import { shellWord } from './shell-word.ts';
+import { flagsText, shellWord } from './shell-word.ts';
 import { readDiagrams } from './specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 import { withProgress } from './streaming/progress-line.ts';
@@ -44,7 +44,8 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
   const inlined = withoutProse(diagrams).map((diagram) => inlineReferences(diagram, all));
   if (printDiagnostics(io, [...diagnostics, ...inlined.flatMap((one) => one.diagnostics)], sources))
     return EXIT_AUTHOR_ERROR;
-  const files = [...new Set(inlined.map(({ value }) => value.file))];
+  const wanted = inlined.map(({ value }) => value);
+  const files = [...new Set(wanted.map(({ file }) => file))];
   if (files.length > 1 && options.out !== undefined)
     return fail(
       io,
@@ -55,14 +56,15 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
         'name the file, or leave out --out',
       ),
     );
-  if (printDiagnostics(io, inlined.flatMap(compileErrors), sources)) return EXIT_AUTHOR_ERROR;
+  const compiled = wanted.map((diagram) => compileContract(diagram, []));
+  if (printDiagnostics(io, compiled.flatMap(compileErrors), sources)) return EXIT_AUTHOR_ERROR;
   const outputs = new Map<string, string>();
   for (const file of files) outputs.set(file, options.out ?? (await usualFileOf(file)));
   for (const out of outputs.values()) {
     const refused = await refusalOf(out, options, [...sources.keys(), ...[options.trace ?? []].flat()]);
     if (refused !== null) return fail(io, refused);
   }
-  const contracts = inlined.map(({ value }) => compileContract(value, []).value);
+  const contracts = compiled.map(({ value }) => value);
   return withSample(
     io,
     { ...options, callsRequest: { contracts, isForBinding: true }, keepsRecording: true },
@@ -73,15 +75,10 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
       const sample = sampleOf(trace, options.sampleEvents);
       const written: Completed[] = [];
       const entries: NewEntry[] = [];
-      const drafts = await draftBindings(
-        io,
-        inlined.map(({ value }) => value),
-        sample,
-        options,
-      );
+      const drafts = await draftBindings(io, wanted, sample, options);
       const judged = judgeTogether(drafts, sample.withCalls ?? sample.trace);
       for (const [file, out] of outputs) {
-        const own = inlined.map(({ value }) => value).filter((diagram) => diagram.file === file);
+        const own = wanted.filter((diagram) => diagram.file === file);
         const count = all.filter((diagram) => diagram.file === file).length;
         const bound = drafts.flatMap((draft, at) =>
           draft.diagram.file === file
@@ -111,13 +108,8 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
       }
       const unlocked = await addToLock(io, entries);
       if (unlocked !== null) return fail(io, unlocked);
-      const flags = [
-        ...(options.out === undefined || options.out === (await usualFileOf(files[0] ?? spec))
-          ? []
-          : ['--binding', options.out]),
-        ...(options.diagram === undefined ? [] : ['--diagram', options.diagram]),
-      ];
-      const args = `${[spec, ...flags].map(shellWord).join(' ')} ${traceArguments(options)}`;
+      const binding = options.out === (await usualFileOf(files[0] ?? spec)) ? undefined : options.out;
+      const args = `${shellWord(spec)}${flagsText({ binding, diagram: options.diagram })} ${traceArguments(options)}`;
       io.out(`next: ${io.command} check ${args}\n`);
       if (written.some(({ binding }) => binding.sample?.outcome === 'violates'))
         io.out(`if the code is right, see the edit that the diagram needs: ${io.command} update ${args}\n`);
@@ -148,8 +140,8 @@ function draftBindings(io: Io, diagrams: readonly Diagram[], sample: Sample, opt
 }
 
 /** The diagram's compile errors, except CON106 (a step without an entry), which the generated binding will resolve. */
-const compileErrors = ({ value }: Read<Diagram>): readonly Diagnostic[] =>
-  compileContract(value, []).diagnostics.filter(({ severity, code }) => severity === 'error' && code !== 'CON106');
+const compileErrors = ({ diagnostics }: Read<unknown>): readonly Diagnostic[] =>
+  diagnostics.filter(({ severity, code }) => severity === 'error' && code !== 'CON106');
 
 /**
  * Leaves out numbered lists if there are real diagrams too, because a binding would turn a list into a contract.

@@ -20,7 +20,7 @@ import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
 import { interruptible } from './interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { heldInvariants, scenarioView, withInvariants } from './scenario-view.ts';
-import { shellWord } from './shell-word.ts';
+import { flagsText, shellWord } from './shell-word.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
 import { endpointHints, requestHint } from './target/hints.ts';
 import { targetFiles, targetFlags, type TargetOptions } from './target/options.ts';
@@ -160,24 +160,23 @@ function replayCommand(io: Io, paths: readonly string[], options: ConformanceOpt
   return [
     `${io.command} conformance ${paths.map(shellWord).join(' ')}`,
     targetFlags(options),
-    formatFlags({ system, scenario, 'wait-timeout': waitTimeout === undefined ? undefined : `${waitTimeout}ms` }),
+    flagsText({ system, scenario, 'wait-timeout': waitTimeout === undefined ? undefined : `${waitTimeout}ms` }),
     judgementFlags(options),
-    formatFlags({ 'min-coverage': minCoverage?.toString() }),
-    sure === true ? ' --sure' : '',
+    flagsText({ 'min-coverage': minCoverage, sure }),
   ].join('');
 }
 
 /** The flags that change how specs are checked, for a replay command. */
 export const judgementFlags = ({ order, diagram, binding, bindings, errata, config }: SpecOptions): string =>
-  formatFlags({ order, diagram, binding, bindings }) +
-  (errata === false ? ' --no-errata' : '') +
-  (config === false ? ' --no-config' : formatFlags({ config }));
-
-function formatFlags(flags: Readonly<Record<string, string | undefined>>): string {
-  return Object.entries(flags)
-    .map(([name, value]) => (value === undefined ? '' : ` --${name} ${shellWord(value)}`))
-    .join('');
-}
+  flagsText({
+    order,
+    diagram,
+    binding,
+    bindings,
+    'no-errata': errata === false,
+    'no-config': config === false,
+    config,
+  });
 
 function fail(io: Io, failure: Failure | Problem): number {
   if ('problem' in failure) printDiagnostics(io, [failure.problem], new Map());

@@ -2,30 +2,31 @@ import { storiesOf } from '../diagrams/contract/index.ts';
 import type { Diagram } from '../diagrams/diagram/index.ts';
 import type { TextOptions } from '../report/index.ts';
 import type { SpecVerdict } from '../checking/verdict/index.ts';
-import type { NativeTraceFlags } from './input/trace-flags.ts';
+import type { CheckFlags } from './gate/check-flags.ts';
 import type { Io } from './io.ts';
-import { shellWord } from './shell-word.ts';
-import type { LoadedSpecs, SpecOptions } from './specs.ts';
-import { traceArguments, type TraceOptions } from './trace-input.ts';
-
-type Options = SpecOptions &
-  TraceOptions &
-  NativeTraceFlags & { readonly isFromConfig?: boolean; readonly logs?: readonly string[]; readonly partial?: boolean };
+import { flagsText, shellWord } from './shell-word.ts';
+import type { LoadedSpecs } from './specs.ts';
+import { traceArguments } from './trace-input.ts';
 
 /** The commands that a report offers for a diagram. They select the same diagram, binding and trace as this run. */
 export function nextCommands(
   io: Io,
   specs: readonly SpecVerdict[],
   { loaded, sources }: { readonly loaded: LoadedSpecs; readonly sources: ReadonlyMap<string, string> },
-  options: Options,
+  options: Partial<CheckFlags>,
 ): NonNullable<TextOptions['commandsFor']> {
   // Standard input cannot be read again.
   const source = [options.trace].flat().includes('-') ? '--trace FILE' : traceArguments(options);
-  const trace = [
-    ...flag('time-unit', options.timeUnit),
-    ...(options.partial === true ? ['--partial'] : []),
-    source,
-  ].join(' ');
+  const trace = `${flagsText({ 'time-unit': options.timeUnit, partial: options.partial })} ${source}`;
+  const { binding, bindings, order, errata, config, isFromConfig = false } = options;
+  const settings = flagsText({
+    binding,
+    bindings,
+    order,
+    'no-errata': errata === false,
+    'no-config': config === false,
+    config,
+  });
   return (verdict) => {
     const { file, name, dialect } = verdict.spec;
     const { diagram, contract } =
@@ -36,24 +37,14 @@ export function nextCommands(
     const isUnproven =
       !hasHeld && /^# With this binding, the sample violates/mu.test(sources.get(verdict.binding ?? '') ?? '');
     const sharesFile = specs.filter(({ spec }) => spec.file === file).length > 1;
-    const selection = [
-      shellWord(file),
-      ...flag('diagram', sharesFile ? name : options.diagram),
-      ...flag('binding', options.binding),
-      ...flag('bindings', options.bindings),
-      ...flag('order', options.order),
-      ...(options.errata === false ? ['--no-errata'] : []),
-      ...(options.config === false ? ['--no-config'] : flag('config', options.config)),
-    ].join(' ');
+    const selection = shellWord(file) + flagsText({ diagram: sharesFile ? name : options.diagram }) + settings;
     const canUpdate = dialect !== 'steps' && (options.logs ?? []).length === 0;
     return {
-      ...(canUpdate && { update: `${io.command} update ${selection} ${trace}` }),
-      accept: [io.command, 'check --update-lock', ...(options.isFromConfig === true ? [] : [selection, trace])].join(
-        ' ',
-      ),
-      bind: `${io.command} bind ${[shellWord(file), source].join(' ')}`,
+      ...(canUpdate && { update: `${io.command} update ${selection}${trace}` }),
+      accept: `${io.command} check --update-lock${isFromConfig ? '' : ` ${selection}${trace}`}`,
+      bind: `${io.command} bind ${shellWord(file)} ${source}`,
       explain: `${io.command} explain ${selection}`,
-      settle: [io.command, 'review', ...(options.isFromConfig === true ? [] : [shellWord(file), source])].join(' '),
+      settle: `${io.command} review${isFromConfig ? '' : ` ${shellWord(file)} ${source}`}`,
       stories,
       ...(isUnproven && { review: `${io.command} explain ${selection} ${source}` }),
     };
@@ -71,6 +62,3 @@ function suspectedStories(diagram: Diagram, { arrows, instances, outcome, isOfCa
       : blamed.length > (isMarked ? 0 : 1) && instances.every((one) => one.outcome !== 'conforms');
   return isSuspect ? stories.map(({ message }) => message) : [];
 }
-
-const flag = (name: string, value: string | undefined): readonly string[] =>
-  value === undefined ? [] : [`--${name} ${shellWord(value)}`];

@@ -1,6 +1,13 @@
 /** An argument as it can be pasted into the platform's shell. */
 export const shellWord = (text: string): string => (process.platform === 'win32' ? windowsWord : posixWord)(text);
 
+/** The flags that have a value or are true, each after a space. */
+export const flagsText = (flags: Readonly<Record<string, string | number | boolean | undefined>>): string =>
+  Object.entries(flags)
+    .filter(([, value]) => value !== undefined && value !== false)
+    .map(([name, value]) => (value === true ? ` --${name}` : ` --${name} ${shellWord(String(value))}`))
+    .join('');
+
 const posixWord = (text: string): string =>
   /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 
