@@ -49,7 +49,8 @@ export async function diffCommand(io: Io, fileA: string, fileB: string, options:
       ([one, other]) =>
         `"${one}" is paired with "${other}", by position; --rename "${one}=${other}" makes that explicit`,
     ),
-    ...aloneRemarks(pairs.alone),
+    ...aloneRemarks(pairs.alone.first, 'second'),
+    ...aloneRemarks(pairs.alone.second, 'first'),
     ...(comparison.kind === 'different' && !ignoreText && compare(true).kind === 'same'
       ? ['only texts differ: with --ignore-text the order is the same']
       : []),
@@ -84,11 +85,9 @@ async function compileAll(
   diagram: string | undefined,
   { bound, order }: DiffOptions,
 ): Promise<Omit<LoadedOne, 'contract'> & { readonly contracts: readonly Contract[] }> {
+  const ordering = order === undefined ? {} : { order };
   if (bound === true) {
-    const loaded = await loadSpecs([file], {
-      ...(diagram === undefined ? {} : { diagram }),
-      ...(order === undefined ? {} : { order }),
-    });
+    const loaded = await loadSpecs([file], { ...ordering, ...(diagram !== undefined && { diagram }) });
     return { ...loaded, contracts: loaded.specs.map(({ contract }) => contract) };
   }
   const { diagrams: read, all, diagnostics: found, sources } = await readDiagrams([file], diagram);
@@ -101,7 +100,7 @@ async function compileAll(
     const refused = problem('CLI121', file, `"${steps.name}" is a list of steps, which has no arrows to compare`, hint);
     return { contracts: [], diagnostics: [...diagnostics, refused.problem], sources };
   }
-  const compiled = diagrams.map((one) => compileContract(one, [], order === undefined ? {} : { order }));
+  const compiled = diagrams.map((one) => compileContract(one, [], ordering));
   return {
     contracts: compiled.map(({ value }) => value),
     diagnostics: [...diagnostics, ...compiled.flatMap((one) => one.diagnostics)],
@@ -119,14 +118,5 @@ function renameHint(...contracts: readonly [Contract, Contract]): string {
   return `hint: write --rename "NAME_IN_A=NAME_IN_B"; there are ${a ?? ''}; and ${b ?? ''}`;
 }
 
-function aloneRemarks({
-  first,
-  second,
-}: {
-  readonly first: readonly string[];
-  readonly second: readonly string[];
-}): string[] {
-  const side = (names: readonly string[], where: string): string[] =>
-    names.map((name) => `"${name}" has no counterpart in the ${where} diagram; use --rename to pair it`);
-  return [...side(first, 'second'), ...side(second, 'first')];
-}
+const aloneRemarks = (names: readonly string[], other: string): string[] =>
+  names.map((name) => `"${name}" has no counterpart in the ${other} diagram; use --rename to pair it`);

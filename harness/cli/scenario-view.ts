@@ -38,11 +38,7 @@ export function withInvariants(
 
 /** A failed invariant as verdicts list it, with the location of each event in the trace. */
 export function failedInvariant(
-  {
-    name,
-    message,
-    events,
-  }: { readonly name: string; readonly message: string; readonly events?: readonly TraceEvent[] },
+  { name, message, events }: Pick<FailedInvariant, 'name' | 'message'> & { readonly events?: readonly TraceEvent[] },
   trace: Trace,
 ): FailedInvariant {
   const requirement = requirementOf(name);

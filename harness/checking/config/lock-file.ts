@@ -36,11 +36,7 @@ export function readLock(source: string, file: string): Read<readonly LockedDiag
   if (marker < 0) return readVersion(text, file);
   const sides = ['$1', '$2'].map((side) => readVersion(text.replace(CONFLICT, side), file));
   const newer = sides.flatMap(({ diagnostics }) => diagnostics).filter(({ code }) => code === NEWER_LOCK);
-  const conflict = errorAt(file, marker + 1, {
-    code: 'CFG108',
-    message: 'the lock file has a merge conflict',
-    hint: REPAIR,
-  });
+  const conflict = errorAt(file, marker + 1, 'CFG108', 'the lock file has a merge conflict');
   return { value: merged(sides.flatMap(({ value }) => value)), diagnostics: [conflict, ...newer.slice(0, 1)] };
 }
 
@@ -48,17 +44,13 @@ function readVersion(text: string, file: string): Read<readonly LockedDiagram[]>
   const lineCounter = new LineCounter();
   const document = parseDocument(text, { lineCounter, prettyErrors: false });
   const invalid = (offset: number, message: string): Diagnostic =>
-    errorAt(file, lineCounter.linePos(offset).line, {
-      code: 'CFG109',
-      message: `the lock file is damaged: ${message}`,
-      hint: REPAIR,
-    });
+    errorAt(file, lineCounter.linePos(offset).line, 'CFG109', `the lock file is damaged: ${message}`);
   const [error] = document.errors;
   if (error !== undefined) return { value: [], diagnostics: [invalid(error.pos[0], error.message)] };
   const { version, diagrams } = fieldsOf(plainValueOf(document));
   if (typeof version === 'number' && version > VERSION) {
     const message = `the lock file has version ${version}, but this release reads only version ${VERSION}`;
-    return { value: [], diagnostics: [errorAt(file, 1, { code: NEWER_LOCK, message, hint: 'upgrade asdrawn' })] };
+    return { value: [], diagnostics: [errorAt(file, 1, NEWER_LOCK, message, 'upgrade asdrawn')] };
   }
   if (version !== VERSION || !Array.isArray(diagrams))
     return { value: [], diagnostics: [invalid(0, 'it needs "version: 1" and a list of "diagrams"')] };
@@ -107,7 +99,6 @@ function merged(diagrams: readonly LockedDiagram[]): LockedDiagram[] {
   return [...byName.values()];
 }
 
-const errorAt = (file: string, line: number, problem: Pick<Diagnostic, 'code' | 'message' | 'hint'>): Diagnostic => ({
-  ...problem,
-  ...{ severity: 'error', file, line, column: 1 },
-});
+function errorAt(file: string, line: number, code: string, message: string, hint = REPAIR): Diagnostic {
+  return { code, message, hint, severity: 'error', file, line, column: 1 };
+}

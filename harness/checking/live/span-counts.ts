@@ -1,38 +1,29 @@
 /** What happened to the spans sent to a listener. After it has stopped, `accepted` equals `checked` plus `dropped`. */
-export interface SpanCounts {
+const NO_SPANS = {
   /** Acknowledged to the client. */
-  accepted: number;
-  /** Part of the result. This includes duplicates. */
-  checked: number;
-  /** Acknowledged but not checked, because their trace had already been freed. */
-  dropped: number;
-  /** Arrived after the quiet period of their trace. They are either checked or dropped. */
-  late: number;
-  /** Copies of spans that were already checked, as an exporter's retry sends them. */
-  duplicates: number;
-  /** Refused with a retryable error, counting every attempt. */
-  refused: number;
-  /** Refused, and not seen again. */
-  notRetried: number;
-  invalid: number;
-  /** Malformed, oversized or interrupted requests, with an unknown number of spans. */
-  rejectedRequests: number;
-  /** Spans that other spans name as their parent, but that never arrived, for example because of sampling. */
-  missingParents: number;
-}
-
-export const emptyCounts = (): SpanCounts => ({
   accepted: 0,
+  /** Part of the result. This includes duplicates. */
   checked: 0,
+  /** Acknowledged but not checked, because their trace had already been freed. */
   dropped: 0,
+  /** Arrived after the quiet period of their trace. They are either checked or dropped. */
   late: 0,
+  /** Copies of spans that were already checked, as an exporter's retry sends them. */
   duplicates: 0,
+  /** Refused with a retryable error, counting every attempt. */
   refused: 0,
+  /** Refused, and not seen again. */
   notRetried: 0,
   invalid: 0,
+  /** Malformed, oversized or interrupted requests, with an unknown number of spans. */
   rejectedRequests: 0,
+  /** Spans that other spans name as their parent, but that never arrived, for example because of sampling. */
   missingParents: 0,
-});
+};
+
+export type SpanCounts = typeof NO_SPANS;
+
+export const emptyCounts = (): SpanCounts => ({ ...NO_SPANS });
 
 /** Result files of earlier releases lack some counts. */
 export function addCounts(one: Partial<SpanCounts>, other: Partial<SpanCounts>): SpanCounts {

@@ -36,6 +36,6 @@ export async function listenCommand(io: Io, named: readonly string[], flags: Lis
   if (failed !== null && printDiagnostics(io, [failed.problem], sources)) return EXIT_AUTHOR_ERROR;
 
   io.err(`${countsText(listener.live.counts)}\n`);
-  const errors = await listener.saveResult();
+  const errors = await listener.result.finish();
   return conclude(io, loaded, { verdicts: listener.verdicts(), sources, errors }, { ...options, partial: true });
 }

@@ -66,6 +66,7 @@ export class ListenerResult {
     return resultText(this.#loaded, { ...result, results });
   }
 
+  /** Writes the finished result, if there is a result file. Prints and returns the error, if there is one. */
   async finish(): Promise<readonly Diagnostic[]> {
     if (this.#file === undefined) return [];
     return saveResult(this.#io, this.#file, this.#loaded, this.#result({ isFinished: true }));

@@ -1,10 +1,8 @@
 import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
-import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
 import { GroupChecker, LiveChecker, verdictsOfShards, type Shard } from '../../checking/live/index.ts';
 import { LOOPBACK, type Page, type Receiver } from '../../recorders/receiver/index.ts';
-import { reporters } from '../../report/index.ts';
 import { judgeRun, onlyIfSure, type SpecVerdict } from '../../checking/verdict/index.ts';
 import type { CheckOptions } from '../check-command.ts';
 import { limitOptions } from '../commands/limit-options.ts';
@@ -13,6 +11,7 @@ import { settleVerdicts } from '../input/conclude.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
 import { openReceiver } from '../trace-sources/open-receiver.ts';
+import { render } from '../write-reports.ts';
 import { ListenerResult } from './listener-result.ts';
 import { LiveLog } from './live-log.ts';
 import { Metrics } from './metrics.ts';
@@ -41,13 +40,13 @@ const STOP_GRACE_MS = 1000;
 /** Connects a live checker to the network, the clock and the terminal. */
 export class Listener {
   readonly live: LiveChecker;
+  readonly result: ListenerResult;
   readonly #io: Io;
   readonly #loaded: LoadedSpecs;
   readonly #contracts: readonly Contract[];
   readonly #options: ListenOptions;
   readonly #log: LiveLog;
   readonly #metrics: Metrics;
-  readonly #store: ListenerResult;
   #receiver: Receiver | undefined;
   #begun: Promise<Problem | null> | undefined;
   #lastSpanMs = -Infinity;
@@ -60,7 +59,7 @@ export class Listener {
     this.#contracts = loaded.specs.map(({ contract }) => contract);
     this.#log = new LiveLog(this.#contracts, options.json === true ? io.err : io.out);
     this.#metrics = new Metrics(this.#contracts);
-    this.#store = new ListenerResult(io, loaded, options.saveResult, () => this.#shard());
+    this.result = new ListenerResult(io, loaded, options.saveResult, () => this.#shard());
     const checker = new GroupChecker(this.#contracts, {
       ...limitOptions(options),
       resolveAlternatives:
@@ -77,7 +76,7 @@ export class Listener {
       onChecked: (announcement) => {
         this.#log.announce(announcement);
         this.#metrics.count(announcement);
-        this.#store.noteChange();
+        this.result.noteChange();
       },
     });
   }
@@ -87,7 +86,7 @@ export class Listener {
     const receiver = await this.#open();
     if ('problem' in receiver) return receiver;
     this.#receiver = receiver;
-    const failed = await (this.#begun = this.#store.begin());
+    const failed = await (this.#begun = this.result.begin());
     if (failed !== null) return receiver.close().then(() => failed);
     this.#io.err(`listening for OTLP on ${receiver.urls.join(', ')}\nreport: ${receiver.url}/report\n`);
     const { quietPeriod } = this.#options;
@@ -108,11 +107,6 @@ export class Listener {
     return null;
   }
 
-  /** Writes the finished result, if there is a result file. Prints and returns the error, if there is one. */
-  saveResult(): Promise<readonly Diagnostic[]> {
-    return this.#store.finish();
-  }
-
   verdicts(): readonly SpecVerdict[] {
     return settleVerdicts(
       this.#io,
@@ -129,7 +123,7 @@ export class Listener {
   async #checkUntil(isDone: () => boolean): Promise<void> {
     while (!isDone()) {
       await (this.live.step() ? nextTurn() : delay(TICK_MS));
-      const failed = await this.#store.checkpoint();
+      const failed = await this.result.checkpoint();
       if (failed !== null) this.#log.print(`warning  ${failed.problem.file} ${failed.problem.message}`);
     }
   }
@@ -172,7 +166,7 @@ export class Listener {
       ['/', html],
       ['/report', html],
       ['/report.json', { contentType: 'application/json', render: () => this.#report('json') }],
-      ['/result.json', { contentType: 'application/json', render: () => this.#store.currentText() }],
+      ['/result.json', { contentType: 'application/json', render: () => this.result.currentText() }],
       ['/metrics', { contentType: this.#metrics.contentType, render: metrics }],
       ['/healthz', { contentType: 'text/plain', isPublic: true, render: () => 'ok\n' }],
     ]);
@@ -191,6 +185,6 @@ export class Listener {
       errors,
       ...(traceUrl !== undefined && { traceUrl }),
     };
-    return reporters.find(({ name }) => name === format)?.render(input) ?? '';
+    return render(format, input);
   }
 }

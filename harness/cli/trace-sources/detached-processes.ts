@@ -3,10 +3,8 @@
  * recognized by a variable in their environment, which only Linux shows.
  */
 import { randomUUID } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import spawn from 'cross-spawn';
 import type { Environment } from '../../recorders/receiver/index.ts';
-import { linuxProcesses, type ProcessGroup } from './process-group.ts';
+import { linuxProcesses, procFile, startGuard, type ProcessGroup } from './process-group.ts';
 
 const VARIABLE = 'ASDRAWN_RUN';
 /**
@@ -23,9 +21,9 @@ export function includingDetached(start: (variables: Environment) => ProcessGrou
   const id = randomUUID();
   const mark = `${VARIABLE}=${id}`;
   const group = start({ [VARIABLE]: id });
-  const guard = spawn('/bin/sh', ['-c', GUARD, 'sh', mark], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
-  guard.on('error', () => undefined).stdin?.on('error', () => undefined);
-  const detached = () => (linuxProcesses() ?? []).filter((one) => one.group !== group.leader.pid && has(one.pid, mark));
+  const guard = startGuard(GUARD, 'sh', mark);
+  const isMarked = (pid: number): boolean => procFile(pid, 'environ').includes(mark);
+  const detached = () => (linuxProcesses() ?? []).filter((one) => one.group !== group.leader.pid && isMarked(one.pid));
   return {
     leader: group.leader,
     signal(name) {
@@ -43,12 +41,4 @@ export function includingDetached(start: (variables: Environment) => ProcessGrou
       guard.stdin?.end('\n');
     },
   };
-}
-
-function has(pid: number, mark: string): boolean {
-  try {
-    return readFileSync(`/proc/${pid}/environ`, 'latin1').includes(mark);
-  } catch {
-    return false;
-  }
 }

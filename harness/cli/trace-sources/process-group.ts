@@ -64,20 +64,20 @@ function windowsGroup(leader: ChildProcess, run: typeof spawn.sync): ProcessGrou
 }
 
 /**
- * Starts a process that kills the group if asdrawn gets SIGKILL, on which no handler can run. It reads the group's ID
+ * A shell script that kills the group if asdrawn gets SIGKILL, on which no handler can run. It reads the group's ID
  * from a pipe, and acts if the pipe closes without a second line.
  */
-function startGuard(): ChildProcess {
-  const guard = spawn('/bin/sh', ['-c', 'read group && { read line || kill -s KILL -- -$group; }'], {
-    detached: true,
-    stdio: ['pipe', 'ignore', 'ignore'],
-  }).on('error', () => undefined);
-  guard.stdin?.on('error', () => undefined);
+const GUARD = 'read group && { read line || kill -s KILL -- -$group; }';
+
+/** Starts a shell script that outlives this process, and reads from a pipe. */
+export function startGuard(...args: readonly string[]): ChildProcess {
+  const guard = spawn('/bin/sh', ['-c', ...args], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
+  guard.on('error', () => undefined).stdin?.on('error', () => undefined);
   return guard;
 }
 
 function posixGroup(startLeader: () => ChildProcess): ProcessGroup {
-  const guard = startGuard();
+  const guard = startGuard(GUARD);
   let leader: ChildProcess | undefined;
   try {
     leader = startLeader();
@@ -118,13 +118,8 @@ const linuxMembers = (group: number): readonly string[] | undefined =>
 
 /** Leaves out zombies, which stay in their group for ever in a container without an init process. Null without /proc. */
 export function linuxProcesses(): readonly { pid: number; name: string; group: number }[] | null {
-  const statusOf = (pid: string): readonly string[] => {
-    try {
-      return /^\d+ \((.*)\) (\S) \d+ (\d+) /s.exec(readFileSync(`/proc/${pid}/stat`, 'utf8')) ?? [];
-    } catch {
-      return [];
-    }
-  };
+  const statusOf = (pid: string): readonly string[] =>
+    /^\d+ \((.*)\) (\S) \d+ (\d+) /s.exec(procFile(pid, 'stat')) ?? [];
   if (statusOf('self').length === 0) return null;
   return readdirSync('/proc')
     .filter((entry) => /^\d+$/.test(entry))
@@ -132,4 +127,13 @@ export function linuxProcesses(): readonly { pid: number; name: string; group: n
       const [, name = '', state = 'Z', group] = statusOf(pid);
       return state === 'Z' ? [] : [{ pid: Number(pid), name, group: Number(group) }];
     });
+}
+
+/** A file of a process in /proc. Empty if the process has ended, or the file cannot be read. */
+export function procFile(pid: string | number, name: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/${name}`, 'utf8');
+  } catch {
+    return '';
+  }
 }
