@@ -229,7 +229,7 @@ export interface Head {
   readonly tone: Outcome;
 }
 
-const headOf = (tone: Outcome, word: string = tone): Head => ({ glyph: OUTCOME_GLYPH[tone], word, tone });
+export const headOf = (tone: Outcome, word: string = tone): Head => ({ glyph: OUTCOME_GLYPH[tone], word, tone });
 
 /** The heading of a run. It is green only if the exit code is 0. */
 export function runHead({ run, errors = [] }: ReportInput): Head {

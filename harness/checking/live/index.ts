@@ -1,7 +1,7 @@
 export { GroupChecker } from './group-checker.ts';
 export type { Checked } from './group-checker.ts';
 export { LiveChecker } from './live-checker.ts';
-export type { Announcement } from './live-checker.ts';
+export type { Announcement, LiveOptions } from './live-checker.ts';
 export { countsOfShards, LISTEN_CANNOT_JOIN, sumOfShards, verdictsOfShards } from './shards.ts';
 export type { Shard } from './shards.ts';
 export { countsText } from './span-counts.ts';

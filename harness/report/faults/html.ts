@@ -1,6 +1,6 @@
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { FaultCell, FaultReport, FaultStep, FaultTable } from '../../fuzzing/faults/index.ts';
-import { factList, OUTCOME_TONES, section, table, warningCard } from '../html/elements.ts';
+import { cell, factList, OUTCOME_TONES, row, section, table, warningCard } from '../html/elements.ts';
 import { staticPage } from '../html/summary-page.ts';
 import { html, type Markup } from '../markup.ts';
 import { drawSequence, type Mark } from '../sequence/sequence-svg.ts';
@@ -88,13 +88,8 @@ function diagramOf({ spec, participants, steps }: Finding): Diagram {
 }
 
 function tableCard(faults: FaultTable): Markup {
-  const rows = faults.rows.map(
-    ({ arrow, cells }) =>
-      html`<tr>
-        <td>${arrow.line}</td>
-        <td>${arrowName(arrow)}</td>
-        ${cells.map(cellOf)}
-      </tr>`,
+  const rows = faults.rows.map(({ arrow, cells }) =>
+    row(cell(arrow.line), cell(arrowName(arrow)), ...cells.map(cellOf)),
   );
   const heading = { title: faults.name, note: tableNote(faults), isOpen: faults.instances > 0 };
   return html`<div class="card faults">${section(heading, table(['line', 'call', ...headingsOf(faults)], rows))}</div>`;

@@ -1,6 +1,6 @@
 import type { Outcome } from '../../checking/verdict/index.ts';
-import { html, NOTHING, type Markup } from '../markup.ts';
-import { OUTCOME_GLYPH } from '../summary.ts';
+import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
+import { OUTCOME_GLYPH, type Head } from '../summary.ts';
 import type { Fact } from './model.ts';
 
 /** A CSS class that sets the colours of an element. */
@@ -47,6 +47,20 @@ export function table(headings: readonly string[], rows: readonly Markup[]): Mar
   </div>`;
 }
 
+/** A table cell with these CSS classes, such as `number`, or `long` for text that may wrap anywhere. */
+export const cell = (content: Markup | string | number, classes?: string): Markup =>
+  classes === undefined ? html`<td>${content}</td>` : html`<td class="${classes}">${content}</td>`;
+
+export const row = (...cells: readonly Markup[]): Markup =>
+  verbatim(`<tr>${cells.map(({ markup }) => markup).join(' ')}</tr>`);
+
+/** A collapsible table. Nothing if it has no rows. */
+export const tableSection = (
+  heading: Parameters<typeof section>[0],
+  headings: readonly string[],
+  rows: readonly Markup[],
+): Markup => (rows.length === 0 ? NOTHING : section(heading, table(headings, rows)));
+
 /** A collapsible section. */
 export function section(
   { title, note, isOpen = false }: { readonly title: string; readonly note: string; readonly isOpen?: boolean },
@@ -62,3 +76,28 @@ export const warningCard = (warnings: readonly string[]): Markup =>
   warnings.length === 0
     ? NOTHING
     : html`<div class="card">${warnings.map((text) => html`<p class="warning warn">${text}</p>`)}</div>`;
+
+/** The result at the top of a report. */
+export const resultSeal = ({ glyph, word, tone }: Head): Markup =>
+  html`<div class="result ${OUTCOME_TONES[tone]}">
+    <span class="seal" aria-hidden="true">${glyph}</span>
+    <h1>${word}</h1>
+  </div>`;
+
+/** A whole report. `policy` is its content security policy. */
+export function reportPage(title: string, policy: string, style: string, body: Markup): string {
+  const page = html`<html lang="en">
+    <head>
+      <meta charset="utf-8" />
+      <meta name="generator" content="asdrawn" />
+      <meta name="viewport" content="width=device-width, initial-scale=1" />
+      <meta http-equiv="Content-Security-Policy" content="${verbatim(policy)}" />
+      <title>${title}</title>
+      ${verbatim(`<style>${style}</style>`)}
+    </head>
+    <body>
+      ${body}
+    </body>
+  </html>`;
+  return `<!doctype html>\n${page.markup}\n`;
+}

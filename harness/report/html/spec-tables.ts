@@ -12,7 +12,7 @@ import {
   unmatchedTraffic,
 } from '../summary.ts';
 import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
-import { section, table, type Tone } from './elements.ts';
+import { cell, row, section, tableSection, type Tone } from './elements.ts';
 import type { SpecView } from './spec-view.ts';
 import { updateSection } from './update-section.ts';
 
@@ -62,55 +62,27 @@ function notes({ spec: { remarks, unchecked = 0 }, isOfScenario }: SpecView): Ma
 }
 
 function differences(spec: SpecVerdict): Markup {
-  const rows = notedArrows(spec).map(
-    ({ word, arrow, reason }) =>
-      html`<tr>
-        ${lineCell(spec, arrow)}
-        <td>${word}</td>
-        <td class="long">${arrowName(arrow)}</td>
-        <td class="long">${reason}</td>
-      </tr>`,
+  const rows = notedArrows(spec).map(({ word, arrow, reason }) =>
+    row(lineCell(spec, arrow), cell(word), cell(arrowName(arrow), 'long'), cell(reason, 'long')),
   );
-  if (rows.length === 0) return NOTHING;
-  return section(
-    { title: 'Not checked as drawn', note: counted(rows.length, 'arrow'), isOpen: true },
-    table(['#Line', 'Kind', 'Arrow', 'Reason'], rows),
-  );
+  const heading = { title: 'Not checked as drawn', note: counted(rows.length, 'arrow'), isOpen: true };
+  return tableSection(heading, ['#Line', 'Kind', 'Arrow', 'Reason'], rows);
 }
 
 /** The diagram as text, with the numbers that do not fit beside an arrow. */
 function arrowTable({ spec, diagram }: SpecView): Markup {
-  if (spec.arrows.length === 0) return NOTHING;
   const latencies = spec.arrows.some(({ latencyMs }) => latencyMs !== undefined)
     ? (['p50', 'p95', 'max'] as const)
     : [];
   const rows = spec.arrows.map((arrow) => {
     const { events, instances, violations, latencyMs } = arrow;
-    const numbers = [
-      events,
-      instances,
-      violations,
-      ...latencies.map((name) => (latencyMs === undefined ? '' : milliseconds(latencyMs[name]))),
-    ];
-    return html`<tr>
-      ${lineCell(spec, arrow)}
-      <td class="long">${arrowName(arrow)}</td>
-      ${statusCell(arrow.status)}${numbers.map((value) => html`<td class="number">${value}</td>`)}
-    </tr>`;
+    const times = latencies.map((name) => (latencyMs === undefined ? '' : milliseconds(latencyMs[name])));
+    const numbers = [events, instances, violations, ...times].map((value) => cell(value, 'number'));
+    return row(lineCell(spec, arrow), cell(arrowName(arrow), 'long'), statusCell(arrow.status), ...numbers);
   });
-  const headings = [
-    '#Line',
-    'Arrow',
-    'Result',
-    '#Events',
-    '#Instances',
-    '#Violations',
-    ...latencies.map((name) => `#${name}`),
-  ];
-  return section(
-    { title: 'Every arrow', note: counted(rows.length, 'row'), isOpen: diagram === null },
-    table(headings, rows),
-  );
+  const numbered = ['Events', 'Instances', 'Violations', ...latencies].map((name) => `#${name}`);
+  const heading = { title: 'Every arrow', note: counted(rows.length, 'row'), isOpen: diagram === null };
+  return tableSection(heading, ['#Line', 'Arrow', 'Result', ...numbered], rows);
 }
 
 function fragmentTable(spec: SpecVerdict): Markup {
@@ -118,54 +90,38 @@ function fragmentTable(spec: SpecVerdict): Markup {
   const rows = fragments.flatMap((fragment) =>
     fragment.choices.map((choice, index) => {
       const guard = index === 0 && choice.kind !== 'operand' && fragment.text !== '' ? `[${fragment.text}] ` : '';
-      return html`<tr>
-        ${lineCell(spec, { ...fragment, line: choice.line ?? fragment.line })}
-        <td>${index === 0 ? fragment.kind : ''}</td>
-        <td class="long">${guard}${choiceName(choice)}</td>
-        ${statusCell(CHOICE_STATUS[choice.status])}
-        <td class="number">${choice.status === 'left-out' ? '' : choice.instances}</td>
-      </tr>`;
+      return row(
+        lineCell(spec, { ...fragment, line: choice.line ?? fragment.line }),
+        cell(index === 0 ? fragment.kind : ''),
+        cell(guard + choiceName(choice), 'long'),
+        statusCell(CHOICE_STATUS[choice.status]),
+        cell(choice.status === 'left-out' ? '' : choice.instances, 'number'),
+      );
     }),
   );
-  if (rows.length === 0) return NOTHING;
-  return section(
-    { title: 'Branches and loops', note: `${seen} of ${possible} seen, including arrows` },
-    table(['#Line', 'Fragment', 'Path', 'Coverage', '#Instances'], rows),
-  );
+  const heading = { title: 'Branches and loops', note: `${seen} of ${possible} seen, including arrows` };
+  return tableSection(heading, ['#Line', 'Fragment', 'Path', 'Coverage', '#Instances'], rows);
 }
 
 function undrawnWritesTable({ spec, isOfScenario }: SpecView): Markup {
   const { writes, more } = undrawnWritesOf(spec);
-  if (writes.length === 0) return NOTHING;
-  const rows = writes.map(
-    (write) =>
-      html`<tr>
-        <td class="number">${write.events}</td>
-        <td class="long">${writeText(write)}</td>
-        <td class="long">${firstPlaceText(write)}</td>
-      </tr>`,
+  const rows = writes.map((write) =>
+    row(cell(write.events, 'number'), cell(writeText(write), 'long'), cell(firstPlaceText(write), 'long')),
   );
   const note = `${more === 0 ? '' : `${more} more are not listed; `}${UNDRAWN_WRITES_HINT.replaceAll('`', '')}`;
-  return section(
+  return tableSection(
     { title: 'Undrawn writes', note, isOpen: !isOfScenario },
-    table(['#Events', 'Message', 'First in'], rows),
+    ['#Events', 'Message', 'First in'],
+    rows,
   );
 }
 
 function unmatchedTable(spec: SpecVerdict): Markup {
-  const unmatched = unmatchedTraffic(spec);
-  if (unmatched.length === 0) return NOTHING;
-  const rows = unmatched.map(
-    ({ from, to, label, events }) =>
-      html`<tr>
-        <td class="number">${events}</td>
-        <td class="long">${from} → ${to}: ${label}</td>
-      </tr>`,
+  const rows = unmatchedTraffic(spec).map(({ from, to, label, events }) =>
+    row(cell(events, 'number'), cell(html`${from} → ${to}: ${label}`, 'long')),
   );
-  return section(
-    { title: 'Unmatched events', note: 'between participants of the diagram' },
-    table(['#Events', 'Message'], rows),
-  );
+  const heading = { title: 'Unmatched events', note: 'between participants of the diagram' };
+  return tableSection(heading, ['#Events', 'Message'], rows);
 }
 
 /** The lines of the diagram and a few around them, since the document may be long. */
