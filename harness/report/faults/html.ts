@@ -1,6 +1,7 @@
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { FaultCell, FaultReport, FaultStep, FaultTable } from '../../fuzzing/faults/index.ts';
 import { cell, factList, OUTCOME_TONES, row, section, table, warningCard } from '../html/elements.ts';
+import { diagramOfMessages, messageOf } from '../html/instance-view.ts';
 import { staticPage } from '../html/summary-page.ts';
 import { html, type Markup } from '../markup.ts';
 import { drawSequence, type Mark } from '../sequence/sequence-svg.ts';
@@ -19,7 +20,6 @@ import {
   type Finding,
 } from './wording.ts';
 
-const NOWHERE = { line: 0, column: 0 };
 const STYLE = `
 .faults table { table-layout: fixed; min-width: 900px; } .faults th:first-child { width: 64px; }
 .faults td { vertical-align: top; overflow-wrap: anywhere; padding-block: 8px; } .faults td p { padding: 0; font-size: 12px; }
@@ -65,26 +65,10 @@ function markOf({ fault, problem }: FaultStep): Mark | null {
 function diagramOf({ spec, participants, steps }: Finding): Diagram {
   const used = steps.flatMap(({ from, to }) => [from, to]);
   const names = new Set([...participants.filter((name) => used.includes(name)), ...used]);
-  return {
-    name: `${spec}, with the fault`,
-    file: '',
-    dialect: 'mermaid',
-    participants: [...names].map((id) => ({ id, label: id, kind: 'participant', at: NOWHERE })),
-    messages: steps.map(({ from, to, kind, label, fault }) => ({
-      from,
-      to,
-      text: label,
-      line: kind === 'reply' ? 'dashed' : 'solid',
-      head:
-        fault === 'reply lost' || fault?.startsWith('refused') === true ? 'cross' : kind === 'async' ? 'open' : 'arrow',
-      at: NOWHERE,
-    })),
-    items: steps.map((_, message) => ({ message })),
-    fragments: [],
-    notes: [],
-    activations: [],
-    steps: [],
-  };
+  const lifelines = [...names].map((id) => ({ id, label: id, kind: 'participant' as const }));
+  const isLost = ({ fault }: FaultStep): boolean => fault === 'reply lost' || fault?.startsWith('refused') === true;
+  const messages = steps.map((step) => ({ ...messageOf(step), ...(isLost(step) && { head: 'cross' as const }) }));
+  return diagramOfMessages(`${spec}, with the fault`, lifelines, messages);
 }
 
 function tableCard(faults: FaultTable): Markup {

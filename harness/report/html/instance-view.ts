@@ -20,22 +20,11 @@ export function actualDiagram(spec: PageSpec, detail: Detail | undefined): Marku
 }
 
 /** Draws events on these lifelines, and adds those that are missing. */
-export function drawSteps(spec: Pick<PageSpec, 'file' | 'participants'>, steps: readonly Step[]): Markup {
+export function drawSteps(spec: Pick<PageSpec, 'participants'>, steps: readonly Step[]): Markup {
   const participants = new Map(spec.participants.map((participant) => [participant.id, participant]));
   for (const id of steps.flatMap(({ from, to }) => [from, to]))
     if (id !== null && !participants.has(id)) participants.set(id, { id, label: id, kind: 'participant' });
-  const diagram: Diagram = {
-    name: 'what actually happened',
-    file: spec.file,
-    dialect: 'mermaid',
-    participants: [...participants.values()].map((participant) => ({ ...participant, at: NOWHERE })),
-    messages: steps.map(messageOf),
-    items: steps.map((_, message) => ({ message })),
-    fragments: [],
-    notes: [],
-    activations: [],
-    steps: [],
-  };
+  const diagram = diagramOfMessages('what actually happened', [...participants.values()], steps.map(messageOf));
   const styles = steps.map((step, index) => ({
     attributes: html`data-step="${index}"`,
     name: stepName(spec, step) + (step.mark === null ? '' : ` (${step.mark.text})`),
@@ -46,7 +35,25 @@ export function drawSteps(spec: Pick<PageSpec, 'file' | 'participants'>, steps: 
   return drawSequence({ diagram, styles });
 }
 
-const messageOf = ({ from, to, label, kind }: Step): Message => ({
+/** A diagram that has only participants and messages, and no source. */
+export const diagramOfMessages = (
+  name: string,
+  participants: PageSpec['participants'],
+  messages: readonly Message[],
+): Diagram => ({
+  name,
+  file: '',
+  dialect: 'mermaid',
+  participants: participants.map((participant) => ({ ...participant, at: NOWHERE })),
+  messages,
+  items: messages.map((_, message) => ({ message })),
+  fragments: [],
+  notes: [],
+  activations: [],
+  steps: [],
+});
+
+export const messageOf = ({ from, to, label, kind }: Pick<Step, 'from' | 'to' | 'label' | 'kind'>): Message => ({
   from,
   to,
   text: label,

@@ -98,7 +98,7 @@ function evidenceDiagram(events: readonly QuotedEvent[]): Markup {
   }));
   return steps.length === 0
     ? NOTHING
-    : html`<div class="scroll" tabindex="0">${drawSteps({ file: '', participants: [] }, steps)}</div>`;
+    : html`<div class="scroll" tabindex="0">${drawSteps({ participants: [] }, steps)}</div>`;
 }
 
 function evidence(events: readonly QuotedEvent[]): Markup {

@@ -1,6 +1,7 @@
 import { groupBy } from '../../base/collections/index.ts';
 import { arrivals, walkDiagram } from '../../diagrams/diagram/index.ts';
 import type { Diagram, Fragment, FragmentKind, Message, Note, ParticipantKind } from '../../diagrams/diagram/index.ts';
+import { withoutBreaks } from '../summary.ts';
 import { LINE_BREAK, textWidth, wrapText } from './text-width.ts';
 
 /** The positions of a diagram's elements, in pixels, with y growing downwards. sequence-svg.ts draws them. */
@@ -159,19 +160,10 @@ interface Head {
 const NO_HEAD: Head = { lines: [], width: 0, height: 0 };
 
 /** A head wraps between words, and widens to keep a long word in one piece. */
-const headTextWidth = (label: string): number =>
-  Math.min(
-    2 * HEAD_WIDTH,
-    Math.max(
-      HEAD_WIDTH,
-      widest(
-        label
-          .split(LINE_BREAK)
-          .join(' ')
-          .split(/(?<=[\s-])/, 20),
-      ),
-    ),
-  );
+function headTextWidth(label: string): number {
+  const words = withoutBreaks(label).split(/(?<=[\s-])/, 20);
+  return Math.min(2 * HEAD_WIDTH, Math.max(HEAD_WIDTH, widest(words)));
+}
 
 const headsOf = (diagram: Diagram): readonly Head[] =>
   diagram.participants.map(({ label, kind }) => {
@@ -197,8 +189,7 @@ function columnPositions(heads: readonly Head[]): readonly number[] {
 const placeOf = (places: ReadonlyMap<string, number>, id: string | null): number | null =>
   id === null ? null : (places.get(id) ?? null);
 
-const widest = (lines: readonly string[], fontSize = FONT): number =>
-  Math.max(0, ...lines.map((line) => textWidth(line, fontSize)));
+const widest = (lines: readonly string[]): number => Math.max(0, ...lines.map((line) => textWidth(line, FONT)));
 
 function noteColumns(note: Note, places: ReadonlyMap<string, number>): readonly [number, number] {
   const columns = note.participants.flatMap((id) => places.get(id) ?? []);
@@ -221,6 +212,8 @@ interface Frames {
   readonly top: number;
 }
 
+type Placed = Pick<Layout, 'rows' | 'frames' | 'notes'> & { readonly bottom: number };
+
 /** A frame that is still being laid out, with the extent of its contents so far. */
 interface OpenFrame {
   readonly fragment: Fragment;
@@ -233,15 +226,7 @@ interface OpenFrame {
 }
 
 /** Places rows, frames and notes from top to bottom. */
-function placeRows(
-  diagram: Diagram,
-  { places, xs, heads, top }: Frames,
-): {
-  readonly rows: readonly Row[];
-  readonly frames: readonly Frame[];
-  readonly notes: readonly NoteBox[];
-  readonly bottom: number;
-} {
+function placeRows(diagram: Diagram, { places, xs, heads, top }: Frames): Placed {
   const rows: Row[] = [];
   const frames: Frame[] = [];
   const notes: NoteBox[] = [];
@@ -396,16 +381,7 @@ function finishFrame(frame: OpenFrame, xs: readonly number[], bottom: number): F
 }
 
 /** Lays out the activation bars. A bar that is never closed ends with its lifeline. */
-function placeBars(
-  diagram: Diagram,
-  at: {
-    readonly places: ReadonlyMap<string, number>;
-    readonly xs: readonly number[];
-    readonly rows: readonly Row[];
-    readonly top: number;
-    readonly bottom: number;
-  },
-): readonly Bar[] {
+function placeBars(diagram: Diagram, at: Omit<Frames, 'heads'> & Pick<Placed, 'rows' | 'bottom'>): readonly Bar[] {
   const yOf = (before: number): number => {
     const row = at.rows[before - 1];
     return row === undefined ? at.top + 8 : row.y + (row.isSelf ? SELF_HEIGHT : 0);

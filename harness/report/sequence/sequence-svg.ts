@@ -266,13 +266,11 @@ function drawHeadOf(head: Head, x: number, y: number, direction: number): Markup
       return html`<path class="tip" d="M${x} ${y}L${back} ${y - 4}V${y + 4}Z" />`;
     case 'open':
       return html`<path class="stick" d="M${back} ${y - 4}L${x} ${y}L${back} ${y + 4}" />`;
-    case 'cross': {
-      const middle = x - direction * 8;
+    case 'cross':
       return html`<path
         class="stick"
-        d="M${middle - 5} ${y - 5}L${middle + 5} ${y + 5}M${middle + 5} ${y - 5}L${middle - 5} ${y + 5}"
+        d="M${back - 5} ${y - 5}L${back + 5} ${y + 5}M${back + 5} ${y - 5}L${back - 5} ${y + 5}"
       />`;
-    }
     case 'half-top':
       return html`<path class="tip" d="M${x} ${y}L${back} ${y - 6}V${y}Z" />`;
     case 'half-bottom':
