@@ -10,7 +10,6 @@ import type {
 } from '../checking/verdict/index.ts';
 import {
   arrowName,
-  failingInstances,
   instanceNoun,
   instanceTotal,
   OUTCOME_MEANING,
@@ -34,7 +33,8 @@ const LABEL_MAX = 80;
 /** Groups the failing instances of a spec: violations first, then by frequency. */
 export function causesOf(spec: SpecVerdict, { isOfScenario = false } = {}): readonly Cause[] {
   const names = arrowNames(spec, isOfScenario);
-  return groupsOf(failingInstances(spec), (instance) => signatureOf(spec, instance))
+  const failing = spec.instances.filter(({ outcome }) => outcome !== 'conforms');
+  return groupsOf(failing, (instance) => signatureOf(spec, instance))
     .map((instances): Cause => {
       const [first] = instances;
       const arrow = spec.arrows[first.violations[0]?.arrow ?? first.expected[0] ?? -1];

@@ -341,13 +341,6 @@ const PLAIN_REPLY = /^(?:ok|ack|success|2\d\d(?: [a-z -]+)?)?$/i;
 export const unmatchedTraffic = ({ unmatched }: SpecVerdict): SpecVerdict['unmatched'] =>
   unmatched.filter(({ label }) => !PLAIN_REPLY.test(label.trim()));
 
-/** Instances that do not conform, first the ones that violate. */
-export function failingInstances(spec: SpecVerdict): readonly InstanceVerdict[] {
-  return OUTCOMES.filter((outcome) => outcome !== 'conforms').flatMap((outcome) =>
-    spec.instances.filter((instance) => instance.outcome === outcome),
-  );
-}
-
 /** One sentence about the whole run. */
 export function runSentence(run: RunVerdict): string {
   if (run.specs.length === 0) return 'no diagram was checked';

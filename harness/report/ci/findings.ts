@@ -111,10 +111,8 @@ function specFindings(spec: SpecVerdict, subject: string, isOfScenario: boolean)
       location: cause.arrow ?? base.location,
     };
   });
-  const omitted = Object.entries(spec.omitted ?? {}).reduce(
-    (sum, [name, count]) => sum + (name === 'conforms' ? 0 : count),
-    0,
-  );
+  const { violates = 0, incomplete = 0, inconclusive = 0, vacuous = 0 } = spec.omitted ?? {};
+  const omitted = violates + incomplete + inconclusive + vacuous;
   if (omitted > 0)
     causes.push({
       ...base,

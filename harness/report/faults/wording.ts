@@ -3,7 +3,7 @@ import { groupBy } from '../../base/collections/index.ts';
 import { counted } from '../../base/text/index.ts';
 import type { CallArrow, CellStatus, FaultCell, FaultReport, FaultTable } from '../../fuzzing/faults/index.ts';
 import type { Outcome } from '../../checking/verdict/index.ts';
-import { IN_PART, OUTCOME_GLYPH, type Head } from '../summary.ts';
+import { headOf as outcomeHead, IN_PART, type Head } from '../summary.ts';
 
 export type Finding = FaultReport['findings'][number];
 
@@ -41,9 +41,7 @@ export const tableNote = ({ file, instances }: FaultTable): string =>
 
 /** The outcome as it is shown. A pass that left faults untried does not get a tick. */
 export const headOf = ({ outcome, coverage }: FaultReport): Head =>
-  outcome === 'conforms' && coverage.tried < coverage.possible
-    ? IN_PART
-    : { glyph: OUTCOME_GLYPH[outcome], word: outcome, tone: outcome };
+  outcome === 'conforms' && coverage.tried < coverage.possible ? IN_PART : outcomeHead(outcome);
 
 /** The warnings, and how to reach more faults. */
 export function warningsOf({ warnings, coverage: { reachable, options } }: FaultReport): readonly string[] {

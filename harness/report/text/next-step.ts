@@ -1,4 +1,5 @@
 /** What to do about a diagram that does not conform. */
+import { groupBy } from '../../base/collections/index.ts';
 import { printable } from '../../base/diagnostics/index.ts';
 import { someOf } from '../../base/text/index.ts';
 import { FEWER_ARROWS, type ArrowVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
@@ -32,18 +33,13 @@ export function nextStep(spec: SpecVerdict, causes: readonly Cause[], { options 
   switch (spec.outcome) {
     case 'violates': {
       const violated = causes.filter(({ outcome }) => outcome === 'violates');
-      const remedies = [...new Set(violated.map((cause) => remedyOf(spec, cause, commands.review !== undefined)))];
+      const byRemedy = groupBy(violated, (cause) => remedyOf(spec, cause, commands.review !== undefined));
       const overlaps = violated.some(({ instances }) => instances[0].violations[0]?.text.endsWith('had not finished'));
       const hint = overlaps ? ['if iterations may overlap, end the label of the loop with "in parallel"'] : [];
-      return [
-        ...hint,
-        ...remedies.flatMap((remedy) => {
-          const own = violated.filter(
-            (cause) => remedies.length > 1 && remedyOf(spec, cause, commands.review !== undefined) === remedy,
-          );
-          return step(remedy.text + lines(own.map(({ arrow }) => arrow)), remedy.command && commands[remedy.command]);
-        }),
-      ];
+      const steps = [...byRemedy].flatMap(([{ text, command }, own]) =>
+        step(text + (byRemedy.size > 1 ? lines(own.map(({ arrow }) => arrow)) : ''), command && commands[command]),
+      );
+      return [...hint, ...steps];
     }
     case 'incomplete':
       if (spec.reason?.startsWith(FEWER_ARROWS) === true)

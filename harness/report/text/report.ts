@@ -15,7 +15,7 @@ import {
   specHead,
   specNames,
 } from '../summary.ts';
-import { ansi, indent, joinLines, padded, plain } from '../terminal.ts';
+import { ansi, indent, joinLines, padded, plain, type Paint } from '../terminal.ts';
 import type { ReportInput } from '../types.ts';
 import { undrawnWritesOf } from '../undrawn-writes.ts';
 import type { TextContext } from './context.ts';
@@ -39,14 +39,16 @@ export function renderText(input: ReportInput): string {
   const replay = run.replay === undefined ? [] : [`replay: ${run.replay}`];
   const files = [...notCheckedLines(run), ...(text.footer ?? [])].map(printable);
   if (isPass && text.verbose !== true)
-    return joinLines([...passLines(run.specs, paint), ...held, ...files, briefLastLine(input)]);
+    return joinLines([...passLines(run.specs, paint), ...held, ...files, lastLine(input, paint, { isBrief: true })]);
   const names = (isPass ? (scenario.held ?? []) : []).map(
     (name) => `  ${name}${scenario?.untested?.includes(name) === true ? ' (not put to the test)' : ''}`,
   );
   const isOrderRight = run.failedInvariants !== undefined && run.specs.every(({ outcome }) => outcome === 'conforms');
   const footer = [...(isOrderRight ? [INVARIANTS_ONLY] : []), ...held, ...names, ...files, ...replay.map(printable)];
   return fitted({ ...input, isOfScenario: scenario !== undefined }, (specs, omitted) =>
-    [causes, specs, joinLines([...omitted, ...footer, lastLine(input)])].filter((part) => part !== '').join('\n'),
+    [causes, specs, joinLines([...omitted, ...footer, lastLine(input, paint)])]
+      .filter((part) => part !== '')
+      .join('\n'),
   );
 }
 
@@ -69,55 +71,34 @@ export function causesText({ run, colour = false }: Pick<ReportInput, 'run' | 'c
   return joinLines([...lines, ...more]);
 }
 
-/** The result of a scenario that passed. */
-function briefLastLine(input: ReportInput): string {
-  const { specs, notChecked = [] } = input.run;
-  const isPartial = notChecked.length > 0 || specs.some(({ unchecked = 0 }) => unchecked > 0);
-  const warnings = input.text?.warnings ?? 0;
-  return [
-    resultLine(input, input.colour === true ? ansi : plain),
-    warnings > 0 ? `, with ${counted(warnings, 'warning')}` : '',
-    isPartial ? '; not everything was checked' : '; --verbose shows more',
-  ].join('');
-}
-
-/** The result. A pass also counts the warnings and notes above it, because a reader may look at no other line. */
-function lastLine(input: ReportInput): string {
-  const line = resultLine(input, input.colour === true ? ansi : plain);
+/**
+ * The result. A pass also counts the warnings and notes above it, because a reader may look at no other line. The brief
+ * report of a scenario has no notes above it.
+ */
+function lastLine(input: ReportInput, paint: Paint, { isBrief = false } = {}): string {
+  const line = resultLine(input, paint);
   if (reportExitCode(input) !== 0) return line;
   const specs = input.run.specs.filter(({ outcome }) => outcome === 'conforms');
-  const sum = (count: (spec: SpecVerdict) => number): number => specs.reduce((total, spec) => total + count(spec), 0);
   const counts = new Omissions();
   counts.add(input.text?.warnings ?? 0, 'warning');
-  counts.add(
-    sum(({ remarks }) => remarks.length),
-    'note',
-  );
-  counts.add(
-    sum((spec) => undrawnWritesOf(spec, 0).more),
-    'undrawn write',
-  );
-  const isPartial = sum(({ unchecked = 0 }) => unchecked) > 0 || (input.run.notChecked ?? []).length > 0;
+  for (const { remarks } of isBrief ? [] : specs) counts.add(remarks.length, 'note');
+  for (const spec of isBrief ? [] : specs) counts.add(undrawnWritesOf(spec, 0).more, 'undrawn write');
+  const isPartial = specs.some(({ unchecked = 0 }) => unchecked > 0) || (input.run.notChecked ?? []).length > 0;
   const listed = counts
     .list()
     .join(', ')
     .replace(/, (?!.*, )/, ' and ');
-  return `${line}${listed === '' ? '' : `, with ${listed}`}${isPartial ? '; not everything was checked' : ''}`;
+  const end = isPartial ? '; not everything was checked' : isBrief ? '; --verbose shows more' : '';
+  return `${line}${listed === '' ? '' : `, with ${listed}`}${end}`;
 }
 
 /** Composes the report at the first level of detail that fits, or at the last level. A pass is not shortened. */
 function fitted(input: SpecsInput, compose: (specs: string, omitted: readonly string[]) => string): string {
   const { run, text: options = {}, sources = new Map<string, string>() } = input;
-
+  const paint = input.colour === true ? ansi : plain;
   const sections = sectionsOf(run.specs, input.isOfScenario === true);
   const render = (detail: Detail): string => {
-    const context = {
-      detail,
-      omissions: new Omissions(),
-      paint: input.colour === true ? ansi : plain,
-      sources,
-      options,
-    };
+    const context = { detail, omissions: new Omissions(), paint, sources, options };
     const lines = [...specLines(sections, context), ...suggestionLines(context)];
     const omitted = context.omissions.list();
     return compose(joinLines(lines), omitted.length === 0 ? [] : [`not shown: ${omitted.join(', ')} (use --verbose)`]);
