@@ -2,18 +2,17 @@ import { storiesOf } from '../diagrams/contract/index.ts';
 import type { Diagram } from '../diagrams/diagram/index.ts';
 import type { TextOptions } from '../report/index.ts';
 import type { SpecVerdict } from '../checking/verdict/index.ts';
-import type { CheckFlags } from './gate/check-flags.ts';
 import type { Io } from './io.ts';
 import { flagsText, shellWord } from './shell-word.ts';
-import type { LoadedSpecs } from './specs.ts';
-import { traceArguments } from './trace-input.ts';
+import type { LoadedSpecs, SpecOptions } from './specs.ts';
+import { traceArguments, type TraceOptions } from './trace-input.ts';
 
 /** The commands that a report offers for a diagram. They select the same diagram, binding and trace as this run. */
 export function nextCommands(
   io: Io,
   specs: readonly SpecVerdict[],
   { loaded, sources }: { readonly loaded: LoadedSpecs; readonly sources: ReadonlyMap<string, string> },
-  options: Partial<CheckFlags>,
+  options: SpecOptions & TraceOptions & { readonly isFromConfig?: boolean; readonly logs?: readonly string[] },
 ): NonNullable<TextOptions['commandsFor']> {
   // Standard input cannot be read again.
   const source = [options.trace].flat().includes('-') ? '--trace FILE' : traceArguments(options);

@@ -9,7 +9,7 @@ import {
   type Trace,
   type TraceReadOptions,
 } from '../../traces/trace/index.ts';
-import { fileError, problem, textOf, type Problem } from '../files.ts';
+import { fileError, textOf, type Problem } from '../files.ts';
 import { formats } from './formats.ts';
 import { STREAM_BYTES_MIN } from './spool.ts';
 import { NATIVE_FIELD, unreadable } from './trace-files.ts';
