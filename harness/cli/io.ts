@@ -5,9 +5,8 @@ import type { WarningLog } from './warning-log.ts';
 export interface Io {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
-  readonly readStdin: () => Promise<string>;
-  /** Streams standard input, for traces too large for a string. If absent, `readStdin` is used. */
-  readonly openStdin?: () => AsyncIterable<Buffer>;
+  /** Streams standard input, since a trace may be too large for a string. */
+  readonly openStdin: () => AsyncIterable<Buffer> | Iterable<Buffer>;
   /** Where to buffer a large trace that can be read only once. Default: the system's temporary folder. */
   readonly temporaryFolder?: string;
   readonly isColour: boolean;

@@ -2,7 +2,6 @@ import { readFileSync, writeSync } from 'node:fs';
 import { printable } from '../base/diagnostics/index.ts';
 import { maskText } from '../base/secrets/index.ts';
 import { calledAs } from './called-as.ts';
-import { textOf } from './files.ts';
 import { EXIT_AUTHOR_ERROR } from './io.ts';
 import { runProgram } from './program.ts';
 
@@ -66,19 +65,12 @@ function internalError(error: unknown): number {
   return EXIT_INTERNAL_ERROR;
 }
 
-async function readStdin(): Promise<string> {
-  const text = await textOf(process.stdin, '<stdin>');
-  if (typeof text === 'string') return text;
-  throw new Error(text.problem.message);
-}
-
 async function run(): Promise<number> {
   try {
     return await runProgram(
       {
         out: (chunk) => process.stdout.write(chunk),
         err: (chunk) => process.stderr.write(chunk),
-        readStdin,
         openStdin: () => process.stdin,
         command: calledAs(import.meta.url),
         isErrorTerminal: process.stderr.isTTY,

@@ -7,7 +7,7 @@ export function captureIo(stdin = ''): Io & { readonly printed: () => string; re
   return {
     out: (text) => void printed.push(text),
     err: (text) => void complained.push(text),
-    readStdin: () => Promise.resolve(stdin),
+    openStdin: () => [Buffer.from(stdin)],
     isColour: false,
     command: 'asdrawn',
     printed: () => printed.join(''),

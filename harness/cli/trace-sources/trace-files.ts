@@ -99,9 +99,8 @@ const skipped = (file: string, reason: string): Diagnostic =>
   warning('CLI402', file, `skipped: ${reason}`, 'if this is a trace, pass it to --trace by name');
 
 async function readStdin(context: OpenContext): Promise<RawTrace> {
-  const { io } = context;
   try {
-    return rawTraceOf(await spoolStream(io.openStdin?.() ?? [Buffer.from(await io.readStdin())], STDIN, context));
+    return rawTraceOf(await spoolStream(context.io.openStdin(), STDIN, context));
   } catch (error) {
     return rawTraceOf(problem('CLI107', STDIN, reasonOf(error), 'write the trace to a file and pass that to --trace'));
   }
