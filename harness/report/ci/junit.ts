@@ -3,6 +3,7 @@ import { codeSiteText, gateOutcome, type InstanceVerdict, type SpecVerdict } fro
 import { alignmentWords, type AlignmentWords } from '../alignment-words.ts';
 import { causeLine, causesOf, type Cause } from '../causes.ts';
 import { shortened } from '../long-text.ts';
+import { escapeText } from '../markup.ts';
 import {
   arrowCounts,
   checkedCount,
@@ -197,22 +198,9 @@ function caseLines(suite: string, { name, result, type, message, body }: Case): 
   return [`${open}>`, `      <${result} ${attributes}>${xml(body)}</${result}>`, '    </testcase>'];
 }
 
-const ENTITIES: ReadonlyMap<string, string> = new Map([
-  ['&', '&amp;'],
-  ['<', '&lt;'],
-  ['>', '&gt;'],
-  ['"', '&quot;'],
-  ["'", '&apos;'],
-  ['\n', '&#10;'],
-  ['\r', '&#13;'],
-  ['\t', '&#9;'],
-]);
-
 /**
  * Escapes text for XML content and attributes. Characters that XML 1.0 forbids (section 2.2), or that a terminal would
  * interpret, become `�`.
  */
 const xml = (text: string): string =>
-  text
-    .replace(/[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]|[\u007f-\u009f\u202a-\u202e\u2066-\u2069]/gu, '�')
-    .replace(/[&<>"'\n\r\t]/g, (character) => ENTITIES.get(character) ?? character);
+  text.replace(/[^\r]+/g, escapeText).replace(/[\n\r\t]/g, (space) => `&#${space.charCodeAt(0)};`);
