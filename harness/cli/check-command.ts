@@ -54,7 +54,7 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
     const sources = new Map([...loaded.sources, ...opened.sources]);
     if (printDiagnostics(io, diagnostics, new Map([...sources, ...(await frameSources(opened.source, diagnostics))])))
       return EXIT_AUTHOR_ERROR;
-    const { verdicts } = settleVerdicts(io, loaded, noteSurvivors(checked.verdicts, diagnostics), diagnostics);
+    const verdicts = settleVerdicts(io, loaded, noteSurvivors(checked.verdicts, diagnostics), diagnostics);
     // The sample is only used to suggest bindings for arrows that never matched.
     const needsSample =
       checked.summary.calls === undefined && verdicts.some((verdict) => neverSeen(verdict).length > 0);

@@ -26,7 +26,7 @@ export async function checkLogsCommand(io: Io, paths: readonly string[], options
   if (unfit !== null) return refuse(io, `asdrawn check: ${unfit}`);
   const cut = options.cut === true || hasLostEvents(read.diagnostics);
   const checked = contracts.map((contract) => checkLogs(contract, read.value, { cut }));
-  const { verdicts } = settleVerdicts(io, loaded, checked, read.diagnostics);
+  const verdicts = settleVerdicts(io, loaded, checked, read.diagnostics);
   return conclude(io, loaded, { verdicts, sources }, options);
 }
 

@@ -126,7 +126,7 @@ async function checkAndReport(
   const parts = uncheckedParts(contracts, trace);
   const timelines = options.html !== undefined;
   const checked = checkTogether(contracts, trace, { complete, timelines, skipped: parts.skipped });
-  const { verdicts, diagrams } = settleVerdicts(io, loaded, checked, diagnostics);
+  const verdicts = settleVerdicts(io, loaded, checked, diagnostics);
   for (const line of omissions) io.err(`${printable(line)}\n`);
   const noted = verdicts.map((verdict) => withRunNotes(verdict, omissions, stuck));
   // A stuck system may only be slow, so its final state does not count as a violation. Events always do.
@@ -135,6 +135,7 @@ async function checkAndReport(
   const judged = judgeRun(applySure(noted, loaded, options), replay, options.minCoverage);
   const run = { ...withInvariants(judged, { broken, notChecked }, trace), ...(stuck !== null && { stuck }) };
   const view = { ...scenarioView(scenario, scenario.name, omissions), ...heldInvariants(played) };
+  const diagrams = loaded.specs.map(({ diagram }) => diagram);
   const code = await report(io, { run, diagrams, sources: loaded.sources, scenario: view }, options);
   const isAuditLog = trace.events[0]?.event.attributes?.['k8s.audit.id'] !== undefined;
   if (code !== 0 && isAuditLog && (options.bindings ?? options.binding) === undefined) {

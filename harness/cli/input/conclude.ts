@@ -22,7 +22,7 @@ export function settleVerdicts(
   loaded: LoadedSpecs,
   verdicts: readonly SpecVerdict[],
   traceDiagnostics: readonly Diagnostic[],
-): { readonly verdicts: readonly SpecVerdict[]; readonly diagrams: readonly Diagram[] } {
+): readonly SpecVerdict[] {
   if (loaded.passedOver.length > 0)
     io.err(`skipped numbered lists without a binding: ${someAndMore(loaded.passedOver, LISTED_FILES_MAX)}\n`);
   const loss = traceDiagnostics.find(({ code }) => LOSS_CODES.has(code));
@@ -33,20 +33,17 @@ export function settleVerdicts(
     );
     return length === 0 ? [] : [`no run took ${length} of this diagram's other scenarios`];
   };
-  return {
-    verdicts: verdicts.map((verdict, index) => {
-      if (loss !== undefined) return withLoss(verdict, loss);
-      const { isOptional = false, diagram } = loaded.specs[index] ?? {};
-      if (verdict.outcome === 'conforms') return withUncheckedNotes(verdict, untestedBeside(diagram));
-      if (verdict.outcome !== 'vacuous' || !isOptional) return verdict;
-      const why =
-        verdict.binding === null || diagram?.scenario === undefined
-          ? 'it has no binding'
-          : 'its binding lists no checked arrow,';
-      return { ...verdict, waiver: { kind: 'unexercised', reason: `${why} and matches no event` } };
-    }),
-    diagrams: loaded.specs.map(({ diagram }) => diagram),
-  };
+  return verdicts.map((verdict, index) => {
+    if (loss !== undefined) return withLoss(verdict, loss);
+    const { isOptional = false, diagram } = loaded.specs[index] ?? {};
+    if (verdict.outcome === 'conforms') return withUncheckedNotes(verdict, untestedBeside(diagram));
+    if (verdict.outcome !== 'vacuous' || !isOptional) return verdict;
+    const why =
+      verdict.binding === null || diagram?.scenario === undefined
+        ? 'it has no binding'
+        : 'its binding lists no checked arrow,';
+    return { ...verdict, waiver: { kind: 'unexercised', reason: `${why} and matches no event` } };
+  });
 }
 
 function withLoss(verdict: SpecVerdict, { message }: Diagnostic): SpecVerdict {

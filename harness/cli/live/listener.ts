@@ -108,12 +108,8 @@ export class Listener {
   }
 
   verdicts(): readonly SpecVerdict[] {
-    return settleVerdicts(
-      this.#io,
-      { ...this.#loaded, passedOver: [] },
-      verdictsOfShards(this.#contracts, [this.#shard()]),
-      [],
-    ).verdicts;
+    const verdicts = verdictsOfShards(this.#contracts, [this.#shard()]);
+    return settleVerdicts(this.#io, { ...this.#loaded, passedOver: [] }, verdicts, []);
   }
 
   #shard(): Shard {

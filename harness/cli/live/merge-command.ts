@@ -61,7 +61,7 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Merg
     shards.filter(hasSpecs),
     { ...options, losses },
   );
-  const { verdicts } = settleVerdicts(io, loaded, merged, diagnostics);
+  const verdicts = settleVerdicts(io, loaded, merged, diagnostics);
   // An unfinished result normally makes the verdicts fail. If the run would still pass, as when every diagram is
   // expected to fail, report it as an error instead.
   const errors = judgeRun(options.policy?.(verdicts, false).value ?? verdicts).exitCode === 0 ? unfinished : [];

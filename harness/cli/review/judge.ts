@@ -33,7 +33,7 @@ export function judgeRecording(
     ...(gate.partial === true && { complete: false }),
   };
   const plain = checkCalls(contracts, trace, options) ?? contracts.map((contract) => check(contract, trace, options));
-  const { verdicts } = settleVerdicts(io, { ...loaded, passedOver: [] }, plain, diagnostics);
+  const verdicts = settleVerdicts(io, { ...loaded, passedOver: [] }, plain, diagnostics);
   const { value: run, diagnostics: own } = applyGate(loaded, verdicts, gate);
   return {
     specs: loaded.specs.flatMap((spec, at) => (run.specs[at] === undefined ? [] : { ...spec, verdict: run.specs[at] })),
