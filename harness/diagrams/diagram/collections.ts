@@ -1,18 +1,6 @@
 /** Grouping and searching, for the code that reads, prints and compiles diagrams. */
 
-/** Adds a value to the list under a key. */
-export function append<Key, Value>(lists: Map<Key, Value[]>, key: Key, value: Value): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [value]);
-  else list.push(value);
-}
-
-/** Groups values by key, keeping their order. */
-export function groupBy<Key, Value>(values: readonly Value[], keyOf: (value: Value) => Key): Map<Key, Value[]> {
-  const groups = new Map<Key, Value[]>();
-  for (const value of values) append(groups, keyOf(value), value);
-  return groups;
-}
+export { append, groupBy } from '../../base/collections/index.ts';
 
 /** Counts the leading values that satisfy a predicate, by binary search. Those values must all come first. */
 export function countWhile<Value>(sorted: readonly Value[], holds: (value: Value) => boolean): number {

@@ -1,3 +1,4 @@
+import { append } from '../../base/collections/index.ts';
 import type { Span } from '../spans/index.ts';
 import { type AuditedRequest, storeKeyOf } from './requests.ts';
 
@@ -68,9 +69,3 @@ function operationOf(call: Span, parent: Span): EtcdCall['operation'] {
 }
 
 const isTransaction = (span: Span): boolean => span.name.endsWith('/Txn');
-
-function append(index: Map<string, Span[]>, key: string, span: Span): void {
-  const spans = index.get(key);
-  if (spans === undefined) index.set(key, [span]);
-  else spans.push(span);
-}

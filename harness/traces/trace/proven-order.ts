@@ -1,4 +1,5 @@
 import TinyQueue from 'tinyqueue';
+import { append } from '../../base/collections/index.ts';
 import type { SourcedEvent, TraceEvent } from './types.ts';
 
 /**
@@ -170,12 +171,6 @@ function positionsByDomain(events: readonly SourcedEvent[]): ReadonlyMap<string,
     append(positions, receivedDomainOf(event) ?? '', { end: receiptEnd(index, event), seq: receivedSeq, tie: 0 });
   });
   return positions;
-}
-
-function append<K, T>(lists: Map<K, T[]>, key: K, item: T): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [item]);
-  else list.push(item);
 }
 
 /** The ends that an event's links place before its send. */
