@@ -1,5 +1,6 @@
 /** Reads the values of span attributes. */
 import type { Attributes } from './convention.ts';
+import { memoizeSharedPair } from './memoize.ts';
 
 /** The first of these attributes that has a value, as text. */
 export function firstText(attributes: Attributes, names: readonly string[]): string | undefined {
@@ -19,6 +20,9 @@ export function allTexts(attributes: Attributes, names: readonly string[]): stri
   }
   return texts;
 }
+
+/** The second attributes take priority. */
+export const mergeAttributes = memoizeSharedPair<Attributes>((one, more) => Object.assign({}, one, more));
 
 /** The last part of a dotted name. */
 export const unqualified = (name: string): string => name.slice(name.lastIndexOf('.') + 1);

@@ -4,8 +4,8 @@ import type { Attributes, Convention, Effect } from './convention.ts';
 import { memoize } from './memoize.ts';
 import { commandOfMethod, otherNamesOf } from './mongodb.ts';
 import { serviceNames } from './rpc.ts';
-import { drawnJoins, housekeepingLabel, joinedTables, splitStatements, summarizeSql } from './sql-summary.ts';
-import { effectOfName, effectOfSql } from './verbs.ts';
+import { analyzeSql, drawnJoins, splitStatements } from './sql-summary.ts';
+import { effectOfName } from './verbs.ts';
 
 const COMMON_NAMES = new Map<string | undefined, readonly string[]>([
   ['postgresql', ['postgres', 'pg']],
@@ -65,14 +65,13 @@ export const database: Convention = {
   split: (attributes) => withStatements(attributes, statementsOf),
   /** Only the verb, table and joins of a statement count. */
   phrasing(statement, withoutDetails) {
-    const sql = summarizeSql(statement);
+    const { summary: sql, housekeeping } = analyzeSql(statement);
     const words =
       sql?.table === undefined ? withoutDetails.replace(/^db\.(?=\w+\.)/u, '').split(/\s+/u, 2) : [sql.verb, sql.table];
     // Some SDKs hide statements. Such a span has the label `SELECT ?`.
     const hidden = [`${words[0] ?? ''} ?`];
     const joins = sql === null ? [] : drawnJoins(statement).map((table) => `JOIN ${unqualified(table)}`);
     if (joins.length > 0) return [[words.join(' '), ...joins], [words.join(' '), UNKNOWN_JOINS], hidden];
-    const housekeeping = housekeepingLabel(statement);
     return [
       ...(/[ .]/u.test(words.join(' ')) ? [[words.join(' ')], hidden] : []),
       ...(housekeeping ? [[housekeeping]] : []),
@@ -80,14 +79,14 @@ export const database: Convention = {
   },
   targetIn: secondWord,
   hidesTarget: (attributes) => {
-    const labels = queryLabels(attributes);
+    const labels = firstText(attributes, ['db.query.text']) === undefined ? queryLabels(attributes) : [];
     return labels.includes(`${labels[0] ?? ''} ?`);
   },
   isCommand: (word) => /^(?:select|insert|update|delete|merge|replace|upsert|drop|alter|truncate)$/iu.test(word),
   /** Many drivers name a span after the verb and the database, which may share its name with another table. */
   isNameMisleading(attributes, spanName) {
     const query = firstText(attributes, ['db.query.text']);
-    const verb = query === undefined ? undefined : summaryOf(query)?.verb;
+    const verb = query === undefined ? undefined : analysisOf(query).summary?.verb;
     const namespace = firstText(attributes, ['db.namespace']) ?? '';
     return verb !== undefined && [verb, `${verb} ${namespace}`.toUpperCase()].includes(spanName.toUpperCase());
   },
@@ -95,10 +94,8 @@ export const database: Convention = {
   hasFixedLabel: (_, label) => /^(?:SELECT|INSERT|UPDATE|DELETE) [a-z_][\w.]*$/u.test(label),
 };
 
-const summaryOf = memoize(summarizeSql);
-const joinsOf = memoize((query) => ({ tables: joinedTables(query) }));
+const analysisOf = memoize(analyzeSql);
 const statementsOf = memoize(splitStatements);
-const housekeepingOfQuery = memoize((query) => ({ label: housekeepingLabel(query) }));
 
 /** The operation without a batch prefix. The AWS SDKs record it as an RPC method. */
 const operationOf = (attributes: Attributes): string | undefined =>
@@ -113,7 +110,9 @@ const collectionsOf = (attributes: Attributes): string[] =>
 function effect(attributes: Attributes, label: string): Effect {
   const [verb = ''] = label.split(' ', 1);
   const query = firstText(attributes, ['db.query.text']) ?? '';
-  if (summaryOf(query) !== null) return effectOfSql(verb, query);
+  const { summary, selectEffect } = analysisOf(query);
+  if (summary !== null && verb === 'SELECT') return selectEffect;
+  if (summary !== null) return verb === 'ALTER' ? 'write' : effectOfName(verb);
   // An aggregation may store its result, and Elasticsearch calls a write `index`.
   return /"\$(?:out|merge)"/u.test(query) || verb === 'index' ? 'write' : effectOfName(verb);
 }
@@ -131,21 +130,22 @@ function housekeepingOf(attributes: Attributes, spanName: string): string | unde
   const operation = operationOf(attributes);
   if (CONNECTION_OPERATION.test(operation ?? '')) return operation;
   const query = firstText(attributes, ['db.query.text']);
-  if (query !== undefined) return housekeepingOfQuery(query).label;
+  if (query !== undefined) return analysisOf(query).housekeeping;
   return CONTROL_SPAN.exec(operation ?? spanName)?.[1]?.toUpperCase();
 }
 
 function queryLabels(attributes: Attributes): string[] {
   const query = firstText(attributes, ['db.query.text']);
   const summary = allTexts(attributes, ['db.query.summary']).map((text) => text.replace(BATCH_PREFIX, ''));
-  const sql = query === undefined ? null : summaryOf(query);
+  const sql = query === undefined ? null : analysisOf(query).summary;
   const [summaryVerb, summaryTable] = summary[0]?.split(' ') ?? [];
   const verb = sql?.verb ?? operationOf(attributes) ?? summaryVerb;
   if (verb === undefined) return [];
   const procedures = allTexts(attributes, ['db.stored_procedure.name']);
   const named = [...collectionsOf(attributes), ...procedures];
   // Prefer the table in the statement, because some libraries put an SQL keyword into the attribute for the table.
-  const tables = [...new Set([sql?.table ?? named[0] ?? summaryTable ?? [], named].flat())];
+  const main = sql?.table ?? named[0] ?? summaryTable;
+  const tables = main === undefined ? [] : [...new Set([main, ...named])];
   if (tables.length === 0) return query === undefined ? [...summary, verb, `${verb} ?`] : [...summary, verb];
   const isCall = procedures.length > 0 || /^(?:CALL|EXEC|EXECUTE)$/u.test(verb);
   const labelsFor = (table: string): string[] => [
@@ -173,7 +173,7 @@ export const UNKNOWN_JOINS = 'JOIN ?';
 function joinLabels(verb: string, query: string | undefined, summary = ''): string[] {
   if (!/^(?:SELECT|INSERT|UPDATE|DELETE)$/u.test(verb)) return [];
   const listed = summary.split(' ').slice(2);
-  const tables = query === undefined ? (listed.length > 0 ? listed : null) : joinsOf(query).tables;
+  const tables = query === undefined ? (listed.length > 0 ? listed : null) : analysisOf(query).joins;
   return tables?.map((table) => `JOIN ${unqualified(table)}`) ?? [UNKNOWN_JOINS];
 }
 

@@ -1,6 +1,6 @@
 export type * from './convention.ts';
 export { call, CALL, readCall, writeCall, type CallDelay, type RecordedCall } from './call.ts';
-export { firstText } from './attributes.ts';
+export { firstText, mergeAttributes } from './attributes.ts';
 export { isCache } from './cache.ts';
 export { UNKNOWN_JOINS } from './database.ts';
 export { effectOf } from './effect.ts';

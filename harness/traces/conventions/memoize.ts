@@ -1,4 +1,5 @@
-const ENTRIES_MAX = 1_000;
+/** Enough for the statements of one batch of events, which several steps read in turn. */
+const ENTRIES_MAX = 2_500;
 
 /** Caches a function of text that repeats across spans. The cache is emptied when it is full. */
 export function memoize<Result extends object | boolean | null>(

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { drawnJoins, joinedTables } from './sql-summary.ts';
+import { analyzeSql, drawnJoins } from './sql-summary.ts';
 
 test.each<[string, string[] | null]>([
   ['SELECT a, b FROM posts WHERE id IN (1, 2) ORDER BY a, b', []],
@@ -12,7 +12,7 @@ test.each<[string, string[] | null]>([
   ['UPDATE posts SET a = 1, b = 2 FROM comments WHERE true', ['comments']],
   ['SELECT * FROM posts p LEFT JO...', null],
 ])('%s also reads %j', (statement, tables) => {
-  expect(joinedTables(statement)).toEqual(tables);
+  expect(analyzeSql(statement).joins).toEqual(tables);
 });
 
 test.each<[string, string[]]>([

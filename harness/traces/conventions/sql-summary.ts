@@ -1,3 +1,5 @@
+import type { Effect } from './convention.ts';
+
 /** The verb of an SQL statement in upper case, and its main table without quotes. */
 export interface SqlSummary {
   readonly verb: string;
@@ -14,13 +16,34 @@ const AFTER_VERB =
 /** Only this many characters of a statement are read. */
 const STATEMENT_MAX = 10_000;
 
-/** Finds the verb and table of a statement. Returns null if the text is not SQL. */
-export function summarizeSql(statement: string): SqlSummary | null {
-  const text = statement
-    .slice(0, STATEMENT_MAX)
-    .replace(COMMENT_OR_STRING, ' ')
-    .replace(/["`[\]]/gu, '');
-  const outer = withoutParentheses(text);
+/** What a statement does. */
+export interface SqlAnalysis {
+  /** Null if the text is not SQL. */
+  readonly summary: SqlSummary | null;
+  /** The tables that it reads besides its main table. Null if the statement is cut off, so that there may be others. */
+  readonly joins: readonly string[] | null;
+  /** Its label, if it only manages a connection or a transaction. */
+  readonly housekeeping: string | undefined;
+  /** Its effect, if it is a `SELECT`. */
+  readonly selectEffect: Effect;
+}
+
+/** Finds all of these in one pass. Statements with inline values do not repeat, so each one pays for it. */
+export function analyzeSql(statement: string): SqlAnalysis {
+  const code = statement.slice(0, STATEMENT_MAX).replace(COMMENT_OR_STRING, ' ');
+  const text = code.replace(/["`[\]]/gu, '');
+  const summary = summaryOf(text);
+  const isLong = statement.length > STATEMENT_MAX;
+  return {
+    summary,
+    joins: isLong || statement.endsWith('...') || statement.endsWith('…') ? null : joinedTables(text, summary),
+    housekeeping: housekeepingLabel(code, summary),
+    selectEffect: effectOfSelect(isLong ? statement.replace(COMMENT_OR_STRING, ' ') : code),
+  };
+}
+
+function summaryOf(text: string): SqlSummary | null {
+  const outer = text.includes('(') || text.includes(')') ? withoutParentheses(text) : text;
   const [head, word] = VERB.exec(outer) ?? [];
   if (head === undefined || word === undefined) return null;
   const verb = word.toUpperCase();
@@ -39,18 +62,22 @@ const TABLE = new RegExp(
 const TABLE_LIST =
   /\b(?:FROM|UPDATE|JOIN|STRAIGHT_JOIN)\b.*?(?=\b(?:SELECT|WHERE|SET|GROUP|ORDER|LIMIT|RETURNING|UNION)\b|$)/gisu;
 
-/**
- * The tables that a statement reads besides its main table: by a join, a list of tables or a subquery. Null if the statement
- * is cut off, so that there may be others.
- */
-export function joinedTables(statement: string): readonly string[] | null {
-  if (statement.length > STATEMENT_MAX || /(?:\.{3}|…)$/u.test(statement)) return null;
-  const text = statement.replace(COMMENT_OR_STRING, ' ').replace(/["`[\]]/gu, '');
-  const tables = [...text.matchAll(TABLE_LIST)].flatMap(([list]) =>
-    [...list.matchAll(TABLE)].map(([, name = '']) => name),
-  );
-  const main = tables.indexOf(summarizeSql(statement)?.table ?? '');
+/** The tables that a join, a list of tables or a subquery adds to the main table. */
+function joinedTables(text: string, summary: SqlSummary | null): readonly string[] {
+  const tables: string[] = [];
+  for (const list of text.match(TABLE_LIST) ?? [])
+    for (let found; (found = TABLE.exec(list)) !== null;) tables.push(found[1] ?? '');
+  const main = tables.indexOf(summary?.table ?? '');
   return [...new Set(tables.filter((_, at) => at !== main))];
+}
+
+const NESTED_WRITE = /\(\s*(?:INSERT\s+INTO|UPDATE\s+\S+\s+SET|DELETE\s+FROM)\b/iu;
+const ONLY_A_FUNCTION = /^\s*SELECT\s+(?:\*\s+FROM\s+)?[\w."]+\s*\((?!.*\bFROM\b)/isu;
+
+/** The effect of a procedure or a function is unknown. */
+function effectOfSelect(code: string): Effect {
+  if (NESTED_WRITE.test(code)) return 'write';
+  return ONLY_A_FUNCTION.test(code) ? 'unknown' : 'read';
 }
 
 const DRAWN_JOIN = new RegExp(
@@ -85,14 +112,13 @@ const SESSION_QUERY =
   /^SELECT\s+(?:pg_catalog\.)?([\d?]+(?=\s*(?:as \w+\s*)?(?:from dual\s*)?$)|@@\w+|(?:set_config|version|current_(?:schema|database|setting)|database|nextval|currval|last_insert_\w+|pg_advisory_unlock_all)(?=\s*\()|next value)/iu;
 const CATALOG_TABLE = /^(?:pg_|information_schema\.|sqlite_|sys\.|system\.)/iu;
 
-/** The label of a statement that only manages a connection or a transaction. Undefined for any other. */
-export function housekeepingLabel(statement: string): string | undefined {
-  const text = statement.slice(0, STATEMENT_MAX).replace(COMMENT_OR_STRING, ' ').replace(/;\s*$/u, '').trim();
+function housekeepingLabel(code: string, summary: SqlSummary | null): string | undefined {
+  const text = code.replace(/;\s*$/u, '').trim();
   if (text === '') return 'PING';
+  const command = SESSION_COMMAND.exec(text)?.[1]?.toUpperCase();
   // `BEGIN ... END` is a procedural block.
-  const command = /\bEND$/iu.test(text) ? undefined : SESSION_COMMAND.exec(text)?.[1]?.toUpperCase();
-  if (command !== undefined) return command === 'START' ? 'BEGIN' : command;
-  const { verb, table = '' } = summarizeSql(statement) ?? {};
+  if (command !== undefined && !/\bEND$/iu.test(text)) return command === 'START' ? 'BEGIN' : command;
+  const { verb, table = '' } = summary ?? {};
   const target = SESSION_QUERY.exec(text)?.[1] ?? (verb === 'SELECT' && CATALOG_TABLE.test(table) ? table : undefined);
   return target === undefined ? undefined : `SELECT ${target}`;
 }

@@ -95,15 +95,3 @@ export function effectOfRequest(method: string, path: string): Effect {
   if (METHOD_PATH.test(path)) return effectOfName(path);
   return TUNNEL.test(path) || QUERY_PATH.test(path) ? 'unknown' : 'write';
 }
-
-const NOT_CODE = /\/\*.*?\*\/|--[^\n]*|'[^']*'/gsu;
-const NESTED_WRITE = /\(\s*(?:INSERT\s+INTO|UPDATE\s+\S+\s+SET|DELETE\s+FROM)\b/iu;
-const ONLY_A_FUNCTION = /^\s*SELECT\s+(?:\*\s+FROM\s+)?[\w."]+\s*\((?!.*\bFROM\b)/isu;
-
-/** The effect of an SQL statement with this verb. That of a procedure or a function is unknown. */
-export function effectOfSql(verb: string, statement: string): Effect {
-  if (verb !== 'SELECT') return verb === 'ALTER' ? 'write' : effectOfName(verb);
-  const code = statement.replace(NOT_CODE, ' ');
-  if (NESTED_WRITE.test(code)) return 'write';
-  return ONLY_A_FUNCTION.test(code) ? 'unknown' : 'read';
-}

@@ -128,8 +128,8 @@ interface Position {
 function graphOf(events: readonly SourcedEvent[]): Graph {
   const size = 2 * events.length;
   const graph = {
-    instant: Uint8Array.from(events, ({ event }) => (isInstant(event) ? 1 : 0)),
-    firstShown: Int32Array.from(events, ({ event }, index) => firstShownEnd(index, event)),
+    instant: new Uint8Array(events.map(({ event }) => (isInstant(event) ? 1 : 0))),
+    firstShown: new Int32Array(events.map(({ event }, index) => firstShownEnd(index, event))),
     domain: new Int32Array(size).fill(-1),
     place: new Int32Array(size),
     next: new Int32Array(size).fill(-1),

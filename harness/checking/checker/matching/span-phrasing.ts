@@ -14,18 +14,17 @@ export function spanPhrasing(text: string): Test {
   return (event) => {
     if (event.kind === 'reply') return null;
     const convention = conventionOf(event.span);
-    const readings = tests.get(convention) ?? convention.phrasing?.(plain, withoutDetails).map(allLabelsTest) ?? [];
-    tests.set(convention, readings);
+    let readings = tests.get(convention);
+    if (readings === undefined)
+      tests.set(convention, (readings = convention.phrasing?.(plain, withoutDetails).map(allLabelsTest) ?? []));
     return readings.reduce<Values | null>((found, test) => found ?? test(event), null);
   };
 }
 
 function allLabelsTest(labels: readonly string[]): Test {
   const tests = labels.map(labelTest);
-  return (event) => {
-    const results = tests.map((test) => test(event));
-    return results.includes(null) ? null : new Map(results.flatMap((captures) => [...(captures ?? [])]));
-  };
+  return (event) =>
+    tests.every((test) => test(event) !== null) ? new Map(tests.flatMap((test) => [...(test(event) ?? [])])) : null;
 }
 
 function labelTest(text: string): Test {

@@ -60,7 +60,12 @@ function locationOf(attributes: SpanAttributes): string | undefined {
   const full = attributes['code.function.name'];
   if ((file ?? short ?? full) === undefined) return undefined;
   const line = attributes['code.line.number'] ?? attributes['code.lineno'];
-  const name = full ?? (short === undefined ? '' : [attributes['code.namespace'] ?? [], short].flat().join('.'));
-  const place = file === undefined ? '' : [file, line ?? []].flat().join(':');
+  const name = full ?? (short === undefined ? '' : joined(attributes['code.namespace'], '.', short));
+  const place = file === undefined ? '' : joined(file, ':', line);
   return firstLine(name === '' || place === '' ? `${name}${place}` : `${name} (${place})`);
 }
+
+type Value = SpanAttributes[string] | undefined;
+
+const joined = (one: Value, separator: string, other: Value): string =>
+  one === undefined || other === undefined ? String(one ?? other) : `${one}${separator}${other}`;

@@ -5,6 +5,7 @@ import {
   memoize,
   memoizeShared,
   memoizeSharedPair,
+  mergeAttributes,
   messaging,
   other,
   peerOf,
@@ -74,9 +75,6 @@ export const conventionOfCall = memoizeShared(recognize);
 export const statusOf = memoizeShared(
   (attributes: SpanAttributes) => rpc.status?.(attributes) ?? http.status?.(attributes),
 );
-
-/** The second attributes take priority. */
-export const mergeAttributes = memoizeSharedPair<SpanAttributes>((one, more) => Object.assign({}, one, more));
 
 /** The transport of a call to a service often holds its address and status. */
 export function clientAttributes({ span, layers, convention }: SpanNode): SpanAttributes {

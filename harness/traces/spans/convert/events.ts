@@ -1,5 +1,5 @@
 /** Creates the events of one message from its spans. Positions are assigned later. */
-import { messaging, other, type Convention } from '../../conventions/index.ts';
+import { mergeAttributes, messaging, other, type Convention } from '../../conventions/index.ts';
 import { EXTERNAL_CALLER, TOLERANCES, type SpanEvent, type SpanEnd, type SpanFacts } from '../../trace/index.ts';
 import { isMessageEnd, isWithin, type SpanNode } from '../operations/span-tree.ts';
 import { hostOf, type Span, type SpanAttributes } from '../span.ts';
@@ -16,7 +16,6 @@ import {
   hidesTarget,
   internalLabels,
   joinLabels,
-  mergeAttributes,
   ownLabels,
   peerOfSpan,
   publishLabels,

@@ -1,5 +1,5 @@
 /** Leaves out the proxies, gateways and sidecars that the diagram does not show. */
-import { conventionOf } from '../../../../traces/conventions/index.ts';
+import { conventionOf, mergeAttributes } from '../../../../traces/conventions/index.ts';
 import type { SpanEnd, SpanFacts, TraceEvent } from '../../../../traces/trace/index.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { rewritten, withParent, type Drawing, type FittedEvent, type FittingPass } from './drawing.ts';
@@ -75,7 +75,7 @@ function joinCalls(outer: SpanEvent, inner: SpanEvent): TraceEvent {
     ...withParent(inner, outer.parent),
     from: outer.from,
     time: outer.time ?? sender.tickMs,
-    attributes: { ...outer.attributes, ...inner.attributes },
+    attributes: mergeAttributes(outer.attributes ?? {}, inner.attributes ?? {}),
     span: {
       ...inner.span,
       ...joinEnds(sender, inner.span.receiver),
