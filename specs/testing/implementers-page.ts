@@ -1,10 +1,12 @@
 /** Generates the parts of docs/kubernetes/implementers.md that follow from the bindings. */
 import { relative } from 'node:path';
 import type { Contract } from '../../harness/index.ts';
+import type { EventPattern } from '../../harness/diagrams/contract/index.ts';
 import {
   attributesNeeded,
   describeEvent,
-  describePattern,
+  labelOf,
+  participantName,
   requiredEvents,
   type RequiredEvent,
 } from '../../harness/checking/requirements/index.ts';
@@ -96,4 +98,10 @@ export function attributesUsed(contracts: readonly Contract[]): readonly string[
   ]);
   const needs = Object.values(INVARIANT_TABLE).flatMap((row): readonly string[] => row.needs);
   return [...new Set([...attributesNeeded(...conditions), ...needs.filter((need) => need.startsWith('k8s.'))])];
+}
+
+/** `Kubelet → Kubelet: FoundByList`. */
+function describePattern({ from, to, match }: EventPattern): string {
+  const content = [labelOf(match), match.when].filter((part) => part !== undefined).join(' when ');
+  return from === null && to === null ? content : `${participantName(from)} → ${participantName(to)}: ${content}`;
 }

@@ -2,7 +2,8 @@ export { findMissing, type MissingEvent } from './missing-events.ts';
 export {
   attributesNeeded,
   describeEvent,
-  describePattern,
+  labelOf,
+  participantName,
   requiredEvents,
   type RequiredEvent,
 } from './required-events.ts';

@@ -6,7 +6,6 @@ import {
   type Contract,
   type ContractMessage,
   type DrawnArrow,
-  type EventPattern,
   type Matcher,
   type Selector,
 } from '../../diagrams/contract/index.ts';
@@ -75,10 +74,4 @@ export function describeEvent({ message: { kind, match }, from, to }: RequiredEv
     label: labelOf(match),
     status: match.status && printStatusRule(match.status),
   };
-}
-
-/** `Kubelet → Kubelet: FoundByList`. */
-export function describePattern({ from, to, match }: EventPattern): string {
-  const content = [labelOf(match), match.when].filter((part) => part !== undefined).join(' when ');
-  return from === null && to === null ? content : `${participantName(from)} → ${participantName(to)}: ${content}`;
 }
