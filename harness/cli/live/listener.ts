@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises';
-import { getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { getHeapStatistics } from 'node:v8';
 import type { Contract } from '../../diagrams/contract/index.ts';
 import { GroupChecker, LiveChecker, verdictsOfShards, type Shard } from '../../checking/live/index.ts';
 import { LOOPBACK, type Page, type Receiver } from '../../recorders/receiver/index.ts';
@@ -10,6 +10,7 @@ import type { Problem } from '../files.ts';
 import { settleVerdicts } from '../input/conclude.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
+import { withLimitedHeapGrowth } from '../streaming/heap-growth.ts';
 import { openReceiver } from '../trace-sources/open-receiver.ts';
 import { render } from '../write-reports.ts';
 import { ListenerResult } from './listener-result.ts';
@@ -31,8 +32,6 @@ const SPANS_MAX = 200_000;
  * The heap budget per buffered span. A span of weight one takes up to 4 kB, and decoding and checking need the rest.
  */
 const HEAP_BYTES_PER_SPAN = 10_000;
-/** By default, V8 lets the heap grow to four times its live data before it collects the spans that were freed. */
-const HEAP_GROWTH_PERCENT = 35;
 const TICK_MS = 250;
 /** Spans that still arrive this long after the stop signal mean that the traffic was cut off. */
 const STOP_GRACE_MS = 1000;
@@ -91,16 +90,13 @@ export class Listener {
     this.#io.err(`listening for OTLP on ${receiver.urls.join(', ')}\nreport: ${receiver.url}/report\n`);
     const { quietPeriod } = this.#options;
     const isQuiet = (): boolean => performance.now() - this.#lastSpanMs >= quietPeriod;
-    setFlagsFromString(`--heap-growing-percent=${HEAP_GROWTH_PERCENT}`);
-    try {
+    await withLimitedHeapGrowth(async (onEvents) => {
+      onEvents(Infinity);
       await this.#checkUntil(() => stop.aborted);
       this.#io.err('stopping: waiting for the remaining spans\n');
       const deadlineMs = performance.now() + quietPeriod + STOP_GRACE_MS;
       await this.#checkUntil(() => isQuiet() || performance.now() > deadlineMs);
-    } finally {
-      setFlagsFromString('--heap-growing-percent=0');
-      await receiver.close();
-    }
+    }).finally(receiver.close);
     this.live.drain({ isCutOff: !isQuiet() });
     if (receiver.counts.unauthorized > 0)
       this.#log.print(`warning  requests without a valid token: ${receiver.counts.unauthorized}`);
