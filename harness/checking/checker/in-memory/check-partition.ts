@@ -3,9 +3,12 @@ import type { SourcedEvent } from '../../../traces/trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import type { Prepared } from '../adaptation/prepare.ts';
 import { reviewFindings } from '../adaptation/review/review.ts';
+import { positionsOf } from '../automaton/letters.ts';
 import { uncorrelatedRetryableErrors } from '../correlation/ambiguous-retries.ts';
+import { violates } from '../correlation/trial.ts';
 import { markDuplicateReplies } from '../matching/duplicate-replies.ts';
 import { answers } from '../matching/error-replies.ts';
+import { matchEvents } from '../matching/match-events.ts';
 import { matcherOptions, type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
 import { requiresNesting } from '../matching/nested-calls.ts';
 import { orderOfTrace, traceOrder } from '../partial-order/decide.ts';
@@ -16,7 +19,6 @@ import { notConnected, notDrawn, withoutImplicitReplies } from '../summary/unmat
 import { downgradeToInconclusive } from '../violations/downgrade.ts';
 import { misdirectedEvents, type Misdirected } from '../violations/misdirected.ts';
 import { checkInstances, NO_INSTANCES, type CheckedInstances, type InstanceInput } from './check-instances.ts';
-import { matchEvents } from './match-events.ts';
 import type { CheckOptions } from './options.ts';
 
 /** Facts about the trace around a partition. An absent one is derived from the partition, which is then the entire trace. */
@@ -67,7 +69,6 @@ export function checkPartition(
   return { ...found, ...reviewFindings(prepared, found) };
 }
 
-const violates = ({ outcome }: InstanceVerdict): boolean => outcome === 'violates';
 const nameOf = ({ key }: InstanceVerdict): string => JSON.stringify(key);
 
 function findingsOf(
@@ -79,7 +80,10 @@ function findingsOf(
   const { begun, complete, matching, aligned } = surroundings;
   const proof = orderOfTrace(events);
   const proven = typeof proof === 'string' ? null : proof;
-  const { matched, unmatched, unconnected, preconditions, labels } = matchEvents(contract, events, matching, proven);
+  const { matched, unmatched, unconnected, preconditions, labels } = matchEvents(contract, events, matching, {
+    keepsLabels: proven !== null,
+  });
+  const positionOf = (event: MatchedEvent): number => positionsOf(event, proven).position;
   const { inside, failed, unhandled } = answers(contract, events, markDuplicateReplies(contract, matched));
   const unexplained = withoutImplicitReplies(contract, unmatched, { events, inside: matched });
   let misdirected: readonly Misdirected[] | undefined;
@@ -88,7 +92,8 @@ function findingsOf(
     complete,
     order: proven && traceOrder(contract, events, { proven, labels, statesMax: options.orderStatesMax }),
     eventAt: (index) => events[index],
-    preconditions: surroundings.preconditions ?? preconditions,
+    preconditions:
+      surroundings.preconditions ?? new Map([...preconditions].map(([message, own]) => [message, own.map(positionOf)])),
     misdirected: () =>
       (misdirected ??= misdirectedEvents(
         contract,

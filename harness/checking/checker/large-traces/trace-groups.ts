@@ -7,7 +7,7 @@ import { DisjointSets } from './partition/disjoint-sets.ts';
 import type { RequestSummary } from '../runs/types.ts';
 import type { ShapedTrace } from './routing/trace-shapes.ts';
 import type { ContractChecker } from './contract-checker.ts';
-import { matchEvents } from '../in-memory/match-events.ts';
+import { matchEvents } from '../matching/match-events.ts';
 import type { Router } from './routing/router.ts';
 
 /** Reads all traces in order. `finish` returns, for each trace, the first trace of its group. */
@@ -33,12 +33,10 @@ function groupByValues(plan: CheckPlan, router: Router): Grouper {
   const add = (shaped: ShapedTrace): void => {
     const trace = count++;
     if (router.isOutside(shaped)) return;
-    const { matched, preconditions } = matchEvents(
-      plan.contract,
-      prepareEvents(plan, shaped.events).events,
-      { hasParents: true, hasReplyTo: true },
-      null,
-    );
+    const { matched, preconditions } = matchEvents(plan.contract, prepareEvents(plan, shaped.events).events, {
+      hasParents: true,
+      hasReplyTo: true,
+    });
     if (matched.length + preconditions.size === 0) return;
     relevant.push(trace);
     const values = new Set(matched.flatMap((event) => key.flatMap((name) => event.values.get(name) ?? [])));

@@ -324,7 +324,7 @@ export class InstanceMonitor {
       violations: [],
       expected: [],
       excerpt: [],
-      taken: countByArrow(this.#machine, this.#run),
+      taken: countByArrow(this.#machine, this.#run.counts),
       ...details,
     };
     if (this.#facts.timelines !== true || this.#facts.outcomeOnly === true) return verdict;

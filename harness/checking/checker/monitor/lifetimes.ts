@@ -1,7 +1,7 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { PendingCreation } from '../algebra/creation-order.ts';
 import type { MonitoredLifetime } from '../algebra/lifetimes.ts';
-import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
+import { endsOn, isReceipt, messageOf, receiptOf, type Occurrence } from '../algebra/occurrence.ts';
 import type { LetterIndex } from './letter-index.ts';
 import type { ConstraintViolation, MessageEnds, Observation } from './observation.ts';
 
@@ -81,10 +81,7 @@ export class LifetimeMonitor {
     return this.#lifetimes.flatMap(({ lifeline, created, iteration }, index) => {
       const state = this.#states[index] ?? 'alive';
       if (iteration !== null || state === 'alive') return [];
-      const all = this.#contract.messages.flatMap(({ index: message, from, to }) => [
-        ...(from === lifeline ? [sendOf(message)] : []),
-        ...(to === lifeline ? [receiptOf(message)] : []),
-      ]);
+      const all = this.#contract.messages.flatMap((message) => endsOn(message, [lifeline]));
       const creations = [...created].map(receiptOf);
       const isForbidden = (end: Occurrence): boolean =>
         state === 'destroyed'

@@ -3,20 +3,22 @@ import type { Machine } from '../automaton/step.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { excerptAround, timelineOf } from '../violations/excerpt.ts';
-import { arrowOf } from './message-lookup.ts';
 import type { Run } from './run.ts';
 import type { InstanceContext } from './trace-facts.ts';
 
-/** How often each arrow happened in the run. */
-export function countByArrow(machine: Machine, run: Run): Record<number, number> {
+/** How often each arrow happened, given the counts by message. Copies of one message are added together. */
+export function countByArrow(
+  { contract, originals }: Pick<Machine, 'contract' | 'originals'>,
+  counts: Iterable<readonly [message: number, count: number]>,
+): Record<number, number> {
   const byMessage = new Map<number, number>();
-  for (const [message, count] of run.counts) {
-    const original = machine.originals?.get(message) ?? message;
+  for (const [message, count] of counts) {
+    const original = originals?.get(message) ?? message;
     byMessage.set(original, (byMessage.get(original) ?? 0) + count);
   }
   const byArrow: Record<number, number> = {};
   for (const [message, count] of byMessage) {
-    const arrow = arrowOf(machine, message);
+    const arrow = contract.messages[message]?.drawn ?? -1;
     // An arrow that stands for several messages happened as often as the most frequent of them.
     byArrow[arrow] = Math.max(byArrow[arrow] ?? 0, count);
   }

@@ -2,7 +2,6 @@ import { ExpressionErrors, type Contract } from '../../../diagrams/contract/inde
 import type { SourcedEvent, Trace } from '../../../traces/trace/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../verdict/index.ts';
 import { withinLimits } from '../automaton/compile.ts';
-import type { FailedCalls } from '../matching/error-replies.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { uncheckedVerdict } from '../monitor/instance.ts';
 import { VIOLATIONS_MAX } from '../monitor/instance-monitor.ts';
@@ -21,7 +20,7 @@ import type { CheckLogsOptions } from './model.ts';
 import { unobservablePreconditions } from './preconditions.ts';
 import { runWarnings, uncheckedRules, logWarnings } from './warnings.ts';
 
-export { POSSIBLE, type CheckLogsOptions };
+export type { CheckLogsOptions };
 
 /**
  * Checks separate logs that have no common clock. They conform (`possible`) if some interleaving is a complete run,
@@ -58,7 +57,7 @@ export function checkLogs(
         },
         inside,
         unmatched,
-        standing: preconditionPositions(matchedLogs),
+        standing: longestLists(matchedLogs.map(({ standing }) => standing)),
         instances: [
           ...instances,
           ...anonymousViolations(contract, shared),
@@ -67,7 +66,7 @@ export function checkLogs(
         ],
         reason,
         shared,
-        failed: failedCalls(matchedLogs),
+        failed: longestLists(matchedLogs.map(({ failed }) => failed)),
       },
       errors.remarks(),
     ),
@@ -107,23 +106,13 @@ export function problemOfLogs(contract: Contract, names: Iterable<string>): stri
   return null;
 }
 
-/** Sender and receiver may both record a precondition, so use the log that has it most often. */
-function preconditionPositions(matchedLogs: readonly MatchedLog[]): ReadonlyMap<number, readonly number[]> {
-  const longest = new Map<number, readonly number[]>();
-  for (const { standing } of matchedLogs)
-    for (const message of new Set(standing.map((recorded) => recorded.message))) {
-      const positions = standing.filter((recorded) => recorded.message === message).map(({ index }) => index);
-      if (positions.length > (longest.get(message)?.length ?? 0)) longest.set(message, positions);
-    }
-  return longest;
-}
-
-/** Caller and callee may both record an error, so use the log that has the most. */
-function failedCalls(matchedLogs: readonly MatchedLog[]): FailedCalls {
-  const longest = new Map<number, readonly number[]>();
-  for (const { failed } of matchedLogs)
-    for (const [arrow, statuses] of failed)
-      if (statuses.length > (longest.get(arrow)?.length ?? 0)) longest.set(arrow, statuses);
+/** Sender and receiver may both record a precondition or an error, so use the log that has it most often. */
+function longestLists<Item>(
+  byLog: readonly ReadonlyMap<number, readonly Item[]>[],
+): ReadonlyMap<number, readonly Item[]> {
+  const longest = new Map<number, readonly Item[]>();
+  for (const [key, items] of byLog.flatMap((lists) => [...lists]))
+    if (items.length > (longest.get(key)?.length ?? 0)) longest.set(key, items);
   return longest;
 }
 

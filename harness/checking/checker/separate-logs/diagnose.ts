@@ -44,20 +44,9 @@ export function diagnose(model: LogModel, entries: EntriesByLog, furthest: reado
   const total = entries.reduce((sum, logEntries) => sum + logEntries.length, 0);
   const explained = reached.reduce((sum, position) => sum + position, 0);
   const reason = `no interleaving of the logs conforms to the diagram (the longest conforming prefix found has ${explained} of ${total} events)`;
-  return { violation: unexpected(model, first, reason), log: null };
-}
-
-function unexpected(model: LogModel, entry: EventEntry, reason: string): Violation {
-  const arrow = arrowOf(model.contract, entry);
+  const [arrow, event] = [arrowOf(model.contract, first), quote(first.matched.sourced)];
   const text = `${nameArrow(model.contract.drawn, arrow)} is not possible here: ${reason}`;
-  return {
-    kind: 'unexpected',
-    arrow,
-    event: quote(entry.matched.sourced),
-    mustFollow: null,
-    expected: [],
-    text,
-  };
+  return { violation: { kind: 'unexpected', arrow, event, mustFollow: null, expected: [], text }, log: null };
 }
 
 /** Classifies the first entry that a log cannot consume, with the same violation kinds as for a single trace. */

@@ -55,11 +55,8 @@ export function entriesOf(
     add(sends, seq);
     add(receipts, receivedSeq);
   }
-  return isAscending(entries) ? entries : entries.sort((a, b) => a.position - b.position);
+  return entries.sort((a, b) => a.position - b.position);
 }
-
-const isAscending = (entries: readonly EventEntry[]): boolean =>
-  entries.every(({ position }, index) => position >= (entries[index - 1]?.position ?? -Infinity));
 
 interface Ends {
   readonly send: Occurrence | null;

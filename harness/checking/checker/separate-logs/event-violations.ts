@@ -17,7 +17,7 @@ export function ruleViolations(contract: Contract, events: readonly MatchedEvent
   const found = new Map<string, Violation>();
   for (const { rules, sourced } of events) {
     if (rules === undefined) continue;
-    const { id, replyTo, status } = sourced.event;
+    const { id, replyTo } = sourced.event;
     const report = (kind: 'forbidden' | 'wrong-status' | 'repeated', message: number | null, text: string): void => {
       const arrow = message === null ? null : (contract.messages[message]?.drawn ?? null);
       const name = JSON.stringify([text, id ?? replyTo ?? [sourced.source, sourced.line]]);
@@ -26,14 +26,7 @@ export function ruleViolations(contract: Contract, events: readonly MatchedEvent
     };
     for (const index of rules.forbidden) report('forbidden', null, forbiddenText(contract, index));
     for (const message of rules.failed)
-      report(
-        'wrong-status',
-        message,
-        errorReplyText(contract, message, {
-          ...sourced.event,
-          ...(status !== undefined && { status: statusOf(sourced.event) ?? status }),
-        }),
-      );
+      report('wrong-status', message, errorReplyText(contract, message, sourced.event));
     if (rules.excess !== null) report('repeated', rules.excess, excessAttemptText(contract, rules.excess, rules));
     const write = rules.repeatedWrite;
     if (write?.isCertain === true) report('repeated', write.message, repeatedWriteText(contract, write));

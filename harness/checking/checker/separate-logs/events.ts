@@ -1,9 +1,10 @@
 import { foldName, type Contract } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent, Trace } from '../../../traces/trace/index.ts';
+import { groupBy } from '../base/group-by.ts';
 import { answers, type FailedCalls } from '../matching/error-replies.ts';
-import { hasParents, TraceMatcher, matcherOptions, type MatchResult, type MatchedEvent } from '../matching/matcher.ts';
+import { matchEvents } from '../matching/match-events.ts';
+import { hasParents, matcherOptions, type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
 import { withLastAttempts } from '../retries/chains.ts';
-import { rulesOf } from '../matching/rules.ts';
 
 /** The lifelines for a log's name, which lists participants separated by commas. Null if one is not in the diagram. */
 export function lifelinesOfLog(contract: Contract, name: string): readonly number[] | null {
@@ -32,8 +33,8 @@ export interface MatchedLog {
   readonly unmatched: readonly SourcedEvent[];
   /** Events between participants that the document's topology does not connect. */
   readonly unconnected: readonly SourcedEvent[];
-  /** The events that match a precondition, in log order. */
-  readonly standing: readonly { readonly message: number; readonly index: number }[];
+  /** By message: the events that satisfy a precondition. Their indexes count from the start of this log. */
+  readonly standing: ReadonlyMap<number, readonly MatchedEvent[]>;
   readonly failed: FailedCalls;
 }
 
@@ -55,71 +56,58 @@ export function matchLogs(contract: Contract, logs: readonly NamedLog[], { cut =
     const { events } = log.trace;
     // In a truncated log, the reply to any call may have been cut off, so no call is treated as unanswered.
     const options = cut ? { hasParents: hasParents(events) } : matcherOptions({ begun: false, events });
-    const matchedLog = matchLog(contract, log, new TraceMatcher(contract, options), dropped);
-    const shifted = shiftedBy(matchedLog, firstIndex);
+    const matchedLog = matchLog(contract, log, { options, firstIndex, dropped });
     firstIndex += log.trace.events.length;
-    return shifted;
+    return matchedLog;
   });
   return dropped.size === 0 ? matchedLogs : withoutDescendants(matchedLogs, logs, dropped);
 }
 
 /** Drops the index of the enclosing call, which is valid only within one log. */
-const withoutCallIndex = ({ messages, wrongStatus, values, answers }: MatchResult): MatchResult =>
-  answers === undefined ? { messages, wrongStatus, values } : { messages, wrongStatus, values, answers };
+const withoutCallIndex = ({
+  index,
+  sourced,
+  messages,
+  wrongStatus,
+  values,
+  answers,
+  rules,
+}: MatchedEvent): MatchedEvent => ({
+  index,
+  sourced,
+  messages,
+  wrongStatus,
+  values,
+  ...(answers && { answers }),
+  ...(rules && { rules }),
+});
 
-function matchLog(contract: Contract, log: NamedLog, traceMatcher: TraceMatcher, dropped: Set<string>): MatchedLog {
-  const { events } = log.trace;
-  const rules = rulesOf(contract);
-  const preconditions = new Set(contract.standing.map(({ message }) => message));
-  const inside: MatchedEvent[] = [];
-  const unmatched: SourcedEvent[] = [];
-  const unconnected: SourcedEvent[] = [];
-  const standing: { readonly message: number; readonly index: number }[] = [];
-  events.forEach((sourced, index) => {
-    const match = withoutCallIndex(traceMatcher.label(sourced.event));
-    if (traceMatcher.isUnconnected(sourced.event)) unconnected.push(sourced);
-    const label = rules === null ? match : rules.extend(match, sourced.event);
-    for (const message of label.messages) if (preconditions.has(message)) standing.push({ message, index });
-    const messages =
-      preconditions.size === 0 ? label.messages : label.messages.filter((message) => !preconditions.has(message));
-    if (messages.length + label.wrongStatus.length > 0 || label.rules !== undefined)
-      inside.push({ ...label, messages, index, sourced });
-    else if (label.messages.length === 0 && traceMatcher.isBetweenDrawn(sourced.event)) unmatched.push(sourced);
-  });
-  const afterRetries = answers(contract, events, withLastAttempts(contract, inside, events));
-  if (afterRetries.inside !== inside) {
-    const kept = new Set(afterRetries.inside.map(({ index }) => index));
-    for (const { index, sourced } of inside)
-      if (!kept.has(index) && sourced.event.id !== undefined) dropped.add(sourced.event.id);
-  }
-  const { name, lifelines } = log;
-  const source = events[0]?.source ?? null;
+function matchLog(
+  contract: Contract,
+  { name, lifelines, trace: { events } }: NamedLog,
+  { options, firstIndex, dropped }: { options: MatcherOptions; firstIndex: number; dropped: Set<string> },
+): MatchedLog {
+  const { matched, unmatched, unconnected, preconditions } = matchEvents(contract, events, options);
+  const attempts = withLastAttempts(contract, matched.map(withoutCallIndex), events);
+  const { inside, failed } = answers(contract, events, attempts);
+  const kept = new Set(inside.map(({ index }) => index));
+  for (const { index, sourced } of matched)
+    if (!kept.has(index) && sourced.event.id !== undefined) dropped.add(sourced.event.id);
   return {
     name,
-    source,
+    source: events[0]?.source ?? null,
     lifelines,
-    first: 0,
-    end: events.length,
-    inside: afterRetries.inside,
+    first: firstIndex,
+    end: firstIndex + events.length,
+    inside: inside.map((event) => ({
+      ...event,
+      index: event.index + firstIndex,
+      ...(event.answers && { answers: event.answers.map((call) => call + firstIndex) }),
+    })),
     unmatched,
     unconnected,
-    standing,
-    failed: afterRetries.failed,
-  };
-}
-
-function shiftedBy(log: MatchedLog, firstIndex: number): MatchedLog {
-  if (firstIndex === 0) return log;
-  return {
-    ...log,
-    first: firstIndex,
-    end: firstIndex + log.end,
-    inside: log.inside.map((matched) => ({
-      ...matched,
-      index: matched.index + firstIndex,
-      ...(matched.answers === undefined ? {} : { answers: matched.answers.map((call) => call + firstIndex) }),
-    })),
-    standing: log.standing.map(({ message, index }) => ({ message, index: index + firstIndex })),
+    standing: preconditions,
+    failed,
   };
 }
 
@@ -129,19 +117,14 @@ function withoutDescendants(
   logs: readonly NamedLog[],
   dropped: ReadonlySet<string>,
 ): MatchedLog[] {
-  const children = new Map<string, string[]>();
-  for (const { trace } of logs)
-    for (const { event } of trace.events)
-      if (event.parent !== undefined && event.id !== undefined)
-        children.set(event.parent, [...(children.get(event.parent) ?? []), event.id]);
-  const descendants = new Set<string>();
-  const pending = [...dropped];
-  for (let id = pending.pop(); id !== undefined; id = pending.pop())
-    for (const child of children.get(id) ?? [])
-      if (!descendants.has(child)) {
-        descendants.add(child);
-        pending.push(child);
-      }
+  const children = groupBy(
+    logs.flatMap(({ trace }) => trace.events),
+    ({ event }) => event.parent,
+  );
+  const childrenOf = (id: string): string[] => (children.get(id) ?? []).flatMap(({ event }) => event.id ?? []);
+  const descendants = new Set([...dropped].flatMap(childrenOf));
+  // The loop also visits the IDs that it adds.
+  for (const id of descendants) for (const child of childrenOf(id)) descendants.add(child);
   // Only the descendants of a dropped attempt are removed. The attempt itself stays, because it may be the last one in
   // another log.
   const isDescendant = ({ sourced: { event } }: MatchedEvent): boolean =>

@@ -133,14 +133,9 @@ function lossyVariant({ model, originals }: Variant, options: CheckLogsOptions):
 }
 
 /** Whether a log records the receipt of a crossed arrow. Other sends of that arrow may still have been lost. */
-function hasOptionalReceipt(model: LogModel, entries: EntriesByLog): boolean {
-  return entries.some((logEntries) =>
-    logEntries.some(({ options }) =>
-      options.some((option) =>
-        option.some((end) => isReceipt(end) && model.contract.messages[messageOf(end)]?.receipt === 'free'),
-      ),
-    ),
-  );
+function hasOptionalReceipt({ contract }: LogModel, entries: EntriesByLog): boolean {
+  const ends = entries.flat().flatMap(({ options }) => options.flat());
+  return ends.some((end) => isReceipt(end) && contract.messages[messageOf(end)]?.receipt === 'free');
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import { messageOf, receiptOf, sendOf } from '../algebra/ordering.ts';
+import { countByArrow } from '../monitor/run-report.ts';
 import type { EntriesByLog, EventEntry } from './entries.ts';
 import type { LogBounds } from './search.ts';
 
@@ -56,16 +57,8 @@ export function countArrows(
     const occurrence = 2 * (contract.messages[message]?.entry?.of ?? message) + (option & 1);
     seen.set(occurrence, (seen.get(occurrence) ?? 0) + 1);
   }
-  const counts = new Map<number, number>();
-  for (const message of new Set([...seen.keys()].map(messageOf))) {
-    const count = Math.max(seen.get(sendOf(message)) ?? 0, seen.get(receiptOf(message)) ?? 0);
-    const original = originals.get(message) ?? message;
-    counts.set(original, (counts.get(original) ?? 0) + count);
-  }
-  const taken: Record<number, number> = {};
-  for (const [message, count] of counts) {
-    const arrow = contract.messages[message]?.drawn;
-    if (arrow !== undefined) taken[arrow] = Math.max(taken[arrow] ?? 0, count);
-  }
-  return taken;
+  const countOf = (message: number): number =>
+    Math.max(seen.get(sendOf(message)) ?? 0, seen.get(receiptOf(message)) ?? 0);
+  const counts = new Map([...seen.keys()].map(messageOf).map((message) => [message, countOf(message)]));
+  return countByArrow({ contract, originals }, counts);
 }

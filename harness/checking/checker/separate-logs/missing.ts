@@ -27,17 +27,9 @@ export function diagnoseMissing(
   const incomplete = progresses.flatMap((progress, log) => {
     if (progress === null || progress.isComplete) return [];
     const required = progress.next.filter((occurrence) => progress.required.includes(occurrence));
-    const [first] = inDiagramOrder(model, required.length > 0 ? required : progress.next);
-    return first === undefined ? [] : [{ occurrence: first, log }];
+    return (required.length > 0 ? required : progress.next).map((occurrence) => ({ occurrence, log }));
   });
-  const [first] = inDiagramOrder(
-    model,
-    incomplete.map(({ occurrence }) => occurrence),
-  );
-  const found =
-    incomplete.find(({ occurrence }) => occurrence === first) ??
-    unrecordedEnd(model, entries) ??
-    unbalancedEnd(model, entries);
+  const found = firstInDiagram(model, incomplete) ?? unrecordedEnd(model, entries) ?? unbalancedEnd(model, entries);
   const arrow = found === null ? null : model.arrowOf(found.occurrence);
   const problem = found === null ? 'the logs are not a complete run of the diagram' : missingText(model, found);
   const text = `${problem}: ${reason}`;
@@ -50,14 +42,18 @@ export function diagnoseMissing(
 
 /** An occurrence that every run requires, but that the log responsible for it never records. */
 function unrecordedEnd(model: LogModel, entries: EntriesByLog): MissingEnd | null {
-  const { deriver, initial, terms } = model.interaction;
+  const { deriver, initial } = model.interaction;
   const seen = new Set(entries.flat().flatMap(({ options }) => options.flat()));
-  for (const occurrence of inDiagramOrder(model, [...deriver.required(initial)])) {
-    const log = model.observable.findIndex((observable) => terms.sets.has(observable, occurrence));
-    if (log >= 0 && !seen.has(occurrence)) return { occurrence, log };
-  }
-  return null;
+  const required = [...deriver.required(initial)].map((occurrence) => ({ occurrence, log: logOf(model, occurrence) }));
+  return firstInDiagram(
+    model,
+    required.filter(({ occurrence, log }) => log >= 0 && !seen.has(occurrence)),
+  );
 }
+
+/** The log that would record the occurrence, or -1. */
+const logOf = ({ observable, interaction }: LogModel, occurrence: Occurrence): number =>
+  observable.findIndex((own) => interaction.terms.sets.has(own, occurrence));
 
 /** Finds an arrow whose sends and receipts are in different logs and differ in number. Skips ambiguous arrows. */
 function unbalancedEnd(model: LogModel, entries: EntriesByLog): MissingEnd | null {
@@ -72,22 +68,16 @@ function unbalancedEnd(model: LogModel, entries: EntriesByLog): MissingEnd | nul
     for (const end of new Set(ends.map((occurrence) => endOfArrow(model, occurrence))))
       counts.set(end, (counts.get(end) ?? 0) + 1);
   }
-  const logOf = (end: Occurrence): number =>
-    model.observable.findIndex((observable) => model.interaction.terms.sets.has(observable, end));
   const unbalanced = messages.flatMap(({ index, receipt: receiptRule, drawn }): MissingEnd[] => {
     const [send, receipt] = [sendOf(index), receiptOf(index)];
-    const [sender, receiver] = [logOf(send), logOf(receipt)];
+    const [sender, receiver] = [logOf(model, send), logOf(model, receipt)];
     if (receiptRule !== undefined || ambiguous.has(drawn) || sender === receiver || sender < 0 || receiver < 0)
       return [];
     const [sent, received] = [send, receipt].map((end) => counts.get(endOfArrow(model, end)) ?? 0);
     if (sent === received) return [];
     return [(sent ?? 0) > (received ?? 0) ? { occurrence: receipt, log: receiver } : { occurrence: send, log: sender }];
   });
-  const [first] = inDiagramOrder(
-    model,
-    unbalanced.map(({ occurrence }) => occurrence),
-  );
-  return unbalanced.find(({ occurrence }) => occurrence === first) ?? null;
+  return firstInDiagram(model, unbalanced);
 }
 
 /** Identifies the send or receipt of an arrow, whichever of its messages the occurrence belongs to. */
@@ -106,7 +96,8 @@ function missingText(model: LogModel, { occurrence, log }: MissingEnd): string {
   return `${isOneEnd ? end : ''}${name} is missing from the log of ${owner}${source === null ? '' : ` (${source})`}`;
 }
 
-/** Sorts by arrow, with each send before its receipt. */
-function inDiagramOrder(model: LogModel, occurrences: readonly Occurrence[]): readonly Occurrence[] {
-  return [...occurrences].sort((a, b) => (model.arrowOf(a) ?? -1) - (model.arrowOf(b) ?? -1) || a - b);
+/** The first by arrow, with each send before its receipt. */
+function firstInDiagram(model: LogModel, ends: readonly MissingEnd[]): MissingEnd | null {
+  const arrowOf = ({ occurrence }: MissingEnd): number => model.arrowOf(occurrence) ?? -1;
+  return ends.toSorted((a, b) => arrowOf(a) - arrowOf(b) || a.occurrence - b.occurrence)[0] ?? null;
 }

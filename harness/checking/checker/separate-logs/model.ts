@@ -2,7 +2,8 @@ import type { Contract } from '../../../diagrams/contract/index.ts';
 import { buildTerm } from '../algebra/build-term.ts';
 import { Deriver } from '../algebra/derivative.ts';
 import type { OccurrenceSet } from '../algebra/occurrence-sets.ts';
-import { messageOf, receiptOf, relationsOf, sendOf, type Occurrence } from '../algebra/ordering.ts';
+import { endsOn } from '../algebra/occurrence.ts';
+import { messageOf, receiptOf, relationsOf, type Occurrence } from '../algebra/ordering.ts';
 import { TERMS_MAX, TermTable } from '../algebra/terms.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { entriesOf, type EntriesByLog, type EventEntry } from './entries.ts';
@@ -62,15 +63,9 @@ export class LogModel {
     const deriver = new Deriver(terms, relations);
     this.interaction = { terms, deriver, initial: buildTerm(contract, terms, undefined, NO_CRITICALS) };
     this.#singleRun = new MultiTraceChecker(this.interaction);
-    this.observable = logs.map(({ lifelines }) => {
-      const isOwn = (lifeline: number | null): boolean => lifeline !== null && lifelines.includes(lifeline);
-      return terms.sets.of(
-        contract.messages.flatMap(({ index, from, to }) => [
-          ...(isOwn(from) ? [sendOf(index)] : []),
-          ...(isOwn(to) ? [receiptOf(index)] : []),
-        ]),
-      );
-    });
+    this.observable = logs.map(({ lifelines }) =>
+      terms.sets.of(contract.messages.flatMap((message) => endsOn(message, lifelines))),
+    );
   }
 
   /** Searches for an interleaving of the entries that conforms. */

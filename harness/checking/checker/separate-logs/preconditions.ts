@@ -1,15 +1,10 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { Violation } from '../../verdict/index.ts';
+import { endsOn } from '../algebra/occurrence.ts';
 import { type MatchedEvent, candidatesOfEvent } from '../matching/matcher.ts';
 import { nameArrow } from '../violations/messages.ts';
 import type { MatchedLog } from './events.ts';
 import type { LogModel } from './model.ts';
-
-/** A precondition (`standing`) and the message that depends on it. */
-interface Precondition {
-  readonly message: number;
-  readonly before: number | null;
-}
 
 /**
  * The preconditions that cannot have held. One may have held if some log records it with no dependent message before
@@ -18,16 +13,16 @@ interface Precondition {
 function unmetPreconditions(
   { contract, logs, isTruncated }: LogModel,
   events: readonly MatchedEvent[],
-): readonly Precondition[] {
+): Contract['standing'] {
   return contract.standing.filter(({ message, before }) => {
     const observers = logs.filter((log) => canObserve(contract, log, message));
     const dependents = before === null ? [] : events.filter((event) => candidatesOfEvent(event).includes(before));
     if (observers.length === 0 || (before !== null && dependents.length === 0)) return false;
     return !observers.some((log) => {
       const dependentIndex = dependents.find(({ index }) => log.first <= index && index < log.end)?.index ?? null;
-      const recordedIndex = log.standing.find((recorded) => recorded.message === message)?.index ?? null;
-      if (recordedIndex === null) return isTruncated && dependentIndex === null;
-      return dependentIndex === null || recordedIndex < dependentIndex;
+      const [recorded] = log.standing.get(message) ?? [];
+      if (recorded === undefined) return isTruncated && dependentIndex === null;
+      return dependentIndex === null || log.first + recorded.index < dependentIndex;
     });
   });
 }
@@ -38,10 +33,8 @@ export const unobservablePreconditions = (contract: Contract, logs: readonly Mat
     .map(({ message }) => message)
     .filter((message) => !logs.some((log) => canObserve(contract, log, message)));
 
-function canObserve({ messages }: Contract, { lifelines }: MatchedLog, message: number): boolean {
-  const { from = null, to = null } = messages[message] ?? {};
-  return [from, to].some((end) => end !== null && lifelines.includes(end));
-}
+const canObserve = ({ messages }: Contract, { lifelines }: MatchedLog, message: number): boolean =>
+  messages[message] !== undefined && endsOn(messages[message], lifelines).length > 0;
 
 /** Reports the preconditions that no log recorded in time. */
 export function preconditionViolations(model: LogModel, events: readonly MatchedEvent[]): Violation[] {

@@ -13,7 +13,7 @@ export interface Findings {
   readonly trace: Trace;
   readonly inside: readonly MatchedEvent[];
   readonly unmatched: readonly SourcedEvent[];
-  readonly standing: ReadonlyMap<number, readonly number[]>;
+  readonly standing: ReadonlyMap<number, readonly MatchedEvent[]>;
   readonly instances: readonly InstanceVerdict[];
   readonly reason: string | null;
   readonly failed: FailedCalls;

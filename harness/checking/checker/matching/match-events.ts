@@ -1,8 +1,8 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
-import type { ProvenOrder, SourcedEvent } from '../../../traces/trace/index.ts';
-import { positionsOf } from '../automaton/letters.ts';
-import { TraceMatcher, type MatchResult, type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
-import { rulesOf } from '../matching/rules.ts';
+import type { SourcedEvent } from '../../../traces/trace/index.ts';
+import { append } from '../base/group-by.ts';
+import { TraceMatcher, type MatchResult, type MatchedEvent, type MatcherOptions } from './matcher.ts';
+import { rulesOf } from './rules.ts';
 
 /** The events of a partition, sorted by what they match. */
 export interface Matches {
@@ -11,9 +11,9 @@ export interface Matches {
   readonly unmatched: SourcedEvent[];
   /** Events between participants that the topology does not connect. */
   readonly unconnected: SourcedEvent[];
-  /** By message: the positions of the events that satisfy a precondition. */
-  readonly preconditions: Map<number, number[]>;
-  /** The match of every event. Collected only with several clock domains. */
+  /** By message: the events that satisfy a precondition. */
+  readonly preconditions: Map<number, MatchedEvent[]>;
+  /** The match of every event. Collected only with `keepsLabels`. */
   readonly labels: MatchResult[];
 }
 
@@ -22,7 +22,7 @@ export function matchEvents(
   contract: Contract,
   events: readonly SourcedEvent[],
   options: MatcherOptions,
-  order: ProvenOrder | null,
+  { keepsLabels = false } = {},
 ): Matches {
   const matcher = new TraceMatcher(contract, options);
   const rules = rulesOf(contract);
@@ -32,16 +32,13 @@ export function matchEvents(
     const byArrows = matcher.label(sourced.event);
     const label = rules === null ? byArrows : rules.extend(byArrows, sourced.event);
     if (matcher.isUnconnected(sourced.event)) found.unconnected.push(sourced);
-    if (order !== null) found.labels.push(byArrows);
+    if (keepsLabels) found.labels.push(byArrows);
     const messages = label.messages.some(isPrecondition)
       ? label.messages.filter((one) => !isPrecondition(one))
       : label.messages;
     if (messages !== label.messages)
-      for (const message of label.messages.filter(isPrecondition)) {
-        const positions = found.preconditions.get(message) ?? [];
-        positions.push(positionsOf({ ...label, index, sourced }, order).position);
-        found.preconditions.set(message, positions);
-      }
+      for (const message of label.messages.filter(isPrecondition))
+        append(found.preconditions, message, { index, sourced, ...label });
     if (messages.length + label.wrongStatus.length > 0 || label.rules !== undefined)
       found.matched.push({ index, sourced, ...label, messages });
     else if (label.messages.length === 0 && matcher.isBetweenDrawn(sourced.event)) found.unmatched.push(sourced);
