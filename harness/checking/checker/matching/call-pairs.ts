@@ -1,7 +1,8 @@
 import { foldName, type Contract } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
+import { append } from '../base/group-by.ts';
 import { callsWithReplyArrow } from './reply-limits.ts';
-import { valueOf } from './selectors.ts';
+import { parameterReaders } from './selectors.ts';
 import type { Values } from './value-sets.ts';
 
 /**
@@ -64,25 +65,20 @@ export function callsOfReplies(
       return;
     }
     if (id !== undefined) byId.set(id, index);
-    if (kind !== 'call' || !needsOpenCalls) return;
-    const key = pair(from, to, traceId);
-    const waiting = open.get(key);
-    if (waiting === undefined) open.set(key, [index]);
-    else waiting.push(index);
+    if (kind === 'call' && needsOpenCalls) append(open, pair(from, to, traceId), index);
   });
   return calls;
 }
 
 /** Like `callsOfReplies`, but a reply without `replyTo` never answers a call that carries another instance's key. */
 export function callsByInstance(
-  { key, parameters }: Contract,
+  contract: Contract,
   events: readonly SourcedEvent[],
   matched: readonly { readonly index: number; readonly values: Values }[],
 ): ReadonlyMap<number, number> {
   let values: ReadonlyMap<number, Values> | undefined;
-  const readers = key.map((name) => {
-    const from = parameters.find((parameter) => parameter.name === name)?.from;
-    const read = from === undefined ? null : valueOf(from);
+  const readers = contract.key.map((name) => {
+    const read = parameterReaders(contract).find((parameter) => parameter.name === name)?.read;
     return (at: number): string | undefined => {
       values ??= new Map(matched.map((one) => [one.index, one.values]));
       const event = events[at]?.event;

@@ -5,7 +5,7 @@ import { contentOf, messageContentOf } from './content.ts';
 import { compileSelector, testOf, type CompiledSelector } from './selectors.ts';
 import { LEADING_STATUS, namesStatusCode, readStatus } from './status.ts';
 import { requiresOnlyStatus, isOtherStatus, type ReplyInterpretation } from './statusless-replies.ts';
-import type { Values } from './value-sets.ts';
+import { NO_VALUES, type Values } from './value-sets.ts';
 
 export interface CompiledVia {
   readonly relays: readonly (readonly CompiledSelector[])[];
@@ -60,8 +60,6 @@ export function hasText({ message, content, messageContent }: CompiledMessage, e
   return !isAsReply(message, event) && (label ?? words) !== undefined && content(event) !== null;
 }
 
-const NOTHING_CAPTURED: Values = new Map();
-
 export function compileMessage(message: ContractMessage): CompiledMessage {
   const { match } = message;
   return {
@@ -86,7 +84,7 @@ function replyContentOf(match: Matcher): CompiledMessage['replyContent'] {
     const captures = byLabel(event) ?? byLabel({ ...event, label: event.label.replace(LEADING_STATUS, '') });
     if (captures !== null) return captures;
     const isNamed = namesStatusCode(orReply.status, event) && (test === null || test(event));
-    return isNamed ? NOTHING_CAPTURED : null;
+    return isNamed ? NO_VALUES : null;
   };
 }
 

@@ -20,7 +20,7 @@ import { BY_NAME, IN_FULL, labelRule, type Fit } from './label-rule.ts';
 import { testOf } from './selectors.ts';
 import { spanPhrasing } from './span-phrasing.ts';
 import { STATUS_ATTRIBUTES } from './status.ts';
-import type { Values } from './value-sets.ts';
+import { NO_VALUES, type Values } from './value-sets.ts';
 
 /** Returns the captured parameters, or null if the event does not match. */
 export type ContentTest = (event: TraceEvent) => Values | null;
@@ -34,7 +34,6 @@ export const MATCHED_ATTRIBUTES: readonly string[] = [
   ...STATUS_ATTRIBUTES,
 ];
 
-const NOTHING_CAPTURED: Values = new Map();
 const LABELS_CACHED_MAX = 1_000;
 
 /** Compiles the content part of a matcher. */
@@ -57,7 +56,7 @@ const frameTest =
   (event) => {
     if (!isFramed(event)) return byText(event);
     if (unmetFields(frame, event).length > 0) return null;
-    return byText(event) ?? (frame.hasName ? null : NOTHING_CAPTURED);
+    return byText(event) ?? (frame.hasName ? null : NO_VALUES);
   };
 
 /** The test that a reply arrow applies to a non-reply event. Without a label, it matches none. */
@@ -69,7 +68,7 @@ function textTest(match: Matcher): ContentTest {
   if (template !== undefined) return requestTest(template, also[0]?.label ?? printTemplate(template));
   if ((words ?? label) === undefined)
     return ({ kind, span }) =>
-      span?.isHousekeeping === true && kind !== 'reply' && match.when === undefined ? null : NOTHING_CAPTURED;
+      span?.isHousekeeping === true && kind !== 'reply' && match.when === undefined ? null : NO_VALUES;
   const fitOf = labelFit(match);
   const { rivals = [], rankMin = 0 } = match.asDrawn ?? {};
   let others: readonly ReturnType<typeof labelFit>[] | undefined;
@@ -137,7 +136,7 @@ function labelTest(spellings: NonNullable<Matcher['also']>): LabelTest {
     let captures = cache.get(label);
     if (captures !== undefined) return captures;
     for (const pattern of patterns) captures ??= pattern(label);
-    captures ??= labels.size > 0 && labels.has(foldLabel(label)) ? NOTHING_CAPTURED : null;
+    captures ??= labels.size > 0 && labels.has(foldLabel(label)) ? NO_VALUES : null;
     if (cache.size < LABELS_CACHED_MAX) cache.set(label, captures);
     return captures;
   };
@@ -163,11 +162,11 @@ function requestTest(template: UrlTemplate, text: string): ContentTest {
     if (isGeneric && event.span?.isExchange === true && event.span.isHousekeeping === true) return null;
     const captures = match(requestOf(event));
     if (captures !== null) return captures;
-    if (event.label === text) return NOTHING_CAPTURED;
+    if (event.label === text) return NO_VALUES;
     // Behind a proxy that rewrites paths, the server's path differs from the path that the client requested. So the
     // arrow may also match one of the span's other labels.
     if (event.span === undefined || template.except !== undefined) return null;
-    return event.span.labels.some(isRequest) ? NOTHING_CAPTURED : null;
+    return event.span.labels.some(isRequest) ? NO_VALUES : null;
   };
 }
 

@@ -24,12 +24,11 @@ import type { MatchResult, ScopedEvent } from './match-result.ts';
 import { OpenCalls, type CallMatch, type ClosedCall } from './open-calls.ts';
 import { perContract } from './per-contract.ts';
 import { replyLimitOf, callsWithReplyArrow, replyLimits, closesImmediately } from './reply-limits.ts';
-import { compileSelector, matchesAny, testOf, valueOf, type CompiledSelector, type Test } from './selectors.ts';
+import { compileSelector, matchesAny, parameterReaders, testOf, type CompiledSelector } from './selectors.ts';
 import { readStatus, statusFits } from './status.ts';
 import { requiresOnlyStatus, preferLabelledReplies, type ReplyInterpretation } from './statusless-replies.ts';
 import { NO_VALUES, ValueSets, type Values } from './value-sets.ts';
 
-export { callsRepliedTo, isAsReply } from './compiled-message.ts';
 export { contentOf } from './content.ts';
 export * from './match-result.ts';
 export { compileSelector, matchesAny, testOf, valueOf, type CompiledSelector, type Test } from './selectors.ts';
@@ -52,7 +51,7 @@ export interface MatcherOptions {
   readonly rememberedMax?: number;
 }
 
-export const REMEMBERED_MAX = 1_000_000;
+const REMEMBERED_MAX = 1_000_000;
 
 /** The longest chain of parents that is followed. A longer one is assumed to be a cycle. */
 const PARENTS_MAX = 1_000;
@@ -113,11 +112,20 @@ export const hasParents = (events: readonly SourcedEvent[]): boolean =>
 
 /** The parts of a matcher that do not depend on the trace. */
 const compiledParts = perContract((contract) => ({
+  only: testOf(contract.only),
   selectors: contract.lifelines.map((lifeline) => lifeline.traced.map(compileSelector)),
+  /** Some participant is selected by a condition as well as by name. */
+  hasWhens: contract.lifelines.some(({ traced }) => traced.some(({ when }) => when !== undefined)),
+  connected: new Set((contract.connections ?? []).map(([low, high]) => `${low}-${high}`)),
   messages: contract.messages.filter(({ entry }) => entry === undefined).map(compileMessage),
+  standing: new Set(contract.standing.map((entry) => entry.message)),
+  links: [...new Set(contract.messages.flatMap(({ match }) => match.via?.link ?? []))],
+  parameters: parameterReaders(contract),
   replyLimits: replyLimits(contract),
+  /** Calls that have a reply arrow. */
   answerable: callsWithReplyArrow(contract),
   oneWay: oneWayMessages(contract),
+  /** Caches the messages for each pair of traced names. */
   byEnds: new Map<string, Map<string, readonly CompiledMessage[]>>(),
   folded: new Map<string, string>(),
 }));
@@ -129,30 +137,12 @@ const NAMES_CACHED_MAX = 10_000;
 export class TraceMatcher {
   readonly #contract: Contract;
   readonly #options: MatcherOptions;
-  readonly #only: Test | null;
-  readonly #selectors: readonly (readonly CompiledSelector[])[];
-  readonly #messages: readonly CompiledMessage[];
-  readonly #standing: ReadonlySet<number>;
-  readonly #parameters: readonly {
-    readonly name: string;
-    readonly valueOf: (scope: ExpressionScope) => string | null;
-  }[];
-  /** Caches the messages for each pair of traced names. */
-  readonly #byEnds: Map<string, Map<string, readonly CompiledMessage[]>>;
+  readonly #compiled: ReturnType<typeof compiledParts>;
   readonly #lists = new Map<string, readonly number[]>();
-  readonly #folded: Map<string, string>;
   readonly #remembered: BoundedMap<Remembered>;
   readonly #openCalls: OpenCalls;
-  readonly #links: readonly string[];
-  readonly #connected: ReadonlySet<string>;
-  /** Some participant is selected by a condition as well as by name. */
-  readonly #hasWhens: boolean;
   readonly #hops: BoundedMap<true>;
   readonly #knownValues = new ValueSets();
-  /** Calls that have a reply arrow. */
-  readonly #answerable: ReadonlySet<number>;
-  readonly #replyLimits: ReadonlyMap<number, number>;
-  readonly #oneWay: ReadonlySet<number>;
   #matchedEvent = 0;
   #closed: ClosedCall | null = null;
   /** The call that the current event is nested in or replies to. `#match` sets it as a side effect. */
@@ -160,30 +150,14 @@ export class TraceMatcher {
 
   constructor(contract: Contract, options: MatcherOptions) {
     const compiled = compiledParts(contract);
+    this.#compiled = compiled;
     this.#contract = contract;
     this.#options = options;
     if (compiled.folded.size > NAMES_CACHED_MAX) for (const cache of [compiled.folded, compiled.byEnds]) cache.clear();
-    this.#only = testOf(contract.only);
-    this.#selectors = compiled.selectors;
-    this.#messages = compiled.messages;
-    this.#byEnds = compiled.byEnds;
-    this.#folded = compiled.folded;
-    this.#connected = new Set((contract.connections ?? []).map(([low, high]) => `${low}-${high}`));
-    this.#hasWhens = contract.lifelines.some(({ traced }) => traced.some(({ when }) => when !== undefined));
-    this.#standing = new Set(contract.standing.map((entry) => entry.message));
-    this.#links = [
-      ...new Set(contract.messages.flatMap(({ match }) => (match.via === undefined ? [] : [match.via.link]))),
-    ];
     const rememberedMax = options.rememberedMax ?? REMEMBERED_MAX;
     this.#openCalls = new OpenCalls(rememberedMax, contract.key);
-    this.#replyLimits = compiled.replyLimits;
-    this.#answerable = compiled.answerable;
-    this.#oneWay = compiled.oneWay;
     this.#remembered = new BoundedMap(rememberedMax);
     this.#hops = new BoundedMap(rememberedMax);
-    this.#parameters = contract.parameters.flatMap(({ name, from }) =>
-      from === undefined ? [] : [{ name, valueOf: valueOf(from) }],
-    );
   }
 
   label(event: TraceEvent): MatchResult {
@@ -214,7 +188,7 @@ export class TraceMatcher {
     const inScope = this.#isInScope(event);
     return this.#withEnds(event.from, event.to).flatMap((compiled): Candidate[] => {
       const { message } = compiled;
-      if (!inScope && !this.#standing.has(message.index)) return [];
+      if (!inScope && !this.#compiled.standing.has(message.index)) return [];
       const captures = this.#matchByItself(compiled, event);
       if (captures === null) return [];
       const isAsDrawn = statusFits(message.match, event) && receiptFits(message, event);
@@ -238,38 +212,42 @@ export class TraceMatcher {
     const [senders, receivers] = [this.#lifelinesOf(event.from, event), this.#lifelinesOf(event.to, event)];
     if (senders.length === 0 || receivers.length === 0) return false;
     return senders.every((from) =>
-      receivers.every((to) => from !== to && !this.#connected.has(`${Math.min(from, to)}-${Math.max(from, to)}`)),
+      receivers.every(
+        (to) => from !== to && !this.#compiled.connected.has(`${Math.min(from, to)}-${Math.max(from, to)}`),
+      ),
     );
   }
 
   #lifelinesOf(name: string, event: TraceEvent): number[] {
     const folded = this.#fold(name);
-    return this.#selectors.flatMap((selectors, index) => (matchesAny(selectors, folded, event) ? [index] : []));
+    return this.#compiled.selectors.flatMap((selectors, index) =>
+      matchesAny(selectors, folded, event) ? [index] : [],
+    );
   }
 
   #isDrawn(name: string, event: TraceEvent): boolean {
     const folded = this.#fold(name);
-    return this.#selectors.some((selectors) => matchesAny(selectors, folded, event));
+    return this.#compiled.selectors.some((selectors) => matchesAny(selectors, folded, event));
   }
 
   /** Whether the event belongs to a request in scope and satisfies `only`. */
   #isInScope(event: ScopedEvent): boolean {
-    return event.isOutOfScope !== true && (this.#only === null || this.#only(event));
+    return event.isOutOfScope !== true && (this.#compiled.only === null || this.#compiled.only(event));
   }
 
   #fold(name: string): string {
-    let folded = this.#folded.get(name);
-    if (folded === undefined) this.#folded.set(name, (folded = foldName(name)));
+    let folded = this.#compiled.folded.get(name);
+    if (folded === undefined) this.#compiled.folded.set(name, (folded = foldName(name)));
     return folded;
   }
 
   #withEnds(from: string, to: string): readonly CompiledMessage[] {
-    let byTo = this.#byEnds.get(from);
-    if (byTo === undefined) this.#byEnds.set(from, (byTo = new Map<string, readonly CompiledMessage[]>()));
+    let byTo = this.#compiled.byEnds.get(from);
+    if (byTo === undefined) this.#compiled.byEnds.set(from, (byTo = new Map<string, readonly CompiledMessage[]>()));
     let found = byTo.get(to);
     if (found !== undefined) return found;
     const [sender, receiver] = [this.#fold(from), this.#fold(to)];
-    found = this.#messages.filter(
+    found = this.#compiled.messages.filter(
       ({ message, via }) =>
         this.#mayBe(via === null ? this.#selectorsOf(message.from) : (via.relays.at(-1) ?? []), sender) &&
         this.#mayBe(this.#selectorsOf(message.to), receiver),
@@ -280,7 +258,7 @@ export class TraceMatcher {
 
   /** Null for a found or lost end, which matches any participant. */
   #selectorsOf(lifeline: number | null): readonly CompiledSelector[] | null {
-    return lifeline === null ? null : (this.#selectors[lifeline] ?? []);
+    return lifeline === null ? null : (this.#compiled.selectors[lifeline] ?? []);
   }
 
   #mayBe(selectors: readonly CompiledSelector[] | null, folded: string): boolean {
@@ -296,7 +274,7 @@ export class TraceMatcher {
   #matchAmong(possible: readonly CompiledMessage[], event: TraceEvent): MatchResult {
     const asked = this.#isInScope(event)
       ? possible
-      : possible.filter(({ message }) => this.#standing.has(message.index));
+      : possible.filter(({ message }) => this.#compiled.standing.has(message.index));
     if (asked.length === 0) return this.#outside(event);
     const own = this.#ownValues(event);
     let found: number[] | null = null;
@@ -353,7 +331,7 @@ export class TraceMatcher {
 
   #matchByItself(compiled: CompiledMessage, event: TraceEvent): Values | null {
     if (!this.#kindFits(compiled.message, event)) return null;
-    if (this.#hasWhens && !this.#endsFit(compiled, event)) return null;
+    if (this.#compiled.hasWhens && !this.#endsFit(compiled, event)) return null;
     if (isAsMessage(compiled.message, event)) return compiled.messageContent(event);
     return isAsReply(compiled.message, event) ? compiled.replyContent(event) : compiled.content(event);
   }
@@ -400,7 +378,7 @@ export class TraceMatcher {
   #relayed(message: ContractMessage, via: CompiledVia, event: TraceEvent): boolean {
     const link = attributeOf(event, via.link);
     if (message.from === null || link === undefined) return false;
-    const stations = [this.#selectors[message.from] ?? [], ...via.relays];
+    const stations = [this.#compiled.selectors[message.from] ?? [], ...via.relays];
     return stations
       .slice(1)
       .every((to, index) => this.#sawHop(stations[index] ?? [], to, `${via.link}=${String(link)}`));
@@ -464,7 +442,7 @@ export class TraceMatcher {
       if (ancestor === undefined) return nearest;
       if (ancestor.isCall && ancestor.to === sender) {
         const { messages } = ancestor.label;
-        if (!closesImmediately(messages, this.#answerable) || messages.includes(message)) return ancestor;
+        if (!closesImmediately(messages, this.#compiled.answerable) || messages.includes(message)) return ancestor;
         nearest ??= ancestor;
       }
       parent = ancestor.parent;
@@ -493,7 +471,7 @@ export class TraceMatcher {
 
   #ownValues(scope: ExpressionScope): Values {
     let values = NO_VALUES;
-    for (const { name, valueOf: read } of this.#parameters) {
+    for (const { name, read } of this.#compiled.parameters) {
       const value = read(scope);
       if (value !== null) values = this.#knownValues.plus(values, name, value);
     }
@@ -504,7 +482,7 @@ export class TraceMatcher {
     if (event.id !== undefined) this.#rememberById(event.id, event, label);
     if (event.kind === 'reply' && event.replyTo !== undefined && this.#options.hasParents)
       this.#noteReply(event.replyTo, label);
-    for (const link of this.#links) {
+    for (const link of this.#compiled.links) {
       const value = attributeOf(event, link);
       if (value !== undefined)
         this.#hops.set(hopKey(this.#fold(event.from), this.#fold(event.to), `${link}=${String(value)}`), true);
@@ -516,7 +494,7 @@ export class TraceMatcher {
       if (this.#options.unanswered?.has(this.#matchedEvent) === true && this.#isOneWay(label)) return;
       const { id, traceId } = event;
       const [from, to] = [this.#fold(event.from), this.#fold(event.to)];
-      const isAnswerable = label.messages.some((message) => this.#answerable.has(message));
+      const isAnswerable = label.messages.some((message) => this.#compiled.answerable.has(message));
       this.#openCalls.open({ id, from, to, traceId, label, number: this.#matchedEvent, isAnswerable });
     } else if (event.kind === 'reply')
       this.#closed = this.#openCalls.close(this.#fold(event.to), this.#fold(event.from), event.replyTo, {
@@ -527,12 +505,12 @@ export class TraceMatcher {
   }
 
   #isOneWay({ messages }: CallMatch): boolean {
-    return messages.length > 0 && messages.every((message) => this.#oneWay.has(message));
+    return messages.length > 0 && messages.every((message) => this.#compiled.oneWay.has(message));
   }
 
   #noteReply(call: string, { messages, wrongStatus }: MatchResult): void {
     const known = this.#remembered.get(call);
-    if (known !== undefined && replyLimitOf([...messages, ...wrongStatus], this.#replyLimits) === 'bound')
+    if (known !== undefined && replyLimitOf([...messages, ...wrongStatus], this.#compiled.replyLimits) === 'bound')
       known.isAnswered = true;
   }
 

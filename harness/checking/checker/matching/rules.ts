@@ -1,9 +1,11 @@
 import type { Contract, ContractMessage, EventPattern, Guard } from '../../../diagrams/contract/index.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
-import { testOf, valueOf, type MatchResult, type Test, type Values } from './matcher.ts';
+import { append } from '../base/group-by.ts';
+import { testOf, type MatchResult, type Test, type Values } from './matcher.ts';
 import { EventMatcher } from './pattern.ts';
 import { perContract } from './per-contract.ts';
 import { NO_RULES } from './rule-match.ts';
+import { parameterValues } from './selectors.ts';
 import { leadsToBranch } from './status.ts';
 
 /** The matcher for a contract's rules, or null if it has none. */
@@ -32,13 +34,13 @@ class Rules {
   readonly #ends: EventMatcher | null;
   readonly #triggers: readonly { readonly exception: number; readonly matcher: EventMatcher }[];
   readonly #guards: readonly ReturnType<typeof guardTest>[];
-  readonly #isDeciding: (copy: ContractMessage) => boolean;
   readonly #entries = new Map<number, ContractMessage[]>();
   readonly #lists = new Map<string, readonly number[]>();
-  readonly #parameters: readonly { readonly name: string; readonly valueOf: (event: TraceEvent) => string | null }[];
+  readonly #contract: Contract;
 
   constructor(contract: Contract) {
     const matcher = (pattern: EventPattern): EventMatcher => new EventMatcher(pattern);
+    this.#contract = contract;
     this.#only = testOf(contract.only);
     this.#forbidden = (contract.forbidden ?? []).map((pattern) => new EventMatcher(pattern, { seesRecorded: true }));
     this.#ends = contract.ends === undefined ? null : matcher(contract.ends);
@@ -46,13 +48,8 @@ class Rules {
       after.map((pattern) => ({ exception, matcher: matcher(pattern) })),
     );
     this.#guards = (contract.guards ?? []).map(guardTest);
-    this.#isDeciding = ({ entry }) => contract.guards?.[entry?.guards[0] ?? -1]?.reply !== undefined;
     for (const message of contract.messages)
-      if (message.entry !== undefined)
-        this.#entries.set(message.entry.of, [...(this.#entries.get(message.entry.of) ?? []), message]);
-    this.#parameters = contract.parameters.flatMap(({ name, from }) =>
-      from === undefined ? [] : [{ name, valueOf: valueOf(from) }],
-    );
+      if (message.entry !== undefined) append(this.#entries, message.entry.of, message);
   }
 
   extend(label: MatchResult, event: TraceEvent): MatchResult {
@@ -90,7 +87,7 @@ class Rules {
     if (this.#entries.size === 0 || messages.length === 0) return { messages, denied: [] };
     const entries = messages.flatMap((message) => this.#entries.get(message) ?? []);
     const isAllowed = (copy: ContractMessage): boolean =>
-      (hasWrongStatus && this.#isDeciding(copy)) ||
+      (hasWrongStatus && this.#contract.guards?.[copy.entry?.guards[0] ?? -1]?.reply !== undefined) ||
       copy.entry?.guards.every((guard) => this.#guards[guard]?.(event) === true) === true;
     const allowed = entries.filter(isAllowed).map(({ index }) => index);
     const denied = entries.filter((entry) => !isAllowed(entry)).map(({ index }) => index);
@@ -107,10 +104,7 @@ class Rules {
 
   /** An event without an arrow gets its key values from its attributes and from the patterns' captures. */
   #values(label: MatchResult, captured: readonly (Values | null)[], event: TraceEvent): Values {
-    const own = this.#parameters.flatMap(({ name, valueOf: read }) => {
-      const value = read(event);
-      return value === null ? [] : [[name, value] as const];
-    });
+    const own = parameterValues(this.#contract, event);
     return new Map([...captured.flatMap((values) => [...(values ?? [])]), ...own, ...label.values]);
   }
 }

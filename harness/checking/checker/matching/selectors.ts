@@ -3,10 +3,12 @@ import {
   compileExpression,
   foldName,
   type CompiledExpression,
+  type Contract,
   type ExpressionScope,
   type Selector,
 } from '../../../diagrams/contract/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
+import { perContract } from './per-contract.ts';
 
 export type Test = (scope: ExpressionScope) => boolean;
 
@@ -45,3 +47,15 @@ export function valueOf(expression: string): (scope: ExpressionScope) => string 
     return value === undefined || value === '' ? null : String(value);
   };
 }
+
+/** The parameters that the binding reads from an event, each with its compiled expression. */
+export const parameterReaders = perContract(({ parameters }) =>
+  parameters.flatMap(({ name, from }) => (from === undefined ? [] : [{ name, read: valueOf(from) }])),
+);
+
+/** The values that an event has for those parameters. */
+export const parameterValues = (contract: Contract, scope: ExpressionScope): (readonly [string, string])[] =>
+  parameterReaders(contract).flatMap(({ name, read }) => {
+    const value = read(scope);
+    return value === null ? [] : [[name, value] as const];
+  });

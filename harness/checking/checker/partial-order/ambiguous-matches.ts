@@ -9,12 +9,11 @@ import {
 import { isChain } from '../automaton/letters.ts';
 import { getOrCompute } from '../base/get-or-compute.ts';
 import { append } from '../base/group-by.ts';
+import { callsRepliedTo, isAsReply } from '../matching/compiled-message.ts';
 import { attributeOf } from '../matching/content.ts';
 import {
-  callsRepliedTo,
   compileSelector,
   hasParents,
-  isAsReply,
   TraceMatcher,
   matcherOptions,
   type Candidate,

@@ -1,5 +1,6 @@
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
 import type { MatchedEvent, Values } from '../matching/matcher.ts';
+import { NO_VALUES } from '../matching/value-sets.ts';
 
 /** The parent links of all events in a trace, matched or not. */
 export interface ParentIndex {
@@ -125,13 +126,13 @@ class KeyPropagation {
     const offers = new Map<number, Map<string, Values> | null>();
     if (!this.#events.some((_, position) => isLacking(position))) return new Map();
     this.#events.forEach(({ sourced: { event } }, position) => {
-      const offered = carried[position]?.[0] ?? EMPTY_KEY;
+      const offered = carried[position]?.[0] ?? NO_VALUES;
       const isNotification = event.kind !== 'call' && event.kind !== 'reply';
       let at = offered.size === 0 ? undefined : event.parent;
       for (let up = 0; at !== undefined && up < ANCESTORS_MAX; up++, at = this.#parentIndex.parents.get(at)) {
         const ancestor = this.#byId.get(at);
         if (ancestor === undefined) continue;
-        const known = inherited[ancestor]?.[0] ?? EMPTY_KEY;
+        const known = inherited[ancestor]?.[0] ?? NO_VALUES;
         // This ancestor already has these values, and will offer them to its own ancestors, so the walk can stop.
         if (!isLacking(ancestor) && join(known, offered) !== null) break;
         if (!isLacking(ancestor) || (isNotification && known.size > 0) || join(known, offered) === null) continue;
@@ -140,7 +141,7 @@ class KeyPropagation {
     });
     const adopted = new Map<number, EventKeys>();
     for (const [position, valuations] of offers) {
-      const known = inherited[position]?.[0] ?? EMPTY_KEY;
+      const known = inherited[position]?.[0] ?? NO_VALUES;
       const eventKeys = valuations === null ? [known] : alternatives(known, [...valuations.values()]);
       if (eventKeys.length > 1 || (eventKeys[0]?.size ?? 0) > known.size) adopted.set(position, eventKeys);
     }
@@ -175,8 +176,6 @@ class KeyPropagation {
     return eventKeys.every(({ size }) => size === this.#key.length);
   }
 }
-
-const EMPTY_KEY: Values = new Map();
 
 /** Combines the offered keys. A parameter with only one offered value has that value in all of them. */
 function alternatives(known: Values, offered: readonly Values[]): EventKeys {

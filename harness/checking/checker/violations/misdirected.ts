@@ -2,8 +2,9 @@ import type { Contract, ContractMessage } from '../../../diagrams/contract/index
 import type { SourcedEvent, TraceEvent } from '../../../traces/trace/index.ts';
 import { compare, patternOf } from '../matching/compare.ts';
 import { frameDifference } from '../matching/frames.ts';
-import { contentOf, statusOf, testOf, valueOf, type Values } from '../matching/matcher.ts';
+import { contentOf, statusOf, testOf, type Values } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
+import { parameterValues } from '../matching/selectors.ts';
 
 /**
  * An event that nearly matches a message. It has one wrong participant, was lost, fails the `when` condition `unmet`,
@@ -23,9 +24,6 @@ export interface Misdirected {
 
 const compiledParts = perContract((contract) => ({
   only: testOf(contract.only),
-  parameters: contract.parameters.flatMap(({ name, from }) =>
-    from === undefined ? [] : [{ name, read: valueOf(from) }],
-  ),
   // Messages with no label or condition are left out, because every event would nearly match them.
   candidates: contract.messages
     .filter((message) => message.entry === undefined && (patternOf(message) ?? message.match.when) !== undefined)
@@ -34,14 +32,11 @@ const compiledParts = perContract((contract) => ({
 
 /** Finds the unmatched events that nearly match a message. */
 export function misdirectedEvents(contract: Contract, unmatched: readonly SourcedEvent[]): readonly Misdirected[] {
-  const { only, parameters, candidates } = compiledParts(contract);
+  const { only, candidates } = compiledParts(contract);
   return unmatched.flatMap((sourced): Misdirected[] => {
     const { event } = sourced;
     if (only !== null && !only(event)) return [];
-    const own = parameters.flatMap(({ name, read }) => {
-      const value = read(event);
-      return value === null ? [] : [[name, value] as const];
-    });
+    const own = parameterValues(contract, event);
     return candidates.flatMap(({ message, content }) => {
       const found = differenceOf(contract, message, event);
       return found
