@@ -1,8 +1,9 @@
 import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import { LimitExceeded, FAIL, type Term } from '../algebra/terms.ts';
-import { candidatesOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
+import { baseOf, candidatesOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
 import { BucketQueue } from '../base/bucket-queue.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 import { alignmentCandidates } from '../matching/matcher.ts';
 import { Dependencies } from './dependencies.ts';
 import { AlignmentHeuristic } from './heuristic.ts';
@@ -115,7 +116,7 @@ export class AlignmentSearch {
     this.#heuristic = new AlignmentHeuristic(machine, letters, hasFullKey);
     const shared = letters.filter((letter) => !hasFullKey(letter));
     this.#lastShared = letters.findLastIndex((letter) => !hasFullKey(letter));
-    const messages = shared.flatMap(candidatesOf).map((message) => this.#baseOf(message));
+    const messages = shared.flatMap(candidatesOf).map((message) => baseOf(this.#run.machine, message));
     this.#sharedMessages = new Set(messages.filter((message) => !machine.recurring.has(message)));
     this.#dependencies = new Dependencies(machine);
   }
@@ -178,7 +179,7 @@ export class AlignmentSearch {
   }
 
   #matchAs(state: State, letter: Letter, kind: 'match' | 'wrong-status' | 'wrong-guard', message: number): void {
-    const base = this.#baseOf(message);
+    const base = baseOf(this.#run.machine, message);
     const tag = this.#inFlightTable.freeTag(state.inFlight, base);
     if (
       !this.#dependsOnLastAdded(state, sendOf(message)) &&
@@ -283,7 +284,7 @@ export class AlignmentSearch {
     for (const send of this.#sendsIn(term)) {
       const message = messageOf(send);
       if (!this.#isInGroup(message, additions, offset) || !this.#mayBeAddedNow(state, send)) continue;
-      const base = this.#baseOf(message);
+      const base = baseOf(this.#run.machine, message);
       const tag = this.#inFlightTable.freeTag(inFlight, base);
       const sent = deriver.after(term, deriver.tagged(send, tag));
       if (sent === FAIL) continue;
@@ -312,15 +313,12 @@ export class AlignmentSearch {
   #sendsIn(term: Term): readonly Occurrence[] {
     const { terms } = this.#run.machine;
     const alphabet = terms.alphabet(term);
-    let sends = this.#sends.get(alphabet);
-    if (sends === undefined) {
-      sends = terms.sets
+    return getOrCompute(this.#sends, alphabet, () =>
+      terms.sets
         .members(alphabet)
-        .filter((occurrence) => !isReceipt(occurrence))
-        .reverse();
-      this.#sends.set(alphabet, sends);
-    }
-    return sends;
+        .filter((end) => !isReceipt(end))
+        .reverse(),
+    );
   }
 
   /**
@@ -366,7 +364,9 @@ export class AlignmentSearch {
     return alignmentCandidates(matchedEvent)
       .filter((message) => sets.has(alphabet, sendOf(message)))
       .map((message) =>
-        this.#dependencies.predecessors(end === 'send' ? sendOf(message) : receiptOf(this.#baseOf(message))),
+        this.#dependencies.predecessors(
+          end === 'send' ? sendOf(message) : receiptOf(baseOf(this.#run.machine, message)),
+        ),
       )
       .reduce((all, before) => sets.union(all, before), NONE);
   }
@@ -375,7 +375,7 @@ export class AlignmentSearch {
 
   #hasPassed({ history }: State, letter: Letter): boolean {
     if (this.#run.hasFullKey(letter)) return false;
-    return candidatesOf(letter).every((message) => history.consumed.includes(this.#baseOf(message)));
+    return candidatesOf(letter).every((message) => history.consumed.includes(baseOf(this.#run.machine, message)));
   }
 
   /** Restarts the run at this letter, as the monitor does while no event has carried the instance's full key. */
@@ -384,7 +384,7 @@ export class AlignmentSearch {
     const { offset } = state;
     const abandoned = this.#inFlightTable.abandonAll(state.inFlight);
     for (const message of candidatesOf(letter).toReversed()) {
-      const base = this.#baseOf(message);
+      const base = baseOf(this.#run.machine, message);
       this.#move(state, { kind: 'restart', offset }, 0, {
         offset: offset + 1,
         term: this.#step(initial, letter, message, 0),
@@ -410,10 +410,7 @@ export class AlignmentSearch {
   #internHistory(consumed: readonly number[], isIdentified: boolean): History {
     const sorted = [...consumed].sort((a, b) => a - b);
     const key = `${isIdentified ? 1 : 0}:${sorted.join()}`;
-    let interned = this.#histories.get(key);
-    if (interned === undefined)
-      this.#histories.set(key, (interned = { id: this.#histories.size, consumed: sorted, isIdentified }));
-    return interned;
+    return getOrCompute(this.#histories, key, () => ({ id: this.#histories.size, consumed: sorted, isIdentified }));
   }
 
   // --- States ------------------------------------------------------------------------------------------------------
@@ -453,10 +450,6 @@ export class AlignmentSearch {
     const estimate = missing(term) + this.#heuristic.surplus(term, offset);
     const mayRestart = !history.isIdentified && offset <= this.#lastShared;
     return mayRestart ? Math.min(estimate, missing(this.#run.machine.initial)) : estimate;
-  }
-
-  #baseOf(message: number): number {
-    return this.#run.machine.bases[message] ?? message;
   }
 }
 

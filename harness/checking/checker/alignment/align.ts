@@ -1,6 +1,5 @@
-import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { Alignment, InstanceVerdict } from '../../verdict/index.ts';
-import { LimitExceeded } from '../algebra/terms.ts';
+import { machineOf, withinLimits } from '../automaton/compile.ts';
 import { candidatesOf, type Letter, type Machine } from '../automaton/step.ts';
 import type { AlignmentStep, SearchBudget } from './a-star.ts';
 import { alignmentOf } from './edits.ts';
@@ -38,64 +37,40 @@ const SEARCH_TERMS_MAX = 200_000;
  */
 export function alignRuns(
   { runs, others }: FailedRuns,
-  compile: (contract: Contract, termsMax: number) => Machine,
-  bounds: AlignmentBounds = ALIGNMENT_BOUNDS,
+  bounds: AlignmentBounds,
 ): ReadonlyMap<InstanceVerdict, Alignment> {
+  let [statesLeft, stepsLeft] = [TOTAL_BUDGET_FACTOR * bounds.statesMax, TOTAL_BUDGET_FACTOR * bounds.stepsMax];
+  let machine: Machine | undefined;
+  const align = (run: FailedRun): Alignment | null => {
+    const letters = run.letters.filter((letter) => candidatesOf(letter).length > 0);
+    if (letters.length > bounds.lettersMax) return notComputed(`${bounds.lettersMax} events of one instance`);
+    const [statesMax, stepsMax] = [Math.min(bounds.statesMax, statesLeft), Math.min(bounds.stepsMax, stepsLeft)];
+    if (statesMax <= 0 || stepsMax <= 0) return notComputed('the states of all instances together');
+    const budget: SearchBudget = { statesLeft: statesMax };
+    const steps = withinLimits(() => {
+      // Instances share one compiled contract, except that `each` loops are expanded per instance.
+      if (machine?.contract !== run.contract) machine = machineOf(run.contract, SEARCH_TERMS_MAX);
+      machine.deriver.allowSteps(stepsMax);
+      const { mustComplete, isValidPrefix = false } = run;
+      const hasFullKey = hasKeyOf(run.verdict);
+      if (run.isSurplus === true) return skipAll(letters, hasFullKey);
+      return cheapestAlignment({ machine, letters, mustComplete, isValidPrefix, hasFullKey }, budget);
+    });
+    statesLeft -= statesMax - Math.max(0, budget.statesLeft);
+    stepsLeft -= stepsMax - Math.max(0, machine?.deriver.stepsLeft ?? stepsMax);
+    if (typeof steps !== 'string') return alignmentOf(run, letters, steps);
+    return budget.statesLeft < 0
+      ? notComputed(`${statesMax} states of the search`)
+      : { kind: 'not-computed', reason: steps };
+  };
   const alignments = new Map<InstanceVerdict, Alignment>();
-  const aligner = new Aligner(compile, bounds);
   for (const run of runs) {
-    const alignment = aligner.align(run);
+    const alignment = align(run);
     if (alignment !== null) alignments.set(run.verdict, alignment);
   }
   for (const verdict of others)
     alignments.set(verdict, notComputed(`${bounds.instancesMax} failing instances of one diagram are aligned`));
   return alignments;
-}
-
-class Aligner {
-  readonly #compile: (contract: Contract, termsMax: number) => Machine;
-  readonly #bounds: AlignmentBounds;
-  #machine: Machine | null = null;
-  #statesLeft: number;
-  #stepsLeft: number;
-
-  constructor(compile: (contract: Contract, termsMax: number) => Machine, bounds: AlignmentBounds) {
-    this.#compile = compile;
-    this.#bounds = bounds;
-    this.#statesLeft = TOTAL_BUDGET_FACTOR * bounds.statesMax;
-    this.#stepsLeft = TOTAL_BUDGET_FACTOR * bounds.stepsMax;
-  }
-
-  align(run: FailedRun): Alignment | null {
-    const letters = run.letters.filter((letter) => candidatesOf(letter).length > 0);
-    if (letters.length > this.#bounds.lettersMax)
-      return notComputed(`${this.#bounds.lettersMax} events of one instance`);
-    const statesMax = Math.min(this.#bounds.statesMax, this.#statesLeft);
-    const stepsMax = Math.min(this.#bounds.stepsMax, this.#stepsLeft);
-    if (statesMax <= 0 || stepsMax <= 0) return notComputed('the states of all instances together');
-    const budget: SearchBudget = { statesLeft: statesMax };
-    try {
-      const machine = this.#machineOf(run.contract);
-      machine.deriver.allowSteps(stepsMax);
-      const hasFullKey = hasKeyOf(run.verdict);
-      if (run.isSurplus === true) return alignmentOf(run, letters, skipAll(letters, hasFullKey));
-      const { mustComplete, isValidPrefix = false } = run;
-      const steps = cheapestAlignment({ machine, letters, mustComplete, isValidPrefix, hasFullKey }, budget);
-      return alignmentOf(run, letters, steps);
-    } catch (error) {
-      if (!(error instanceof LimitExceeded)) throw error;
-      return notComputed(budget.statesLeft < 0 ? `${statesMax} states of the search` : error.bound);
-    } finally {
-      this.#statesLeft -= statesMax - Math.max(0, budget.statesLeft);
-      this.#stepsLeft -= stepsMax - Math.max(0, this.#machine?.deriver.stepsLeft ?? stepsMax);
-    }
-  }
-
-  /** Instances share one compiled contract, except that `each` loops are expanded per instance. */
-  #machineOf(contract: Contract): Machine {
-    if (this.#machine?.contract !== contract) this.#machine = this.#compile(contract, SEARCH_TERMS_MAX);
-    return this.#machine;
-  }
 }
 
 /** The alignment that removes the whole run: one `skip` step for each event with the full key. */

@@ -3,6 +3,7 @@ import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import { messageOf, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import type { Relation } from '../algebra/ordering.ts';
 import type { Machine } from '../automaton/step.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 
 /** Over-approximates which occurrences the diagram orders, so that the search tries independent edits in one order only. */
 export class Dependencies {
@@ -16,9 +17,7 @@ export class Dependencies {
   }
 
   predecessors(occurrence: Occurrence): OccurrenceSet {
-    let cached = this.#cache.get(occurrence);
-    if (cached === undefined) this.#cache.set(occurrence, (cached = this.#findPredecessors(occurrence)));
-    return cached;
+    return getOrCompute(this.#cache, occurrence, () => this.#findPredecessors(occurrence));
   }
 
   /** The transitive predecessors of an occurrence, including itself. */

@@ -6,6 +6,7 @@ import { leastCost } from '../algebra/required.ts';
 import type { Term, TermTable } from '../algebra/terms.ts';
 import type { Letter, Machine } from '../automaton/step.ts';
 import { countWhile } from '../base/binary-search.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 import { alignmentCandidates } from '../matching/matcher.ts';
 
 /** Letters with the same candidate messages. */
@@ -73,8 +74,7 @@ export class AlignmentHeuristic {
   /** The minimum number of events to skip. */
   surplus(term: Term, offset: number): number {
     const alphabet = this.#terms.alphabet(term);
-    let overfull = this.#overfull.get(alphabet);
-    if (overfull === undefined) this.#overfull.set(alphabet, (overfull = this.#findOverfull(alphabet)));
+    const overfull = getOrCompute(this.#overfull, alphabet, () => this.#findOverfull(alphabet));
     return overfull.reduce((sum, { offsets, capacity }) => sum + Math.max(0, countFrom(offsets, offset) - capacity), 0);
   }
 
@@ -117,11 +117,8 @@ function groupByCandidates(letters: readonly (Letter | null)[]): LetterGroup[] {
   const groups = new Map<string, LetterGroup>();
   letters.forEach((letter, offset) => {
     const messages = messagesOf(letter);
-    if (messages.length === 0) return;
-    const key = messages.join();
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, { messages, offsets: [offset] });
-    else group.offsets.push(offset);
+    if (messages.length > 0)
+      getOrCompute(groups, messages.join(), () => ({ messages, offsets: [] })).offsets.push(offset);
   });
   return [...groups.values()];
 }

@@ -1,5 +1,6 @@
 import { LimitExceeded } from '../algebra/terms.ts';
 import { TAGS_MAX } from '../automaton/in-flight-tags.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 
 /** A message that was sent but not yet received. The tag separates indistinguishable messages. */
 export interface InFlightMessage {
@@ -60,8 +61,6 @@ export class InFlightTable {
       pending === null ? '-' : `${pending.message}.${pending.tag}`;
     const entries = [...events].map(([index, event]) => `${index}:${keyOf(event)}`);
     const key = `${entries.sort().join()}/${added.map(keyOf).join()}`;
-    let interned = this.#interned.get(key);
-    if (interned === undefined) this.#interned.set(key, (interned = { id: this.#interned.size, events, added }));
-    return interned;
+    return getOrCompute(this.#interned, key, () => ({ id: this.#interned.size, events, added }));
   }
 }

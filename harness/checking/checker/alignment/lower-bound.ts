@@ -1,6 +1,6 @@
 import { receiptOf, sendOf } from '../algebra/occurrence.ts';
-import { LimitExceeded } from '../algebra/terms.ts';
-import type { Machine } from '../automaton/step.ts';
+import { withinLimits } from '../automaton/compile.ts';
+import { baseOf } from '../automaton/step.ts';
 import { alignmentCandidates } from '../matching/matcher.ts';
 import { AlignmentSearch, type AlignmentStep, type LowerBound, type RunToAlign, type SearchBudget } from './a-star.ts';
 
@@ -68,8 +68,6 @@ function candidatesByLetter({ machine, letters }: RunToAlign): readonly (readonl
   });
 }
 
-const baseOf = ({ bases }: Machine, message: number): number => bases[message] ?? message;
-
 /** Projects the run onto these messages. None is receipt-only, so the letters need no data on unobserved sends. */
 function project(run: RunToAlign, covered: Messages): RunToAlign {
   const { machine, letters } = run;
@@ -92,16 +90,11 @@ function costWithHalfBudget(run: RunToAlign, budget: SearchBudget, lowerBound: L
   const [states, steps] = [Math.floor(budget.statesLeft / 2), Math.floor(stepsLeft / 2)];
   const half: SearchBudget = { statesLeft: states };
   deriver.allowSteps(steps);
-  try {
-    return costOf(new AlignmentSearch(run, half, lowerBound).find());
-  } catch (error) {
-    if (!(error instanceof LimitExceeded)) throw error;
-    return null;
-  } finally {
-    budget.statesLeft -= states - Math.max(0, half.statesLeft);
-    // An unlimited budget stays unlimited.
-    deriver.allowSteps(stepsLeft === Infinity ? Infinity : stepsLeft - (steps - Math.max(0, deriver.stepsLeft)));
-  }
+  const found = withinLimits(() => new AlignmentSearch(run, half, lowerBound).find());
+  budget.statesLeft -= states - Math.max(0, half.statesLeft);
+  // An unlimited budget stays unlimited.
+  deriver.allowSteps(stepsLeft === Infinity ? Infinity : stepsLeft - (steps - Math.max(0, deriver.stepsLeft)));
+  return typeof found === 'string' ? null : costOf(found);
 }
 
 const EDIT_KINDS: ReadonlySet<AlignmentStep['kind']> = new Set(['skip', 'add', 'wrong-status', 'wrong-guard']);

@@ -31,7 +31,6 @@ const ENDS: readonly End[] = ['both', 'send', 'receive', 'only-send', 'only-rece
 export class Automaton {
   readonly initial: State;
   readonly #machine: Machine;
-  readonly #statesMax: number;
   readonly #terms: Term[] = [];
   readonly #states = new Map<Term, State>();
   /** By state and letter: the next state, and the message that is consumed. */
@@ -51,14 +50,9 @@ export class Automaton {
   readonly #listIds = new Map<string, number>();
   #width = 16;
 
-  constructor(machine: Machine, statesMax: number = STATES_MAX) {
+  constructor(machine: Machine) {
     this.#machine = machine;
-    this.#statesMax = statesMax;
     this.initial = this.#state(machine.initial);
-  }
-
-  get size(): number {
-    return this.#terms.length;
   }
 
   letter(messages: readonly number[], end: End): Letter {
@@ -147,7 +141,7 @@ export class Automaton {
   #state(term: Term): State {
     const cached = this.#states.get(term);
     if (cached !== undefined) return cached;
-    if (this.#terms.length >= this.#statesMax) throw new LimitExceeded(`${this.#statesMax} states of the automaton`);
+    if (this.#terms.length >= STATES_MAX) throw new LimitExceeded(`${STATES_MAX} states of the automaton`);
     const state = this.#terms.push(term) - 1;
     this.#states.set(term, state);
     this.#rows.push(new Int32Array(this.#width).fill(UNKNOWN));

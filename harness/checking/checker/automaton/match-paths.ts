@@ -1,4 +1,5 @@
 import { FAIL, LimitExceeded, type Term } from '../algebra/terms.ts';
+import { withinLimits } from './compile.ts';
 
 /** One possible attribution of a run's events to messages. */
 export interface Path<T> {
@@ -53,12 +54,8 @@ export function advance<T>(paths: readonly Path<T>[], letter: PathStep<T>): read
 
 /** The first accepting path, or undefined if there is none or a limit is exceeded. */
 export function acceptingPath<T>(paths: readonly Path<T>[], accepts: (term: Term) => boolean): Path<T> | undefined {
-  try {
-    return paths.find(({ term }) => accepts(term));
-  } catch (error) {
-    if (!(error instanceof LimitExceeded)) throw error;
-    return undefined;
-  }
+  const found = withinLimits(() => paths.find(({ term }) => accepts(term)));
+  return typeof found === 'string' ? undefined : found;
 }
 
 /** A linked list of events that belong to `message`, although they were provisionally attributed to `counted`. */

@@ -1,6 +1,6 @@
 import { FAIL, type Term } from '../algebra/terms.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
-import { candidatesOf, stepTerm, type Letter, type Machine } from './step.ts';
+import { baseOf, candidatesOf, stepTerm, type Letter, type Machine } from './step.ts';
 
 /** The outcome of one linearization. `begun-before`: its first event cannot start the diagram. */
 export type OrderOutcome = 'conforms' | 'incomplete' | 'begun-before' | 'violates';
@@ -114,7 +114,10 @@ export class InstanceTransitions {
       isFresh: state.isFresh && !consumes,
       isLaterRun: state.isLaterRun,
       hasKeyedEvent: state.hasKeyedEvent || hasFullKey(matchedEvent),
-      consumed: consumes && this.#tracksConsumed ? withMember(state.consumed, this.#baseOf(first)) : state.consumed,
+      consumed:
+        consumes && this.#tracksConsumed
+          ? withMember(state.consumed, baseOf(this.#context.machine, first))
+          : state.consumed,
     };
   }
 
@@ -124,18 +127,14 @@ export class InstanceTransitions {
     if (this.after(term, letter) !== FAIL || this.after(machine.initial, letter) === FAIL) return false;
     if (machine.deriver.alphabet(term).size === 0) return true;
     const canStartRun = (message: number): boolean =>
-      !machine.inConcurrentLoop.has(this.#baseOf(message)) &&
+      !machine.inConcurrentLoop.has(baseOf(this.#context.machine, message)) &&
       stepTerm(machine, machine.initial, message, letter) !== FAIL;
     return !isKeyed && candidatesOf(letter).some(canStartRun);
   }
 
   #isExhausted({ consumed }: InstanceState, message: number): boolean {
-    const base = this.#baseOf(message);
+    const base = baseOf(this.#context.machine, message);
     return hasMember(consumed, base) && !this.#context.machine.recurring.has(base);
-  }
-
-  #baseOf(message: number): number {
-    return this.#context.machine.bases[message] ?? message;
   }
 
   #accepts(term: Term): boolean {

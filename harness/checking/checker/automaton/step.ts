@@ -190,6 +190,9 @@ function stepDirectly(
   }
 }
 
+/** Maps an entry copy (the variant of a message that enters a guarded branch or critical fragment) to its message. */
+export const baseOf = ({ bases }: Pick<Machine, 'bases'>, message: number): number => bases[message] ?? message;
+
 /** The messages that a letter matches. A reply with the wrong status still matches, and is reported separately. */
 export const candidatesOf = (letter: Letter): readonly number[] => candidatesOfEvent(letter.matchedEvent);
 

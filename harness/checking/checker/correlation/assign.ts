@@ -6,7 +6,7 @@ import type { TraceOrder } from '../partial-order/decide.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { BackjumpingSearch } from './backjumping.ts';
 import { CallIntervals } from './call-intervals.ts';
-import { groupEvents } from './event-groups.ts';
+import { groupEvents, possibleOwners } from './event-groups.ts';
 import { feasibleInstances } from './feasibility.ts';
 import { LocalSearch } from './local-search.ts';
 import { Lookahead } from './lookahead.ts';
@@ -100,17 +100,9 @@ function sharedEvents(
   broadcast: readonly MatchedEvent[],
   anonymousCount: number,
 ): SharedEvents {
-  const owners = new Map<number, { readonly event: MatchedEvent; readonly instanceIds: number[] }>();
-  slices.forEach((slice, instanceId) => {
-    for (const event of slice.events) {
-      // An event that triggers a binding rule, such as `forbid`, is not assigned to one owner: the rule applies to
-      // every instance that the event may concern.
-      if (hasFullKey(slice, event) || event.rules !== undefined) continue;
-      const known = owners.get(event.index);
-      if (known === undefined) owners.set(event.index, { event, instanceIds: [instanceId] });
-      else known.instanceIds.push(instanceId);
-    }
-  });
+  // An event that triggers a binding rule, such as `forbid`, is not assigned to one owner: the rule applies to every
+  // instance that the event may concern.
+  const owners = possibleOwners(slices, (slice, event) => !hasFullKey(slice, event) && event.rules === undefined);
   const anonymousIds = Array.from({ length: anonymousCount }, (_, nth) => slices.length + nth);
   for (const { instanceIds } of owners.values()) instanceIds.push(...anonymousIds);
   const shared = new Map<number, SharedEvent>([...owners].filter(([, { instanceIds }]) => instanceIds.length > 1));

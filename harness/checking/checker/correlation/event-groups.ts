@@ -1,4 +1,8 @@
 import { candidatesOf, type Letter } from '../automaton/step.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
+import { append } from '../base/group-by.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
+import type { Slice } from '../slicing/slices.ts';
 import type { SharedEvents } from './ranking.ts';
 
 /** A shared event with its linked replies and nested events. The whole group goes to one instance. */
@@ -22,9 +26,7 @@ export function groupEvents(letters: readonly Letter[], shared: SharedEvents): r
     const { index, call = index } = letter.matchedEvent;
     const root = roots.get(index) ?? roots.get(call) ?? index;
     roots.set(index, root);
-    const known = groups.get(root);
-    if (known === undefined) groups.set(root, [letter]);
-    else known.push(letter);
+    append(groups, root, letter);
   }
   const counts = new Map<string, number>();
   return [...groups].map(([root, members]) => {
@@ -36,3 +38,22 @@ export function groupEvents(letters: readonly Letter[], shared: SharedEvents): r
 }
 
 export const firstIndexOf = ({ letters }: EventGroup): number => letters[0]?.matchedEvent.index ?? -1;
+
+/** An uncorrelated event and its possible owners. */
+export interface OwnedEvent {
+  readonly event: MatchedEvent;
+  readonly instanceIds: number[];
+}
+
+/** By event index: the events that satisfy the test in some slice, each with the IDs of those slices. */
+export function possibleOwners(
+  slices: readonly Slice[],
+  test: (slice: Slice, event: MatchedEvent) => boolean,
+): ReadonlyMap<number, OwnedEvent> {
+  const owners = new Map<number, OwnedEvent>();
+  for (const [instanceId, slice] of slices.entries())
+    for (const event of slice.events)
+      if (test(slice, event))
+        getOrCompute(owners, event.index, () => ({ event, instanceIds: [] })).instanceIds.push(instanceId);
+  return owners;
+}

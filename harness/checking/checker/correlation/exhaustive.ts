@@ -1,6 +1,7 @@
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { hasFullKey, withEvents, type Slice } from '../slicing/slices.ts';
+import { possibleOwners, type OwnedEvent } from './event-groups.ts';
 import { minimumCover, type AcceptsSubset } from './set-cover.ts';
 import { conforms, conformsSoFar, hasExceededLimit, type Trial } from './trial.ts';
 
@@ -20,12 +21,6 @@ const UNCORRELATED_MAX = 7;
 /** Trials that exceed a limit are slow, so the search stops after this many. */
 const ABORTED_TRIALS_MAX = 3;
 
-/** An uncorrelated event and its possible owners. */
-interface UncorrelatedEvent {
-  readonly event: MatchedEvent;
-  readonly instanceIds: ReadonlySet<number>;
-}
-
 /**
  * Tries every assignment of a few uncorrelated events, looking for one in which each event is consumed and all
  * instances conform. Returns a trial for each instance, followed by the anonymous runs. Returns null if there is no
@@ -37,7 +32,7 @@ export function assignExhaustively({
   complete,
   runTrial,
 }: ExhaustiveOptions): readonly Trial[] | 'limit' | null {
-  const uncorrelated = uncorrelatedEvents(slices);
+  const uncorrelated = [...possibleOwners(slices, isUncorrelated).values()];
   const sizes = { instanceCount: slices.length + 1, eventCount: uncorrelated.length };
   const events = slices.reduce((sum, slice) => sum + slice.events.length, uncorrelated.length);
   if (uncorrelated.length === 0 || uncorrelated.length > UNCORRELATED_MAX || events > EVENTS_MAX) return null;
@@ -74,7 +69,7 @@ export function assignExhaustively({
     const accepts: AcceptsSubset = (instanceId, subset) =>
       instanceId === slices.length
         ? splitAnonymousRuns(subset, asComplete) !== null
-        : uncorrelated.every(({ instanceIds }, bit) => !hasBit(subset, bit) || instanceIds.has(instanceId)) &&
+        : uncorrelated.every(({ instanceIds }, bit) => !hasBit(subset, bit) || instanceIds.includes(instanceId)) &&
           conformsWith(instanceId, subset, asComplete);
     const subsets = minimumCover({ ...sizes, accepts })?.flatMap((subset, instanceId) =>
       instanceId < slices.length ? [subset] : (splitAnonymousRuns(subset, asComplete) ?? []),
@@ -92,7 +87,7 @@ export function assignExhaustively({
  * The ways to split a subset of the events (a bit mask) into an earlier and a later run. Each result is the earlier
  * part: it ends before the rest starts, and none of its calls is answered in the rest.
  */
-function closedPrefixes(subset: number, uncorrelated: readonly UncorrelatedEvent[]): readonly number[] {
+function closedPrefixes(subset: number, uncorrelated: readonly OwnedEvent[]): readonly number[] {
   const events = uncorrelated.flatMap(({ event }, bit) =>
     hasBit(subset, bit) ? [{ ...event.sourced.event, bit }] : [],
   );
@@ -122,16 +117,4 @@ function surplusRepliesTo(slices: readonly Slice[]): readonly MatchedEvent[] {
     slice.events.filter((event) => typeof event.rules?.second === 'number' && !hasFullKey(slice, event)),
   );
   return [...new Map(found.map((event) => [event.index, event])).values()];
-}
-
-function uncorrelatedEvents(slices: readonly Slice[]): readonly UncorrelatedEvent[] {
-  const found = new Map<number, { readonly event: MatchedEvent; readonly instanceIds: Set<number> }>();
-  for (const [instanceId, slice] of slices.entries())
-    for (const event of slice.events) {
-      if (!isUncorrelated(slice, event)) continue;
-      const known = found.get(event.index);
-      if (known === undefined) found.set(event.index, { event, instanceIds: new Set([instanceId]) });
-      else known.instanceIds.add(instanceId);
-    }
-  return [...found.values()];
 }

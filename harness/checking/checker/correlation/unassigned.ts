@@ -77,15 +77,9 @@ export class SkippedEvents {
       const chosen = isAmbiguousReply(index)
         ? violating.sort((a, b) => countOf(a) - countOf(b)).slice(0, 1)
         : violating;
-      const missingStart =
-        chosen.length > 0
-          ? undefined
-          : unstarted.find((instanceId) => violates(instanceId) && lacks(instanceId, index));
-      for (const instanceId of chosen.length > 0
-        ? chosen
-        : missingStart === undefined
-          ? suspects.slice(0, 1)
-          : [missingStart])
+      const fallback = (): number | undefined =>
+        unstarted.find((one) => violates(one) && lacks(one, index)) ?? suspects[0];
+      for (const instanceId of chosen.length > 0 ? chosen : [fallback() ?? []].flat())
         attributed.set(instanceId, (attributed.get(instanceId) ?? new Set()).add(index));
     }
     return attributed;

@@ -22,9 +22,10 @@ export type AutomatonPair = readonly [ContractAutomaton, ContractAutomaton];
  * `unordered`, which distinguish messages that have the same letter.
  */
 export function automataOf(first: Contract, second: Contract, alphabet: SharedAlphabet, termsMax: number): Automata {
+  const deriverOf = (contract: Contract): Deriver => new Deriver(new TermTable(termsMax), relationsOf(contract));
   const own = [
-    automatonOf(first, alphabet.lettersBySide[0], termsMax),
-    automatonOf(second, alphabet.lettersBySide[1], termsMax),
+    new ContractAutomaton(first, alphabet.lettersBySide[0], deriverOf(first)),
+    new ContractAutomaton(second, alphabet.lettersBySide[1], deriverOf(second)),
   ] as const;
   const isPlain = ({ order, unordered, ordered, bridged, term, messages }: Contract): boolean =>
     order !== 'causal' &&
@@ -37,37 +38,26 @@ export function automataOf(first: Contract, second: Contract, alphabet: SharedAl
     overAlphabet(first, alphabet.lettersBySide[0], alphabet),
     overAlphabet(second, alphabet.lettersBySide[1], alphabet),
   ];
-  const terms = new TermTable(termsMax);
-  const deriver = new Deriver(terms, relationsOf(one));
+  const deriver = deriverOf(one);
   const identity = alphabet.messages.map((_, letter) => letter);
   return {
     own,
-    searched: [
-      new ContractAutomaton(one, identity, terms, deriver),
-      new ContractAutomaton(other, identity, terms, deriver),
-    ],
+    searched: [new ContractAutomaton(one, identity, deriver), new ContractAutomaton(other, identity, deriver)],
   };
-}
-
-function automatonOf(contract: Contract, letters: readonly number[], termsMax: number): ContractAutomaton {
-  const terms = new TermTable(termsMax);
-  return new ContractAutomaton(contract, letters, terms, new Deriver(terms, relationsOf(contract)));
 }
 
 /** One contract as an automaton over letters. */
 class ContractAutomaton {
   readonly contract: Contract;
   readonly initial: Term;
-  readonly #terms: TermTable;
   readonly #deriver: Deriver;
   readonly #letters: readonly number[];
 
-  constructor(contract: Contract, letters: readonly number[], terms: TermTable, deriver: Deriver) {
+  constructor(contract: Contract, letters: readonly number[], deriver: Deriver) {
     this.contract = contract;
     this.#letters = letters;
-    this.#terms = terms;
     this.#deriver = deriver;
-    this.initial = buildTerm(contract, terms);
+    this.initial = buildTerm(contract, deriver.terms);
   }
 
   accepts(term: Term): boolean {
@@ -77,7 +67,9 @@ class ContractAutomaton {
   /** The transitions from a state. Messages with the same letter lead to the choice of their derivatives. */
   moves(term: Term, granularity: Granularity): ReadonlyMap<MoveKey, Move> {
     const moves = new Map<MoveKey, Move>();
-    for (const { occurrence, end } of this.#steps(term, granularity)) {
+    for (const occurrence of [...this.#deriver.alphabet(term)].sort((a, b) => a - b)) {
+      if (granularity === 'messages' && isReceipt(occurrence)) continue;
+      const end = granularity === 'messages' ? 'both' : isReceipt(occurrence) ? 'receive' : 'send';
       const message = messageOf(occurrence);
       let next = this.#deriver.after(term, occurrence);
       if (end === 'both') next = this.#deriver.after(next, receiptOf(baseMessage(this.contract, message)));
@@ -86,20 +78,11 @@ class ContractAutomaton {
       const existing = moves.get(key);
       const drawn = this.contract.messages[message]?.drawn ?? 0;
       moves.set(key, {
-        next: existing === undefined ? next : this.#terms.alt([existing.next, next]),
+        next: existing === undefined ? next : this.#deriver.terms.alt([existing.next, next]),
         arrows: [...new Set([...(existing?.arrows ?? []), drawn])],
       });
     }
     return moves;
-  }
-
-  #steps(term: Term, granularity: Granularity): { readonly occurrence: number; readonly end: (typeof ENDS)[number] }[] {
-    const occurrences = [...this.#deriver.alphabet(term)].sort((a, b) => a - b);
-    if (granularity === 'messages')
-      return occurrences
-        .filter((occurrence) => !isReceipt(occurrence))
-        .map((occurrence) => ({ occurrence, end: 'both' }));
-    return occurrences.map((occurrence) => ({ occurrence, end: isReceipt(occurrence) ? 'receive' : 'send' }));
   }
 }
 

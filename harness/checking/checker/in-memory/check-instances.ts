@@ -3,7 +3,6 @@ import type { InstanceVerdict } from '../../verdict/index.ts';
 import { ALIGNMENT_BOUNDS, alignRuns } from '../alignment/align.ts';
 import { FailedRuns } from '../alignment/failed-runs.ts';
 import { explainByAlignment } from '../alignment/explain.ts';
-import { machineOf } from '../automaton/compile.ts';
 import { downgradeAmbiguousRetries, type RetryableErrors } from '../correlation/ambiguous-retries.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { AnonymousRuns } from '../monitor/anonymous-runs.ts';
@@ -53,7 +52,7 @@ export function checkInstances(input: InstanceInput, options: CheckOptions): Che
   const { alignment: limits = ALIGNMENT_BOUNDS } = options;
   const bounds = (input.aligned?.abandoned ?? 0) < ABANDONED_MAX ? limits : { ...limits, statesMax: 0 };
   // Each group has its own search budget, so incomplete runs cannot use up that of failed runs.
-  const alignments = new Map(runs.flatMap((group) => [...alignRuns(group, machineOf, bounds)]));
+  const alignments = new Map(runs.flatMap((group) => [...alignRuns(group, bounds)]));
   const reported = new Set(checked.instances);
   const entered = criticalIntervals.filter(({ verdict }) => reported.has(verdict));
   const instances = checkMutualExclusion(contract, checked.instances, entered, facts.order?.proven ?? null).map(

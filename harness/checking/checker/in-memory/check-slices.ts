@@ -20,8 +20,6 @@ import { withOwnCalls } from '../slicing/own-calls.ts';
 import { anonymousKey, TRACE_KEY, type Slice } from '../slicing/slices.ts';
 import { conformsInParallel, expanded, type CompiledSlice } from './expand-loops.ts';
 
-export type { CheckedSlices } from '../correlation/resolve.ts';
-
 /** Limits on monitoring. Exceeding one gives an `inconclusive` verdict that names it. */
 export interface SliceBounds {
   /** Maximum number of runs that are checked together. Default: 100,000. */

@@ -1,9 +1,8 @@
 import { messageOf, type Occurrence } from '../algebra/occurrence.ts';
 import { FAIL, type Term } from '../algebra/terms.ts';
-import { occurrencesOf, type Letter, type Machine } from '../automaton/step.ts';
+import { baseOf, occurrencesOf, type Letter, type Machine } from '../automaton/step.ts';
 import type { ConstraintMonitor } from './constraints.ts';
 import type { LetterIndex } from './letter-index.ts';
-import { baseOf } from './message-lookup.ts';
 import type { ConstraintViolation, Observation } from './observation.ts';
 import type { RunFacts } from './trace-facts.ts';
 

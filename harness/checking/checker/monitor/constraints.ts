@@ -1,6 +1,7 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import { isReceipt, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import type { ExclusiveFragment, ConstraintPlan } from '../automaton/constraint-plan.ts';
+import { append } from '../base/group-by.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { LifetimeMonitor } from './lifetimes.ts';
 import type { ConstraintViolation, MessageEnds, Observation } from './observation.ts';
@@ -66,10 +67,7 @@ export class ConstraintMonitor {
       violations.push(...this.#checkPairs(message, occurrence), ...this.lifetimes.observe(observation, occurrence));
       this.#counts.set(occurrence, this.#countOf(occurrence) + 1);
     }
-    if (occurrences.every(isReceipt)) return violations;
-    const sent = this.#sent.get(message);
-    if (sent === undefined) this.#sent.set(message, [matchedEvent]);
-    else sent.push(matchedEvent);
+    if (!occurrences.every(isReceipt)) append(this.#sent, message, matchedEvent);
     return violations;
   }
 

@@ -3,13 +3,12 @@ import type { InstanceVerdict, Outcome, Violation } from '../../verdict/index.ts
 import { LimitExceeded } from '../algebra/terms.ts';
 import { TAGS_MAX } from '../automaton/in-flight-tags.ts';
 import { breaksRule } from '../automaton/run-state.ts';
-import { candidatesOf, unique, type Letter, type Machine } from '../automaton/step.ts';
+import { baseOf, candidatesOf, unique, type Letter, type Machine } from '../automaton/step.ts';
 import { wrongValues } from './iterations/wrong-values.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { hasFullKey } from '../slicing/slices.ts';
 import { withParallelHint } from '../violations/loop-hints.ts';
 import { diagnoseRun, nextArrows } from './diagnosis.ts';
-import { baseOf } from './message-lookup.ts';
 import { explainByNearMatch } from './near-match.ts';
 import { Recovery } from './recovery.ts';
 import { countByArrow, runExcerpt, runTimeline } from './run-report.ts';

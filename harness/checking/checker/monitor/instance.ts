@@ -1,5 +1,4 @@
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import { LimitExceeded } from '../algebra/terms.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import type { Letter, Machine } from '../automaton/step.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
@@ -51,25 +50,16 @@ const stoppedEarly = ({ reason, violations }: InstanceVerdict): boolean =>
   reason !== undefined || violations.length >= VIOLATIONS_MAX;
 
 function checkWithinLimits(context: InstanceContext): InstanceVerdict[] {
-  let monitor: InstanceMonitor | null = null;
-  try {
+  let monitor: InstanceMonitor | undefined;
+  const checked = withinLimits(() => {
     const letters = chooseLetters(context);
     monitor = new InstanceMonitor(context, letters);
     return checkOrderDependence(context, letters) ?? monitor.check();
-  } catch (error) {
-    if (!(error instanceof LimitExceeded)) throw error;
-    return abortedVerdicts(`limit exceeded: ${error.bound}`, context.slice, monitor);
-  }
-}
-
-function abortedVerdicts(reason: string, slice: Slice, monitor: InstanceMonitor | null): InstanceVerdict[] {
-  try {
-    if (monitor !== null) return monitor.abort(reason);
-  } catch (error) {
-    // Describing the violations found so far may exceed a limit too.
-    if (!(error instanceof LimitExceeded)) throw error;
-  }
-  return [uncheckedVerdict(slice, reason)];
+  });
+  if (typeof checked !== 'string') return checked;
+  // Describing the violations found so far may exceed a limit too.
+  const aborted = withinLimits(() => monitor?.abort(checked));
+  return Array.isArray(aborted) ? aborted : [uncheckedVerdict(context.slice, checked)];
 }
 
 /** The letters of the instance, with unobserved sends placed where they give the best outcome. */
@@ -88,22 +78,15 @@ function checkOrderDependence(
 ): InstanceVerdict[] | null {
   const { begun, complete, preconditions, order, latest } = facts;
   if (order === null) return null;
-  const trial: InstanceContext = {
-    machine,
-    slice,
-    facts: { begun, complete, preconditions, order, ...(latest && { latest }) },
-  };
+  const trial = { begun, complete, preconditions, order, ...(latest && { latest }) };
   const instance: PartiallyOrderedInstance = {
+    ...trial,
     machine,
     slice,
-    begun,
-    complete,
-    preconditions,
-    order,
     letters,
     isKeyed: slice.key.size > 0,
     hasFullKey: (event) => hasFullKey(slice, event),
-    check: (linearization) => new InstanceMonitor(trial, linearization).check(),
+    check: (linearization) => new InstanceMonitor({ machine, slice, facts: trial }, linearization).check(),
   };
   const ambiguity = findOrderAmbiguity(instance);
   return ambiguity === null ? null : [ambiguousVerdict(instance, ambiguity)];

@@ -1,7 +1,7 @@
 import type { Occurrence } from '../algebra/occurrence.ts';
-import { candidatesOf, occurrencesOf, type End, type Letter, type Machine } from '../automaton/step.ts';
+import { baseOf, candidatesOf, occurrencesOf, type End, type Letter, type Machine } from '../automaton/step.ts';
+import { append } from '../base/group-by.ts';
 import { callsOfReplies } from '../matching/call-pairs.ts';
-import { baseOf } from './message-lookup.ts';
 
 /** Lookups over all letters of an instance. Each table is built on first use, as most instances need few of them. */
 export class LetterIndex {
@@ -67,11 +67,8 @@ export class LetterIndex {
 function positionsByOccurrence(letters: readonly Letter[]): ReadonlyMap<Occurrence, readonly number[]> {
   const table = new Map<Occurrence, number[]>();
   for (const letter of letters)
-    for (const occurrence of candidatesOf(letter).flatMap((message) => occurrencesOf(message, letter.end))) {
-      const positions = table.get(occurrence);
-      if (positions === undefined) table.set(occurrence, [letter.position]);
-      else positions.push(letter.position);
-    }
+    for (const occurrence of candidatesOf(letter).flatMap((message) => occurrencesOf(message, letter.end)))
+      append(table, occurrence, letter.position);
   return table;
 }
 

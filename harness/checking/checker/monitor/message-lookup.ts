@@ -1,8 +1,5 @@
 import { unique, type Machine } from '../automaton/step.ts';
 
-/** Maps an entry copy (the variant of a message that enters a guarded branch or critical fragment) to its message. */
-export const baseOf = ({ bases }: Machine, message: number): number => bases[message] ?? message;
-
 /** The diagram arrow of a contract message. */
 export const arrowOf = ({ contract }: Machine, message: number): number => contract.messages[message]?.drawn ?? -1;
 

@@ -1,8 +1,7 @@
 import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import { FAIL, type Term } from '../algebra/terms.ts';
-import { candidatesOf, occurrencesOf, stepTerm, unique, type Letter, type Machine } from '../automaton/step.ts';
+import { baseOf, candidatesOf, occurrencesOf, stepTerm, unique, type Letter, type Machine } from '../automaton/step.ts';
 import { LetterIndex } from './letter-index.ts';
-import { baseOf } from './message-lookup.ts';
 
 /** The number of following letters used to compare two recoveries. */
 const LOOKAHEAD_MAX = 12;

@@ -8,11 +8,10 @@ import {
   type Correction,
   type Path,
 } from '../automaton/match-paths.ts';
-import { candidatesOf, occurrencesOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
+import { baseOf, candidatesOf, occurrencesOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
 import { groupBy } from '../base/group-by.ts';
 import { observationOf, stepConstraints, type ConstraintStep, type RunContext } from './constraint-step.ts';
 import { ConstraintMonitor } from './constraints.ts';
-import { baseOf } from './message-lookup.ts';
 import { transitionsOf, type ForcedStep, type Transition } from './recovery.ts';
 
 /** The limit on `Interpretation`s that are kept for one run. */

@@ -1,7 +1,7 @@
 import type { Violation } from '../../verdict/index.ts';
 import { isReceipt, messageOf } from '../algebra/occurrence.ts';
 import { FAIL } from '../algebra/terms.ts';
-import { candidatesOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
+import { baseOf, candidatesOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
 import { callOfReply } from '../matching/reply-limits.ts';
 import { statusFits } from '../matching/status.ts';
 import {
@@ -15,7 +15,7 @@ import {
   type WrongCallReason,
 } from '../violations/messages.ts';
 import { observationOf, type RunContext } from './constraint-step.ts';
-import { arrowsOf, baseOf } from './message-lookup.ts';
+import { arrowsOf } from './message-lookup.ts';
 import { transitionsOf, type Recovery, type Transition } from './recovery.ts';
 import { Residual } from './residual.ts';
 import { stepAfterUnobservedSends } from './send-search.ts';

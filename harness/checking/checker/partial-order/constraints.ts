@@ -1,8 +1,7 @@
-import type { ContractMessage } from '../../../diagrams/contract/index.ts';
 import type { ProvenOrder } from '../../../traces/trace/index.ts';
 import { isReceipt } from '../algebra/occurrence.ts';
 import { endOfLetter, unorderedNeighbours } from '../automaton/letters.ts';
-import { candidatesOf, occurrencesOf, unique, type Letter, type Machine } from '../automaton/step.ts';
+import { baseOf, candidatesOf, occurrencesOf, unique, type Letter, type Machine } from '../automaton/step.ts';
 
 /** A constraint that depends on unordered events. `neighbours` are two such events, for the verdict to name. */
 interface UnorderedConstraint {
@@ -37,8 +36,6 @@ export function findUnorderedConstraint(
 const hasOneCandidate = (bases: readonly number[], letter: Letter): boolean =>
   unique(candidatesOf(letter).map((message) => bases[message] ?? message)).length < 2;
 
-const baseOf = ({ bases }: Machine, message: number): number => bases[message] ?? message;
-
 interface ConstraintScope {
   readonly reason: string;
   readonly includes: (message: number, letter: Letter) => boolean;
@@ -60,7 +57,7 @@ function scopesOf(machine: Machine): ConstraintScope[] {
       const name = contract.lifelines[lifeline]?.id ?? '';
       const isOn = (message: number, { end }: Letter): boolean =>
         occurrencesOf(message, end).some(
-          (occurrence) => lifelineOf(contract.messages[message], isReceipt(occurrence)) === lifeline,
+          (one) => contract.messages[message]?.[isReceipt(one) ? 'to' : 'from'] === lifeline,
         );
       return { reason: `${name} is created or destroyed`, includes: isOn };
     }),
@@ -77,9 +74,6 @@ function scopesOf(machine: Machine): ConstraintScope[] {
     })),
   ];
 }
-
-const lifelineOf = (message: ContractMessage | undefined, isReceived: boolean): number | null =>
-  (isReceived ? message?.to : message?.from) ?? null;
 
 /** Finds a precondition that may come either before or after a letter that depends on it. */
 export function findUnorderedPrecondition(

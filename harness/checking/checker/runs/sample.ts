@@ -16,10 +16,7 @@ export function groupsInSample<Request extends SampleRequest>(
   requests: readonly Request[],
   isChosen: (value: SharedValue) => boolean,
 ): Request[][] {
-  const steps = stepsOf(requests, () => Infinity);
-  const originals = new Map<RequestSummary, Request>(
-    requests.map((one) => [{ ...one, steps: steps.get(one.kind) ?? [] }, one]),
-  );
+  const originals = withSteps(requests, () => Infinity);
   const summaries = [...originals.keys()];
   return groupByValue(summaries, linksOf(summaries).filter(isChosen))
     .groups.filter(isJoined)
@@ -31,26 +28,26 @@ export function runsInSample<Request extends SampleRequest>(
   requests: readonly Request[],
   mostOf: (kind: Request['kind']) => number,
 ): (Omit<Run, 'requests'> & { readonly requests: readonly Request[] })[] {
-  const steps = stepsOf(requests, (kind) => (kind === undefined ? 0 : mostOf(kind)));
-  const originals = new Map<RequestSummary, Request>(
-    requests.map((one) => [{ ...one, steps: steps.get(one.kind) ?? [] }, one]),
-  );
+  const originals = withSteps(requests, (kind) => (kind === undefined ? 0 : mostOf(kind)));
   return joinRuns([...originals.keys()]).map((run) => ({
     ...run,
     requests: run.requests.flatMap((one) => originals.get(one) ?? []),
   }));
 }
 
-/** The steps are taken to be drawn in the order of their first requests. A repeated step may occur anywhere later. */
-function stepsOf<Kind>(
-  requests: readonly { readonly kind: Kind }[],
-  mostOf: (kind: Kind) => number,
-): Map<Kind, Step[]> {
-  return new Map(
-    [...new Set(requests.map(({ kind }) => kind))].map((kind, first) => {
-      const max = mostOf(kind);
-      const place = { first, last: max > 1 ? Infinity : first };
-      return [kind, max === 0 ? [] : [{ ...place, places: [place], min: 1, max }]];
-    }),
-  );
+/**
+ * Maps a summary of each request to the request. The steps are taken to be drawn in the order of their first requests. A
+ * repeated step may occur anywhere later.
+ */
+function withSteps<Request extends SampleRequest>(
+  requests: readonly Request[],
+  mostOf: (kind: Request['kind']) => number,
+): Map<RequestSummary, Request> {
+  const steps = new Map<unknown, Step[]>();
+  for (const kind of new Set(requests.map((one) => one.kind))) {
+    const [first, max] = [steps.size, mostOf(kind)];
+    const place = { first, last: max > 1 ? Infinity : first };
+    steps.set(kind, max === 0 ? [] : [{ ...place, places: [place], min: 1, max }]);
+  }
+  return new Map(requests.map((one) => [{ ...one, steps: steps.get(one.kind) ?? [] }, one]));
 }

@@ -1,4 +1,5 @@
 import { countWhile } from '../base/binary-search.ts';
+import { append } from '../base/group-by.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import type { Slice } from './slices.ts';
 
@@ -19,10 +20,7 @@ export class BroadcastEvents {
     this.events = events;
     for (const event of events) {
       const { replyTo } = event.sourced.event;
-      if (typeof event.rules?.second !== 'number' || replyTo === undefined) continue;
-      const known = this.#surplus.get(replyTo);
-      if (known === undefined) this.#surplus.set(replyTo, [event]);
-      else known.push(event);
+      if (typeof event.rules?.second === 'number' && replyTo !== undefined) append(this.#surplus, replyTo, event);
     }
   }
 

@@ -6,6 +6,7 @@ import {
   type ContractMessage,
   type Node,
 } from '../../../diagrams/contract/index.ts';
+import { baseMessage } from '../algebra/ordering.ts';
 import type { Loop } from '../algebra/paths.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
@@ -102,7 +103,7 @@ class Expansion {
     const outside = new Set(
       this.#events.flatMap((event) => (event.values.has(parameter) ? candidatesOfEvent(event) : [])),
     );
-    const spare = [...outside].filter((message) => !messages.has(this.#baseOf(message))).length;
+    const spare = [...outside].filter((message) => !messages.has(baseMessage(this.#contract, message))).length;
     const count = Math.max(min, Math.min(seen, (max ?? Infinity) + spare));
     this.#lastIterations.set(parameter, count - 1);
     const operands = Array.from({ length: count }, (_, number): Node => {
@@ -139,7 +140,7 @@ class Expansion {
   /** Records the copies for unseen values, because the rules about a message apply to them too. */
   #noteUnseen(messages: ReadonlySet<number>, names: ReadonlyMap<number, number>, values: Values): void {
     for (const { index } of this.#contract.messages) {
-      if (!messages.has(this.#baseOf(index))) continue;
+      if (!messages.has(baseMessage(this.#contract, index))) continue;
       const own = names.get(index) ?? index;
       const known = this.#unseen.get(index) ?? [];
       // The message may be in two nested `each` loops that both have no value yet.
@@ -153,19 +154,18 @@ class Expansion {
     const found = new Set<string>();
     for (const event of this.#events) {
       const value = event.values.get(parameter);
-      if (value !== undefined && candidatesOfEvent(event).some((message) => messages.has(this.#baseOf(message))))
+      if (
+        value !== undefined &&
+        candidatesOfEvent(event).some((message) => messages.has(baseMessage(this.#contract, message)))
+      )
         found.add(value);
     }
     return [...found];
   }
 
-  #baseOf(message: number): number {
-    return this.#contract.messages[message]?.entry?.of ?? message;
-  }
-
   #copy(body: Node, outer: ReadonlyMap<number, number>, values: Values): ReadonlyMap<number, number> {
     const [messages, names] = [new Set(messagesIn(body)), new Map(outer)];
-    const originals = this.#contract.messages.filter(({ index }) => messages.has(this.#baseOf(index)));
+    const originals = this.#contract.messages.filter(({ index }) => messages.has(baseMessage(this.#contract, index)));
     for (const node of nodesOf(body))
       if (node.kind === 'critical') names.set(criticalName(node.fragment), this.#fragments++);
     originals.forEach(({ index }, at) => names.set(index, this.#messages.length + at));
