@@ -3,7 +3,7 @@ import type { SourcedEvent } from '../../../traces/trace/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { readStatus } from '../matching/status.ts';
 import type { Findings } from '../summary/findings.ts';
-import { statuslessReplyCount } from '../summary/warnings.ts';
+import { statuslessReplyCount } from '../summary/reply-warnings.ts';
 import type { MatchedExample, PartitionResult, Row } from './partition-result.ts';
 import { ResultBuilder } from './result-builder.ts';
 

@@ -1,3 +1,4 @@
+import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { Trace } from '../../../traces/trace/index.ts';
 import {
   countCalls,
@@ -90,14 +91,15 @@ function vacuousReason(trace: Trace, [cause]: readonly string[]): string {
   return cause === undefined ? fact : `${cause}${cause.endsWith('?') ? '' : ';'} ${fact}`;
 }
 
+/** The notes that take an arrow out of the run. */
+const REMOVALS = ['absent', 'unobservable', 'standing'] as const;
+
 function arrowVerdicts({ contract, instances, standing, tally }: Findings, samples: Latencies): ArrowVerdict[] {
   const latencies = percentilesOf(samples);
   const shownCount = (message: number): number =>
     tally === undefined ? (standing.get(message) ?? []).length : (tally.standing.get(message) ?? 0);
-  const noteOf = (index: number, ...kinds: string[]): string | undefined => {
-    const note = contract.notes.find((entry) => entry.drawn === index && kinds.includes(entry.kind));
-    return note?.reason;
-  };
+  const noteOf = (index: number, ...kinds: string[]): Contract['notes'][number] | undefined =>
+    contract.notes.find((entry) => entry.drawn === index && kinds.includes(entry.kind));
   const allViolations = instances.flatMap((instance) => instance.violations);
   const verdicts = contract.drawn.map((drawn): ArrowVerdict => {
     const { index } = drawn;
@@ -111,22 +113,12 @@ function arrowVerdicts({ contract, instances, standing, tally }: Findings, sampl
       others.reduce((sum, { instance, count }) => sum + count * (instance.taken[index] ?? 0), 0) +
       shown;
     const violations = allViolations.filter((violation) => violation.arrow === index).length;
-    const removed = contract.notes.find(
-      (note) =>
-        note.drawn === index && (note.kind === 'absent' || note.kind === 'unobservable' || note.kind === 'standing'),
-    );
-    const reason = noteOf(index, 'absent', 'unobservable', 'erratum', 'standing');
+    const removed = REMOVALS.find((kind) => kind === noteOf(index, ...REMOVALS)?.kind);
+    const reason = noteOf(index, 'erratum', ...REMOVALS)?.reason;
     // An arrow that consumed no event gets no latency. Its samples come from events that were counted for an
     // indistinguishable arrow.
     const latency = events > 0 ? latencies.get(index) : undefined;
-    const status =
-      violations > 0
-        ? 'violates'
-        : removed !== undefined
-          ? (removed.kind as 'absent' | 'unobservable' | 'standing')
-          : events > 0
-            ? 'conforms'
-            : 'unseen';
+    const status = violations > 0 ? 'violates' : (removed ?? (events > 0 ? 'conforms' : 'unseen'));
     return {
       ...drawn,
       events,
@@ -134,7 +126,7 @@ function arrowVerdicts({ contract, instances, standing, tally }: Findings, sampl
       violations,
       status,
       ...(reason === undefined ? {} : { reason }),
-      erratum: noteOf(index, 'erratum') !== undefined,
+      erratum: noteOf(index, 'erratum')?.reason !== undefined,
       ...relaysOf(contract, index),
       ...(latency === undefined ? {} : { latencyMs: latency }),
     };

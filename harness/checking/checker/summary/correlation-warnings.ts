@@ -3,7 +3,7 @@ import type { DrawnArrow } from '../../../diagrams/contract/index.ts';
 import { unique } from '../automaton/step.ts';
 import { groupBy } from '../base/group-by.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
-import { arrowsText, arrowText, NAMED_MAX } from './arrow-names.ts';
+import { arrowsText, arrowText, firstOf, NAMED_MAX, timesText } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
 
 /** Warnings that something was not checked, or was guessed, because events have no instance key. */
@@ -52,9 +52,8 @@ export function crossInstanceNotes({ contract, foreign = [] }: Findings, key: st
     const [first] = found;
     if (first === undefined) return [];
     const [place, other] = [first.event, first.cause].map(({ sourced }) => `${sourced.source}:${sourced.line}`);
-    const times = found.length === 1 ? 'once' : `${found.length} times`;
     const cause = arrowOf(first.cause);
-    return `${arrowText(contract, arrow)} was caused ${times} by ${arrowText(contract, cause)} of another "${key}" (${place}, by ${other}); to forbid this, add to the binding: \`inside: ${cause?.text ?? ''}\``;
+    return `${arrowText(contract, arrow)} was caused ${timesText(found.length)} by ${arrowText(contract, cause)} of another "${key}" (${place}, by ${other}); to forbid this, add to the binding: \`inside: ${cause?.text ?? ''}\``;
   });
 }
 
@@ -81,18 +80,17 @@ function multiTraceSharingWarnings({ contract, shared = [] }: Findings, key: str
 function unassignedEventWarnings({ contract, ignored = [] }: Findings, key: string): readonly string[] {
   if (ignored.length === 0) return [];
   const byArrow = groupBy(ignored, (event) => contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1);
-  const named = [...byArrow].slice(0, NAMED_MAX).map(([arrow, events]) => {
+  const named = [...byArrow].map(([arrow, events]) => {
     const [first] = events;
     const place = first === undefined ? '' : `${first.sourced.source}:${first.sourced.line}`;
     return `${arrowText(contract, contract.drawn[arrow])} (${events.length === 1 ? '' : `${events.length} times, first in `}${place})`;
   });
-  const more = byArrow.size > NAMED_MAX ? ` and ${byArrow.size - NAMED_MAX} more` : '';
   const [count, them] =
     ignored.length === 1
       ? [`1 event without a "${key}" value was`, 'it']
       : [`${ignored.length} events without a "${key}" value were`, 'them'];
   return [
-    `${count} not assigned to any instance: ${named.join(', ')}${more}; record the value on ${them}, or exclude ${them} (\`when\`, \`only\`)`,
+    `${count} not assigned to any instance: ${firstOf(named, NAMED_MAX)}; record the value on ${them}, or exclude ${them} (\`when\`, \`only\`)`,
   ];
 }
 

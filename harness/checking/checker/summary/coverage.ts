@@ -15,6 +15,7 @@ import {
   type InstanceVerdict,
 } from '../../verdict/index.ts';
 import { concurrentLoops } from '../algebra/lifetimes.ts';
+import { getOrCompute } from '../base/get-or-compute.ts';
 import { identicalBranchesOf } from './identical-branches.ts';
 
 /**
@@ -50,9 +51,7 @@ function groupByCounts(
   const kinds = new Map<string, { readonly instance: InstanceVerdict; count: number }>();
   for (const instance of instances) {
     const name = `${instance.outcome}${JSON.stringify([instance.taken, instance.sharedChoices])}`;
-    const known = kinds.get(name);
-    if (known === undefined) kinds.set(name, { instance, count: 1 });
-    else known.count++;
+    getOrCompute(kinds, name, () => ({ instance, count: 0 })).count++;
   }
   return kinds.values();
 }

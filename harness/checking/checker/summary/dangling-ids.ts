@@ -1,4 +1,5 @@
 import type { SourcedEvent, TraceEvent } from '../../../traces/trace/index.ts';
+import { firstOf } from './arrow-names.ts';
 
 /** The most IDs that one warning lists. */
 const REPORTED_MAX = 3;
@@ -30,10 +31,7 @@ function danglingIn(
     if (first.size === 0) return [];
     if (event.id !== undefined) first.delete(event.id);
   }
-  const listed = [...first]
-    .slice(0, REPORTED_MAX)
-    .map(([id, { line }]) => `${JSON.stringify(id.slice(0, 60))} (line ${line})`);
+  const listed = [...first].map(([id, { line }]) => `${JSON.stringify(id.slice(0, 60))} (line ${line})`);
   if (listed.length === 0) return [];
-  const more = first.size > REPORTED_MAX ? ` and ${first.size - REPORTED_MAX} more` : '';
-  return [`${field} ${listed.join(', ')}${more} ${first.size === 1 ? 'names' : 'name'} no event of this trace`];
+  return [`${field} ${firstOf(listed, REPORTED_MAX)} ${first.size === 1 ? 'names' : 'name'} no event of this trace`];
 }

@@ -1,8 +1,8 @@
 import { mistypedFrom } from '../../../diagrams/contract/index.ts';
 import { receivedDomainOf, type SourcedEvent } from '../../../traces/trace/index.ts';
+import { truncated } from './arrow-names.ts';
 
-/** Limits on the warnings reported, and on the names compared by edit distance. */
-const REPORTED_MAX = 10;
+/** The limit on the names that are compared by edit distance. */
 const COMPARED_MAX = 100;
 
 /** How often a domain is used, and its first use. */
@@ -39,8 +39,7 @@ export function isolatedClockWarnings(events: readonly SourcedEvent[], conforms:
       const { source, line } = own.first;
       return [`${field} ${JSON.stringify(name)} (${source}:${line}) ${fact}${meant === null ? '' : `; ${meant}`}`];
     });
-  const more = remarks.length - REPORTED_MAX;
-  return more <= 0 ? remarks : [...remarks.slice(0, REPORTED_MAX), `and ${more} more like these`];
+  return truncated(remarks);
 }
 
 /** Suggests a similar name or, for a receipt, the participant's only other domain. */

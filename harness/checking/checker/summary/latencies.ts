@@ -2,8 +2,10 @@ import type { Contract } from '../../../diagrams/contract/index.ts';
 import { receivedDomainOf } from '../../../traces/trace/index.ts';
 import type { ArrowVerdict } from '../../verdict/index.ts';
 import { unique } from '../automaton/step.ts';
+import { append } from '../base/group-by.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { nameArrow } from '../violations/messages.ts';
+import { firstOf } from './arrow-names.ts';
 
 /** By arrow: the milliseconds from send to receipt of each event that has both times. */
 export type Latencies = ReadonlyMap<number, readonly number[]>;
@@ -20,11 +22,7 @@ export function latenciesOf(contract: Contract, inside: readonly MatchedEvent[])
     if (time === undefined || receivedTime === undefined) continue;
     // Times from different clocks cannot be subtracted.
     if (receivedDomainOf(sourced.event) !== sourced.event.domain) continue;
-    for (const arrow of arrowsOf(contract, messages)) {
-      const known = samples.get(arrow);
-      if (known === undefined) samples.set(arrow, [receivedTime - time]);
-      else known.push(receivedTime - time);
-    }
+    for (const arrow of arrowsOf(contract, messages)) append(samples, arrow, receivedTime - time);
   }
   return samples;
 }
@@ -53,9 +51,8 @@ export function clockWarnings({ drawn }: Contract, samples: Latencies): readonly
     .flatMap(([arrow, values]) => (values.some(isBackwards) ? [arrow] : []))
     .sort((a, b) => a - b);
   if (arrows.length === 0) return [];
-  const names = arrows.slice(0, NAMED_MAX).map((arrow) => nameArrow(drawn, arrow));
-  const more = arrows.length > NAMED_MAX ? ` and ${arrows.length - NAMED_MAX} more` : '';
+  const names = arrows.map((arrow) => nameArrow(drawn, arrow));
   return [
-    `some events have a receive time before their send time: ${names.join(', ')}${more}; their latency is not reported, so check the clocks`,
+    `some events have a receive time before their send time: ${firstOf(names, NAMED_MAX)}; their latency is not reported, so check the clocks`,
   ];
 }

@@ -15,7 +15,7 @@ import {
 import type { Failure } from '../matching/handled-errors.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { httpStatusOf, isStatusChecked, readStatus } from '../matching/status.ts';
-import { arrowText } from './arrow-names.ts';
+import { arrowText, timesText } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
 
 /** Warns about statuses that could not be checked. */
@@ -64,7 +64,7 @@ export function errorReplyNotes({ contract, failed }: Findings, isCounted: boole
   const nameOf = (drawn: number): string => arrowText(contract, contract.drawn[drawn]);
   const listed = [...failed].filter(([drawn, all]) => isCounted !== all.every((one) => isMiss(contract, drawn, one)));
   return listed.map(([drawn, statuses]) => {
-    const count = statuses.length === 1 ? 'once' : `${statuses.length} times`;
+    const count = timesText(statuses.length);
     if (statuses.every((status) => status === NOT_SENT)) return `${nameOf(drawn)} could not be sent ${count}`;
     if (statuses.every((status) => status < NO_CODE)) return `${nameOf(drawn)} failed in its consumer ${count}`;
     const reply = solidReplyTo(contract, drawn);
@@ -154,7 +154,7 @@ function acceptedErrorWarnings({ contract, inside, isSingleTrace, tally }: Findi
     const isBlank = contract.drawn[reply]?.text.trim() === '';
     const hasCode = contract.messages.some(({ drawn, match }) => drawn === reply && match.status !== undefined);
     const lack = hasCode ? 'names no error' : `has ${isBlank ? 'no label' : 'no status'}`;
-    return `${arrowText(contract, call)} got an error reply ${count === 1 ? 'once' : `${count} times`} (${statusesText(statuses)}); its reply (${place}) ${lack}`;
+    return `${arrowText(contract, call)} got an error reply ${timesText(count)} (${statusesText(statuses)}); its reply (${place}) ${lack}`;
   });
 }
 

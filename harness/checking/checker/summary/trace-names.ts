@@ -9,15 +9,7 @@ const GATHERED_NAMES_MAX = 1_000;
 /** The most participant names that are remembered as already compared. */
 const SPELLINGS_MAX = 10_000;
 
-const FIELDS: ReadonlyMap<string, (event: TraceEvent) => unknown> = new Map<string, (event: TraceEvent) => unknown>([
-  ['seq', ({ seq }) => seq],
-  ['from', ({ from }) => from],
-  ['to', ({ to }) => to],
-  ['kind', ({ kind }) => kind],
-  ['label', ({ label }) => label],
-  ['status', ({ status }) => status],
-  ['time', ({ time }) => time],
-]);
+const FIELDS = ['seq', 'from', 'to', 'kind', 'label', 'status', 'time'] as const;
 
 /** The names that no event has as a field, an attribute, or a prefix of one (`order` of `order.id`). */
 export function missingAttributes(events: readonly SourcedEvent[], names: Iterable<string>): ReadonlySet<string> {
@@ -33,8 +25,8 @@ export function missingAttributes(events: readonly SourcedEvent[], names: Iterab
 }
 
 function hasName(event: TraceEvent, name: string): boolean {
-  const field = FIELDS.get(name);
-  if (field !== undefined) return field(event) !== undefined;
+  const field = FIELDS.find((one) => one === name);
+  if (field !== undefined) return event[field] !== undefined;
   return event.attributes !== undefined && Object.hasOwn(event.attributes, name);
 }
 
@@ -50,7 +42,7 @@ function attributeNames(events: readonly SourcedEvent[]): ReadonlySet<string> {
 
 /** The field or attribute that was probably meant. */
 export const suggestAttribute = (name: string, events: readonly SourcedEvent[]): string | undefined =>
-  mistypedFrom(name, [...FIELDS.keys(), ...attributeNames(events)]);
+  mistypedFrom(name, [...FIELDS, ...attributeNames(events)]);
 
 /** The folded participant names that occur in no event. */
 export function missingParticipants(events: readonly SourcedEvent[], names: Iterable<string>): ReadonlySet<string> {

@@ -10,9 +10,10 @@ import {
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
 import { testOf, valueOf } from '../matching/matcher.ts';
 import { EventMatcher } from '../matching/pattern.ts';
+import { firstOf, truncated } from './arrow-names.ts';
 import { suggestAttribute, missingAttributes, missingParticipants, participantNames } from './trace-names.ts';
 
-/** Limits on the warnings of one kind, and on the locations listed for one name. */
+/** Limits on the participants in one warning, and on the locations listed for one name. */
 const REPORTED_MAX = 10;
 const PLACES_MAX = 3;
 
@@ -38,8 +39,8 @@ export function unknownNameWarnings(
   {
     isVacuous,
     isSingleTrace,
-    count = events.length,
-  }: { readonly isVacuous: boolean; readonly isSingleTrace: boolean; readonly count?: number },
+    count,
+  }: { readonly isVacuous: boolean; readonly isSingleTrace: boolean; readonly count: number },
 ): UnknownNameWarnings {
   if (events.length === 0) return { causes: [], others: [] };
   const only = unmatchedOnlyWarnings(contract, events, count);
@@ -58,11 +59,6 @@ export function unknownNameWarnings(
   };
 }
 
-const truncated = (remarks: readonly string[]): readonly string[] =>
-  remarks.length <= REPORTED_MAX
-    ? remarks
-    : [...remarks.slice(0, REPORTED_MAX), `and ${remarks.length - REPORTED_MAX} more like these`];
-
 const didYouMean = (meant: string | undefined): string => (meant === undefined ? '' : `; did you mean ${meant}?`);
 
 function unmatchedOnlyWarnings({ only }: Contract, events: readonly SourcedEvent[], count: number): readonly string[] {
@@ -73,7 +69,7 @@ function unmatchedOnlyWarnings({ only }: Contract, events: readonly SourcedEvent
 
 /** Participants that occur in no event, and that are either mapped by the binding or similar to a traced name. */
 function mistypedLifelines(contract: Contract, events: readonly SourcedEvent[]): readonly string[] {
-  const named = contract.lifelines.flatMap(({ traced }) => traced.map(({ name }) => name));
+  const named = tracedNames(contract);
   const missing = missingParticipants(events, named);
   if (missing.size === 0) return [];
   const taken = new Set(named.map(foldName));
@@ -90,19 +86,19 @@ function mistypedLifelines(contract: Contract, events: readonly SourcedEvent[]):
 }
 
 /** All participants that occur in no event. Used when nothing matched. */
-function unseenLifelines({ lifelines }: Contract, events: readonly SourcedEvent[]): readonly string[] {
-  const missing = missingParticipants(
-    events,
-    lifelines.flatMap(({ traced }) => traced.map(({ name }) => name)),
-  );
-  const unseen = lifelines.filter(
-    (lifeline) => !isBound(lifeline) && lifeline.traced.every(({ name }) => isMissing(name, missing)),
-  );
-  if (unseen.length === 0) return [];
-  const labels = unseen.slice(0, REPORTED_MAX).map(({ label }) => label);
-  const more = unseen.length > REPORTED_MAX ? `, and ${unseen.length - REPORTED_MAX} more` : '';
-  return [`these participants do not occur in this trace: ${labels.join(', ')}${more}`];
+function unseenLifelines(contract: Contract, events: readonly SourcedEvent[]): readonly string[] {
+  const labels = absentLifelines(contract, events).flatMap((lifeline) => (isBound(lifeline) ? [] : lifeline.label));
+  if (labels.length === 0) return [];
+  return [`these participants do not occur in this trace: ${firstOf(labels, REPORTED_MAX, ', and')}`];
 }
+
+function absentLifelines(contract: Contract, events: readonly SourcedEvent[]): readonly Lifeline[] {
+  const missing = missingParticipants(events, tracedNames(contract));
+  return contract.lifelines.filter(({ traced }) => traced.every(({ name }) => isMissing(name, missing)));
+}
+
+const tracedNames = ({ lifelines }: Contract): string[] =>
+  lifelines.flatMap(({ traced }) => traced.map(({ name }) => name));
 
 const isMissing = (name: string, missing: ReadonlySet<string>): boolean => missing.has(foldName(name));
 
@@ -112,7 +108,7 @@ const isBound = ({ id, label, traced }: Lifeline): boolean =>
 
 /** Unknown participants in `forbid`, `ends` and `via`, which cannot be validated without a trace. */
 function unknownEnds(contract: Contract, events: readonly SourcedEvent[]): readonly string[] {
-  const drawn = new Set(contract.lifelines.flatMap(({ traced }) => traced.map(({ name }) => foldName(name))));
+  const drawn = new Set(tracedNames(contract).map(foldName));
   const named: ExpressionUse[] = [];
   const add = (place: string, selectors: readonly Selector[] | null): void => {
     for (const { name } of selectors ?? []) if (!drawn.has(foldName(name))) named.push({ place, text: name });
@@ -138,14 +134,10 @@ function unknownEnds(contract: Contract, events: readonly SourcedEvent[]): reado
 }
 
 /** `forbid` entries that name a participant of the diagram which occurs in no event. */
-function unusedForbidden({ forbidden = [], lifelines }: Contract, events: readonly SourcedEvent[]): readonly string[] {
-  if (forbidden.length === 0) return [];
-  const missing = missingParticipants(
-    events,
-    lifelines.flatMap(({ traced }) => traced.map(({ name }) => name)),
-  );
-  const unseen = lifelines.filter(({ traced }) => traced.every(({ name }) => isMissing(name, missing)));
-  return forbidden.flatMap(({ name, from, to }) => {
+function unusedForbidden(contract: Contract, events: readonly SourcedEvent[]): readonly string[] {
+  if (contract.forbidden === undefined) return [];
+  const unseen = absentLifelines(contract, events);
+  return contract.forbidden.flatMap(({ name, from, to }) => {
     const lifeline = unseen.find(({ traced }) => [from, to].some((end) => end?.[0]?.name === traced[0]?.name));
     return lifeline === undefined
       ? []
@@ -168,15 +160,10 @@ function attributeWarnings(contract: Contract, events: readonly SourcedEvent[], 
     const near = suggestAttribute(name, events);
     if (near === undefined && isOnlyAskedFor) return [];
     const hint = near === undefined ? '; check the name, or record it under `attributes`' : didYouMean(near);
-    return [`\`${name}\` (${placesText([...places])}) does not occur in this trace${hint}`];
+    return [`\`${name}\` (${firstOf([...places], PLACES_MAX, ', and')}) does not occur in this trace${hint}`];
   });
   return [...truncated(remarks), ...truncated(valuelessParameters(contract, events, { missing, count }))];
 }
-
-const placesText = (places: readonly string[]): string => {
-  const more = places.length > PLACES_MAX ? `, and ${places.length - PLACES_MAX} more` : '';
-  return `${places.slice(0, PLACES_MAX).join(', ')}${more}`;
-};
 
 /** Every expression of the contract. */
 function expressionsOf(contract: Contract): readonly ExpressionUse[] {

@@ -11,8 +11,6 @@ import { correlationWarnings, inheritedKeyNotes, crossInstanceNotes } from './co
 import { uncheckedStatusWarnings, errorReplyNotes, proseReplyWarnings } from './reply-warnings.ts';
 import { staleEntryWarnings } from './stale-entries.ts';
 
-export { statuslessReplyCount } from './reply-warnings.ts';
-
 /** The warnings and notes of a verdict. */
 export function warningsOf(
   findings: Findings,
@@ -29,13 +27,9 @@ export function warningsOf(
     remarks.push(
       'events in different clock domains are ordered only by replyTo, parent, causes and receivedDomain; record more of these to resolve the inconclusive instances',
     );
+  const isConforming = instances.every(({ outcome }) => outcome === 'conforms');
   if (findings.isSingleTrace === true && !isFromSpans && !hasOneDomain(trace.events))
-    remarks.push(
-      ...isolatedClockWarnings(
-        trace.events,
-        instances.every(({ outcome }) => outcome === 'conforms'),
-      ),
-    );
+    remarks.push(...isolatedClockWarnings(trace.events, isConforming));
   remarks.push(...status);
   const isRepeated = instances.some(({ violations }) => violations.some(({ kind }) => kind === 'repeated'));
   if (contract.key.length === 0 && isRepeated && !isFromSpans)
@@ -44,7 +38,7 @@ export function warningsOf(
   if (last !== undefined)
     remarks.push(...inheritedKeyNotes(findings, last), ...unsure, ...crossInstanceNotes(findings, last));
   // Without a begin marker, dangling IDs are normal, so they are reported only next to a failure.
-  const isAsked = trace.begun || instances.some(({ outcome }) => outcome !== 'conforms');
+  const isAsked = trace.begun || !isConforming;
   if (findings.isSingleTrace === true && isAsked)
     remarks.push(
       ...(tally?.dangling ??
