@@ -20,10 +20,10 @@ type Operator =
   | { readonly kind: 'sequence'; readonly relation: (lifelines: readonly number[]) => Relation }
   | { readonly kind: 'alt' }
   | { readonly kind: 'opt' }
-  | { readonly kind: 'loop'; readonly relation: Relation; readonly headFirst: boolean };
+  | { readonly kind: 'loop'; readonly relation: Relation };
 
 const sequence = (relation: Relation): Operator => ({ kind: 'sequence', relation: () => relation });
-const loop = (relation: Relation, headFirst = false): Operator => ({ kind: 'loop', relation, headFirst });
+const loop = (relation: Relation): Operator => ({ kind: 'loop', relation });
 
 const OPERATORS: ReadonlyMap<string, Operator> = new Map([
   ['strict', sequence('always')],
@@ -35,7 +35,6 @@ const OPERATORS: ReadonlyMap<string, Operator> = new Map([
   ['loopS', loop('always')],
   ['loopW', loop('lifeline')],
   ['loopP', loop('never')],
-  ['loopH', loop('lifeline', true)],
 ]);
 
 const TOKEN = /\s*(?:(--|->\|?|[(),])|([A-Za-z_]\w*)|(∅|0))/uy;
@@ -56,7 +55,7 @@ type Instruction =
 
 /**
  * Parses HIBOU's interaction language (Mahe et al.): `a -- m ->|` (send), `m -> a` (receipt), `a -- m -> b`, `a -- m ->
- * (b,c)`, and the operators `strict, seq, par, coreg(a,b), alt, opt, loopS, loopW, loopP, loopH`. Returns null on a
+ * (b,c)`, and the operators `strict, seq, par, coreg(a,b), alt, opt, loopS, loopW, loopP`. Returns null on a
  * syntax error.
  */
 export function readInteraction(text: string, termsMax?: number): NamedInteraction | null {
@@ -215,7 +214,7 @@ function combine(terms: TermTable, operator: Operator, operands: readonly Term[]
     case 'opt':
       return terms.opt(chain(terms, 'lifeline', operands));
     case 'loop':
-      return terms.loop(operator.relation, chain(terms, operator.relation, operands), operator.headFirst);
+      return terms.loop(operator.relation, chain(terms, operator.relation, operands));
   }
 }
 

@@ -60,7 +60,6 @@ export class DerivativeRules {
         const inner = need(shape.body);
         if (inner === PENDING || inner === FAIL) return inner;
         const from = this.#terms.seq(shape.relation, inner, term);
-        if (shape.headFirst) return from;
         // The current iteration may follow any number of iterations that avoid the occurrence's predecessors.
         const avoided = this.#algebra.avoid(shape.body, this.#algebra.before(shape.relation, occurrence));
         return this.#terms.seq(shape.relation, this.#terms.loop(shape.relation, avoided), from);

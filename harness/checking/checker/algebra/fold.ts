@@ -55,7 +55,7 @@ export function mapChildren(terms: TermTable, term: Term, need: Need): Term {
   if (body === PENDING) return PENDING;
   switch (shape.kind) {
     case 'loop':
-      return terms.loop(shape.relation, body, shape.headFirst);
+      return terms.loop(shape.relation, body);
     case 'power':
       return terms.power(shape.relation, body, shape.count);
     case 'open':

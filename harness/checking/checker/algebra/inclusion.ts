@@ -46,10 +46,8 @@ function loopSubgoals(
   inner: Term,
   innerShape: Shape,
 ): Goal[] | null {
-  if (outerShape.headFirst) return null;
-  if (innerShape.kind === 'loop' && innerShape.relation === outerShape.relation && !innerShape.headFirst)
+  if ((innerShape.kind === 'loop' || innerShape.kind === 'power') && innerShape.relation === outerShape.relation)
     return [[outer, innerShape.body]];
-  if (innerShape.kind === 'power' && innerShape.relation === outerShape.relation) return [[outer, innerShape.body]];
   if (innerShape.kind === 'seq' && innerShape.relation === outerShape.relation)
     return [
       [outer, innerShape.first],

@@ -19,8 +19,8 @@ export type Shape =
   /** `first` and then `rest`, ordered by `relation`. Sequences nest to the right, so that they share tails. */
   | { readonly kind: 'seq'; readonly relation: Relation; readonly first: Term; readonly rest: Term }
   | { readonly kind: 'alt'; readonly choices: readonly Term[] }
-  /** Zero or more runs of `body`, ordered by `relation`. With `headFirst`, the first iteration must start first. */
-  | { readonly kind: 'loop'; readonly relation: Relation; readonly body: Term; readonly headFirst: boolean }
+  /** Zero or more runs of `body`, ordered by `relation`. */
+  | { readonly kind: 'loop'; readonly relation: Relation; readonly body: Term }
   /** Two or more runs of `body`. This keeps a queue of equal pending messages in one term, however long it is. */
   | { readonly kind: 'power'; readonly relation: Relation; readonly body: Term; readonly count: number }
   /** The remainder of an entered critical fragment. It blocks concurrent parts (see the `atomic` relation). */

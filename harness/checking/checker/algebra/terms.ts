@@ -43,10 +43,10 @@ export class TermTable {
   readonly #relations: Relation[] = [];
   readonly #relationNumbers = new Map<Relation, number>();
   readonly #occurrences = new Map<Occurrence, Term>();
-  /** This and the next two lists are indexed by relation number. */
+  /** This and the next list are indexed by relation number. */
   readonly #sequences: PairMemo[] = [];
-  readonly #loops: PairMemo[] = [];
   readonly #powers: PairMemo[] = [];
+  readonly #loops = new PairMemo();
   readonly #choices = new Map<string, Term>();
   readonly #opened = new Map<Term, Term>();
   readonly #inclusions = new PairMemo();
@@ -157,17 +157,15 @@ export class TermTable {
     return this.alt([EMPTY, body]);
   }
 
-  loop(relation: Relation, body: Term, headFirst = false): Term {
+  loop(relation: Relation, body: Term): Term {
     if (body === FAIL || body === EMPTY) return EMPTY;
-    const simpler = this.#simplifyLoopBody(relation, body, headFirst);
-    if (simpler !== body) return this.loop(relation, simpler, headFirst);
-    const shape = this.shape(body);
-    if (shape.kind === 'loop' && shape.relation === relation && !shape.headFirst && !headFirst) return body;
-    const memo = (this.#loops[this.relationNumber(relation)] ??= new PairMemo());
-    const cached = memo.get(body, headFirst ? 1 : 0);
+    const simpler = this.#simplifyLoopBody(relation, body);
+    if (simpler !== body) return this.loop(relation, simpler);
+    if (this.loopBody(relation, body) !== null) return body;
+    const cached = this.#loops.get(this.relationNumber(relation), body);
     if (cached >= 0) return cached;
-    const term = this.#add({ kind: 'loop', relation, body, headFirst }, this.alphabet(body), true);
-    memo.set(body, headFirst ? 1 : 0, term);
+    const term = this.#add({ kind: 'loop', relation, body }, this.alphabet(body), true);
+    this.#loops.set(this.relationNumber(relation), body, term);
     return term;
   }
 
@@ -216,18 +214,17 @@ export class TermTable {
   }
 
   /** loop(x or nothing) = loop x; loop(x or loop y) = loop(x or y). */
-  #simplifyLoopBody(relation: Relation, body: Term, headFirst: boolean): Term {
+  #simplifyLoopBody(relation: Relation, body: Term): Term {
     const shape = this.shape(body);
     if (shape.kind !== 'alt') return body;
     const choices = shape.choices.filter((choice) => choice !== EMPTY);
-    if (headFirst) return this.alt(choices);
     return this.alt(choices.map((choice) => this.loopBody(relation, choice) ?? choice));
   }
 
-  /** The body of `term` if it is a loop under `relation` and not head-first, or else null. */
+  /** The body of `term` if it is a loop under `relation`, or else null. */
   loopBody(relation: Relation, term: Term): Term | null {
     const shape = this.shape(term);
-    return shape.kind === 'loop' && shape.relation === relation && !shape.headFirst ? shape.body : null;
+    return shape.kind === 'loop' && shape.relation === relation ? shape.body : null;
   }
 
   #unroll(relation: Relation, body: Term, count: number): Term {

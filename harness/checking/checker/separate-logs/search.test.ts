@@ -21,11 +21,9 @@ interface Action {
 interface Execution {
   readonly events: readonly Action[];
   readonly before: readonly (readonly [number, number])[];
-  /** For each head-first loop, the event indexes of its iterations. Iterations must start in order. */
-  readonly heads: readonly (readonly (readonly number[])[])[];
 }
 
-const EMPTY: Execution = { events: [], before: [], heads: [] };
+const EMPTY: Execution = { events: [], before: [] };
 
 /** Enumerates all executions with at most `eventsMax` events. */
 function enumerate(tree: Tree, eventsMax: number): Execution[] {
@@ -47,15 +45,12 @@ function enumerateOperator(name: string, parts: readonly Tree[], eventsMax: numb
   if (name === 'alt') return parts.flatMap((part) => enumerate(part, eventsMax));
   if (name === 'opt') return [EMPTY, ...sequences(parts, eventsMax, orderOf('seq'))];
   if (!name.startsWith('loop')) return sequences(parts, eventsMax, orderOf(name));
-  const order = orderOf({ loopS: 'strict', loopW: 'seq', loopH: 'seq', loopP: 'par' }[name] ?? name);
+  const order = orderOf({ loopS: 'strict', loopW: 'seq', loopP: 'par' }[name] ?? name);
   const bodies = sequences(parts, eventsMax, order).filter(({ events }) => events.length > 0);
   const found: Execution[][] = [[]];
   for (let at = 0; at < found.length; at++)
     for (const body of bodies) if (sizeOf([...found[at]!, body]) <= eventsMax) found.push([...found[at]!, body]);
-  return found.map((iterations) => {
-    const composed = compose(iterations, order);
-    return name === 'loopH' ? { ...composed, heads: [...composed.heads, groups(iterations)] } : composed;
-  });
+  return found.map((iterations) => compose(iterations, order));
 }
 
 const sizeOf = (parts: readonly Execution[]): number => parts.reduce((sum, part) => sum + part.events.length, 0);
@@ -93,14 +88,11 @@ function compose(parts: readonly Execution[], order: Order): Execution {
       .flat()
       .flatMap((b) => earlier.filter((a) => order(events[a]!, events[b]!)).map((a) => [a, b] as const)),
   );
-  const heads = parts.flatMap((part, index) =>
-    part.heads.map((loop) => loop.map((group) => group.map((at) => indexes[index]![at]!))),
-  );
-  return { events, before: [...own, ...between], heads };
+  return { events, before: [...own, ...between] };
 }
 
 /** All total orders of an execution, as event indexes. */
-function linearizations({ events, before, heads }: Execution): number[][] {
+function linearizations({ events, before }: Execution): number[][] {
   const found: number[][] = [];
   const extend = (done: readonly number[]): void => {
     if (done.length === events.length) found.push([...done]);
@@ -110,12 +102,7 @@ function linearizations({ events, before, heads }: Execution): number[][] {
     });
   };
   extend([]);
-  return found.filter((order) =>
-    heads.every((loop) => {
-      const firsts = loop.map((group) => Math.min(...group.map((at) => order.indexOf(at))));
-      return firsts.every((first, index) => index === 0 || firsts[index - 1]! < first);
-    }),
-  );
+  return found;
 }
 
 /** Each log lists the lifelines that share its clock. */
@@ -201,7 +188,7 @@ function arbitraryTree(depth: number, operators: readonly string[]): fc.Arbitrar
 }
 
 const PLAIN = ['seq', 'seq', 'strict', 'par', 'coreg(a)', 'coreg(b,c)', 'alt', 'opt'];
-const LOOPS = ['loopS', 'loopW', 'loopP', 'loopH'];
+const LOOPS = ['loopS', 'loopW', 'loopP'];
 
 const EVENTS_MAX = 6;
 const EXECUTIONS_MAX = 300;

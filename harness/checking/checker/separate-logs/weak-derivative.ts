@@ -83,7 +83,9 @@ export class WeakDeriver {
         return allOf(shape.choices.map(need));
       case 'loop': {
         const inner = need(shape.body);
-        return inner && this.#deriveLoop(term, shape, occurrence, inner);
+        if (inner === null) return null;
+        const paths = this.#followedBy(shape.relation, inner, term);
+        return this.#dischargeBefore(shape.relation, [term], paths, this.#deriver.before(shape.relation, occurrence));
       }
       case 'power': {
         const inner = need(shape.body);
@@ -94,20 +96,6 @@ export class WeakDeriver {
       case 'seq':
         return this.#deriveSequence(shape.relation, term, occurrence, need);
     }
-  }
-
-  #deriveLoop(
-    term: Term,
-    { relation, headFirst, body }: Extract<Shape, { kind: 'loop' }>,
-    occurrence: Occurrence,
-    inner: readonly Path[],
-  ): readonly Path[] {
-    if (headFirst) {
-      this.#rejectHidden(body);
-      return inner.map(({ residual }) => ({ executed: NONE, residual: this.#terms.seq(relation, residual, term) }));
-    }
-    const paths = this.#followedBy(relation, inner, term);
-    return this.#dischargeBefore(relation, [term], paths, this.#deriver.before(relation, occurrence));
   }
 
   #derivePower(
@@ -266,11 +254,10 @@ export class WeakDeriver {
    * `loop(r2) ; r ; loop(r1)`, whose loops are the iterations that execute nothing new.
    */
   #dischargeLoop(
-    { relation, body, headFirst }: Extract<Shape, { kind: 'loop' }>,
+    { relation, body }: Extract<Shape, { kind: 'loop' }>,
     preceding: OccurrenceSet,
     discharge: Discharge,
   ): readonly Path[] {
-    if (headFirst) this.#rejectHidden(body);
     const { sets } = this.#terms;
     const found: Path[] = [];
     const seen = new PairMemo();
@@ -293,15 +280,6 @@ export class WeakDeriver {
           });
     }
     return distinct(found);
-  }
-
-  /**
-   * Throws if a head-first loop (one whose first iteration must start first) has hidden occurrences. They would decide
-   * which iteration is first, which is not supported.
-   */
-  #rejectHidden(body: Term): void {
-    if (this.#terms.sets.intersects(this.#terms.alphabet(body), this.#hidden))
-      throw new LimitExceeded('unobserved events in a head-first loop');
   }
 
   #limitCount(count: number): void {
