@@ -2,13 +2,10 @@ import { FAIL } from '../algebra/terms.ts';
 import type { Letter } from '../automaton/step.ts';
 import { groupBy } from '../base/group-by.ts';
 import { firstIndexOf, type EventGroup } from './event-groups.ts';
+import type { FeasibilityOptions } from './feasibility.ts';
 import { sortByPosition, type Lookahead } from './lookahead.ts';
 
-export interface LocalSearchOptions {
-  readonly lookahead: Lookahead;
-  /** Each instance's own letters, sorted by position. */
-  readonly own: readonly (readonly Letter[])[];
-  readonly groups: readonly EventGroup[];
+export interface LocalSearchOptions extends FeasibilityOptions {
   /** The initial assignment, from event index to instance ID. */
   readonly assignees: ReadonlyMap<number, number>;
 }

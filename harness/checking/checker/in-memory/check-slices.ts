@@ -17,7 +17,7 @@ import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { BroadcastEvents } from '../slicing/broadcast-events.ts';
 import { hasEach } from '../slicing/expand-each.ts';
 import { withOwnCalls } from '../slicing/own-calls.ts';
-import { anonymousKey, TRACE_KEY, type Slice } from '../slicing/slices.ts';
+import { anonymousKey, TRACE_KEY, type Slice, type Slicing } from '../slicing/slices.ts';
 import { conformsInParallel, expanded, type CompiledSlice } from './expand-loops.ts';
 
 /** Limits on monitoring. Exceeding one gives an `inconclusive` verdict that names it. */
@@ -35,18 +35,10 @@ export interface SliceBounds {
   readonly commonMax?: number;
 }
 
-/** The instances, and the broadcast events that were not copied into them. */
-export interface Slices {
-  readonly slices: readonly Slice[];
-  readonly broadcast?: readonly MatchedEvent[];
-  /** Anonymous instances. */
-  readonly orphaned?: readonly Slice[];
-}
-
 /** Monitors each instance, after assigning any events that several instances may consume. */
 export function checkSlices(
   contract: Contract,
-  { slices, broadcast = [], orphaned = [] }: Slices,
+  { slices, broadcast, orphaned }: Slicing,
   facts: TraceFacts,
   options: SliceBounds,
 ): CheckedSlices {

@@ -1,10 +1,8 @@
+import type { MatchResult } from './match-result.ts';
 import type { Values } from './value-sets.ts';
 
 /** The messages that a call matches, and its key values. */
-export interface CallMatch {
-  readonly messages: readonly number[];
-  readonly values: Values;
-}
+export type CallMatch = Pick<MatchResult, 'messages' | 'values'>;
 
 /** A call without a reply yet. */
 export interface OpenCall {
