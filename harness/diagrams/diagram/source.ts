@@ -1,4 +1,4 @@
-import type { Place } from './types.ts';
+import type { Diagram, Dialect, Place } from './types.ts';
 
 /**
  * The origin of the text that a dialect parses. `place` maps a 1-based position in that text to the original file.
@@ -18,3 +18,19 @@ export const wholeFile = (file: string, name: string): TextSource => ({
   name,
   place: (line, column) => ({ line, column }),
 });
+
+/** A diagram without any content. */
+export function emptyDiagram({ file, name }: TextSource, dialect: Dialect): Diagram {
+  return {
+    name,
+    file,
+    dialect,
+    participants: [],
+    messages: [],
+    fragments: [],
+    items: [],
+    notes: [],
+    activations: [],
+    steps: [],
+  };
+}

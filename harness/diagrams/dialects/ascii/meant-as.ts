@@ -1,7 +1,8 @@
 import { lifelineColumns } from './boxes/plain-names.ts';
 import type { Canvas } from './cells/canvas.ts';
 import { toCells } from './cells/cells.ts';
-import { KIND, VERTICAL } from './cells/glyphs.ts';
+import { hasLetter, KIND, VERTICAL } from './cells/glyphs.ts';
+import { headedLines, type LineStyle } from './cells/headed-lines.ts';
 import { Reports } from './reports.ts';
 import { readTextColumns } from './text-columns.ts';
 
@@ -18,7 +19,7 @@ export function seemsDrawn(text: string): boolean {
   const lines = new Set(columns);
   const isLine = (row: number, column: number): boolean => lines.has(column) && canvas.is(row, column, KIND.vertical);
   for (let row = 0; row < canvas.height; row++) {
-    const isAtLine = headedShafts(canvas, row).some(
+    const isAtLine = headedLines(canvas, row, SHAFTS).some(
       ({ from, to }) => isLine(row, from - 1) || isLine(row, from - 2) || isLine(row, to + 1) || isLine(row, to + 2),
     );
     if (isAtLine) return true;
@@ -26,35 +27,12 @@ export function seemsDrawn(text: string): boolean {
   return false;
 }
 
-const DASHES = new Set('-─━═');
-/** The minimum number of dashes in an arrow's line. */
-const DASHES_MIN = 3;
-
-/** The column ranges of the arrows on a row, including their heads. Dashes may be separated by single spaces. */
-function headedShafts(canvas: Canvas, row: number): readonly { readonly from: number; readonly to: number }[] {
-  const found: { from: number; to: number }[] = [];
-  const kinds = canvas.kindsOf(row);
-  const isDash = (column: number): boolean => DASHES.has(canvas.at(row, column));
-  for (let column = 0; column < kinds.length; column++) {
-    if (((kinds[column] ?? 0) & KIND.solid) === 0 || !isDash(column)) continue;
-    let [end, dashes] = [column, 1];
-    while (isDash(end + 1) || (canvas.isBlank(row, end + 1) && isDash(end + 2))) {
-      end += isDash(end + 1) ? 1 : 2;
-      dashes++;
-    }
-    const [from, to] = [headBeside(canvas, row, column, -1, '<◄◀←'), headBeside(canvas, row, end, 1, '>►▶→')];
-    if (dashes >= DASHES_MIN && (from !== null || to !== null)) found.push({ from: from ?? column, to: to ?? end });
-    column = end;
-  }
-  return found;
-}
-
-/** The column of an arrowhead directly next to the end of a line, or one space away. */
-function headBeside(canvas: Canvas, row: number, end: number, step: 1 | -1, heads: string): number | null {
-  const isTip = (column: number): boolean => canvas.at(row, column) !== '' && heads.includes(canvas.at(row, column));
-  if (isTip(end + step)) return end + step;
-  return canvas.isBlank(row, end + step) && isTip(end + 2 * step) ? end + 2 * step : null;
-}
+const SHAFTS: LineStyle = {
+  dashes: new Set('-─━═'),
+  dashesMin: 3,
+  leftHeads: new Set('<◄◀←'),
+  rightHeads: new Set('>►▶→'),
+};
 
 /** The minimum number of arrows for an untagged text to count as a diagram. */
 const ARROWS_MIN = 2;
@@ -95,8 +73,7 @@ export function lacksHeads(text: string): boolean {
       const ends = [canvas.at(row, from - 1), canvas.at(row, to + 1)];
       return ends.every((glyph) => VERTICAL.has(glyph)) && HEADLESS.test(canvas.text(row, from, to));
     });
-    const isRule =
-      lines.length === gaps.length && !lines.some(({ from, to }) => /[\p{L}\p{N}]/u.test(canvas.text(row, from, to)));
+    const isRule = lines.length === gaps.length && !lines.some(({ from, to }) => hasLetter(canvas.text(row, from, to)));
     if (!isRule) found += lines.length;
   }
   return found >= ARROWS_MIN;
@@ -167,6 +144,6 @@ function namedColumns(canvas: Canvas, columns: readonly number[]): number {
     let top = 0;
     while (top < canvas.height && !VERTICAL.has(canvas.at(top, column))) top++;
     const above = Array.from({ length: NAME_ROWS_MAX }, (_, index) => top - 1 - index);
-    return above.some((row) => row >= 0 && /[\p{L}\p{N}]/u.test(canvas.text(row, column - 2, column + 2)));
+    return above.some((row) => row >= 0 && hasLetter(canvas.text(row, column - 2, column + 2)));
   }).length;
 }

@@ -1,6 +1,15 @@
-import { receivedFrom, type DrawnEnd, type Head, type Line, type Place, type Received } from '../../diagram/index.ts';
+import {
+  groupBy,
+  receivedFrom,
+  type DrawnEnd,
+  type Head,
+  type Line,
+  type Place,
+  type Received,
+} from '../../diagram/index.ts';
 import type { Arrow } from './arrows/arrows.ts';
 import type { Loop } from './arrows/loops.ts';
+import { cellAt } from './cells/canvas.ts';
 import type { Label } from './labels/labels.ts';
 import type { Lifeline } from './lifelines/lifelines.ts';
 import type { Reports } from './reports.ts';
@@ -39,14 +48,8 @@ export function orderMessages(
   borders: readonly number[],
   reports: Reports,
 ): DrawnMessage[] {
-  const rows = new Map<number, Drawn[]>();
-  for (const one of drawn) {
-    if (one.refused) continue;
-    const row = rows.get(one.row);
-    if (row === undefined) rows.set(one.row, [one]);
-    else row.push(one);
-  }
-  const messages = [...rows]
+  const valid = drawn.filter(({ refused }) => !refused);
+  const messages = [...groupBy(valid, ({ row }) => row)]
     .sort(([a], [b]) => a - b)
     .flatMap(([, row]) => inRow(row, reports))
     .flatMap((one) => toMessages(one, labels.get(one), reports));
@@ -171,6 +174,6 @@ const compare = (a: number, b: number): number => (a === b ? 0 : a - b);
 function inAnyOrder(group: readonly DrawnMessage[], reports: Reports): DrawnMessage[] {
   const { row } = group.at(-1) ?? { row: 0 };
   const why = 'messages overtake each other here, across a frame or an arrow with two heads; read as in any order';
-  reports.add('ASC127', { row, from: 0, to: 0 }, why);
+  reports.add('ASC127', cellAt(row, 0), why);
   return group.map((message, index) => ({ ...message, together: index === 0 ? group.length : 0 }));
 }

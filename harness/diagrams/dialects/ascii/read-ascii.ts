@@ -1,14 +1,23 @@
 import type { Read } from '../../../base/diagnostics/index.ts';
-import type { Activation, Diagram, Message, Note, Participant, TextSource } from '../../diagram/index.ts';
+import {
+  countWhile,
+  emptyDiagram,
+  type Activation,
+  type Diagram,
+  type Message,
+  type Note,
+  type Participant,
+  type TextSource,
+} from '../../diagram/index.ts';
 import { readArrows } from './arrows/arrows.ts';
 import { readCrossings } from './arrows/crossings.ts';
 import { readLoops } from './arrows/loops.ts';
 import { findBoxes } from './boxes/boxes.ts';
 import { findHeads, stereotypesOf, type Head } from './boxes/heads.ts';
 import { findIcons } from './boxes/icons.ts';
-import { Canvas } from './cells/canvas.ts';
+import { Canvas, cellAt, type Chunk } from './cells/canvas.ts';
 import { REMEMBERED_MAX, toCells, type Cells } from './cells/cells.ts';
-import { KIND } from './cells/glyphs.ts';
+import { hasLetter, KIND } from './cells/glyphs.ts';
 import { readCompactFrames } from './frames/compact-frames.ts';
 import { readDrawnFrames } from './frames/drawn-frames.ts';
 import { readFrames, type Frame } from './frames/frames.ts';
@@ -50,18 +59,14 @@ export function readAscii(text: string, source: TextSource): Read<Diagram> {
   const cells = toCells(text);
   if ('tooLarge' in cells) {
     const reports = new Reports(new Canvas([]), { ...source, place: () => source.place(cells.line, 1) });
-    reports.add(
-      'ASC100',
-      { row: cells.line - 1, from: 0, to: 0 },
-      `this diagram is too large to read: ${cells.tooLarge}`,
-    );
-    return { value: emptyDiagram(source), diagnostics: reports.inOrder() };
+    reports.add('ASC100', cellAt(cells.line - 1, 0), `this diagram is too large to read: ${cells.tooLarge}`);
+    return { value: emptyDiagram(source, 'ascii'), diagnostics: reports.inOrder() };
   }
   const errorPage = toolError(cells.canvas);
   if (errorPage !== null) {
     const reports = new Reports(cells.canvas, source);
     reports.add('ASC102', errorPage, 'this is an error message from the diagram tool, not a diagram');
-    return { value: emptyDiagram(source), diagnostics: reports.inOrder() };
+    return { value: emptyDiagram(source, 'ascii'), diagnostics: reports.inOrder() };
   }
   const asDrawn = readScan(takeScan(text) ?? scanOf(text, cells), source);
   if (cells.straightened === null || asDrawn.diagnostics.some(({ code }) => code === 'ASC100' || code === 'ASC107'))
@@ -99,7 +104,7 @@ function reportStraightened(rows: readonly number[], reports: Reports): void {
     return continues ? (goesOn ? '' : `-${line}`) : `${index === 0 ? '' : ', '}${line}`;
   });
   const subject = rows.length === 1 ? 'line' : 'lines';
-  reports.add('ASC156', { row, from: 0, to: 0 }, `straightened ${subject} ${ranges.join('')} to fit the rows around`);
+  reports.add('ASC156', cellAt(row, 0), `straightened ${subject} ${ranges.join('')} to fit the rows around`);
 }
 
 /**
@@ -117,7 +122,7 @@ interface Scan {
 function scanOf(text: string, { canvas, firstRow, firstRowShift }: Cells): Scan {
   const reports = new Reports(canvas);
   if (firstRowShift > 0) {
-    const row = { row: firstRow, from: 0, to: 0 };
+    const row = cellAt(firstRow, 0);
     reports.add('ASC101', row, `the first row has lost its indent; read as if it had ${firstRowShift} columns more`);
   }
   reportHidden(text, canvas, reports);
@@ -153,7 +158,7 @@ function reportHidden(text: string, canvas: Canvas, reports: Reports): void {
     if (found === null) continue;
     const column = Math.max(0, canvas.rows[row]?.offsets.lastIndexOf(found.index) ?? 0);
     const code = (found[0].codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
-    reports.add('ASC151', { row, from: column, to: column }, `there is an invisible character here, U+${code}`);
+    reports.add('ASC151', cellAt(row, column), `there is an invisible character here, U+${code}`);
     return;
   }
 }
@@ -213,8 +218,7 @@ function isSequence({ canvas, reports, drawing, labels }: Scan): boolean {
   return strangeShare(canvas, { top, bottom: bodyBottom }) <= STRANGE_SHARE_MAX;
 }
 
-const LINE_DOWN = KIND.vertical | KIND.tee | KIND.stem;
-const LINE_WORK = LINE_DOWN | KIND.horizontal;
+const LINE_WORK = KIND.stem | KIND.horizontal;
 
 /** The fraction of unrecognized cells allowed with tall boxes. It is low because architecture diagrams look similar. */
 const CAPTION_SHARE_MAX = 0.1;
@@ -232,7 +236,7 @@ function strangeShare(canvas: Canvas, { top, bottom } = { top: 0, bottom: Infini
   let ink = 0;
   let strange = 0;
   for (let row = 0; row < canvas.height; row++) {
-    const lines = row < top ? LINE_WORK : row >= bottom ? LINE_DOWN : 0;
+    const lines = row < top ? LINE_WORK : row >= bottom ? KIND.stem : 0;
     if (lines !== 0 && !canvas.kindsOf(row).some((kinds) => (kinds & lines) !== 0)) continue;
     canvas.rows[row]?.glyphs.forEach((glyph, column) => {
       if (glyph === ' ') return;
@@ -253,7 +257,7 @@ export function isErrorPage(text: string): boolean {
 const TOOL_ERROR =
   /Syntax Error\?|has crashed|\bat [\w.$]+\([\w]+\.java:\d+\)|^\s*\[From .* \(line \d+\) \]|^\s*java\.[\w.]+(?:Exception|Error)/;
 
-function toolError(canvas: Canvas): { row: number; from: number; to: number } | null {
+function toolError(canvas: Canvas): Chunk | null {
   for (let row = 0; row < canvas.height; row++) {
     const length = canvas.rows[row]?.glyphs.length ?? 0;
     const match = TOOL_ERROR.exec(canvas.text(row, 0, length));
@@ -288,14 +292,15 @@ function stages(canvas: Canvas, reports: Reports) {
   const columns = new Set(lifelines.map(({ column }) => column));
   for (const chunk of skeleton.doubtful)
     reports.add('ASC142', chunk, 'this text is above one name only; read as a part of that name');
-  for (const lifeline of lifelines) claimHead(canvas, lifeline);
+  for (const { head } of lifelines) canvas.claimBox(head, 'head');
   claimGroups(canvas, boxes, reports);
+  const grid = { canvas, columns, reports };
   // Frames come first, so that a box around lifelines is never read as a note, which would hide the arrows in it.
   const frames = [
-    ...readCompactFrames(canvas, columns, reports),
-    ...readFrames(canvas, columns, reports),
-    ...readReferences(canvas, bodyTop, columns),
-    ...readDrawnFrames(canvas, { bodyTop, columns }, reports),
+    ...readCompactFrames(grid),
+    ...readFrames(grid),
+    ...readReferences(grid, bodyTop),
+    ...readDrawnFrames(grid, bodyTop),
   ].sort((a, b) => a.top - b.top || a.left - b.left);
   const notes = readNotes(canvas, noteHeads);
   claimHeadsAndFooters(canvas, skeleton);
@@ -305,7 +310,7 @@ function stages(canvas: Canvas, reports: Reports) {
   const bars = readBars(canvas, skeleton, states, reports);
   const setting = { canvas, skeleton, bars, reports };
   // Read delayed messages first, so that their vertical lines are not reported as unnamed lifelines.
-  const crossings = readCrossings({ ...setting, notes });
+  const crossings = readCrossings(setting, notes);
   reportBrokenHeads(canvas, skeleton, reports);
   reportNameless(canvas, skeleton, reports);
   const loops = readLoops(setting);
@@ -319,7 +324,7 @@ function stages(canvas: Canvas, reports: Reports) {
     notes: [
       ...notes.filter((note) => !lifelines.some(({ head }) => holdsName(note, head))),
       ...dividers,
-      ...states.filter(({ text }) => /[\p{L}\p{N}]/u.test(text)).map(noteOfState),
+      ...states.filter(({ text }) => hasLetter(text)).map(noteOfState),
     ],
     frames,
     crosses,
@@ -341,10 +346,6 @@ const noteOfState = ({ row, from, to, text, lifeline }: State): NoteBox => ({
   right: Math.max(to, lifeline.column),
 });
 
-const claimHead = (canvas: Canvas, { head }: Lifeline): void => {
-  canvas.claimBox(head.top, head.left, head.bottom, head.right, 'head');
-};
-
 function readDrawing({ canvas, reports, drawing, labels: labelsOf }: Scan, source: TextSource): Diagram {
   const columns = drawing === null && !reports.has('ASC100') ? readTextColumns(canvas, reports) : null;
   if (columns !== null) return ofColumns(canvas, columns, source, reports);
@@ -352,17 +353,18 @@ function readDrawing({ canvas, reports, drawing, labels: labelsOf }: Scan, sourc
   if (drawing === null || labels === null) {
     if (!reports.has('ASC100'))
       reports.add('ASC103', firstInk(canvas), 'no participants: nothing here looks like named lifelines');
-    return emptyDiagram(source);
+    return emptyDiagram(source, 'ascii');
   }
   const { skeleton, frames, crosses, bars, loops, arrows } = drawing;
-  claimTimes(canvas, skeleton, bars, reports);
-  const delays = readDelays(canvas, drawing.columns, skeleton.bodyTop, skeleton.bodyBottom);
-  const locals = readLocalTexts({ canvas, skeleton, bars, reports });
+  const setting = { canvas, skeleton, bars, reports };
+  claimTimes(setting);
+  const delays = readDelays(setting, drawing.columns);
+  const locals = readLocalTexts(setting);
   // Without messages, PlantUML draws the footers directly below the headers. The leftover pieces are not worth
   // reporting.
   const isEmpty = arrows.length + loops.length === 0 && skeleton.bodyTop >= skeleton.bodyBottom;
-  const title = isEmpty ? null : readLeftovers(canvas, skeleton, bars, reports);
-  reportSwallowed(canvas, skeleton, reports);
+  const title = isEmpty ? null : readLeftovers(setting);
+  reportSwallowed(setting);
   const borders = bordersOf(frames);
   const messages = orderMessages([...arrows, ...loops], labels.of, borders, reports);
   // An invalid arrow already has a more specific error.
@@ -370,7 +372,7 @@ function readDrawing({ canvas, reports, drawing, labels: labelsOf }: Scan, sourc
     reports.add('ASC104', firstInk(canvas), 'no arrows: this diagram has no messages');
   reportNames(skeleton.lifelines, reports);
   return {
-    ...emptyDiagram(source),
+    ...emptyDiagram(source, 'ascii'),
     ...(title === null ? {} : { title }),
     participants: participantsOf(skeleton.lifelines, messages, crosses, reports),
     messages: messages.map(toMessage),
@@ -395,7 +397,7 @@ function ofColumns(
   const title = claimTitle(canvas, lifelines[0].head.top, reports);
   reportNames(lifelines, reports);
   return {
-    ...emptyDiagram(source),
+    ...emptyDiagram(source, 'ascii'),
     ...(title === null ? {} : { title }),
     participants: participantsOf(lifelines, messages, [], reports),
     messages: messages.map(toMessage),
@@ -415,35 +417,17 @@ const toMessage = ({ from, to, text, line, head, at, received }: DrawnMessage): 
 });
 
 const idOf = (lifeline: Lifeline | null): string | null => lifeline?.label ?? null;
-interface Position {
-  readonly before: number;
-  readonly borders?: number;
-}
+type Position = Pick<Note, 'before' | 'borders'>;
 const byPosition = (a: Position, b: Position): number => a.before - b.before || (a.borders ?? 0) - (b.borders ?? 0);
 
-function emptyDiagram({ file, name }: TextSource): Diagram {
-  return {
-    name,
-    file,
-    dialect: 'ascii',
-    participants: [],
-    messages: [],
-    fragments: [],
-    items: [],
-    notes: [],
-    activations: [],
-    steps: [],
-  };
-}
-
-function firstInk(canvas: Canvas): { row: number; from: number; to: number } {
+function firstInk(canvas: Canvas): Chunk {
   for (let row = 0; row < canvas.height; row++) {
     const [chunk] = canvas.chunks(row);
     if (chunk !== undefined) return chunk;
     const column = canvas.rows[row]?.glyphs.findIndex((glyph) => glyph !== ' ') ?? -1;
-    if (column >= 0) return { row, from: column, to: column };
+    if (column >= 0) return cellAt(row, column);
   }
-  return { row: 0, from: 0, to: 0 };
+  return cellAt(0, 0);
 }
 
 function reportNames(lifelines: readonly Lifeline[], reports: Reports): void {
@@ -499,7 +483,7 @@ function lastMessage({ lifeline, row }: Cross, messages: readonly DrawnMessage[]
   const touching = messages.map((message) => lastRowAt(message, lifeline));
   const later = touching.filter((own) => own > row);
   if (later.length > 1) {
-    const cells = { row, from: lifeline.column, to: lifeline.column };
+    const cells = cellAt(row, lifeline.column);
     reports.add('ASC150', cells, `${lifeline.label} ends here, but ${later.length} messages below still touch it`);
   }
   const last = Math.max(...touching);
@@ -511,21 +495,6 @@ const lastRowAt = ({ from, to, sentRow, receivedRow }: DrawnMessage, lifeline: L
   to === lifeline ? receivedRow : from === lifeline ? sentRow : -1;
 
 // ------------------------------------------------------------------------------------------------ notes and activations
-
-/**
- * Counts the leading elements that satisfy `isBelow`. It uses binary search, because there can be as many notes as
- * messages.
- */
-function countWhile<T>(sorted: readonly T[], isBelow: (one: T) => boolean): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    const one = sorted[middle];
-    if (one !== undefined && isBelow(one)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
 
 const countUpTo = (messages: readonly DrawnMessage[], row: number): number =>
   countWhile(messages, (message) => message.row <= row);

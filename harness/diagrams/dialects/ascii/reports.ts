@@ -1,6 +1,6 @@
 import type { Diagnostic, Severity } from '../../../base/diagnostics/index.ts';
-import { wholeFile, type Place, type TextSource } from '../../diagram/index.ts';
-import type { Canvas } from './cells/canvas.ts';
+import { countWhile, wholeFile, type Place, type TextSource } from '../../diagram/index.ts';
+import type { Canvas, Chunk, Rectangle } from './cells/canvas.ts';
 
 /** The severity and hint of each diagnostic code of this dialect. Codes are never reused. */
 export const CATALOGUE = {
@@ -67,15 +67,8 @@ export const CATALOGUE = {
 
 export type Code = keyof typeof CATALOGUE;
 
-/** A run of cells of one row; `to` is inclusive. */
-export interface Cells {
-  readonly row: number;
-  readonly from: number;
-  readonly to: number;
-}
-
 interface Finding extends Omit<Diagnostic, 'file' | 'line' | 'column' | 'endColumn'> {
-  readonly cells: Cells;
+  readonly cells: Chunk;
 }
 
 /** The limit on diagnostics. The last one says that there are more. */
@@ -89,14 +82,9 @@ interface Named {
   readonly column: number;
 }
 
-/** An unnamed lifeline that has already been reported. */
-interface Nameless {
+/** An unnamed lifeline that has already been reported. `left` and `right` bound its footer box. */
+interface Nameless extends Rectangle {
   readonly column: number;
-  readonly top: number;
-  readonly bottom: number;
-  /** The columns that its footer box may occupy. */
-  readonly left: number;
-  readonly right: number;
 }
 
 const SHAFTS: ReadonlySet<Code> = new Set<Code>(['ASC110', 'ASC111', 'ASC112']);
@@ -127,13 +115,8 @@ const FOLLOWING: ReadonlySet<Code> = new Set<Code>([
 
 /** Finds the lifeline nearest to a column by binary search, because there can be as many diagnostics as cells. */
 function nearestTo(lifelines: readonly Named[], column: number): Named | undefined {
-  let [low, high] = [0, lifelines.length - 1];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((lifelines[middle]?.column ?? 0) < column) low = middle + 1;
-    else high = middle;
-  }
-  const [after, before] = [lifelines[low], lifelines[low - 1]];
+  const next = countWhile(lifelines, (one) => one.column < column);
+  const [after, before] = [lifelines[next], lifelines[next - 1]];
   if (after === undefined || before === undefined) return after ?? before;
   return column - before.column < after.column - column ? before : after;
 }
@@ -183,7 +166,7 @@ export class Reports {
   }
 
   /** Whether an error is only a consequence of an unnamed lifeline, which has its own error. */
-  #follows(code: Code, { row, from, to }: Cells): boolean {
+  #follows(code: Code, { row, from, to }: Chunk): boolean {
     if (!FOLLOWING.has(code)) return false;
     return this.#nameless.some(({ column, top, bottom, left, right, gap }) => {
       if (row > bottom) return row <= bottom + FOOTER_ROWS && from <= right && to >= left;
@@ -194,7 +177,7 @@ export class Reports {
     });
   }
 
-  add(code: Code, { row, from, to }: Cells, message: string): void {
+  add(code: Code, { row, from, to }: Chunk, message: string): void {
     if (this.isFull || this.#follows(code, { row, from, to })) return;
     const cut = this.#found.length === REPORTS_MAX;
     const [severity, hint] = CATALOGUE[code];

@@ -1,7 +1,8 @@
-import { readShaft, type Arrow, type Shaft } from './arrows/arrows.ts';
+import { hasHead, readShaft, type Arrow, type Shaft } from './arrows/arrows.ts';
 import { labelOf, type Head } from './boxes/heads.ts';
-import type { Canvas } from './cells/canvas.ts';
-import { BOTTOM_LEFT, BOTTOM_RIGHT, HORIZONTAL, KIND, TEE, TOP_RIGHT, VERTICAL } from './cells/glyphs.ts';
+import { cellAt, type Canvas, type Rectangle, type TopEdge } from './cells/canvas.ts';
+import { BOTTOM_LEFT, BOTTOM_RIGHT, BOX_BORDER, BOX_SIDE, hasLetter, KIND, TOP_RIGHT } from './cells/glyphs.ts';
+import { CORNERS_MAX, topOf } from './frames/frame-search.ts';
 import type { Label } from './labels/labels.ts';
 import type { Bars } from './lifelines/bars.ts';
 import type { Lifeline, Lifelines } from './lifelines/lifelines.ts';
@@ -39,11 +40,7 @@ const waysOf = ({ left, right, leftHead, rightHead }: Arrow): string[] => [
   ...(leftHead === null ? [] : [wayOf(right, left)]),
 ];
 
-interface TallBox {
-  readonly top: number;
-  readonly bottom: number;
-  readonly left: number;
-  readonly right: number;
+interface TallBox extends Rectangle {
   /** The text ended before its lower border. */
   readonly isOpen: boolean;
 }
@@ -57,8 +54,6 @@ interface Link {
 
 const ROWS_MAX = 400;
 const WIDTH_MIN = 4;
-/** In ASCII, a `+` in a border can be a corner or a junction. At most this many are tried as the corner. */
-const CORNERS_MAX = 8;
 /** A picture with more boxes is not read as a sequence diagram. */
 const BOXES_MAX = 60;
 /** The maximum number of spaces between an arrow and the side of a box. */
@@ -115,17 +110,12 @@ function isConversation(canvas: Canvas, links: readonly Link[]): boolean {
   return (heads - whole.length) * 2 <= whole.length;
 }
 
-const hasHead = ({ leftHead, rightHead }: Shaft): boolean => leftHead !== null || rightHead !== null;
-
-function hasLineUnder(canvas: Canvas, { bottom, left, right }: TallBox): boolean {
-  for (let column = left + 1; column < right; column++)
-    if (TEE.has(canvas.at(bottom, column)) || VERTICAL.has(canvas.at(bottom + 1, column))) return true;
-  return false;
-}
+const hasLineUnder = (canvas: Canvas, { bottom, left, right }: TallBox): boolean =>
+  canvas.has(bottom, left + 1, right - 1, KIND.tee) || canvas.has(bottom + 1, left + 1, right - 1, KIND.vertical);
 
 function linksBetween(canvas: Canvas, boxes: readonly TallBox[]): Link[] {
   const bottom = Math.max(...boxes.map((box) => box.bottom));
-  const unicode = canvas.rows.some(({ glyphs }) => glyphs.includes('─'));
+  const unicode = canvas.usesUnicode();
   const links: Link[] = [];
   for (let row = 0; row <= bottom; row++) {
     const here = boxes.filter((box) => box.top < row && (row < box.bottom || box.isOpen));
@@ -161,19 +151,15 @@ function toArrow(
 
 /** All boxes that contain no other box, from left to right. */
 function tallBoxes(canvas: Canvas): TallBox[] {
-  const boxes: TallBox[] = [];
   const last = lastInk(canvas);
-  for (let row = 0; row + 2 <= last; row++) {
-    const kinds = canvas.kindsOf(row);
-    for (let column = 0; column < kinds.length; column++) {
-      if (((kinds[column] ?? 0) & KIND.topLeft) === 0 || !isSide(canvas.at(row + 1, column))) continue;
-      const box = boxAt(canvas, row, column, last);
-      if (box === null) continue;
-      boxes.push(box);
-      if (boxes.length > BOXES_MAX) return boxes;
-      column = box.right - 1;
-    }
-  }
+  let count = 0;
+  const read = (row: number, column: number): TallBox | null => {
+    const box = count <= BOXES_MAX && canvas.is(row + 1, column, BOX_SIDE) ? boxAt(canvas, row, column, last) : null;
+    if (box !== null) count++;
+    return box;
+  };
+  const boxes = canvas.find(KIND.topLeft, read, { shared: true });
+  if (boxes.length > BOXES_MAX) return boxes;
   return boxes
     .filter((outer) => !boxes.some((inner) => inner !== outer && holds(outer, inner)))
     .sort((a, b) => a.left - b.left || a.top - b.top);
@@ -182,52 +168,40 @@ function tallBoxes(canvas: Canvas): TallBox[] {
 const holds = (outer: TallBox, inner: TallBox): boolean =>
   inner.left >= outer.left && inner.right <= outer.right && inner.top >= outer.top && inner.bottom <= outer.bottom;
 
-const isSide = (glyph: string): boolean => VERTICAL.has(glyph) || TEE.has(glyph) || glyph === '+';
-const isBorder = (glyph: string): boolean => HORIZONTAL.has(glyph) || TEE.has(glyph) || glyph === '+';
-
 function boxAt(canvas: Canvas, top: number, left: number, last: number): TallBox | null {
-  for (let right = left + 1, tried = 0; tried < CORNERS_MAX && isBorderOrEnd(canvas.at(top, right)); right++) {
-    if (!TOP_RIGHT.has(canvas.at(top, right))) continue;
+  for (let right = left + 1, tried = 0; tried < CORNERS_MAX; right++) {
+    const isCorner = TOP_RIGHT.has(canvas.at(top, right));
+    if (!isCorner && !canvas.is(top, right, BOX_BORDER)) break;
+    if (!isCorner) continue;
     tried++;
-    if (right - left < WIDTH_MIN || !isSide(canvas.at(top + 1, right))) continue;
-    const bottom = bottomOf(canvas, { top, left, right }, last);
-    if (bottom !== null) return { top, left, right, bottom: bottom.row, isOpen: bottom.isOpen };
+    if (right - left < WIDTH_MIN || !canvas.is(top + 1, right, BOX_SIDE)) continue;
+    const box = boxBelow(canvas, { top, left, right }, last);
+    if (box !== null) return box;
   }
   return null;
 }
 
-const isBorderOrEnd = (glyph: string): boolean => isBorder(glyph) || TOP_RIGHT.has(glyph);
-
-function bottomOf(
-  canvas: Canvas,
-  { top, left, right }: { readonly top: number; readonly left: number; readonly right: number },
-  last: number,
-): { readonly row: number; readonly isOpen: boolean } | null {
+function boxBelow(canvas: Canvas, { top, left, right }: TopEdge, last: number): TallBox | null {
   for (let row = top + 1; row <= Math.min(top + ROWS_MAX, last); row++) {
-    const [start, end] = [canvas.at(row, left), canvas.at(row, right)];
-    const isFoot = row > top + 1 && BOTTOM_LEFT.has(start) && BOTTOM_RIGHT.has(end);
-    if (isFoot && isBorderRow(canvas, row, left, right)) return { row, isOpen: false };
-    if (!isSide(start) || !isSide(end)) return null;
+    const isFoot = row > top + 1 && BOTTOM_LEFT.has(canvas.at(row, left)) && BOTTOM_RIGHT.has(canvas.at(row, right));
+    if (isFoot && canvas.isAll(row, left + 1, right - 1, BOX_BORDER))
+      return { top, left, right, bottom: row, isOpen: false };
+    if (!canvas.is(row, left, BOX_SIDE) || !canvas.is(row, right, BOX_SIDE)) return null;
   }
-  return last - top <= ROWS_MAX && last - top >= 2 ? { row: last, isOpen: true } : null;
-}
-
-function isBorderRow(canvas: Canvas, row: number, left: number, right: number): boolean {
-  for (let column = left + 1; column < right; column++) if (!isBorder(canvas.at(row, column))) return false;
-  return true;
+  return last - top <= ROWS_MAX && last - top >= 2 ? { top, left, right, bottom: last, isOpen: true } : null;
 }
 
 /** The last non-blank row. A box that is still open there was truncated. */
 function lastInk(canvas: Canvas): number {
   let row = canvas.height - 1;
-  while (row > 0 && canvas.rows[row]?.glyphs.every((glyph) => glyph === ' ') === true) row--;
+  while (row > 0 && canvas.isBlankRow(row)) row--;
   return row;
 }
 
 function claimBox(canvas: Canvas, { top, bottom, left, right }: TallBox): void {
   for (let row = top + 1; row <= bottom; row++)
     for (const column of [left, right]) canvas.claim(row, column, column, 'lifeline');
-  canvas.claimBox(top, left, bottom, right, 'head');
+  canvas.claimBox({ top, bottom, left, right }, 'head');
 }
 
 // ---------------------------------------------------------------------------------------------------------------- names
@@ -243,31 +217,24 @@ function nameOf(canvas: Canvas, box: TallBox, links: readonly Link[], reports: R
   const [name, ...others] = textsIn(canvas, box);
   const isLinked = links.some(({ left, right }) => left === box || right === box);
   if (name === undefined) {
-    if (isLinked) reports.add('ASC106', { row: box.top, from: box.left, to: box.right }, 'this box has no name in it');
+    if (isLinked) reports.add('ASC106', topOf(box), 'this box has no name in it');
     return null;
   }
   if (box.isOpen) {
-    const cells = { row: box.bottom, from: box.left, to: box.left };
+    const cells = cellAt(box.bottom, box.left);
     reports.add('ASC134', cells, `the box of "${name.lines.join(' ')}" has no lower border`);
   }
   const head: Head = {
+    ...box,
     lines: name.lines,
     kind: 'participant',
-    top: box.top,
-    bottom: box.bottom,
-    left: box.left,
-    right: box.right,
     tee: null,
     nameRow: name.top,
     nameColumn: name.left,
   };
   const lifeline = { label: labelOf(head), kind: head.kind, head, column: box.left, created: false };
-  for (const { top, left, right } of others)
-    reports.add(
-      'ASC143',
-      { row: top, from: left, to: right },
-      `this text has no arrow; read as a note at ${lifeline.label}`,
-    );
+  for (const note of others)
+    reports.add('ASC143', topOf(note), `this text has no arrow; read as a note at ${lifeline.label}`);
   return { box, lifeline, notes: others };
 }
 
@@ -276,7 +243,7 @@ function textsIn(canvas: Canvas, { top, bottom, left, right, isOpen }: TallBox):
   for (let row = top + 1; row < (isOpen ? bottom + 1 : bottom); row++) {
     const raw = canvas.text(row, left + 1, right - 1);
     const text = raw.trim();
-    if (!/[\p{L}\p{N}]/u.test(text)) continue;
+    if (!hasLetter(text)) continue;
     const column = left + 1 + Array.from(raw).findIndex((glyph) => glyph !== ' ');
     const above = texts.at(-1);
     if (above?.bottom !== row - 1)

@@ -1,8 +1,8 @@
-import type { Line } from '../../diagram/index.ts';
-import { labelOf } from './boxes/heads.ts';
-import type { Canvas, Chunk } from './cells/canvas.ts';
+import { groupBy, type Line } from '../../diagram/index.ts';
+import { headOfName } from './boxes/heads.ts';
+import { cellAt, type Canvas, type Chunk } from './cells/canvas.ts';
 import { quoted } from './leftovers/leftovers.ts';
-import type { Lifeline } from './lifelines/lifelines.ts';
+import { lifelineOf, type Lifeline } from './lifelines/lifelines.ts';
 import type { NoteBox } from './lifelines/notes.ts';
 import type { DrawnMessage } from './messages.ts';
 import type { Reports } from './reports.ts';
@@ -25,7 +25,7 @@ interface Token {
 
 type Side = 0 | 1;
 
-interface Setting {
+interface Columns {
   readonly canvas: Canvas;
   readonly reports: Reports;
   readonly lifelines: readonly [Lifeline, Lifeline];
@@ -64,7 +64,7 @@ export function readTextColumns(canvas: Canvas, reports: Reports): ColumnDrawing
     from: rows.reduce((first, row) => Math.min(first, row[0]?.from ?? first), Infinity),
     to: rows.reduce((last, row) => Math.max(last, row.at(-1)?.to ?? last), -1),
   };
-  const setting: Setting = {
+  const setting: Columns = {
     canvas,
     reports,
     lifelines: [toLifeline(canvas, left), toLifeline(canvas, right)],
@@ -75,7 +75,7 @@ export function readTextColumns(canvas: Canvas, reports: Reports): ColumnDrawing
   // If an arrow extends past a name, there is no gutter, and this is another kind of picture.
   if (gutter.from <= left.from || gutter.to >= right.to) return null;
   reports.knowLifelines(setting.lifelines);
-  for (const { row, from, to } of header) canvas.claim(row, from, to, 'head');
+  canvas.claimChunks(header, 'head');
   claimUnderlines(canvas, left.row + 1);
   claimBrackets(setting);
   const isStubs = [...tokens.values()].some((row) => row.length >= 2);
@@ -86,7 +86,7 @@ export function readTextColumns(canvas: Canvas, reports: Reports): ColumnDrawing
 }
 
 /** Reads `<~~~ validation ~~~>` as a note. It stands for a phase whose messages are not drawn. */
-function readPhases({ canvas, reports, lifelines: [left, right], lastArrow }: Setting): NoteBox[] {
+function readPhases({ canvas, reports, lifelines: [left, right], lastArrow }: Columns): NoteBox[] {
   const notes: NoteBox[] = [];
   for (let row = left.head.bottom + 1; row < lastArrow; row++) {
     const [, text] = /^<~{2,}([^~]+)~{2,}>$/.exec(canvas.text(row, 0, canvas.width).trim()) ?? [];
@@ -113,11 +113,8 @@ function headerOf(canvas: Canvas): readonly [Chunk, Chunk] | null {
   return null;
 }
 
-function toLifeline(canvas: Canvas, { row, from, to }: Chunk): Lifeline {
-  const name = { lines: [canvas.text(row, from, to)], kind: 'participant', nameRow: row, nameColumn: from } as const;
-  const head = { ...name, top: row, bottom: row, left: from, right: to, tee: null };
-  return { label: labelOf(head), kind: head.kind, head, column: Math.floor((from + to) / 2), created: false };
-}
+const toLifeline = (canvas: Canvas, name: Chunk): Lifeline =>
+  lifelineOf(headOfName(canvas, [name], null), Math.floor((name.from + name.to) / 2));
 
 function claimUnderlines(canvas: Canvas, row: number): void {
   for (const { from, to } of canvas.chunks(row))
@@ -125,14 +122,14 @@ function claimUnderlines(canvas: Canvas, row: number): void {
 }
 
 /** Claims the `^ | v` brackets beside the columns, and their captions. They only group the texts. */
-function claimBrackets({ canvas, reports, lifelines: [left, right], lastArrow }: Setting): void {
+function claimBrackets({ canvas, reports, lifelines: [left, right], lastArrow }: Columns): void {
   const claimRun = (top: number, column: number): void => {
     let row = top + 1;
     while (row <= lastArrow && canvas.at(row, column) === '|') row++;
     if (canvas.at(row, column) !== 'v') return;
     const [from, to] = column < left.head.left ? [0, column] : [column, canvas.width];
     for (let at = top; at <= row; at++) canvas.claim(at, from, to, 'outside');
-    reports.add('ASC142', { row: top, from: column, to: column }, 'a bracket beside the columns is not read');
+    reports.add('ASC142', cellAt(top, column), 'a bracket beside the columns is not read');
   };
   for (let row = left.head.bottom + 1; row <= lastArrow; row++) {
     canvas.rows[row]?.glyphs.forEach((glyph, column) => {
@@ -166,20 +163,18 @@ function tokensByRow(canvas: Canvas, top: number): ReadonlyMap<number, readonly 
 }
 
 function messageOf(
-  { canvas, reports, lifelines }: Setting,
+  { canvas, reports, lifelines }: Columns,
   side: Side,
   label: readonly Chunk[],
   cells: { readonly row: number; readonly from: number; readonly line: Line },
 ): DrawnMessage {
-  for (const { row, from, to } of label) canvas.claim(row, from, to, 'label');
+  canvas.claimChunks(label, 'label');
   const [first] = label;
-  const rows = new Map<number, string>();
-  for (const { row, from, to } of label)
-    rows.set(row, [rows.get(row), canvas.text(row, from, to)].filter((part) => part !== undefined).join(' '));
+  const rows = [...groupBy(label, ({ row }) => row).values()];
   return {
     from: lifelines[side],
     to: lifelines[side === 0 ? 1 : 0],
-    text: [...rows.values()].join('\n'),
+    text: rows.map((chunks) => canvas.textOf(chunks)).join('\n'),
     line: cells.line,
     head: 'arrow',
     at: reports.placeOf(first?.row ?? cells.row, first?.from ?? cells.from),
@@ -194,7 +189,7 @@ function messageOf(
 
 // -------------------------------------------------------------------------------------------------------------- flights
 
-function readFlights(setting: Setting): DrawnMessage[] {
+function readFlights(setting: Columns): DrawnMessage[] {
   const { canvas, reports, lifelines, tokens, lastArrow } = setting;
   const messages: DrawnMessage[] = [];
   let pending: readonly [Chunk[], Chunk[]] = [[], []];
@@ -223,7 +218,7 @@ function readFlights(setting: Setting): DrawnMessage[] {
 const togetherOf = (index: number, count: number): number | null => (count < 2 ? null : index === 0 ? count : 0);
 
 /** The side of the gutter that a text is on, or null if neither. Text on the left must start below the left name. */
-function columnOf({ canvas, lifelines: [left], gutter }: Setting, { row, from, to }: Chunk): Side | null {
+function columnOf({ canvas, lifelines: [left], gutter }: Columns, { row, from, to }: Chunk): Side | null {
   // This is a piece of an arrow with an inline label.
   if (/^[-─=]{2,}|[-─=]{2,}$/.test(canvas.text(row, from, to))) return null;
   // This is a piece of a bracket whose rows are out of line.
@@ -235,7 +230,7 @@ function columnOf({ canvas, lifelines: [left], gutter }: Setting, { row, from, t
 // ---------------------------------------------------------------------------------------------------------------- stubs
 
 /** `SENT --> <SYN> --> RECEIVED`: two stubs that point the same way are one arrow, and the text between them is its label. */
-function readStubs(setting: Setting): {
+function readStubs(setting: Columns): {
   readonly messages: readonly DrawnMessage[];
   readonly notes: readonly NoteBox[];
 } {
@@ -263,7 +258,7 @@ function readStubs(setting: Setting): {
 
 const NUMBER = /^\d+[.)]\s*/;
 
-function betweenStubs(setting: Setting, row: number, tokens: readonly Token[]): DrawnMessage[] {
+function betweenStubs(setting: Columns, row: number, tokens: readonly Token[]): DrawnMessage[] {
   const { canvas, reports } = setting;
   const [first, second] = tokens;
   const cells = { row, from: first?.from ?? 0, to: tokens.at(-1)?.to ?? 0 };
@@ -276,7 +271,7 @@ function betweenStubs(setting: Setting, row: number, tokens: readonly Token[]): 
     first.rightHead === second.rightHead;
   if (isOneWay && first.leftHead !== first.rightHead)
     return [messageOf(setting, first.rightHead ? 0 : 1, label, { ...cells, line: first.line })];
-  for (const { from, to } of label) canvas.claim(row, from, to, 'label');
+  canvas.claimChunks(label, 'label');
   const isInFlight = tokens.some((token) => !isArrow(token));
   const message = isInFlight
     ? 'this arrow is still in flight; only arrows on one row are read'
@@ -286,11 +281,11 @@ function betweenStubs(setting: Setting, row: number, tokens: readonly Token[]): 
 }
 
 /** The number of a step, at the left edge. */
-const isNumber = ({ canvas, lifelines }: Setting, { row, from, to }: Chunk): boolean =>
+const isNumber = ({ canvas, lifelines }: Columns, { row, from, to }: Chunk): boolean =>
   /^\d+[.)]$/.test(canvas.text(row, from, to)) && to < lifelines[0].head.left;
 
 /** Whether a text is below one of the two names. */
-const isState = ({ lifelines }: Setting, { from, to }: Chunk): boolean =>
+const isState = ({ lifelines }: Columns, { from, to }: Chunk): boolean =>
   lifelines.some(({ head }) => from <= head.right + SLACK && to >= head.left - SLACK);
 
 // ------------------------------------------------------------------------------------------------------------ leftovers
@@ -298,7 +293,7 @@ const isState = ({ lifelines }: Setting, { from, to }: Chunk): boolean =>
 /**
  * Reports text that belongs to no arrow. Below the last arrow, text that spans the gutter is prose and not an error.
  */
-function reportLeftovers(setting: Setting): void {
+function reportLeftovers(setting: Columns): void {
   const { canvas, reports, gutter, lastArrow } = setting;
   for (let row = setting.lifelines[0].head.bottom + 1; row < canvas.height; row++) {
     const chunks = canvas.chunks(row);

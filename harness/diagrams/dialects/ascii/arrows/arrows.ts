@@ -1,9 +1,8 @@
 import type { Head, Line } from '../../../diagram/index.ts';
 import type { Canvas, Chunk } from '../cells/canvas.ts';
-import { DASH, HEAD_CROSS, HEAD_LEFT, HEAD_RIGHT, headOfGlyph, HORIZONTAL, KIND } from '../cells/glyphs.ts';
-import type { Bars } from '../lifelines/bars.ts';
-import { countBefore, type Lifeline, type Lifelines } from '../lifelines/lifelines.ts';
-import type { Reports } from '../reports.ts';
+import { DASH, hasLetter, HEAD_CROSS, HEAD_LEFT, HEAD_RIGHT, headOfGlyph, HORIZONTAL, KIND } from '../cells/glyphs.ts';
+import { countBefore, type Lifeline } from '../lifelines/lifelines.ts';
+import type { Setting } from '../setting.ts';
 import { claimHanging } from './loops.ts';
 
 /** The lifeline at one end of an arrow, or null if the message comes from or goes to the outside. */
@@ -13,44 +12,25 @@ type End = Lifeline | null;
  * An arrow between two lifelines. Invalid (`refused`) arrows are kept, so that their labels do not cause further
  * errors.
  */
-export interface Arrow {
-  readonly row: number;
-  /** The first and last column, including arrowheads. */
-  readonly from: number;
-  readonly to: number;
+export interface Arrow extends Shaft {
   readonly left: End;
   readonly right: End;
+  /** The row of the send, if it differs from the row of the receipt. */
+  readonly sentRow?: number;
+  /** For a bidirectional arrow: whether a T-junction marks the right end as the first sender. */
+  readonly startsRight?: boolean;
+  readonly refused: boolean;
+}
+
+/** The line and heads of an arrow, before its ends are matched to lifelines. */
+export interface Shaft extends Chunk {
   readonly leftHead: Head | null;
   readonly rightHead: Head | null;
   readonly line: Line;
   /** The columns of a label that is written inside the arrow's line. */
   readonly inline: { readonly from: number; readonly to: number } | null;
-  /** The row of the send, if it differs from the row of the receipt. */
-  readonly sentRow?: number;
-  /** For a bidirectional arrow: whether a T-junction marks the right end as the first sender. */
-  readonly startsRight?: boolean;
-  readonly exit?: number;
-  readonly refused: boolean;
-}
-
-/** The line and heads of an arrow, before its ends are matched to lifelines. */
-export interface Shaft {
-  readonly row: number;
-  readonly from: number;
-  readonly to: number;
-  readonly leftHead: Head | null;
-  readonly rightHead: Head | null;
-  readonly line: Line;
-  readonly inline: { readonly from: number; readonly to: number } | null;
   /** The column of a head that points at a text instead of a lifeline. */
   readonly exit?: number;
-}
-
-interface Setting {
-  readonly canvas: Canvas;
-  readonly skeleton: Lifelines;
-  readonly bars: Bars;
-  readonly reports: Reports;
 }
 
 /**
@@ -67,11 +47,11 @@ export const ARROWS_MAX = 20_000;
 export function readArrows(setting: Setting): Arrow[] {
   const { canvas, skeleton } = setting;
   const top = Math.min(...skeleton.lifelines.map(({ head }) => head.top));
-  const unicode = canvas.rows.slice(top).some(({ glyphs }) => glyphs.includes('─'));
+  const unicode = canvas.usesUnicode(top);
   const arrows: Arrow[] = [];
   for (let row = skeleton.bodyTop; row < skeleton.bodyBottom; row++) {
-    const touches = (column: number, hasHead: boolean): boolean =>
-      distanceToNearest(setting, row, column) <= (hasHead ? FLOAT_MAX + 1 : INLINE_REACH);
+    const touches = (column: number, isHeaded: boolean): boolean =>
+      distanceToNearest(setting, row, column) <= (isHeaded ? FLOAT_MAX + 1 : INLINE_REACH);
     const chunks = withPaddedLabels(canvas, row).filter((chunk) => !claimEllipsis(setting, chunk));
     const shafts = chunks.flatMap(
       (chunk) => readShaft(canvas, chunk, touches, unicode) ?? readUnfinished(setting, chunk) ?? [],
@@ -183,7 +163,7 @@ const INLINE_REACH = 2;
 export function readShaft(
   canvas: Canvas,
   chunk: Chunk,
-  touches: (column: number, hasHead: boolean) => boolean,
+  touches: (column: number, isHeaded: boolean) => boolean,
   unicode = false,
 ): Shaft | null {
   if (!hasLine(canvas, chunk)) return null;
@@ -208,17 +188,15 @@ export function readShaft(
     return { ...ends, line, inline: null };
   const isTight = !canvas.isBlank(chunk.row, leftHead === null ? chunk.to + 1 : chunk.from - 1);
   const shaft = inlineShaft(ends, inner, glyphs, { unicode, isTight });
-  const hasHead = leftHead !== null || rightHead !== null;
-  return shaft !== null && [chunk.from, chunk.to].every((column) => touches(column, hasHead)) ? shaft : null;
+  return shaft !== null && [chunk.from, chunk.to].every((column) => touches(column, hasHead(ends))) ? shaft : null;
 }
 
-function hasLine(canvas: Canvas, { row, from, to }: Chunk): boolean {
-  const kinds = canvas.kindsOf(row);
-  for (let column = from; column <= to; column++) {
-    if (((kinds[column] ?? 0) & (KIND.horizontal | KIND.border)) !== 0 || canvas.at(row, column) === WAVE) return true;
-  }
-  return false;
-}
+const hasLine = (canvas: Canvas, { row, from, to }: Chunk): boolean =>
+  canvas.has(row, from, to, KIND.border) || canvas.text(row, from, to).includes(WAVE);
+
+/** Whether a line has an arrowhead at either end. */
+export const hasHead = ({ leftHead, rightHead }: Pick<Shaft, 'leftHead' | 'rightHead'>): boolean =>
+  leftHead !== null || rightHead !== null;
 
 function headAt(glyphs: readonly string[], side: 'left' | 'right'): Head | null {
   const glyph = (side === 'left' ? glyphs[0] : glyphs.at(-1)) ?? ' ';
@@ -239,11 +217,12 @@ function lineOf(cells: string, unicode: boolean): Line | null {
   const glyphs = Array.from(middle);
   if (glyphs.length === 0 || !glyphs.every((glyph) => HORIZONTAL.has(glyph) || glyph === ' ')) return null;
   if (glyphs.includes(' ')) return isEvenlyDashed(middle) ? 'dashed' : null;
-  // Diagon draws solid shafts with ─ and dashed ones with -.
-  return glyphs.some((glyph) => DASH.has(glyph)) || (unicode && glyphs.every((glyph) => glyph === '-'))
-    ? 'dashed'
-    : 'solid';
+  return styleOf(glyphs, unicode);
 }
+
+/** The style of a line without gaps. Diagon draws solid shafts with ─ and dashed ones with -. */
+export const styleOf = (glyphs: readonly string[], unicode: boolean): Line =>
+  glyphs.some((glyph) => DASH.has(glyph)) || (unicode && glyphs.every((glyph) => glyph === '-')) ? 'dashed' : 'solid';
 
 /** Whether the dashes have equal length and are one space apart. A solid line with a hole is broken, not dashed. */
 function isEvenlyDashed(middle: string): boolean {
@@ -272,7 +251,7 @@ function strokeEnd(
 }
 
 /** Whether a character is a letter or digit. The first comparison quickly rules out most ASCII punctuation. */
-const isLetter = (glyph: string): boolean => glyph >= '0' && /[\p{L}\p{N}]/u.test(glyph);
+const isLetter = (glyph: string): boolean => glyph >= '0' && hasLetter(glyph);
 
 /**
  * Parses an arrow with an inline label, such as `|--1. insert--->|`. `isTight` says whether its head touches a lifeline.
@@ -293,7 +272,7 @@ function inlineShaft(
   // A gap in either half makes the arrow dashed, because the other half may be too short to have one.
   const line = halves.some((half) => / /.test(half.trim())) ? 'dashed' : lineOf(halves.join(''), style.unicode);
   // A line without a head may continue past a lifeline. Require longer halves, so that text is not mistaken for it.
-  const lineMin = ends.leftHead === null && ends.rightHead === null ? 2 : 1;
+  const lineMin = hasHead(ends) ? 1 : 2;
   const lengths = [start - first, last - end];
   // A long label may leave no room for the line on one side: `│──create order▶│`, `│◀──created│`.
   const isOneSided = lineMin === 1 && Math.max(...lengths) >= (!style.isTight ? 3 : halves.includes('─') ? 1 : 2);
@@ -347,7 +326,7 @@ function continues(canvas: Canvas, before: Shaft, after: Shaft): boolean {
 
 function withEnds(setting: Setting, shaft: Shaft, previous: Arrow | undefined): Arrow {
   const { reports, skeleton } = setting;
-  const headless = shaft.leftHead === null && shaft.rightHead === null;
+  const headless = !hasHead(shaft);
   // The reply from a receiver without a lifeline starts where the call ended.
   const isOutside =
     shaft.exit !== undefined || (shaft.rightHead === null && Math.abs((previous?.exit ?? Infinity) - shaft.to) <= 1);
@@ -369,12 +348,9 @@ function withEnds(setting: Setting, shaft: Shaft, previous: Arrow | undefined): 
   if (isOutside)
     reports.add('ASC116', shaft, 'this arrow ends at no lifeline; read as going to or coming from outside');
   else if ((from === null || to === null) && !reachesEdge(setting.canvas, shaft, from === null)) {
-    const names = skeleton.lifelines.map(({ label }) => label);
-    reports.add(
-      'ASC116',
-      shaft,
-      `this arrow ends at no lifeline, next to ${from === null ? (names[0] ?? '') : (names.at(-1) ?? '')}; read as ${from === null ? 'coming from or going' : 'going or coming from'} outside`,
-    );
+    const name = skeleton.lifelines.at(from === null ? 0 : -1)?.label ?? '';
+    const way = from === null ? 'coming from or going' : 'going or coming from';
+    reports.add('ASC116', shaft, `this arrow ends at no lifeline, next to ${name}; read as ${way} outside`);
   }
   const isBoth = shaft.leftHead !== null && shaft.rightHead !== null;
   const startsRight = isBoth && showsTee(setting, shaft.row, to, '┤┨') && !showsTee(setting, shaft.row, from, '├┠');
@@ -428,7 +404,7 @@ const FLOAT_SHARE_MIN = 0.5;
  */
 function floating(setting: Setting, shaft: Shaft, [left, right]: Ends): Ends | null {
   if (left !== 'nowhere' && right !== 'nowhere') return null;
-  if (shaft.leftHead === null && shaft.rightHead === null) return null;
+  if (!hasHead(shaft)) return null;
   const gap = gapAround(setting, shaft);
   if (gap === null) return null;
   const [before, after] = [shaft.from - gap.from, gap.to - shaft.to];
@@ -436,8 +412,8 @@ function floating(setting: Setting, shaft: Shaft, [left, right]: Ends): Ends | n
   const isLong = shaft.to - shaft.from + 1 >= FLOAT_SHARE_MIN * (gap.to - gap.from + 1);
   if (!isInMiddle || !isLong || Math.max(before, after) > FLOAT_MAX) return null;
   // If anything else is in the gap, such as boxes, the arrow may belong to that instead.
-  for (let column = gap.from; column <= gap.to; column++)
-    if ((column < shaft.from || column > shaft.to) && !setting.canvas.isBlank(shaft.row, column)) return null;
+  const isClear = (from: number, to: number): boolean => setting.canvas.isAll(shaft.row, from, to, KIND.blank);
+  if (!isClear(gap.from, shaft.from - 1) || !isClear(shaft.to + 1, gap.to)) return null;
   const names = `${gap.left.label} and ${gap.right.label}`;
   setting.reports.add('ASC152', shaft, `this arrow touches no lifeline; read as one between ${names}`);
   return [{ lifeline: gap.left }, { lifeline: gap.right }];
@@ -479,12 +455,12 @@ interface Candidate {
 
 function endAt(setting: Setting, shaft: Shaft, side: 'left' | 'right'): Found {
   const column = side === 'left' ? shaft.from : shaft.to;
-  const hasHead = (side === 'left' ? shaft.leftHead : shaft.rightHead) !== null;
+  const isHeaded = (side === 'left' ? shaft.leftHead : shaft.rightHead) !== null;
   const [best, second] = nearestTwo(setting, shaft.row, column);
   if (best === undefined) return 'nowhere';
   // An indented label that stands in for the line may begin further from the lifeline.
   const isIndented = side === 'left' && shaft.inline?.from === column && best.lifeline.column < column;
-  const reach = isIndented ? FLOAT_MAX + 1 : hasHead ? HEAD_REACH : TAIL_REACH;
+  const reach = isIndented ? FLOAT_MAX + 1 : isHeaded ? HEAD_REACH : TAIL_REACH;
   if (best.distance <= reach) {
     return second !== undefined && second.distance <= best.distance ? 'between' : { lifeline: best.lifeline };
   }
@@ -502,13 +478,7 @@ function endAt(setting: Setting, shaft: Shaft, side: 'left' | 'right'): Found {
 /** The lifelines around a cell, nearest first. */
 function nearestTwo({ skeleton, bars }: Setting, row: number, column: number): Candidate[] {
   const { lifelines } = skeleton;
-  let low = 0;
-  let high = lifelines.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((lifelines[middle]?.column ?? 0) < column) low = middle + 1;
-    else high = middle;
-  }
+  const low = countBefore(lifelines, column);
   const around = lifelines.slice(Math.max(0, low - 2), low + 2);
   return around
     .filter(({ created, head }) => !created || row >= head.top - 1)
@@ -527,22 +497,19 @@ interface Problem {
 function problemOf(shaft: Shaft, left: Found, right: Found): Problem | null {
   const [leftLifeline, rightLifeline] = [lifelineOf(left), lifelineOf(right)];
   if (left === 'between' || right === 'between') {
-    return {
-      code: 'ASC113',
-      message: `the ${left === 'between' ? 'left' : 'right'} end of this arrow is equally near to two lifelines`,
-    };
+    const side = left === 'between' ? 'left' : 'right';
+    return { code: 'ASC113', message: `the ${side} end of this arrow is equally near to two lifelines` };
   }
-  if (left === 'nowhere' || right === 'nowhere' || (leftLifeline === null && rightLifeline === null)) {
-    const side = leftLifeline === null ? (rightLifeline === null ? 'neither end' : 'the left end') : 'the right end';
-    return {
-      code: 'ASC112',
-      message: `${side} of this arrow ${side === 'neither end' ? 'touches' : 'does not touch'} a lifeline`,
-    };
+  if (leftLifeline === null && rightLifeline === null)
+    return { code: 'ASC112', message: 'neither end of this arrow touches a lifeline' };
+  if (left === 'nowhere' || right === 'nowhere') {
+    const side = leftLifeline === null ? 'left' : 'right';
+    return { code: 'ASC112', message: `the ${side} end of this arrow does not touch a lifeline` };
   }
   if (leftLifeline === rightLifeline) {
     return { code: 'ASC114', message: 'both ends of this arrow are at the same lifeline' };
   }
-  if (shaft.leftHead === null && shaft.rightHead === null && (leftLifeline === null || rightLifeline === null)) {
+  if (!hasHead(shaft) && (leftLifeline === null || rightLifeline === null)) {
     return { code: 'ASC110', message: 'this arrow has no head, so its direction is unknown' };
   }
   return null;

@@ -1,9 +1,7 @@
-import type { Line } from '../../../diagram/index.ts';
 import type { Canvas } from '../cells/canvas.ts';
 import {
   BOTTOM_LEFT,
   BOTTOM_RIGHT,
-  DASH,
   HEAD_CROSS,
   HEAD_LEFT,
   HEAD_RIGHT,
@@ -14,24 +12,16 @@ import {
   TOP_RIGHT,
   VERTICAL,
 } from '../cells/glyphs.ts';
-import type { Bars } from '../lifelines/bars.ts';
-import type { Lifeline, Lifelines } from '../lifelines/lifelines.ts';
+import type { Lifeline } from '../lifelines/lifelines.ts';
 import type { NoteBox } from '../lifelines/notes.ts';
-import type { Arrow } from './arrows.ts';
+import type { Setting } from '../setting.ts';
+import { styleOf, type Arrow } from './arrows.ts';
 
 /** The maximum number of rows between the send and the receipt of a message. */
 const ROWS_MAX = 60;
 
-interface Drawing {
-  readonly canvas: Canvas;
-  readonly skeleton: Lifelines;
-  readonly bars: Bars;
-}
-interface Setting extends Drawing {
-  /** Notes, which may hide part of a message's vertical line. */
-  readonly notes: readonly NoteBox[];
-}
-interface Given extends Drawing {
+interface Given extends Setting {
+  /** Whether a cell is inside a note, which may hide part of a message's vertical line. */
   readonly behind: (row: number, column: number) => boolean;
 }
 
@@ -50,10 +40,10 @@ const LEFTWARDS: Side = { step: -1, turn: TOP_LEFT, landing: BOTTOM_RIGHT, head:
  * Reads delayed messages as Diagon draws them: `│──┐` at the send and `│  └────>│` at the receipt, with other messages
  * in between. Each arrow has the row of its receipt, and records that of its send.
  */
-export function readCrossings({ notes, ...setting }: Setting): Arrow[] {
+export function readCrossings(setting: Setting, notes: readonly NoteBox[]): Arrow[] {
   const { canvas, skeleton } = setting;
   const given = { ...setting, behind: insideOf(notes, canvas) };
-  const unicode = canvas.rows.some(({ glyphs }) => glyphs.includes('─'));
+  const unicode = canvas.usesUnicode();
   const arrows: Arrow[] = [];
   for (let row = skeleton.bodyTop; row < skeleton.bodyBottom; row++) {
     for (const lifeline of skeleton.lifelines) {
@@ -84,7 +74,10 @@ function crossingAt(setting: Given, lifeline: Lifeline, row: number, side: Side,
     return one !== lifeline && (step === 1 ? from >= tip && from - tip <= 2 : to <= tip && tip - to <= 2);
   });
   if (end === undefined) return null;
-  claimPath(canvas, { row, edge, turn, landing, tip, step });
+  canvas.claim(row, Math.min(edge + step, turn), Math.max(edge + step, turn), 'shaft');
+  canvas.claim(landing, Math.min(turn, tip), Math.max(turn, tip), 'shaft');
+  for (let at = row + 1; at < landing; at++)
+    if (VERTICAL.has(canvas.at(at, turn))) canvas.claim(at, turn, turn, 'crossing');
   const shaft = [...shaftOf(canvas, row, edge, turn), ...shaftOf(canvas, landing, turn, tip)];
   const head = headOfGlyph(glyph);
   return {
@@ -96,7 +89,7 @@ function crossingAt(setting: Given, lifeline: Lifeline, row: number, side: Side,
     right: step === 1 ? end : lifeline,
     leftHead: step === 1 ? null : head,
     rightHead: step === 1 ? head : null,
-    line: lineOf(shaft, unicode),
+    line: styleOf(shaft, unicode),
     inline: null,
     refused: false,
   };
@@ -107,9 +100,6 @@ function shaftOf(canvas: Canvas, row: number, start: number, end: number): reado
   const first = Math.min(start, end) + 1;
   return Array.from({ length: Math.max(start, end) - first }, (_, index) => canvas.at(row, first + index));
 }
-
-const lineOf = (shaft: readonly string[], unicode: boolean): Line =>
-  shaft.some((glyph) => DASH.has(glyph)) || (unicode && shaft.every((glyph) => glyph === '-')) ? 'dashed' : 'solid';
 
 /**
  * Follows a vertical line down from column `turn` to the row where it turns again. Labels and other arrows may hide
@@ -137,33 +127,8 @@ const isBetweenWords = (canvas: Canvas, row: number, column: number): boolean =>
  * queries.
  */
 function insideOf(notes: readonly NoteBox[], canvas: Canvas): (row: number, column: number) => boolean {
-  let inside: readonly Uint8Array[] | null = null;
-  return (row, column) => {
-    inside ??= cellsInside(notes, canvas);
-    return inside[row]?.[column] === 1;
-  };
-}
-
-function cellsInside(notes: readonly NoteBox[], canvas: Canvas): readonly Uint8Array[] {
-  const inside = canvas.rows.map(({ glyphs }) => new Uint8Array(glyphs.length));
+  const inside = notes.length === 0 ? [] : canvas.rows.map(({ glyphs }) => new Uint8Array(glyphs.length));
   for (const { top, bottom, left, right } of notes)
     for (let row = top + 1; row < bottom; row++) inside[row]?.fill(1, left + 1, right);
-  return inside;
-}
-
-function claimPath(
-  canvas: Canvas,
-  {
-    row,
-    edge,
-    turn,
-    landing,
-    tip,
-    step,
-  }: { row: number; edge: number; turn: number; landing: number; tip: number; step: 1 | -1 },
-): void {
-  canvas.claim(row, Math.min(edge + step, turn), Math.max(edge + step, turn), 'shaft');
-  canvas.claim(landing, Math.min(turn, tip), Math.max(turn, tip), 'shaft');
-  for (let at = row + 1; at < landing; at++)
-    if (VERTICAL.has(canvas.at(at, turn))) canvas.claim(at, turn, turn, 'crossing');
+  return (row, column) => inside[row]?.[column] === 1;
 }

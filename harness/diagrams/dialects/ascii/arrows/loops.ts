@@ -16,28 +16,17 @@ import {
   TOP_RIGHT,
   VERTICAL,
 } from '../cells/glyphs.ts';
-import type { Bars } from '../lifelines/bars.ts';
-import { countBefore, type Lifeline, type Lifelines } from '../lifelines/lifelines.ts';
-import type { Reports } from '../reports.ts';
+import { countBefore, type Lifeline } from '../lifelines/lifelines.ts';
+import type { Setting } from '../setting.ts';
 
 /** A self-message. It leaves its lifeline on `row`, turns at column `corner` and returns on row `bottom`. */
-export interface Loop {
-  readonly row: number;
+export interface Loop extends Chunk {
   readonly bottom: number;
-  readonly from: number;
-  readonly to: number;
   readonly corner: number;
   readonly lifeline: Lifeline | null;
   readonly line: Line;
   readonly head: Head;
   readonly refused: boolean;
-}
-
-interface Setting {
-  readonly canvas: Canvas;
-  readonly skeleton: Lifelines;
-  readonly bars: Bars;
-  readonly reports: Reports;
 }
 
 /** The characters of a self-message on one side of its lifeline. */
@@ -58,7 +47,7 @@ const LOOP_REACH = 7;
 /** Reads and claims self-messages: `────┐` with `<───┘` below it. */
 export function readLoops(setting: Setting): Loop[] {
   const { canvas, skeleton } = setting;
-  const unicode = canvas.rows.some(({ glyphs }) => glyphs.includes('─'));
+  const unicode = canvas.usesUnicode();
   const loops: Loop[] = [];
   for (let row = skeleton.bodyTop; row < skeleton.bodyBottom; row++) {
     for (const whole of canvas.chunks(row)) {
@@ -100,10 +89,7 @@ function loopUnderBorder(setting: Setting, { row, from, to }: Chunk): Loop | nul
   const { canvas, skeleton, bars } = setting;
   if (to - from < 1 || canvas.ownerAt(row, to + 1) !== 'frame') return null;
   const isFrame = (at: number): boolean => canvas.ownerAt(at, to + 1) === 'frame';
-  const isShaft = (at: number, first: number): boolean => {
-    for (let column = first; column <= to; column++) if (!HORIZONTAL.has(canvas.at(at, column))) return false;
-    return true;
-  };
+  const isShaft = (at: number, first: number): boolean => canvas.isAll(at, first, to, KIND.horizontal);
   if (!isShaft(row, from)) return null;
   const lifeline = skeleton.lifelines.find((one) => bars.extent(one, row)[1] === from - 1);
   if (lifeline === undefined) return null;

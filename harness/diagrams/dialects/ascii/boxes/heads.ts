@@ -1,16 +1,13 @@
 import { PARTICIPANT_KINDS, type ParticipantKind } from '../../../diagram/index.ts';
-import type { Canvas, Chunk } from '../cells/canvas.ts';
+import { boundsOf, type Canvas, type Chunk, type Rectangle } from '../cells/canvas.ts';
+import { hasLetter } from '../cells/glyphs.ts';
 import type { Box } from './boxes.ts';
 import type { Icon } from './icons.ts';
 
 /** The header that names a participant: a box, an icon with a name, or plain text above a lifeline. */
-export interface Head {
+export interface Head extends Rectangle {
   readonly lines: readonly string[];
   readonly kind: ParticipantKind;
-  readonly top: number;
-  readonly bottom: number;
-  readonly left: number;
-  readonly right: number;
   /** The column of the lifeline, if the header shows where it attaches. */
   readonly tee: number | null;
   /** First cell of the name. */
@@ -30,33 +27,25 @@ export function findHeads(canvas: Canvas, boxes: readonly Box[], icons: readonly
 function headOfBox(canvas: Canvas, box: Box): Head {
   let nameRow = box.top + 1;
   while (nameRow < box.bottom - 1 && canvas.text(nameRow, box.left + 1, box.right - 1).trim() === '') nameRow++;
-  return {
-    lines: box.lines,
-    kind: 'participant',
-    top: box.top,
-    bottom: box.bottom,
-    left: box.left,
-    right: box.right,
-    tee: box.bottomTee,
-    nameRow,
-    nameColumn: firstInk(canvas, nameRow, box.left + 1),
-  };
+  const { bottomTee: tee, ...rest } = box;
+  return { ...rest, kind: 'participant', tee, nameRow, nameColumn: firstInk(canvas, nameRow, box.left + 1) };
 }
+
+/** The header of a participant without a box, whose name has one chunk on each of its rows. */
+export const headOfName = (canvas: Canvas, name: readonly [Chunk, ...Chunk[]], tee: number | null): Head => ({
+  ...boundsOf(name),
+  lines: name.map(({ row, from, to }) => canvas.text(row, from, to)),
+  kind: 'participant',
+  tee,
+  nameRow: name[0].row,
+  nameColumn: name[0].from,
+});
 
 function headOfIcon(canvas: Canvas, icon: Icon): Head | null {
   const name = nameBeside(canvas, icon, icon.bottom + 1);
   if (name === null) return null;
-  return {
-    lines: [canvas.text(name.row, name.from, name.to)],
-    kind: icon.kind,
-    top: icon.top,
-    bottom: name.row,
-    left: Math.min(icon.left, name.from),
-    right: Math.max(icon.right, name.to),
-    tee: null,
-    nameRow: name.row,
-    nameColumn: name.from,
-  };
+  const [left, right] = [Math.min(icon.left, name.from), Math.max(icon.right, name.to)];
+  return { ...headOfName(canvas, [name], null), kind: icon.kind, top: icon.top, left, right };
 }
 
 /** How many columns a name may extend to either side of its icon. */
@@ -65,7 +54,7 @@ const NAME_REACH = 80;
 /** The text on a row above or below an icon, if it contains letters or digits. */
 export function nameBeside(canvas: Canvas, icon: Icon, row: number): Chunk | null {
   const name = canvas.chunkIn(row, icon.left, icon.right, NAME_REACH);
-  return name !== null && /[\p{L}\p{N}]/u.test(canvas.text(row, name.from, name.to)) ? name : null;
+  return name !== null && hasLetter(canvas.text(row, name.from, name.to)) ? name : null;
 }
 
 function firstInk(canvas: Canvas, row: number, from: number): number {

@@ -1,14 +1,10 @@
 import type { ParticipantKind } from '../../../diagram/index.ts';
-import type { Canvas } from '../cells/canvas.ts';
+import type { Canvas, Rectangle } from '../cells/canvas.ts';
 import { KIND } from '../cells/glyphs.ts';
 
 /** A small picture of a participant. Its name is below it in a header, and above it in a footer. */
-export interface Icon {
+export interface Icon extends Rectangle {
   readonly kind: ParticipantKind;
-  readonly top: number;
-  readonly bottom: number;
-  readonly left: number;
-  readonly right: number;
 }
 
 const DATABASE_ROWS_MAX = 8;
@@ -18,16 +14,12 @@ const DATABASE_ROWS_MAX = 8;
  * recognized by their body, so they are found even if the top of the diagram is cut off.
  */
 export function findIcons(canvas: Canvas): Icon[] {
-  const icons: Icon[] = [];
-  for (let row = 0; row < canvas.height; row++) {
-    const kinds = canvas.kindsOf(row);
-    for (let column = 0; column < kinds.length; column++) {
-      if (((kinds[column] ?? 0) & KIND.icon) === 0) continue;
-      const icon = iconAt(canvas, row, column);
-      if (icon !== null) icons.push(icon);
-    }
-  }
-  return icons;
+  // Icons may overlap, so the search continues with the next cell.
+  const found = canvas.find(KIND.icon, (row, column) => {
+    const icon = iconAt(canvas, row, column);
+    return icon && { icon, right: column };
+  });
+  return found.map(({ icon }) => icon);
 }
 
 function iconAt(canvas: Canvas, row: number, column: number): Icon | null {

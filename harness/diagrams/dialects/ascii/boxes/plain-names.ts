@@ -2,7 +2,7 @@ import type { Canvas, Chunk } from '../cells/canvas.ts';
 import { BOTTOM_LEFT, BOTTOM_RIGHT, isHead, KIND, TEE, TOP_LEFT, TOP_RIGHT, VERTICAL } from '../cells/glyphs.ts';
 import { frameSides, frameTop } from '../frames/drawn-frames.ts';
 import { isTime } from '../labels/times.ts';
-import type { Head } from './heads.ts';
+import { headOfName, type Head } from './heads.ts';
 
 const NAME_ROWS_MAX = 4;
 /**
@@ -12,19 +12,7 @@ const NAME_ROWS_MAX = 4;
 const LIFELINE_SHARE = 0.4;
 const LIFELINE_ROWS_MIN = 2;
 
-const CORNERS = new Set([
-  ...TOP_LEFT,
-  ...TOP_RIGHT,
-  ...BOTTOM_LEFT,
-  ...BOTTOM_RIGHT,
-  '╔',
-  '╗',
-  '╚',
-  '╝',
-  '*',
-  '/',
-  '\\',
-]);
+const CORNERS = new Set([...TOP_LEFT, ...TOP_RIGHT, ...BOTTOM_LEFT, ...BOTTOM_RIGHT, ...Array.from('╔╗╚╝*/\\')]);
 
 /**
  * The names directly above the lifelines. `doubtful` lists text that was read as part of a name but may be something
@@ -52,7 +40,7 @@ export function namesAbove(canvas: Canvas): PlainNames {
       continue;
     }
     if (chunks.length === 0) break;
-    const found = namesIn(canvas, columns, row, chunks);
+    const found = namesIn(canvas, columns, chunks);
     const isComplete = names.every(({ length }) => length > 0);
     if (isComplete && isTitle(columns, names, found)) break;
     if (isComplete && found.size === 1) doubtful.push(...found.values());
@@ -62,7 +50,9 @@ export function namesAbove(canvas: Canvas): PlainNames {
       names[index]?.unshift(name);
     }
   }
-  const heads = columns.flatMap((column, index) => headFrom(canvas, column, names[index] ?? []));
+  const heads = names.flatMap(([first, ...rest], index) =>
+    first === undefined ? [] : headOfName(canvas, [first, ...rest], columns[index] ?? null),
+  );
   return { heads, bodyTop, doubtful };
 }
 
@@ -75,12 +65,7 @@ function gapUnderNames(canvas: Canvas, columns: readonly number[], bodyTop: numb
 }
 
 /** Maps lifeline indices to the names on a row. If two texts are above one lifeline, the nearer one is its name. */
-function namesIn(
-  canvas: Canvas,
-  columns: readonly number[],
-  row: number,
-  chunks: readonly Chunk[],
-): ReadonlyMap<number, Chunk> {
+function namesIn(canvas: Canvas, columns: readonly number[], chunks: readonly Chunk[]): ReadonlyMap<number, Chunk> {
   const found = new Map<number, Chunk>();
   for (const chunk of chunks) {
     const name = withoutDecoration(canvas, chunk);
@@ -173,24 +158,6 @@ function withoutDecoration(canvas: Canvas, { row, from, to }: Chunk): Chunk | nu
   return { row, from: start, to: end };
 }
 
-function headFrom(canvas: Canvas, column: number, names: readonly Chunk[]): Head[] {
-  const [first] = names;
-  if (first === undefined) return [];
-  return [
-    {
-      lines: names.map(({ row, from, to }) => canvas.text(row, from, to)),
-      kind: 'participant',
-      top: first.row,
-      bottom: names.at(-1)?.row ?? first.row,
-      left: Math.min(...names.map(({ from }) => from)),
-      right: Math.max(...names.map(({ to }) => to)),
-      tee: column,
-      nameRow: first.row,
-      nameColumn: first.from,
-    },
-  ];
-}
-
 /** The index of a name's lifeline: the one below it, or else the nearest to its center. */
 function nearest(columns: readonly number[], from: number, to: number): number {
   const over = columns.findIndex((column) => from <= column && column <= to);
@@ -214,7 +181,7 @@ export function lifelineColumns(canvas: Canvas): number[] {
   let lastLine = 0;
   for (let row = 0; row < canvas.height; row++) {
     const kinds = canvas.kindsOf(row);
-    inked.push((inked.at(-1) ?? 0) + (kinds.every((kind) => (kind & KIND.blank) !== 0) ? 0 : 1));
+    inked.push((inked.at(-1) ?? 0) + (canvas.isBlankRow(row) ? 0 : 1));
     for (let column = 0; column < kinds.length; column++) {
       if (((kinds[column] ?? 0) & (KIND.vertical | KIND.tee)) === 0) continue;
       if (first[column] === -1) first[column] = row;

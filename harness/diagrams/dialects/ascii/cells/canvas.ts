@@ -11,21 +11,9 @@ export interface Row {
 }
 
 /** The element that a cell has been recognized as. Non-blank cells that are still `free` at the end are reported. */
-export type Owner =
-  | 'free'
-  | 'head'
-  | 'lifeline'
-  | 'footer'
-  | 'frame'
-  | 'note'
-  | 'divider'
-  | 'cross'
-  | 'shaft'
-  | 'crossing'
-  | 'label'
-  | 'outside';
+export type Owner = (typeof OWNERS)[number];
 
-const OWNERS: readonly Owner[] = [
+const OWNERS = [
   'free',
   'head',
   'lifeline',
@@ -38,7 +26,7 @@ const OWNERS: readonly Owner[] = [
   'crossing',
   'label',
   'outside',
-];
+] as const;
 const NUMBER_OF = new Map(OWNERS.map((owner, index) => [owner, index]));
 
 /** A run of unclaimed cells on one row, which may contain single spaces. */
@@ -48,6 +36,28 @@ export interface Chunk {
   /** The last column, inclusive. */
   readonly to: number;
 }
+
+/** A rectangle of cells, including its borders. */
+export interface Rectangle {
+  readonly top: number;
+  readonly bottom: number;
+  readonly left: number;
+  readonly right: number;
+}
+
+/** The top border of a rectangle whose bottom is not known yet. */
+export type TopEdge = Omit<Rectangle, 'bottom'>;
+
+/** A chunk of one cell. */
+export const cellAt = (row: number, column: number): Chunk => ({ row, from: column, to: column });
+
+/** The smallest rectangle around some chunks, which are listed from top to bottom. */
+export const boundsOf = (chunks: readonly Chunk[]): Rectangle => ({
+  top: chunks[0]?.row ?? 0,
+  bottom: chunks.at(-1)?.row ?? 0,
+  left: Math.min(...chunks.map(({ from }) => from)),
+  right: Math.max(...chunks.map(({ to }) => to)),
+});
 
 const NONE = new Uint16Array(0);
 
@@ -116,6 +126,49 @@ export class Canvas {
     return this.#kinds[row] ?? NONE;
   }
 
+  /** Whether one of the cells from..to has any of these `KIND` bits. */
+  has(row: number, from: number, to: number, kinds: number): boolean {
+    for (let column = from; column <= to; column++) if (this.is(row, column, kinds)) return true;
+    return false;
+  }
+
+  /** Whether each of the cells from..to has one of these `KIND` bits. */
+  isAll(row: number, from: number, to: number, kinds: number): boolean {
+    for (let column = from; column <= to; column++) if (!this.is(row, column, kinds)) return false;
+    return true;
+  }
+
+  isBlankRow(row: number): boolean {
+    return this.isAll(row, 0, this.kindsOf(row).length - 1, KIND.blank);
+  }
+
+  /** Whether `─` occurs at or below this row. Hyphens then mean a dashed line. */
+  usesUnicode(top = 0): boolean {
+    return this.rows.slice(top).some(({ glyphs }) => glyphs.includes('─'));
+  }
+
+  /**
+   * Tries `read` at each cell that has one of these `KIND` bits, from row `top` on, and returns what it finds. The
+   * search continues at the right edge of each find, or after it if that edge cannot be `shared` with the next.
+   */
+  find<Found extends { readonly right: number }>(
+    kinds: number,
+    read: (row: number, column: number) => Found | null,
+    { top = 0, shared = false } = {},
+  ): Found[] {
+    const all: Found[] = [];
+    for (let row = top; row < this.height; row++) {
+      const kindsOfRow = this.kindsOf(row);
+      for (let column = 0; column < kindsOfRow.length; column++) {
+        const found = ((kindsOfRow[column] ?? 0) & kinds) === 0 ? null : read(row, column);
+        if (found === null) continue;
+        all.push(found);
+        column = shared ? found.right - 1 : found.right;
+      }
+    }
+    return all;
+  }
+
   ownerAt(row: number, column: number): Owner {
     return OWNERS[this.#owners[row]?.[column] ?? 0] ?? 'free';
   }
@@ -141,7 +194,11 @@ export class Canvas {
     }
   }
 
-  claimBox(top: number, left: number, bottom: number, right: number, owner: Owner): void {
+  claimChunks(chunks: readonly Chunk[], owner: Owner): void {
+    for (const { row, from, to } of chunks) this.claim(row, from, to, owner);
+  }
+
+  claimBox({ top, bottom, left, right }: Rectangle, owner: Owner): void {
     for (let row = top; row <= bottom; row++) this.claim(row, left, right, owner);
   }
 
@@ -150,6 +207,11 @@ export class Canvas {
     const start = Math.max(0, from);
     if (typeof text === 'string') return text.slice(start, Math.max(start, to + 1));
     return this.rows[row]?.glyphs.slice(start, to + 1).join('') ?? '';
+  }
+
+  /** The text of some chunks, separated by spaces. */
+  textOf(chunks: readonly Chunk[]): string {
+    return chunks.map(({ row, from, to }) => this.text(row, from, to)).join(' ');
   }
 
   /**
@@ -208,13 +270,14 @@ export class Canvas {
   }
 
   /** The last column of the chunk that contains this cell. */
-  #runEnd(row: number, column: number): number {
+  #runEnd(row: number, column: number, reach = Infinity): number {
     let to = column;
-    for (;;) {
+    while (to - column < reach) {
       if (this.#isInk(row, to + 1)) to += 1;
       else if (this.isFree(row, to + 1) && this.#isInk(row, to + 2)) to += 2;
-      else return to;
+      else break;
     }
+    return to;
   }
 
   /** The first chunk with a cell between `left` and `right`, limited to `reach` columns in each direction. */
@@ -222,13 +285,8 @@ export class Canvas {
     let start = left;
     while (start <= right && !this.#isInk(row, start)) start++;
     if (start > right) return null;
-    let [from, to] = [start, start];
+    let from = start;
     while (start - from < reach && this.#goesOn(row, from)) from -= this.#isInk(row, from - 1) ? 1 : 2;
-    while (to - start < reach) {
-      if (this.#isInk(row, to + 1)) to += 1;
-      else if (this.isFree(row, to + 1) && this.#isInk(row, to + 2)) to += 2;
-      else break;
-    }
-    return { row, from, to };
+    return { row, from, to: this.#runEnd(row, start, reach) };
   }
 }

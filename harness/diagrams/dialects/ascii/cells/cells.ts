@@ -1,7 +1,7 @@
 import { withPlainFrames } from '../frames/sign-frames.ts';
-import { straighten } from '../straighten/straighten.ts';
-import { Canvas, type Chunk, type Row } from './canvas.ts';
-import { codePointWidth, graphemeWidth } from './display-width.ts';
+import { straighten, type Straightened } from '../straighten/straighten.ts';
+import { Canvas, type Row } from './canvas.ts';
+import { codePointWidth, graphemesOf, graphemeWidth } from './display-width.ts';
 import { isStem, VERTICAL } from './glyphs.ts';
 import { withPlainShafts } from './odd-shafts.ts';
 import { withStraightReplies } from './reply-hooks.ts';
@@ -18,11 +18,7 @@ export interface Cells {
   readonly firstRow: number;
   readonly firstRowShift: number;
   /** The grid with its lifelines aligned, or null if no row is out of line. */
-  readonly straightened: {
-    readonly canvas: Canvas;
-    readonly moved: readonly number[];
-    readonly ambiguous: readonly Chunk[];
-  } | null;
+  readonly straightened: (Omit<Straightened, 'rows'> & { readonly canvas: Canvas }) | null;
 }
 
 /**
@@ -139,7 +135,6 @@ const isSimple = (line: string): boolean =>
   /^[\t\u0020-\u02ff\u2010-\u2027\u2190-\u2319\u2400-\u25fc\u3001-\u3029\u3041-\u3096\u30a0-\u30ff\u4e00-\u9fff\uac00-\ud7a3]*$/.test(
     line,
   );
-const segmenter = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
 
 /**
  * Lays out the rows. Rows on which all width models agree fix the columns, and each other row uses the model that fits
@@ -203,8 +198,6 @@ const skippedLength = (line: string, prefix: string | null): number => {
   const match = prefix === null ? null : PREFIX.exec(line);
   return match?.[1] === prefix ? match[0].length : 0;
 };
-
-const graphemesOf = (line: string): readonly string[] => Array.from(segmenter.segment(line), ({ segment }) => segment);
 
 function columnsOf(glyph: string, model: WidthModel): number {
   if (model === 'utf16') return glyph.length;

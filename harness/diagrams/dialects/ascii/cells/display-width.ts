@@ -2,15 +2,12 @@ import { eastAsianWidth } from 'get-east-asian-width';
 
 const segmenter = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
 
+export const graphemesOf = (text: string): readonly string[] =>
+  Array.from(segmenter.segment(text), ({ segment }) => segment);
+
 /** Splits a text into terminal columns. The second column of a wide character is the empty string. */
-export function cellsOf(text: string): readonly string[] {
-  const cells: string[] = [];
-  for (const { segment } of segmenter.segment(text)) {
-    cells.push(segment);
-    if (graphemeWidth(segment) === 2) cells.push('');
-  }
-  return cells;
-}
+export const cellsOf = (text: string): readonly string[] =>
+  graphemesOf(text).flatMap((grapheme) => (graphemeWidth(grapheme) === 2 ? [grapheme, ''] : grapheme));
 
 /** An emoji presentation selector or a joiner makes the whole cluster wide. */
 export const graphemeWidth = (grapheme: string): 1 | 2 =>

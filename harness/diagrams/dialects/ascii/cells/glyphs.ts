@@ -67,6 +67,9 @@ export const KIND = {
   /** The corner of a frame. Frames allow more corner characters than boxes do. */
   frameTopLeft: 32,
   frameTopRight: 64,
+  frameBottomLeft: 16384,
+  /** A cell of a frame's left or right border, including its junctions. */
+  frameSide: 32768,
   /** The side of a frame: a vertical line, or `║`. */
   wall: 128,
   /** A cell of a frame's upper or lower border. */
@@ -75,10 +78,16 @@ export const KIND = {
   box: 512,
   icon: 1024,
   frame: 2048,
-  solid: 4096,
   /** A vertical line, or a corner or junction that connects to one. */
   stem: 8192,
+  /** A junction, or the `+` that stands for one. */
+  joint: 4096,
 } as const;
+
+/** The `KIND` bits of a lifeline, of the side of a box, and of its upper or lower border. */
+export const LIFELINE = KIND.vertical | KIND.tee;
+export const BOX_SIDE = KIND.vertical | KIND.joint;
+export const BOX_BORDER = KIND.horizontal | KIND.joint;
 
 const FRAME_TOP_LEFT = [...TOP_LEFT, ...setOf('╔*/')];
 const FRAME_TOP_RIGHT = [...TOP_RIGHT, ...setOf('╗*\\')];
@@ -92,13 +101,15 @@ for (const [glyphs, kind] of [
   [TEE, KIND.tee | KIND.border],
   [HORIZONTAL, KIND.horizontal | KIND.border],
   ['+.', KIND.border],
+  [[...TEE, '+'], KIND.joint],
   [TOP_LEFT, KIND.topLeft],
   [FRAME_TOP_LEFT, KIND.frameTopLeft],
   [FRAME_TOP_RIGHT, KIND.frameTopRight],
+  [[...BOTTOM_LEFT, ...setOf('╚*\\')], KIND.frameBottomLeft],
+  [[...VERTICAL, ...TEE, ...setOf('║+╟╠╢╣')], KIND.frameSide],
   [[...TOP_LEFT, '|'], KIND.box],
   ['┌/|+', KIND.icon],
   ['╔,_', KIND.frame],
-  [SOLID, KIND.solid],
   [[...VERTICAL, ...TEE, ...setOf('║╔╗╟╠╣┌┐└┘╭╮╰╯+')], KIND.stem],
 ] as const)
   for (const glyph of glyphs) KINDS[glyph.charCodeAt(0)] = (KINDS[glyph.charCodeAt(0)] ?? 0) | kind;
@@ -110,3 +121,6 @@ export const kindsOf = (glyph: string): number => (glyph.length === 1 ? (KINDS[g
 export const isStem = (glyph: string): boolean => (kindsOf(glyph) & KIND.stem) !== 0;
 
 export const isHead = (glyph: string): boolean => HEAD_LEFT.has(glyph) || HEAD_RIGHT.has(glyph);
+
+/** Whether a text has a letter or a digit. */
+export const hasLetter = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);

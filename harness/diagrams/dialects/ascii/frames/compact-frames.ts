@@ -1,7 +1,7 @@
 import type { FragmentKind } from '../../../diagram/index.ts';
-import type { Canvas } from '../cells/canvas.ts';
-import { KIND, VERTICAL } from '../cells/glyphs.ts';
-import type { Reports } from '../reports.ts';
+import { cellAt, type Canvas, type Rectangle } from '../cells/canvas.ts';
+import { hasLetter, KIND, VERTICAL } from '../cells/glyphs.ts';
+import { frameText, runEnd, showsLifeline, topOf, type FrameSetting, type Grid } from './frame-search.ts';
 import type { Frame, FrameOperand } from './frames.ts';
 
 /**
@@ -43,51 +43,31 @@ const ASCII: Style = {
   foot: /^!_+\//,
 };
 
-const KEYWORDS: ReadonlyMap<string, FragmentKind> = new Map([
-  ['alt', 'alt'],
-  ['opt', 'opt'],
-  ['loop', 'loop'],
-  ['par', 'par'],
-  ['critical', 'critical'],
-  ['break', 'break'],
-  ['group', 'group'],
-  ['partition', 'group'],
-]);
+const FRAGMENTS: readonly FragmentKind[] = ['alt', 'opt', 'loop', 'par', 'critical', 'break', 'group'];
+const kindNamed = (word: string): FragmentKind | undefined =>
+  word === 'partition' ? 'group' : FRAGMENTS.find((kind) => kind === word);
 
-interface Extent {
+interface Extent extends Rectangle {
   readonly style: Style;
-  readonly top: number;
-  readonly left: number;
-  readonly right: number;
-  readonly bottom: number;
   /** The name in the top border of a partition, or null for other frames. */
   readonly name: string | null;
 }
 
-interface Setting {
-  readonly canvas: Canvas;
-  readonly columns: ReadonlySet<number>;
-  /** The columns of the tabs' right edges, which extend downwards and show through text like lifelines. */
-  readonly tabs: Set<number>;
-  readonly reports: Reports;
+interface Setting extends FrameSetting {
+  /** The columns of the lifelines and of the tabs' right edges, which extend downwards and show through text too. */
+  readonly lines: Set<number>;
 }
 
 /** Finds and claims frames in this style. A frame without a tab is reported. */
-export function readCompactFrames(canvas: Canvas, columns: ReadonlySet<number>, reports: Reports): Frame[] {
-  const frames: Frame[] = [];
-  const setting = { canvas, columns, tabs: new Set<number>(), reports };
-  for (let row = 0; row < canvas.height; row++) {
-    const kinds = canvas.kindsOf(row);
-    for (let column = 0; column < kinds.length; column++) {
-      if (((kinds[column] ?? 0) & KIND.frame) === 0) continue;
-      const extent = extentAt(setting, row, column);
-      if (extent === null) continue;
-      const frame = extent.name === null ? readFrame(setting, extent) : readPartition(setting, extent, extent.name);
-      if (frame !== null) frames.push(frame);
-      column = extent.right;
-    }
-  }
-  return frames;
+export function readCompactFrames(given: FrameSetting): Frame[] {
+  const setting = { ...given, lines: new Set(given.columns) };
+  const found = given.canvas.find(KIND.frame, (row, column) => {
+    const extent = extentAt(setting, row, column);
+    if (extent === null) return null;
+    const frame = extent.name === null ? readFrame(setting, extent) : readPartition(setting, extent, extent.name);
+    return { frame, right: extent.right };
+  });
+  return found.flatMap(({ frame }) => frame ?? []);
 }
 
 function extentAt(setting: Setting, top: number, left: number): Extent | null {
@@ -118,11 +98,7 @@ function upperBorder(
   left: number,
 ): { readonly right: number; readonly name: string | null } | null {
   const { canvas } = setting;
-  const lineEnd = (from: number): number => {
-    let column = from;
-    while (column < canvas.width && style.top.includes(canvas.at(top, column))) column++;
-    return column;
-  };
+  const lineEnd = (from: number): number => runEnd(canvas, top, from, style.top);
   const first = lineEnd(left + 1);
   // A gap of one cell does not end the border.
   const behind = canvas.isBlank(top, first) && first > left + 1 ? lineEnd(first + 1) : first;
@@ -143,33 +119,24 @@ function upperBorder(
   const offCentre = Math.abs(first - left - (right - last));
   if (canvas.at(top, right) !== style.topRight || right === last + 1 || offCentre > 1) return null;
   const name = textOf(setting, top, first, last);
-  const isName = /[\p{L}\p{N}]/u.test(name) && !KEYWORDS.has(name.split(' ')[0]?.toLowerCase() ?? '');
+  const isName = hasLetter(name) && kindNamed(name.split(' ')[0]?.toLowerCase() ?? '') === undefined;
   return isName ? { right, name } : null;
 }
 
 /** The maximum length of a partition's name. */
 const NAME_MAX = 120;
 
-const isBlankOrLine = ({ canvas, columns }: Setting, row: number, column: number): boolean =>
-  canvas.isBlank(row, column) || (columns.has(column) && VERTICAL.has(canvas.at(row, column)));
+const isBlankOrLine = (grid: Grid, row: number, column: number): boolean =>
+  grid.canvas.isBlank(row, column) || showsLifeline(grid, row, column);
+
+const textOf = ({ canvas, lines }: Setting, row: number, from: number, to: number): string =>
+  frameText({ canvas, columns: lines }, row, from, to);
 
 function readPartition(setting: Setting, extent: Extent, name: string): Frame {
   const { top, left, right, bottom } = extent;
   claimFrame(setting, extent, []);
-  setting.reports.add(
-    'ASC146',
-    { row: top, from: left, to: right },
-    'this frame has a name, but no kind; read as a group',
-  );
-  return {
-    keyword: name,
-    kind: 'group',
-    top,
-    bottom,
-    left,
-    right,
-    operands: [{ guard: name, row: top + 1, column: left }],
-  };
+  setting.reports.add('ASC146', topOf(extent), 'this frame has a name, but no kind; read as a group');
+  return { kind: 'group', top, bottom, left, right, operands: [{ guard: name, row: top + 1, column: left }] };
 }
 
 function readFrame(setting: Setting, extent: Extent): Frame | null {
@@ -181,7 +148,7 @@ function readFrame(setting: Setting, extent: Extent): Frame | null {
     if (style === UNICODE) return null;
     reports.add(
       'ASC132',
-      { row: top, from: left, to: right },
+      topOf(extent),
       'this frame is drawn around lifelines, but does not say what kind of frame it is',
     );
     claimFrame(setting, extent, []);
@@ -190,7 +157,7 @@ function readFrame(setting: Setting, extent: Extent): Frame | null {
   const tab = left + foot[0].length - 1;
   const text = textOf(setting, top + 1, left + 1, tab - (style === ASCII ? 0 : 1));
   const [word = '', ...rest] = text.split(' ');
-  const kind = KEYWORDS.get(word);
+  const kind = kindNamed(word);
   // Leave older versions' frames to `readFrames`. Their guard follows the tab, whose edge does not reach the bottom
   // border.
   if (kind === undefined && (text === '' || (style === UNICODE && canvas.at(bottom, tab) !== '╧'))) return null;
@@ -202,9 +169,9 @@ function readFrame(setting: Setting, extent: Extent): Frame | null {
   const guard = kind === undefined ? text : rest.join(' ');
   // A fragment without a guard is drawn with the word null.
   const first: FrameOperand = { guard: guard === 'null' ? '' : guard, row: top + 1, column: left + 2 };
-  setting.tabs.add(tab);
+  setting.lines.add(tab);
   const operands = [first, ...separators.map((row) => ({ guard: guardIn(setting, extent, row), row, column: left }))];
-  return { keyword: word.toUpperCase(), kind: kind ?? 'group', top, bottom, left, right, operands };
+  return { kind: kind ?? 'group', top, bottom, left, right, operands };
 }
 
 const separatorRows = (canvas: Canvas, { style, top, bottom, left }: Extent): number[] => {
@@ -223,16 +190,6 @@ function guardIn(setting: Setting, { style, left, right }: Extent, row: number):
   return text.slice(0, end).replace(new RegExp(`^[ ${style.dash}]+`), '');
 }
 
-/** The text of a range of cells, without the lifelines and tab edges that show through its spaces. */
-function textOf({ canvas, columns, tabs }: Setting, row: number, from: number, to: number): string {
-  let text = '';
-  for (let column = from; column <= to; column++) {
-    const glyph = canvas.at(row, column);
-    text += (columns.has(column) || tabs.has(column)) && VERTICAL.has(glyph) ? ' ' : glyph;
-  }
-  return text.replace(/\s+/g, ' ').trim();
-}
-
 function claimFrame(
   { canvas, reports }: Setting,
   { style, top, bottom, left, right, name }: Extent,
@@ -241,14 +198,10 @@ function claimFrame(
   for (const row of [top, bottom, ...separators]) canvas.claim(row, left, right, 'frame');
   const hole = canvas.text(top, left, right).indexOf(' ');
   if (hole >= 0 && name === null)
-    reports.add(
-      'ASC129',
-      { row: top, from: left + hole, to: left + hole },
-      'this frame has a hole in its upper border here',
-    );
+    reports.add('ASC129', cellAt(top, left + hole), 'this frame has a hole in its upper border here');
   for (let row = top + 1; row < bottom; row++) {
     if (canvas.isBlank(row, left))
-      reports.add('ASC129', { row, from: left, to: left }, 'this frame has a hole in its left border here');
+      reports.add('ASC129', cellAt(row, left), 'this frame has a hole in its left border here');
     canvas.claim(row, left, left, 'frame');
     if (canvas.at(row, right) === style.side) canvas.claim(row, right, right, 'frame');
   }

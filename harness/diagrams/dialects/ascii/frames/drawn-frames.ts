@@ -1,7 +1,16 @@
-import type { FragmentKind } from '../../../diagram/index.ts';
-import type { Canvas } from '../cells/canvas.ts';
-import { BOTTOM_LEFT, BOTTOM_RIGHT, HORIZONTAL, isHead, KIND, TEE, TOP_LEFT, VERTICAL } from '../cells/glyphs.ts';
-import type { Reports } from '../reports.ts';
+import { append, countWhile, type FragmentKind } from '../../../diagram/index.ts';
+import { cellAt, type Canvas, type Chunk, type Rectangle, type TopEdge } from '../cells/canvas.ts';
+import { BOTTOM_RIGHT, isHead, KIND, kindsOf, VERTICAL } from '../cells/glyphs.ts';
+import {
+  budgetFor,
+  claimText,
+  CORNERS_MAX,
+  HIDDEN_ROWS_MAX,
+  showsLifeline,
+  type Budget,
+  type FrameSetting,
+  type Grid,
+} from './frame-search.ts';
 import type { Frame, FrameOperand } from './frames.ts';
 
 /**
@@ -9,50 +18,31 @@ import type { Frame, FrameOperand } from './frames.ts';
  * border (`┌─[alt ok]───┐`, `┌alt [ok]───┐`, `+-- loop retry --+`) or in the first row (`│ alt │ [ok]`). Horizontal
  * lines separate the operands, with the guard in the line (`├┈[no]┈┈┈┤`) or in the row below it.
  */
-interface Outline {
-  readonly top: number;
-  readonly bottom: number;
-  readonly left: number;
-  readonly right: number;
+interface Outline extends Rectangle {
   /** The text in the top border. */
   readonly title: string;
   readonly separators: readonly { readonly row: number; readonly text: string }[];
 }
 
 /** The keywords that a frame can start with. A frame with any other word is an error. */
-const KEYWORDS: ReadonlyMap<string, FragmentKind> = new Map([
-  ['alt', 'alt'],
-  ['opt', 'opt'],
-  ['loop', 'loop'],
-  ['par', 'par'],
-  ['par_over', 'par_over'],
-  ['critical', 'critical'],
-  ['break', 'break'],
-  ['rect', 'rect'],
-  ['group', 'group'],
-  ['ref', 'ref'],
-]);
+const FRAGMENTS: readonly FragmentKind[] = [
+  'alt',
+  'opt',
+  'loop',
+  'par',
+  'par_over',
+  'critical',
+  'break',
+  'rect',
+  'group',
+  'ref',
+];
+const KEYWORDS = new Map<string | undefined, FragmentKind>(FRAGMENTS.map((kind) => [kind, kind]));
 
-/** The number of consecutive rows in which arrows may hide the left border before the frame counts as broken. */
-const HIDDEN_ROWS_MAX = 3;
-const CORNERS_MAX = 8;
-/** The search budget: steps per cell of the diagram, plus a minimum. Only deliberately slow input exceeds it. */
-const STEPS_PER_CELL = 3;
-const STEPS_MIN = 50_000;
-
-const CORNER_TOP_LEFT = new Set([...TOP_LEFT, '╔', '*', '/']);
-const CORNER_BOTTOM_LEFT = new Set([...BOTTOM_LEFT, '╚', '*', '\\']);
 const CORNER_BOTTOM_RIGHT = new Set([...BOTTOM_RIGHT, '╝', '*', '/']);
 
-const isWall = (glyph: string): boolean => VERTICAL.has(glyph) || glyph === '║';
-const isSide = (glyph: string): boolean => isWall(glyph) || TEE.has(glyph) || '+╟╠╢╣'.includes(glyph);
-const isBorder = (glyph: string): boolean => HORIZONTAL.has(glyph) || TEE.has(glyph) || '+.'.includes(glyph);
-
-/**
- * Bit flags for the roles that a glyph can have at the left or right edge of a frame. This is the most frequent lookup.
- */
-const [SIDE, BORDER, CORNER_LEFT, CORNER_RIGHT] = [1, 2, 4, 8];
-const OTHER_EDGES = ['║', '+', '.', '╟', '╠', '╢', '╣'];
+const isWall = (glyph: string): boolean => (kindsOf(glyph) & KIND.wall) !== 0;
+const isBorder = (glyph: string): boolean => (kindsOf(glyph) & KIND.border) !== 0;
 
 /** Whether a lifeline crosses a border at this cell: `+--|--`. */
 const passesAt = (canvas: Canvas, columns: ReadonlySet<number>, row: number, column: number): boolean =>
@@ -60,22 +50,6 @@ const passesAt = (canvas: Canvas, columns: ReadonlySet<number>, row: number, col
   VERTICAL.has(canvas.at(row, column)) &&
   isBorder(canvas.at(row, column - 1)) &&
   isBorder(canvas.at(row, column + 1));
-
-const EDGES = new Uint8Array(0x10000);
-for (const glyph of [
-  ...VERTICAL,
-  ...TEE,
-  ...HORIZONTAL,
-  ...CORNER_BOTTOM_LEFT,
-  ...CORNER_BOTTOM_RIGHT,
-  ...OTHER_EDGES,
-]) {
-  const bits = (isSide(glyph) ? SIDE : 0) | (isBorder(glyph) ? BORDER : 0);
-  const corners =
-    (CORNER_BOTTOM_LEFT.has(glyph) ? CORNER_LEFT : 0) | (CORNER_BOTTOM_RIGHT.has(glyph) ? CORNER_RIGHT : 0);
-  EDGES[glyph.charCodeAt(0)] = bits | corners;
-}
-const edgeOf = (glyph: string): number => (glyph.length === 1 ? (EDGES[glyph.charCodeAt(0)] ?? 0) : 0);
 
 /**
  * Lookup tables for one row. For each column, `next…` is the nearest matching cell at or after it, and `last…` at or
@@ -99,31 +73,15 @@ interface RowTable {
   readonly nextBreak: Int16Array;
 }
 
-/** Caches the table of each row, because the search queries the same rows with many column ranges. */
-class RowTables {
-  readonly #canvas: Canvas;
-  readonly #columns: ReadonlySet<number>;
-  readonly #rows = new Map<number, RowTable>();
+/** The table of a row. It is cached, because the search queries the same rows with many column ranges. */
+const tableAt = ({ canvas, columns, tables }: Search, row: number): RowTable =>
+  (tables[row] ??= tableOf(canvas, columns, row));
 
-  constructor(canvas: Canvas, columns: ReadonlySet<number>) {
-    this.#canvas = canvas;
-    this.#columns = columns;
-  }
-
-  of(row: number): RowTable {
-    const known = this.#rows.get(row);
-    if (known !== undefined) return known;
-    const table = tableOf(this.#canvas, this.#columns, row);
-    this.#rows.set(row, table);
-    return table;
-  }
-
-  /** The first and last gap cell between two columns, inclusive, or null if there is none. */
-  gapsBetween(row: number, from: number, to: number): readonly [number, number] | null {
-    const { nextGap, lastGap } = this.of(row);
-    const first = nextGap[from] ?? Infinity;
-    return first > to || first === nextGap.length - 1 ? null : [first, lastGap[to] ?? first];
-  }
+/** The first and last gap cell between two columns, inclusive, or null if there is none. */
+function gapsBetween(search: Search, row: number, from: number, to: number): readonly [number, number] | null {
+  const { nextGap, lastGap } = tableAt(search, row);
+  const first = nextGap[from] ?? Infinity;
+  return first > to || first === nextGap.length - 1 ? null : [first, lastGap[to] ?? first];
 }
 
 /** Bit flags that classify a cell for `RowTable`. */
@@ -182,11 +140,8 @@ const stopAt = (canvas: Canvas, row: number, column: number): number =>
   canvas.is(row, column, KIND.wall) && '│|║'.includes(canvas.at(row, column)) ? IS_STOP : 0;
 
 /** Finds and claims the frames below the headers. A frame that is not closed or has no keyword is reported. */
-export function readDrawnFrames(
-  canvas: Canvas,
-  { bodyTop, columns }: { readonly bodyTop: number; readonly columns: ReadonlySet<number> },
-  reports: Reports,
-): Frame[] {
+export function readDrawnFrames(setting: FrameSetting, bodyTop: number): Frame[] {
+  const { canvas, columns, reports } = setting;
   const frames: Frame[] = [];
   const search = searchOf(canvas, columns);
   const { budget } = search;
@@ -204,7 +159,7 @@ export function readDrawnFrames(
         reports.add('ASC130', { row, from: column, to: found.right }, `this frame has no ${found.lacks}`);
         claimOpenFrame(search, { top: row, left: column, right: found.right });
       } else {
-        const frame = toFrame({ canvas, columns, reports }, found);
+        const frame = toFrame(setting, found);
         if (frame === null) continue;
         if (!isCorner)
           reports.add('ASC154', { row, from: column, to: found.right }, 'this frame has no upper left corner');
@@ -214,7 +169,7 @@ export function readDrawnFrames(
     }
   }
   if (budget.steps <= 0) {
-    const cells = { row: bodyTop, from: 0, to: 0 };
+    const cells = cellAt(bodyTop, 0);
     reports.add('ASC133', cells, 'there are too many corners here to find the frames among them');
   }
   return frames;
@@ -222,21 +177,19 @@ export function readDrawnFrames(
 
 // -------------------------------------------------------------------------------------------------------------- outlines
 
-interface Search {
-  readonly canvas: Canvas;
-  readonly columns: ReadonlySet<number>;
+interface Search extends Grid {
   /** The lifelines from left to right. */
   readonly lifelines: readonly number[];
-  readonly tables: RowTables;
-  readonly budget: { steps: number };
+  readonly tables: RowTable[];
+  readonly budget: Budget;
 }
 
 const searchOf = (canvas: Canvas, columns: ReadonlySet<number>): Search => ({
   canvas,
   columns,
   lifelines: [...columns].sort((a, b) => a - b),
-  tables: new RowTables(canvas, columns),
-  budget: { steps: STEPS_MIN + STEPS_PER_CELL * canvas.cells },
+  tables: [],
+  budget: budgetFor(canvas),
 });
 
 /**
@@ -251,17 +204,13 @@ export interface FrameSides {
 /** Selects the columns of `maybe` whose vertical lines are entirely the sides of closed frames with a keyword. */
 export function frameSides(canvas: Canvas, lifelines: ReadonlySet<number>, maybe: ReadonlySet<number>): FrameSides {
   const search = searchOf(canvas, lifelines);
-  const sides = new Map<number, { readonly top: number; readonly bottom: number }[]>();
+  const sides = new Map<number, Outline[]>();
   for (let row = 0; row < canvas.height; row++) {
     for (const left of maybe) {
-      if (!CORNER_TOP_LEFT.has(canvas.at(row, left))) continue;
+      if (!canvas.is(row, left, KIND.frameTopLeft)) continue;
       const found = outlineAt(search, row, left);
       if (found === null || 'lacks' in found || !hasKeyword(search, found)) continue;
-      for (const column of [left, found.right]) {
-        const known = sides.get(column);
-        if (known === undefined) sides.set(column, [found]);
-        else known.push(found);
-      }
+      for (const column of [left, found.right]) append(sides, column, found);
     }
   }
   const own = [...sides].filter(([column, frames]) => {
@@ -292,9 +241,9 @@ export function frameTop(canvas: Canvas, lifelines: ReadonlySet<number>, from: n
   return to;
 }
 
-function hasKeyword(setting: Omit<Setting, 'reports'>, outline: Outline): boolean {
+function hasKeyword(setting: Grid, outline: Outline): boolean {
   const text = outline.title === '' ? tabText(setting, outline)?.text : outline.title;
-  return KEYWORDS.has(keywordOf(text ?? '')?.word ?? '');
+  return KEYWORDS.has(keywordOf(text ?? '')?.word);
 }
 
 function outlineAt(search: Search, top: number, left: number): Outline | OpenFrame | null {
@@ -312,17 +261,16 @@ function outlineAt(search: Search, top: number, left: number): Outline | OpenFra
     // Where a lifeline crosses an ASCII border it looks like a corner.
     if (title === null || (columns.has(right) && !endsAtLifeline(search, { top, left, right }))) continue;
     const rest = lowerPart(search, { top, left, right });
-    if (rest !== null && (columns.has(left) || columns.has(right))) return { top, left, right, title, ...rest };
-    if (rest !== null && holdsLifeline(search, { top, left, right, bottom: rest.bottom }))
-      return { top, left, right, title, ...rest };
-    if (KEYWORDS.has(keywordOf(title)?.word ?? '')) broken ??= right;
+    const outline = rest && { top, left, right, title, ...rest };
+    if (outline !== null && (columns.has(left) || columns.has(right) || holdsLifeline(search, outline))) return outline;
+    if (KEYWORDS.has(keywordOf(title)?.word)) broken ??= right;
   }
   if (columns.has(left)) return null;
   return broken === null ? null : { lacks: 'lower border', right: broken };
 }
 
 /** Whether a top border with a keyword ends at a lifeline that serves as its side, rather than just crossing it. */
-const endsAtLifeline = (search: Search, { top, left, right }: Corner): boolean =>
+const endsAtLifeline = (search: Search, { top, left, right }: TopEdge): boolean =>
   beginsWithKeyword(search, top, left) && !isBorder(search.canvas.at(top, right + 1));
 
 /** A frame that has a keyword but lacks a border or corner. */
@@ -333,7 +281,7 @@ interface OpenFrame {
 
 /** Finds a top border with a keyword that spans lifelines but has only one side below it. */
 function openFrameAt(search: Search, top: number, left: number): OpenFrame | null {
-  const { canvas, columns, lifelines, budget } = search;
+  const { canvas, columns, budget } = search;
   if (!canvas.is(top, left + 1, KIND.horizontal) || !beginsWithKeyword(search, top, left)) return null;
   const hasLeft = canvas.is(top + 1, left, KIND.wall);
   const { length } = canvas.kindsOf(top);
@@ -342,12 +290,16 @@ function openFrameAt(search: Search, top: number, left: number): OpenFrame | nul
     if (!canvas.is(top, right, KIND.frameTopRight) || columns.has(right)) continue;
     tried++;
     if (hasLeft === canvas.is(top + 1, right, KIND.wall)) continue;
-    const isAround = countUpTo(lifelines, left) < countUpTo(lifelines, right - 1);
+    const isAround = spansLifeline(search, left, right);
     const title = isAround ? titleOf(search, top, left, right) : null;
-    if (title !== null && KEYWORDS.has(keywordOf(title)?.word ?? ''))
+    if (title !== null && KEYWORDS.has(keywordOf(title)?.word))
       return { lacks: hasLeft ? 'right border' : 'left border', right };
   }
   return null;
+}
+
+function spansLifeline({ lifelines }: Search, left: number, right: number): boolean {
+  return (lifelines[countWhile(lifelines, (column) => column <= left)] ?? right) < right;
 }
 
 /** Whether a frame's top left corner is missing here: a space with a border to its right and a side below it. */
@@ -359,14 +311,14 @@ const lacksCorner = (canvas: Canvas, row: number, column: number): boolean =>
 
 /** Finds a top border with a keyword that spans lifelines and has both sides, but lacks one corner. */
 function cornerlessFrameAt(search: Search, top: number, left: number): OpenFrame | null {
-  const { canvas, columns, lifelines, budget } = search;
+  const { canvas, columns, budget } = search;
   if (!canvas.is(top + 1, left, KIND.wall) || columns.has(left) || !beginsWithKeyword(search, top, left)) return null;
   let right = left + 1;
   while (!canvas.isBlank(top, right) || !canvas.isBlank(top, right + 1)) right++;
   budget.steps -= right - left;
   const hasCorner = canvas.is(top, right - 1, KIND.frameTopRight);
   if (hasCorner) right--;
-  const isAround = countUpTo(lifelines, left) < countUpTo(lifelines, right - 1);
+  const isAround = spansLifeline(search, left, right);
   if (!isAround || columns.has(right) || !canvas.is(top + 1, right, KIND.wall)) return null;
   return { lacks: hasCorner ? 'upper left corner' : 'upper right corner', right };
 }
@@ -374,8 +326,9 @@ function cornerlessFrameAt(search: Search, top: number, left: number): OpenFrame
 /**
  * Whether the first text in a border starts with a keyword. This cheap test avoids searching for most second corners.
  */
-function beginsWithKeyword({ canvas, tables }: Search, top: number, left: number): boolean {
-  const { nextText, nextInk } = tables.of(top);
+function beginsWithKeyword(search: Search, top: number, left: number): boolean {
+  const { canvas } = search;
+  const { nextText, nextInk } = tableAt(search, top);
   const first = nextInk[nextText[left + 1] ?? canvas.width] ?? canvas.width;
   const word = /^\[? ?([a-z_]+)/i.exec(canvas.text(top, first, first + KEYWORD_LENGTH_MAX))?.[1];
   return KEYWORDS.has(word?.toLowerCase() ?? '');
@@ -383,8 +336,8 @@ function beginsWithKeyword({ canvas, tables }: Search, top: number, left: number
 const KEYWORD_LENGTH_MAX = 12;
 
 /** Claims the borders that an incomplete frame does have, so that it causes only one error. */
-function claimOpenFrame(search: Search, { top, left, right }: Corner): void {
-  const { canvas, columns, tables } = search;
+function claimOpenFrame(search: Search, { top, left, right }: TopEdge): void {
+  const { canvas, columns } = search;
   canvas.claim(top, left, right, 'frame');
   let bottom = top;
   for (const column of [left, right]) {
@@ -398,14 +351,14 @@ function claimOpenFrame(search: Search, { top, left, right }: Corner): void {
     }
   }
   const isThrough = (row: number): boolean =>
-    canvas.is(row, left + 1, KIND.horizontal) && tables.gapsBetween(row, left + 1, right - 1) === null;
+    canvas.is(row, left + 1, KIND.horizontal) && gapsBetween(search, row, left + 1, right - 1) === null;
   for (let row = top + 1; row <= bottom; row++) {
     const isAtSide = [left, right].some((column) => canvas.ownerAt(row, column) === 'frame');
     if (isAtSide && canvas.is(row, right - 1, KIND.horizontal) && isThrough(row))
       canvas.claim(row, left, right, 'frame');
   }
   const end = bottom + 1;
-  const isFoot = CORNER_BOTTOM_LEFT.has(canvas.at(end, left)) || CORNER_BOTTOM_RIGHT.has(canvas.at(end, right));
+  const isFoot = canvas.is(end, left, KIND.frameBottomLeft) || CORNER_BOTTOM_RIGHT.has(canvas.at(end, right));
   if (isFoot && isThrough(end)) canvas.claim(end, left, right, 'frame');
 }
 
@@ -415,8 +368,9 @@ const isInWord = (canvas: Canvas, row: number, column: number): boolean =>
   /^[\p{L}\p{N}][\p{L}\p{N}]$/u.test(canvas.at(row, column - 1) + canvas.at(row, column + 1));
 
 /** The text in a border, or the empty string if it has none. Returns null if the cells are not a border. */
-function titleOf({ canvas, tables }: Search, row: number, left: number, right: number): string | null {
-  const { nextGap, nextText, lastText, nextInk, lastInk, nextStop, nextBreak } = tables.of(row);
+function titleOf(search: Search, row: number, left: number, right: number): string | null {
+  const { canvas } = search;
+  const { nextGap, nextText, lastText, nextInk, lastInk, nextStop, nextBreak } = tableAt(search, row);
   const [from, to] = [nextText[left + 1] ?? right, lastText[right - 1] ?? left];
   if (from >= right) return '';
   // A dashed border has only single spaces between its dashes.
@@ -434,11 +388,8 @@ function titleOf({ canvas, tables }: Search, row: number, left: number, right: n
 /**
  * Whether a lifeline is visible inside the rectangle. That distinguishes a frame from a note, which hides lifelines.
  */
-function holdsLifeline(
-  { canvas, lifelines, budget }: Search,
-  { top, bottom, left, right }: Corner & { readonly bottom: number },
-): boolean {
-  for (let index = countUpTo(lifelines, left); index < lifelines.length; index++) {
+function holdsLifeline({ canvas, lifelines, budget }: Search, { top, bottom, left, right }: Rectangle): boolean {
+  for (let index = countWhile(lifelines, (column) => column <= left); index < lifelines.length; index++) {
     const column = lifelines[index] ?? right;
     if (column >= right) return false;
     for (let row = top + 1; row < bottom; row++) {
@@ -452,38 +403,23 @@ function holdsLifeline(
   return false;
 }
 
-/** Counts the numbers in a sorted list that are at most `limit`. */
-function countUpTo(sorted: readonly number[], limit: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((sorted[middle] ?? limit) <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-interface Corner {
-  readonly top: number;
-  readonly left: number;
-  readonly right: number;
-}
-
-function lowerPart(search: Search, { top, left, right }: Corner): Pick<Outline, 'bottom' | 'separators'> | null {
+function lowerPart(search: Search, { top, left, right }: TopEdge): Pick<Outline, 'bottom' | 'separators'> | null {
   const { canvas, columns, budget } = search;
   // If a lifeline serves as a side, it continues below the frame.
   const isOpenBelow = columns.has(left) || columns.has(right);
   const separators: { row: number; text: string }[] = [];
   for (let row = top + 1, hidden = 0; row < canvas.height && hidden <= HIDDEN_ROWS_MAX && budget.steps > 0; row++) {
     budget.steps--;
-    const start = edgeOf(canvas.at(row, left));
-    const end = edgeOf(canvas.at(row, right));
-    const isCorner = (start & CORNER_LEFT) !== 0 && (end & (CORNER_RIGHT | BORDER)) !== 0;
-    const text = isCorner || (start & end & SIDE) !== 0 ? lineText(search, row, left, right) : null;
+    const isSide = canvas.is(row, left, KIND.frameSide);
+    const isCorner =
+      canvas.is(row, left, KIND.frameBottomLeft) &&
+      (canvas.is(row, right, KIND.border) || CORNER_BOTTOM_RIGHT.has(canvas.at(row, right)));
+    const text =
+      isCorner || (isSide && canvas.is(row, right, KIND.frameSide)) ? lineText(search, row, left, right) : null;
     if (text === '' && isCorner && (isOpenBelow || !goesOnBelow(canvas, row, left, right)))
       return { bottom: row, separators };
     if (text !== null && row > top + 1) separators.push({ row, text });
-    hidden = (start & SIDE) !== 0 || isCorner ? 0 : hidden + 1;
+    hidden = isSide || isCorner ? 0 : hidden + 1;
   }
   return null;
 }
@@ -495,12 +431,13 @@ const goesOnBelow = (canvas: Canvas, row: number, left: number, right: number): 
 /**
  * The text in a line that spans the frame, or the empty string if it has none. Returns null if there is no such line.
  */
-function lineText({ canvas, tables, budget }: Search, row: number, left: number, right: number): string | null {
+function lineText(search: Search, row: number, left: number, right: number): string | null {
+  const { canvas, budget } = search;
   // A guard may begin right at the side: `├[no]╌╌┤`.
   const begins =
     isLine(canvas, row, left + 1, 1) || (canvas.at(row, left + 1) === '[' && !isWall(canvas.at(row, left)));
   if (!begins || !isLine(canvas, row, right - 1, -1)) return null;
-  const range = tables.gapsBetween(row, left + 1, right - 1);
+  const range = gapsBetween(search, row, left + 1, right - 1);
   if (range === null) return '';
   const [from, to] = range;
   budget.steps -= to - from;
@@ -521,12 +458,6 @@ function isLine(canvas: Canvas, row: number, column: number, step: 1 | -1): bool
 }
 
 // ---------------------------------------------------------------------------------------------------------------- frames
-
-interface Setting {
-  readonly canvas: Canvas;
-  readonly columns: ReadonlySet<number>;
-  readonly reports: Reports;
-}
 
 interface Keyword {
   readonly word: string;
@@ -555,13 +486,13 @@ const withoutBrackets = (text: string): string => {
   return trimmed.startsWith('[') && !/\].*\]/.test(trimmed) ? trimmed.replace(/^\[|\]$/g, '').trim() : trimmed;
 };
 
-function toFrame(setting: Setting, outline: Outline): Frame | null {
+function toFrame(setting: FrameSetting, outline: Outline): Frame | null {
   const { reports } = setting;
   const { top, bottom, left, right, title, separators } = outline;
   const cells = { row: top, from: left, to: right };
   const tab = title === '' ? tabText(setting, outline) : null;
   const keyword = keywordOf(tab?.text ?? title);
-  const kind = KEYWORDS.get(keyword?.word ?? '');
+  const kind = KEYWORDS.get(keyword?.word);
   if (keyword === null || kind === undefined) {
     reports.add(
       'ASC132',
@@ -572,21 +503,21 @@ function toFrame(setting: Setting, outline: Outline): Frame | null {
     );
   }
   claimBorders(setting, outline);
-  if (tab !== null && kind !== undefined) claimText(setting, tab.row, tab.from, tab.to);
+  if (tab !== null && kind !== undefined) claimText(setting, tab);
   if (kind === undefined) return null;
   const first: FrameOperand = { guard: keyword?.guard ?? '', row: top, column: tab?.from ?? left };
   const parting = separators.filter((line, index) => !isUnderHeader(setting, outline, line.row, index));
   const drawn = parting.map((line) => operandAt(setting, outline, line));
   const operands = [first, ...[...drawn, ...worded(setting, outline)].sort((a, b) => a.row - b.row)];
-  return { keyword: keyword?.word.toUpperCase() ?? '', kind, top, bottom, left, right, operands };
+  return { kind, top, bottom, left, right, operands };
 }
 
 /** A word that starts a new operand when it is alone on a row, even without a separator line. */
 const PARTING_WORD = /^(?:\[?else\b|\[(?:and|option)\b|(?:and|option)(?: *[:[]|$))/i;
 
 /** Finds the operands that start with a word on its own row, such as `│ else: bad │`, instead of a separator line. */
-function worded(setting: Setting, outline: Outline): readonly FrameOperand[] {
-  const { canvas, columns } = setting;
+function worded(setting: FrameSetting, outline: Outline): readonly FrameOperand[] {
+  const { canvas } = setting;
   const { top, bottom, left, right, separators } = outline;
   const lines = new Set([top, ...separators.map(({ row }) => row)]);
   const found: FrameOperand[] = [];
@@ -596,9 +527,9 @@ function worded(setting: Setting, outline: Outline): readonly FrameOperand[] {
     if (text === null || !PARTING_WORD.test(text.text)) continue;
     let isAlone = true;
     for (let column = text.to + 1; column < right; column++)
-      isAlone &&= canvas.isBlank(row, column) || (columns.has(column) && canvas.is(row, column, KIND.vertical));
+      isAlone &&= canvas.isBlank(row, column) || showsLifeline(setting, row, column);
     if (!isAlone) continue;
-    claimText(setting, row, text.from, text.to);
+    claimText(setting, text);
     found.push({ guard: guardOf(text.text), row, column: text.from });
   }
   return found;
@@ -615,28 +546,23 @@ const guardOf = (text: string): string =>
  * Whether a line only underlines a keyword or guard, as with `│ else │` between two lines, and so starts no new
  * operand.
  */
-function isUnderHeader(setting: Setting, outline: Outline, row: number, index: number): boolean {
+function isUnderHeader(setting: FrameSetting, outline: Outline, row: number, index: number): boolean {
   const { top, left, right, separators } = outline;
   const above = index === 0 ? top : (separators[index - 1]?.row ?? top);
   const guardIn = (at: number): boolean => {
     const text = firstText(setting, at, left, right)?.text;
-    return (
-      text !== undefined && (/^\[|^(?:else|and|option)\b/i.test(text) || KEYWORDS.has(keywordOf(text)?.word ?? ''))
-    );
+    return text !== undefined && (/^\[|^(?:else|and|option)\b/i.test(text) || KEYWORDS.has(keywordOf(text)?.word));
   };
   const isBare = separators[index]?.text === '' && (index === 0 || separators[index - 1]?.text === '');
   return isBare && row === above + 2 && guardIn(above + 1) && !guardIn(row + 1);
 }
 
-interface Text {
-  readonly row: number;
-  readonly from: number;
-  readonly to: number;
+interface Text extends Chunk {
   readonly text: string;
 }
 
 /** The text in a frame's top left corner, without lifelines or the edge of the tab. */
-function tabText(setting: Omit<Setting, 'reports'>, { top, bottom, left, right }: Outline): Text | null {
+function tabText(setting: Grid, { top, bottom, left, right }: Outline): Text | null {
   for (let row = top + 1; row <= Math.min(top + 2, bottom - 1); row++) {
     const found = firstText(setting, row, left, right);
     if (found !== null) return found;
@@ -647,29 +573,22 @@ function tabText(setting: Omit<Setting, 'reports'>, { top, bottom, left, right }
 const TAB_INDENT_MAX = 6;
 const TAB_BLANKS_MAX = 5;
 
-function firstText(
-  { canvas, columns }: Omit<Setting, 'reports'>,
-  row: number,
-  left: number,
-  right: number,
-): Text | null {
-  const cellAt = (column: number): string => {
-    const glyph = canvas.at(row, column);
-    return (columns.has(column) && canvas.is(row, column, KIND.vertical)) || glyph === '' ? ' ' : glyph;
-  };
+function firstText(grid: Grid, row: number, left: number, right: number): Text | null {
+  const glyphAt = (column: number): string =>
+    showsLifeline(grid, row, column) ? ' ' : grid.canvas.at(row, column) || ' ';
   let from = left + 1;
-  while (from < right && from - left <= TAB_INDENT_MAX && cellAt(from) === ' ') from++;
+  while (from < right && from - left <= TAB_INDENT_MAX && glyphAt(from) === ' ') from++;
   if (from === right || from - left > TAB_INDENT_MAX) return null;
   let to = from;
   for (let column = from; column < right && column - to <= TAB_BLANKS_MAX; column++) {
-    const glyph = cellAt(column);
+    const glyph = glyphAt(column);
     if (glyph === ' ') continue;
     // Only a guard or the edge of the tab may follow a wide gap.
     if (column - to > 3 && glyph !== '[' && !isWall(glyph)) break;
     to = column;
     if (glyph === ']') break;
   }
-  const text = Array.from({ length: to - from + 1 }, (_, index) => cellAt(from + index))
+  const text = Array.from({ length: to - from + 1 }, (_, index) => glyphAt(from + index))
     .join('')
     .replace(/\s+/g, ' ')
     .replace(/\s*[│|┃║]$/, '');
@@ -677,7 +596,7 @@ function firstText(
 }
 
 function operandAt(
-  setting: Setting,
+  setting: FrameSetting,
   { left, right, bottom }: Outline,
   line: { readonly row: number; readonly text: string },
 ): FrameOperand {
@@ -690,28 +609,22 @@ function operandAt(
   const below = line.row + 1 < bottom ? firstText(setting, line.row + 1, left, right) : null;
   const isGuard = below !== null && /^\[|^(?:else|and|option)\b/i.test(below.text);
   if (!isGuard) return { guard: '', row: line.row, column: left };
-  claimText(setting, below.row, below.from, below.to);
+  claimText(setting, below);
   return { guard: guardOf(below.text), row: line.row, column: below.from };
 }
 
-const claimText = ({ canvas, columns }: Setting, row: number, from: number, to: number): void => {
-  for (let column = from; column <= to; column++) {
-    if (!columns.has(column) || !VERTICAL.has(canvas.at(row, column))) canvas.claim(row, column, column, 'frame');
-  }
-};
-
-function claimBorders({ canvas, columns }: Setting, { top, bottom, left, right, separators }: Outline): void {
+function claimBorders({ canvas, columns }: FrameSetting, { top, bottom, left, right, separators }: Outline): void {
   for (const row of [top, bottom, ...separators.map((line) => line.row)]) canvas.claim(row, left, right, 'frame');
   for (let row = top + 1; row < bottom; row++) {
     for (const column of [left, right]) {
-      if (isSide(canvas.at(row, column)) && !columns.has(column)) canvas.claim(row, column, column, 'frame');
+      if (canvas.is(row, column, KIND.frameSide) && !columns.has(column)) canvas.claim(row, column, column, 'frame');
     }
   }
   claimTabFoot(canvas, { top, left, right });
 }
 
 /** Claims the bottom edge of a tab: a line from the left side that ends in a corner before the right side. */
-function claimTabFoot(canvas: Canvas, { top, left, right }: Corner): void {
+function claimTabFoot(canvas: Canvas, { top, left, right }: TopEdge): void {
   for (let row = top + 2; row <= top + 3; row++) {
     const foot = /^[├│|+╟║┣]?[─━═_-]{2,}(?:[┼┴][─━═_-]*)?[┘╯╝┛'/+┤|\\]/u.exec(canvas.text(row, left, right - 1));
     if (foot === null) continue;

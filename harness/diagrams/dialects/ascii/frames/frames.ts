@@ -1,7 +1,7 @@
 import type { FragmentKind } from '../../../diagram/index.ts';
-import type { Canvas } from '../cells/canvas.ts';
+import { cellAt, type Canvas, type Chunk, type Rectangle, type TopEdge } from '../cells/canvas.ts';
 import { KIND, VERTICAL } from '../cells/glyphs.ts';
-import type { Reports } from '../reports.ts';
+import { HIDDEN_ROWS_MAX, runEnd, showsLifeline, topOf, type FrameSetting, type Grid } from './frame-search.ts';
 
 /** One operand of a frame: its guard and its first row. */
 export interface FrameOperand {
@@ -11,19 +11,13 @@ export interface FrameOperand {
 }
 
 /** A combined fragment as it appears in the diagram. Only its rows decide which messages are inside. */
-export interface Frame {
-  readonly keyword: string;
-  /**
-   * Set if the reader has already determined the kind. Otherwise it follows from `keyword`, and an unknown word is a
-   * group.
-   */
-  readonly kind?: FragmentKind;
-  readonly top: number;
-  readonly bottom: number;
-  readonly left: number;
-  readonly right: number;
+export interface Frame extends Rectangle {
+  readonly kind: FragmentKind;
   readonly operands: readonly FrameOperand[];
 }
+
+/** PlantUML writes these in capitals. Any other word is the name of a group. */
+const KEYWORDS: readonly FragmentKind[] = ['loop', 'alt', 'opt', 'par', 'critical', 'break', 'ref'];
 
 /**
  * A PlantUML frame style. `-utxt` uses double lines. `-txt` uses `_` for the top, `!` for the sides, and `~` for the
@@ -43,40 +37,21 @@ interface Style {
 const DOUBLE: Style = { side: new Set('║╟╠╚'), separator: '╠', end: '╚', filler: '═', border: '═╤╪╧╫', corner: '╗' };
 const BANG: Style = { side: new Set('!'), separator: '!', end: '!', filler: '~', border: '_', corner: '' };
 
-/**
- * The number of consecutive rows in which arrows or labels may hide the left border before the frame counts as broken.
- */
-const HIDDEN_ROWS_MAX = 3;
-
 /** Finds and claims all frames, from top to bottom; a frame that is not closed is reported. */
-export function readFrames(canvas: Canvas, columns: ReadonlySet<number>, reports: Reports): Frame[] {
-  const frames: Frame[] = [];
-  const setting = { canvas, columns, reports, open: new Map<string, number>() };
-  for (let row = 0; row < canvas.height; row++) {
-    const kinds = canvas.kindsOf(row);
-    for (let column = 0; column < kinds.length; column++) {
-      if (((kinds[column] ?? 0) & KIND.frame) === 0) continue;
-      const found = frameCorner(canvas, row, column);
-      if (found === null) continue;
-      const frame = readFrame(setting, found);
-      if (frame !== null) frames.push(frame);
-      column = found.right;
-    }
-  }
-  return frames;
+export function readFrames(given: FrameSetting): Frame[] {
+  const setting = { ...given, open: new Map<string, number>() };
+  const found = given.canvas.find(KIND.frame, (row, column) => {
+    const corner = frameCorner(given.canvas, row, column);
+    return corner && { right: corner.right, frame: readFrame(setting, corner) };
+  });
+  return found.flatMap(({ frame }) => frame ?? []);
 }
 
-interface Corner {
+interface Corner extends TopEdge {
   readonly style: Style;
-  readonly top: number;
-  readonly left: number;
-  readonly right: number;
 }
 
-interface Setting {
-  readonly canvas: Canvas;
-  readonly columns: ReadonlySet<number>;
-  readonly reports: Reports;
+interface Setting extends FrameSetting {
   /** The last row of each unclosed frame, keyed by the columns of its sides. */
   readonly open: Map<string, number>;
 }
@@ -111,19 +86,12 @@ function borderEnd(canvas: Canvas, top: number, left: number, { side, border, co
   return isEnd ? goesOn : end;
 }
 
-/** One past the run of these glyphs. */
-function runEnd(canvas: Canvas, row: number, from: number, glyphs: string): number {
-  let column = from;
-  while (column < canvas.width && glyphs.includes(canvas.at(row, column))) column++;
-  return column;
-}
-
 function readFrame(setting: Setting, corner: Corner): Frame | null {
   const { canvas, reports } = setting;
   const { style, top, left, right } = corner;
   const bottom = style === DOUBLE ? doubleBottom(canvas, corner) : bangBottom(canvas, corner);
   if (bottom === null) {
-    reports.add('ASC130', { row: top, from: left, to: right }, 'this frame has no lower border');
+    reports.add('ASC130', topOf(corner), 'this frame has no lower border');
     claimOpenFrame(setting, corner);
     return null;
   }
@@ -136,10 +104,12 @@ function readFrame(setting: Setting, corner: Corner): Frame | null {
   canvas.claim(top + 1, left, tab, 'frame');
   claimTabFoot(canvas, corner, tab);
   const operands = [first, ...laterOperands(setting, corner, bottom)];
-  if (keyword !== 'REF' || !holdsOnlyText(canvas, corner, bottom)) {
-    return { keyword, top, bottom, left, right, operands };
-  }
-  return { keyword, top, bottom, left, right, operands: [{ ...first, guard: referenceText(setting, corner, bottom) }] };
+  const isReference = keyword === 'REF' && holdsOnlyText(canvas, corner, bottom);
+  const guard = isReference ? referenceText(setting, corner, bottom) : first.guard;
+  const kind = KEYWORDS.find((one) => one.toUpperCase() === keyword && (one !== 'ref' || guard !== ''));
+  // A group has its name where other frames have their keyword.
+  const named = { ...first, guard: kind === undefined ? [keyword, guard].filter(Boolean).join(' ') : guard };
+  return { kind: kind ?? 'group', top, bottom, left, right, operands: isReference ? [named] : operands.with(0, named) };
 }
 
 /** Claims the sides, keyword and guards of an unclosed frame, so that it causes only one error. */
@@ -178,15 +148,9 @@ function openEnd({ canvas, open }: Setting, { style, top, left, right }: Corner)
 /** Reports a missing right border that nothing else covers. The diagram may have been truncated. */
 function reportOpenSide({ canvas, reports }: Setting, { top, right }: Corner, bottom: number): void {
   for (let row = top + 2; row <= bottom; row++) {
-    if (
-      ![right - 1, right, right + 1].some(
-        (column) => !canvas.isBlank(row, column) && canvas.ownerAt(row, column) === 'frame',
-      )
-    ) {
-      if (!canvas.isBlank(row, right)) continue;
-      reports.add('ASC129', { row, from: right, to: right }, 'this frame has no right border here');
-      return;
-    }
+    if (!canvas.isBlank(row, right) || canvas.holds(row, right - 1, right + 1, 'frame')) continue;
+    reports.add('ASC129', cellAt(row, right), 'this frame has no right border here');
+    return;
   }
 }
 
@@ -194,7 +158,7 @@ function reportOpenSide({ canvas, reports }: Setting, { top, right }: Corner, bo
 function reportHole({ canvas, reports }: Setting, { top, left, right }: Corner): void {
   for (let column = left; column < right; column++) {
     if (!canvas.isBlank(top, column)) continue;
-    reports.add('ASC129', { row: top, from: column, to: column }, 'this frame has a hole in its upper border here');
+    reports.add('ASC129', cellAt(top, column), 'this frame has a hole in its upper border here');
   }
 }
 
@@ -213,14 +177,13 @@ function holdsOnlyText(canvas: Canvas, { top, left, right }: Corner, bottom: num
 }
 
 function referenceText(setting: Setting, { top, left, right }: Corner, bottom: number): string {
-  const lines: string[] = [];
+  const lines: Chunk[] = [];
   for (let row = top + 3; row < bottom; row++) {
-    const range = trimToText(setting, row, left + 1, right - 1);
-    if (range === null) continue;
-    setting.canvas.claim(row, range.from, range.to, 'frame');
-    lines.push(setting.canvas.text(row, range.from, range.to));
+    const line = trimToText(setting, row, left + 1, right - 1);
+    if (line !== null) lines.push(line);
   }
-  return lines.join(' ');
+  setting.canvas.claimChunks(lines, 'frame');
+  return setting.canvas.textOf(lines);
 }
 
 function doubleBottom(canvas: Canvas, { top, left }: Corner): number | null {
@@ -296,18 +259,12 @@ function overflowEnd(canvas: Canvas, row: number, right: number): number {
 }
 
 /** Trims spaces and lifelines from both ends of a column range. Returns null if nothing is left. */
-function trimToText(
-  { canvas, columns }: Setting,
-  row: number,
-  from: number,
-  to: number,
-): { from: number; to: number } | null {
-  const isText = (column: number): boolean =>
-    !canvas.isBlank(row, column) && !(columns.has(column) && VERTICAL.has(canvas.at(row, column)));
+function trimToText(grid: Grid, row: number, from: number, to: number): Chunk | null {
+  const isText = (column: number): boolean => !grid.canvas.isBlank(row, column) && !showsLifeline(grid, row, column);
   let [start, end] = [from, to];
   while (start <= end && !isText(start)) start++;
   while (end >= start && !isText(end)) end--;
-  return start > end ? null : { from: start, to: end };
+  return start > end ? null : { row, from: start, to: end };
 }
 
 function claimBorders(canvas: Canvas, { style, top, left, right }: Corner, bottom: number): void {

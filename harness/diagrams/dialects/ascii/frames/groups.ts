@@ -1,22 +1,13 @@
 import type { Box } from '../boxes/boxes.ts';
-import type { Canvas } from '../cells/canvas.ts';
-import { BOTTOM_LEFT, HORIZONTAL, TEE, TOP_LEFT, TOP_RIGHT, VERTICAL } from '../cells/glyphs.ts';
+import type { Canvas, Rectangle, TopEdge } from '../cells/canvas.ts';
+import { BOTTOM_LEFT, BOX_BORDER, TEE, TOP_LEFT, TOP_RIGHT, VERTICAL } from '../cells/glyphs.ts';
 import type { Reports } from '../reports.ts';
+import { budgetFor, CORNERS_MAX, HIDDEN_ROWS_MAX, topOf, type Budget } from './frame-search.ts';
 
 const isSide = (glyph: string): boolean => VERTICAL.has(glyph) || TEE.has(glyph) || glyph === '║' || glyph === '+';
-const isLine = (glyph: string): boolean => HORIZONTAL.has(glyph) || TEE.has(glyph) || glyph === '+';
 
 /** The maximum number of rows for a group's name, between its top border and the participant boxes. */
 const TITLE_ROWS_MAX = 4;
-/** The number of consecutive rows in which arrows may hide the side of a group. */
-const HIDDEN_ROWS_MAX = 3;
-const CORNERS_MAX = 8;
-/**
- * The search budget: steps per cell of the diagram, plus a minimum. Groups beyond it are left for later stages to
- * report.
- */
-const STEPS_PER_CELL = 3;
-const STEPS_MIN = 50_000;
 
 /**
  * Claims the boxes around several participants or the whole diagram, from `┌─ Services ──┐` above the headers to below
@@ -25,7 +16,7 @@ const STEPS_MIN = 50_000;
 export function claimGroups(canvas: Canvas, boxes: readonly Box[], reports: Reports): void {
   if (boxes.length === 0) return;
   const headTop = boxes.reduce((top, box) => Math.min(top, box.top), Infinity);
-  const setting = { canvas, headTop, reports, budget: { steps: STEPS_MIN + STEPS_PER_CELL * canvas.cells } };
+  const setting = { canvas, headTop, reports, budget: budgetFor(canvas) };
   for (let row = Math.max(0, headTop - TITLE_ROWS_MAX); row < headTop; row++) {
     const kinds = canvas.kindsOf(row);
     const rights = rightsByColumn(canvas, boxes, row);
@@ -42,7 +33,7 @@ interface Setting {
   readonly canvas: Canvas;
   readonly headTop: number;
   readonly reports: Reports;
-  readonly budget: { steps: number };
+  readonly budget: Budget;
 }
 
 /** For each column, the leftmost right edge among the boxes just below `row` that start at or after that column. */
@@ -71,21 +62,13 @@ function groupAt(
     const bottom = holds ? bottomOf(canvas, { top, left, right }, budget) : null;
     if (bottom === null) continue;
     claimGroup(canvas, { top, left, bottom, right }, headTop);
-    reports.add(
-      'ASC144',
-      { row: top, from: left, to: right },
-      'this box groups participants and does not affect messages',
-    );
+    reports.add('ASC144', topOf({ top, left, right }), 'this box groups participants and does not affect messages');
     return right;
   }
   return null;
 }
 
-function bottomOf(
-  canvas: Canvas,
-  { top, left, right }: { readonly top: number; readonly left: number; readonly right: number },
-  budget: { steps: number },
-): number | null {
+function bottomOf(canvas: Canvas, { top, left, right }: TopEdge, budget: Budget): number | null {
   for (let row = top + 1, hidden = 0; row < canvas.height && hidden <= HIDDEN_ROWS_MAX && budget.steps > 0; row++) {
     budget.steps--;
     const glyph = canvas.at(row, left);
@@ -95,21 +78,17 @@ function bottomOf(
   return null;
 }
 
-function isBorderRow(canvas: Canvas, row: number, left: number, right: number, budget: { steps: number }): boolean {
+function isBorderRow(canvas: Canvas, row: number, left: number, right: number, budget: Budget): boolean {
   for (let column = left + 1; column < right; column++) {
     budget.steps--;
-    if (!isLine(canvas.at(row, column))) return false;
+    if (!canvas.is(row, column, BOX_BORDER)) return false;
   }
   return true;
 }
 
 /** Claims a group's border, and its name between the border and the participant boxes. */
-function claimGroup(
-  canvas: Canvas,
-  { top, left, bottom, right }: { top: number; left: number; bottom: number; right: number },
-  headTop: number,
-): void {
-  canvas.claimBox(top, left, headTop - 1, right, 'frame');
+function claimGroup(canvas: Canvas, { top, left, bottom, right }: Rectangle, headTop: number): void {
+  canvas.claimBox({ top, bottom: headTop - 1, left, right }, 'frame');
   canvas.claim(bottom, left, right, 'frame');
   for (let row = top + 1; row < bottom; row++) {
     for (const column of [left, right]) if (isSide(canvas.at(row, column))) canvas.claim(row, column, column, 'frame');

@@ -1,28 +1,13 @@
 import type { Box } from '../boxes/boxes.ts';
-import type { Canvas } from '../cells/canvas.ts';
-import { BOTTOM_LEFT, BOTTOM_RIGHT, KIND, TOP_RIGHT, VERTICAL } from '../cells/glyphs.ts';
+import type { Canvas, Rectangle, TopEdge } from '../cells/canvas.ts';
+import { BOTTOM_LEFT, BOTTOM_RIGHT, BOX_SIDE, KIND, TOP_RIGHT } from '../cells/glyphs.ts';
+import { budgetFor, claimText, CORNERS_MAX, frameText, type Budget, type Grid } from './frame-search.ts';
 import type { Frame } from './frames.ts';
 
-/**
- * The extent of a UML reference to another diagram: a box that covers lifelines, with `ref` in its first row, its
- * corner tab or its top border. The remaining text names the other diagram.
- */
-interface Extent {
-  readonly top: number;
-  readonly bottom: number;
-  readonly left: number;
-  readonly right: number;
-}
-
 const ROWS_MAX = 24;
-/** In ASCII, a `+` in a border can be a corner or a junction. At most this many are tried as the corner. */
-const CORNERS_MAX = 8;
 /** The word `ref` must be within this many columns of the left side. */
 const WORD_REACH = 24;
 const WIDTH_MIN = 4;
-/** The search budget: steps per cell of the diagram, plus a minimum. Only deliberately slow input exceeds it. */
-const STEPS_PER_CELL = 3;
-const STEPS_MIN = 50_000;
 
 const WORD_IN_BORDER = /^[─━═-]+ ?\[? ?ref\b/iu;
 /** A top border that contains `ref`. Lifelines may cross the border after the title. */
@@ -39,23 +24,17 @@ const LINES =
   /[─━═╌┄┈┅╍╴╶╼╾-]{2}|[─━-] [─━-]|-\.-|[─━╌┄┈┅╍-][┐╮┘╯┓┛]|[._~·]{2,} ?[>►▶▷→⇒]|[<◄◀◁←⇐] ?[._~·]{2,}|[→⟶⇒←⟵⇐]{2}/u;
 
 /**
- * Finds and claims references. Each is returned with `bottom` equal to `top`, so that messages beside it are not nested
- * in it.
+ * Finds and claims UML references to other diagrams: boxes that cover lifelines, with `ref` in their first row, corner
+ * tab or top border. The remaining text names the other diagram. Each is returned with `bottom` equal to `top`, so that
+ * messages beside it are not nested in it.
  */
-export function readReferences(canvas: Canvas, bodyTop: number, columns: ReadonlySet<number>): Frame[] {
-  const found: Frame[] = [];
-  const budget = { steps: STEPS_MIN + STEPS_PER_CELL * canvas.cells };
-  for (let row = bodyTop; row + 2 < canvas.height; row++) {
-    const kinds = canvas.kindsOf(row);
-    for (let column = 0; column < kinds.length && budget.steps > 0; column++) {
-      if (((kinds[column] ?? 0) & KIND.topLeft) === 0 || !mayBegin(canvas, row, column)) continue;
-      const reference = referenceAt({ canvas, columns, budget }, row, column);
-      if (reference === null) continue;
-      found.push(reference.frame);
-      column = reference.right;
-    }
-  }
-  return found;
+export function readReferences({ canvas, columns }: Grid, bodyTop: number): Frame[] {
+  const search = { canvas, columns, budget: budgetFor(canvas) };
+  const read = (row: number, column: number): Frame | null =>
+    search.budget.steps > 0 && row + 2 < canvas.height && mayBegin(canvas, row, column)
+      ? referenceAt(search, row, column)
+      : null;
+  return canvas.find(KIND.topLeft, read, { top: bodyTop });
 }
 
 /**
@@ -75,18 +54,12 @@ function mayBegin(canvas: Canvas, top: number, left: number): boolean {
   );
 }
 
-interface Search {
-  readonly canvas: Canvas;
-  readonly columns: ReadonlySet<number>;
-  readonly budget: { steps: number };
+interface Search extends Grid {
+  readonly budget: Budget;
 }
 
-function referenceAt(
-  search: Search,
-  top: number,
-  left: number,
-): { readonly frame: Frame; readonly right: number } | null {
-  const { canvas, columns, budget } = search;
+function referenceAt(search: Search, top: number, left: number): Frame | null {
+  const { canvas, budget } = search;
   const { length } = canvas.kindsOf(top);
   for (let right = left + 1, tried = 0; right < length && tried < CORNERS_MAX && budget.steps > 0; right++) {
     budget.steps--;
@@ -98,36 +71,32 @@ function referenceAt(
     const extent = { top, bottom, left, right };
     const guard = nameIn(search, extent);
     if (guard === null || guard === '') continue;
-    claim(canvas, columns, extent);
+    for (let row = top; row <= bottom; row++) claimText(search, { row, from: left, to: right });
     const operands = [{ guard, row: top, column: left }];
-    return { frame: { keyword: 'REF', kind: 'ref', top, bottom: top, left, right, operands }, right };
+    return { ...extent, kind: 'ref', bottom: top, operands };
   }
   return null;
 }
 
-function bottomOf({ canvas, budget }: Search, { top, left, right }: Omit<Extent, 'bottom'>): number | null {
-  const isSide = (row: number, column: number): boolean =>
-    canvas.is(row, column, KIND.vertical | KIND.tee) || canvas.at(row, column) === '+';
+function bottomOf({ canvas, budget }: Search, { top, left, right }: TopEdge): number | null {
   for (let row = top + 1; row <= top + ROWS_MAX && row < canvas.height; row++) {
     budget.steps--;
     const isFoot = BOTTOM_LEFT.has(canvas.at(row, left)) && BOTTOM_RIGHT.has(canvas.at(row, right));
     if (isFoot && isBorder(canvas, row, left, right)) return row;
-    if (!isSide(row, left) || !isSide(row, right)) return null;
+    if (!canvas.is(row, left, BOX_SIDE) || !canvas.is(row, right, BOX_SIDE)) return null;
     budget.steps -= (right - left) >> 3;
   }
   return null;
 }
 
-function isBorder(canvas: Canvas, row: number, left: number, right: number): boolean {
-  for (let column = left + 1; column < right; column++)
-    if (!canvas.is(row, column, KIND.border | KIND.vertical)) return false;
-  return true;
-}
+const isBorder = (canvas: Canvas, row: number, left: number, right: number): boolean =>
+  canvas.isAll(row, left + 1, right - 1, KIND.border | KIND.vertical);
 
 /**
  * The text of the box without the word `ref`. Returns null if it does not start with `ref`, or if it contains lines.
  */
-function nameIn({ canvas, columns }: Search, { top, bottom, left, right }: Extent): string | null {
+function nameIn(grid: Grid, { top, bottom, left, right }: Rectangle): string | null {
+  const { canvas } = grid;
   const border = canvas.text(top, left + 1, right - 1);
   const title = TITLE.exec(border)?.groups?.['title'];
   if (title === undefined && !isBorder(canvas, top, left, right)) return null;
@@ -135,11 +104,11 @@ function nameIn({ canvas, columns }: Search, { top, bottom, left, right }: Exten
   for (let row = top + 1; row < bottom; row++) {
     const raw = canvas.text(row, left + 1, right - 1);
     if (row === top + 2 && TAB_FOOT.test(raw)) {
-      lines.push(textOf(canvas, columns, row, left + 1 + (TAB_FOOT.exec(raw)?.[0].length ?? 0), right - 1));
+      lines.push(frameText(grid, row, left + 1 + (TAB_FOOT.exec(raw)?.[0].length ?? 0), right - 1));
       continue;
     }
     if (LINES.test(raw)) return null;
-    const text = textOf(canvas, columns, row, left + 1, right - 1);
+    const text = frameText(grid, row, left + 1, right - 1);
     if (title !== undefined || row > top + 1) {
       lines.push(text);
       continue;
@@ -158,17 +127,3 @@ const guardOf = (title: string): string =>
     .replace(/^ *ref\b\s*:?\s*/i, '')
     .replace(/^\[([^[\]]*)\]$/, '$1')
     .trim();
-
-/** The text of a row, without the lifelines that show through it. */
-function textOf(canvas: Canvas, columns: ReadonlySet<number>, row: number, from: number, to: number): string {
-  let text = '';
-  for (let column = from; column <= to; column++)
-    text += columns.has(column) && canvas.is(row, column, KIND.vertical) ? ' ' : canvas.at(row, column);
-  return text.trim().replace(/\s+/g, ' ');
-}
-
-function claim(canvas: Canvas, columns: ReadonlySet<number>, { top, bottom, left, right }: Extent): void {
-  for (let row = top; row <= bottom; row++)
-    for (let column = left; column <= right; column++)
-      if (!columns.has(column) || !VERTICAL.has(canvas.at(row, column))) canvas.claim(row, column, column, 'frame');
-}

@@ -1,4 +1,4 @@
-import type { Row } from '../cells/canvas.ts';
+import type { Rectangle, Row } from '../cells/canvas.ts';
 
 /** Characters that people use to draw an entire frame, as in `*** loop ****`. */
 const SIGNS = ['*', '#'];
@@ -25,10 +25,7 @@ export function withPlainFrames(rows: readonly Row[]): Row[] {
   return result;
 }
 
-interface Span {
-  readonly left: number;
-  readonly right: number;
-}
+type Span = Pick<Rectangle, 'left' | 'right'>;
 
 /** The extent of a row that consists of a border, with or without a title. Returns null for any other row. */
 function borderOf(glyphs: readonly string[], sign: string): Span | null {
@@ -57,7 +54,7 @@ function lastRow(
 
 function redraw(
   rows: readonly { readonly glyphs: string[] }[],
-  { left, right, top, bottom }: Span & { readonly top: number; readonly bottom: number },
+  { left, right, top, bottom }: Rectangle,
   sign: string,
 ): void {
   for (let row = top; row <= bottom; row++) {

@@ -1,10 +1,9 @@
+import { groupBy } from '../../../diagram/index.ts';
 import type { Arrow } from '../arrows/arrows.ts';
 import type { Loop } from '../arrows/loops.ts';
-import type { Canvas, Chunk } from '../cells/canvas.ts';
-import type { Bars } from '../lifelines/bars.ts';
-import type { Lifelines } from '../lifelines/lifelines.ts';
+import { boundsOf, cellAt, type Canvas, type Chunk } from '../cells/canvas.ts';
 import type { NoteBox } from '../lifelines/notes.ts';
-import type { Reports } from '../reports.ts';
+import type { Setting } from '../setting.ts';
 import { isHttpMessage } from './http-message.ts';
 import { isArrowOfSigns, reportKeyword, reportStrayLine } from './local-texts.ts';
 
@@ -23,33 +22,22 @@ export interface Labels {
   readonly remarks: readonly NoteBox[];
 }
 
-interface Given {
-  readonly canvas: Canvas;
-  readonly skeleton: Lifelines;
-  readonly bars: Bars;
-  readonly reports: Reports;
-}
-
-interface Setting extends Given {
+interface Labelling extends Setting {
   readonly remarks: NoteBox[];
   readonly byRow: ReadonlyMap<number, readonly Arrow[]>;
 }
 
 const LABEL_ROWS_MAX = 200;
 
-interface LabelRow {
-  readonly text: string;
-  readonly row: number;
-  readonly column: number;
-}
+type LabelRow = Omit<Label, 'top'>;
 
 /**
  * Reads and claims the labels of all arrows: first the text above them, then inline text, then what remains directly
  * below.
  */
-export function readLabels(given: Given, arrows: readonly Arrow[], loops: readonly Loop[]): Labels {
+export function readLabels(given: Setting, arrows: readonly Arrow[], loops: readonly Loop[]): Labels {
   const remarks: NoteBox[] = [];
-  const setting = { ...given, remarks, byRow: byRow(arrows) };
+  const setting = { ...given, remarks, byRow: groupBy(arrows, ({ row }) => row) };
   const rows = new Map<Arrow | Loop, LabelRow[]>();
   for (const loop of loops) rows.set(loop, rowsBeside(setting, loop));
   const areBelow = loops.length === 0 && standBelow(setting, arrows);
@@ -72,7 +60,7 @@ export function readLabels(given: Given, arrows: readonly Arrow[], loops: readon
  * Whether the diagram puts labels below arrows: every arrow has text below it, and any text above it is directly below
  * another arrow.
  */
-function standBelow(setting: Setting, arrows: readonly Arrow[]): boolean {
+function standBelow(setting: Labelling, arrows: readonly Arrow[]): boolean {
   if (arrows.length < 2) return false;
   return arrows.every((arrow) => {
     if (arrow.inline !== null || !hasText(setting, arrow, arrow.row + 1)) return false;
@@ -86,7 +74,7 @@ function standBelow(setting: Setting, arrows: readonly Arrow[]): boolean {
 const RUN_MIN = 3;
 
 /** Finds runs of arrows between the same lifelines that alternate with rows of text, from an arrow at the top to a text at the bottom. */
-function runsLabelledBelow(setting: Setting, arrows: readonly Arrow[]): ReadonlySet<Arrow> {
+function runsLabelledBelow(setting: Labelling, arrows: readonly Arrow[]): ReadonlySet<Arrow> {
   const found = new Set<Arrow>();
   for (const first of arrows) {
     if (hasText(setting, first, first.row - 1)) continue;
@@ -103,7 +91,7 @@ function runsLabelledBelow(setting: Setting, arrows: readonly Arrow[]): Readonly
 }
 
 /** Whether a row has text, and no other arrow, between the ends of this arrow. */
-function hasText(setting: Setting, arrow: Arrow, row: number): boolean {
+function hasText(setting: Labelling, arrow: Arrow, row: number): boolean {
   const { canvas, skeleton } = setting;
   if (row < skeleton.bodyTop || row >= skeleton.bodyBottom) return false;
   return !hasShaft(canvas, row, ...span(setting, arrow)) && textOf(setting, arrow, row).length > 0;
@@ -113,7 +101,7 @@ function hasText(setting: Setting, arrow: Arrow, row: number): boolean {
  * Text between two arrows labels the lower one. Warns if it could belong to either: the upper one has no label, or it
  * has an inline label that the text may continue, while the lower one has text below it.
  */
-function reportBetween(setting: Setting, arrow: Arrow, rows: ReadonlyMap<Arrow | Loop, readonly LabelRow[]>): void {
+function reportBetween(setting: Labelling, arrow: Arrow, rows: ReadonlyMap<Arrow | Loop, readonly LabelRow[]>): void {
   const [first, last] = [rows.get(arrow)?.[0], rows.get(arrow)?.at(-1)];
   const { canvas, reports } = setting;
   if (first === undefined || first.row >= arrow.row || !hasShaft(canvas, first.row - 1, arrow.from, arrow.to)) return;
@@ -132,7 +120,7 @@ function reportBetween(setting: Setting, arrow: Arrow, rows: ReadonlyMap<Arrow |
 }
 
 /** Reads the texts to the right of all lifelines as labels, if every arrow has exactly one on its row. */
-function readMargin(setting: Setting, arrows: readonly Arrow[], rows: ReadonlyMap<Arrow | Loop, LabelRow[]>): void {
+function readMargin(setting: Labelling, arrows: readonly Arrow[], rows: ReadonlyMap<Arrow | Loop, LabelRow[]>): void {
   const { canvas, skeleton, bars, reports } = setting;
   const last = skeleton.lifelines.at(-1);
   if (last === undefined || arrows.length < 2 || new Set(arrows.map(({ row }) => row)).size < arrows.length) return;
@@ -143,23 +131,9 @@ function readMargin(setting: Setting, arrows: readonly Arrow[], rows: ReadonlyMa
   if (texts.some(({ chunks }) => chunks.length !== 1 || isRemark(canvas, [chunks]))) return;
   for (const { arrow, chunks } of texts) {
     const line = claimed(setting, chunks);
-    reports.add(
-      'ASC122',
-      { row: line.row, from: line.column, to: line.column },
-      'this text is next to its arrow; read as its label',
-    );
+    reports.add('ASC122', cellAt(line.row, line.column), 'this text is next to its arrow; read as its label');
     rows.get(arrow)?.push(line);
   }
-}
-
-function byRow(arrows: readonly Arrow[]): ReadonlyMap<number, readonly Arrow[]> {
-  const rows = new Map<number, Arrow[]>();
-  for (const arrow of arrows) {
-    const row = rows.get(arrow.row);
-    if (row === undefined) rows.set(arrow.row, [arrow]);
-    else row.push(arrow);
-  }
-  return rows;
 }
 
 function toLabel(message: Arrow | Loop, lines: readonly LabelRow[]): Label {
@@ -179,7 +153,7 @@ const withPlainDigits = (text: string): string =>
 const REFUSED_REACH = 200;
 
 /** The columns in which an arrow's label may start: between its two lifelines, excluding their activation bars. */
-function span({ bars, canvas }: Setting, message: Arrow | Loop): readonly [number, number] {
+function span({ bars, canvas }: Labelling, message: Arrow | Loop): readonly [number, number] {
   if ('corner' in message) return [message.from, message.to];
   const [first, last] = message.refused
     ? [message.from - REFUSED_REACH, message.to + REFUSED_REACH]
@@ -190,7 +164,7 @@ function span({ bars, canvas }: Setting, message: Arrow | Loop): readonly [numbe
 }
 
 /** The consecutive rows of text over a message that end just above `below`, and the row above them. */
-function textAbove(setting: Setting, message: Arrow | Loop, below: number) {
+function textAbove(setting: Labelling, message: Arrow | Loop, below: number) {
   const { canvas, skeleton } = setting;
   const [from, to] = span(setting, message);
   const rows: (readonly Chunk[])[] = [];
@@ -205,7 +179,7 @@ function textAbove(setting: Setting, message: Arrow | Loop, below: number) {
 }
 
 /** The start line and headers above the empty row `gap`, if `body` is the body of an HTTP message. */
-function httpHeadAbove(setting: Setting, message: Arrow | Loop, gap: number, body: readonly (readonly Chunk[])[]) {
+function httpHeadAbove(setting: Labelling, message: Arrow | Loop, gap: number, body: readonly (readonly Chunk[])[]) {
   const { canvas } = setting;
   const [from, to] = span(setting, message);
   if ('corner' in message || canvas.text(gap, from, to).replace(/[|│]/g, '').trim() !== '') return [];
@@ -214,12 +188,11 @@ function httpHeadAbove(setting: Setting, message: Arrow | Loop, gap: number, bod
   const isTaken = (upper: Arrow): boolean =>
     upper.inline === null && !canvas.holds(row - 1, ...span(setting, upper), 'label');
   if (hasShaft(canvas, row, from, to) && setting.byRow.get(row)?.some(isTaken) !== false) return [];
-  const linesOf = (block: typeof body): string[] =>
-    block.map((chunks) => chunks.map((chunk) => canvas.text(chunk.row, chunk.from, chunk.to)).join(' '));
+  const linesOf = (block: typeof body): string[] => block.map((chunks) => canvas.textOf(chunks));
   return isHttpMessage(linesOf(rows), linesOf(body)) ? rows : [];
 }
 
-function rowsAbove(setting: Setting, message: Arrow | Loop): LabelRow[] {
+function rowsAbove(setting: Labelling, message: Arrow | Loop): LabelRow[] {
   const { canvas } = setting;
   const [from, to] = span(setting, message);
   const { rows, row } = textAbove(setting, message, message.row);
@@ -237,7 +210,7 @@ function rowsAbove(setting: Setting, message: Arrow | Loop): LabelRow[] {
 }
 
 /** Whether a row marks a delay, with `~` on a lifeline. Its text describes the delay and is not a label. */
-function isBreak({ canvas }: Setting, message: Arrow | Loop, row: number): boolean {
+function isBreak({ canvas }: Labelling, message: Arrow | Loop, row: number): boolean {
   if ('corner' in message) return false;
   return [message.left, message.right].some((end) => end !== null && canvas.at(row, end.column) === '~');
 }
@@ -248,7 +221,7 @@ const STATE_REACH = 4;
 /**
  * Whether a text such as `SYN-RCVD` is a state: it is centered on the arrow's right lifeline and far from the left one.
  */
-function isStateOf({ bars }: Setting, message: Arrow | Loop, [chunk, more]: readonly Chunk[]): boolean {
+function isStateOf({ bars }: Labelling, message: Arrow | Loop, [chunk, more]: readonly Chunk[]): boolean {
   if ('corner' in message || message.left === null || message.right === null) return false;
   if (chunk === undefined || more !== undefined) return false;
   const [left, right] = [bars.extent(message.left, chunk.row)[1], message.right.column];
@@ -262,7 +235,7 @@ const isElse = (canvas: Canvas, [first]: readonly Chunk[]): boolean =>
   first !== undefined && /^\[?else\]?$/i.test(canvas.text(first.row, first.from, first.to));
 
 /** Whether the text between two arrows with inline labels continues the upper arrow's label. */
-function goesOnUnder(setting: Setting, message: Arrow | Loop, above: number): boolean {
+function goesOnUnder(setting: Labelling, message: Arrow | Loop, above: number): boolean {
   if ('corner' in message || message.inline === null) return false;
   const upper = setting.byRow.get(above) ?? [];
   return upper.some(({ from, to, inline }) => inline !== null && from <= message.to && to >= message.from);
@@ -301,30 +274,24 @@ const isAligned = (a: readonly [number, number], b: readonly [number, number]): 
   [0, 1].some((side) => Math.abs((a[side] ?? 0) - (b[side] ?? 0)) < MIDDLE_MIN) ||
   Math.abs(a[0] - a[1] - b[0] + b[1]) <= OFF_CENTRE_MAX;
 
-function claimRemark({ canvas, reports, remarks }: Setting, rows: readonly (readonly Chunk[])[]): void {
+function claimRemark({ canvas, reports, remarks }: Labelling, rows: readonly (readonly Chunk[])[]): void {
   const chunks = rows.flat();
   const [first] = chunks;
   if (first === undefined) return;
-  for (const { row, from, to } of chunks) canvas.claim(row, from, to, 'note');
+  canvas.claimChunks(chunks, 'note');
   reports.add('ASC143', first, 'this text is set apart from the label below it; read as a note');
-  remarks.push({
-    lines: rows.map((row) => row.map((chunk) => canvas.text(chunk.row, chunk.from, chunk.to)).join(' ')),
-    top: first.row,
-    bottom: chunks.at(-1)?.row ?? first.row,
-    left: Math.min(...chunks.map(({ from }) => from)),
-    right: Math.max(...chunks.map(({ to }) => to)),
-  });
+  remarks.push({ ...boundsOf(chunks), lines: rows.map((row) => canvas.textOf(row)) });
 }
 
 /**
  * Whether the text is entirely in parentheses, such as `(admit)`. Directly between two arrows, that makes it a note.
  */
 function isRemark(canvas: Canvas, rows: readonly (readonly Chunk[])[]): boolean {
-  const text = rows.flatMap((chunks) => chunks.map(({ row, from, to }) => canvas.text(row, from, to))).join(' ');
+  const text = canvas.textOf(rows.flat());
   return text.startsWith('(') && text.indexOf(')') === text.length - 1;
 }
 
-function rowsBelow(setting: Setting, arrow: Arrow, hasLabel: boolean): LabelRow[] {
+function rowsBelow(setting: Labelling, arrow: Arrow, hasLabel: boolean): LabelRow[] {
   const { canvas, skeleton, reports } = setting;
   const [from, to] = span(setting, arrow);
   const rows: (readonly Chunk[])[] = [];
@@ -350,17 +317,16 @@ function rowsBelow(setting: Setting, arrow: Arrow, hasLabel: boolean): LabelRow[
   reportKeyword(canvas, rows.flat(), reports);
   return rows.map((chunks) => {
     const line = claimed(setting, chunks);
-    const cells = { row: line.row, from: line.column, to: line.column };
-    reports.add('ASC122', cells, 'this text is below an arrow; read as part of its label');
+    reports.add('ASC122', cellAt(line.row, line.column), 'this text is below an arrow; read as part of its label');
     return line;
   });
 }
 
 /** Whether one of the arrow's lifelines is drawn on this row. Text below the lifelines is outside the diagram. */
-const isBesideLifeline = ({ canvas }: Setting, { left, right }: Arrow, row: number): boolean =>
+const isBesideLifeline = ({ canvas }: Labelling, { left, right }: Arrow, row: number): boolean =>
   [left, right].some((end) => end !== null && canvas.ownerAt(row, end.column) === 'lifeline');
 
-function rowInside({ canvas }: Setting, { row, inline }: Arrow): LabelRow[] {
+function rowInside({ canvas }: Labelling, { row, inline }: Arrow): LabelRow[] {
   if (inline === null) return [];
   const text = withoutShaft(canvas.text(row, inline.from, inline.to).trim());
   return [{ text, row, column: inline.from + (canvas.isBlank(row, inline.from) ? 1 : 0) }];
@@ -374,7 +340,7 @@ const withoutShaft = (text: string): string =>
   text.replace(NUMBER, '$1 ').replace(/(?<=[\p{L}\p{N}])[─━]+(?=[\p{L}\p{N}])/gu, ' ');
 
 /** Reads the label of a self-message on the left of its lifeline. The label is to the left of its corner. */
-function rowsBefore(setting: Setting, loop: Loop): LabelRow[] {
+function rowsBefore(setting: Labelling, loop: Loop): LabelRow[] {
   const { canvas, skeleton } = setting;
   const limit = skeleton.lifelines.findLast(({ column }) => column < loop.corner)?.column ?? -1;
   const lines: LabelRow[] = [];
@@ -400,7 +366,7 @@ function besideColumns(loop: Loop, row: number, first: LabelRow | undefined): re
 }
 
 /** Reads the label beside a self-message. It starts next to the corner and may continue below the returning line. */
-function rowsBeside(setting: Setting, loop: Loop): LabelRow[] {
+function rowsBeside(setting: Labelling, loop: Loop): LabelRow[] {
   const { canvas, skeleton } = setting;
   if (loop.corner === loop.from) return rowsBefore(setting, loop);
   const limit = skeleton.lifelines.find(({ column }) => column > loop.corner)?.column ?? canvas.width;
@@ -422,7 +388,7 @@ const hasShaft = (canvas: Canvas, row: number, from: number, to: number): boolea
  * The text on a row that starts between a message's ends. For a found or lost message, also any text that overlaps its
  * line.
  */
-function textOf(setting: Setting, message: Arrow | Loop, row: number): readonly Chunk[] {
+function textOf(setting: Labelling, message: Arrow | Loop, row: number): readonly Chunk[] {
   const { canvas } = setting;
   const [from, to] = span(setting, message);
   const isOpen = !('corner' in message) && (message.left === null || message.right === null);
@@ -458,7 +424,7 @@ function isLineWork(canvas: Canvas, { row, from, to }: Chunk): boolean {
   );
 }
 
-function claimed(setting: Setting, chunks: readonly Chunk[]): LabelRow {
+function claimed(setting: Labelling, chunks: readonly Chunk[]): LabelRow {
   const { canvas } = setting;
   const row = chunks[0]?.row ?? 0;
   const parts: string[] = [];
@@ -467,7 +433,7 @@ function claimed(setting: Setting, chunks: readonly Chunk[]): LabelRow {
     parts.push(canvas.text(row, chunk.from, chunk.to));
     if (next !== undefined) parts.push(between(setting, row, chunk.to + 1, next.from - 1));
   });
-  for (const { from, to } of chunks) canvas.claim(row, from, to, 'label');
+  canvas.claimChunks(chunks, 'label');
   const text = parts.join('');
   reportStrayLine(setting, chunks);
   return { text, row, column: chunks[0]?.from ?? 0 };
@@ -477,7 +443,7 @@ function claimed(setting: Setting, chunks: readonly Chunk[]): LabelRow {
  * The text between two pieces of a label. A lifeline there usually shows through a space, so `bind│pod` is "bind pod".
  * With spaces on both sides, it is read as a character of the label.
  */
-function between({ canvas, reports }: Setting, row: number, from: number, to: number): string {
+function between({ canvas, reports }: Labelling, row: number, from: number, to: number): string {
   const raw = canvas.text(row, from, to);
   let owned = false;
   for (let column = from; column <= to; column++) {

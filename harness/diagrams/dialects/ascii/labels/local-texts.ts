@@ -1,16 +1,9 @@
-import type { Canvas, Chunk } from '../cells/canvas.ts';
-import { HEAD_LEFT, HEAD_RIGHT, HORIZONTAL, isHead } from '../cells/glyphs.ts';
-import type { Bars } from '../lifelines/bars.ts';
-import { countBefore, type Lifeline, type Lifelines } from '../lifelines/lifelines.ts';
+import { boundsOf, type Canvas, type Chunk } from '../cells/canvas.ts';
+import { hasLetter, HEAD_LEFT, HEAD_RIGHT, HORIZONTAL, isHead, KIND } from '../cells/glyphs.ts';
+import { countBefore, type Lifeline } from '../lifelines/lifelines.ts';
 import type { NoteBox } from '../lifelines/notes.ts';
 import type { Reports } from '../reports.ts';
-
-interface Setting {
-  readonly canvas: Canvas;
-  readonly skeleton: Lifelines;
-  readonly bars: Bars;
-  readonly reports: Reports;
-}
+import type { Setting } from '../setting.ts';
 
 /** The maximum number of spaces between a text and the lifeline that it annotates. */
 const BESIDE_MAX = 2;
@@ -34,19 +27,11 @@ export function readLocalTexts(setting: Setting): NoteBox[] {
     const first = block.chunks[0];
     const owner = ownerOf(setting, block);
     if (owner === null || first === undefined) return [];
-    for (const { row, from, to } of block.chunks) canvas.claim(row, from, to, 'note');
+    canvas.claimChunks(block.chunks, 'note');
     reportStrayLine(setting, block.chunks);
     if (!reportKeyword(canvas, block.chunks, reports))
       reports.add('ASC143', first, `this text has no arrow; read as a note at ${owner.label}`);
-    return [
-      {
-        lines: block.chunks.map(({ row, from, to }) => canvas.text(row, from, to)),
-        top: first.row,
-        bottom: block.chunks.at(-1)?.row ?? first.row,
-        left: Math.min(...block.chunks.map(({ from }) => from)),
-        right: Math.max(...block.chunks.map(({ to }) => to)),
-      },
-    ];
+    return [{ ...boundsOf(block.chunks), lines: block.chunks.map(({ row, from, to }) => canvas.text(row, from, to)) }];
   });
 }
 
@@ -75,7 +60,7 @@ export function reportStrayLine({ canvas, skeleton, reports }: Setting, chunks: 
     if (canvas.holds(chunk.row, 0, chunk.from - 1, 'label')) continue;
     // Above an arrow that has no inline label, the head only decorates its label.
     const below = [chunk.row + 1, left.column, right.column] as const;
-    if (canvas.holds(...below, 'shaft') && !/[\p{L}\p{N}]/u.test(canvas.text(...below))) continue;
+    if (canvas.holds(...below, 'shaft') && !hasLetter(canvas.text(...below))) continue;
     reports.add('ASC158', chunk, 'this text has an arrowhead but no line to a lifeline; not read as a message');
   }
 }
@@ -115,9 +100,7 @@ function blocksOf(setting: Setting): Block[] {
     }
     above = here;
   }
-  return blocks.filter(({ chunks }) =>
-    chunks.some(({ row, from, to }) => /[\p{L}\p{N}]/u.test(canvas.text(row, from, to))),
-  );
+  return blocks.filter(({ chunks }) => chunks.some(({ row, from, to }) => hasLetter(canvas.text(row, from, to))));
 }
 
 /** The texts of a row. Chunks are merged if only spaces lie between them. */
@@ -126,10 +109,8 @@ function wholeChunks({ canvas }: Setting, row: number): Chunk[] {
   for (const chunk of canvas.chunks(row)) {
     if (!isText(canvas, chunk)) continue;
     const before = chunks.at(-1);
-    let isClear = before !== undefined;
-    for (let column = (before?.to ?? 0) + 1; isClear && column < chunk.from; column++)
-      isClear = canvas.isBlank(row, column);
-    if (before !== undefined && isClear) chunks[chunks.length - 1] = { ...before, to: chunk.to };
+    if (before !== undefined && canvas.isAll(row, before.to + 1, chunk.from - 1, KIND.blank))
+      chunks[chunks.length - 1] = { ...before, to: chunk.to };
     else chunks.push(chunk);
   }
   return chunks;
@@ -146,7 +127,7 @@ function isText(canvas: Canvas, { row, from, to }: Chunk): boolean {
     /^[-=]{2}[^ ]|^--|[-=]{2}$|^[-= ]+$|[^\p{L}\p{N}]>$/u.test(text.replace(/^== /, '')) ||
     [first, last].some((end) => end > '~' && HORIZONTAL.has(end)) ||
     (last > '~' && HEAD_RIGHT.has(last));
-  const isArrow = HEAD_LEFT.has(first) && HORIZONTAL.has(canvas.at(row, from + 1)) && !/[\p{L}\p{N}]/u.test(text);
+  const isArrow = HEAD_LEFT.has(first) && HORIZONTAL.has(canvas.at(row, from + 1)) && !hasLetter(text);
   // Slanted lines are drawn with slashes and underscores.
   const isSlanted = /^[\\/](?:\s|_|$)|_{2}|\s[\\/]$/.test(text);
   return !isLoose && !isArrow && !isSlanted && !isArrowOfSigns(text) && !/[─━═│┌┐└┘├┤╔╗╚╝║┃]|^[|!`]/u.test(text);
@@ -189,6 +170,6 @@ function ownerOf({ canvas, bars }: Setting, { left, right, chunks }: Block): Lif
 /** Whether an arrow without a label is at most two rows from a text, which could then be its label. */
 function isNearBareArrow(canvas: Canvas, { row, from, to }: Chunk): boolean {
   const isLabelled = (at: number): boolean =>
-    canvas.holds(at - 1, 0, canvas.width, 'label') || /[\p{L}\p{N}]/u.test(canvas.text(at, from, to));
+    canvas.holds(at - 1, 0, canvas.width, 'label') || hasLetter(canvas.text(at, from, to));
   return [row - 2, row - 1, row + 1, row + 2].some((at) => canvas.holds(at, from, to, 'shaft') && !isLabelled(at));
 }

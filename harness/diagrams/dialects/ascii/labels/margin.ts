@@ -1,7 +1,5 @@
-import type { Canvas, Chunk } from '../cells/canvas.ts';
-import type { Bars } from '../lifelines/bars.ts';
-import type { Lifelines } from '../lifelines/lifelines.ts';
-import type { Reports } from '../reports.ts';
+import type { Chunk } from '../cells/canvas.ts';
+import type { Setting } from '../setting.ts';
 import { isTime } from './times.ts';
 
 /** A step number. These may be mixed with timestamps, and are left for `readLeftovers`. */
@@ -11,12 +9,7 @@ const NUMBER = /^\(?\d+[.):]?$/;
  * Claims the timestamps in the left margin, which do not affect order. If the margin has any text other than timestamps
  * and step numbers, nothing is claimed, so that each text gets reported.
  */
-export function claimTimes(
-  canvas: Canvas,
-  { lifelines, bodyTop, bodyBottom }: Lifelines,
-  bars: Bars,
-  reports: Reports,
-): void {
+export function claimTimes({ canvas, skeleton: { lifelines, bodyTop, bodyBottom }, bars, reports }: Setting): void {
   const [first] = lifelines;
   if (first === undefined) return;
   const times: Chunk[] = [];
@@ -29,7 +22,7 @@ export function claimTimes(
   }
   const [upper] = times;
   if (upper === undefined) return;
-  for (const { row, from, to } of times) canvas.claim(row, from, to, 'outside');
+  canvas.claimChunks(times, 'outside');
   // Also claim the heading above the timestamps.
   for (let row = first.head.top; row <= first.head.bottom; row++) canvas.claim(row, 0, first.head.left - 1, 'outside');
   reports.add('ASC142', upper, 'the times in the margin are not read, here and below');

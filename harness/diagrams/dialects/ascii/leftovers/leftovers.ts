@@ -1,17 +1,18 @@
-import type { Canvas, Chunk } from '../cells/canvas.ts';
-import { BORDER, HORIZONTAL, isHead, RULE } from '../cells/glyphs.ts';
-import type { Bars } from '../lifelines/bars.ts';
+import { cellAt, type Canvas, type Chunk } from '../cells/canvas.ts';
+import { BORDER, hasLetter, HORIZONTAL, isHead, RULE } from '../cells/glyphs.ts';
 import type { Lifelines } from '../lifelines/lifelines.ts';
 import type { Reports } from '../reports.ts';
+import type { Setting } from '../setting.ts';
 
 /** Returns the diagram's title or caption, and reports every cell that is still unclaimed. */
-export function readLeftovers(canvas: Canvas, skeleton: Lifelines, bars: Bars, reports: Reports): string | null {
+export function readLeftovers(setting: Setting): string | null {
+  const { canvas, skeleton, reports } = setting;
   const above = claimTitle(canvas, Math.min(...skeleton.lifelines.map(({ head }) => head.top)), reports);
   reportDecoration(canvas, skeleton, reports);
-  claimNumbers(canvas, skeleton, bars, reports);
+  claimNumbers(setting);
   const last = lastLine(canvas, skeleton);
   const title = above ?? claimCaption(canvas, Math.min(last + 1, skeleton.bodyBottom));
-  reportHoles(canvas, skeleton, bars, reports);
+  reportHoles(setting);
   claimTextBelow(canvas, Math.min(last + 1, skeleton.bodyBottom), reports);
   for (let row = 0; row < canvas.height && !reports.isFull; row++) {
     const isOutside = row >= skeleton.bodyBottom || row > last;
@@ -32,14 +33,13 @@ export function claimTitle(canvas: Canvas, headTop: number, reports: Reports): s
       else chunks.push(chunk);
     }
   const isText = chunks.every(({ row, from, to }) => !hasLineWork(canvas.text(row, from, to)));
-  if (chunks.length === 0 || !isText) return null;
-  for (const { row, from, to } of chunks) canvas.claim(row, from, to, 'outside');
+  const [first] = chunks;
+  if (first === undefined || !isText) return null;
+  canvas.claimChunks(chunks, 'outside');
   const last = chunks.at(-1);
-  const title = chunks.map(({ row, from, to }) => canvas.text(row, from, to)).join(' ');
+  const title = canvas.textOf(chunks);
   if (isRunningText(title)) {
-    const [first = chunks[0]] = chunks;
-    if (first !== undefined)
-      reports.add('ASC141', first, `this text is above the diagram and is not read: ${quoted(title)}`);
+    reports.add('ASC141', first, `this text is above the diagram and is not read: ${quoted(title)}`);
     return null;
   }
   // Text directly above the names could also be part of a name, so report how it was read.
@@ -85,12 +85,7 @@ function claimCaption(canvas: Canvas, from: number): string | null {
 }
 
 /** Claims the step numbers to the left of all lifelines. They are ignored, because the rows already give the order. */
-function claimNumbers(
-  canvas: Canvas,
-  { lifelines, bodyTop, bodyBottom }: Lifelines,
-  bars: Bars,
-  reports: Reports,
-): void {
+function claimNumbers({ canvas, skeleton: { lifelines, bodyTop, bodyBottom }, bars, reports }: Setting): void {
   const [first] = lifelines;
   let isTold = false;
   for (let row = bodyTop; first !== undefined && row < bodyBottom; row++) {
@@ -104,12 +99,7 @@ function claimNumbers(
 }
 
 /** Reports one-row gaps in a lifeline or activation bar that nothing else covers. */
-function reportHoles(
-  canvas: Canvas,
-  { lifelines, bodyTop, bodyBottom }: Lifelines,
-  bars: Bars,
-  reports: Reports,
-): void {
+function reportHoles({ canvas, skeleton: { lifelines, bodyTop, bodyBottom }, bars, reports }: Setting): void {
   for (const lifeline of lifelines) {
     for (let row = bodyTop + 1; row + 1 < bodyBottom; row++) {
       const [from, to] = bars.extent(lifeline, row);
@@ -122,7 +112,7 @@ function reportHoles(
       const right = from < to && isHole(to) && isOpen(to + 1);
       if (!left && !right) continue;
       const column = left ? from : to;
-      reports.add('ASC128', { row, from: column, to: column }, `the lifeline of ${lifeline.label} has a gap here`);
+      reports.add('ASC128', cellAt(row, column), `the lifeline of ${lifeline.label} has a gap here`);
     }
   }
 }
@@ -151,7 +141,7 @@ function reportDecoration(canvas: Canvas, { lifelines, bodyTop }: Lifelines, rep
   for (let row = 0; row < bodyTop; row++) {
     for (const chunk of canvas.chunks(row)) {
       const text = canvas.text(row, chunk.from, chunk.to);
-      if (text !== 'v' && /[\p{L}\p{N}]/u.test(text) && !isBetweenBoxes(chunk)) continue;
+      if (text !== 'v' && hasLetter(text) && !isBetweenBoxes(chunk)) continue;
       canvas.claim(row, chunk.from, chunk.to, 'outside');
       // Well below the first name, a lone vertical line is a lifeline, so a label may have been read as a name.
       if (/^[|│]$/.test(text) && row > firstNameRow + 1)

@@ -1,7 +1,7 @@
-import type { Canvas, Owner } from '../cells/canvas.ts';
-import { HEAD_LEFT, HEAD_RIGHT, isHead, KIND, TEE, VERTICAL } from '../cells/glyphs.ts';
-import type { Lifelines } from '../lifelines/lifelines.ts';
-import type { Reports } from '../reports.ts';
+import type { Owner } from '../cells/canvas.ts';
+import { HEAD_LEFT, HEAD_RIGHT, HORIZONTAL, isHead, LIFELINE } from '../cells/glyphs.ts';
+import { headedLines, type LineStyle } from '../cells/headed-lines.ts';
+import type { Setting } from '../setting.ts';
 
 /** The elements that must not contain an arrow, with their descriptions for the diagnostic. */
 const PLACES: Readonly<Partial<Record<Owner, string>>> = {
@@ -19,23 +19,22 @@ const PLACES: Readonly<Partial<Record<Owner, string>>> = {
  */
 const HEAD_BLANKS_MAX = 1;
 const TAIL_BLANKS_MAX = 2;
-/** The minimum length of an arrow's line. Shorter ones are usually text, as in `a->b`. */
-const SHAFT_MIN = 2;
+/** Shorter lines are usually text, as in `a->b`. */
+const SHAFTS: LineStyle = { dashes: HORIZONTAL, dashesMin: 2, leftHeads: HEAD_LEFT, rightHeads: HEAD_RIGHT };
 
 /**
  * A final check that no arrow was read as part of something else, such as a note, guard or footer. It reports any line
  * with an arrowhead that has a visible lifeline next to one end, or lifelines hidden by a box at both ends.
  */
-export function reportSwallowed(canvas: Canvas, skeleton: Lifelines, reports: Reports): void {
+export function reportSwallowed({ canvas, skeleton, reports }: Setting): void {
   const columns = new Set(skeleton.lifelines.map(({ column }) => column));
   // Hand-drawn lines can be off by a column.
   const isLifeline = (column: number): boolean => [column, column - 1, column + 1].some((cell) => columns.has(cell));
-  const isAt = (row: number, column: number): boolean =>
-    isLifeline(column) && (VERTICAL.has(canvas.at(row, column)) || TEE.has(canvas.at(row, column)));
+  const isAt = (row: number, column: number): boolean => isLifeline(column) && canvas.is(row, column, LIFELINE);
   // Skip a second diagram, which is already an error.
   const end = reports.has('ASC107') ? skeleton.bodyBottom : canvas.height;
   for (let row = skeleton.bodyTop; row < end; row++) {
-    for (const { from, to, owner } of shaftsIn(canvas, row)) {
+    for (const { from, to, owner } of headedLines(canvas, row, SHAFTS)) {
       const place = PLACES[owner];
       if (place === undefined) continue;
       const near = (column: number, step: 1 | -1, test: (cell: number) => boolean): boolean => {
@@ -53,48 +52,4 @@ export function reportSwallowed(canvas: Canvas, skeleton: Lifelines, reports: Re
       }
     }
   }
-}
-
-/** Finds the lines with an arrowhead that were not read as arrows, with what each was read as. */
-function shaftsIn(canvas: Canvas, row: number): { from: number; to: number; owner: Owner }[] {
-  const found: { from: number; to: number; owner: Owner }[] = [];
-  const isShaft = (column: number): boolean => canvas.is(row, column, KIND.horizontal);
-  const kinds = canvas.kindsOf(row);
-  let column = 0;
-  while (column < kinds.length) {
-    if (((kinds[column] ?? 0) & KIND.horizontal) === 0) {
-      column++;
-      continue;
-    }
-    const owner = canvas.ownerAt(row, column);
-    if (owner === 'shaft') {
-      column++;
-      continue;
-    }
-    let end = column;
-    let cells = 1;
-    // A dashed line has single spaces between its dashes.
-    while (isShaft(end + 1) || (canvas.isBlank(row, end + 1) && isShaft(end + 2))) {
-      end += isShaft(end + 1) ? 1 : 2;
-      cells++;
-    }
-    const from = headBeside(canvas, row, column, -1, HEAD_LEFT);
-    const to = headBeside(canvas, row, end, 1, HEAD_RIGHT);
-    if (cells >= SHAFT_MIN && (from !== null || to !== null))
-      found.push({ from: from ?? column, to: to ?? end, owner });
-    column = end + 1;
-  }
-  return found;
-}
-
-function headBeside(
-  canvas: Canvas,
-  row: number,
-  column: number,
-  step: 1 | -1,
-  heads: ReadonlySet<string>,
-): number | null {
-  if (heads.has(canvas.at(row, column + step))) return column + step;
-  const isApart = canvas.isBlank(row, column + step) && heads.has(canvas.at(row, column + 2 * step));
-  return isApart ? column + 2 * step : null;
 }

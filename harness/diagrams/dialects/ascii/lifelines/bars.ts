@@ -1,4 +1,4 @@
-import type { Canvas } from '../cells/canvas.ts';
+import { cellAt, type Canvas } from '../cells/canvas.ts';
 import { HEAD_CROSS, HORIZONTAL, isHead, KIND, TEE, VERTICAL } from '../cells/glyphs.ts';
 import type { Reports } from '../reports.ts';
 import type { Lifeline, Lifelines } from './lifelines.ts';
@@ -126,11 +126,7 @@ function claimHiddenTop(canvas: Canvas, row: number, column: number, reports: Re
       const cell = column + offset;
       if (!canvas.isFree(above, cell) || !glyphs.includes(canvas.at(above, cell))) continue;
       canvas.claim(above, cell, cell, 'lifeline');
-      reports.add(
-        'ASC124',
-        { row: above, from: cell, to: cell },
-        'an activation bar overlaps this label; the bar is not read as text',
-      );
+      reports.add('ASC124', cellAt(above, cell), 'an activation bar overlaps this label; the bar is not read as text');
     }
   }
 }

@@ -21,12 +21,9 @@ export function readCrosses(canvas: Canvas, lifelines: readonly Lifeline[], body
   return lifelines.flatMap((lifeline) => {
     const { column } = lifeline;
     for (let row = lifeline.head.bottom + 1; row < bodyBottom; row++) {
-      if (!isCross(canvas, row, column) && isLoneCross(canvas, row, column)) {
-        canvas.claim(row, column, column, 'cross');
-        return [{ lifeline, row }];
-      }
-      if (!isCross(canvas, row, column)) continue;
-      for (const beside of [row - 1, row + 1]) {
+      const isLarge = isCross(canvas, row, column);
+      if (!isLarge && !isLoneCross(canvas, row, column)) continue;
+      for (const beside of isLarge ? [row - 1, row + 1] : []) {
         for (const cell of [column - 1, column, column + 1]) {
           if ('\\/│|┬┴-─'.includes(canvas.at(beside, cell))) canvas.claim(beside, cell, cell, 'cross');
         }

@@ -1,3 +1,4 @@
+import { headOfName } from '../boxes/heads.ts';
 import type { Canvas } from '../cells/canvas.ts';
 import { isHead, KIND } from '../cells/glyphs.ts';
 import { type Lifeline, type Lifelines, LIFELINES_MAX } from './lifelines.ts';
@@ -25,8 +26,7 @@ function lifelineBelow(canvas: Canvas, row: number, column: number): Lifeline | 
   const name = canvas.chunkIn(row, column, column);
   const label = name === null ? '' : canvas.text(row, name.from, name.to);
   if (name === null || !/^\p{L}[^|│<>─]*$/u.test(label) || !isUsed(canvas, row + 1, column)) return null;
-  const box = { top: row, bottom: row, left: name.from, right: name.to, tee: column };
-  const head = { ...box, lines: [label], kind: 'participant', nameRow: row, nameColumn: name.from } as const;
+  const head = headOfName(canvas, [name], column);
   return { label, kind: head.kind, head, column, created: true };
 }
 

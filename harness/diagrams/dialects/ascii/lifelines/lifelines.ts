@@ -1,9 +1,9 @@
-import type { ParticipantKind } from '../../../diagram/index.ts';
+import { append, countWhile, groupBy, type ParticipantKind } from '../../../diagram/index.ts';
 import { kindOf, labelOf, nameBeside, type Head } from '../boxes/heads.ts';
 import type { Icon } from '../boxes/icons.ts';
 import { namesAbove } from '../boxes/plain-names.ts';
 import type { Canvas, Chunk } from '../cells/canvas.ts';
-import { BORDER, HEAD_LEFT, HEAD_RIGHT, KIND } from '../cells/glyphs.ts';
+import { BORDER, HEAD_LEFT, HEAD_RIGHT, KIND, LIFELINE } from '../cells/glyphs.ts';
 
 /** A participant as it appears in the diagram: its header and the column of its lifeline. */
 export interface Lifeline {
@@ -31,9 +31,6 @@ export interface Lifelines {
 /** The maximum number of participants. Every stage visits each lifeline on each row. */
 export const LIFELINES_MAX = 250;
 
-/** A vertical line, with or without a junction. */
-const LINE = KIND.vertical | KIND.tee;
-
 /**
  * Finds the participants, stopping soon after `LIFELINES_MAX`. There are none if no box or name is above a lifeline.
  */
@@ -42,19 +39,17 @@ export function findLifelines(canvas: Canvas, all: readonly Head[], icons: reado
   const found = skeletonOf(canvas, heads, icons);
   // If nothing else was found, the boxes that looked like titles are participants without lifelines.
   if (found.lifelines.length === 0 && titles.length > 0) return skeletonOf(canvas, all, icons);
-  for (const { top, left, bottom, right } of titles) canvas.claimBox(top, left, bottom, right, 'outside');
+  for (const title of titles) canvas.claimBox(title, 'outside');
   return found;
 }
 
 /** The number of lifelines to the left of a column. */
-export function countBefore(lifelines: readonly Lifeline[], column: number): number {
-  let [low, high] = [0, lifelines.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((lifelines[middle]?.column ?? column) < column) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+export const countBefore = (lifelines: readonly Lifeline[], column: number): number =>
+  countWhile(lifelines, (lifeline) => lifeline.column < column);
+
+/** The lifeline in this column below a header. */
+export function lifelineOf(head: Head, column: number, created = false): Lifeline {
+  return { label: labelOf(head), kind: kindOf(head), head, column, created };
 }
 
 function skeletonOf(canvas: Canvas, heads: readonly Head[], icons: readonly Icon[]): Lifelines {
@@ -70,29 +65,19 @@ function skeletonOf(canvas: Canvas, heads: readonly Head[], icons: readonly Icon
   // A diagram with too many participants is rejected, so skip the search for footers.
   const isTooMany = found.length > LIFELINES_MAX;
   let bodyBottom = footerOfIcons(canvas, isTooMany ? [] : icons, found, bandBottom);
-  const lowest = lowestByLabel(later);
-  const byLabel = new Map<string, Lifeline[]>();
-  const know = (lifeline: Lifeline): void => {
-    const namesakes = byLabel.get(lifeline.label);
-    if (namesakes === undefined) byLabel.set(lifeline.label, [lifeline]);
-    else namesakes.push(lifeline);
-  };
-  found.forEach(know);
-  let footers: ReadonlyMap<string, readonly Icon[]> | null = null;
-  const footersOf = (label: string): readonly Icon[] => {
-    footers ??= lowestByName(canvas, icons);
-    return footers.get(label) ?? [];
-  };
+  const lowest = groupBy(later, labelOf);
+  const byLabel = groupBy(found, ({ label }) => label);
+  const footers = groupBy(later.length === 0 || isTooMany ? [] : icons, (icon) => nameAbove(canvas, icon));
   for (const drawn of later) {
     const head = withLineUnder(canvas, drawn, found);
     const label = labelOf(head);
     if (found.length > LIFELINES_MAX) break;
     if (byLabel.get(label)?.some((lifeline) => isFooterOf(head, lifeline)) === true)
       bodyBottom = Math.min(bodyBottom, head.top);
-    else if (!isAcross(canvas, head, found) && isCreated(head, lowest.get(label) ?? [], footersOf)) {
+    else if (!isAcross(canvas, head, found) && isCreated(head, lowest.get(label), footers.get(label))) {
       const lifeline = toLifeline(canvas, head, columns, true);
       found.push(lifeline);
-      know(lifeline);
+      append(byLabel, label, lifeline);
       bodyBottom = Math.min(bodyBottom, footerOfIcons(canvas, icons, [lifeline], head.bottom));
     } else noteHeads.push(head);
   }
@@ -111,7 +96,8 @@ const isAcross = (canvas: Canvas, { top, left, right }: Head, lifelines: readonl
     ({ column }) =>
       left <= column &&
       column <= right &&
-      (canvas.is(top, column, KIND.tee) || (canvas.is(top - 1, column, LINE) && canvas.is(top - 2, column, LINE))),
+      (canvas.is(top, column, KIND.tee) ||
+        (canvas.is(top - 1, column, LIFELINE) && canvas.is(top - 2, column, LIFELINE))),
   );
 
 /** Matches a row with a box's border. A name in a border belongs to a group, not a participant. */
@@ -157,8 +143,8 @@ function withLineUnder(canvas: Canvas, head: Head, known: readonly Lifeline[]): 
   const centre = Math.floor((left + right) / 2);
   let line: number | null = null;
   for (let column = left + 1; column < right; column++) {
-    if (canvas.is(top - 1, column, LINE)) return head;
-    if (!canvas.is(bottom + 1, column, LINE)) continue;
+    if (canvas.is(top - 1, column, LIFELINE)) return head;
+    if (!canvas.is(bottom + 1, column, LIFELINE)) continue;
     if (line === null || Math.abs(column - centre) < Math.abs(line - centre)) line = column;
   }
   return line === null ? head : { ...head, tee: line };
@@ -183,10 +169,7 @@ function withoutTitleBoxes(
   const bandBottom = heads.reduce((top, head) => Math.min(top, head.bottom), Infinity);
   const isTitle = ({ kind, top, bottom, left, right, tee }: Head): boolean => {
     if (kind !== 'participant' || tee !== null || top > bandBottom) return false;
-    for (let row = bottom + 1; row <= bottom + 2; row++) {
-      for (let column = left; column <= right; column++) if (canvas.is(row, column, LINE)) return false;
-    }
-    return true;
+    return !canvas.has(bottom + 1, left, right, LIFELINE) && !canvas.has(bottom + 2, left, right, LIFELINE);
   };
   const titles = heads.filter(isTitle);
   const band = heads.filter((head) => head.top <= bandBottom);
@@ -197,13 +180,7 @@ function withoutTitleBoxes(
 
 function plainLifelines(canvas: Canvas): Lifelines {
   const { heads, bodyTop, doubtful } = namesAbove(canvas);
-  const lifelines = heads.map((head) => ({
-    label: labelOf(head),
-    kind: kindOf(head),
-    head,
-    column: head.tee ?? head.left,
-    created: false,
-  }));
+  const lifelines = heads.map((head) => lifelineOf(head, head.tee ?? head.left));
   return { lifelines, bodyTop, bodyBottom: lastBodyRow(canvas, lifelines) + 1, noteHeads: [], doubtful };
 }
 
@@ -211,10 +188,10 @@ function plainLifelines(canvas: Canvas): Lifelines {
  * The last row of a diagram without footers: the last row with a lifeline, plus any non-blank rows directly below it.
  */
 function lastBodyRow(canvas: Canvas, lifelines: readonly Lifeline[]): number {
-  const isBody = (row: number): boolean => lifelines.some(({ column }) => canvas.is(row, column, LINE));
+  const isBody = (row: number): boolean => lifelines.some(({ column }) => canvas.is(row, column, LIFELINE));
   let row = canvas.height - 1;
   while (row > 0 && !isBody(row)) row--;
-  while (row + 1 < canvas.height && canvas.rows[row + 1]?.glyphs.some((glyph) => glyph !== ' ') === true) row++;
+  while (!canvas.isBlankRow(row + 1)) row++;
   return row;
 }
 
@@ -224,7 +201,7 @@ function columnsBelow(canvas: Canvas, top: number): Int32Array {
   for (let row = top; row < canvas.height; row++) {
     const kinds = canvas.kindsOf(row);
     for (let column = 0; column < kinds.length; column++)
-      if (((kinds[column] ?? 0) & LINE) !== 0) counts[column] = (counts[column] ?? 0) + 1;
+      if (((kinds[column] ?? 0) & LIFELINE) !== 0) counts[column] = (counts[column] ?? 0) + 1;
   }
   return counts;
 }
@@ -233,7 +210,7 @@ function toLifeline(canvas: Canvas, head: Head, columns: Int32Array, created: bo
   const { tee, bottom } = head;
   // In a crooked header, the junction may be beside the lifeline.
   const column = tee !== null && (created || !canvas.isBlank(bottom + 1, tee)) ? tee : columnUnder(head, columns);
-  return { label: labelOf(head), kind: kindOf(head), head, column, created };
+  return lifelineOf(head, column, created);
 }
 
 /**
@@ -258,39 +235,20 @@ const isFooterOf = (head: Head, lifeline: Lifeline): boolean =>
 /** Only this many of the lowest boxes with the same name are considered as a footer. */
 const NAMESAKES_MAX = 16;
 
-function lowestByLabel(heads: readonly Head[]): ReadonlyMap<string, readonly Head[]> {
-  const found = new Map<string, Head[]>();
-  for (const head of heads.toReversed()) {
-    const label = labelOf(head);
-    const namesakes = found.get(label) ?? [];
-    if (namesakes.length < NAMESAKES_MAX) namesakes.push(head);
-    found.set(label, namesakes);
-  }
-  return found;
-}
-
 /** Whether a lower box is a new participant: a lifeline leaves it, it is an icon, or a footer repeats its name. */
-function isCreated(head: Head, namesakes: readonly Head[], footersOf: (label: string) => readonly Icon[]): boolean {
+function isCreated(head: Head, boxes: readonly Head[] = [], icons: readonly Icon[] = []): boolean {
   if (head.tee !== null || head.kind !== 'participant') return true;
   const isUnder = ({ left, right }: Icon | Head): boolean => left <= head.right && right >= head.left;
   return (
-    namesakes.some((other) => other.top > head.top && isUnder(other)) ||
-    footersOf(labelOf(head)).some((icon) => icon.top > head.bottom && isUnder(icon))
+    boxes.slice(-NAMESAKES_MAX).some((other) => other.top > head.top && isUnder(other)) ||
+    icons.slice(-NAMESAKES_MAX).some((icon) => icon.top > head.bottom && isUnder(icon))
   );
 }
 
-/** Maps each name that is above an icon, as in a footer, to the lowest such icons. */
-function lowestByName(canvas: Canvas, icons: readonly Icon[]): ReadonlyMap<string, readonly Icon[]> {
-  const found = new Map<string, Icon[]>();
-  for (const icon of icons.toReversed()) {
-    const name = nameBeside(canvas, icon, icon.top - 1);
-    if (name === null) continue;
-    const label = canvas.text(name.row, name.from, name.to);
-    const namesakes = found.get(label) ?? [];
-    if (namesakes.length < NAMESAKES_MAX) namesakes.push(icon);
-    found.set(label, namesakes);
-  }
-  return found;
+/** The name above an icon, as in a footer. */
+function nameAbove(canvas: Canvas, icon: Icon): string | null {
+  const name = nameBeside(canvas, icon, icon.top - 1);
+  return name && canvas.text(name.row, name.from, name.to);
 }
 
 /** The first row of the footers that are icons. In a footer, the name is above the icon. */
@@ -302,19 +260,14 @@ function footerOfIcons(canvas: Canvas, icons: readonly Icon[], found: readonly L
       ({ column, kind, head }) =>
         kind === icon.kind && head.bottom < icon.top && column >= icon.left - 1 && column <= icon.right + 1,
     );
-    if (owner !== undefined && nameIs(canvas, icon, owner.label)) top = Math.min(top, icon.top - 1);
+    if (owner !== undefined && owner.label === nameAbove(canvas, icon)) top = Math.min(top, icon.top - 1);
   }
   return top;
 }
 
-function nameIs(canvas: Canvas, icon: Icon, label: string): boolean {
-  const name = nameBeside(canvas, icon, icon.top - 1);
-  return name !== null && canvas.text(name.row, name.from, name.to) === label;
-}
-
 /** Claims the headers, and the lines, icons and names below each lifeline in the footer rows. */
 export function claimHeadsAndFooters(canvas: Canvas, { lifelines, bodyBottom }: Lifelines): void {
-  for (const { head } of lifelines) canvas.claimBox(head.top, head.left, head.bottom, head.right, 'head');
+  for (const { head } of lifelines) canvas.claimBox(head, 'head');
   const reaches = lifelines.map(({ head }) => Math.max(Math.ceil((head.right - head.left) / 2) + 1, ICON_REACH));
   // Real footers do not overlap. If these would overlap heavily, limit their width to bound the work.
   const reachMax = Math.ceil((FOOTERS_OVERLAP_MAX * canvas.width) / lifelines.length);

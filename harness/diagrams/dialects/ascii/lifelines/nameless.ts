@@ -1,4 +1,4 @@
-import type { Canvas, Chunk } from '../cells/canvas.ts';
+import { cellAt, type Canvas, type Chunk, type Rectangle } from '../cells/canvas.ts';
 import { KIND } from '../cells/glyphs.ts';
 import { quoted } from '../leftovers/leftovers.ts';
 import type { Reports } from '../reports.ts';
@@ -37,7 +37,7 @@ export function reportBrokenHeads(canvas: Canvas, skeleton: Lifelines, reports: 
         for (const piece of canvas.chunks(at))
           if (piece.from <= box.right && piece.to >= box.left) canvas.claim(at, piece.from, piece.to, 'head');
       reports.add('ASC106', chunk, `the box around ${quoted(text)} is not closed, so it is not read as a participant`);
-      if (column !== null) claimNameless(canvas, column, { ...box, top: bodyTop, end: bodyBottom }, reports);
+      if (column !== null) claimNameless(canvas, column, { ...box, top: bodyTop, bottom: bodyBottom - 1 }, reports);
     }
   }
 }
@@ -68,16 +68,11 @@ function lineUnder(canvas: Canvas, { from, to }: Chunk, bodyTop: number): number
 function claimNameless(
   canvas: Canvas,
   column: number,
-  {
-    top,
-    end,
-    left = column,
-    right = column,
-  }: { readonly top: number; readonly end: number; readonly left?: number; readonly right?: number },
+  { top, bottom: end, left, right }: Rectangle,
   reports: Reports,
 ): void {
   let bottom = top;
-  for (let row = top; row < end; row++) {
+  for (let row = top; row <= end; row++) {
     if (!canvas.is(row, column, KIND.vertical)) continue;
     canvas.claim(row, column, column, 'lifeline');
     bottom = row;
@@ -111,9 +106,9 @@ export function reportNameless(canvas: Canvas, { bodyTop, bodyBottom }: Lifeline
     // Report lines that start on the same row only once, because they may be the sides of one box.
     if (count > 0) {
       const others = count === 1 ? '' : `, nor has another one that begins on this row`;
-      reports.add('ASC106', { row: top, from: column, to: column }, `this lifeline has no name above it${others}`);
+      reports.add('ASC106', cellAt(top, column), `this lifeline has no name above it${others}`);
     }
     rows.delete(top);
-    claimNameless(canvas, column, { top, end: bodyBottom }, reports);
+    claimNameless(canvas, column, { top, bottom: bodyBottom - 1, left: column, right: column }, reports);
   }
 }

@@ -20,8 +20,9 @@ export function readNamesAgain(
 ): Lifelines {
   if (skeleton.lifelines.length === 0) return skeleton;
   const again = plainNames(canvas, skeleton);
-  const box = heads.find((head) => head.top >= skeleton.bodyBottom && hasLineUnder(canvas, head.bottom, head));
-  if (box === undefined && again === null) return skeleton;
+  const box = heads.find(
+    (head) => head.top >= skeleton.bodyBottom && canvas.has(head.bottom + 1, head.left, head.right, KIND.vertical),
+  );
   const isBox = box !== undefined && (again === null || box.top < again.row);
   const cells = isBox ? { row: box.top, from: box.left, to: box.right } : again;
   if (cells === null) return skeleton;
@@ -44,11 +45,11 @@ function plainNames(canvas: Canvas, { lifelines, bodyTop }: Lifelines): Chunk | 
   for (let row = bodyTop + 2; row + 1 < canvas.height; row++) {
     const names = namesOn(canvas, row);
     const isRepeat = canvas.text(row, 0, canvas.width).trim().replace(/ {3,}/g, '  ') === header;
-    if (isRepeat && !isEmptyRow(canvas, row + 1)) canvas.claim(row, 0, canvas.width, 'head');
+    if (isRepeat && !canvas.isBlankRow(row + 1)) canvas.claim(row, 0, canvas.width, 'head');
     const [first] = names;
     if (first === undefined) continue;
     if (!names.every(({ from, to }) => labels.has(canvas.text(row, from, to)))) return first;
-    for (const { from, to } of names) canvas.claim(row, from, to, 'head');
+    canvas.claimChunks(names, 'head');
   }
   return null;
 }
@@ -58,24 +59,12 @@ function plainNames(canvas: Canvas, { lifelines, bodyTop }: Lifelines): Chunk | 
  * above.
  */
 function namesOn(canvas: Canvas, row: number): readonly Chunk[] {
-  if (!isEmptyRow(canvas, row - 1)) return [];
-  const aboveLines = isEmptyRow(canvas, row + 1) ? row + 1 : row;
+  if (!canvas.isBlankRow(row - 1)) return [];
+  const aboveLines = canvas.isBlankRow(row + 1) ? row + 1 : row;
   if (!canvas.kindsOf(aboveLines + 1).some((kinds) => (kinds & KIND.vertical) !== 0)) return [];
   const chunks = canvas.chunks(row);
   const isName = (chunk: Chunk): boolean =>
     /^[\p{L}\p{N}][^|│<>]*$/u.test(canvas.text(row, chunk.from, chunk.to)) &&
-    hasLineUnder(canvas, aboveLines, { left: chunk.from - REACH, right: chunk.to + REACH });
+    canvas.has(aboveLines + 1, chunk.from - REACH, chunk.to + REACH, KIND.vertical);
   return chunks.length >= 2 && chunks.every(isName) ? chunks : [];
-}
-
-const isEmptyRow = (canvas: Canvas, row: number): boolean =>
-  canvas.kindsOf(row).every((kinds) => (kinds & KIND.blank) !== 0);
-
-function hasLineUnder(
-  canvas: Canvas,
-  row: number,
-  { left, right }: { readonly left: number; readonly right: number },
-): boolean {
-  for (let column = left; column <= right; column++) if (canvas.is(row + 1, column, KIND.vertical)) return true;
-  return false;
 }

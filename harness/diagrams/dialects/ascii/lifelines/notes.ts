@@ -1,15 +1,13 @@
+import { linesIn } from '../boxes/boxes.ts';
 import type { Head } from '../boxes/heads.ts';
-import type { Canvas } from '../cells/canvas.ts';
+import { boundsOf, type Canvas, type Rectangle, type TopEdge } from '../cells/canvas.ts';
 import { KIND } from '../cells/glyphs.ts';
+import type { Setting } from '../setting.ts';
 import { countBefore, type Lifelines } from './lifelines.ts';
 
 /** A note, divider or delay: text that belongs to the diagram but is not a message. */
-export interface NoteBox {
+export interface NoteBox extends Rectangle {
   readonly lines: readonly string[];
-  readonly top: number;
-  readonly bottom: number;
-  readonly left: number;
-  readonly right: number;
 }
 
 const NOTE_ROWS_MAX = 60;
@@ -17,24 +15,8 @@ const NOTE_ROWS_MAX = 60;
 /** Finds and claims the notes, so that arrows and bars in their text are not read as part of the diagram. */
 export function readNotes(canvas: Canvas, noteHeads: readonly Head[]): NoteBox[] {
   const free = noteHeads.filter(({ top, left }) => canvas.isFree(top, left));
-  const notes: NoteBox[] = free.map(({ lines, top, bottom, left, right }) => ({
-    lines,
-    top,
-    bottom,
-    left,
-    right,
-  }));
-  for (let row = 0; row < canvas.height; row++) {
-    const kinds = canvas.kindsOf(row);
-    for (let column = 0; column < kinds.length; column++) {
-      if (((kinds[column] ?? 0) & KIND.frame) === 0) continue;
-      const note = noteAt(canvas, row, column);
-      if (note === null) continue;
-      notes.push(note);
-      column = note.right;
-    }
-  }
-  for (const { top, left, bottom, right } of notes) canvas.claimBox(top, left, bottom, right, 'note');
+  const notes = [...free, ...canvas.find(KIND.frame, (row, column) => noteAt(canvas, row, column))];
+  for (const note of notes) canvas.claimBox(note, 'note');
   return notes.sort((a, b) => a.top - b.top);
 }
 
@@ -56,7 +38,7 @@ function doubleNote(canvas: Canvas, top: number, left: number): NoteBox | null {
   if (canvas.at(top, right) !== '╗') return null;
   const bottom = bottomRow(canvas, { top, left, right }, '║', '╚');
   if (bottom === null) return null;
-  const lines = linesOf(canvas, { top, bottom, left, right }).map((line) => line.replace(/░$/, '').trim());
+  const lines = linesIn(canvas, { top, bottom, left, right }).map((line) => line.replace(/░$/, '').trim());
   return { lines, top, bottom, left, right };
 }
 
@@ -70,27 +52,16 @@ function earNote(canvas: Canvas, top: number, left: number): NoteBox | null {
   const right = ear + 2;
   const bottom = bottomRow(canvas, { top, left, right }, '|', '`');
   if (bottom === null) return null;
-  const [first, ...rest] = linesOf(canvas, { top, bottom, left, right });
+  const [first, ...rest] = linesIn(canvas, { top, bottom, left, right });
   return { lines: [first?.replace(/\|_$/, '').trim() ?? '', ...rest], top, bottom, left, right };
 }
 
-function bottomRow(
-  canvas: Canvas,
-  corner: { top: number; left: number; right: number },
-  side: string,
-  end: string,
-): number | null {
+function bottomRow(canvas: Canvas, corner: TopEdge, side: string, end: string): number | null {
   for (let row = corner.top + 1; row <= corner.top + NOTE_ROWS_MAX; row++) {
     if (canvas.at(row, corner.left) === end) return row;
     if (canvas.at(row, corner.left) !== side) return null;
   }
   return null;
-}
-
-function linesOf(canvas: Canvas, box: { top: number; bottom: number; left: number; right: number }): string[] {
-  const lines: string[] = [];
-  for (let row = box.top + 1; row < box.bottom; row++) lines.push(canvas.text(row, box.left + 1, box.right - 1).trim());
-  return lines;
 }
 
 // ------------------------------------------------------------------------------------------------------------ dividers
@@ -168,10 +139,8 @@ const SHAFT = /<(?:[-─.] ?){3}|(?:[-─.] ?){3}>|\.{6}/;
 
 /** Reads the text of delays, which is on or next to rows where the lifelines are dots or waves. */
 export function readDelays(
-  canvas: Canvas,
+  { canvas, skeleton: { bodyTop, bodyBottom } }: Setting,
   columns: ReadonlySet<number>,
-  bodyTop: number,
-  bodyBottom: number,
 ): NoteBox[] {
   const isDotted = (row: number): boolean =>
     [...columns].some((column) => '.~:'.includes(canvas.at(row, column)) && canvas.ownerAt(row, column) === 'lifeline');
@@ -181,9 +150,8 @@ export function readDelays(
     const [first, last] = [chunks[0], chunks.at(-1)];
     if (first === undefined || last === undefined) continue;
     if (![row - 1, row, row + 1].some(isDotted) || SHAFT.test(canvas.text(row, first.from, last.to))) continue;
-    for (const { from, to } of chunks) canvas.claim(row, from, to, 'note');
-    const lines = [chunks.map(({ from, to }) => canvas.text(row, from, to)).join(' ')];
-    delays.push({ lines, top: row, bottom: row, left: first.from, right: last.to });
+    canvas.claimChunks(chunks, 'note');
+    delays.push({ ...boundsOf(chunks), lines: [canvas.textOf(chunks)] });
   }
   return delays;
 }

@@ -1,13 +1,10 @@
-import type { Canvas } from '../cells/canvas.ts';
+import type { Canvas, Chunk } from '../cells/canvas.ts';
 import { HORIZONTAL, isHead, TEE, VERTICAL } from '../cells/glyphs.ts';
 import type { Lifeline, Lifelines } from './lifelines.ts';
 
 /** Text that replaces part of a lifeline, such as a state, a point in time or a local action. */
-export interface State {
+export interface State extends Chunk {
   readonly lifeline: Lifeline;
-  readonly row: number;
-  readonly from: number;
-  readonly to: number;
   readonly text: string;
 }
 
@@ -30,7 +27,7 @@ export function readStates(canvas: Canvas, { lifelines, bodyTop, bodyBottom }: L
   }
   const taken = new Set(states.map(({ lifeline, row }) => `${row} ${lifeline.column}`));
   const kept = states.filter(({ lifeline, row }) => goesOn(canvas, taken, lifeline.column, row));
-  for (const { row, from, to } of kept) canvas.claim(row, from, to, 'note');
+  canvas.claimChunks(kept, 'note');
   return kept;
 }
 

@@ -1,5 +1,5 @@
-import type { Chunk, Row } from '../cells/canvas.ts';
-import { HORIZONTAL, isHead, isStem, TEE, VERTICAL } from '../cells/glyphs.ts';
+import { cellAt, type Chunk, type Row } from '../cells/canvas.ts';
+import { hasLetter, HORIZONTAL, isHead, isStem, TEE, VERTICAL } from '../cells/glyphs.ts';
 import { alignMarks, type Alignment, type Mark, type Target } from './align-marks.ts';
 import { moveMarks } from './move-marks.ts';
 
@@ -43,7 +43,7 @@ export function straighten(drawn: readonly Row[]): Straightened {
           (rivals.some((rival) => rival[at] !== best[at]) || leavesLine(column, best[at] ?? column, others))) ||
         mayEndEarlier(marks, best, at, lifelines),
     );
-    if (doubted !== undefined) ambiguous.push({ row: index, from: doubted.column, to: doubted.column });
+    if (doubted !== undefined) ambiguous.push(cellAt(index, doubted.column));
     else {
       rows[index] = moveMarks(row, marks, best) ?? row;
       if (rows[index] !== row) moved.push(index);
@@ -136,14 +136,13 @@ const BOTTOM_CORNERS = new Set('└┘╰╯┗┛');
 const TOP_CORNERS = new Set('┌┐╭╮┏┓');
 /** An arrow with hardly any line on either side of its label. */
 const FILLED_ARROW = /^(?:[-─]{1,3}[^-─].*[^-─][-─]{1,3}[>►▶→]|[<◄◀←][-─]{1,3}[^-─].*[^-─][-─]{1,3})$/u;
-const LETTER = /[\p{L}\p{N}]/u;
 
 function marksOf(row: Row, next: Row | undefined, isAscii: boolean, isHeader: boolean): Mark[] {
   const { glyphs } = row;
   const isCorner = (glyph: string, column: number): boolean =>
     BOTTOM_CORNERS.has(glyph) ||
     (isHeader && glyph === '+' && isLineAt(glyphs, column - 1) !== isLineAt(glyphs, column + 1));
-  const isInWord = (column: number): boolean => [column - 1, column + 1].every((at) => LETTER.test(glyphs[at] ?? ''));
+  const isInWord = (column: number): boolean => [column - 1, column + 1].every((at) => hasLetter(glyphs[at] ?? ''));
   const isVertical = (glyph: string, column: number): boolean =>
     VERTICAL.has(glyph) && (isHeader || isAscii === (glyph === '|')) && !isInWord(column);
   const last = glyphs.findLastIndex((glyph) => glyph !== ' ');

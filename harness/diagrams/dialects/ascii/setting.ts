@@ -1,0 +1,12 @@
+import { Canvas } from './cells/canvas.ts';
+import type { Bars } from './lifelines/bars.ts';
+import type { Lifelines } from './lifelines/lifelines.ts';
+import { Reports } from './reports.ts';
+
+/** What the stages below the lifelines work with. */
+export interface Setting {
+  readonly canvas: Canvas;
+  readonly skeleton: Lifelines;
+  readonly bars: Bars;
+  readonly reports: Reports;
+}
