@@ -1,4 +1,4 @@
-import type { Diagram, Place } from './types.ts';
+import type { Diagram } from './types.ts';
 import { type DiagramEvent, walkDiagram } from './walk.ts';
 
 /** Optional parts of a comparison. Structure, senders, receivers and line styles are always compared. */
@@ -110,18 +110,6 @@ function describe(event: DiagramEvent): string {
 }
 
 function placed(diagram: Diagram, event: DiagramEvent): string {
-  const at = placeOf(event);
+  const { at } = 'message' in event ? event.message : 'operand' in event ? event.operand : event.fragment;
   return `${diagram.file}:${at.line}:${at.column}`;
-}
-
-function placeOf(event: DiagramEvent): Place {
-  switch (event.kind) {
-    case 'message':
-      return event.message.at;
-    case 'operand':
-      return event.operand.at;
-    case 'enter':
-    case 'leave':
-      return event.fragment.at;
-  }
 }

@@ -1,3 +1,5 @@
+import { append } from './collections.ts';
+import { MarkQueue, type Mark } from './marks.ts';
 import {
   type CellsOf,
   type Ends,
@@ -53,22 +55,18 @@ class Drawing {
   /** The messages in flight at the current row. */
   readonly #flying = new Set<number>();
   #depth = 0;
-  /** The index of the next message, and the number of fragment borders printed since the previous one. */
-  #next = 0;
-  #borders = 0;
-  #notesDone = 0;
-  #activationsDone = 0;
+  readonly #marks: MarkQueue;
 
   constructor(diagram: Diagram, layout: Layout, cellsOf: CellsOf) {
     this.#diagram = diagram;
+    this.#marks = new MarkQueue(diagram);
     this.#layout = layout;
     this.#cellsOf = cellsOf;
     this.#indexOf = new Map(diagram.participants.map(({ id }, index) => [id, index]));
     this.#alive = diagram.participants.map(({ createdBy }) => createdBy === undefined);
     this.#bars = diagram.participants.map(() => 0);
     diagram.participants.forEach(({ destroyedBy }, index) => {
-      if (destroyedBy !== undefined)
-        this.#destroyed.set(destroyedBy, [...(this.#destroyed.get(destroyedBy) ?? []), index]);
+      if (destroyedBy !== undefined) append(this.#destroyed, destroyedBy, index);
     });
     this.#arriving = arrivals(diagram);
   }
@@ -85,7 +83,7 @@ class Drawing {
         this.#operand(this.#diagram.fragments[event.inside.fragment], event.operand, event.index);
       else if (event.kind === 'leave') this.#leave();
     }
-    this.#before(this.#diagram.messages.length);
+    this.#drawMarks(this.#marks.beforeMessage(this.#diagram.messages.length));
     return this.#rows.length > LINES_MAX ? null : `${this.#rows.join('\n')}\n`;
   }
 
@@ -118,6 +116,15 @@ class Drawing {
 
   #write(cells: Cells, column: number, text: string): void {
     this.#cellsOf(text).forEach((glyph, offset) => (cells[column + offset] = glyph));
+  }
+
+  /** Adds one row of a note or frame. `glyphs` are its left end, its filling and its right end. */
+  #boxRow([left, right]: readonly [number, number], glyphs: string, text = ''): void {
+    const cells = this.#base();
+    for (let column = left + 1; column < right; column++) cells[column] = glyphs.charAt(1);
+    [cells[left], cells[right]] = [glyphs.charAt(0), glyphs.charAt(2)];
+    this.#write(cells, left + 1, text);
+    this.#push(cells);
   }
 
   /** The first and last column that a lifeline occupies, including its activation bars. */
@@ -161,7 +168,7 @@ class Drawing {
   // -------------------------------------------------------------------------------------------------------- messages
 
   #message(message: Message, index: number): void {
-    this.#before(index);
+    this.#drawMarks(this.#marks.beforeMessage(index));
     const ends = endsOf(message, this.#indexOf);
     const arriving = this.#arriving.get(index) ?? [index];
     const isLate = arriving[0] !== index;
@@ -172,8 +179,7 @@ class Drawing {
       if (!isLate || this.#idAt(gone) === message.from) this.#destroy(gone);
     this.#blank();
     for (const late of isLate ? arriving : arriving.slice(1)) this.#arrival(late);
-    this.#next = index + 1;
-    this.#borders = 0;
+    this.#marks.passMessage(index);
   }
 
   #idAt(participant: number): string | undefined {
@@ -270,13 +276,11 @@ class Drawing {
     if (head === 'none') out[edge] = '├';
     else back[edge + 1] = TIPS[head][1];
     this.#push(out);
-    const rows = rowsOf(text);
-    const [first = '', ...rest] = rows;
+    const [first = '', second = '', ...others] = rowsOf(text);
     const middle = this.#base();
     middle[corner] = '│';
     this.#write(middle, corner + TEXT_GAP, first);
     this.#push(middle);
-    const [second = '', ...others] = rest;
     this.#write(back, corner + TEXT_GAP, second);
     this.#push(back);
     for (const row of others) {
@@ -296,26 +300,10 @@ class Drawing {
 
   // -------------------------------------------------------------------------------------------------- notes and bars
 
-  /** Draws the remaining notes and activations that precede a message, at any nesting depth. */
-  #before(index: number): void {
-    this.#marks(() => true, index);
-  }
-
-  /** Draws the notes and activations above the next fragment border, and counts that border. */
-  #passBorder(): void {
-    this.#marks(({ before, borders }) => before < this.#next || (borders ?? 0) <= this.#borders, this.#next);
-    this.#borders++;
-  }
-
-  #marks(isDue: (mark: Note | Activation) => boolean, index: number): void {
-    const { notes, activations } = this.#diagram;
-    for (let note = notes[this.#notesDone]; note !== undefined && note.before <= index && isDue(note);) {
-      this.#note(note);
-      note = notes[++this.#notesDone];
-    }
-    for (let bar = activations[this.#activationsDone]; bar !== undefined && bar.before <= index && isDue(bar);) {
-      this.#bar(bar);
-      bar = activations[++this.#activationsDone];
+  #drawMarks(marks: readonly Mark[]): void {
+    for (const mark of marks) {
+      if ('on' in mark) this.#bar(mark);
+      else this.#note(mark);
     }
   }
 
@@ -330,21 +318,9 @@ class Drawing {
     if (note.placement === 'right')
       [left, right] = [start + (bars[first] ?? 0) + 3, start + (bars[first] ?? 0) + 4 + inner];
     if (note.placement === 'left') [left, right] = [start - 5 - inner, start - 4];
-    const border = (ends: string): void => {
-      const cells = this.#base();
-      for (let column = left + 1; column < right; column++) cells[column] = '═';
-      [cells[left], cells[right]] = [ends[0] ?? '', ends[1] ?? ''];
-      this.#push(cells);
-    };
-    border('╔╗');
-    for (const row of rows) {
-      const cells = this.#base();
-      for (let column = left + 1; column < right; column++) cells[column] = ' ';
-      this.#write(cells, left + 2, row);
-      [cells[left], cells[right]] = ['║', '║'];
-      this.#push(cells);
-    }
-    border('╚╝');
+    this.#boxRow([left, right], '╔═╗');
+    for (const row of rows) this.#boxRow([left, right], '║ ║', ` ${row}`);
+    this.#boxRow([left, right], '╚═╝');
     this.#blank();
   }
 
@@ -367,29 +343,20 @@ class Drawing {
 
   #operand(fragment: Fragment | undefined, { guard }: Operand, index: number): void {
     if (fragment === undefined) return;
-    this.#passBorder();
+    this.#drawMarks(this.#marks.passBorder());
     const text = oneLine(guard);
     if (index === 0) {
-      this.#border(this.#depth, '┌', '┐', '─', `─[${fragment.kind}${text === '' ? '' : ` ${text}`}]`);
+      this.#boxRow(this.#sides(this.#depth), '┌─┐', `─[${fragment.kind}${text === '' ? '' : ` ${text}`}]`);
       this.#depth++;
-    } else this.#border(this.#depth - 1, '├', '┤', '┈', text === '' ? '' : `┈[${text}]`);
+    } else this.#boxRow(this.#sides(this.#depth - 1), '├┈┤', text === '' ? '' : `┈[${text}]`);
     this.#blank();
   }
 
   #leave(): void {
-    this.#passBorder();
+    this.#drawMarks(this.#marks.passBorder());
     this.#depth--;
-    this.#border(this.#depth, '└', '┘', '─', '');
+    this.#boxRow(this.#sides(this.#depth), '└─┘');
     this.#blank();
-  }
-
-  #border(depth: number, start: string, end: string, fill: string, title: string): void {
-    const cells = this.#base();
-    const [left, right] = this.#sides(depth);
-    for (let column = left + 1; column < right; column++) cells[column] = fill;
-    [cells[left], cells[right]] = [start, end];
-    this.#write(cells, left + 1, title);
-    this.#push(cells);
   }
 }
 

@@ -1,5 +1,7 @@
+import { append } from './collections.ts';
+import { MarkQueue, type Mark } from './marks.ts';
 import { mermaidName, mermaidText, protectLine } from './mermaid-spelling.ts';
-import type { Activation, Diagram, Fragment, FragmentKind, Head, Line, Message, Note, Participant } from './types.ts';
+import type { Diagram, Fragment, FragmentKind, Head, Line, Message, Note, Operand, Participant } from './types.ts';
 import { walkDiagram } from './walk.ts';
 
 /** Mermaid's spelling of each combination of arrowhead and line style. */
@@ -14,21 +16,12 @@ const ARROWS: Readonly<Record<Head, Readonly<Record<Line, string>>>> = {
   'stick-bottom': { solid: '-//', dashed: '--//' },
 };
 
-/**
- * The keywords that open and divide each kind of fragment. Mermaid has no `group` or `ref`, so they become `rect`,
- * which does not affect order either.
- */
-const BLOCKS: Readonly<Record<FragmentKind, { readonly open: string; readonly divider: string | null }>> = {
-  loop: { open: 'loop', divider: null },
-  alt: { open: 'alt', divider: 'else' },
-  opt: { open: 'opt', divider: null },
-  par: { open: 'par', divider: 'and' },
-  par_over: { open: 'par_over', divider: 'and' },
-  critical: { open: 'critical', divider: 'option' },
-  break: { open: 'break', divider: null },
-  rect: { open: 'rect', divider: null },
-  group: { open: 'rect', divider: null },
-  ref: { open: 'rect', divider: null },
+/** The keyword that starts each operand after the first. Other kinds of fragment have only one. */
+const DIVIDERS: Partial<Record<FragmentKind, string>> = {
+  alt: 'else',
+  par: 'and',
+  par_over: 'and',
+  critical: 'option',
 };
 
 /** The participants that represent the outside end of found and lost messages, which Mermaid cannot draw. */
@@ -47,33 +40,30 @@ export function printMermaid(diagram: Diagram): string {
  * The notes and activations that precede the creation of their participant. Mermaid would create the participant at the
  * first of them and reject the real `create`, so `printMermaid` moves them down to the creation.
  */
-export function marksMoved(diagram: Diagram): readonly (Note | Activation)[] {
+export function marksMoved(diagram: Diagram): readonly Mark[] {
   const printer = new Printer(diagram);
   printer.print();
   return printer.moved;
 }
 
 class Printer {
-  readonly moved: (Note | Activation)[] = [];
+  readonly moved: Mark[] = [];
   readonly #diagram: Diagram;
   readonly #lines: string[] = [];
   readonly #names = new Map<string, string>();
   readonly #createdBy = new Map<string, number>();
   readonly #destroyedBy = new Map<number, string[]>();
   /** Notes and activations that are held back until their participant is created. */
-  #held: (Note | Activation)[] = [];
+  #held: Mark[] = [];
   /** Indices of the messages that have a note, activation, `create` or `destroy` directly before them. */
   readonly #preceded = new Set<number>();
   #depth = 0;
-  /** The index of the next message, and the number of fragment borders printed since the previous one. */
-  #next = 0;
-  #borders = 0;
-  #notesDone = 0;
-  #activationsDone = 0;
+  readonly #marks: MarkQueue;
   #participantsDone = 0;
 
   constructor(diagram: Diagram) {
     this.#diagram = diagram;
+    this.#marks = new MarkQueue(diagram);
     for (const participant of diagram.participants) {
       const { id, createdBy, destroyedBy } = participant;
       this.#names.set(id, mermaidName(participant));
@@ -83,7 +73,7 @@ class Printer {
       }
       if (destroyedBy === undefined) continue;
       this.#preceded.add(destroyedBy);
-      this.#destroyedBy.set(destroyedBy, [...(this.#destroyedBy.get(destroyedBy) ?? []), id]);
+      append(this.#destroyedBy, destroyedBy, id);
     }
     for (const { before } of [...diagram.notes, ...diagram.activations]) this.#preceded.add(before);
   }
@@ -111,7 +101,7 @@ class Printer {
     this.#lines.push(protectLine('    '.repeat(Math.min(this.#depth, 40)) + text));
   }
 
-  #name(id: string | null, end: 'from' | 'to'): string {
+  #name(id: string | null, end: 'from' | 'to' = 'from'): string {
     if (id === null) return OUTSIDE[end];
     return this.#names.get(id) ?? mermaidName({ id, label: id, kind: 'participant' });
   }
@@ -129,7 +119,7 @@ class Printer {
   }
 
   #declaration({ id, label, kind }: Participant): string {
-    const name = this.#name(id, 'from');
+    const name = this.#name(id);
     const keyword = kind === 'actor' ? 'actor' : 'participant';
     const type = kind === 'actor' || kind === 'participant' ? '' : `@{ "type": "${kind}" }`;
     return `${keyword} ${name}${type}${label === id ? '' : ` as ${mermaidText(label)}`}`;
@@ -145,42 +135,23 @@ class Printer {
       this.#declare();
     }
     this.#release(index);
-    this.#marks(() => true, index, index);
-    for (const id of this.#destroyedBy.get(index) ?? []) this.#line(`destroy ${this.#name(id, 'from')}`);
+    this.#printOrHold(this.#marks.beforeMessage(index), index);
+    for (const id of this.#destroyedBy.get(index) ?? []) this.#line(`destroy ${this.#name(id)}`);
   }
 
-  /** Prints the notes and activations above the next fragment border, and counts that border. */
-  #passBorder(): void {
-    const next = this.#next;
-    this.#marks(({ before, borders }) => before < next || (borders ?? 0) <= this.#borders, next, next - 1);
-    this.#borders += 1;
-  }
-
-  /** Prints the notes and activations that are due. Participants created after message `born` do not exist yet. */
-  #marks(isDue: (mark: Note | Activation) => boolean, index: number, born: number): void {
-    const { notes, activations } = this.#diagram;
-    const mark = (one: Note | Activation): void => {
-      if (this.#isBorn(one, born)) {
-        this.#mark(one);
-        return;
+  /** Prints notes and activations. Participants created after message `born` do not exist yet. */
+  #printOrHold(marks: readonly Mark[], born: number): void {
+    for (const mark of marks) {
+      if (this.#isBorn(mark, born)) this.#mark(mark);
+      else {
+        this.#held.push(mark);
+        this.moved.push(mark);
       }
-      this.#held.push(one);
-      this.moved.push(one);
-    };
-    for (let note = notes[this.#notesDone]; note !== undefined && note.before <= index && isDue(note);) {
-      mark(note);
-      this.#notesDone += 1;
-      note = notes[this.#notesDone];
-    }
-    for (let bar = activations[this.#activationsDone]; bar !== undefined && bar.before <= index && isDue(bar);) {
-      mark(bar);
-      this.#activationsDone += 1;
-      bar = activations[this.#activationsDone];
     }
   }
 
   /** Whether all participants of a note or activation exist once message `born` has been printed. */
-  #isBorn(mark: Note | Activation, born: number): boolean {
+  #isBorn(mark: Mark, born: number): boolean {
     const ids = 'on' in mark ? [mark.participant] : mark.participants;
     return ids.every((id) => (this.#createdBy.get(id) ?? -1) <= born);
   }
@@ -192,43 +163,32 @@ class Printer {
     for (const mark of due) this.#mark(mark);
   }
 
-  #mark(mark: Note | Activation): void {
-    if ('on' in mark) this.#activation(mark);
+  #mark(mark: Mark): void {
+    if ('on' in mark) this.#line(`${mark.on ? 'activate' : 'deactivate'} ${this.#name(mark.participant)}`);
     else this.#note(mark);
-  }
-
-  #passMessage(index: number, borders = 0): void {
-    this.#next = index + 1;
-    this.#borders = borders;
   }
 
   #note({ placement, participants, text }: Note): void {
     const first = participants[0];
     const last = participants.at(-1);
     if (first === undefined || last === undefined) return;
-    const over =
-      participants.length > 1 ? `${this.#name(first, 'from')},${this.#name(last, 'from')}` : this.#name(first, 'from');
-    this.#line(
-      placement === 'over'
-        ? `note over ${over}: ${mermaidText(text)}`
-        : `note ${placement} of ${this.#name(first, 'from')}: ${mermaidText(text)}`,
-    );
+    const over = participants.length > 1 ? `${this.#name(first)},${this.#name(last)}` : this.#name(first);
+    const where = placement === 'over' ? `over ${over}` : `${placement} of ${this.#name(first)}`;
+    this.#line(`note ${where}: ${mermaidText(text)}`);
   }
 
-  #activation({ participant, on }: Activation): void {
-    this.#line(`${on ? 'activate' : 'deactivate'} ${this.#name(participant, 'from')}`);
-  }
-
-  #message({ from, to, text, line, head }: Message, index: number): void {
+  #message({ from, to, text, line, head }: Message, index: number, arrow = ARROWS[head][line]): void {
     this.#before(index);
-    this.#line(`${this.#name(from, 'from')}${ARROWS[head][line]}${this.#name(to, 'to')}: ${mermaidText(text)}`);
-    this.#passMessage(index);
+    this.#line(`${this.#name(from, 'from')}${arrow}${this.#name(to, 'to')}: ${mermaidText(text)}`);
+    this.#marks.passMessage(index);
   }
 
   #enter(fragment: Fragment, events: Iterator<unknown>): void {
     const both = this.#bothWays(fragment);
     if (both === null) return;
-    this.#bothMessages(both.message, both.index);
+    this.#message(both.message, both.index, both.message.line === 'solid' ? '<<->>' : '<<-->>');
+    // The end of the implicit `par` counts as one fragment border.
+    this.#marks.passMessage(both.index + 1, 1);
     // Skip both operands, their messages and the end of the fragment: the one arrow covers them.
     for (let skipped = 0; skipped < 5; skipped += 1) events.next();
   }
@@ -240,8 +200,8 @@ class Printer {
   #bothWays(fragment: Fragment): { readonly message: Message; readonly index: number } | null {
     const [one, other, third] = fragment.operands;
     if (fragment.kind !== 'par' || one === undefined || other === undefined || third !== undefined) return null;
-    const there = this.#onlyMessage(one.items, one.guard);
-    const back = this.#onlyMessage(other.items, other.guard);
+    const there = this.#onlyMessage(one);
+    const back = this.#onlyMessage(other);
     if (there === null || back === null) return null;
     const { message } = there;
     const mirrored =
@@ -251,34 +211,24 @@ class Printer {
     return mirrored && alike && onePlace && !this.#preceded.has(back.index) ? there : null;
   }
 
-  #onlyMessage(
-    items: Fragment['operands'][number]['items'],
-    guard: string,
-  ): { message: Message; index: number } | null {
+  #onlyMessage({ items, guard }: Operand): { message: Message; index: number } | null {
     const [item, more] = items;
     if (guard !== '' || item === undefined || more !== undefined || !('message' in item)) return null;
     const message = this.#diagram.messages[item.message];
     return message === undefined ? null : { message, index: item.message };
   }
 
-  #bothMessages({ from, to, text, line }: Message, index: number): void {
-    this.#before(index);
-    this.#line(
-      `${this.#name(from, 'from')}${line === 'solid' ? '<<->>' : '<<-->>'}${this.#name(to, 'to')}: ${mermaidText(text)}`,
-    );
-    // The end of the implicit `par` counts as one fragment border.
-    this.#passMessage(index + 1, 1);
-  }
-
   #operand(fragment: Fragment | undefined, guard: string, index: number): void {
     if (fragment === undefined) return;
-    this.#passBorder();
-    const { open, divider } = BLOCKS[fragment.kind];
-    const label = guard === '' || fragment.kind === 'group' || fragment.kind === 'ref' ? '' : ` ${mermaidText(guard)}`;
+    this.#printOrHold(this.#marks.passBorder(), this.#marks.next - 1);
+    // Mermaid has no `group` or `ref`, so they become `rect`, which does not affect order either.
+    const open = fragment.kind === 'group' || fragment.kind === 'ref' ? 'rect' : fragment.kind;
+    const divider = DIVIDERS[fragment.kind];
+    const label = guard === '' || open !== fragment.kind ? '' : ` ${mermaidText(guard)}`;
     if (index === 0) {
       this.#line(open + label);
       this.#depth += 1;
-    } else if (divider !== null) {
+    } else if (divider !== undefined) {
       this.#depth -= 1;
       this.#line(divider + label);
       this.#depth += 1;
@@ -286,7 +236,7 @@ class Printer {
   }
 
   #leave(): void {
-    this.#passBorder();
+    this.#printOrHold(this.#marks.passBorder(), this.#marks.next - 1);
     this.#depth -= 1;
     this.#line('end');
   }

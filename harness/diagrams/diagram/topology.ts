@@ -18,7 +18,7 @@ export function checkTopology(diagram: Diagram): readonly TopologyFinding[] {
   const { topology, participants, messages } = diagram;
   if (topology === undefined) return [];
   const serviceOf = servicesOf(participants, topology);
-  const connected = connectionsOf(topology);
+  const areConnected = connectionsOf(topology);
   const found: TopologyFinding[] = [];
   const strangers = new Set<string>();
   for (const [message, { from, to }] of messages.entries()) {
@@ -28,10 +28,8 @@ export function checkTopology(diagram: Diagram): readonly TopologyFinding[] {
       strangers.add(participant);
       found.push({ kind: 'no-such-service', participant });
     }
-    const sender = serviceOf.get(from);
-    const receiver = serviceOf.get(to);
-    if (sender === undefined || receiver === undefined || sender === receiver) continue;
-    if (connected.get(sender)?.has(receiver) !== true) found.push({ kind: 'no-such-connection', message, from, to });
+    if (!areConnected(serviceOf.get(from), serviceOf.get(to)))
+      found.push({ kind: 'no-such-connection', message, from, to });
   }
   return found;
 }
@@ -44,15 +42,13 @@ export function connectedParticipants(diagram: Diagram): readonly (readonly [str
   const { topology, participants } = diagram;
   if (topology === undefined) return null;
   const serviceOf = servicesOf(participants, topology);
-  const connected = connectionsOf(topology);
+  const areConnected = connectionsOf(topology);
   const ids = participants.map(({ id }) => id);
   return ids.flatMap((one, index) =>
-    ids.slice(index + 1).flatMap((other): readonly (readonly [string, string])[] => {
-      const service = serviceOf.get(one);
-      const peer = serviceOf.get(other);
-      const free = service === undefined || peer === undefined || service === peer;
-      return free || connected.get(service)?.has(peer) === true ? [[one, other]] : [];
-    }),
+    ids
+      .slice(index + 1)
+      .filter((other) => areConnected(serviceOf.get(one), serviceOf.get(other)))
+      .map((other) => [one, other] as const),
   );
 }
 
@@ -69,14 +65,9 @@ function servicesOf(participants: readonly Participant[], { services }: Topology
   return found;
 }
 
-function connectionsOf({ connections }: Topology): ReadonlyMap<string, ReadonlySet<string>> {
-  const connected = new Map<string, Set<string>>();
-  const add = (one: string, other: string): void => {
-    connected.set(one, (connected.get(one) ?? new Set()).add(other));
-  };
-  for (const [one, other] of connections) {
-    add(one, other);
-    add(other, one);
-  }
-  return connected;
+/** Returns a test of whether two services may exchange messages. An unknown service is connected to all. */
+function connectionsOf({ connections }: Topology): (one: string | undefined, other: string | undefined) => boolean {
+  const pairs = new Set(connections.map((pair) => JSON.stringify(pair.toSorted())));
+  return (one, other) =>
+    one === undefined || other === undefined || one === other || pairs.has(JSON.stringify([one, other].sort()));
 }
