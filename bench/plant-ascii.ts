@@ -39,8 +39,8 @@ const PLANTS: readonly Plant[] = [
   {
     file: 'lifelines/lifelines.ts',
     what: 'nobody is created',
-    find: 'found.push(lifeline);\n      know(lifeline);',
-    put: 'know(lifeline);',
+    find: 'found.push(lifeline);\n      append(byLabel, label, lifeline);',
+    put: 'append(byLabel, label, lifeline);',
   },
   {
     file: 'boxes/plain-names.ts',
@@ -69,8 +69,8 @@ const PLANTS: readonly Plant[] = [
   {
     file: 'lifelines/names-again.ts',
     what: 'second drawings are read on',
-    find: 'if (box === undefined && again === null) return skeleton;',
-    put: 'if (box === undefined) return skeleton;',
+    find: 'if (cells === null) return skeleton;',
+    put: 'if (cells === null || !isBox) return skeleton;',
   },
   {
     file: 'reports.ts',
@@ -106,8 +106,8 @@ const PLANTS: readonly Plant[] = [
   {
     file: 'lifelines/notes.ts',
     what: 'notes are not masked',
-    find: "canvas.claimBox(top, left, bottom, right, 'note')",
-    put: "canvas.claimBox(top, left, top, right, 'note')",
+    find: "canvas.claimBox(note, 'note')",
+    put: "canvas.claimBox({ ...note, bottom: note.top }, 'note')",
   },
   {
     file: 'leftovers/swallowed.ts',
@@ -168,7 +168,7 @@ const PLANTS: readonly Plant[] = [
   {
     file: 'labels/labels.ts',
     what: 'pieces of shafts are labels',
-    find: 'ASCII_SHAFT.test(text) ||',
+    find: "ASCII_SHAFT.test(text.replace(/ \\|$/, '')) ||",
     put: '',
   },
   {

@@ -1,5 +1,5 @@
 import type { Canvas, Chunk } from '../cells/canvas.ts';
-import { BOTTOM_LEFT, BOTTOM_RIGHT, isHead, KIND, TEE, TOP_LEFT, TOP_RIGHT, VERTICAL } from '../cells/glyphs.ts';
+import { BOTTOM_LEFT, BOTTOM_RIGHT, isHead, LIFELINE, TEE, TOP_LEFT, TOP_RIGHT, VERTICAL } from '../cells/glyphs.ts';
 import { frameSides, frameTop } from '../frames/drawn-frames.ts';
 import { isTime } from '../labels/times.ts';
 import { headOfName, type Head } from './heads.ts';
@@ -174,20 +174,13 @@ const onLifeline = (glyph: string): boolean => VERTICAL.has(glyph) || TEE.has(gl
 
 /** The columns in which a vertical line runs through most of the diagram. */
 export function lifelineColumns(canvas: Canvas): number[] {
-  const first = new Int32Array(canvas.width).fill(-1);
-  const counts = new Int32Array(canvas.width);
+  const { first, counts } = canvas.linesDown(0, canvas.height, LIFELINE);
   /** A running count of non-blank rows, so that page breaks do not count against a line. */
   const inked: number[] = [];
   let lastLine = 0;
   for (let row = 0; row < canvas.height; row++) {
-    const kinds = canvas.kindsOf(row);
     inked.push((inked.at(-1) ?? 0) + (canvas.isBlankRow(row) ? 0 : 1));
-    for (let column = 0; column < kinds.length; column++) {
-      if (((kinds[column] ?? 0) & (KIND.vertical | KIND.tee)) === 0) continue;
-      if (first[column] === -1) first[column] = row;
-      counts[column] = (counts[column] ?? 0) + 1;
-      lastLine = row;
-    }
+    if (canvas.has(row, 0, canvas.kindsOf(row).length - 1, LIFELINE)) lastLine = row;
   }
   // The diagram ends at the first blank row after the last vertical line.
   let end = inked[lastLine] ?? 0;

@@ -169,6 +169,21 @@ export class Canvas {
     return all;
   }
 
+  /** For each column, the first of the rows from `top` to before `end` in which it has a line, and how many have one. */
+  linesDown(top: number, end: number, kinds: number, { freeOnly = false } = {}) {
+    const first = new Int32Array(this.width).fill(-1);
+    const counts = new Int32Array(this.width);
+    for (let row = top; row < end; row++) {
+      const kindsOfRow = this.kindsOf(row);
+      for (let column = 0; column < kindsOfRow.length; column++) {
+        if (((kindsOfRow[column] ?? 0) & kinds) === 0 || (freeOnly && !this.isFree(row, column))) continue;
+        if (first[column] === -1) first[column] = row;
+        counts[column] = (counts[column] ?? 0) + 1;
+      }
+    }
+    return { first, counts };
+  }
+
   ownerAt(row: number, column: number): Owner {
     return OWNERS[this.#owners[row]?.[column] ?? 0] ?? 'free';
   }

@@ -196,15 +196,7 @@ function lastBodyRow(canvas: Canvas, lifelines: readonly Lifeline[]): number {
 }
 
 /** How many rows from `top` on have a vertical line in each column. */
-function columnsBelow(canvas: Canvas, top: number): Int32Array {
-  const counts = new Int32Array(canvas.width);
-  for (let row = top; row < canvas.height; row++) {
-    const kinds = canvas.kindsOf(row);
-    for (let column = 0; column < kinds.length; column++)
-      if (((kinds[column] ?? 0) & LIFELINE) !== 0) counts[column] = (counts[column] ?? 0) + 1;
-  }
-  return counts;
-}
+const columnsBelow = (canvas: Canvas, top: number): Int32Array => canvas.linesDown(top, canvas.height, LIFELINE).counts;
 
 function toLifeline(canvas: Canvas, head: Head, columns: Int32Array, created: boolean): Lifeline {
   const { tee, bottom } = head;

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../diagram/index.ts';
 import { cellAt, type Canvas, type Chunk, type Rectangle } from '../cells/canvas.ts';
 import { KIND } from '../cells/glyphs.ts';
 import { quoted } from '../leftovers/leftovers.ts';
@@ -85,30 +86,18 @@ function claimNameless(
  * error.
  */
 export function reportNameless(canvas: Canvas, { bodyTop, bodyBottom }: Lifelines, reports: Reports): void {
-  const first = new Int32Array(canvas.width).fill(-1);
-  const counts = new Int32Array(canvas.width);
-  for (let row = bodyTop; row < bodyBottom; row++) {
-    const kinds = canvas.kindsOf(row);
-    for (let column = 0; column < kinds.length; column++) {
-      if (((kinds[column] ?? 0) & KIND.vertical) === 0 || !canvas.isFree(row, column)) continue;
-      if (first[column] === -1) first[column] = row;
-      counts[column] = (counts[column] ?? 0) + 1;
-    }
-  }
+  const { first, counts } = canvas.linesDown(bodyTop, bodyBottom, KIND.vertical, { freeOnly: true });
   const found = Array.from(counts).flatMap((count, column) => {
     const top = first[column] ?? -1;
     return count < Math.max(ROWS_MIN, (bodyBottom - top) * SHARE_MIN) ? [] : [{ column, top }];
   });
-  const rows = new Map<number, number>();
-  for (const { top } of found) rows.set(top, (rows.get(top) ?? 0) + 1);
+  const byTop = groupBy(found, ({ top }) => top);
   for (const { column, top } of found) {
-    const count = rows.get(top) ?? 0;
     // Report lines that start on the same row only once, because they may be the sides of one box.
-    if (count > 0) {
-      const others = count === 1 ? '' : `, nor has another one that begins on this row`;
+    const [leftmost, another] = byTop.get(top) ?? [];
+    const others = another === undefined ? '' : `, nor has another one that begins on this row`;
+    if (leftmost?.column === column)
       reports.add('ASC106', cellAt(top, column), `this lifeline has no name above it${others}`);
-    }
-    rows.delete(top);
     claimNameless(canvas, column, { top, bottom: bodyBottom - 1, left: column, right: column }, reports);
   }
 }
