@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
 import { hasErrors } from '../../../base/diagnostics/index.ts';
 import { describeDifference, type Diagram } from '../../diagram/index.ts';
 import { linesOf } from './markup/blocks.ts';
 import { partsOfMarkdown } from './markup/markdown.ts';
-import { DOCUMENT_LENGTH_MAX, readDocument } from '../index.ts';
+import { DOCUMENT_LENGTH_MAX } from './document.ts';
+import { readDocument } from '../index.ts';
 import { caseCount } from '../../../testing/case-count.ts';
+import fc from 'fast-check';
 
 const spec = (file: string): string => readFileSync(new URL(`../../../../${file}`, import.meta.url), 'utf8');
 

@@ -31,7 +31,11 @@ export async function addTopology(
   }
   const diagrams = contents.diagrams.map((read) => {
     const value = withTopology(read.value, topologies);
-    return { ...read, value, diagnostics: [...read.diagnostics, ...tellTopology(value)] };
+    return {
+      ...read,
+      value,
+      diagnostics: [...read.diagnostics, ...checkTopology(value).map((finding) => diagnosticOf(value, finding))],
+    };
   });
   return { diagrams, diagnostics };
 }
@@ -43,9 +47,6 @@ function withTopology(diagram: Diagram, topologies: readonly PlacedTopology[]): 
   if (nearest === undefined || diagram.dialect === 'steps') return diagram;
   return { ...diagram, topology: nearest.topology };
 }
-
-const tellTopology = (diagram: Diagram): readonly Diagnostic[] =>
-  checkTopology(diagram).map((finding) => diagnosticOf(diagram, finding));
 
 function diagnosticOf(diagram: Diagram, finding: TopologyFinding): Diagnostic {
   const { file, messages, participants } = diagram;

@@ -1,5 +1,5 @@
 import type { Diagnostic, Read } from '../../../base/diagnostics/index.ts';
-import type { TextSource, Topology } from '../../diagram/index.ts';
+import { append, type Place, type TextSource, type Topology } from '../../diagram/index.ts';
 import { otherKindOf } from './other-kinds.ts';
 
 /** Larger diagrams are rejected, because edges between groups can create a quadratic number of connections. */
@@ -28,61 +28,43 @@ async function parseArchitecture(text: string) {
  * junction connects all services that meet at it.
  */
 export async function readArchitecture(text: string, source: TextSource): Promise<Read<Topology>> {
-  const nothing: Topology = { services: [], connections: [] };
-  const { file } = source;
-  const refuse = (message: string, hint: string, line = 1, column = 1): Diagnostic => ({
-    ...{ code: 'MER182', severity: 'error', message, hint, file },
-    ...source.place(line, column),
+  const refuse = (mistakes: readonly Mistake[], hint: string): Read<Topology> => ({
+    value: { services: [], connections: [] },
+    diagnostics: mistakes.map(({ message, line = 1, column = 1 }) => ({
+      ...{ code: 'MER182', severity: 'error', message, hint, file: source.file },
+      ...source.place(line, column),
+    })),
   });
-  if (text.length > LENGTH_MAX) {
-    const told = refuse(
-      `this diagram has ${text.length} characters; at most ${LENGTH_MAX} are read`,
-      'split it into smaller diagrams',
-    );
-    return { value: nothing, diagnostics: [told] };
-  }
+  const tooLarge = (message: string): Read<Topology> => refuse([{ message }], 'split it into smaller diagrams');
+  if (text.length > LENGTH_MAX)
+    return tooLarge(`this diagram has ${text.length} characters; at most ${LENGTH_MAX} are read`);
   let drawn: Architecture;
   try {
     drawn = await parseArchitecture(text);
   } catch (error) {
-    return { value: nothing, diagnostics: mistakesIn(error, refuse) };
+    // Any exception but a syntax error becomes one error at the start.
+    const found = errorsOf(error);
+    const hint = 'write service name(icon)[Label] and name:R -- L:other, one on each line';
+    return refuse(found.length > 0 ? found : [{ message: UNREADABLE }], hint);
   }
-  if (drawn.services.length > SERVICES_MAX) {
-    const told = refuse(
-      `there are ${drawn.services.length} services; at most ${SERVICES_MAX} are read`,
-      'split it into smaller diagrams',
-    );
-    return { value: nothing, diagnostics: [told] };
-  }
+  if (drawn.services.length > SERVICES_MAX)
+    return tooLarge(`there are ${drawn.services.length} services; at most ${SERVICES_MAX} are read`);
   return topologyOf(drawn, source);
-}
-
-/**
- * Converts the syntax errors that the parser throws to diagnostics. Any other exception becomes one error at the start.
- */
-function mistakesIn(
-  error: unknown,
-  refuse: (message: string, hint: string, line?: number, column?: number) => Diagnostic,
-): readonly Diagnostic[] {
-  const hint = 'write service name(icon)[Label] and name:R -- L:other, one on each line';
-  const found = errorsOf(error).map(({ message, line, column }) =>
-    refuse(`this architecture cannot be read: ${message}`, hint, line, column),
-  );
-  return found.length > 0 ? found : [refuse('this architecture cannot be read', hint)];
 }
 
 interface Mistake {
   readonly message: string;
-  readonly line: number;
-  readonly column: number;
+  readonly line?: number;
+  readonly column?: number;
 }
 
 const MISTAKES_MAX = 20;
+const UNREADABLE = 'this architecture cannot be read';
 
 function errorsOf(error: unknown): readonly Mistake[] {
   if (typeof error !== 'object' || error === null || !('result' in error)) return [];
   const { lexerErrors, parserErrors } = error.result as {
-    readonly lexerErrors: readonly { readonly message: string; readonly line?: number; readonly column?: number }[];
+    readonly lexerErrors: readonly Mistake[];
     readonly parserErrors: readonly {
       readonly message: string;
       readonly token: { readonly startLine?: number; readonly startColumn?: number };
@@ -93,7 +75,7 @@ function errorsOf(error: unknown): readonly Mistake[] {
     ...parserErrors.map(({ message, token }) => ({ message, line: token.startLine, column: token.startColumn })),
   ];
   return all.slice(0, MISTAKES_MAX).map(({ message, line, column }) => ({
-    message: (message.split('\n', 1)[0] ?? '').slice(0, 200),
+    message: `${UNREADABLE}: ${(message.split('\n', 1)[0] ?? '').slice(0, 200)}`,
     // The end-of-input token has no position.
     line: Number.isInteger(line) ? (line ?? 1) : 1,
     column: Number.isInteger(column) ? (column ?? 1) : 1,
@@ -143,7 +125,7 @@ function membersOf({ groups, services, junctions }: Architecture): ReadonlyMap<s
       group = parents.get(group)
     ) {
       seen.add(group);
-      members.set(group, [...(members.get(group) ?? []), service.id]);
+      append(members, group, service.id);
     }
   }
   return members;
@@ -171,7 +153,7 @@ function reached(
   service: string,
   neighbours: ReadonlyMap<string, ReadonlySet<string>>,
   junctions: ReadonlySet<string>,
-): ReadonlySet<string> {
+): readonly string[] {
   const seen = new Set([service]);
   const waiting = [service];
   for (let at = waiting.pop(); at !== undefined; at = waiting.pop()) {
@@ -181,15 +163,10 @@ function reached(
       if (junctions.has(next)) waiting.push(next);
     }
   }
-  return new Set([...seen].filter((id) => id !== service && !junctions.has(id)));
+  return [...seen].filter((id) => id !== service && !junctions.has(id));
 }
 
-function placeOf(
-  node: {
-    readonly $cstNode?: { readonly range: { readonly start: { readonly line: number; readonly character: number } } };
-  },
-  source: TextSource,
-): ReturnType<TextSource['place']> {
+function placeOf(node: Pick<Edge, '$cstNode'>, source: TextSource): Place {
   const start = node.$cstNode?.range.start;
   return start === undefined ? source.place(1, 1) : source.place(start.line + 1, start.character + 1);
 }

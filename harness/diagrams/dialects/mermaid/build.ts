@@ -3,10 +3,12 @@ import {
   PARTICIPANT_KINDS,
   type Activation,
   type Diagram,
+  type Fragment,
   type FragmentKind,
   type Item,
   type Message,
   type Note,
+  type Operand,
   type Participant,
   type ParticipantKind,
   type Place,
@@ -20,15 +22,11 @@ import type { Divider, Spelled, Statement } from './statements.ts';
 /** A participant that can still be modified while the text is parsed. */
 type Drafted = { -readonly [Key in keyof Participant]: Participant[Key] };
 
-interface DraftedOperand {
-  readonly guard: string;
-  readonly at: Place;
+interface DraftedOperand extends Operand {
   readonly items: Item[];
 }
 
-interface DraftedFragment {
-  readonly kind: FragmentKind;
-  readonly at: Place;
+interface DraftedFragment extends Fragment {
   readonly operands: DraftedOperand[];
 }
 
@@ -82,9 +80,8 @@ export class DiagramBuilder {
   /** The number of fragment borders since the last message. */
   #borders = 0;
   readonly #open: OpenBlock[] = [];
-  /** The open activations of each participant, as sequence numbers counted across all participants. */
+  /** The open activations of each participant, as indexes into `#activations`. */
   readonly #bars = new Map<string, number[]>();
-  #barsOpened = 0;
   readonly #boxOf = new Map<string, number>();
   #boxes = 0;
   #tooDeep = false;
@@ -229,17 +226,17 @@ export class DiagramBuilder {
       return;
     }
     const { label, kind } = this.#described(statement, id);
-    const drafted = known ?? this.#create(id, name, kind ?? 'participant', label ?? id);
+    const drafted = known ?? this.#create(id, name, kind, label ?? id);
     // Mermaid ignores a second declaration unless it has a label.
     if (known !== undefined && label !== null) {
       drafted.label = label;
-      drafted.kind = kind ?? 'participant';
+      drafted.kind = kind;
     }
     this.#putIntoBox(id, name);
     if (created) this.#awaitCreation({ text: id, offset: statement.offset });
   }
 
-  #described(statement: Of<'participant'>, id: string): { label: string | null; kind: ParticipantKind | null } {
+  #described(statement: Of<'participant'>, id: string): { label: string | null; kind: ParticipantKind } {
     const own = statement.label === null ? null : shownText(statement.label);
     const keyword = statement.actor ? 'actor' : 'participant';
     if (statement.metadata === null) return { label: own, kind: keyword };
@@ -403,8 +400,7 @@ export class DiagramBuilder {
   #bar(participant: string, on: boolean, offset: number): void {
     const open = this.#bars.get(participant) ?? [];
     if (on) {
-      open.push(this.#barsOpened);
-      this.#barsOpened += 1;
+      open.push(this.#activations.length);
       this.#bars.set(participant, open);
     } else if (open.pop() === undefined) {
       this.#findings.error({

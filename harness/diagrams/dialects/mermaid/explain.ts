@@ -1,7 +1,7 @@
 import { tokenMatcher, type TokenType } from 'chevrotain';
 import { excerpt, type Finding } from './findings.ts';
 import type { StatementTokens } from './grammar.ts';
-import type { Token } from './lexer.ts';
+import { endOf, type Token } from './lexer.ts';
 import * as t from './tokens.ts';
 
 /** Explains the syntax error in a statement that the grammar rejected at token `at`, quoting the author's text. */
@@ -39,8 +39,6 @@ interface Context {
   readonly from: number;
   readonly shown: string;
 }
-
-const endOf = (token: Token): number => token.startOffset + token.image.length;
 
 const is = (token: Token | undefined, ...types: readonly TokenType[]): boolean =>
   token !== undefined && types.some((type) => tokenMatcher(token, type));
@@ -148,18 +146,16 @@ function explainArrow(context: Context): Finding | undefined {
       hint: `write Sender${shown}`,
     };
   }
-  if (is(before, t.Minus) && before.startOffset + 1 === arrow.startOffset) {
+  const isPartOfArrow = is(before, t.Minus) || (is(before, t.Stray) && before.image === '<');
+  if (isPartOfArrow && endOf(before) === arrow.startOffset)
     return unknownArrow(before.startOffset, before.image + arrow.image);
-  }
-  if (is(before, t.Stray) && before.image === '<' && endOf(before) === arrow.startOffset) {
-    return unknownArrow(before.startOffset, before.image + arrow.image);
-  }
   const odd = tokens.slice(0, index).find((token) => !is(token, t.Name, t.Central));
   if (odd !== undefined) return badCharacter(odd);
   return explainReceiver(context, index, arrow);
 }
 
-function explainReceiver({ tokens, from, shown, text }: Context, index: number, arrow: Token): Finding | undefined {
+function explainReceiver(context: Context, index: number, arrow: Token): Finding {
+  const { tokens, from, shown, text } = context;
   const sign = tokens[index + 1];
   const skip = is(sign, t.Plus, t.Minus, t.Central) ? 2 : 1;
   const receiver = tokens[index + skip];
@@ -188,15 +184,10 @@ function explainReceiver({ tokens, from, shown, text }: Context, index: number, 
     return unknownArrow(arrow.startOffset, arrow.image + receiver.image);
   }
   if (!is(receiver, t.Name)) return badCharacter(receiver);
-  return explainAfterReceiver({ tokens, from, shown }, index + skip + 1, receiver);
+  return explainAfterReceiver(context, receiver, tokens[index + skip + 1]);
 }
 
-function explainAfterReceiver(
-  { tokens, from, shown }: Pick<Context, 'tokens' | 'from' | 'shown'>,
-  index: number,
-  receiver: Token,
-): Finding | undefined {
-  const after = tokens[index];
+function explainAfterReceiver({ from, shown }: Context, receiver: Token, after: Token | undefined): Finding {
   if (after === undefined) {
     return {
       code: 'MER106',

@@ -1,7 +1,7 @@
 import { EmbeddedActionsParser, EOF, tokenMatcher, type TokenType } from 'chevrotain';
 import type { FragmentKind } from '../../diagram/index.ts';
 import { arrowOf } from './arrows.ts';
-import { type Token, tokenOf } from './lexer.ts';
+import { endOf, tokenOf, type Token } from './lexer.ts';
 import type { Divider, Spelled, Statement } from './statements.ts';
 import * as t from './tokens.ts';
 
@@ -73,8 +73,6 @@ export function* cutStatements(tokens: Iterable<Token>, length: number): Generat
 }
 
 const spelled = (token: Token): Spelled => ({ text: token.image.trim(), offset: token.startOffset });
-
-const endOf = ({ startOffset, image }: Token): number => startOffset + image.length;
 
 type Alternatives<T> = { readonly ALT: () => T }[];
 type Participant = Extract<Statement, { readonly kind: 'participant' }>;

@@ -11,6 +11,9 @@ export function tokenOf(tokenType: TokenType, image: string, startOffset: number
   return { image, startOffset, tokenType, tokenTypeIdx };
 }
 
+/** The offset after a token. */
+export const endOf = (token: Token): number => token.startOffset + token.image.length;
+
 /** Returns the end of the token that starts at `offset`, or -1. Only a rule that ends its mode may match empty text. */
 export type Match = (text: string, offset: number) => number;
 

@@ -1,4 +1,4 @@
-import type { Place } from '../../diagram/index.ts';
+import { countWhile, type Place } from '../../diagram/index.ts';
 
 /**
  * The lexer's input: the text without the front matter, directives and comment lines that Mermaid removes first. It
@@ -12,15 +12,14 @@ export interface Prepared {
   readonly frontMatter: string | null;
 }
 
-/**
- * A text assembled from pieces of another. Piece `i` starts at `starts[i]` in this text and `origins[i]` in the
- * original.
- */
+/** What is left of a text after some cuts. */
 interface Pieced {
   readonly text: string;
-  readonly starts: readonly number[];
-  readonly origins: readonly number[];
+  /** Maps an offset in `text` to the original text. */
+  readonly originOf: (offset: number) => number;
 }
+
+const uncut = (text: string): Pieced => ({ text, originOf: (offset) => offset });
 
 interface Range {
   readonly start: number;
@@ -40,8 +39,7 @@ export function prepare(given: string): Prepared {
   // Normalizing line endings does not change any line or column number.
   const whole = singleQuoteAttributes(given.replace(/\r\n?/g, '\n'));
   const front = frontMatterOf(whole);
-  let pieced: Pieced = { text: whole, starts: [0], origins: [0] };
-  pieced = cut(pieced, [{ start: 0, end: front.end }]);
+  let pieced = cut(uncut(whole), [{ start: 0, end: front.end }]);
   pieced = cut(pieced, directivesIn(pieced.text));
   pieced = cut(pieced, commentLinesIn(pieced.text));
   const blank = pieced.text.length - pieced.text.trimStart().length;
@@ -49,60 +47,28 @@ export function prepare(given: string): Prepared {
   const lineStarts = lineStartsOf(whole);
   return {
     text: `${markEntities(pieced.text)}\n`,
-    place: (offset) => placeOf(originOf(pieced, Math.min(offset, pieced.text.length)), lineStarts),
+    place: (offset) => placeOf(pieced.originOf(Math.min(offset, pieced.text.length)), lineStarts),
     frontMatter: front.yaml,
   };
 }
 
 /** Removes directives a second time, as Mermaid does to find the header. The first removal can form new ones. */
 export const withoutDirectives = (text: string): string =>
-  text.includes('%%{') ? cut({ text, starts: [0], origins: [0] }, directivesIn(text)).text : text;
+  text.includes('%%{') ? cut(uncut(text), directivesIn(text)).text : text;
 
-function cut({ text, starts, origins }: Pieced, ranges: readonly Range[]): Pieced {
-  const source: Pieced = { text, starts, origins };
-  const kept: string[] = [];
-  const newStarts: number[] = [];
-  const newOrigins: number[] = [];
-  let length = 0;
-  let piece = 0;
-  const keep = (from: number, to: number): void => {
-    kept.push(text.slice(from, to));
-    // Carry over the piece boundaries that fall inside the kept range.
-    while (piece + 1 < starts.length && (starts[piece + 1] ?? 0) <= from) piece += 1;
-    newStarts.push(length);
-    newOrigins.push((origins[piece] ?? 0) + from - (starts[piece] ?? 0));
-    for (let next = piece + 1; next < starts.length && (starts[next] ?? 0) < to; next += 1, piece += 1) {
-      newStarts.push(length + (starts[next] ?? 0) - from);
-      newOrigins.push(origins[next] ?? 0);
-    }
-    length += to - from;
-  };
-  let done = 0;
-  for (const { start, end } of ranges) {
-    if (end <= start) continue;
-    keep(done, start);
-    done = end;
-  }
-  if (done === 0) return source;
-  keep(done, text.length);
-  return { text: kept.join(''), starts: newStarts, origins: newOrigins };
-}
-
-/** Maps an offset to the original text. Of several pieces that start at one offset, only the last is non-empty. */
-function originOf({ starts, origins }: Pieced, offset: number): number {
-  const piece = lastNotAfter(starts, offset);
-  return (origins[piece] ?? 0) + offset - (starts[piece] ?? 0);
-}
-
-function lastNotAfter(sorted: readonly number[], value: number): number {
-  let low = 0;
-  let high = sorted.length - 1;
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2);
-    if ((sorted[middle] ?? 0) <= value) low = middle;
-    else high = middle - 1;
-  }
-  return low;
+function cut(source: Pieced, ranges: readonly Range[]): Pieced {
+  const cuts = ranges.filter(({ start, end }) => start < end);
+  if (cuts.length === 0) return source;
+  let text = '';
+  const pieces = [0, ...cuts.map(({ end }) => end)].map((origin, index) => {
+    const start = text.length;
+    text += source.text.slice(origin, cuts[index]?.start);
+    return { start, shift: origin - start };
+  });
+  // Of several pieces that start at one offset, only the last is non-empty.
+  const shiftAt = (offset: number): number =>
+    pieces[countWhile(pieces, ({ start }) => start <= offset) - 1]?.shift ?? 0;
+  return { text, originOf: (offset) => source.originOf(offset + shiftAt(offset)) };
 }
 
 function lineStartsOf(text: string): readonly number[] {
@@ -112,8 +78,8 @@ function lineStartsOf(text: string): readonly number[] {
 }
 
 function placeOf(offset: number, lineStarts: readonly number[]): Place {
-  const line = lastNotAfter(lineStarts, offset);
-  return { line: line + 1, column: offset - (lineStarts[line] ?? 0) + 1 };
+  const line = countWhile(lineStarts, (start) => start <= offset);
+  return { line, column: offset - (lineStarts[line - 1] ?? 0) + 1 };
 }
 
 /** Mermaid turns `x="1"` inside anything that looks like a tag into `x='1'`, also in the middle of a text. */
@@ -201,12 +167,8 @@ function commentLinesIn(text: string): readonly Range[] {
     const end = newline === -1 ? text.length : newline + 1;
     const line = text.slice(start, end);
     const content = line.trimStart();
-    if (/^%%(?!\{)[^\n]/.test(content)) {
-      ranges.push({ start: blankFrom, end });
-      blankFrom = end;
-    } else if (content !== '') {
-      blankFrom = end;
-    }
+    if (/^%%(?!\{)[^\n]/.test(content)) ranges.push({ start: blankFrom, end });
+    if (content !== '') blankFrom = end;
     start = end;
   }
   return ranges;

@@ -9,9 +9,7 @@ export interface NumberedItem {
 }
 
 /** Consecutive entries, separated only by blank lines and continuation lines. */
-export interface NumberedList {
-  readonly items: readonly NumberedItem[];
-}
+export type NumberedList = readonly NumberedItem[];
 
 /** `1. text`, `1) text`, `**1.** text`, `Step 1: text`, `### Step 1 – text`, at most nine digits, as in CommonMark. */
 const MARKER =
@@ -59,7 +57,7 @@ export function findLists(text: string): NumberedList[] {
     isAfterBlank = false;
   });
   finish();
-  return lists.map((found) => ({ items: found }));
+  return lists;
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Diagnostic, Read, Severity } from '../../../base/diagnostics/index.ts';
-import type { Diagram, Step, TextSource } from '../../diagram/index.ts';
+import { emptyDiagram, type Diagram, type TextSource } from '../../diagram/index.ts';
 import { findLists, type NumberedItem, type NumberedList } from './numbered-lists.ts';
 
 /** Larger texts are rejected, to bound the parsing time. */
@@ -47,11 +47,11 @@ export function readSteps(text: string, source: TextSource): Read<Diagram> {
     return { value: diagramOf(source, []), diagnostics };
   }
   for (const other of lists) if (other !== list) reportIgnored(other, report);
-  const tooMany = list.items[STEPS_MAX];
+  const tooMany = list[STEPS_MAX];
   if (tooMany !== undefined) {
-    report('STP100', tooMany, `this list has ${list.items.length} steps; at most ${STEPS_MAX} are read`);
+    report('STP100', tooMany, `this list has ${list.length} steps; at most ${STEPS_MAX} are read`);
   }
-  const items = list.items.slice(0, STEPS_MAX);
+  const items = list.slice(0, STEPS_MAX);
   checkNumbers(items, report);
   return {
     value: diagramOf(source, items),
@@ -69,12 +69,12 @@ type Report = (code: Code, item: NumberedItem, message: string) => void;
 function longest(lists: readonly NumberedList[]): NumberedList | null {
   let best: NumberedList | null = null;
   for (const list of lists) {
-    if (list.items.length >= STEPS_MIN && list.items.length > (best?.items.length ?? 0)) best = list;
+    if (list.length >= STEPS_MIN && list.length > (best?.length ?? 0)) best = list;
   }
   return best;
 }
 
-function reportIgnored({ items }: NumberedList, report: Report): void {
+function reportIgnored(items: NumberedList, report: Report): void {
   const [first] = items;
   if (first !== undefined && items.length >= STEPS_MIN) {
     report('STP106', first, `this list of ${items.length} entries is not read: another list of the document is longer`);
@@ -104,17 +104,7 @@ function checkNumbers(items: readonly NumberedItem[], report: Report): void {
 const missing = (first: number, last: number): string =>
   first === last ? `step ${first} is missing` : `steps ${first} to ${last} are missing`;
 
-function diagramOf({ file, name, place }: TextSource, items: readonly NumberedItem[]): Diagram {
-  return {
-    name,
-    file,
-    dialect: 'steps',
-    participants: [],
-    messages: [],
-    fragments: [],
-    items: [],
-    notes: [],
-    activations: [],
-    steps: items.map(({ number, text, line, column }): Step => ({ number, text, at: place(line, column) })),
-  };
-}
+const diagramOf = (source: TextSource, items: NumberedList): Diagram => ({
+  ...emptyDiagram(source, 'steps'),
+  steps: items.map(({ number, text, line, column }) => ({ number, text, at: source.place(line, column) })),
+});

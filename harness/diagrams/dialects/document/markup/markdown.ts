@@ -55,7 +55,12 @@ export function partsOfMarkdown(
       waiting.splice(0, waiting.length, { start, end: lines.length });
       continue;
     }
-    collect(root, lines, start, { fences, headings });
+    for (const node of nodesIn(root)) {
+      const fence = node.type === 'code' ? fenceOf(node, lines, start) : null;
+      if (fence !== null) fences.push(fence);
+      if (node.type === 'heading')
+        headings.push({ text: headingText(node), line: start + (node.position?.start.line ?? 1) });
+    }
   }
   return { kind: 'parts', fences, headings };
 }
@@ -80,22 +85,12 @@ function endsOpen({ children }: Root, text: string): boolean {
   return opening !== undefined && (node.length === 1 || !closes(node.at(-1) ?? '', opening));
 }
 
-function collect(
-  root: Root,
-  lines: readonly string[],
-  before: number,
-  { fences, headings }: { readonly fences: Block[]; readonly headings: Caption[] },
-): void {
+/** All nodes in document order. It uses an explicit stack, since lists can be nested deeply. */
+function* nodesIn(root: Root): Generator<Nodes> {
   const waiting: Nodes[] = [root];
   for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
-    if (node.type === 'code') {
-      const fence = fenceOf(node, lines, before);
-      if (fence !== null) fences.push(fence);
-    } else if (node.type === 'heading') {
-      headings.push({ text: headingText(node), line: before + (node.position?.start.line ?? 1) });
-    } else if ('children' in node) {
-      for (const child of node.children.toReversed()) waiting.push(child);
-    }
+    yield node;
+    if ('children' in node) for (const child of node.children.toReversed()) waiting.push(child);
   }
 }
 
