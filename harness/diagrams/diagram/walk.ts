@@ -21,33 +21,33 @@ export type DiagramEvent =
  * an explicit stack, so deep nesting cannot overflow the call stack.
  */
 export function* walkDiagram(diagram: Diagram): Generator<DiagramEvent, void, undefined> {
-  const pending = eventsOf(diagram, diagram.items, null).reverse();
+  const pending: DiagramEvent[] = [];
+  const schedule = (items: readonly Item[], inside: Enclosing | null): void => {
+    for (const item of items.toReversed()) {
+      const event = eventOf(diagram, item, inside);
+      if (event !== undefined) pending.push(event);
+    }
+  };
+  schedule(diagram.items, null);
   for (let event = pending.pop(); event !== undefined; event = pending.pop()) {
     yield event;
-    for (const next of eventsInside(diagram, event).reverse()) pending.push(next);
+    if (event.kind === 'operand') schedule(event.operand.items, event.inside);
+    if (event.kind !== 'enter') continue;
+    pending.push({ ...event, kind: 'leave' });
+    for (const [index, operand] of [...event.fragment.operands.entries()].reverse()) {
+      const inside = { fragment: event.index, operand: index, outer: event.inside };
+      pending.push({ kind: 'operand', operand, index, inside });
+    }
   }
 }
 
-function eventsOf({ messages, fragments }: Diagram, items: readonly Item[], inside: Enclosing | null): DiagramEvent[] {
-  return items.flatMap((item): DiagramEvent | [] => {
-    if ('message' in item) {
-      const message = messages[item.message];
-      return message === undefined ? [] : { kind: 'message', message, index: item.message, inside };
-    }
-    const fragment = fragments[item.fragment];
-    return fragment === undefined ? [] : { kind: 'enter', fragment, index: item.fragment, inside };
-  });
-}
-
-/** The items of an operand, or the operands and the end of a fragment. */
-function eventsInside(diagram: Diagram, event: DiagramEvent): DiagramEvent[] {
-  if (event.kind === 'operand') return eventsOf(diagram, event.operand.items, event.inside);
-  if (event.kind !== 'enter') return [];
-  const operands = event.fragment.operands.map((operand, index): DiagramEvent => {
-    const inside = { fragment: event.index, operand: index, outer: event.inside };
-    return { kind: 'operand', operand, index, inside };
-  });
-  return [...operands, { ...event, kind: 'leave' }];
+function eventOf({ messages, fragments }: Diagram, item: Item, inside: Enclosing | null): DiagramEvent | undefined {
+  if ('message' in item) {
+    const message = messages[item.message];
+    return message && { kind: 'message', message, index: item.message, inside };
+  }
+  const fragment = fragments[item.fragment];
+  return fragment && { kind: 'enter', fragment, index: item.fragment, inside };
 }
 
 /** The path to an operand, outermost first. */

@@ -57,9 +57,8 @@ export function drawingOf(diagram: Diagram): Drawing {
   const endOf = (id: string | null): number | null => (id === null ? null : (indexById.get(id) ?? null));
   const nameOf = (id: string | null): string => (id === null ? '' : (lifelines[endOf(id) ?? -1]?.label ?? id));
   const visits = [...walkDiagram(diagram)];
-  const enclosures = new Map(
-    visits.flatMap(({ kind, index, inside }) => (kind === 'message' ? [[index, inside]] : [])),
-  );
+  const enclosures = new Map<number, Enclosing | null>();
+  for (const { kind, index, inside } of visits) if (kind === 'message') enclosures.set(index, inside);
   return {
     lifelines,
     visits,

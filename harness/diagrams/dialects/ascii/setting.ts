@@ -1,7 +1,7 @@
-import { Canvas } from './cells/canvas.ts';
+import type { Canvas } from './cells/canvas.ts';
 import type { Bars } from './lifelines/bars.ts';
 import type { Lifelines } from './lifelines/lifelines.ts';
-import { Reports } from './reports.ts';
+import type { Reports } from './reports.ts';
 
 /** What the stages below the lifelines work with. */
 export interface Setting {

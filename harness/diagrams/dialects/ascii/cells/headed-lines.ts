@@ -1,4 +1,4 @@
-import { Canvas, type Chunk, type Owner } from './canvas.ts';
+import type { Canvas, Chunk, Owner } from './canvas.ts';
 import { KIND } from './glyphs.ts';
 
 /** The characters of the lines to look for, and how many of them a line must have. */
@@ -15,16 +15,16 @@ export interface LineStyle {
  */
 export function headedLines(canvas: Canvas, row: number, style: LineStyle): (Chunk & { readonly owner: Owner })[] {
   const found: (Chunk & { readonly owner: Owner })[] = [];
-  const isDash = (column: number): boolean =>
-    canvas.is(row, column, KIND.horizontal) && style.dashes.has(canvas.at(row, column));
+  const isDash = (column: number): boolean => style.dashes.has(canvas.at(row, column));
   // An arrowhead is directly next to the end of a line, or one space away.
   const headBeside = (end: number, step: 1 | -1, heads: ReadonlySet<string>): number | null => {
     const column = canvas.isBlank(row, end + step) ? end + 2 * step : end + step;
     return heads.has(canvas.at(row, column)) ? column : null;
   };
-  const { length } = canvas.kindsOf(row);
-  for (let column = 0; column < length; column++) {
-    if (!isDash(column) || canvas.ownerAt(row, column) === 'shaft') continue;
+  const kinds = canvas.kindsOf(row);
+  for (let column = 0; column < kinds.length; column++) {
+    if (((kinds[column] ?? 0) & KIND.horizontal) === 0) continue;
+    if (canvas.ownerAt(row, column) === 'shaft' || !isDash(column)) continue;
     let [end, dashes] = [column, 1];
     while (isDash(end + 1) || (canvas.isBlank(row, end + 1) && isDash(end + 2))) {
       end += isDash(end + 1) ? 1 : 2;

@@ -1,7 +1,7 @@
 /** What the readers of the different frame styles have in common. */
-import { Canvas, type Chunk, type TopEdge } from '../cells/canvas.ts';
+import type { Canvas, Chunk, TopEdge } from '../cells/canvas.ts';
 import { KIND } from '../cells/glyphs.ts';
-import { Reports } from '../reports.ts';
+import type { Reports } from '../reports.ts';
 
 /** The diagram, and the columns of its lifelines. */
 export interface Grid {
