@@ -254,7 +254,7 @@ function main(): void {
     for (const part of [
       'harness/diagrams/dialects',
       'harness/diagrams/diagram',
-      'harness/base/diagnostics',
+      'harness/base',
       'harness/testing',
       'specs/create-pod',
       'package.json',

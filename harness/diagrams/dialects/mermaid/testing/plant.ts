@@ -135,8 +135,7 @@ function runTable(): { readonly red: boolean; readonly output: string } {
 function main(): number {
   for (const folder of [
     'harness/diagrams/diagram',
-    'harness/base/diagnostics',
-    'harness/base/secrets',
+    'harness/base',
     'harness/testing',
     'harness/diagrams/dialects/mermaid',
   ]) {
