@@ -1,6 +1,5 @@
 /** Writes the participants and messages of an inferred binding as lines of YAML. */
-import type { Contract, DrawnArrow, Lifeline } from '../../diagrams/contract/index.ts';
-import { addressOf } from './scaffold.ts';
+import { foldLabel, type Contract, type DrawnArrow, type Lifeline } from '../../diagrams/contract/index.ts';
 import { hasName } from './align/name-similarity.ts';
 import { cached } from './align/occurrences.ts';
 import { comment, plural, scalar } from './yaml-text.ts';
@@ -22,17 +21,23 @@ export interface EntryDetails {
 /** What a binding says about one arrow. */
 interface Entry {
   readonly arrow: { readonly drawn: DrawnArrow };
-  readonly choice: { readonly kind: string };
   readonly details: EntryDetails;
 }
 
 /** The arrow has no events and no entry. */
-export const isOpen = ({ choice, details }: Entry): boolean =>
+export const isOpen = ({ choice, details }: Entry & { readonly choice: { readonly kind: string } }): boolean =>
   choice.kind === 'none' && details.unobservable === undefined;
 
-/** The key under `participants` for a lifeline. */
-export const participantKey = (contract: Contract, lifeline: Lifeline): string =>
-  scalar(uniqueName(contract, lifeline));
+/** The line under `participants` that gives a lifeline one traced name or several. */
+export function participantLine(
+  contract: Contract,
+  lifeline: Lifeline,
+  names: readonly string[],
+  reason: string,
+): string {
+  const list = names.map(scalar).join(', ');
+  return `  ${scalar(uniqueName(contract, lifeline))}: ${names.length > 1 ? `[${list}]` : list} ${comment(reason)}`;
+}
 
 /** The lifeline's label, or its ID if another lifeline has that name. */
 export const uniqueName = ({ lifelines }: Contract, lifeline: Lifeline): string =>
@@ -65,9 +70,39 @@ export function messageLines<One extends Entry>(
   });
 }
 
+/** For example `Shop -> Bank`. */
+export const endsOf = ({ from, to, style }: DrawnArrow): string => `${from} ${style === 'dashed' ? '-->' : '->'} ${to}`;
+
+/**
+ * The shortest address (key under `messages`) that selects only this arrow and its identical copies. Null if there is
+ * none.
+ */
+export function addressOf(
+  { drawn }: Contract,
+  arrow: DrawnArrow,
+): { readonly address: string | null; readonly arrows: readonly number[] } {
+  const text = foldLabel(arrow.text);
+  const indexesOf = (test: (other: DrawnArrow) => boolean): number[] => drawn.filter(test).map(({ index }) => index);
+  const hasEnds = ({ from, to, style }: DrawnArrow): boolean =>
+    from === arrow.from && to === arrow.to && style === arrow.style;
+  const ends = endsOf(arrow);
+  if (text === '') {
+    // `From -> To` also selects labelled arrows, so it works only if there are none.
+    const between = indexesOf(hasEnds);
+    return {
+      address: between.length === indexesOf((other) => hasEnds(other) && other.text.trim() === '').length ? ends : null,
+      arrows: between,
+    };
+  }
+  const alike = indexesOf((other) => foldLabel(other.text) === text);
+  const between = indexesOf((other) => foldLabel(other.text) === text && hasEnds(other));
+  if (alike.length === between.length) return { address: arrow.text.trim(), arrows: alike };
+  return { address: `${ends}: ${arrow.text.trim()}`, arrows: between };
+}
+
 /** The key under `messages` for an arrow and its identical copies, before quoting. */
 export const entryKey = (contract: Contract, drawn: DrawnArrow): string =>
-  addressOf(contract, drawn).address ?? `${drawn.from} ${drawn.style === 'dashed' ? '-->' : '->'} ${drawn.to}`;
+  addressOf(contract, drawn).address ?? endsOf(drawn);
 
 const keyOf = (contract: Contract, drawn: DrawnArrow): string => scalar(entryKey(contract, drawn));
 

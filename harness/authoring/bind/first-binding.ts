@@ -1,16 +1,18 @@
+import { arrowsOfEvents } from '../../checking/checker/index.ts';
 import { NEEDS_REVIEW } from '../../diagrams/contract/index.ts';
 import { unsettledArrows } from '../../checking/verdict/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { baselineTest, withoutBinding } from './baseline.ts';
-import { inferFromWords, stepLines } from './binding-text.ts';
 import { bindCalls, type BindingLines } from './calls/binding.ts';
 import { hasEvidence } from './evidence.ts';
 import { knownPartOf } from './known.ts';
+import { inferFromProposals } from './proposals.ts';
 import { withRacesProposed } from './races.ts';
 import { GUESSED, REVIEW } from './rules/rule.ts';
 import { withStrictRules } from './rules/strict-rules.ts';
 import { sampleOf, type Sample } from './sample.ts';
+import { stepLines } from './steps.ts';
 import { inferFlow, inferFromStructure, isComplete, type Task } from './align/infer.ts';
 import { SEARCH_WIDTH } from './align/search.ts';
 import {
@@ -113,13 +115,30 @@ export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTex
     ? [comment('Only failed requests violate the diagram. To exclude them, uncomment:'), comment(SUCCESS_ONLY)]
     : [];
   const { lines, races } = withRacesProposed(diagram, inferred, sample.trace);
+  const areRunsMixed = areMixed(inferred, sample.trace);
   return {
-    text: fileOf(diagram, options, notesOn(summary), [...scope, ...lines]),
+    text: fileOf(diagram, options, notesOn(summary), [...(areRunsMixed ? MIXED : []), ...scope, ...lines]),
     ...summary,
+    areRunsMixed,
     races,
     isHappyPath,
     ...flags,
   };
+}
+
+const MIXED = [
+  comment('instance: runs overlap, and the trace does not say which run an event belongs to.'),
+  comment('Record a trace ID, or an ID attribute on at least the first event of each run and name it here.'),
+];
+
+/** Whether some run begins before the previous one ends, and neither a key nor trace IDs separate them. */
+function areMixed({ contract, matched }: Verified, trace: Trace): boolean {
+  if (contract.key.length > 0 || trace.events.some(({ event }) => event.traceId !== undefined)) return false;
+  const arrows = arrowsOfEvents(contract, trace);
+  const [begun = [], over = []] = [Math.min(...matched), Math.max(...matched)].map((arrow) =>
+    arrows.flatMap((own, event) => (own.includes(arrow) ? event : [])),
+  );
+  return begun.some((event, run) => run > 0 && event < (over[run - 1] ?? 0));
 }
 
 type Flags = Pick<BindingText, 'isRefused' | 'isUnbound' | 'isCut'>;
@@ -262,8 +281,8 @@ function isBetterFlow(flow: Inferred, byStructure: Inferred, hasExchanges: boole
 }
 
 /**
- * Infers a binding with the method that fits best. The call structure is preferred if the sample has one. Matching by
- * words can also find relayed messages and nested keys, so it wins if it scores higher.
+ * Infers a binding with the method that fits best. The call structure is preferred if the sample has one. Without trace
+ * IDs, the most similar events win if they score higher.
  */
 export function infer(task: Task): Inferred {
   const { diagram, sample } = task;
@@ -275,20 +294,18 @@ export function infer(task: Task): Inferred {
   const isDone = byStructure !== null && isComplete(byStructure, task);
   const flow = hasExchanges || isDone ? ofExchanges : inferFlow(task);
   if (flow !== null && (byStructure === null || isBetterFlow(flow, byStructure, hasExchanges))) return flow;
-  if (byStructure !== null && sample.hasSpans) return byStructure;
-  if (sample.hasStructure && isDone) return byStructure;
-  const byWords = inferFromWords(diagram, sample);
-  if (byStructure === null) return byWords;
-  if (!sample.hasStructure)
-    return conformingShare(byStructure) === 1 && qualityOf(byStructure) > qualityOf(byWords) ? byStructure : byWords;
   const hasTraceIds = sample.trace.events.every(({ event }) => event.traceId !== undefined);
-  const needsRelay = byWords.contract.messages.some(({ match }) => match.via !== undefined);
-  // If no run conforms by structure, the diagram may span several call trees, so words also win a near tie.
+  if (byStructure !== null && (sample.hasSpans || hasTraceIds || (sample.hasStructure && isDone))) return byStructure;
+  const proposed = inferFromProposals(diagram, sample, byStructure?.search?.mapping.names);
+  if (byStructure === null) return proposed;
+  if (!sample.hasStructure)
+    return conformingShare(byStructure) === 1 && qualityOf(byStructure) > qualityOf(proposed) ? byStructure : proposed;
+  // If no run conforms by structure, the diagram may span several call trees, so the proposals also win a near tie.
   const isBetter =
     byStructure.sample.conforming === 0
-      ? qualityOf(byWords) >= NEAR_TIE * qualityOf(byStructure)
-      : qualityOf(byWords) > qualityOf(byStructure);
-  return (needsRelay || !hasTraceIds) && isBetter ? byWords : byStructure;
+      ? qualityOf(proposed) >= NEAR_TIE * qualityOf(byStructure)
+      : qualityOf(proposed) > qualityOf(byStructure);
+  return isBetter ? proposed : byStructure;
 }
 
 /** Whether the inferred binding maps arrows without enough evidence that the sample shows this flow. */
@@ -305,10 +322,12 @@ function commentedOut(verified: Verified, { lines }: Inferred, advice: string): 
   };
 }
 
-type Summary = Required<Omit<BindingText, 'text' | 'races' | 'isHappyPath' | keyof Flags | 'isOfCalls'>>;
+type Summary = Required<
+  Omit<BindingText, 'text' | 'races' | 'isHappyPath' | 'areRunsMixed' | keyof Flags | 'isOfCalls'>
+>;
 
 function summarize(inferred: Inferred): Summary {
-  const { lines, contract, open, orderOnly, sample, isShapeOnly = false, areRunsMixed = false } = inferred;
+  const { lines, contract, open, orderOnly, sample, isShapeOnly = false } = inferred;
   const matched = arrowsReached(inferred);
   const excluded = new Set(contract.notes.flatMap(({ kind, drawn }) => (kind === 'unobservable' ? [drawn] : [])));
   const unsettled = new Set(
@@ -329,7 +348,6 @@ function summarize(inferred: Inferred): Summary {
     ),
     orderOnly,
     isShapeOnly,
-    areRunsMixed,
     sample,
   };
 }

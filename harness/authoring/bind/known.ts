@@ -8,10 +8,9 @@ import { isFrontTier } from './align/name-similarity.ts';
 import { OWN_TRACE } from './align/repairs.ts';
 import { SAME_PROCESS } from './align/unobservable.ts';
 import { hasOnlyApiPrefix, isTechnical } from './contradictions.ts';
-import { entryKey, uniqueName } from './entry-lines.ts';
+import { addressOf, entryKey, uniqueName } from './entry-lines.ts';
 import { printDocument } from './rules/bound-patterns.ts';
 import type { Sample } from './sample.ts';
-import { addressOf } from './scaffold.ts';
 import { compileLines, conformingShare, verify, type Guess, type Inferred } from './verify.ts';
 import { comment } from './yaml-text.ts';
 

@@ -2,7 +2,7 @@ import { readRequestLine } from '../../diagrams/contract/index.ts';
 import { CONVENTIONS, conventionOf } from '../../traces/conventions/index.ts';
 import { MASK } from '../../base/secrets/index.ts';
 import type { TraceEvent } from '../../traces/trace/index.ts';
-import { isNamingKey, isTransport, looksLikeIdentifier } from './event-classes.ts';
+import { isNamingKey, isTransport } from './attributes.ts';
 
 /** A word, path segment or separator of a label. */
 export interface Token {
@@ -37,6 +37,11 @@ export function printShape(
 /** The separators between tokens. A dot counts only next to a number, as in the topic `order.17.created`. */
 const SEPARATOR = /([\s/:,;()[\]="'`|]+|(?<=\p{L})\.(?=\d)|(?<=\.\d{1,20})\.(?=\p{L}))/u;
 const ROUTE_PARAMETER = /^(?::(\w+)\??|\{(\w+)[^}]*\}|<(?:\w+:)?(\w+)>|\[(\w+)\]|\*+)$/u;
+/**
+ * Numbers, UUIDs, hashes, and names that end in a number or begin with a long one. Versions such as `v1` are excluded.
+ */
+const IDENTIFIER =
+  /^(?:\d+|\d{3,}[-_][\w.-]+|[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]{14,}|(?=[^\d]*\d)[0-9a-f]{8,}|(?!v\d)[a-z][\w.]*[-_.](?=[^\d]*\d)[0-9a-z]+)$/iu;
 /** Words that contain a digit but are not IDs. */
 const NUMBERED_NAME =
   /^(?:v\d+(?:\.\d+)*(?:(?:alpha|beta)\d*)?|\d\.\d|oauth\d|saml2|s3|ec2|[23](?:fa|ds)|[a-z]\d{1,2}[a-z]|ipv\d|sha\d+)$/iu;
@@ -85,7 +90,7 @@ const namesOperation = ({ label, attributes = {} }: TraceEvent): boolean =>
 function isId(text: string, before: string | undefined, { attributes = {} }: TraceEvent): boolean {
   if (text.includes(MASK)) return true;
   if (before === undefined || NUMBERED_NAME.test(text) || /^[^\d]*[._-]v\d+$/iu.test(text)) return false;
-  if (looksLikeIdentifier(text) || /\w(?:@|%40)\w/u.test(text)) return true;
+  if ((text.length <= 200 && IDENTIFIER.test(text)) || /\w(?:@|%40)\w/u.test(text)) return true;
   if (/\d/u.test(text) && (/[/:=(]$/u.test(before) || /\d{3}|^#/u.test(text) || text.length >= 20)) return true;
   return Object.entries(attributes).some(([key, value]) => String(value) === text && namesEntity(key));
 }

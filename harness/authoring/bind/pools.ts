@@ -1,9 +1,9 @@
 import { arrowsOfEvents } from '../../checking/checker/index.ts';
 import { foldName, type Contract } from '../../diagrams/contract/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
-import { classesOf, type EventClass } from './event-classes.ts';
 import { fanOutTargets } from './fan-out.ts';
-import { likenessOfNames } from './participants.ts';
+import { groupEvents, type CallNode } from './align/call-tree.ts';
+import { likenessOfNames } from './align/name-similarity.ts';
 import { cached } from './align/occurrences.ts';
 
 /** Groups of traced names that are one participant (`worker-1`, `worker-2`), keyed by the first name of each group. */
@@ -37,8 +37,8 @@ export function poolsOf(contract: Contract, trace: Trace, peers: readonly (reado
   const isDrawnOnce = (stem: string): boolean =>
     lifelines.filter(({ label }) => likenessOfNames(label, stem) >= ALIKE).length < 2;
   const alike = [...byStem].flatMap(([stem, own]) => (own.length > 1 && isDrawnOnce(stem) ? [own] : []));
-  const classes = alike.length === 0 ? [] : classesOf(trace);
-  const replicas = [...listed, ...peers, ...alike.filter((own) => doTheSame(own, classes))].filter(
+  const nodes = alike.length === 0 ? [] : groupEvents(trace.events.map(({ event }) => event));
+  const replicas = [...listed, ...peers, ...alike.filter((own) => doTheSame(own, nodes))].filter(
     (own) => own.length > 1,
   );
   const targets = fanOutTargets(contract, trace).filter((name) => !replicas.flat().includes(name));
@@ -92,12 +92,11 @@ function stemOf(name: string): string {
 }
 
 /** Whether each name shares at least one form of message with the first. */
-function doTheSame([first = '', ...others]: readonly string[], classes: readonly EventClass[]): boolean {
+function doTheSame([first = '', ...others]: readonly string[], nodes: readonly CallNode[]): boolean {
   const formsOf = (name: string): readonly string[] =>
-    classes.flatMap(({ from, to, kind, method, pieces }) => {
-      const form = pieces.map((piece) => (piece.kind === 'text' ? piece.text : null));
-      return [from, to].flatMap((end, side) => (end === name ? [JSON.stringify([side, kind, method, form])] : []));
-    });
+    nodes.flatMap(({ from, to, kind, text }) =>
+      [from, to].flatMap((end, side) => (end === name ? [`${side} ${kind} ${text}`] : [])),
+    );
   const own = new Set(formsOf(first));
   return others.every((name) => formsOf(name).some((form) => own.has(form)));
 }

@@ -24,6 +24,8 @@ export interface Suggestion {
   readonly solved: readonly number[];
   /** The lines of the binding. Empty if any entry would hide a violation. */
   readonly lines: readonly string[];
+  /** The traced name of each lifeline that the binding maps. */
+  readonly names?: ReadonlyMap<number, string>;
   /** The unseen arrows that match only if the binding declares their labels wrong, and what the trace has instead. */
   readonly errata: readonly { readonly drawn: number; readonly reason: string }[];
 }
@@ -47,7 +49,10 @@ export function suggestBinding(diagram: Diagram, checked: Checked, trace: Trace)
   const isLenient = isPartlyMatched(checked) && (excusesCall || isRelaxed);
   const errata = inferred.contract.notes.filter(({ kind, drawn }) => kind === 'erratum' && solved.includes(drawn));
   const lines = hiding.size > 0 || isLenient ? [] : entries;
-  return isDoubtful ? { solved: [], lines, errata: [] } : { solved, lines, errata };
+  const names = new Map(
+    inferred.contract.lifelines.flatMap(({ isMapped, traced: [one] }, at) => (isMapped && one ? [[at, one.name]] : [])),
+  );
+  return isDoubtful ? { solved: [], lines, errata: [] } : { solved, lines, errata, names };
 }
 
 /** The keys that `bind` adds to allow repeated calls in its sample. */

@@ -3,13 +3,12 @@ import type { Contract, DrawnArrow } from '../../diagrams/contract/index.ts';
 import { printable } from '../../base/diagnostics/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import { EXTERNAL_CALLER, type Trace } from '../../traces/trace/index.ts';
-import { bodyLines } from './binding-text.ts';
-import { textOf } from './patterns.ts';
+import { endsOf } from './entry-lines.ts';
 import type { Pools } from './pools.ts';
 import { sampleOf } from './sample.ts';
 import { withoutHousekeeping } from './align/fittings.ts';
-import type { Candidate } from './sight.ts';
-import { entriesOf, proposeFor, scaffold, type Scaffold } from './scaffold.ts';
+import { proposedLines, proposeFor, sureNodes, type Proposals } from './proposals.ts';
+import type { Candidate } from './similar-events.ts';
 import { hidesFinding, suggestBinding } from './suggestion.ts';
 import { plural } from './yaml-text.ts';
 
@@ -36,10 +35,11 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
   if (!contract.messages.some(({ kind, drawn }) => kind !== 'reply' && unseen.has(drawn))) return '';
   const isBound = contract.binding !== null;
   if (!isBound && trace.events[0]?.event.span !== undefined) return spanSuggestion(diagram, contract, trace, options);
-  const sample = sampleOf(trace);
-  const begun = sample.masked;
-  const searched = isBound ? asChecked(contract, begun) : begun;
-  const made = isBound ? proposeFor(contract, searched) : scaffold(diagram, searched);
+  const begun = sampleOf(trace).masked;
+  const asDrawn = arrowsSeen(contract, begun);
+  // If a binding matches nothing, the trace may have other names throughout, which only its structure shows.
+  const suggestion = !isBound || asDrawn.size === 0 ? suggestBinding(diagram, { contract, unseen }, trace) : undefined;
+  const made = proposeFor(contract, isBound ? asChecked(contract, begun) : begun, suggestion?.names);
   const nearly = nearMisses(contract, begun, unseen);
   const nearTo = ({ index }: DrawnArrow): readonly NearMiss[] => nearly.filter(({ arrow }) => arrow === index);
   // The unmatched calls that keep the arrows nested in them from matching. These are listed first, even without a
@@ -52,7 +52,6 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
         (!isBound || awaited.has(arrow.index) || nearTo(arrow).length > 0 || (first?.likeness ?? 0) >= SIMILARITY_MIN),
     )
     .sort((a, b) => Number(awaited.has(b.arrow.index)) - Number(awaited.has(a.arrow.index)));
-  const asDrawn = arrowsSeen(contract, begun);
   const solved = solvedArrows(contract, made, unseen).filter(({ index }) => !asDrawn.has(index));
   // If other arrows matched and there are no candidates, the rest just did not occur.
   const isUseful = asDrawn.size === 0 || proposals.some(({ candidates }) => candidates.length > 0) || nearly.length > 0;
@@ -81,20 +80,9 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
         `  line ${arrow.line}  ${nameOf(arrow)}: matches with the participant names below`,
         ...near(arrow),
       ]),
-    ...(!isBound && sample.hasStructure
-      ? newBindingLines(suggestBinding(diagram, { contract, unseen }, trace).lines, options)
-      : pasteLines(
-          {
-            ...made,
-            proposals: proposals.filter(
-              ({ arrow: { index }, candidates: [first] }) =>
-                !alreadyBound.has(index) &&
-                !hidesFinding({ contract, unseen }, index, searched.events[first?.one.events[0] ?? -1]?.event),
-            ),
-          },
-          isBound,
-          options,
-        )),
+    ...(isBound
+      ? pasteLines(contract, { ...made, proposals }, options)
+      : newBindingLines(suggestion?.lines ?? [], options)),
   ];
   return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
 }
@@ -139,22 +127,19 @@ const newBindingLines = (body: readonly string[], { bindingFile, command }: Unma
     ? [bindAdvice(command)]
     : [`add to ${bindingFile}, or run: ${command}`, ...body.map((line) => `  ${line}`)];
 
-/** The arrows that need no entry, because they match as drawn once participants and parameters are named. */
-function solvedArrows({ messages, drawn }: Contract, made: Scaffold, unseen: ReadonlySet<number>): DrawnArrow[] {
+/** The arrows that need no entry, because they match as drawn once their participants are named. */
+function solvedArrows({ messages, drawn }: Contract, made: Proposals, unseen: ReadonlySet<number>): DrawnArrow[] {
+  if (made.names.size === 0) return [];
   const calls = new Set(messages.flatMap((message) => (message.kind === 'reply' ? [] : [message.drawn])));
   const proposed = new Set(made.proposals.map(({ arrow }) => arrow.index));
-  return drawn.filter(
-    ({ index }) => calls.has(index) && unseen.has(index) && !proposed.has(index) && made.matched.includes(index),
-  );
+  return drawn.filter(({ index }) => calls.has(index) && unseen.has(index) && !proposed.has(index));
 }
 
-const nameOf = ({ from, to, text, style }: DrawnArrow): string =>
-  `${from} ${style === 'dashed' ? '-->' : '->'} ${to}${text.trim() === '' ? '' : `: ${text}`}`;
+const nameOf = (arrow: DrawnArrow): string => `${endsOf(arrow)}${arrow.text.trim() === '' ? '' : `: ${arrow.text}`}`;
 
-function candidateLine({ one, via, likeness }: Candidate, pools: Pools): string {
-  const [from, to] = [one.from, one.to].map((name) => pools.get(name)?.join(', ') ?? name);
-  const relayed = via === null ? '' : ` (relayed by ${via.relay})`;
-  return `    ${String(one.events.length).padStart(5)} × ${from} → ${to}  ${one.kind}  ${textOf(one)}${relayed}  similarity ${likeness.toFixed(2)}`;
+function candidateLine({ node, likeness }: Candidate, pools: Pools): string {
+  const [from, to] = [node.from, node.to].map((name) => pools.get(name)?.join(', ') ?? name);
+  return `    ${String(node.events.length).padStart(5)} × ${from} → ${to}  ${node.kind}  ${node.text}  similarity ${likeness.toFixed(2)}`;
 }
 
 const nearLine = ({ sourced: { event, source, line }, differs }: NearMiss): string =>
@@ -168,14 +153,15 @@ function servesLine({ drawn }: Contract, miss: NearMiss, unseen: ReadonlySet<num
   return `    ${source}:${line}  ${event.from} → ${event.to}  ${event.label}  matches, but is not nested in ${text}${why}`;
 }
 
-function pasteLines(made: Scaffold, isBound: boolean, options: UnmatchedOptions): readonly string[] {
-  const entries = entriesOf(made.contract, made.proposals);
-  // Suggest only the participants whose names are wrong, so as not to repeat the existing binding.
-  const wrong = made.namesakes.filter(({ name, why }) => name !== null && name !== EXTERNAL_CALLER && why !== 'same');
-  const body = bodyLines(isBound ? { ...made, parameters: NONE, namesakes: wrong } : made, entries, []);
-  const rest = wrong.length > 0 ? ', replacing its entries for these participants' : '';
-  if (!isBound) return newBindingLines(body, options);
+/** The entries to add to a binding. None replaces the entry of an arrow, or would hide a violation. */
+function pasteLines(contract: Contract, made: Proposals, options: UnmatchedOptions): readonly string[] {
+  const proposals = made.proposals.filter(
+    ({ arrow: { index }, candidates: [first] }) =>
+      contract.bound?.includes(index) !== true &&
+      !hidesFinding({ contract, unseen: options.unseen }, index, first?.example),
+  );
+  const names = new Map([...made.names].filter(([, name]) => name !== EXTERNAL_CALLER));
+  const body = proposedLines(contract, { ...made, names }, sureNodes({ ...made, proposals }));
+  const rest = names.size > 0 ? ', replacing its entries for these participants' : '';
   return body.length === 0 ? [] : [`add to ${options.bindingFile}${rest}`, ...body.map((line) => `  ${line}`)];
 }
-
-const NONE: Scaffold['parameters'] = { parameters: [], instance: [], others: [] };

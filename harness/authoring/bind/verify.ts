@@ -41,7 +41,6 @@ export interface Inferred extends Verified {
   readonly open: readonly number[];
   readonly orderOnly: readonly number[];
   readonly isShapeOnly?: boolean;
-  readonly areRunsMixed?: boolean;
   /** Some arrows match events, but were marked unobservable so that the sample conforms. */
   readonly hasDroppedArrows?: boolean;
   /** The search for repairs stopped at its limit. */

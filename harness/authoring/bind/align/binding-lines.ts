@@ -1,6 +1,6 @@
 import { EXTERNAL_CALLER } from '../../../traces/trace/index.ts';
 import { isTechnical } from '../contradictions.ts';
-import { commentOn, isOpen, messageLines, participantKey, unmappedLines } from '../entry-lines.ts';
+import { commentOn, isOpen, messageLines, participantLine, uniqueName, unmappedLines } from '../entry-lines.ts';
 import { GUESSED, REVIEW } from '../rules/rule.ts';
 import { comment, plural, scalar, section } from '../yaml-text.ts';
 import type { ArrowEntry } from './entries.ts';
@@ -43,7 +43,8 @@ export const draftLines = (
 export const isOrderOnly = ({ choice, alternatives }: ArrowEntry): boolean =>
   choice.kind === 'message' && alternatives.length > 0;
 
-function keyLines(key: InstanceKey): readonly string[] {
+/** The lines that say what an instance is. */
+export function keyLines(key: InstanceKey): readonly string[] {
   if (key.kind === 'join' && key.names.length > 0)
     return [
       `join: [${key.names.map(scalar).join(', ')}] ${comment('the values that connect the requests of one run')}`,
@@ -64,16 +65,12 @@ function participantLines(problem: MappingProblem, mapping: Mapping): readonly s
   const [mapped, missing]: [string[], string[]] = [[], []];
   for (const [index, lifeline] of contract.lifelines.entries()) {
     const name = names.get(index);
-    const key = participantKey(contract, lifeline);
     if (name === undefined) {
       const isExpected = !problem.people.has(index) && arrows.some(({ from, to }) => from === index || to === index);
-      if (isExpected) missing.push(comment(`${key}: not found in the trace`, 2));
+      if (isExpected) missing.push(comment(`${scalar(uniqueName(contract, lifeline))}: not found in the trace`, 2));
     } else if (!hasName(lifeline, name) && (tree.flow === undefined || isLasting(name))) {
-      const pool = pools.get(name);
       const reason = reasonForName(problem, mapping, index, name);
-      mapped.push(
-        `  ${key}: ${pool === undefined ? scalar(name) : `[${pool.map(scalar).join(', ')}]`} ${comment(reason)}`,
-      );
+      mapped.push(participantLine(contract, lifeline, pools.get(name) ?? [name], reason));
     }
   }
   return section('participants', mapped, missing);

@@ -72,6 +72,16 @@ export function callTreeOf(events: readonly TraceEvent[], classOf?: (event: Trac
   return { events, shapes, nodes: [...new Set(nodeOf.values())], nodeOf, parents, roots, replies };
 }
 
+/** Only this many of the most frequent groups are kept. */
+const GROUPS_MAX = 2_000;
+
+/** One node for the events with the same participants and label shape, whatever caused them. The most frequent is first. */
+export const groupEvents = (events: readonly TraceEvent[]): readonly CallNode[] =>
+  // No event has the empty ID, so each is a root.
+  callTreeOf(events.map((event) => ({ ...event, parent: '' })))
+    .nodes.toSorted((one, other) => other.events.length - one.events.length)
+    .slice(0, GROUPS_MAX);
+
 /** A producer-to-consumer node for each delivery that spans recorded. */
 export const brokerShortcuts = ({ nodes, events }: CallTree): readonly CallNode[] =>
   nodes.flatMap((delivery) => {
@@ -90,7 +100,7 @@ export const asParent = (node: CallNode): CallNode => node.delivery ?? node.read
  * Finds each event's parent and each call's reply. Both links must point to an earlier event, so a malformed trace
  * cannot produce a cycle.
  */
-function linksOf(events: readonly TraceEvent[]): Pick<CallTree, 'parents' | 'replies'> {
+export function linksOf(events: readonly TraceEvent[]): Pick<CallTree, 'parents' | 'replies'> {
   const byId = new Map<string | undefined, number>();
   const openCalls = new Map<string, number[]>();
   const parents: (number | undefined)[] = [];

@@ -3,7 +3,6 @@ import { MASK } from '../../../base/secrets/index.ts';
 import type { EntryDetails } from '../entry-lines.ts';
 import { refusalDetails, requestDetails } from '../flows/entries.ts';
 import { printShape } from '../label-shapes.ts';
-import { escapeRegExp, exactPattern } from '../patterns.ts';
 import { isDrawnAsCall, type Arrow } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
 import type { InstanceKey } from './instance-key.ts';
@@ -139,7 +138,7 @@ function alternativesTo(
 }
 
 /** A binding pattern for the events of a node, with wildcards for IDs and secrets. */
-export function patternOf(node: CallNode, key: InstanceKey, shape = node.shape): string {
+export function patternOf(node: CallNode, key: InstanceKey = { kind: 'none' }, shape = node.shape): string {
   const { method, tokens } = shape;
   const isKey = (at: number): boolean => key.kind === 'parameter' && key.positions.get(node) === at;
   const pattern = printShape(shape, (_, at) => (key.kind === 'parameter' && isKey(at) ? `{${key.name}}` : '*'));
@@ -151,3 +150,9 @@ export function patternOf(node: CallNode, key: InstanceKey, shape = node.shape):
   );
   return `label.matches(${JSON.stringify(`^${parts.join('')}$`)})`;
 }
+
+/** A pattern that matches only this label. */
+const exactPattern = (label: string): string =>
+  label.trim() !== '' && readPattern(label).kind === 'label' ? label : `label == ${JSON.stringify(label)}`;
+
+export const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/gu, '\\$&');

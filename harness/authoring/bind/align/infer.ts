@@ -1,13 +1,12 @@
 import { valuesOf } from '../../../checking/checker/index.ts';
-import { compileContract, type Contract } from '../../../diagrams/contract/index.ts';
+import { compileContract } from '../../../diagrams/contract/index.ts';
 import type { Diagram } from '../../../diagrams/diagram/index.ts';
 import { judge, plantFaults } from '../../../checking/strength/index.ts';
-import type { Trace, TraceEvent } from '../../../traces/trace/index.ts';
+import type { TraceEvent } from '../../../traces/trace/index.ts';
 import { isOpen } from '../entry-lines.ts';
-import { classesOf } from '../event-classes.ts';
 import { runTreeOf } from '../flows/run-tree.ts';
 import { divisionsOf } from '../flows/sample-runs.ts';
-import { guessParameters } from '../parameters.ts';
+import { keyAttributeOf } from '../key-attribute.ts';
 import { matchedPeers, poolsOf, withPools } from '../pools.ts';
 import type { Sample } from '../sample.ts';
 import { isBetter } from '../search/improve.ts';
@@ -32,7 +31,7 @@ import { repaired, type Tried } from './repairs.ts';
 import { undrawnCalls } from './scoring.ts';
 import { SEARCH_WIDTH, searchMappings, type Scored } from './search.ts';
 
-/** The search compares every pair of arrows. Longer diagrams are mapped by their words. */
+/** The search compares every pair of arrows. Longer diagrams are mapped by their most similar events. */
 const ARROWS_MAX = 400;
 /**
  * Only mappings that score within this distance of the best are checked against the sample. Choosing a clearly worse
@@ -162,15 +161,10 @@ export function inputsOf({ diagram, sample, searchWidth, accepted }: Task): {
   return {
     trees: isShared ? [sample.tree()] : fittingsOf(contract, trace.events).map((events) => callTreeOf(events, classOf)),
     problemOf(tree) {
-      const keyAttribute = sample.hasSpans ? sharedIdAttribute(tree) : guessedAttribute(contract, trace);
+      const keyAttribute = sample.hasSpans ? sharedIdAttribute(tree) : keyAttributeOf(trace)?.key;
       return new MappingProblem({ diagram, contract, pools, keyAttribute, nodesMax, tree });
     },
   };
-}
-
-function guessedAttribute(contract: Contract, trace: Trace): string | undefined {
-  const { parameters, instance } = guessParameters(contract, classesOf(trace), trace);
-  return parameters.find(({ name }) => name === instance.at(-1))?.attribute;
 }
 
 function bestRepair(task: Task, problem: MappingProblem, draft: Draft): Tried | undefined {

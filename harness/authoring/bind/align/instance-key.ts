@@ -1,6 +1,5 @@
 import { MASK } from '../../../base/secrets/index.ts';
-import { isNamingKey, isTransport } from '../event-classes.ts';
-import { expressionFor, nameFor } from '../parameters.ts';
+import { expressionFor, isNamingKey, isTransport, nameFor } from '../attributes.ts';
 import type { CallNode, CallTree } from './call-tree.ts';
 import { cached } from './occurrences.ts';
 import type { Mapping } from './problem.ts';
@@ -88,7 +87,7 @@ function parameterOf({ events }: CallTree, group: readonly Slot[]): KeyParameter
   const tokens = group.flatMap(({ node, place }) => (typeof place === 'number' ? [[node, place] as const] : []));
   return {
     kind: 'parameter',
-    name: attribute === undefined ? 'id' : nameFor(attribute, []),
+    name: attribute === undefined ? 'id' : nameFor(attribute),
     from: attribute === undefined ? null : expressionFor(attribute, events),
     positions: new Map(tokens.reverse()),
     values: group[0]?.values.size ?? 0,

@@ -1,6 +1,6 @@
-import { foldName, type Lifeline } from '../../../diagrams/contract/index.ts';
+import { foldName, partsOfName, type Lifeline } from '../../../diagrams/contract/index.ts';
 import { EXTERNAL_CALLER } from '../../../traces/trace/index.ts';
-import { likenessOfNames } from '../participants.ts';
+import { stem, wordsOf } from '../words.ts';
 
 /** Kinds of participant, by the words and product names used for them. The first match applies. */
 const ROLES = [
@@ -22,12 +22,7 @@ const ROLES = [
 
 export type Role = (typeof ROLES)[number][0];
 
-const spaced = (name: string): string =>
-  name
-    .replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')
-    .replace(/[^\p{L}\p{N}]+/gu, ' ')
-    .trim()
-    .toLowerCase();
+const spaced = (name: string): string => partsOfName(name).join(' ');
 
 /** The kind of participant that a name suggests, if any. */
 export function roleOf(name: string): Role | undefined {
@@ -87,4 +82,21 @@ export function nameSimilarity(lifeline: Lifeline, name: string): number {
   if (traced === 'proxy' && isFrontTier(label) && drawn === undefined) return Math.max(bySpelling, 0.4);
   if (drawn !== traced || isAdapter(label)) return bySpelling / 2;
   return drawn === undefined ? bySpelling : 0.6 + bySpelling / 3;
+}
+
+/** The similarity of two names, from 0 to 1: by shared words, by one containing the other, or by initials. */
+export function likenessOfNames(one: string, other: string): number {
+  const [a, b] = [foldName(one), foldName(other)];
+  if (a === b) return 1;
+  const [short, long] = a.length < b.length ? [a, b] : [b, a];
+  if (short.length >= 3 && long.includes(short)) return 0.8;
+  const [words, others] = [wordsOf(one), wordsOf(other)];
+  const common = words.filter((word) => others.map(stem).includes(stem(word))).length;
+  if (common > 0) return 0.4 + (0.4 * common) / Math.max(words.length, others.length);
+  const initials = (text: string): string =>
+    partsOfName(text)
+      .map((word) => word.charAt(0))
+      .join('');
+  if (short.length >= 2 && [one, other].some((name) => initials(name) === short)) return 0.7;
+  return 0;
 }

@@ -1,6 +1,6 @@
 /** Extracts the content of a request or message: words to compare with a label, and conditions that identify it. */
 import type { Attribute, TraceEvent } from '../../../traces/trace/index.ts';
-import { expressionFor } from '../parameters.ts';
+import { expressionFor } from '../attributes.ts';
 import { wordsOf } from '../words.ts';
 
 const REQUEST_BODY = 'http.request.body.';

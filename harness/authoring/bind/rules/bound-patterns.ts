@@ -13,7 +13,7 @@ import {
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import { cached } from '../align/occurrences.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
-import { addressOf } from '../scaffold.ts';
+import { addressOf } from '../entry-lines.ts';
 import { REVIEW, type Observed } from './rule.ts';
 
 /** A pattern under `messages`. */

@@ -2,8 +2,8 @@
 import { parseDocument } from 'yaml';
 import type { ContractMessage } from '../../../diagrams/contract/index.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
-import { expressionFor } from '../parameters.ts';
-import { escapeRegExp } from '../patterns.ts';
+import { expressionFor } from '../attributes.ts';
+import { escapeRegExp } from '../align/entries.ts';
 import { editEntry, printDocument, runsOf } from './bound-patterns.ts';
 import type { Observed } from './rule.ts';
 

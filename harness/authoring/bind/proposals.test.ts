@@ -109,6 +109,12 @@ describe('the login of the README, in a system with other names', () => {
     expect(text).toMatch(/add to login.bindings.yaml, or run: asdrawn bind\n {2}participants:/);
   });
 
+  test('the suggestions follow the structure if no word is the same', () => {
+    const diagram = drawn('Dev->>Api: create pod', 'Api->>Db: write', 'Db-->>Api: ok', 'Api-->>Dev: ok');
+    const trace = traced('x > hub call create pod', 'hub > y call store', 'y > hub reply ok', 'hub > x reply ok');
+    expect(hints(diagram, trace)).toMatch(/Api -> Db: write\n +1 × hub → y {2}call {2}store/);
+  });
+
   test('a check in which every arrow is matched prints no hints', () => {
     const read = readBinding(bound(LOGIN, LOGIN_ELSEWHERE), 'first.bindings.yaml');
     const contract = compileContract(LOGIN, read.value).value;
@@ -235,10 +241,10 @@ describe('parameters', () => {
     ]),
   );
 
-  test('a placeholder gets the attribute that varies in its position, and becomes the instance key', () => {
-    expect(entries(bound(diagram, trace))).toMatch(
-      /^parameters:\n {2}order:\n {4}example: .*\n {4}from: order\.id\ninstance: order/,
-    );
+  test('the attribute that varies with a placeholder becomes the instance key', () => {
+    const text = bound(diagram, trace);
+    expect(entries(text)).toMatch(/^parameters:\n {2}order: order\.id\ninstance: order/);
+    expect(firstBinding(diagram, trace)).toMatchObject({ matched: 3, sample: { outcome: 'conforms', instances: 3 } });
   });
 
   test('an attribute that only the first request has is the key of everything that it causes', () => {
@@ -290,7 +296,7 @@ describe('arrows', () => {
     expect(verdictWith(diagram, trace, bound(diagram, trace))).toBe('conforms');
   });
 
-  test('that are relayed are found by the attribute that links the hops', () => {
+  test('that are relayed are left open, and not mapped to one of their hops', () => {
     const diagram = drawn('Store-)Worker: notify job');
     const trace = traced(
       ...[1, 2, 3].flatMap((id) => [
@@ -299,19 +305,19 @@ describe('arrows', () => {
       ]),
     );
     const text = bound(diagram, trace);
-    expect(entries(text)).toMatch(/notify job:\n {4}via: Bus\n {4}match: job event\n {4}link: msg\.id/);
-    expect(verdictWith(diagram, trace, text)).toBe('conforms');
+    expect(entries(text)).not.toContain('notify job');
+    expect(text).toContain('# line 2, Store -> Worker: no matching event');
   });
 
   test('that fit several classes of events get a commented entry for each', () => {
     const text = bound(drawn('A->>B: sync'), traced('A > B async pull', 'A > B async push'));
     expect(entries(text)).toBe('');
-    expect(text).toMatch(/# line 2, A -> B: uncomment the correct entry\n {2}# sync: (pull|push) # 1 ×/);
+    expect(text).toMatch(/# line 2, A -> B: no matching event.*\n {2}# sync: pull\n {2}# sync: push\n/);
   });
 
-  test('whose participants exchange no events are suggested as absent or unobservable', () => {
+  test('whose participants exchange no events are suggested as unobservable', () => {
     const text = bound(drawn('A->>B: p', 'B->>C: think'), traced('A > B async p', 'C > A async q'));
-    expect(text).toMatch(/# line 3, B -> C: no unmatched event between these participants/);
+    expect(text).toMatch(/# line 3, B -> C: no matching event.*\n {2}# think: \{ unobservable: why \}/);
   });
 
   test('of a list of steps are proposed in comments, and each step is unobservable until it is bound, so it cannot pass', () => {
