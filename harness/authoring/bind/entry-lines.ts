@@ -1,7 +1,7 @@
 /** Writes the participants and messages of an inferred binding as lines of YAML. */
+import { getOrCompute } from '../../checking/checker/index.ts';
 import { foldLabel, type Contract, type DrawnArrow, type Lifeline } from '../../diagrams/contract/index.ts';
 import { hasName } from './align/name-similarity.ts';
-import { cached } from './align/occurrences.ts';
 import { comment, plural, scalar } from './yaml-text.ts';
 
 /** The keys of an entry under `messages` that can be inferred. */
@@ -56,7 +56,9 @@ export function messageLines<One extends Entry>(
   const groups = new Map<string, readonly One[]>();
   for (const { arrow } of entries.filter(({ details }) => Object.keys(details).length > 0)) {
     const { arrows } = addressOf(contract, arrow.drawn);
-    cached(groups, keyOf(contract, arrow.drawn), () => entries.filter((one) => arrows.includes(one.arrow.drawn.index)));
+    getOrCompute(groups, keyOf(contract, arrow.drawn), () =>
+      entries.filter((one) => arrows.includes(one.arrow.drawn.index)),
+    );
   }
   const noteOn = (group: readonly One[]): string => {
     const count = group.reduce((sum, { arrow }) => sum + (events[arrow.drawn.index] ?? 0), 0);

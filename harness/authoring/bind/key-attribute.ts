@@ -1,7 +1,7 @@
 /** Guesses the attribute that identifies an instance in a native trace. */
+import { getOrCompute } from '../../checking/checker/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { groupEvents } from './align/call-tree.ts';
-import { cached } from './align/occurrences.ts';
 import { isNamingKey, isTransport } from './attributes.ts';
 
 /** The minimum ratio of distinct values to events, averaged over groups, for an attribute to be the instance key. */
@@ -43,9 +43,9 @@ function factsOf(trace: Trace): KeyFacts[] {
     const valuesByKey = new Map<string, Set<string>>();
     for (const [key, value] of group.events.flatMap((event) => Object.entries(events[event]?.attributes ?? {})))
       if (couldName(key, value) && valuesByKey.size <= KEYS_MAX)
-        cached(valuesByKey, key, () => new Set()).add(String(value));
+        getOrCompute(valuesByKey, key, () => new Set()).add(String(value));
     for (const [key, values] of valuesByKey)
-      cached(groupsByKey, key, () => []).push({ values: [...values], size: group.events.length });
+      getOrCompute(groupsByKey, key, () => []).push({ values: [...values], size: group.events.length });
   }
   return [...groupsByKey].flatMap(([key, groups]) => {
     const all = groups.flatMap((group) => group.values);

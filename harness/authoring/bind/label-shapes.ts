@@ -1,3 +1,4 @@
+import { getOrCompute } from '../../checking/checker/index.ts';
 import { readRequestLine } from '../../diagrams/contract/index.ts';
 import { CONVENTIONS, conventionOf } from '../../traces/conventions/index.ts';
 import { MASK } from '../../base/secrets/index.ts';
@@ -138,8 +139,7 @@ function withOpenPositions(events: readonly TraceEvent[], shapes: readonly Label
       if (event.span?.labels.includes(text) === true) return undefined;
       const rest = printShape({ ...shape, tokens: shape.tokens.with(at, { text: '\0' }) });
       const key = `${event.from}\0${event.to}\0${rest}`;
-      const position = positions.get(key) ?? { count: 0, values: new Set<string>() };
-      positions.set(key, position);
+      const position = getOrCompute(positions, key, () => ({ count: 0, values: new Set<string>() }));
       position.count += 1;
       position.values.add(text);
       return position;

@@ -1,10 +1,9 @@
-import { arrowsOfEvents } from '../../checking/checker/index.ts';
+import { arrowsOfEvents, getOrCompute } from '../../checking/checker/index.ts';
 import { foldName, type Contract } from '../../diagrams/contract/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { fanOutTargets } from './fan-out.ts';
 import { groupEvents, type CallNode } from './align/call-tree.ts';
 import { likenessOfNames } from './align/name-similarity.ts';
-import { cached } from './align/occurrences.ts';
 
 /** Groups of traced names that are one participant (`worker-1`, `worker-2`), keyed by the first name of each group. */
 export type Pools = ReadonlyMap<string, readonly string[]>;
@@ -55,7 +54,7 @@ export function matchedPeers(contract: Contract, trace: Trace): readonly (readon
   for (const [at, [arrow]] of arrowsOfEvents(contract, trace).entries()) {
     const event = trace.events[at]?.event;
     if (arrow === undefined || event?.kind !== 'call' || event.span?.receiver.aliases === undefined) continue;
-    cached(peers, contract.drawn[arrow]?.to, () => new Set()).add(event.to);
+    getOrCompute(peers, contract.drawn[arrow]?.to, () => new Set()).add(event.to);
   }
   const all = [...peers.values()];
   // A name that two participants share, such as `postgresql`, belongs to neither.

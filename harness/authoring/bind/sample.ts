@@ -1,9 +1,8 @@
-import { withoutCalls } from '../../checking/checker/index.ts';
+import { getOrCompute, withoutCalls } from '../../checking/checker/index.ts';
 import { maskData } from '../../base/secrets/index.ts';
 import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
 import { callTreeOf, type CallTree } from './align/call-tree.ts';
 import { withoutHousekeeping } from './align/fittings.ts';
-import { cached } from './align/occurrences.ts';
 
 /** The part of a trace that inference reads. */
 export interface Sample {
@@ -51,10 +50,10 @@ export function withFewRepeats(trace: Trace): Trace {
   const calls = new Map<string | undefined, Set<string>>();
   for (const { event } of trace.events) {
     const label = event.kind === 'reply' ? event.label : event.label.replace(/[\da-f-]{16,}|\d+/giu, '0');
-    cached(calls, event.traceId, () => new Set()).add(`${event.from} ${event.to} ${label}`);
+    getOrCompute(calls, event.traceId, () => new Set()).add(`${event.from} ${event.to} ${label}`);
   }
   const alike = new Map<string, (string | undefined)[]>();
-  for (const [traceId, own] of calls) cached(alike, [...own].sort().join('\n'), () => []).push(traceId);
+  for (const [traceId, own] of calls) getOrCompute(alike, [...own].sort().join('\n'), () => []).push(traceId);
   const kept = new Set([...alike.values()].flatMap((traceIds) => traceIds.slice(0, REPEATS_MAX)));
   return { ...trace, events: trace.events.filter(({ event }) => kept.has(event.traceId)) };
 }

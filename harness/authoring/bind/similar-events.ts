@@ -1,10 +1,9 @@
 /** Ranks the unmatched events by their similarity to each unmatched arrow. */
-import { arrowsOfEvents, compare, labelTestOf } from '../../checking/checker/index.ts';
+import { arrowsOfEvents, compare, getOrCompute, labelTestOf } from '../../checking/checker/index.ts';
 import type { Contract, ContractMessage, DrawnArrow } from '../../diagrams/contract/index.ts';
 import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
 import { groupEvents, linksOf, type CallNode } from './align/call-tree.ts';
 import { hasName, nameSimilarity } from './align/name-similarity.ts';
-import { cached } from './align/occurrences.ts';
 import { namesOtherOperation } from './contradictions.ts';
 import { likenessOfWords, rarityIn, wordsOf } from './words.ts';
 
@@ -56,7 +55,8 @@ export class SimilarEvents {
     this.#events = trace.events.map(({ event }) => event);
     this.#key = parameters.find(({ name }) => name === key.at(-1))?.from;
     const arrows = arrowsOfEvents(contract, trace);
-    for (const [at, own] of arrows.entries()) for (const arrow of own) cached(this.#matched, arrow, () => []).push(at);
+    for (const [at, own] of arrows.entries())
+      for (const arrow of own) getOrCompute(this.#matched, arrow, () => []).push(at);
     this.#groups = this.#groupsOf([...arrows.keys()].filter((at) => arrows[at]?.length === 0));
     const names = [...new Set(this.#events.flatMap(({ from, to }) => [from, to]))];
     const found = new Set(messages.flatMap(({ drawn, from, to }) => (this.#matched.has(drawn) ? [from, to] : [])));

@@ -1,3 +1,5 @@
+import { groupBy } from '../../checking/checker/index.ts';
+
 /** One pass through a part of a diagram: a request, or one iteration of a loop. */
 export interface Run {
   readonly request: number;
@@ -92,13 +94,12 @@ export const AGREEING_RUNS_MIN = 3;
 const BOUND_MAX = 100;
 
 function boundsOf(iterations: readonly Run[], sampleSize: number): string {
-  const counts = new Map<Run | undefined, number>();
-  for (const { outer } of iterations) counts.set(outer, (counts.get(outer) ?? 0) + 1);
-  const fewest = [...counts.values()].reduce((a, b) => Math.min(a, b), Infinity);
-  const agreeing = [...counts.values()].filter((count) => count === fewest).length;
-  const isSupported = agreeing >= AGREEING_RUNS_MIN || (sampleSize < AGREEING_RUNS_MIN && agreeing === counts.size);
+  const counts = [...groupBy(iterations, ({ outer }) => outer).values()].map(({ length }) => length);
+  const fewest = counts.reduce((a, b) => Math.min(a, b), Infinity);
+  const agreeing = counts.filter((count) => count === fewest).length;
+  const isSupported = agreeing >= AGREEING_RUNS_MIN || (sampleSize < AGREEING_RUNS_MIN && agreeing === counts.length);
   if (fewest === 1 || fewest > BOUND_MAX || !isSupported) return 'at least once';
-  return agreeing === counts.size ? `${fewest} times` : `at least ${fewest} times`;
+  return agreeing === counts.length ? `${fewest} times` : `at least ${fewest} times`;
 }
 
 /** An `alt` of nothing but replies becomes one arrow: `201 or 402`. */

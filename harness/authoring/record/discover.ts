@@ -1,4 +1,4 @@
-import { isUnsuccessful } from '../../checking/checker/index.ts';
+import { getOrCompute, isUnsuccessful } from '../../checking/checker/index.ts';
 import { conventionOf, GRPC_STATUS_NAMES } from '../../traces/conventions/index.ts';
 import { printShape, type CallTree } from '../bind/index.ts';
 import { EXTERNAL_CALLER, type TraceEvent } from '../../traces/trace/index.ts';
@@ -99,9 +99,7 @@ class Discovery {
         if (label === '' && parent !== undefined) drawnParents.set(index, parent);
         if (this.#shared.has(index)) this.#runOf.set(index, run);
         if (drawnParents.has(index) || this.#shared.has(index)) continue;
-        const siblings = this.#children.get(parent) ?? [];
-        this.#children.set(parent, siblings);
-        siblings.push(index);
+        getOrCompute(this.#children, parent, () => []).push(index);
       }
     }
   }

@@ -1,3 +1,4 @@
+import { getOrCompute, groupBy } from '../../checking/checker/index.ts';
 import { conventionOf } from '../../traces/conventions/index.ts';
 import { printShape, type CallTree } from '../bind/index.ts';
 import type { TraceEvent } from '../../traces/trace/index.ts';
@@ -18,8 +19,7 @@ export function requestsOf({ events, roots, parents }: CallTree): readonly Reque
   for (const [index, root] of roots.entries()) {
     if (isHeartbeat(events[root])) continue;
     const key = events[root]?.traceId ?? root;
-    const request = requests.get(key) ?? { roots: [], events: [] };
-    requests.set(key, request);
+    const request = getOrCompute(requests, key, () => ({ roots: [], events: [] }));
     request.events.push(index);
     const kind = events[index]?.kind;
     if (root === index && kind !== 'reply' && (kind !== 'self' || causes.has(index))) request.roots.push(index);
@@ -56,13 +56,8 @@ export function entryPointsOf({ events, shapes }: CallTree, requests: readonly R
     const [event, shape] = [events[request.entry], shapes[request.entry]];
     if (event === undefined || shape === undefined) continue;
     const key = [event.from, event.to, printShape(shape)].join('\0');
-    const entry = entries.get(key) ?? {
-      receiver: event.to,
-      label: printShape(shape, (name) => `{${name}}`),
-      requests: [],
-    };
-    entries.set(key, entry);
-    entry.requests.push(request);
+    const label = printShape(shape, (name) => `{${name}}`);
+    getOrCompute(entries, key, () => ({ receiver: event.to, label, requests: [] })).requests.push(request);
   }
   return [...entries.values()].sort((a, b) => b.requests.length - a.requests.length);
 }
@@ -101,12 +96,13 @@ const slug = (text: string): string =>
 
 /** A distinct file name without extension for each entry point: `post-checkout`, with the service first if needed. */
 export function fileNamesOf(entries: readonly EntryPoint[]): ReadonlyMap<EntryPoint, string> {
-  const counts = new Map<string, number>();
-  for (const { label } of entries) counts.set(slug(label), (counts.get(slug(label)) ?? 0) + 1);
+  const namesakes = groupBy(entries, ({ label }) => slug(label));
   const taken = new Set<string>();
   return new Map(
     entries.map((entry) => {
-      const base = slug(counts.get(slug(entry.label)) === 1 ? entry.label : `${entry.receiver} ${entry.label}`);
+      const base = slug(
+        namesakes.get(slug(entry.label))?.length === 1 ? entry.label : `${entry.receiver} ${entry.label}`,
+      );
       let name = base;
       for (let count = 2; taken.has(name); count += 1) name = `${base}-${count}`;
       taken.add(name);

@@ -1,5 +1,5 @@
 /** Finds flows: requests with traces of their own that belong together, because they share values. */
-import { isFromBrowser, isUnsuccessful, runsInSample, valuesOf } from '../../checking/checker/index.ts';
+import { groupBy, isFromBrowser, isUnsuccessful, runsInSample, valuesOf } from '../../checking/checker/index.ts';
 import type { CallTree } from '../bind/index.ts';
 import { EXTERNAL_CALLER } from '../../traces/trace/index.ts';
 import type { Request } from './discover.ts';
@@ -44,15 +44,11 @@ export function flowsOf(tree: CallTree, entries: readonly EntryPoint[], drawn: R
 function areAlike(runs: readonly Group[]): boolean {
   const joined = runs.filter(({ length }) => length > 1);
   const isOneEntry = joined.filter((run) => entriesIn(run).length === 1).length * 2 > joined.length;
-  const counts = new Map<unknown, number>();
-  for (const run of runs) {
-    const key = isOneEntry ? run.length : run[0]?.entry;
-    counts.set(key, (counts.get(key) ?? 0) + 1);
-  }
+  const kinds = groupBy(runs, (run) => (isOneEntry ? run.length : run[0]?.entry));
   if (joined.length < runs.length * JOINED_SHARE_MIN || runs.some(({ length }) => length > RUN_REQUESTS_MAX))
     return false;
   const isRepeated = !isOneEntry || (runs.length >= RUNS_MIN && runs.flat().length > runs.length * 1.5);
-  return isRepeated && [...counts.values()].some((count) => count >= runs.length * ALIKE_SHARE_MIN);
+  return isRepeated && [...kinds.values()].some(({ length }) => length >= runs.length * ALIKE_SHARE_MIN);
 }
 
 function flowOf(tree: CallTree, runs: readonly Group[]): Flow[] {

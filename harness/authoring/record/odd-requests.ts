@@ -1,3 +1,4 @@
+import { groupBy } from '../../checking/checker/index.ts';
 import { printShape, type CallTree } from '../bind/index.ts';
 import type { Request } from './discover.ts';
 
@@ -24,12 +25,10 @@ export function oddRequestsOf({ events, shapes }: CallTree, requests: readonly R
   const steps = requests.map((request) => request.events.flatMap(stepOf));
   const views = [steps, steps.map((own) => own.toSorted()), steps.map((own) => [...new Set(own)].sort())];
   for (const view of views) {
-    const variants = new Map<string, Request | undefined>();
-    for (const [at, own] of view.entries()) {
-      const key = own.join('\n');
-      variants.set(key, variants.has(key) ? undefined : requests[at]);
-    }
-    const odd = [...variants.values()].filter((request) => request !== undefined);
+    const variants = groupBy([...requests.keys()], (at) => view[at]?.join('\n'));
+    const odd = [...variants.values()].flatMap(([only = -1, another]) =>
+      another === undefined ? (requests[only] ?? []) : [],
+    );
     if (odd.length <= Math.max(1, requests.length * ODD_SHARE_MAX)) return odd;
   }
   return [];

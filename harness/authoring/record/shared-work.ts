@@ -1,3 +1,4 @@
+import { getOrCompute } from '../../checking/checker/index.ts';
 import type { CallTree } from '../bind/index.ts';
 
 /**
@@ -15,10 +16,7 @@ export function sharedWorkOf(
     for (const index of events) {
       const { from, to, kind, text, parent = null } = nodeOf.get(index) ?? {};
       if (kind !== 'call' || parent === null) continue;
-      const key = [from, to, text].join('\0');
-      const own = calls.get(key) ?? [];
-      calls.set(key, own);
-      own.push({ index, nodes });
+      getOrCompute(calls, [from, to, text].join('\0'), () => []).push({ index, nodes });
     }
   }
   const shared = [...calls.values()].filter((own) => {

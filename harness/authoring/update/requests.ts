@@ -1,5 +1,11 @@
 /** Checks a trace, and measures how far each request is from the diagram. */
-import { checkWithUnmatched, isUndrawnWrite, undrawnWriteOf, type CheckOptions } from '../../checking/checker/index.ts';
+import {
+  checkWithUnmatched,
+  getOrCompute,
+  isUndrawnWrite,
+  undrawnWriteOf,
+  type CheckOptions,
+} from '../../checking/checker/index.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
 
 import { maskText } from '../../base/secrets/index.ts';
@@ -141,8 +147,7 @@ export function variantsOf({ requests }: Measurement): string[][] {
       runs.map(({ taken, violations }) => [taken, violations.map((one) => [one.kind, one.arrow, one.event?.status])]),
       undrawn.map(keyOf),
     ]);
-    const keys = variants.get(signature) ?? [];
-    if (keys.push(key) === 1) variants.set(signature, keys);
+    getOrCompute(variants, signature, () => []).push(key);
   }
   const differs = ([key = '']: readonly string[]): number => Math.sign(requests.get(key)?.distance ?? 0);
   return [...variants.values()].sort((a, b) => differs(b) - differs(a) || b.length - a.length);

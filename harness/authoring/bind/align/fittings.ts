@@ -2,7 +2,7 @@
  * Adapts a sample's events to a diagram whose participants are not mapped yet. This is the "fitting" that `check` does
  * with `fitEvents`: skipping undrawn proxies, and turning internal spans into calls to drawn components such as tools.
  */
-import { fitEvents, type Drawing } from '../../../checking/checker/index.ts';
+import { fitEvents, getOrCompute, type Drawing } from '../../../checking/checker/index.ts';
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import { sequenceEvents, type SourcedEvent, type SpanEvent, type TraceEvent } from '../../../traces/trace/index.ts';
 import { hasName, isToolbox, nameSimilarity } from './name-similarity.ts';
@@ -98,8 +98,7 @@ function guessedDrawing({ lifelines }: Contract, hidesProxies: boolean, componen
     // Only services are looked up here. A service comes with one name, and an in-process component with several.
     nameOf([name = '', ...aliases]) {
       if (aliases.length > 0) return undefined;
-      if (!drawnServices.has(name)) drawnServices.set(name, !hidesProxies || isDrawn(name));
-      return drawnServices.get(name) === true ? name : undefined;
+      return getOrCompute(drawnServices, name, () => !hidesProxies || isDrawn(name)) ? name : undefined;
     },
     isSameParticipant: () => false,
     receiverOf({ span }) {
@@ -125,9 +124,7 @@ function sequenced(events: readonly SourcedEvent[]): readonly SourcedEvent[] {
   const traces = new Map<string | undefined, SpanEvent[]>();
   for (const { event, source, line } of events) {
     if (event.span === undefined) continue;
-    const trace = traces.get(event.traceId) ?? [];
-    traces.set(event.traceId, trace);
-    trace.push({ event: { ...event, span: event.span }, source, line });
+    getOrCompute(traces, event.traceId, () => []).push({ event: { ...event, span: event.span }, source, line });
   }
   let count = 0;
   return [...traces.values()].flatMap((trace) =>

@@ -1,7 +1,7 @@
+import { getOrCompute } from '../../../checking/checker/index.ts';
 import { MASK } from '../../../base/secrets/index.ts';
 import { expressionFor, isNamingKey, isTransport, nameFor } from '../attributes.ts';
 import type { CallNode, CallTree } from './call-tree.ts';
-import { cached } from './occurrences.ts';
 import type { Mapping } from './problem.ts';
 
 /** A parameter that identifies the instance. */
@@ -55,10 +55,10 @@ function slotsOf({ events, shapes, roots }: CallTree, node: CallNode, entry: Cal
   const places = new Map<number | string, Set<string>>();
   for (const event of node.events) {
     for (const [at, { text, variable }] of shapes[event]?.tokens.entries() ?? [])
-      if (variable !== undefined && !text.includes(MASK)) cached(places, at, () => new Set()).add(text);
+      if (variable !== undefined && !text.includes(MASK)) getOrCompute(places, at, () => new Set()).add(text);
     for (const [name, value] of Object.entries(events[event]?.attributes ?? {}))
       if (!isTransport(name) && (typeof value === 'string' || isNamingKey(name)))
-        cached(places, name, () => new Set()).add(String(value));
+        getOrCompute(places, name, () => new Set()).add(String(value));
   }
   const requests = new Set(node.events.map((event) => roots[event])).size;
   return [...places]

@@ -1,3 +1,4 @@
+import { getOrCompute } from '../../../checking/checker/index.ts';
 import type { CallNode, CallTree } from './call-tree.ts';
 
 /** The events that an arrow would stand for, summarized by where they first occur. */
@@ -20,13 +21,6 @@ export interface Comparison {
   readonly areCorrelated: boolean;
 }
 
-/** Returns the cached value, computing it on first use. */
-export function cached<Key, Value>(cache: Map<Key, Value>, key: Key, compute: () => Value): Value {
-  const value = cache.get(key) ?? compute();
-  cache.set(key, value);
-  return value;
-}
-
 /** Cached statistics on the order and co-occurrence of events. A flow is the requests that share a key or trace ID. */
 export class Statistics {
   readonly #tree: CallTree;
@@ -43,7 +37,7 @@ export class Statistics {
   repetitionsOf(node: CallNode): readonly Occurrences[] {
     if (node.reading !== undefined) return this.repetitionsOf(node.reading.request);
     const isEntry = node.parent === null && this.#tree.flow === undefined;
-    return cached(this.#repetitions, node, () => {
+    return getOrCompute(this.#repetitions, node, () => {
       const counts = new Map<string | number | undefined, number>();
       const lists: number[][] = [];
       for (const event of node.events) {
@@ -78,8 +72,8 @@ export class Statistics {
   }
 
   compare(first: Occurrences, second: Occurrences): Comparison {
-    const known = cached(this.#comparisons, first, () => new Map<Occurrences, Comparison>());
-    return cached(known, second, () => {
+    const known = getOrCompute(this.#comparisons, first, () => new Map<Occurrences, Comparison>());
+    return getOrCompute(known, second, () => {
       const inRequest = compareRuns(first.firstInRequest, second.firstInRequest);
       if (this.#tree.flow !== undefined) return inRequest;
       const inFlow = compareRuns(first.firstInFlow, second.firstInFlow);

@@ -1,3 +1,4 @@
+import { getOrCompute } from '../../../checking/checker/index.ts';
 import type { Contract, Lifeline, StatusRule } from '../../../diagrams/contract/index.ts';
 import type { Diagram } from '../../../diagrams/diagram/index.ts';
 import { EXTERNAL_CALLER, type TraceEvent } from '../../../traces/trace/index.ts';
@@ -7,7 +8,7 @@ import { arrowsOf, relationsOf, type Arrow, type Relation } from './arrows.ts';
 import { brokerShortcuts, type CallNode, type CallTree } from './call-tree.ts';
 import { isRespelled, labelSimilarity, type LabelSimilarity } from './label-similarity.ts';
 import { hasName, nameSimilarity, roleOf } from './name-similarity.ts';
-import { cached, Statistics, type Occurrences } from './occurrences.ts';
+import { Statistics, type Occurrences } from './occurrences.ts';
 
 /** The arrow stands for these events of a node. */
 export interface MessageChoice {
@@ -147,7 +148,7 @@ export class MappingProblem {
 
   /** The name similarity, reduced if the lifeline or the name has a better match elsewhere. */
   nameScore(lifeline: number, name: string): number {
-    return cached(this.#nameScores, `${lifeline} ${name}`, () => {
+    return getOrCompute(this.#nameScores, `${lifeline} ${name}`, () => {
       const ofName = this.#nameSimilarities.map((row) => row.get(name) ?? 0);
       const best = Math.max(...ofName, ...(this.#nameSimilarities[lifeline]?.values() ?? []));
       return 2 * this.nameSimilarity(lifeline, name) - best;
@@ -158,7 +159,7 @@ export class MappingProblem {
    * The other nodes with the same participants and the same parent. Only their labels distinguish them from this node.
    */
   rivalsOf(node: CallNode): readonly CallNode[] {
-    return cached(this.#rivals, node, () =>
+    return getOrCompute(this.#rivals, node, () =>
       this.nodes.filter(
         ({ from, to, parent, text }) =>
           from === node.from && to === node.to && parent === node.parent && text !== node.text,
@@ -167,8 +168,8 @@ export class MappingProblem {
   }
 
   labelSimilarity(arrow: Arrow, node: CallNode): LabelSimilarity {
-    const known = cached(this.#labels, arrow, () => new Map<CallNode, LabelSimilarity>());
-    return cached(known, node, () => {
+    const known = getOrCompute(this.#labels, arrow, () => new Map<CallNode, LabelSimilarity>());
+    return getOrCompute(known, node, () => {
       const found = labelSimilarity(arrow, node, this.rivalsOf(node), this.exampleOf(node));
       if (this.#isTaken(arrow, node)) return { ...found, isExact: false, contradicts: true };
       if (arrow.from !== arrow.to && this.bearsName(arrow.to, node))
@@ -194,7 +195,7 @@ export class MappingProblem {
    */
   #isTaken(arrow: Arrow, node: CallNode): boolean {
     const matchedBy = (one: Arrow): readonly CallNode[] =>
-      cached(this.#matched, one, () =>
+      getOrCompute(this.#matched, one, () =>
         this.nodes.filter((other) => [this.exampleOf(other) ?? []].flat().some(one.matchesAsDrawn)),
       );
     if (matchedBy(arrow).includes(node)) return false;
@@ -211,8 +212,8 @@ export class MappingProblem {
 
   /** The replies to these calls that have the status named by the arrow, or null if there are none. */
   repliesTo(calls: Occurrences, arrow: Arrow): Occurrences | null {
-    const known = cached(this.#replies, arrow, () => new Map<Occurrences, Occurrences>());
-    const found = cached(known, calls, () => {
+    const known = getOrCompute(this.#replies, arrow, () => new Map<Occurrences, Occurrences>());
+    const found = getOrCompute(known, calls, () => {
       const replies = calls.events.flatMap((call) => this.tree.replies.get(call) ?? []);
       const fitting = replies.filter((reply) => allowsStatus(arrow.status, this.tree.events[reply]?.status));
       return this.statistics.summarize(fitting, calls.entry);

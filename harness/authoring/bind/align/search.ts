@@ -1,3 +1,4 @@
+import { getOrCompute } from '../../../checking/checker/index.ts';
 import { clientScore, requestScore } from '../flows/run-scoring.ts';
 import { bestPaths, decisionsOf, type Alignment } from '../search/beam.ts';
 import { isDrawnAsCall, isInLoop, type Arrow } from './arrows.ts';
@@ -5,7 +6,7 @@ import { asParent, type CallNode } from './call-tree.ts';
 import { hasProvenLayers, layerEvidence, shareProcess } from './layers.ts';
 import { isFrontTier } from './name-similarity.ts';
 import { namesScore } from './naming.ts';
-import { cached, type Occurrences } from './occurrences.ts';
+import { type Occurrences } from './occurrences.ts';
 import type { Choice, Mapping, MappingProblem } from './problem.ts';
 import { consistencyScore, coverageScore, ownScore, positionScorer, WEIGHTS, type Step } from './scoring.ts';
 
@@ -107,9 +108,13 @@ function optionsFor(step: Step, ownScores: OwnScores): readonly Option[] {
     const isStreamed = step.problem.exampleOf(node)?.span?.stream === 'message';
     if (replyScore < 0 && !isStreamed && !step.problem.labelSimilarity(step.arrow, node).sharesWord) return [];
     const context = names + positionScore(node) + (isStreamed ? 0 : replyScore) + forwardScore(step, incoming, node);
-    const known = cached(ownScores, node, () => new Map<Occurrences, number>());
+    const known = getOrCompute(ownScores, node, () => new Map<Occurrences, number>());
     return freeOccurrences(step, node).flatMap((seen) => {
-      const own = cached(known, seen, () => ownScore(step.problem, step.arrow, node) + requestScore(step, node, seen));
+      const own = getOrCompute(
+        known,
+        seen,
+        () => ownScore(step.problem, step.arrow, node) + requestScore(step, node, seen),
+      );
       if (own === -Infinity) return [];
       const isShared = step.mapping.choices.some((other, at) => other.seen === seen && isOtherBranch(step, at));
       const gain =

@@ -1,8 +1,7 @@
 /** Lays out the runs of a flow as a call tree, so that the search maps a flow as it maps a single request. */
-import { isFromBrowser, isPageRequest } from '../../../checking/checker/index.ts';
+import { getOrCompute, isFromBrowser, isPageRequest } from '../../../checking/checker/index.ts';
 import { EXTERNAL_CALLER, type TraceEvent } from '../../../traces/trace/index.ts';
 import type { CallNode, CallTree, Item } from '../align/call-tree.ts';
-import { cached } from '../align/occurrences.ts';
 
 /** The search reads this many kinds of run, runs of each kind, and requests of each run. */
 const [VARIANTS_MAX, RUNS_MAX, ITEMS_MAX] = [3, 20, 300];
@@ -26,7 +25,7 @@ export function runTreeOf(variants: readonly (readonly (readonly Item[])[])[]): 
       continue;
     }
     const parent = copies.get(item.node.parent) ?? null;
-    const node = cached(copies, item.node, (): CallNode => ({ ...item.node, parent, events: [] }));
+    const node = getOrCompute(copies, item.node, (): CallNode => ({ ...item.node, parent, events: [] }));
     node.events.push(index);
     nodeOf.set(index, node);
     calls.set(item, index);

@@ -1,16 +1,17 @@
 /** Divides a sample into runs without a diagram, and lists what happened in each. */
 import {
+  getOrCompute,
+  groupBy,
+  groupsInSample,
   isFromBrowser,
   isRedirect,
   isUnsuccessful,
-  groupsInSample,
   runsInSample,
   valuesOf,
   type SampleRequest,
 } from '../../../checking/checker/index.ts';
 import { EXTERNAL_CALLER, type TraceEvent } from '../../../traces/trace/index.ts';
 import type { CallNode, CallTree, Item } from '../align/call-tree.ts';
-import { cached } from '../align/occurrences.ts';
 import { isHealthCheck } from '../align/scoring.ts';
 
 /** Runs that have the same sequence of requests. */
@@ -37,15 +38,11 @@ export function divisionsOf(tree: CallTree): Division[] {
   return [...runCounts].map((runCount) => divide(tree, traces, runCount));
 }
 
-function countBy<Key>(keys: readonly Key[]): Map<Key, number> {
-  const counts = new Map<Key, number>();
-  for (const key of keys) counts.set(key, (counts.get(key) ?? 0) + 1);
-  return counts;
-}
+const countBy = <Key>(keys: readonly Key[]): Map<Key, number> =>
+  new Map([...groupBy(keys, (key) => key)].map(([key, { length }]) => [key, length]));
 
 function tracesOf({ events, nodeOf, replies }: CallTree): Trace[] {
-  const byTrace = new Map<string | undefined, number[]>();
-  for (const event of nodeOf.keys()) cached(byTrace, events[event]?.traceId, () => []).push(event);
+  const byTrace = groupBy([...nodeOf.keys()], (event) => events[event]?.traceId);
   return [...byTrace.values()]
     .flatMap((own): Trace[] => {
       const [root = -1] = own;
@@ -72,7 +69,7 @@ function divide(tree: CallTree, traces: readonly Trace[], runCount: number): Div
   const variants = new Map<string, Item[][]>();
   for (const { requests } of [certain, joined].find(({ length }) => length > 0) ?? runs) {
     const items = itemsOf(tree, requests);
-    cached(variants, items.map(({ node }) => `${node.to} ${node.text}`).join('\n'), () => []).push(items);
+    getOrCompute(variants, items.map(({ node }) => `${node.to} ${node.text}`).join('\n'), () => []).push(items);
   }
   const sizeOf = (variant: Variant): number => variant.length * (variant[0]?.length ?? 0);
   return {

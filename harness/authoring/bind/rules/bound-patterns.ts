@@ -1,4 +1,5 @@
 /** Finds the patterns of a binding with their events in the sample, and rewrites them. */
+import { getOrCompute } from '../../../checking/checker/index.ts';
 import {
   isMap,
   isNode,
@@ -11,7 +12,6 @@ import {
   type YAMLMap,
 } from 'yaml';
 import type { Contract } from '../../../diagrams/contract/index.ts';
-import { cached } from '../align/occurrences.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
 import { addressOf } from '../entry-lines.ts';
 import { REVIEW, type Observed } from './rule.ts';
@@ -129,7 +129,7 @@ function patternNodes(document: Document, { contract }: Observed): readonly Patt
     if (!isMap(entry) && !isScalar(entry)) continue;
     const pattern: unknown = isMap(entry) ? (entry.get('match', true) ?? entry.get('fold', true)) : entry;
     for (const node of isSeq(pattern) ? pattern.items : [pattern])
-      if (isScalar(node)) cached(found, node, () => ({ node, entry, arrows: [] })).arrows.push(drawn.index);
+      if (isScalar(node)) getOrCompute(found, node, () => ({ node, entry, arrows: [] })).arrows.push(drawn.index);
   }
   return [...found.values()];
 }
