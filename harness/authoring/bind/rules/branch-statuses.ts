@@ -2,7 +2,7 @@
  * Restricts each branch to the statuses that it had in the sample, where the diagram describes its replies only in
  * prose.
  */
-import { parseDocument, type Document } from 'yaml';
+import { parseDocument } from 'yaml';
 import { outcomeOf } from '../../../checking/checker/index.ts';
 import { printStatusRule, type Contract, type ContractMessage } from '../../../diagrams/contract/index.ts';
 import type { InstanceVerdict } from '../../../checking/verdict/index.ts';
@@ -22,27 +22,26 @@ interface Reply {
 export function withBranchStatuses(lines: readonly string[], observed: Observed): readonly string[] {
   const { contract } = observed;
   const replies = repliesIn(observed);
-  const statuses = new Map(
-    contract.messages.filter(isProseReply).flatMap((message) => {
-      const own = replies.filter(({ arrow }) => arrow === message.drawn);
-      const others = contract.messages
-        .filter(({ replyOf, drawn }) => replyOf === message.replyOf && drawn !== message.drawn)
-        .map(({ drawn }) => replies.filter(({ arrow }) => arrow === drawn));
-      const rivals = [...others, ...byBranch(contract, own).flat()];
-      const isSeparate = others.some((other) => areDisjoint(own, other)) || byBranch(contract, own).some(areSeparated);
-      if (!isSeparate) return [];
-      const isAnyError = ANY_ERROR.test(labelsAround(contract, message.drawn));
-      return [
-        [
-          message.drawn,
-          { own, rules: rulesFor(own, rivals.filter((one) => areDisjoint(own, one)).flat(), isAnyError) },
-        ] as const,
-      ];
-    }),
-  );
-  if (statuses.size === 0) return lines;
+  const statuses = contract.messages.filter(isProseReply).flatMap((message) => {
+    const own = replies.filter(({ arrow }) => arrow === message.drawn);
+    const others = contract.messages
+      .filter(({ replyOf, drawn }) => replyOf === message.replyOf && drawn !== message.drawn)
+      .map(({ drawn }) => replies.filter(({ arrow }) => arrow === drawn));
+    const rivals = [...others, ...byBranch(contract, own).flat()];
+    const isSeparate = others.some((other) => areDisjoint(own, other)) || byBranch(contract, own).some(areSeparated);
+    if (!isSeparate) return [];
+    const isAnyError = ANY_ERROR.test(labelsAround(contract, message.drawn));
+    const rules = rulesFor(own, rivals.filter((one) => areDisjoint(own, one)).flat(), isAnyError);
+    return { arrow: message.drawn, own, rules };
+  });
+  if (statuses.length === 0) return lines;
   const document = parseDocument(lines.join('\n'));
-  for (const [arrow, { own, rules }] of statuses) setStatus(document, contract, arrow, { rules, note: noteOn(own) });
+  for (const { arrow, own, rules } of statuses)
+    editEntry(document, { contract, arrow }, (entry) => {
+      if (entry.has('match')) return undefined;
+      entry.set('status', document.createNode(rules.length === 1 ? rules[0] : rules, { flow: true }));
+      return noteOn(own);
+    });
   return printDocument(document);
 }
 
@@ -185,17 +184,3 @@ function conditionFor(own: readonly Reply[], rivals: readonly Reply[]): string |
 
 const noteOn = (replies: readonly Reply[]): string =>
   `${[...new Set(replies.map((reply) => reply.status ?? classOf(reply)))].sort().join(' or ')} in the sample`;
-
-/** Adds `status` to an arrow's entry. */
-function setStatus(
-  document: Document,
-  contract: Contract,
-  arrow: number,
-  { rules, note }: { readonly rules: readonly (string | number)[]; readonly note: string },
-): void {
-  editEntry(document, { contract, arrow }, (entry) => {
-    if (entry.has('match')) return undefined;
-    entry.set('status', document.createNode(rules.length === 1 ? rules[0] : rules, { flow: true }));
-    return note;
-  });
-}

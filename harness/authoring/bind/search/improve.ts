@@ -18,20 +18,18 @@ export interface Improvement<Draft, Result extends Judged> {
   readonly editsOf: (result: Result) => Iterable<Draft>;
   /** The most drafts to check. */
   readonly checksMax: number;
-  readonly onCheck?: ((checks: number) => void) | undefined;
 }
 
 /** Makes the best edit until none helps. `isCut`: the search stopped at `checksMax`. */
 export function improve<Draft, Result extends Judged>(
   start: Result,
-  { judge, editsOf, checksMax, onCheck }: Improvement<Draft, Result>,
+  { judge, editsOf, checksMax }: Improvement<Draft, Result>,
 ): { readonly best: Result; readonly isCut: boolean } {
   let [best, checks] = [start, 0];
   for (let edited: Result | undefined; edited !== best;) {
     edited = best;
     for (const draft of editsOf(edited)) {
       if (++checks > checksMax) return { best, isCut: true };
-      onCheck?.(checks);
       const result = judge(draft);
       if (result !== undefined && isBetter(result, best)) best = result;
     }
