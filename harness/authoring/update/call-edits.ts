@@ -4,27 +4,16 @@ import type { Trace } from '../../traces/trace/index.ts';
 import { deviationOf } from './deviation.ts';
 import type { Draft } from './draft.ts';
 import { addArrows, addOptionalArrows, moveArrows } from './edits/arrows.ts';
-import type { Context, Edit } from './edits/edit.ts';
+import { sharedContext, type Context, type Edit } from './edits/edit.ts';
 import { addOpt } from './edits/fragments.ts';
 import type { Undrawn } from './requests.ts';
-import { Lines } from './text/lines.ts';
-import { Outline } from './text/outline.ts';
-import { Syntax } from './text/syntax.ts';
 
 /** The most distinct runs for which edits are proposed at a time. */
 const RUNS_MAX = 5;
 
 /** The verdict must have timelines. */
 export function structuralEdits(draft: Draft, verdict: SpecVerdict, trace: Trace): Edit[] {
-  const lines = new Lines(draft.texts.document);
-  const shared = {
-    draft,
-    verdict,
-    trace,
-    lines,
-    outline: new Outline(draft.diagram, lines),
-    syntax: new Syntax(draft.diagram, lines),
-  };
+  const shared = sharedContext(draft, verdict, trace);
   const contextOf = (run: InstanceVerdict, undrawn: readonly Undrawn[] = []): Context => {
     const deviation = deviationOf({ runs: [run], undrawn });
     return { ...deviation, ...shared, all: [deviation] };

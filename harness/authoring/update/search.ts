@@ -3,12 +3,10 @@ import type { Trace } from '../../traces/trace/index.ts';
 import { applyEdit } from './apply.ts';
 import { deviationOf } from './deviation.ts';
 import type { Draft, Subject } from './draft.ts';
-import type { Context, Edit } from './edits/edit.ts';
+import { sharedContext, type Context, type Edit } from './edits/edit.ts';
 import type { Tiers } from './edits/tiers.ts';
 import { gainsOf, measure, variantsOf, type Measurement, type MeasureOptions, type Request } from './requests.ts';
 import { Lines } from './text/lines.ts';
-import { Outline } from './text/outline.ts';
-import { Syntax } from './text/syntax.ts';
 
 /** A version of the diagram, checked against the entire trace. */
 export interface State extends Measurement {
@@ -36,7 +34,8 @@ export interface Search extends MeasureOptions {
 /** Whether the search may check another candidate. */
 export const hasBudget = ({ budget }: Search): boolean => budget.checks > 0 && budget.events > 0;
 
-function measureCandidate(search: Search, { contract }: Draft, trace: Trace): Measurement {
+/** Checks a version of the diagram, at the cost of the budget. */
+export function measureCandidate(search: Search, { contract }: Draft, trace: Trace): Measurement {
   search.budget.checks -= 1;
   search.budget.events -= trace.events.length;
   return measure(contract, trace, search);
@@ -113,19 +112,12 @@ function sampleOf(search: Search, state: State): Sample {
 }
 
 function contextsOf({ draft, verdict }: State, { trace, measurement, weights }: Sample): Context[] {
-  const lines = new Lines(draft.texts.document);
-  const shared = {
-    draft,
-    verdict,
-    lines,
-    outline: new Outline(draft.diagram, lines),
-    syntax: new Syntax(draft.diagram, lines),
-  };
+  const shared = sharedContext(draft, verdict, trace);
   const all = [...weights.keys()]
     .flatMap((key) => measurement.requests.get(key) ?? [])
     .filter(({ distance }) => distance > 0)
     .map(deviationOf);
-  return all.slice(0, PROPOSED_MAX).map((deviation) => ({ ...deviation, ...shared, trace, all }));
+  return all.slice(0, PROPOSED_MAX).map((deviation) => ({ ...deviation, ...shared, all }));
 }
 
 interface Candidate {

@@ -1,7 +1,7 @@
 /** Adds the undrawn writes to a diagram that the trace already conforms to. */
 import { WRITE_TIERS } from './edits/tiers.ts';
-import { keyOf, measure } from './requests.ts';
-import { addedLines, hasBudget, improve, type Progress, type Search, type State } from './search.ts';
+import { keyOf } from './requests.ts';
+import { addedLines, hasBudget, improve, measureCandidate, type Progress, type Search, type State } from './search.ts';
 
 /**
  * A write is not drawn if it needs more lines than this. Such a write occurs all over the flow, like a library's
@@ -31,9 +31,7 @@ const writesOf = ({ requests }: State): Set<string> =>
   new Set([...requests.values()].flatMap(({ undrawn }) => undrawn.filter(({ isWrite }) => isWrite).map(keyOf)));
 
 function addWrite(search: Search, { draft }: State): Progress[] | null {
-  search.budget.checks -= 1;
-  search.budget.events -= search.trace.events.length;
-  const start = { ...measure(draft.contract, search.trace, search), draft };
+  const start = { ...measureCandidate(search, draft, search.trace), draft };
   const steps = improve(search, start, LINES_MAX);
   const end = steps.at(-1)?.state ?? start;
   const isDone =

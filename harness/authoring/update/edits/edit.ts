@@ -3,9 +3,9 @@ import type { Trace } from '../../../traces/trace/index.ts';
 import type { SpecVerdict } from '../../../checking/verdict/index.ts';
 import type { Deviation } from '../deviation.ts';
 import type { Draft } from '../draft.ts';
-import type { Lines, Splice } from '../text/lines.ts';
-import type { Outline } from '../text/outline.ts';
-import type { Syntax } from '../text/syntax.ts';
+import { Lines, type Splice } from '../text/lines.ts';
+import { Outline } from '../text/outline.ts';
+import { Syntax } from '../text/syntax.ts';
 
 /** A change that may bring the diagram closer to a request. Only the checker decides whether it does. */
 export interface Edit {
@@ -43,6 +43,17 @@ export interface Context extends Deviation {
   readonly lines: Lines;
   readonly outline: Outline;
   readonly syntax: Syntax;
+}
+
+/** The part of a context that all requests share. */
+export function sharedContext(
+  draft: Draft,
+  verdict: SpecVerdict,
+  trace: Trace,
+): Omit<Context, keyof Deviation | 'all'> {
+  const lines = new Lines(draft.texts.document);
+  const [outline, syntax] = [new Outline(draft.diagram, lines), new Syntax(draft.diagram, lines)];
+  return { draft, verdict, trace, lines, outline, syntax };
 }
 
 /** Proposes edits of one kind. Of two equally good ones, the first wins. */
