@@ -82,6 +82,8 @@ class Search {
   readonly #statesMax: number;
   /** The occurrences that no log records. */
   readonly #unobservable: OccurrenceSet;
+  /** The factors that encode a position vector as one number; null if it does not fit. */
+  readonly #factors: readonly number[] | null;
   readonly #projections: ProjectionFilter;
   #statesLeft: number;
 
@@ -96,6 +98,7 @@ class Search {
     const alphabet = this.#terms.alphabet(stepper.interaction.initial);
     const observed = logs.reduce((all, log) => sets.union(all, log.observable), NONE);
     this.#unobservable = sets.difference(alphabet, observed);
+    this.#factors = factorsOf(logs);
     this.#projections = new ProjectionFilter(stepper, logs, mode);
   }
 
@@ -132,7 +135,7 @@ class Search {
     let layer: State[] = first.terms.size > 0 ? [first] : [];
     let furthest = first.positions;
     while (layer.length > 0) {
-      const next = new Map<string, State>();
+      const next = new Map<number | string, State>();
       for (const state of layer) {
         furthest = state.positions;
         const unfinished = this.#unfinishedLogs(state.positions);
@@ -174,8 +177,8 @@ class Search {
     return sum;
   }
 
-  #merge(layer: Map<string, State>, state: State): void {
-    const key = state.positions.join();
+  #merge(layer: Map<number | string, State>, state: State): void {
+    const key = this.#keyOf(state.positions);
     const known = layer.get(key);
     if (known === undefined) layer.set(key, state);
     else for (const term of state.terms) known.terms.add(term);
@@ -267,4 +270,21 @@ class Search {
     const hidden = this.#hidden(positions);
     return [...terms].some((term) => this.#deriver.accepts(this.#deriver.erase(term, hidden)));
   }
+
+  #keyOf(positions: readonly number[]): number | string {
+    const factors = this.#factors;
+    if (factors === null) return positions.join();
+    return positions.reduce((key, position, index) => key + position * (factors[index] ?? 0), 0);
+  }
+}
+
+/** Mixed-radix factors for position vectors; null if the encoding would exceed the safe integers. */
+function factorsOf(logs: readonly Log[]): readonly number[] | null {
+  let factor = 1;
+  const factors = logs.map((log) => {
+    const current = factor;
+    factor *= log.entries.length + 1;
+    return current;
+  });
+  return factor <= Number.MAX_SAFE_INTEGER ? factors : null;
 }
