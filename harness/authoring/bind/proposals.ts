@@ -128,7 +128,8 @@ export function inferFromProposals(diagram: Diagram, { trace, masked }: Sample, 
   for (let round = 0, more = nodes; round < ROUNDS_MAX && (round === 0 || more.size > nodes.size); round += 1) {
     const bound = compileLines(diagram, [...head, ...proposedLines(plain, first, more)]);
     if (bound === null) break;
-    [nodes, made, contract] = [more, proposeFor(bound, masked), bound];
+    if (head.length + more.size > 0) made = proposeFor(bound, masked);
+    [nodes, contract] = [more, bound];
     more = new Map([...sureNodes({ ...made, absent: first.absent }), ...nodes]);
   }
   const verified = verify(contract, trace);

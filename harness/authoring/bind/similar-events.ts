@@ -57,7 +57,9 @@ export class SimilarEvents {
     const arrows = arrowsOfEvents(contract, trace);
     for (const [at, own] of arrows.entries())
       for (const arrow of own) getOrCompute(this.#matched, arrow, () => []).push(at);
-    this.#groups = this.#groupsOf([...arrows.keys()].filter((at) => arrows[at]?.length === 0));
+    this.#groups = this.#groupsOf(
+      [...arrows.keys()].filter((at) => arrows[at]?.length === 0 && this.#events[at]?.kind !== 'reply'),
+    );
     const names = [...new Set(this.#events.flatMap(({ from, to }) => [from, to]))];
     const found = new Set(messages.flatMap(({ drawn, from, to }) => (this.#matched.has(drawn) ? [from, to] : [])));
     this.freeNames = new Set(names.filter((name) => !lifelines.some((lifeline) => hasName(lifeline, name))));
@@ -102,8 +104,11 @@ export class SimilarEvents {
     const weightOf = rarityIn(possible.map(({ group }) => group.words));
     const candidates = possible.map(({ group, distance }) => {
       const { example, firsts, node } = group;
+      const shared = likenessOfWords(words, group.words, weightOf);
+      // Reading a drawn label is costly, and it cannot match without a word in common.
+      const mayMatch = shared > 0 || words.length === 0 || message.match.asDrawn === undefined;
       const likeness = weightedMean({
-        label: text.trim() === '' ? null : hasLabel(example) ? 1 : likenessOfWords(words, group.words, weightOf),
+        label: text.trim() === '' ? null : mayMatch && hasLabel(example) ? 1 : shared,
         cause: this.#causedShare(message, group),
         order: shareOf([...areBefore(above, firsts), ...areBefore(firsts, below)]),
         alone: Number(possible.length === 1),
