@@ -70,7 +70,7 @@ describe('a diagram with two titled stories', () => {
 
   test('without a binding, check suggests scenarios', async () => {
     expect((await run('check', 'd.mmd', ...trace(CREATE, LIST, LIST))).out).toContain(
-      'separate scenarios (lines 4, 10), bind them',
+      'separate sections (lines 4, 10), bind them',
     );
   });
 
@@ -131,7 +131,7 @@ test('a phase under a note is not split off because the sample lacks it', async 
   expect([code, out]).toEqual([1, expect.stringMatching(/next: the binding was guessed.*\n.* explain d.mmd --trace/u)]);
 });
 
-test('a flow that lacks one request is not taken for separate scenarios', async () => {
+test('a flow that lacks one request is not taken for separate sections', async () => {
   draw('Note over Api: First', ...story(LIST), 'Note over Api: Then', ...story(CREATE));
   expect((await run('check', 'd.mmd', ...trace(LIST))).out).not.toContain('scenarios');
 });

@@ -141,6 +141,12 @@ describe('a project with a technical, a prose and an unexercised diagram', () =>
     expect(await run('init', '--trace', GOOD)).toMatchObject({ code: 2, out: expect.stringContaining('! unreadable') });
   });
 
+  test('asks for a fix, and not for a recording, if no diagram can be read', async () => {
+    writeFileSync('docs/broken.mmd', 'sequenceDiagram\nA->>: x');
+    const { code, err } = await run('init', 'docs/broken.mmd', '--trace', GOOD);
+    expect({ code, err }).toEqual({ code: 2, err: expect.stringMatching(/Fix the errors above, and try again.\n$/) });
+  });
+
   test('keeps its existing files', async () => {
     const files = ['asdrawn.config.yaml', 'docs/prose.bindings.yml'];
     for (const file of files) writeFileSync(file, '# mine\n');

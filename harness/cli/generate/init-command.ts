@@ -29,9 +29,8 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
   const hasErrors = printDiagnostics(io, hasTable ? others : loaded.diagnostics, loaded.sources);
   if (hasErrorsIn(loaded.lock?.diagnostics ?? [])) return EXIT_AUTHOR_ERROR;
   if (found.length === 0) {
-    io.err(
-      `No usable diagram was found. To create some from a run: ${io.command} record --out docs/flows -- npm test\n`,
-    );
+    const record = `To create some from a run: ${io.command} record --out docs/flows -- TEST COMMAND`;
+    io.err(`No usable diagram was found. ${unreadable.length > 0 ? 'Fix the errors above, and try again.' : record}\n`);
     return EXIT_AUTHOR_ERROR;
   }
   if (!hasTable) {

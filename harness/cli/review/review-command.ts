@@ -78,7 +78,9 @@ export async function reviewCommand(
     const isBehind =
       kept !== undefined &&
       warnings.length === 0 &&
-      specs.some(({ verdict }) => verdict.reason?.endsWith('record them again'));
+      specs
+        .flatMap(({ verdict }) => [verdict, ...verdict.arrows])
+        .some(({ reason }) => reason?.endsWith('record them again'));
     const notes = [
       ...(isBehind ? [`to record again: ${io.command} review ${kept.source}`] : []),
       ...warnings.map((one) => `warning: ${one}`),

@@ -53,7 +53,10 @@ function at(cwd: string) {
   const append = (file: string, text: string) => {
     appendFileSync(join(cwd, file), text);
   };
-  return { run, append, read: (file: string) => readFileSync(join(cwd, file), 'utf8') };
+  const write = (file: string, text: string) => {
+    writeFileSync(join(cwd, file), text);
+  };
+  return { run, append, write, read: (file: string) => readFileSync(join(cwd, file), 'utf8') };
 }
 
 function afterInit() {
@@ -133,6 +136,24 @@ test('a call that the recording may have missed is not reported as missing', () 
   const { said } = run('review');
   expect(said).toContain('without structuredClone; record them again');
   expect(said).toMatch(/review --calls -- node --test\ncheck will return 3/u);
+});
+
+test('review asks for a new recording also if another arrow violates', () => {
+  const { run, append } = afterInit();
+  const swapped = ANSWERS.replace(/"bus.*/u, 'assignRoom').replace('Rooms.assignRoom', "bus.call('Keys:getToken')");
+  append('flow.bindings.yaml', swapped.replace('not a call', 'structuredClone'));
+  expect(run('review').said).toMatch(/to record again: .*\ncheck will return 1/u);
+});
+
+test('a handled error violates, until its arrow has the mayFail that check suggests', () => {
+  const { run, append, read, write } = afterInit();
+  write('rooms.mjs', read('rooms.mjs').replace('return 12', "throw new Error('full')"));
+  write('desk.mjs', read('desk.mjs').replace(/const (room = .*)/u, 'let room; try { $1 } catch {}'));
+  append('flow.bindings.yaml', ANSWERS);
+  expect(run('check')).toMatchObject({ status: 1, said: expect.stringContaining('"{ mayFail: REASON }"') });
+  const binding = read('flow.bindings.yaml').replace('Rooms.assignRoom', '{ match: assignRoom, mayFail: sold out }');
+  write('flow.bindings.yaml', binding);
+  expect(run('check').status).toBe(0);
 });
 
 test('a function of the project that the run does not call is missing', () => {

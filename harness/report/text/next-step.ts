@@ -9,6 +9,12 @@ import type { TextContext } from './context.ts';
 
 const LINES_MAX = 8;
 
+/** How the text of a violation ends, and how to allow that behavior. */
+const HINTS = [
+  ['had not finished', 'if iterations may overlap, end the label of the loop with "in parallel"'],
+  ['draws no error for it', 'if this call may fail, give its arrow "{ mayFail: REASON }" in the binding'],
+] as const;
+
 /** The next step for a diagram. */
 export function nextStep(spec: SpecVerdict, causes: readonly Cause[], { options }: TextContext): readonly string[] {
   const commands = options.commandsFor?.(spec) ?? {};
@@ -26,7 +32,7 @@ export function nextStep(spec: SpecVerdict, causes: readonly Cause[], { options 
   if (stories.length > 0 && (spec.outcome === 'violates' || spec.outcome === 'incomplete')) {
     const starts = lines(stories.map((arrow) => spec.arrows[arrow]));
     return step(
-      `if these are separate scenarios${starts}, bind them, or else fix the code or the diagram`,
+      `if these are separate sections${starts}, bind them, or else fix the code or the diagram`,
       commands.bind,
     );
   }
@@ -34,8 +40,9 @@ export function nextStep(spec: SpecVerdict, causes: readonly Cause[], { options 
     case 'violates': {
       const violated = causes.filter(({ outcome }) => outcome === 'violates');
       const byRemedy = groupBy(violated, (cause) => remedyOf(spec, cause, commands.review !== undefined));
-      const overlaps = violated.some(({ instances }) => instances[0].violations[0]?.text.endsWith('had not finished'));
-      const hint = overlaps ? ['if iterations may overlap, end the label of the loop with "in parallel"'] : [];
+      const hint = HINTS.flatMap(([ending, text]) =>
+        violated.some(({ instances }) => instances[0].violations[0]?.text.endsWith(ending)) ? text : [],
+      );
       const steps = [...byRemedy].flatMap(([{ text, command }, own]) =>
         step(text + (byRemedy.size > 1 ? lines(own.map(({ arrow }) => arrow)) : ''), command && commands[command]),
       );

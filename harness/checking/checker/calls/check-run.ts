@@ -28,7 +28,7 @@ export type Monitor = (
   options: { readonly isComplete: boolean; readonly explains: boolean },
 ) => InstanceVerdict;
 
-/** The result of a run. It has no `instance` if it stopped with an error that the diagram does not draw. */
+/** The result of a run. It has no `instance` if it stopped with an undrawn error, or with nothing to check. */
 export interface CheckedRun {
   readonly run: Run;
   readonly kind: PathKind;
@@ -49,6 +49,8 @@ interface Monitored {
   readonly faults: () => readonly Violation[];
 }
 
+/** The monitor's reason if it gets no event and requires none. */
+export const NO_DRAWN_CALL = 'no drawn call was made';
 const TOO_MANY_CHOICES = `limit exceeded: ${CHOICES_MAX} ways to match calls to prose arrows; name their functions in the binding`;
 
 /** Checks the runs of one diagram, and compiles each distinct layer once. */
@@ -110,6 +112,8 @@ export class RunChecker {
     const lastDrawn = run.failures.findLastIndex((node) => hasDrawnEnd.has(node));
     const ignored = new Set(run.failures.slice(lastDrawn + 1));
     const result = { run, demands, taken, undrawnFailures: [...taken.keys()].filter(({ node }) => ignored.has(node)) };
+    // An undrawn entry may return before any drawn call, and a mock may excuse them all. Nothing is then left to check.
+    if (taken.size === 0 && instance.reason === NO_DRAWN_CALL) return { ...result, instance: undefined, kind: 'stops' };
     const stoppedAt = goesOnAfterReply(this.#diagram, taken, run)
       ? undefined
       : stopOf(run, failures, instance.outcome === 'conforms');

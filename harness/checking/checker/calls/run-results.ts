@@ -60,7 +60,7 @@ export class RunResults {
     const counts = instance !== undefined && !(diagram.isExample && isAllowed(diagram.contract, checked, path));
     if (counts) this.#addInstance(instance, test);
     if (!isElsewhere) this.#addFacts(checked, instance ?? prefix);
-    if (!isElsewhere && instance === undefined)
+    if (!isElsewhere && instance === undefined && checked.run.failures.length > 0)
       addFact(builder, { kind: 'stopped', test: test ?? root.start.event.label });
     if (!diagram.isExample) return;
     const site = siteOf(checked.run.calls[0]?.node, 'definition');

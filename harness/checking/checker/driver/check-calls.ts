@@ -7,7 +7,7 @@ import { getOrCompute } from '../base/get-or-compute.ts';
 import { groupBy } from '../base/group-by.ts';
 import { callTreesOf, isCallEvent } from '../calls/call-tree.ts';
 import { CallsChecker } from '../calls/calls-checker.ts';
-import { inconclusive, type Monitor } from '../calls/check-run.ts';
+import { inconclusive, NO_DRAWN_CALL, type Monitor } from '../calls/check-run.ts';
 import { addFact } from '../calls/facts.ts';
 import type { TimedRun } from '../calls/timings.ts';
 import { verdictOfResult } from '../calls/verdict.ts';
@@ -151,7 +151,7 @@ function monitorOf(options: PartitionOptions): Monitor {
       isAligned ? options : { ...options, alignment: { ...alignment, instancesMax: 0 } },
     );
     const worst = instances.find(({ outcome }) => outcome !== 'conforms') ?? instances[0];
-    if (reason !== null || worst === undefined) return inconclusive(reason ?? 'no drawn call was made');
+    if (reason !== null || worst === undefined) return inconclusive(reason ?? NO_DRAWN_CALL);
     if (isAligned && worst.outcome === 'violates') counts.set(shape, count + 1);
     return worst;
   };

@@ -55,7 +55,7 @@ export function scenariosOf(diagram: Diagram, bindings: readonly Binding[]): Rea
     findings.atValue(['scenario'], {
       code: 'BND145',
       message: `no block, note or arrow at the top level of ${quoted(diagram.name)} is called ${quoted(scenario)}`,
-      hint: suggest(scenario, names, 'places where a scenario can begin'),
+      hint: suggest(scenario, names, 'places where a section can begin'),
     });
     return findings.diagnostics;
   });

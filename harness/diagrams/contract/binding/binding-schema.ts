@@ -383,7 +383,7 @@ export const BINDING_SCHEMA = {
     },
     scenario: {
       type: 'string',
-      description: 'Applies this binding to one scenario of the diagram, named by its title or its first arrow.',
+      description: 'Applies this binding to one section of the diagram, named by its title or its first arrow.',
     },
     checked: {
       type: 'array',
