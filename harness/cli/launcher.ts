@@ -5,6 +5,7 @@ import { createRequire } from 'node:module';
 import type * as Fs from 'node:fs';
 import type * as Url from 'node:url';
 import type * as Vm from 'node:vm';
+import { delayOptimization } from './optimizer.ts';
 
 /** A hash of the bundle, defined by bundle.mjs. V8 itself compares only the length of the source with its cache. */
 declare const BUNDLE_HASH: string;
@@ -51,6 +52,8 @@ function writeCache(script: Vm.Script): void {
   }
 }
 
+// A code cache is valid only under the flags with which it was saved.
+delayOptimization();
 const cachedData = readCache();
 const script = new Script(fs.readFileSync(bundle, 'latin1'), { filename: bundle, ...(cachedData && { cachedData }) });
 const isHelp = args.some((arg) => arg === '-h' || arg.startsWith('--help'));
