@@ -3,7 +3,7 @@ const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', f
 
 /** The stages and their modules, lowest first. A stage may import only from the stages before it. */
 const STAGES = {
-  base: ['collections', 'text', 'diagnostics', 'secrets'],
+  base: ['v8', 'collections', 'text', 'diagnostics', 'secrets'],
   diagrams: ['diagram', 'dialects', 'contract'],
   traces: ['trace', 'conventions', 'spans', 'exchanges', 'audit'],
   recorders: ['receiver', 'capture', 'calls', 'inject'],

@@ -13,7 +13,9 @@ const config: Config = {
   testSequencer: '<rootDir>/harness/testing/suites.mjs',
   globalTeardown: '<rootDir>/harness/testing/global-teardown.mjs',
   globalSetup: '<rootDir>/harness/testing/global-setup.mjs',
-  setupFiles: ['register-hooks.mjs', 'optimizer.ts', 'fixed-seed.ts', 'timeouts.ts'].map((file) => `<rootDir>/harness/testing/${file}`),
+  setupFiles: ['register-hooks.mjs', 'optimizer.ts', 'fixed-seed.ts', 'timeouts.ts'].map(
+    (file) => `<rootDir>/harness/testing/${file}`,
+  ),
   transform: {},
 };
 

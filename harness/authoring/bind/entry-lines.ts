@@ -1,8 +1,9 @@
 /** Writes the participants and messages of an inferred binding as lines of YAML. */
-import { getOrCompute } from '../../checking/checker/index.ts';
+import { counted } from '../../base/text/index.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
 import { foldLabel, type Contract, type DrawnArrow, type Lifeline } from '../../diagrams/contract/index.ts';
 import { hasName } from './align/name-similarity.ts';
-import { comment, plural, scalar } from './yaml-text.ts';
+import { comment, scalar } from './yaml-text.ts';
 
 /** The keys of an entry under `messages` that can be inferred. */
 export interface EntryDetails {
@@ -63,7 +64,7 @@ export function messageLines<One extends Entry>(
   const noteOn = (group: readonly One[]): string => {
     const count = group.reduce((sum, { arrow }) => sum + (events[arrow.drawn.index] ?? 0), 0);
     const lines = `line ${group.map(({ arrow }) => arrow.drawn.line).join(', ')}`;
-    return comment([count === 0 ? lines : `${lines}: ${plural(count, 'event')}`, ...remarksOn(group)].join('; '));
+    return comment([count === 0 ? lines : `${lines}: ${counted(count, 'event')}`, ...remarksOn(group)].join('; '));
   };
   return [...groups].flatMap(([key, group]) => {
     const [value = '', ...others] = new Set(group.map(valueOf));

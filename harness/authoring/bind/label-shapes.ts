@@ -1,4 +1,4 @@
-import { getOrCompute } from '../../checking/checker/index.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
 import { readRequestLine } from '../../diagrams/contract/index.ts';
 import { CONVENTIONS, conventionOf } from '../../traces/conventions/index.ts';
 import { MASK } from '../../base/secrets/index.ts';

@@ -1,4 +1,5 @@
-import { arrowsOfEvents, getOrCompute } from '../../checking/checker/index.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
+import { arrowsOfEvents } from '../../checking/checker/index.ts';
 import { foldName, type Contract } from '../../diagrams/contract/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { fanOutTargets } from './fan-out.ts';

@@ -1,4 +1,5 @@
-import { getOrCompute, withoutCalls } from '../../checking/checker/index.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
+import { withoutCalls } from '../../checking/checker/index.ts';
 import { maskData } from '../../base/secrets/index.ts';
 import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
 import { callTreeOf, type CallTree } from './align/call-tree.ts';

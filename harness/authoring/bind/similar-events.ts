@@ -1,5 +1,6 @@
 /** Ranks the unmatched events by their similarity to each unmatched arrow. */
-import { arrowsOfEvents, compare, getOrCompute, labelTestOf } from '../../checking/checker/index.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
+import { arrowsOfEvents, compare, labelTestOf } from '../../checking/checker/index.ts';
 import type { Contract, ContractMessage, DrawnArrow } from '../../diagrams/contract/index.ts';
 import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
 import { groupEvents, linksOf, type CallNode } from './align/call-tree.ts';

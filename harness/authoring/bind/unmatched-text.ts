@@ -1,3 +1,4 @@
+import { counted } from '../../base/text/index.ts';
 import { arrowsSeen, drawingOf, fitEvents, nearMisses, type NearMiss } from '../../checking/checker/index.ts';
 import type { Contract, DrawnArrow } from '../../diagrams/contract/index.ts';
 import { printable } from '../../base/diagnostics/index.ts';
@@ -10,7 +11,6 @@ import { withoutHousekeeping } from './align/fittings.ts';
 import { proposedLines, proposeFor, sureNodes, type Proposals } from './proposals.ts';
 import type { Candidate } from './similar-events.ts';
 import { hidesFinding, suggestBinding } from './suggestion.ts';
-import { plural } from './yaml-text.ts';
 
 export interface UnmatchedOptions {
   /** The arrows that consumed no event, by index. */
@@ -108,12 +108,12 @@ function spanSuggestion(diagram: Diagram, contract: Contract, trace: Trace, opti
   const result =
     errata.length > 0 && lines.length === 0
       ? [
-          `${name}: ${plural(errata.length, 'arrow')} that no event matched, with a similar request in the trace`,
+          `${name}: ${counted(errata.length, 'arrow')} that no event matched, with a similar request in the trace`,
           ...errata.map(({ drawn, reason }) => `  line ${contract.drawn[drawn]?.line ?? 0}: ${reason}`),
           bindAdvice(options.command),
         ]
       : [
-          `${name}: ${plural(count, 'arrow')} that no event matched can be matched with a binding`,
+          `${name}: ${counted(count, 'arrow')} that no event matched can be matched with a binding`,
           ...newBindingLines(lines, options),
         ];
   return result.map((line) => `${printable(line)}\n`).join('');

@@ -25,6 +25,3 @@ export function section(key: string, entries: readonly string[], comments: reado
   if (entries.length > 0) return [`${key}:`, ...entries, ...comments];
   return comments.length > 0 ? [`# ${key}:`, ...comments] : [];
 }
-
-/** For example `1 event` or `2 events`. */
-export const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;

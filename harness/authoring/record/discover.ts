@@ -1,4 +1,5 @@
-import { getOrCompute, isUnsuccessful } from '../../checking/checker/index.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
+import { isUnsuccessful } from '../../checking/checker/index.ts';
 import { conventionOf, GRPC_STATUS_NAMES } from '../../traces/conventions/index.ts';
 import { printShape, type CallTree } from '../bind/index.ts';
 import { EXTERNAL_CALLER, type TraceEvent } from '../../traces/trace/index.ts';

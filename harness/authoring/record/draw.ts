@@ -1,8 +1,9 @@
 /** Draws one entry point: the strictest diagram that its sample conforms to. */
+import { counted } from '../../base/text/index.ts';
 import { compileContract } from '../../diagrams/contract/index.ts';
 import { printMermaid } from '../../diagrams/diagram/index.ts';
 import { readDocument } from '../../diagrams/dialects/index.ts';
-import { hasSpanArrows, plural, verify, type CallTree, type SampleCheck } from '../bind/index.ts';
+import { hasSpanArrows, verify, type CallTree, type SampleCheck } from '../bind/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { AGREEING_RUNS_MIN, arrowsIn, eitherOf, outlineOf, type Sequence } from './blocks.ts';
 import { discover, type Layout, type Request } from './discover.ts';
@@ -67,7 +68,7 @@ export function draw(entry: EntryPoint, options: DrawOptions): Drawn {
 
 function countNotes(text: string, { requests: { length } }: EntryPoint, unit: string): readonly string[] {
   if (length >= AGREEING_RUNS_MIN || !/^ *loop \d+ times/mu.test(text)) return [];
-  return [`its loop counts come from only ${plural(length, unit)}; write "at least once" where a count may vary`];
+  return [`its loop counts come from only ${counted(length, unit)}; write "at least once" where a count may vary`];
 }
 
 const LOOSE = { detachesConsumers: true, ignoresOrder: true };
@@ -104,7 +105,7 @@ function* candidatesOf({ requests }: EntryPoint, options: DrawOptions): Generato
     discover(tree, own, { hasInternal, namesIds, isFlow, ...layout });
   const complete = requests.filter(({ orphans }) => orphans.length === 0);
   const partial = requests.filter(({ orphans }) => orphans.length > 0);
-  const gaps = partial.length === 0 ? [] : [`parent spans are missing in ${plural(partial.length, 'request')}`];
+  const gaps = partial.length === 0 ? [] : [`parent spans are missing in ${counted(partial.length, 'request')}`];
   const odd = oddRequestsOf(tree, complete);
   const usual = complete.filter((request) => !odd.includes(request));
   const all = [...requests, ...alsoMatched];
@@ -114,7 +115,7 @@ function* candidatesOf({ requests }: EntryPoint, options: DrawOptions): Generato
       const blocks = mined(usual, layout);
       // If the other requests change nothing in the diagram, its counts include them.
       const whole = mined(requests, layout);
-      const leftOut = `its counts leave out ${plural(requests.length - usual.length, 'unusual request')}`;
+      const leftOut = `its counts leave out ${counted(requests.length - usual.length, 'unusual request')}`;
       if (outlineOf(whole) === outlineOf(blocks)) yield { blocks: whole, notes };
       else
         yield {
@@ -130,7 +131,7 @@ function* candidatesOf({ requests }: EntryPoint, options: DrawOptions): Generato
     if (alsoMatched.length > 0) yield { blocks: mined(all, layout), notes };
   }
   for (const depth of isFlow ? [] : DEPTHS) {
-    const notes = [...gaps, `only ${plural(depth, 'level')} of nested calls drawn, ${BECAUSE}`];
+    const notes = [...gaps, `only ${counted(depth, 'level')} of nested calls drawn, ${BECAUSE}`];
     for (const layout of [{}, LOOSE])
       yield { blocks: mined(all, { ...layout, depth, omitsOrphans: true }), notes, isCut: true };
   }

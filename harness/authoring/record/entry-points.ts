@@ -1,4 +1,4 @@
-import { getOrCompute, groupBy } from '../../checking/checker/index.ts';
+import { getOrCompute, groupBy } from '../../base/collections/index.ts';
 import { conventionOf } from '../../traces/conventions/index.ts';
 import { printShape, type CallTree } from '../bind/index.ts';
 import type { TraceEvent } from '../../traces/trace/index.ts';

@@ -1,5 +1,6 @@
 /** Finds flows: requests with traces of their own that belong together, because they share values. */
-import { groupBy, isFromBrowser, isUnsuccessful, runsInSample, valuesOf } from '../../checking/checker/index.ts';
+import { groupBy } from '../../base/collections/index.ts';
+import { isFromBrowser, isUnsuccessful, runsInSample, valuesOf } from '../../checking/checker/index.ts';
 import type { CallTree } from '../bind/index.ts';
 import { EXTERNAL_CALLER } from '../../traces/trace/index.ts';
 import type { Request } from './discover.ts';

@@ -1,4 +1,4 @@
-import { getOrCompute } from '../../checking/checker/index.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
 import type { CallTree } from '../bind/index.ts';
 
 /**

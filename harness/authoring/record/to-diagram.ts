@@ -1,6 +1,6 @@
+import { counted } from '../../base/text/index.ts';
 import { foldName } from '../../diagrams/contract/index.ts';
 import type { Diagram, Fragment, Item, Message, Participant } from '../../diagrams/diagram/index.ts';
-import { plural } from '../bind/index.ts';
 import { EXTERNAL_CALLER } from '../../traces/trace/index.ts';
 import { arrowsIn, isFragment, requestsIn, type FragmentBlock, type Sequence } from './blocks.ts';
 import { UNKNOWN_CALLER } from './discover.ts';
@@ -74,7 +74,7 @@ function participantsOf(blocks: Sequence): ReadonlyMap<string, Participant> {
 function guardOf({ kind, guard, operands }: FragmentBlock, operand: Sequence, unit: string): string {
   if (kind === 'loop') return guard ?? 'repeated';
   if (kind !== 'alt' && kind !== 'opt') return '';
-  const count = plural(requestsIn(operand).size, unit);
+  const count = counted(requestsIn(operand).size, unit);
   const outcomeOf = (blocks: Sequence): string | undefined => {
     const last = blocks.at(-1);
     return last?.kind === 'reply' ? last.text : undefined;

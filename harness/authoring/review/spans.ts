@@ -1,7 +1,8 @@
 /** The candidates and recorded paths of a diagram that is checked against spans, HTTP exchanges or native events. */
 import type { Contract } from '../../diagrams/contract/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
-import { groupBy, isUnsuccessful } from '../../checking/checker/index.ts';
+import { groupBy } from '../../base/collections/index.ts';
+import { isUnsuccessful } from '../../checking/checker/index.ts';
 import {
   guessFor,
   patternOf,

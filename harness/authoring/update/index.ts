@@ -3,5 +3,5 @@ export { draftOf, type Subject, type Texts } from './draft.ts';
 export type { Refusal } from './refusals.ts';
 export type { Labeller } from './requests.ts';
 export { editLines, updateDiagram, type UpdateOptions } from './update.ts';
-export type { SupportedEdit, Update } from './update-types.ts';
+export type { Update } from './update-types.ts';
 export { deleteEntry, entryAt, setValue } from './text/yaml-edits.ts';

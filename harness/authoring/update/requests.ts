@@ -1,11 +1,6 @@
 /** Checks a trace, and measures how far each request is from the diagram. */
-import {
-  checkWithUnmatched,
-  getOrCompute,
-  isUndrawnWrite,
-  undrawnWriteOf,
-  type CheckOptions,
-} from '../../checking/checker/index.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
+import { checkWithUnmatched, isUndrawnWrite, undrawnWriteOf, type CheckOptions } from '../../checking/checker/index.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
 
 import { maskText } from '../../base/secrets/index.ts';

@@ -27,3 +27,15 @@ export function getOrCompute<Key, Value>(
   if (value === undefined) map.set(key, (value = compute()));
   return value;
 }
+
+/** Counts the leading values that satisfy a predicate, by binary search. Those values must all come first. */
+export function countWhile<Value>(sorted: readonly Value[], holds: (value: Value) => boolean): number {
+  let [low, high] = [0, sorted.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    const value = sorted[middle];
+    if (value !== undefined && holds(value)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

@@ -50,5 +50,3 @@ export {
   type RecordedCall,
 } from './retries/recorded-calls.ts';
 export { isSameCall, requestKeyOf } from './retries/same-call.ts';
-export { getOrCompute } from './base/get-or-compute.ts';
-export { groupBy } from './base/group-by.ts';

@@ -1,5 +1,6 @@
 /** Plants one fault in a list of events. An operation is given by its first event, and includes everything that it caused. */
-import { groupBy, isCallEvent } from '../checker/index.ts';
+import { groupBy } from '../../base/collections/index.ts';
+import { isCallEvent } from '../checker/index.ts';
 import {
   sequenceEvents,
   type SourcedEvent,

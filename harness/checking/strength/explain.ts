@@ -1,5 +1,6 @@
 /** Describes what each arrow matched in a sample, which faults it catches, and what else it might mean. */
-import { arrowsOfEvents, groupBy, withoutCalls, wordsOfName } from '../checker/index.ts';
+import { groupBy } from '../../base/collections/index.ts';
+import { arrowsOfEvents, withoutCalls, wordsOfName } from '../checker/index.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Attribute, Trace, TraceEvent } from '../../traces/trace/index.ts';

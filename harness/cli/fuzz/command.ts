@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { counted } from '../../base/text/index.ts';
 import { printable, printableLines } from '../../base/diagnostics/index.ts';
 import {
   checkAfresh,
@@ -27,7 +28,7 @@ import { createFuzzProgress } from './progress.ts';
 import { formatJson, readSavedFailures, readScenarioFile, saveFailure, writeOrThrow } from './saved-failures.ts';
 import { loadFuzzSpecs, replayCommand, toFuzzError, toFuzzOptions, type Invocation } from './setup.ts';
 import { failureHtml, failureReport, summaryHtml, summaryJunit } from './summary-files.ts';
-import { plural, summaryText, type FailureSummary, type Summary } from './summary.ts';
+import { summaryText, type FailureSummary, type Summary } from './summary.ts';
 
 interface Context {
   readonly io: Io;
@@ -150,7 +151,7 @@ function heading(
 ): string {
   if (replay !== undefined) return `${printable(`fuzz: replaying ${replay}, ${system.name}`)}\n`;
   const limits = [
-    ...(runs === Infinity ? [] : [plural(runs, 'run')]),
+    ...(runs === Infinity ? [] : [counted(runs, 'run')]),
     ...(time === undefined ? [] : [`${time / 1000} s`]),
   ];
   return [

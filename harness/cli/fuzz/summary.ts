@@ -1,3 +1,4 @@
+import { counted } from '../../base/text/index.ts';
 import { printable } from '../../base/diagnostics/index.ts';
 import type { Exploration, FuzzFailure, FuzzResult, SpecExploration } from '../../fuzzing/scenario-search/index.ts';
 import { causesText, notCheckedLines, scenarioCauses, specsText } from '../../report/index.ts';
@@ -64,13 +65,10 @@ export function failingRun({ verdicts, failedInvariants, replay }: FailureSummar
 
 const printLines = (lines: readonly string[]): string => lines.map((line) => `${printable(line)}\n`).join('');
 const indent = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
-/** A count with its noun. */
-export const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
-
 /** How much the search checked, on one line. */
 export function totals({ explored: { runs, events, instances, inconclusive } }: Summary): string {
   const percent = ((100 * inconclusive) / Math.max(1, instances)).toFixed(2);
-  return `${plural(runs, 'run')}, ${plural(events, 'event')}, ${plural(instances, 'instance')}, ${inconclusive} inconclusive (${percent}%)`;
+  return `${counted(runs, 'run')}, ${counted(events, 'event')}, ${counted(instances, 'instance')}, ${inconclusive} inconclusive (${percent}%)`;
 }
 
 const NO_EVENTS = [
@@ -93,7 +91,7 @@ export function warningLines({
     ...(firstVacuous === undefined || isSilent
       ? []
       : [
-          `warning: in ${plural(vacuousRuns, 'run')}, no event matched any diagram`,
+          `warning: in ${counted(vacuousRuns, 'run')}, no event matched any diagram`,
           `  first in scenario ${maskedJson(firstVacuous.scenario)}`,
         ]),
     ...(stopError === undefined ? [] : [`warning: ${stopError}`]),
@@ -147,13 +145,13 @@ export function specLine({ name, instances, paths }: SpecExploration): string {
       return all.length === 0 ? [] : [`${all.filter((path) => path.instances > 0).length}/${all.length} ${noun}`];
     },
   );
-  return `${name}: ${[plural(instances, 'instance'), ...shares].join(', ')}`;
+  return `${name}: ${[counted(instances, 'instance'), ...shares].join(', ')}`;
 }
 
 /** How the failing scenario was shrunk. */
 export function shrinkNote({ shrinkRuns, isMinimal }: FailureSummary): string {
   if (shrinkRuns === 0 && !isMinimal) return 'not shrunk';
-  return `shrunk in ${plural(shrinkRuns, 'more run')}${isMinimal ? '' : '; a smaller scenario may also fail (see --max-shrink-runs)'}`;
+  return `shrunk in ${counted(shrinkRuns, 'more run')}${isMinimal ? '' : '; a smaller scenario may also fail (see --max-shrink-runs)'}`;
 }
 
 /** Why a replay may not fail in the same way. */

@@ -1,5 +1,6 @@
+import { counted } from '../../base/text/index.ts';
 import { printable } from '../../base/diagnostics/index.ts';
-import { describeSample, plural, type BindingText, type SampleCheck } from '../../authoring/bind/index.ts';
+import { describeSample, type BindingText, type SampleCheck } from '../../authoring/bind/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Strength } from '../../checking/strength/index.ts';
 
@@ -27,7 +28,7 @@ export function bindingSummary(name: string, binding: BindingText): string {
   return paragraph(`${name}: ${counts.join('; ')}`, [
     ...(sample === undefined ? [] : sampleLines(sample)),
     ...reviewNotes(binding),
-    ...(rules === 0 ? [] : [`${plural(rules, 'rule')} taken from the sample: see the lines marked REVIEW`]),
+    ...(rules === 0 ? [] : [`${counted(rules, 'rule')} taken from the sample: see the lines marked REVIEW`]),
   ]);
 }
 
@@ -83,7 +84,7 @@ export function strengthText(bound: readonly Measured[]): string {
   const listed = shown.join(', ') + (places.length > PLACES_MAX ? ` and ${places.length - PLACES_MAX} more` : '');
   const omitted = sum((one) => one.omitted);
   const parts = [
-    `catches ${caught} of ${plural(caught + missed, 'planted fault')}`,
+    `catches ${caught} of ${counted(caught + missed, 'planted fault')}`,
     ...(omitted === 0 ? [] : [`${omitted} more were not tried, to limit the time`]),
     ...(places.length === 0
       ? []

@@ -1,8 +1,9 @@
 import { writeFile } from 'node:fs/promises';
+import { counted } from '../../base/text/index.ts';
 import { withoutCalls } from '../../checking/checker/index.ts';
 import { CONFIG_FILE } from '../../checking/config/index.ts';
 import { hasErrors as hasErrorsIn, printable } from '../../base/diagnostics/index.ts';
-import { plural, sampleOf } from '../../authoring/bind/index.ts';
+import { sampleOf } from '../../authoring/bind/index.ts';
 import { bindingFileOf } from '../binding-file.ts';
 import { exists, problem, reasonOf, type Problem } from '../files.ts';
 import { projectOf } from '../gate/run-check.ts';
@@ -36,7 +37,7 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
   if (!hasTable) {
     io.out(
       paragraph(
-        `found ${plural(found.length, 'diagram')}`,
+        `found ${counted(found.length, 'diagram')}`,
         found.map(({ address }) => address),
       ),
     );
@@ -53,7 +54,7 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
   const contracts = found.map(({ contract }) => contract);
   const choice = options.calls === undefined ? await shouldRecordCalls(contracts, options) : 'no';
   const recorder = choice === 'yes' ? '; recording function calls (--calls)' : '';
-  io.out(`found ${plural(found.length + unreadable.length, 'diagram')}${recorder}\n`);
+  io.out(`found ${counted(found.length + unreadable.length, 'diagram')}${recorder}\n`);
   const recording = {
     ...options,
     ...(choice !== 'no' && { calls: true }),

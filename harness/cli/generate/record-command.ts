@@ -1,7 +1,7 @@
 import { join } from 'node:path';
+import { counted } from '../../base/text/index.ts';
 import { printable } from '../../base/diagnostics/index.ts';
 import { recordCalls, recordDiagrams, type RecordedDiagram, type RecordOptions } from '../../authoring/record/index.ts';
-import { plural } from '../../authoring/bind/index.ts';
 import { exists, outputProblem, problem, readText, type Problem } from '../files.ts';
 import type { Io } from '../io.ts';
 import { shellWord } from '../shell-word.ts';
@@ -56,8 +56,8 @@ export async function recordCommand(io: Io, options: RecordFlags, print: Io['out
 }
 
 function summaryOf(heading: string, { requests, runs, sample }: RecordedDiagram): string {
-  const joined = runs === undefined ? '' : ` in ${plural(runs, 'run')}`;
-  return paragraph(`${heading}, from ${plural(requests, 'request')}${joined}`, sampleLines(sample));
+  const joined = runs === undefined ? '' : ` in ${counted(runs, 'run')}`;
+  return paragraph(`${heading}, from ${counted(requests, 'request')}${joined}`, sampleLines(sample));
 }
 
 async function conflictIn(files: ReadonlyMap<string, RecordedDiagram>): Promise<Problem | null> {

@@ -1,5 +1,6 @@
 /** Checks a recording as `check` would, and describes each diagram's result in its words. */
-import { plural, sampleCheckOf } from '../../authoring/bind/index.ts';
+import { counted } from '../../base/text/index.ts';
+import { sampleCheckOf } from '../../authoring/bind/index.ts';
 import type { Reviewed } from '../../authoring/review/index.ts';
 import { check, checkCalls } from '../../checking/checker/index.ts';
 import { strengthOf } from '../../checking/strength/index.ts';
@@ -45,7 +46,7 @@ export function judgeRecording(
 export function detailsOf({ contract, verdict }: Reviewed): string[] {
   const unsettled = unsettledArrows(verdict);
   const drawn = ownCalls(contract, verdict.arrows).length;
-  const review = unsettled.length === 0 ? [] : [`needs review: ${unsettled.length} of ${plural(drawn, 'call')}`];
+  const review = unsettled.length === 0 ? [] : [`needs review: ${unsettled.length} of ${counted(drawn, 'call')}`];
   return [...(verdict.outcome === 'vacuous' ? [] : review), ...problemsOf(verdict)];
 }
 
@@ -59,7 +60,7 @@ function problemsOf(verdict: SpecVerdict): string[] {
   const where = lines.length === 0 ? '' : `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}: `;
   const text = problem.replace(` (${file}:${lines.join()})`, '').replaceAll(`(${file}:`, '(line ');
   const { test } = verdict.instances.find(({ violations }) => violations.length > 0)?.key ?? {};
-  const count = `${instances - conforming} of ${plural(instances, 'run')} differ`;
+  const count = `${instances - conforming} of ${counted(instances, 'run')} differ`;
   return [where + text, test === undefined ? count : `${count}, such as "${maskText(test)}"`];
 }
 
@@ -72,6 +73,6 @@ export function strengthOfSpec({ diagram, contract, verdict }: Reviewed, trace: 
   const unchecked = callsAmong(contract, verdict.arrows).flatMap(({ index, events }) => (events === 0 ? index : []));
   const unprotected = [...new Set([...strength.unprotected, ...unchecked])].sort((one, other) => one - other);
   // The share of checked calls comes first: faults are planted only in those.
-  const share = drawn === 0 ? '' : `${checked} of ${plural(drawn, 'call')} checked`;
+  const share = drawn === 0 ? '' : `${checked} of ${counted(drawn, 'call')} checked`;
   return [share, strengthText([{ diagram, strength: { ...strength, unprotected } }])].filter(Boolean).join('; ');
 }

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { plural } from '../../authoring/bind/index.ts';
+import { counted } from '../../base/text/index.ts';
 import { printable, printableJson, withoutWorkflowCommands } from '../../base/diagnostics/index.ts';
 import { NOT_A_CALL } from '../../diagrams/contract/index.ts';
 import { readCall } from '../../traces/conventions/index.ts';
@@ -99,7 +99,7 @@ function withSeenNames(trace: Trace): Trace {
 }
 
 function warningsAbout(io: Io, { changed, source, isNarrow, hasFailed }: KeptRecording): string[] {
-  const more = changed.length > LISTED_MAX ? ` and ${plural(changed.length - LISTED_MAX, 'other file')}` : '';
+  const more = changed.length > LISTED_MAX ? ` and ${counted(changed.length - LISTED_MAX, 'other file')}` : '';
   const reason = [
     changed.length > 0 &&
       `the code has changed since the recording (${changed.slice(0, LISTED_MAX).join(', ')}${more})`,

@@ -1,5 +1,5 @@
 /** The review for a terminal. Each candidate is a line of YAML that can be pasted under `messages` as it is. */
-import { plural } from '../../authoring/bind/index.ts';
+import { counted } from '../../base/text/index.ts';
 import { bindingLine } from '../../authoring/review/index.ts';
 import type {
   CallTree,
@@ -133,7 +133,7 @@ function candidateLines({
 }
 
 function testsText([first]: readonly string[], count: number): string {
-  if (first === undefined) return plural(Math.max(1, count), 'run');
+  if (first === undefined) return counted(Math.max(1, count), 'run');
   const name = first.length > NAME_MAX ? `…${first.slice(-NAME_MAX)}` : first;
   return count === 1 ? `test "${name}"` : `${count} tests, such as "${name}"`;
 }

@@ -1,5 +1,4 @@
 export type * from './types.ts';
-export { append, countWhile, groupBy } from './collections.ts';
 export { emptyDiagram, type TextSource, wholeFile } from './source.ts';
 export { type DiagramEvent, type Enclosing, pathOf, walkDiagram } from './walk.ts';
 export { describeDifference } from './difference.ts';

@@ -1,4 +1,4 @@
-import { append } from './collections.ts';
+import { append } from '../../base/collections/index.ts';
 import type { Diagram, Message } from './types.ts';
 import { walkDiagram } from './walk.ts';
 

@@ -1,4 +1,4 @@
-import { append } from './collections.ts';
+import { append } from '../../base/collections/index.ts';
 import { MarkQueue, type Mark } from './marks.ts';
 import {
   type CellsOf,

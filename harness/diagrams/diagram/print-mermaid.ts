@@ -1,4 +1,4 @@
-import { append } from './collections.ts';
+import { append } from '../../base/collections/index.ts';
 import { MarkQueue, type Mark } from './marks.ts';
 import { mermaidName, mermaidText, protectLine } from './mermaid-spelling.ts';
 import type { Diagram, Fragment, FragmentKind, Head, Line, Message, Note, Operand, Participant } from './types.ts';

@@ -1,7 +1,6 @@
 import type { startProxy as start } from './proxy/proxy.ts';
 import type { Capture, CaptureOptions } from './session.ts';
 
-export { groupBy } from './group-by.ts';
 export { withPreload } from './node-options.ts';
 export { packagePath, preloadPath } from './preload-path.ts';
 export type { ProxiedCall, RunningProxy } from './proxy/proxy.ts';

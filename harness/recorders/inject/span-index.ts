@@ -1,7 +1,7 @@
 /** Finds the spans that recorded a call. */
 import { normalizeAttributes } from '../../traces/conventions/index.ts';
 import type { Span } from '../../traces/spans/index.ts';
-import { groupBy } from '../capture/index.ts';
+import { groupBy } from '../../base/collections/index.ts';
 import type { CallRecord } from './ledger.ts';
 import { peerPortOf, shapeOfSpan } from './shapes.ts';
 import type { FaultAction } from './types.ts';

@@ -1,8 +1,9 @@
+import { counted } from '../../../base/text/index.ts';
 import { EXTERNAL_CALLER } from '../../../traces/trace/index.ts';
 import { isTechnical } from '../contradictions.ts';
 import { commentOn, isOpen, messageLines, participantLine, uniqueName, unmappedLines } from '../entry-lines.ts';
 import { GUESSED, REVIEW } from '../rules/rule.ts';
-import { comment, plural, scalar, section } from '../yaml-text.ts';
+import { comment, scalar, section } from '../yaml-text.ts';
 import type { ArrowEntry } from './entries.ts';
 import type { InstanceKey } from './instance-key.ts';
 import { shareProcess } from './layers.ts';
@@ -54,7 +55,7 @@ export function keyLines(key: InstanceKey): readonly string[] {
   const name = scalar(key.name);
   return [
     'parameters:',
-    `  ${name}: ${source} ${comment(`${plural(key.values, 'value')} in the trace`)}`,
+    `  ${name}: ${source} ${comment(`${counted(key.values, 'value')} in the trace`)}`,
     `instance: ${name}`,
   ];
 }

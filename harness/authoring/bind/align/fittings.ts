@@ -2,7 +2,8 @@
  * Adapts a sample's events to a diagram whose participants are not mapped yet. This is the "fitting" that `check` does
  * with `fitEvents`: skipping undrawn proxies, and turning internal spans into calls to drawn components such as tools.
  */
-import { fitEvents, getOrCompute, type Drawing } from '../../../checking/checker/index.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
+import { fitEvents, type Drawing } from '../../../checking/checker/index.ts';
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import { sequenceEvents, type SourcedEvent, type SpanEvent, type TraceEvent } from '../../../traces/trace/index.ts';
 import { hasName, isToolbox, nameSimilarity } from './name-similarity.ts';

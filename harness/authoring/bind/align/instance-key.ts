@@ -1,4 +1,4 @@
-import { getOrCompute } from '../../../checking/checker/index.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { MASK } from '../../../base/secrets/index.ts';
 import { expressionFor, isNamingKey, isTransport, nameFor } from '../attributes.ts';
 import type { CallNode, CallTree } from './call-tree.ts';

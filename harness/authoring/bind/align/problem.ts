@@ -1,4 +1,4 @@
-import { getOrCompute } from '../../../checking/checker/index.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import type { Contract, Lifeline, StatusRule } from '../../../diagrams/contract/index.ts';
 import type { Diagram } from '../../../diagrams/diagram/index.ts';
 import { EXTERNAL_CALLER, type TraceEvent } from '../../../traces/trace/index.ts';

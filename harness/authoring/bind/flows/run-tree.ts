@@ -1,5 +1,6 @@
 /** Lays out the runs of a flow as a call tree, so that the search maps a flow as it maps a single request. */
-import { getOrCompute, isFromBrowser, isPageRequest } from '../../../checking/checker/index.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
+import { isFromBrowser, isPageRequest } from '../../../checking/checker/index.ts';
 import { EXTERNAL_CALLER, type TraceEvent } from '../../../traces/trace/index.ts';
 import type { CallNode, CallTree, Item } from '../align/call-tree.ts';
 

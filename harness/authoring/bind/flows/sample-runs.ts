@@ -1,7 +1,6 @@
 /** Divides a sample into runs without a diagram, and lists what happened in each. */
+import { getOrCompute, groupBy } from '../../../base/collections/index.ts';
 import {
-  getOrCompute,
-  groupBy,
   groupsInSample,
   isFromBrowser,
   isRedirect,

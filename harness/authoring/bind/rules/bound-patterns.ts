@@ -1,5 +1,5 @@
 /** Finds the patterns of a binding with their events in the sample, and rewrites them. */
-import { getOrCompute } from '../../../checking/checker/index.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import {
   isMap,
   isNode,

@@ -1,6 +1,6 @@
 /** Adapts the events of a partition to a plan, before they are matched. */
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { Warnings } from '../summary/counted.ts';
 import { arrowIndexOf } from './arrow-index.ts';
 import type { Batch, Draft } from './batch.ts';

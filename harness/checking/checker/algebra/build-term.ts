@@ -1,5 +1,5 @@
 import { childrenOf, type Contract, type ContractMessage, type Node } from '../../../diagrams/contract/index.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { ConcurrentLoops, type NodeBuilder } from './concurrent-loops.ts';
 import { parallelCriticals } from './criticals.ts';
 import { withDecidedFragments } from './decided-fragments.ts';

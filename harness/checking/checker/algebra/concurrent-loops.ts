@@ -1,5 +1,5 @@
 import type { Contract, Node } from '../../../diagrams/contract/index.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { KeyedCalls, type Segment } from './keyed-calls.ts';
 import type { Relation } from './ordering.ts';
 import { EMPTY, FAIL, type Term, type TermTable } from './terms.ts';

@@ -1,5 +1,5 @@
 import { nodesOf, type Contract, type Node } from '../../../diagrams/contract/index.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { messageOf, receiptOf, sendOf, type Occurrence } from './occurrence.ts';
 
 type Precedes<R> = (relation: R, earlier: Occurrence, later: Occurrence) => boolean;

@@ -6,7 +6,7 @@ import {
   type ContractMessage,
   type Node,
 } from '../../../diagrams/contract/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 
 const NOTHING: Node = { kind: 'seq', items: [] };
 const IMPOSSIBLE: Node = { kind: 'alt', operands: [], optional: false, fragment: -1, keyed: false };

@@ -1,5 +1,5 @@
 import type { Node } from '../../../diagrams/contract/index.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 
 const EMPTY_SEQUENCE: Node = { kind: 'seq', items: [] };
 

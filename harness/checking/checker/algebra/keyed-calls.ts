@@ -1,5 +1,5 @@
 import { childrenOf, type Contract, type ContractMessage, type Node } from '../../../diagrams/contract/index.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 
 /** An inclusive range of items in a sequence. `call` is the keyed call that they all depend on, if any. */
 export interface Segment {

@@ -1,5 +1,5 @@
 import { lateMessages, overtakenPairs, type Contract, type Order } from '../../../diagrams/contract/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { criticalsOf } from './criticals.ts';
 import type { LifetimePair } from './lifetimes.ts';
 import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from './occurrence.ts';

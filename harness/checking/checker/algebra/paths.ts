@@ -1,6 +1,6 @@
 /** Says which nodes of a contract's term are around each message. A message occurs once in a term. */
 import { childrenOf, type Node } from '../../../diagrams/contract/index.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 
 export type Loop = Extract<Node, { kind: 'loop' }>;
 

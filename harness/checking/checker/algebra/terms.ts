@@ -1,4 +1,4 @@
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { PairMemo } from '../base/pair-memo.ts';
 import { includes } from './inclusion.ts';
 import { SequenceNormalizer } from './normal-form.ts';

@@ -3,7 +3,7 @@ import { isReceipt, messageOf, receiptOf, sendOf, type Occurrence } from '../alg
 import { LimitExceeded, FAIL, type Term } from '../algebra/terms.ts';
 import { baseOf, candidatesOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
 import { BucketQueue } from '../base/bucket-queue.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { alignmentCandidates } from '../matching/matcher.ts';
 import { Dependencies } from './dependencies.ts';
 import { AlignmentHeuristic } from './heuristic.ts';

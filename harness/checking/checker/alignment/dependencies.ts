@@ -3,7 +3,7 @@ import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import { messageOf, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import type { Relation } from '../algebra/ordering.ts';
 import type { Machine } from '../automaton/step.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 
 /** Over-approximates which occurrences the diagram orders, so that the search tries independent edits in one order only. */
 export class Dependencies {

@@ -5,8 +5,7 @@ import type { Occurrence } from '../algebra/ordering.ts';
 import { leastCost } from '../algebra/required.ts';
 import type { Term, TermTable } from '../algebra/terms.ts';
 import type { Letter, Machine } from '../automaton/step.ts';
-import { countWhile } from '../base/binary-search.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { countWhile, getOrCompute } from '../../../base/collections/index.ts';
 import { alignmentCandidates } from '../matching/matcher.ts';
 
 /** Letters with the same candidate messages. */

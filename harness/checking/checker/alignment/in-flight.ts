@@ -1,6 +1,6 @@
 import { LimitExceeded } from '../algebra/terms.ts';
 import { TAGS_MAX } from '../automaton/in-flight-tags.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 
 /** A message that was sent but not yet received. The tag separates indistinguishable messages. */
 export interface InFlightMessage {

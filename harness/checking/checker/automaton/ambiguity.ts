@@ -1,6 +1,6 @@
 import { overtakenPairs, type Contract } from '../../../diagrams/contract/index.ts';
 import { pathsOf } from '../algebra/paths.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 
 /** The set of messages that an event matches, as an index into `Ambiguity`. */
 export type CandidateSet = number;

@@ -1,6 +1,6 @@
 import { firstShownEnd, receiptEnd, type ProvenOrder } from '../../../traces/trace/index.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
-import { countWhile } from '../base/binary-search.ts';
+import { countWhile } from '../../../base/collections/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import type { Ambiguity } from './ambiguity.ts';
 import { candidatesOf, type Letter } from './step.ts';

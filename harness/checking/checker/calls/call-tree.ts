@@ -3,7 +3,7 @@ import { readFunction, type WrittenCall } from '../../../diagrams/contract/index
 import { readCall, type RecordedCall } from '../../../traces/conventions/index.ts';
 import type { SourcedEvent, Trace } from '../../../traces/trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
 import { foldIdentifier } from './names.ts';
 import type { Participants } from './participants.ts';

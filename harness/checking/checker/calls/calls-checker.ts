@@ -1,7 +1,7 @@
 /** Finds the runs of a diagram in recorded calls, and collects their results. */
 import { NEEDS_REVIEW, rankOfPath, type Contract } from '../../../diagrams/contract/index.ts';
 import type { CallsFacts } from '../../../traces/trace/index.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { statusFits } from '../matching/status.ts';
 import type { PartitionResult } from '../results/partition-result.ts';

@@ -4,7 +4,7 @@ import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
 import type { Machine } from '../automaton/step.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { callsIn, hasFailed, type CallNode } from './call-tree.ts';
 import { emptyRun, violatedAt, withCodeSite } from './code-sites.ts';

@@ -1,7 +1,7 @@
 /** Measures how well a participant's name fits a class, file, folder or variable. */
 import type { Lifeline } from '../../../diagrams/contract/index.ts';
 import type { SourceUnit } from '../../../traces/trace/index.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { foldIdentifier, wordsOfName } from './names.ts';
 
 /** How well a name fits a piece of code. Lower is better. */

@@ -5,7 +5,7 @@
 import { readFunction, type Contract } from '../../../diagrams/contract/index.ts';
 import { storesOf, type RecordedCall } from '../../../traces/conventions/index.ts';
 import type { CallsFacts } from '../../../traces/trace/index.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import type { CallNode } from './call-tree.ts';
 import { foldIdentifier, namesOf } from './names.ts';
 import { wantedCalls } from './wanted.ts';

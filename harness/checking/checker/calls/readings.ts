@@ -1,5 +1,5 @@
 /** Chooses the function that an entry arrow means if its label does not name one, as a command line does not. */
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import type { CallNode } from './call-tree.ts';
 import type { CheckedRun } from './check-run.ts';
 import type { CallDiagram, Entry } from './diagram.ts';

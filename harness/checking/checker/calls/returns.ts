@@ -1,7 +1,7 @@
 /** Decides which return arrows allow the way in which a call ended. */
 import { mentionsError, readStatusRule, type Contract } from '../../../diagrams/contract/index.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
 import { statusFits } from '../matching/status.ts';
 import { layersOf } from './layers.ts';

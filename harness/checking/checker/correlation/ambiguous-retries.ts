@@ -1,6 +1,6 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import { countWhile } from '../base/binary-search.ts';
+import { countWhile } from '../../../base/collections/index.ts';
 import { candidatesOfEvent, statusOf, type MatchedEvent } from '../matching/matcher.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { ASSIGNMENT_DEPENDENT_KINDS, downgradeToInconclusive } from '../violations/downgrade.ts';

@@ -1,6 +1,5 @@
 import { candidatesOf, type Letter } from '../automaton/step.ts';
-import { countWhile } from '../base/binary-search.ts';
-import { groupBy } from '../base/group-by.ts';
+import { countWhile, groupBy } from '../../../base/collections/index.ts';
 
 /** The number of later events that `laterCallsEndSooner` examines. */
 const LOOKAHEAD_MAX = 16;

@@ -1,6 +1,5 @@
 import { candidatesOf, type Letter } from '../automaton/step.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
-import { append } from '../base/group-by.ts';
+import { append, getOrCompute } from '../../../base/collections/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import type { Slice } from '../slicing/slices.ts';
 import type { SharedEvents } from './ranking.ts';

@@ -1,7 +1,6 @@
 import { FAIL, type Term } from '../algebra/terms.ts';
 import type { Letter } from '../automaton/step.ts';
-import { countWhile } from '../base/binary-search.ts';
-import { groupBy } from '../base/group-by.ts';
+import { countWhile, groupBy } from '../../../base/collections/index.ts';
 import type { EventGroup } from './event-groups.ts';
 import type { Lookahead } from './lookahead.ts';
 

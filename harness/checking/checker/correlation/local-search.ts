@@ -1,6 +1,6 @@
 import { FAIL } from '../algebra/terms.ts';
 import type { Letter } from '../automaton/step.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { firstIndexOf, type EventGroup } from './event-groups.ts';
 import type { FeasibilityOptions } from './feasibility.ts';
 import { sortByPosition, type Lookahead } from './lookahead.ts';

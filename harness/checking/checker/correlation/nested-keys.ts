@@ -1,6 +1,6 @@
 import { holdsConcurrent, type Contract } from '../../../diagrams/contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { Background } from './background.ts';

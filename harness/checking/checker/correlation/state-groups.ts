@@ -1,4 +1,4 @@
-import { countWhile } from '../base/binary-search.ts';
+import { countWhile } from '../../../base/collections/index.ts';
 
 interface Member<Value> {
   readonly value: Value;

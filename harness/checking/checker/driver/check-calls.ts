@@ -3,8 +3,7 @@ import type { Contract, ContractMessage } from '../../../diagrams/contract/index
 import type { CallsFacts, SourcedEvent, Trace } from '../../../traces/trace/index.ts';
 import { removeMessages } from '../adaptation/scope/remove-messages.ts';
 import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
-import { groupBy } from '../base/group-by.ts';
+import { getOrCompute, groupBy } from '../../../base/collections/index.ts';
 import { callTreesOf, isCallEvent } from '../calls/call-tree.ts';
 import { CallsChecker } from '../calls/calls-checker.ts';
 import { inconclusive, NO_DRAWN_CALL, type Monitor } from '../calls/check-run.ts';

@@ -4,7 +4,7 @@ import { TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { checkNestedInstances } from '../correlation/nested-keys.ts';
 import { assignEvents } from '../correlation/assign.ts';
 import { CorrelationResolver, type CheckedSlices } from '../correlation/resolve.ts';

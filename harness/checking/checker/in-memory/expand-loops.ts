@@ -4,7 +4,7 @@ import { parallelLoops, rewrite } from '../algebra/overlapping-loops.ts';
 import { TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { conformsSoFar } from '../correlation/trial.ts';
 import { numberIterations } from '../monitor/iterations/parallel-loops.ts';
 import { perContract } from '../matching/per-contract.ts';

@@ -6,7 +6,7 @@ import { recordedSpans, recordingPath } from '../../../testing/otlp.ts';
 import { outcomesOf, tryCompile } from '../../../testing/stream-cases.ts';
 import { sourceOfTrace, type EventSource, type Trace } from '../../../traces/trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { check, checkStream } from '../index.ts';
 
 const oneTraceAtATime = (trace: Trace): EventSource => ({

@@ -14,7 +14,7 @@ import { planCheck, planFitted, type CheckPlan } from '../adaptation/plan.ts';
 import type { Prepared } from '../adaptation/prepare.ts';
 import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
 import { withinLimits } from '../automaton/compile.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { hasParents } from '../matching/matcher.ts';
 import { EventClasses } from './partition/event-classes.ts';
 import { projectionOf } from './partition/projection.ts';

@@ -1,6 +1,6 @@
 import { foldName, type Contract } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
-import { append } from '../base/group-by.ts';
+import { append } from '../../../base/collections/index.ts';
 import { callsWithReplyArrow } from './reply-limits.ts';
 import { parameterReaders } from './selectors.ts';
 import type { Values } from './value-sets.ts';

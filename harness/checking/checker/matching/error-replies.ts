@@ -6,7 +6,7 @@ import {
   type Matcher,
 } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../../traces/trace/index.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { callsByInstance } from './call-pairs.ts';
 import { handledFailures, type Failure } from './handled-errors.ts';
 import { loopedCallsOf, withoutEarlierReplies } from './last-attempts.ts';

@@ -1,7 +1,7 @@
 /** Decides whether the diagram handles an error that no arrow draws. */
 import { errorBranches, mentionsError, type Contract, type DrawnOperand } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../../traces/trace/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { askAboutFollowUps, type Question } from './follow-ups.ts';
 import type { MatchedEvent } from './matcher.ts';
 import { outcomeOf } from './outcome.ts';

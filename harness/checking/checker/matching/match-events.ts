@@ -1,6 +1,6 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
-import { append } from '../base/group-by.ts';
+import { append } from '../../../base/collections/index.ts';
 import { TraceMatcher, type MatchResult, type MatchedEvent, type MatcherOptions } from './matcher.ts';
 import { rulesOf } from './rules.ts';
 

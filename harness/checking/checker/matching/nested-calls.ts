@@ -3,7 +3,7 @@ import { causeOf } from '../algebra/keyed-calls.ts';
 import { receiptOf, sendOf } from '../algebra/occurrence.ts';
 import type { Relations } from '../algebra/ordering.ts';
 import { enclosingLoops } from '../algebra/paths.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { maxOccurrences } from './reply-limits.ts';
 
 /** The diagram's constraints on messages that are nested in a call. */

@@ -6,7 +6,7 @@ import {
   type Contract,
   type Node,
 } from '../../../diagrams/contract/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { alignmentCandidates, type MatchedEvent } from './match-result.ts';
 import { isUnsuccessful } from './outcome.ts';
 import { perContract } from './per-contract.ts';

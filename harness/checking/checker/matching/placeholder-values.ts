@@ -10,7 +10,7 @@ import {
   type SharedPlaceholder,
 } from '../../../diagrams/contract/index.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { contentOf, requestOf } from './content.ts';
 import { frameValue, isFramed } from './frames.ts';
 import { perContract } from './per-contract.ts';

@@ -1,6 +1,6 @@
 import type { Contract, ContractMessage, EventPattern, Guard } from '../../../diagrams/contract/index.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
-import { append } from '../base/group-by.ts';
+import { append } from '../../../base/collections/index.ts';
 import { testOf, type MatchResult, type Test, type Values } from './matcher.ts';
 import { EventMatcher } from './pattern.ts';
 import { perContract } from './per-contract.ts';

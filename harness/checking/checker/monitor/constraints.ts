@@ -1,7 +1,7 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import { isReceipt, receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import type { ExclusiveFragment, ConstraintPlan } from '../automaton/constraint-plan.ts';
-import { append } from '../base/group-by.ts';
+import { append } from '../../../base/collections/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { LifetimeMonitor } from './lifetimes.ts';
 import type { ConstraintViolation, MessageEnds, Observation } from './observation.ts';

@@ -3,7 +3,7 @@ import type { Violation } from '../../verdict/index.ts';
 import { messageOf } from '../algebra/occurrence.ts';
 import type { Machine } from '../automaton/step.ts';
 import type { Slice } from '../slicing/slices.ts';
-import { countWhile } from '../base/binary-search.ts';
+import { countWhile } from '../../../base/collections/index.ts';
 import { isQuoted, quote } from '../violations/excerpt.ts';
 import { loopOverlapText, tooManyIterationsText } from '../violations/loop-hints.ts';
 import { describeViolation, tooFewIterationsText, missingReplyText } from '../violations/messages.ts';

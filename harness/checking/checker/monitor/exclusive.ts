@@ -2,7 +2,7 @@ import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { ProvenOrder } from '../../../traces/trace/index.ts';
 import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
 import { isChain } from '../automaton/letters.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { quote } from '../violations/excerpt.ts';
 import { nameArrow } from '../violations/messages.ts';
 import type { CriticalInterval } from './constraints.ts';

@@ -1,6 +1,6 @@
 import type { Occurrence } from '../algebra/occurrence.ts';
 import { baseOf, candidatesOf, occurrencesOf, type End, type Letter, type Machine } from '../automaton/step.ts';
-import { append } from '../base/group-by.ts';
+import { append } from '../../../base/collections/index.ts';
 import { callsOfReplies } from '../matching/call-pairs.ts';
 
 /** Lookups over all letters of an instance. Each table is built on first use, as most instances need few of them. */

@@ -9,7 +9,7 @@ import {
   type Path,
 } from '../automaton/match-paths.ts';
 import { baseOf, candidatesOf, occurrencesOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { observationOf, stepConstraints, type ConstraintStep, type RunContext } from './constraint-step.ts';
 import { ConstraintMonitor } from './constraints.ts';
 import { transitionsOf, type ForcedStep, type Transition } from './recovery.ts';

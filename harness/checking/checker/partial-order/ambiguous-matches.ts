@@ -7,8 +7,7 @@ import {
   type TraceEvent,
 } from '../../../traces/trace/index.ts';
 import { isChain } from '../automaton/letters.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
-import { append } from '../base/group-by.ts';
+import { append, getOrCompute } from '../../../base/collections/index.ts';
 import { callsRepliedTo, isAsReply } from '../matching/compiled-message.ts';
 import { attributeOf } from '../matching/content.ts';
 import {

@@ -4,7 +4,7 @@ import type { Excerpt, InstanceVerdict } from '../../verdict/index.ts';
 import { PartialOrder, unorderedNeighbours } from '../automaton/letters.ts';
 import type { TransitionContext } from '../automaton/run-state.ts';
 import { candidatesOf, occurrencesOf, type Letter, type Machine } from '../automaton/step.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { candidatesOfEvent, type MatchResult, type MatchedEvent } from '../matching/matcher.ts';
 import { TRACE_KEY, type Slice } from '../slicing/slices.ts';
 import { quote } from '../violations/excerpt.ts';

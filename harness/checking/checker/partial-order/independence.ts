@@ -2,9 +2,7 @@ import { holdsConcurrent } from '../../../diagrams/contract/index.ts';
 import { receiptOf, sendOf, type Occurrence } from '../algebra/occurrence.ts';
 import type { PartialOrder } from '../automaton/letters.ts';
 import { candidatesOf, occurrencesOf, type Letter, type Machine } from '../automaton/step.ts';
-import { countWhile } from '../base/binary-search.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
-import { groupBy } from '../base/group-by.ts';
+import { countWhile, getOrCompute, groupBy } from '../../../base/collections/index.ts';
 
 /**
  * All occurrences that a letter can match. An entry copy (`ContractMessage.entry`) has its own send, but shares its

@@ -1,6 +1,6 @@
 import type { IndexedTrace } from '../../../traces/trace/index.ts';
 import type { InstanceVerdict, QuotedEvent } from '../../verdict/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 
 /** An index keeps only the attributes that contracts read. This reads the others back into the events that verdicts quote. */
 export async function restoreQuotes(

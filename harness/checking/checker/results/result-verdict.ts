@@ -2,7 +2,7 @@ import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
 import type { InstanceVerdict, Outcome, SpecVerdict } from '../../verdict/index.ts';
 import { planFitted } from '../adaptation/plan.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { assemble } from '../summary/assemble.ts';
 import type { Findings } from '../summary/findings.ts';

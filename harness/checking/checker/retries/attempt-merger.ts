@@ -5,7 +5,7 @@
  */
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import { effectOf, isUndo } from '../../../traces/conventions/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { areExclusive, isDrawnBefore, repeatsWithin } from '../matching/arrow-places.ts';
 import type { MatchedEvent, ScopedEvent } from '../matching/match-result.ts';
 import { arrowsOfEvent, type Operation } from './operations.ts';

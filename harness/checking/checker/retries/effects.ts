@@ -8,7 +8,7 @@ import {
   isUndo,
 } from '../../../traces/conventions/index.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { isFailedCall, isUnsuccessfulCall, subtreeOf, type RecordedCall } from './recorded-calls.ts';
 import { requestKeyOf } from './same-call.ts';
 

@@ -1,7 +1,7 @@
 /** The calls of a recording as a tree, each with its reply and its transaction. */
 import type { ContractMessage } from '../../../diagrams/contract/index.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { isUnsuccessful, outcomeOf } from '../matching/outcome.ts';
 
 /** What a fault injector saw of a call. */

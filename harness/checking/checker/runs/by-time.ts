@@ -1,6 +1,5 @@
 /** Adds requests that have no joining value, such as a discovery request, to the runs that lack them. */
-import { countWhile } from '../base/binary-search.ts';
-import { groupBy } from '../base/group-by.ts';
+import { countWhile, groupBy } from '../../../base/collections/index.ts';
 import { absorb, type Group } from './by-value.ts';
 import type { Place, RequestSummary, Step } from './types.ts';
 

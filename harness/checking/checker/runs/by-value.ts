@@ -1,6 +1,5 @@
 /** Groups the requests that carry the same value, such as a session ID, unless several runs share that value. */
-import { getOrCompute } from '../base/get-or-compute.ts';
-import { groupBy } from '../base/group-by.ts';
+import { getOrCompute, groupBy } from '../../../base/collections/index.ts';
 import type { RequestSummary, Step } from './types.ts';
 import { PATH, type EchoedValue } from './values.ts';
 

@@ -1,5 +1,5 @@
 /** Joins requests into runs: by the values that they echo, in time order where runs do not overlap, and then by time. */
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { attachByTime, attachToOnlyActiveRun, byStart, isFailed, overlappingRuns } from './by-time.ts';
 import { absorb, groupByValue, groupWith, isJoined, linksOf, merged, type Group, type Link } from './by-value.ts';
 import { isCommonItem, lackingIn, missingIn, segmentsOf, spansRuns, type Segment } from './in-sequence.ts';

@@ -2,7 +2,7 @@
 import { capturesOf, isGenericName, type Contract, type ContractMessage } from '../../../diagrams/contract/index.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
 import { enclosingLoops } from '../algebra/paths.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { contentOf } from '../matching/content.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { placeholderValues } from '../matching/placeholder-values.ts';

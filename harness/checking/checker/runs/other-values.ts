@@ -1,5 +1,5 @@
 /** Keeps a request with a wrong ID from being assigned by time, which would hide the fault. */
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import type { ValueTest } from './by-time.ts';
 import type { Group, Link } from './by-value.ts';
 import type { RequestSummary, Step } from './types.ts';

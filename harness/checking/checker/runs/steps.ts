@@ -7,7 +7,7 @@ import {
   type ContractMessage,
   type Node,
 } from '../../../diagrams/contract/index.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { callOfReply } from '../matching/reply-limits.ts';
 import type { JoinOptions, Place, RequestSummary, Step } from './types.ts';

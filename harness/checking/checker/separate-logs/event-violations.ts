@@ -1,6 +1,6 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { Violation } from '../../verdict/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
 import { quote } from '../violations/excerpt.ts';
 import {

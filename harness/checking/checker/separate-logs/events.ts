@@ -1,6 +1,6 @@
 import { foldName, type Contract } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent, Trace } from '../../../traces/trace/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { answers, type FailedCalls } from '../matching/error-replies.ts';
 import { matchEvents } from '../matching/match-events.ts';
 import { hasParents, matcherOptions, type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';

@@ -1,5 +1,4 @@
-import { countWhile } from '../base/binary-search.ts';
-import { append } from '../base/group-by.ts';
+import { append, countWhile } from '../../../base/collections/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import type { Slice } from './slices.ts';
 

@@ -1,4 +1,4 @@
-import { append } from '../base/group-by.ts';
+import { append } from '../../../base/collections/index.ts';
 import type { Values } from '../matching/matcher.ts';
 import { join, restrict } from './key-propagation.ts';
 

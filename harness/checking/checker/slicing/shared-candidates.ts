@@ -1,5 +1,4 @@
-import { countWhile } from '../base/binary-search.ts';
-import { append } from '../base/group-by.ts';
+import { append, countWhile } from '../../../base/collections/index.ts';
 import { candidatesOfEvent, type MatchedEvent, type Values } from '../matching/matcher.ts';
 import { firstMissing, nearestKnown, restrict, type ParentIndex, type PropagatedKeys } from './key-propagation.ts';
 

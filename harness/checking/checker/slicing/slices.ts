@@ -1,5 +1,5 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
-import { append } from '../base/group-by.ts';
+import { append } from '../../../base/collections/index.ts';
 import { candidatesOfEvent, type MatchedEvent, type Values } from '../matching/matcher.ts';
 import { join, NO_PARENTS, propagateKeys, type EventKeys, type ParentIndex } from './key-propagation.ts';
 import { maximalKeys, valueKey } from './maximal-keys.ts';

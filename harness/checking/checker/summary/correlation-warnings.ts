@@ -1,7 +1,7 @@
 /** Warnings about events whose instance is unknown or was guessed. */
 import type { DrawnArrow } from '../../../diagrams/contract/index.ts';
 import { unique } from '../automaton/step.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { arrowsText, arrowText, firstOf, NAMED_MAX, timesText } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';

@@ -15,7 +15,7 @@ import {
   type InstanceVerdict,
 } from '../../verdict/index.ts';
 import { concurrentLoops } from '../algebra/lifetimes.ts';
-import { getOrCompute } from '../base/get-or-compute.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { identicalBranchesOf } from './identical-branches.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** Finds the branches of an `alt` that match the same events, for example because only unobservable arrows differ. */
 import { messagesIn, nodesOf, type Contract, type Node } from '../../../diagrams/contract/index.ts';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { perContract } from '../matching/per-contract.ts';
 
 /** The branches that coverage cannot distinguish. The checker attributes their events to the first one. */

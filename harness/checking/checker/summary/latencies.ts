@@ -2,7 +2,7 @@ import type { Contract } from '../../../diagrams/contract/index.ts';
 import { receivedDomainOf } from '../../../traces/trace/index.ts';
 import type { ArrowVerdict } from '../../verdict/index.ts';
 import { unique } from '../automaton/step.ts';
-import { append } from '../base/group-by.ts';
+import { append } from '../../../base/collections/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { nameArrow } from '../violations/messages.ts';
 import { firstOf } from './arrow-names.ts';

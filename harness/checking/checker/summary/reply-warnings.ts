@@ -1,8 +1,7 @@
 /** Warnings about replies with a missing or an error status. */
 import { GRPC_ERRORS, placeName, type Contract } from '../../../diagrams/contract/index.ts';
 import { unique } from '../automaton/step.ts';
-import { countWhile } from '../base/binary-search.ts';
-import { groupBy } from '../base/group-by.ts';
+import { countWhile, groupBy } from '../../../base/collections/index.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
 import {
   anyStatusReplies,

@@ -1,7 +1,6 @@
 import type { Read } from '../../../base/diagnostics/index.ts';
+import { append, groupBy } from '../../../base/collections/index.ts';
 import {
-  append,
-  groupBy,
   walkDiagram,
   type Activation,
   type Diagram,

@@ -1,4 +1,5 @@
-import { arrivals, groupBy, type Diagram, type FragmentKind } from '../../diagram/index.ts';
+import { groupBy } from '../../../base/collections/index.ts';
+import { arrivals, type Diagram, type FragmentKind } from '../../diagram/index.ts';
 import type { Findings } from '../findings.ts';
 import { pairKey, type Arrow, type Drawing, type Visit } from './drawing.ts';
 

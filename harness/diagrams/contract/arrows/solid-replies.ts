@@ -1,4 +1,5 @@
-import { append, type Diagram } from '../../diagram/index.ts';
+import { append } from '../../../base/collections/index.ts';
+import { type Diagram } from '../../diagram/index.ts';
 import { operandsAround, pairKey, type Arrow } from './drawing.ts';
 
 /** Limits on how many of the latest open calls between two participants are examined, and on how many are returned. */

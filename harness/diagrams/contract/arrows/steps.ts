@@ -1,4 +1,5 @@
-import { append, type Diagram } from '../../diagram/index.ts';
+import { append } from '../../../base/collections/index.ts';
+import { type Diagram } from '../../diagram/index.ts';
 import {
   isList,
   type BindingContent,

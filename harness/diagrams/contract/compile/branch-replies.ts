@@ -1,5 +1,5 @@
 /** Keeps a prose reply from matching a status that belongs to another branch. */
-import { append } from '../../diagram/index.ts';
+import { append } from '../../../base/collections/index.ts';
 import { enclosingOperands, type PlacedOperand } from '../drawn-operands.ts';
 import { covers, isErrorRule, overlaps, readBranchStatus, rulesIn } from '../patterns/branch-labels.ts';
 import { describesError, mentionsError } from '../patterns/error-words.ts';

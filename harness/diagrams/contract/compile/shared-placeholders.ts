@@ -1,5 +1,6 @@
 /** Finds the placeholders that must have the same value on several arrows. */
-import { groupBy, type Diagram } from '../../diagram/index.ts';
+import { groupBy } from '../../../base/collections/index.ts';
+import { type Diagram } from '../../diagram/index.ts';
 import { quoted, suggest } from '../patterns/names.ts';
 import type { Parameters } from '../patterns/placeholders.ts';
 import { parametersIn } from '../patterns/segments.ts';

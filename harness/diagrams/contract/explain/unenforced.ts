@@ -1,4 +1,4 @@
-import { groupBy } from '../../diagram/index.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import { mustPrecede, pairsOf } from '../ordering/order.ts';
 import { capturesOf } from '../patterns/placeholders.ts';
 import type { Contract, ContractMessage, Node, Parameter } from '../types.ts';

@@ -1,12 +1,5 @@
-import {
-  groupBy,
-  receivedFrom,
-  type DrawnEnd,
-  type Head,
-  type Line,
-  type Place,
-  type Received,
-} from '../../diagram/index.ts';
+import { groupBy } from '../../../base/collections/index.ts';
+import { receivedFrom, type DrawnEnd, type Head, type Line, type Place, type Received } from '../../diagram/index.ts';
 import type { Arrow } from './arrows/arrows.ts';
 import type { Loop } from './arrows/loops.ts';
 import { cellAt } from './cells/canvas.ts';

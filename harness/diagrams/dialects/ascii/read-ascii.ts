@@ -1,6 +1,6 @@
 import type { Read } from '../../../base/diagnostics/index.ts';
+import { countWhile } from '../../../base/collections/index.ts';
 import {
-  countWhile,
   emptyDiagram,
   type Activation,
   type Diagram,

@@ -1,5 +1,6 @@
 import type { Diagnostic, Severity } from '../../../base/diagnostics/index.ts';
-import { countWhile, wholeFile, type Place, type TextSource } from '../../diagram/index.ts';
+import { countWhile } from '../../../base/collections/index.ts';
+import { wholeFile, type Place, type TextSource } from '../../diagram/index.ts';
 import type { Canvas, Chunk, Rectangle } from './cells/canvas.ts';
 
 /** The severity and hint of each diagnostic code of this dialect. Codes are never reused. */

@@ -1,4 +1,5 @@
-import { groupBy, type Line } from '../../diagram/index.ts';
+import { groupBy } from '../../../base/collections/index.ts';
+import { type Line } from '../../diagram/index.ts';
 import { headOfName } from './boxes/heads.ts';
 import { cellAt, type Canvas, type Chunk } from './cells/canvas.ts';
 import { quoted } from './leftovers/leftovers.ts';

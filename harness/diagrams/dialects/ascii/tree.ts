@@ -1,4 +1,5 @@
-import { countWhile, type Diagram, type Fragment, type Item } from '../../diagram/index.ts';
+import { countWhile } from '../../../base/collections/index.ts';
+import { type Diagram, type Fragment, type Item } from '../../diagram/index.ts';
 import { topOf } from './frames/frame-search.ts';
 import type { Frame } from './frames/frames.ts';
 import type { DrawnMessage } from './messages.ts';

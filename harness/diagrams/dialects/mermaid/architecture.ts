@@ -1,5 +1,6 @@
 import type { Diagnostic, Read } from '../../../base/diagnostics/index.ts';
-import { append, type Place, type TextSource, type Topology } from '../../diagram/index.ts';
+import { append } from '../../../base/collections/index.ts';
+import { type Place, type TextSource, type Topology } from '../../diagram/index.ts';
 import { otherKindOf } from './other-kinds.ts';
 
 /** Larger diagrams are rejected, because edges between groups can create a quadratic number of connections. */

@@ -1,4 +1,5 @@
-import { countWhile, type Place } from '../../diagram/index.ts';
+import { countWhile } from '../../../base/collections/index.ts';
+import { type Place } from '../../diagram/index.ts';
 
 /**
  * The lexer's input: the text without the front matter, directives and comment lines that Mermaid removes first. It

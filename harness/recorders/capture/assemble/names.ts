@@ -1,5 +1,5 @@
 /** Names the services of a run. docs/reference/capture.md gives the rules. */
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 import type { ProcessPart } from '../record/part.ts';
 import type { Collector, View } from './collector.ts';
 import type { Chain } from './pairing.ts';

@@ -2,7 +2,7 @@
 import { percentDecoded, type Exchange } from '../../../traces/exchanges/index.ts';
 import type { Span } from '../../../traces/spans/index.ts';
 import type { Captured } from '../assemble/assemble.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../../base/collections/index.ts';
 
 /** How far an SDK's clock may be from ours. Both are on one machine, but SDKs round and drift. */
 const SKEW_MS = 100;

@@ -2,7 +2,7 @@
 import { isRetryLabel } from '../../../../diagrams/contract/index.ts';
 import { effectOf } from '../../../../traces/conventions/index.ts';
 import { enclosingLoops } from '../../algebra/paths.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import { isUnsuccessful, outcomeOf } from '../../matching/outcome.ts';
 import { maxOccurrences } from '../../matching/reply-limits.ts';
 import { messageText } from '../../summary/arrow-names.ts';

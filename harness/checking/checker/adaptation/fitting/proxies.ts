@@ -1,7 +1,7 @@
 /** Leaves out the proxies, gateways and sidecars that the diagram does not show. */
 import { conventionOf, mergeAttributes } from '../../../../traces/conventions/index.ts';
 import type { SpanEnd, SpanFacts, TraceEvent } from '../../../../traces/trace/index.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import { rewritten, withParent, type Drawing, type FittedEvent, type FittingPass } from './drawing.ts';
 import { forwardedCalls } from './forwarding.ts';
 

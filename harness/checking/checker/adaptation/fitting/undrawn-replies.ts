@@ -3,7 +3,7 @@
  * twice and its reply only once. The second reply would otherwise be reported as a repetition.
  */
 import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../../../../diagrams/contract/index.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import type { Batch, Draft } from '../batch.ts';
 
 /** The replies that no arrow can stand for, given the sequence of calls between their two participants. */

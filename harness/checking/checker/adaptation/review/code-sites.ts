@@ -2,7 +2,7 @@
 import type { Contract } from '../../../../diagrams/contract/index.ts';
 import type { CodeSite, SourcedEvent } from '../../../../traces/trace/index.ts';
 import type { InstanceVerdict } from '../../../verdict/index.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import type { MatchedEvent } from '../../matching/matcher.ts';
 import { isQuoted } from '../../violations/excerpt.ts';
 

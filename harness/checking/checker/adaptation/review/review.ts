@@ -6,7 +6,7 @@ import {
   type InstanceVerdict,
   type Violation,
 } from '../../../verdict/index.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import { errorOf } from '../../matching/error-replies.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../../matching/matcher.ts';
 import { placeholderValues } from '../../matching/placeholder-values.ts';

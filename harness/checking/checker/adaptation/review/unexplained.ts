@@ -1,7 +1,7 @@
 /** Warns about what a passing run did that its diagram neither checks nor explains. */
 import { describesRefusal, mentionsError, type Contract } from '../../../../diagrams/contract/index.ts';
 import type { TraceEvent } from '../../../../traces/trace/index.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import { isOutage } from '../../matching/handled-errors.ts';
 import type { MatchedEvent } from '../../matching/matcher.ts';
 import { outcomeOf } from '../../matching/outcome.ts';

@@ -2,7 +2,7 @@
 import type { ContractMessage } from '../../../../diagrams/contract/index.ts';
 import { describeOmission } from '../../../../traces/trace/index.ts';
 import { instanceWithMissingEvidence, type InstanceVerdict } from '../../../verdict/index.ts';
-import { countWhile } from '../../base/binary-search.ts';
+import { countWhile } from '../../../../base/collections/index.ts';
 import type { MatchedEvent } from '../../matching/matcher.ts';
 import { arrowIndexOf } from '../arrow-index.ts';
 import type { Batch, Draft } from '../batch.ts';

@@ -3,8 +3,7 @@
  */
 import type { Contract } from '../../../../diagrams/contract/index.ts';
 import { describeOmission } from '../../../../traces/trace/index.ts';
-import { groupBy } from '../../base/group-by.ts';
-import { getOrCompute } from '../../base/get-or-compute.ts';
+import { getOrCompute, groupBy } from '../../../../base/collections/index.ts';
 import { isUnsuccessful } from '../../matching/outcome.ts';
 import { namesStatusCode, statusFits } from '../../matching/status.ts';
 import { keyValues } from '../../runs/keys.ts';

@@ -1,7 +1,7 @@
 /** Marks the requests that a diagram does not describe, even if they share an inner call with it. */
 import { messagesIn } from '../../../../diagrams/contract/index.ts';
 import type { SourcedEvent } from '../../../../traces/trace/index.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import { callsOfReplies } from '../../matching/call-pairs.ts';
 import { perContract } from '../../matching/per-contract.ts';
 import { maxOccurrences } from '../../matching/reply-limits.ts';

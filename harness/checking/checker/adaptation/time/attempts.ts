@@ -1,7 +1,7 @@
 /** Finds the attempts of retried calls among span events, from their times. */
 import { TOLERANCES } from '../../../../traces/trace/index.ts';
 import type { Contract } from '../../../../diagrams/contract/index.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import { repeatsWithin } from '../../matching/arrow-places.ts';
 import { allowsRetries, isRetryable } from '../../retries/chains.ts';
 import { callKeyOf } from '../../retries/same-call.ts';

@@ -1,6 +1,6 @@
 /** Moves the send of a `-)` arrow whose span starts after its sender has replied. It was sent when its work was handed off. */
 import { TOLERANCES } from '../../../../traces/trace/index.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import type { Batch, Draft } from '../batch.ts';
 
 /** No span records the hand-off, so the send moves to its drawn place within the request. Returns whether any moved. */

@@ -4,7 +4,7 @@
  */
 import type { Contract } from '../../../../diagrams/contract/index.ts';
 import { proveOrder, receiptEnd, type SpanEnd } from '../../../../traces/trace/index.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import type { Batch, Draft } from '../batch.ts';
 import { resequence } from './tie-order.ts';
 

@@ -2,7 +2,7 @@
 import { TOLERANCES } from '../../../../traces/trace/index.ts';
 import type { Contract } from '../../../../diagrams/contract/index.ts';
 import { conventionOf, other } from '../../../../traces/conventions/index.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import type { Batch, Draft } from '../batch.ts';
 
 /**

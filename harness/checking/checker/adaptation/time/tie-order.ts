@@ -6,7 +6,7 @@ import { withUnorderedBodies } from '../../algebra/overlapping-loops.ts';
 import { FAIL, TERMS_MAX, type Term } from '../../algebra/terms.ts';
 import { machineOf, withinLimits } from '../../automaton/compile.ts';
 import { stepTerm, type End, type Machine } from '../../automaton/step.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import { perContract } from '../../matching/per-contract.ts';
 import { attemptsOf, nextAttempts } from './attempts.ts';
 import type { Batch, Draft } from '../batch.ts';

@@ -2,7 +2,7 @@
 import { TOLERANCES } from '../../../../traces/trace/index.ts';
 import { messagesIn, nodesOf, type Contract, type ContractMessage } from '../../../../diagrams/contract/index.ts';
 import { enclosingLoops } from '../../algebra/paths.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import { perContract } from '../../matching/per-contract.ts';
 import { messageText } from '../../summary/arrow-names.ts';
 import { endFailedAttempts } from './attempts.ts';

@@ -8,7 +8,7 @@ import {
   type LockEntry,
 } from '../../../../diagrams/contract/index.ts';
 import type { InstanceVerdict, PathReport } from '../../../verdict/index.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import type { PartitionResult, TakenPath } from '../../results/partition-result.ts';
 import { nameArrow } from '../../violations/messages.ts';
 import { lockedNames } from './taken-paths.ts';

@@ -1,6 +1,6 @@
 /** Reduces the attempts of a retried call to the last one. */
 import { effectOfName } from '../../../../traces/conventions/index.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import { NO_RULES } from '../../matching/rule-match.ts';
 import { excessAttemptText, repeatedWriteText } from '../../violations/messages.ts';
 import { hasFailed } from '../call-tree.ts';

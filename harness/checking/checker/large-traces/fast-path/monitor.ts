@@ -3,7 +3,7 @@ import { HAS, NO_EVENT } from '../../../../traces/trace/index.ts';
 import type { InstanceVerdict } from '../../../verdict/index.ts';
 import type { Automaton } from '../../automaton/lazy-dfa.ts';
 import type { Machine } from '../../automaton/step.ts';
-import { countWhile } from '../../base/binary-search.ts';
+import { countWhile } from '../../../../base/collections/index.ts';
 import type { EventClasses } from '../partition/event-classes.ts';
 import type { TraceContext } from '../partition/trace-context.ts';
 import type { Step } from './dfa-run.ts';

@@ -1,7 +1,7 @@
 /** Collects what the DFA could not confirm, so that the full checker needs only that part of a partition. */
 import { NO_EVENT } from '../../../../traces/trace/index.ts';
 import type { InstanceVerdict } from '../../../verdict/index.ts';
-import { countWhile } from '../../base/binary-search.ts';
+import { countWhile } from '../../../../base/collections/index.ts';
 import type { Dispatcher, Instance } from './dispatch.ts';
 import type { KeyResolver, Keys } from './key-resolution.ts';
 import type { MatchedPartition } from './partition-matcher.ts';

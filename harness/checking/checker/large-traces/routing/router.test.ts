@@ -9,7 +9,7 @@ import { tryCompile } from '../../../../testing/stream-cases.ts';
 import { sourceOfTrace, type EventSource, type Trace } from '../../../../traces/trace/index.ts';
 import type { SpecVerdict } from '../../../verdict/index.ts';
 import { ALIGNMENT_BOUNDS } from '../../alignment/align.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import { checkStream, createBatchChecker, type StreamOptions } from '../../index.ts';
 import { TraceShapes } from './trace-shapes.ts';
 import { ContractChecker } from '../contract-checker.ts';

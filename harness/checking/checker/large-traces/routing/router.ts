@@ -18,7 +18,7 @@ import {
   type ScopedTrace,
 } from '../../adaptation/prepare.ts';
 import { scopeLike, templateOf, type ScopeTemplate } from '../../adaptation/scope/scope-template.ts';
-import { getOrCompute } from '../../base/get-or-compute.ts';
+import { getOrCompute } from '../../../../base/collections/index.ts';
 import type { ShapeKey } from './shape-key.ts';
 import type { Shape, ShapedTrace } from './trace-shapes.ts';
 import { variantKeyOf } from './variant-key.ts';

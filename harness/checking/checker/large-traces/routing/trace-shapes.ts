@@ -4,7 +4,7 @@
  */
 import type { Contract } from '../../../../diagrams/contract/index.ts';
 import { NumberLists, type SourcedEvent } from '../../../../traces/trace/index.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import type { Row } from '../../results/partition-result.ts';
 import { EventContents } from './event-contents.ts';
 import { EventOutlines } from './event-outlines.ts';

@@ -3,8 +3,7 @@ import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../..
 import { mayOverlap, parallelLoops, rewrite } from '../../algebra/overlapping-loops.ts';
 import { enclosingLoops, type Loop } from '../../algebra/paths.ts';
 import type { End, Letter } from '../../automaton/step.ts';
-import { getOrCompute } from '../../base/get-or-compute.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { getOrCompute, groupBy } from '../../../../base/collections/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../../matching/matcher.ts';
 import { iterationParameter } from '../../slicing/expand-each.ts';
 import { scopeOf, stepsOf, type Scope, type Step } from './scope.ts';

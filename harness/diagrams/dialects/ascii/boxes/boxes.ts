@@ -1,4 +1,4 @@
-import { countWhile, groupBy } from '../../../diagram/index.ts';
+import { countWhile, groupBy } from '../../../../base/collections/index.ts';
 import type { Canvas, Rectangle } from '../cells/canvas.ts';
 import { BOTTOM_LEFT, BOTTOM_RIGHT, BOX_BORDER, BOX_SIDE, KIND, LIFELINE, TOP_RIGHT } from '../cells/glyphs.ts';
 

@@ -1,4 +1,5 @@
-import { append, countWhile, type FragmentKind } from '../../../diagram/index.ts';
+import { append, countWhile } from '../../../../base/collections/index.ts';
+import { type FragmentKind } from '../../../diagram/index.ts';
 import { cellAt, type Canvas, type Chunk, type Rectangle, type TopEdge } from '../cells/canvas.ts';
 import { BOTTOM_RIGHT, isHead, KIND, kindsOf, VERTICAL } from '../cells/glyphs.ts';
 import {

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../diagram/index.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import type { Arrow } from '../arrows/arrows.ts';
 import type { Loop } from '../arrows/loops.ts';
 import { boundsOf, cellAt, type Canvas, type Chunk } from '../cells/canvas.ts';

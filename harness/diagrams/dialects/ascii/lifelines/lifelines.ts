@@ -1,4 +1,5 @@
-import { append, countWhile, groupBy, type ParticipantKind } from '../../../diagram/index.ts';
+import { append, countWhile, groupBy } from '../../../../base/collections/index.ts';
+import { type ParticipantKind } from '../../../diagram/index.ts';
 import { kindOf, labelOf, nameBeside, type Head } from '../boxes/heads.ts';
 import type { Icon } from '../boxes/icons.ts';
 import { namesAbove } from '../boxes/plain-names.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../diagram/index.ts';
+import { groupBy } from '../../../../base/collections/index.ts';
 import { cellAt, type Canvas, type Chunk, type Rectangle } from '../cells/canvas.ts';
 import { KIND } from '../cells/glyphs.ts';
 import { quoted } from '../leftovers/leftovers.ts';

@@ -1,1 +1,0 @@
-export { getOrCompute } from '../../../base/collections/index.ts';

@@ -1,1 +1,0 @@
-export { append, groupBy } from '../../../base/collections/index.ts';
