@@ -20,7 +20,7 @@ async function expectConformance(...clusterArgs: string[]) {
       ['conformance', '--target', cluster.apiUrl, '--endpoint', cluster.traceUrl, ...flags],
       '0',
     );
-    expect(io.complained() + io.printed()).toMatch(/conforms: (\d+) specs: \1 conform/);
+    expect(io.complained() + io.printed()).toMatch(/conforms: (\d+) diagrams: \1 conform/);
     expect(code).toBe(0);
   } finally {
     await cluster.stop();

@@ -42,7 +42,7 @@ const exportsOf = (source: string): string[] =>
 /** Such as `check --json`. */
 async function flagsOf(help: Help): Promise<string[]> {
   const flags: string[] = [];
-  for (const command of (await help('--help')).match(/(?<=^ {2})[a-z-]+(?= \[options\])/gm) ?? []) {
+  for (const command of (await help('--help')).match(/(?<=^ {2})(?!help )[a-z]+(?= \[options\]| {2})/gm) ?? []) {
     const text = (await help(command, '--help')) + (await help(command, '--help-all'));
     for (const flag of text.match(/(?<=^ {2}(?:-\w, )?)--?[\w-]+/gm) ?? []) flags.push(`${command} ${flag}`);
   }

@@ -113,7 +113,7 @@ function storeGate(kind: string, files: readonly string[], source: string): void
   process.chdir(project);
   keep(folder, 0, `check --config ${folder}/asdrawn.config.yaml --json`);
   keep(`${folder}-bug`, 1, `check --config ${folder}/asdrawn.config.yaml --trace ${kind}-bug.jsonl --json`);
-  fs.rmSync(`${folder}/reports`, { recursive: true, force: true });
+  for (const name of ['reports', '.asdrawn']) fs.rmSync(join(folder, name), { recursive: true, force: true });
 }
 
 async function storeCluster(): Promise<void> {

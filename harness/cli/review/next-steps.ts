@@ -6,7 +6,7 @@ import type { Io } from '../io.ts';
 import { shellWord } from '../shell-word.ts';
 
 const MEANINGS: Readonly<Record<number, string>> = {
-  0: 'every checked arrow conforms',
+  0: 'every checked arrow holds',
   1: 'a run differs from a diagram',
   2: 'a file has an error',
   3: 'a diagram cannot be checked, for the reason above',
