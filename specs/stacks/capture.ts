@@ -74,6 +74,10 @@ const PARTS: Readonly<Record<string, () => Promise<void>>> = {
     const services = start(['sh', '-c', 'exec node services.mjs >urls.txt'], { cwd });
     const urls = (): string[] => readFileSync(join(cwd, 'urls.txt'), 'utf8').match(/^\w+_URL=.*/gm) ?? [];
     for (let tries = 0; urls().length < 2 && tries < 300; tries++) await sleep(100);
+    if (urls().length < 2) {
+      await services.stop();
+      throw new Error(`the services did not start:\n${(await services.result).stderr}`);
+    }
     const jobs = ['sh', '-c', 'for job in 1 2 3; do python3 export_job.py & done; wait'];
     const args = ['export.md', ...urls().flatMap((url) => ['--proxy', url]), '--', ...jobs];
     await check(args, { cwd, BUG: 'none' }, { instances: 3 });
