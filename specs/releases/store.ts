@@ -103,12 +103,22 @@ function storeRecordings(kind: string, spec: string, source: string): void {
   keep(`${kind}-merge`, 1, `merge ${kind}-good.result.json ${kind}-bug.result.json --json`);
 }
 
+/** Confirms each guess that `init` left, and says which calls the arrows of calls.mmd mean. */
+function answerReview(): void {
+  for (const file of fs.readdirSync('.').filter((name) => name.endsWith('.bindings.yaml')))
+    fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace(/needs review +# guess: /g, ''));
+  if (!fs.existsSync('calls.bindings.yaml')) return;
+  fs.appendFileSync('calls.bindings.yaml', '  reserve(): reserve\n  charge(): charge\n');
+  write('review');
+}
+
 /** Runs `init` in a folder of its own, so that its config and bindings do not apply to the other commands. */
 function storeGate(kind: string, files: readonly string[], source: string): void {
   const folder = `${kind}-gate`;
   for (const file of files) fs.cpSync(file, join(folder, file));
   process.chdir(folder);
   write(`init ${source}`);
+  if (has('review --json')) answerReview();
   fs.rmSync('reports', { recursive: true, force: true });
   process.chdir(project);
   keep(folder, 0, `check --config ${folder}/asdrawn.config.yaml --json`);
@@ -193,7 +203,7 @@ if (has('check --calls')) {
   storeRecordings('calls', 'calls.mmd', '--calls -- node orders.cjs');
   storeGate('calls', ['calls.mmd', 'orders.cjs'], '-- node orders.cjs');
 } else drop('orders.cjs');
-drop('node_modules', 'reports', 'spans.mjs');
+drop('node_modules', 'reports', '.asdrawn', 'spans.mjs');
 
 for (const file of fs.readdirSync('.', { recursive: true, encoding: 'utf8' })) {
   if (!fs.statSync(file).isFile()) continue;
