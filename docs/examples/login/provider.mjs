@@ -6,6 +6,8 @@ import Provider from 'oidc-provider';
 
 const { APP_URL, PROVIDER_URL, BUG } = process.env;
 const PASSWORD = 'correct-horse-battery-staple';
+// Ask for a JWK here: exporting a new key as a JWK afterwards can deadlock Node 20.
+const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048, privateKeyEncoding: { format: 'jwk' } });
 
 const provider = new Provider(PROVIDER_URL, {
   clients: [
@@ -29,7 +31,7 @@ const provider = new Provider(PROVIDER_URL, {
   },
   ttl: { AccessToken: 600, ClientCredentials: 600, Grant: 600, IdToken: 600, Interaction: 600, Session: 600 },
   cookies: { keys: [randomUUID()] },
-  jwks: { keys: [generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' })] },
+  jwks: { keys: [privateKey] },
 });
 
 const FORMS = {
