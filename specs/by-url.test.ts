@@ -98,7 +98,7 @@ test(
 );
 
 test(
-  "check finds a broken invariant at the endpoint and in the saved trace, but not for a user's own diagram",
+  "check finds a broken invariant at the endpoint and in the saved trace, but not in a huge one or for a user's own diagram",
   () =>
     withCluster(['delete-event-old-version'], async (cluster) => {
       const [saved, failure] = [join(folder, 'run.ndjson'), result(1, /^✗ failed invariant watch-versions/)];
@@ -106,6 +106,11 @@ test(
       expect(await check(cluster)).toEqual(failure);
       expect(await check(cluster, 'specs/pod-deletion')).toEqual(failure);
       expect(await cli('check', 'specs', '--trace', saved)).toEqual(failure);
+      const padding = `${' '.repeat(2 ** 16)}\n`.repeat(2 ** 10);
+      const large = written('large.ndjson', readFileSync(saved, 'utf8') + padding);
+      expect(await cli('check', 'specs', '--trace', large)).toEqual(
+        result(0, /^not checked: .*watch-versions.*, which need a trace of at most 64 MiB$/m),
+      );
       const own = written('own.mmd', 'sequenceDiagram\nKubelet->>Docker: StopContainer\n');
       expect(await check(cluster, own)).toEqual({ code: 0, out: expect.not.stringContaining('invariant') });
       expect(await conformance(cluster, SMALL, '--save-trace', own)).toEqual(result(2, /CLI109/));

@@ -21,7 +21,7 @@ import {
 export type { TraceOptions };
 
 /** An open trace. Its diagnostics come from `load`, `sample` or `source.summary`, and the caller prints them. */
-export interface OpenedTrace extends TraceContent, Pick<RawTrace, 'files' | 'isOver'> {
+export interface OpenedTrace extends TraceContent, Pick<RawTrace, 'inputs' | 'files' | 'isOver'> {
   /** The failure of the traced command, if any, to include in reports. `withTrace` prints it. */
   readonly errors: readonly Diagnostic[];
 }
@@ -120,7 +120,7 @@ async function useContent(
     const content = await openContent(raw, context);
     return 'problem' in content
       ? fail(content.problem)
-      : await use({ ...content, files: raw.files, isOver: raw.isOver, errors });
+      : await use({ ...content, inputs: raw.inputs, files: raw.files, isOver: raw.isOver, errors });
   } catch (error) {
     if (error instanceof UnreadableTrace) return fail(error.problem);
     throw error;
