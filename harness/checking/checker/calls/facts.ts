@@ -3,7 +3,7 @@ import type { LayerFact } from '../results/partition-result.ts';
 import type { ResultBuilder } from '../results/result-builder.ts';
 import type { CallArrow } from './arrows.ts';
 import type { CallDiagram } from './diagram.ts';
-import { ancestorsOf } from './layers.ts';
+import { ancestorsOf, areExclusive, turnsOf } from './layers.ts';
 
 /** Adds a fact to the result, once. */
 export function addFact(builder: ResultBuilder, fact: LayerFact): void {
@@ -45,13 +45,20 @@ export function addDiagramFacts(builder: ResultBuilder, diagram: CallDiagram, ha
     addWarning(builder, `calls may be missing: ${reason}`, true);
     addFact(builder, { kind: 'lost', reason });
   }
-  const { length } = diagram.entries.filter(({ arrow }) => arrow !== undefined && arrow.parent === undefined);
-  if (
-    length > 1 &&
-    !hasOwnStart &&
-    !diagram.entries.some((one) => one.arrow === undefined && one.opensAt !== undefined)
-  )
-    addWarning(builder, `the ${length} calls from outside were checked one by one, but not their order`, true);
+  const count = countSeparateRuns(diagram, hasOwnStart);
+  if (count > 1)
+    addWarning(builder, `the ${count} calls from outside were checked one by one, but not their order`, true);
+}
+
+/** The outermost calls that are drawn in an order, but begin runs of their own. A run in the first participant is one. */
+function countSeparateRuns({ entries, contract }: CallDiagram, hasOwnStart: boolean): number {
+  const own = [...(entries.find(({ arrow }) => hasOwnStart && arrow === undefined)?.scope ?? [])];
+  const outermost = entries.flatMap(({ arrow }) => (arrow && arrow.parent === undefined ? arrow.message.index : []));
+  const starts = [...own.slice(0, 1), ...outermost.filter((message) => !own.includes(message))];
+  const turns = turnsOf(contract.term);
+  return starts.filter((one) =>
+    starts.some((other) => other !== one && !areExclusive(turns.get(one), turns.get(other))),
+  ).length;
 }
 
 /** Names the participants that were guessed, and those for which no code was found. */

@@ -29,11 +29,7 @@ export interface Turn {
 /** The layer of each message that the term contains, in diagram order. */
 export const layersOf = perContract((contract): ReadonlyMap<number, Layer> => {
   const turns = turnsOf(contract.term);
-  const areCompatible = (one: number, other: number): boolean =>
-    (turns.get(one) ?? []).every(
-      ({ node, operand }) =>
-        node.kind !== 'alt' || (turns.get(other) ?? []).every((turn) => turn.node !== node || turn.operand === operand),
-    );
+  const areCompatible = (one: number, other: number): boolean => !areExclusive(turns.get(one), turns.get(other));
   const layers = new Map<number, Layer>();
   const calls: number[] = [];
   for (const message of contract.messages.filter(({ index }) => turns.has(index))) {
@@ -93,6 +89,12 @@ export const layersOf = perContract((contract): ReadonlyMap<number, Layer> => {
     return contract.messages[call]?.to === contract.messages[sent]?.from && areCompatible(call, sent);
   }
 });
+
+/** Whether two messages are in different branches of an `alt`. */
+export const areExclusive = (one: readonly Turn[] = [], other: readonly Turn[] = []): boolean =>
+  one.some(
+    ({ node, operand }) => node.kind === 'alt' && other.some((turn) => turn.node === node && turn.operand !== operand),
+  );
 
 const NO_CALL = { kind: 'other', parent: undefined, reason: NOT_A_CALL } as const;
 
