@@ -107,7 +107,7 @@ const isRootRequest = ({ sourced: { event } }: MatchedEvent): boolean =>
 function concerns({ sourced: { event } }: MatchedEvent, slice: Slice): boolean {
   const own = slice.events.filter((one) => hasAnyKeyValue(slice, one));
   const sent = own.flatMap(({ sourced }) => valuesOf(sourced.event, undefined)).filter(({ isSent }) => isSent);
-  const keys = new Set(Object.values(slice.key));
+  const keys = new Set(slice.key.values());
   return (
     Object.entries(event.attributes ?? {}).some(
       ([name, value]) => name.includes('.body.') && keys.has(String(value)),

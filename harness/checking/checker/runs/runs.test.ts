@@ -325,6 +325,17 @@ test('with `instance`, a request without the key counts for several runs only if
   expect(verdictOf(arrows, [token, ...reads({})], binding).outcome).toBe('violates');
 });
 
+test('with `instance`, a batch request counts for each run whose key is in its body', () => {
+  const arrows = 'App->>Api: GET /shelves/{shelf}\nApp->>Api: POST /restock';
+  const binding = 'parameters: { shelf: { example: "{shelf}" } }\ninstance: shelf';
+  const restock = (...shelves: string[]): Exchange[] => [
+    ...['north', 'south'].map((shelf, run) => at(run * 5, `GET api/shelves/${shelf}`)),
+    at(20, 'POST api/restock', { body: { shelves } }),
+  ];
+  expect(outcomesOf(arrows, restock('north', 'south'), binding)).toEqual(['conforms', 'conforms']);
+  expect(outcomesOf(arrows, restock('north', 'east'), binding)).toEqual(['conforms', 'missing']);
+});
+
 describe('browsers', () => {
   const headers = { 'user-agent': 'Mozilla/5.0' };
   const redirect = (ms: number, request: string, location: string): Exchange =>
