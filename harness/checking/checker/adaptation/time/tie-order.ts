@@ -10,6 +10,7 @@ import { groupBy } from '../../../../base/collections/index.ts';
 import { perContract } from '../../matching/per-contract.ts';
 import { attemptsOf, nextAttempts } from './attempts.ts';
 import type { Batch, Draft } from '../batch.ts';
+import { addGap } from '../scope/reach.ts';
 import { matchedEnds, type MatchedEnd } from './matched-ends.ts';
 
 /** The default limit on the states of one search. */
@@ -99,7 +100,7 @@ function orderOf(
   if (typeof order !== 'string' && order !== null) return [...new Set([...order, ...ends])];
   machines.delete(contract);
   const reason = 'too many spans have equal timestamps to try all of their orders (raise --max-order-states)';
-  gaps.set(ends[0]?.draft.event.traceId, [{ reason }]);
+  addGap(gaps, ends[0]?.draft.event.traceId, { reason });
   return ends;
 }
 
