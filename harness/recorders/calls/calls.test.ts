@@ -32,6 +32,15 @@ function project(files: Record<string, string>, base?: string) {
   return { cwd, write, run, check, read: (file: string) => readFileSync(join(cwd, file), 'utf8') };
 }
 
+const gitIn =
+  (cwd: string) =>
+  (...args: string[]) =>
+    execFileSync(
+      'git',
+      ['-c', 'user.name=t', '-c', 'user.email=t@example.com', '-c', 'commit.gpgsign=false', ...args],
+      { cwd, encoding: 'utf8', stdio: 'pipe' },
+    );
+
 const blamedLines = ({ specs }: RunVerdict) =>
   specs.flatMap(({ instances, arrows }) =>
     instances.flatMap(({ violations: [first] }) => arrows[first?.arrow ?? -1]?.line ?? []),
@@ -122,12 +131,7 @@ test('init checks calls if the source has OpenTelemetry but the tests send no sp
 
 test('a stale name comes with the commit that renamed it, and update applies the rename', async () => {
   const { cwd, write, run, read } = project(SHOP);
-  const git = (...args: string[]) =>
-    execFileSync(
-      'git',
-      ['-c', 'user.name=t', '-c', 'user.email=t@example.com', '-c', 'commit.gpgsign=false', ...args],
-      { cwd, encoding: 'utf8', stdio: 'pipe' },
-    );
+  const git = gitIn(cwd);
   git('init');
   git('add', '.');
   git('commit', '-m', 'first');
@@ -142,6 +146,25 @@ test('a stale name comes with the commit that renamed it, and update applies the
   await run('update docs --write --calls -- node test.js');
   expect(read('docs/order.mmd')).toContain('Orders->>Stock: hold(item)');
   expect((await run('check docs --calls -- node test.js')).status).toBe(0);
+});
+
+test('with a lock, an uncommitted edit shows that a stale name existed, as its commit will', async () => {
+  const { cwd, write, run } = project({
+    ...SHOP,
+    'docs/order.mmd': `${SHOP['docs/order.mmd']}opt\nOrders->>Stock: release(item)\nend\n`,
+    'stock.js': `${SHOP['stock.js']}exports.release = function release() {};\n`,
+  });
+  const git = gitIn(cwd);
+  git('init');
+  git('add', '.');
+  git('commit', '-m', 'first');
+  await run('init -- node test.js');
+  expect((await run('check')).status).toBe(0);
+  write('stock.js', SHOP['stock.js']);
+  const stale = { status: 1, stdout: expect.stringContaining('no function release') };
+  expect(await run('check')).toMatchObject(stale);
+  git('commit', '-am', 'remove');
+  expect(await run('check')).toMatchObject(stale);
 });
 
 test('record draws a named function, and its diagram catches a skipped call', async () => {

@@ -28,10 +28,11 @@ export function readCallsFacts(document: JsonObject): CallsFacts | undefined {
       functions: textsOf(functions),
     })),
     functions: textsOf(facts['functions']),
-    absent: objectsOf(facts['absent']).map(({ name, commit, renamedTo }) => ({
+    absent: objectsOf(facts['absent']).map(({ name, commit, renamedTo, isEdited }) => ({
       name: textOf(name),
       ...(typeof commit === 'string' && { commit }),
       ...(typeof renamedTo === 'string' && { renamedTo }),
+      ...(isEdited === true && { isEdited }),
     })),
     gaps: objectsOf(facts['gaps']).map(({ reason, file }) => ({
       reason: textOf(reason),
