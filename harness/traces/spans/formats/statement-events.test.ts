@@ -30,9 +30,9 @@ test('a statement that a span records too counts once', () => {
   expect(callsOf(spans)).toEqual(['store', 'SELECT slots', 'INSERT parcels']);
 });
 
-test("Jaeger's logs count too", () => {
+test.each([SPAN, 'span-1'])("Jaeger's logs count too, in a span with the ID %s", (spanID) => {
   const logs = [{ timestamp: 4000, fields: [{ key: 'db.query.text', value: 'SELECT id FROM slots' }] }];
-  const span = { traceID: TRACE, spanID: SPAN, operationName: 'store', startTime: 1000, duration: 8000, logs };
+  const span = { traceID: TRACE, spanID, operationName: 'store', startTime: 1000, duration: 8000, logs };
   const { spans } = decodeJaegerJson({ data: [{ traceID: TRACE, spans: [span] }] }, ORIGIN);
   expect(callsOf(spans)).toEqual(['SELECT slots']);
 });
