@@ -34,7 +34,8 @@ export function suggestForCalls({ diagram, contract, verdict }: Reviewed, trace:
       const use = operation.uses.find((one) => one.outer && proposal.operations.of(one.outer) === around);
       const tests = [...new Set([use ?? [], operation.uses].flat().flatMap(({ test }) => test ?? []))];
       const call = describe(use?.node ?? operation.first, operation);
-      return { ...call, tests: tests.slice(0, TESTS_MAX), testCount: tests.length };
+      const isMock = operation.uses.every(({ node }) => node.call.isMock === true) || undefined;
+      return { ...call, isMock, tests: tests.slice(0, TESTS_MAX), testCount: tests.length };
     });
     return [
       arrow.message.drawn,
