@@ -104,6 +104,12 @@ test('review offers each right line without running the tests, and the lines mak
   expect(run('check', { BUG: '1' })).toMatchObject({ status: 1, said: expect.stringContaining('line 6') });
 });
 
+test('beside a count of calls, the other counts are said to be of arrows', () => {
+  const { run, append } = afterInit();
+  append('flow.bindings.yaml', ANSWERS.replace(/.*not a call\n/u, ''));
+  expect(run('check').stdout).toMatch(/\(\d of \d calls checked\) .* arrows: drawn 4 · checked 3/u);
+});
+
 test('after a change in the code, review warns and leaves the lock alone', () => {
   const { run, read, append } = afterInit();
   const lock = read('asdrawn.lock');

@@ -114,7 +114,9 @@ export function headLine(spec: SpecVerdict, name: string, paint: Paint): string 
   const counts = arrowCounts(spec)
     .map(([word, count]) => `${word} ${count}${word === 'never seen' ? unseenLines(spec) : ''}`)
     .join(' · ');
-  return `${outcome} ${name}   ${instancesLine(spec)}   ${counts}`;
+  // The outcome counts only calls, and these counts include replies.
+  const unit = checkedCount(spec) === '' ? '' : 'arrows: ';
+  return `${outcome} ${name}   ${instancesLine(spec)}   ${unit}${counts}`;
 }
 
 function unseenLines(spec: SpecVerdict): string {
