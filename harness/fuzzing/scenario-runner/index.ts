@@ -33,3 +33,13 @@ export { CONTROL_PLANE, findInvalid, FUNCTION, optional, STRING, type FieldRules
 export { fieldAt } from './field-at.ts';
 export { checkHistory, CONDITIONS, type Condition } from './invariants/index.ts';
 export { specName, uncheckedParts } from './recorded-attributes.ts';
+export {
+  isDiagramInLevel,
+  isInvariantInLevel,
+  isKindInLevel,
+  isStepInLevel,
+  LEVEL_TABLE,
+  LEVELS,
+  levelsUpTo,
+  type Level,
+} from './levels.ts';
