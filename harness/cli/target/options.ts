@@ -1,10 +1,12 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import type { Level } from '../../fuzzing/scenario-runner/index.ts';
 import { append, duration, once, positiveCount } from '../commands/option-values.ts';
 import { type NativeTraceFlags, withNativeTraceFlags } from '../input/trace-flags.ts';
 import { shellWord } from '../shell-word.ts';
 
 /** The options that select a running control plane and its trace. Durations are in milliseconds. */
 export interface TargetOptions extends NativeTraceFlags {
+  readonly level?: Level;
   readonly target?: string;
   readonly kubeconfig?: string;
   readonly context?: string;

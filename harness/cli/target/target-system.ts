@@ -55,6 +55,7 @@ export async function targetSystem(
     return createTargetSystem({
       connection,
       namespace,
+      level: options.level,
       images: [options.image ?? DEFAULT_IMAGE, options.rolloutImage ?? DEFAULT_ROLLOUT_IMAGE],
       quietMs: options.quietPeriod,
       waitMaxMs: options.maxWait,

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { COUNTER, desiredState, UPDATERS } from './desired-state.ts';
 import type { BrokenInvariant, NotChecked } from './invariant-table.ts';
 import { checkState, hasEnded, isLive, nameOf, uncheckedInState, type Snapshot } from './invariants/index.ts';
+import { isInvariantInLevel, isKindInLevel, type Level } from './levels.ts';
 import { disruptionPatchOf, manifestOf, RELABELLED, TAINT, templatePatchOf } from './manifest.ts';
 import { TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { Kind, Scenario, Step } from './scenario.ts';
@@ -14,6 +15,8 @@ export interface DriveOptions {
   readonly awaitTimeoutMs?: number | undefined;
   readonly timeouts?: Pick<Timeouts, 'stepMs' | 'requestMs'>;
   readonly signal?: AbortSignal;
+  /** No object is read, and no invariant is waited for, above this level. Default: `kubernetes`. */
+  readonly level?: Level | undefined;
 }
 
 /** The result of the steps. `stuck`: the system did not reach an awaited state. `refused`: its API rejected a request. */
@@ -55,7 +58,9 @@ export async function drive(system: RunningSystem, { steps }: Scenario, options:
         if (step.do === 'await') return checkPodCount(client, step);
         const snapshot = await readCluster(driver, history, index === steps.length - 1);
         settled = { history, snapshot: { ...snapshot, earlierPods: earlier } };
-        return checkState(history, settled.snapshot);
+        return checkState(history, settled.snapshot).filter(({ invariant }) =>
+          isInvariantInLevel(invariant, options.level),
+        );
       });
       if (broken.length > 0) return { kind: 'stuck', step: index, broken };
     } catch (error) {
@@ -245,11 +250,16 @@ async function checkPodCount(
   return [{ invariant: 'replicas-running', message }];
 }
 
-async function readCluster({ system, client }: Driver, history: readonly Step[], isLast: boolean): Promise<Snapshot> {
+async function readCluster(
+  { system, client, level }: Driver,
+  history: readonly Step[],
+  isLast: boolean,
+): Promise<Snapshot> {
+  const list = async (kind: Kind): Promise<readonly unknown[]> => (isKindInLevel(kind, level) ? client.list(kind) : []);
   const objects = {
-    deployment: await client.list('deployment'),
-    replicaset: await client.list('replicaset'),
-    pod: await client.list('pod'),
+    deployment: await list('deployment'),
+    replicaset: await list('replicaset'),
+    pod: await list('pod'),
   };
   // List nodes only if the scenario needs them, because some APIs do not serve nodes.
   const { followsKubernetes } = system;

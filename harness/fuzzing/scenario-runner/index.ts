@@ -34,6 +34,7 @@ export { fieldAt } from './field-at.ts';
 export { checkHistory, CONDITIONS, type Condition } from './invariants/index.ts';
 export { specName, uncheckedParts } from './recorded-attributes.ts';
 export {
+  checksInLevel,
   isDiagramInLevel,
   isInvariantInLevel,
   isKindInLevel,

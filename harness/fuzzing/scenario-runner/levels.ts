@@ -2,7 +2,7 @@
  * The conformance levels of a control plane. Each adds diagrams, operations and invariants to the one before. The first
  * three ask only for what the diagrams draw, and whatever they do not list belongs to `kubernetes`.
  */
-import type { InvariantName } from './invariant-table.ts';
+import type { InvariantName, NotChecked } from './invariant-table.ts';
 import type { Kind, Step } from './scenario.ts';
 
 /** In ascending order. */
@@ -76,11 +76,11 @@ const PLAIN_FIELDS = ['do', 'kind', 'name', 'replicas', 'pods', 'running', 'ms',
 /** The level and those before it. */
 export const levelsUpTo = (level: Level): readonly Level[] => LEVELS.slice(0, LEVELS.indexOf(level) + 1);
 
-const isListed = (level: Level, isInRow: (row: LevelRow) => boolean): boolean =>
-  level === 'kubernetes' || levelsUpTo(level).some((one) => isInRow(LEVEL_TABLE[one]));
+const isListed = (level: Level | undefined, isInRow: (row: LevelRow) => boolean): boolean =>
+  level === undefined || level === 'kubernetes' || levelsUpTo(level).some((one) => isInRow(LEVEL_TABLE[one]));
 
 /** Whether the level has objects of this kind. */
-export const isKindInLevel = (kind: string, level: Level): boolean =>
+export const isKindInLevel = (kind: string, level?: Level): boolean =>
   isListed(level, ({ kinds }) => kinds.some((one) => one === kind));
 
 /** Whether a run at this level may play the step. */
@@ -94,7 +94,7 @@ export function isStepInLevel(step: Step, level: Level): boolean {
 }
 
 /** Whether a run at this level checks the invariant. */
-export const isInvariantInLevel = (name: string, level: Level): boolean =>
+export const isInvariantInLevel = (name: string, level?: Level): boolean =>
   isListed(level, ({ invariants }) => invariants.some((one) => one === name));
 
 /** Whether a run at this level checks the diagram. One that the table does not list is the user's own, and is checked. */
@@ -106,3 +106,7 @@ export function isDiagramInLevel(
   const isSame = (diagram: string): boolean => diagram === name || path.endsWith(`/${diagram}`);
   return !LEVELS.slice(LEVELS.indexOf(level) + 1).some((above) => LEVEL_TABLE[above].diagrams.some(isSame));
 }
+
+/** Leaves out the checks above the level. The name of a partial check, such as `a part of node-matches`, ends in its invariant. */
+export const checksInLevel = (checks: readonly NotChecked[], level?: Level): readonly NotChecked[] =>
+  checks.filter(({ name }) => isInvariantInLevel(name.replace(/^.* /, ''), level));

@@ -5,6 +5,7 @@ import { drive } from './drive.ts';
 import type { Fault } from './faults.ts';
 import { INVARIANTS, type InvariantName, type NotChecked } from './invariant-table.ts';
 import { busyLoops, checkHistory, conditionsIn, isHistoryInvariant, readHistory } from './invariants/index.ts';
+import { checksInLevel, isInvariantInLevel, type Level } from './levels.ts';
 import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { InvariantResults } from './recording.ts';
 import { needsSimulation, type Scenario } from './scenario.ts';
@@ -36,6 +37,8 @@ export interface PlayOptions {
   readonly awaitTimeoutMs?: number | undefined;
   /** The steps are known to be valid, so a rejected request breaks an invariant and is not a mistake in the scenario. */
   readonly areStepsValid?: boolean;
+  /** The result has only the invariants up to this level. Default: `kubernetes`. */
+  readonly level?: Level | undefined;
   readonly timeouts?: Partial<Timeouts>;
   /** Reports errors that the system throws outside of any call. Default: this process. */
   readonly errorSource?: NodeJS.EventEmitter;
@@ -149,7 +152,7 @@ async function driveAndReadTrace(
   scenario: Scenario,
   options: RunOptions,
 ): Promise<Played> {
-  const { timeouts, signal } = options;
+  const { timeouts, signal, level } = options;
   try {
     const driven = await drive(running, scenario, options);
     if (driven.kind === 'refused' && options.areStepsValid !== true)
@@ -172,7 +175,9 @@ async function driveAndReadTrace(
         ? await probeApi(running, { requestMs: timeouts.requestMs, signal })
         : { broken: [], ...(asksForProbe && { needs: follows }) };
     const spinning = running.simulation === undefined ? [] : busyLoops(trace);
-    const broken = [...history.broken, ...spinning, ...(stuck?.broken ?? []), ...probed.broken];
+    const broken = [...history.broken, ...spinning, ...(stuck?.broken ?? []), ...probed.broken].filter(
+      ({ invariant }) => isInvariantInLevel(invariant, level),
+    );
     const notChecked = [
       ...(running.containers === undefined
         ? [{ name: 'containers-match', needs: ['containers() in a --system module'] }]
@@ -187,6 +192,7 @@ async function driveAndReadTrace(
     const isBehind = stuck !== null && stuck.broken.some(({ invariant }) => invariant !== 'matches-model');
     const isSettled = stuck === null && scenario.steps.some((step) => step.do === 'settle');
     const isChecked = (name: InvariantName): boolean => {
+      if (!isInvariantInLevel(name, level)) return false;
       if (name === 'api-rules') return asksForProbe && probed.needs === undefined;
       if (name === 'accepts-requests') return stuck === null;
       if (name === 'settles') return running.simulation !== undefined && stuck === null;
@@ -199,7 +205,7 @@ async function driveAndReadTrace(
       diagnostics,
       stuck: isBehind ? messageOf(stuck) : null,
       broken,
-      notChecked,
+      notChecked: checksInLevel(notChecked, level),
       held,
       reached: conditionsIn(writes, held),
       firedFaults,

@@ -1,5 +1,6 @@
-import type { RunningSystem, SystemUnderTest } from '../../scenario-runner/index.ts';
+import type { Level, RunningSystem, SystemUnderTest } from '../../scenario-runner/index.ts';
 import type { Connection } from './connection.ts';
+import { skippingEarlierRuns } from './earlier-runs.ts';
 import { awaitRunTrace, type TraceWaitOptions } from './run-trace.ts';
 import { Workspace } from './workspace.ts';
 
@@ -7,6 +8,8 @@ export interface TargetSystemOptions extends TraceWaitOptions {
   readonly connection: Connection;
   /** An existing, empty namespace. Default: a new one for each run. */
   readonly namespace?: string | undefined;
+  /** Below `kubernetes`, the target need not have namespaces. */
+  readonly level?: Level | undefined;
   /** The image of new pods, and the image that rollouts switch to. */
   readonly images: readonly [string, string];
 }
@@ -18,17 +21,20 @@ export function createTargetSystem(options: TargetSystemOptions): SystemUnderTes
 
 async function start(options: TargetSystemOptions): Promise<RunningSystem> {
   const workspace = new Workspace(options.connection, options.namespace);
-  const { namespace } = workspace;
+  const { level = 'kubernetes' } = options;
+  let { readTrace } = options;
   let startMarker: string;
   let isKubernetes: boolean;
   try {
     isKubernetes = await workspace.hasVersion();
-    await workspace.open();
+    if (level === 'kubernetes') await workspace.open();
+    else if (await workspace.openOrUseDefault()) readTrace = await skippingEarlierRuns(readTrace, workspace.namespace);
     startMarker = await workspace.mark('start');
   } catch (error) {
     await workspace.close();
     throw error;
   }
+  const { namespace } = workspace;
   const cannotPause = (): Promise<never> =>
     Promise.reject(new Error('its components cannot be paused through the API'));
   return {
@@ -40,7 +46,11 @@ async function start(options: TargetSystemOptions): Promise<RunningSystem> {
     shared: { openProbeNamespace: () => workspace.openProbeNamespace() },
     fetch: (url, init) => workspace.fetch(url, init),
     readTrace: async (signal) =>
-      awaitRunTrace({ namespace, startMarker, endMarker: await workspace.mark('end') }, options, signal),
+      awaitRunTrace(
+        { namespace, startMarker, endMarker: await workspace.mark('end') },
+        { ...options, readTrace },
+        signal,
+      ),
     pause: cannotPause,
     resume: cannotPause,
     // The target keeps running. `readTrace` waits until the namespace is quiet.

@@ -9,6 +9,11 @@ const REQUEST_MS = 10_000;
 const WAIT_MS = 10_000;
 const POLL_MS = 100;
 
+const NOT_IMPLEMENTED = [404, 405, 501];
+
+/** The target does not implement the creation of namespaces. */
+class NoNamespaces extends Error {}
+
 interface Reply {
   readonly status: number;
   readonly body: unknown;
@@ -16,7 +21,7 @@ interface Reply {
 
 /** The namespace of one run. It remembers the objects that the run creates, and deletes exactly those. */
 export class Workspace {
-  readonly namespace: string;
+  namespace: string;
   readonly #connection: Connection;
   readonly #isExisting: boolean;
   readonly #runId = randomBytes(5).toString('hex');
@@ -31,11 +36,25 @@ export class Workspace {
 
   /** Creates the namespace, or checks that the existing one has no workloads that a scenario could change. */
   async open(): Promise<void> {
-    if (this.#isExisting) {
-      if (await this.#isEmpty()) return;
-      throw new Error(`the namespace ${this.namespace} has pods, replica sets or deployments; use an empty one`);
+    await (this.#isExisting ? this.#requireEmpty() : this.#createNamespace(this.namespace));
+  }
+
+  /** Like `open`, but a target that has no namespaces is used in `default`, as the diagrams draw it. Returns whether it is. */
+  async openOrUseDefault(): Promise<boolean> {
+    try {
+      await this.open();
+      return false;
+    } catch (error) {
+      if (!(error instanceof NoNamespaces)) throw error;
     }
-    await this.#createNamespace(this.namespace);
+    this.namespace = 'default';
+    await this.#requireEmpty();
+    return true;
+  }
+
+  async #requireEmpty(): Promise<void> {
+    if (await this.#isEmpty()) return;
+    throw new Error(`the namespace ${this.namespace} has pods, replica sets or deployments; use an empty one`);
   }
 
   /** Whether the target reports a version of Kubernetes, and so claims to behave like it. */
@@ -53,8 +72,9 @@ export class Workspace {
   async #createNamespace(name: string): Promise<void> {
     const metadata = { name, labels: { 'app.kubernetes.io/managed-by': 'asdrawn' } };
     const reply = await this.#send('POST', NAMESPACES, { apiVersion: 'v1', kind: 'Namespace', metadata });
-    if (reply.status >= 300)
-      throw new Error(`cannot create a namespace (${describe(reply)}); use --namespace with an empty one`);
+    const refusal = `cannot create a namespace (${describe(reply)}); use --namespace with an empty one`;
+    if (NOT_IMPLEMENTED.includes(reply.status)) throw new NoNamespaces(refusal);
+    if (reply.status >= 300) throw new Error(refusal);
     // Kubernetes rejects pods until a controller has created the default service account. Other targets have none.
     await waitUntil(async () => {
       const { status, body } = await this.#send('GET', `${NAMESPACES}/${name}/serviceaccounts`);
