@@ -46,7 +46,7 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
     if (await isBlocked(reports, whole.files)) return EXIT_AUTHOR_ERROR;
     const isOfPlane = contracts.some(({ spec }) => isShippedSpec(spec.file));
     const plane = isOfPlane
-      ? await (await import('./target/recorded-plane.ts')).recordedPlane(whole, options)
+      ? await (await import('./target/recorded-plane.ts')).recordedPlane(whole, contracts, options)
       : undefined;
     const opened = plane?.opened ?? whole;
     const checked = await checkOpened(io, loaded, opened, options);
@@ -54,10 +54,14 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
     const sources = new Map([...loaded.sources, ...opened.sources]);
     if (printDiagnostics(io, diagnostics, new Map([...sources, ...(await frameSources(opened.source, diagnostics))])))
       return EXIT_AUTHOR_ERROR;
-    const verdicts = settleVerdicts(io, loaded, noteSurvivors(checked.verdicts, diagnostics), diagnostics);
-    // The sample is only used to suggest bindings for arrows that never matched.
+    const explained = plane?.explain(checked.verdicts) ?? checked.verdicts;
+    const verdicts = settleVerdicts(io, loaded, noteSurvivors(explained, diagnostics), diagnostics);
+    // The sample is only used to suggest bindings for arrows that never matched. No binding replaces an attribute.
+    const lacksAttribute = explained.some((verdict, at) => verdict !== checked.verdicts[at]);
     const needsSample =
-      checked.summary.calls === undefined && verdicts.some((verdict) => neverSeen(verdict).length > 0);
+      checked.summary.calls === undefined &&
+      !lacksAttribute &&
+      verdicts.some((verdict) => neverSeen(verdict).length > 0);
     const example = async (): Promise<Trace> => (await opened.sample()).value;
     const errors = [...opened.errors];
     if (options.saveResult !== undefined) {

@@ -26,6 +26,7 @@ import { endpointHints, requestHint } from './target/hints.ts';
 import { targetFiles, targetFlags, type TargetOptions } from './target/options.ts';
 import { defaultScenario, withShippedSpecs } from './target/shipped-specs.ts';
 import { targetSystem } from './target/target-system.ts';
+import { withAttributeCauses } from './target/unrecorded-attributes.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 import { report, reportFiles, type Gate, type ReportFiles } from './write-reports.ts';
 
@@ -126,7 +127,7 @@ async function checkAndReport(
   const parts = uncheckedParts(contracts, trace);
   const timelines = options.html !== undefined;
   const checked = checkTogether(contracts, trace, { complete, timelines, skipped: parts.skipped });
-  const verdicts = settleVerdicts(io, loaded, checked, diagnostics);
+  const verdicts = settleVerdicts(io, loaded, withAttributeCauses(checked, contracts, parts.unrecorded), diagnostics);
   for (const line of omissions) io.err(`${printable(line)}\n`);
   const noted = verdicts.map((verdict) => withRunNotes(verdict, omissions, stuck));
   // A stuck system may only be slow, so its final state does not count as a violation. Events always do.

@@ -1,5 +1,5 @@
 import type { Contract } from '../../diagrams/contract/index.ts';
-import { hasErrors, type Read } from '../../base/diagnostics/index.ts';
+import { hasErrors, printable, type Read } from '../../base/diagnostics/index.ts';
 import { auditLogFormatFor } from '../../traces/audit/index.ts';
 import { loadTarget, TargetError } from '../../fuzzing/kubernetes/index.ts';
 import { spanFormats } from '../../traces/spans/index.ts';
@@ -59,6 +59,9 @@ export async function targetSystem(
       images: [options.image ?? DEFAULT_IMAGE, options.rolloutImage ?? DEFAULT_ROLLOUT_IMAGE],
       quietMs: options.quietPeriod,
       waitMaxMs: options.maxWait,
+      onWait: (message) => {
+        io.err(`${printable(message)}\n`);
+      },
       readTrace: (scope, signal) => readSnapshot(io, options, scope, signal),
     });
   } catch (error) {

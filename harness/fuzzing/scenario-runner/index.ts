@@ -32,7 +32,7 @@ export { CustomPlayer, type PlayableSystem, type PlayContext } from './custom-pl
 export { CONTROL_PLANE, findInvalid, FUNCTION, optional, STRING, type FieldRules } from './field-rules.ts';
 export { fieldAt } from './field-at.ts';
 export { checkHistory, CONDITIONS, type Condition } from './invariants/index.ts';
-export { specName, uncheckedParts } from './recorded-attributes.ts';
+export { attributeCause, AttributeSurvey, specName, uncheckedParts } from './recorded-attributes.ts';
 export {
   checksInLevel,
   isDiagramInLevel,

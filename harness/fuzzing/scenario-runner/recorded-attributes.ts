@@ -1,40 +1,124 @@
 /** Finds the parts of a spec that cannot be checked, because the system does not record an attribute that they need. */
 import { namesDemanded, namesRead, type Contract, type Matcher } from '../../diagrams/contract/index.ts';
 import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
+import { Evidence } from './evidence.ts';
 import type { NotChecked } from './invariant-table.ts';
 
 type IsCarrier = (event: TraceEvent, parent: TraceEvent | undefined) => boolean;
 
-const isReplicaRequest: IsCarrier = ({ from, label }) =>
-  from === 'ReplicaSetController' && /^(?:POST .*\/pods|DELETE .*\/pods\/[^/]+)$/.test(label);
+interface AttributeRow {
+  /** The events that have the attribute in a system that records it, in words and as a test. */
+  readonly on: string;
+  readonly isCarrier: IsCarrier;
+  /** A fuzz run may pass without it, and then lists what was not checked. */
+  readonly isOptional?: true;
+}
+
+const labelled =
+  (pattern: RegExp): IsCarrier =>
+  ({ label }) =>
+    pattern.test(label);
+
+const nameOn = (resource: string, noun: string): AttributeRow => ({
+  on: `every event about a ${noun} or its dependents`,
+  isCarrier: labelled(new RegExp(`^PUT /registry/(?:apps/)?${resource}/`)),
+});
+
+const ON_WATCH_EVENTS: AttributeRow = {
+  on: 'watch events',
+  isCarrier: ({ kind, from }) => kind === 'async' && /^api[ _-]?server$/i.test(from),
+};
+
+/** The attributes that the shipped diagrams read. A system that never sends the events does not lack their attribute. */
+const ATTRIBUTES: Readonly<Record<string, AttributeRow>> = {
+  'k8s.pod.name': { ...nameOn('pods', 'pod'), on: 'every event about a pod' },
+  'k8s.replicaset.name': nameOn('replicasets', 'ReplicaSet'),
+  'k8s.deployment.name': nameOn('deployments', 'Deployment'),
+  'k8s.resource': ON_WATCH_EVENTS,
+  'k8s.watch.type': ON_WATCH_EVENTS,
+  'etcd.revision': ON_WATCH_EVENTS,
+  'db.operation.name': { on: 'calls to Etcd', isCarrier: labelled(/^(?:PUT|DELETE) \/registry\//) },
+  'k8s.pod.phase': { on: "updates of a pod's status", isCarrier: labelled(/^PATCH .*\/pods\/[^/]+\/status$/) },
+  'k8s.replicas.desired': {
+    on: "writes of a workload, and the ReplicaSet controller's requests",
+    isCarrier: labelled(/^PUT \/registry\/(?:apps\/)?(?:deployments|replicasets)\//),
+    isOptional: true,
+  },
+  'k8s.replicas.current': {
+    on: "the ReplicaSet controller's requests",
+    isCarrier: ({ from, label }) =>
+      from === 'ReplicaSetController' && /^(?:POST .*\/pods|DELETE .*\/pods\/[^/]+)$/.test(label),
+    isOptional: true,
+  },
+  'k8s.deletion.started': {
+    on: 'the write that sets deletionTimestamp, and its watch event',
+    isCarrier: ({ label }, parent) =>
+      label.startsWith('PUT /registry/pods/') && parent?.label.startsWith('DELETE ') === true,
+    isOptional: true,
+  },
+};
+
+/** Finds the attributes that a system does not record: the trace has events that should have one, and none does. */
+export class AttributeSurvey {
+  readonly #evidence = new Evidence();
+
+  /** Adds a part of the trace. It must have the request that each write belongs to. */
+  add(events: readonly TraceEvent[]): this {
+    const open = Object.entries(ATTRIBUTES).filter(([name]) => !this.#evidence.has(name));
+    const byId = new Map(open.length === 0 ? [] : events.map((event) => [event.id, event]));
+    for (const [name, { isCarrier }] of open)
+      for (const event of events)
+        if (isCarrier(event, byId.get(event.parent ?? '')))
+          this.#evidence.expect(name, event.attributes?.[name] !== undefined);
+    return this;
+  }
+
+  unrecorded(): readonly string[] {
+    return Object.keys(ATTRIBUTES).filter((name) => this.#evidence.lacks(name));
+  }
+}
 
 /**
- * Attributes that a system may leave out. Each has a test for the events that carry it in a system that does record it.
+ * Why a failure of this diagram would say nothing about the system: it selects, groups or matches events by an attribute
+ * that is not recorded. Undefined if it does not.
  */
-const OPTIONAL_ATTRIBUTES: Readonly<Record<string, IsCarrier>> = {
-  'k8s.replicas.desired': ({ label }) => /^PUT \/registry\/(?:deployments|replicasets)\//.test(label),
-  'k8s.replicas.current': isReplicaRequest,
-  'k8s.deletion.started': ({ label }, parent) =>
-    label.startsWith('PUT /registry/pods/') && parent?.label.startsWith('DELETE ') === true,
-};
+export function attributeCause(contract: Contract, unrecorded: readonly string[]): string | undefined {
+  const needed = unrecorded.length === 0 ? [] : attributesNeededBy(contract, unrecorded);
+  const lacking = unrecorded.filter((name) => needed.includes(name));
+  if (lacking.length === 0) return undefined;
+  const causes = lacking.map((name) => `${name}, which belongs on ${ATTRIBUTES[name]?.on ?? 'its events'}`);
+  return `the trace lacks the attribute ${causes.join('; and ')}`;
+}
+
+function attributesNeededBy(contract: Contract, unrecorded: readonly string[]): readonly string[] {
+  const { only, parameters, messages, guards = [] } = contract;
+  // A condition on counts allows for a system that records none of them, but not for one that records only some.
+  const counts = guards.map(({ when }) => read(when)).filter((all) => all.some((one) => !unrecorded.includes(one)));
+  return [
+    ...read(only),
+    ...parameters.flatMap(({ from }) => read(from)),
+    ...messages.flatMap(({ match: { when, via } }) => [...read(when?.replace(ABSENCE_TEST, 'true')), via?.link ?? '']),
+    ...counts.flat(),
+  ];
+}
+
+const ABSENCE_TEST = /!\s*has\([^()]*\)/g;
+const read = (cel = ''): string[] => namesRead(cel).map(({ name }) => name);
 
 /** The parts of the specs that a trace lacks the attributes to check. */
 export interface UncheckedParts {
   readonly notChecked: readonly NotChecked[];
   /** The specs with an arrow that no event of this system can match. Checking them would give false violations. */
   readonly skipped: ReadonlySet<Contract>;
+  /** All attributes that the system does not record, for `attributeCause`. */
+  readonly unrecorded: readonly string[];
 }
 
-/** An attribute counts as not recorded if the trace has events that should have it, and none of them does. */
+/** Lists the diagrams, conditions and exceptions that need an optional attribute which the system does not record. */
 export function uncheckedParts(contracts: readonly Contract[], trace: Trace): UncheckedParts {
-  const events = trace.events.map(({ event }) => event);
-  const byId = new Map(events.map((event) => [event.id, event]));
-  const unrecorded = Object.entries(OPTIONAL_ATTRIBUTES).flatMap(([name, isCarrier]) => {
-    const carriers = events.filter((event) => isCarrier(event, byId.get(event.parent ?? '')));
-    return carriers.length > 0 && carriers.every(({ attributes }) => attributes?.[name] === undefined) ? [name] : [];
-  });
-  const among = (names: readonly string[]): string[] => unrecorded.filter((name) => names.includes(name));
-  const read = (cel = ''): string[] => namesRead(cel).map(({ name }) => name);
+  const unrecorded = new AttributeSurvey().add(trace.events.map(({ event }) => event)).unrecorded();
+  const among = (names: readonly string[]): string[] =>
+    unrecorded.filter((name) => names.includes(name) && ATTRIBUTES[name]?.isOptional === true);
   const notChecked: NotChecked[] = [];
   const skipped = new Set<Contract>();
   for (const contract of unrecorded.length === 0 ? [] : contracts) {
@@ -51,7 +135,7 @@ export function uncheckedParts(contracts: readonly Contract[], trace: Trace): Un
           add(`, the cause of the exception "${reason}"`, among(after.flatMap(({ match }) => read(match.when))));
     }
   }
-  return { notChecked, skipped };
+  return { notChecked, skipped, unrecorded };
 }
 
 const demandedBy = ({ when = '' }: Matcher): readonly string[] => namesDemanded(when);

@@ -85,13 +85,14 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
       const samples = describeScenario(scenario, played.firedFaults).filter(
         ([name]) => !isExternal || name !== 'nodes',
       );
-      const { notChecked, skipped } = uncheckedParts(options.contracts, played.trace);
+      const { notChecked, skipped, unrecorded } = uncheckedParts(options.contracts, played.trace);
       return {
         ...played,
         scenario,
         isComplete,
         samples,
         skipped,
+        unrecorded,
         notChecked: [...unsettled, ...played.notChecked, ...notChecked, ...(isPlainOnly ? [NOT_PLAIN] : [])],
       };
     },

@@ -1,6 +1,6 @@
 import { check, checkWithoutHints } from '../../checking/checker/index.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
-import { specName } from '../scenario-runner/index.ts';
+import { attributeCause, specName } from '../scenario-runner/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { clusterTarget } from './cluster-target.ts';
@@ -27,6 +27,7 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
     notChecked = [],
     reached,
     skipped,
+    unrecorded = [],
     samples,
   } = await target.play(input);
   const error = diagnostics.find(({ severity }) => severity === 'error');
@@ -39,6 +40,10 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
       alignment: NO_ALIGNMENT,
     }),
   );
+  for (const contract of contracts.filter((_, at) => verdicts[at]?.outcome === 'violates')) {
+    const cause = attributeCause(contract, unrecorded);
+    if (cause !== undefined) throw new FuzzError(`${specName(contract.spec)} cannot be checked: ${cause}`, RECORD_IT);
+  }
   const invariants = broken.map(({ invariant, message, events }): FuzzFinding => ({
     kind: 'invariant',
     name: invariant,
@@ -83,6 +88,7 @@ function allFindings(verdicts: readonly SpecVerdict[], invariants: readonly Fuzz
     .map(({ finding }) => finding);
 }
 
+const RECORD_IT = 'record the attribute; docs/kubernetes/implementers.md lists the attributes and their values';
 const NO_TIME = Number.MAX_SAFE_INTEGER;
 
 const firstViolationSeq = ({ instances }: SpecVerdict): number =>

@@ -24,6 +24,8 @@ export interface Observation extends Omit<FuzzRun, 'verdicts' | 'findings'> {
   readonly broken: readonly (Omit<BrokenInvariant, 'invariant'> & { readonly invariant: string })[];
   /** The specs that cannot be checked, because the system does not record the attributes that they need. */
   readonly skipped?: ReadonlySet<Contract>;
+  /** The attributes that a control plane does not record. */
+  readonly unrecorded?: readonly string[];
 }
 
 /** A scenario, and the seed that generated it. An example has none. */

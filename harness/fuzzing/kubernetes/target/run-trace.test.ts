@@ -1,4 +1,4 @@
-import { expect, test } from '@jest/globals';
+import { expect, jest, test } from '@jest/globals';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
 import { awaitRunTrace } from './run-trace.ts';
 
@@ -53,4 +53,38 @@ test('a log that stops in the middle of the run has a loss', async () => {
     losses: [expect.stringContaining('last request')],
     diagnostics: [{ code: 'KUB208' }],
   });
+});
+
+test.each([
+  ['none', { from: 'User', label: 'create Pod' }, '"create Pod" lacks the attribute k8s.namespace.name'],
+  ['none', { label: 'write', attributes: { 'k8s.pod.name': 'p' } }, '"write" lacks the attribute k8s.namespace.name'],
+  ['a fixed one', get('default', 'start-1'), 'has the namespace default'],
+])('events whose namespace is %s are reported after the first read', async (_, event, message) => {
+  // A second read would find the whole run.
+  expect((await awaited([[event], [START, END]])).diagnostics).toMatchObject([
+    { code: 'KUB208', severity: 'error', message: expect.stringContaining(message), line: 1 },
+  ]);
+});
+
+test.each([
+  ['the watches of the start-up', { from: 'Scheduler', label: 'GET /api/v1/pods?watch=true' }],
+  ['another namespace', get('other', 'x')],
+])('a log that has only %s so far is read again', async (_, event) => {
+  expect(await awaited([[event], [event, START, END]])).toMatchObject({ ended: true, diagnostics: [] });
+});
+
+test('a long wait says once what it is for', async () => {
+  let nowMs = 0;
+  const clock = jest.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  const readTrace = () => {
+    nowMs += 2000;
+    return Promise.resolve({ value: { events: [], begun: false, ended: false }, diagnostics: [] });
+  };
+  const said: string[] = [];
+  const onWait = (message: string) => said.push(`${nowMs} ms: ${message}`);
+  await awaitRunTrace(SCOPE, { readTrace, quietMs: 0, onWait }, new AbortController().signal);
+  clock.mockRestore();
+  expect(said).toEqual([
+    '4000 ms: waiting up to 60 s for the trace (--max-wait): it has no event in the namespace run',
+  ]);
 });

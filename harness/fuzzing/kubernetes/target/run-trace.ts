@@ -1,6 +1,6 @@
 /** Extracts one run from the trace of a target that keeps running and may have other users. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { hasErrors, type Read } from '../../../base/diagnostics/index.ts';
+import { hasErrors, type Diagnostic, type Read } from '../../../base/diagnostics/index.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../../../traces/trace/index.ts';
 import { namespaceOf } from '../../scenario-runner/index.ts';
 
@@ -18,10 +18,15 @@ export interface TraceWaitOptions {
   readonly quietMs?: number | undefined;
   /** Default: 60 s, which covers the 30 s that a buffered audit log may lag behind. */
   readonly waitMaxMs?: number | undefined;
+  /** Called once if the wait takes more than a few seconds, with what the trace still lacks. */
+  readonly onWait?: (message: string) => void;
 }
 
 const QUIET_MS = 1000;
 const WAIT_MAX_MS = 60_000;
+/** After this long beyond the quiet period, the wait is reported. */
+const SILENT_MS = 3000;
+const NAMESPACE = 'k8s.namespace.name';
 
 /** Polls until the trace holds the entire run. If time runs out first, the result has a loss and cannot pass. */
 export async function awaitRunTrace(
@@ -30,7 +35,8 @@ export async function awaitRunTrace(
   signal: AbortSignal,
 ): Promise<Read<Trace>> {
   const { readTrace, quietMs = QUIET_MS, waitMaxMs = WAIT_MAX_MS } = options;
-  const deadline = performance.now() + quietMs + waitMaxMs;
+  const start = performance.now() + quietMs;
+  const onWait = reportOnce(options, start + SILENT_MS);
   for (let countBefore = -1; ;) {
     const { value, diagnostics } = await readTrace(scope.namespace, signal);
     if (hasErrors(diagnostics)) return { value, diagnostics };
@@ -40,21 +46,61 @@ export async function awaitRunTrace(
     const pending = whatIsPending(own, countBefore, scope);
     const losses = [...(value.losses ?? []), ...(pending === undefined ? [] : [pending])];
     if (losses.length === 0) return { value: trace, diagnostics };
-    if (performance.now() >= deadline) {
-      const message = `the trace is incomplete after ${waitMaxMs / 1000} s: ${losses.join('; ')}`;
-      const hint = 'check that the trace comes from this target, or raise --max-wait';
-      const location = { file: value.events[0]?.source ?? '<trace>', line: 1, column: 1 };
-      return {
-        value: { ...trace, ended: false, losses },
-        diagnostics: [
-          ...diagnostics,
-          { code: 'KUB208', severity: own.length === 0 ? 'error' : 'warning', message, hint, ...location },
-        ],
-      };
-    }
+    const isLate = performance.now() >= start + waitMaxMs;
+    const problem = namespaceProblem(value.events, scope) ?? (isLate && timeout(value, own, losses, waitMaxMs));
+    if (problem !== false) return { value: { ...trace, ended: false, losses }, diagnostics: [...diagnostics, problem] };
+    onWait(`waiting up to ${waitMaxMs / 1000} s for the trace (--max-wait): ${losses.join('; ')}`);
     countBefore = own.length;
     await sleep(quietMs, undefined, { signal });
   }
+}
+
+/** Passes on the first message that comes after a point in time. */
+function reportOnce({ onWait }: TraceWaitOptions, after: number): (message: string) => void {
+  let next = after;
+  return (message) => {
+    if (performance.now() < next) return;
+    next = Infinity;
+    onWait?.(message);
+  };
+}
+
+function timeout(trace: Trace, own: readonly SourcedEvent[], losses: readonly string[], waitMaxMs: number): Diagnostic {
+  return {
+    code: 'KUB208',
+    severity: own.length === 0 ? 'error' : 'warning',
+    message: `the trace is incomplete after ${waitMaxMs / 1000} s: ${losses.join('; ')}`,
+    hint: 'check that the trace comes from this target, or raise --max-wait',
+    file: trace.events[0]?.source ?? '<trace>',
+    line: 1,
+    column: 1,
+  };
+}
+
+/** The reason why no event is in the run's namespace, if the trace shows that waiting cannot help. */
+function namespaceProblem(events: readonly SourcedEvent[], scope: RunScope): Diagnostic | undefined {
+  const namespaces = new Set(events.map(namespaceOf));
+  if (namespaces.has(scope.namespace)) return undefined;
+  const hasNone = namespaces.size === 1 && namespaces.has(undefined);
+  const witness = events.find(hasNone ? isAboutObject : mentions(scope.startMarker));
+  if (witness === undefined) return undefined;
+  const found = namespaceOf(witness);
+  const lack = found === undefined ? `lacks the attribute ${NAMESPACE}` : `has the namespace ${found}`;
+  return {
+    code: 'KUB208',
+    severity: 'error',
+    message: `no event is in this run's namespace ${scope.namespace}: "${witness.event.label}" ${lack}`,
+    hint: `set ${NAMESPACE} on every event about an object to the namespace in the request's path`,
+    file: witness.source,
+    line: witness.line,
+    column: 1,
+  };
+}
+
+/** A trace that has only the watches of the start-up may still get the run, with its namespace. */
+function isAboutObject({ event: { from, label, attributes = {} } }: SourcedEvent): boolean {
+  const isNamed = ['pod', 'replicaset', 'deployment'].some((kind) => `k8s.${kind}.name` in attributes);
+  return isNamed || (/^user$/i.test(from) && /pod|replica ?set|deployment/i.test(label));
 }
 
 function whatIsPending(events: readonly SourcedEvent[], countBefore: number, scope: RunScope): string | undefined {

@@ -1,0 +1,17 @@
+/** Counts what a trace should have recorded. It lacks something that was expected at least once, and never found. */
+export class Evidence {
+  readonly #wasFound = new Map<string, boolean>();
+
+  /** Notes one place where `name` should be recorded. */
+  expect(name: string, isFound: boolean): void {
+    if (this.#wasFound.get(name) !== true) this.#wasFound.set(name, isFound);
+  }
+
+  has(name: string): boolean {
+    return this.#wasFound.get(name) === true;
+  }
+
+  lacks(name: string): boolean {
+    return this.#wasFound.get(name) === false;
+  }
+}
