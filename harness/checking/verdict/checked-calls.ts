@@ -34,10 +34,16 @@ export function ownCalls(contract: Contract, arrows: readonly ArrowVerdict[]): r
 export const uncheckedCalls = (contract: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] =>
   ownCalls(contract, arrows).filter(isUnchecked);
 
-/** The field `calls` of a verdict. */
-export function countCalls(contract: Contract, arrows: readonly ArrowVerdict[]): Pick<SpecVerdict, 'calls'> {
-  const [drawn, unchecked] = [ownCalls(contract, arrows).length, uncheckedCalls(contract, arrows).length];
-  return unchecked === 0 ? {} : { calls: { checked: drawn - unchecked, drawn } };
+/** How many of the drawn calls were checked. Every command and report shows this count. */
+export function callCountOf(arrows: readonly ArrowVerdict[]): NonNullable<SpecVerdict['calls']> {
+  const statuses = arrows.flatMap(({ callStatus }) => callStatus ?? []);
+  return { checked: statuses.filter((status) => status === 'checked').length, drawn: statuses.length };
+}
+
+/** The field `calls` of a verdict, which is left out if every call was checked. */
+export function countCalls(arrows: readonly ArrowVerdict[]): Pick<SpecVerdict, 'calls'> {
+  const calls = callCountOf(arrows);
+  return calls.checked === calls.drawn ? {} : { calls };
 }
 
 /** The arrows that the binding lists as `checked`, and that this trace did not check. */

@@ -10,6 +10,7 @@ export {
 } from './missing-evidence.ts';
 export { BY_DIAGRAM_FIT, BY_LENIENCY, BY_RECHECK_PREFERENCE } from './outcome-orders.ts';
 export {
+  callCountOf,
   callsAmong,
   countCalls,
   FEWER_ARROWS,

@@ -133,6 +133,23 @@ export interface InstanceVerdict {
   readonly sharedChoices?: readonly { readonly fragment: number; readonly kind: 'none' | 'many' }[];
 }
 
+/** Whether a drawn call was checked, or why not. */
+export type CallStatus =
+  /** It was compared with the trace, whether it holds or has a violation. */
+  | 'checked'
+  /** It is not known which operation it means, or it is drawn inside such a call. */
+  | 'needs-review'
+  /** No test or request got there. */
+  | 'not-reached'
+  /** It is behind a mock in every test. */
+  | 'mocked'
+  /** The call happens, but another participant makes it. */
+  | 'other-sender'
+  /** The recording cannot show it. */
+  | 'not-recorded'
+  /** The binding declares that no trace can show it. */
+  | 'unobservable';
+
 /** The result for one arrow, over all instances. */
 export interface ArrowVerdict extends DrawnArrow {
   /** The number of events it consumed, and of instances in which it consumed at least one. */
@@ -145,7 +162,9 @@ export interface ArrowVerdict extends DrawnArrow {
    * cannot show it. `standing`: it is a precondition, established before the run.
    */
   readonly status: 'conforms' | 'violates' | 'unseen' | 'absent' | 'unobservable' | 'standing';
-  /** Why the arrow is absent, unobservable, a precondition or an erratum (corrected by the binding). */
+  /** Exactly the drawn calls have it, so no reply, and no arrow that is `absent` or `not a call`. */
+  readonly callStatus?: CallStatus;
+  /** Why the arrow is unchecked, absent, unobservable, a precondition or an erratum (corrected by the binding). */
   readonly reason?: string;
   readonly erratum: boolean;
   /** The relays that the message passes through, although the diagram does not show them. */
@@ -230,6 +249,12 @@ export interface SpecVerdict {
   readonly key: readonly string[];
   /** The diagram was checked against recorded function calls, so its instances are runs inside tests. */
   readonly isOfCalls?: true;
+  /**
+   * With recorded calls: what the tests are held to. `lock`: the paths that the lock remembers. `binding`: there is no
+   * lock, so every test must follow the diagram to its end or to an error. `diagram`: there is no binding either, so a
+   * run may stop early and prose is guessed.
+   */
+  readonly policy?: 'lock' | 'binding' | 'diagram';
   readonly counts: {
     /** Events read, events consumed by an arrow of this spec, and events unrelated to this spec. */
     readonly events: number;
@@ -244,9 +269,13 @@ export interface SpecVerdict {
   readonly undrawnWritesOmitted?: number;
   /** Warnings and notes, for example about unused binding entries or events without a key. */
   readonly remarks: readonly string[];
+  /** Those of `remarks` that only give background, which short output may leave out. Left out of JSON. */
+  readonly backgroundRemarks?: readonly string[] | undefined;
+  /** With recorded calls: the result of each stage of the check, for `--verbose`. Left out of JSON. */
+  readonly stages?: readonly { readonly name: string; readonly lines: readonly string[] }[] | undefined;
   /** How many notes in `remarks` report that something was guessed or not checked. */
   readonly unchecked?: number;
-  /** Present if a call between two participants that are not actors was not checked. A pass then conforms only in part. */
+  /** Counts the arrows that have a `callStatus`. Present if one was not checked, so that a pass conforms only in part. */
   readonly calls?: { readonly checked: number; readonly drawn: number };
   /** With recorded calls: the paths of the tests. Left out of JSON. */
   readonly paths?: PathReport | undefined;

@@ -10,7 +10,7 @@ import {
   type Node,
 } from '../../../diagrams/contract/index.ts';
 import { countCalls, lostArrows, unsettledArrows, type ArrowVerdict, type SpecVerdict } from '../../verdict/index.ts';
-import type { InstanceVerdict, NewStep } from '../../verdict/index.ts';
+import { callsAmong, type CallStatus, type InstanceVerdict, type NewStep } from '../../verdict/index.ts';
 import { removeMessages } from '../adaptation/scope/remove-messages.ts';
 import type { LayerFact, PartitionResult, TakenPath } from '../results/partition-result.ts';
 import { verdictOfResult as verdictOfEvents } from '../results/result-verdict.ts';
@@ -51,9 +51,13 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
   const facts = layers.map(({ first }) => first);
   const factOf = (kind: LayerFact['kind'], index: number): LayerFact | undefined =>
     facts.find((fact) => fact.kind === kind && 'arrow' in fact && fact.arrow === index);
-  const arrows = withWaiting(
+  const explained = withWaiting(
     contract,
     base.arrows.map((arrow) => withReason(arrow, (kind) => factOf(kind, arrow.index))),
+  );
+  const calls = [...callsAmong(contract, explained), ...unsettledArrows({ arrows: explained })];
+  const arrows = explained.map((arrow) =>
+    calls.includes(arrow) ? { ...arrow, callStatus: callStatusOf(arrow, base.arrows[arrow.index]) } : arrow,
   );
   const unsettled = unsettledArrows({ arrows });
   // A binding that lists the checked arrows accepts that no test reaches the others.
@@ -133,11 +137,12 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
     ...(omitted && { omitted }),
     key: ['test'],
     isOfCalls: true,
+    policy: contract.lock === undefined ? (binding === null ? 'diagram' : 'binding') : 'lock',
     counts: { events: base.counts.events, taken, outside: Math.max(0, base.counts.events - taken) },
     unmatched: [],
     remarks,
     ...(unchecked > 0 && { unchecked }),
-    ...(taken > 0 && countCalls(contract, arrows)),
+    ...(taken > 0 && countCalls(arrows)),
     ...(contract.lock !== undefined && { paths: { entry, newSteps, earlyExits } }),
   };
 }
@@ -151,6 +156,13 @@ const NEW_ARROWS = 'not in the lock yet, so a dropped call may go unnoticed ("ch
 const NOT_LOCKED = 'not in the lock yet, so an early return would go unnoticed ("check --update-lock" adds them)';
 const WAITS = 'waits for the review of line';
 const MOCKED = 'it is behind a mock';
+
+function callStatusOf({ status, reason = '' }: ArrowVerdict, declared: ArrowVerdict | undefined): CallStatus {
+  if (status === 'unseen') return reason === MOCKED ? 'mocked' : 'not-reached';
+  if (status !== 'unobservable') return 'checked';
+  if (reason.startsWith(NEEDS_REVIEW) || reason.startsWith(WAITS)) return 'needs-review';
+  return declared?.status === 'unobservable' ? 'unobservable' : 'not-recorded';
+}
 
 function withReason(arrow: ArrowVerdict, factOf: (kind: LayerFact['kind']) => LayerFact | undefined): ArrowVerdict {
   const rebound = factOf('rebound');

@@ -10,6 +10,7 @@ import {
 } from '../../verdict/index.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
 import { withJoiningValue } from '../runs/names.ts';
+import { arrowsForCoverage, withCallStatuses } from './call-statuses.ts';
 import { countedText } from './counted.ts';
 import { coverageOf } from './coverage.ts';
 import type { Findings } from './findings.ts';
@@ -25,7 +26,7 @@ import { warningsOf, uncheckedIn } from './warnings.ts';
 
 /**
  * Builds a spec's verdict from the findings. `hints: false` omits advice that affects no outcome or count. A verdict on
- * recorded calls (`isOfCalls`) reports its unsettled arrows itself.
+ * recorded calls (`isOfCalls`) reports its unsettled arrows and the status of each call itself.
  */
 export function assemble(findings: Findings, { hints = true, isOfCalls = false } = {}): SpecVerdict {
   const { contract, trace, instances, tally } = findings;
@@ -34,7 +35,8 @@ export function assemble(findings: Findings, { hints = true, isOfCalls = false }
   const events = tally?.events ?? trace.events.length + (findings.repeats?.events ?? 0);
   const inside = tally?.inside ?? findings.inside.length;
   const latencies = tally?.latencies ?? latenciesOf(contract, findings.inside);
-  const arrows = arrowVerdicts(findings, latencies);
+  const plain = arrowVerdicts(findings, latencies);
+  const arrows = isOfCalls ? plain : withCallStatuses(contract, plain);
   const isVacuous = !instances.some(
     ({ events, violations, outcome }) => events > 0 || violations.length > 0 || outcome === 'inconclusive',
   );
@@ -64,7 +66,7 @@ export function assemble(findings: Findings, { hints = true, isOfCalls = false }
     outcome,
     ...(why === undefined ? {} : { reason: why }),
     arrows,
-    coverage: coverageOf(contract, arrows, instances, unlisted),
+    coverage: coverageOf(contract, arrowsForCoverage(arrows), instances, unlisted),
     instances: instances.map(withJoiningValue),
     ...(left === 0 ? {} : { unlisted: left }),
     key: contract.key,
@@ -80,7 +82,7 @@ export function assemble(findings: Findings, { hints = true, isOfCalls = false }
       ...clockWarnings(contract, latencies),
     ],
     ...(unchecked === 0 ? {} : { unchecked }),
-    ...(!isVacuous && countCalls(contract, arrows)),
+    ...(!isVacuous && countCalls(arrows)),
   };
 }
 

@@ -36,13 +36,19 @@ export function coverageOf(
     for (const name of new Set(seenBy(contract, instance))) tally.set(name, (tally.get(name) ?? 0) + count);
   const fragments = coveredFragments(contract, tally);
   const choices = fragments.flatMap((fragment) => fragment.choices).filter(({ status }) => status !== 'left-out');
-  const possible = arrows.filter(({ status }) => status !== 'absent' && status !== 'unobservable');
-  const seenArrows = possible.filter(({ events, status }) => events > 0 || status === 'conforms');
-  const shown = { seen: seenArrows.length, possible: possible.length };
+  const possible = arrows.filter(isCoverable);
+  const shown = { seen: possible.filter(isCovered).length, possible: possible.length };
   const seen = shown.seen + choices.filter(({ status }) => status === 'seen').length;
   const all = shown.possible + choices.length;
   return { seen, possible: all, percent: percentOf(seen, all), arrows: shown, fragments };
 }
+
+/** An arrow with a `callStatus` always counts, so that leaving a call unchecked cannot raise the coverage. */
+const isCoverable = ({ callStatus, status }: ArrowVerdict): boolean =>
+  callStatus !== undefined || (status !== 'absent' && status !== 'unobservable');
+
+const isCovered = ({ callStatus = 'checked', events, status }: ArrowVerdict): boolean =>
+  callStatus === 'checked' && (events > 0 || status === 'conforms');
 
 /** Groups instances with equal arrow counts. Most instances fall into a few groups. */
 function groupByCounts(
