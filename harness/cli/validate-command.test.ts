@@ -56,7 +56,7 @@ test.each<[Record<string, object>, number, string]>([
   [{ notify: { to: 'Runner' } }, 6, 'the trace has no participant named Worker'],
   [{ notify: { from: 'User' } }, 6, 'no event goes from Api to Worker'],
   [{ post: { kind: 'async' } }, 2, 'has this kind; found "async"'],
-  [{ save: { label: 'insert' } }, 3, 'no event has this label; found "insert"'],
+  [{ save: { label: 'insert' } }, 3, 'no event has the label "save"; found "insert"'],
   [{ saved: without('tenant.id') }, 4, 'has the attribute tenant.id'],
   [{ notify: { attributes: {} } }, 6, 'has the attributes tenant.id, watch.type, etcd.revision'],
   [{ notify: { attributes: { ...attributes, 'watch.type': 'added' } } }, 6, 'satisfies watch.type == "ADDED"'],

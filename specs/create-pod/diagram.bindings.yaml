@@ -1,5 +1,5 @@
 # A single pod that a user creates directly.
-only: "!has(k8s.replicaset.name)" # pods that a controller creates have their own diagrams
+only: "!has(k8s.replicaset.name) && !has(k8s.deployment.name)" # pods that a controller creates have their own diagrams
 instance: [pod, uid] # a name can be used again
 parameters:
   pod: k8s.pod.name
@@ -12,10 +12,13 @@ messages:
     match: PUT /registry/pods/*/{pod}
     retry: 9 # the API server repeats a write after a conflict
   watch(new pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
-  bind pod: POST /api/v1/namespaces/*/pods/{pod}/binding
+  bind pod:
+    match: POST /api/v1/namespaces/*/pods/{pod}/binding
+    or: PATCH /api/v1/namespaces/*/pods/{pod}/status # as the ReplicaSet's diagram draws it
   watch (bound pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
   docker run: # one arrow, two calls
     fold: [CreateContainer, StartContainer]
+    or: as drawn
   update pod status:
     match: PATCH /api/v1/namespaces/*/pods/{pod}/status
     when: k8s.pod.phase == "Running"
@@ -26,6 +29,9 @@ messages:
   Docker --> Kubelet: { status: OK }
   API Server --> Kubelet: { status: OK }
 exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/fuzzing.md
+  the container was created and started by one call, as drawn:
+    after: ["Kubelet -> Docker: docker run"]
+    omit: [CreateContainer]
   the pod was deleted before it ran:
     after:
       - "ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"

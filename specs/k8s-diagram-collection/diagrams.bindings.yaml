@@ -4,6 +4,7 @@ only: has(k8s.replicaset.name) && !has(k8s.deployment.name)
 instance: [replicaset, pod]
 parameters:
   namespace: { example: default }
+  selector: { example: app=my-app }
   replicaset: { example: my-replicaset, from: k8s.replicaset.name }
   pod: { example: my-pod-xxx, from: k8s.pod.name }
 concurrent: [Watch ReplicaSets, Watch Pods without Node assignment, Watch Pods with Node assignment]
@@ -23,32 +24,38 @@ unordered: # the store may report the next change while the controller still han
 messages:
   Persist ReplicaSet object:
     match: PUT /registry/replicasets/*/{replicaset}
+    or: as drawn
     erratum: the key is /registry/replicasets/…, without "apps"
   Notify ReplicaSet change:
     via: ApiServer
+    or: as drawn
     times: 1+ # several changes may be handled at once
     when: k8s.resource == "replicasets" && kind != "lost"
   Delegate handling ReplicaSet change: k8s.resource == "replicasets" # a sync may also be triggered by a pod
   List Pods matching ReplicaSet selector:
     match: GET /api/v1/namespaces/*/pods?labelSelector
+    or: as drawn
     erratum: the controller lists the pods of its ReplicaSet's namespace, not of all namespaces
     inside: Delegate handling ReplicaSet change
   Return Pod list: { status: OK }
   Persist Pod object: { when: "!has(k8s.deletion.started)" }
   Delete Pod object:
-    match: has(k8s.pod.name) && db.operation.name in ["DELETE", "PUT"]
+    match: PUT /registry/pods/*/{pod}
+    or: as drawn
     erratum: a bound pod is only marked for deletion here; its kubelet removes it (specs/pod-deletion)
     retry: 9 # the API server repeats a write after a conflict
   update pod object: { when: "!has(k8s.deletion.started)", retry: 9 }
   Notify Pod change:
     via: ApiServer
+    or: as drawn
     when: has(k8s.pod.name) && k8s.watch.type == "ADDED" && kind != "lost"
   "ApiServer --> Scheduler: return pod object": { status: OK }
   Assign Node to Pod:
     match: POST /api/v1/namespaces/*/pods/{pod}/binding
+    or: as drawn
     erratum: a pod is bound through pods/binding; pods/status cannot set the node
   "ApiServer --> Scheduler: return status object":
-    when: status == 201 || status == 404
+    when: status == 200 || status == 201 || status == 404
     erratum: pods/binding replies 201, or 404 if the pod was deleted
   create container from pod spec: { match: CreateContainer, when: has(k8s.pod.name) }
   return container id: { status: OK }
@@ -151,14 +158,17 @@ parameters:
 messages:
   create deployment: POST /apis/apps/v1/namespaces/*/deployments
   write: # appears three times; the API server repeats an update after a conflict
-    - PUT /registry/deployments/*/{deployment}
+    - { match: "PUT /registry/deployments/*/{deployment}", or: "PUT /registry/apps/deployments/*/{deployment}" }
     - { match: "PUT /registry/pods/*/{pod}", retry: 9 }
     - { match: "PUT /registry/pods/*/{pod}", retry: 9 }
   watcher - API Server(new pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
-  bind pod: POST /api/v1/namespaces/*/pods/{pod}/binding
+  bind pod:
+    match: POST /api/v1/namespaces/*/pods/{pod}/binding
+    or: PATCH /api/v1/namespaces/*/pods/{pod}/status # as the ReplicaSet's diagram draws it
   watcher - API Server(bound pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
   docker run: # one arrow, two calls
     fold: [CreateContainer, StartContainer]
+    or: as drawn
   update pod status:
     match: PATCH /api/v1/namespaces/*/pods/{pod}/status
     when: k8s.pod.phase == "Running"
@@ -176,11 +186,16 @@ exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/
   no node had room for the pod:
     after: ["Scheduler -> Scheduler: FailedScheduling"]
     stop: true
+  the container was created and started by one call, as drawn:
+    after: ["Kubelet -> Docker: docker run"]
+    omit: [CreateContainer]
   the deployment never needed a pod:
     after:
       - "ApiServer -> Etcd: DELETE /registry/deployments/*/{deployment}"
       - match: "ApiServer -> Etcd: PUT /registry/deployments/*/{deployment}"
         when: k8s.replicas.desired == 0 || has(k8s.deployment.paused) && k8s.deployment.paused
+      - match: "ApiServer -> Etcd: PUT /registry/apps/deployments/*/{deployment}"
+        when: "!has(k8s.replicas.desired) || k8s.replicas.desired == 0"
     stop: true
   the deployment may never have needed a pod:
     after:

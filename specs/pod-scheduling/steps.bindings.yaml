@@ -10,6 +10,7 @@ steps: # `inside` selects the write that the server makes while handling that re
     - User -> ApiServer: POST /apis/apps/v1/namespaces/*/deployments
     - ApiServer -> Etcd:
         match: PUT /registry/deployments/*/{deployment}
+        or: PUT /registry/apps/deployments/*/{deployment} # as the ReplicaSet's diagram draws its key
         inside: User -> ApiServer
   3:
     - ApiServer -x DeploymentController: k8s.resource == "deployments" && k8s.watch.type == "ADDED" && kind != "lost"
@@ -20,7 +21,9 @@ steps: # `inside` selects the write that the server makes while handling that re
   5:
     - ApiServer -x Scheduler: k8s.resource == "pods" && k8s.watch.type == "ADDED" && kind != "lost"
   6:
-    - Scheduler -> ApiServer: POST /api/v1/namespaces/*/pods/{pod}/binding
+    - Scheduler -> ApiServer:
+        match: POST /api/v1/namespaces/*/pods/{pod}/binding
+        or: PATCH /api/v1/namespaces/*/pods/{pod}/status # as the ReplicaSet's diagram draws it
   7:
     - ApiServer -> Etcd:
         match: PUT /registry/pods/*/{pod}
@@ -35,7 +38,7 @@ steps: # `inside` selects the write that the server makes while handling that re
   10:
     - Kubelet -> Docker: PullImage
     - Docker --> Kubelet: status < 300 # the container cannot be created before its image is there
-    - Kubelet -> Docker: CreateContainer
+    - Kubelet -> Docker: { match: CreateContainer, or: docker run }
     - Docker --> Kubelet: status < 300 # "once the pod has been created"
   11:
     - Kubelet -> ApiServer:
@@ -64,6 +67,8 @@ exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/
       - "ApiServer -> Etcd: DELETE /registry/deployments/*/{deployment}"
       - match: "ApiServer -> Etcd: PUT /registry/deployments/*/{deployment}"
         when: k8s.replicas.desired == 0 || has(k8s.deployment.paused) && k8s.deployment.paused
+      - match: "ApiServer -> Etcd: PUT /registry/apps/deployments/*/{deployment}"
+        when: "!has(k8s.replicas.desired) || k8s.replicas.desired == 0"
     stop: true
   the deployment may never have needed a pod:
     after:

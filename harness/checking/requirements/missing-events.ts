@@ -42,7 +42,10 @@ export function findMissing(contract: Contract, trace: Trace): SpecGaps {
   const matches = matchEvents(contract, trace);
   const eventsOf = ({ message }: RequiredEvent): readonly SourcedEvent[] =>
     trace.events.filter((_, index) => matches[index]?.messages.includes(message.index));
-  const all = requiredEvents(contract);
+  const omitted = omittedByExceptions(contract, trace);
+  const all = requiredEvents(contract).filter(
+    (one) => !omitted.includes(one.message.index) || eventsOf(one).length > 0,
+  );
   const [seen, unseen] = [
     all.filter((one) => eventsOf(one).length > 0),
     all.filter((one) => eventsOf(one).length === 0),
@@ -68,6 +71,13 @@ export function findMissing(contract: Contract, trace: Trace): SpecGaps {
   };
 }
 
+/** The messages that an exception allows to be missing, if the trace has its cause. */
+const omittedByExceptions = ({ exceptions = [] }: Contract, { events }: Trace): readonly number[] =>
+  exceptions.flatMap(({ after, omit }) => {
+    const causes = omit.length === 0 ? [] : after.map((pattern) => new EventMatcher(pattern));
+    return causes.some((cause) => events.some(({ event }) => cause.match(event) !== null)) ? omit : [];
+  });
+
 const hasParent = ({ event }: SourcedEvent): boolean => event.parent !== undefined;
 
 const causeName = (contract: Contract, { cause }: RequiredEvent): string =>
@@ -79,6 +89,7 @@ const parentProblem = (contract: Contract, required: RequiredEvent): string =>
 /** Narrows the events down one requirement at a time. The first requirement that none of them meets is the reason. */
 function explainMissing(contract: Contract, required: RequiredEvent, { events }: Trace): MissingEvent {
   const { match } = required.message;
+  const link = match.via?.isOptional ? undefined : match.via?.link;
   const isStanding = contract.standing.some(({ message }) => message === required.message.index);
   const fits =
     (...parts: Part[]): Test['passes'] =>
@@ -88,7 +99,7 @@ function explainMissing(contract: Contract, required: RequiredEvent, { events }:
     { passes: fits('sender', 'receiver'), explain: explainParticipants(required) },
     { passes: fits('kind'), explain: explainKind },
     { passes: fits('label'), explain: explainLabel(match) },
-    ...conditionTests([isStanding ? undefined : contract.only, match.when, match.via && `has(${match.via.link})`]),
+    ...conditionTests([isStanding ? undefined : contract.only, match.when, link && `has(${link})`]),
   ];
   let candidates = events;
   for (const { passes, explain } of tests) {
@@ -128,7 +139,7 @@ const explainLabel =
     const score = ({ event }: SourcedEvent): number => wordsInCommon(event.label, labelOf(match) ?? '');
     const similarFirst = events.toSorted((one, other) => score(other) - score(one));
     return {
-      problem: `no event has this label; found ${examples(similarFirst, (event) => event.label)}`,
+      problem: `no event has the label ${JSON.stringify(labelOf(match) ?? '')}; found ${examples(similarFirst, (event) => event.label)}`,
       closest: undefined,
     };
   };

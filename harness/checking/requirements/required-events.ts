@@ -14,7 +14,7 @@ import {
 export interface RequiredEvent {
   readonly message: ContractMessage;
   readonly arrow: DrawnArrow;
-  /** The sender of the last hop if the message is relayed. Null matches any participant. */
+  /** The sender of the last hop if the message must be relayed. Null matches any participant. */
   readonly from: readonly Selector[] | null;
   readonly to: readonly Selector[] | null;
   /** The message that it replies to, is nested in or is caused by. */
@@ -31,7 +31,8 @@ export function requiredEvents(contract: Contract): readonly RequiredEvent[] {
   return contract.messages.flatMap((message) => {
     const arrow = contract.drawn[message.drawn];
     if (arrow === undefined || message.entry !== undefined) return [];
-    const from = message.match.via?.relays.at(-1) ?? selectorsOf(message.from);
+    const { via } = message.match;
+    const from = (via?.isOptional ? undefined : via?.relays.at(-1)) ?? selectorsOf(message.from);
     return [{ message, arrow, from, to: selectorsOf(message.to), cause: causeOf(message) }];
   });
 }

@@ -88,7 +88,7 @@ describe('a contract is explained in words', () => {
   test.each([
     ['create-pod', createPod, '  Dev: traced as User'],
     ['create-pod', createPod, '  one instance per pod, uid'],
-    ['create-pod', createPod, '  events are ignored unless !has(k8s.replicaset.name)'],
+    ['create-pod', createPod, '  events are ignored unless !has(k8s.replicaset.name) && !has(k8s.deployment.name)'],
     [
       'create-pod',
       createPod,

@@ -126,6 +126,8 @@ export interface Matcher {
   readonly label?: string;
   /** Other spellings that match instead of `template`, `words` or `label`, such as the label without its markup. */
   readonly also?: readonly Pick<Matcher, 'words' | 'label'>[];
+  /** A second form of the message, which matches instead of the text above. `when` applies to both. */
+  readonly or?: Pick<Matcher, 'template' | 'words' | 'label' | 'also' | 'when'>;
   /**
    * Set if `label` or `words` is the text of an arrow, which may hold prose around the operation's name. An event that
    * fits one of the `rivals` better belongs to that other arrow. One that fits worse than `rankMin` does not match.
@@ -147,7 +149,12 @@ export interface Matcher {
   /** A reply arrow also matches a non-reply event with this label. */
   readonly orMessage?: string;
   /** Relayed: the event is the last hop; every earlier hop must exist before it with an equal `link` attribute. */
-  readonly via?: { readonly relays: readonly (readonly Selector[])[]; readonly link: string };
+  readonly via?: {
+    readonly relays: readonly (readonly Selector[])[];
+    readonly link: string;
+    /** The drawn sender may also send the message directly. */
+    readonly isOptional?: true;
+  };
   readonly inside:
     | { readonly kind: 'caller'; readonly call: number | null; readonly isBound?: true }
     | { readonly kind: 'message'; readonly message: number }

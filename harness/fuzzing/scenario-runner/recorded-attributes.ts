@@ -29,6 +29,9 @@ const ON_WATCH_EVENTS: AttributeRow = {
   isCarrier: ({ kind, from }) => kind === 'async' && /^api[ _-]?server$/i.test(from),
 };
 
+const isOfOwnReplicaSet = ({ attributes = {} }: TraceEvent): boolean =>
+  'k8s.replicaset.name' in attributes && !('k8s.deployment.name' in attributes);
+
 /** The attributes that the shipped diagrams read. A system that never sends the events does not lack their attribute. */
 const ATTRIBUTES: Readonly<Record<string, AttributeRow>> = {
   'k8s.pod.name': { ...nameOn('pods', 'pod'), on: 'every event about a pod' },
@@ -36,9 +39,16 @@ const ATTRIBUTES: Readonly<Record<string, AttributeRow>> = {
   'k8s.deployment.name': nameOn('deployments', 'Deployment'),
   'k8s.resource': ON_WATCH_EVENTS,
   'k8s.watch.type': ON_WATCH_EVENTS,
-  'etcd.revision': ON_WATCH_EVENTS,
+  'etcd.revision': {
+    on: ON_WATCH_EVENTS.on,
+    // Only the ReplicaSet's diagram has watch events from etcd, and a system may send them directly, as drawn.
+    isCarrier: (event, parent) => ON_WATCH_EVENTS.isCarrier(event, parent) && isOfOwnReplicaSet(event),
+  },
   'db.operation.name': { on: 'calls to Etcd', isCarrier: labelled(/^(?:PUT|DELETE) \/registry\//) },
-  'k8s.pod.phase': { on: "updates of a pod's status", isCarrier: labelled(/^PATCH .*\/pods\/[^/]+\/status$/) },
+  'k8s.pod.phase': {
+    on: "updates of a pod's status",
+    isCarrier: ({ from, label }) => from !== 'Scheduler' && /^PATCH .*\/pods\/[^/]+\/status$/.test(label),
+  },
   'k8s.replicas.desired': {
     on: "writes of a workload, and the ReplicaSet controller's requests",
     isCarrier: labelled(/^PUT \/registry\/(?:apps\/)?(?:deployments|replicasets)\//),
@@ -92,8 +102,9 @@ export function attributeCause(contract: Contract, unrecorded: readonly string[]
 
 function attributesNeededBy(contract: Contract, unrecorded: readonly string[]): readonly string[] {
   const { only, parameters, messages, guards = [] } = contract;
-  // A condition on counts allows for a system that records none of them, but not for one that records only some.
-  const counts = guards.map(({ when }) => read(when)).filter((all) => all.some((one) => !unrecorded.includes(one)));
+  // A condition on counts is off without the one that it tests for. With that one, it needs the others.
+  const isOff = (when: string): boolean => unrecorded.some((name) => when.includes(`!has(${name})`));
+  const counts = guards.filter(({ when }) => !isOff(when)).map(({ when }) => read(when));
   return [
     ...read(only),
     ...parameters.flatMap(({ from }) => read(from)),

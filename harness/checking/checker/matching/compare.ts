@@ -27,9 +27,11 @@ const testsOf = perContract(({ lifelines, messages }) => {
   return messages.map(({ from, to, kind, receipt, match }): Record<Part, (event: TraceEvent) => boolean> => {
     const content = contentOf({ ...match, when: 'true' });
     const condition = testOf(match.when);
-    const relays = match.via?.relays.at(-1)?.map(compileSelector);
+    const relays = match.via?.relays.at(-1)?.map(compileSelector) ?? [];
+    const mayBeDirect = match.via === undefined || match.via.isOptional === true;
     return {
-      sender: (event) => (relays ? matchesAny(relays, foldName(event.from), event) : isAt(from, event.from, event)),
+      sender: (event) =>
+        matchesAny(relays, foldName(event.from), event) || (mayBeDirect && isAt(from, event.from, event)),
       receiver: (event) => isAt(to, event.to, event),
       kind: (event) =>
         kind === 'send' || (kind === 'call' && event.span !== undefined)

@@ -10,6 +10,7 @@ import { NO_VALUES, type Values } from './value-sets.ts';
 export interface CompiledVia {
   readonly relays: readonly (readonly CompiledSelector[])[];
   readonly link: string;
+  readonly isOptional?: true;
 }
 
 export interface CompiledMessage {
@@ -67,7 +68,7 @@ export function compileMessage(message: ContractMessage): CompiledMessage {
     via:
       match.via === undefined
         ? null
-        : { relays: match.via.relays.map((relay) => relay.map(compileSelector)), link: match.via.link },
+        : { ...match.via, relays: match.via.relays.map((relay) => relay.map(compileSelector)) },
     content: contentOf(match),
     replyContent: replyContentOf(match),
     messageContent: messageContentOf(match),

@@ -39,7 +39,9 @@ const LABELS_CACHED_MAX = 1_000;
 /** Compiles the content part of a matcher. */
 export function contentOf(match: Matcher): ContentTest {
   const test = testOf(match.when);
-  const byText = match.frame === undefined ? textTest(match) : frameTest(match.frame, textTest(match));
+  const byFirst = match.frame === undefined ? textTest(match) : frameTest(match.frame, textTest(match));
+  const bySecond = match.or && contentOf({ ...match.or, inside: match.inside });
+  const byText: ContentTest = bySecond === undefined ? byFirst : (event) => byFirst(event) ?? bySecond(event);
   if (test === null) return byText;
   return (event) => {
     const captures = byText(event);

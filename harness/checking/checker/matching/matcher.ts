@@ -248,12 +248,19 @@ export class TraceMatcher {
     if (found !== undefined) return found;
     const [sender, receiver] = [this.#fold(from), this.#fold(to)];
     found = this.#compiled.messages.filter(
-      ({ message, via }) =>
-        this.#mayBe(via === null ? this.#selectorsOf(message.from) : (via.relays.at(-1) ?? []), sender) &&
-        this.#mayBe(this.#selectorsOf(message.to), receiver),
+      (compiled) =>
+        this.#mayBe(this.#sendersOf(compiled), sender) && this.#mayBe(this.#selectorsOf(compiled.message.to), receiver),
     );
     byTo.set(to, found);
     return found;
+  }
+
+  /** Who may send the event of a message: its last relay, its drawn sender, or either. */
+  #sendersOf({ message, via }: CompiledMessage): readonly CompiledSelector[] | null {
+    const drawn = this.#selectorsOf(message.from);
+    if (via === null) return drawn;
+    const relay = via.relays.at(-1) ?? [];
+    return via.isOptional ? drawn && [...relay, ...drawn] : relay;
   }
 
   /** Null for a found or lost end, which matches any participant. */
@@ -362,9 +369,9 @@ export class TraceMatcher {
     }
   }
 
-  #endsFit({ message, via }: CompiledMessage, event: TraceEvent): boolean {
-    const senders = via === null ? this.#selectorsOf(message.from) : (via.relays.at(-1) ?? []);
-    const receivers = this.#selectorsOf(message.to);
+  #endsFit(compiled: CompiledMessage, event: TraceEvent): boolean {
+    const senders = this.#sendersOf(compiled);
+    const receivers = this.#selectorsOf(compiled.message.to);
     return (
       (senders === null || matchesAny(senders, this.#fold(event.from), event)) &&
       (receivers === null || matchesAny(receivers, this.#fold(event.to), event))
@@ -376,6 +383,7 @@ export class TraceMatcher {
    * value of the link attribute.
    */
   #relayed(message: ContractMessage, via: CompiledVia, event: TraceEvent): boolean {
+    if (via.isOptional && this.#mayBe(this.#selectorsOf(message.from), this.#fold(event.from))) return true;
     const link = attributeOf(event, via.link);
     if (message.from === null || link === undefined) return false;
     const stations = [this.#compiled.selectors[message.from] ?? [], ...via.relays];

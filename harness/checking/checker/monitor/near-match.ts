@@ -1,4 +1,4 @@
-import { namesRead } from '../../../diagrams/contract/index.ts';
+import { namesRead, type Contract } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { TRACE_KEY, type Slice } from '../slicing/slices.ts';
@@ -16,10 +16,11 @@ export function explainByNearMatch(context: InstanceContext, violation: Violatio
   const { machine, slice, facts } = context;
   const { arrow } = violation;
   if (violation.kind !== 'missing' || arrow === null) return violation;
-  const match = facts
-    .misdirected?.()
-    .find((near) => arrowOf(machine, near.message) === arrow && !used.has(near.sourced) && belongsTo(slice, near));
-  if (match === undefined) return violation;
+  const candidates = (facts.misdirected?.() ?? []).filter(
+    (near) => arrowOf(machine, near.message) === arrow && !used.has(near.sourced) && belongsTo(slice, near),
+  );
+  const match = candidates.find(({ wanted }) => wanted === undefined);
+  if (match === undefined) return withNearestLabel(violation, machine.contract, candidates);
   const { sourced, calls, unmet } = match;
   used.add(sourced);
   const { drawn } = machine.contract;
@@ -41,6 +42,15 @@ export function explainByNearMatch(context: InstanceContext, violation: Violatio
   }
   const kind = sourced.event.kind === 'lost' ? 'missing' : 'wrong-participant';
   return { ...violation, kind, event, text: misdirectedText(name, drawn[arrow], sourced) };
+}
+
+/** Adds the label that the binding asks for, and the most similar one that was sent between the same participants. */
+function withNearestLabel(violation: Violation, { drawn }: Contract, candidates: readonly Misdirected[]): Violation {
+  const [nearest] = candidates.toSorted((a, b) => (b.wanted?.wordsShared ?? 0) - (a.wanted?.wordsShared ?? 0));
+  if (nearest?.wanted === undefined) return violation;
+  const { event, line } = nearest.sourced;
+  const labels = `the wanted label is "${nearest.wanted.label}", and the nearest one sent is "${event.label}" (trace line ${line})`;
+  return { ...violation, text: `${nameArrow(drawn, violation.arrow)} never happened: ${labels}` };
 }
 
 function belongsTo(slice: Slice, { calls, values, sourced }: Misdirected): boolean {

@@ -158,7 +158,9 @@ function attributeWarnings(contract: Contract, events: readonly SourcedEvent[], 
   const remarks = [...uses].flatMap(([name, { places, isOnlyAskedFor }]) => {
     if (!missing.has(name)) return [];
     const near = suggestAttribute(name, events);
-    if (near === undefined && isOnlyAskedFor) return [];
+    // A binding that reads both `k8s.pod.name` and `k8s.node.name` did not mean one by the other.
+    const isMeant = near !== undefined && (!uses.has(near) || mistypedFrom(name, [near]) !== undefined);
+    if (!isMeant && isOnlyAskedFor) return [];
     const hint = near === undefined ? '; check the name, or record it under `attributes`' : didYouMean(near);
     return [`\`${name}\` (${firstOf([...places], PLACES_MAX, ', and')}) does not occur in this trace${hint}`];
   });

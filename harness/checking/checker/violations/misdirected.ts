@@ -1,6 +1,6 @@
 import type { Contract, ContractMessage } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../../traces/trace/index.ts';
-import { compare, patternOf } from '../matching/compare.ts';
+import { compare, patternOf, wordsInCommon } from '../matching/compare.ts';
 import { frameDifference } from '../matching/frames.ts';
 import { contentOf, statusOf, testOf, type Values } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
@@ -16,6 +16,8 @@ export interface Misdirected {
   readonly calls: readonly number[] | null;
   readonly unmet?: string;
   readonly lacksJoin?: true;
+  /** The binding's label, if the event differs only in having another, and how many words the two share. */
+  readonly wanted?: { readonly label: string; readonly wordsShared: number };
   /** How a stream message differs from the drawn JSON. */
   readonly difference?: string;
   readonly sourced: SourcedEvent;
@@ -38,12 +40,27 @@ export function misdirectedEvents(contract: Contract, unmatched: readonly Source
     if (only !== null && !only(event)) return [];
     const own = parameterValues(contract, event);
     return candidates.flatMap(({ message, content }) => {
-      const found = differenceOf(contract, message, event);
+      const found = differenceOf(contract, message, event) ?? otherLabel(contract, message, event);
       return found
         ? { message: message.index, ...found, sourced, values: new Map([...(content(event) ?? []), ...own]) }
         : [];
     });
   });
+}
+
+/** A reader of the diagram cannot see the label that a binding asks for, so an event with a similar one is a near match. */
+function otherLabel(
+  contract: Contract,
+  message: ContractMessage,
+  event: TraceEvent,
+): Pick<Misdirected, 'calls' | 'wanted'> | undefined {
+  const label = patternOf(message);
+  // For spans, the report suggests a binding entry instead.
+  if (message.pattern === undefined || label === undefined || event.span !== undefined) return undefined;
+  const parts = compare(contract, message, event);
+  if (!parts.includes('label') || parts.some((part) => part !== 'label' && part !== 'condition')) return undefined;
+  const wordsShared = wordsInCommon(`${label} ${contract.drawn[message.drawn]?.text ?? ''}`, event.label);
+  return wordsShared === 0 ? undefined : { calls: null, wanted: { label: message.pattern, wordsShared } };
 }
 
 function differenceOf(

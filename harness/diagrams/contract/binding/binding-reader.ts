@@ -118,7 +118,7 @@ function* textsOf(path: Path, value: unknown, isPattern: boolean): Generator<Fou
   } else if (typeof value === 'object' && value !== null) {
     for (const [key, entry] of Object.entries(value)) {
       if (key === 'when' && typeof entry === 'string') yield { path: [...path, key], key, text: entry };
-      if (key === 'match' || key === 'fold') yield* textsOf([...path, key], entry, true);
+      if (['match', 'or', 'fold'].includes(key)) yield* textsOf([...path, key], entry, true);
     }
   }
 }

@@ -34,7 +34,19 @@ const address = {
  */
 const excludes = (others: readonly string[]) => ({ not: { anyOf: others.map((other) => ({ required: [other] })) } });
 
-const WAYS_TO_SHOW = ['match', 'when', 'fold', 'via', 'link', 'inside', 'times', 'erratum', 'lost', 'retry'] as const;
+const WAYS_TO_SHOW = [
+  'match',
+  'or',
+  'when',
+  'fold',
+  'via',
+  'link',
+  'inside',
+  'times',
+  'erratum',
+  'lost',
+  'retry',
+] as const;
 
 const retries = {
   retry: {
@@ -55,6 +67,10 @@ const retries = {
 
 const ways = {
   match: { $ref: '#/definitions/pattern' },
+  or: {
+    $ref: '#/definitions/pattern',
+    description: 'A second pattern that matches too. "as drawn" stands for the label and the sender in the diagram.',
+  },
   when: { $ref: '#/definitions/cel' },
   fold: {
     type: 'array',

@@ -71,6 +71,7 @@ export type MessageBinding = string | MessageDetails;
 
 export interface MessageDetails {
   readonly match?: string;
+  readonly or?: string;
   readonly when?: string;
   readonly fold?: readonly PartBinding[];
   readonly via?: string | readonly string[];

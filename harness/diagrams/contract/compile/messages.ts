@@ -18,6 +18,9 @@ type Match = Omit<Matcher, 'inside'>;
 /** The default `link`: the attribute that has the same value on every hop of a relayed message. */
 const LINK = 'etcd.revision';
 
+/** The value of `or` that keeps the arrow of the diagram valid beside the binding's. */
+const AS_DRAWN = 'as drawn';
+
 /** Compiles the messages except for `keyed`. The key is chosen later, because this step discovers the placeholders. */
 export function draftMessages(sources: Sources): readonly Draft[] {
   const drafts = sources.plans.flatMap((plan) => (plan.omitted === null ? draftsOf(plan, sources) : []));
@@ -47,7 +50,11 @@ function draftsOf(plan: ArrowPlan, sources: Sources): Draft[] {
     ...(plan.retry === null ? {} : plan.retry.max === 0 ? { isNeverRetried: true as const } : { retry: plan.retry }),
     ...(bound?.details.idempotent === true ? { idempotent: true as const } : {}),
     ...(bound?.details.mayFail === undefined ? {} : { mayFail: bound.details.mayFail }),
-    match: withBoundStatus({ ...withReply(matchOf(plan, position, sources), plan, sources), inside }, plan, sources),
+    match: withBoundStatus(
+      { ...withReply(matchOf(plan, position, sources), plan, sources), ...secondForm(plan, position, sources), inside },
+      plan,
+      sources,
+    ),
   }));
 }
 
@@ -91,6 +98,18 @@ function matchOf(plan: ArrowPlan, position: number, sources: Sources): Match {
   const details = typeof part === 'string' ? { match: part } : part;
   const path = [...bound.path, 'fold', position, ...(typeof part === 'string' ? [] : ['match'])];
   return arrowMatch(details.match, [details.when, bound.details.when], path, sources);
+}
+
+/** The binding's `or`. In a fold it stands for the last call, to which the reply belongs. */
+function secondForm({ arrow, bound, messages }: ArrowPlan, position: number, sources: Sources): Pick<Matcher, 'or'> {
+  if (bound?.details.or === undefined || position < messages.length - 1) return {};
+  const {
+    details: { or },
+    path,
+  } = bound;
+  return {
+    or: or === AS_DRAWN ? matchDrawnText(arrow.text, sources.parameters) : arrowMatch(or, [], [...path, 'or'], sources),
+  };
 }
 
 function drawnMatch({ kind, arrow }: ArrowPlan, { parameters }: Pick<Sources, 'parameters'>): Match {
@@ -178,10 +197,10 @@ function conjunction(conditions: readonly (string | undefined)[]): { readonly wh
   return { when: given.length === 1 ? only : given.map((condition) => `(${condition})`).join(' && ') };
 }
 
-function viaOf({ via, link }: MessageDetails, { lifelines }: Sources): Pick<Matcher, 'via'> {
+function viaOf({ via, link, or }: MessageDetails, { lifelines }: Sources): Pick<Matcher, 'via'> {
   if (via === undefined) return {};
   const relays = [via].flat().map((name) => selectorsNamed(lifelines, name));
-  return { via: { relays, link: link ?? LINK } };
+  return { via: { relays, link: link ?? LINK, ...(or === AS_DRAWN && { isOptional: true }) } };
 }
 
 function insideOf(plan: ArrowPlan, sources: Sources): Matcher['inside'] {

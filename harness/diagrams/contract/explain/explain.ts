@@ -208,13 +208,17 @@ function matcherTexts(contract: Contract, match: Matcher): string[] {
   if (match.label !== undefined) texts.push(`labelled "${clean(match.label)}"`);
   if (/^\W*(?:SELECT|INSERT|UPDATE|DELETE|WITH)\b.*\bJOIN \w/u.test(match.label ?? printWords(match.words ?? [])))
     texts.push('a query must also read the joined tables');
+  if (match.or !== undefined)
+    texts.push(`or ${matcherTexts(contract, { ...match.or, inside: { kind: 'free' } }).join(', ')}`);
   if (match.when !== undefined) texts.push(`when ${clean(match.when)}`);
   if (match.status !== undefined) texts.push(statusText(match.status));
   if (match.httpStatus !== undefined) texts.push(`status ${match.httpStatus} if it is an HTTP reply`);
   if (match.branch !== undefined) texts.push(conditionText(match.branch));
   if (match.via !== undefined) {
     const relays = match.via.relays.map(selectorsText).join(', ');
-    texts.push(`relayed by ${relays}, hops linked by ${clean(match.via.link)}`);
+    texts.push(
+      `relayed by ${relays}, hops linked by ${clean(match.via.link)}${match.via.isOptional ? ', or sent directly' : ''}`,
+    );
   }
   if (match.inside.kind === 'message') texts.push(`caused by ${lineName(contract, match.inside.message)}`);
   if (match.inside.kind === 'caller' && match.inside.call !== null)

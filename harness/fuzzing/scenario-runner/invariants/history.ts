@@ -97,6 +97,7 @@ const OWNER_KINDS = { pod: 'replicaset', replicaset: 'deployment', deployment: u
 
 const ACTIONS = new Map<string, ContainerAction['action']>([
   ['StartContainer', 'start'],
+  ['docker run', 'start'],
   ['StopContainer', 'stop'],
   ['RemoveContainer', 'remove'],
   ['ContainerDied', 'exit'],

@@ -154,7 +154,9 @@ function lackingEvidence({ versions, objects, steps }: History, { events }: Trac
   if (hasPods && !events.some(({ event }) => event.attributes?.['k8s.object.resource_version'] !== undefined))
     lacking.add('k8s.object.resource_version');
   const hasRun = versions.some(({ attributes }) => attributes['k8s.pod.phase'] === 'Running');
-  const hasRuntime = events.some(({ event }) => event.label === 'CreateContainer' || event.label === 'StartContainer');
+  const hasRuntime = events.some(({ event }) =>
+    ['CreateContainer', 'StartContainer', 'docker run'].includes(event.label),
+  );
   if (hasRun && !hasRuntime) lacking.add('runtime calls');
   if (versions.length === 0 && steps.some((step) => step.do === 'create'))
     for (const invariant of HISTORY_INVARIANTS) for (const need of INVARIANT_TABLE[invariant].needs) lacking.add(need);

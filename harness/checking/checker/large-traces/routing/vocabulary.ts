@@ -78,9 +78,13 @@ const hasQueryPlaceholder = ({ placeholders = [] }: Contract): boolean =>
   placeholders.some(({ uses }) => uses.some(({ query }) => query !== undefined));
 
 const matchersOf = ({ messages, forbidden = [], ends, exceptions = [], replaced = [] }: Contract): Matcher[] =>
-  [...messages, ...forbidden, ...(ends ? [ends] : []), ...exceptions.flatMap(({ after }) => after), ...replaced].map(
-    ({ match }) => match,
-  );
+  [
+    ...messages,
+    ...forbidden,
+    ...(ends ? [ends] : []),
+    ...exceptions.flatMap(({ after }) => after),
+    ...replaced,
+  ].flatMap(({ match }) => (match.or === undefined ? match : [match, { ...match.or, inside: match.inside }]));
 
 function textsOf({ template, label, words, also = [], orMessage }: Matcher): string[] {
   const templates = template === undefined ? [] : [template, ...(template.except ?? [])];
