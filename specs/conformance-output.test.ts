@@ -22,7 +22,7 @@ describe('a passing conformance run', () => {
   });
 
   test('declares the rewritten paths and the relayed arrows', () => {
-    expect(output).toMatch(/erratum diagrams.md:16 [^]*relayed diagrams.md:21,45,55 [^]*erratum diagrams.md:24 /);
+    expect(output).toMatch(/differences from the diagram in lines 16, 21, 24, 36, 45, 48, 51, 55/);
   });
 
   test('has the hop from etcd in its HTML, and the undrawn writes closed', () => {

@@ -1,153 +1,185 @@
-import { checkTogether } from '../checking/checker/index.ts';
 import { printable } from '../base/diagnostics/index.ts';
-import { adaptScenario } from '../fuzzing/kubernetes/index.ts';
 import { maskData } from '../base/secrets/index.ts';
+import { counted } from '../base/text/index.ts';
 import {
-  loadSystem,
-  play,
-  readScenario,
+  judgeRun,
+  specWithMissingEvidence,
+  withUncheckedNotes,
+  type RunVerdict,
+  type SpecVerdict,
+} from '../checking/verdict/index.ts';
+import {
+  checksInLevel,
+  LEVELS,
   skippedChecks,
-  uncheckedParts,
-  type Played,
   type Scenario,
   type SystemUnderTest,
 } from '../fuzzing/scenario-runner/index.ts';
-import { judgeRun, specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../checking/verdict/index.ts';
+import type { ScenarioView } from '../report/index.ts';
 import { toNdjson } from '../traces/trace/index.ts';
-import { outputProblem, readText, writeText, type Problem } from './files.ts';
+import { decidesLevels, firstFailingLevel, levelLine, scenarioOfLevel, specsInLevel } from './conformance/levels.ts';
+import {
+  checkDiagrams,
+  chooseSystem,
+  loadScenario,
+  passesLevel,
+  playScenario,
+  type Failure,
+  type Run,
+  type RunOptions,
+} from './conformance/run.ts';
+import { outputProblem, writeText, type Problem } from './files.ts';
 import { applySure } from './gate/sure.ts';
-import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
+import { settleVerdicts } from './input/conclude.ts';
 import { interruptible } from './interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { heldInvariants, scenarioView, withInvariants } from './scenario-view.ts';
 import { flagsText, shellWord } from './shell-word.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
-import { endpointHints, requestHint } from './target/hints.ts';
-import { targetFiles, targetFlags, type TargetOptions } from './target/options.ts';
-import { defaultScenario, withShippedSpecs } from './target/shipped-specs.ts';
-import { targetSystem } from './target/target-system.ts';
-import { withAttributeCauses } from './target/unrecorded-attributes.ts';
+import { endpointHints } from './target/hints.ts';
+import { targetFiles, targetFlags } from './target/options.ts';
+import { withShippedSpecs } from './target/shipped-specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 import { report, reportFiles, type Gate, type ReportFiles } from './write-reports.ts';
 
-export interface ConformanceOptions extends SpecOptions, TargetOptions, ReportFiles, Gate {
-  readonly system?: string;
-  readonly scenario?: string;
+export interface ConformanceOptions extends SpecOptions, RunOptions, ReportFiles, Gate {
   readonly saveTrace?: string;
-  /** In milliseconds. */
-  readonly waitTimeout?: number;
+  /** The number of generated scenarios to play after the fixed one. */
+  readonly fuzz?: number;
 }
 
-interface Failure {
-  readonly message: string;
-  readonly hint: string;
-}
-
-interface Run {
+interface Context {
+  readonly io: Io;
+  readonly options: ConformanceOptions;
+  /** The diagrams of every level. `loaded` has those of the chosen one. */
+  readonly all: LoadedSpecs;
   readonly loaded: LoadedSpecs;
-  readonly scenario: Scenario;
-  readonly played: Extract<Played, { kind: 'played' }>;
-  /** The parts of the scenario that the system could not perform. */
-  readonly omissions: readonly string[];
+  readonly system: SystemUnderTest;
   readonly replay: string;
 }
 
+/** The run to report, which is a generated one if that failed, or the reason why there is none. */
+type Result = (
+  | { readonly run: Run; readonly verdict: RunVerdict; readonly fuzzed?: string }
+  | { readonly failure: Failure | Problem; readonly hasStarted: boolean }
+) & { readonly levels?: string };
+
 /** `asdrawn conformance`: runs a scenario on a control plane and checks its trace. Returns the exit code. */
-export async function conformanceCommand(io: Io, specs: readonly string[], flags: ConformanceOptions): Promise<number> {
-  const { paths, options } = withShippedSpecs(specs, { scenario: defaultScenario(), ...flags });
-  const loaded = await loadSpecs(paths, options);
-  if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
-  const written = await loadScenario(options.scenario);
-  if (!('steps' in written)) return fail(io, written);
-  const inputs = [...loaded.sources.keys(), options.scenario, ...targetFiles(options)];
-  const reports = reportFiles(options);
-  const system =
-    (await outputProblem(reports, inputs)) ??
-    (await outputProblem([options.saveTrace], [...inputs, ...reports, options.system ?? ''], { replaces: 'trace' })) ??
-    (await chooseSystem(io, loaded, options));
+export async function conformanceCommand(
+  io: Io,
+  specs: readonly string[],
+  flags: Partial<ConformanceOptions>,
+): Promise<number> {
+  const { paths, options } = withShippedSpecs<ConformanceOptions>(specs, { level: 'kubernetes', ...flags });
+  const all = await loadSpecs(paths, options);
+  if (printDiagnostics(io, all.diagnostics, all.sources)) return EXIT_AUTHOR_ERROR;
+  const loaded = specsInLevel(all, options.level);
+  if (loaded.specs.length === 0 && all.specs.length > 0)
+    return fail(io, { message: `every diagram is above the level ${options.level}`, hint: 'raise --level' });
+  const scenario = await loadScenario(options);
+  if (!('steps' in scenario)) return fail(io, scenario);
+  const system = (await blockedOutput(loaded, options)) ?? (await chooseSystem(io, loaded, options));
   if (!('start' in system)) return fail(io, system);
 
-  const { scenario, omissions } =
-    system.external === true ? adaptScenario(written) : { scenario: written, omissions: [] };
-  const { played, interrupted } = await interruptible(async ({ signal, code }) => ({
-    played: await play(system, scenario, { signal, awaitTimeoutMs: options.waitTimeout }),
+  const context = { io, options, all, loaded, system, replay: replayCommand(io, paths, options) };
+  const { result, interrupted } = await interruptible(async ({ signal, code }) => ({
+    result: await withLevels(context, await playAndCheck(context, scenario, signal), signal),
     interrupted: code(),
   }));
-  if (interrupted !== null) {
-    io.err(
-      `asdrawn: interrupted; the ${system.external === true ? 'run' : 'system'} was stopped and nothing was checked\n`,
-    );
-    return interrupted;
-  }
-  if (played.kind === 'failed')
-    return fail(io, system.external === true ? { ...played, hint: requestHint(played.message) } : played);
-  const unsaved = options.saveTrace === undefined ? null : await writeText(options.saveTrace, toNdjson(played.trace));
-  if (unsaved !== null) return fail(io, unsaved);
-  if (printDiagnostics(io, played.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
-  return checkAndReport(
-    io,
-    { loaded, scenario, played, omissions, replay: replayCommand(io, paths, options) },
-    options,
+  if (interrupted === null) return publish(context, result);
+  io.err(
+    `asdrawn: interrupted; the ${system.external === true ? 'run' : 'system'} was stopped and nothing was checked\n`,
+  );
+  return interrupted;
+}
+
+async function blockedOutput({ sources }: LoadedSpecs, options: ConformanceOptions): Promise<Problem | null> {
+  const inputs = [...sources.keys(), options.scenario ?? scenarioOfLevel(options.level), ...targetFiles(options)];
+  const reports = reportFiles(options);
+  return (
+    (await outputProblem(reports, inputs)) ??
+    outputProblem([options.saveTrace], [...inputs, ...reports, options.system ?? ''], { replaces: 'trace' })
   );
 }
 
-async function loadScenario(file: string): Promise<Scenario | Failure | Problem> {
-  const text = await readText(file);
-  if (typeof text !== 'string') return text;
-  const scenario = readScenario(text);
-  return typeof scenario === 'string'
-    ? { message: `${file}: ${scenario}`, hint: 'see docs/kubernetes/scenarios.md' }
-    : scenario;
+async function playAndCheck(context: Context, scenario: Scenario, signal: AbortSignal): Promise<Result> {
+  const { system, options } = context;
+  const run = await playScenario(system, scenario, options, signal);
+  if (!('played' in run)) return { failure: run, hasStarted: run.isDuringSteps === true };
+  return { run, verdict: judge(context, run) };
 }
 
-async function chooseSystem(
-  io: Io,
-  { specs }: LoadedSpecs,
-  options: ConformanceOptions,
-): Promise<SystemUnderTest | Failure | Problem> {
-  if (options.system === undefined) {
-    const hint = 'add --system MODULE, --target URL or --kubeconfig FILE';
-    const contracts = specs.map(({ contract }) => contract);
-    return (await targetSystem(io, options, contracts)) ?? { message: 'no system was given', hint };
+/** Adds which levels pass. After a failure, that takes a run of each lower level. */
+async function withLevels({ io, all, options }: Context, result: Result, signal: AbortSignal): Promise<Result> {
+  const { level, scenario, json } = options;
+  if (scenario !== undefined || json === true || !decidesLevels(all) || signal.aborted) return result;
+  if ('verdict' in result && result.verdict.exitCode === 0) {
+    const next = LEVELS[LEVELS.indexOf(level) + 1];
+    return next === undefined ? result : { ...result, levels: levelLine(next) };
   }
-  const system = await loadSystem(options.system);
-  return typeof system === 'string'
-    ? { message: system, hint: 'pass a module that exports `system`; see docs/kubernetes/scenarios.md' }
-    : system;
+  const next = await firstFailingLevel(level, (lower) => passesLevel(io, all, { ...options, level: lower }, signal));
+  // A system that starts at no level has another problem than a missing feature.
+  const isUnusable = next === LEVELS[0] && 'failure' in result && !result.hasStarted;
+  return isUnusable ? result : { ...result, levels: levelLine(next) };
 }
 
-async function checkAndReport(
-  io: Io,
-  { loaded, scenario, played, omissions, replay }: Run,
-  options: ConformanceOptions,
-): Promise<number> {
+function judge({ io, loaded, options, replay }: Context, { played, omissions }: Run): RunVerdict {
   const { trace, stuck, diagnostics } = played;
-  const complete = stuck === null && trace.ended && !hasLostEvents(diagnostics);
-  const contracts = loaded.specs.map(({ contract }) => contract);
-  const parts = uncheckedParts(contracts, trace);
-  const timelines = options.html !== undefined;
-  const checked = checkTogether(contracts, trace, { complete, timelines, skipped: parts.skipped });
-  const verdicts = settleVerdicts(io, loaded, withAttributeCauses(checked, contracts, parts.unrecorded), diagnostics);
-  for (const line of omissions) io.err(`${printable(line)}\n`);
+  const checked = checkDiagrams(loaded, played, { timelines: options.html !== undefined });
+  const verdicts = settleVerdicts(io, loaded, checked.verdicts, diagnostics);
   const noted = verdicts.map((verdict) => withRunNotes(verdict, omissions, stuck));
   // A stuck system may only be slow, so its final state does not count as a violation. Events always do.
   const broken = played.broken.filter(({ events }) => stuck === null || events !== undefined);
-  const notChecked = [...(played.broken.length === 0 ? skippedChecks(played) : played.notChecked), ...parts.notChecked];
+  const skipped = checksInLevel(played.broken.length === 0 ? skippedChecks(played) : played.notChecked, options.level);
+  // Only a simulation can tell that it is idle, so `settles` is no part of a run on any other system.
+  const notChecked = [...skipped.filter(({ name }) => name !== 'settles'), ...checked.notChecked];
   const judged = judgeRun(applySure(noted, loaded, options), replay, options.minCoverage);
-  const run = { ...withInvariants(judged, { broken, notChecked }, trace), ...(stuck !== null && { stuck }) };
-  const view = { ...scenarioView(scenario, scenario.name, omissions), ...heldInvariants(played) };
-  const diagrams = loaded.specs.map(({ diagram }) => diagram);
-  const code = await report(io, { run, diagrams, sources: loaded.sources, scenario: view }, options);
-  const isAuditLog = trace.events[0]?.event.attributes?.['k8s.audit.id'] !== undefined;
-  if (code !== 0 && isAuditLog && (options.bindings ?? options.binding) === undefined) {
-    io.err('hint: the trace is an audit log; for the Kubernetes diagrams, add --bindings audit\n');
+  return { ...withInvariants(judged, { broken, notChecked }, trace), ...(stuck !== null && { stuck }) };
+}
+
+async function publish(context: Context, result: Result): Promise<number> {
+  const { io, options, loaded } = context;
+  if ('failure' in result) {
+    const code = fail(io, result.failure);
+    if (result.levels !== undefined) io.err(`${result.levels}\n`);
+    return code;
   }
+  const { run, verdict, fuzzed, levels } = result;
+  const { scenario, played, omissions } = run;
+  const unsaved = options.saveTrace === undefined ? null : await writeText(options.saveTrace, toNdjson(played.trace));
+  if (unsaved !== null) return fail(io, unsaved);
+  if (printDiagnostics(io, played.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
+  for (const line of omissions) io.err(`${printable(line)}\n`);
+  const view: ScenarioView = {
+    ...scenarioView(scenario, scenario.name, omissions),
+    ...heldInvariants(played),
+    subject: subjectOf(context),
+    fuzzed,
+    levels,
+  };
+  const diagrams = loaded.specs.map(({ diagram }) => diagram);
+  const code = await report(io, { run: verdict, diagrams, sources: loaded.sources, scenario: view }, options);
+  if (code !== 0) for (const hint of hintsFor(context, played, verdict)) io.err(`hint: ${printable(hint)}\n`);
+  return code;
+}
+
+function subjectOf({ system, loaded, all, options }: Context): string {
+  const level = options.scenario === undefined && decidesLevels(all) ? `, at the level ${options.level}` : '';
+  const diagrams = counted(loaded.specs.length, 'sequence diagram');
+  return `Testing whether ${system.name.replace(/^the run on /, '')} sends its messages as drawn in ${diagrams}${level}`;
+}
+
+function hintsFor({ io, loaded, options }: Context, played: Run['played'], { specs }: RunVerdict): readonly string[] {
+  const isAuditLog = played.trace.events[0]?.event.attributes?.['k8s.audit.id'] !== undefined;
+  const lacksBindings = isAuditLog && (options.bindings ?? options.binding) === undefined;
   // A reply that was a refusal is not missing from the trace.
   const isRefusal = played.broken.some(({ invariant }) => invariant === 'failures-respected');
-  if ((judged.exitCode !== 0 || stuck !== null) && options.endpoint !== undefined && !isRefusal) {
-    for (const hint of maskData(endpointHints(io.command, contracts, played))) io.err(`hint: ${printable(hint)}\n`);
-  }
-  return code;
+  const contracts = loaded.specs.map(({ contract }) => contract).filter((_, at) => specs[at]?.outcome !== 'conforms');
+  const mayLackEvents = options.endpoint !== undefined && !isRefusal && contracts.length > 0;
+  return [
+    ...(lacksBindings ? ['the trace is an audit log; for the Kubernetes diagrams, add --bindings audit'] : []),
+    ...(mayLackEvents ? maskData(endpointHints(io.command, contracts, played, options.level)) : []),
+  ];
 }
 
 /** Adds notes on the omitted parts of the scenario. If the scenario did not finish, the diagram cannot conform. */
@@ -158,11 +190,12 @@ function withRunNotes(verdict: SpecVerdict, omissions: readonly string[], stuck:
 }
 
 function replayCommand(io: Io, paths: readonly string[], options: ConformanceOptions): string {
-  const { system, scenario, minCoverage, waitTimeout, sure } = options;
+  const { system, scenario, level, fuzz, minCoverage, waitTimeout, sure } = options;
   return [
     `${io.command} conformance ${paths.map(shellWord).join(' ')}`,
     targetFlags(options),
     flagsText({ system, scenario, 'wait-timeout': waitTimeout === undefined ? undefined : `${waitTimeout}ms` }),
+    flagsText({ level: level === 'kubernetes' ? undefined : level, fuzz }),
     judgementFlags(options),
     flagsText({ 'min-coverage': minCoverage, sure }),
   ].join('');

@@ -4,9 +4,10 @@ import { printable, printableJson, withoutWorkflowCommands } from '../base/diagn
 import { notCheckedLines, shortenedLines, specNames } from '../report/index.ts';
 import { attributesNeeded, describeEvent, findMissing, type MissingEvent } from '../checking/requirements/index.ts';
 import { maskData } from '../base/secrets/index.ts';
-import { INVARIANT_TABLE, type NotChecked } from '../fuzzing/scenario-runner/index.ts';
+import { checksInLevel, INVARIANT_TABLE, type Level, type NotChecked } from '../fuzzing/scenario-runner/index.ts';
 import type { Trace } from '../traces/trace/index.ts';
 import { exitCodeOf } from '../checking/verdict/index.ts';
+import { specsInLevel } from './conformance/levels.ts';
 import { withSample, type SampleOptions } from './generate/sample-input.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { loadSpecs, type SpecOptions } from './specs.ts';
@@ -14,6 +15,7 @@ import { shippedSpecs } from './target/shipped-specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 
 export interface ValidateOptions extends SpecOptions, SampleOptions {
+  readonly level?: Level;
   readonly json?: boolean;
 }
 
@@ -50,15 +52,16 @@ const TEXT_MAX = 60;
 export async function validateCommand(io: Io, paths: readonly string[], options: ValidateOptions): Promise<number> {
   const loaded = await loadSpecs(paths.length > 0 ? paths : [shippedSpecs()], options);
   if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
-  const contracts = loaded.specs.map(({ contract }) => contract);
+  const { level = 'kubernetes' } = options;
+  const contracts = specsInLevel(loaded, level).specs.map(({ contract }) => contract);
   return withSample(io, options, loaded.sources.keys(), (trace) => {
-    const result = maskData(validate(contracts, trace));
+    const result = maskData(validate(contracts, trace, level));
     io.out(options.json === true ? `${printableJson(result)}\n` : validationText(result));
     return Promise.resolve(result.exitCode);
   });
 }
 
-function validate(contracts: readonly Contract[], trace: Trace): Validation {
+function validate(contracts: readonly Contract[], trace: Trace, level: Level): Validation {
   const names = specNames(contracts);
   const specs = contracts.map((contract, index) => {
     const { required, present, missing } = findMissing(contract, trace);
@@ -70,7 +73,7 @@ function validate(contracts: readonly Contract[], trace: Trace): Validation {
     exitCode: exitCodeOf(isComplete ? 'conforms' : 'incomplete'),
     events: trace.events.length,
     specs,
-    notChecked: skippedChecks(contracts, trace),
+    notChecked: skippedChecks(contracts, trace, level),
   };
 }
 
@@ -87,7 +90,7 @@ function toGap({ required, problem, attributes, closest }: MissingEvent): Gap {
   };
 }
 
-function skippedChecks(contracts: readonly Contract[], { events }: Trace): readonly NotChecked[] {
+function skippedChecks(contracts: readonly Contract[], { events }: Trace, level: Level): readonly NotChecked[] {
   const recorded = new Set(events.flatMap(({ event }) => Object.keys(event.attributes ?? {})));
   const guards = contracts.flatMap(({ guards = [] }) =>
     guards.map(({ text, when }) => ({ name: `the condition "${text}"`, needs: attributesNeeded(when) })),
@@ -98,7 +101,7 @@ function skippedChecks(contracts: readonly Contract[], { events }: Trace): reado
     // The other needs are capabilities of the system, which a trace does not show.
     needs: needs.filter((need: string) => need.startsWith('k8s.')),
   }));
-  return [...guards, ...invariants]
+  return [...guards, ...checksInLevel(invariants, level)]
     .map(({ name, needs }) => ({ name, needs: needs.filter((need) => !recorded.has(need)) }))
     .filter(({ needs }) => needs.length > 0);
 }

@@ -85,6 +85,12 @@ export interface ScenarioView {
   readonly held?: readonly string[];
   /** Those of them that no situation in the run could have broken. */
   readonly untested?: readonly string[];
+  /** What the run tests, in one line. A report of a pass starts with it. */
+  readonly subject?: string;
+  /** What the generated scenarios that also passed have varied. */
+  readonly fuzzed?: string | undefined;
+  /** Which conformance levels pass, and what the next one needs. */
+  readonly levels?: string | undefined;
   /** Only a fault has an `effect`. */
   readonly steps: readonly { readonly text: string; readonly effect?: string }[];
 }

@@ -10,10 +10,15 @@ import {
   requiredEvents,
   type RequiredEvent,
 } from '../../harness/checking/requirements/index.ts';
-import { INVARIANT_TABLE } from '../../harness/fuzzing/scenario-runner/index.ts';
+import { INVARIANT_TABLE, isDiagramInLevel, LEVELS } from '../../harness/fuzzing/scenario-runner/index.ts';
 
 const code = (text: string | undefined): string => (text === undefined ? '' : `\`${text}\``);
-const codes = (texts: readonly string[]): string => texts.map(code).join(', ');
+
+/** A condition as a list of values. What an event need not do, such as not being lost, is left out. */
+function attributesOf(when = ''): string {
+  const terms = when.split(' && ').filter((term) => !/^$|^!has|^kind|^has\(k8s.pod.name/.test(term));
+  return terms.map((term) => code(term.replace(' == ', ': ').replace(/^has\((.*)\)$/, '$1: true'))).join(', ');
+}
 
 function table(headings: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]): string =>
@@ -23,7 +28,12 @@ function table(headings: readonly string[], rows: readonly (readonly string[])[]
 
 /** The text of each generated section, by the name in its marker. */
 export const generatedSections = (contracts: readonly Contract[]): Readonly<Record<string, string>> => ({
-  diagrams: contracts.map(diagramSection).join('\n\n'),
+  ...Object.fromEntries(
+    LEVELS.map((level) => {
+      const own = contracts.filter(({ spec }) => LEVELS.find((one) => isDiagramInLevel(spec, one)) === level);
+      return [level, own.map(diagramSection).join('\n\n')];
+    }),
+  ),
   exceptions: exceptionTable(contracts),
 });
 
@@ -36,37 +46,42 @@ function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): (readonly 
 }
 
 function diagramSection(contract: Contract): string {
-  const { spec, only, key, parameters, guards = [] } = contract;
+  const { spec, guards = [] } = contract;
   const events = requiredEvents(contract);
-  const keyAttributes = attributesNeeded(...key.map((name) => parameters.find((one) => one.name === name)?.from));
   const title = spec.file.endsWith(spec.name) ? spec.file : `${spec.file}: ${spec.name}`;
   return [
     `### [${title}](${relative('docs/kubernetes', `specs/${spec.file}`)})`,
-    `It sees the events that satisfy ${code(only ?? 'true')}, and groups them by ${codes(keyAttributes)}.`,
     table(
-      ['Line', 'From → to', 'Label', 'Condition', 'Parent', 'Reply'],
-      events.filter(({ message }) => message.kind !== 'reply').map((event) => eventRow(contract, event, events)),
+      ['Line', 'From → to', 'Label', 'Attributes', 'Parent', 'Reply'],
+      events.filter(({ message }) => message.kind !== 'reply').map((event) => eventRow(event, events)),
     ),
-    ...guards.map(({ text, when }) => `The first event of the branch "${text}" must satisfy ${code(when)}.`),
+    ...guards.map(
+      ({ text, when }) =>
+        `If you record the optional counts, the first request of the branch "${text}" must satisfy ${code(when.replace(/^.*\|\| /, ''))}.`,
+    ),
   ].join('\n\n');
 }
 
-function eventRow(contract: Contract, event: RequiredEvent, all: readonly RequiredEvent[]): readonly string[] {
+function eventRow(event: RequiredEvent, all: readonly RequiredEvent[]): readonly string[] {
   const { message, arrow, cause } = event;
   const { participants, label } = describeEvent(event);
-  const { via, when } = message.match;
-  const origin = contract.lifelines[message.from ?? -1]?.traced[0]?.name ?? '';
+  const { when, or } = message.match;
+  // The label of a watch event is free, so its drawn label is no second form.
+  const labels = label === undefined ? [] : [label, (or && labelOf({ ...or, inside: { kind: 'free' } })) ?? []].flat();
   const replies = all
     .filter((other) => other.message.kind === 'reply' && other.cause === message.index)
     .map(
-      (reply) => describeEvent(reply).status?.replace('OK', '2xx') ?? (code(reply.message.match.when) || 'any status'),
+      (reply) =>
+        describeEvent(reply).status?.replace('OK', '2xx') ??
+        reply.message.match.when?.match(/\d{3}/g)?.join(' or ').replace(/^300$/, '2xx') ??
+        'any status',
     );
   const parent = all.find((other) => other.message.index === cause);
   return [
     String(arrow.line),
-    withUsualNames(via === undefined ? participants : `${origin} → ${participants}`),
-    label === undefined ? 'any' : code(label),
-    [code(when), via === undefined ? '' : `both hops have the same ${code(via.link)}`].filter(Boolean).join('; '),
+    withUsualNames(participants),
+    labels.map(code).join('<br>or ') || 'any',
+    attributesOf(when),
     parent === undefined ? '' : `line ${parent.arrow.line}`,
     replies.join(', '),
   ];

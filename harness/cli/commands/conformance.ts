@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { addTargetOptions } from '../target/options.ts';
+import { addTargetOptions, levelOption } from '../target/options.ts';
 import { examples, type Run } from './definition.ts';
 import { duration, once } from './option-values.ts';
 import { addReportOptions } from './report-options.ts';
@@ -17,8 +17,9 @@ export function addConformanceCommand(program: Command, run: Run): void {
     .option('--system <module>', 'module that exports the system under test', once)
     .option(
       '--scenario <file>',
-      'scenario to run (default: specs/conformance.scenario.json, or the one in this package)',
+      'scenario to run (default: that of the level; for kubernetes, specs/conformance.scenario.json)',
     )
+    .addOption(levelOption())
     .option('--wait-timeout <duration>', 'time limit of each step that waits for pods (default: 20s)', duration)
     .option('--save-trace <file>', "save the run's trace, for `check --trace`", once)
     .option('--sure', 'report inconclusive if a step or check was skipped');
@@ -27,7 +28,7 @@ export function addConformanceCommand(program: Command, run: Run): void {
       'after',
       examples(
         'conformance specs --system system.mjs',
-        'conformance --target http://127.0.0.1:8001 --endpoint http://127.0.0.1:8002',
+        'conformance --target http://127.0.0.1:8001 --endpoint http://127.0.0.1:8002 --level pod',
         'conformance --kubeconfig test.kubeconfig --trace audit.log --html report.html',
       ),
     )

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { addSampleOptions } from '../generate/sample-options.ts';
+import { levelOption } from '../target/options.ts';
 import { examples, type Run } from './definition.ts';
 import { addSpecOptions, SPECS_HELP } from './spec-options.ts';
 
@@ -15,6 +16,7 @@ export function addValidateCommand(program: Command, run: Run): void {
     .command('validate')
     .description('name the events and attributes that a trace lacks for each diagram')
     .argument('[diagram...]', `${SPECS_HELP} (default: the Kubernetes diagrams in this package)`)
+    .addOption(levelOption())
     .option('--json', 'print JSON');
   addSpecOptions(command);
   addSampleOptions(command)

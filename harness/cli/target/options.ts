@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { Level } from '../../fuzzing/scenario-runner/index.ts';
-import { append, duration, once, positiveCount } from '../commands/option-values.ts';
+import { append, chosenOnce, duration, once, positiveCount } from '../commands/option-values.ts';
 import { type NativeTraceFlags, withNativeTraceFlags } from '../input/trace-flags.ts';
 import { shellWord } from '../shell-word.ts';
 
@@ -22,6 +22,15 @@ export interface TargetOptions extends NativeTraceFlags {
 
 export const DEFAULT_IMAGE = 'registry.k8s.io/pause:3.10';
 export const DEFAULT_ROLLOUT_IMAGE = 'registry.k8s.io/pause:3.9';
+
+/** The levels are repeated here, so that start-up does not load the scenario runner. */
+export const levelOption = (): Option =>
+  chosenOnce(
+    new Option(
+      '--level <name>',
+      'conformance level; nothing above it is played or checked (default: kubernetes)',
+    ).choices(['pod', 'replicaset', 'deployment', 'kubernetes'] satisfies Level[]),
+  );
 
 /** Adds `--target`, `--kubeconfig` and the options that go with them. They are alternatives to `--system`. */
 export function addTargetOptions(command: Command): Command {

@@ -5,6 +5,7 @@ import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { causesOf, type Cause } from '../causes.ts';
 import { EXPLAINED_MAX, isLargeRun, isUnexercised, unexercisedLines } from '../large-run.ts';
 import { causeHeading, INVARIANTS_ONLY, notCheckedLines, scenarioCauses } from '../scenario-causes.ts';
+import { notCheckedSummary } from '../scenario-pass.ts';
 import {
   notedArrows,
   OUTCOME_GLYPH,
@@ -16,7 +17,7 @@ import {
   specNames,
 } from '../summary.ts';
 import { ansi, indent, joinLines, padded, plain, type Paint } from '../terminal.ts';
-import type { ReportInput } from '../types.ts';
+import type { ReportInput, ScenarioView } from '../types.ts';
 import { undrawnWritesOf } from '../undrawn-writes.ts';
 import type { TextContext } from './context.ts';
 import { CAUSE_LINES_MAX, LEVELS, Omissions, RUN_LINES_MAX, screenRows, VERBOSE, type Detail } from './detail.ts';
@@ -34,12 +35,12 @@ export function renderText(input: ReportInput): string {
   const { run, scenario, text = {} } = input;
   const paint = input.colour === true ? ansi : plain;
   const isPass = scenario !== undefined && reportExitCode(input) === 0;
+  if (isPass && text.verbose !== true) return briefPass(input, scenario, paint);
   const held = isPass ? invariantLines(scenario, paint) : [];
   const causes = scenario === undefined ? '' : causesText(input);
   const replay = run.replay === undefined ? [] : [`replay: ${run.replay}`];
-  const files = [...notCheckedLines(run), ...(text.footer ?? [])].map(printable);
-  if (isPass && text.verbose !== true)
-    return joinLines([...passLines(run.specs, paint), ...held, ...files, lastLine(input, paint, { isBrief: true })]);
+  const skipped = scenario === undefined || text.verbose === true ? notCheckedLines(run) : notCheckedSummary(run);
+  const files = [...skipped, ...closingLines(input)].map(printable);
   const names = (isPass ? (scenario.held ?? []) : []).map(
     (name) => `  ${name}${scenario?.untested?.includes(name) === true ? ' (not put to the test)' : ''}`,
   );
@@ -51,6 +52,18 @@ export function renderText(input: ReportInput): string {
       .join('\n'),
   );
 }
+
+function briefPass(input: ReportInput, scenario: ScenarioView, paint: Paint): string {
+  return joinLines([
+    ...[scenario.subject ?? []].flat().map(printable),
+    ...passLines(input.run.specs, paint),
+    ...invariantLines(scenario, paint),
+    ...[...notCheckedSummary(input.run), ...closingLines(input)].map(printable),
+    lastLine(input, paint, { isBrief: true }),
+  ]);
+}
+
+const closingLines = ({ scenario, text }: ReportInput): string[] => [scenario?.levels ?? [], text?.footer ?? []].flat();
 
 /** The part of the terminal report that describes each diagram. The caller masks secrets. */
 export const specsText = (input: SpecsInput): string => fitted(input, (specs, omitted) => specs + joinLines(omitted));
