@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from '@jest/globals';
-import { readDocument } from '../harness/index.ts';
+import { beforeAll, describe, expect, test } from '@jest/globals';
+import { readDocument, type RunVerdict } from '../harness/index.ts';
+import { run, scratchFiles } from '../harness/testing/har.ts';
 
 const SEEDS = [
   ['create-pod/diagram.txt', '756e7f29f8a59d511968266c89f72a3bf22abf43d12415aa45c509ab316566be'],
@@ -40,5 +41,52 @@ describe('the reference documents', () => {
     };
     expect(shape(drawn)).toHaveLength(16);
     expect(shape(simple)).toEqual(shape(drawn));
+  });
+});
+
+describe('the reference documents under their original names', () => {
+  const FOLDER = 'docs/examples/kubernetes-documents';
+  const file = scratchFiles();
+  const play = (trace: string, mutants: readonly string[]) => {
+    const scenario = { ...(JSON.parse(read('deployment.scenario.json')) as object), start: { mutants } };
+    const flags = ['--scenario', file('scenario.json', JSON.stringify(scenario)), '--save-trace', file(trace)];
+    return run('conformance', '--system', 'reference-impl/simulation/index.ts', ...flags);
+  };
+  const outcomes = async (path: string, trace: string) => {
+    const { output } = await run('check', path, '--trace', file(trace), '--json');
+    return (JSON.parse(output) as RunVerdict).specs.map(({ outcome }) => outcome);
+  };
+  beforeAll(async () => {
+    await play('good.ndjson', []);
+    await play('bad.ndjson', ['reply-before-write']);
+  }, 60_000);
+
+  test('are the same bytes', () => {
+    const hashOf = (name: string) =>
+      createHash('sha256')
+        .update(readFileSync(join(FOLDER, name)))
+        .digest('hex');
+    expect(readdirSync(FOLDER).sort().map(hashOf)).toEqual(SEEDS.map(([, sha256]) => sha256));
+  });
+
+  test('have four flows, which the reference follows', async () => {
+    const { code, output } = await run('validate', FOLDER, '--trace', file('good.ndjson'));
+    expect([code, output.match(/events found/g)?.length]).toEqual([0, 4]);
+    expect(await outcomes(FOLDER, 'good.ndjson')).toEqual(Array(4).fill('conforms'));
+  });
+
+  test('catch a reply that precedes its write', async () => {
+    expect((await outcomes(FOLDER, 'bad.ndjson')).slice(0, 3)).toEqual(Array(3).fill('violates'));
+  });
+
+  test("get no binding if only one is copied, which may be the user's own diagram", async () => {
+    const { output } = await run(
+      'check',
+      join(FOLDER, readdirSync(FOLDER).sort()[0]!),
+      '--trace',
+      file('good.ndjson'),
+      '--json',
+    );
+    expect((JSON.parse(output) as RunVerdict).specs).toMatchObject([{ binding: null }]);
   });
 });

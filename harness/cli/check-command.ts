@@ -27,7 +27,7 @@ export interface CheckOptions extends SpecOptions, TraceOptions, ReportFiles, Ga
 
 /** `asdrawn check`: checks a trace, writes the reports and returns the exit code. */
 export async function checkCommand(io: Io, paths: readonly string[], options: CheckOptions): Promise<number> {
-  const loaded = await loadSpecs(paths, options);
+  const loaded = await loadSpecs(paths, { ...options, bindsShippedCopies: true });
   const hasSpecErrors = printDiagnostics(io, loaded.diagnostics, loaded.sources);
   if (hasSpecErrors && loaded.specs.length === 0) return EXIT_AUTHOR_ERROR;
   const isBlocked = async (...request: Parameters<typeof outputProblem>): Promise<boolean> => {

@@ -14,6 +14,7 @@ import { entriesFor, loadLock, type Lock, type LockOptions } from './gate/load-l
 import { BindingFiles, type BindingOptions, type BindingsRead } from './input/binding-files.ts';
 import { findSpecs, type FoundDiagram, type SearchOptions } from './input/find-specs.ts';
 import { withoutPrivateText } from './input/project.ts';
+import { shippedOriginals } from './input/shipped-copies.ts';
 
 /** Options that select diagrams and say how to compile them. */
 export interface SpecOptions extends BindingOptions, SearchOptions, CompileOptions, LockOptions {
@@ -146,8 +147,12 @@ async function select(
   const sources = new Map(found.sources);
   const bindingFiles = new BindingFiles(options, sources);
   const entries: Entry[] = [];
+  const originals = options.bindsShippedCopies === true ? await shippedOriginals(found.sources) : undefined;
   for (const diagram of found.diagrams)
-    entries.push({ ...diagram, bindings: await bindingFiles.of(diagram.value.file) });
+    entries.push({
+      ...diagram,
+      bindings: await bindingFiles.of(diagram.value.file, originals?.get(diagram.value.file)),
+    });
   const prose = new Set(entries.filter((entry) => isProse(entry, entries, options)));
   const all = entries.filter((entry) => !prose.has(entry)).map(review);
   const wanted = all.filter(({ value }) => isSelected(value, options) || namesScenario(value, options));

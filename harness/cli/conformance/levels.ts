@@ -7,7 +7,10 @@ import { defaultScenario, isShippedSpec, shippedSpecs } from '../target/shipped-
 /** The specs without the diagrams above the level. */
 export const specsInLevel = (loaded: LoadedSpecs, level: Level): LoadedSpecs => ({
   ...loaded,
-  specs: loaded.specs.filter(({ contract }) => isDiagramInLevel(contract.spec, level)),
+  specs: loaded.specs.filter(({ contract: { spec, binding } }) =>
+    // A copy of a diagram is known by the package's binding.
+    [spec.file, binding ?? ''].every((file) => isDiagramInLevel({ ...spec, file }, level)),
+  ),
 });
 
 /** The file of the scenario that a level plays. */

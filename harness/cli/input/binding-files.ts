@@ -11,6 +11,8 @@ export interface BindingOptions {
   readonly binding?: string;
   /** Prefer `SPEC.<name>.bindings.yaml` to `SPEC.bindings.yaml`. */
   readonly bindings?: string;
+  /** A copy of the package's Kubernetes documents gets their bindings. Not for a command that writes bindings. */
+  readonly bindsShippedCopies?: boolean;
   /** Texts to use in place of these binding files, which need not exist. */
   readonly bindingTexts?: ReadonlyMap<string, string> | undefined;
 }
@@ -35,9 +37,14 @@ export class BindingFiles {
     this.#sources = sources;
   }
 
-  /** The bindings that apply to a spec file. */
-  async of(spec: string): Promise<BindingsRead> {
+  /** The bindings that apply to a spec file: its own, or else those of the file that it is a copy of. */
+  async of(spec: string, original?: string): Promise<BindingsRead> {
     this.#specs.add(spec);
+    const own = await this.#beside(spec);
+    return own.file === null && original !== undefined ? this.#beside(original) : own;
+  }
+
+  async #beside(spec: string): Promise<BindingsRead> {
     const { binding, bindings: name } = this.#options;
     const variant = name === undefined ? null : await findBindingFile(spec, name);
     this.#hasVariant ||= variant !== null;

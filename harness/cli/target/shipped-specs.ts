@@ -26,7 +26,7 @@ export function withShippedSpecs<T extends SpecOptions & TargetOptions>(
   paths: readonly string[],
   options: T,
 ): { readonly paths: readonly string[]; readonly options: T } {
-  if (paths.length > 0) return { paths, options };
+  if (paths.length > 0) return { paths, options: { ...options, bindsShippedCopies: true } };
   const usesAuditLog = options.kubeconfig !== undefined && options.trace !== undefined && options.binding === undefined;
   return { paths: [shippedSpecs()], options: usesAuditLog ? { bindings: 'audit', ...options } : options };
 }

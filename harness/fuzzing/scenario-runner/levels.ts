@@ -102,8 +102,8 @@ export function isDiagramInLevel(
   { file, name }: { readonly file: string; readonly name: string },
   level: Level,
 ): boolean {
-  const path = `/${file.replaceAll('\\', '/')}`;
-  const isSame = (diagram: string): boolean => diagram === name || path.endsWith(`/${diagram}`);
+  const stemOf = (path: string): string => `/${path.replaceAll('\\', '/').replace(/\.[^/]*$/, '')}`;
+  const isSame = (diagram: string): boolean => diagram === name || stemOf(file).endsWith(stemOf(diagram));
   return !LEVELS.slice(LEVELS.indexOf(level) + 1).some((above) => LEVEL_TABLE[above].diagrams.some(isSame));
 }
 

@@ -67,7 +67,7 @@ export const messageContentOf = ({ orMessage, frame, inside }: Matcher): Content
 
 function textTest(match: Matcher): ContentTest {
   const { template, words, label, also = [] } = match;
-  if (template !== undefined) return requestTest(template, also[0]?.label ?? printTemplate(template));
+  if (template !== undefined) return requestTest(template, also[0]?.label ?? printTemplate(template), also);
   if ((words ?? label) === undefined)
     return ({ kind, span }) =>
       span?.isHousekeeping === true && kind !== 'reply' && match.when === undefined ? null : NO_VALUES;
@@ -144,8 +144,13 @@ function labelTest(spellings: NonNullable<Matcher['also']>): LabelTest {
   };
 }
 
-/** A request matches by its method and path. A label or route that is identical to the arrow's text always matches. */
-function requestTest(template: UrlTemplate, text: string): ContentTest {
+/**
+ * A request matches by its method and path. A label or route that is identical to the arrow's text always matches, and an
+ * event that is no request may have one of the `spellings` of that text.
+ */
+function requestTest(template: UrlTemplate, text: string, spellings: Matcher['also'] = []): ContentTest {
+  // With `except`, a value may belong to a more specific arrow, which the words cannot tell.
+  const bySpelling = labelTest(template.except === undefined ? spellings : spellings.slice(0, 1));
   const match = (request: RequestLine | null): Values | null =>
     request === null ? null : matchTemplate(template, request.method, request.path, request.query);
   const isGeneric =
@@ -162,7 +167,8 @@ function requestTest(template: UrlTemplate, text: string): ContentTest {
     // A generic path such as `GET /{code}` does not match the requests that a client makes on its own, such as
     // `/favicon.ico` (`SpanFacts.isHousekeeping`).
     if (isGeneric && event.span?.isExchange === true && event.span.isHousekeeping === true) return null;
-    const captures = match(requestOf(event));
+    const request = requestOf(event);
+    const captures = request === null ? bySpelling(event.label) : match(request);
     if (captures !== null) return captures;
     if (event.label === text) return NO_VALUES;
     // Behind a proxy that rewrites paths, the server's path differs from the path that the client requested. So the

@@ -83,16 +83,15 @@ function readerOf(name: string, { query, field, expression }: PlaceholderUse, ma
       return /^(?:[[{]…[\]}]|null|)$/u.test(text) ? undefined : text;
     };
   if (query !== undefined) return (event) => matchQuery(query, requestOf(event)?.query ?? null)?.get(name) ?? HIDDEN;
-  if (template === undefined) {
-    const content = contentOf(match);
-    return (event) => content(event)?.get(name);
-  }
+  const content = contentOf(match);
+  if (template === undefined) return (event) => content(event)?.get(name);
   const byPath = { method: template.method, segments: template.segments, query: [] };
   return (event) => {
     // Behind a proxy, the arrow may have the path that the server saw, which is among the span's labels.
     const requests = [requestOf(event), ...(event.span?.labels ?? []).map(readRequestLine)];
     const values = requests.map((one) => one && matchTemplate(byPath, one.method, one.path, null)?.get(name));
-    return values.find((value) => value != null && !isHidden(value)) ?? HIDDEN;
+    const inProse = requests[0] === null ? content(event)?.get(name) : undefined;
+    return [...values, inProse].find((value) => value != null && !isHidden(value)) ?? HIDDEN;
   };
 }
 

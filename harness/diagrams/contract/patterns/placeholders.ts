@@ -91,7 +91,10 @@ export function matchDrawnText(
   const request = findRequest(text);
   if (request !== null) {
     const template = templateOf(request, parameters);
-    return label === printTemplate(template) ? { template } : { template, also: [{ label }] };
+    if (label === printTemplate(template)) return { template };
+    // An event may repeat the whole label, with values of its own. A placeholder in the prose defines no parameter.
+    const { words } = matchWords(label, new Parameters(parameters.list));
+    return { template, also: [{ label }, ...(words === undefined ? [] : [{ words }])] };
   }
   const match = matchWords(label, parameters);
   const also = otherSpellings(label).map((spelling) => matchWords(spelling, parameters));
@@ -117,8 +120,26 @@ function templateOf({ method, path, query }: RequestLine, parameters: Parameters
 }
 
 function matchWords(label: string, parameters: Parameters): Pick<Matcher, 'words' | 'label'> {
-  const words = label.split(/\s+/u).map((word) => wordOf(word, parameters));
+  const words = label.split(/\s+/u).map((word) => proseWordOf(word, parameters));
   return words.some(({ kind }) => kind !== 'text') ? { words } : { label };
+}
+
+/** What may stand around an example name in prose, as in `(my-pod-xxx)`, `name=my-pod-xxx` or `pods/my-pod-xxx`. */
+const AROUND_NAME = /([()[\]"'`,;:=/?&]+|[.!]$)/u;
+
+function proseWordOf(word: string, parameters: Parameters): TemplateSegment {
+  const isExample = (token: string): boolean =>
+    token.length <= NAME_MAX && (parameters.withExample(token) !== undefined || CROSSED.test(token));
+  const tokens = word.split(AROUND_NAME).filter((token) => token !== '');
+  if (isExample(word) || !tokens.some(isExample)) return wordOf(word, parameters);
+  const parts: TemplateSegment[] = [];
+  for (const token of tokens) {
+    const [last, parameter] = [parts.at(-1), parameters.ofPart(token)];
+    if (parameter !== undefined) parts.push(captureOf(parameter));
+    else if (last?.kind === 'text') parts.splice(-1, 1, { kind: 'text', text: last.text + token });
+    else parts.push({ kind: 'text', text: token });
+  }
+  return { kind: 'any', parts };
 }
 
 const captureOf = (parameter: Parameter | undefined): TemplateSegment =>

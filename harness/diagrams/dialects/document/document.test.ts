@@ -151,9 +151,27 @@ describe('files of other kinds', () => {
     ['dir/a.MERMAID', SEQUENCE, ['a.MERMAID: mermaid, 1']],
     ['d.puml', '@startuml\nA -> B\n@enduml\n', ['d.puml: plantuml, 1']],
     ['a.txt', SEQUENCE, ['a.txt: mermaid, 1']],
+    ['titled.txt', `Notes on books\n\n${SEQUENCE}\n`, ['titled.txt: mermaid, 1']],
+    ['two.txt', `${SEQUENCE}\n\nsecond.md\n\n${SEQUENCE}\n`, ['two.txt: mermaid, 1', 'second.md: mermaid, 1']],
+    ['fenced.txt', `Notes\n\`\`\`mermaid\n${SEQUENCE}\n\`\`\`\nMore notes\n`, ['fenced.txt: mermaid, 1']],
+    ['NOTES', 'First:\n@startuml\nA -> B: x\n@enduml\nThat is all.\n', ['NOTES: plantuml, 1']],
+    ['after.txt', `Notes\n\n${SEQUENCE}\n\nThat is how it works, in short.\n`, ['after.txt: mermaid, 1']],
+    [
+      'mixed.txt',
+      `A         B\n|         |\n|-- hi -->|\n|         |\n\n${SEQUENCE}\n`,
+      ['mixed.txt: ascii, 1', 'mixed.txt (2): mermaid, 1'],
+    ],
     ['a.txt', '1. First a thing.\n2. Then another.\n3. Then the last.\n', ['a.txt: steps, 3']],
   ])('%s', (file, text, expected) => {
     expect(summary(text, file)).toEqual(expected);
+  });
+
+  test.each(['d.txt', 'd.md'])('in %s, prose ends a diagram without a fence, but a mistyped arrow does not', (file) => {
+    expect(told(`Notes\n\n${SEQUENCE}\n\nThat is how it works.\nSee also: the manual.\n`, file)).toEqual([]);
+    expect(told(`Notes\n\n${SEQUENCE}\n\nB sends y to A\nA->>B: z\n`, file)).toEqual([
+      expect.stringMatching(/^6:\d+ MER/),
+    ]);
+    expect(told(`Notes\n\n${SEQUENCE}\n\nB->>A y\n`, file)).toEqual([expect.stringMatching(/^6:\d+ MER/)]);
   });
 
   test.each([

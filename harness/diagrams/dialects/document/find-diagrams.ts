@@ -13,6 +13,7 @@ import {
 import { baseName } from './file-types.ts';
 import { type Block, type Caption, linesOf, type Page, withoutRanges } from './markup/blocks.ts';
 import { isDiagramSource, languageOf } from './markup/languages.ts';
+import { readTextPage } from './markup/plain-text.ts';
 import { noDiagram, noSequence, tooExpensive, tooLong } from './no-diagram.ts';
 import { ESCAPED_FENCE, escapedDiagrams, includedFile, overlookedDiagrams, unreadBlock } from './unread-diagrams.ts';
 
@@ -48,7 +49,8 @@ export function findDiagrams(document: Document, dialects: Dialects, options: Fi
     const asText = !isFound && isReadAsText(document, options) ? readText(document, dialects) : null;
     return asText !== null && asText.diagrams.length > 0 ? asText : contents;
   }
-  if (type !== 'mermaid' || dialects.mermaid === undefined) return readText(document, dialects);
+  if (type !== 'mermaid' || dialects.mermaid === undefined)
+    return readAmidProse(document, dialects, readPlantUml) ?? readText(document, dialects);
   const kind = dialects.mermaid.otherKindOf(text);
   return kind === null ? readFile(dialects.mermaid.readMermaid, document) : only(noSequence(file, kind));
 }
@@ -62,6 +64,24 @@ const only = (diagnostic: Diagnostic): DocumentContents => ({ diagrams: [], diag
 function readFile(read: Reader, { text, file }: Document): DocumentContents {
   const { place } = wholeFile(file, baseName(file));
   return { diagrams: readAll([{ startLine: 1, text, place, read }], file, []), diagnostics: [] };
+}
+
+/** The Mermaid and PlantUML diagrams amid the prose of a text file, with any ASCII diagram beside them. Null if it has none. */
+function readAmidProse({ text, file }: Document, dialects: Dialects, readPlantUml: Reader): DocumentContents | null {
+  const { lines, blocks, captions } = readTextPage(linesOf(text.replace(/^\ufeff/, '')));
+  // A file that is one diagram may start with front matter, and PlantUML's error page quotes its source.
+  const isOneDiagram = blocks.length === 1 && dialects.mermaid?.looksLikeMermaid(text) === true;
+  if (isOneDiagram || dialects.ascii?.isErrorPage(text) === true) return null;
+  const found = blocks.flatMap((block) => {
+    const read = isPlantUml(block) ? readPlantUml : readerFor(block, dialects);
+    return read === undefined ? [] : { ...block, read };
+  });
+  const rest = withoutRanges(lines, found);
+  const whole = { startLine: 1, text: rest.join('\n'), place: wholeFile(file, baseName(file)).place };
+  const figures =
+    dialects.ascii?.hasFigure(whole.text) === true ? [{ ...whole, read: dialects.ascii.readFigures }] : [];
+  const diagrams = found.length === 0 ? [] : readAll([...figures, ...found], file, captions);
+  return diagrams.length === 0 ? null : { diagrams, diagnostics: overlookedDiagrams(rest, file) };
 }
 
 function readText(document: Document, { mermaid, ascii }: Dialects): DocumentContents {

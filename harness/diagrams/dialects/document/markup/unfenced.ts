@@ -16,13 +16,14 @@ export function fileNameIn(line: string): string | null {
 
 /**
  * Finds Mermaid diagrams without a fence. Each runs from a `sequenceDiagram` line to the next heading, file name, fence
- * or diagram. This works on lines, because Markdown would parse such text as a mix of paragraphs and indented code.
+ * or diagram, without the prose before that. This works on lines, because Markdown would parse such text as a mix of paragraphs and indented code.
  */
 export function unfencedIn(lines: readonly string[], fences: readonly Block[]): readonly Block[] {
   const found: Block[] = [];
   let start: number | null = null;
   const close = (end: number): void => {
-    if (start !== null) found.push(verbatimBlock(lines, 'mermaid', { startLine: start, endLine: end }));
+    if (start !== null)
+      found.push(verbatimBlock(lines, 'mermaid', { startLine: start, endLine: endBeforeProse(lines, start, end) }));
     start = null;
   };
   let nextFence = 0;
@@ -44,6 +45,18 @@ export function unfencedIn(lines: readonly string[], fences: readonly Block[]): 
   }
   close(lines.length);
   return found;
+}
+
+/** A line with an arrow, or one that starts with a keyword of Mermaid. `Note` must have its position, as it is also prose. */
+const STATEMENT =
+  /-[>x)]|^\s*(?:%%|\}|[Nn]ote (?:over|left|right)\b|(?:end|else|and|option|loop|alt|opt|par|critical|break|rect|box|(?:de)?activate|participant|actor|create|destroy|autonumber|title|acc\w+|links?)\b)/;
+
+/** The last line of a diagram: the paragraphs after its last statement are prose. */
+function endBeforeProse(lines: readonly string[], start: number, end: number): number {
+  const own = lines.slice(start, end);
+  const last = own.findLastIndex((line) => STATEMENT.test(line));
+  const gap = own.findIndex((line, index) => index > last && line.trim() === '');
+  return last < 0 || gap < 0 ? end : start + gap;
 }
 
 /** Finds the lines that consist of a file name, except those for which `taken` returns true. */

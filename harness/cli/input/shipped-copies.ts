@@ -1,0 +1,27 @@
+/** Recognizes a copy of the Kubernetes documents in this package, so that it can be checked without bindings of its own. */
+import { join } from 'node:path';
+import { readText } from '../files.ts';
+import { shippedSpecs } from '../target/shipped-specs.ts';
+
+const DOCUMENTS = ['create-pod/diagram.txt', 'k8s-diagram-collection/diagrams.md', 'pod-scheduling/steps.md'];
+
+const normalized = (text: string): string => text.replaceAll('\r\n', '\n').trim();
+
+/**
+ * Maps each copy among the texts to the package's document. Empty unless all three are there, because a single copy is
+ * often the start of a user's own diagram, with its own traces.
+ */
+export async function shippedOriginals(texts: ReadonlyMap<string, string>): Promise<ReadonlyMap<string, string>> {
+  const candidates = [...texts].filter(([, text]) => /kubelet/i.test(text));
+  if (candidates.length < DOCUMENTS.length) return new Map();
+  const originals = new Map<string, string>();
+  for (const document of DOCUMENTS.map((name) => join(shippedSpecs(), name))) {
+    const original = await readText(document);
+    const copies = candidates.filter(
+      ([, text]) => typeof original === 'string' && normalized(text) === normalized(original),
+    );
+    if (copies.length === 0) return new Map();
+    for (const [file] of copies) originals.set(file, document);
+  }
+  return originals;
+}
