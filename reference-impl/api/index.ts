@@ -6,7 +6,7 @@ export { at, equalJson, isJsonArray, isJsonObject, listAt, nestsTooDeep, numberA
 export { withProperty, withValueAt, NESTING_MAX } from './json.ts';
 export { applyJsonPatch, applyMergePatch } from './patch.ts';
 export type { Patched } from './patch.ts';
-export { RESOURCES, parseObjectPath, pathOf, resourceNamed, resourceOfKind } from './resources.ts';
+export { POD_DEFAULTS, RESOURCES, parseObjectPath, pathOf, resourceNamed, resourceOfKind } from './resources.ts';
 export type { ObjectPath, Resource, Subresource } from './resources.ts';
 export {
   formatLabelSelector,

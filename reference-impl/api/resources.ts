@@ -24,6 +24,13 @@ export const RESOURCES: readonly Resource[] = [
   apps('deployments', 'Deployment', ['deploy'], ['status', 'scale']),
 ];
 
+/** What a pod's spec means if it leaves a field out. */
+export const POD_DEFAULTS = {
+  restartPolicy: 'Always',
+  terminationGracePeriodSeconds: 30,
+  schedulerName: 'default-scheduler',
+} as const;
+
 type Row = [name: string, kind: string, shortNames: readonly string[], subresources: readonly Subresource[]];
 
 function core(...[name, kind, shortNames, subresources]: Row): Resource {

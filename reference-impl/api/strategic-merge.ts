@@ -15,7 +15,6 @@ const MERGE_KEYS: ReadonlyMap<string, string> = new Map([
   ['ownerReferences', 'uid'],
   ['conditions', 'type'],
   ['addresses', 'type'],
-  ['taints', 'key'],
   ['hostAliases', 'ip'],
 ]);
 

@@ -23,6 +23,18 @@ export function validate(kind: string, object: JsonObject): Faults {
 
 /** Checks that an update leaves immutable fields unchanged. */
 export function validateChange(kind: string, before: JsonObject, after: JsonObject): Faults {
+  return [...validateFinalizerChange(before, after), ...validateSpecChange(kind, before, after)];
+}
+
+function validateFinalizerChange(before: JsonObject, after: JsonObject): Faults {
+  const [old = [], now = []] = [before, after].map((object) => listOf(at(object, 'metadata', 'finalizers')));
+  const isDeleted = textAt(before, 'metadata', 'deletionTimestamp') !== undefined;
+  return isDeleted && now.some((finalizer) => !old.includes(finalizer))
+    ? invalid('metadata.finalizers', 'no new finalizers can be added if the object is being deleted')
+    : [];
+}
+
+function validateSpecChange(kind: string, before: JsonObject, after: JsonObject): Faults {
   if (kind === 'Pod') return validatePodChange(before, after);
   if (kind !== 'ReplicaSet' && kind !== 'Deployment') return [];
   const same = equalJson(at(before, 'spec', 'selector'), at(after, 'spec', 'selector'));
@@ -135,10 +147,21 @@ function validateWorkload(object: JsonObject): Faults {
   const replicas = own(spec, 'replicas');
   return [
     ...validateReplicas(replicas),
+    ...(isCount(own(spec, 'minReadySeconds') ?? 0)
+      ? []
+      : invalid('spec.minReadySeconds', 'must be a non-negative integer')),
+    ...validateRollingUpdate(at(spec, 'strategy', 'rollingUpdate')),
     ...validateSelector(own(spec, 'selector'), at(spec, 'template', 'metadata', 'labels')),
     ...validateLabels(at(spec, 'template', 'metadata', 'labels'), 'spec.template.metadata.labels'),
     ...validatePodSpec(at(spec, 'template', 'spec'), 'spec.template.spec'),
   ];
+}
+
+function validateRollingUpdate(limits: Json | undefined): Faults {
+  const isZero = (key: string): boolean => own(limits, key) === 0 || own(limits, key) === '0%';
+  return isZero('maxSurge') && isZero('maxUnavailable')
+    ? invalid('spec.strategy.rollingUpdate.maxUnavailable', 'may not be 0 when `maxSurge` is 0')
+    : [];
 }
 
 /** Validates an optional replica count. */
@@ -183,11 +206,10 @@ function isRequirement(value: Json): boolean {
   return textAt(value, 'key') !== undefined && OPERATORS.has(operator) && isTexts && values.length > 0 === needsValues;
 }
 
-/** Only a pod's images, grace period and tolerations may change. Its node is set by a binding. */
+/** Only a pod's images may change, and it may gain tolerations. Its node is set by a binding. */
 const MUTABLE_POD_FIELDS: ReadonlySet<string> = new Set([
   'containers',
   'initContainers',
-  'terminationGracePeriodSeconds',
   'tolerations',
   'activeDeadlineSeconds',
 ]);
@@ -197,7 +219,12 @@ function validatePodChange(before: JsonObject, after: JsonObject): Faults {
   const fields = new Set([...keysOf(old), ...keysOf(now)]);
   const changed = [...fields].filter((key) => !equalJson(own(old, key), own(now, key)));
   const forbidden = changed.filter((key) => !MUTABLE_POD_FIELDS.has(key));
+  const isKept = (toleration: Json): boolean =>
+    listOf(own(now, 'tolerations')).some((one) => equalJson(one, toleration));
   return [
+    ...(listOf(own(old, 'tolerations')).every(isKept)
+      ? []
+      : invalid('spec.tolerations', 'existing tolerations may not be changed')),
     ...forbidden.flatMap((key) => invalid(`spec.${key}`, 'pod updates may not change this field')),
     ...(['containers', 'initContainers'] as const).flatMap((list) => {
       const same = equalJson(withoutImages(own(old, list)), withoutImages(own(now, list)));
@@ -209,7 +236,7 @@ function validatePodChange(before: JsonObject, after: JsonObject): Faults {
 function withoutImages(containers: Json | undefined): readonly Json[] {
   return listOf(containers).map((container) =>
     isJsonObject(container)
-      ? Object.fromEntries(Object.entries(container).filter(([key]) => key !== 'image' && key !== 'imagePullPolicy'))
+      ? Object.fromEntries(Object.entries(container).filter(([key]) => key !== 'image'))
       : container,
   );
 }

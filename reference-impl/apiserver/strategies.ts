@@ -5,6 +5,7 @@ import {
   isJsonObject,
   numberAt,
   own,
+  POD_DEFAULTS,
   textAt,
   validate,
   validateChange,
@@ -209,9 +210,7 @@ function podSpecWithDefaults(spec: Json | undefined): Json | undefined {
   if (!isJsonObject(spec)) return spec;
   const containers = own(spec, 'containers');
   return {
-    restartPolicy: 'Always',
-    terminationGracePeriodSeconds: 30,
-    schedulerName: 'default-scheduler',
+    ...POD_DEFAULTS,
     ...spec,
     ...(isJsonArray(containers) ? { containers: containers.map(containerWithDefaults) } : {}),
   };
@@ -221,7 +220,14 @@ function containerWithDefaults(container: Json): Json {
   if (!isJsonObject(container)) return container;
   const image = textAt(container, 'image') ?? '';
   const tag = /:([^/]*)$/.exec(image)?.[1] ?? 'latest';
-  return { imagePullPolicy: tag === 'latest' ? 'Always' : 'IfNotPresent', ...container };
+  return withDefaultRequests({ imagePullPolicy: tag === 'latest' ? 'Always' : 'IfNotPresent', ...container });
+}
+
+/** A container that has only a limit requests that much. */
+function withDefaultRequests(container: JsonObject): JsonObject {
+  const [limits, requests] = ['limits', 'requests'].map((key) => at(container, 'resources', key));
+  if (!isJsonObject(limits)) return container;
+  return withValueAt(container, ['resources', 'requests'], { ...limits, ...(isJsonObject(requests) && requests) });
 }
 
 function withWorkloadDefaults(object: JsonObject, status: JsonObject, defaults: JsonObject): JsonObject {

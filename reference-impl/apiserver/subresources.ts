@@ -14,6 +14,7 @@ import type { DeleteOptions, Json, JsonObject, Scale, Status } from '../api/inde
 import { badRequest, conflict, dryRunUnsupported, invalid } from './status-error.ts';
 import { isReadyToGo, nextGeneration, subjectOf, timestamp } from './strategies.ts';
 import type { Target } from './strategies.ts';
+import type { Query } from './selection.ts';
 import type { Wanted } from './registry.ts';
 
 /** The pod after a binding, which is the only way to assign its node. */
@@ -83,15 +84,16 @@ export function scaledObject(target: Target, object: JsonObject, scale: JsonObje
   return nextGeneration(withValueAt(object, ['spec', 'replicas'], replicas));
 }
 
-/** The options in a DELETE's body or, for the grace period, its query. */
-export function deleteOptions(body: Json | undefined, graceInQuery: string | undefined): DeleteOptions {
+/** The options in a DELETE's body or in its query. */
+export function deleteOptions(body: Json | undefined, query: Query): DeleteOptions {
+  const graceInQuery = query.text('gracePeriodSeconds');
   if (body !== undefined && !isJsonObject(body)) throw badRequest('DeleteOptions must be an object');
   if (listAt(body, 'dryRun').length > 0) throw dryRunUnsupported();
   const grace = own(body, 'gracePeriodSeconds') ?? (graceInQuery === undefined ? undefined : Number(graceInQuery));
   if (grace !== undefined && !(typeof grace === 'number' && Number.isInteger(grace) && grace >= 0)) {
     throw badRequest('gracePeriodSeconds must be a non-negative integer');
   }
-  const policy = own(body, 'propagationPolicy');
+  const policy = own(body, 'propagationPolicy') ?? query.text('propagationPolicy');
   // The garbage collector deletes dependents after their owner is gone. It cannot orphan them or wait for them.
   if (policy === 'Orphan') throw badRequest('propagationPolicy Orphan is not supported');
   const [uid, resourceVersion] = [

@@ -18,9 +18,15 @@ interface Filter {
   readonly admits: (pod: Pod, candidate: Candidate) => boolean;
 }
 
+/** A cordon has the effect of this taint. */
+const CORDON: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
+
 const FILTERS: readonly Filter[] = [
   { reason: 'node(s) were not ready', admits: (_pod, { node }) => isReady(node) },
-  { reason: 'node(s) were unschedulable', admits: (_pod, { node }) => node.spec?.unschedulable !== true },
+  {
+    reason: 'node(s) were unschedulable',
+    admits: (pod, { node }) => node.spec?.unschedulable !== true || isTolerated(CORDON, pod),
+  },
   {
     reason: "node(s) didn't match the pod's node selector",
     admits: (pod, { node }) =>
@@ -29,10 +35,7 @@ const FILTERS: readonly Filter[] = [
   {
     reason: "node(s) had taints that the pod didn't tolerate",
     admits: (pod, { node }) =>
-      (node.spec?.taints ?? []).every(
-        (taint) =>
-          taint.effect === 'PreferNoSchedule' || (pod.spec.tolerations ?? []).some((one) => tolerates(one, taint)),
-      ),
+      (node.spec?.taints ?? []).every((taint) => taint.effect === 'PreferNoSchedule' || isTolerated(taint, pod)),
   },
   { reason: 'Too many pods', admits: (_pod, { node, pods }) => pods.length < allocatable(node, 'pods') },
   ...(['cpu', 'memory'] as const).map((name) => ({
@@ -90,6 +93,10 @@ function requested(pods: readonly Pod[], name: string, assumed: number): number 
   return pods
     .flatMap(({ spec }) => spec.containers)
     .reduce((sum, { resources }) => sum + (parseQuantity(resources?.requests?.[name] ?? '') ?? assumed), 0);
+}
+
+function isTolerated(taint: Taint, { spec }: Pod): boolean {
+  return (spec.tolerations ?? []).some((toleration) => tolerates(toleration, taint));
 }
 
 function tolerates({ key, operator = 'Equal', value, effect }: Toleration, taint: Taint): boolean {
