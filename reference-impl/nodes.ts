@@ -18,6 +18,14 @@ export async function runningContainers(
   return byNode.flatMap((containers, index) =>
     containers
       .filter(({ state }) => state.kind === 'running')
-      .map(({ id, config }) => ({ pod: config.podName, node: `node-${index + 1}`, id })),
+      .map(({ id, config: { podName: pod, podNamespace: namespace, name, image, env } }) => ({
+        pod,
+        node: `node-${index + 1}`,
+        id,
+        name,
+        namespace,
+        image,
+        env,
+      })),
   );
 }

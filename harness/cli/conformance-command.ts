@@ -76,7 +76,7 @@ export async function conformanceCommand(
   const loaded = specsInLevel(all, options.level);
   if (loaded.specs.length === 0 && all.specs.length > 0)
     return fail(io, { message: `every diagram is above the level ${options.level}`, hint: 'raise --level' });
-  const scenario = await loadScenario(options);
+  const scenario = await loadScenario(io, options);
   if (!('steps' in scenario)) return fail(io, scenario);
   const system = (await blockedOutput(loaded, options)) ?? (await chooseSystem(io, loaded, options));
   if (!('start' in system)) return fail(io, system);

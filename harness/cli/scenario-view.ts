@@ -105,9 +105,16 @@ const stepView = (step: Step): ScenarioView['steps'][number] => ({
   ...(step.do === 'fault' && { effect: describeFault(step) }),
 });
 
+/** The other values of a request mean nothing without their keys. */
+const REQUEST_WORDS = ['do', 'verb', 'resource', 'object'];
+
 const describeFields = (fields: object): string =>
   Object.entries(fields)
-    .map(([key, field]) => (typeof field === 'string' ? field : `${key}=${JSON.stringify(field)}`))
+    .map(([key, field]) =>
+      typeof field === 'string' && (!('verb' in fields) || REQUEST_WORDS.includes(key))
+        ? field
+        : `${key}=${JSON.stringify(field)}`,
+    )
     .filter((word) => !/=(\[\]|\{\})$/.test(word))
     .join(' ');
 

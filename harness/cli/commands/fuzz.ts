@@ -2,7 +2,7 @@ import { Option, type Command } from 'commander';
 import type { FaultOptions } from '../fuzz/faults/options.ts';
 import type { FuzzCommandOptions } from '../fuzz/setup.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
-import { addTargetOptions } from '../target/options.ts';
+import { addTargetOptions, levelOption } from '../target/options.ts';
 import { addCaptureOptions } from '../trace-sources/capture-options.ts';
 import { addReceiverOptions } from '../trace-sources/receiver-options.ts';
 import { examples, type Run } from './definition.ts';
@@ -20,7 +20,7 @@ export function addFuzzCommand(program: Command, run: Run): void {
   addConfigOptions(addSpecOptions(command))
     .option(
       '--runs <n>',
-      'scenarios, or runs with faults (default: 20; simulated: 400; with -- command, all single faults and 3 more runs; no limit with --time)',
+      'scenarios, or runs with faults (default: 20; simulated: 800; with -- command, all single faults and 3 more runs; no limit with --time)',
       count,
     )
     .option('--time <duration>', 'stop generating scenarios after this long', duration)
@@ -41,6 +41,7 @@ export function addFuzzCommand(program: Command, run: Run): void {
     .option('--max-inconclusive <percent>', 'share of inconclusive instances that still passes (default: 0)', percent)
     .option('--max-replicas <n>', 'largest replica count (default: 100; external cluster: 10)', integerBetween(0, 1000))
     .option('--max-nodes <n>', 'largest node count (default: 10)', integerBetween(1, 100))
+    .addOption(levelOption())
     .option('--no-faults', 'generate no faults, latencies or delivery choices')
     .option('--free', 'let watch notifications overtake replies')
     .option('--mutant <name...>', 'plant these bugs in the control plane')
@@ -92,7 +93,7 @@ async function runFuzz(io: Io, paths: readonly string[], flags: FuzzFlags): Prom
 const FAULT_OPTIONS =
   /^(?:calls|capture|proxy|sure|max(?:Capture|Batch)Mb|maxBodyKb|maxNestedCalls|faultHost|listen|tokenFile|tls\w+|corsOrigin|insecure)$/;
 const SCENARIO_OPTIONS =
-  /^(?:system|jobs|waitTimeout|max(?:Inconclusive|Replicas|Nodes)|faults|free|mutant|target|kubeconfig|context|namespace|(?:rolloutI|i)mage|trace|endpoint|header|timeUnit|verbose)$/;
+  /^(?:system|level|jobs|waitTimeout|max(?:Inconclusive|Replicas|Nodes)|faults|free|mutant|target|kubeconfig|context|namespace|(?:rolloutI|i)mage|trace|endpoint|header|timeUnit|verbose)$/;
 
 function addFaultOptions(command: Command): void {
   const group = command.optionsGroup();

@@ -16,6 +16,7 @@ import {
   type SystemUnderTest,
 } from '../../fuzzing/scenario-runner/index.ts';
 import { readText, type Problem } from '../files.ts';
+import { warnOfIgnoredKeys } from '../ignored-keys.ts';
 import { hasLostEvents } from '../input/conclude.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
@@ -49,15 +50,16 @@ export interface Run {
 }
 
 /** Reads the scenario of `--scenario`, or else that of the level. */
-export async function loadScenario({
-  level,
-  scenario: file = scenarioOfLevel(level),
-}: RunOptions): Promise<Scenario | Failure | Problem> {
+export async function loadScenario(
+  io: Io,
+  { level, scenario: file = scenarioOfLevel(level) }: RunOptions,
+): Promise<Scenario | Failure | Problem> {
   const text = await readText(file);
   if (typeof text !== 'string') return text;
   const scenario = readScenario(text);
   if (typeof scenario === 'string')
     return { message: `${file}: ${scenario}`, hint: 'see docs/kubernetes/scenarios.md' };
+  warnOfIgnoredKeys(io, file, text);
   const above = scenario.steps.findIndex((step) => !isStepInLevel(step, level));
   if (above >= 0)
     return {
@@ -119,7 +121,7 @@ export async function passesLevel(
   signal: AbortSignal,
 ): Promise<boolean> {
   const loaded = specsInLevel(all, options.level);
-  const [scenario, system] = [await loadScenario(options), await chooseSystem(io, loaded, options)];
+  const [scenario, system] = [await loadScenario(io, options), await chooseSystem(io, loaded, options)];
   if (!('steps' in scenario && 'start' in system)) return false;
   const run = await playScenario(system, scenario, options, signal);
   if (!('played' in run) || run.played.broken.length > 0 || hasErrors(run.played.diagnostics)) return false;

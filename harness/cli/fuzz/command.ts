@@ -20,13 +20,14 @@ import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { removeStaleReports } from '../gate/report-files.ts';
 import { writeOutput } from '../gate/write-output.ts';
 import { failedInvariant, maskedJson } from '../scenario-view.ts';
-import type { LoadedSpecs } from '../specs.ts';
+import { loadSpecs, type LoadedSpecs } from '../specs.ts';
 import { targetFiles } from '../target/options.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
+import { describeLevels, isInLevel } from './levels.ts';
 import { WorkerPool } from './pool.ts';
 import { createFuzzProgress } from './progress.ts';
 import { formatJson, readSavedFailures, readScenarioFile, saveFailure, writeOrThrow } from './saved-failures.ts';
-import { loadFuzzSpecs, replayCommand, toFuzzError, toFuzzOptions, type Invocation } from './setup.ts';
+import { replayCommand, specsOfLevel, toFuzzError, toFuzzOptions, type Invocation } from './setup.ts';
 import { failureHtml, failureReport, summaryHtml, summaryJunit } from './summary-files.ts';
 import { summaryText, type FailureSummary, type Summary } from './summary.ts';
 
@@ -41,7 +42,8 @@ interface Context {
 export async function fuzzCommand(io: Io, invocation: Invocation): Promise<number> {
   const { options } = invocation;
   await removeStaleReports([options.html, options.junit].filter((file) => file !== undefined));
-  const loaded = await loadFuzzSpecs(invocation);
+  const all = await loadSpecs(invocation.paths, options);
+  const loaded = specsOfLevel(all, options);
   if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   try {
     const search = await withCleanStdout(invocation, () => toFuzzOptions(io, loaded, options));
@@ -51,7 +53,10 @@ export async function fuzzCommand(io: Io, invocation: Invocation): Promise<numbe
     return await interruptible(async ({ signal, code }) => {
       const result = await withCleanStdout(invocation, () => runSearch(context, signal));
       if (signal.aborted) io.err('asdrawn: interrupted; the system was stopped\n');
-      return publish(context, result, code());
+      const { scenario } = result.failure ?? {};
+      const levels =
+        result.failure && (await describeLevels({ io, all, options, system: search.system, scenario }, signal));
+      return publish(context, { ...result, ...(levels !== undefined && { levels }) }, code());
     });
   } catch (error) {
     if (!(error instanceof FuzzError)) throw error;
@@ -89,11 +94,14 @@ async function checkOutputs({ options }: Invocation, { sources }: LoadedSpecs): 
 }
 
 async function readExamples({
+  io,
   invocation: { options },
   search: { system },
 }: Context): Promise<ReadonlyMap<string, unknown>> {
-  if (options.replay !== undefined) return new Map([[options.replay, await readScenarioFile(options.replay, system)]]);
-  return options.saved ? readSavedFailures(options.out, system) : new Map();
+  if (options.replay !== undefined)
+    return new Map([[options.replay, await readScenarioFile(io, options.replay, system)]]);
+  const saved = options.saved ? await readSavedFailures(io, options.out, system) : [];
+  return new Map([...saved].filter(([, scenario]) => isInLevel(scenario, options.level)));
 }
 
 async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzResult> {
@@ -142,7 +150,7 @@ async function withReplay(
 function heading(
   {
     invocation: {
-      options: { replay, time, seed },
+      options: { replay, time, seed, level },
     },
     search: { system },
   }: Context,
@@ -155,7 +163,7 @@ function heading(
     ...(time === undefined ? [] : [`${time / 1000} s`]),
   ];
   return [
-    `fuzz: ${limits.join(' or ')}, seed ${seed}, ${printable(system.name)}\n`,
+    `fuzz: ${limits.join(' or ')}, seed ${seed}, ${level === undefined ? '' : `level ${level}, `}${printable(system.name)}\n`,
     saved > 0 ? `saved failures that run first: ${saved}\n` : '',
     'external' in system
       ? 'external system: only API operations are generated, no faults, delays or node counts\n'
@@ -165,7 +173,7 @@ function heading(
 
 async function publish(
   context: Context,
-  { failure, ...result }: FuzzResult,
+  { failure, ...result }: FuzzResult & Pick<Summary, 'levels'>,
   interrupted: number | null,
 ): Promise<number> {
   const {

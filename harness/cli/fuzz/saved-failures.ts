@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { FuzzError, isCustomSystem, type FuzzOptions } from '../../fuzzing/scenario-search/index.ts';
 import { asError, readScenario } from '../../fuzzing/scenario-runner/index.ts';
 import { exists, readText, reasonOf, writeText } from '../files.ts';
+import { warnOfIgnoredKeys } from '../ignored-keys.ts';
+import type { Io } from '../io.ts';
 import { toFuzzError } from './setup.ts';
 
 type System = FuzzOptions['system'];
@@ -20,7 +22,7 @@ const folderOf = (out: string, { name }: System): string =>
   );
 
 /** The scenarios that failed in earlier searches, by file, in the order of the file names. */
-export async function readSavedFailures(out: string, system: System): Promise<ReadonlyMap<string, unknown>> {
+export async function readSavedFailures(io: Io, out: string, system: System): Promise<ReadonlyMap<string, unknown>> {
   const folder = folderOf(out, system);
   if (!(await exists(folder))) return new Map();
   const names = await readdir(folder).catch((error: unknown) => {
@@ -28,18 +30,19 @@ export async function readSavedFailures(out: string, system: System): Promise<Re
   });
   const scenarios = new Map<string, unknown>();
   for (const name of names.filter((one) => one.endsWith('.json')).sort())
-    scenarios.set(join(folder, name), await readScenarioFile(join(folder, name), system));
+    scenarios.set(join(folder, name), await readScenarioFile(io, join(folder, name), system));
   return scenarios;
 }
 
 /** Reads one saved scenario. Throws `FuzzError`. */
-export async function readScenarioFile(file: string, system: System): Promise<unknown> {
+export async function readScenarioFile(io: Io, file: string, system: System): Promise<unknown> {
   const text = await readText(file);
   if (typeof text !== 'string') throw toFuzzError(text);
   try {
     if (isCustomSystem(system)) return JSON.parse(text);
     const scenario = readScenario(text);
     if (typeof scenario === 'string') throw new Error(scenario);
+    warnOfIgnoredKeys(io, file, text);
     return scenario;
   } catch (error) {
     throw new FuzzError(`${file}: ${asError(error).message}`, 'correct this scenario file or delete it');

@@ -1,6 +1,7 @@
 import { assertSystem, FuzzError, isCustomSystem, type FuzzOptions } from '../../fuzzing/scenario-search/index.ts';
 import { importSystem } from '../../fuzzing/scenario-runner/index.ts';
 import { judgementFlags } from '../conformance-command.ts';
+import { specsInLevel } from '../conformance/levels.ts';
 import type { Problem } from '../files.ts';
 import type { Io } from '../io.ts';
 import { shellWord } from '../shell-word.ts';
@@ -37,8 +38,12 @@ export interface Invocation {
   readonly options: FuzzCommandOptions;
 }
 
-/** Loads the specs that the command line names. */
-export const loadFuzzSpecs = ({ paths, options }: Invocation): Promise<LoadedSpecs> => loadSpecs(paths, options);
+export const specsOfLevel = (all: LoadedSpecs, { level = 'kubernetes' }: FuzzCommandOptions): LoadedSpecs =>
+  specsInLevel(all, level);
+
+/** Loads the specs that the command line names, up to its level. */
+export const loadFuzzSpecs = async ({ paths, options }: Invocation): Promise<LoadedSpecs> =>
+  specsOfLevel(await loadSpecs(paths, options), options);
 
 /** Loads the system and translates the flags to library options. Throws `FuzzError`. */
 export async function toFuzzOptions(io: Io, { specs }: LoadedSpecs, options: FuzzCommandOptions): Promise<FuzzOptions> {
@@ -58,6 +63,7 @@ export async function toFuzzOptions(io: Io, { specs }: LoadedSpecs, options: Fuz
     replicasMax: options.maxReplicas,
     nodesMax: options.maxNodes,
     faults: options.faults,
+    level: options.level,
     start: {
       // A saved failure runs as a regression test with the current flags. Only `--replay` keeps the settings in its
       // file.
@@ -104,7 +110,7 @@ async function loadTarget(
 /** Ignoring a flag would make the run look like a test of something that it did not test. */
 function rejectUnusableFlags(
   system: FuzzOptions['system'],
-  { mutant, free, maxNodes, maxReplicas }: FuzzCommandOptions,
+  { mutant, free, maxNodes, maxReplicas, level }: FuzzCommandOptions,
 ): void {
   if (!isCustomSystem(system) && system.external !== true) return;
   const flags = {
@@ -112,6 +118,7 @@ function rejectUnusableFlags(
     '--free': free,
     '--max-nodes': maxNodes,
     '--max-replicas': isCustomSystem(system) ? maxReplicas : undefined,
+    '--level': isCustomSystem(system) ? level : undefined,
   };
   const [flag] = Object.entries(flags).find(([, value]) => value !== undefined) ?? [];
   if (flag !== undefined) throw new FuzzError(`${flag} does not apply to ${system.name}`, `remove ${flag}`);
@@ -119,10 +126,11 @@ function rejectUnusableFlags(
 
 /** The command line that runs a saved scenario again. */
 export function replayCommand(program: string, { paths, options }: Invocation, file: string): string {
-  const { system, waitTimeout, out } = options;
+  const { system, level, waitTimeout, out } = options;
   const words = [
     ...paths,
     ...(system === undefined ? [] : ['--system', system]),
+    ...(level === undefined ? [] : ['--level', level]),
     ...(waitTimeout === undefined ? [] : ['--wait-timeout', `${waitTimeout}ms`]),
     ...['--out', out, '--replay', file],
   ];

@@ -1,9 +1,11 @@
 import { dirname, relative, sep } from 'node:path';
 import type { Exploration, FuzzFinding, SpecExploration } from '../../fuzzing/scenario-search/index.ts';
+import { NOT_VARIED } from '../../fuzzing/scenario-runner/index.ts';
 import { element, escapeText, fuzzJunit, renderSummaryPage, testCase } from '../../report/index.ts';
 import type { ReportInput, SummaryTable } from '../../report/index.ts';
 import { requirementOf, scenarioView } from '../scenario-view.ts';
 import {
+  apiCoverage,
   conditionTotals,
   failingRun,
   failureLines,
@@ -27,7 +29,7 @@ export function summaryHtml(summary: Summary, file: string): string {
     title: `Fuzzing ${system}, seed ${seed}`,
     outcome,
     totals: totals(summary),
-    warnings: warningLines(summary),
+    warnings: [...warningLines(summary), ...(summary.levels === undefined ? [] : [summary.levels])],
     ...(failure && { failure: failureReport(failure) }),
     ...(failure !== undefined &&
       failure.verdicts.length > 0 && {
@@ -38,6 +40,7 @@ export function summaryHtml(summary: Summary, file: string): string {
       ...explored.specs.map(specTable),
       invariantTable(summary),
       ...(explored.conditions === undefined ? [] : [conditionTable(explored)]),
+      ...(explored.api === undefined ? [] : apiTables(explored)),
     ],
   });
 }
@@ -81,6 +84,23 @@ const conditionTable = (explored: Exploration): SummaryTable => ({
     .toSorted((a, b) => Math.sign(a.runs) - Math.sign(b.runs))
     .map(({ invariant, name, runs }) => [invariant, name, runs === 0 ? 'never reached' : String(runs)]),
 });
+
+const apiTables = (explored: Exploration): readonly SummaryTable[] => [
+  ...apiCoverage(explored).map(([title, note, unreached]) => ({
+    title: `API: ${title}`,
+    note,
+    isOpen: false,
+    headings: ['Never reached'],
+    rows: unreached.map((name) => [name]),
+  })),
+  {
+    title: 'API: never varied',
+    note: '',
+    isOpen: false,
+    headings: ['Name', 'Reason'],
+    rows: Object.entries(NOT_VARIED),
+  },
+];
 
 /** Whether none of the invariant's conditions of interest arose. */
 const isUntested = (name: string, { conditions }: Exploration): boolean =>

@@ -1,6 +1,7 @@
 import { counted } from '../../base/text/index.ts';
 import { printable } from '../../base/diagnostics/index.ts';
 import type { Exploration, FuzzFailure, FuzzResult, SpecExploration } from '../../fuzzing/scenario-search/index.ts';
+import { NOT_VARIED } from '../../fuzzing/scenario-runner/index.ts';
 import { causesText, notCheckedLines, scenarioCauses, specsText } from '../../report/index.ts';
 import { judgeRun, type FailedInvariant, type RunVerdict } from '../../checking/verdict/index.ts';
 import { maskedJson, scenarioLines } from '../scenario-view.ts';
@@ -16,6 +17,8 @@ export interface FailureSummary extends Omit<FuzzFailure, 'trace' | 'samples' | 
 /** The output of `--json`, and the source of the other formats. It has no times, so equal searches give equal output. */
 export interface Summary extends Omit<FuzzResult, 'failure'> {
   readonly exitCode: number;
+  /** After a failure of a control plane: which conformance levels pass, and what the next one needs. */
+  readonly levels?: string;
   readonly failure?: FailureSummary;
 }
 
@@ -28,9 +31,11 @@ export function summaryText(summary: Summary, options: FuzzCommandOptions, colou
   const lines = [
     ...(showsExplored ? ['explored:', ...indent([...ranges, ...explored.specs.map(specLine)])] : []),
     ...(showsExplored ? conditionLines(explored, verbose) : []),
+    ...(showsExplored ? apiLines(explored, verbose) : []),
     ...notCheckedLines(summary),
     `${summary.outcome}: ${totals(summary)}`,
     ...warningLines(summary),
+    ...(summary.levels === undefined ? [] : [summary.levels]),
     ...(failure === undefined ? [] : fileLines(failure)),
     ...Object.entries({ html, junit }).flatMap(([format, file]) => (file === undefined ? [] : [`${format}: ${file}`])),
   ];
@@ -129,11 +134,51 @@ export const conditionTotals = ({ conditions = [] }: Exploration): string =>
 function conditionLines(explored: Exploration, verbose: boolean): string[] {
   if (explored.conditions === undefined) return [];
   const unreached = explored.conditions.filter(({ runs }) => runs === 0);
-  const listed = verbose ? unreached : unreached.slice(0, UNREACHED_MAX);
+  const names = unreached.map(({ invariant, name }) => `${invariant}: ${name}`);
+  return unreachedLines(
+    `conditions of interest: ${conditionTotals(explored)}`,
+    names,
+    verbose ? Infinity : UNREACHED_MAX,
+  );
+}
+
+const API_KINDS = {
+  state: 'operation and state pairs',
+  wait: 'operations after each kind of waiting',
+  value: 'values of fields and options',
+} as const;
+
+/** For each kind of API goal: its title, how many were reached, and the names of the others. */
+export function apiCoverage({ api = [] }: Exploration): readonly (readonly [string, string, readonly string[]])[] {
+  return Object.entries(API_KINDS).flatMap(([kind, title]) => {
+    const goals = api.filter((goal) => goal.kind === kind);
+    const unreached = goals.filter(({ runs }) => runs === 0).map(({ name }) => name);
+    const reached = `${goals.length - unreached.length} of ${goals.length} reached`;
+    return goals.length === 0 ? [] : [[title, reached, unreached] as const];
+  });
+}
+
+const UNREACHED_API_MAX = 3;
+
+/** What the requests never reached, and what no request varies. */
+function apiLines(explored: Exploration, verbose: boolean): string[] {
+  if (explored.api === undefined) return [];
+  const unvaried = Object.entries(NOT_VARIED);
   return [
-    `conditions of interest: ${conditionTotals(explored)}${unreached.length === 0 ? '' : '; never reached:'}`,
-    ...indent(listed.map(({ invariant, name }) => `${invariant}: ${name}`)),
-    ...(listed.length < unreached.length ? [`  and ${unreached.length - listed.length} more (use --verbose)`] : []),
+    ...apiCoverage(explored).flatMap(([title, reached, names]) =>
+      unreachedLines(`${title}: ${reached}`, names, verbose ? Infinity : UNREACHED_API_MAX),
+    ),
+    ...(verbose
+      ? ['never varied:', ...indent(unvaried.map(([name, reason]) => `${name}: ${reason}`))]
+      : [`never varied: ${unvaried.map(([name]) => name).join(', ')}`]),
+  ];
+}
+
+function unreachedLines(heading: string, names: readonly string[], listedMax: number): string[] {
+  const more = names.length > listedMax ? [`and ${names.length - listedMax} more (use --verbose)`] : [];
+  return [
+    `${heading}${names.length === 0 ? '' : '; never reached:'}`,
+    ...indent([...names.slice(0, listedMax), ...more]),
   ];
 }
 

@@ -4,6 +4,8 @@ import type { BrokenInvariant, NotChecked } from './invariant-table.ts';
 import { checkState, hasEnded, isLive, nameOf, uncheckedInState, type Snapshot } from './invariants/index.ts';
 import { isInvariantInLevel, isKindInLevel, type Level } from './levels.ts';
 import { disruptionPatchOf, manifestOf, RELABELLED, TAINT, templatePatchOf } from './manifest.ts';
+import { hasRequests } from './requests/request-step.ts';
+import { RequestSession } from './requests/session.ts';
 import { TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { Kind, Scenario, Step } from './scenario.ts';
 import type { RunningSystem } from './types.ts';
@@ -19,10 +21,17 @@ export interface DriveOptions {
   readonly level?: Level | undefined;
 }
 
-/** The result of the steps. `stuck`: the system did not reach an awaited state. `refused`: its API rejected a request. */
+/**
+ * The result of the steps. `stuck`: the system did not reach an awaited state. `refused`: its API rejected a request.
+ * `invalid`: a step names an object that does not exist and that no step has created.
+ */
 export type Driven =
-  | { readonly kind: 'done'; readonly notChecked: readonly NotChecked[] }
-  | { readonly kind: 'stuck' | 'refused'; readonly step: number; readonly broken: readonly BrokenInvariant[] };
+  | { readonly kind: 'done'; readonly notChecked: readonly NotChecked[]; readonly covered?: readonly string[] }
+  | {
+      readonly kind: 'stuck' | 'refused' | 'invalid';
+      readonly step: number;
+      readonly broken: readonly BrokenInvariant[];
+    };
 
 const AWAIT_TIMEOUT_MS = 20_000;
 const VIRTUAL_AWAIT_TIMEOUT_MS = 600_000;
@@ -45,9 +54,55 @@ export async function drive(system: RunningSystem, { steps }: Scenario, options:
   const timeoutMs =
     options.awaitTimeoutMs ?? (system.simulation === undefined ? AWAIT_TIMEOUT_MS : VIRTUAL_AWAIT_TIMEOUT_MS);
   const driver = { ...options, system, client, timeoutMs };
+  return hasRequests(steps) ? driveRequests(driver, steps) : driveOperations(driver, steps);
+}
+
+const refusal = (error: unknown, step: number): Driven => {
+  if (!(error instanceof RejectedRequest)) throw error;
+  return { kind: 'refused', step, broken: [{ invariant: 'accepts-requests', message: error.message }] };
+};
+
+async function driveRequests(driver: Driver, steps: readonly Step[]): Promise<Driven> {
+  const session = new RequestSession(driver.system, driver.client, steps);
+  const check = (): Promise<readonly BrokenInvariant[]> => waitUntilValid(driver, () => session.check());
+  const take = async (step: Step, index: number): Promise<readonly BrokenInvariant[]> => {
+    if (index === 0) await session.start();
+    if (step.do === 'request') return session.send(step, index, driver.timeoutMs);
+    if (step.do !== 'settle' && step.do !== 'await') return perform(driver, step, []).then(() => []);
+    // A simulation goes on while it is read, so a heartbeat may have set something in motion.
+    const broken = await check().then((first) => (first.length > 0 && driver.system.simulation ? check() : first));
+    session.settle();
+    return broken;
+  };
+  for (const [index, step] of steps.entries())
+    try {
+      const broken = await take(step, index);
+      if (broken.length > 0) return { kind: 'stuck', step: index, broken };
+    } catch (error) {
+      return refusal(error, index);
+    }
+  return { kind: 'done', notChecked: [], covered: [...session.covered] };
+}
+
+/** Describes a step on an object that no earlier step has created, unless the cluster has that object anyway. */
+async function findUncreated(client: UserClient, step: Step, history: readonly Step[]): Promise<string | undefined> {
+  if (!('kind' in step) || (step.do === 'await' && step.pods === 0)) return undefined;
+  const created = history.filter((one) => one.do === 'create');
+  if (created.some((one) => (one.kind === step.kind && one.name === step.name) || one.app === step.name))
+    return undefined;
+  if ((await client.exchange('GET', client.path(step.kind, step.name))).status !== 404) return undefined;
+  const names = [...new Set(created.map(({ kind, name }) => `${kind} ${name}`))].join(', ') || 'nothing';
+  return `${step.do} names the ${step.kind} ${step.name}, which was never created; the earlier steps create ${names}`;
+}
+
+async function driveOperations(driver: Driver, steps: readonly Step[]): Promise<Driven> {
+  const { client, level } = driver;
   let settled: { readonly history: readonly Step[]; readonly snapshot: Snapshot } | undefined;
   for (const [index, step] of steps.entries()) {
     const history = steps.slice(0, index + 1);
+    const message = await findUncreated(client, step, history);
+    if (message !== undefined)
+      return { kind: 'invalid', step: index, broken: [{ invariant: 'accepts-requests', message }] };
     try {
       if (step.do !== 'await' && step.do !== 'settle') {
         await perform(driver, step, history);
@@ -58,14 +113,11 @@ export async function drive(system: RunningSystem, { steps }: Scenario, options:
         if (step.do === 'await') return checkPodCount(client, step);
         const snapshot = await readCluster(driver, history, index === steps.length - 1);
         settled = { history, snapshot: { ...snapshot, earlierPods: earlier } };
-        return checkState(history, settled.snapshot).filter(({ invariant }) =>
-          isInvariantInLevel(invariant, options.level),
-        );
+        return checkState(history, settled.snapshot).filter(({ invariant }) => isInvariantInLevel(invariant, level));
       });
       if (broken.length > 0) return { kind: 'stuck', step: index, broken };
     } catch (error) {
-      if (!(error instanceof RejectedRequest)) throw error;
-      return { kind: 'refused', step: index, broken: [{ invariant: 'accepts-requests', message: error.message }] };
+      return refusal(error, index);
     }
   }
   return { kind: 'done', notChecked: settled === undefined ? [] : uncheckedInState(settled.history, settled.snapshot) };
@@ -126,6 +178,8 @@ async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history
       return wait(driver, step.ms);
     case 'fault':
       return system.simulation?.inject(step);
+    case 'request':
+      throw new Error('a scenario with request steps is driven by driveRequests');
   }
 }
 

@@ -8,6 +8,11 @@ export type FieldRules = Readonly<Record<string, FieldRule>>;
 export const STRING: FieldRule = ['a string', (value) => typeof value === 'string'];
 export const FUNCTION: FieldRule = ['a function', (value) => typeof value === 'function'];
 
+export const oneOfRule = (allowed: readonly unknown[]): FieldRule => [
+  `one of ${allowed.map((one) => (one === '' ? '""' : String(one))).join(', ')}`,
+  (value) => allowed.includes(value),
+];
+
 /** The shape of a `SystemUnderTest`. */
 export const CONTROL_PLANE: FieldRules = { name: STRING, start: FUNCTION };
 

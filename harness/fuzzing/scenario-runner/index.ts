@@ -2,7 +2,9 @@ export type * from './types.ts';
 export {
   DISRUPTIONS,
   PLAIN_START,
+  ignoredKeys,
   readScenario,
+  SETTING_NAMES,
   STEPS_MAX,
   TOLERATION_NAMES,
   type CreateStep,
@@ -11,6 +13,7 @@ export {
   type Scenario,
   type Step,
 } from './scenario.ts';
+export * from './requests/index.ts';
 export { probeApi } from './api-probe.ts';
 export { checkRecording, hasScenarioEvents, namespaceOf, type InvariantResults } from './recording.ts';
 export { drive } from './drive.ts';
@@ -29,7 +32,7 @@ export {
 export { INVARIANT_TABLE, INVARIANTS, type BrokenInvariant, type NotChecked } from './invariant-table.ts';
 export { desiredState } from './desired-state.ts';
 export { CustomPlayer, type PlayableSystem, type PlayContext } from './custom-player.ts';
-export { CONTROL_PLANE, findInvalid, FUNCTION, optional, STRING, type FieldRules } from './field-rules.ts';
+export { CONTROL_PLANE, findInvalid, FUNCTION, oneOfRule, optional, STRING, type FieldRules } from './field-rules.ts';
 export { fieldAt } from './field-at.ts';
 export { checkHistory, CONDITIONS, type Condition } from './invariants/index.ts';
 export { attributeCause, AttributeSurvey, specName, uncheckedParts } from './recorded-attributes.ts';

@@ -1,13 +1,14 @@
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { fetchTrace, type Trace } from '../../traces/trace/index.ts';
 import { probeApi } from './api-probe.ts';
-import { drive } from './drive.ts';
+import { drive, type Driven } from './drive.ts';
 import type { Fault } from './faults.ts';
 import { INVARIANTS, type InvariantName, type NotChecked } from './invariant-table.ts';
 import { busyLoops, checkHistory, conditionsIn, isHistoryInvariant, readHistory } from './invariants/index.ts';
 import { checksInLevel, isInvariantInLevel, type Level } from './levels.ts';
 import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { InvariantResults } from './recording.ts';
+import { brokenInTrace, hasRequests } from './requests/index.ts';
 import { needsSimulation, type Scenario } from './scenario.ts';
 import { watchUncaughtErrors } from './uncaught-errors.ts';
 import type { RunningSystem, SystemUnderTest } from './types.ts';
@@ -21,6 +22,8 @@ export type Played =
       /** Why the system did not reach an awaited state. */
       readonly stuck: string | null;
       readonly firedFaults: readonly Fault[];
+      /** Only for a scenario of requests: the names of the `API_GOALS` that it reached. */
+      readonly covered?: readonly string[];
     })
   | {
       readonly kind: 'failed';
@@ -49,8 +52,8 @@ export async function play(system: SystemUnderTest, scenario: Scenario, options:
   if (needsSimulation(scenario) && system.simulated !== true)
     return {
       kind: 'failed',
-      message: `"${scenario.name}" has faults, cordons, latencies or delivery choices, which ${system.name} does not support`,
-      hint: 'run it on a simulated system, or remove the `fault`, `cordon` and `uncordon` steps, `latencyMs` and `choices`',
+      message: `"${scenario.name}" has faults, cordons, requests, latencies or delivery choices, which ${system.name} does not support`,
+      hint: 'run it on a simulated system, or remove the `fault`, `cordon`, `uncordon` and `request` steps, `latencyMs` and `choices`',
     };
   const timeouts: Timeouts = { ...TIMEOUTS, ...options.timeouts };
   const uncaught = watchUncaughtErrors(options.errorSource ?? process);
@@ -155,7 +158,7 @@ async function driveAndReadTrace(
   const { timeouts, signal, level } = options;
   try {
     const driven = await drive(running, scenario, options);
-    if (driven.kind === 'refused' && options.areStepsValid !== true)
+    if (driven.kind === 'invalid' || (driven.kind === 'refused' && options.areStepsValid !== true))
       return {
         kind: 'failed',
         message: `step ${driven.step + 1} of "${scenario.name}": ${messageOf(driven)}`,
@@ -165,6 +168,7 @@ async function driveAndReadTrace(
     await within(timeouts.finishMs, 'finish()', () => running.finish(), signal);
     const { value: trace, diagnostics } = await (running.readTrace?.(signal) ??
       fetchTrace(running.traceUrl, { signal }));
+    if (hasRequests(scenario.steps)) return { ...resultOfRequests(running, scenario, driven, trace), diagnostics };
     const stuck = driven.kind === 'done' ? null : driven;
     const writes = readHistory(scenario.steps, trace);
     const history = checkHistory(scenario.steps, trace, writes);
@@ -218,6 +222,22 @@ async function driveAndReadTrace(
       isDuringSteps: true,
     };
   }
+}
+
+/** A scenario of requests has a model of its own, and reports what it covered instead of conditions of interest. */
+function resultOfRequests({ simulation }: RunningSystem, { steps }: Scenario, driven: Driven, trace: Trace) {
+  const { broken = [], covered = [] } = { broken: undefined, covered: undefined, ...driven };
+  return {
+    kind: 'played',
+    trace,
+    stuck: null,
+    broken: [...brokenInTrace(steps, trace), ...busyLoops(trace), ...broken],
+    notChecked: [],
+    held: [],
+    reached: [],
+    covered,
+    firedFaults: simulation?.firedFaults() ?? [],
+  } as const;
 }
 
 const START_HINT = 'start() must return {apiUrl, traceUrl, pause, resume, finish, stop}; see the RunningSystem type';

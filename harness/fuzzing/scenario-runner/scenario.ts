@@ -1,5 +1,8 @@
+import { editDistance } from '../../base/diagnostics/index.ts';
 import { CHANNELS, COMPONENTS, REQUEST_FAILURES, type Fault } from './faults.ts';
-import { findInvalid, optional, type FieldRule, type FieldRules } from './field-rules.ts';
+import { fieldAt } from './field-at.ts';
+import { findInvalid, oneOfRule as oneOf, optional, type FieldRule, type FieldRules } from './field-rules.ts';
+import { hasRequests, requestRules, type RequestStep } from './requests/request-step.ts';
 import type { StartOptions } from './types.ts';
 
 export type Kind = 'pod' | 'replicaset' | 'deployment';
@@ -46,6 +49,7 @@ export interface CreateStep extends Settings {
 /** One step of a scenario. Plain data, so that a scenario can be saved and replayed. */
 export type Step =
   | CreateStep
+  | RequestStep
   | {
       readonly do: 'scale';
       readonly kind: 'replicaset' | 'deployment';
@@ -133,7 +137,50 @@ export function readScenario(text: string): Scenario | string {
     if (typeof step === 'string') return `steps[${index}]: ${step}`;
     read.push(step);
   }
+  const mixed = hasRequests(read) ? read.findIndex((step) => 'kind' in step || step.do.endsWith('cordon')) : -1;
+  if (mixed >= 0) return `steps[${mixed}]: a scenario with request steps must make all its changes with them`;
   return { name, start, steps: read, ...(probesApi && { probesApi }) };
+}
+
+/** One warning for each key of a step that has no effect. `text` is a scenario that `readScenario` accepts. */
+export function ignoredKeys(text: string): readonly string[] {
+  const steps = fieldAt(JSON.parse(text), 'steps');
+  return (Array.isArray(steps) ? steps : []).filter(isRecord).flatMap((step, index) => {
+    const known = keysOf(step);
+    return Object.keys(step)
+      .filter((key) => !known.includes(key))
+      .map((key) => `steps[${index}]: unknown key "${key}" has no effect; this step takes ${known.join(', ')}`);
+  });
+}
+
+const formOf = ({ do: verb }: Record<string, unknown>): StepForm | undefined =>
+  Object.entries(STEP_FORMS).find(([name]) => name === verb)?.[1];
+
+function rulesOf(step: Record<string, unknown>): FieldRules {
+  const { fields = {} } = formOf(step) ?? {};
+  return typeof fields === 'function' ? fields(step) : fields;
+}
+
+function keysOf(step: Record<string, unknown>): readonly string[] {
+  const { kinds, flags = [] } = formOf(step) ?? {};
+  return ['do', ...(kinds ? ['kind', 'name'] : []), ...Object.keys(rulesOf(step)), ...flags];
+}
+
+/**
+ * Describes an unknown key that changes what the step means: a misspelling of a key that the step lacks, or any key of a
+ * request. Others, such as a comment, only get a warning, because scenarios that were saved with them must still run.
+ */
+function findWrongKey(step: Record<string, unknown>): string | undefined {
+  const known = keysOf(step);
+  const meantBy = (key: string): string | undefined =>
+    known.find(
+      (one) => !(one in step) && editDistance(one.toLowerCase(), key.toLowerCase()) <= Math.min(2, one.length / 5),
+    );
+  const unknown = Object.keys(step).filter((key) => !known.includes(key));
+  const key = unknown.find((one) => step['do'] === 'request' || meantBy(one) !== undefined);
+  if (key === undefined) return undefined;
+  const meant = meantBy(key);
+  return `unknown key "${key}"; ${meant === undefined ? `this step takes ${known.join(', ')}` : `did you mean "${meant}"?`}`;
 }
 
 function readStart(value: unknown): StartOptions | string {
@@ -147,18 +194,17 @@ function readStart(value: unknown): StartOptions | string {
 
 function readStep(value: unknown): Step | string {
   if (!isRecord(value)) return 'a step is an object {do, …}';
-  const flag = ['force', 'restart', 'taint', 'unschedulable'].find((key) => typeof (value[key] ?? false) !== 'boolean');
-  if (flag !== undefined) return `${flag}: expected true or false`;
-  const [verb, form] = Object.entries(STEP_FORMS).find(([name]) => name === value['do']) ?? [];
+  const [verb, form] = [String(value['do']), formOf(value)];
   if (form === undefined) return `do: expected one of ${Object.keys(STEP_FORMS).join(', ')}`;
-  const { kinds, fields = {}, flags = [] } = form;
+  const { kinds, flags = [] } = form;
   const { kind, name } = value;
+  const flag = flags.find((key) => typeof (value[key] ?? false) !== 'boolean');
+  if (flag !== undefined) return `${flag}: expected true or false`;
   if (kinds?.some((one) => one === kind && isText(name)) === false)
     return `${verb} needs kind (${kinds.join(', ')}) and name`;
   if (verb === 'delete' && value['force'] === true && kind !== 'pod')
     return 'force: only a pod can be deleted by force';
-  const rules = typeof fields === 'function' ? fields(value) : fields;
-  const read = readFields({ skip: 0, ...value }, rules);
+  const read = findWrongKey(value) ?? readFields({ skip: 0, ...value }, rulesOf(value));
   if (typeof read === 'string') return read;
   const setFlags = Object.fromEntries(flags.filter((key) => value[key] === true).map((key) => [key, true]));
   // The form of this step has validated every field.
@@ -175,10 +221,6 @@ function readFields(value: Record<string, unknown>, rules: FieldRules): object |
 const count = (min: number, max: number): FieldRule => [
   `an integer from ${min} to ${max}`,
   (value) => isCount(value, min, max),
-];
-const oneOf = (allowed: readonly unknown[]): FieldRule => [
-  `one of ${allowed.join(', ')}`,
-  (value) => allowed.includes(value),
 ];
 const nameOf = (what: string): FieldRule => [`the name of ${what}`, (value) => isText(value)];
 const listOf = (what: string, [, isValid]: FieldRule): FieldRule => [
@@ -224,6 +266,9 @@ const SETTINGS: Readonly<Record<keyof Settings, readonly [FieldRule, Kind?]>> = 
   minReadySeconds: [count(0, 60), 'deployment'],
   revisionHistoryLimit: [count(0, 100), 'deployment'],
 };
+
+/** The keys of a `create` step that have a default. */
+export const SETTING_NAMES = Object.keys(SETTINGS);
 
 function createFields({ kind }: Record<string, unknown>): FieldRules {
   const settings = Object.entries(SETTINGS).map(([key, [rule, only]]): [string, FieldRule] => {
@@ -284,12 +329,15 @@ const STEP_FORMS: Readonly<Record<Step['do'], StepForm>> = {
   await: { kinds: KINDS, fields: { pods: PODS, running: PODS } },
   settle: {},
   fault: { fields: faultFields },
+  request: { fields: (step) => requestRules(step, nameOf('an object')), flags: ['member', 'elsewhere'] },
 };
 
-/** Whether the scenario has faults, latencies or delivery choices, or changes nodes. Only a simulation supports those. */
+/** Whether the scenario has faults, latencies or delivery choices, changes nodes or has `request` steps. Only a simulation supports those. */
 export function needsSimulation({ start: { latencyMs = {}, choices = [] }, steps }: Scenario): boolean {
   return (
-    Object.keys(latencyMs).length + choices.length > 0 || steps.some((step) => step.do === 'fault' || 'node' in step)
+    Object.keys(latencyMs).length + choices.length > 0 ||
+    hasRequests(steps) ||
+    steps.some((step) => step.do === 'fault' || 'node' in step)
   );
 }
 

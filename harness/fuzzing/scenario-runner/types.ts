@@ -78,6 +78,11 @@ export interface RunningContainer {
   readonly node: string;
   /** The runtime's ID, which the pod's status must report. */
   readonly id?: string;
+  /** The container's name. With it, `request` steps also compare the other fields with the pod's spec. */
+  readonly name?: string;
+  readonly namespace?: string;
+  readonly image?: string;
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 /** Controls a simulated system. Its time passes only during requests and during these calls. */

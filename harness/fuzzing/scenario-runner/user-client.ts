@@ -44,11 +44,11 @@ export class UserClient {
   }
 
   /** The path of an object, or of its collection. */
-  path(kind: Kind | 'node', name?: string): string {
+  path(kind: Kind | 'node', name?: string, namespace = this.namespace): string {
     const collection =
       kind === 'node'
         ? '/api/v1/nodes'
-        : `/${kind === 'pod' ? 'api' : 'apis/apps'}/v1/namespaces/${this.namespace}/${kind}s`;
+        : `/${kind === 'pod' ? 'api' : 'apis/apps'}/v1/namespaces/${namespace}/${kind}s`;
     return name === undefined ? collection : `${collection}/${encodeURIComponent(name)}`;
   }
 

@@ -112,7 +112,7 @@ export function plainScenario(space: ScenarioSpace, seed: number): Scenario {
   };
 }
 
-function anyStart({ nodesMax, hasDelays, hasFaults }: ScenarioSpace): fc.Arbitrary<StartOptions> {
+export function anyStart({ nodesMax, hasDelays, hasFaults }: ScenarioSpace): fc.Arbitrary<StartOptions> {
   const delays = fc.oneof(fc.constant([]), fc.array(fc.nat(20), { maxLength: hasDelays ? 5 : 0 }));
   return fc
     .record({

@@ -1,5 +1,5 @@
 import type { Contract } from '../../diagrams/contract/index.ts';
-import { specName, type Condition } from '../scenario-runner/index.ts';
+import { specName, type ApiGoal, type Condition } from '../scenario-runner/index.ts';
 import type { ChoiceCoverage, SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Exploration, FuzzRun, Sample, SpecExploration } from './types.ts';
 
@@ -15,23 +15,26 @@ export class ExplorationCounter {
   readonly #counts = new Map<string, Map<string, number>>();
   readonly #totals = { runs: 0, events: 0, vacuousRuns: 0 };
   readonly #conditions: ReadonlyMap<string, Condition & { runs: number }>;
+  readonly #api: ReadonlyMap<string, ApiGoal & { runs: number }>;
   #specs: readonly SpecExploration[];
   #firstVacuous: Exploration['firstVacuous'];
   #firstInconclusive: Exploration['firstInconclusive'];
 
-  constructor(contracts: readonly Contract[], conditions: readonly Condition[] = []) {
+  constructor(contracts: readonly Contract[], conditions: readonly Condition[] = [], api: readonly ApiGoal[] = []) {
+    this.#api = new Map(api.map((goal) => [goal.name, { ...goal, runs: 0 }]));
     this.#conditions = new Map(conditions.map((condition) => [conditionKey(condition), { ...condition, runs: 0 }]));
     this.#contracts = contracts;
     this.#specs = contracts.map(({ spec }) => ({ name: specName(spec), instances: 0, inconclusive: 0, paths: [] }));
   }
 
   /** Returns the names of the conditions and paths that this run reached. */
-  add({ scenario, verdicts, findings, samples, reached: conditions = [] }: FuzzRun): readonly string[] {
+  add({ scenario, verdicts, findings, samples, reached: conditions = [], covered }: FuzzRun): readonly string[] {
     const reached = goalsAmong(conditions);
     for (const total of conditions.flatMap((one) => this.#conditions.get(conditionKey(one)) ?? [])) total.runs++;
+    for (const total of (covered ?? []).flatMap((name) => this.#api.get(name) ?? [])) total.runs++;
     this.#totals.runs++;
     this.#totals.events += Math.max(0, ...verdicts.map(({ counts }) => counts.events));
-    if (findings.length === 0 && verdicts.every(({ outcome }) => outcome === 'vacuous')) {
+    if (findings.length === 0 && covered === undefined && verdicts.every(({ outcome }) => outcome === 'vacuous')) {
       this.#totals.vacuousRuns++;
       this.#firstVacuous ??= { scenario };
     }
@@ -69,6 +72,7 @@ export class ExplorationCounter {
       counts: Object.fromEntries([...this.#counts].map(([name, values]) => [name, Object.fromEntries(values)])),
       specs,
       ...(conditions.length > 0 && { conditions }),
+      ...(this.#api.size > 0 && { api: [...this.#api.values()] }),
     };
   }
 

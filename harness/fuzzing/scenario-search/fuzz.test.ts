@@ -222,7 +222,7 @@ describe('control plane scenarios', () => {
       return target.generate(index, theme) as Scenario;
     });
   const replicasOf = (scenarios: Scenario[]) =>
-    scenarios.flatMap(({ steps }) => steps.flatMap((step) => ('replicas' in step ? [step.replicas] : [])));
+    scenarios.flatMap(({ steps }) => steps.flatMap((step) => ('replicas' in step ? [Number(step.replicas)] : [])));
 
   test('are valid and mostly small, and have every operation and fault', () => {
     const scenarios = sample(targetOf({ simulated: true }), 400);

@@ -1,4 +1,4 @@
-import { asError, type NotChecked } from '../scenario-runner/index.ts';
+import { asError, isDiagramInLevel, type NotChecked } from '../scenario-runner/index.ts';
 import { worstOf, type Outcome } from '../../checking/verdict/index.ts';
 import { isCustomSystem } from './custom-target.ts';
 import { ExplorationCounter, goalsAmong } from './exploration.ts';
@@ -21,13 +21,13 @@ export interface Executor {
 }
 
 export const DEFAULT_RUNS = 20;
-/** A simulated run is fast, and this many reach every condition of interest. */
-const SIMULATED_RUNS = 400;
+/** A simulated run is fast, and this many reach every condition of interest, and every operation in every state. */
+const SIMULATED_RUNS = 800;
 
 /** How many scenarios a search generates, unless it ends early. */
-export function runCount({ runs, timeMs, system }: FuzzOptions): number {
+export function runCount({ runs, timeMs, system, level = 'kubernetes' }: FuzzOptions): number {
   if (runs !== undefined || timeMs !== undefined) return runs ?? Infinity;
-  return !isCustomSystem(system) && system.simulated === true ? SIMULATED_RUNS : DEFAULT_RUNS;
+  return !isCustomSystem(system) && system.simulated === true && level === 'kubernetes' ? SIMULATED_RUNS : DEFAULT_RUNS;
 }
 
 /**
@@ -38,7 +38,8 @@ export async function fuzz<Scenario = unknown>(options: FuzzOptions<Scenario>): 
   // The search treats scenarios as opaque JSON, and returns only those that the arbitrary or `examples` supplied.
   const untyped = options as FuzzOptions;
   validateOptions(untyped);
-  return (await fuzzWith(untyped)) as FuzzResult<Scenario>;
+  const contracts = untyped.contracts.filter(({ spec }) => isDiagramInLevel(spec, untyped.level ?? 'kubernetes'));
+  return (await fuzzWith({ ...untyped, contracts })) as FuzzResult<Scenario>;
 }
 
 /** Like `fuzz`, on a pool of workers. Results are read in the order of the scenarios, so the pool's size does not affect them. */
@@ -46,7 +47,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
   const { contracts, system, seed = 1 } = options;
   const target = createTarget(options);
   const executor = pool ?? { lookahead: 1, run: (scenario) => runScenario(target, contracts, scenario) };
-  const counter = new ExplorationCounter(contracts, target.conditions);
+  const counter = new ExplorationCounter(contracts, target.conditions, target.apiGoals);
   const steering = new Steering(target.themes ?? [], goalsAmong(target.conditions));
   const deadline = performance.now() + (options.timeMs ?? Infinity);
   const isTimeUp = (): boolean => performance.now() >= deadline;
@@ -61,7 +62,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
       isTimeUp,
     )) {
       const reached = counter.add(run);
-      if (candidate.seed !== undefined) steering.add(candidate, candidate.seed, reached);
+      if (candidate.seed !== undefined && run.covered === undefined) steering.add(candidate, candidate.seed, reached);
       for (const check of run.notChecked ?? []) notChecked.set(check.name, check);
       await options.onRun?.(run, 'search');
       if (run.findings.length === 0) continue;
@@ -121,7 +122,38 @@ function* candidates(
   const { examples = [], seed = 1, signal } = options;
   const count = runCount(options);
   for (const scenario of examples) yield { scenario };
-  for (let index = 0; index < count && !isTimeUp() && signal?.aborted !== true; index++) {
+  const all = inTurn(steered(target, steering, seed), swept(target, seed));
+  for (let generated = 0; generated < count && !isTimeUp() && signal?.aborted !== true;) {
+    const { value } = all.next();
+    if (value !== DRAIN) generated++;
+    yield value;
+  }
+}
+
+type Candidates = Generator<Candidate | typeof DRAIN, never>;
+
+/** Follows each steered candidate with one of the sweeps, if there are any. */
+function* inTurn(first: Candidates, second: Iterator<Candidate, undefined>): Candidates {
+  for (;;) {
+    const { value } = first.next();
+    yield value;
+    const other = value === DRAIN ? undefined : second.next().value;
+    if (other !== undefined) yield other;
+  }
+}
+
+/** Takes all sweeps in a random order, and then again, so that a short search has a fair sample. */
+function* swept(target: Target, seed: number): Generator<Candidate, undefined> {
+  const { sweeps = [] } = target;
+  for (let first = 0; sweeps.length > 0; first += sweeps.length) {
+    const round = sweeps.map((theme, index) => ({ theme, seed: scramble(scramble(~seed) + first + index) }));
+    for (const one of round.sort((a, b) => a.seed - b.seed))
+      yield { ...one, scenario: target.generate(one.seed, one.theme) };
+  }
+}
+
+function* steered(target: Target, steering: Steering, seed: number): Candidates {
+  for (let index = 0; ; index++) {
     const own = scramble(scramble(seed) + index);
     if (target.themes !== undefined && index > 0 && index % STEERING_PERIOD === 0) {
       yield DRAIN;

@@ -26,6 +26,7 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
     broken,
     notChecked = [],
     reached,
+    covered,
     skipped,
     unrecorded = [],
     samples,
@@ -52,7 +53,17 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
     ...(events && { events }),
   }));
   const findings = allFindings(verdicts, invariants);
-  return { scenario, trace, isComplete, verdicts, findings, notChecked, samples, ...(reached && { reached }) };
+  return {
+    scenario,
+    trace,
+    isComplete,
+    verdicts,
+    findings,
+    notChecked,
+    samples,
+    ...(reached && { reached }),
+    ...(covered && { covered }),
+  };
 }
 
 /** The same run with full explanations in its verdicts. */

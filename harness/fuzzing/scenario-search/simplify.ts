@@ -1,4 +1,11 @@
-import type { Scenario, StartOptions, Step } from '../scenario-runner/index.ts';
+import {
+  FIELDS,
+  OPTIONS,
+  SETTING_NAMES,
+  type Scenario,
+  type StartOptions,
+  type Step,
+} from '../scenario-runner/index.ts';
 
 /**
  * Every scenario that is one change simpler, most promising first. This includes the removal of each single operation, fault,
@@ -11,9 +18,13 @@ export function* simplerScenarios(scenario: Scenario): Generator<Scenario> {
   const [body, last] = [steps.slice(0, -1), steps.slice(-1)];
   yield { ...scenario, start: { nodes, dispatch, mutants, replyDelaysMs: [], watchDelaysMs: [] } };
   yield { ...scenario, steps: steps.filter((step) => step.do !== 'fault') };
-  for (const shorter of shorterLists(body)) yield { ...scenario, steps: [...withoutDangling(shorter), ...last] };
+  for (const shorter of shorterLists(body))
+    if (isResumedInTime(shorter) || !isResumedInTime(body))
+      yield { ...scenario, steps: [...withoutDangling(shorter), ...last] };
   for (const [index, step] of steps.entries())
-    for (const simpler of simplerSteps(step)) yield { ...scenario, steps: steps.with(index, simpler) };
+    for (const simpler of simplerSteps(step))
+      if (isResumedInTime(steps.with(index, simpler)) || !isResumedInTime(steps))
+        yield { ...scenario, steps: steps.with(index, simpler) };
   for (const simpler of simplerStarts(start)) yield { ...scenario, start: { ...start, ...simpler } };
 }
 
@@ -22,10 +33,19 @@ export function sizeOf({ start, steps }: Scenario): { readonly operations: numbe
   const { replyDelaysMs, watchDelaysMs, latencyMs = {}, choices = [] } = start;
   const timings = [...replyDelaysMs, ...watchDelaysMs, ...Object.values(latencyMs), ...choices];
   return {
-    operations: steps.filter((step) => ('kind' in step && step.do !== 'await') || 'node' in step).length,
+    operations: steps.filter((step) => ('kind' in step && step.do !== 'await') || 'node' in step || 'verb' in step)
+      .length,
     disturbances: timings.length + steps.filter((step) => step.do === 'fault').length,
   };
 }
+
+/** Whether each paused component is resumed before the cluster must settle. */
+const isResumedInTime = (steps: readonly Step[]): boolean =>
+  steps.every(
+    (step, index) =>
+      step.do !== 'pause' ||
+      steps.slice(index).find((one) => one.do === 'resume' || one.do === 'settle')?.do === 'resume',
+  );
 
 /** Removing a `create` step also removes the steps on that object. Removing a `delete` step removes the next `create`. */
 function withoutDangling(steps: readonly Step[]): readonly Step[] {
@@ -58,22 +78,8 @@ function smallerNumbers(value: number, min = 0): readonly number[] {
  * The fields that can be removed in favor of their default. No default is 0, so `maxSurge` and `maxUnavailable` stay
  * valid.
  */
-const OPTIONAL_FIELDS = [
-  'cpu',
-  'memoryGi',
-  'toleration',
-  'graceSeconds',
-  'nodeSelector',
-  'unschedulable',
-  'restartPolicy',
-  'strategy',
-  'maxSurge',
-  'maxUnavailable',
-  'minReadySeconds',
-  'revisionHistoryLimit',
-  'times',
-  'code',
-];
+const OPTIONAL_FIELDS = [...SETTING_NAMES.filter((name) => name !== 'app'), 'times', 'code'];
+const REQUEST_FIELDS = Object.keys({ ...FIELDS, ...OPTIONS });
 
 /** The cast is safe because the field is optional. */
 const without = (step: Step, field: string): Step =>
@@ -83,7 +89,7 @@ function* simplerSteps(step: Step): Generator<Step> {
   if (step.do === 'create' || step.do === 'scale')
     for (const replicas of smallerNumbers(step.replicas ?? 0)) yield { ...step, replicas };
   if ('skip' in step) for (const skip of smallerNumbers(step.skip)) yield { ...step, skip };
-  for (const key of OPTIONAL_FIELDS) if (key in step) yield without(step, key);
+  for (const key of step.do === 'request' ? REQUEST_FIELDS : OPTIONAL_FIELDS) if (key in step) yield without(step, key);
   if ('times' in step) for (const times of smallerNumbers(step.times, 2)) yield { ...step, times };
   // A scenario that does not depend on exact timing is easier to read and to shrink further.
   if (step.do === 'wait') yield { do: 'settle' };

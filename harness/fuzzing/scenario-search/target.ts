@@ -1,6 +1,6 @@
 import type { Contract } from '../../diagrams/contract/index.ts';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
-import type { BrokenInvariant, Condition } from '../scenario-runner/index.ts';
+import type { ApiGoal, BrokenInvariant, Condition } from '../scenario-runner/index.ts';
 import type { Recipe } from './steering.ts';
 import type { FuzzRun } from './types.ts';
 
@@ -41,6 +41,10 @@ export interface Target {
   readonly isDeterministic: boolean;
   /** The kinds of scenario among which the search may choose. */
   readonly themes?: readonly string[];
+  /** Themes that take every second run, each in its turn, whatever the runs reach. */
+  readonly sweeps?: readonly string[];
+  /** What the sweeps try to reach. */
+  readonly apiGoals?: readonly ApiGoal[];
   /** A theme that overrides steering for the run with this index, if the target has one. */
   fixedTheme?(index: number): string | undefined;
   /** With `ancestors`, the result is a variation of the scenario that they generated. */

@@ -7,11 +7,13 @@ import {
   CHANNELS,
   COMPONENT_FAULTS,
   COMPONENTS,
+  isKindInLevel,
   REQUEST_FAILURES,
   TOLERATION_NAMES,
   type ComponentName,
   type Fault,
   type Kind,
+  type Level,
   type Settings,
 } from '../scenario-runner/index.ts';
 
@@ -114,7 +116,7 @@ const serverFault = weighted<Fault>(
   ],
 );
 
-const anyFault = weighted([8, faultsOf(...COMPONENTS)], [2, nodeFault], [2, serverFault]);
+export const anyFault = weighted([8, faultsOf(...COMPONENTS)], [2, nodeFault], [2, serverFault]);
 const mostly = (faults: fc.Arbitrary<Fault>): fc.Arbitrary<Fault> => weighted([4, faults], [1, anyFault]);
 
 const sometimes = <T extends Settings>(settings: fc.Arbitrary<T>): fc.Arbitrary<Settings> =>
@@ -283,6 +285,13 @@ export const THEMES = {
     needsSimulation: true,
   },
 } as const satisfies Record<string, Theme>;
+
+/** The only theme below the level `kubernetes`: it varies replica counts and timings. */
+export const themeOfLevel = (level: Level): Theme => ({
+  kinds: THEMES.mixed.kinds.filter((kind) => isKindInLevel(kind, level)),
+  verbs: ['create', 'scale', 'scale'],
+  faults: anyFault,
+});
 
 /**
  * The theme with more than 50 replicas. Such a run costs as much as dozens of others, so it runs at fixed intervals

@@ -1,6 +1,14 @@
 import type fc from 'fast-check';
 import type { Contract } from '../../diagrams/contract/index.ts';
-import type { Condition, NotChecked, PlayableSystem, StartOptions, SystemUnderTest } from '../scenario-runner/index.ts';
+import type {
+  ApiGoal,
+  Condition,
+  Level,
+  NotChecked,
+  PlayableSystem,
+  StartOptions,
+  SystemUnderTest,
+} from '../scenario-runner/index.ts';
 import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
 import type { Outcome, SpecVerdict } from '../../checking/verdict/index.ts';
 
@@ -16,7 +24,7 @@ export interface FuzzOptions<Scenario = unknown> {
   readonly system: SystemUnderTest | CustomSystem<Scenario>;
   /** Default: 1. */
   readonly seed?: number | undefined;
-  /** The number of generated scenarios. Default: 20, or 400 for a simulation, or no limit with `timeMs`. */
+  /** The number of generated scenarios. Default: 20, or 800 for a simulation, or no limit with `timeMs`. */
   readonly runs?: number | undefined;
   /** No scenario is generated after this time. Shrinking may take longer. */
   readonly timeMs?: number | undefined;
@@ -32,6 +40,8 @@ export interface FuzzOptions<Scenario = unknown> {
   readonly replicasMax?: number | undefined;
   /** Control planes only. Default: 10. */
   readonly nodesMax?: number | undefined;
+  /** Control planes only: nothing above this conformance level is played or checked. Default: `kubernetes`. */
+  readonly level?: Level | undefined;
   /** Simulations only: false generates no faults, latencies or delivery choices. */
   readonly faults?: boolean | undefined;
   /** Control planes only: start options that override those of every scenario. */
@@ -66,6 +76,8 @@ export interface FuzzRun<Scenario = unknown> {
   readonly notChecked?: readonly NotChecked[];
   /** Control planes only: the conditions of interest that arose. */
   readonly reached?: readonly Condition[];
+  /** Only for a scenario of requests, which no diagram describes: the names of the API goals that it reached. */
+  readonly covered?: readonly string[];
   /** Named values that describe the scenario, such as `['replicas', 3]`. */
   readonly samples: readonly Sample[];
 }
@@ -111,6 +123,8 @@ export interface Exploration {
   readonly specs: readonly SpecExploration[];
   /** Control planes only: each condition of interest of the checked invariants, and the number of runs that reached it. */
   readonly conditions?: readonly (Condition & { readonly runs: number })[];
+  /** Simulated control planes only: each operation in each state and after each wait, and each value, with its runs. */
+  readonly api?: readonly (ApiGoal & { readonly runs: number })[];
 }
 
 /** The result of `fuzz`. */

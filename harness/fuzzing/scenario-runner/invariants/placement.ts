@@ -5,7 +5,7 @@ import { differences } from '../shape.ts';
 import { fieldAt } from '../field-at.ts';
 import { hasEnded, isLive, isRunning, nameOf, nodeOf, type Snapshot } from './snapshot.ts';
 
-const UNITS: Readonly<Record<string, number>> = { m: 1e-3, Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40 };
+const UNITS: Readonly<Record<string, number>> = { m: 1e-3, G: 1e9, Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40 };
 
 /** Whether the pod is unbound because every node is cordoned, tainted, full or not the one that it selects. */
 export const hasNoRoom = (pod: unknown, snapshot: Snapshot): boolean =>
@@ -62,7 +62,8 @@ function exhausted(node: unknown, pods: readonly unknown[]): string[] {
   );
 }
 
-function amountAt(object: unknown, ...path: readonly (string | number)[]): number | undefined {
-  const [, digits, unit = ''] = /^([\d.]+)(m|[KMGT]i)?$/.exec(String(fieldAt(object, ...path))) ?? [];
+/** A quantity such as `500m` or `2Gi`, as a number. */
+export function amountAt(object: unknown, ...path: readonly (string | number)[]): number | undefined {
+  const [, digits, unit = ''] = /^([\d.]+)(m|G|[KMGT]i)?$/.exec(String(fieldAt(object, ...path))) ?? [];
   return digits === undefined ? undefined : Number(digits) * (UNITS[unit] ?? 1);
 }

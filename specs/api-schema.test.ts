@@ -1,0 +1,135 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from '@jest/globals';
+import {
+  API_GOALS,
+  FIELDS,
+  keysOf,
+  NOT_VARIED,
+  OPERATIONS,
+  PLAIN_START,
+  play,
+  readScenario,
+  validChoices,
+  valueOf,
+  type Scenario,
+  type Step,
+} from '../harness/fuzzing/scenario-runner/index.ts';
+import { createTarget } from '../harness/fuzzing/scenario-search/index.ts';
+import { RESOURCES } from '../reference-impl/api/index.ts';
+import { COLLECTION, OBJECT, SUBRESOURCES } from '../reference-impl/apiserver/handlers.ts';
+import { system } from '../reference-impl/simulation/index.ts';
+
+const read = (path: string) => readFileSync(join(import.meta.dirname, '..', path), 'utf8');
+const sourcesIn = (folder: string) =>
+  readdirSync(join(import.meta.dirname, '..', folder))
+    .filter((name) => /(?<!\.test)\.ts$/.test(name))
+    .map((name) => read(`${folder}/${name}`))
+    .join('\n');
+const captures = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, name]) => name!);
+const REQUESTS = sourcesIn('harness/fuzzing/scenario-runner/requests');
+
+test('each route of the reference has an operation, or a reason why it has none', () => {
+  // Every request reads its object first, and `via` turns a PATCH into a PUT.
+  const routes = (handlers: object, path: string) =>
+    Object.keys(handlers).map((method) => `${method.toUpperCase().replace('PUT', 'PATCH')} ${path}`);
+  const served = RESOURCES.filter(({ name }) => !(name in NOT_VARIED)).flatMap(({ name, subresources }) => [
+    ...routes({ ...COLLECTION, ...OBJECT }, name),
+    ...subresources.flatMap((one) => routes(SUBRESOURCES[one], `${name}/${one}`)),
+  ]);
+  const declared = Object.values(OPERATIONS).flatMap(({ route, resources }) =>
+    resources.map((resource) => route.replace(/^\w+/, `$& ${resource}s`).replace(/s (\w+)$/, 's/$1')),
+  );
+  const missing = served.filter((route) => !declared.includes(route) && !(route in NOT_VARIED));
+  // The rules of `api-rules` read these.
+  expect(missing.filter((route) => !/^GET \w+\/(?:status|scale)$/.test(route))).toEqual([]);
+  expect(declared.filter((route) => !served.includes(route))).toEqual([]);
+});
+
+const WRITTEN_BY_CLIENTS =
+  /export interface (?:ObjectMeta|OwnerReference|LabelSelector\w*|EnvironmentVariable|Container|ContainerPort|ResourceRequirements|Toleration|Taint|\w+Spec|DeploymentStrategy) \{([^]*?)\n\}/g;
+const SET_BY_SERVER = /^(?:namespace|resourceVersion|generation|creationTimestamp|deletion\w+)$/;
+
+test("each field of the reference's objects is varied, or has a reason why it is not", () => {
+  const accepted = captures(
+    captures(read('reference-impl/api/types.ts'), WRITTEN_BY_CLIENTS).join(),
+    /readonly (\w+)\??:/g,
+  );
+  const values = Object.values(FIELDS).flatMap((field) => [
+    ...validChoices(field).map((choice) => valueOf(field, choice)),
+    field.invalid,
+  ]);
+  const varied = [
+    'template',
+    ...Object.values(FIELDS).flatMap(({ path }) => path),
+    ...captures(JSON.stringify(values), /"(\w+)":/g),
+  ];
+  expect(accepted.length).toBeGreaterThan(60);
+  expect(
+    accepted.filter((name) => !varied.includes(name) && !SET_BY_SERVER.test(name) && !(name in NOT_VARIED)),
+  ).toEqual([]);
+});
+
+test('each query parameter that the reference reads is sent, or has a reason why it is not', () => {
+  const names = captures(sourcesIn('reference-impl/apiserver'), /query\.(?:text|count|flag)\('(\w+)'\)/g);
+  expect(names).toContain('labelSelector');
+  expect(names.filter((name) => !new RegExp(`\\b${name}\\b`).test(REQUESTS))).toEqual([]);
+});
+
+test('the generated requests are valid steps, and have every value of every field', () => {
+  const target = createTarget({ contracts: [], system });
+  const scenarios = [0, 1].flatMap((round) =>
+    target.sweeps!.map((theme, seed) => target.generate(round * 1_000 + seed, theme) as Scenario),
+  );
+  expect(scenarios.map((one) => readScenario(JSON.stringify(one)))).toEqual(JSON.parse(JSON.stringify(scenarios)));
+  const given = new Set(
+    scenarios.flatMap(({ steps }) =>
+      steps.flatMap((step) => Object.entries(step).map(([key, value]) => `${key} = ${JSON.stringify(value)}`)),
+    ),
+  );
+  const valid = keysOf(FIELDS).flatMap((name) =>
+    validChoices(FIELDS[name]).map((one) => `${name} = ${JSON.stringify(one)}`),
+  );
+  expect(valid.filter((name) => !given.has(name))).toEqual([]);
+});
+
+const BARE = { do: 'request', resource: 'pod', object: 'bare' } as const;
+const playSteps = (...steps: Step[]) => play(system, { name: 'test', start: PLAIN_START, steps });
+
+test('coverage counts the state that an object really had', async () => {
+  const played = await playSteps(
+    { ...BARE, verb: 'create', resources: 'too-large' },
+    { do: 'settle' },
+    { ...BARE, verb: 'delete', gracePeriod: 10 },
+    { ...BARE, verb: 'change', image: 'second' },
+    { do: 'settle' },
+  );
+  const covered = played.kind === 'played' ? played.covered! : [];
+  expect(played).toMatchObject({ broken: [] });
+  expect(covered).toEqual(
+    expect.arrayContaining([
+      'delete pod: unscheduled',
+      'delete pod after settling',
+      'gracePeriod = 10',
+      'change pod: absent',
+    ]),
+  );
+  expect(covered).not.toContain('delete pod: running');
+  expect(covered).not.toContain('image = "second"');
+  expect(API_GOALS.map(({ name }) => name)).toEqual(expect.arrayContaining([...covered]));
+});
+
+test.each<[object[], string]>([
+  [[{ ...BARE, verb: 'scale' }], 'steps[0]: resource: expected one of replicaset, deployment'],
+  [[{ ...BARE, verb: 'create', image: 'third' }], 'steps[0]: image: expected one of first, second, empty'],
+  [[{ ...BARE, verb: 'delete', image: 'first' }], 'steps[0]: unknown key "image"; this step takes do, verb, '],
+  [
+    [
+      { ...BARE, verb: 'create' },
+      { do: 'delete', kind: 'pod', name: 'bare' },
+    ],
+    'steps[1]: a scenario with request steps',
+  ],
+])('a wrong request is named: %j', (steps, message) => {
+  expect(readScenario(JSON.stringify({ name: 'test', steps }))).toContain(message);
+});
