@@ -53,7 +53,7 @@ messages:
   Assign Node to Pod:
     match: POST /api/v1/namespaces/*/pods/{pod}/binding
     or: as drawn
-    when: has(k8s.node.name) || label.endsWith("/binding") # not a report that no node has room
+    when: has(k8s.node.name) || !has(k8s.pod.phase) # not a report that no node has room
     erratum: a pod is bound through pods/binding; pods/status cannot set the node
   "ApiServer --> Scheduler: return status object":
     when: status == 200 || status == 201 || status == 404
