@@ -60,7 +60,7 @@ interface Context {
 
 /** The run to report, which is a generated one if that failed, or the reason why there is none. */
 type Result = (
-  | { readonly run: Run; readonly verdict: RunVerdict; readonly fuzzed?: string }
+  | { readonly run: Run; readonly verdict: RunVerdict; readonly fuzzed?: ScenarioView['fuzzed'] }
   | { readonly failure: Failure | Problem; readonly hasStarted: boolean }
 ) & { readonly levels?: string };
 

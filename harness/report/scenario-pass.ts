@@ -33,14 +33,14 @@ export function invariantsText({ note, steps, held = [], untested = [], levels }
   return `${counted(held.length - untested.length, 'invariant')}, in ${where}${rest}`;
 }
 
-/** What was not checked, in at most one line. */
-export function notCheckedSummary(run: RunVerdict): readonly string[] {
+/** What was not checked, in at most one line. `where` has the whole list. */
+export function notCheckedSummary(run: RunVerdict, where = '--verbose'): readonly string[] {
   const [lines, { notChecked = [] }] = [notCheckedLines(run), run];
   if (lines.length <= 1) return lines;
   const needs = [...new Set(notChecked.flatMap((check) => check.needs))];
   // Attributes come first, because the system's author can add them.
   const ranked = needs.toSorted((a, b) => Number(a.includes(' ')) - Number(b.includes(' ')));
   return [
-    `not checked: ${counted(notChecked.length, 'rule')}, which need ${someAndMore(ranked, NEEDS_MAX)}; --verbose lists them`,
+    `not checked: ${counted(notChecked.length, 'rule')}, which need ${someAndMore(ranked, NEEDS_MAX)}; ${where} lists them`,
   ];
 }

@@ -51,6 +51,8 @@ export interface TextOptions {
     /** The first arrow of each story, if the diagram has no binding and seems to hold several. */
     readonly stories?: readonly number[];
   };
+  /** The report ends with its own advice, so none follows each diagram. */
+  readonly hasOwnNextStep?: boolean;
   readonly suggestions?: readonly Suggestion[];
   /** Lines to print just before the result, such as the paths of other reports. */
   readonly footer?: readonly string[];
@@ -87,8 +89,8 @@ export interface ScenarioView {
   readonly untested?: readonly string[];
   /** What the run tests, in one line. A report of a pass starts with it. */
   readonly subject?: string;
-  /** What the generated scenarios that also passed have varied. */
-  readonly fuzzed?: string | undefined;
+  /** The generated scenarios that also passed: what they varied, and the steps of each. */
+  readonly fuzzed?: { readonly summary: string; readonly scenarios: readonly (readonly string[])[] } | undefined;
   /** Which conformance levels pass, and what the next one needs. */
   readonly levels?: string | undefined;
   /** Only a fault has an `effect`. */

@@ -17,6 +17,7 @@ import type { ReportInput } from '../types.ts';
 import { OUTCOME_TONES, outcomeText, reportPage, resultSeal, section, table, warningCard } from './elements.ts';
 import { embeddedJson, pageDataOf } from './page-data.ts';
 import { SCRIPT, SCRIPT_HASH } from './page-script.generated.ts';
+import { fuzzedCard, scenarioOverview } from './scenario-overview.ts';
 import { causeItem, scenarioCard, scenarioPanel } from './scenario-panel.ts';
 import { specCard } from './spec-card.ts';
 import { specViewsOf, type SpecView } from './spec-view.ts';
@@ -33,20 +34,19 @@ export function renderHtml(input: ReportInput): string {
   const views = specViewsOf(input);
   const data = pageDataOf(views, input.traceUrl);
   const cards = data.specs.flatMap((page, index) =>
-    views[index] === undefined ? [] : [specCard(views[index], page, data)],
+    views[index] === undefined
+      ? []
+      : [specCard(views[index], page, data, input.scenario?.subject === undefined ? undefined : 'case')],
   );
   const { glyph, word } = runHead(input);
   const { replay } = input.run;
-  // A failing diagram's marked arrow belongs on the first screen, so its causes get one short list above it.
-  const leadsWithDiagram = input.scenario === undefined || views.some(({ causes }) => causes.length > 0);
-  const [above, below] = leadsWithDiagram ? [NOTHING, scenarioCard(input)] : [scenarioPanel(input), NOTHING];
-  const [notChecked, isPass] = [warningCard(notCheckedLines(input.run)), reportExitCode(input) === 0];
+  const { above, below } = surroundings(input, views);
   const title = `${glyph} ${word} - ${views.length === 1 ? (views[0]?.name ?? '') : `${views.length} diagrams`}`;
   const body = html`${header(input)}
     <main>
-      ${above}${problems(input, views, leadsWithDiagram)}${isPass ? notChecked : NOTHING}${contents(input, views)}
+      ${above}
       <p id="matches" class="muted" role="status"></p>
-      ${cards}${below}${isPass ? NOTHING : notChecked}
+      ${cards}${below}
     </main>
     <aside id="inspector" aria-label="Arrow details" tabindex="0" hidden="hidden"></aside>
     <footer>
@@ -61,6 +61,25 @@ export function renderHtml(input: ReportInput): string {
     </footer>
     ${verbatim(`<script type="application/json" id="data">${embeddedJson(data)}</script><script>${SCRIPT}</script>`)}`;
   return reportPage(title, POLICY, STYLE, body);
+}
+
+/** What stands above the diagrams, and what below them. */
+function surroundings(input: ReportInput, views: readonly SpecView[]): Record<'above' | 'below', Markup> {
+  const { scenario } = input;
+  const [notChecked, isPass] = [warningCard(notCheckedLines(input.run)), reportExitCode(input) === 0];
+  if (isPass && scenario?.subject !== undefined)
+    return {
+      above: scenarioOverview(input, scenario, views),
+      below: html`${scenarioCard(input)}${fuzzedCard(scenario)}${notChecked}`,
+    };
+  // A failing diagram's marked arrow belongs on the first screen, so its causes get one short list above it.
+  const leadsWithDiagram = scenario === undefined || views.some(({ causes }) => causes.length > 0);
+  const [panel, card] = leadsWithDiagram ? [NOTHING, scenarioCard(input)] : [scenarioPanel(input), NOTHING];
+  const [first, last] = isPass ? [notChecked, NOTHING] : [warningCard([scenario?.levels ?? []].flat()), notChecked];
+  return {
+    above: html`${panel}${problems(input, views, leadsWithDiagram)}${first}${contents(input, views)}`,
+    below: html`${card}${last}`,
+  };
 }
 
 function header(input: ReportInput): Markup {

@@ -22,7 +22,12 @@ import { ARROW_TONES, specTables } from './spec-tables.ts';
 import type { SpecView } from './spec-view.ts';
 
 /** One spec: its diagram beside its first instance, then the details. The script refills the `data-slot` elements. */
-export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: PageData): Markup {
+export function specCard(
+  view: SpecView,
+  page: PageSpec,
+  { tables, traceUrl }: PageData,
+  noun = instanceNoun(view.spec),
+): Markup {
   const { spec, diagram, id } = view;
   const [instance] = page.instances;
   const detail = instance?.detail && unpackDetail(instance.detail, tables);
@@ -33,7 +38,7 @@ export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: P
       ${outcomeText(tone, word + checkedCount(spec), glyph)}
       <h2>${diagram?.title ?? view.name}</h2>
       <span class="muted"
-        >${instancesLine(spec).replace('instance', instanceNoun(spec))} · coverage
+        >${instancesLine(spec).replace('instance', noun)} · coverage
         ${spec.coverage.percent}%${spec.remarks.length === 0 ? '' : ` · ${counted(spec.remarks.length, 'note')} below`}</span
       >
       <span class="end" data-slot="link">${traceLink(traceUrl, detail)}</span>

@@ -16,7 +16,10 @@ const HINTS = [
 ] as const;
 
 /** The next step for a diagram. */
-export function nextStep(spec: SpecVerdict, causes: readonly Cause[], { options }: TextContext): readonly string[] {
+export const nextStep: typeof adviceFor = (spec, causes, context) =>
+  context.options.hasOwnNextStep === true ? [] : adviceFor(spec, causes, context);
+
+function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: TextContext): readonly string[] {
   const commands = options.commandsFor?.(spec) ?? {};
   const step = (text: string, command?: string): readonly string[] =>
     [`next: ${text}${command === undefined ? '' : ':'}`, ...(command === undefined ? [] : [`  ${command}`])].map(

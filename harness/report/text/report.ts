@@ -46,7 +46,9 @@ export function renderText(input: ReportInput): string {
   );
   const isOrderRight = run.failedInvariants !== undefined && run.specs.every(({ outcome }) => outcome === 'conforms');
   const footer = [...(isOrderRight ? [INVARIANTS_ONLY] : []), ...held, ...names, ...files, ...replay.map(printable)];
-  return fitted({ ...input, isOfScenario: scenario !== undefined }, (specs, omitted) =>
+  // The diagrams of a level are not the user's to update.
+  const options = { ...text, hasOwnNextStep: scenario?.levels !== undefined };
+  return fitted({ ...input, text: options, isOfScenario: scenario !== undefined }, (specs, omitted) =>
     [causes, specs, joinLines([...omitted, ...footer, lastLine(input, paint)])]
       .filter((part) => part !== '')
       .join('\n'),

@@ -26,6 +26,6 @@ export function invariantLines(scenario: ScenarioView, paint: Paint): readonly s
     `${paint('conforms', `${OUTCOME_GLYPH.conforms} ${word.padEnd(12)}`)} ${printable(text)}`;
   return [
     ...(scenario.held === undefined ? [] : [row('hold', invariantsText(scenario))]),
-    ...(scenario.fuzzed === undefined ? [] : [row('pass', scenario.fuzzed)]),
+    ...(scenario.fuzzed === undefined ? [] : [row('pass', scenario.fuzzed.summary)]),
   ];
 }
