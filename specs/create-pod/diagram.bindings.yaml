@@ -15,6 +15,7 @@ messages:
   bind pod:
     match: POST /api/v1/namespaces/*/pods/{pod}/binding
     or: PATCH /api/v1/namespaces/*/pods/{pod}/status # as the ReplicaSet's diagram draws it
+    when: has(k8s.node.name) || !has(k8s.pod.phase) || label.endsWith("/binding") # not a report that no node has room
   watch (bound pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
   docker run: # one arrow, two calls
     fold: [CreateContainer, StartContainer]

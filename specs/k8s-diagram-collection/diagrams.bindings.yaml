@@ -53,7 +53,7 @@ messages:
   Assign Node to Pod:
     match: POST /api/v1/namespaces/*/pods/{pod}/binding
     or: as drawn
-    when: has(k8s.node.name) || !has(k8s.pod.phase) # not a report that no node has room
+    when: has(k8s.node.name) || !has(k8s.pod.phase) || label.endsWith("/binding") # not a report that no node has room
     erratum: a pod is bound through pods/binding; pods/status cannot set the node
   "ApiServer --> Scheduler: return status object":
     when: status == 200 || status == 201 || status == 404
@@ -166,6 +166,7 @@ messages:
   bind pod:
     match: POST /api/v1/namespaces/*/pods/{pod}/binding
     or: PATCH /api/v1/namespaces/*/pods/{pod}/status # as the ReplicaSet's diagram draws it
+    when: has(k8s.node.name) || !has(k8s.pod.phase) || label.endsWith("/binding") # not a report that no node has room
   watcher - API Server(bound pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
   docker run: # one arrow, two calls
     fold: [CreateContainer, StartContainer]

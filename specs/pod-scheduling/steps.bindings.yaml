@@ -24,6 +24,7 @@ steps: # `inside` selects the write that the server makes while handling that re
     - Scheduler -> ApiServer:
         match: POST /api/v1/namespaces/*/pods/{pod}/binding
         or: PATCH /api/v1/namespaces/*/pods/{pod}/status # as the ReplicaSet's diagram draws it
+        when: has(k8s.node.name) || !has(k8s.pod.phase) || label.endsWith("/binding") # not a report that no node has room
   7:
     - ApiServer -> Etcd:
         match: PUT /registry/pods/*/{pod}

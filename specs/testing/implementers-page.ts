@@ -16,6 +16,7 @@ const code = (text: string | undefined): string => (text === undefined ? '' : `\
 
 /** A condition as a list of values. What an event need not do, such as not being lost, is left out. */
 function attributesOf(when = ''): string {
+  if (when.startsWith('has(k8s.node.name) ||')) return 'no `k8s.pod.phase` on a `PATCH`, unless it has `k8s.node.name`';
   const terms = when.split(' && ').filter((term) => !/^$|^!has|^kind|^has\(k8s.pod.name/.test(term));
   return terms.map((term) => code(term.replace(' == ', ': ').replace(/^has\((.*)\)$/, '$1: true'))).join(', ');
 }

@@ -159,12 +159,22 @@ function attributeWarnings(contract: Contract, events: readonly SourcedEvent[], 
     if (!missing.has(name)) return [];
     const near = suggestAttribute(name, events);
     // A binding that reads both `k8s.pod.name` and `k8s.node.name` did not mean one by the other.
-    const isMeant = near !== undefined && (!uses.has(near) || mistypedFrom(name, [near]) !== undefined);
+    const isMeant = near !== undefined && (!uses.has(near) || isTypoOf(name, near));
     if (!isMeant && isOnlyAskedFor) return [];
     const hint = near === undefined ? '; check the name, or record it under `attributes`' : didYouMean(near);
     return [`\`${name}\` (${firstOf([...places], PLACES_MAX, ', and')}) does not occur in this trace${hint}`];
   });
   return [...truncated(remarks), ...truncated(valuelessParameters(contract, events, { missing, count }))];
+}
+
+/** Only the segments that differ are compared, since names such as `k8s.pod.name` share most of their letters. */
+function isTypoOf(name: string, other: string): boolean {
+  const ownPart = (one: string, rest: string): string =>
+    one
+      .split('.')
+      .filter((segment) => !rest.split('.').includes(segment))
+      .join('.');
+  return mistypedFrom(ownPart(name, other), [ownPart(other, name)]) !== undefined;
 }
 
 /** Every expression of the contract. */
