@@ -12,10 +12,9 @@ const RUNS = Number(process.env['BENCH_RUNS'] ?? 3);
 const NAMES = process.env['BENCH_ONLY']?.split(',') ?? [
   ...Object.keys(WORKLOADS),
   'twenty-specs',
-  'reference',
+  'control-plane',
   'small',
 ];
-const REFERENCE_SPECS = ['specs/create-pod', 'specs/k8s-diagram-collection', 'specs/pod-scheduling'];
 
 const REPORT_USAGE = `process.on('exit', () => require('node:fs').writeSync(3, JSON.stringify(process.resourceUsage())));`;
 
@@ -56,9 +55,9 @@ function measureWorkload(name: string, folder: string): readonly Figure[] {
 }
 
 function writeWorkload(name: string, folder: string): Expectation {
-  if (name === 'reference') {
+  if (name === 'control-plane') {
     writeReferenceTrace(join(folder, 'trace.ndjson'), EVENTS);
-    return { specs: REFERENCE_SPECS, code: 0, text: '4 conform' };
+    return { specs: ['specs'], code: 0, text: ' invariants, in the trace' };
   }
   const workload = name === 'small' ? { inFlight: 10 } : name === 'twenty-specs' ? {} : WORKLOADS[name];
   if (workload === undefined) throw new Error(`unknown workload: ${name}`);

@@ -72,6 +72,12 @@ test(
         result(0, /hold +\d+ invariants, in the trace[^]*not checked: .*replicas-running.*`conformance`/),
       );
       expect(checked.out.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
+      // A streamed trace is checked without the requests of the API rules too.
+      const served = (await (await fetch(`${cluster.traceUrl}/trace`)).text()) + `${' '.repeat(2 ** 16)}\n`.repeat(64);
+      expect(served).toContain('asdrawn-probe-');
+      expect(await cli('check', 'specs', '--trace', written('probed.ndjson', served), '--partial')).toEqual(
+        result(0, /hold +\d+ invariants, in the trace/),
+      );
     }),
   TIMEOUT_MS,
 );
@@ -98,7 +104,7 @@ test(
 );
 
 test(
-  "check finds a broken invariant at the endpoint and in the saved trace, but not in a huge one or for a user's own diagram",
+  "check finds a broken invariant at the endpoint and in a saved trace of any size, but not for a user's own diagram",
   () =>
     withCluster(['delete-event-old-version'], async (cluster) => {
       const [saved, failure] = [join(folder, 'run.ndjson'), result(1, /^✗ failed invariant watch-versions/)];
@@ -108,9 +114,7 @@ test(
       expect(await cli('check', 'specs', '--trace', saved)).toEqual(failure);
       const padding = `${' '.repeat(2 ** 16)}\n`.repeat(2 ** 10);
       const large = written('large.ndjson', readFileSync(saved, 'utf8') + padding);
-      expect(await cli('check', 'specs', '--trace', large)).toEqual(
-        result(0, /^not checked: .*watch-versions.*, which need a trace of at most 64 MiB$/m),
-      );
+      expect(await cli('check', 'specs', '--trace', large)).toEqual(failure);
       const own = written('own.mmd', 'sequenceDiagram\nKubelet->>Docker: StopContainer\n');
       expect(await check(cluster, own)).toEqual({ code: 0, out: expect.not.stringContaining('invariant') });
       expect(await conformance(cluster, SMALL, '--save-trace', own)).toEqual(result(2, /CLI109/));

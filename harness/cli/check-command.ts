@@ -1,4 +1,5 @@
 import { checkStream, type StreamedCheck } from '../checking/checker/index.ts';
+import type { Contract } from '../diagrams/contract/index.ts';
 import type { ProposedUpdate } from '../report/index.ts';
 import type { Trace } from '../traces/trace/index.ts';
 import { neverSeen, type RunVerdict } from '../checking/verdict/index.ts';
@@ -11,6 +12,7 @@ import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
 import { frameSources } from './streaming/code-frames.ts';
 import { withLimitedHeapGrowth } from './streaming/heap-growth.ts';
 import { withProgress } from './streaming/progress-line.ts';
+import type { RecordedPlane } from './target/recorded-plane.ts';
 import { isShippedSpec } from './target/shipped-specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 import { withTrace, type OpenedTrace, type TraceOptions } from './trace-input.ts';
@@ -44,10 +46,7 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
   const keepsRecording = options.configParticipantsOnly !== true;
   return withTrace(io, { ...options, readOptions, callsRequest: { contracts }, keepsRecording }, async (whole) => {
     if (await isBlocked(reports, whole.files)) return EXIT_AUTHOR_ERROR;
-    const isOfPlane = contracts.some(({ spec }) => isShippedSpec(spec.file));
-    const plane = isOfPlane
-      ? await (await import('./target/recorded-plane.ts')).recordedPlane(whole, contracts, options)
-      : undefined;
+    const plane = await checkInvariants(io, contracts, whole, options);
     const opened = plane?.opened ?? whole;
     const checked = await checkOpened(io, loaded, opened, options);
     const { diagnostics } = checked.summary;
@@ -94,6 +93,21 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
     }
     return hasSpecErrors ? EXIT_AUTHOR_ERROR : code;
   });
+}
+
+/** Undefined unless the trace is a control plane's, and is checked against the shipped diagrams. */
+async function checkInvariants(
+  io: Io,
+  contracts: readonly Contract[],
+  opened: OpenedTrace,
+  options: CheckOptions,
+): Promise<RecordedPlane | undefined> {
+  if (!contracts.some(({ spec }) => isShippedSpec(spec.file))) return undefined;
+  const { recordedPlane } = await import('./target/recorded-plane.ts');
+  const limits = { ...traceReadOptions(options, contracts), eventsMax: eventsThatFit(), ...limitOptions(options) };
+  return withProgress(io, (onProgress) =>
+    recordedPlane(opened, contracts, { ...limits, endpoint: options.endpoint, onProgress }),
+  );
 }
 
 function checkOpened(

@@ -1,8 +1,8 @@
 export { check, checkCalls, checkWithoutHints, checkWithUnmatched } from './driver/check.ts';
 export { checkTogether } from './driver/check-together.ts';
-export { checkStream, type StreamedCheck, type StreamOptions } from './driver/check-stream.ts';
+export { checkStream, indexOptionsFor, type StreamedCheck, type StreamOptions } from './driver/check-stream.ts';
 export { createBatchChecker, type BatchChecker } from './large-traces/batch-checker.ts';
-export type { CheckOptions, PartitionOptions, Progress } from './in-memory/options.ts';
+export { PARTITION_EVENTS_MAX, type CheckOptions, type PartitionOptions, type Progress } from './in-memory/options.ts';
 export { emptyResult, type PartitionResult } from './results/partition-result.ts';
 export { mergeResults, ResultBuilder } from './results/result-builder.ts';
 export { verdictOfResult } from './calls/verdict.ts';

@@ -7,6 +7,11 @@ export class Evidence {
     if (this.#wasFound.get(name) !== true) this.#wasFound.set(name, isFound);
   }
 
+  /** Notes that `name` is of no use, even if it was found. */
+  deny(name: string): void {
+    this.#wasFound.set(name, false);
+  }
+
   has(name: string): boolean {
     return this.#wasFound.get(name) === true;
   }

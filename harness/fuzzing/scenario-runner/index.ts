@@ -15,7 +15,7 @@ export {
 } from './scenario.ts';
 export * from './requests/index.ts';
 export { probeApi } from './api-probe.ts';
-export { checkRecording, hasScenarioEvents, namespaceOf, type InvariantResults } from './recording.ts';
+export { checkRecording, EVERY_ATTRIBUTE, hasScenarioEvents, type InvariantResults } from './recording.ts';
 export { drive } from './drive.ts';
 export { importSystem, loadSystem } from './load.ts';
 export { asError, TimeoutError } from './timeouts.ts';
@@ -34,8 +34,8 @@ export { desiredState } from './desired-state.ts';
 export { CustomPlayer, type PlayableSystem, type PlayContext } from './custom-player.ts';
 export { CONTROL_PLANE, findInvalid, FUNCTION, oneOfRule, optional, STRING, type FieldRules } from './field-rules.ts';
 export { fieldAt } from './field-at.ts';
-export { checkHistory, CONDITIONS, type Condition } from './invariants/index.ts';
-export { attributeCause, AttributeSurvey, specName, uncheckedParts } from './recorded-attributes.ts';
+export { checkHistory, CONDITIONS, namespaceOf, type Condition } from './invariants/index.ts';
+export { attributeCause, specName, uncheckedParts } from './recorded-attributes.ts';
 export {
   checksInLevel,
   isDiagramInLevel,

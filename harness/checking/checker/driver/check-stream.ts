@@ -2,10 +2,12 @@ import type { Contract } from '../../../diagrams/contract/index.ts';
 import {
   indexBatches,
   indexBytes,
+  indexSource,
   type ByteSource,
   type EventSource,
   type IndexedTrace,
   type IndexOptions,
+  type Projection,
   type SourcedEvent,
   type SourceSummary,
   type TraceReadOptions,
@@ -55,15 +57,8 @@ export async function checkStream(
 ): Promise<StreamedCheck> {
   if (!('read' in source))
     return checkIndexed(contracts, await indexBytes(source, indexOptions(contracts, options)), options);
-  if (source.bytes !== undefined) {
-    const indexed = await indexBytes({ name: source.name, bytes: source.bytes }, indexOptions(contracts, options));
-    const diagnostics = [...source.summary().diagnostics, ...indexed.summary.diagnostics];
-    return checkIndexed(
-      contracts,
-      { ...indexed, summary: { ...source.summary(), ...indexed.summary, diagnostics } },
-      options,
-    );
-  }
+  if (source.bytes !== undefined)
+    return checkIndexed(contracts, await indexSource(source, indexOptions(contracts, options)), options);
   if (source.summary().calls !== undefined) return checkRecording(contracts, source, options);
   const { head, batches } = await peek(source, options.batchEvents ?? BATCH_EVENTS);
   if (batches === null) return checkSmall(contracts, head, source.summary(), options);
@@ -102,10 +97,14 @@ async function checkRecording(
   return conclude(contracts, checker.finish(results, summary.losses), source.summary());
 }
 
-const indexOptions = (contracts: readonly Contract[], options: StreamOptions): IndexOptions => ({
+const indexOptions = (contracts: readonly Contract[], options: StreamOptions): IndexOptions =>
+  indexOptionsFor(projectionOf(contracts), options);
+
+/** The options for an index that has the limits and the progress reports of a check. */
+export const indexOptionsFor = (projection: Projection, options: StreamOptions): IndexOptions => ({
   eventsMax: EVENTS_MAX,
   ...options,
-  projection: projectionOf(contracts),
+  projection,
   sortMax: SORT_FACTOR * Math.max(PARTITION_EVENTS_MAX, options.partitionEventsMax ?? 0),
   onProgress: (events) => options.onProgress?.({ phase: 'reading', events }),
 });

@@ -1,9 +1,8 @@
 /** Finds the traces that must be checked together, because one instance spans them. */
-import type { Trace } from '../../../traces/trace/index.ts';
+import { DisjointSets, type Trace } from '../../../traces/trace/index.ts';
 import type { CheckPlan } from '../adaptation/plan.ts';
 import { draftsByTrace, prepareEvents } from '../adaptation/prepare.ts';
 import { assignRuns, summarize } from '../adaptation/scope/runs.ts';
-import { DisjointSets } from './partition/disjoint-sets.ts';
 import type { RequestSummary } from '../runs/types.ts';
 import type { ShapedTrace } from './routing/trace-shapes.ts';
 import type { ContractChecker } from './contract-checker.ts';

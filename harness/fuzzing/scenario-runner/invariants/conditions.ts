@@ -47,8 +47,8 @@ const isCollected = (write: Version): boolean => isDeletion(write) && writerOf(w
 const isRolling = (pod: Version): boolean =>
   strategyOf(pod.object) === 'RollingUpdate' && otherRevisions(pod).some((one) => (desiredOf(one) ?? 0) > 0);
 const isClosed = (node: Version | undefined): boolean => node?.attributes['k8s.node.unschedulable'] === true;
-const hasKubeletRestart = ({ actions: [first] }: ClusterObject, { calls }: History, until = Infinity): boolean =>
-  calls.some(({ at, event }) => event.label === 'ListContainers' && at > (first?.at ?? Infinity) && at < until);
+const hasKubeletRestart = ({ actions: [first] }: ClusterObject, history: History, until = Infinity): boolean =>
+  history.kubeletStarts.some((at) => at > (first?.at ?? Infinity) && at < until);
 const reused = (kind: ClusterObject['kind'], test: (write: Version, history: History) => boolean): Situation =>
   wrote(
     kind,
@@ -248,11 +248,7 @@ const CONDITION_TABLE: Readonly<Record<InvariantName, Readonly<Record<string, Si
     'a kubelet restarted after a pod had ended': wrote(
       'pod',
       (pod, history) =>
-        hasEnded(pod) &&
-        history.calls.some(
-          ({ at, event }) =>
-            event.label === 'ListContainers' && at > pod.at && versionAt(pod.object, at)?.isGone === false,
-        ),
+        hasEnded(pod) && history.kubeletStarts.some((at) => at > pod.at && versionAt(pod.object, at)?.isGone === false),
     ),
   },
   'pod-status-true': {

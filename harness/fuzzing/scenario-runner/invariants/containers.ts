@@ -1,4 +1,5 @@
 /** Invariants on how a kubelet manages containers and reports their status. */
+import type { TraceEvent } from '../../../traces/trace/index.ts';
 import type { Breach, ClusterObject, ContainerAction, History } from './history.ts';
 import {
   eventOf,
@@ -122,8 +123,8 @@ function mustRestart({ step }: ClusterObject, exitCode: number): boolean {
  * Counts the kubelet's own restarts between two trace positions, by its `ListContainers` calls. A restarted kubelet
  * forgets its back-offs, and the container restarts that it has not reported yet.
  */
-const kubeletStarts = ({ calls }: History, from: number, to: number): number =>
-  calls.filter(({ at, event }) => at > from && at < to && event.label === 'ListContainers').length;
+const kubeletStarts = (history: History, from: number, to: number): number =>
+  history.kubeletStarts.filter((at) => at > from && at < to).length;
 
 /** Finds a status that the pod's container does not justify. */
 export function* untrueStatuses(history: History): Generator<Breach> {
@@ -171,10 +172,13 @@ function* unreportedExits(history: History): Generator<Breach> {
     if (exit === undefined || (event.time ?? 0) - (exit.event.time ?? 0) < BACKOFF_MS / 2) continue;
     if (status?.attributes['k8s.pod.ready'] !== true || !isActive(status) || kubeletStarts(history, exit.at, at) > 0)
       continue;
-    const isHindered = history.events
-      .slice(exit.at, at)
-      .some(({ to, label, status: code = 0 }) => to === 'Kubelet' && (code >= 400 || label === 'ConnectionFailed'));
-    if (!isHindered)
+    if (!history.events.slice(exit.at, at).some(hindersKubelet))
       yield { message: `${nameOf(pod)} stayed ready while its container was not running`, events: [exit.event, event] };
   }
 }
+
+const hindersKubelet = ({ to, label, status = 0 }: TraceEvent): boolean =>
+  to === 'Kubelet' && (status >= 400 || label === 'ConnectionFailed');
+
+/** Whether the event excuses a late or wrong status of any pod, whatever object it is about. */
+export const excusesKubelet = (event: TraceEvent): boolean => event.label === 'ListContainers' || hindersKubelet(event);

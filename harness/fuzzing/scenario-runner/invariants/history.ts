@@ -51,9 +51,19 @@ export interface History {
   readonly steps: readonly Step[];
   readonly events: readonly TraceEvent[];
   readonly calls: readonly Call[];
+  /** Where a kubelet started, which shows as its `ListContainers` call. */
+  readonly kubeletStarts: readonly number[];
   readonly objects: readonly ClusterObject[];
   /** The versions of all objects, in order. */
   readonly versions: readonly Version[];
+  /** The names of the registered nodes. Empty if the trace lacks the creation of one, and so may not mention others. */
+  readonly nodeNames: readonly string[];
+}
+
+/** What a part of a trace needs to know about the rest. */
+export interface Surroundings {
+  readonly hasStore: boolean;
+  readonly nodeNames: readonly string[];
 }
 
 /** Evidence against an invariant. The last event broke it. */
@@ -66,13 +76,17 @@ export interface Breach {
  * Builds the history from the writes to the store or, if the trace has none, from the API requests. A write takes
  * effect at its call, because its consequences can overtake its reply.
  */
-export function readHistory(scenario: readonly Step[] | undefined, trace: Trace): History {
+export function readHistory(
+  scenario: readonly Step[] | undefined,
+  trace: Pick<Trace, 'events'>,
+  surroundings?: Surroundings,
+): History {
   const steps = scenario ?? [];
   const events = trace.events.map(({ event }) => event);
   const calls = callsOf(events);
   const builder = new HistoryBuilder(steps);
   const byId = new Map(calls.map((call) => [call.event.id, call]));
-  const hasStore = calls.some(({ event }) => STORE_WRITE.test(event.label));
+  const hasStore = surroundings?.hasStore ?? events.some(isStoreWrite);
   for (const call of calls.filter(({ succeeded }) => succeeded)) {
     const { label, parent } = call.event;
     const action = ACTIONS.get(label);
@@ -85,9 +99,30 @@ export function readHistory(scenario: readonly Step[] | undefined, trace: Trace)
     steps,
     events,
     calls,
+    kubeletStarts: calls.filter(({ event }) => event.label === 'ListContainers').map(({ at }) => at),
     objects: builder.objects,
     versions: builder.versions,
+    nodeNames: surroundings?.nodeNames ?? namesIfAllKnown(registrationsIn(builder.objects)),
   };
+}
+
+/** The request that first wrote each node, by the node's name. */
+export const registrationsIn = (objects: readonly ClusterObject[]): (readonly [string, Call | undefined])[] =>
+  objects.filter(({ kind }) => kind === 'node').map(({ name, versions }) => [name, versions[0]?.request]);
+
+/** See `History.nodeNames`. */
+export const namesIfAllKnown = (nodes: ReturnType<typeof registrationsIn>): readonly string[] =>
+  nodes.every(([, request]) => request?.event.label.startsWith('POST')) ? nodes.map(([name]) => name) : [];
+
+export const isStoreWrite = ({ kind, label }: TraceEvent): boolean => kind === 'call' && STORE_WRITE.test(label);
+
+/** The kind and name of the object that an event writes, according to its label. A creation may have no name. */
+export function writtenBy({ label }: TraceEvent): {
+  readonly kind?: string | undefined;
+  readonly name?: string | undefined;
+} {
+  const [, , kind, name] = STORE_WRITE.exec(label) ?? API_WRITE.exec(label) ?? [];
+  return { kind, name };
 }
 
 const STORE_WRITE = /^(PUT|DELETE) \/registry\/(?:apps\/)?(pod|replicaset|deployment|node)s\/(?:[^/]+\/)?([^/]+)$/;

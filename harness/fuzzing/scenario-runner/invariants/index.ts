@@ -1,6 +1,7 @@
 export { CONDITIONS, conditionsIn, type Condition } from './conditions.ts';
-export { readHistory } from './history.ts';
+export { findFamilies, namespaceOf, type Part } from './families.ts';
+export { namesIfAllKnown, readHistory, registrationsIn, type ClusterObject, type Surroundings } from './history.ts';
 export { busyLoops } from './retries.ts';
 export { checkState, uncheckedInState } from './settled-state.ts';
 export { hasEnded, isLive, nameOf, type Snapshot } from './snapshot.ts';
-export { checkHistory, isHistoryInvariant, SCENARIO } from './whole-run.ts';
+export { checkHistory, HistoryCheck, isHistoryInvariant, needsOnlyTrace, SCENARIO } from './whole-run.ts';

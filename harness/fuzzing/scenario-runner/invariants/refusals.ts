@@ -1,4 +1,5 @@
 /** The invariant that no component carries on as if a refused or failed call had succeeded. */
+import { append } from '../../../base/collections/index.ts';
 import type { Breach, Call, History } from './history.ts';
 
 /** An action, and the call about the same object that it depends on. Patterns match `SENDER LABEL`. */
@@ -54,19 +55,24 @@ export function* ignoredFailures({ calls }: History): Generator<Breach> {
   yield* untrueReplies(calls);
 }
 
+/** Each action, with the earlier attempts at what it needs. Objects for which no attempt failed are left out. */
 function* attemptsBefore(
   calls: readonly Call[],
   { action, needs, about }: Dependency,
 ): Generator<readonly [Call, readonly Call[]]> {
   const attempts = new Map<unknown, Call[]>();
   const uidOf = ({ event }: Call): unknown => event.attributes?.[`k8s.${about}.uid`];
+  const nameAttribute = `k8s.${about}.name`;
+  const failures = calls.filter((call) => statusOf(call) >= 400 && needs.test(textOf(call)));
+  const withFailure = new Set(failures.map(({ attributes }) => attributes[nameAttribute]));
   for (const call of calls) {
-    const name = call.attributes[`k8s.${about}.name`];
-    if (name === undefined) continue;
+    const name = call.attributes[nameAttribute];
+    if (name === undefined || !withFailure.has(name)) continue;
+    const text = textOf(call);
     const earlier = attempts.get(name) ?? [];
     const isSameObject = (other: Call): boolean => (uidOf(other) ?? uidOf(call)) === (uidOf(call) ?? uidOf(other));
-    if (action.test(textOf(call))) yield [call, earlier.filter(isSameObject)];
-    else if (needs.test(textOf(call))) attempts.set(name, [...earlier, call]);
+    if (action.test(text)) yield [call, earlier.filter(isSameObject)];
+    else if (needs.test(text)) append(attempts, name, call);
   }
 }
 

@@ -1,4 +1,5 @@
 /** Invariants of the ReplicaSet controller. */
+import { getOrCompute } from '../../../base/collections/index.ts';
 import type { Breach, ClusterObject, History, Version } from './history.ts';
 import {
   childrenAt,
@@ -59,15 +60,24 @@ function mayLookExcess({ object, at }: Version, owner: ClusterObject): boolean {
  */
 function specsInEffect(replicaSet: ClusterObject, at: number): readonly Version[] {
   const observed = numberOf(versionAt(replicaSet, at), 'k8s.object.observed_generation') ?? 0;
-  return replicaSet.versions.filter(
-    (version) =>
-      version.at <= at &&
-      (version.before === undefined ||
-        generationOf(version) !== generationOf(version.before) ||
-        desiredOf(version) !== desiredOf(version.before)) &&
-      (generationOf(version) ?? Infinity) >= observed,
-  );
+  return specsOf(replicaSet).filter((spec) => spec.at <= at && (generationOf(spec) ?? Infinity) >= observed);
 }
+
+/** Computes a fact about an object once. Its history is complete before any invariant reads it. */
+function perObject<Fact>(compute: (object: ClusterObject) => Fact): (object: ClusterObject) => Fact {
+  const facts = new WeakMap<ClusterObject, Fact>();
+  return (object) => getOrCompute(facts, object, () => compute(object));
+}
+
+/** The writes that changed an object's spec. */
+const specsOf = perObject(({ versions }) =>
+  versions.filter(
+    (version) =>
+      version.before === undefined ||
+      generationOf(version) !== generationOf(version.before) ||
+      desiredOf(version) !== desiredOf(version.before),
+  ),
+);
 
 const generationOf = (version: Version): number | undefined => numberOf(version, 'k8s.object.generation');
 
@@ -75,11 +85,12 @@ const generationOf = (version: Version): number | undefined => numberOf(version,
  * Counts the ReplicaSet's pods that ended, or that another component deleted. The controller may still have counted
  * them as replicas when it chose how many pods to delete.
  */
-function lostPods(replicaSet: ClusterObject, at: number): number {
-  const isLoss = (pod: Version): boolean =>
-    pod.at <= at && isActive(pod.before) && !isActive(pod) && writerOf(pod) !== 'ReplicaSetController';
-  return [...replicaSet.children].filter(({ versions }) => versions.some(isLoss)).length;
-}
+const lostPods = (replicaSet: ClusterObject, at: number): number =>
+  lossesOf(replicaSet).filter((loss) => loss.at <= at).length;
+
+const isLoss = (pod: Version): boolean =>
+  isActive(pod.before) && !isActive(pod) && writerOf(pod) !== 'ReplicaSetController';
+const lossesOf = perObject(({ children }) => [...children].flatMap(({ versions }) => versions.find(isLoss) ?? []));
 
 const STAGES = ['unscheduled', 'pending', 'not ready', 'ready'] as const;
 

@@ -8,10 +8,16 @@ const ATTEMPTS = 10;
  * The minimum time for `ATTEMPTS` attempts. This is lenient: Kubernetes' work queues start at 5 ms and double the wait,
  * which takes over 2 s.
  */
-const SPAN_MIN_MS = 250;
+export const SPAN_MIN_MS = 250;
+
+/** Whether the event is a lost request, or a reply after which a client should back off. */
+export const isFailure = ({ kind, status = 0 }: TraceEvent): boolean => kind === 'lost' || asksToWait(status);
+
+const asksToWait = (status: number): boolean => status === 429 || status >= 500;
 
 /** Finds a request that keeps failing and is retried at once, without any new cause. */
 export function* hotLoops({ events }: History): Generator<Breach> {
+  if (!events.some(isFailure)) return;
   const byId = new Map(events.map((event) => [event.id, event]));
   const statuses = new Map(events.map(({ replyTo, status }) => [replyTo, status]));
   const streaks = new Map<string, TraceEvent[]>();
@@ -24,8 +30,7 @@ export function* hotLoops({ events }: History): Generator<Breach> {
     const cause = handOver === undefined ? parent : [handOver.label, handOver.parent];
     const key = JSON.stringify([from, label, attributes?.['k8s.node.name'], cause]);
     const status = statuses.get(id) ?? 0;
-    const streak =
-      kind === 'lost' || status === 429 || status >= 500 ? [...(streaks.get(key) ?? []), event].slice(-ATTEMPTS) : [];
+    const streak = kind === 'lost' || asksToWait(status) ? [...(streaks.get(key) ?? []), event].slice(-ATTEMPTS) : [];
     streaks.set(key, streak);
     const spanMs = (event.time ?? Infinity) - (streak[0]?.time ?? 0);
     if (streak.length === ATTEMPTS && spanMs < SPAN_MIN_MS)

@@ -1,8 +1,10 @@
 /** Compares each value that a diagram's label mentions, such as an ID or a selector, with where it came from. */
+import { groupBy } from '../../../base/collections/index.ts';
 import type { Attribute, TraceEvent } from '../../../traces/trace/index.ts';
+import type { Evidence } from '../evidence.ts';
 import type { InvariantName } from '../invariant-table.ts';
 import type { Breach, Call, ClusterObject, History, Version } from './history.ts';
-import { eventOf, isReady, nameOf, objectsOf, versionAt, versionsOf, writerOf } from './versions.ts';
+import { desiredOf, eventOf, isReady, nameOf, objectsOf, versionAt, versionsOf, writerOf } from './versions.ts';
 
 /** One use of a value. It cannot be checked if the trace lacks the value or its source. */
 interface Comparison {
@@ -34,42 +36,40 @@ export const VALUE_INVARIANTS: readonly InvariantName[] = [...new Set(COMPARISON
 
 const SOURCES_MAX = 10;
 
-/** The wrong values, and what the trace lacks: a kind of use that occurs, but never with both its value and its source. */
-export function compareValues(
-  history: History,
-  invariant: InvariantName,
-): { readonly breaches: readonly Breach[]; readonly lacks: readonly string[]; readonly isChecked: boolean } {
-  const kinds = COMPARISONS.filter(([name]) => name === invariant).map(([, needs, usesOf]) => {
-    const uses = [...usesOf(history)];
-    const known = uses.flatMap(({ value, allowed, ...use }) => {
-      const sources = [...new Set(allowed.flatMap((one) => one?.toString() ?? []))];
-      return value === undefined || sources.length === 0 ? [] : [{ ...use, value: String(value), sources }];
-    });
-    return { known, lacks: uses.length > 0 && known.length === 0 ? [needs] : [] };
-  });
-  const known = kinds.flatMap((kind) => kind.known);
-  const breaches = known
-    .filter(({ value, sources }) => !sources.includes(value))
-    .map(({ use, value, origin, sources, events }) => ({
-      message: `${use} ${value === '' ? '""' : value}, but ${origin} ${sources.slice(-SOURCES_MAX).join(', ')}`,
-      events,
-    }));
-  return { breaches, lacks: kinds.flatMap(({ lacks }) => lacks), isChecked: known.length > 0 };
+/** What the trace must record for each of the invariant's comparisons. */
+export const needsOfComparisons = (invariant: InvariantName): readonly string[] =>
+  COMPARISONS.filter(([name]) => name === invariant).map(([, needs]) => needs);
+
+/** Finds the wrong values. Notes in `evidence` whether each use has both its value and its source. */
+export function* wrongValues(history: History, invariant: InvariantName, evidence: Evidence): Generator<Breach> {
+  for (const [, needs, usesOf] of COMPARISONS.filter(([name]) => name === invariant))
+    for (const comparison of usesOf(history)) {
+      const { value, allowed, events } = comparison;
+      const isKnown = value !== undefined && allowed.some((one) => one !== undefined);
+      evidence.expect(needs, isKnown);
+      if (isKnown && !allowed.some((one) => one?.toString() === String(value)))
+        yield { message: describe(comparison), events };
+    }
+}
+
+function describe({ use, value, origin, allowed }: Comparison): string {
+  const sources = [...new Set(allowed.flatMap((one) => one?.toString() ?? []))];
+  return `${use} ${value === '' ? '""' : String(value)}, but ${origin} ${sources.slice(-SOURCES_MAX).join(', ')}`;
 }
 
 /** The object of this kind that each event is about, at the event's index in the trace. */
 function finderOf(history: History, kind: ClusterObject['kind']) {
-  const byName = new Map<unknown, ClusterObject[]>();
-  for (const object of objectsOf(history, kind)) byName.set(object.name, [...(byName.get(object.name) ?? []), object]);
+  const byName = groupBy(objectsOf(history, kind), ({ name }): unknown => name);
+  const [nameAttribute, uidAttribute] = [`k8s.${kind}.name`, `k8s.${kind}.uid`];
   return ({ attributes = {} }: TraceEvent, at: number): ClusterObject | undefined => {
-    const uid = attributes[`k8s.${kind}.uid`];
+    const uid = attributes[uidAttribute];
     return byName
-      .get(attributes[`k8s.${kind}.name`])
+      .get(attributes[nameAttribute])
       ?.findLast(
         ({ versions: [first] }) =>
           first &&
           first.at <= at &&
-          (uid ?? first.attributes[`k8s.${kind}.uid`]) === (first.attributes[`k8s.${kind}.uid`] ?? uid),
+          (uid ?? first.attributes[uidAttribute]) === (first.attributes[uidAttribute] ?? uid),
       );
   };
 }
@@ -132,12 +132,12 @@ function* selectors(history: History): Generator<Comparison> {
 
 /** The controller may act on an earlier replica count, but not on one that the ReplicaSet never had. */
 function* desiredCounts(history: History): Generator<Comparison> {
+  const changes = versionsOf(history, 'replicaset').filter((one) => desiredOf(one) !== desiredOf(one.before));
+  const byName = groupBy(changes, ({ object }) => object.name);
   for (const [{ event, at }, replicaSet] of callsAbout(history, 'replicaset', /^(?:POST|DELETE) \/api\S*\/pods\b/)) {
     if (event.from !== 'ReplicaSetController') continue;
     // Its request names the ReplicaSet without a UID, so it may mean an earlier one of that name.
-    const versions = versionsOf(history, 'replicaset').filter(
-      (one) => one.object.name === replicaSet.name && one.at < at,
-    );
+    const versions = (byName.get(replicaSet.name) ?? []).filter((one) => one.at < at);
     yield {
       use: `${event.from} sent ${event.label} for a desired count of`,
       value: event.attributes?.['k8s.replicas.desired'],
@@ -162,13 +162,10 @@ function storedNodes(history: History): Comparison[] {
 }
 
 function chosenNodes(history: History): Comparison[] {
-  const nodes = objectsOf(history, 'node');
-  // A trace that begins after a node has registered may not mention the other nodes at all.
-  const hasAll = nodes.every(({ versions }) => eventOf(versions[0])?.label.startsWith('POST'));
   return storedNodes(history).map((binding) => ({
     ...binding,
     origin: 'the registered nodes are',
-    allowed: hasAll ? nodes.map(({ name }) => name) : [],
+    allowed: history.nodeNames,
   }));
 }
 

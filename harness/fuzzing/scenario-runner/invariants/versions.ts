@@ -1,10 +1,11 @@
 /** Queries on an object's state at a given point of the run. */
+import { countWhile } from '../../../base/collections/index.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
 import type { ClusterObject, History, Version } from './history.ts';
 
 /** The object's state just after the event with this index. Undefined before its creation. */
 export const versionAt = ({ versions }: ClusterObject, at: number): Version | undefined =>
-  versions.findLast((version) => version.at <= at);
+  versions[countWhile(versions, (version) => version.at <= at) - 1];
 
 /** The objects that an owner has at that point. */
 export function childrenAt(owner: ClusterObject, at: number): Version[] {

@@ -1,10 +1,12 @@
 export { IntColumn } from './columns.ts';
+export { DisjointSets } from './disjoint-sets.ts';
 export { hasSeveralDomains } from './event-order.ts';
 export { NumberLists } from './number-lists.ts';
 export {
   indexBatches,
   indexBytes,
   indexEvents,
+  indexSource,
   readLines,
   type IndexOptions,
   type ByteSource,

@@ -72,7 +72,8 @@ export class LineScanner {
   readonly attributeStarts = new Int32Array(WANTS_MAX);
   readonly attributeEnds = new Int32Array(WANTS_MAX);
   readonly attributeKeys = new Int32Array(WANTS_MAX);
-  #wantsSeen = 0;
+  /** For each indexed attribute, its position in the last line that had it. */
+  readonly #positions = new Int32Array(WANTS_MAX);
   readonly #segments: Segments;
   /** Hash of the text that was read last. */
   #hash = 0;
@@ -95,7 +96,6 @@ export class LineScanner {
     let segment = segments.start;
     let at = start;
     this.attributes = 0;
-    this.#wantsSeen = 0;
     this.point = -1;
     this.receivedSeq = -1;
     this.status = -1;
@@ -225,9 +225,10 @@ export class LineScanner {
 
   /** Returns false for a duplicate attribute. */
   #addAttribute(want: number, type: number, start: number, end: number, key: number): boolean {
-    if (((this.#wantsSeen >>> want) & 1) !== 0) return false;
-    this.#wantsSeen |= 1 << want;
+    const known = this.#positions[want] ?? 0;
+    if (known < this.attributes && this.attributeWants[known] === want) return false;
     const count = this.attributes++;
+    this.#positions[want] = count;
     this.attributeWants[count] = want;
     this.attributeTypes[count] = type;
     this.attributeStarts[count] = start;

@@ -34,6 +34,14 @@ export interface IndexedTrace {
 
 type Take = (sourced: SourcedEvent) => void;
 
+/** Indexes a trace of any format, from its bytes if it has them. */
+export async function indexSource(source: EventSource, options: IndexOptions): Promise<IndexedTrace> {
+  if (source.bytes === undefined) return indexBatches(source, source.read(), options);
+  const indexed = await indexBytes({ name: source.name, bytes: source.bytes }, options);
+  const diagnostics = [...source.summary().diagnostics, ...indexed.summary.diagnostics];
+  return { ...indexed, summary: { ...source.summary(), ...indexed.summary, diagnostics } };
+}
+
 /** Indexes a native trace. The events, their order and the diagnostics are those of `readTraceText`. */
 export async function indexBytes(source: ByteSource, options: IndexOptions): Promise<IndexedTrace> {
   const scan = beginIndex(source, options);

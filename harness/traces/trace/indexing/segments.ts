@@ -19,7 +19,7 @@ import {
 
 /** The number of an attribute that is skipped. Indexed attributes have numbers below `WANTS_MAX`. */
 export const UNWANTED = -1;
-export const WANTS_MAX = 32;
+export const WANTS_MAX = 128;
 
 /** The actions that can follow a segment. */
 export const LINE_END = 0;

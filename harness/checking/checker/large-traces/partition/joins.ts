@@ -1,8 +1,7 @@
 /** The rules that put events into one partition although no link connects them. */
 import type { Contract } from '../../../../diagrams/contract/index.ts';
-import { HAS, NO_EVENT, NumberLists } from '../../../../traces/trace/index.ts';
+import { HAS, NO_EVENT, NumberLists, type DisjointSets } from '../../../../traces/trace/index.ts';
 import { constraintPlanOf } from '../../automaton/constraint-plan.ts';
-import type { DisjointSets } from './disjoint-sets.ts';
 import type { EventClass, EventClasses } from './event-classes.ts';
 
 export interface Joining {

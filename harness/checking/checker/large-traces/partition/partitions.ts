@@ -1,9 +1,8 @@
-import { HAS, hasSeveralDomains, NO_EVENT, type TraceIndex } from '../../../../traces/trace/index.ts';
+import { DisjointSets, HAS, hasSeveralDomains, NO_EVENT, type TraceIndex } from '../../../../traces/trace/index.ts';
 import type { CheckPlan } from '../../adaptation/plan.ts';
 import { LimitExceeded } from '../../algebra/terms.ts';
 import { requiresNesting } from '../../matching/nested-calls.ts';
 import { ANCESTORS_MAX } from '../../slicing/key-propagation.ts';
-import { DisjointSets } from './disjoint-sets.ts';
 import type { EventClasses } from './event-classes.ts';
 import { joinByValues, joinCriticalSections, joinRetries } from './joins.ts';
 import { UnlinkedReplies } from './unlinked-replies.ts';

@@ -1,4 +1,4 @@
-import { IntColumn } from '../../../../traces/trace/index.ts';
+import { IntColumn } from './columns.ts';
 
 /** Union-find over non-negative integers. The root of a set is its smallest element. */
 export class DisjointSets {
