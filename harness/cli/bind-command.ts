@@ -7,6 +7,7 @@ import {
   bindScenarios,
   completeBinding,
   judgeTogether,
+  type Judged,
   mergeBindings,
   sampleOf,
   type Bound,
@@ -15,6 +16,7 @@ import {
 } from '../authoring/bind/index.ts';
 import { bindingFileOf, findBindingFile } from './binding-file.ts';
 import { exists, outputProblem, problem, readText, type Problem } from './files.ts';
+import { lockEntryOf } from './gate/lock-entry.ts';
 import { addToLock, type NewEntry } from './gate/write-lock.ts';
 import { writeWithBackup } from './generate/backup.ts';
 import { bindingSummary, strengthLine, type Measured } from './generate/binding-summary.ts';
@@ -82,7 +84,11 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
         const count = all.filter((diagram) => diagram.file === file).length;
         const bound = drafts.flatMap((draft, at) =>
           draft.diagram.file === file
-            ? completeBinding(draft, sample.withCalls ?? sample.trace, count > 1, judged[at]?.verdict)
+            ? completeBinding(draft, sample.withCalls ?? sample.trace, {
+                isOneOfSeveral: count > 1,
+                ofCalls: judged[at]?.verdict,
+                writesLock: out !== '-',
+              })
             : [],
         );
         const summary = bound.map(({ diagram, binding }) => bindingSummary(diagram.name, binding)).join('');
@@ -102,9 +108,7 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
         if (failed !== null) return fail(io, failed);
         io.out(`written: ${printable(out)}\n`);
         written.push(...bound);
-        for (const { contract, verdict } of judged)
-          if (contract.spec.file === file && verdict?.paths !== undefined)
-            entries.push({ contract, entry: verdict.paths.entry });
+        entries.push(...judged.filter(({ contract }) => contract.spec.file === file).flatMap(newEntryOf));
       }
       const unlocked = await addToLock(io, entries);
       if (unlocked !== null) return fail(io, unlocked);
@@ -117,6 +121,11 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
       return 0;
     },
   );
+}
+
+function newEntryOf({ contract, verdict }: Judged): NewEntry[] {
+  const entry = verdict && lockEntryOf(verdict);
+  return entry === undefined ? [] : [{ contract, entry }];
 }
 
 const measured = ({ diagram, measure }: Completed): Measured => ({ diagram, strength: measure?.() });

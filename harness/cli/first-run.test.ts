@@ -266,7 +266,9 @@ describe('explain with a trace', () => {
     expect(out).toMatch(
       /SELECT notes {2}\[checked\]\n +matched +1 × Api → Db +SELECT notes\n +catches +dropped, doubled, retargeted\n +misses +failed/u,
     );
-    expect(out).toMatch(/\[never seen\]\n +nearest +1 × Api → Db +"SELECT tags"\n[^]*line 5 is not protected .*\n$/u);
+    expect(out).toMatch(
+      /\[never seen\]\n +misses +doubled, failed\n +nearest +1 × Api → Db +"SELECT tags"\n[^]*line 5 is not protected .*\n$/u,
+    );
   });
 
   test('prints JSON, but only with a trace', async () => {

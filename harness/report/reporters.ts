@@ -31,16 +31,13 @@ const masked =
   (input: ReportInput) =>
     render(maskSecrets(withoutTimelines(input)));
 
-/** Only the lock has the paths of the tests, and only the terminal shows the rest. */
-const NOT_IN_FILES = { paths: undefined, backgroundRemarks: undefined, stages: undefined };
-
-/** Only the HTML report shows timelines. */
+/** Only the HTML report shows timelines, and only the lock has the paths of the tests. */
 function withoutTimelines(input: ReportInput): ReportInput {
   const strip = (instance: InstanceVerdict): InstanceVerdict => {
     const { timeline, ...rest } = instance;
     return timeline === undefined ? instance : rest;
   };
-  const specs = input.run.specs.map((spec) => ({ ...spec, ...NOT_IN_FILES, instances: spec.instances.map(strip) }));
+  const specs = input.run.specs.map((spec) => ({ ...spec, paths: undefined, instances: spec.instances.map(strip) }));
   return { ...input, run: { ...input.run, specs } };
 }
 

@@ -1,8 +1,8 @@
 import { counted } from '../base/text/index.ts';
 import {
   isUncovered,
+  isUncheckedCall,
   neverSeen,
-  unsettledArrows,
   type ArrowVerdict,
   type ChoiceCoverage,
   type FragmentCoverage,
@@ -14,6 +14,7 @@ import {
   type ViolationKind,
   type Waiver,
 } from '../checking/verdict/index.ts';
+import { CALL_STATUS_WORDS, callCountText, reasonBeyondStatus } from './call-statuses.ts';
 import { LINE_BREAK } from './sequence/text-width.ts';
 import type { ReportInput } from './types.ts';
 import { listedAttributes } from './exchange-attributes.ts';
@@ -56,6 +57,10 @@ export const ARROW_MEANING: Readonly<Record<ArrowVerdict['status'], string>> = {
   unobservable: 'cannot be seen in this trace',
   standing: 'precondition',
 };
+
+/** What happened to an arrow, or why a call was not checked. */
+export const meaningOf = (arrow: ArrowVerdict): string =>
+  isUncheckedCall(arrow) ? CALL_STATUS_WORDS[arrow.callStatus] : ARROW_MEANING[arrow.status];
 
 export const VIOLATION_WORDS: Readonly<Record<ViolationKind, string>> = {
   'out-of-order': 'out of order',
@@ -169,7 +174,8 @@ export function instancesLine(spec: SpecVerdict): string {
 export function arrowCounts(spec: SpecVerdict): readonly (readonly [string, number])[] {
   const having = (...statuses: readonly ArrowVerdict['status'][]): number =>
     spec.arrows.filter(({ status }) => statuses.includes(status)).length;
-  const [unseen, unsettled] = [neverSeen(spec).length, unsettledArrows(spec).length];
+  const unseen = neverSeen(spec).length;
+  const unsettled = spec.arrows.filter(({ callStatus }) => callStatus === 'needs-review').length;
   const rows: readonly (readonly [string, number])[] = [
     ['drawn', spec.arrows.length],
     ['checked', having('conforms', 'violates', 'unseen') - unseen],
@@ -252,7 +258,7 @@ export const IN_PART: Head = { glyph: '◐', word: 'conforms in part', tone: 'in
 export const specHead = (spec: SpecVerdict): Head =>
   spec.waiver !== undefined ? WAIVER_HEADS[spec.waiver.kind] : conformsInPart(spec) ? IN_PART : headOf(spec.outcome);
 
-/** Whether a diagram passes although a call between the system's own participants was not checked. */
+/** Whether a diagram passes although a drawn call was not checked. */
 export const conformsInPart = ({ outcome, waiver, calls }: SpecVerdict): boolean =>
   outcome === 'conforms' && waiver === undefined && calls !== undefined;
 
@@ -260,7 +266,7 @@ export const conformsInPart = ({ outcome, waiver, calls }: SpecVerdict): boolean
 export function checkedCount(...specs: readonly SpecVerdict[]): string {
   const counts = specs.flatMap((spec) => (conformsInPart(spec) ? (spec.calls ?? []) : []));
   const sum = (field: 'checked' | 'drawn'): number => counts.reduce((total, one) => total + one[field], 0);
-  return counts.length === 0 ? '' : ` (${sum('checked')} of ${counted(sum('drawn'), 'call')} checked)`;
+  return counts.length === 0 ? '' : ` (${callCountText({ checked: sum('checked'), drawn: sum('drawn') })})`;
 }
 
 export const waiverText = ({ kind, reason }: Waiver): string =>
@@ -323,17 +329,28 @@ export interface NotedArrow {
   readonly reason: string;
 }
 
-/** The arrows that are not checked as drawn, in diagram order. */
+/** The arrows that are not checked as drawn, in diagram order. The unchecked calls are in `uncheckedRows`. */
 export function notedArrows(spec: SpecVerdict): readonly NotedArrow[] {
   return spec.arrows.flatMap((arrow) => {
     const { status, erratum, via, reason = '' } = arrow;
-    const isNoted = erratum || status === 'absent' || status === 'unobservable' || status === 'standing';
+    const isLeftOut = status === 'absent' || status === 'unobservable' || status === 'standing';
+    const isNoted = erratum || (isLeftOut && !isUncheckedCall(arrow));
     return [
       ...(isNoted ? [{ word: erratum ? 'erratum' : status, arrow, reason }] : []),
       ...(via ? [{ word: 'relayed', arrow, reason: `the message passes through ${via.join(', then ')}` }] : []),
     ];
   });
 }
+
+/** The calls that were not checked, with the word for their status. */
+export const uncheckedRows = ({ arrows }: Pick<SpecVerdict, 'arrows'>): readonly NotedArrow[] =>
+  arrows
+    .filter(isUncheckedCall)
+    .map((arrow) => ({ word: CALL_STATUS_WORDS[arrow.callStatus], arrow, reason: reasonBeyondStatus(arrow) }));
+
+/** Rows of both kinds, in diagram order. */
+export const inDiagramOrder = (rows: readonly NotedArrow[]): readonly NotedArrow[] =>
+  rows.toSorted((one, other) => one.arrow.index - other.arrow.index);
 
 const PLAIN_REPLY = /^(?:ok|ack|success|2\d\d(?: [a-z -]+)?)?$/i;
 

@@ -3,7 +3,7 @@ import { addressOf, compileContract, type Contract } from '../../diagrams/contra
 import { checkCalls } from '../../checking/checker/index.ts';
 import { checkRuns, strengthOf, type Strength } from '../../checking/strength/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
-import { callsAmong, type SpecVerdict } from '../../checking/verdict/index.ts';
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Bound } from './scenarios.ts';
 import { compileLines, describeSample, sampleCheckOf } from './verify.ts';
 import { comment, scalar } from './yaml-text.ts';
@@ -30,15 +30,24 @@ export function judgeTogether(diagrams: readonly (Bound | Contract)[], trace: Tr
   return contracts.map((contract, at) => ({ contract, verdict: verdicts?.[at] }));
 }
 
+/** Where a binding goes. */
+export interface Completion {
+  /** The file has other diagrams, so the binding must name its own. */
+  readonly isOneOfSeveral: boolean;
+  /** The verdict from `judgeTogether`. */
+  readonly ofCalls?: SpecVerdict | undefined;
+  /** A verdict on recorded calls gets an entry in the lock. */
+  readonly writesLock: boolean;
+}
+
 /**
- * `binding` must not name its diagram yet. With `checked`, a later run that checks fewer arrows does not pass. `ofCalls`
- * is the verdict from `judgeTogether`.
+ * `binding` must not name its diagram yet. It gets the list `checked` unless the lock has those calls, so that a later
+ * run that checks fewer does not pass.
  */
 export function completeBinding(
   { diagram, binding }: Bound,
   trace: Trace,
-  isOneOfSeveral: boolean,
-  ofCalls?: SpecVerdict,
+  { isOneOfSeveral, ofCalls, writesLock }: Completion,
 ): Completed {
   const { whole = diagram, own = [] } = diagram.scenario ?? {};
   const head = [
@@ -53,8 +62,8 @@ export function completeBinding(
   );
   const contract = diagram.dialect === 'steps' ? null : compileLines(diagram, [text, 'checked: []']);
   const verdict = contract && (ofCalls ?? checkRuns(contract, trace));
-  const calls = contract && verdict ? callsAmong(contract, verdict.arrows).filter(({ events }) => events > 0) : [];
   if (contract === null || verdict === null) return { diagram, binding: { ...binding, text } };
+  const calls = verdict.arrows.filter(({ callStatus, events }) => callStatus === 'checked' && events > 0);
   const sample = sampleCheckOf(verdict);
   const updated = text.replace(describeSample(binding.sample ?? sample), describeSample(sample));
   // An empty list lets a scenario stay untested, but says nothing about a whole diagram.
@@ -68,9 +77,10 @@ export function completeBinding(
     calls.length === 0 ? 'checked: []' : 'checked:',
     ...calls.map(({ index }) => `  - ${scalar(addressOf(diagram, index))}`),
   ];
+  const isInLock = writesLock && verdict.paths !== undefined && calls.length > 0;
   return {
     diagram,
-    binding: { ...binding, text: `${updated}${lines.join('\n')}\n`, sample },
+    binding: { ...binding, text: isInLock ? updated : `${updated}${lines.join('\n')}\n`, sample },
     measure: () => strengthOf(diagram, compileLines(diagram, [text, ...lines]) ?? contract, trace, verdict),
   };
 }

@@ -1,5 +1,11 @@
 /** Says of each drawn call whether its meaning is known, and turns its candidates into lines of a binding. */
-import { callsAmong, unsettledArrows, type ArrowVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
+import {
+  callsAmong,
+  isUncheckedCall,
+  unsettledArrows,
+  type ArrowVerdict,
+  type SpecVerdict,
+} from '../../checking/verdict/index.ts';
 import { addressesOf, addressOf, NEEDS_REVIEW, NOT_A_CALL, type Contract } from '../../diagrams/contract/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import { isTechnical, scalar } from '../bind/index.ts';
@@ -15,9 +21,9 @@ export interface Reviewed {
 export function reviewArrows({ diagram, contract, verdict }: Reviewed, { arrows }: Suggestions): ReviewedArrow[] {
   const [calls, unsettled] = [callsAmong(contract, verdict.arrows), unsettledArrows(verdict)];
   const isListed = (arrow: ArrowVerdict): boolean =>
-    calls.includes(arrow) || unsettled.includes(arrow) || arrow.reason === NOT_A_CALL;
+    arrow.callStatus !== undefined || calls.includes(arrow) || arrow.reason === NOT_A_CALL;
   return verdict.arrows.filter(isListed).map((arrow): ReviewedArrow => {
-    const { index, line, from, to, text, status, events, reason } = arrow;
+    const { index, line, from, to, text, status, callStatus, events, reason } = arrow;
     const match = contract.messages.find(({ drawn }) => drawn === index)?.match;
     const isBound = contract.bound?.includes(index) === true;
     // Spans have no lock, so prose without a line in the binding is looked for as it is written.
@@ -27,10 +33,12 @@ export function reviewArrows({ diagram, contract, verdict }: Reviewed, { arrows 
     const value = reason === NOT_A_CALL ? reason : isBound && match?.label !== text ? match?.label : undefined;
     const { candidates = [], isGoodGuess = false } = (isSettled ? undefined : arrows.get(index)) ?? {};
     const key = keyOf(diagram, index, arrows);
-    const note = isSettled ? undefined : reason?.replace(NEEDS_REVIEW, '').replace(/^[:;,] /u, '');
+    const note =
+      isSettled && !isUncheckedCall(arrow) ? undefined : reason?.replace(NEEDS_REVIEW, '').replace(/^[:;,] /u, '');
     return {
       ...{ index, line, from, to, text, key },
       state: isKnown ? 'known' : candidates.length > 0 ? 'guessed' : 'open',
+      ...(callStatus !== undefined && { callStatus }),
       ...(value !== undefined && { value }),
       ...(note !== undefined && note !== '' && { note }),
       candidates: candidates.map((one) => ({ ...one, line: bindingLine(key, one.value) })),

@@ -1,4 +1,5 @@
 /** What `asdrawn review` shows. The text, the JSON and the page are three views of it. */
+import type { CallStatus } from '../../checking/verdict/index.ts';
 
 /** `known`: the label or the binding names the operation. `guessed`: only words or position suggest one. `open`: nothing does. */
 export type ArrowState = 'known' | 'guessed' | 'open';
@@ -58,11 +59,13 @@ export interface ReviewedArrow {
   readonly to: string;
   readonly text: string;
   readonly state: ArrowState;
+  /** As in a verdict. */
+  readonly callStatus?: CallStatus | undefined;
   /** A key under `messages` that selects only this arrow. */
   readonly key: string;
   /** The pattern that the binding gives it, if any. */
   readonly value?: string | undefined;
-  /** Why it needs review although the binding has a line for it, or why it has no candidate. */
+  /** Why it is not checked, or why it has no candidate. */
   readonly note?: string | undefined;
   /** At most five, the best first. A known arrow has some only if the recording contradicts it or does not show it. */
   readonly candidates: readonly Candidate[];
@@ -79,7 +82,8 @@ export interface DiagramReview {
   /** The result in the words of `check`, such as `conforms in part`, and the sentences that explain it. */
   readonly result: string;
   readonly details: readonly string[];
-  /** Such as `5 of 12 calls checked; catches 14 of 15 planted faults`. Empty if no call was checked. */
+  readonly calls: { readonly checked: number; readonly drawn: number };
+  /** Such as `5 of 12 calls checked; catches 14 of 40 planted faults`. Empty if nothing ran the diagram. */
   readonly strength: string;
   readonly arrows: readonly ReviewedArrow[];
   readonly paths: readonly RecordedPath[];

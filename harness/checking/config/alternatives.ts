@@ -3,6 +3,8 @@ import { counted } from '../../base/text/index.ts';
 import {
   BY_DIAGRAM_FIT,
   percentOf,
+  withArrows,
+  withStatus,
   worstOf,
   type ArrowVerdict,
   type InstanceVerdict,
@@ -97,15 +99,15 @@ function without(spec: SpecVerdict, moved: ReadonlySet<InstanceVerdict>): SpecVe
   const arrows = spec.arrows.map((arrow) => arrowWithout(arrow, moved));
   // The advice to exclude error replies is wrong once another diagram covers them.
   const notes = spec.remarks.filter((note) => !note.includes('add `entryStatus:'));
-  return {
+  const verdict = {
     ...rest,
     ...(outcome === spec.outcome && reason !== undefined ? { reason } : {}),
     outcome,
     instances,
-    arrows,
     coverage: coverageWith(spec, arrows),
     remarks: [...notes, `${counted(moved.size, 'instance is', 'instances are')} reported under an alternative diagram`],
   };
+  return withArrows(verdict, arrows);
 }
 
 function arrowWithout(arrow: ArrowVerdict, moved: ReadonlySet<InstanceVerdict>): ArrowVerdict {
@@ -118,7 +120,7 @@ function arrowWithout(arrow: ArrowVerdict, moved: ReadonlySet<InstanceVerdict>):
     violations = Math.max(0, violations - instance.violations.filter((one) => one.arrow === arrow.index).length);
   }
   const status = violations > 0 ? 'violates' : instances > 0 ? 'conforms' : 'unseen';
-  return { ...arrow, events, instances, violations, status };
+  return withStatus({ ...arrow, events, instances, violations }, status);
 }
 
 /**

@@ -24,7 +24,13 @@ export function lockText(diagrams: readonly LockedDiagram[]): string {
   const keyOf = ({ file, name }: LockedDiagram): string => `${file}\0${name}`;
   const sorted = diagrams
     .toSorted((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1))
-    .map(({ file, name, paths, undrawn }) => ({ file, name, paths, ...(undrawn.length > 0 && { undrawn }) }));
+    .map(({ file, name, paths, checked = [], undrawn }) => ({
+      file,
+      name,
+      paths,
+      ...(checked.length > 0 && { checked }),
+      ...(undrawn.length > 0 && { undrawn }),
+    }));
   const document = new Document({ version: VERSION, diagrams: sorted }, { aliasDuplicateObjects: false });
   return HEADER + document.toString({ lineWidth: 0, blockQuote: false });
 }
@@ -78,13 +84,13 @@ const isTexts = (value: unknown): value is readonly string[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'string');
 
 function diagramOf(value: unknown): LockedDiagram | undefined {
-  const { file, name, paths, undrawn = [] } = fieldsOf(value);
+  const { file, name, paths, checked = [], undrawn = [] } = fieldsOf(value);
   const isPath = (path: unknown): path is LockedPath => {
     const { run, calls, failed = [], tests } = fieldsOf(path);
     return PATH_KINDS.some((kind) => kind === run) && [calls, failed, tests].every(isTexts);
   };
   const isValid = typeof file === 'string' && typeof name === 'string' && Array.isArray(paths) && paths.every(isPath);
-  return isValid && isTexts(undrawn) ? { file, name, paths, undrawn } : undefined;
+  return isValid && isTexts(checked) && isTexts(undrawn) ? { file, name, paths, checked, undrawn } : undefined;
 }
 
 /** One entry for each diagram. A merge may leave two, with or without a conflict. */
@@ -92,9 +98,14 @@ function merged(diagrams: readonly LockedDiagram[]): LockedDiagram[] {
   const byName = new Map<string, LockedDiagram>();
   for (const one of diagrams) {
     const key = `${one.file}\0${one.name}`;
-    const { paths = [], undrawn = [] } = byName.get(key) ?? {};
+    const { paths = [], checked = [], undrawn = [] } = byName.get(key) ?? {};
     const distinct = new Map([...paths, ...one.paths].map((path) => [JSON.stringify(path), path]));
-    byName.set(key, { ...one, paths: [...distinct.values()], undrawn: [...new Set([...undrawn, ...one.undrawn])] });
+    byName.set(key, {
+      ...one,
+      paths: [...distinct.values()],
+      checked: [...checked, ...(one.checked ?? []).filter((call) => !checked.includes(call))],
+      undrawn: [...new Set([...undrawn, ...one.undrawn])],
+    });
   }
   return [...byName.values()];
 }

@@ -5,7 +5,7 @@ import type { Contract } from '../../diagrams/contract/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Attribute, Trace, TraceEvent } from '../../traces/trace/index.ts';
 import { callsAmong, type ArrowVerdict, type SpecVerdict } from '../verdict/index.ts';
-import type { FaultKind, PlantedFault } from './faults.ts';
+import type { Fault, FaultKind } from './faults.ts';
 import { callsOf, checkRuns } from './runs.ts';
 import { strengthOf, type Strength } from './strength.ts';
 
@@ -66,7 +66,7 @@ export function explainSample(
   const calls = callsAmong(contract, verdict.arrows);
   const arrows = verdict.arrows.map((arrow): ExplainedArrow => {
     const isOwn = (one: { readonly arrow: number | null }): boolean => one.arrow === arrow.index;
-    const kindsOf = (faults: readonly PlantedFault[]): FaultKind[] => faults.filter(isOwn).map(({ kind }) => kind);
+    const kindsOf = (faults: readonly Fault[]): FaultKind[] => faults.filter(isOwn).map(({ kind }) => kind);
     const own = [
       ...taken.filter(isOwn).map(({ sourced }) => sourced.event),
       ...rows.filter(isOwn).map(({ event }) => event),

@@ -12,8 +12,13 @@ import { checkRuns, coveringRuns, type CheckedCall, type SampleRun } from './run
 export type FaultKind = 'dropped' | 'doubled' | 'swapped' | 'failed' | 'retargeted';
 
 /** One fault in one call. */
-export interface PlantedFault extends CheckedCall {
+export interface Fault {
   readonly kind: FaultKind;
+  readonly arrow: number;
+}
+
+/** A fault in a checked call. */
+export interface PlantedFault extends Fault, CheckedCall {
   /** The part of the sample that holds the call's run, without the fault and with it. */
   readonly correct: Trace;
   readonly faulty: () => Trace;
@@ -127,7 +132,8 @@ function faultsOf(drawn: Contract, run: SampleRun): PlantedFault[] {
   });
 }
 
-const FAULT_KINDS = ['dropped', 'doubled', 'swapped', 'failed', 'retargeted'] as const;
+/** In the order in which they are listed. */
+export const FAULT_KINDS = ['dropped', 'doubled', 'swapped', 'failed', 'retargeted'] as const;
 
 /** Returns a test of whether the diagram has a path with these calls, given that it allows the run's own. */
 function pathTestOf(contract: Contract, operations: readonly Operation[]): (arrows: readonly number[]) => boolean {

@@ -74,3 +74,29 @@ test('the nearest operations of an arrow are the functions of its receiver', () 
   const { nearest } = explainSample(diagram, contractOf(), trace).arrows[2]!;
   expect(nearest[0]?.labels).toEqual(expect.arrayContaining(['book', 'Ledger.book']));
 });
+
+describe('the faults at an unchecked call', () => {
+  const missesOf = (...lines: string[]) => {
+    const { diagram, contractOf, trace } = setUp('Checkout->>Stock: reserve()', ...lines);
+    const contract = contractOf('messages: { tell: needs review }');
+    const { arrows, strength } = explainSample(diagram, { ...contract, lock: {} }, trace);
+    const { index, misses } = arrows.find(({ text }) => text === 'tell')!;
+    expect(strength.unprotected).toContain(index);
+    expect(strength.missed.filter(({ arrow }) => arrow === index)).toHaveLength(misses.length);
+    return misses.join(' ');
+  };
+  const [TELL, CHARGE] = ['Checkout->>Mailer: tell', 'Checkout->>Gateway: charge()'];
+
+  test.each([
+    ['before another call', [TELL, CHARGE], 'dropped doubled swapped failed retargeted'],
+    ['at the end', [TELL], 'dropped doubled failed retargeted'],
+    ['that is optional', ['opt', TELL, 'end'], 'doubled failed'],
+    ['that is optional with the call inside it', ['opt', TELL, 'Mailer->>Queue: put()', 'end'], 'doubled failed'],
+    ['that shares its branch', ['opt', CHARGE, TELL, 'end'], 'dropped doubled failed retargeted'],
+    ['in one of two branches', ['alt', TELL, 'else', CHARGE, 'end'], 'dropped doubled failed retargeted'],
+    ['in a loop', ['loop', TELL, 'end'], 'failed'],
+    ['beside another call', ['par', TELL, 'and', CHARGE, 'end'], 'dropped doubled failed retargeted'],
+  ])('%s count as missed, unless the diagram allows them', (_, lines, misses) => {
+    expect(missesOf(...lines)).toBe(misses);
+  });
+});

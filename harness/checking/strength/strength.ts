@@ -1,10 +1,11 @@
 /** Measures how much a pass is worth: which of the faults planted in a sample a contract catches. */
-import type { Contract } from '../../diagrams/contract/index.ts';
+import { compileContract, lockedCalls, type Contract } from '../../diagrams/contract/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
-import { lostArrows, ownCalls, uncheckedCalls, type SpecVerdict } from '../verdict/index.ts';
-import { plantFaults, type PlantedFault, type Planting } from './faults.ts';
+import { callCountOf, isUncheckedCall, lostArrows, type SpecVerdict } from '../verdict/index.ts';
+import { plantFaults, type Fault, type PlantedFault, type Planting } from './faults.ts';
 import { checkRuns } from './runs.ts';
+import { uncheckedFaults } from './unchecked-faults.ts';
 
 /** The faults that one contract catches and misses. */
 export interface Judged {
@@ -15,10 +16,11 @@ export interface Judged {
 }
 
 /** A contract's strength on a sample. */
-export interface Strength extends Judged {
-  /** The calls to other participants that were not checked, and any call at which every planted fault is missed. */
+export interface Strength extends Omit<Judged, 'missed'> {
+  /** Includes the faults that the diagram rules out at the calls that were not checked. */
+  readonly missed: readonly Fault[];
+  /** The calls that were not checked, and any call at which every planted fault is missed. */
   readonly unprotected: readonly number[];
-  /** Faults are planted only in the checked calls. */
   readonly calls: { readonly checked: number; readonly drawn: number };
 }
 
@@ -30,12 +32,12 @@ export function strengthOf(diagram: Diagram, contract: Contract, trace: Trace, v
     plantFaults(diagram, [contract], trace, () => verdict),
   );
   const isAt = (faults: readonly PlantedFault[], index: number): boolean => faults.some(({ arrow }) => arrow === index);
-  const unchecked = uncheckedCalls(contract, arrows).map(({ index }) => index);
+  const unchecked = arrows.filter(isUncheckedCall).map(({ index }) => index);
   const weak = [...arrows.keys()].filter((index) => isAt(judged.missed, index) && !isAt(judged.caught, index));
-  const drawn = ownCalls(contract, arrows).length;
   return {
     ...judged,
-    calls: { checked: drawn - unchecked.length, drawn },
+    missed: [...judged.missed, ...uncheckedFaults(compileContract(diagram, []).value, verdict)],
+    calls: callCountOf(arrows),
     unprotected: [...new Set([...unchecked, ...weak])].sort((one, other) => one - other),
   };
 }
@@ -62,13 +64,14 @@ interface Tally {
   readonly passes: boolean;
   readonly conforming: number;
   readonly failing: number;
-  /** The arrows that the binding lists as checked, and that are unobservable here. */
+  /** The arrows that the binding or the lock lists as checked, and that are unobservable here. */
   readonly lost: readonly number[];
 }
 
 function tally(contract: Contract, trace: Trace): Tally {
   const { outcome, instances, arrows } = checkRuns(contract, trace, false);
   const conforming = instances.filter((one) => one.outcome === 'conforms').length;
-  const lost = lostArrows(contract, arrows).flatMap(({ index, status }) => (status === 'unobservable' ? index : []));
+  const checked = [...(contract.checked ?? []), ...lockedCalls(contract)];
+  const lost = lostArrows({ checked }, arrows).flatMap(({ index, status }) => (status === 'unobservable' ? index : []));
   return { passes: outcome === 'conforms', lost, conforming, failing: instances.length - conforming };
 }

@@ -1,7 +1,7 @@
 /** How much of a diagram a verdict rests on. */
-import { NEEDS_REVIEW, NOT_A_CALL } from '../../diagrams/contract/arrows/unsettled.ts';
+import { NOT_A_CALL } from '../../diagrams/contract/arrows/unsettled.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
-import type { ArrowVerdict, InstanceVerdict, SpecVerdict } from './types.ts';
+import type { ArrowVerdict, CallStatus, InstanceVerdict, SpecVerdict } from './types.ts';
 
 /** The calls among the arrows: those that are neither replies nor declared absent or `not a call`. */
 export function callsAmong({ messages }: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] {
@@ -14,25 +14,33 @@ export function callsAmong({ messages }: Contract, arrows: readonly ArrowVerdict
   );
 }
 
-const isUnsettled = ({ reason }: ArrowVerdict): boolean => reason?.startsWith(NEEDS_REVIEW) === true;
-
 /** The arrows that are not checked until somebody says what they mean. */
 export const unsettledArrows = ({ arrows }: Pick<SpecVerdict, 'arrows'>): readonly ArrowVerdict[] =>
-  arrows.filter(isUnsettled);
+  arrows.filter(({ callStatus, waitsFor }) => callStatus === 'needs-review' && waitsFor === undefined);
 
-const isUnchecked = ({ status }: ArrowVerdict): boolean => status === 'unseen' || status === 'unobservable';
+/** Whether an arrow is a drawn call that was not checked. */
+export const isUncheckedCall = <Arrow extends { readonly callStatus?: CallStatus | undefined }>(
+  arrow: Arrow,
+): arrow is Arrow & { readonly callStatus: CallStatus } =>
+  arrow.callStatus !== undefined && arrow.callStatus !== 'checked';
 
-/** The calls between the system's own participants, so without self-arrows and the arrows of actors, and all that need review. */
-export function ownCalls(contract: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] {
-  const own = new Set(contract.lifelines.flatMap(({ label, isActor }) => (isActor === true ? [] : label)));
-  const isOwn = ({ from, to }: ArrowVerdict): boolean => from !== to && own.has(from) && own.has(to);
-  const calls = callsAmong(contract, arrows);
-  return arrows.filter((arrow) => isUnsettled(arrow) || (calls.includes(arrow) && isOwn(arrow)));
+/** The reason of a call that no span or event matched. */
+export const NEVER_SEEN = 'never seen';
+
+/** The arrow after instances have been added or taken away, with a `callStatus` that agrees with its new status. */
+export function withStatus(arrow: ArrowVerdict, status: 'conforms' | 'violates' | 'unseen'): ArrowVerdict {
+  if (arrow.callStatus === undefined) return { ...arrow, status };
+  if (status === 'unseen') return { reason: NEVER_SEEN, ...arrow, status, callStatus: 'not-reached' };
+  const { reason, ...rest } = arrow;
+  return { ...(reason === NEVER_SEEN ? rest : arrow), status, callStatus: 'checked' };
 }
 
-/** The calls between the system's own participants that were not checked. */
-export const uncheckedCalls = (contract: Contract, arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] =>
-  ownCalls(contract, arrows).filter(isUnchecked);
+/** The verdict with other arrows, and their count. */
+export function withArrows(verdict: SpecVerdict, arrows: readonly ArrowVerdict[]): SpecVerdict {
+  const result = { ...verdict, arrows };
+  delete result.calls;
+  return { ...result, ...(verdict.outcome !== 'vacuous' && countCalls(arrows)) };
+}
 
 /** How many of the drawn calls were checked. Every command and report shows this count. */
 export function callCountOf(arrows: readonly ArrowVerdict[]): NonNullable<SpecVerdict['calls']> {
@@ -46,6 +54,8 @@ export function countCalls(arrows: readonly ArrowVerdict[]): Pick<SpecVerdict, '
   return calls.checked === calls.drawn ? {} : { calls };
 }
 
+const isUnchecked = ({ status }: ArrowVerdict): boolean => status === 'unseen' || status === 'unobservable';
+
 /** The arrows that the binding lists as `checked`, and that this trace did not check. */
 export function lostArrows(
   { checked = [] }: Pick<Contract, 'checked'>,
@@ -57,9 +67,6 @@ export function lostArrows(
     return alike.length - unchecked.length < count ? unchecked : [];
   });
 }
-
-/** How the reason begins if a run has lost arrows. */
-export const FEWER_ARROWS = 'this run checks fewer arrows than';
 
 /** Whether `check --update-lock` would accept a run: it only leaves out an arrow that a conforming run takes. */
 export const mayBeAccepted = (

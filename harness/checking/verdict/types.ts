@@ -164,6 +164,8 @@ export interface ArrowVerdict extends DrawnArrow {
   readonly status: 'conforms' | 'violates' | 'unseen' | 'absent' | 'unobservable' | 'standing';
   /** Exactly the drawn calls have it, so no reply, and no arrow that is `absent` or `not a call`. */
   readonly callStatus?: CallStatus;
+  /** For a call that needs review only because it is drawn inside another: the line of that arrow. */
+  readonly waitsFor?: number;
   /** Why the arrow is unchecked, absent, unobservable, a precondition or an erratum (corrected by the binding). */
   readonly reason?: string;
   readonly erratum: boolean;
@@ -271,6 +273,8 @@ export interface SpecVerdict {
   readonly remarks: readonly string[];
   /** Those of `remarks` that only give background, which short output may leave out. Left out of JSON. */
   readonly backgroundRemarks?: readonly string[] | undefined;
+  /** It is `incomplete` because it checks fewer calls than the binding or the lock lists. Left out of JSON. */
+  readonly hasLostCalls?: true | undefined;
   /** With recorded calls: the result of each stage of the check, for `--verbose`. Left out of JSON. */
   readonly stages?: readonly { readonly name: string; readonly lines: readonly string[] }[] | undefined;
   /** How many notes in `remarks` report that something was guessed or not checked. */

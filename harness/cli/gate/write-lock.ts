@@ -9,9 +9,7 @@ import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
 import { addressIn, entriesFor, hasLostFile, loadLock, type Lock, type LockOptions } from './load-lock.ts';
 import { lockChanges } from './lock-changes.ts';
-
-/** The entry of a diagram that no test runs. */
-export const UNTESTED: LockEntry = { paths: [], undrawn: [] };
+import { lockEntryOf, withCheckedCalls } from './lock-entry.ts';
 
 /** The first entry for a diagram. */
 export interface NewEntry {
@@ -19,7 +17,10 @@ export interface NewEntry {
   readonly entry: LockEntry;
 }
 
-/** Adds entries for the diagrams that have none. An existing entry stays, since replacing it would accept every change. */
+/**
+ * Adds entries for the diagrams that have none. An existing entry only gains checked calls, since replacing it would
+ * accept every change.
+ */
 export async function addToLock(
   io: Io,
   diagrams: readonly NewEntry[],
@@ -36,8 +37,13 @@ export async function addToLock(
   const added = diagrams.flatMap(({ contract, entry }, at) =>
     known[at] === undefined ? { ...addressIn(lock, contract.spec), ...entry } : [],
   );
-  const failed = added.length === 0 ? null : await writeText(lock.file, lockText([...lock.diagrams, ...added]));
-  if (failed === null) io.out(`${added.length === 0 ? 'kept, already exists' : 'written'}: ${printable(lock.file)}\n`);
+  const kept = lock.diagrams.map((one) => {
+    const entry = diagrams[known.indexOf(one)]?.entry;
+    return entry === undefined ? one : withCheckedCalls(one, entry);
+  });
+  const isSame = added.length === 0 && kept.every((one) => lock.diagrams.includes(one));
+  const failed = isSame ? null : await writeText(lock.file, lockText([...kept, ...added]));
+  if (failed === null) io.out(`${isSame ? 'kept, already exists' : 'written'}: ${printable(lock.file)}\n`);
   return failed;
 }
 
@@ -78,5 +84,5 @@ export async function updateLock(
   return failed;
 }
 
-const acceptedEntry = ({ outcome, paths }: SpecVerdict): LockEntry | undefined =>
-  outcome === 'conforms' ? paths?.entry : outcome === 'vacuous' && paths !== undefined ? UNTESTED : undefined;
+const acceptedEntry = (verdict: SpecVerdict): LockEntry | undefined =>
+  verdict.outcome === 'conforms' || verdict.outcome === 'vacuous' ? lockEntryOf(verdict) : undefined;

@@ -3,6 +3,7 @@ import { printable } from '../../base/diagnostics/index.ts';
 import { describeSample, type BindingText, type SampleCheck } from '../../authoring/bind/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Strength } from '../../checking/strength/index.ts';
+import { callCountText } from '../../report/index.ts';
 
 const listLines = (label: string, lines: readonly number[] = []): readonly string[] =>
   lines.length === 0 ? [] : [`${label}: line${lines.length === 1 ? '' : 's'} ${lines.join(', ')}`];
@@ -60,7 +61,7 @@ export function strengthLine(bound: readonly Measured[]): string {
   const text = strengthText(bound);
   const checked = bound.reduce((sum, { strength }) => sum + (strength?.calls.checked ?? 0), 0);
   const drawn = bound.reduce((sum, { strength }) => sum + (strength?.calls.drawn ?? 0), 0);
-  return text && paragraph(text + (checked < drawn ? ` (${checked} of ${drawn} calls checked)` : ''), []);
+  return text && paragraph(text + (checked < drawn ? ` (${callCountText({ checked, drawn })})` : ''), []);
 }
 
 export interface Measured {

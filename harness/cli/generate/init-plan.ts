@@ -2,7 +2,8 @@
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
-import { UNTESTED, type NewEntry } from '../gate/write-lock.ts';
+import { lockEntryOf } from '../gate/lock-entry.ts';
+import type { NewEntry } from '../gate/write-lock.ts';
 import { NEEDS_REVIEW, storiesOf } from '../../diagrams/contract/index.ts';
 import {
   bindingFor,
@@ -63,7 +64,7 @@ export async function plansFor(specs: readonly Found[], input: Sample): Promise<
   return drafts.map((draft, at) => {
     const { contract = draft.spec.contract, verdict } = judged[at] ?? {};
     const plan = completed(draft, trace, verdict);
-    const entry = verdict?.paths && (verdict.outcome === 'vacuous' ? UNTESTED : verdict.paths.entry);
+    const entry = verdict && lockEntryOf(verdict);
     return entry === undefined ? plan : { ...plan, locked: { contract, entry } };
   });
 }
@@ -107,7 +108,10 @@ function bindingsFor(diagram: Diagram, input: Sample, hasStories: boolean): Bind
 
 function completed(draft: Draft, trace: Trace, verdict: SpecVerdict | undefined): Plan {
   const { spec, part, isNeeded = false, isUnmapped = false } = draft;
-  const { binding } = part === undefined ? {} : completeBinding(part, trace, spec.isOneOfSeveral, verdict);
+  const { binding } =
+    part === undefined
+      ? {}
+      : completeBinding(part, trace, { isOneOfSeveral: spec.isOneOfSeveral, ofCalls: verdict, writesLock: true });
   const bound = binding?.sample;
   const { outcome, instances } = bound && (isNeeded || verdict) ? bound : verify(spec.contract, trace).sample;
   // Any binding stops a drawn placeholder from being the instance key, so one that only lists arrows may do harm.
@@ -121,6 +125,5 @@ function completed(draft: Draft, trace: Trace, verdict: SpecVerdict | undefined)
   };
 }
 
-/** With a list under `checked`, even an empty one, an answered arrow need not be one that the tests reach. */
 const withRoomForAnswers = (text: string): string =>
-  `${text}${/^checked:/mu.test(text) ? '' : 'checked: []\n'}# One line for each arrow whose label does not name its call. "asdrawn review" offers them.\nmessages:\n`;
+  `${text}# One line for each arrow whose label does not name its call. "asdrawn review" offers them.\nmessages:\n`;

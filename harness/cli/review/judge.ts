@@ -4,9 +4,10 @@ import { sampleCheckOf } from '../../authoring/bind/index.ts';
 import type { Reviewed } from '../../authoring/review/index.ts';
 import { check, checkCalls } from '../../checking/checker/index.ts';
 import { strengthOf } from '../../checking/strength/index.ts';
-import { callsAmong, ownCalls, unsettledArrows, type SpecVerdict } from '../../checking/verdict/index.ts';
+import { callCountOf, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { hasErrors, type Diagnostic } from '../../base/diagnostics/index.ts';
 import { maskText } from '../../base/secrets/index.ts';
+import { callCountText, uncheckedLines } from '../../report/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { strengthText } from '../generate/binding-summary.ts';
 import { settleVerdicts } from '../input/conclude.ts';
@@ -43,16 +44,15 @@ export function judgeRecording(
 }
 
 /** The sentences that explain a result. */
-export function detailsOf({ contract, verdict }: Reviewed): string[] {
-  const unsettled = unsettledArrows(verdict);
-  const drawn = ownCalls(contract, verdict.arrows).length;
-  const review = unsettled.length === 0 ? [] : [`needs review: ${unsettled.length} of ${counted(drawn, 'call')}`];
-  return [...(verdict.outcome === 'vacuous' ? [] : review), ...problemsOf(verdict)];
+export function detailsOf({ verdict }: Reviewed): string[] {
+  const unchecked = verdict.outcome === 'vacuous' ? [] : uncheckedLines(verdict).map((line) => maskText(line));
+  // The reason of a verdict may be that same list of the arrows that need review.
+  return [...new Set([...problemsOf(verdict), ...unchecked])];
 }
 
 function problemsOf(verdict: SpecVerdict): string[] {
   const { outcome, instances, conforming, problem = '', lines = [] } = sampleCheckOf(verdict);
-  if (outcome === 'conforms' || problem.startsWith('needs review')) return [];
+  if (outcome === 'conforms') return [];
   if (outcome === 'vacuous')
     return [verdict.waiver === undefined ? problem || 'no event matches it' : 'no test runs it'];
   if (outcome !== 'violates') return [problem];
@@ -64,15 +64,12 @@ function problemsOf(verdict: SpecVerdict): string[] {
   return [where + text, test === undefined ? count : `${count}, such as "${maskText(test)}"`];
 }
 
-/** How much a pass would be worth. Empty unless the diagram passes. */
+/** The count of checked calls and, if the diagram passes, how much that is worth. Empty if nothing ran it. */
 export function strengthOfSpec({ diagram, contract, verdict }: Reviewed, trace: Trace): string {
-  if (diagram.dialect === 'steps' || verdict.outcome !== 'conforms') return '';
-  const strength = strengthOf(diagram, contract, trace, verdict);
-  const { checked, drawn } = strength.calls;
-  // Self-arrows and those of actors are not in the count, so their lines are named if they are unchecked.
-  const unchecked = callsAmong(contract, verdict.arrows).flatMap(({ index, events }) => (events === 0 ? index : []));
-  const unprotected = [...new Set([...strength.unprotected, ...unchecked])].sort((one, other) => one - other);
-  // The share of checked calls comes first: faults are planted only in those.
-  const share = drawn === 0 ? '' : `${checked} of ${counted(drawn, 'call')} checked`;
-  return [share, strengthText([{ diagram, strength: { ...strength, unprotected } }])].filter(Boolean).join('; ');
+  if (diagram.dialect === 'steps' || verdict.outcome === 'vacuous') return '';
+  const calls = callCountOf(verdict.arrows);
+  const strength = verdict.outcome === 'conforms' ? strengthOf(diagram, contract, trace, verdict) : undefined;
+  return [calls.drawn === 0 ? '' : callCountText(calls), strengthText([{ diagram, strength }])]
+    .filter(Boolean)
+    .join('; ');
 }

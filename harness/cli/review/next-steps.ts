@@ -1,6 +1,6 @@
 /** The last lines of `init` and `review`: what `check` will return, and what to do until then. */
 import type { Reviewed } from '../../authoring/review/index.ts';
-import { gateOutcome, mayBeAccepted, unsettledArrows } from '../../checking/verdict/index.ts';
+import { gateOutcome, isUncheckedCall, mayBeAccepted, unsettledArrows } from '../../checking/verdict/index.ts';
 import { configPath } from '../generate/init-config.ts';
 import type { Io } from '../io.ts';
 import { shellWord } from '../shell-word.ts';
@@ -33,6 +33,17 @@ export function nextSteps(io: Io, specs: readonly Reviewed[], exitCode: number, 
       `A test skips a drawn call that others make. If it does so on purpose, accept its path: ${io.command} review --update-lock`,
     violated.filter(({ verdict }) => verdict.isOfCalls !== true).length > 1 &&
       'If several diagrams show outcomes of one request, such as success and error, group them under "alternatives".',
-    (isUnsettled || exitCode === 0) && `next: ${isUnsettled ? ifUnsettled : `${io.command} check`}`,
+    (isUnsettled || exitCode === 0) && `next: ${isUnsettled ? ifUnsettled : stepAfterPass(io, counted)}`,
   ].filter((line) => line !== false);
+}
+
+/** An answer that checks nothing is probably wrong, so it comes before the gate. */
+function stepAfterPass(io: Io, specs: readonly Reviewed[]): string {
+  const isIdle = ({ contract, verdict }: Reviewed): boolean =>
+    verdict.arrows
+      .filter(isUncheckedCall)
+      .some(({ index, callStatus }) => callStatus !== 'unobservable' && contract.bound?.includes(index) === true);
+  return specs.some(isIdle)
+    ? 'the binding names a call that is not checked, for the reason above; correct its line or its arrow, or add a test'
+    : `${io.command} check`;
 }

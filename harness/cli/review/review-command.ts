@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { counted } from '../../base/text/index.ts';
 import { printable, printableJson, withoutWorkflowCommands } from '../../base/diagnostics/index.ts';
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { NOT_A_CALL } from '../../diagrams/contract/index.ts';
 import { readCall } from '../../traces/conventions/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
@@ -76,11 +77,7 @@ export async function reviewCommand(
       ({ contract }, at) => contract.lock === undefined && specs[at]?.verdict.isOfCalls === true,
     );
     const isBehind =
-      kept !== undefined &&
-      warnings.length === 0 &&
-      specs
-        .flatMap(({ verdict }) => [verdict, ...verdict.arrows])
-        .some(({ reason }) => reason?.endsWith('record them again'));
+      kept !== undefined && warnings.length === 0 && specs.some(({ verdict }) => lacksRecordedCalls(verdict));
     const notes = [
       ...(isBehind ? [`to record again: ${io.command} review ${kept.source}`] : []),
       ...warnings.map((one) => `warning: ${one}`),
@@ -92,6 +89,10 @@ export async function reviewCommand(
     return 0;
   });
 }
+
+/** Whether a new recording may decide the verdict, as when an answer names a function that the last one left out. */
+const lacksRecordedCalls = ({ isOfCalls, outcome, arrows }: SpecVerdict): boolean =>
+  isOfCalls === true && outcome !== 'conforms' && arrows.some(({ callStatus }) => callStatus === 'not-recorded');
 
 function withSeenNames(trace: Trace): Trace {
   const seen = new Set(trace.events.flatMap(({ event }) => readCall(event.attributes ?? {})?.name ?? []));

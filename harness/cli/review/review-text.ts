@@ -10,6 +10,7 @@ import type {
   ReviewedArrow,
 } from '../../authoring/review/index.ts';
 import { printable } from '../../base/diagnostics/index.ts';
+import { isUncheckedCall } from '../../checking/verdict/index.ts';
 import { NOT_A_CALL } from '../../diagrams/contract/index.ts';
 
 const NAME_MAX = 50;
@@ -58,7 +59,8 @@ export function reviewText({ diagrams }: Review): string {
     .trim()}\n`;
 }
 
-const needsAttention = ({ state, candidates }: ReviewedArrow): boolean => state !== 'known' || candidates.length > 0;
+const needsAttention = (arrow: ReviewedArrow): boolean =>
+  arrow.state !== 'known' || arrow.candidates.length > 0 || (arrow.value !== undefined && isUncheckedCall(arrow));
 
 /** A path is left out if it has no call that an earlier one lacks. */
 function pathLines({ tree, tests, count }: RecordedPath, shown: Set<string>): string[] {
@@ -104,7 +106,7 @@ function arrowLines(arrow: ReviewedArrow, { arrows }: DiagramReview): string[] {
   const alike = arrows.filter((other) => other.key === key && needsAttention(other));
   if (alike[0] !== arrow) return [];
   const lines = alike.length === 1 ? `line ${line}` : `lines ${alike.map((one) => one.line).join(', ')}`;
-  const known = `known${value === undefined ? '' : ` as ${value}`}, but not seen as drawn`;
+  const known = `known${value === undefined ? '' : ` as ${value}`}, but ${isUncheckedCall(arrow) ? 'not checked' : 'not seen as drawn'}`;
   const status = [state === 'known' ? known : isGoodGuess ? 'good guess' : state, note ?? []].flat().join('; ');
   return [
     '',

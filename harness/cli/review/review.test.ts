@@ -75,9 +75,9 @@ afterAll(() => {
 
 test('init writes no guess, excuses nothing, and says what check returns', () => {
   const { run, read } = afterInit();
-  expect(initSaid).toMatch(/inconclusive +flow.mmd +needs review: 4 of 4 calls/u);
+  expect(initSaid).toMatch(/inconclusive +flow.mmd +needs review: lines 3, 4, 5, 6\n +0 of 4 calls checked/u);
   expect(initSaid).toContain('check will return 3');
-  expect(read('flow.bindings.yaml')).not.toMatch(/assignRoom|checkIn/u);
+  expect(read('flow.bindings.yaml')).not.toMatch(/assignRoom|checkIn|checked/u);
   expect(read('asdrawn.config.yaml')).not.toContain('allowUnexercised');
   expect(read('.asdrawn/.gitignore')).toBe('*\n');
   expect(run('check')).toMatchObject({ status: 3, said: expect.stringContaining('asdrawn review') });
@@ -102,6 +102,20 @@ test('review offers each right line without running the tests, and the lines mak
   const passed = run('check');
   expect([passed.status, passed.stdout.split('\n\n')[0]]).toEqual([0, expect.stringMatching(/^✓ conforms .*$/u)]);
   expect(run('check', { BUG: '1' })).toMatchObject({ status: 1, said: expect.stringContaining('line 6') });
+});
+
+test('review says why an answered arrow is still unchecked, and a gate repeats it', () => {
+  const { run, append } = afterInit();
+  append('flow.mmd', '  opt dirty\n  Front->>Inventory: Clean the room\n  end\n');
+  append('flow.bindings.yaml', `${ANSWERS}  Clean the room: Rooms.clean\n`);
+  const { stdout } = run('review -- node --test');
+  expect(stdout).toContain('3 of 4 calls checked');
+  expect(stdout).toMatch(/Clean the room \(known as Rooms.clean, but not checked/u);
+  expect(stdout).toContain('next: the binding names a call that is not checked');
+  const [diagram] = (JSON.parse(run('review --json').stdout) as Review).diagrams;
+  expect(diagram!.calls).toEqual({ checked: 3, drawn: 4 });
+  expect(diagram!.arrows.at(-1)!.callStatus).toBe('not-reached');
+  expect(run('check').stdout).toMatch(/\(3 of 4 calls checked\).* never seen 1 \(line 8\)/u);
 });
 
 test('beside a count of calls, the other counts are said to be of arrows', () => {

@@ -46,6 +46,7 @@ function fakeSession(sizes: number[], text = 'reserve the items') {
         binding: '',
         result: 'conforms in part',
         details: [text],
+        calls: { checked: 0, drawn: arrows.length },
         strength,
         arrows,
         paths,
@@ -187,7 +188,7 @@ suite('the review page (needs Chromium on PATH or in CHROMIUM_PATH)', () => {
     expect(await page.inputValue('#picker')).toBe('1');
     expect(await textOf('#paths')).toContain('Does a test run it?');
     await click('#undo');
-    expect(await textOf('#progress')).toBe('Needs review: 3 of 8 arrows');
+    expect(await textOf('#progress')).toBe('Needs review: 3 arrows');
     await click('button:has-text("Not a call")');
     await page.selectOption('#picker', '0').then(idle);
     await click('#arrow-4');

@@ -3,11 +3,13 @@ import { sampleOf } from '../../authoring/bind/index.ts';
 import { reviewArrows, suggestForCalls, suggestForSpans, withAnswers } from '../../authoring/review/index.ts';
 import type { Answer, DiagramReview, Reviewed, Suggestions } from '../../authoring/review/index.ts';
 import { maskData } from '../../base/secrets/index.ts';
-import type { LockEntry } from '../../diagrams/contract/index.ts';
+import { callCountOf } from '../../checking/verdict/index.ts';
+import { lockedCounts, type LockEntry } from '../../diagrams/contract/index.ts';
 import { specHead, type ReviewView } from '../../report/index.ts';
 import { bindingFileOf } from '../binding-file.ts';
 import { exists, readText, writeText } from '../files.ts';
 import type { CheckFlags } from '../gate/check-flags.ts';
+import { lockEntryOf } from '../gate/lock-entry.ts';
 import { updateLock } from '../gate/write-lock.ts';
 import type { Io } from '../io.ts';
 import { loadSpecs, type LoadedSpecs } from '../specs.ts';
@@ -72,11 +74,11 @@ export class Session {
   /** Brings the lock up to date with the bindings. Unless `addsEntries`, a diagram without an entry stays without one. */
   async lock({ loaded, specs }: View, addsEntries: boolean): Promise<Saved> {
     // Only `--update-lock` accepts a change in the code, so an entry otherwise changes only with its arrows.
-    const hasChanged = ({ contract: { lock }, verdict: { outcome, paths } }: Reviewed): boolean =>
+    const hasChanged = ({ contract: { lock }, verdict }: Reviewed): boolean =>
       lock?.acceptsChanges === true ||
-      (outcome === 'conforms' &&
+      (verdict.outcome === 'conforms' &&
         (addsEntries || lock?.entry !== undefined) &&
-        callsIn(paths?.entry) !== callsIn(lock?.entry));
+        callsIn(lockEntryOf(verdict)) !== callsIn(lock?.entry));
     const verdicts = specs.map((spec) => (hasChanged(spec) ? spec.verdict : { ...spec.verdict, paths: undefined }));
     const { lock } = loaded;
     if (lock === undefined || verdicts.every(({ paths }) => paths === undefined)) return { lines: [] };
@@ -146,6 +148,7 @@ export class Session {
       binding: this.#input.options.binding ?? verdict.binding ?? bindingFileOf(diagram.file),
       result: specHead(verdict).word,
       details: detailsOf(spec),
+      calls: callCountOf(verdict.arrows),
       strength: costly.strength,
       arrows: reviewArrows(spec, costly.suggestions),
       paths: costly.suggestions.paths,
@@ -162,9 +165,10 @@ export class Session {
   }
 }
 
-/** The arrows that an entry of the lock has, as a text to compare. */
+/** The arrows that an entry of the lock has, and those that must stay checked, as a text to compare. */
 const callsIn = (entry: LockEntry | undefined): string | undefined =>
-  entry && [...new Set(entry.paths.flatMap(({ calls }) => calls))].sort().join('\n');
+  entry &&
+  [...new Set(entry.paths.flatMap(({ calls }) => calls)), ...lockedCounts(entry)].map(String).sort().join('\n');
 
 /** A review never guesses, so it checks each diagram as one that has an entry in the lock. */
 const withLocks = (loaded: LoadedSpecs): LoadedSpecs => ({

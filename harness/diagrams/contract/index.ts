@@ -38,4 +38,4 @@ export { describesRefusal, mentionsError, mentionsSilence, suggestsError } from 
 export { cutScenarios, ownStartsOf, scenariosOf, storiesOf, type Story } from './arrows/scenarios.ts';
 export { NEEDS_REVIEW, NOT_A_CALL } from './arrows/unsettled.ts';
 export type * from './lock-types.ts';
-export { lockedCalls, lockedName, PATH_KINDS, rankOfPath } from './lock.ts';
+export { lockedCalls, lockedCounts, lockedName, PATH_KINDS, rankOfPath } from './lock.ts';

@@ -22,6 +22,11 @@ export interface LockedPath {
 /** The lock's entry for one diagram. */
 export interface LockEntry {
   readonly paths: readonly LockedPath[];
+  /**
+   * The checked calls that the paths do not account for: a name that several checked arrows share, once for each, and a
+   * call that only a span or a violating run showed.
+   */
+  readonly checked?: readonly string[] | undefined;
   /** The calls between its participants that no arrow draws. */
   readonly undrawn: readonly string[];
 }

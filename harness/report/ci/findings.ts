@@ -1,5 +1,5 @@
 import { counted } from '../../base/text/index.ts';
-import { codeSiteText, gateOutcome, type SpecVerdict } from '../../checking/verdict/index.ts';
+import { codeSiteText, gateOutcome, isUncheckedCall, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { causeLine, causesOf } from '../causes.ts';
 import {
   checkedCount,
@@ -85,9 +85,8 @@ function specFindings(spec: SpecVerdict, subject: string, isOfScenario: boolean)
   if (waiver?.kind === 'unexpected-pass')
     return [{ ...base, rule: waiver.kind, ruleDescription: 'an expected failure passed', message: waiverText(waiver) }];
   if (conformsInPart(spec)) {
-    const location =
-      spec.arrows.find(({ status }) => status === 'unseen' || status === 'unobservable') ?? base.location;
-    const ruleDescription = 'a call between the participants was not checked';
+    const location = spec.arrows.find(isUncheckedCall) ?? base.location;
+    const ruleDescription = 'a drawn call was not checked';
     return [{ ...base, location, rule: 'in-part', ruleDescription, message: specHead(spec).word + checkedCount(spec) }];
   }
   if (outcome === 'conforms') return [];

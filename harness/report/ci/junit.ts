@@ -4,6 +4,7 @@ import { alignmentWords, type AlignmentWords } from '../alignment-words.ts';
 import { causeLine, causesOf, type Cause } from '../causes.ts';
 import { shortened } from '../long-text.ts';
 import { escapeText } from '../markup.ts';
+import { uncheckedLines } from '../call-statuses.ts';
 import {
   arrowCounts,
   checkedCount,
@@ -188,7 +189,7 @@ const noteOf = (spec: SpecVerdict): string =>
     arrowCounts(spec)
       .map(([word, count]) => `${word} ${count}`)
       .join(', '),
-    ...spec.remarks.map((remark) => shortened(remark)),
+    ...[...uncheckedLines(spec), ...spec.remarks].map((remark) => shortened(remark)),
   ].join('\n');
 
 function caseLines(suite: string, { name, result, type, message, body }: Case): readonly string[] {

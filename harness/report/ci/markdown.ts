@@ -3,6 +3,7 @@ import { firstOf } from '../../base/text/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { notCheckedLines } from '../scenario-causes.ts';
+import { coverageProviso, uncheckedLines } from '../call-statuses.ts';
 import { checkedCount, instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';
 import type { ProposedUpdate, ReportInput } from '../types.ts';
 import { diffLines, UPDATE_HINT, UPDATE_TITLE } from '../proposed-update.ts';
@@ -22,7 +23,7 @@ export function renderMarkdown(input: ReportInput): string {
   const rows = specs.map((spec, index) => tableRow(spec, names[index] ?? ''));
   const notes = [
     ...notCheckedLines(input.run).map((line) => `- ${code(line)}`),
-    ...specs.flatMap(({ remarks }, index) => remarks.map((note) => `- ${code(names[index] ?? '')}: ${code(note)}`)),
+    ...specs.flatMap((spec, index) => notesOf(spec).map((note) => `- ${code(names[index] ?? '')}: ${code(note)}`)),
   ];
   const writes = specs.flatMap((spec, index) => writeItems(spec, names[index] ?? ''));
   const blocks = [
@@ -40,6 +41,11 @@ export function renderMarkdown(input: ReportInput): string {
   return `${blocks.flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')])).join('\n\n')}\n`;
 }
 
+const notesOf = (spec: SpecVerdict): readonly string[] => [
+  ...(spec.outcome === 'vacuous' ? [] : uncheckedLines(spec)),
+  ...spec.remarks,
+];
+
 const TABLE_HEAD = [
   '| Diagram | Result | Instances | Conform | Violate | Incomplete | Inconclusive | Coverage |',
   '| --- | --- | --: | --: | --: | --: | --: | --: |',
@@ -51,7 +57,7 @@ function tableRow(spec: SpecVerdict, name: string): string {
   const counts = [instanceTotal(spec), conforms, violates, incomplete, inconclusive].join(' | ');
   // Parsers disagree about a backslash before an escaped pipe, so a space separates them.
   const cell = code(name).replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
-  return `| ${cell} | ${glyph} ${word}${checkedCount(spec)} | ${counts} | ${spec.coverage.percent}% |`;
+  return `| ${cell} | ${glyph} ${word}${checkedCount(spec)} | ${counts} | ${spec.coverage.percent}%${coverageProviso(spec)} |`;
 }
 
 function writeItems(spec: SpecVerdict, name: string): string[] {

@@ -1,8 +1,10 @@
 import { counted } from '../../base/text/index.ts';
 import { causeShare } from '../causes.ts';
+import { coverageProviso, policyLines } from '../call-statuses.ts';
 import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
 import { notCheckedLines, scenarioCauses } from '../scenario-causes.ts';
 import {
+  checkedCount,
   instanceCounts,
   instancesLine,
   OUTCOME_MEANING,
@@ -44,7 +46,7 @@ export function renderHtml(input: ReportInput): string {
   const title = `${glyph} ${word} - ${views.length === 1 ? (views[0]?.name ?? '') : `${views.length} diagrams`}`;
   const body = html`${header(input)}
     <main>
-      ${above}
+      ${above}${policyLines(input.run.specs).map((line) => html`<p class="muted">${line}</p>`)}
       <p id="matches" class="muted" role="status"></p>
       ${cards}${below}
     </main>
@@ -172,12 +174,12 @@ function contents(input: ReportInput, views: readonly SpecView[]): Markup {
   const rows = views.map(({ id, name, spec }) => {
     const { tone, word } = specHead(spec);
     return html`<tr>
-      <td>${outcomeText(tone, word)}</td>
+      <td>${outcomeText(tone, word + checkedCount(spec))}</td>
       <td class="long">
         <a href="#${id}" data-spec="${id}">${name}</a> <span class="muted mono">${spec.spec.file}</span>
       </td>
       <td>${instancesLine(spec)}</td>
-      <td class="number">${spec.coverage.percent}%</td>
+      <td class="number">${spec.coverage.percent}%${coverageProviso(spec)}</td>
     </tr>`;
   });
   const heading = { title: 'All diagrams', note: String(views.length), isOpen: reportExitCode(input) === 0 };

@@ -1,6 +1,7 @@
 import { counted } from '../../base/text/index.ts';
 import type { ArrowVerdict, SpecVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
+import { coverageProviso } from '../call-statuses.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { drawSequence, type Mark, type RowStyle } from '../sequence/sequence-svg.ts';
 import {
@@ -12,6 +13,7 @@ import {
   instancesLine,
   instanceTotal,
   isUnseen,
+  meaningOf,
   checkedCount,
   specHead,
 } from '../summary.ts';
@@ -39,7 +41,7 @@ export function specCard(
       <h2>${diagram?.title ?? view.name}</h2>
       <span class="muted"
         >${instancesLine(spec).replace('instance', noun)} · coverage
-        ${spec.coverage.percent}%${spec.remarks.length === 0 ? '' : ` · ${counted(spec.remarks.length, 'note')} below`}</span
+        ${spec.coverage.percent}%${coverageProviso(spec)}${spec.remarks.length === 0 ? '' : ` · ${counted(spec.remarks.length, 'note')} below`}</span
       >
       <span class="end" data-slot="link">${traceLink(traceUrl, detail)}</span>
     </header>
@@ -81,7 +83,7 @@ function expectedDiagram(view: SpecView, marks: ReadonlyMap<number, Mark>): Mark
     return (
       arrow && {
         attributes: html`id="${view.id}-arrow-${arrow.index}" data-arrow="${arrow.index}"`,
-        name: `${shortened(arrowName(arrow), 500)} (line ${arrow.line}): ${ARROW_MEANING[arrow.status]}`,
+        name: `${shortened(arrowName(arrow), 500)} (line ${arrow.line}): ${meaningOf(arrow)}`,
         status: arrow.status,
         gutter: `${message.at.file === undefined ? '' : '↪'}${arrow.line}`,
         badge: badgeText(view, arrow),

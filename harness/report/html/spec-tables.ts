@@ -7,8 +7,11 @@ import {
   ARROW_MEANING,
   arrowName,
   choiceName,
+  inDiagramOrder,
+  meaningOf,
   milliseconds,
   notedArrows,
+  uncheckedRows,
   unmatchedTraffic,
 } from '../summary.ts';
 import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
@@ -50,8 +53,8 @@ export const specTables = (view: SpecView, marks: ReadonlyMap<number, Mark>): re
 const lineCell = ({ spec }: SpecVerdict, { file, line }: { readonly file: string; readonly line: number }): Markup =>
   html`<td class="number">${file === spec.file ? line : `${file}:${line}`}</td>`;
 
-const statusCell = (status: ArrowVerdict['status']): Markup =>
-  html`<td class="tone ${ARROW_TONES[status]}">${ARROW_GLYPH[status]} ${ARROW_MEANING[status]}</td>`;
+const statusCell = (status: ArrowVerdict['status'], text = ARROW_MEANING[status]): Markup =>
+  html`<td class="tone ${ARROW_TONES[status]}">${ARROW_GLYPH[status]} ${text}</td>`;
 
 function notes({ spec: { remarks, unchecked = 0 }, isOfScenario }: SpecView): Markup {
   if (remarks.length === 0) return NOTHING;
@@ -62,7 +65,7 @@ function notes({ spec: { remarks, unchecked = 0 }, isOfScenario }: SpecView): Ma
 }
 
 function differences(spec: SpecVerdict): Markup {
-  const rows = notedArrows(spec).map(({ word, arrow, reason }) =>
+  const rows = inDiagramOrder([...notedArrows(spec), ...uncheckedRows(spec)]).map(({ word, arrow, reason }) =>
     row(lineCell(spec, arrow), cell(word), cell(arrowName(arrow), 'long'), cell(reason, 'long')),
   );
   const heading = { title: 'Not checked as drawn', note: counted(rows.length, 'arrow'), isOpen: true };
@@ -78,7 +81,12 @@ function arrowTable({ spec, diagram }: SpecView): Markup {
     const { events, instances, violations, latencyMs } = arrow;
     const times = latencies.map((name) => (latencyMs === undefined ? '' : milliseconds(latencyMs[name])));
     const numbers = [events, instances, violations, ...times].map((value) => cell(value, 'number'));
-    return row(lineCell(spec, arrow), cell(arrowName(arrow), 'long'), statusCell(arrow.status), ...numbers);
+    return row(
+      lineCell(spec, arrow),
+      cell(arrowName(arrow), 'long'),
+      statusCell(arrow.status, meaningOf(arrow)),
+      ...numbers,
+    );
   });
   const numbered = ['Events', 'Instances', 'Violations', ...latencies].map((name) => `#${name}`);
   const heading = { title: 'Every arrow', note: counted(rows.length, 'row'), isOpen: diagram === null };

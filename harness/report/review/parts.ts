@@ -1,8 +1,9 @@
 /** Renders the parts of the review page that change: the actions, the result and the diagram. */
 import type { Answer, DiagramReview, Review, ReviewedArrow } from '../../authoring/review/index.ts';
 import { counted } from '../../base/text/index.ts';
-import type { ArrowVerdict } from '../../checking/verdict/index.ts';
+import { isUncheckedCall, type ArrowVerdict } from '../../checking/verdict/index.ts';
 import { NOT_A_CALL } from '../../diagrams/contract/arrows/unsettled.ts';
+import { CALL_STATUS_WORDS } from '../call-statuses.ts';
 import { OUTCOME_TONES, warningCard } from '../html/elements.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { drawSequence, type RowStyle } from '../sequence/sequence-svg.ts';
@@ -64,8 +65,7 @@ function actions(arrows: readonly Placed[], answers: readonly Answer[]): Markup 
     .filter(isGoodGuess)
     .flatMap(({ diagram, arrow, candidates: [best] }) => (best ? { diagram, arrow, ...meaningOf(best) } : []));
   const left = arrows.filter(isUnsettled).length;
-  const drawn = arrows.filter(({ value }) => value !== NOT_A_CALL).length;
-  const progress = left === 0 ? 'No arrow needs review' : `Needs review: ${left} of ${counted(drawn, 'arrow')}`;
+  const progress = left === 0 ? 'No arrow needs review' : `Needs review: ${counted(left, 'arrow')}`;
   const enabledIf = (count: number): Markup => (count > 0 ? NOTHING : html`disabled`);
   return html`<span id="progress" class="tone ${left === 0 ? 'ok' : 'warn'}" data-left="${left}">${progress}</span>
     <button id="confirm" data-answers="${jsonAttribute(guesses)}" ${enabledIf(guesses.length)}>
@@ -105,8 +105,7 @@ function rowStyle(
 ): RowStyle {
   const status = isUnsettled(arrow) ? arrow.state : (verdict?.status ?? 'unseen');
   const unsettled = arrow.state === 'open' ? '! open' : arrow.isGoodGuess ? '≈ good guess' : '? guessed';
-  const known = verdict?.reason === NOT_A_CALL ? `– ${NOT_A_CALL}` : KNOWN_BADGES[verdict?.status ?? 'unseen'];
-  const badge = isUnsettled(arrow) ? unsettled : known;
+  const badge = isUnsettled(arrow) ? unsettled : knownBadge(arrow, verdict?.status ?? 'unseen');
   return {
     attributes: html`id="arrow-${arrow.index}" data-arrow="${arrow.index}" aria-current="${String(isSelected)}"`,
     name: `${arrowTitle(arrow)} (line ${arrow.line}): ${badge.slice(2)}${isAnswered ? ', not saved' : ''}`,
@@ -115,6 +114,11 @@ function rowStyle(
     badge,
     mark: null,
   };
+}
+
+function knownBadge(arrow: ReviewedArrow, status: ArrowVerdict['status']): string {
+  if (isUncheckedCall(arrow)) return `${status === 'unseen' ? '○' : '–'} ${CALL_STATUS_WORDS[arrow.callStatus]}`;
+  return arrow.value === NOT_A_CALL ? `– ${NOT_A_CALL}` : KNOWN_BADGES[status];
 }
 
 const KNOWN_BADGES: Readonly<Record<ArrowVerdict['status'], string>> = {

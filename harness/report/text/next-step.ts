@@ -2,7 +2,7 @@
 import { groupBy } from '../../base/collections/index.ts';
 import { printable } from '../../base/diagnostics/index.ts';
 import { someOf } from '../../base/text/index.ts';
-import { FEWER_ARROWS, type ArrowVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
+import { unsettledArrows, type ArrowVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Cause } from '../causes.ts';
 import { remedyOf } from '../remedies.ts';
 import type { TextContext } from './context.ts';
@@ -26,8 +26,8 @@ function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: Tex
       printable,
     );
   const { stories = [] } = commands;
-  if (spec.outcome !== 'violates' && spec.reason?.startsWith('needs review') === true)
-    return step('say which call each of these arrows means', commands.settle);
+  if (spec.outcome === 'inconclusive' && unsettledArrows(spec).length > 0)
+    return step('say which call each arrow that needs review means', commands.settle);
   const lines = (arrows: readonly (ArrowVerdict | undefined)[]): string => {
     const own = [...new Set(arrows.flatMap((arrow) => arrow?.line ?? []))].sort((one, other) => one - other);
     return own.length === 0 ? '' : ` (line${own.length === 1 ? '' : 's'} ${someOf(own.map(String), LINES_MAX)})`;
@@ -52,7 +52,7 @@ function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: Tex
       return [...hint, ...steps];
     }
     case 'incomplete':
-      if (spec.reason?.startsWith(FEWER_ARROWS) === true)
+      if (spec.hasLostCalls === true)
         return step(
           spec.isOfCalls === true
             ? 'the code may have dropped this call; restore it or its test, or else remove its arrow from the diagram'

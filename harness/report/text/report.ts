@@ -2,6 +2,7 @@
 import { displayWidth, printable } from '../../base/diagnostics/index.ts';
 import { counted } from '../../base/text/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
+import { policyLines, uncheckedLines } from '../call-statuses.ts';
 import { causesOf, type Cause } from '../causes.ts';
 import { EXPLAINED_MAX, isLargeRun, isUnexercised, unexercisedLines } from '../large-run.ts';
 import { causeHeading, INVARIANTS_ONLY, notCheckedLines, scenarioCauses } from '../scenario-causes.ts';
@@ -114,7 +115,11 @@ function fitted(input: SpecsInput, compose: (specs: string, omitted: readonly st
   const sections = sectionsOf(run.specs, input.isOfScenario === true);
   const render = (detail: Detail): string => {
     const context = { detail, omissions: new Omissions(), paint, sources, options };
-    const lines = [...specLines(sections, context), ...suggestionLines(context)];
+    const lines = [
+      ...policyLines(run.specs).map(printable),
+      ...specLines(sections, context),
+      ...suggestionLines(context),
+    ];
     const omitted = context.omissions.list();
     return compose(joinLines(lines), omitted.length === 0 ? [] : [`not shown: ${omitted.join(', ')} (use --verbose)`]);
   };
@@ -208,7 +213,7 @@ function foldedLines(sections: readonly Section[], { paint, omissions }: TextCon
     const { glyph, word, tone } = specHead(spec);
     const head = paint(tone, `${glyph} ${word.padEnd(12)}`);
     counts.set(head, (counts.get(head) ?? 0) + 1);
-    omissions.add(spec.remarks.length + notedArrows(spec).length, 'note');
+    omissions.add(spec.remarks.length + notedArrows(spec).length + uncheckedLines(spec).length, 'note');
     omissions.add(undrawnWritesOf(spec, 0).more, 'undrawn write');
   }
   return [...counts].map(([head, count]) => `${head} ${counted(count, 'diagram')}`);

@@ -1,18 +1,21 @@
 /** The part of the terminal report that describes one diagram. */
 import { displayWidth, printable } from '../../base/diagnostics/index.ts';
 import { counted, firstOf } from '../../base/text/index.ts';
-import { neverSeen, type InstanceVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
+import { neverSeen, type ArrowVerdict, type InstanceVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
+import { coverageProviso, reasonBeyondStatus, uncheckedLines } from '../call-statuses.ts';
 import { causeLine, type Cause } from '../causes.ts';
 import {
   arrowCounts,
   arrowName,
   checkedCount,
+  inDiagramOrder,
   instanceName,
   instancesLine,
   notedArrows,
   OUTCOME_MEANING,
   placeName,
   specHead,
+  uncheckedRows,
   unseenChoices,
   waiverText,
   withoutBreaks,
@@ -30,9 +33,6 @@ import { unmatchedLines } from './unmatched-events.ts';
 const EXAMPLES_MAX = 3;
 const NAMED_MAX = 10;
 const UNSEEN_MAX = 6;
-/** The notes that say how much was checked, which the heading sums up. They are the same in every run of a gate. */
-const BACKGROUND =
-  /^(?:needs review|never seen in|guessed|found no source|stopped with an|took an undrawn|the binding leaves|the \d+ calls from)|^lines? [\d, ]+: (?:not )?checked| was taken to begin /u;
 
 /** A diagram's verdict, with its display name and the causes of its failure. */
 export interface Section {
@@ -45,7 +45,7 @@ export interface Section {
 
 /** The lines below a diagram's heading. */
 export function sectionBody({ spec, causes }: Section, context: TextContext): readonly string[] {
-  const notes = noteLines(spec, context);
+  const notes = [...noteLines(spec, context), ...(context.detail.isVerbose ? stageLines(spec) : [])];
   if (spec.waiver !== undefined)
     return [
       ...notes,
@@ -139,37 +139,56 @@ function ranges(lines: readonly number[]): string {
   return out.map(({ first, last }) => (first === last ? String(first) : `${first}-${last}`)).join(', ');
 }
 
-/** Beside a failure, the heading's counts stand for the arrows that were not checked and for the coverage. */
-function noteLines(spec: SpecVerdict, { detail, omissions, options }: TextContext): readonly string[] {
+/** A gate's pass and a failure get short notes: the unchecked calls by reason, and no coverage. */
+function noteLines(spec: SpecVerdict, context: TextContext): readonly string[] {
+  const { detail, omissions, options } = context;
   const isSettled = spec.waiver?.kind === 'unexercised' || (spec.outcome === 'conforms' && spec.binding !== null);
-  if (options.isGate === true && !detail.isVerbose && isSettled) {
-    const warnings = spec.remarks.filter((remark) => !BACKGROUND.test(remark));
-    omissions.add(spec.remarks.length - warnings.length, 'note');
-    return warnings.map((remark) => `note: ${printable(remark)}`);
-  }
-  const isFull = detail.isVerbose || (spec.outcome === 'conforms' && detail.notes === Infinity);
-  // The heading lists the arrows that were never seen, and the reason of a vacuous diagram repeats its first note.
-  const isRepeated = (remark: string): boolean =>
-    remark.startsWith('never seen in this trace:') || spec.reason?.startsWith(remark) === true;
-  const remarks = spec.remarks.filter((remark) => isFull || !isRepeated(remark));
-  const notes = omissions.take(remarks, detail.notes, 'note').map((remark) => `note: ${printable(remark)}`);
+  if (options.isGate === true && !detail.isVerbose && isSettled) return gateNotes(spec, context);
   const unseen = spec.outcome === 'vacuous' ? [] : unseenChoices(spec);
-  if (isFull)
-    return [...arrowNotes(spec), ...notes, ...coverage(spec, unseen, detail.isVerbose ? Infinity : UNSEEN_MAX)];
+  if (detail.isVerbose || (spec.outcome === 'conforms' && detail.notes === Infinity))
+    return [
+      ...arrowNotes(spec),
+      ...spec.remarks.map(noteLine),
+      ...coverage(spec, unseen, detail.isVerbose ? Infinity : UNSEEN_MAX),
+    ];
+  // The background of recorded calls has the guesses, which may explain a failure.
+  const remarks = spec.isOfCalls === true ? spec.remarks : foregroundOf(spec);
+  const unchecked = uncheckedLines(withoutPlainlyUnseen(spec)).map(printable);
+  const notes = omissions.take([...remarks.map(noteLine), ...unchecked], detail.notes, 'note');
   omissions.add(notedArrows(spec).length, 'note');
   omissions.add(unseen.length, 'path never taken', 'paths never taken');
   return notes;
 }
 
+function gateNotes(spec: SpecVerdict, { omissions }: TextContext): readonly string[] {
+  const warnings = foregroundOf(spec);
+  omissions.add(spec.remarks.length - warnings.length, 'note');
+  return [...uncheckedLines(withoutPlainlyUnseen(spec)).map(printable), ...warnings.map(noteLine)];
+}
+
+const noteLine = (remark: string): string => `note: ${printable(remark)}`;
+
+const foregroundOf = ({ remarks, backgroundRemarks = [] }: SpecVerdict): readonly string[] =>
+  remarks.filter((remark) => !backgroundRemarks.includes(remark));
+
+/** The heading lists the arrows that were never seen, so they need a line only if there is more to say. */
+function withoutPlainlyUnseen({ spec, arrows, outcome }: SpecVerdict): Pick<SpecVerdict, 'spec' | 'arrows'> {
+  const isPlain = (arrow: ArrowVerdict): boolean =>
+    arrow.callStatus === 'not-reached' && (outcome === 'vacuous' || reasonBeyondStatus(arrow) === '');
+  return { spec, arrows: arrows.filter((arrow) => !isPlain(arrow)) };
+}
+
+const stageLines = ({ stages = [] }: SpecVerdict): readonly string[] =>
+  stages.flatMap(({ name, lines }) => [`${name}:`, ...indent(2, lines)]).map(printable);
+
 function arrowNotes(spec: SpecVerdict): readonly string[] {
-  const rows = notedArrows(spec);
+  const rows = inDiagramOrder([...notedArrows(spec), ...uncheckedRows(withoutPlainlyUnseen(spec))]);
   const names = rows.map(({ arrow }) =>
     cut(printable(arrow.text === '' ? arrowName(arrow) : withoutBreaks(arrow.text)), 40),
   );
   const columns = Math.max(0, ...names.map(displayWidth));
-  return rows.map(
-    ({ word, arrow, reason }, index) =>
-      `${word.padEnd(12)} ${placeName(spec, arrow).padEnd(9)} ${padded(names[index] ?? '', columns)}   ${printable(reason)}`,
+  return rows.map(({ word, arrow, reason }, index) =>
+    `${word.padEnd(12)} ${placeName(spec, arrow).padEnd(9)} ${padded(names[index] ?? '', columns)}   ${printable(reason)}`.trimEnd(),
   );
 }
 
@@ -178,7 +197,9 @@ function coverage(spec: SpecVerdict, unseen: readonly string[], max: number): re
   if (unseen.length === 0) return [];
   const { seen, possible, percent } = spec.coverage;
   const named = unseen.map((name) => cut(printable(name), 60));
-  return [`coverage: ${percent} % (${seen} of ${possible}), never seen: ${firstOf(named, max).join(', ')}`];
+  return [
+    `coverage: ${percent} % (${seen} of ${possible})${coverageProviso(spec)}, never seen: ${firstOf(named, max).join(', ')}`,
+  ];
 }
 
 function restLine(rest: readonly InstanceVerdict[]): readonly string[] {

@@ -2,6 +2,7 @@
 import {
   childrenOf,
   messagesIn,
+  lockedCalls,
   lockedName,
   NEEDS_REVIEW,
   type LockEntry,
@@ -55,13 +56,14 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
     contract,
     base.arrows.map((arrow) => withReason(arrow, (kind) => factOf(kind, arrow.index))),
   );
-  const calls = [...callsAmong(contract, explained), ...unsettledArrows({ arrows: explained })];
+  const calls = [...callsAmong(contract, explained), ...explained.filter(isUnsettled)];
   const arrows = explained.map((arrow) =>
     calls.includes(arrow) ? { ...arrow, callStatus: callStatusOf(arrow, base.arrows[arrow.index]) } : arrow,
   );
   const unsettled = unsettledArrows({ arrows });
-  // A binding that lists the checked arrows accepts that no test reaches the others.
-  const required = contract.checked === undefined ? arrows : lostArrows(contract, arrows);
+  // A binding or a lock that lists the checked arrows accepts that no test reaches the others.
+  const listed = { checked: [...(contract.checked ?? []), ...lockedCalls(contract, entry)] };
+  const required = (contract.checked ?? locked) === undefined ? arrows : lostArrows(listed, arrows);
   const unreached = unreachedIn(
     contract,
     contract.term,
@@ -141,12 +143,15 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
     counts: { events: base.counts.events, taken, outside: Math.max(0, base.counts.events - taken) },
     unmatched: [],
     remarks,
+    backgroundRemarks: remarks.filter((remark) => BACKGROUND.test(remark)),
     ...(unchecked > 0 && { unchecked }),
     ...(taken > 0 && countCalls(arrows)),
     ...(contract.lock !== undefined && { paths: { entry, newSteps, earlyExits } }),
   };
 }
 
+const BACKGROUND =
+  /^(?:needs review|guessed|found no source|stopped with an|took an undrawn|the binding leaves|the \d+ calls from)|^lines? [\d, ]+: (?:not )?checked| was taken to begin /u;
 const LAYERED = 'checked only layer by layer, by tests that begin inside the diagram';
 const UNRECORDED =
   'not checked, because no recorded call fits; if the receiver is a file, class or library, name it under "participants" in the binding';
@@ -157,7 +162,10 @@ const NOT_LOCKED = 'not in the lock yet, so an early return would go unnoticed (
 const WAITS = 'waits for the review of line';
 const MOCKED = 'it is behind a mock';
 
+const isUnsettled = ({ reason }: ArrowVerdict): boolean => reason?.startsWith(NEEDS_REVIEW) === true;
+
 function callStatusOf({ status, reason = '' }: ArrowVerdict, declared: ArrowVerdict | undefined): CallStatus {
+  if (reason.endsWith('record them again')) return 'not-recorded';
   if (status === 'unseen') return reason === MOCKED ? 'mocked' : 'not-reached';
   if (status !== 'unobservable') return 'checked';
   if (reason.startsWith(NEEDS_REVIEW) || reason.startsWith(WAITS)) return 'needs-review';
@@ -185,7 +193,7 @@ function withReason(arrow: ArrowVerdict, factOf: (kind: LayerFact['kind']) => La
 /** No run can show the calls and replies that are drawn directly inside an arrow which needs review. */
 function withWaiting(contract: Contract, arrows: readonly ArrowVerdict[]): ArrowVerdict[] {
   const all = [...arrows];
-  const waitsFor = new Map(unsettledArrows({ arrows }).map(({ index, line }) => [index, line]));
+  const waitsFor = new Map(arrows.filter(isUnsettled).map(({ index, line }) => [index, line]));
   for (const [message, { kind, parent }] of layersOf(contract)) {
     const [arrow, outer] = [message, parent].map((one) => all[contract.messages[one ?? -1]?.drawn ?? -1]);
     const line = waitsFor.get(outer?.index ?? -1);
@@ -193,7 +201,7 @@ function withWaiting(contract: Contract, arrows: readonly ArrowVerdict[]): Arrow
     if (line === undefined || (kind === 'call' && outer?.reason?.startsWith(WAITS) === true)) continue;
     if (arrow === undefined || waitsFor.has(arrow.index) || arrow.events > 0) continue;
     if (arrow.status === 'violates' || arrow.reason === NOT_A_CALL) continue;
-    all[arrow.index] = { ...arrow, status: 'unobservable', reason: `${WAITS} ${line}` };
+    all[arrow.index] = { ...arrow, status: 'unobservable', reason: `${WAITS} ${line}`, waitsFor: line };
     waitsFor.set(arrow.index, line);
   }
   return all;

@@ -1,6 +1,6 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
-import type { InstanceVerdict, Outcome, SpecVerdict } from '../../verdict/index.ts';
+import { withArrows, withStatus, type InstanceVerdict, type Outcome, type SpecVerdict } from '../../verdict/index.ts';
 import { planFitted } from '../adaptation/plan.ts';
 import { groupBy } from '../../../base/collections/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
@@ -82,10 +82,10 @@ function withOmitted(verdict: SpecVerdict, rows: readonly Row<InstanceVerdict>[]
   }
   const arrows = verdict.arrows.map((arrow) => {
     const more = violations.get(arrow.index);
-    return more === undefined ? arrow : { ...arrow, violations: arrow.violations + more, status: 'violates' as const };
+    return more === undefined ? arrow : withStatus({ ...arrow, violations: arrow.violations + more }, 'violates');
   });
   const unlisted = rows.reduce((left, { count }) => left - count, all);
-  return { ...rest, arrows, omitted, ...(unlisted > 0 && { unlisted }) };
+  return withArrows({ ...rest, omitted, ...(unlisted > 0 && { unlisted }) }, arrows);
 }
 
 const firsts = <Item>(rows: readonly Row<Item>[] = []): Item[] => rows.map(({ first }) => first);

@@ -22,7 +22,7 @@ import { isUndrawnWrite, listUndrawnWrites, undrawnWriteOf } from './undrawn-wri
 import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
 import { hasUnsettledEntry, unsettledNotes } from './unsettled.ts';
-import { warningsOf, uncheckedIn } from './warnings.ts';
+import { neverSeenNotes, warningsOf, uncheckedIn } from './warnings.ts';
 
 /**
  * Builds a spec's verdict from the findings. `hints: false` omits advice that affects no outcome or count. A verdict on
@@ -53,6 +53,9 @@ export function assemble(findings: Findings, { hints = true, isOfCalls = false }
   const why = reason ?? (isVacuous ? vacuousReason(trace, unseen.causes) : undefined);
   const notes = uncheckedIn(findings);
   const advice = unsettled.map((note) => `${note}; run "asdrawn review"`);
+  const neverSeen = hints ? neverSeenNotes(findings, arrows) : [];
+  // The statuses of the arrows say the same, and the reason of a vacuous verdict repeats its likeliest cause.
+  const background = [...(outcome === 'vacuous' ? unseen.causes.slice(0, 1) : []), ...advice, ...neverSeen];
   const { counted = [] } = findings;
   const typos = suspectedTypos(findings, arrows);
   const uncheckedNotes = [...notes.status, ...notes.prose, ...notes.unsure, ...notes.gaps, ...advice];
@@ -76,11 +79,12 @@ export function assemble(findings: Findings, { hints = true, isOfCalls = false }
     remarks: [
       ...unseen.causes,
       ...unseen.others,
-      ...(hints ? [...advice, ...warningsOf(findings, arrows, notes)] : uncheckedNotes),
+      ...(hints ? [...advice, ...neverSeen, ...warningsOf(findings, notes)] : uncheckedNotes),
       ...typos,
       ...counted.map(countedText),
       ...clockWarnings(contract, latencies),
     ],
+    ...(background.length > 0 && { backgroundRemarks: background }),
     ...(unchecked === 0 ? {} : { unchecked }),
     ...(!isVacuous && countCalls(arrows)),
   };

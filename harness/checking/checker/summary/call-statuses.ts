@@ -1,6 +1,6 @@
 /** Gives each drawn call its status in a verdict on spans, HTTP traffic or native events. */
 import { NEEDS_REVIEW, type Contract } from '../../../diagrams/contract/index.ts';
-import { callsAmong, type ArrowVerdict, type CallStatus } from '../../verdict/index.ts';
+import { callsAmong, NEVER_SEEN, type ArrowVerdict, type CallStatus } from '../../verdict/index.ts';
 
 /**
  * A self-arrow or an actor's arrow is usually a remark for the reader. It counts as a call only if it was checked, needs
@@ -9,23 +9,26 @@ import { callsAmong, type ArrowVerdict, type CallStatus } from '../../verdict/in
 export function withCallStatuses(contract: Contract, arrows: readonly ArrowVerdict[]): ArrowVerdict[] {
   const calls = new Set(callsAmong(contract, arrows));
   const own = new Set(contract.lifelines.flatMap(({ label, isActor }) => (isActor === true ? [] : label)));
-  const bound = new Set(contract.messages.flatMap(({ drawn, pattern }) => (pattern === undefined ? [] : drawn)));
+  const bound = new Set(contract.bound?.filter((index) => hasMessage(contract, index)));
   const isRemark = ({ index, from, to }: ArrowVerdict): boolean =>
     !bound.has(index) && (from === to || !own.has(from) || !own.has(to));
   return arrows.map((arrow) => {
     const callStatus = statusOf(contract, arrow);
     const isCounted = calls.has(arrow) && (callStatus === 'checked' || !isRemark(arrow));
-    return isCounted || callStatus === 'needs-review' ? { ...arrow, callStatus } : arrow;
+    if (!isCounted && callStatus !== 'needs-review') return arrow;
+    return { ...(callStatus === 'not-reached' && { reason: NEVER_SEEN }), ...arrow, callStatus };
   });
 }
 
-function statusOf({ messages }: Contract, { index, status, reason }: ArrowVerdict): CallStatus {
+function statusOf(contract: Contract, { index, status, reason }: ArrowVerdict): CallStatus {
   if (status === 'unseen') return 'not-reached';
   if (status !== 'unobservable') return 'checked';
   if (reason === NEEDS_REVIEW) return 'needs-review';
-  // An arrow that the binding leaves out has no message. One that this trace cannot show keeps its message.
-  return messages.some(({ drawn }) => drawn === index) ? 'not-recorded' : 'unobservable';
+  return hasMessage(contract, index) ? 'not-recorded' : 'unobservable';
 }
+
+/** An arrow that the binding leaves out has no message. One that this trace cannot show keeps its message. */
+const hasMessage = ({ messages }: Contract, arrow: number): boolean => messages.some(({ drawn }) => drawn === arrow);
 
 /** The arrows as coverage sees them. Of the unobservable calls, only those that need review count against it. */
 export const arrowsForCoverage = (arrows: readonly ArrowVerdict[]): readonly ArrowVerdict[] =>

@@ -1,5 +1,5 @@
 import { lockedCalls, type Contract } from '../../../diagrams/contract/index.ts';
-import { FEWER_ARROWS, lostArrows, type ArrowVerdict, type SpecVerdict } from '../../verdict/index.ts';
+import { lostArrows, NEVER_SEEN, type ArrowVerdict, type SpecVerdict } from '../../verdict/index.ts';
 
 /**
  * Prevents a pass that checks fewer arrows than its binding or its lock lists. A trace that is only a part of the
@@ -9,16 +9,17 @@ export function withCheckedArrows(verdict: SpecVerdict, contract: Contract, isPa
   const { outcome, arrows, isOfCalls = false } = verdict;
   const lostFrom = (list: Pick<Contract, 'checked'>): readonly ArrowVerdict[] =>
     lostArrows(list, arrows).filter(({ status }) => !isPart || status === 'unobservable');
-  const locked = isOfCalls ? lockedCalls(contract).filter((group) => group.arrows.length > 0) : [];
+  const locked = isOfCalls ? lockedCalls(contract, verdict.paths?.entry) : [];
   const [listed, unreached] = [lostFrom(contract), lostFrom({ checked: locked })];
   // With recorded calls, the checker has already found that no test reaches them.
   const mayPass = outcome === 'conforms' || (isOfCalls && outcome === 'incomplete');
   const isLocked = unreached.length > 0 && (mayPass || outcome === 'vacuous');
   if (!isLocked && (!mayPass || listed.length === 0)) return verdict;
   const lost = arrows.filter((arrow) => listed.includes(arrow) || unreached.includes(arrow));
-  const lines = lost.map(({ line, reason }) => `line ${line} (${reason ?? 'never seen'})`).join(', ');
+  const lines = lost.map((arrow) => `line ${arrow.line} (${arrow.reason ?? NEVER_SEEN})`).join(', ');
   const source = listed.length > 0 ? 'the binding lists under "checked"' : 'the lock lists';
-  const result = { ...verdict, outcome: 'incomplete' as const, reason: `${FEWER_ARROWS} ${source}: ${lines}` };
+  const reason = `this run checks fewer arrows than ${source}: ${lines}`;
+  const result = { ...verdict, outcome: 'incomplete' as const, reason, hasLostCalls: true as const };
   // A diagram that tests once followed may not become unexercised.
   if (outcome === 'vacuous') delete result.waiver;
   return result;

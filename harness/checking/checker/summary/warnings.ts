@@ -11,17 +11,16 @@ import { correlationWarnings, inheritedKeyNotes, crossInstanceNotes } from './co
 import { uncheckedStatusWarnings, errorReplyNotes, proseReplyWarnings } from './reply-warnings.ts';
 import { staleEntryWarnings } from './stale-entries.ts';
 
-/** The warnings and notes of a verdict. */
-export function warningsOf(
-  findings: Findings,
-  arrows: readonly ArrowVerdict[],
-  { status, prose, unsure, gaps }: Unchecked,
-): string[] {
+/** Names the arrows that were never seen, unless that is all of them. */
+export function neverSeenNotes({ contract, instances }: Findings, arrows: readonly ArrowVerdict[]): string[] {
+  const names = neverSeen({ arrows, instances }).map((arrow) => arrowText(contract, arrow));
+  return names.length > 0 && names.length < arrows.length ? [`never seen in this trace: ${names.join(', ')}`] : [];
+}
+
+/** The other warnings and notes of a verdict. */
+export function warningsOf(findings: Findings, { status, prose, unsure, gaps }: Unchecked): string[] {
   const { contract, trace, inside, instances, tally } = findings;
   const remarks: string[] = [];
-  const unseen = neverSeen({ arrows, instances });
-  if (unseen.length > 0 && unseen.length < arrows.length)
-    remarks.push(`never seen in this trace: ${unseen.map((arrow) => arrowText(contract, arrow)).join(', ')}`);
   const isFromSpans = trace.events[0]?.event.span !== undefined;
   if (!isFromSpans && !hasOneDomain(trace.events) && instances.some(({ outcome }) => outcome === 'inconclusive'))
     remarks.push(

@@ -1,0 +1,30 @@
+/** Makes the lock's entry for a verdict, so that the lock alone says which calls must stay checked. */
+import { groupBy } from '../../base/collections/index.ts';
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
+import { lockedCounts, lockedName, type LockEntry } from '../../diagrams/contract/index.ts';
+
+/** The entry of a diagram that no test runs. */
+const UNTESTED: LockEntry = { paths: [], undrawn: [] };
+
+/** Undefined unless the verdict is about recorded calls. */
+export function lockEntryOf({ outcome, paths, arrows }: SpecVerdict): LockEntry | undefined {
+  if (paths === undefined) return undefined;
+  if (outcome === 'vacuous') return UNTESTED;
+  const names = arrows.flatMap((arrow) =>
+    arrow.callStatus === 'checked' && arrow.events > 0 ? lockedName(arrow) : [],
+  );
+  const ofPaths = lockedCounts(paths.entry);
+  const checked = [...groupBy(names, (name) => name)].flatMap(([name, alike]) =>
+    alike.length > (ofPaths.get(name) ?? 0) ? alike : [],
+  );
+  return { ...paths.entry, checked };
+}
+
+/** An existing entry, with the checked calls that it lacks of a new one. Its paths stay, so no change is accepted. */
+export function withCheckedCalls<Entry extends LockEntry>(existing: Entry, added: LockEntry): Entry {
+  const known = lockedCounts(existing);
+  const more = new Map([...lockedCounts(added)].filter(([name, count]) => count > (known.get(name) ?? 0)));
+  const kept = (existing.checked ?? []).filter((name) => !more.has(name));
+  const listed = [...more].flatMap(([name, count]) => Array.from({ length: count }, () => name));
+  return more.size === 0 ? existing : { ...existing, checked: [...kept, ...listed] };
+}
