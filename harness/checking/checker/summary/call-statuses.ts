@@ -3,18 +3,18 @@ import { NEEDS_REVIEW, type Contract } from '../../../diagrams/contract/index.ts
 import { callsAmong, NEVER_SEEN, type ArrowVerdict, type CallStatus } from '../../verdict/index.ts';
 
 /**
- * A self-arrow or an actor's arrow is usually a remark for the reader. It counts as a call only if it was checked, needs
+ * A self-arrow or an actor's arrow is usually a comment for the reader. It counts as a call only if it was checked, needs
  * review, or is bound to an operation.
  */
 export function withCallStatuses(contract: Contract, arrows: readonly ArrowVerdict[]): ArrowVerdict[] {
   const calls = new Set(callsAmong(contract, arrows));
   const own = new Set(contract.lifelines.flatMap(({ label, isActor }) => (isActor === true ? [] : label)));
   const bound = new Set(contract.bound?.filter((index) => hasMessage(contract, index)));
-  const isRemark = ({ index, from, to }: ArrowVerdict): boolean =>
+  const isComment = ({ index, from, to }: ArrowVerdict): boolean =>
     !bound.has(index) && (from === to || !own.has(from) || !own.has(to));
   return arrows.map((arrow) => {
     const callStatus = statusOf(contract, arrow);
-    const isCounted = calls.has(arrow) && (callStatus === 'checked' || !isRemark(arrow));
+    const isCounted = calls.has(arrow) && (callStatus === 'checked' || !isComment(arrow));
     if (!isCounted && callStatus !== 'needs-review') return arrow;
     return { ...(callStatus === 'not-reached' && { reason: NEVER_SEEN }), ...arrow, callStatus };
   });
