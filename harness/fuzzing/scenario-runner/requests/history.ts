@@ -1,7 +1,7 @@
 /** The invariants that are checked on the trace of a scenario of requests. */
-import type { Trace } from '../../../traces/trace/index.ts';
+import { indexEvents, type Trace } from '../../../traces/trace/index.ts';
 import type { BrokenInvariant } from '../invariant-table.ts';
-import { checkRecording } from '../recording.ts';
+import { checkRecording, EVERY_ATTRIBUTE } from '../recording.ts';
 import type { Step } from '../scenario.ts';
 import { valuesIn } from './request-step.ts';
 import { FIELDS } from './schema.ts';
@@ -17,5 +17,6 @@ export function brokenInTrace(steps: readonly Step[], trace: Trace): readonly Br
   if (requests.some(({ graceSeconds }) => graceSeconds === 0)) suspended.push('containers-stopped');
   // A client's binding may be refused because the pod has a node already, and then the pod does run.
   if (requests.some(({ verb }) => verb === 'bind')) suspended.push('failures-respected');
-  return checkRecording(trace).broken.filter(({ invariant }) => !suspended.includes(invariant));
+  const { broken } = checkRecording(indexEvents(trace.events, EVERY_ATTRIBUTE), { losses: trace.losses ?? [] });
+  return broken.filter(({ invariant }) => !suspended.includes(invariant));
 }
