@@ -34,6 +34,16 @@ describe('a verdict on events', () => {
     expect(judgeRun([verdict], undefined, 90).exitCode).toBe(1);
   });
 
+  test.each(['Shop->>Shop', 'User->>Shop', 'Shop-->>Mail'])('keeps the total when %s is answered', (ends) => {
+    const totalWith = (value: string) =>
+      check(contractOf([...LINES.slice(0, 2), `${ends}: wave`], `messages: { wave: ${value} }`), {
+        events,
+        begun: true,
+        ended: true,
+      }).arrows.filter(({ callStatus }) => callStatus !== undefined).length;
+    expect(['needs review', 'greet', 'not a call'].map(totalWith)).toEqual([3, 3, 2]);
+  });
+
   test('leaves a call that is declared unobservable out of the coverage, and every report says so', () => {
     const verdict = verdictWith('not a call', '{ unobservable: no spans }');
     expect(statusesOf(verdict)).toEqual(['checked', 'checked', undefined, 'unobservable']);

@@ -7,9 +7,12 @@ import { callsAmong, NEVER_SEEN, type ArrowVerdict, type CallStatus } from '../.
  * review, or is bound to an operation.
  */
 export function withCallStatuses(contract: Contract, arrows: readonly ArrowVerdict[]): ArrowVerdict[] {
-  const calls = new Set(callsAmong(contract, arrows));
   const own = new Set(contract.lifelines.flatMap(({ label, isActor }) => (isActor === true ? [] : label)));
   const bound = new Set(contract.bound?.filter((index) => hasMessage(contract, index)));
+  // A dashed arrow that answers no call may need review, and must stay in the count when it has been answered.
+  const sends = new Set(contract.messages.flatMap(({ kind, drawn }) => (kind === 'reply' ? [] : drawn)));
+  const dashed = arrows.filter(({ index, style }) => style === 'dashed' && sends.has(index) && bound.has(index));
+  const calls = new Set([...callsAmong(contract, arrows), ...dashed]);
   const isComment = ({ index, from, to }: ArrowVerdict): boolean =>
     !bound.has(index) && (from === to || !own.has(from) || !own.has(to));
   return arrows.map((arrow) => {
