@@ -265,3 +265,29 @@ def test_declarations_keep_their_meaning_in_both_copies_of_a_body(project):
         """,
     )
     assert project.record().tree.startswith("run(step(one~ one~) ")
+
+
+@pytest.mark.parametrize("broadly", [{}, {"repeats_max": 20}])
+def test_an_audit_hook_still_guards_and_is_not_recorded(project, broadly):
+    project.write(
+        store="def save(): pass\ndef forbidden(): yield 'shop.erase'",
+        app="""
+        import store, sys
+        def guard(event, args):
+            if event in store.forbidden(): raise PermissionError(event)
+        sys.addaudithook(guard)
+        sys.addaudithook(hook=lambda event, args: store.save())
+        def run():
+            store.save()
+            sys.audit("shop.erase")
+        """,
+        test_app="""
+        import app
+        for _ in range(2):
+            try: app.run()
+            except PermissionError as error: print(error)
+        """,
+    )
+    recording = project.record(files="app store", functions="run save guard", **broadly)
+    assert (recording.process.stdout, recording.process.stderr) == ("shop.erase\n" * 2, "")
+    assert (recording.tree, recording.gaps) == ("run!PermissionError(save) run!PermissionError(save)", [])

@@ -4,6 +4,7 @@ import atexit
 import os
 
 from . import concurrency, loading, mocks, queues, runners, web
+from .audit_hooks import watch_audit_hooks
 from .calls import restart_after_fork, write_open_calls
 from .output import output
 
@@ -34,6 +35,7 @@ def start_recording() -> None:
     output.flush()
     loading.watch_imports(PATCHES)
     loading.watch_main_script()
+    watch_audit_hooks()
     atexit.register(mocks.release_fakes)
     atexit.register(write_open_calls)
     atexit.register(loading.report_unrecorded_files)
