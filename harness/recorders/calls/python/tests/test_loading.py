@@ -85,3 +85,27 @@ def test_a_link_from_site_packages_to_the_source_is_the_source(project, linked):
     link.symlink_to(project.root / "src" / linked)
     recording = project.record(files="src/shop/app", path=["venv/site-packages"])
     assert (recording["run"]["file"], recording.gaps) == ("src/shop/app.py", [])
+
+
+def test_a_library_that_the_recorder_patches_may_be_the_project(project):
+    project.write(
+        aiohttp__client="import store\nclass ClientSession:\n    def close(self): store.save()",
+        store="def save(): pass",
+        test_app="from aiohttp.client import ClientSession; ClientSession().close()",
+    )
+    (project.root / "aiohttp/__init__.py").touch()
+    recording = project.record(files="aiohttp/client store")
+    assert (recording.tree, recording.gaps) == ("close(save)", [])
+
+
+def test_a_file_that_is_compiled_outside_the_import_system_is_a_gap(project):
+    project.write(
+        app="def run(): pass",
+        test_app="""
+        import sys, types
+        app = sys.modules["app"] = types.ModuleType("app")
+        app.__file__ = "app.py"
+        exec(open("app.py").read(), vars(app))
+        """,
+    )
+    assert [gap["file"] for gap in project.record().gaps if "bypasses recording" in gap["reason"]] == ["app.py"]

@@ -171,18 +171,22 @@ def watch_imports(patches: dict[str, Patch]) -> None:
             raise
         if code is None:
             return code
+        # A library that gets a patch may also be the project, as in the tests of httpx.
+        code = _instrument_loaded(code, loader)
         if fullname in patches:
             return _link(_LOAD_AND_PATCH, [partial(_load_and_patch, code, patches[fullname])])
-        if type(loader) is SourceFileLoader:
-            return instrument(code, loader.path)
-        path = loader.path
-        return instrument(
-            code, path, lambda: _compiled_source(lambda: loader.source_to_code(loader.get_data(path), path))
-        )
+        return code
 
     SourceFileLoader.get_code = get_code  # type: ignore[method-assign, assignment]
     for name in patches.keys() & sys.modules.keys():
         patches[name](sys.modules[name])
+
+
+def _instrument_loaded(code: CodeType, loader: SourceFileLoader) -> CodeType:
+    path = loader.path
+    if type(loader) is SourceFileLoader:
+        return instrument(code, path)
+    return instrument(code, path, lambda: _compiled_source(lambda: loader.source_to_code(loader.get_data(path), path)))
 
 
 def _load_and_patch(code: CodeType, patch: Patch, namespace: dict[str, Any]) -> None:
