@@ -11,8 +11,8 @@ export const PLAN_VARIABLE = 'ASDRAWN_CALLS';
  * What to record. Paths in plans and records are relative to `root`, with forward slashes.
  *
  * A function of the project is recorded if it is in one of `files`, or if `functions` has its name. Unless `functions`
- * has its name, it is left out when the enclosing recorded call has the same file and the same first owner. A handler
- * also has the names of its registration, as `namesIn` finds them.
+ * has its name, it is left out when the enclosing recorded call is another function with the same file and the same
+ * first owner. A handler also has the names of its registration, as `namesIn` finds them.
  *
  * A call site is recorded only inside a recorded call, and never in test code. In any file, it is recorded if
  * `functions` has the callee's name or alias, the name of an argument or a word of a literal, or if a name in its

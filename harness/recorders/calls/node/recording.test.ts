@@ -313,3 +313,20 @@ test('a broad recording has the calls within a file, and few repeats of a functi
     ...['step', ...Array.from({ length: 6 }, () => 'drawn')],
   ]);
 });
+
+test('an undrawn function that is entered again is a call of its own, but its helper is not', async () => {
+  const run = await recorded({
+    files: {
+      'src/baker.js': `const oven = require('./oven.js');
+      exports.Baker = class Baker {
+        bake(batches) { this.warm(); if (batches > 1) this.bake(batches - 1); }
+        warm() { oven.heat(); }
+      };`,
+      'src/oven.js': 'exports.heat = function heat() {};',
+      'test.js': `new (require('./src/baker.js').Baker)().bake(2);`,
+    },
+    command: 'node test.js',
+    plan: { functions: ['heat'] },
+  });
+  expect(outline(run)).toEqual(['Baker.bake', '  oven.heat', '  Baker.bake', '    oven.heat']);
+});

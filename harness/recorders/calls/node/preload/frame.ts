@@ -68,10 +68,13 @@ function leadsTo(call: Call, id: string, { name }: FunctionInfo): boolean {
   return site !== undefined && body === undefined && (bodyId === id || site.name === name) && isOpen(call);
 }
 
-function isHelper({ file, owners: [owner], isLocal, isDrawn, isListener }: FunctionInfo, parent: Call): boolean {
+function isHelper(info: FunctionInfo, parent: Call): boolean {
+  const { file, owners, isLocal, isDrawn, isListener } = info;
   if (isListener === true && (isDrawn === true || plan.repeatsMax !== undefined)) return false;
   const outer = parent.details.body;
-  return outer?.file === file && (isLocal || (plan.repeatsMax === undefined && owner === outer.owners[0]));
+  // A function that is entered again may start a run of its own, even if no arrow names it.
+  if (outer === info) return false;
+  return outer?.file === file && (isLocal || (plan.repeatsMax === undefined && owners[0] === outer.owners[0]));
 }
 
 /** What a body does that has a context of its own. It ends `call`, if it has one. */

@@ -303,3 +303,18 @@ def test_a_broad_recording_has_helpers_and_few_repeats(project):
     )
     recording = project.record(functions="drawn", repeats_max=2)
     assert recording.tree == " ".join(["run(step drawn step drawn drawn)"] * 2)
+
+
+def test_an_undrawn_function_that_is_entered_again_is_a_call_of_its_own_but_its_helper_is_not(project):
+    project.write(
+        app="""
+        import oven
+        def bake(batches):
+            warm()
+            if batches > 1: bake(batches - 1)
+        def warm(): oven.heat()
+        """,
+        oven="def heat(): pass",
+        test_app="import app; app.bake(2)",
+    )
+    assert project.record(files="app oven", functions="heat").tree == "bake(heat bake(heat))"

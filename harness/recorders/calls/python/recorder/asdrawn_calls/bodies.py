@@ -73,8 +73,9 @@ class Body(Link):
                 parent.code = parent.code.with_body(code)
                 parent.instance = id(subject) if self.is_constructor else 0
                 return SiteBody(parent)
-            is_internal = code.participant == parent.code.participant and not code.is_drawn
-            if (is_internal and REPEATS_MAX is None) or (self.is_constructor and parent.instance == id(subject)):
+            if (_is_helper(code, parent.code) and REPEATS_MAX is None) or (
+                self.is_constructor and parent.instance == id(subject)
+            ):
                 return SKIPPED
         is_outside_runs = parent is not None and not (parent.is_in_run or code.is_entry)
         is_spare = is_outside_runs or has_repeated_enough(code, parent)
@@ -91,6 +92,11 @@ class Body(Link):
         if self.is_constructor:
             call.instance = id(subject)
         return call
+
+
+def _is_helper(code: Code, caller: Code) -> bool:
+    """A function that is entered again is no helper. It may start a run of its own, even if no arrow names it."""
+    return code.participant == caller.participant and not code.is_drawn and code.name != caller.name
 
 
 class SiteBody:
