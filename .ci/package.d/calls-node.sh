@@ -4,7 +4,7 @@ set -eu
 echo '{"name":"tickets","private":true}' >package.json
 npm install --loglevel=error --prefer-offline --no-audit --no-fund --save-exact \
   jest@30.5.2 ts-jest@29.4.15 typescript@5.9.3 @swc/jest@0.2.39 @swc/core@1.16.22 vitest@3.2.4 @vitest/coverage-v8@3.2.4 \
-  mocha@12.0.3 sinon@22.1.0 c8@12.0.0 fastify@5.12.10 hono@4.13.28
+  mocha@12.0.3 sinon@22.1.0 c8@12.0.0 fastify@5.12.10 hono@4.13.28 ava@6.4.1 @playwright/test@1.66.1
 PATH=$PWD/node_modules/.bin:$PATH
 
 # Writes the same project into a folder. $2 is the extension, $3 the first line of the test and $4 makes a mock.
@@ -77,6 +77,9 @@ project swc tsx "$globals" jest.fn 'render = () => <p>{this.seats.count()}</p>;'
 project vitest ts "import { describe, it, vi } from 'vitest';" vi.fn
 project node-test js "const { describe, it, mock } = require('node:test');" mock.fn
 project mocha js '' "require('sinon').fake"
+project ava js "const it = require('ava'), describe = (_, run) => run();" ''
+sed -i.bak "s/seat', () => {/seat', (t) => { t.pass();/" ava/tickets.test.js
+project playwright js "const { test: it } = require('@playwright/test'), { describe } = it;" ''
 project none js 'const describe = (_, run) => run(), it = describe;' ''
 
 # Requests without a socket are entries, with their status.
@@ -105,15 +108,44 @@ END
   done
 )
 
+# The calls of a server that Playwright starts belong to the test that is running, and those for a hook to none.
+served() (
+  project served js '' ''
+  cd served
+  port=$(node -e "const s = require('net').createServer().listen(0, '127.0.0.1', () => { console.log(s.address().port + ''); s.close(); })")
+  cat >server.js <<END
+const { TicketService } = require('./src/tickets.js');
+const service = Object.assign(new TicketService(), { payments: new (require('./src/payments.js').Payments)() });
+service.seats = new (require('./src/seats.js').Seats)();
+require('http').createServer(async (_, response) => response.end(await service.purchase('A1'))).listen($port, '127.0.0.1');
+END
+  echo 'exports.Payments = class Payments { async charge() {} };' >src/payments.js
+  echo 'exports.Seats = class Seats { async markSold() {} };' >src/seats.js
+  echo "module.exports = { workers: 1, webServer: { command: 'node server.js', port: $port } };" >playwright.config.js
+  cat >tickets.test.js <<END
+const { test } = require('@playwright/test');
+const buy = ({ request }) => request.post('http://127.0.0.1:$port/');
+test.afterEach(buy);
+test('buys first', buy);
+test('buys again', buy);
+END
+  asdrawn check flow.mmd --calls --save-trace calls.jsonl -- playwright test
+  test "$(grep -o 'buys [a-z]*' calls.jsonl | xargs)" = 'buys first buys again'
+  test "$(grep -o '"name":"purchase","kind"' calls.jsonl | wc -l)" -eq 2
+)
+
 {
   verify jest "$name" "${jest[@]}"
   verify ts-jest "$name" "${jest[@]}" --preset ts-jest --coverageProvider v8
   verify swc "$name" "${jest[@]}" --transform '{"\\.tsx$":"@swc/jest"}'
   injected
+  served
 } >first.log 2>&1 &
 trap 'wait; cat first.log' EXIT
 verify vitest "$name" vitest run --coverage --coverage.reporter lcovonly
 verify node-test "$name" "${c8[@]}" node --test tickets.test.js
 verify mocha "$name" "${c8[@]}" mocha tickets.test.js
+verify ava 'sells a seat' "${c8[@]}" ava tickets.test.js
+verify playwright "$name" "${c8[@]}" playwright test
 verify none '"markSold(seat)" sent before' "${c8[@]}" node tickets.test.js
 wait $!

@@ -2,7 +2,6 @@
 import fs from 'node:fs';
 import Module from 'node:module';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { MessageChannel } from 'node:worker_threads';
 import { toPath } from '../paths.ts';
 import { intercept } from './compilers.ts';
@@ -64,7 +63,14 @@ function registerInThread(registerHooks: Callable): void {
 function registerInHooksThread(register: Callable): void {
   const { port1, port2 } = new MessageChannel();
   receiveModules(port1);
-  register(pathToFileURL(join(__dirname, 'calls-hooks.cjs')), { data: port2, transferList: [port2] });
+  register(hooksUrl(), { data: port2, transferList: [port2] });
+}
+
+/** The project's hooks would compile a file of ours that is outside `node_modules`. Under Playwright's, it cannot load. */
+function hooksUrl(): string {
+  const path = JSON.stringify(join(__dirname, 'calls-hooks.cjs'));
+  const code = `import { createRequire } from 'node:module'; export const { initialize, load } = createRequire(${path})(${path});`;
+  return `data:text/javascript,${encodeURIComponent(code)}`;
 }
 
 /**

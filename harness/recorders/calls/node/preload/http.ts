@@ -5,6 +5,7 @@ import type { ClientRequest, IncomingMessage, ServerResponse } from 'node:http';
 import { createRequire } from 'node:module';
 import { Server } from 'node:net';
 import { currentCall, endCall, openCall, within, type Call } from './calls.ts';
+import { followSharedTest } from './tests.ts';
 import { errorName } from './values.ts';
 import { wrap } from './wrap.ts';
 import { flush } from './writer.ts';
@@ -18,6 +19,7 @@ export function observeServers(): void {
     const [type, request, response] = args as [unknown, IncomingMessage | undefined, ServerResponse | undefined];
     const handle = (): unknown => emit.apply(server, args);
     if (type !== 'request' || request === undefined || typeof response?.end !== 'function') return handle();
+    followSharedTest();
     return within(undefined, () => serve(request, response, handle));
   });
 }

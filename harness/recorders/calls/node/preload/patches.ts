@@ -12,6 +12,7 @@ interface Patch {
 }
 
 const VITEST = /\/(?:@vitest\/runner|vitest)\/dist\/.*\.js$/;
+const PLAYWRIGHT = /\/playwright\/lib\/worker\/worker\w+\.js$/;
 
 const PATCHES: readonly Patch[] = [
   {
@@ -39,6 +40,26 @@ const PATCHES: readonly Patch[] = [
     path: /\/mocha\/lib\/runnable\.c?js$/,
     text: /$/,
     replacement: `\n;${RUNTIME}.runners.mocha(typeof Runnable === 'function' ? Runnable : module.exports.Runnable);`,
+  },
+  {
+    path: /\/ava\/lib\/runner\.js$/,
+    text: /this\.file = options\.file;/,
+    replacement: `$&${RUNTIME}.runners.startFile(options.file);`,
+  },
+  {
+    path: /\/ava\/lib\/test\.js$/,
+    text: /this\.fn(?=\.call\(null, this\.createExecutionContext\(\)\))/,
+    replacement: `${RUNTIME}.runners.avaTest(this)`,
+  },
+  {
+    path: PLAYWRIGHT,
+    text: /async runTestGroup\(runPayload\) \{/,
+    replacement: `$&${RUNTIME}.runners.startFile(runPayload.file);`,
+  },
+  {
+    path: PLAYWRIGHT,
+    text: /await fn\(testFunctionParams, testInfo\)/,
+    replacement: `await ${RUNTIME}.runners.playwrightTest(fn, testFunctionParams, testInfo)`,
   },
   {
     // Fastify's `inject`.

@@ -2,6 +2,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { toPath } from '../paths.ts';
 import { writeOpenCalls } from './calls.ts';
+import { shareTest } from './shared-test.ts';
 import { hasRunner, scoped, startSetup, type Callable } from './tests.ts';
 import { classesOf } from './values.ts';
 import { wrap } from './wrap.ts';
@@ -32,6 +33,19 @@ interface MochaRunnable {
   readonly file?: string;
   readonly titlePath: () => string[];
   fn: unknown;
+}
+
+interface AvaTest {
+  readonly title: string;
+  readonly isHook: boolean;
+  readonly fn: unknown;
+}
+
+interface PlaywrightTestInfo {
+  /** It starts with the file's name. */
+  readonly titlePath: readonly string[];
+  readonly file: string;
+  readonly config: { readonly workers: number };
 }
 
 const SEPARATOR = ' > ';
@@ -74,6 +88,23 @@ export const runners = {
       return await run(files, runner);
     } finally {
       writeOpenCalls();
+    }
+  },
+
+  /** A runner is about to load this test file. */
+  startFile: startSetup,
+
+  avaTest: ({ title, isHook, fn }: AvaTest): unknown => scoped(fn, isHook ? {} : { name: title }),
+
+  async playwrightTest(body: Callable, fixtures: unknown, info: PlaywrightTestInfo): Promise<void> {
+    const place = { name: info.titlePath.slice(1).join(SEPARATOR), path: info.file };
+    // With several workers, a server could not tell which of their tests has sent a request.
+    const share = info.config.workers === 1 ? shareTest : undefined;
+    share?.(JSON.stringify(place));
+    try {
+      await scoped(body, place)(fixtures, info);
+    } finally {
+      share?.('{}');
     }
   },
 

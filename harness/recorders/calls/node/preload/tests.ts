@@ -6,6 +6,7 @@ import { originOf, projectFile } from '../paths.ts';
 import { plan } from './plan.ts';
 import { endEpoch } from './probe.ts';
 import { whenSettled } from './promises.ts';
+import { readSharedTest } from './shared-test.ts';
 import { flush, write } from './writer.ts';
 
 /** A test or a hook. A hook has no name. */
@@ -31,6 +32,7 @@ const KEEPS_ORIGINAL = /^[^'"`]*.([^'"`]+)[^]*Actual\b.*\1|importOriginal|import
 const TEST_VARIABLE = 'ASDRAWN_CALLS_NODE_TEST';
 
 const read = readFileSync;
+const { parse } = JSON;
 const inheritedText = process.env[TEST_VARIABLE];
 const inherited = inheritedText === undefined ? undefined : (JSON.parse(inheritedText) as Stretch);
 const storage = new AsyncLocalStorage<Stretch>();
@@ -38,6 +40,7 @@ const scopedFunctions = new WeakSet<object>();
 const mockedFiles = new Map<string, string[]>();
 let running: Stretch[] = [];
 let setup: Stretch | undefined;
+let shared: { readonly text: string; readonly stretch: Stretch } | undefined;
 let setupPaths: readonly string[] = [];
 let lastId = 0;
 
@@ -86,7 +89,16 @@ export function scoped<T>(body: T, place: TestPlace): T {
 /** A server that a hook has started serves the test that is running now. */
 function currentStretch(): Stretch | undefined {
   const own = storage.getStore();
-  return own !== undefined && running.includes(own) ? own : (running.at(-1) ?? setup ?? inherited);
+  return own !== undefined && running.includes(own) ? own : (running.at(-1) ?? setup ?? inherited ?? shared?.stretch);
+}
+
+/** A server without tests of its own calls this for each request, to find the test that another process is running. */
+export function followSharedTest(): void {
+  if ((setup ?? inherited) !== undefined) return;
+  const text = readSharedTest();
+  // The file is empty while it is being rewritten.
+  if (text === shared?.text || text === '') return;
+  shared = text === undefined ? undefined : { text, stretch: parse(text) as Stretch };
 }
 
 /** The variable that names the running test to a child. A child of a hook gets none, because it may serve any test. */
