@@ -7,6 +7,13 @@ import { fileError, problem, reasonOf, warning, type Problem } from '../files.ts
 import { unsupportedLanguage } from './sdk-hints.ts';
 import { COMMAND_SOURCE, type OpenContext } from './types.ts';
 
+const UNKNOWN_RUNNER = warning(
+  'CLI454',
+  COMMAND_SOURCE,
+  'the command used no known test runner, so its tests cannot be told apart from each other or from set-up code',
+  'the lock cannot notice that one test stops earlier than it did; to name the tests, use Jest, Vitest, node:test, Mocha, AVA, Playwright, pytest, unittest or JUnit',
+);
+
 /** Starts to record calls, if the options ask for it. */
 export async function openCalls({ io, options, own }: OpenContext): Promise<CallsSession | Problem | undefined> {
   const { calls, callsRequest: request = { functions: [] }, maxNestedCalls: callsMax } = options;
@@ -36,7 +43,7 @@ export async function callsDiagnostics(
   const gaps = [...new Set(summary.facts.gaps.map(({ reason }) => reason))].map((reason) =>
     warning('CLI453', COMMAND_SOURCE, `not recorded: ${reason}`, 'the arrows that depend on it are inconclusive'),
   );
-  if (summary.callCount > 0) return gaps;
+  if (summary.callCount > 0) return summary.hasUnnamedTests ? [...gaps, UNKNOWN_RUNNER] : gaps;
   const [why, hint] = unsupportedLanguage(command, await readdir('.').catch(() => [])) ?? whyEmpty(session, summary);
   const message = `--calls recorded nothing, because ${why}`;
   return [...gaps, (hasSpans ? warning : fileError)('CLI450', COMMAND_SOURCE, message, hint)];

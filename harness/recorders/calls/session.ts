@@ -12,7 +12,7 @@ import { planCalls, type CallsRequest } from './plan.ts';
 import { PLAN_VARIABLE, TEST_PATTERN, type Recorder, type RecordingPlan } from './protocol.ts';
 import { pythonRecorder } from './python/index.ts';
 import { indexRecords, spansOf } from './record-file.ts';
-import { languageOf, readSource } from './source.ts';
+import { languageOf, readSource, sourceFiles } from './source.ts';
 
 /** Options of `startCalls`. */
 export interface CallsOptions {
@@ -44,6 +44,8 @@ export interface CallsSummary {
   readonly callCount: number;
   readonly languages: ReadonlySet<string>;
   readonly facts: CallsFacts;
+  /** The project has test files, but no known test runner made the calls. */
+  readonly hasUnnamedTests: boolean;
 }
 
 const RECORDERS: Readonly<Record<string, Recorder>> = { node: nodeRecorder, python: pythonRecorder };
@@ -112,9 +114,11 @@ async function readRecording(
   const [languages, executed] = [new Set<string>(), new Set<string | undefined>()];
   const gaps = new Map(planned.gaps.map((gap) => [gap.reason, gap]));
   let callCount = 0;
+  let testCount = 0;
   const batch: Span[] = [];
   for (const [number, name] of files.entries()) {
     const index = await indexRecords(join(folder, name), plan);
+    testCount += index.tests.size;
     if (index.process !== undefined) languages.add(index.process.language);
     for (const { file } of [...index.codes.values(), ...index.gaps])
       if (file !== undefined) executed.add(languageOf(file));
@@ -130,5 +134,10 @@ async function readRecording(
   const units = planned.units.filter(({ file }) => executed.size === 0 || executed.has(languageOf(file)));
   const facts = { ...planned, units, gaps: [...gaps.values()] };
   if (callCount > 0) await write(callsDocument(facts));
-  return { callCount, languages, facts };
+  return { callCount, languages, facts, hasUnnamedTests: testCount === 0 && hasTestFiles(plan) };
+}
+
+function hasTestFiles({ root, testPattern }: RecordingPlan): boolean {
+  const pattern = new RegExp(testPattern, 'u');
+  return sourceFiles(root, { hasTests: true }).some((file) => pattern.test(file));
 }
