@@ -121,6 +121,7 @@ function violationTitle(spec: SpecVerdict, violation: Violation, { quoteArrow, d
   const other = spec.arrows[mustFollow ?? -1];
   switch (kind) {
     case 'out-of-order':
+      if (violation.isUnawaited === true) return `${subject} is not awaited`;
       if (call !== undefined) return `${subject} sent before ${quoteArrow(call)} completed`;
       return `${subject} sent ${other === undefined ? 'out of order' : `before ${describeArrow(other)}`}`;
     case 'missing':

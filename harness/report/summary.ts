@@ -11,6 +11,7 @@ import {
   type QuotedEvent,
   type RunVerdict,
   type SpecVerdict,
+  type Violation,
   type ViolationKind,
   type Waiver,
 } from '../checking/verdict/index.ts';
@@ -77,6 +78,10 @@ export const VIOLATION_WORDS: Readonly<Record<ViolationKind, string>> = {
   forbidden: 'forbidden',
   'wrong-participant': 'wrong participant',
 };
+
+/** The kind of a violation, in a few words. */
+export const violationWords = ({ kind, isUnawaited }: Violation): string =>
+  isUnawaited === true ? 'not awaited' : VIOLATION_WORDS[kind];
 
 /** `line 18`, or `line 18 of login.mmd` where that is not the spec's own file. */
 export const placeName = (

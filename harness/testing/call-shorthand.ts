@@ -12,6 +12,8 @@
  *
  * - `dropped`: nothing awaits it. `awaited=N`: it is awaited N steps after its start. `unsent`: it is lazy and never starts.
  * - `late`: it starts after everything else. `queued`: the same, but it is known to have been handed off at its place.
+ * - `at=N`: it is made in line N, and not in a line of its own. `from=Name`: a mock was imported from `src/Name.js`.
+ * - `callback`: a library or mock runs a callback of its caller, whose calls follow it. `until=N`: it ends N steps later.
  * - `loses=NAME`: its code uses NAME in a way that the recorder cannot follow.
  */
 import { writeCall, type RecordedCall } from '../traces/conventions/index.ts';
@@ -25,7 +27,7 @@ interface Line {
 }
 
 const fileOf = (owner: string): string => `src/${owner}.js`;
-const MARK = /^(?:!\w+|&|\^|cut|dropped|unsent|late|queued|(?:awaited|loses)=\w+)$/u;
+const MARK = /^(?:!\w+|&|\^|cut|dropped|unsent|late|queued|callback|(?:awaited|loses|at|from|until)=\w+)$/u;
 const LATE_MS = 1000;
 
 /** The source files that declare each `Class.method` of a text. */
@@ -53,7 +55,10 @@ export function readCalls(outline: string, calls: CallsFacts): Trace {
   ): void => {
     const { call, attributes } = describe(line.text);
     const error = line.marks.find((mark) => mark.startsWith('!'))?.slice(1);
-    const site = line.marks.includes('^') || callerFile === undefined ? {} : { callerFile, callerLine: clock + 1 };
+    const site =
+      line.marks.includes('^') || callerFile === undefined
+        ? {}
+        : { callerFile, callerLine: Number(valueOf(line.marks, 'at') ?? clock + 1) };
     const gap = line.marks.includes('cut') ? { gap: 'too many calls' } : {};
     const id = (++clock).toString(16);
     const isLate = line.marks.includes('late') || line.marks.includes('queued');
@@ -79,7 +84,7 @@ export function readCalls(outline: string, calls: CallsFacts): Trace {
       line: 1,
     };
     for (const child of line.children) add(child, span, call.file ?? callerFile, {});
-    spans.push({ ...span, endMs: ++clock + (line.marks.includes('&') ? 1_000_000 : 0) });
+    spans.push({ ...span, endMs: ++clock + lateness(line.marks) });
     if (isLate) clock -= LATE_MS;
   };
   for (const { text, children } of linesOf(outline)) {
@@ -89,11 +94,30 @@ export function readCalls(outline: string, calls: CallsFacts): Trace {
   return { ...traceOfSpans(spans), calls };
 }
 
-function markedIn(marks: readonly string[]): Partial<RecordedCall> {
-  const [awaited, lost] = ['awaited=', 'loses='].map((key) =>
-    marks.find((mark) => mark.startsWith(key))?.slice(key.length),
-  );
+const valueOf = (marks: readonly string[], key: string): string | undefined =>
+  marks.find((mark) => mark.startsWith(`${key}=`))?.slice(key.length + 1);
+
+function lateness(marks: readonly string[]): number {
+  const until = valueOf(marks, 'until');
+  if (until !== undefined) return Number(until) + 0.5;
+  return marks.includes('&') ? 1_000_000 : 0;
+}
+
+/** Reads the facts about the source from `classes=A,B<Base` and `mentions=word:File:File,word`. */
+export function sourceFactsOf(args: ReadonlyMap<string, string>): Pick<CallsFacts, 'classes' | 'mentions'> {
+  const listOf = (key: string, separator: string): string[][] =>
+    (args.get(key)?.split(',') ?? []).map((item) => item.split(separator));
   return {
+    classes: listOf('classes', '<').map(([name = '', ...bases]) => ({ name, bases })),
+    mentions: listOf('mentions', ':').map(([name = '', ...files]) => ({ name, files: files.map(fileOf) })),
+  };
+}
+
+function markedIn(marks: readonly string[]): Partial<RecordedCall> {
+  const [awaited, lost, module] = ['awaited', 'loses', 'from'].map((key) => valueOf(marks, key));
+  return {
+    module: module && fileOf(module),
+    ranCallback: marks.includes('callback'),
     isUnawaited: marks.includes('dropped'),
     isUnsent: marks.includes('unsent'),
     ...(marks.includes('queued') && { queuedMs: LATE_MS }),

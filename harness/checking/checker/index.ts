@@ -5,23 +5,11 @@ export { createBatchChecker, type BatchChecker } from './large-traces/batch-chec
 export { PARTITION_EVENTS_MAX, type CheckOptions, type PartitionOptions, type Progress } from './in-memory/options.ts';
 export { emptyResult, type PartitionResult } from './results/partition-result.ts';
 export { mergeResults, ResultBuilder } from './results/result-builder.ts';
-export { verdictOfResult } from './calls/verdict.ts';
-export {
-  callsIn,
-  callTreesOf,
-  hasBody,
-  hasFailed,
-  isCallEvent,
-  withoutCalls,
-  type CallNode,
-} from './calls/call-tree.ts';
+export { callsIn, callTreesOf, hasBody, hasFailed, isCallEvent, withoutCalls } from './calls/index.ts';
+export { drawnInside, foldIdentifier, namesFunction, Resolution, turnsOf } from './calls/index.ts';
+export { verdictOfResult, wantedCalls, wordsOfName } from './calls/index.ts';
+export type { CallArrow, CallNode, TimedCall, TimedRun } from './calls/index.ts';
 export { timedRunsOf } from './driver/check-calls.ts';
-export type { TimedCall, TimedRun } from './calls/timings.ts';
-export type { CallArrow } from './calls/arrows.ts';
-export { CallDiagram } from './calls/diagram.ts';
-export { foldIdentifier, wordsOfName } from './calls/names.ts';
-export { drawnInside, turnsOf } from './calls/layers.ts';
-export { namesFunction, wantedCalls } from './calls/wanted.ts';
 export { planCheck, planFitted, type CheckPlan } from './adaptation/plan.ts';
 export { drawingOf, fitEvents } from './adaptation/fitting/passes.ts';
 export type { Drawing } from './adaptation/fitting/drawing.ts';

@@ -68,6 +68,8 @@ export interface Violation {
   readonly expected: readonly number[];
   /** For `wrong-status`: the status is drawn for another arrow of the same request, so a lost event could explain it. */
   readonly isDrawnElsewhere?: true;
+  /** For `out-of-order`: the arrow's caller went on without waiting for it. */
+  readonly isUnawaited?: true;
   /** A readable description. Its wording may change between releases. */
   readonly text: string;
 }

@@ -5,7 +5,7 @@ import type { CallDelay } from '../../traces/conventions/index.ts';
 import type { CallsFacts, SourceUnit } from '../../traces/trace/index.ts';
 import { historyOf } from './history.ts';
 import type { RecordingPlan } from './protocol.ts';
-import { FILES_MAX, languageOf, type ProjectSource } from './source.ts';
+import { FILES_MAX, languageOf, wordsOfFile, type ProjectSource } from './source.ts';
 
 /** What to record: the calls that these diagrams draw, or all calls between files and classes, and these functions. */
 export type CallsRequest =
@@ -21,9 +21,9 @@ const REPEATS_MAX = 20;
 export function planCalls(
   request: CallsRequest,
   root: string,
-  { units: source, functions: identifiers, mentioned, callers, isCut }: ProjectSource,
+  { units: source, functions: identifiers, mentioned, callers, classes = [], isCut }: ProjectSource,
 ): Omit<RecordingPlan, 'root' | 'folder' | 'testPattern' | 'callsMax'> & { readonly facts: CallsFacts } {
-  const { units, drawn, declared, objects, entries } =
+  const { units, drawn, declared, objects, holders, entries } =
     'contracts' in request
       ? wantedCalls(request.contracts, source, callers)
       : {
@@ -31,6 +31,7 @@ export function planCalls(
           drawn: [],
           declared: request.hasAll === true ? source.flatMap((unit) => unit.functions) : request.functions,
           objects: [],
+          holders: [],
           entries: undefined,
         };
   const folded = new Set(drawn.map(foldIdentifier));
@@ -54,7 +55,8 @@ export function planCalls(
   // If every arrow is named, a broad recording would add nothing to choose from.
   const isOpen = isBroad && entries === undefined;
   const recorded = isOpen ? broadly(source, units) : units;
-  const facts = { units: recorded, functions, absent, gaps, ...(isBroad && { isBroad }) };
+  const mentions = mentionsIn(root, drawn, holders, callers);
+  const facts = { units: recorded, functions, absent, gaps, classes, mentions, ...(isBroad && { isBroad }) };
   return {
     files: recorded.map(({ file }) => file),
     functions,
@@ -66,6 +68,25 @@ export function planCalls(
       [...functions, ''].filter((name) => entries.some((one) => foldIdentifier(one) === foldIdentifier(name))),
     ...(isOpen && { repeatsMax: REPEATS_MAX, participants: units.map(({ file }) => file) }),
   };
+}
+
+/** Which files call each drawn function, and which of those files have the name of each class, file or variable. */
+function mentionsIn(
+  root: string,
+  drawn: readonly string[],
+  holders: readonly string[],
+  callers: ProjectSource['callers'],
+): NonNullable<CallsFacts['mentions']> {
+  const callersOf = (name: string): readonly SourceUnit[] => callers?.get(name) ?? [];
+  const texts = [...new Set(drawn.flatMap(callersOf))].map(({ file }) => ({ file, words: wordsOfFile(root, file) }));
+  const filesOf = (some: readonly { readonly file: string }[]): string[] => some.map(({ file }) => file);
+  return [
+    ...drawn.map((name) => ({
+      name,
+      files: filesOf(callersOf(name).filter(({ functions }) => !functions.includes(name))),
+    })),
+    ...holders.map((name) => ({ name, files: filesOf(texts.filter(({ words }) => words.has(name))) })),
+  ];
 }
 
 /** Recording Java needs a download and a compiler, which is too much for the Android folder of a web project. */

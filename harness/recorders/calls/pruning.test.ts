@@ -81,7 +81,7 @@ test.each([
   const [diagram] = readDocument(`sequenceDiagram\n${arrows}`, 'd.mmd').value;
   const plan = planCalls({ contracts: [compileContract(diagram!, []).value], isForBinding: true }, '.', source);
   expect([plan.entries, plan.files.includes('text.js'), plan.objects.length > 0]).toEqual([
-    isNamed ? ['place'] : undefined,
+    isNamed ? ['place', 'load'] : undefined,
     !isNamed,
     hasObjects,
   ]);

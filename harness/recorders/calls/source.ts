@@ -1,7 +1,7 @@
 /** Lists a project's source files and the names that they declare. Patterns are enough for that, in any language. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
-import type { SourceUnit } from '../../traces/trace/index.ts';
+import type { CallsFacts, SourceUnit } from '../../traces/trace/index.ts';
 import { TEST_PATTERN } from './protocol.ts';
 import { wordsOfLiteral } from './written.ts';
 
@@ -14,6 +14,7 @@ export interface ProjectSource {
   readonly mentioned: ReadonlySet<string>;
   /** By name: those of the files that call it. */
   readonly callers?: ReadonlyMap<string, readonly SourceUnit[]>;
+  readonly classes?: CallsFacts['classes'];
   readonly hasOpenTelemetry: boolean;
   /** The search stopped at `FILES_MAX` files. */
   readonly isCut: boolean;
@@ -40,6 +41,8 @@ const pattern = (source: string): RegExp => new RegExp(source, 'gmu');
 const CLASS = pattern(String.raw`^[ \t]*(?:[a-z]+ +)*(?:class|record|struct|object) +${NAME}|^type ${NAME} struct`);
 /** A Java interface has calls through its proxies. A TypeScript interface does not exist at run time. */
 const INTERFACE = pattern(String.raw`^[ \t]*(?:[a-z]+ +)*interface +${NAME}`);
+/** A class with the rest of its header, which names the types that it extends. */
+const CLASS_HEADER = pattern(String.raw`^[ \t]*(?:[a-z]+ +)*(?:class|record|interface) +${NAME}([^{:;]{0,400})`);
 const TOP_LEVEL = pattern(
   String.raw`^(?:[a-z]+ +)*(?:function\*?|def) +${NAME}|^(?:export +)?(?:const|let|var) +${NAME}[^=\n]*= *(?:\{|async\b|function\b|\()`,
 );
@@ -69,6 +72,7 @@ export function readSource(root: string): ProjectSource {
   const files = sourceFiles(root);
   const [functions, mentioned] = [new Set<string>(), new Set<string>()];
   const callers = new Map<string, SourceUnit[]>();
+  const classes: NonNullable<CallsFacts['classes']>[] = [];
   let hasOpenTelemetry = false;
   const units = files.slice(0, FILES_MAX).flatMap((file): SourceUnit[] => {
     const text = attempt(() =>
@@ -78,13 +82,22 @@ export function readSource(root: string): ProjectSource {
     const unit = unitOf(file, text);
     hasOpenTelemetry ||= text.includes('opentelemetry');
     if (BUILD_OUTPUT.test(file)) return [unit];
+    classes.push(classesOf(text));
     const called = new Set(text.match(CALLED));
     for (const name of [...unit.functions, ...called]) functions.add(name);
     for (const name of called) if (callers.get(name)?.push(unit) === undefined) callers.set(name, [unit]);
     for (const name of mentionsOf(file, text)) mentioned.add(name);
     return [unit];
   });
-  return { units, functions, mentioned, callers, hasOpenTelemetry, isCut: files.length > FILES_MAX };
+  return {
+    units,
+    functions,
+    mentioned,
+    callers,
+    classes: classes.flat(),
+    hasOpenTelemetry,
+    isCut: files.length > FILES_MAX,
+  };
 }
 
 /** The names that a file declares. A class counts as a function too, because its constructor is one. */
@@ -102,6 +115,18 @@ export function unitOf(file: string, source: string): SourceUnit {
     functions: [...new Set([...classes, ...namesOf(FUNCTION)])],
   };
 }
+
+/** The classes and interfaces of a file. Any capitalized word in a header counts as a base type. */
+export function classesOf(text: string): NonNullable<CallsFacts['classes']> {
+  return [...text.matchAll(CLASS_HEADER)].map(([, name = '', header = '']) => ({
+    name,
+    bases: header.match(/(?<![\w$])\p{Lu}[\w$]*/gu) ?? [],
+  }));
+}
+
+/** The words of a source file. One that cannot be read has none. */
+export const wordsOfFile = (root: string, file: string): ReadonlySet<string> =>
+  new Set(attempt(() => readFileSync(join(root, file), 'utf8'))?.match(/[\p{L}\p{N}_$]+/gu));
 
 /** The import aliases of a file, and the words of its strings that are neither sentences nor relative paths. */
 export function mentionsOf(file: string, text: string): string[] {

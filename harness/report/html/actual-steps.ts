@@ -2,7 +2,7 @@ import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../checking/verdi
 import { movesOf, type Move } from '../alignment-words.ts';
 import { shortened } from '../long-text.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
-import { labelWithStatus, VIOLATION_WORDS } from '../summary.ts';
+import { labelWithStatus, violationWords } from '../summary.ts';
 import type { Fact, Step } from './model.ts';
 import type { SpecView } from './spec-view.ts';
 
@@ -78,7 +78,7 @@ function markOf(
   const faultTime = first?.kind === 'out-of-order' && arrow === first.mustFollow ? first.event?.time : undefined;
   if (faultTime !== undefined && (event.time ?? Infinity) < faultTime && (event.receivedTime ?? -Infinity) > faultTime)
     return { tone: 'warn', text: 'still in flight' };
-  return isAtFault ? { tone: 'bad', text: VIOLATION_WORDS[first.kind] } : null;
+  return isAtFault ? { tone: 'bad', text: violationWords(first) } : null;
 }
 
 function placeholder({ spec, messages }: SpecView, { kind, arrow }: Move): Step {

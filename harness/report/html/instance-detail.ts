@@ -2,7 +2,7 @@ import { firstOf } from '../../base/text/index.ts';
 import { codeSiteText, type InstanceVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { alignmentWords } from '../alignment-words.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
-import { arrowName, placeName, VIOLATION_WORDS } from '../summary.ts';
+import { arrowName, placeName, violationWords } from '../summary.ts';
 import { actualSteps } from './actual-steps.ts';
 import type { Detail, Fact } from './model.ts';
 import type { SpecView } from './spec-view.ts';
@@ -44,7 +44,7 @@ function diagramMarks({ outcome, violations, expected }: InstanceVerdict): Reado
     if (kind === 'missing' && arrow !== null) marks.set(arrow, { tone: 'warn', text: 'missing' });
   if (first.kind === 'out-of-order' && first.mustFollow !== null)
     marks.set(first.mustFollow, { tone: 'warn', text: 'must come first' });
-  if (first.arrow !== null) marks.set(first.arrow, { tone: 'bad', text: VIOLATION_WORDS[first.kind] });
+  if (first.arrow !== null) marks.set(first.arrow, { tone: 'bad', text: violationWords(first) });
   return marks;
 }
 

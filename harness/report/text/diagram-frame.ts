@@ -2,7 +2,7 @@
 import { displayWidth, expandTabs, printable } from '../../base/diagnostics/index.ts';
 import type { ArrowVerdict, InstanceVerdict, SpecVerdict, ViolationKind } from '../../checking/verdict/index.ts';
 import type { Cause } from '../causes.ts';
-import { arrowName, VIOLATION_WORDS } from '../summary.ts';
+import { arrowName, violationWords } from '../summary.ts';
 import { cut, padded } from '../terminal.ts';
 import type { TextContext } from './context.ts';
 
@@ -54,7 +54,7 @@ function marksOf({ arrows }: SpecVerdict, arrow: ArrowVerdict, instance: Instanc
     return [{ arrow, label: 'expected next' }, ...alternatives(instance.expected, 'or this')];
   const { kind, mustFollow, expected } = violation;
   return [
-    { arrow, label: VIOLATION_WORDS[kind] },
+    { arrow, label: violationWords(violation) },
     ...mark(mustFollow, RELATED_WORDS[kind]),
     ...(kind === 'unexpected' ? alternatives(expected, 'expected instead') : []),
   ];

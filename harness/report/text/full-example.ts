@@ -20,7 +20,7 @@ import {
   OUTCOME_GLYPH,
   OUTCOME_MEANING,
   placeName,
-  VIOLATION_WORDS,
+  violationWords,
 } from '../summary.ts';
 import { cut, indent, padded, wrap, type Paint } from '../terminal.ts';
 
@@ -33,7 +33,7 @@ const DETAILS_COLUMNS = 100;
 export function fullExample(spec: SpecVerdict, instance: InstanceVerdict, paint: Paint): readonly string[] {
   const [first, ...later] = instance.violations;
   const outcome = paint(instance.outcome, `${OUTCOME_GLYPH[instance.outcome]} ${instance.outcome}`);
-  const kind = first === undefined ? '' : ` (${VIOLATION_WORDS[first.kind]})`;
+  const kind = first === undefined ? '' : ` (${violationWords(first)})`;
   const head = `${outcome}${kind}  ${printable(instanceName(instance))}  ${eventsTaken(instance)}`;
   const body =
     first === undefined

@@ -83,6 +83,13 @@ export interface CallsFacts {
   }[];
   /** What could not be recorded: a file, or else a process. */
   readonly gaps: readonly { readonly reason: string; readonly file?: string }[];
+  /** The classes of the project, with the names of the types that each extends or implements. */
+  readonly classes?: readonly { readonly name: string; readonly bases: readonly string[] }[];
+  /**
+   * For each drawn function: the files that call it without declaring it. For a participant's class or file, and for a
+   * variable in a binding: the files that call a drawn function and have that word.
+   */
+  readonly mentions?: readonly { readonly name: string; readonly files: readonly string[] }[];
   /** Calls to mocks may be missing, although their callers were recorded. */
   readonly unseenMocks?: boolean;
   /** All functions of `units` were recorded, whatever the diagrams name. */

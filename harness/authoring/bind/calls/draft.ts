@@ -1,5 +1,5 @@
 /** A mapping of arrows to recorded calls, and its lines of YAML. */
-import type { CallArrow, CallDiagram } from '../../../checking/checker/index.ts';
+import type { CallArrow, Resolution } from '../../../checking/checker/index.ts';
 import { messageLines } from '../entry-lines.ts';
 import { REVIEW } from '../rules/rule.ts';
 import { comment, scalar, section } from '../yaml-text.ts';
@@ -19,7 +19,7 @@ export const isSure = (entry: Entry | undefined): boolean =>
   entry !== undefined && (entry.isNamed || (entry.likeness >= SURE_LIKENESS && entry.rival === undefined));
 
 /** The `participants` and `messages` of a draft. `events` has the number of events of each arrow, for the comments. */
-export function draftLines(diagram: CallDiagram, draft: Draft, events: readonly number[] = []): string[] {
+export function draftLines(diagram: Resolution, draft: Draft, events: readonly number[] = []): string[] {
   const { contract } = diagram;
   const byDrawn = new Map([...draft].map(([{ message }, entry]) => [message.drawn, entry]));
   const entries = contract.drawn.map((drawn) => {
@@ -43,7 +43,7 @@ function notesOn(entry: Entry | undefined): string[] {
 
 /** Names the code of each participant, unless `check` is certain of all of it. */
 function participantLines(
-  { contract, participants, calleeOf }: CallDiagram,
+  { contract, participants, calleeOf }: Resolution,
   draft: Draft,
   events: readonly number[],
 ): readonly string[] {

@@ -1,5 +1,5 @@
 /** Weighs the evidence that an arrow means an operation, whatever the other arrows are mapped to. */
-import type { CallArrow, CallDiagram } from '../../../checking/checker/index.ts';
+import type { CallArrow, Resolution } from '../../../checking/checker/index.ts';
 import { memoized } from './memoized.ts';
 import type { Operation, Operations } from './operations.ts';
 import {
@@ -85,12 +85,12 @@ type Ranked = Candidate & { readonly outlook: number };
 
 /** The candidates of one diagram's arrows. */
 export class Evidence {
-  readonly #diagram: CallDiagram;
+  readonly #diagram: Resolution;
   readonly #operations: Operations;
   readonly #arrows: readonly CallArrow[];
   readonly #storeGain: number;
 
-  constructor(diagram: CallDiagram, operations: Operations) {
+  constructor(diagram: Resolution, operations: Operations) {
     [this.#diagram, this.#operations, this.#arrows] = [diagram, operations, [...diagram.arrows.values()]];
     const prose = this.#arrows.filter(({ kind, verb }) => kind === 'prose' && !/^[A-Z]+$/u.test(verb));
     const isEnglish = prose.filter(({ verb }) => verb !== '').length > prose.length / 3;
@@ -136,7 +136,7 @@ export class Evidence {
     const { kind, first, pattern, className } = operation;
     const { text = '', style } = contract.drawn[drawn] ?? {};
     const isActor = contract.lifelines[to ?? -1]?.isActor;
-    const naming = this.#diagram.candidatesOf(first).flatMap((one) => (one.fit === 'label' ? one.arrow : []));
+    const naming = this.#diagram.matchesOf(first).flatMap((one) => (one.fit === 'exact' ? one.arrow : []));
     const isNamed = naming.includes(arrow);
     if (!isNamed && (isActor === true || !mayMean(arrow, text, operation))) return undefined;
     // "Simulate payment" shares a word with the constructor of Payment, but the participant is other code.

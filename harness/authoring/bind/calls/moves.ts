@@ -1,5 +1,5 @@
 /** The moves of the search for recorded calls: how each operation of an arrow fits the arrows that are mapped already. */
-import { turnsOf, type CallArrow, type CallDiagram } from '../../../checking/checker/index.ts';
+import { turnsOf, type CallArrow, type Resolution } from '../../../checking/checker/index.ts';
 import type { Alignment, Move } from '../search/beam.ts';
 import { Evidence, WEIGHTS, type Candidate, type Mapped } from './evidence.ts';
 import type { Occurrence, Operation, Operations } from './operations.ts';
@@ -30,12 +30,12 @@ export class CallMoves implements Alignment<State, Choice> {
   readonly arrows: readonly CallArrow[];
   readonly steps: number;
   readonly initial: State;
-  readonly #diagram: CallDiagram;
+  readonly #diagram: Resolution;
   readonly #operations: Operations;
   readonly #evidence: Evidence;
   readonly #turns: ReturnType<typeof turnsOf>;
 
-  constructor(diagram: CallDiagram, operations: Operations) {
+  constructor(diagram: Resolution, operations: Operations) {
     [this.#diagram, this.#operations, this.#turns] = [diagram, operations, turnsOf(diagram.contract.term)];
     this.arrows = [...diagram.arrows.values()];
     this.steps = this.arrows.length;

@@ -2,7 +2,7 @@
  * Maps a diagram whose first participant acts on its own, as a worker or a scheduled job does. No arrow calls it, so
  * the search gets a stand-in for that arrow, and chooses the function whose calls fit the rest.
  */
-import { CallDiagram, type CallArrow } from '../../../checking/checker/index.ts';
+import { Resolution, type CallArrow } from '../../../checking/checker/index.ts';
 import { compileContract } from '../../../diagrams/contract/index.ts';
 import type { Diagram, Item } from '../../../diagrams/diagram/index.ts';
 import type { Draft, Entry } from './draft.ts';
@@ -10,12 +10,12 @@ import type { Draft, Entry } from './draft.ts';
 const CALLER = 'asdrawn_caller';
 
 /** The proposal for such a diagram. It is empty for any other, and if no function fits. */
-export function proposeOwnStart(diagram: Diagram, calls: CallDiagram, propose: (one: CallDiagram) => Draft): Draft {
+export function proposeOwnStart(diagram: Diagram, calls: Resolution, propose: (one: Resolution) => Draft): Draft {
   const arrows = [...calls.arrows.values()];
   const sender = arrows[0]?.message.from ?? -1;
   const own = arrows.filter(({ parent, message }) => parent === undefined && message.from === sender);
   if (own.length < 2 || calls.contract.lifelines[sender]?.isActor === true) return new Map();
-  const proposal = [...propose(new CallDiagram(compileContract(withCaller(diagram), []).value, calls.facts))];
+  const proposal = [...propose(new Resolution(compileContract(withCaller(diagram), []).value, calls.facts))];
   const [, start] = proposal.find(([{ message }]) => message.drawn === 0) ?? [];
   if (start?.isNamed !== false) return new Map();
   return new Map(

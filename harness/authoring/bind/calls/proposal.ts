@@ -1,5 +1,5 @@
 /** Searches for the operations that the arrows of a diagram most likely mean. */
-import { CallDiagram, drawnInside, type CallArrow } from '../../../checking/checker/index.ts';
+import { Resolution, drawnInside, type CallArrow } from '../../../checking/checker/index.ts';
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { Diagram } from '../../../diagrams/diagram/index.ts';
 import type { CallsFacts, Trace } from '../../../traces/trace/index.ts';
@@ -13,7 +13,7 @@ export type Recording = Trace & { readonly calls: CallsFacts };
 
 /** The best mapping of a diagram, with the two sides that it relates. */
 export interface Proposal {
-  readonly calls: CallDiagram;
+  readonly calls: Resolution;
   readonly operations: Operations;
   readonly draft: Draft;
 }
@@ -28,7 +28,7 @@ const operationsOf = new WeakMap<Trace['events'], Operations>();
 export function proposalFor(diagram: Diagram, contract: Contract, trace: Recording): Proposal {
   const operations = operationsOf.get(trace.events) ?? new Operations(trace, trace.calls);
   operationsOf.set(trace.events, operations);
-  const calls = new CallDiagram(contract, trace.calls);
+  const calls = new Resolution(contract, trace.calls);
   // The first sender may be a client, whose arrows are separate entries, or code that makes these calls itself.
   const asClient = propose(calls, operations);
   const asCode = proposeOwnStart(diagram, calls, (one) => propose(one, operations));
@@ -37,7 +37,7 @@ export function proposalFor(diagram: Diagram, contract: Contract, trace: Recordi
 }
 
 /** The mapping with the most evidence. */
-function propose(calls: CallDiagram, operations: Operations): Draft {
+function propose(calls: Resolution, operations: Operations): Draft {
   const moves = new CallMoves(calls, operations);
   const [best] = bestPaths(moves, BEAM_WIDTH);
   const isRival = (other: Choice, chosen: Choice): boolean =>

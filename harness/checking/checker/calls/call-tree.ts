@@ -1,12 +1,7 @@
-/** Rebuilds the nesting of recorded calls from their events, and finds whose code each call entered. */
-import { readFunction, type WrittenCall } from '../../../diagrams/contract/index.ts';
+/** Rebuilds the nesting of recorded calls from their events. */
 import { readCall, type RecordedCall } from '../../../traces/conventions/index.ts';
-import type { SourcedEvent, Trace } from '../../../traces/trace/index.ts';
-import { BoundedMap } from '../base/bounded-map.ts';
-import { getOrCompute } from '../../../base/collections/index.ts';
+import type { CodeSite, SourcedEvent, Trace } from '../../../traces/trace/index.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
-import { foldIdentifier } from './names.ts';
-import type { Participants } from './participants.ts';
 
 /** A call, with its reply unless it never ended. */
 export interface CallNode {
@@ -16,20 +11,6 @@ export interface CallNode {
   readonly children: CallNode[];
   /** The override that made this call through `super`. */
   readonly override?: CallNode | undefined;
-}
-
-/** What a call is to one diagram. */
-export interface Callee {
-  readonly call: RecordedCall;
-  /** The function's name, without case and separators. */
-  readonly name: string;
-  /** The participant whose code ran. Without one, `standsFor` has the participants that the callee may stand for. */
-  readonly owner: number | undefined;
-  readonly standsFor: readonly number[];
-  /** The function is the owner's only because its class extends the owner's. */
-  readonly isInSubclass: boolean;
-  readonly written: WrittenCall | undefined;
-  readonly registration: WrittenCall | undefined;
 }
 
 /** Whether `--calls` recorded the event. */
@@ -73,7 +54,7 @@ function isSuperCall({ name, owners = [], receiver = [] }: RecordedCall, outer: 
 }
 
 /** A call and all the calls inside it, each before its children. */
-export function callsIn(root: CallNode): CallNode[] {
+export function callsIn<Call extends { readonly children: readonly Call[] }>(root: Call): Call[] {
   const nodes = [root];
   for (const { children } of nodes) for (const child of children) nodes.push(child);
   return nodes;
@@ -86,33 +67,29 @@ export const hasBody = ({ call }: CallNode): boolean =>
 /** Whether the call threw, was rejected, or got an error status. */
 export const hasFailed = ({ end }: CallNode): boolean => end !== undefined && isUnsuccessful(end.event);
 
-const CALLEES_MAX = 100_000;
+/** The positions of a call's start and end among the recorded events. A call that never ended ends last. */
+export const startOf = ({ start }: CallNode): number => start.event.seq;
+export const endOf = ({ end }: CallNode): number => end?.event.seq ?? Infinity;
 
-/**
- * Returns a function that finds the callee of a call, once for each distinct function and call site. Nothing stands for
- * the `senders`, which receive no call: a variable called `client` is not the Client who begins the diagram.
- */
-export function calleeFinder(
-  participants: Participants,
-  senders: ReadonlySet<number | null>,
-): (node: CallNode) => Callee {
-  const byCall = new WeakMap<RecordedCall, Callee>();
-  const byText = new BoundedMap<Omit<Callee, 'call'>>(CALLEES_MAX);
-  const find = ({ call, start }: CallNode): Omit<Callee, 'call'> => {
-    const peers = start.event.span?.receiver.aliases ?? [];
-    const { name = '', file, owners, receiver, module, library, isMock, written = '', registration = '' } = call;
-    const key = JSON.stringify([name, file, owners, receiver, module, library, isMock, peers, written, registration]);
-    return getOrCompute(byText, key, () => {
-      const owner = participants.ownerOf(call);
-      return {
-        name: foldIdentifier(name),
-        owner,
-        standsFor: owner === undefined ? participants.standsFor(call, peers).filter((one) => !senders.has(one)) : [],
-        isInSubclass: owner !== participants.ownerOf({ ...call, owners: owners?.slice(0, 1) }),
-        written: readFunction(written),
-        registration: readFunction(registration),
-      };
-    });
-  };
-  return (node) => getOrCompute(byCall, node.call, () => ({ ...find(node), call: node.call }));
+/** Whether the call is of a function, and not a request or a statement. */
+export const isFunctionCall = ({ start }: CallNode): boolean => start.event.span?.protocol === 'other';
+
+/** Where a call was made, or else where its function is defined. */
+export const callSiteOf = (node: CallNode): CodeSite | undefined =>
+  siteAt(node, node.call.callerFile, node.call.callerLine) ?? definitionOf(node);
+
+/** Where a call's function is defined. For a request, that is the first function inside it. */
+export function definitionOf(node: CallNode): CodeSite | undefined {
+  const { call, children } = node;
+  const [first] = call.role === 'request' ? children : [];
+  return siteAt(node, call.file, call.line) ?? (first && definitionOf(first));
 }
+
+function siteAt({ start }: CallNode, file: string | undefined, line: number | undefined): CodeSite | undefined {
+  if (file === undefined) return undefined;
+  return { service: start.event.to, span: start.event.label, location: [file, line ?? []].flat().join(':') };
+}
+
+/** Whether two calls were made by the same line of code, as the iterations of a loop are. */
+export const isSameSite = ({ call: one }: CallNode, { call: other }: CallNode): boolean =>
+  one.callerFile === other.callerFile && one.callerLine === other.callerLine;

@@ -1,10 +1,12 @@
 /** When each drawn call of a run returned, relative to the next steps of its caller. A search with delays reads this. */
+import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { callsIn, type CallNode } from './call-tree.ts';
-import type { CheckedRun } from './check-run.ts';
-import type { CallDiagram } from './diagram.ts';
-import { overlapping } from './overlapping.ts';
-import type { DrawnCall } from './steps.ts';
+import { concurrentWith } from './diagram/fragments.ts';
+import { repliesOf } from './diagram/replies.ts';
+import { messageOf, type CheckedRun } from './monitor/checked-run.ts';
+
+const NO_MESSAGE = -1;
 
 /** A call that an arrow consumed. */
 export interface TimedCall {
@@ -24,22 +26,24 @@ export interface TimedRun {
   readonly failures: readonly CallNode[];
 }
 
-export function timedRunOf(
-  { contract, returns }: CallDiagram,
-  { run, taken, instance }: CheckedRun,
-  test?: string,
-): TimedRun {
-  const calls = run.steps.flatMap(({ call, isEnd }) => (isEnd || (call.isOptional && !taken.has(call)) ? [] : call));
-  const messageOf = (call: DrawnCall): number => taken.get(call) ?? call.messages[0] ?? -1;
-  const timed = calls.map((call, position) => {
+/** The timings of a checked run. */
+export function timedRunOf(contract: Contract, checked: CheckedRun): TimedRun {
+  const { run, instance } = checked;
+  const calls = run.steps
+    .filter(({ isEnd }) => !isEnd)
+    .map(({ call }) => ({ call, message: messageOf(checked, call) }))
+    .filter(({ call, message }) => call === run.first || message !== undefined);
+  const timed = calls.map(({ call, message }, position) => {
     const { node, sender } = call;
-    const message = messageOf(call);
-    const concurrent = overlapping(contract).flatMap((group) => (group.includes(message) ? group : []));
+    const concurrent: (number | undefined)[] = message === undefined ? [] : concurrentWith(contract, message);
     const inside = new Set(callsIn(node));
-    const mustWait = (one: DrawnCall, at: number): boolean =>
-      at > position && one.sender === sender && !inside.has(one.node) && !concurrent.includes(messageOf(one));
-    const next = returns.has(message) || node.call.ranCallback === true ? undefined : calls.find(mustWait);
-    return { message, node, sender: sender?.node, next: next?.node };
+    const later =
+      repliesOf(contract, message).length > 0 || node.call.ranCallback === true ? [] : calls.slice(position + 1);
+    const next = later.find(
+      (one) => one.call.sender === sender && !inside.has(one.call.node) && !concurrent.includes(one.message),
+    );
+    // The first call of a run may be undrawn, and then has no message.
+    return { message: message ?? NO_MESSAGE, node, sender: sender?.node, next: next?.call.node };
   });
-  return { test, instance, calls: timed, failures: run.failures };
+  return { test: run.root.call.test, instance, calls: timed, failures: run.failures };
 }

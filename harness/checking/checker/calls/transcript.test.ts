@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 import { compileContract, readBinding, type LockEntry } from '../../../diagrams/contract/index.ts';
 import { readDocument } from '../../../diagrams/dialects/index.ts';
 import { firstBinding } from '../../../authoring/bind/index.ts';
-import { readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
+import { readCalls, sourceFactsOf, unitsIn } from '../../../testing/call-shorthand.ts';
 import { datadriven } from '../../../testing/index.ts';
 import { updateDiagram } from '../../../authoring/update/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
@@ -19,7 +19,8 @@ import { checkCalls, wantedCalls } from '../index.ts';
  * - `bind`: the binding for the current diagram.
  * - `lock` and `accept`: like `check`, and they keep and print the lock, as `init` and `check --update-lock` do.
  * - `check`: checks the calls of testing/call-shorthand.ts. `absent=NAME` is missing from the source (`renamed=NEW` in git), `broken=FILE` could
- *   not be recorded, `killed` loses a process, and `arrows` lists the arrows that were not checked.
+ *   not be recorded, `killed` loses a process, `arrows` lists the arrows that were not checked, and `stages` prints the result of each
+ *   stage. The tests are also checked in reverse order, which must give the same outcome.
  * - `infer` and `update`: what `bind` and `update` make of those calls. Later checks use the inferred binding, which is
  *   printed without its header and rules unless `whole` is given.
  */
@@ -45,10 +46,11 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
       return writesLock || lock.entry !== undefined ? { ...contract, lock } : contract;
     });
     const { units, drawn, declared } = wantedCalls(contracts, unitsIn(`${source} ${input}`));
-    const trace = readCalls(input, {
+    const facts = {
       units,
       ...(command === 'infer' && { units: unitsIn(`${source} ${input}`), isBroad: true }),
       functions: [...drawn, ...declared],
+      ...sourceFactsOf(args),
       absent: [args.get('absent') ?? []]
         .flat()
         .map((name) => ({ name, ...(args.has('renamed') && { commit: 'abc1234', renamedTo: args.get('renamed')! }) })),
@@ -56,7 +58,8 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
         ...[args.get('broken') ?? []].flat().map((file) => ({ file, reason: `${file} cannot be parsed` })),
         ...(args.has('killed') ? [{ reason: 'a process was killed' }] : []),
       ],
-    });
+    };
+    const trace = readCalls(input, facts);
     if (command === 'infer') {
       binding = firstBinding(diagram, trace).text;
       return binding
@@ -82,6 +85,16 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
     const verdicts = checkCalls(contracts, trace)!.map((verdict, at) =>
       withCheckedArrows(verdict, contracts[at]!, false),
     );
+    const reversed = readCalls(
+      input
+        .split(/^(?=test )/mu)
+        .reverse()
+        .join('\n'),
+      facts,
+    );
+    expect(checkCalls(contracts, reversed)!.map(({ outcome }) => outcome)).toEqual(
+      checkCalls(contracts, trace)!.map(({ outcome }) => outcome),
+    );
     const isKept = (verdict: SpecVerdict): boolean =>
       command === 'lock' || (writesLock && verdict.outcome === 'conforms');
     entries = verdicts.map((verdict, at) =>
@@ -94,6 +107,9 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
     return verdicts
       .flatMap((verdict, at) => [
         print(verdict, args.has('arrows')),
+        ...(args.has('stages')
+          ? verdict.stages!.flatMap(({ name, lines }) => lines.map((line) => `${name}: ${line}`))
+          : []),
         ...(isKept(verdict) ? printEntry(entries[at]!) : []),
       ])
       .join('\n');

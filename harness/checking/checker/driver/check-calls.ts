@@ -2,32 +2,35 @@
 import type { Contract, ContractMessage } from '../../../diagrams/contract/index.ts';
 import type { CallsFacts, SourcedEvent, Trace } from '../../../traces/trace/index.ts';
 import { removeMessages } from '../adaptation/scope/remove-messages.ts';
-import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
-import { getOrCompute, groupBy } from '../../../base/collections/index.ts';
-import { callTreesOf, isCallEvent } from '../calls/call-tree.ts';
-import { CallsChecker } from '../calls/calls-checker.ts';
-import { inconclusive, NO_DRAWN_CALL, type Monitor } from '../calls/check-run.ts';
-import { addFact } from '../calls/facts.ts';
-import type { TimedRun } from '../calls/timings.ts';
-import { verdictOfResult } from '../calls/verdict.ts';
+import { groupBy } from '../../../base/collections/index.ts';
+import { addFact, CallChecker, callTreesOf, isCallEvent } from '../calls/index.ts';
+import { timedRunOf, verdictOfResult, type CallCheckOptions, type TimedRun } from '../calls/index.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { ResultBuilder } from '../results/result-builder.ts';
-import { NO_PARENTS } from '../slicing/key-propagation.ts';
-import { uncorrelatedRetryableErrors } from '../correlation/ambiguous-retries.ts';
-import { checkInstances } from '../in-memory/check-instances.ts';
 import type { PartitionOptions } from '../in-memory/options.ts';
+import { RunEngine } from './run-engine.ts';
+
+/** Later passes only use what earlier ones have learned, so the third has nothing left to learn in practice. */
+const PASSES_MAX = 4;
+
+type OnRun = CallCheckOptions['onRun'];
 
 /** Checks the calls a batch at a time, and says which contracts the other events must be checked against. */
 export class RecordingChecker {
-  readonly #checkers: readonly CallsChecker[];
+  readonly #checkers: readonly CallChecker[];
   readonly #contracts: readonly Contract[];
   readonly #options: PartitionOptions;
+  readonly #engine: RunEngine;
   #callEvents = 0;
   #otherEvents = 0;
+  #passes = 1;
 
-  constructor(contracts: readonly Contract[], facts: CallsFacts, options: PartitionOptions) {
-    const monitor = monitorOf(options);
-    this.#checkers = contracts.map((contract) => new CallsChecker(contract, facts, monitor, options.listAll));
+  constructor(contracts: readonly Contract[], facts: CallsFacts, options: PartitionOptions, onRun?: OnRun) {
+    const engine = new RunEngine(options);
+    this.#engine = engine;
+    this.#checkers = contracts.map(
+      (contract) => new CallChecker(contract, facts, { engine: engine.check, listsAll: options.listAll, onRun }),
+    );
     this.#contracts = contracts;
     this.#options = options;
   }
@@ -38,20 +41,46 @@ export class RecordingChecker {
     this.#callEvents += calls.length;
     this.#otherEvents += events.length - calls.length;
     for (const root of callTreesOf(calls)) {
-      const runs = this.#checkers.flatMap((checker) =>
-        checker.diagram.narrow(root).flatMap((narrowed) => checker.runsIn(narrowed).map((run) => ({ checker, run }))),
-      );
+      const runs = this.#checkers.flatMap((checker) => checker.runsIn(root).map((run) => ({ checker, run })));
       // A diagram whose entry was only guessed excuses no run of another.
-      const certain = runs.filter(({ run }) => run.conditions.reading === undefined);
-      const byEntry = groupBy(certain, ({ run }) => run.node.start);
+      const certain = runs.filter(({ run }) => run.checked.run.rule === 'drawn entry');
+      const byEntry = groupBy(certain, ({ run }) => run.checked.run.first.node.start);
       for (const { checker, run } of runs) {
-        const others = (byEntry.get(run.node.start) ?? []).filter((other) => other.checker !== checker);
+        const others = (byEntry.get(run.checked.run.first.node.start) ?? []).filter(
+          (other) => other.checker !== checker,
+        );
         checker.add(
           run,
           others.map((other) => other.run.description),
         );
       }
     }
+  }
+
+  /**
+   * Call this after the last batch. If some tests have shown how others must be read, it forgets the results and returns
+   * true, and all batches must be added again.
+   */
+  beginsAnotherPass(): boolean {
+    const outdated = this.#checkers.filter((checker) => checker.endPass());
+    if (outdated.length === 0 || this.#passes === PASSES_MAX) return false;
+    for (const checker of this.#checkers) checker.restart();
+    this.#engine.restart();
+    this.#passes++;
+    this.#callEvents = 0;
+    this.#otherEvents = 0;
+    return true;
+  }
+
+  /** The drawn calls that the code should wait for. */
+  get awaitedMessages(): ContractMessage[] {
+    return this.#checkers.flatMap(({ resolution, cutter }) => {
+      const outermost = cutter.entries.filter(({ isFromOutside }) => isFromOutside).map(({ arrow }) => arrow);
+      const awaited = [...resolution.arrows.values()].filter(
+        (arrow) => !arrow.message.oneWay && !outermost.includes(arrow),
+      );
+      return awaited.map(({ message }) => message);
+    });
   }
 
   /** The contracts for the events that are not calls. */
@@ -83,21 +112,19 @@ export class RecordingChecker {
    * A diagram of services is checked against spans as a whole. In a diagram of code, spans check what is drawn inside
    * a request to another service, which no call shows.
    */
-  #partsOf(checker: CallsChecker): Contract[] {
-    const { diagram, isAboutCode } = checker;
-    const { contract, entries, participants } = diagram;
+  #partsOf(checker: CallChecker): Contract[] {
+    const { resolution, cutter, isAboutCode } = checker;
+    const { contract, arrows, participants } = resolution;
     if (this.#otherEvents === 0) return [];
     if (!isAboutCode) return this.#contracts.filter((_, at) => this.#checkers[at] === checker);
-    const remote = entries.filter(
+    const remote = cutter.entries.filter(
       ({ arrow, scope }) =>
         arrow?.kind === 'request' &&
         arrow.parent !== undefined &&
-        [...scope].every(
-          (one) => !diagram.arrows.has(one) || !participants.isCertain(contract.messages[one]?.to ?? null),
-        ),
+        [...scope].every((one) => !participants.isCertain(arrows.get(one)?.message.to ?? null)),
     );
     return remote
-      .filter((entry) => !remote.some((outer) => outer !== entry && outer.scope.has(entry.arrow?.message.index ?? -1)))
+      .filter((entry) => !remote.some((outer) => outer !== entry && outer.scope.has(entry.within)))
       .map(({ arrow, scope }) => {
         const outside = contract.messages.filter(({ index, entry }) => !scope.has(entry?.of ?? index));
         const part = removeMessages(contract, new Map(outside.map(({ index }) => [index, { reason: '' }])));
@@ -119,39 +146,11 @@ export function timedRunsOf(
   { calls, events }: Trace,
 ): { messages: ContractMessage[]; runs: TimedRun[] } {
   if (calls === undefined) return { messages: [], runs: [] };
-  const checker = new CallsChecker(contract, calls, monitorOf({}));
-  const messages = [...checker.diagram.arrows.values()].flatMap(({ message }) =>
-    message.oneWay === true ||
-    checker.diagram.entries.some((one) => one.isFromOutside && one.arrow?.message === message)
-      ? []
-      : message,
-  );
-  return { messages, runs: checker.time(callTreesOf(events)) };
-}
-
-/** The smallest fix is costly, so of the runs that took the same arrows, only the first few get one. */
-function monitorOf(options: PartitionOptions): Monitor {
-  const { alignment = ALIGNMENT_BOUNDS } = options;
-  const failures = new Map<Contract, Map<string, number>>();
-  return (contract, matched, { isComplete: complete, explains }) => {
-    const facts = {
-      ...{ begun: true, complete, order: null, preconditions: new Map() },
-      eventAt: (index: number) => matched[index]?.sourced,
-      timelines: options.timelines === true,
-    };
-    const retried = uncorrelatedRetryableErrors(contract, []);
-    const input = { contract, matched, facts, parentIndex: NO_PARENTS, retried, aligned: undefined };
-    const counts = getOrCompute(failures, contract, () => new Map<string, number>());
-    const shape = matched.map(({ messages }) => messages.join()).join(' ');
-    const count = counts.get(shape) ?? 0;
-    const isAligned = explains && count < alignment.instancesMax;
-    const { instances, reason } = checkInstances(
-      input,
-      isAligned ? options : { ...options, alignment: { ...alignment, instancesMax: 0 } },
-    );
-    const worst = instances.find(({ outcome }) => outcome !== 'conforms') ?? instances[0];
-    if (reason !== null || worst === undefined) return inconclusive(reason ?? NO_DRAWN_CALL);
-    if (isAligned && worst.outcome === 'violates') counts.set(shape, count + 1);
-    return worst;
-  };
+  let runs: TimedRun[] = [];
+  const checker = new RecordingChecker([contract], calls, {}, (run, own) => runs.push(timedRunOf(own, run)));
+  do {
+    runs = [];
+    checker.add(events);
+  } while (checker.beginsAnotherPass());
+  return { messages: checker.awaitedMessages, runs };
 }

@@ -13,8 +13,7 @@ import {
   type TraceReadOptions,
 } from '../../../traces/trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
-import { isCallEvent } from '../calls/call-tree.ts';
-import { verdictOfResult } from '../calls/verdict.ts';
+import { isCallEvent, verdictOfResult } from '../calls/index.ts';
 import { projectionOf } from '../large-traces/partition/projection.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { restoreQuotes } from '../results/restore-quotes.ts';
@@ -74,7 +73,7 @@ export async function checkStream(
   return conclude(contracts, results, source.summary());
 }
 
-/** Reads the source once for its calls, and again if it also has other events. */
+/** Reads the source for its calls, usually once, and again if it also has other events. */
 async function checkRecording(
   contracts: readonly Contract[],
   source: EventSource,
@@ -84,10 +83,13 @@ async function checkRecording(
   if (calls === undefined || hasErrors(summary)) return conclude(contracts, [], summary);
   const checker = new RecordingChecker(contracts, calls, resolve(options, summary));
   let count = 0;
-  for await (const events of source.read()) {
-    checker.add(events);
-    options.onProgress?.({ phase: 'reading', events: (count += events.length) });
-  }
+  do {
+    for await (const events of source.read()) {
+      checker.add(events);
+      count += events.length;
+      options.onProgress?.({ phase: 'reading', events: count });
+    }
+  } while (checker.beginsAnotherPass());
   async function* read(): Batches {
     for await (const events of source.read()) yield events.filter((one) => !isCallEvent(one));
   }

@@ -51,7 +51,12 @@ export interface Items {
   /** With recorded calls: the distinct paths of each test, and one of each undrawn call. */
   readonly paths: TakenPath;
   readonly undrawnCalls: NewStep;
+  /** With recorded calls: what each stage has found, for `--verbose`. */
+  readonly stages: { readonly stage: Stage; readonly text: string };
 }
+
+/** The stages of the call checker that run before the last test. */
+export type Stage = 'resolve' | 'cut' | 'monitor';
 
 /** The runs of one test that make the same drawn calls. Arrows are listed by index. */
 export interface TakenPath {
@@ -72,7 +77,7 @@ export interface TakenPath {
 }
 
 /**
- * - `expected`: the recorders can see the arrow, so a test must reach it.
+ * - `expected`: the recorders can see the arrow, so a test must reach it. `optional`: they can, but no test has to.
  * - `unobservable`, `doubtful`, `uncalled`: why the arrow was not seen, if no test reaches it.
  * - `unsettled`: why the arrow needs review, if no test reaches it.
  * - `found`: some participant is certainly code of the project. `ran`: a test ran such code.
@@ -82,13 +87,26 @@ export interface TakenPath {
  * - `from-code`: the project's code sends the arrow to another participant, so `--sure` counts it if it is not seen.
  * - `lost`: why the calls of some process are missing. They may have shown any arrow that was not seen.
  * - `unapplied`: why a rule of the binding cannot be checked.
- * - `mocked`: a run did not reach the arrow because of a mock.
+ * - `mocked`: a run did not reach the arrow because of a mock. `visible`: a run would have shown it.
+ * - `called`: its function is called somewhere. `other-sender`: in a run, the participant of this name called it.
  * - `whole`: a run that began at the top of the diagram checked the arrow.
  * - `stopped`: a run of this test stopped with an error that the diagram does not draw.
  * - `other-caller`: in this test, undrawn code called an inner layer, which then took an undrawn path.
  */
 export type LayerFact =
-  | { readonly kind: 'expected' | 'inner' | 'nested' | 'from-code' | 'mocked' | 'whole'; readonly arrow: number }
+  | {
+      readonly kind:
+        | 'expected'
+        | 'optional'
+        | 'inner'
+        | 'nested'
+        | 'from-code'
+        | 'mocked'
+        | 'visible'
+        | 'called'
+        | 'whole';
+      readonly arrow: number;
+    }
   | {
       readonly kind: 'unobservable' | 'doubtful' | 'uncalled' | 'unsettled' | 'rebound';
       readonly arrow: number;
@@ -96,7 +114,7 @@ export type LayerFact =
     }
   | { readonly kind: 'lost' | 'unapplied'; readonly reason: string }
   | { readonly kind: 'found' | 'ran' }
-  | { readonly kind: 'by-ends'; readonly arrow: number; readonly name: string }
+  | { readonly kind: 'by-ends' | 'other-sender'; readonly arrow: number; readonly name: string }
   | { readonly kind: 'stopped' | 'other-caller'; readonly test: string };
 
 /** `surplus`: matched events that no arrow consumed. `statusless`: replies whose status `errors: violate` could not check. */

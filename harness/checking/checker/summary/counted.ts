@@ -10,6 +10,8 @@ export interface Counted {
   readonly fix?: string;
   /** Something was not checked, so `--sure` counts the warning. */
   readonly isUnchecked: boolean;
+  /** It only gives background, which short output may leave out. */
+  readonly isBackground?: boolean;
 }
 
 /** Collects warnings and counts repeats. */

@@ -38,6 +38,8 @@ export function readCallsFacts(document: JsonObject): CallsFacts | undefined {
       reason: textOf(reason),
       ...(typeof file === 'string' && { file }),
     })),
+    classes: objectsOf(facts['classes']).map(({ name, bases }) => ({ name: textOf(name), bases: textsOf(bases) })),
+    mentions: objectsOf(facts['mentions']).map(({ name, files }) => ({ name: textOf(name), files: textsOf(files) })),
     unseenMocks: facts['unseenMocks'] === true,
     ...(facts['isBroad'] === true && { isBroad: true }),
   };
@@ -51,6 +53,8 @@ export function mergeCallsFacts(one: CallsFacts | undefined, other: CallsFacts):
     functions: [...one.functions, ...other.functions],
     absent: [...one.absent, ...other.absent],
     gaps: [...one.gaps, ...other.gaps],
+    classes: [one, other].flatMap(({ classes = [] }) => classes),
+    mentions: [one, other].flatMap(({ mentions = [] }) => mentions),
     unseenMocks: one.unseenMocks === true || other.unseenMocks === true,
     ...(one.isBroad === true && other.isBroad === true && { isBroad: true }),
   };

@@ -1,0 +1,13 @@
+export { CallChecker, type CallCheckOptions } from './call-checker.ts';
+export { callsIn, callTreesOf, hasBody, hasFailed, isCallEvent, withoutCalls, type CallNode } from './call-tree.ts';
+export { turnsOf } from './diagram/fragments.ts';
+export { drawnInside } from './diagram/layers.ts';
+export { inconclusive } from './monitor/checked-run.ts';
+export type { Engine } from './monitor/order.ts';
+export type { CallArrow } from './resolve/arrows.ts';
+export { foldIdentifier, wordsOfName } from './resolve/names.ts';
+export { Resolution } from './resolve/resolution.ts';
+export { namesFunction, wantedCalls } from './resolve/wanted.ts';
+export { timedRunOf, type TimedCall, type TimedRun } from './timings.ts';
+export { addFact } from './verdict/facts.ts';
+export { verdictOfResult } from './verdict/verdict.ts';

@@ -1,0 +1,87 @@
+/** Describes the path that a run took, and decides whether the policy allows it. */
+import { maskText } from '../../../../base/secrets/index.ts';
+import { lockedName, type Contract, type LockedPath, type LockEntry } from '../../../../diagrams/contract/index.ts';
+import type { InstanceVerdict, NewStep } from '../../../verdict/index.ts';
+import type { TakenPath } from '../../results/partition-result.ts';
+import { quote } from '../../violations/excerpt.ts';
+import { callSiteOf, endOf, isFunctionCall } from '../call-tree.ts';
+import { layersOf } from '../diagram/layers.ts';
+import type { ExtraCall } from '../monitor/binding-rules.ts';
+import { lastStartOf, messageOf, type CheckedRun } from '../monitor/checked-run.ts';
+import type { Resolution } from '../resolve/resolution.ts';
+
+type Path = Omit<TakenPath, 'place'>;
+
+/** The arrows of a run. A test that calls an inner layer does not make that call as its drawn sender would. */
+export function arrowsOfRun(
+  { contract, arrows }: Resolution,
+  checked: CheckedRun,
+): Pick<Path, 'calls' | 'failed' | 'visible'> {
+  const { run, demands, undrawnFailures } = checked;
+  const inner = run.entry.isFromOutside ? undefined : run.entry.within;
+  const arrowsOf = (messages: readonly (number | undefined)[]): number[] => {
+    const layers = messages.filter((one) => one !== inner).flatMap((one) => layersOf(contract).get(one) ?? []);
+    return [...new Set(layers.map(({ drawn }) => drawn.index))].sort((one, other) => one - other);
+  };
+  const made = run.calls.map((call) => messageOf(checked, call));
+  // A helper need not make the calls around its own, but it may not lose one.
+  const shown = run.rule === 'helper' ? ['required', 'separate'] : ['required'];
+  const visible = [...demands].filter(([, demand]) => shown.includes(demand)).map(([message]) => message);
+  // An arrow that stands for several calls is made only with all of them.
+  const unmade = arrowsOf(visible.filter((one) => arrows.has(one) && !made.includes(one)));
+  return {
+    calls: arrowsOf(made).filter((arrow) => !unmade.includes(arrow)),
+    failed: arrowsOf(undrawnFailures.map((call) => messageOf(checked, call))),
+    visible: arrowsOf(visible),
+  };
+}
+
+/** The names of some arrows in the lock. */
+export const lockedNames = ({ drawn }: Contract, arrows: readonly number[]): string[] =>
+  arrows.flatMap((index) => drawn[index] ?? []).map(lockedName);
+
+/** Whether a run may leave the diagram as it does. */
+export function isAllowed({ contract, policy }: Resolution, checked: CheckedRun, path: Path): boolean {
+  const { locked, acceptsChanges, allowsOtherPaths } = policy;
+  if (path.kind !== 'skips') return path.kind === 'stops' && allowsOtherPaths;
+  if (locked === undefined || acceptsChanges) return acceptsChanges;
+  // A run that makes no call after an ignored error has stopped. Only a test in the lock shows that this is a change.
+  const lastCall = lastStartOf(checked.taken.keys());
+  const hasStopped = checked.kind === 'follows' && checked.undrawnFailures.every(({ node }) => lastCall < endOf(node));
+  const isNew = (): boolean => !locked.paths.some(({ tests }) => tests.includes(maskText(path.test)));
+  return (
+    (hasStopped && isNew()) || isAccepted(contract, locked, { ...path, elsewhere: separateArrows(contract, checked) })
+  );
+}
+
+const separateArrows = (contract: Contract, { demands }: CheckedRun): number[] =>
+  [...layersOf(contract)]
+    .filter(([message]) => demands.get(message) === 'separate')
+    .map(([, { drawn }]) => drawn.index);
+
+/** Whether a run that skips a call takes an accepted path, or the beginning of one. */
+function isAccepted(
+  contract: Contract,
+  entry: LockEntry,
+  path: Path & { readonly elsewhere: readonly number[] },
+): boolean {
+  // Arrows that were added, renamed or removed since the lock was written do not count, and nor do those of another run.
+  const locked = new Set(entry.paths.flatMap(({ calls }) => calls));
+  const drawn = new Set(contract.drawn.filter(({ index }) => !path.elsewhere.includes(index)).map(lockedName));
+  const own = lockedNames(contract, path.calls).filter((name) => locked.has(name));
+  const beginsAlike = ({ calls }: LockedPath): boolean => {
+    const accepted = calls.filter((name) => drawn.has(name));
+    return own.every((name, at) => accepted[at] === name);
+  };
+  const hasFailures = ({ failed = [] }: LockedPath): boolean =>
+    lockedNames(contract, path.failed).every((name) => failed.includes(name));
+  return entry.paths.some((one) => one.run === 'skips' && beginsAlike(one) && hasFailures(one));
+}
+
+/** An undrawn call under the name that the lock gives it, with the run that made it. */
+export function stepOf(resolution: Resolution, { node, from, to }: ExtraCall, run: InstanceVerdict): NewStep {
+  const { label } = node.start.event;
+  const text = isFunctionCall(node) ? `${label}()` : label.replace(/(?<=\/)[^/]*\d[^/]*/gu, '{id}');
+  const event = { ...quote(node.start), from: resolution.labelOf(from), to: resolution.labelOf(to) };
+  return { text, event, location: callSiteOf(node)?.location, run };
+}

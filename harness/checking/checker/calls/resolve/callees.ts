@@ -1,0 +1,62 @@
+/** Finds whose code a recorded call entered. */
+import { readFunction, type WrittenCall } from '../../../../diagrams/contract/index.ts';
+import type { RecordedCall } from '../../../../traces/conventions/index.ts';
+import type { CallNode } from '../call-tree.ts';
+import { foldIdentifier } from './names.ts';
+import type { Participants } from './participants.ts';
+
+/** What a function is to one diagram, as it is called at one call site. */
+export interface Callee {
+  readonly call: RecordedCall;
+  /** The function's name, without case and separators. */
+  readonly name: string;
+  /** Equal for all calls of one function. */
+  readonly id: string;
+  /** The participant whose code ran. Without one, `standsFor` has the participants that the callee may stand for. */
+  readonly owner: number | undefined;
+  readonly standsFor: readonly number[];
+  /** For a mock: the participants that declare the function which it replaces. */
+  readonly replaces: readonly number[];
+  /** The function is the owner's only because its class extends the owner's. */
+  readonly isInSubclass: boolean;
+  readonly written: WrittenCall | undefined;
+  readonly registration: WrittenCall | undefined;
+}
+
+/** The participants that a call goes to. */
+export const receiversOf = ({ owner, standsFor }: Callee): readonly number[] =>
+  owner === undefined ? standsFor : [owner];
+
+/** Equal for the calls that have the same `Callee`. */
+export function calleeKeyOf({ call, start }: CallNode): string {
+  const { name, file, line, owners, callerFile, receiver, module, library, isMock, written, registration } = call;
+  const peers = start.event.span?.receiver.aliases;
+  return [name, file, line, owners, callerFile, receiver, module, library, isMock, written, registration, peers].join(
+    '\n',
+  );
+}
+
+/** Nothing stands for the `senders`, which receive no call: a variable called `client` is not the drawn Client. */
+export function calleeOf(
+  { call, start }: CallNode,
+  participants: Participants,
+  senders: ReadonlySet<number | null>,
+): Callee {
+  const { name = '', file, line, owners = [], written = '', registration = '' } = call;
+  const owner = participants.ownerOf(call);
+  const peers = start.event.span?.receiver.aliases ?? [];
+  const standsFor = owner === undefined ? participants.standsFor(call, peers).filter((one) => !senders.has(one)) : [];
+  const declares = (lifeline: number): boolean =>
+    participants.unitsOf(lifeline).some(({ functions }) => functions.includes(name));
+  return {
+    call,
+    name: foldIdentifier(name),
+    id: [file, line, owners[0], owner, name].join(' '),
+    owner,
+    standsFor,
+    replaces: call.isMock === true ? standsFor.filter(declares) : [],
+    isInSubclass: owner !== participants.ownerOf({ ...call, owners: owners.slice(0, 1) }),
+    written: readFunction(written),
+    registration: readFunction(registration),
+  };
+}

@@ -1,0 +1,103 @@
+/** Tests whether the object of a call is the receiver of an arrow. `rules.ts` puts these tests in order. */
+import type { CallsFacts } from '../../../../traces/trace/index.ts';
+import type { CallArrow, Project } from './arrows.ts';
+import { receiversOf, type Callee } from './callees.ts';
+import { FIT, objectFit } from './name-fit.ts';
+import { holdersOf, isClassName, stemOf, wordsOfName } from './names.ts';
+
+interface Pair extends Project {
+  readonly arrow: CallArrow;
+  readonly callee: Callee;
+}
+
+/** Whether the callee is the receiver's code, or stands for it. */
+export const isReceiver = ({ arrow, callee }: Pair): boolean =>
+  receiversOf(callee).some((one) => one === arrow.message.to);
+
+/** Whether nothing says that the callee is something else than the receiver. */
+export function mayBeReceiver(pair: Pair): boolean {
+  if (isReceiver(pair)) return true;
+  if (isOtherParticipant(pair)) return false;
+  return !pair.participants.isCertain(pair.arrow.message.to) || mayBeOwnCode(pair);
+}
+
+/** A guess about whose code it is never overrides a binding. People label a query with the sender's own helper. */
+function isOtherParticipant({ arrow, callee, participants }: Pair): boolean {
+  const { from, to } = arrow.message;
+  const isTrusted = (one: number): boolean => !arrow.isBound || participants.isCertain(one);
+  const isOwnHelper = (one: number): boolean => one === from && !participants.isFound(to);
+  return !callee.isInSubclass && receiversOf(callee).some((one) => isTrusted(one) && !isOwnHelper(one));
+}
+
+/** A mock may be held in a variable of any name. A self-arrow may name a helper in any file, unless the participant has one. */
+function mayBeOwnCode({ arrow, callee: { call, isInSubclass }, participants }: Pair): boolean {
+  const { from, to } = arrow.message;
+  const isUnknown = call.isMock === true || (call.file ?? call.library) === undefined;
+  if (from !== to) return isUnknown;
+  const isCalledByIt = participants.unitsOf(to).some(({ file }) => file === (call.callerFile ?? file));
+  return !arrow.isDeclared || isInSubclass || (isUnknown && isCalledByIt);
+}
+
+/** Whether the name before the drawn function is the call's variable, class, file or library. */
+export const hasQualifier = ({ arrow: { qualifier }, callee }: Pair): boolean =>
+  qualifier !== undefined &&
+  holdersOf(callee.call).some((one) => wordsOfName(one).join() === wordsOfName(qualifier).join());
+
+/** In a label, the receiver's own variable may have any name, as `db` has in `this.deps.db.find()`. */
+export function isOtherPart(pair: Pair): boolean {
+  const { arrow, callee, participants } = pair;
+  const { receiver = [], file } = callee.call;
+  if (arrow.qualifier === undefined || file !== undefined || receiver.length < 2 || hasQualifier(pair)) return false;
+  return arrow.isBound || !participants.isCalled(arrow.message.to, receiver.at(-1) ?? '');
+}
+
+/** Whether the bound name and the call's variable are short for each other, for the callee's class or for the receiver. */
+export function isSimilarVariable({ arrow, callee, participants }: Pair, qualifier: string): boolean {
+  const { receiver = [], owners = [], file } = callee.call;
+  const variable = receiver.at(-1) ?? '';
+  const isOwnName = (name: string): boolean => participants.isCalled(arrow.message.to, name);
+  const isShortFor = (short: string, name: string, isLoose = false): boolean =>
+    objectFit(wordsOfName(name), wordsOfName(short), isLoose) < FIT.none;
+  const isAlike = isShortFor(qualifier, variable) || isShortFor(variable, qualifier);
+  // A class never stands for another, but a mock may not show its class.
+  if (isClassName(qualifier)) return (file ?? owners[0]) === undefined && (isAlike || isOwnName(variable));
+  if (callee.owner === arrow.message.to && [qualifier, variable].some(isOwnName)) return true;
+  return isAlike || owners.some((one) => isShortFor(qualifier, one, true));
+}
+
+/** Whether the bound name is a variable that the source of the calling file no longer has. */
+export function isVariableGone({ arrow: { qualifier = '' }, callee, facts }: Pair): boolean {
+  const { callerFile } = callee.call;
+  const isFile = facts.units.some(({ file }) => stemOf(file) === qualifier);
+  if (isClassName(qualifier) || isFile || callerFile === undefined) return false;
+  return filesWith(facts, qualifier)?.includes(callerFile) === false;
+}
+
+/** A test's own fake class is not in the project, so it may stand for anything. */
+export function isOtherClassMock({ arrow, callee: { call }, participants, facts }: Pair): boolean {
+  const { to } = arrow.message;
+  const { owners = [] } = call;
+  const basesOf = (name: string): readonly string[] | undefined =>
+    facts.classes?.find((one) => one.name === name)?.bases;
+  const [imitated = ''] = owners;
+  if (call.isMock !== true || !participants.isCertain(to) || basesOf(imitated) === undefined) return false;
+  const own = participants.classesOf(to);
+  const related = new Set(own);
+  for (const name of related) for (const base of basesOf(name) ?? []) related.add(base);
+  return own.length > 0 && !related.has(imitated) && !owners.some((one) => own.includes(one));
+}
+
+/** Whether the callee is a mock of undrawn code whose source makes the drawn call. */
+export function isMockOfCaller({ arrow, callee: { call, standsFor }, participants, facts }: Pair): boolean {
+  if (call.isMock !== true || standsFor.length > 0) return false;
+  const isMocked = (file: string): boolean => file === call.module || stemOf(file) === call.owners?.[0];
+  const receivers = participants.unitsOf(arrow.message.to).flatMap(({ file, owners }) => [stemOf(file), ...owners]);
+  const knowsReceiver = (file: string): boolean => receivers.some((name) => filesWith(facts, name)?.includes(file));
+  return filesWith(facts, arrow.drawnName)?.some((file) => isMocked(file) && knowsReceiver(file)) === true;
+}
+
+/** Undefined if the source was not searched for the name. */
+function filesWith({ mentions = [] }: CallsFacts, name: string): readonly string[] | undefined {
+  const searches = mentions.filter((one) => one.name === name);
+  return searches.length === 0 ? undefined : searches.flatMap(({ files }) => files);
+}

@@ -1,0 +1,64 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from '@jest/globals';
+import { compileContract, lockedName, readBinding } from '../../../../diagrams/contract/index.ts';
+import { readDocument } from '../../../../diagrams/dialects/index.ts';
+import { readCalls, sourceFactsOf, unitsIn } from '../../../../testing/call-shorthand.ts';
+import { datadriven } from '../../../../testing/index.ts';
+import { callTreesOf } from '../call-tree.ts';
+import { START_RULES } from '../cut/run.ts';
+import { Resolution } from './resolution.ts';
+import { RULES, type Rule } from './rules.ts';
+import { wantedCalls } from './wanted.ts';
+
+const TESTDATA = join(import.meta.dirname, 'testdata');
+
+/**
+ * Each stanza has arrows, an optional `binding` line, and the `calls` that `Shop.run` makes. With `lock` nothing is guessed,
+ * and with `locked` the lock also has each arrow. The result must change if the stanza's rule is taken away.
+ */
+datadriven(TESTDATA, () => ({ input, args }) => {
+  const [head = '', calls = ''] = input.split('\ncalls\n');
+  const [arrows, entry] = head.split('\nbinding ');
+  const diagram = readDocument(`sequenceDiagram\n${arrows}\n`, 'd.mmd').value[0]!;
+  const binding = entry === undefined ? [] : readBinding(`messages:\n  ${entry}`, 'b.yaml').value;
+  const compiled = compileContract(diagram, binding);
+  expect(compiled.diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
+  const paths = [{ run: 'follows', calls: compiled.value.drawn.map(lockedName), tests: [] }] as const;
+  const lock = args.has('locked') ? { entry: { paths, undrawn: [] } } : {};
+  const contract = args.has('lock') || args.has('locked') ? { ...compiled.value, lock } : compiled.value;
+  const outline = `test runs\n  Shop.run\n${calls.replace(/^/gmu, '  ')}`;
+  const { units, drawn, declared } = wantedCalls([contract], unitsIn(`${args.get('source') ?? ''} ${outline}`));
+  const absent = [args.get('absent') ?? []].flat().map((name) => ({ name }));
+  const facts = { units, functions: [...drawn, ...declared], absent, gaps: [], ...sourceFactsOf(args) };
+  const fitsWith = (rules: readonly Rule[]): string[] => {
+    const [root] = new Resolution(contract, facts, rules).resolve(callTreesOf(readCalls(outline, facts).events)[0]!);
+    return root!.children.map(({ matches, guesses }) => {
+      const fits = matches.map(({ arrow, fit }) => `${fit} for line ${arrow.drawn.line}`);
+      return (
+        [...fits, ...guesses.map(({ drawn: { line } }) => `needs review for line ${line}`)].join(', ') || 'no arrow'
+      );
+    });
+  };
+  const withRule = fitsWith(RULES);
+  const withoutRule = fitsWith(RULES.filter(({ name }) => name !== args.get('name')));
+  expect(withoutRule).not.toEqual(withRule);
+  return calls
+    .split('\n')
+    .map(
+      (call, at) =>
+        `${call.trim()}: ${withRule[at]}${withoutRule[at] === withRule[at] ? '' : ` (without the rule: ${withoutRule[at]})`}`,
+    )
+    .join('\n');
+});
+
+test('each rule has an example', () => {
+  const examples = readFileSync(join(TESTDATA, 'rules.txt'), 'utf8').match(/(?<=^rule name=)\S+/gmu);
+  expect(examples).toEqual(RULES.map(({ name }) => name));
+});
+
+test('the manual has the sentence of each rule, in their order', () => {
+  const page = readFileSync(join(import.meta.dirname, '../../../../../docs/reference/call-rules.md'), 'utf8');
+  const rows = [...page.matchAll(/^\| `([\w -]+)` +\| (.*?) +\|/gmu)].map(([, name, sentence]) => [name, sentence]);
+  expect(rows).toEqual([...RULES.map(({ name, sentence }) => [name, sentence]), ...Object.entries(START_RULES)]);
+});

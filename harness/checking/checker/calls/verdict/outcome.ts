@@ -1,0 +1,130 @@
+/** Decides whether the runs of all tests together have checked enough of the diagram for a pass. */
+import { childrenOf, lockedCalls, messagesIn, NEEDS_REVIEW } from '../../../../diagrams/contract/index.ts';
+import type { Contract, Node } from '../../../../diagrams/contract/index.ts';
+import { lostArrows, unsettledArrows, type ArrowVerdict, type SpecVerdict } from '../../../verdict/index.ts';
+import { layersOf } from '../diagram/layers.ts';
+import type { Comparison } from '../lock/compare.ts';
+import { policyOf } from '../policy.ts';
+import { isPlainlyUnreached, type Facts } from './statuses.ts';
+
+/** What is known after the last test. */
+export interface Suite {
+  readonly contract: Contract;
+  readonly facts: Facts;
+  readonly arrows: readonly ArrowVerdict[];
+  readonly comparison: Comparison;
+}
+
+/** A suite without violations. `unreached` are the fewest arrows that its tests would still have to reach. */
+interface Open extends Suite {
+  readonly isVacuous: boolean;
+  readonly unreached: readonly ArrowVerdict[];
+}
+
+type Outcome = Pick<SpecVerdict, 'outcome' | 'reason'>;
+
+/** The first rule that gives a reason decides the outcome. If none does, the diagram conforms. */
+const RULES: readonly (readonly [SpecVerdict['outcome'], (suite: Open) => string | undefined])[] = [
+  ['inconclusive', unappliedRules],
+  ['inconclusive', unrecordedArrow],
+  [
+    'inconclusive',
+    ({ facts, arrows }) => facts.of('lost').find(() => arrows.some(({ status }) => status === 'unseen'))?.reason,
+  ],
+  ['inconclusive', waitingForReview],
+  ['incomplete', unfinishedRuns],
+  ['vacuous', ({ isVacuous }) => (isVacuous ? 'no test made a call that this diagram draws' : undefined)],
+  ['incomplete', unreachedArrows],
+  [
+    'inconclusive',
+    (suite) =>
+      isOnlyEntered(suite) ? 'the tests enter the diagram, but no call that is drawn inside was recognized' : undefined,
+  ],
+];
+
+/** `ofRuns` is the worst outcome of the runs. */
+export function outcomeOf(suite: Suite, ofRuns: Outcome): Outcome {
+  const { outcome, reason } = ofRuns;
+  if (outcome === 'violates' || outcome === 'inconclusive') return { outcome, ...(reason !== undefined && { reason }) };
+  const open = {
+    ...suite,
+    isVacuous: outcome === 'vacuous',
+    unreached: unreachedIn(suite, neededArrows(suite), suite.contract.term),
+  };
+  const [first] = RULES.flatMap(([result, reasonOf]) =>
+    [reasonOf(open) ?? []].flat().map((why) => ({ outcome: result, reason: why })),
+  );
+  return first ?? { outcome };
+}
+
+/** `line 3`, or `lines 3, 5`. */
+export function linesOf(arrows: readonly Pick<ArrowVerdict, 'line'>[]): string {
+  const lines = [...new Set(arrows.map(({ line }) => line))];
+  return `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`;
+}
+
+function unappliedRules({ facts, isVacuous }: Open): string | undefined {
+  const reasons = facts.of('unapplied').map(({ reason }) => reason);
+  return isVacuous || reasons.length === 0 ? undefined : reasons.join('; ');
+}
+
+function unrecordedArrow({ facts, isVacuous, unreached }: Open): string | undefined {
+  return facts.of('doubtful').find(({ arrow }) => !isVacuous || unreached.some(({ index }) => index === arrow))?.reason;
+}
+
+const isOnlyEntered = ({ facts }: Open): boolean => facts.has('inner') && !facts.has('nested');
+
+/** A diagram that has checked nothing is untested only if none of its code ran. */
+function waitingForReview(suite: Open): string | undefined {
+  const { facts, isVacuous, unreached } = suite;
+  const unsettled = unsettledArrows(suite);
+  const isEmpty = isVacuous ? facts.has('ran') || !facts.has('found') : isOnlyEntered(suite) && unreached.length === 0;
+  return isEmpty && unsettled.length > 0 ? `${NEEDS_REVIEW}: ${linesOf(unsettled)}` : undefined;
+}
+
+/** A diagram that no test ran when the lock was written is still untested if a new test only begins it. */
+function unfinishedRuns({ contract, facts, isVacuous, comparison }: Open): string | undefined {
+  if (!isVacuous || policyOf(contract).locked?.paths.length === 0) return undefined;
+  if (comparison.otherPaths.some(({ violation }) => violation !== undefined))
+    return 'no run follows the diagram to its end';
+  return facts.has('stopped') ? 'every run stopped with an error that the diagram does not draw' : undefined;
+}
+
+function unreachedArrows({ unreached }: Open): string | undefined {
+  if (unreached.length === 0) return undefined;
+  const other = unreached.find(({ callStatus, reason }) => callStatus !== 'mocked' && !isPlainlyUnreached(reason));
+  const why = unreached.every(({ callStatus }) => callStatus === 'mocked')
+    ? ', because of mocks'
+    : other && `; ${other.reason}`;
+  return `no test reaches ${linesOf(unreached)}${why ?? ''}`;
+}
+
+/** A binding or a lock that lists the checked arrows accepts that no test reaches the others. */
+function neededArrows({ contract, facts, arrows, comparison }: Suite): ArrowVerdict[] {
+  const listed = { checked: [...(contract.checked ?? []), ...lockedCalls(contract, comparison.entry)] };
+  const required = (contract.checked ?? policyOf(contract).locked) === undefined ? arrows : lostArrows(listed, arrows);
+  const isNeeded = (arrow: ArrowVerdict): boolean =>
+    facts.has('doubtful', arrow.index) || (required.includes(arrow) && facts.has('expected', arrow.index));
+  return arrows.filter((arrow) => arrow.status === 'unseen' && isNeeded(arrow));
+}
+
+/** The fewest of the needed arrows with which the tests together would go through this part of the diagram. */
+function unreachedIn(suite: Suite, needed: readonly ArrowVerdict[], node: Node): readonly ArrowVerdict[] {
+  const arrowOf = (message: number): number | undefined => layersOf(suite.contract).get(message)?.drawn.index;
+  if (node.kind === 'message') return needed.filter(({ index }) => index === arrowOf(node.message));
+  if (isSkippable(node)) return [];
+  const inside = (children: readonly Node[]): (readonly ArrowVerdict[])[] =>
+    children.map((one) => unreachedIn(suite, needed, one));
+  if (node.kind !== 'alt') return inside(node.kind === 'critical' ? [node.body] : childrenOf(node)).flat();
+  // A branch with nothing to check does not stand in for one that the tests begin.
+  const seen = suite.arrows.filter(({ events, style }) => events > 0 && style !== 'dashed');
+  const begun = node.operands.filter((one) =>
+    messagesIn(one).some((message) => seen.some(({ index }) => index === arrowOf(message))),
+  );
+  return inside(begun.length > 0 ? begun : node.operands).sort((one, other) => one.length - other.length)[0] ?? [];
+}
+
+const isSkippable = (node: Node): boolean =>
+  ['opt', 'break'].includes(node.kind) ||
+  (node.kind === 'loop' && node.min === 0) ||
+  (node.kind === 'alt' && node.optional);

@@ -1,0 +1,88 @@
+/** Combines the runs of all tests into one verdict, in which each arrow may have been checked by another test. */
+import type { Contract } from '../../../../diagrams/contract/index.ts';
+import { countCalls, type ArrowVerdict, type InstanceVerdict, type SpecVerdict } from '../../../verdict/index.ts';
+import { removeMessages } from '../../adaptation/scope/remove-messages.ts';
+import type { PartitionResult } from '../../results/partition-result.ts';
+import { verdictOfResult as verdictOfEvents } from '../../results/result-verdict.ts';
+import { countedText } from '../../summary/counted.ts';
+import { coverageOf } from '../../summary/coverage.ts';
+import { contractForCalls } from '../diagram/marks.ts';
+import { compareWithLock, type Comparison } from '../lock/compare.ts';
+import { policyOf } from '../policy.ts';
+import { notesOf, type Note } from './notes.ts';
+import { outcomeOf } from './outcome.ts';
+import { lockLines, stagesOf } from './stages.ts';
+import { Facts, withStatuses } from './statuses.ts';
+
+/**
+ * Turns a merged result into a verdict. Coverage, and whether nothing matched at all (`vacuous`), are decided here,
+ * over all partitions.
+ */
+export function verdictOfResult(compiled: Contract, result: PartitionResult): SpecVerdict {
+  if (result.tables.layers === undefined) return verdictOfEvents(compiled, result);
+  const contract = contractForCalls(compiled);
+  const comparison = compareWithLock(contract, result);
+  const verdictWith = (instances: readonly InstanceVerdict[]): SpecVerdict =>
+    verdictOfRuns(contract, { ...result, instances: [...result.instances, ...instances] }, comparison);
+  const verdict = verdictWith(comparison.violations);
+  // A run that stops early cannot make a diagram pass, but it does check the calls of the guard that stopped it.
+  const unseen = verdict.arrows.filter(({ events }) => events === 0);
+  const stopped = comparison.otherPaths
+    .flatMap(({ prefix }) => prefix ?? [])
+    .filter(({ taken }) => unseen.some(({ index }) => index in taken));
+  const fuller = verdict.outcome === 'conforms' && stopped.length > 0 ? verdictWith(stopped) : verdict;
+  return fuller.outcome === verdict.outcome ? fuller : verdict;
+}
+
+function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: Comparison): SpecVerdict {
+  const base = verdictOfEvents(contract, result);
+  const policy = policyOf(contract);
+  const facts = new Facts(result);
+  const arrows = withStatuses(contract, facts, base.arrows);
+  const suite = { contract, facts, arrows, comparison };
+  const warnings = (result.tables.warnings ?? []).map(({ first }): Note => ({ ...first, text: countedText(first) }));
+  const notes = [...notesOf(suite, base.outcome === 'conforms'), ...warnings];
+  const unchecked = notes.filter(({ isUnchecked }) => isUnchecked).length;
+  const taken = arrows.reduce((sum, { events }) => sum + events, 0);
+  const { v, spec, binding, order, instances, unlisted, omitted, counts } = base;
+  const { entry, newSteps, earlyExits } = comparison;
+  return {
+    ...{ v, spec, binding, order },
+    ...outcomeOf(suite, base),
+    arrows,
+    coverage: coverageOfCalls(contract, arrows, base, result),
+    instances,
+    ...(unlisted !== undefined && { unlisted }),
+    ...(omitted && { omitted }),
+    key: ['test'],
+    isOfCalls: true,
+    policy: policy.name,
+    counts: { events: counts.events, taken, outside: Math.max(0, counts.events - taken) },
+    unmatched: [],
+    remarks: notes.map(({ text }) => text),
+    backgroundRemarks: notes.filter(({ isBackground }) => isBackground).map(({ text }) => text),
+    stages: stagesOf(result, arrows, lockLines(policy, comparison)),
+    ...(unchecked > 0 && { unchecked }),
+    ...(taken > 0 && countCalls(arrows)),
+    ...(policy.name === 'lock' && { paths: { entry, newSteps, earlyExits } }),
+  };
+}
+
+/** A branch in which no arrow can be seen is no path that a test could cover. */
+function coverageOfCalls(
+  contract: Contract,
+  arrows: readonly ArrowVerdict[],
+  base: SpecVerdict,
+  { tables }: PartitionResult,
+): SpecVerdict['coverage'] {
+  const hidden = contract.messages.filter(
+    ({ drawn }) => arrows[drawn]?.status === 'unobservable' && base.arrows[drawn]?.status === 'unseen',
+  );
+  const shown = removeMessages(contract, new Map(hidden.map(({ index }) => [index, { reason: '' }])));
+  return coverageOf(
+    shown,
+    arrows,
+    base.instances,
+    tables.unlisted?.map(({ first, count }) => ({ instance: first, count })),
+  );
+}
