@@ -18,3 +18,4 @@ export { createFindings } from './findings.ts';
 export type { Findings } from './findings.ts';
 export { linearise } from './linearise.ts';
 export * from './span-events/index.ts';
+export type { Block, FileOutline, FunctionOutline, Outlines, SiteOutline } from './outline.ts';
