@@ -10,7 +10,7 @@ describe('a passing conformance run', () => {
   let output = '';
   let page = '';
   beforeAll(async () => {
-    ({ output } = await conformance('--html', file('pass.html'), '--junit', file('pass.xml')));
+    ({ output } = await conformance('--fuzz', '3', '--html', file('pass.html'), '--junit', file('pass.xml')));
     page = readFileSync(file('pass.html'), 'utf8');
   }, 60_000);
 
@@ -19,6 +19,17 @@ describe('a passing conformance run', () => {
     expect(output).toMatch(/^✓ conforms +create-pod\/diagram.txt[^]*^✓ conforms +pod-deletion\/diagram.mmd/m);
     expect(output).toMatch(/^✓ hold +\d+ invariants, in the scenario/m);
     expect(output).not.toMatch(/undrawn|not checked/);
+  });
+
+  test('says what it tests, and what the random scenarios varied', () => {
+    const story = /Testing the message order [^]*3 random scenarios, \d+ to \d+ replicas/;
+    expect([output, page]).toEqual([expect.stringMatching(story), expect.stringMatching(story)]);
+    expect(page).toMatch(/Random scenarios[^]*create (?:replicaset|deployment)/);
+  });
+
+  test("uses none of asdrawn's own terms in its text, or above the first diagram of its HTML", () => {
+    const top = page.slice(page.indexOf('<body'), page.indexOf('<figure')).replace(/<[^>]*>/g, ' ');
+    expect(output + top).not.toMatch(/errat|relayed|standing|instance|settle|unobservable|binding|vacuous/i);
   });
 
   test('declares the rewritten paths and the relayed arrows', () => {

@@ -61,6 +61,20 @@ const result = (code: number, pattern: RegExp) => ({ code, out: expect.stringMat
       );
     }, 60_000);
 
+    test('is told what an optional attribute would check, and not that its name may be mistyped', async () => {
+      expect(await conformance('workloads.py', ['--level replicaset --verbose'])).toEqual([
+        result(0, /^(?![^]*does not occur in this trace)[^]*needs k8s\.replicas\.desired/),
+      ]);
+    }, 60_000);
+
+    test('fails the short fuzz, but not the fixed scenario, if it creates at most three pods at once', async () => {
+      const edit: Edit = ['spec["replicas"] - len(names)', 'min(3, spec["replicas"] - len(names))'];
+      expect(await conformance('workloads.py', ['--level replicaset', '--level replicaset --fuzz 10'], edit)).toEqual([
+        result(0, /2 conform/),
+        result(3, /^(?![^]*--max-wait)[^]*4 desired, 3 existing[^]*^replay: .* --fuzz 10/m),
+      ]);
+    }, 120_000);
+
     const run = '    reply(record("Kubelet", "Docker", "call", "docker run", about))\n';
     const notifyKubelet = '    notify("ApiServer", "Kubelet", "pods", about)\n';
     const assign = '    assign_node(name, about)\n';

@@ -28,6 +28,7 @@ import {
   type Run,
   type RunOptions,
 } from './conformance/run.ts';
+import { shortFuzz } from './conformance/short-fuzz.ts';
 import { outputProblem, writeText, type Problem } from './files.ts';
 import { applySure } from './gate/sure.ts';
 import { settleVerdicts } from './input/conclude.ts';
@@ -103,10 +104,14 @@ async function blockedOutput({ sources }: LoadedSpecs, options: ConformanceOptio
 }
 
 async function playAndCheck(context: Context, scenario: Scenario, signal: AbortSignal): Promise<Result> {
-  const { system, options } = context;
+  const { system, loaded, options } = context;
   const run = await playScenario(system, scenario, options, signal);
   if (!('played' in run)) return { failure: run, hasStarted: run.isDuringSteps === true };
-  return { run, verdict: judge(context, run) };
+  const verdict = judge(context, run);
+  if (verdict.exitCode !== 0 || options.fuzz === undefined) return { run, verdict };
+  const fuzzed = await shortFuzz(system, loaded, { ...options, runs: options.fuzz }, signal);
+  if ('hint' in fuzzed) return { failure: fuzzed, hasStarted: true };
+  return 'played' in fuzzed ? { run: fuzzed, verdict: judge(context, fuzzed) } : { run, verdict, fuzzed };
 }
 
 /** Adds which levels pass. After a failure, that takes a run of each lower level. */
@@ -117,20 +122,25 @@ async function withLevels({ io, all, options }: Context, result: Result, signal:
     const next = LEVELS[LEVELS.indexOf(level) + 1];
     return next === undefined ? result : { ...result, levels: levelLine(next) };
   }
+  // The fixed scenario has passed, so those of the lower levels would say nothing.
+  if ('run' in result && result.run.isGenerated) return result;
   const next = await firstFailingLevel(level, (lower) => passesLevel(io, all, { ...options, level: lower }, signal));
   // A system that starts at no level has another problem than a missing feature.
   const isUnusable = next === LEVELS[0] && 'failure' in result && !result.hasStarted;
   return isUnusable ? result : { ...result, levels: levelLine(next) };
 }
 
-function judge({ io, loaded, options, replay }: Context, { played, omissions }: Run): RunVerdict {
+function judge({ io, loaded, options, replay }: Context, { played, omissions, isGenerated }: Run): RunVerdict {
   const { trace, stuck, diagnostics } = played;
   const checked = checkDiagrams(loaded, played, { timelines: options.html !== undefined });
   const verdicts = settleVerdicts(io, loaded, checked.verdicts, diagnostics);
   const noted = verdicts.map((verdict) => withRunNotes(verdict, omissions, stuck));
   // A stuck system may only be slow, so its final state does not count as a violation. Events always do.
   const broken = played.broken.filter(({ events }) => stuck === null || events !== undefined);
-  const skipped = checksInLevel(played.broken.length === 0 ? skippedChecks(played) : played.notChecked, options.level);
+  const skipped = checksInLevel(
+    played.broken.length === 0 && !isGenerated ? skippedChecks(played) : played.notChecked,
+    options.level,
+  );
   // Only a simulation can tell that it is idle, so `settles` is no part of a run on any other system.
   const notChecked = [...skipped.filter(({ name }) => name !== 'settles'), ...checked.notChecked];
   const judged = judgeRun(applySure(noted, loaded, options), replay, options.minCoverage);
@@ -166,7 +176,7 @@ async function publish(context: Context, result: Result): Promise<number> {
 function subjectOf({ system, loaded, all, options }: Context): string {
   const level = options.scenario === undefined && decidesLevels(all) ? `, at the level ${options.level}` : '';
   const diagrams = counted(loaded.specs.length, 'sequence diagram');
-  return `Testing whether ${system.name.replace(/^the run on /, '')} sends its messages as drawn in ${diagrams}${level}`;
+  return `Testing the message order of "${system.name.replace(/^the run on /, '')}" against ${diagrams}${level}`;
 }
 
 function hintsFor({ io, loaded, options }: Context, played: Run['played'], { specs }: RunVerdict): readonly string[] {

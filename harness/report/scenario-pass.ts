@@ -6,6 +6,7 @@ import { instanceTotal } from './summary.ts';
 import type { ScenarioView } from './types.ts';
 
 const NEEDS_MAX = 3;
+const LINE_MAX = 160;
 
 /** `16 of 16 arrows checked, in 3 cases`. */
 export function checkedText(spec: SpecVerdict): string {
@@ -36,7 +37,7 @@ export function invariantsText({ note, steps, held = [], untested = [], levels }
 /** What was not checked, in at most one line. `where` has the whole list. */
 export function notCheckedSummary(run: RunVerdict, where = '--verbose'): readonly string[] {
   const [lines, { notChecked = [] }] = [notCheckedLines(run), run];
-  if (lines.length <= 1) return lines;
+  if (lines.length <= 1 && lines.join().length <= LINE_MAX) return lines;
   const needs = [...new Set(notChecked.flatMap((check) => check.needs))];
   // Attributes come first, because the system's author can add them.
   const ranked = needs.toSorted((a, b) => Number(a.includes(' ')) - Number(b.includes(' ')));

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { addTargetOptions, levelOption } from '../target/options.ts';
 import { examples, type Run } from './definition.ts';
-import { duration, once } from './option-values.ts';
+import { duration, once, positiveCount } from './option-values.ts';
 import { addReportOptions } from './report-options.ts';
 import { addSpecOptions, SPECS_HELP } from './spec-options.ts';
 
@@ -20,6 +20,7 @@ export function addConformanceCommand(program: Command, run: Run): void {
       'scenario to run (default: that of the level; for kubernetes, specs/conformance.scenario.json)',
     )
     .addOption(levelOption())
+    .option('--fuzz <runs>', 'then run this many random scenarios of replica counts and timings', positiveCount)
     .option('--wait-timeout <duration>', 'time limit of each step that waits for pods (default: 20s)', duration)
     .option('--save-trace <file>', "save the run's trace, for `check --trace`", once)
     .option('--sure', 'report inconclusive if a step or check was skipped');

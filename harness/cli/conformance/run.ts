@@ -47,6 +47,8 @@ export interface Run {
   readonly played: Extract<Played, { kind: 'played' }>;
   /** The parts of the scenario that the system could not perform. */
   readonly omissions: readonly string[];
+  /** The scenario is one that `--fuzz` found to fail. Only its failures are known. */
+  readonly isGenerated?: true;
 }
 
 /** Reads the scenario of `--scenario`, or else that of the level. */
@@ -109,7 +111,9 @@ export function checkDiagrams(
   const complete = stuck === null && trace.ended && !hasLostEvents(diagnostics);
   const contracts = specs.map(({ contract }) => contract);
   const { skipped, notChecked, unrecorded } = uncheckedParts(contracts, trace);
-  const verdicts = checkTogether(contracts, trace, { complete, timelines, skipped });
+  // These attributes are listed with what they would check, so they need no note that suspects a typo.
+  const knownMissing = notChecked.flatMap(({ needs }) => needs);
+  const verdicts = checkTogether(contracts, trace, { complete, timelines, skipped, knownMissing });
   return { verdicts: withAttributeCauses(verdicts, contracts, unrecorded), notChecked };
 }
 

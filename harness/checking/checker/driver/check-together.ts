@@ -8,14 +8,20 @@ import { isUndrawnWrite } from '../summary/undrawn-writes.ts';
 import { findingsOf } from './check.ts';
 import type { CheckOptions } from '../in-memory/options.ts';
 
+interface TogetherOptions extends CheckOptions {
+  /** These contracts see no events. */
+  readonly skipped?: ReadonlySet<Contract>;
+  /** Attributes whose absence the caller reports. They get no warning. */
+  readonly knownMissing?: readonly string[];
+}
+
 /**
  * Checks one trace against diagrams that describe it together. A write that any of them draws is not listed as undrawn.
- * The `skipped` contracts see no events.
  */
 export function checkTogether(
   contracts: readonly Contract[],
   trace: Trace,
-  { skipped, ...options }: CheckOptions & { readonly skipped?: ReadonlySet<Contract> },
+  { skipped, knownMissing, ...options }: TogetherOptions,
 ): readonly SpecVerdict[] {
   const traceOf = (contract: Contract): Trace => (skipped?.has(contract) === true ? { ...trace, events: [] } : trace);
   const matches = contracts.map((contract) => matchEvents(contract, traceOf(contract)));
@@ -28,6 +34,6 @@ export function checkTogether(
   return contracts.map((contract) => {
     const findings = findingsOf(contract, traceOf(contract), options);
     const unmatched = findings.unmatched.filter((sourced) => !drawn.has(placeOf(sourced)));
-    return withRelayHops(contract, trace, assemble({ ...findings, unmatched }));
+    return withRelayHops(contract, trace, assemble({ ...findings, unmatched }, { knownMissing }));
   });
 }

@@ -24,11 +24,20 @@ import { UNMATCHED_ROWS } from './unmatched.ts';
 import { hasUnsettledEntry, unsettledNotes } from './unsettled.ts';
 import { neverSeenNotes, warningsOf, uncheckedIn } from './warnings.ts';
 
-/**
- * Builds a spec's verdict from the findings. `hints: false` omits advice that affects no outcome or count. A verdict on
- * recorded calls (`isOfCalls`) reports its unsettled arrows and the status of each call itself.
- */
-export function assemble(findings: Findings, { hints = true, isOfCalls = false } = {}): SpecVerdict {
+interface AssembleOptions {
+  /** False omits advice that affects no outcome or count. */
+  readonly hints?: boolean;
+  /** A verdict on recorded calls reports its unsettled arrows and the status of each call itself. */
+  readonly isOfCalls?: boolean;
+  /** Attributes whose absence the caller reports. */
+  readonly knownMissing?: readonly string[];
+}
+
+/** Builds a spec's verdict from the findings. */
+export function assemble(
+  findings: Findings,
+  { hints = true, isOfCalls = false, knownMissing }: AssembleOptions = {},
+): SpecVerdict {
   const { contract, trace, instances, tally } = findings;
   const unlisted = tally?.unlisted ?? [];
   const left = unlisted.reduce((sum, { count }) => sum + count, 0);
@@ -48,7 +57,7 @@ export function assemble(findings: Findings, { hints = true, isOfCalls = false }
   const isSingleTrace = findings.isSingleTrace === true;
   const unseen =
     hints && (unsettled.length === 0 || reason === null)
-      ? unknownNameWarnings(contract, trace.events, { isVacuous, isSingleTrace, count: events })
+      ? unknownNameWarnings(contract, trace.events, { isVacuous, isSingleTrace, count: events, knownMissing })
       : { causes: [], others: [] };
   const why = reason ?? (isVacuous ? vacuousReason(trace, unseen.causes) : undefined);
   const notes = uncheckedIn(findings);

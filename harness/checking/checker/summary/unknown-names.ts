@@ -29,18 +29,23 @@ export interface UnknownNameWarnings {
   readonly others: readonly string[];
 }
 
+interface WarningOptions {
+  readonly isVacuous: boolean;
+  readonly isSingleTrace: boolean;
+  /** The real number of events, if `events` holds only examples. */
+  readonly count: number;
+  /** Attributes that get no warning. */
+  readonly knownMissing?: readonly string[];
+}
+
 /**
  * Warns about participants, attributes and events that the binding names but the trace lacks. That may be harmless,
- * but a typo would otherwise pass forever. `count` is the real number of events if `events` holds only examples.
+ * but a typo would otherwise pass forever.
  */
 export function unknownNameWarnings(
   contract: Contract,
   events: readonly SourcedEvent[],
-  {
-    isVacuous,
-    isSingleTrace,
-    count,
-  }: { readonly isVacuous: boolean; readonly isSingleTrace: boolean; readonly count: number },
+  { isVacuous, isSingleTrace, count, knownMissing = [] }: WarningOptions,
 ): UnknownNameWarnings {
   if (events.length === 0) return { causes: [], others: [] };
   const only = unmatchedOnlyWarnings(contract, events, count);
@@ -49,7 +54,7 @@ export function unknownNameWarnings(
       ...only,
       ...truncated(mistypedLifelines(contract, events)),
       ...(isVacuous && isSingleTrace ? unseenLifelines(contract, events) : []),
-      ...attributeWarnings(contract, events, count),
+      ...attributeWarnings(contract, events, count, knownMissing),
     ],
     others: [
       ...truncated(unknownEnds(contract, events)),
@@ -145,7 +150,12 @@ function unusedForbidden(contract: Contract, events: readonly SourcedEvent[]): r
   });
 }
 
-function attributeWarnings(contract: Contract, events: readonly SourcedEvent[], count: number): readonly string[] {
+function attributeWarnings(
+  contract: Contract,
+  events: readonly SourcedEvent[],
+  count: number,
+  knownMissing: readonly string[],
+): readonly string[] {
   const uses = new Map<string, { readonly places: Set<string>; isOnlyAskedFor: boolean }>();
   for (const { place, text } of expressionsOf(contract))
     for (const { name, isOnlyAskedFor } of namesRead(text)) {
@@ -156,7 +166,7 @@ function attributeWarnings(contract: Contract, events: readonly SourcedEvent[], 
     }
   const missing = missingAttributes(events, uses.keys());
   const remarks = [...uses].flatMap(([name, { places, isOnlyAskedFor }]) => {
-    if (!missing.has(name)) return [];
+    if (!missing.has(name) || knownMissing.includes(name)) return [];
     const near = suggestAttribute(name, events);
     // A binding that reads both `k8s.pod.name` and `k8s.node.name` did not mean one by the other.
     const isMeant = near !== undefined && (!uses.has(near) || isTypoOf(name, near));
@@ -191,7 +201,7 @@ function expressionsOf(contract: Contract): readonly ExpressionUse[] {
     const place = placeName(contract, contract.drawn[drawn]);
     add(place, match.when);
     for (const { when } of match.via?.relays.flat() ?? []) add(place, when);
-    if (match.via !== undefined) add(`link of ${place}`, linkName(match.via.link));
+    if (match.via !== undefined && !match.via.isOptional) add(`link of ${place}`, linkName(match.via.link));
   }
   for (const { name, match } of contract.forbidden ?? []) add(`forbid: ${name}`, match.when);
   add('ends', contract.ends?.match.when);

@@ -35,6 +35,7 @@ async function start(options: TargetSystemOptions): Promise<RunningSystem> {
     throw error;
   }
   const { namespace } = workspace;
+  let hasWritten = false;
   const cannotPause = (): Promise<never> =>
     Promise.reject(new Error('its components cannot be paused through the API'));
   return {
@@ -44,13 +45,19 @@ async function start(options: TargetSystemOptions): Promise<RunningSystem> {
     images: options.images,
     ...(isKubernetes && { followsKubernetes: true }),
     shared: { openProbeNamespace: () => workspace.openProbeNamespace() },
-    fetch: (url, init) => workspace.fetch(url, init),
+    fetch: (url, init) => {
+      hasWritten ||= init.method !== 'GET';
+      return workspace.fetch(url, init);
+    },
+    // A scenario that only reads, as shrinking may try, has no events on a target that does not record reads.
     readTrace: async (signal) =>
-      awaitRunTrace(
-        { namespace, startMarker, endMarker: await workspace.mark('end') },
-        { ...options, readTrace },
-        signal,
-      ),
+      !hasWritten
+        ? { value: { events: [], begun: true, ended: true }, diagnostics: [] }
+        : awaitRunTrace(
+            { namespace, startMarker, endMarker: await workspace.mark('end') },
+            { ...options, readTrace },
+            signal,
+          ),
     pause: cannotPause,
     resume: cannotPause,
     // The target keeps running. `readTrace` waits until the namespace is quiet.
