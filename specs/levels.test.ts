@@ -61,9 +61,9 @@ const result = (code: number, pattern: RegExp) => ({ code, out: expect.stringMat
       );
     }, 60_000);
 
-    test('is told what an optional attribute would check, and not that its name may be mistyped', async () => {
+    test('gets no note that a listed optional attribute is mistyped, or that the drawn form makes a binding stale', async () => {
       expect(await conformance('workloads.py', ['--level replicaset --verbose'])).toEqual([
-        result(0, /^(?![^]*does not occur in this trace)[^]*needs k8s\.replicas\.desired/),
+        result(0, /^(?![^]*(?:note: `k8s\.replicas|is stale))[^]*needs k8s\.replicas\.desired/),
       ]);
     }, 60_000);
 

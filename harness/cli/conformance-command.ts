@@ -1,4 +1,4 @@
-import { printable } from '../base/diagnostics/index.ts';
+import { hasErrors, printable } from '../base/diagnostics/index.ts';
 import { maskData } from '../base/secrets/index.ts';
 import { counted } from '../base/text/index.ts';
 import {
@@ -122,13 +122,15 @@ async function withLevels({ io, all, options }: Context, result: Result, signal:
     const next = LEVELS[LEVELS.indexOf(level) + 1];
     return next === undefined ? result : { ...result, levels: levelLine(next) };
   }
-  // The fixed scenario has passed, so those of the lower levels would say nothing.
-  if ('run' in result && result.run.isGenerated) return result;
+  if ('run' in result && !needsLowerLevels(result.run)) return result;
   const next = await firstFailingLevel(level, (lower) => passesLevel(io, all, { ...options, level: lower }, signal));
   // A system that starts at no level has another problem than a missing feature.
   const isUnusable = next === LEVELS[0] && 'failure' in result && !result.hasStarted;
   return isUnusable ? result : { ...result, levels: levelLine(next) };
 }
+
+/** A generated scenario runs only after the fixed one has passed, and an unusable trace is reported without levels. */
+const needsLowerLevels = ({ isGenerated, played }: Run): boolean => !isGenerated && !hasErrors(played.diagnostics);
 
 function judge({ io, loaded, options, replay }: Context, { played, omissions, isGenerated }: Run): RunVerdict {
   const { trace, stuck, diagnostics } = played;

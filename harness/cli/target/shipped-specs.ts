@@ -1,10 +1,15 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { SpecOptions } from '../specs.ts';
 import type { TargetOptions } from './options.ts';
 
 const SCENARIO = join('specs', 'conformance.scenario.json');
+
+/** The options that select a binding. */
+interface BindingOptions {
+  readonly binding?: string;
+  readonly bindings?: string;
+}
 
 /** The scenario in the project's own `specs` folder, or else the one in the package. */
 export const defaultScenario = (): string => (existsSync(SCENARIO) ? SCENARIO : shippedScenario());
@@ -22,7 +27,7 @@ export function isShippedSpec(file: string): boolean {
  * Without spec arguments, selects the Kubernetes diagrams in the package. For a cluster with trace files, it also selects
  * their bindings for audit logs.
  */
-export function withShippedSpecs<T extends SpecOptions & TargetOptions>(
+export function withShippedSpecs<T extends BindingOptions & TargetOptions>(
   paths: readonly string[],
   options: T,
 ): { readonly paths: readonly string[]; readonly options: T } {

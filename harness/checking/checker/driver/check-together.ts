@@ -21,7 +21,7 @@ interface TogetherOptions extends CheckOptions {
 export function checkTogether(
   contracts: readonly Contract[],
   trace: Trace,
-  { skipped, knownMissing, ...options }: TogetherOptions,
+  { skipped, knownMissing = [], ...options }: TogetherOptions,
 ): readonly SpecVerdict[] {
   const traceOf = (contract: Contract): Trace => (skipped?.has(contract) === true ? { ...trace, events: [] } : trace);
   const matches = contracts.map((contract) => matchEvents(contract, traceOf(contract)));

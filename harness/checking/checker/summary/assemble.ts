@@ -36,7 +36,7 @@ interface AssembleOptions {
 /** Builds a spec's verdict from the findings. */
 export function assemble(
   findings: Findings,
-  { hints = true, isOfCalls = false, knownMissing }: AssembleOptions = {},
+  { hints = true, isOfCalls = false, knownMissing = [] }: AssembleOptions = {},
 ): SpecVerdict {
   const { contract, trace, instances, tally } = findings;
   const unlisted = tally?.unlisted ?? [];

@@ -257,7 +257,9 @@ export function replacedArrows({ plans, parameters }: Sources): readonly Replace
   // Use a copy, so that placeholders in these labels do not become parameters of the contract.
   const own = { parameters: new Parameters(parameters.list) };
   return plans.flatMap((plan): Replaced[] => {
-    const { absent, erratum } = plan.bound?.details ?? {};
+    const { absent, erratum, or } = plan.bound?.details ?? {};
+    // The binding accepts the drawn form too, so an event in that form does not make the entry stale.
+    if (or === AS_DRAWN) return [];
     if ((absent === undefined && erratum === undefined) || plan.kind === 'reply') return [];
     const match = drawnMatch(plan, own);
     if (Object.keys(match).length === 0) return [];

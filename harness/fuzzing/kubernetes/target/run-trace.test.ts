@@ -73,6 +73,23 @@ test.each([
   expect(await awaited([[event], [event, START, END]])).toMatchObject({ ended: true, diagnostics: [] });
 });
 
+test.each([
+  ['lacks the attribute k8s.namespace.name', {}, 4000],
+  ['but some in default', { 'k8s.namespace.name': 'default' }, 60_000],
+])('if all labels have the namespace default, the wait ends with "%s"', async (message, attributes, endMs) => {
+  let nowMs = 0;
+  const clock = jest.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  const event = { seq: 1, from: 'User', to: 'B', kind: 'call' as const, ...get('default', 'p'), attributes };
+  const readTrace = () => {
+    nowMs += 2000;
+    const events = [{ source: 'trace', line: 1, event }];
+    return Promise.resolve({ value: { events, begun: false, ended: false }, diagnostics: [] });
+  };
+  const { diagnostics } = await awaitRunTrace(SCOPE, { readTrace, quietMs: 0 }, new AbortController().signal);
+  clock.mockRestore();
+  expect([nowMs, diagnostics]).toMatchObject([endMs, [{ message: expect.stringContaining(message) }]]);
+});
+
 test('a long wait says once what it is for', async () => {
   let nowMs = 0;
   const clock = jest.spyOn(performance, 'now').mockImplementation(() => nowMs);

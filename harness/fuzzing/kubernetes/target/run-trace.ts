@@ -43,11 +43,13 @@ export async function awaitRunTrace(
     const events = selectRun(value.events, scope);
     const own = events.filter((one) => namespaceOf(one) !== undefined);
     const trace = { ...value, events, begun: true, ended: true };
-    const pending = whatIsPending(own, countBefore, scope);
+    const pending = own.length === 0 ? noEventIn(scope, value.events) : whatIsPending(own, countBefore, scope);
     const losses = [...(value.losses ?? []), ...(pending === undefined ? [] : [pending])];
     if (losses.length === 0) return { value: trace, diagnostics };
-    const isLate = performance.now() >= start + waitMaxMs;
-    const problem = namespaceProblem(value.events, scope) ?? (isLate && timeout(value, own, losses, waitMaxMs));
+    const waitedMs = performance.now() - start;
+    const problem =
+      namespaceProblem(value.events, scope, waitedMs) ??
+      (waitedMs >= waitMaxMs && timeout(value, own, losses, waitMaxMs));
     if (problem !== false) return { value: { ...trace, ended: false, losses }, diagnostics: [...diagnostics, problem] };
     onWait(`waiting up to ${waitMaxMs / 1000} s for the trace (--max-wait): ${losses.join('; ')}`);
     countBefore = own.length;
@@ -78,13 +80,15 @@ function timeout(trace: Trace, own: readonly SourcedEvent[], losses: readonly st
 }
 
 /** The reason why no event is in the run's namespace, if the trace shows that waiting cannot help. */
-function namespaceProblem(events: readonly SourcedEvent[], scope: RunScope): Diagnostic | undefined {
+function namespaceProblem(events: readonly SourcedEvent[], scope: RunScope, waitedMs: number): Diagnostic | undefined {
   const namespaces = new Set(events.map(namespaceOf));
   if (namespaces.has(scope.namespace)) return undefined;
   const hasNone = namespaces.size === 1 && namespaces.has(undefined);
-  const witness = events.find(hasNone ? isAboutObject : mentions(scope.startMarker));
+  // Labels with `default` may be from an earlier run at a lower level, so this run's events get some time to arrive.
+  const isUnrecorded = hasNone || (waitedMs >= SILENT_MS && events.every(isWrittenForDefault));
+  const witness = events.find(isUnrecorded ? isAboutObject : mentions(scope.startMarker));
   if (witness === undefined) return undefined;
-  const found = namespaceOf(witness);
+  const found = isUnrecorded ? undefined : namespaceOf(witness);
   const lack = found === undefined ? `lacks the attribute ${NAMESPACE}` : `has the namespace ${found}`;
   return {
     code: 'KUB208',
@@ -97,14 +101,27 @@ function namespaceProblem(events: readonly SourcedEvent[], scope: RunScope): Dia
   };
 }
 
+/** The event lacks the attribute, and its label has no namespace but the one that the diagrams draw. */
+const isWrittenForDefault = (sourced: SourcedEvent): boolean =>
+  sourced.event.attributes?.[NAMESPACE] === undefined && (namespaceOf(sourced) ?? 'default') === 'default';
+
 /** A trace that has only the watches of the start-up may still get the run, with its namespace. */
 function isAboutObject({ event: { from, label, attributes = {} } }: SourcedEvent): boolean {
   const isNamed = ['pod', 'replicaset', 'deployment'].some((kind) => `k8s.${kind}.name` in attributes);
   return isNamed || (/^user$/i.test(from) && /pod|replica ?set|deployment/i.test(label));
 }
 
+/** Names another namespace that has objects, because the system may record that one for every request. */
+function noEventIn({ namespace }: RunScope, events: readonly SourcedEvent[]): string {
+  const other = events
+    .filter(isAboutObject)
+    .map(namespaceOf)
+    .findLast((found) => found !== undefined);
+  const lack = `it has no event in the namespace ${namespace}`;
+  return other === undefined ? lack : `${lack}, but some in ${other}; ${NAMESPACE} must be that of the request's path`;
+}
+
 function whatIsPending(events: readonly SourcedEvent[], countBefore: number, scope: RunScope): string | undefined {
-  if (events.length === 0) return `it has no event in the namespace ${scope.namespace}`;
   // A target that does not record reads has neither marker.
   if (events.some(mentions(scope.startMarker)) && !events.some(mentions(scope.endMarker)))
     return "the run's last request is not in it";
