@@ -1,15 +1,10 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { BindingOptions } from '../input/binding-files.ts';
 import type { TargetOptions } from './options.ts';
 
 const SCENARIO = join('specs', 'conformance.scenario.json');
-
-/** The options that select a binding. */
-interface BindingOptions {
-  readonly binding?: string;
-  readonly bindings?: string;
-}
 
 /** The scenario in the project's own `specs` folder, or else the one in the package. */
 export const defaultScenario = (): string => (existsSync(SCENARIO) ? SCENARIO : shippedScenario());
