@@ -164,10 +164,10 @@ test(
   TIMEOUT_MS,
 );
 
-/** Over real sockets, it has an effect only if two writes happen to race, so two runs by any one route differ too. */
+/** Over real sockets, it has an effect only if two writes happen to race. The simulation forces that race in `fuzz.test.ts`. */
 const RACY = 'ignore-write-conflict';
 
-for (const { name } of isDeepRun ? MUTANTS : [])
+for (const { name } of isDeepRun ? MUTANTS.filter((one) => one.name !== RACY) : [])
   test(
     `${name} has the same result by --target as by --system`,
     () =>
@@ -182,7 +182,7 @@ for (const { name } of isDeepRun ? MUTANTS : [])
           ...flags,
         );
         const byTarget = await conformance(cluster, DEFAULT, ...flags);
-        expect(name === RACY ? [0, 1, 3] : [bySystem.code]).toContain(byTarget.code);
+        expect(byTarget.code).toBe(bySystem.code);
         const checked = await check(cluster);
         const failed = [...byTarget.out.matchAll(/"name": "([a-z-]+)",\s*"message"/g)].map(
           ([, invariant]) => invariant!,
