@@ -53,9 +53,13 @@ export function selects(workload: unknown, pod: unknown): boolean {
   );
 }
 
+/** Kubernetes adds taints of its own to nodes, and tolerations for them to pods. */
+const isSystemTaint = (entry: unknown): boolean => String(fieldAt(entry, 'key')).startsWith('node.kubernetes.io/');
+
 /** The value of a field, or its default. Kubernetes writes an empty object for some absent fields. */
 export function readField(object: unknown, resource: Resource, name: FieldName): unknown {
-  const value = fieldAt(object, ...pathOf(FIELDS[name], resource));
+  const stored = fieldAt(object, ...pathOf(FIELDS[name], resource));
+  const value = Array.isArray(stored) ? stored.filter((entry) => !isSystemTaint(entry)) : stored;
   return value === undefined || ['{}', '[]'].includes(canonical(value)) ? FIELDS[name].default : value;
 }
 

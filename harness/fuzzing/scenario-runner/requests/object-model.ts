@@ -14,6 +14,7 @@ import {
   readField,
   selects,
   uidOf,
+  versionOf,
   type Cluster,
 } from './cluster.ts';
 import type { Ledger } from './ledger.ts';
@@ -36,6 +37,14 @@ export function* lostWrites(cluster: Cluster, { written, deleted }: Ledger): Gen
       if (difference !== undefined) yield `${what}: ${difference}, as it was written`;
     }
   }
+}
+
+/** Finds an object that was written although nothing has happened since the cluster last settled. */
+export function* needlessWrites(cluster: Cluster, ledger: Ledger): Generator<string> {
+  for (const resource of ['pod', 'replicaset', 'deployment'] as const)
+    for (const object of cluster[resource])
+      if (versionOf(object) !== versionOf(ledger.earlier(resource, object)))
+        yield `${resource} ${keyOf(object)} was written, although the cluster had settled and nothing has happened since`;
 }
 
 /** The owners of the object that still exist. */

@@ -2,7 +2,7 @@
 import { fieldAt } from '../field-at.ts';
 import { amountAt } from '../invariants/placement.ts';
 import { hasCondition, hasEnded, isLive, nameOf, nodeOf, numberAt } from '../invariants/snapshot.ts';
-import { ABSENT, differences, oneOf, Rule, TEXT, type Shape } from '../shape.ts';
+import { ABSENT, differences, oneOf, Rule, sameAs, TEXT, type Shape } from '../shape.ts';
 import type { RunningContainer } from '../types.ts';
 import { keyOf, namespaceOf, readField, uidOf, type Cluster } from './cluster.ts';
 import type { Ledger } from './ledger.ts';
@@ -173,6 +173,17 @@ function endedShape(pod: unknown): Shape {
 
 const restartsOf = (pod: unknown, container: unknown): number => numberAt(statusOf(pod, container), 'restartCount');
 
+/** While a pod keeps its containers, it keeps its address and the times at which it started and became ready. */
+function steadyShape(earlier: unknown, pod: unknown): Shape {
+  const idsOf = (one: unknown): string =>
+    canonical(listAt(one, 'status', 'containerStatuses').map((status) => fieldAt(status, 'containerID')));
+  const isSteady = [earlier, pod].every((one) => hasCondition(one, 'Ready')) && idsOf(earlier) === idsOf(pod);
+  const kept = (field: string): Shape => sameAs(earlier, 'status', field);
+  const ready = listAt(earlier, 'status', 'conditions').find((one) => fieldAt(one, 'type') === 'Ready');
+  const conditions = { Ready: { lastTransitionTime: sameAs(ready, 'lastTransitionTime') } };
+  return isSteady ? { podIP: kept('podIP'), startTime: kept('startTime'), conditions } : undefined;
+}
+
 /** Finds a status that disagrees with the pod's containers, or with the pod's past. */
 export function* wrongPodStatuses(
   { pod: pods }: Cluster,
@@ -186,8 +197,9 @@ export function* wrongPodStatuses(
       : hasEnded(pod) && !isEndedByClient
         ? endedShape(pod)
         : undefined;
-    yield* differences(pod, { status: shape }).map(({ text }) => `pod ${keyOf(pod)}: ${text}`);
     const earlier = ledger.earlier('pod', pod);
+    for (const status of [shape, steadyShape(earlier, pod)])
+      yield* differences(pod, { status }).map(({ text }) => `pod ${keyOf(pod)}: ${text}`);
     if (listAt(pod, 'spec', 'containers').some((one) => restartsOf(pod, one) < restartsOf(earlier, one)))
       yield `a restart count of pod ${keyOf(pod)} went back`;
     if (listAt(earlier, 'spec', 'containers').some((one) => isDone(earlier, one) && !isDone(pod, one) && isLive(pod)))

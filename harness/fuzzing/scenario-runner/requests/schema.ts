@@ -262,7 +262,7 @@ const FIELD_TABLE = {
   minReadySeconds: {
     ...ofRollout('minReadySeconds'),
     resources: WORKLOADS,
-    range: [0, 1, 20],
+    range: [0, 2, 20],
     invalid: { negative: -1 },
     default: 0,
     keepsPods: true,

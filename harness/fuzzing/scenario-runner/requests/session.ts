@@ -1,13 +1,13 @@
 /** Sends the `request` steps of one scenario, and compares each reply and each settled state with the model. */
 import type { BrokenInvariant, InvariantName } from '../invariant-table.ts';
-import { nameOf, nodeOf, numberAt } from '../invariants/snapshot.ts';
+import { hasCondition, nameOf, nodeOf, numberAt } from '../invariants/snapshot.ts';
 import type { Step } from '../scenario.ts';
 import type { RunningSystem } from '../types.ts';
 import { reasonIn, type UserClient } from '../user-client.ts';
 import { controlledBy, isDeleted, namespaceOf, ownersOf, podsOf, uidOf, versionOf, type Cluster } from './cluster.ts';
 import { goalsOf } from './coverage.ts';
 import { Ledger } from './ledger.ts';
-import { leftovers, lostWrites, wrongfulDeletions } from './object-model.ts';
+import { leftovers, lostWrites, needlessWrites, wrongfulDeletions } from './object-model.ts';
 import { listAt, withValue } from './patches.ts';
 import { needlessWaits, wrongContainers, wrongPlacements, wrongPodStatuses } from './pod-model.ts';
 import { checkList, checkWatch } from './reads.ts';
@@ -33,6 +33,8 @@ export class RequestSession {
   readonly #namespaces: string[];
   /** The number of faults that had occurred before the previous request. */
   #faultsSeen = 0;
+  /** The number of faults when the simulation last settled. Undefined once a request has followed. */
+  #faultsAtRest: number | undefined;
   #lastRead: Cluster | undefined;
 
   constructor(system: RunningSystem, client: UserClient, steps: readonly Step[]) {
@@ -56,6 +58,7 @@ export class RequestSession {
 
   /** Sends the request of the step with this index. */
   async send(step: RequestStep, index: number, timeoutMs: number): Promise<readonly BrokenInvariant[]> {
+    this.#faultsAtRest = undefined;
     // A report of the kubelet that is in flight would overwrite the phase.
     if (step.phase !== undefined) await this.#system.simulation?.runUntilIdle(timeoutMs);
     const cluster = await this.#read();
@@ -85,6 +88,7 @@ export class RequestSession {
       ['status-accurate', wrongWorkloadStatuses(cluster)],
       ['replicas-running', wrongRollouts(cluster, ledger)],
       ['revisions-tracked', wrongRevisions(cluster, ledger)],
+      ['settles', this.#isQuiet() ? needlessWrites(cluster, ledger) : []],
     ];
     for (const [invariant, [message]] of checks) if (message !== undefined) return [{ invariant, message }];
     return [];
@@ -93,6 +97,13 @@ export class RequestSession {
   /** Makes the cluster that passed the last check the start for the next one. */
   settle(): void {
     if (this.#lastRead !== undefined) this.#ledger.settle(this.#lastRead);
+    this.#faultsAtRest = this.#system.simulation?.firedFaults().length;
+  }
+
+  /** Whether a simulation has had no request and no fault since it settled, and no node is about to recover. */
+  #isQuiet(): boolean {
+    const isHealthy = this.#ledger.settled.node.every((node) => hasCondition(node, 'Ready'));
+    return isHealthy && this.#faultsAtRest === (this.#system.simulation?.firedFaults().length ?? -1);
   }
 
   async #read(): Promise<Cluster> {

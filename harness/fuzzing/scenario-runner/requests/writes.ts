@@ -139,14 +139,17 @@ function update({ via = 'merge', version, owners }: RequestStep, before: unknown
 }
 
 function forbiddenChanges(resource: Resource, before: unknown, after: unknown): Refusals {
-  const has = (object: unknown, toleration: unknown): boolean =>
-    listAt(object, 'spec', 'tolerations').map(canonical).includes(canonical(toleration));
+  const tolerationsOf = (pod: unknown): string[] => listAt(readField(pod, 'pod', 'tolerations')).map(canonical);
   const gainsFinalizer = finalizersOf(after).some((one) => !finalizersOf(before).includes(one));
   return [
     ...changedFields(resource, before, after).flatMap((name) =>
       refuseIf(FIELDS[name].fixedOn?.includes(resource) === true, 422, `${name} cannot be changed`),
     ),
-    ...refuseIf(!listAt(before, 'spec', 'tolerations').every((one) => has(after, one)), 422, 'it removes a toleration'),
+    ...refuseIf(
+      tolerationsOf(before).some((one) => !tolerationsOf(after).includes(one)),
+      422,
+      'it removes a toleration',
+    ),
     ...refuseIf(isDeleted(before) && gainsFinalizer, 422, 'it adds a finalizer to a deleted object'),
   ];
 }
