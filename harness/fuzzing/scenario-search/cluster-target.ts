@@ -11,6 +11,7 @@ import {
   type Fault,
   type Level,
   type Scenario,
+  type Step,
   type SystemUnderTest,
 } from '../scenario-runner/index.ts';
 import { clusterScenario, plainScenario } from './cluster-scenarios.ts';
@@ -163,6 +164,9 @@ function keyOf({
   return JSON.stringify([nodes, replyDelaysMs, watchDelaysMs, latencyMs, choices, steps]);
 }
 
+/** Requests are counted as operation and state pairs instead. */
+const isOperation = (step: Step): boolean => step.do !== 'request' && ('kind' in step || 'node' in step);
+
 function describeScenario(scenario: Scenario, fired: readonly Fault[]): readonly Sample[] {
   const { start, steps } = scenario;
   const named = (name: string, values: readonly Sample[1][]): Sample[] => values.map((value) => [name, value]);
@@ -178,7 +182,7 @@ function describeScenario(scenario: Scenario, fired: readonly Fault[]): readonly
     ...named('delivery choice', start.choices ?? []),
     ...named(
       'operations',
-      steps.flatMap((step) => ('kind' in step || 'node' in step ? [step.do] : [])),
+      steps.flatMap((step) => (isOperation(step) ? [step.do] : [])),
     ),
     ...named(
       'faults that occurred',

@@ -30,12 +30,15 @@ export class Draws {
   readonly topic: (typeof TOPICS)[number];
   readonly #numbers: Iterator<number, undefined> | undefined;
   readonly #fields: readonly FieldName[];
+  readonly #focus: FieldName | undefined;
   readonly #replicasMax: number;
 
-  constructor(seed: number, replicasMax: number) {
+  /** `focus` is set in every creation, and is the most likely field to be changed. */
+  constructor(seed: number, replicasMax: number, focus?: FieldName) {
     [this.#numbers] = fc.sample(fc.noBias(fc.infiniteStream(fc.nat())), { seed, numRuns: 1 });
     this.#replicasMax = replicasMax;
-    this.topic = this.pick(TOPICS);
+    this.#focus = focus;
+    this.topic = focus === undefined ? this.pick(TOPICS) : FIELDS[focus].topic;
     this.#fields = keysOf(FIELDS).filter((name) => this.chance(FIELDS[name].topic === this.topic ? 60 : 8));
   }
 
@@ -59,7 +62,9 @@ export class Draws {
 
   /** Valid values for some of the scenario's fields. */
   valuesToCreate(resource: Resource): Values {
-    const names = fieldsOf('create', resource).filter((name) => this.#fields.includes(name) && this.chance(50));
+    const names = fieldsOf('create', resource).filter(
+      (name) => name === this.#focus || (this.#fields.includes(name) && this.chance(50)),
+    );
     return Object.fromEntries(names.map((name) => [name, this.pick(validChoices(FIELDS[name]))]));
   }
 
@@ -85,7 +90,9 @@ export class Draws {
     if (all.length === 0) return {};
     const isAccepted = (name: FieldName): boolean =>
       verb === 'create' || FIELDS[name].fixedOn?.includes(resource) !== true;
-    const likely = all.filter((name) => this.#fields.includes(name) && isAccepted(name));
+    const isLikely = (name: FieldName): boolean =>
+      name === this.#focus || (this.#fields.includes(name) && this.chance(this.#focus ? 30 : 100));
+    const likely = all.filter((name) => isLikely(name) && isAccepted(name));
     const names = Array.from({ length: this.pick([1, 1, 1, 2, 3]) }, () =>
       this.pick(likely.length > 0 && this.chance(85) ? likely : all),
     );

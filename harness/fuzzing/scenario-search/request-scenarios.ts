@@ -1,8 +1,10 @@
 /** Scenarios that are derived from the API's schema: one for each operation on an object in each state. */
 import {
+  fieldsOf,
   OPERATIONS,
   PAIRS,
   WAITS,
+  type FieldName,
   type Pair,
   type Resource,
   type Scenario,
@@ -11,13 +13,33 @@ import {
 } from '../scenario-runner/index.ts';
 import { anyStart, type ScenarioSpace } from './cluster-scenarios.ts';
 import { changesNodeHealth, Draws, type Addressee } from './request-draws.ts';
-import { PREPARATIONS, SETTLE, wait, waitingSteps, type Scene } from './request-states.ts';
+import { OBSTACLES, PREPARATIONS, SETTLE, wait, waitingSteps, type Scene } from './request-states.ts';
 import { anyFault } from './themes.ts';
 
-/** The pairs, by the name that serves as their theme. */
-export const SWEEPS: ReadonlyMap<string, Pair> = new Map(
-  PAIRS.map((pair) => [`${pair.verb} ${pair.resource}: ${pair.state}`, pair]),
-);
+/** What one scenario is for. */
+export interface Sweep extends Pair {
+  /** The field that it varies most. */
+  readonly focus?: FieldName;
+  readonly obstacle?: Scene['obstacle'];
+}
+
+const CREATED = OPERATIONS.create.resources;
+
+/** One for each pair, for each thing that a pod can wait for, and for each field, by the name that serves as its theme. */
+export const SWEEPS: ReadonlyMap<string, Sweep> = new Map<string, Sweep>([
+  ...PAIRS.map((pair) => [`${pair.verb} ${pair.resource}: ${pair.state}`, pair] as const),
+  ...Object.entries(OBSTACLES).flatMap(([name, obstacle]) =>
+    CREATED.map(
+      (resource) =>
+        [`${resource} waits for ${name}`, { verb: 'watch', resource, state: 'unscheduled', obstacle }] as const,
+    ),
+  ),
+  ...CREATED.flatMap((resource) =>
+    fieldsOf('change', resource).map(
+      (focus) => [`${focus} of a ${resource}`, { verb: 'change', resource, state: 'running', focus }] as const,
+    ),
+  ),
+]);
 
 const ROOTS = {
   pod: { resource: 'pod', object: 'bare' },
@@ -37,12 +59,16 @@ const FAILURES_MAX = 2;
  * Brings an object into the pair's state, and applies its operation. It then applies it again after some kind of waiting,
  * sends further requests, ends what the object waits for, and deletes it.
  */
-export function requestScenario(space: ScenarioSpace, { verb, resource, state }: Pair, seed: number): Scenario {
-  const draws = new Draws(seed, space.replicasMax);
+export function requestScenario(
+  space: ScenarioSpace,
+  { verb, resource, state, focus, obstacle }: Sweep,
+  seed: number,
+): Scenario {
+  const draws = new Draws(seed, space.replicasMax, focus);
   const start = draws.sample(anyStart({ ...space, nodesMax: Math.min(2, space.nodesMax) }));
   const nodes = Array.from({ length: start.nodes }, (_, object): Addressee => ({ resource: 'node', object }));
   const root = rootFor({ verb, resource, state }, draws);
-  const scene: Scene = { draws, root, nodes };
+  const scene: Scene = { draws, root, nodes, obstacle };
   const addressee = addresseeIn(scene, resource);
   const neighbors = neighborsOf(scene);
   const { enter, resume = [], release = [] } = PREPARATIONS[state](scene);

@@ -6,6 +6,7 @@ import {
   type State,
   type Step,
   type Values,
+  type Verb,
   type Wait,
 } from '../scenario-runner/index.ts';
 import type { Addressee, Draws } from './request-draws.ts';
@@ -20,6 +21,8 @@ export interface Scene {
   /** The pod or workload that the scenario creates. */
   readonly root: Addressee;
   readonly nodes: readonly Addressee[];
+  /** What an unscheduled pod waits for. Default: any. */
+  readonly obstacle?: ((scene: Scene) => Obstacle) | undefined;
 }
 
 export interface Preparation {
@@ -37,7 +40,8 @@ const create = ({ draws, root }: Scene, values: Values = {}): Step =>
 function createRunnable(scene: Scene, values: Values = {}): Step {
   const { draws, root } = scene;
   const drawn = Object.entries(draws.valuesToCreate(root.resource)).filter(
-    ([name, choice]) => !['nodeSelector', 'schedulerName', 'paused', 'owners'].includes(name) && choice !== 'too-large',
+    ([name, choice]) =>
+      !['nodeSelector', 'schedulerName', 'paused'].includes(name) && !['too-large', 'earlier'].includes(String(choice)),
   );
   const replicas = root.resource !== 'pod' && { replicas: draws.pick([1, 2, 3]) };
   return draws.request('create', root, { ...Object.fromEntries(drawn), ...replicas, ...values });
@@ -51,34 +55,64 @@ const onNodes = ({ draws, nodes }: Scene, values: Values, verb: 'change' | 'repo
 
 const FILLERS = [0, 1].map((index): Addressee => ({ resource: 'pod', object: `filler-${index}` }));
 
-/** Each reason for which a pod can wait for a node, and the requests that end the wait. */
-function obstaclesOf(scene: Scene): readonly (readonly [before: Step[], values: Values, release: Step[]])[] {
-  const { draws, nodes } = scene;
-  const fillers = FILLERS.slice(0, nodes.length);
-  const fill = fillers.map((one) =>
-    draws.request('create', one, { resources: 'whole', finalizers: draws.pick([null, 'first']) }),
-  );
-  const onFillers = (verb: 'delete' | 'report' | 'change', values: Values): Step[] =>
-    fillers.map((one) => draws.request(verb, one, values));
+/** The steps before a pod is created, its values that make it wait, and the requests that end the wait. */
+type Obstacle = readonly [before: readonly Step[], values: Values, release: readonly Step[]];
+
+function fullNodes({ draws, nodes }: Scene, release: (onFillers: OnEach) => readonly Step[]): Obstacle {
+  const onFillers: OnEach = (verb, values) =>
+    FILLERS.slice(0, nodes.length).map((one) => draws.request(verb, one, values));
+  const fill = onFillers('create', { resources: 'whole', finalizers: draws.pick([null, 'first']) });
   const large = { resources: draws.pick(['half', 'millis', 'binary', 'decimal', 'only-limits']) };
-  const taints = onNodes(scene, { taints: draws.pick(['no-schedule', 'two', 'two-effects', 'no-execute']) });
-  return [
-    [[...fill, SETTLE], large, [...onFillers('delete', {}), SETTLE, ...onFillers('change', { finalizers: null })]],
-    [[...fill, SETTLE], large, onFillers('report', { phase: 'Succeeded' })],
-    [[], { resources: 'too-large' }, onNodes(scene, { cpu: '128' }, 'report')],
-    [onNodes(scene, { podsMax: '0' }, 'report'), {}, onNodes(scene, { podsMax: '2' }, 'report')],
-    [onNodes(scene, { ready: 'False' }, 'report'), {}, [wait(11_000)]],
-    [onNodes(scene, { unschedulable: true }), {}, onNodes(scene, { unschedulable: draws.pick([false, null]) })],
-    [taints, {}, onNodes(scene, { taints: draws.pick([null, 'preference', 'no-schedule']) })],
-    [taints, {}, [draws.request('change', podOf(scene), { tolerations: draws.pick(['all', 'two', 'key', 'effect']) })]],
-    [
-      [],
-      { nodeSelector: draws.pick(['east', 'east-and-first', 'empty']) },
-      onNodes(scene, { zone: draws.pick(['east', '']) }),
-    ],
-    [[], { schedulerName: 'other' }, [draws.request('bind', podOf(scene), {})]],
-  ];
+  return [[...fill, SETTLE], draws.chance(75) ? large : { sidecar: 'large' }, release(onFillers)];
 }
+
+type OnEach = (verb: Verb, values: Values) => readonly Step[];
+
+/** The first pods fill the node, and the others wait for a scale-down. */
+const crowding = (scene: Scene, values: Values): Obstacle =>
+  scene.root.resource === 'pod'
+    ? [[scene.draws.request('create', { resource: 'pod', object: 'filler-0' }, values), SETTLE], values, []]
+    : [[], { ...values, replicas: 5 }, [change(scene, { replicas: 2 })]];
+
+/** Each reason for which a pod can wait for a node. */
+export const OBSTACLES: Readonly<Record<string, (scene: Scene) => Obstacle>> = {
+  'a deletion': (scene) =>
+    fullNodes(scene, (onFillers) => [...onFillers('delete', {}), SETTLE, ...onFillers('change', { finalizers: null })]),
+  'the end of a pod': (scene) =>
+    fullNodes(scene, (onFillers) => onFillers('report', { phase: scene.draws.pick(['Succeeded', 'Failed']) })),
+  processors: (scene) => crowding(scene, { resources: 'millis' }),
+  memory: (scene) => crowding(scene, { resources: scene.draws.pick(['binary', 'decimal']) }),
+  'room for a sidecar': (scene) => crowding(scene, { sidecar: 'large' }),
+  'a larger node': (scene) => [[], { resources: 'too-large' }, onNodes(scene, { cpu: '128' }, 'report')],
+  'a pod limit': (scene) => [
+    onNodes(scene, { podsMax: '0' }, 'report'),
+    {},
+    onNodes(scene, { podsMax: '2' }, 'report'),
+  ],
+  'a ready node': (scene) => [onNodes(scene, { ready: 'False' }, 'report'), {}, [wait(11_000)]],
+  'an uncordon': (scene) => [onNodes(scene, { unschedulable: true }), {}, onNodes(scene, { unschedulable: null })],
+  'the removal of a taint': (scene) => [
+    tainting(scene),
+    { tolerations: scene.draws.pick([null, 'value', 'other-value', 'no-value', 'no-execute']) },
+    onNodes(scene, { taints: scene.draws.pick([null, 'preference']) }),
+  ],
+  'a toleration': (scene) => [
+    tainting(scene),
+    { tolerations: null },
+    [scene.draws.request('change', podOf(scene), { tolerations: scene.draws.pick(['all', 'two', 'effect']) })],
+  ],
+  'a label': (scene) => {
+    const nodeSelector = scene.draws.pick(['east', 'east-and-first', 'empty']);
+    return [[], { nodeSelector }, onNodes(scene, { zone: nodeSelector === 'empty' ? '' : 'east' })];
+  },
+  'another scheduler': (scene) => [[], { schedulerName: 'other' }, [scene.draws.request('bind', podOf(scene), {})]],
+};
+
+const tainting = (scene: Scene): readonly Step[] =>
+  onNodes(scene, { taints: scene.draws.pick(['no-schedule', 'two', 'two-effects']) });
+
+/** A fault makes one container exit, so the others of its pod go on. */
+const maybeSidecar = ({ draws }: Scene): Values => (draws.chance(50) ? { sidecar: 'plain' } : {});
 
 const paused = (component: string, enter: readonly Step[]): Preparation => ({
   enter: [{ do: 'pause', component }, ...enter],
@@ -98,7 +132,7 @@ export const PREPARATIONS: Readonly<Record<State, (scene: Scene) => Preparation>
   absent: (scene) =>
     scene.draws.chance(50) ? { enter: [] } : running(scene, scene.draws.request('delete', scene.root, {}), SETTLE),
   unscheduled: (scene) => {
-    const [before, values, release] = scene.draws.pick(obstaclesOf(scene));
+    const [before, values, release] = (scene.obstacle ?? scene.draws.pick(Object.values(OBSTACLES)))(scene);
     return {
       enter: [...before, wait(500), createRunnable(scene, { nodeName: null, ...values }), wait(1_000)],
       release,
@@ -111,13 +145,19 @@ export const PREPARATIONS: Readonly<Record<State, (scene: Scene) => Preparation>
   running: (scene) => running(scene),
   'in use': (scene) => running(scene),
   owned: (scene) => running(scene),
-  crashing: (scene) => ({ enter: [exits(1, 3), createRunnable(scene), wait(3_000)] }),
+  crashing: (scene) => ({ enter: [exits(1, 3), createRunnable(scene, maybeSidecar(scene)), wait(3_000)] }),
   ended: (scene) => {
     const { draws, root } = scene;
     const restartPolicy = draws.pick(['Never', 'OnFailure']);
-    const exit = exits(restartPolicy === 'Never' ? draws.below(2) : 0, draws.pick([1, 2]));
+    const sidecar = maybeSidecar(scene);
+    const codes = [
+      restartPolicy === 'Never' ? draws.below(2) : 0,
+      ...('sidecar' in sidecar && draws.chance(70) ? [draws.below(2)] : []),
+    ];
     return root.resource === 'pod' && draws.chance(70)
-      ? { enter: [exit, createRunnable(scene, { restartPolicy }), SETTLE] }
+      ? {
+          enter: [...codes.map((code) => exits(code, 1)), createRunnable(scene, { ...sidecar, restartPolicy }), SETTLE],
+        }
       : running(scene, draws.request('report', podOf(scene), { phase: draws.pick(['Failed', 'Succeeded']) }), SETTLE);
   },
   terminating: (scene) => {
@@ -190,7 +230,7 @@ export function waitingSteps(kind: Wait, scene: Scene): readonly Step[] {
     'no wait': () => [],
     'a short wait': () => [wait(draws.pick([5, 30, 200, 1_500, 12_000]))],
     settling: () => [SETTLE],
-    'an idle time': () => [SETTLE, ...Array.from({ length: IDLE_MS / MINUTE_MS }, () => wait(MINUTE_MS))],
+    'an idle time': () => [SETTLE, ...Array.from({ length: IDLE_MS / MINUTE_MS }, () => wait(MINUTE_MS)), SETTLE],
     restart: () => struck({ fault: 'restart', component, ms: draws.pick([50, 2_000]), skip: 0 }),
     'break-watch': () => struck({ fault: 'break-watch', component, skip: 0 }),
     'expire-watch': () => struck({ fault: 'expire-watch', component, skip: 0 }),

@@ -7,11 +7,16 @@ import {
   CHANNELS,
   COMPONENT_FAULTS,
   COMPONENTS,
+  fieldAt,
+  FIELDS,
   isKindInLevel,
   REQUEST_FAILURES,
   TOLERATION_NAMES,
+  validChoices,
+  valueOf,
   type ComponentName,
   type Fault,
+  type FieldName,
   type Kind,
   type Level,
   type Settings,
@@ -124,12 +129,22 @@ const sometimes = <T extends Settings>(settings: fc.Arbitrary<T>): fc.Arbitrary<
 const all = (...parts: readonly fc.Arbitrary<Settings>[]): fc.Arbitrary<Settings> =>
   fc.tuple(...parts).map((list) => list.reduce((merged, part) => ({ ...merged, ...part })));
 
-const anyPolicy = sometimes(fc.record({ restartPolicy: fc.constantFrom('OnFailure', 'Never') }));
+/** The valid values of a field of the API, as its schema declares them. */
+const rangeOf = (name: FieldName): readonly unknown[] =>
+  validChoices(FIELDS[name]).map((choice) => valueOf(FIELDS[name], choice));
+
+/** Any value of a field that the schema and the settings spell in the same way, except 0, which only a request may set. */
+const anyOf = (key: keyof Settings, name: FieldName): fc.Arbitrary<Settings> =>
+  fc.constantFrom(...rangeOf(name).map((value) => (value === 0 ? {} : { [key]: value })));
+
+const anyPolicy = anyOf('restartPolicy', 'restartPolicy');
+const anyLimits = fc.constantFrom(
+  ...rangeOf('strategy').flatMap((one): Settings | [] => fieldAt(one, 'rollingUpdate') ?? []),
+);
 const anyStrategy = weighted<Settings>(
   [3, fc.constant({})],
   [2, fc.constant({ strategy: 'Recreate' })],
-  [2, fc.record({ maxSurge: fc.constantFrom(1, 2, '10%', '50%'), maxUnavailable: fc.constantFrom(0, 1, '30%') })],
-  [1, fc.record({ maxSurge: fc.constant(0), maxUnavailable: fc.constantFrom(1, '10%', '50%') })],
+  [3, anyLimits],
 );
 
 const endedPods = (strategy: Settings): Theme => ({
@@ -161,7 +176,7 @@ export const THEMES = {
     faults: mostly(faultsOf('deployment-controller', 'controller-manager')),
     settings: all(
       anyStrategy,
-      weighted<Settings>([3, fc.constant({})], [1, fc.constant({ minReadySeconds: 10 })]),
+      sometimes(anyOf('minReadySeconds', 'minReadySeconds')),
       weighted<Settings>([5, fc.constant({})], [1, fc.constant({ unschedulable: true })]),
       sometimes(fc.record({ revisionHistoryLimit: fc.nat(1) })),
     ),
@@ -192,7 +207,7 @@ export const THEMES = {
     kinds: ['pod', 'replicaset', 'deployment'],
     verbs: ['create', 'update', 'scale', 'evict', 'delete'],
     faults: weighted([3, nodeFault], [1, faultsOf('kubelet')]),
-    settings: all(anyPolicy, sometimes(fc.record({ graceSeconds: fc.constantFrom(5, 60) }))),
+    settings: all(anyPolicy, anyOf('graceSeconds', 'graceSeconds')),
     replicas: between(1, 3),
     nodesMax: 2,
   },
@@ -216,7 +231,7 @@ export const THEMES = {
       [2, fc.record({ fault: fc.constant('api-restart'), ms: anyMs, skip: fc.nat(4) })],
       [3, containerExit],
     ),
-    settings: fc.record({ restartPolicy: fc.constantFrom('Always', 'OnFailure', 'Never') }),
+    settings: anyPolicy,
     nodesMax: 1,
     needsSimulation: true,
   },
