@@ -91,7 +91,8 @@ export class GarbageCollector extends QueuedComponent {
   }
 
   async #collect(of: ResourceOf<KubernetesObject>, object: KubernetesObject): Promise<void> {
-    for (const owner of ownersOf(object)) if (await this.#exists(object, owner)) return;
+    const owners = ownersOf(object).slice(0, this.#mutants.has('first-owner-decides') ? 1 : undefined);
+    for (const owner of owners) if (await this.#exists(object, owner)) return;
     try {
       await this.client.delete(of, object, {
         preconditions: { uid: object.metadata.uid },

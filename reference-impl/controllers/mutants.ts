@@ -21,4 +21,6 @@ export const CONTROLLER_MUTANTS = [
   { name: 'ended-pods-deleted', does: 'deletes the pods of a ReplicaSet that have ended' },
   { name: 'relabel-unnoticed', does: "does not sync when a pod's labels stop matching its ReplicaSet" },
   { name: 'pause-drops-old-pods', does: 'takes a paused rollout for complete once its new pods exist' },
+  { name: 'deleted-replica-set-creates', does: 'goes on creating pods for a ReplicaSet that only a finalizer keeps' },
+  { name: 'first-owner-decides', does: 'collects an object whose first owner is gone, although another exists' },
 ] as const;

@@ -18,4 +18,5 @@ export const KUBELET_MUTANTS = [
     name: 'unreported-container-rerun',
     does: 'runs a container again whose start it had not reported, under any policy',
   },
+  { name: 'sidecar-never-stopped', does: 'stops only the first container of a deleted pod' },
 ] as const;
