@@ -6,13 +6,21 @@ import {
   drive,
   PLAIN_START,
   probeApi,
+  fieldAt,
+  hasRequests,
+  type RunningSystem,
   type Scenario,
   type Step,
 } from '../../harness/fuzzing/scenario-runner/index.ts';
+import { ZONE } from '../../harness/fuzzing/scenario-runner/requests/schema.ts';
+import { UserClient } from '../../harness/fuzzing/scenario-runner/user-client.ts';
 import { system as simulation } from '../../reference-impl/simulation/index.ts';
 
 const ROUNDS = 2;
+/** Of the scenarios for each operation and state, one in this many is played. */
+const SWEEP_STRIDE = 7;
 const WAIT_MS = 90_000;
+const REQUESTS_WAIT_MS = 20_000;
 const NODES = [0, 1, 2];
 
 /** Generated scenarios close at most two nodes, and this cluster has three. */
@@ -64,15 +72,21 @@ export async function confirmModel(kubeconfig: string, words: readonly string[],
     if (words.length > 0 && !words.some((word) => scenario.name.includes(word))) continue;
     const running = await cluster.start(PLAIN_START);
     try {
-      const driven = await drive(running, scenario, { awaitTimeoutMs: WAIT_MS, signal });
+      const driven = await drive(running, scenario, {
+        awaitTimeoutMs: hasRequests(scenario.steps) ? REQUESTS_WAIT_MS : WAIT_MS,
+        signal,
+      });
       const probed = scenario.probesApi ? await probeApi(running, { signal }) : { broken: [] };
       if (probed.needs !== undefined) throw new Error(`the API rules need ${probed.needs}`);
       const broken = [...(driven.kind === 'done' ? [] : driven.broken), ...probed.broken];
       console.log(`${broken.length === 0 ? '✓' : '✗'} ${scenario.name}`);
       for (const { invariant, message } of broken)
-        console.log(`  ${invariant}: ${message}\n  ${JSON.stringify(scenario.steps)}`);
+        console.log(
+          `  ${invariant}: ${message}\n  ${JSON.stringify(scenario.steps.slice(0, driven.kind === 'done' ? undefined : driven.step + 1))}`,
+        );
       failures += broken.length;
     } finally {
+      if (hasRequests(scenario.steps)) await undoRequests(running);
       await running.stop();
     }
   }
@@ -89,4 +103,30 @@ function* scenarios(): Generator<Scenario> {
     for (const theme of target.themes ?? [])
       // The cluster target generates only scenarios.
       yield { ...(target.generate(seed, theme) as Scenario), name: `${theme} ${seed}` };
+  for (const [index, theme] of (target.sweeps ?? []).entries()) {
+    if (index % SWEEP_STRIDE !== 0) continue;
+    const { start, steps } = target.generate(index, theme) as Scenario;
+    yield { name: `requests ${index}, ${theme}`, start, steps: steps.flatMap(inRealTime) };
+  }
+}
+
+/** Shortens the waits, and leaves out the second namespace, which nothing would delete. */
+function inRealTime(step: Step): Step[] {
+  if (step.do === 'wait') return [{ ...step, ms: Math.min(step.ms, 300) }];
+  if (step.do !== 'request') return [step];
+  return step.elsewhere ? [] : [step.minReadySeconds === 20 ? { ...step, minReadySeconds: 2 } : step];
+}
+
+/** Opens the nodes for the next scenario, and removes the finalizers that would keep the namespace. */
+async function undoRequests(running: RunningSystem): Promise<void> {
+  const client = new UserClient(running, WAIT_MS);
+  for (const resource of ['node', 'deployment', 'replicaset', 'pod'] as const)
+    for (const object of await client.list(resource)) {
+      const patch =
+        resource === 'node'
+          ? { metadata: { labels: { [ZONE]: null } }, spec: { unschedulable: null, taints: null } }
+          : { metadata: { finalizers: null } };
+      const path = client.path(resource, String(fieldAt(object, 'metadata', 'name')));
+      await client.exchange('PATCH', path, JSON.stringify(patch));
+    }
 }
