@@ -4,6 +4,7 @@ import { failedProperties, loadAllContracts } from './testing/simulation.ts';
 
 const contracts = loadAllContracts();
 const SHOP = { kind: 'replicaset', name: 'shop' } as const;
+const FRONT = { kind: 'deployment', name: 'front-1' } as const;
 const CREATE: Step = { do: 'create', ...SHOP, replicas: 1 };
 
 test.each<[string, Partial<StartOptions>, Step[]]>([
@@ -73,6 +74,19 @@ test.each<[string, Partial<StartOptions>, Step[]]>([
       { do: 'create', kind: 'deployment', name: 'front', replicas: 2 },
       { do: 'wait', ms: 30 },
       { do: 'delete', kind: 'deployment', name: 'front' },
+    ],
+  ],
+  [
+    'the scheduler gets no reply to the binding of a pod that was just deleted',
+    { watchDelaysMs: [7, 5, 8, 4], choices: [4] },
+    [
+      { do: 'create', ...FRONT, replicas: 3, cpu: 32, strategy: 'Recreate' },
+      { do: 'settle' },
+      { do: 'evict', ...FRONT },
+      { do: 'settle' },
+      { do: 'fault', fault: 'lose-reply', component: 'scheduler', skip: 0 },
+      { do: 'evict', ...FRONT, force: true },
+      { do: 'rollout', ...FRONT },
     ],
   ],
 ])(
