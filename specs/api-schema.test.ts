@@ -119,6 +119,19 @@ test('coverage counts the state that an object really had', async () => {
   expect(API_GOALS.map(({ name }) => name)).toEqual(expect.arrayContaining([...covered]));
 });
 
+test('a deployment may go back to a ReplicaSet whose template a client restores', async () => {
+  const front = { do: 'request', resource: 'deployment', object: 'front' } as const;
+  const change = { ...front, verb: 'change', resource: 'replicaset', member: true } as const;
+  const played = await playSteps(
+    { ...front, verb: 'create', templateLabel: 'two' },
+    { ...change, templateLabel: null },
+    { do: 'settle' },
+    { ...change, templateLabel: 'two' },
+    { do: 'settle' },
+  );
+  expect(played).toMatchObject({ broken: [] });
+});
+
 test.each<[object[], string]>([
   [[{ ...BARE, verb: 'scale' }], 'steps[0]: resource: expected one of replicaset, deployment'],
   [[{ ...BARE, verb: 'create', image: 'third' }], 'steps[0]: image: expected one of first, second, empty'],

@@ -1,14 +1,25 @@
 /** Sends the `request` steps of one scenario, and compares each reply and each settled state with the model. */
+import { fieldAt } from '../field-at.ts';
 import type { BrokenInvariant, InvariantName } from '../invariant-table.ts';
 import { hasCondition, nameOf, nodeOf, numberAt } from '../invariants/snapshot.ts';
 import type { Step } from '../scenario.ts';
 import type { RunningSystem } from '../types.ts';
 import { reasonIn, type UserClient } from '../user-client.ts';
-import { controlledBy, isDeleted, namespaceOf, ownersOf, podsOf, uidOf, versionOf, type Cluster } from './cluster.ts';
+import {
+  controlledBy,
+  controllerOf,
+  isDeleted,
+  namespaceOf,
+  ownersOf,
+  podsOf,
+  uidOf,
+  versionOf,
+  type Cluster,
+} from './cluster.ts';
 import { goalsOf } from './coverage.ts';
-import { Ledger } from './ledger.ts';
+import { Ledger, type Entry } from './ledger.ts';
 import { leftovers, lostWrites, needlessWrites, wrongfulDeletions } from './object-model.ts';
-import { listAt, withValue } from './patches.ts';
+import { canonical, listAt, withValue } from './patches.ts';
 import { needlessWaits, wrongContainers, wrongPlacements, wrongPodStatuses } from './pod-model.ts';
 import { checkList, checkWatch } from './reads.ts';
 import type { RequestStep } from './request-step.ts';
@@ -226,7 +237,15 @@ export class RequestSession {
     if (verb === 'create' && nodeOf(after) !== undefined) ledger.placed.set(uidOf(after), nodeOf(after));
     if (resource !== 'node' && (verb === 'create' || mayCostPods(resource, before, after)))
       ledger.disturbed.push([resource, before ?? after], [resource, after]);
+    if (resource === 'replicaset') ledger.disturbed.push(...redirectedDeployments(before, after, ledger));
   }
+}
+
+/** A ReplicaSet's template decides whether it is the current one, so a change of it can scale its siblings down. */
+function redirectedDeployments(before: unknown, after: unknown, ledger: Ledger): readonly Entry[] {
+  const templateOf = (replicaSet: unknown): string => canonical(fieldAt(replicaSet, 'spec', 'template'));
+  if (templateOf(before) === templateOf(after)) return [];
+  return ledger.seen('deployment').flatMap((one) => (uidOf(one) === controllerOf(after) ? [['deployment', one]] : []));
 }
 
 /** A change of its labels, owners, phase or image can take a pod out of its ReplicaSet's count, or make it unavailable. */
