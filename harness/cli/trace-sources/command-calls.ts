@@ -10,7 +10,7 @@ import { COMMAND_SOURCE, type OpenContext } from './types.ts';
 const UNKNOWN_RUNNER = warning(
   'CLI454',
   COMMAND_SOURCE,
-  'the command used no known test runner, so its tests cannot be told apart from each other or from set-up code',
+  'the command used no known test runner, so its tests cannot be distinguished from each other or from set-up code',
   'the lock cannot notice that one test stops earlier than it did; to name the tests, use Jest, Vitest, node:test, Mocha, AVA, Playwright, pytest, unittest or JUnit',
 );
 

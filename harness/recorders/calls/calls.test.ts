@@ -260,7 +260,7 @@ test('a transaction that runs a callback is awaited, and a query that is left op
   expect((await run('check d.mmd --calls -- node test.js', 'yes')).stdout).toMatch(/"insert\(\)".* had not returned/u);
 });
 
-test('a check says when tests cannot be told apart, but not for a known runner or a project without tests', async () => {
+test('a check says when tests cannot be distinguished, but not for a known runner or a project without tests', async () => {
   const { 'test.js': body, ...source } = SHOP;
   const warningsOf = async (file: string, text: string) =>
     (await project({ ...source, [file]: text }).run(`check docs --calls -- node ${file}`)).stderr.match(/CLI\d+/gu);
