@@ -29,5 +29,6 @@ export async function readOutlines(root: string, files: Iterable<string>): Promi
 /** Loads a parser on first use, since only a drawing needs one. */
 async function readerOf(file: string): Promise<((text: string, file: string) => FileOutline | undefined) | undefined> {
   if (/\.[cm]?[jt]sx?$/.test(file)) return (await import('./javascript.ts')).outlineJavaScript;
-  return undefined;
+  if (file.endsWith('.py')) return (await import('./python.ts')).outlinePython;
+  return file.endsWith('.java') ? (await import('./java.ts')).outlineJava : undefined;
 }

@@ -5,9 +5,14 @@ import { expect, test } from '@jest/globals';
 import { datadriven } from '../../../testing/index.ts';
 import type { Block, FileOutline, FunctionOutline, SiteOutline } from '../../../traces/trace/index.ts';
 import { outlineOf, readOutlines } from './index.ts';
+import { outlineJava } from './java.ts';
 import { outlineJavaScript } from './javascript.ts';
+import { outlinePython } from './python.ts';
 
-const READERS: Record<string, (text: string, file: string) => FileOutline | undefined> = {};
+const READERS: Record<string, (text: string, file: string) => FileOutline | undefined> = {
+  py: outlinePython,
+  java: outlineJava,
+};
 
 function printBlock({ kind, id, operand, label, arms, isImplicit }: Block): string {
   if (kind === 'function') return `${label}()`;
