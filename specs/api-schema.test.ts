@@ -132,6 +132,28 @@ test('a deployment may go back to a ReplicaSet whose template a client restores'
   expect(played).toMatchObject({ broken: [] });
 });
 
+test('a controller may overwrite a status that a repeated patch leaves out', async () => {
+  const front = { do: 'request', resource: 'deployment', object: 'front' } as const;
+  const report = {
+    ...front,
+    verb: 'report',
+    resource: 'replicaset',
+    member: true,
+    reportedReplicas: 20,
+    via: 'json',
+  } as const;
+  const latencyMs = { 'controller-manager.reply': 5, 'controller-manager.watch': 19, 'kubelet.request': 9 };
+  const start = { ...PLAIN_START, nodes: 1, replyDelaysMs: [16, 7, 2, 14], watchDelaysMs: [14, 15, 2], latencyMs };
+  const steps: Step[] = [
+    { ...BARE, verb: 'create' },
+    { ...front, verb: 'create', resources: 'millis', replicas: 5, minReadySeconds: 2 },
+    { do: 'wait', ms: 1_000 },
+    report,
+    report,
+  ];
+  expect(await play(system, { name: 'test', start, steps })).toMatchObject({ broken: [] });
+});
+
 test.each<[object[], string]>([
   [[{ ...BARE, verb: 'scale' }], 'steps[0]: resource: expected one of replicaset, deployment'],
   [[{ ...BARE, verb: 'create', image: 'third' }], 'steps[0]: image: expected one of first, second, empty'],

@@ -21,7 +21,7 @@ export interface Executor {
 }
 
 export const DEFAULT_RUNS = 20;
-/** A simulated run is fast, and this many reach every condition of interest, and every operation in every state. */
+/** A simulated run is fast, and this many reach every condition of interest, and play each sweep of the API once. */
 const SIMULATED_RUNS = 800;
 
 /** How many scenarios a search generates, unless it ends early. */

@@ -99,10 +99,17 @@ export const changedFields = (resource: Resource, before: unknown, after: unknow
   );
 
 /** The reply has the values that were sent, and the others that only the client writes. */
-function wrongFields(step: RequestStep, reply: unknown, wanted: unknown): readonly (string | undefined)[] {
+function wrongFields(
+  step: RequestStep,
+  reply: unknown,
+  wanted: unknown,
+  before?: unknown,
+): readonly (string | undefined)[] {
   const { resource } = step;
+  // A patch omits a value that the object had already, so a component may have changed it since.
+  const carried = before === undefined ? fieldsOn(resource) : changedFields(resource, before, wanted);
   const isOwnedSet = resource === 'replicaset' && controllerOf(wanted) !== undefined;
-  const isSent = (name: FieldName): boolean => (step[name] ?? null) !== null;
+  const isSent = (name: FieldName): boolean => (step[name] ?? null) !== null && carried.includes(name);
   return fieldsOn(resource)
     .filter((name) => isSent(name) || !(FIELDS[name].isShared === true || isOwnedSet))
     .map((name) => fieldDifference(name, readField(reply, resource, name), readField(wanted, resource, name)));
@@ -192,7 +199,10 @@ function change(subject: Subject): Write {
       ...invalidValues(step),
       ...forbiddenChanges(step.resource, before, after),
     ],
-    check: (reply) => [...wrongFields(step, reply, after), wrongGeneration(step.resource, before, after, reply)],
+    check: (reply) => [
+      ...wrongFields(step, reply, after, before),
+      wrongGeneration(step.resource, before, after, reply),
+    ],
   };
 }
 
