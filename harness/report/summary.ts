@@ -1,5 +1,6 @@
 import { counted } from '../base/text/index.ts';
 import {
+  callCountOf,
   isUncovered,
   isUncheckedCall,
   neverSeen,
@@ -170,7 +171,7 @@ export const OUTCOME_VERB: Readonly<Record<Outcome, string>> = {
 export function instancesLine(spec: SpecVerdict): string {
   const counts = instanceCounts([spec]);
   const present = OUTCOMES.filter((outcome) => counts[outcome] > 0);
-  const total = counted(instanceTotal(spec), 'instance');
+  const total = counted(instanceTotal(spec), spec.isOfCalls === true ? 'run' : 'instance');
   if (present.every((outcome) => outcome === spec.outcome)) return total;
   return `${total} (${present.map((outcome) => `${counts[outcome]} ${OUTCOME_VERB[outcome]}`).join(', ')})`;
 }
@@ -194,6 +195,12 @@ export function arrowCounts(spec: SpecVerdict): readonly (readonly [string, numb
   ];
   return rows.filter(([, count], index) => index < 2 || count > 0);
 }
+
+/** The counts of a diagram, each with its word. For function calls, there is only the count of checked calls. */
+export const countTexts = (spec: SpecVerdict): readonly string[] =>
+  spec.isOfCalls === true
+    ? [callCountText(callCountOf(spec.arrows))]
+    : arrowCounts(spec).map(([word, count]) => `${word} ${count}`);
 
 const CHOICE_WORDS: Readonly<Record<Exclude<ChoiceCoverage['kind'], 'operand'>, string>> = {
   none: 'skipped',

@@ -4,6 +4,7 @@
  *
  * - `Class.method`: the project's code, in the file `src/Class.js`. `Class<Base.method` has a base class.
  * - `~variable.method`: a mock. `~Class#method`: a mock that imitates a class. `@library.method`: a library's function.
+ *   `?module.method`: a built-in one.
  * - `POST /path 201`: a served request. `> POST http://host/path 200`: a sent one. `sql SELECT …`: a query.
  * - `file/Class.method`: a class in `src/file.js`.
  *
@@ -35,7 +36,7 @@ export function unitsIn(text: string): SourceUnit[] {
   const units = new Map<string, SourceUnit>();
   const declarations = text
     .replace(/ (?:as|on) \S+\(.*/gu, '')
-    .matchAll(/(?<![~@\w/.<])(?:(\w+)\/)?([\w-]+)(?:<\w+)*\.(\w+)/gu);
+    .matchAll(/(?<![~@?\w/.<])(?:(\w+)\/)?([\w-]+)(?:<\w+)*\.(\w+)/gu);
   for (const [, stem, owner = '', name = ''] of declarations) {
     const { file = fileOf(stem ?? owner), owners = [], functions = [] } = units.get(stem ?? owner) ?? {};
     units.set(stem ?? owner, { file, owners: [...new Set([...owners, owner])], functions: [...functions, name] });
@@ -157,10 +158,11 @@ function describe(text: string): { readonly call: RecordedCall; readonly attribu
     };
   if (text.startsWith('sql '))
     return { call: { role: 'function', name: 'query', library: 'pg' }, attributes: { 'db.query.text': text.slice(4) } };
-  const [, sign, owner = '', separator, name] = /^([~@]?)(.*)([.#])([\w$]+)$/u.exec(text) ?? [];
+  const [, sign, owner = '', separator, name] = /^([~@?]?)(.*)([.#])([\w$]+)$/u.exec(text) ?? [];
   const owners = owner.replace(/.*\//u, '').split('<');
   if (sign === '')
     return { call: { role: 'function', name, owners, file: fileOf(owner.split(/[</]/u)[0] ?? ''), line: 1 } };
   const holder = separator === '#' ? { owners } : { receiver: owner.split('.') };
-  return { call: { role: 'function', name, ...holder, ...(sign === '~' ? { isMock: true } : { library: owner }) } };
+  const origin = { '~': { isMock: true }, '@': { library: owner } }[sign ?? ''];
+  return { call: { role: 'function', name, ...holder, ...origin } };
 }

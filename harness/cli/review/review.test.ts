@@ -115,13 +115,13 @@ test('review says why an answered arrow is still unchecked, and a gate repeats i
   const [diagram] = (JSON.parse(run('review --json').stdout) as Review).diagrams;
   expect(diagram!.calls).toEqual({ checked: 3, drawn: 4 });
   expect(diagram!.arrows.at(-1)!.callStatus).toBe('not-reached');
-  expect(run('check').stdout).toMatch(/\(3 of 4 calls checked\).* never seen 1 \(line 8\)/u);
+  expect(run('check').stdout).toMatch(/\(3 of 4 calls checked\)[^]*line 8 \(no test reaches it\)/u);
 });
 
-test('beside a count of calls, the other counts are said to be of arrows', () => {
+test('a check of function calls prints no other count than that of its calls', () => {
   const { run, append } = afterInit();
   append('flow.bindings.yaml', ANSWERS.replace(/.*not a call\n/u, ''));
-  expect(run('check').stdout).toMatch(/\(\d of \d calls checked\) .* arrows: drawn 4 · checked 3/u);
+  expect(run('check').stdout).toMatch(/\(\d of \d calls checked\) .* runs?$/mu);
 });
 
 test('after a change in the code, review warns and leaves the lock alone', () => {

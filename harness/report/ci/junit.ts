@@ -6,7 +6,7 @@ import { shortened } from '../long-text.ts';
 import { escapeText } from '../markup.ts';
 import { uncheckedLines } from '../call-statuses.ts';
 import {
-  arrowCounts,
+  countTexts,
   checkedCount,
   conformsInPart,
   coverageGate,
@@ -164,9 +164,9 @@ function bodyOf(spec: SpecVerdict, { violations, expected, alignment, codeSites 
     const named = arrows.map(({ file, line, text }) => `${file}:${line} ${shortened(text)}`);
     return firstOf(named, EXPECTED_MAX).join('\n          ');
   };
-  const told = violations.map(({ kind, text, event, expected: enabled }) =>
+  const told = violations.map(({ kind, isUnawaited, text, event, expected: enabled }) =>
     [
-      `${kind}: ${shortened(text)}`,
+      `${isUnawaited === true ? 'not awaited' : kind}: ${shortened(text)}`,
       ...(event === null
         ? []
         : [`event:    ${event.source}:${event.line} ${event.from} -> ${event.to}: ${shortened(event.label)}`]),
@@ -186,9 +186,7 @@ const alignmentText = ({ head, sentences }: AlignmentWords): string =>
 const noteOf = (spec: SpecVerdict): string =>
   [
     ...(conformsInPart(spec) ? [specHead(spec).word + checkedCount(spec)] : []),
-    arrowCounts(spec)
-      .map(([word, count]) => `${word} ${count}`)
-      .join(', '),
+    countTexts(spec).join(', '),
     ...[...uncheckedLines(spec), ...spec.remarks].map((remark) => shortened(remark)),
   ].join('\n');
 

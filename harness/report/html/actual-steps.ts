@@ -72,7 +72,8 @@ function markOf(
   { violations: [first] }: InstanceVerdict,
 ): Mark | null {
   // The event quoted by a "missing" violation only revealed the gap.
-  const isAtFault = violating && first !== undefined && first.kind !== 'missing';
+  const isBlamed = first?.isUnawaited === true ? arrow === first.arrow && event.kind !== 'reply' : violating;
+  const isAtFault = isBlamed && first !== undefined && first.kind !== 'missing';
   if (move !== undefined) return { tone: isAtFault ? 'bad' : 'warn', text: EDIT_WORDS[move.kind] };
   // Rows are in the order of sending, which hides that an earlier message had not arrived yet.
   const faultTime = first?.kind === 'out-of-order' && arrow === first.mustFollow ? first.event?.time : undefined;

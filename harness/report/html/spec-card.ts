@@ -7,7 +7,7 @@ import { drawSequence, type Mark, type RowStyle } from '../sequence/sequence-svg
 import {
   ARROW_GLYPH,
   ARROW_MEANING,
-  arrowCounts,
+  countTexts,
   arrowName,
   instanceNoun,
   instancesLine,
@@ -157,11 +157,7 @@ function instanceSection(spec: SpecVerdict, page: PageSpec): Markup {
 
 const facts = (spec: SpecVerdict): Markup =>
   html`<ul class="facts">
-    <li>
-      ${arrowCounts(spec)
-        .map(([word, count]) => `${word} ${count}`)
-        .join(' · ')}
-    </li>
+    <li>${countTexts(spec).join(' · ')}</li>
     <li>${spec.counts.taken} of ${spec.counts.events} events matched</li>
     <li>order: ${spec.order}</li>
     ${spec.key.length === 0 ? NOTHING : html`<li>instance key: ${spec.key.join(', ')}</li>`}

@@ -8,6 +8,7 @@ import {
   arrowCounts,
   arrowName,
   checkedCount,
+  countTexts,
   inDiagramOrder,
   instanceName,
   instancesLine,
@@ -111,12 +112,17 @@ export function headLine(spec: SpecVerdict, name: string, paint: Paint): string 
   const qualified = spec.outcome === 'conforms' && spec.reason !== undefined ? ` (${printable(spec.reason)})` : '';
   const { glyph, word, tone } = specHead(spec);
   const outcome = paint(tone, `${glyph} ${`${word}${checkedCount(spec)}${qualified}`.padEnd(12)}`);
+  return `${outcome} ${name}   ${instancesLine(spec)}   ${headCounts(spec)}`.trimEnd();
+}
+
+/** An outcome may already have the count of calls. The counts of arrows include replies. */
+function headCounts(spec: SpecVerdict): string {
+  const hasCount = checkedCount(spec) !== '';
+  if (spec.isOfCalls === true) return hasCount ? '' : countTexts(spec).join();
   const counts = arrowCounts(spec)
     .map(([word, count]) => `${word} ${count}${word === 'never seen' ? unseenLines(spec) : ''}`)
     .join(' · ');
-  // The outcome counts only calls, and these counts include replies.
-  const unit = checkedCount(spec) === '' ? '' : 'arrows: ';
-  return `${outcome} ${name}   ${instancesLine(spec)}   ${unit}${counts}`;
+  return `${hasCount ? 'arrows: ' : ''}${counts}`;
 }
 
 function unseenLines(spec: SpecVerdict): string {

@@ -63,8 +63,7 @@ export class RunFinder {
     const pending: Place[] = [{ call, root, owner: call.callee.owner, depth: 0, isInRun: false, isInFailure: false }];
     for (let place = pending.pop(); place !== undefined && found.length < runsMax; place = pending.pop()) {
       const runs = hasBody(place.call.node) && !this.#checkedCalls.has(place.call) ? this.#runsAt(place) : [];
-      const { isInFailure } = place;
-      for (const run of runs.filter(({ checked }) => !isInFailure || checked.instance?.violations[0] === undefined)) {
+      for (const run of place.isInFailure ? runs.flatMap(inFailure) : runs) {
         found.push(run);
         this.#cover(run);
       }
@@ -139,6 +138,18 @@ export class RunFinder {
       isDoubtful: !isOtherPath && (outer?.isDoubtful ?? (isInnerLayer || run.rule === 'job')),
     };
   }
+}
+
+/**
+ * A run inside a call that failed may have handled that error, as a callback that is given one does. So it may leave out
+ * calls. If it is an inner layer, it may also make them in another way.
+ */
+function inFailure(found: FoundRun): FoundRun[] {
+  const { checked } = found;
+  const { run, kind, instance } = checked;
+  if (instance?.violations[0] === undefined) return [found];
+  if (run.rule !== 'drawn entry' || run.entry.arrow?.parent !== undefined) return [];
+  return [kind === 'differs' ? found : { ...found, checked: { ...checked, kind: 'stops', instance: undefined } }];
 }
 
 /** The places of a call's children, the last one first. */

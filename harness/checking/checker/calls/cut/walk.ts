@@ -12,16 +12,28 @@ export type Start = Pick<Run, 'entry' | 'rule' | 'root'>;
 
 /** The run that begins at a call. */
 export function runOf(resolution: Resolution, start: Start, call: ResolvedCall): Run {
-  const walk = new Walk(resolution, start, call);
-  const pending = call.children.toReversed().map((inner) => ({ inner, frame: walk.firstFrame }));
+  const whole = walked(new Walk(resolution, start, call, new Set()));
+  const inner = innerCallsOf(whole);
+  const { first, calls, undrawn } = inner.size === 0 ? whole : walked(new Walk(resolution, start, call, inner));
+  const nodes = [...calls, ...undrawn.map(({ resolved }) => resolved)].map(({ node }) => node);
+  const failures = nodes.filter(hasFailed).sort((one, other) => endOf(one) - endOf(other));
+  return { ...start, first, calls, undrawn, failures, steps: stepsOf(resolution.contract, calls) };
+}
+
+function walked(walk: Walk): Walk {
+  const pending = walk.first.resolved.children.toReversed().map((inner) => ({ inner, frame: walk.firstFrame }));
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
     const frame = walk.visit(next.inner, next.frame);
     if (frame !== undefined) for (const inner of next.inner.children.toReversed()) pending.push({ inner, frame });
   }
-  const { first, calls, undrawn } = walk;
-  const nodes = [...calls, ...undrawn.map(({ resolved }) => resolved)].map(({ node }) => node);
-  const failures = nodes.filter(hasFailed).sort((one, other) => endOf(one) - endOf(other));
-  return { ...start, first, calls, undrawn, failures, steps: stepsOf(resolution.contract, calls) };
+  return walk;
+}
+
+/** A participant's call to itself stands for an arrow only if the arrow's sender does not make that call directly. */
+function innerCallsOf({ calls, wrapped }: Walk): Set<ResolvedCall> {
+  const isMadeDirectly = ({ sender, messages }: DrawnCall): boolean =>
+    calls.some((one) => !wrapped.has(one) && one.sender === sender && one.messages.join() === messages.join());
+  return new Set([...wrapped].filter(isMadeDirectly).map(({ resolved }) => resolved));
 }
 
 /** A call's sender, and the arrows of that sender which it fits. */
@@ -35,6 +47,9 @@ class Walk {
   readonly firstFrame: Frame;
   readonly calls: DrawnCall[];
   readonly undrawn: UndrawnCall[] = [];
+  /** The drawn calls that were reached through an undrawn function of their own participant. */
+  readonly wrapped = new Set<DrawnCall>();
+  readonly #ignored: ReadonlySet<ResolvedCall>;
   readonly #resolution: Resolution;
   readonly #start: Start;
   /** By participant: the latest drawn call to it. */
@@ -42,7 +57,7 @@ class Walk {
   /** The calls to a library or mock that may still be running a callback, whose calls are recorded beside them. */
   #runningCallbacks: DrawnCall[] = [];
 
-  constructor(resolution: Resolution, start: Start, resolved: ResolvedCall) {
+  constructor(resolution: Resolution, start: Start, resolved: ResolvedCall, ignored: ReadonlySet<ResolvedCall>) {
     const { arrow, lifeline } = start.entry;
     const { node, callee } = resolved;
     const matches = resolved.matches.filter((match) => match.arrow === arrow);
@@ -61,13 +76,14 @@ class Walk {
     };
     this.#resolution = resolution;
     this.#start = start;
+    this.#ignored = ignored;
   }
 
   /** Adds a call, and returns the frame of the calls inside it. There is none if they are not part of the run. */
   visit(call: ResolvedCall, frame: Frame): Frame | undefined {
     const senders = sendersOf(this.#resolution, call, frame);
     const repeated = senders.at(-1)?.open.find((open) => isSameFunction(open, call));
-    const sent = this.#sent(call, frame, senders, repeated);
+    const sent = this.#ignored.has(call) ? undefined : this.#sent(call, frame, senders, repeated);
     if (sent !== undefined) return this.#addDrawn(call, frame, sent, repeated !== undefined);
     this.undrawn.push({
       resolved: call,
@@ -113,6 +129,7 @@ class Walk {
       separate: this.#separationOf(node, sent, isRecursion),
     };
     this.calls.push(call);
+    if (isWrapped(resolved, frame)) this.wrapped.add(call);
     if (node.call.ranCallback === true) this.#runningCallbacks.push(call);
     if (call.separate === 'recursion') return undefined;
     const open = [...sender.open, call];

@@ -120,7 +120,7 @@ export class OrderChecker {
         loosened(demands, () => true),
       ),
       isUsual: ({ call, isEnd }, message) =>
-        !isEnd && isAmbiguous(call) && this.#evidence.has('site', message, ...siteOf(call)),
+        !isEnd && (isAmbiguous(call) ? this.#evidence.has('site', message, ...siteOf(call)) : !call.isOptional),
     };
   }
 

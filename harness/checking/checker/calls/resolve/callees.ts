@@ -36,6 +36,13 @@ export function calleeKeyOf({ call, start }: CallNode): string {
   );
 }
 
+/** A mock that is called by the bare name of a function in its caller's file replaces that function. */
+function withOwnModule(call: RecordedCall, participants: Participants): RecordedCall {
+  const { isMock, module, receiver = [], callerFile, name = '' } = call;
+  const isBare = isMock === true && module === undefined && receiver.length === 0;
+  return isBare && participants.declares(callerFile, name) ? { ...call, module: callerFile } : call;
+}
+
 /** Nothing stands for the `senders`, which receive no call: a variable called `client` is not the drawn Client. */
 export function calleeOf(
   { call, start }: CallNode,
@@ -45,7 +52,8 @@ export function calleeOf(
   const { name = '', file, line, owners = [], written = '', registration = '' } = call;
   const owner = participants.ownerOf(call);
   const peers = start.event.span?.receiver.aliases ?? [];
-  const standsFor = owner === undefined ? participants.standsFor(call, peers).filter((one) => !senders.has(one)) : [];
+  const placed = withOwnModule(call, participants);
+  const standsFor = owner === undefined ? participants.standsFor(placed, peers).filter((one) => !senders.has(one)) : [];
   const declares = (lifeline: number): boolean =>
     participants.unitsOf(lifeline).some(({ functions }) => functions.includes(name));
   return {

@@ -56,6 +56,11 @@ export class Participants {
     );
   }
 
+  /** Whether the file is a participant's, and declares the function. */
+  declares(file: string | undefined, name: string): boolean {
+    return this.#found.some(({ units }) => units.some((unit) => unit.file === file && unit.functions.includes(name)));
+  }
+
   isFound(lifeline: number | null): boolean {
     return this.unitsOf(lifeline).length > 0;
   }

@@ -32,11 +32,15 @@ function isOtherParticipant({ arrow, callee, participants }: Pair): boolean {
 /** A mock may be held in a variable of any name. A self-arrow may name a helper in any file, unless the participant has one. */
 function mayBeOwnCode({ arrow, callee: { call, isInSubclass }, participants }: Pair): boolean {
   const { from, to } = arrow.message;
-  const isUnknown = call.isMock === true || (call.file ?? call.library) === undefined;
+  const isUnknown = call.isMock === true || !isOtherCode(call);
   if (from !== to) return isUnknown;
   const isCalledByIt = participants.unitsOf(to).some(({ file }) => file === (call.callerFile ?? file));
   return !arrow.isDeclared || isInSubclass || (isUnknown && isCalledByIt);
 }
+
+/** The project's own functions have a file. One without it that is called on an object, as `json.dump` is, is built in. */
+const isOtherCode = ({ file, library, module, receiver = [], owners = [] }: Callee['call']): boolean =>
+  (file ?? library) !== undefined || (module === undefined && receiver.length > 0 && owners.length === 0);
 
 /** Whether the name before the drawn function is the call's variable, class, file or library. */
 export const hasQualifier = ({ arrow: { qualifier }, callee }: Pair): boolean =>

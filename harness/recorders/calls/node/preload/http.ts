@@ -4,7 +4,7 @@ import { errorMonitor } from 'node:events';
 import type { ClientRequest, IncomingMessage, ServerResponse } from 'node:http';
 import { createRequire } from 'node:module';
 import { Server } from 'node:net';
-import { currentCall, endCall, openCall, within, type Call } from './calls.ts';
+import { currentCall, enclosingCalls, endCall, openCall, within, type Call } from './calls.ts';
 import { followSharedTest } from './tests.ts';
 import { errorName } from './values.ts';
 import { wrap } from './wrap.ts';
@@ -63,7 +63,7 @@ export function serve(request: IncomingMessage, response: ServerResponse, handle
     http: { role: 'server', method: request.method ?? 'GET', url: request.url ?? '/' },
   });
   // Body parsers go on in the request's events, which would otherwise have the context of the connection.
-  wrap(request, 'emit', (emit, self, args) => within(call, () => emit.apply(self, args)));
+  wrap(request, 'emit', (emit, self, args) => within(innermostIn(call), () => emit.apply(self, args)));
   wrap(response, 'end', (end, self, args) => {
     answer(call, response.statusCode);
     flush();
@@ -73,6 +73,12 @@ export function serve(request: IncomingMessage, response: ServerResponse, handle
     answer(call, response.headersSent ? response.statusCode : undefined);
   });
   return within(call, handle);
+}
+
+/** An injected request has no connection. Its events keep the context of their reader, as they do if it is not recorded. */
+function innermostIn(request: Call | undefined): Call | undefined {
+  const current = currentCall();
+  return enclosingCalls(current).some((call) => call === request) ? current : request;
 }
 
 /** Whether a handler in the style of `fetch` has been given a request that is not being recorded yet. */
