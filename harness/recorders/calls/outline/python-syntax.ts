@@ -14,7 +14,7 @@ const BOOLEAN_OPERATORS = new Set(['and', 'or']);
 
 /** The parser recovers from errors, and leaves a node of the type `ERROR` for each. */
 export function parsePython(text: string): Node {
-  const cursor = parser.parse(text).cursor();
+  const cursor = parser.parse(repaired(text)).cursor();
   const read = (): Node => {
     const { name: type, from, to } = cursor;
     const children: Node[] = [];
@@ -27,6 +27,10 @@ export function parsePython(text: string): Node {
   };
   return read();
 }
+
+/** Replaces what the parser lacks with text of the same length: a bare `yield`, and `1.`. */
+const repaired = (text: string): string =>
+  text.replace(/\byield(?= *[\n)#;])/g, 'None ').replace(/(?<=[^\w.]\d{1,20})\.(?![\w.])/g, '0');
 
 export const childOf = (node: Node | undefined, type: string): Node | undefined =>
   node?.children.find((child) => child.type === type);
