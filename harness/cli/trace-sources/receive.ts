@@ -16,6 +16,7 @@ import { interruptible, type Interruption } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
 import { keepRecording } from './kept-recording.ts';
+import { withProgress } from '../streaming/progress-line.ts';
 import { callsDiagnostics, openCalls } from './command-calls.ts';
 import { captureEnvironment, captureProblems, joinedDocuments, openCapture } from './command-capture.ts';
 import { commandEnvironment } from './command-environment.ts';
@@ -164,7 +165,8 @@ async function record(
 async function addRecorded(recording: Recording, context: OpenContext): Promise<readonly Diagnostic[]> {
   const captured = await addExchanges(recording, context);
   if (recording.calls === undefined) return captured;
-  const summary = await recording.calls.finish((document) => recording.write(document));
+  const { finish } = recording.calls;
+  const summary = await withProgress(context.io, (show) => finish((document) => recording.write(document), show));
   const hasSpans = recording.spanCount > 0;
   recording.spanCount += summary.callCount;
   const isIdle = ({ code }: Diagnostic): boolean => code === 'CLI440' && summary.callCount > 0;

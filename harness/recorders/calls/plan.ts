@@ -7,15 +7,17 @@ import { historyOf } from './history.ts';
 import type { RecordingPlan } from './protocol.ts';
 import { FILES_MAX, languageOf, wordsOfFile, type ProjectSource } from './source.ts';
 
-/** What to record: the calls that these diagrams draw, or all calls between files and classes, and these functions. */
+/** What to record: the calls that these diagrams draw, or all calls, for a drawing. */
 export type CallsRequest =
   /** `isForBinding`: record broadly, since any function may turn out to be the one that a label means. */
   | { readonly contracts: readonly Contract[]; readonly isForBinding?: boolean; readonly delay?: CallDelay }
-  /** `hasAll`: also the calls within a file or class. */
-  | { readonly functions: readonly string[]; readonly hasAll?: boolean | undefined };
+  /** The calls of `functions` are recorded however often they repeat. */
+  | { readonly functions: readonly string[] };
 
 /** Enough to show that a call repeats, and few enough that a computation keeps its speed. */
 const REPEATS_MAX = 20;
+/** A drawing also needs the paths that only a later iteration takes. */
+const DRAWING = { isForDrawing: true, repeatsMax: 50 };
 
 /** The parts of the plan that depend on the request, and what the checker must know about them. */
 export function planCalls(
@@ -29,7 +31,7 @@ export function planCalls(
       : {
           units: source,
           drawn: [],
-          declared: request.hasAll === true ? source.flatMap((unit) => unit.functions) : request.functions,
+          declared: request.functions,
           objects: [],
           holders: [],
           entries: undefined,
@@ -51,9 +53,9 @@ export function planCalls(
     : [];
   // Until some diagram of a gate has a path, its participants may match no code that runs.
   const isUnmapped = ({ lock }: Contract): boolean => lock?.entry?.paths.length === 0;
-  const isBroad = 'contracts' in request && (request.isForBinding === true || request.contracts.every(isUnmapped));
+  const isBroad = 'functions' in request || request.isForBinding === true || request.contracts.every(isUnmapped);
   // If every arrow is named, a broad recording would add nothing to choose from.
-  const isOpen = isBroad && entries === undefined;
+  const isOpen = 'contracts' in request && isBroad && entries === undefined;
   const recorded = isOpen ? broadly(source, units) : units;
   const mentions = mentionsIn(root, drawn, holders, callers);
   const facts = { units: recorded, functions, absent, gaps, classes, mentions, ...(isBroad && { isBroad }) };
@@ -67,6 +69,7 @@ export function planCalls(
       entries &&
       [...functions, ''].filter((name) => entries.some((one) => foldIdentifier(one) === foldIdentifier(name))),
     ...(isOpen && { repeatsMax: REPEATS_MAX, participants: units.map(({ file }) => file) }),
+    ...('functions' in request && DRAWING),
   };
 }
 

@@ -77,6 +77,11 @@ export class Pruning {
     this.#neededRoots.add(id);
   }
 
+  /** Drops these outermost calls, with everything inside them. */
+  dropTrees(roots: Iterable<number>): void {
+    for (const root of roots) this.#neededRoots.delete(root);
+  }
+
   isKept({ id, root = id, code, error, statement }: CallRecord): boolean {
     if (!this.#neededRoots.has(root)) return false;
     const isLeaf = !this.#parents.has(id) && error === undefined && statement === undefined;

@@ -27,6 +27,8 @@ export interface RecordIndex {
   readonly unfollowed: Map<number, GapRecord[]>;
   /** The outermost calls of set-up code. They and the calls inside them are no runs. */
   readonly setupRoots: Set<number>;
+  /** The number of calls in the tree of each outermost call. */
+  readonly sizes: Map<number, number>;
   readonly pruning: Pruning;
   /** `fuzz --calls` finds a missing `await` by delaying that call, so that its finding can be replayed. */
   readonly isSearch: boolean;
@@ -45,6 +47,7 @@ export async function indexRecords(file: string, plan: RecordingPlan): Promise<R
     awaits: new Map(),
     unfollowed: new Map(),
     setupRoots: new Set(),
+    sizes: new Map(),
     pruning: new Pruning(plan),
     isSearch: plan.delay !== undefined,
   };
@@ -61,9 +64,14 @@ function addRecord(index: RecordIndex, record: CallsRecord, { functions }: Recor
     const [written, registration] = [record.written, record.registration].map((text) => maskWritten(text, functions));
     index.codes.set(record.id, { ...record, written, registration });
     index.pruning.addCode(record);
-  } else if (record.parent === undefined && index.tests.get(record.test ?? -1)?.isSetup === true)
-    index.setupRoots.add(record.id);
-  else index.pruning.addCall(record);
+  } else addCall(index, record);
+}
+
+function addCall({ tests, setupRoots, sizes, pruning }: RecordIndex, call: CallRecord): void {
+  const { id, root = id, parent, test = -1 } = call;
+  sizes.set(root, (sizes.get(root) ?? 0) + 1);
+  if (parent === undefined && tests.get(test)?.isSetup === true) setupRoots.add(id);
+  else pruning.addCall(call);
 }
 
 function addGap({ gaps, unfollowed, pruning }: RecordIndex, gap: GapRecord): void {

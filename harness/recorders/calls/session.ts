@@ -1,5 +1,5 @@
 /** One recording of calls: prepares the command's environment, and afterwards reads what its processes wrote. */
-import { mkdtemp, readdir, realpath, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, realpath, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
@@ -11,7 +11,8 @@ import { createSpanCopier } from './own-spans.ts';
 import { planCalls, type CallsRequest } from './plan.ts';
 import { PLAN_VARIABLE, TEST_PATTERN, type Recorder, type RecordingPlan } from './protocol.ts';
 import { pythonRecorder } from './python/index.ts';
-import { indexRecords, spansOf } from './record-file.ts';
+import { indexRecords, spansOf, type RecordIndex } from './record-file.ts';
+import { RepeatedTrees } from './repeated-trees.ts';
 import { languageOf, readSource, sourceFiles } from './source.ts';
 
 /** Options of `startCalls`. */
@@ -35,7 +36,10 @@ export interface CallsSession {
   /** Takes a batch from the OTLP receiver. Returns true if it only carries calls, and so is no part of the trace. */
   readonly claim: (spans: readonly Span[]) => boolean;
   /** Passes the recording to `write` as OTLP/JSON documents. Call it after the command has ended. */
-  readonly finish: (write: (document: unknown) => Promise<void>) => Promise<CallsSummary>;
+  readonly finish: (
+    write: (document: unknown) => Promise<void>,
+    onProgress?: (text: string) => void,
+  ) => Promise<CallsSummary>;
   readonly dispose: () => Promise<void>;
 }
 
@@ -51,6 +55,8 @@ export interface CallsSummary {
 const RECORDERS: Readonly<Record<string, Recorder>> = { node: nodeRecorder, python: pythonRecorder };
 const CALLS_MAX = 100_000;
 const DOCUMENT_SPANS_MAX = 1_000;
+/** A recording for a drawing keeps every test up to this size, which is about 30,000 calls. */
+const WHOLE_BYTES_MAX = 4 * 1024 * 1024;
 const CANNOT_DELAY: Diagnostic = {
   ...{ code: 'CLI451', severity: 'error', file: '<command>', line: 1, column: 1 },
   message: 'fuzz --calls does not support Java or other languages; it delays calls only in Node.js and Python',
@@ -95,10 +101,10 @@ export async function startCalls({
       if (!isClaimed) copier.add(spans);
       return isClaimed;
     },
-    finish: async (write) => {
+    finish: async (write, onProgress) => {
       await java?.finish();
       await copier.finish();
-      return readRecording(plan, facts, write);
+      return readRecording(plan, facts, write, onProgress);
     },
     dispose,
   };
@@ -108,6 +114,7 @@ async function readRecording(
   plan: RecordingPlan,
   planned: CallsFacts,
   write: (document: unknown) => Promise<void>,
+  onProgress: ((text: string) => void) | undefined,
 ): Promise<CallsSummary> {
   const { folder } = plan;
   const files = (await readdir(folder)).filter((name) => name.endsWith('.ndjson')).sort();
@@ -116,16 +123,22 @@ async function readRecording(
   let callCount = 0;
   let testCount = 0;
   const batch: Span[] = [];
+  const repeated = (await isLargeDrawing(plan, files)) ? new RepeatedTrees() : undefined;
   for (const [number, name] of files.entries()) {
+    const showProgress = (): void =>
+      onProgress?.(
+        `reading the calls of process ${number + 1} of ${files.length}: ${callCount.toLocaleString('en-US')} calls`,
+      );
+    showProgress();
     const index = await indexRecords(join(folder, name), plan);
+    index.pruning.dropTrees((await repeated?.find(join(folder, name), index)) ?? []);
     testCount += index.tests.size;
     if (index.process !== undefined) languages.add(index.process.language);
-    for (const { file } of [...index.codes.values(), ...index.gaps])
-      if (file !== undefined) executed.add(languageOf(file));
-    for (const { reason, file, root } of index.gaps)
-      if (root === undefined) gaps.set(`${reason} ${file}`, { reason, ...(file !== undefined && { file }) });
+    for (const file of filesOf(index)) executed.add(languageOf(file));
+    for (const gap of wholeGaps(index)) gaps.set(`${gap.reason} ${gap.file}`, gap);
     for await (const spans of spansOf(join(folder, name), number, index)) {
       callCount += spans.length;
+      showProgress();
       if (batch.push(...spans) >= DOCUMENT_SPANS_MAX) await write(encodeOtlpJson(batch.splice(0)));
     }
   }
@@ -135,6 +148,21 @@ async function readRecording(
   const facts = { ...planned, units, gaps: [...gaps.values()] };
   if (callCount > 0) await write(callsDocument(facts));
   return { callCount, languages, facts, hasUnnamedTests: testCount === 0 && hasTestFiles(plan) };
+}
+
+const filesOf = ({ codes, gaps }: RecordIndex): string[] =>
+  [...codes.values(), ...gaps].flatMap(({ file }) => file ?? []);
+
+/** The gaps that concern a file or a process, and not one outermost call. */
+const wholeGaps = ({ gaps }: RecordIndex): CallsFacts['gaps'] =>
+  gaps
+    .filter(({ root }) => root === undefined)
+    .map(({ reason, file }) => ({ reason, ...(file !== undefined && { file }) }));
+
+async function isLargeDrawing({ folder, isForDrawing }: RecordingPlan, files: readonly string[]): Promise<boolean> {
+  if (isForDrawing !== true) return false;
+  const sizes = await Promise.all(files.map(async (name) => (await stat(join(folder, name))).size));
+  return sizes.reduce((sum, size) => sum + size, 0) > WHOLE_BYTES_MAX;
 }
 
 function hasTestFiles({ root, testPattern }: RecordingPlan): boolean {

@@ -40,7 +40,11 @@ export async function writeSettings(folder: string, plan: RecordingPlan, classes
     roles: [...classes].map(([name, { role }]) => [name, role]),
     functions: plan.functions.map((name) => [name, '']),
     objects: plan.objects.map((name) => [name, '']),
-    limits: Object.entries({ callsMax: String(plan.callsMax), repeatsMax: String(plan.repeatsMax ?? 0) }),
+    limits: Object.entries({
+      callsMax: String(plan.callsMax),
+      repeatsMax: String(plan.repeatsMax ?? 0),
+      isForDrawing: String(plan.isForDrawing === true),
+    }),
     export: Object.entries(EXPORT),
     instrumentation: Object.entries(INSTRUMENTATION),
   };

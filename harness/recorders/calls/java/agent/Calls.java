@@ -12,6 +12,7 @@ public final class Calls {
   public static volatile Set<String> drawn;
   /** For a broad recording, its limit of undrawn repeats in each trace. Otherwise 0, and the limit is for each stretch. */
   public static volatile int repeatsMax;
+  public static volatile boolean isForDrawing;
   private static final int STRETCH_REPEATS_MAX = 20;
   /** Stands for the time between two events that a diagram may draw. */
   private static volatile Object stretch = new Object();
@@ -90,7 +91,7 @@ public final class Calls {
     Frame caller = frame.caller;
     // A spy runs the method from Mockito's handler.
     if (caller != null && caller.code.role == Code.Role.LIBRARY && caller.name == null) caller = caller.caller;
-    boolean isInternal = caller != null && code.owner.equals(caller.participant) && isInsideCall();
+    boolean isInternal = !isForDrawing && caller != null && code.owner.equals(caller.participant) && isInsideCall();
     boolean isWanted = code.isDrawn || (code.isWanted && !isInternal);
     boolean isCallee = leadsTo(caller, code.name) && (caller.body == null || caller.body == code);
     Frame call = isCallee ? caller : frame;
@@ -128,7 +129,7 @@ public final class Calls {
       return false;
     }
     frame.name = name;
-    frame.isSpare = !frame.isDrawn() && hasRepeatedEnough(frame.code, isOutermost);
+    frame.isSpare = !frame.isDrawn() && ((isForDrawing && frame.isInSpareCall()) || hasRepeatedEnough(frame.code, isOutermost));
     if (frame.isSpare) return true;
     if (isOutermost) endStretch();
     count++;

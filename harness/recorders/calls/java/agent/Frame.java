@@ -74,9 +74,18 @@ public final class Frame {
   }
 
   private void startSpareCaller() {
+    if (isInSpareCall()) enclosingCall().start();
+  }
+
+  boolean isInSpareCall() {
+    Frame frame = enclosingCall();
+    return frame != null && frame.isSpare;
+  }
+
+  private Frame enclosingCall() {
     Frame frame = caller;
     while (frame != null && frame.span == null && !frame.isSpare) frame = frame.caller;
-    if (frame != null && frame.isSpare) frame.start();
+    return frame;
   }
 
   private void set(String key, String value) {

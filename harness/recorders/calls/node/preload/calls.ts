@@ -46,6 +46,8 @@ export interface Call {
   lastSeen: number | undefined;
   /** For an outermost call, the number of calls below it. */
   descendants: number;
+  /** For a drawing: the names and body IDs of the calls that it made too often. */
+  cut?: Set<string | undefined>;
 }
 
 /** The work that is running was handed off by this call, at this time. */
@@ -109,9 +111,9 @@ export function openCall(parent: Call | undefined, details: CallDetails): Call |
   const root = parent?.root ?? parent;
   const test = parent === undefined ? currentTestId() : parent.test;
   const code = details.site ?? details.body;
+  if (plan.isForDrawing === true && isInSkippedCode(parent)) return undefined;
   if (code === undefined || isDrawn(details)) noteDrawnCall(root, parent);
-  else if (running.skipped > (parent?.skipped ?? 0)) return undefined;
-  else if (isRepeatedTooOften(code, root, test) || isUtility(details, root)) return undefined;
+  else if (isInSkippedCode(parent) || isCut(code, details, parent, test)) return undefined;
   if (root !== undefined && ++root.descendants > plan.callsMax) {
     if (root.descendants === plan.callsMax + 1)
       write({
@@ -139,6 +141,36 @@ export function openCall(parent: Call | undefined, details: CallDetails): Call |
   openCalls.add(call);
   return call;
 }
+
+const isInSkippedCode = (parent: Call | undefined): boolean => running.skipped > (parent?.skipped ?? 0);
+
+/** Counts a call of undrawn code, and says whether to leave it out. */
+function isCut(
+  code: FunctionInfo | SiteInfo,
+  details: CallDetails,
+  parent: Call | undefined,
+  test: number | undefined,
+): boolean {
+  const root = parent?.root ?? parent;
+  if (plan.isForDrawing !== true) return isRepeatedTooOften(code, root, test) || isUtility(details, root);
+  // A body would otherwise be recorded after its call site was left out.
+  if (code === details.body && parent?.cut?.has(details.bodyId) === true) return true;
+  if (!isRepeatedTooOften(code, root, test)) return false;
+  if (parent !== undefined) reportCut(parent, code.name, details.bodyId);
+  return true;
+}
+
+function reportCut(parent: Call, name: string, bodyId: string | undefined): void {
+  const cut = (parent.cut ??= new Set());
+  if (!cut.has(name)) write({ kind: 'gap', call: parent.id, name, reason: `${name} was called too often to record` });
+  cut.add(name).add(bodyId);
+}
+
+/** Stands for an asynchronous call that is left out. It is never written, and all code inside it counts as skipped. */
+export const skippedCall = (parent: Call | undefined): Call => ({
+  ...{ id: 0, parent, root: parent?.root ?? parent, test: parent?.test ?? currentTestId(), details: {}, skipped: -1 },
+  ...{ handedOff: undefined, start: 0, lastSeen: undefined, descendants: 0 },
+});
 
 export function endCall(call: Call, error?: string): void {
   if (!openCalls.delete(call)) return;

@@ -2,7 +2,7 @@
 import { types } from 'node:util';
 import type { FunctionInfo } from '../rewritten.ts';
 import { enterCallback, expectCallback, expectsCallbacks } from './callbacks.ts';
-import { currentCall, enclosingCalls, endCall, isOpen, openCall, swapHandOff, switchTo } from './calls.ts';
+import { currentCall, enclosingCalls, endCall, isOpen, openCall, skippedCall, swapHandOff, switchTo } from './calls.ts';
 import type { Call, HandOff } from './calls.ts';
 import { awaitQuery } from './lazy.ts';
 import { askerOf, runsForCreator } from './owners.ts';
@@ -43,9 +43,12 @@ export function enter(probe: Probe<FunctionInfo>, self: unknown, outer: Frame | 
   const handOff = hasWaited && !isReply && creator !== undefined ? { call: creator, time } : undefined;
   const call = isPart ? undefined : openCall(parent, { body: info, bodyId: id, classes: classesOf(self) });
   if (call !== undefined && info.parameter === 'callback') expectCallback(call, argument);
-  const owner = call ?? parent;
+  const isSync = info.promise === undefined && info.isGenerator !== true;
+  const hidesCalls = call === undefined && !isPart && plan.isForDrawing === true;
+  const owner =
+    call ?? (hidesCalls && (!isSync || parent !== current || handOff !== undefined) ? skippedCall(parent) : parent);
   if (owner !== current || handOff !== undefined) return new Frame(owner, { call, promise, handOff });
-  const isSkipped = !isPart && isFullyNamed && info.promise === undefined && info.isGenerator !== true;
+  const isSkipped = !isPart && (isFullyNamed || hidesCalls) && isSync;
   const frame = new Frame(owner, undefined, Number(isSkipped));
   if (outer === undefined || (creator === current && !expectsCallbacks(creator))) probe.miss(frame);
   return frame.start();

@@ -80,7 +80,7 @@ function describeSite(
   if (!isNamed && (isNew || !isParticipant)) return undefined;
   const mayTakeSql = QUERY_FUNCTION.test(name) || startsWithSql(node);
   const isOwn = target.type === 'Identifier' && unit.ownFunctions.has(name) && !isParameter(path, name);
-  const isDistinct = plan.repeatsMax !== undefined && hasNameLiteral(node);
+  const isDistinct = plan.isForDrawing === true || (plan.repeatsMax !== undefined && hasNameLiteral(node));
   if (isOwn && !isNamed && !mayTakeSql && !isDistinct) return undefined;
   const isImported = origin?.library !== undefined || plan.files.includes(origin?.module ?? '');
   return {

@@ -77,3 +77,21 @@ def test_a_broad_recording_gives_up_on_a_utility(project, calls, participants, c
     )
     recording = project.record(files="text", functions="table", repeats_max=20, participants=participants)
     assert recording.tree.count("pad") == count
+
+
+def test_a_drawing_has_the_site_of_each_call_and_nothing_inside_a_repeated_call_that_it_cuts(project):
+    project.write(
+        app="""
+        import stock
+        def order(): reserve_all()
+        def reserve_all():
+            for n in range(3000): stock.reserve(n)
+        """,
+        stock="import mail\ndef reserve(n):\n    if n in (1, 3, 2999): mail.warn()",
+        mail="def warn(): pass",
+        test_app="import app\napp.order()",
+    )
+    recording = project.record(files="app stock mail", repeats_max=2, isForDrawing=True)
+    assert recording.tree == "order(reserve_all(reserve reserve(warn)))"
+    assert [call.get("callerLine") for call in recording.calls] == [None, 2, 4, 4, 3]
+    assert recording.unfollowed == ["reserve_all reserve"]

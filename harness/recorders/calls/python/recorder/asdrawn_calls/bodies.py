@@ -7,12 +7,12 @@ from collections.abc import Callable
 from types import FrameType, TracebackType
 from typing import Any
 
-from .calls import Call, Code, current, enclosing_call, has_repeated_enough, has_room, turn_off_if_hot
+from .calls import Call, Code, current, enclosing_call, has_repeated_enough, has_room, skipped_call, turn_off_if_hot
 from .handoffs import awaited_functions, fulfil
 from .identity_cache import IdentityCache
-from .links import USES_PER_CHECK, Link
+from .links import USES_PER_CHECK, Link, stretch
 from .patching import COROUTINE_FLAG, hide_frame
-from .plan import DELAY, FUNCTIONS, REPEATS_MAX
+from .plan import DELAY, FUNCTIONS, IS_FOR_DRAWING, REPEATS_MAX
 
 CONSTRUCTORS = ("__init__", "__post_init__")
 
@@ -77,8 +77,10 @@ class Body(Link):
                 self.is_constructor and parent.instance == id(subject)
             ):
                 return SKIPPED
+        if IS_FOR_DRAWING and _is_cut(code, parent):
+            return skipped_call(code, parent)
         is_outside_runs = parent is not None and not (parent.is_in_run or code.is_entry)
-        is_spare = is_outside_runs or has_repeated_enough(code, parent)
+        is_spare = is_outside_runs or (not IS_FOR_DRAWING and has_repeated_enough(code, parent))
         # A drawn call needs its sender as its parent.
         if is_spare and not (parent and self.callees):
             self.strip = self.strip or bool(parent and code.usage and code.usage.is_utility)
@@ -92,6 +94,18 @@ class Body(Link):
         if self.is_constructor:
             call.instance = id(subject)
         return call
+
+
+def _is_cut(code: Code, parent: Call | None) -> bool:
+    """Whether a drawing leaves a body out: after its call site, for its own repeats, or inside a hot function."""
+    if parent is not None and code.name in parent.cut:
+        return True
+    return has_repeated_enough(code, parent) or (bool(stretch.turned_off) and _is_in_hot_function(sys._getframe(3)))
+
+
+def _is_in_hot_function(caller: FrameType | None) -> bool:
+    """Whether the caller's recording is turned off, so that this call would seem to come from the call around it."""
+    return caller is not None and any(isinstance(one, Body) and one.strip for one in caller.f_code.co_consts)
 
 
 def _is_helper(code: Code, caller: Code) -> bool:

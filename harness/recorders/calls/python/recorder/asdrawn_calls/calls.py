@@ -10,7 +10,7 @@ from .current_test import Test, current_test
 from .handoffs import awaited_functions, fulfil, handoff, report_unfollowed
 from .links import Link, stretch
 from .output import LINES_MAX, next_id, output, to_json
-from .plan import CALLS_MAX, ENTRIES, FUNCTIONS, REPEATS_MAX
+from .plan import CALLS_MAX, ENTRIES, FUNCTIONS, IS_FOR_DRAWING, REPEATS_MAX
 from .utilities import usage_of
 from .written import names_in
 
@@ -79,6 +79,8 @@ class Call:
     unsent_end = 0
     # The statement that this call prepares, and does not run.
     prepares: str | None = None
+    # For a drawing: the names of the calls that it made too often.
+    cut: frozenset[str] = frozenset()
 
     def __init__(self, code: Code, parent: Call | None, is_spare: bool = False) -> None:
         self.id = next_id()
@@ -98,7 +100,7 @@ class Call:
                 parent.keep()
             if (work := handoff.get()).call is parent:
                 self.handed_off = work.time
-        if (code.is_drawn and not is_spare) or parent is None:
+        if not is_spare and (code.is_drawn or parent is None):
             stretch.end()
             if awaited_functions and code.is_drawn:
                 fulfil(code.name, parent)
@@ -139,7 +141,7 @@ class Call:
     def end(self, error: BaseException | None = None) -> None:
         self.has_ended = True
         self.frame = None
-        if (self.code.is_drawn and not self.is_spare) or self.parent is None:
+        if not self.is_spare and (self.code.is_drawn or self.parent is None):
             stretch.end()
         fields = f',"end":{output.now()}'
         if error is not None and _is_failure(error):
@@ -208,10 +210,20 @@ def has_repeated_enough(code: Code, parent: Call | None) -> bool:
     code.repeats = code.repeats + 1 if code.scope == scope else 1
     code.scope = scope
     if code.repeats > (REPEATS_MAX or _UNDRAWN_REPEATS_MAX):
+        if IS_FOR_DRAWING and parent and code.name not in parent.cut:
+            parent.cut |= {code.name}
+            output.write(kind="gap", call=parent.id, name=code.name, reason=f"{code.name} was called too often to record")
         return True
     if code.usage and parent:
         code.usage.count(parent.root.id)
     return False
+
+
+def skipped_call(code: Code, parent: Call | None) -> Call:
+    """Returns a call that is never written, and below which nothing is recorded."""
+    call = Call(code, parent, is_spare=True)
+    call.is_spare = call.is_full = True
+    return call
 
 
 def turn_off_if_hot(link: Link, is_needed: bool) -> None:

@@ -20,6 +20,7 @@ FUNCTIONS: frozenset[str] = frozenset(_plan["functions"])
 OBJECTS: tuple[str, ...] = tuple(_plan["objects"])
 CALLS_MAX: int = _plan["callsMax"]
 REPEATS_MAX: int | None = _plan.get("repeatsMax")
+IS_FOR_DRAWING: bool = _plan.get("isForDrawing", False)
 PARTICIPANTS: frozenset[str] | None = frozenset(_plan["participants"]) if "participants" in _plan else None
 ENTRIES: frozenset[str] | None = frozenset(_plan["entries"]) if "entries" in _plan else None
 DELAY: dict[str, Any] = _plan.get("delay", {})

@@ -21,7 +21,7 @@ from .handoffs import expect
 from .identity_cache import IdentityCache
 from .links import USES_PER_CHECK, Link, stretch
 from .patching import hide_frame
-from .plan import ENTRIES, FILES, FUNCTIONS, REPEATS_MAX, receiver_names
+from .plan import ENTRIES, FILES, FUNCTIONS, IS_FOR_DRAWING, REPEATS_MAX, receiver_names
 from .statements import PREPARES, statement_of
 from .written import names_in
 
@@ -171,8 +171,8 @@ class Site(Link):
         if type(target) is FunctionType and target.__name__ == "<lambda>":
             code.body_names += (ANONYMOUS,)
         is_participant = module in FILES or (callee.file in FILES and callee.file != self.file)
-        # In a broad recording, a literal tells this call from others of the same function.
-        is_distinct = REPEATS_MAX is not None and has_body and len(self.all_names) > 2
+        # In a broad recording, a literal tells this call from others of the same function. A drawing needs all.
+        is_distinct = REPEATS_MAX is not None and has_body and (IS_FOR_DRAWING or len(self.all_names) > 2)
         return code, self.is_named or callee.is_mock or is_participant or is_distinct or library is not None
 
     def on_real_object(self, mock: Code, cls: type) -> Code:
