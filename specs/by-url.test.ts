@@ -65,11 +65,10 @@ test(
       expect(out).toMatch(/^ {2}recreate-exclusive \(not put to the test\)$/m);
       expect(out.match(/^not checked: .*/gm)).toEqual([
         'not checked: containers-match, which needs containers() in a --system module',
-        'not checked: settles, which needs a simulation',
       ]);
       const checked = await check(cluster);
       expect(checked).toEqual(
-        result(0, /hold +\d+ invariants, in the trace[^]*not checked: .*replicas-running.*`conformance`/),
+        result(0, /hold +\d+ invariants, in the trace[^]*not checked: \d+ rules, which need .*`conformance`/),
       );
       expect(checked.out.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
       // A streamed trace is checked without the requests of the API rules too.
@@ -97,6 +96,7 @@ test(
         cluster,
         { ...SMALL, steps: [SMALL.steps[0], { do: 'settle' }] },
         '--namespace=mine',
+        '--verbose',
       );
       expect(out).toContain('not checked: api-rules, which needs a namespace of its own');
     }),
