@@ -142,14 +142,35 @@ test('a controller may overwrite a status that a repeated patch leaves out', asy
     reportedReplicas: 20,
     via: 'json',
   } as const;
-  const latencyMs = { 'controller-manager.reply': 5, 'controller-manager.watch': 19, 'kubelet.request': 9 };
-  const start = { ...PLAIN_START, nodes: 1, replyDelaysMs: [16, 7, 2, 14], watchDelaysMs: [14, 15, 2], latencyMs };
+  const latencyMs = {
+    'controller-manager.reply': 5,
+    'controller-manager.watch': 19,
+    'kubelet.request': 9,
+    'runtime.stop': 351,
+  };
+  const start = {
+    ...PLAIN_START,
+    nodes: 1,
+    choices: [],
+    replyDelaysMs: [16, 7, 2, 14],
+    watchDelaysMs: [14, 15, 2],
+    latencyMs,
+  };
   const steps: Step[] = [
     { ...BARE, verb: 'create' },
-    { ...front, verb: 'create', resources: 'millis', replicas: 5, minReadySeconds: 2 },
+    {
+      ...front,
+      verb: 'create',
+      templateAnnotation: 'one',
+      resources: 'millis',
+      replicas: 5,
+      minReadySeconds: 2,
+      progressDeadline: 600,
+    },
     { do: 'wait', ms: 1_000 },
     report,
     report,
+    { ...BARE, verb: 'watch', scope: 'cluster' },
   ];
   expect(await play(system, { name: 'test', start, steps })).toMatchObject({ broken: [] });
 });
