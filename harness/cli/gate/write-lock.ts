@@ -11,6 +11,9 @@ import { addressIn, entriesFor, hasLostFile, loadLock, type Lock, type LockOptio
 import { lockChanges } from './lock-changes.ts';
 import { lockEntryOf, withCheckedCalls } from './lock-entry.ts';
 
+const NOT_UPDATED =
+  'not updated, because it does not pass: the lock accepts no wrong order, no repeated call, and no missing call that no test makes';
+
 /** The first entry for a diagram. */
 export interface NewEntry {
   readonly contract: Contract;
@@ -66,7 +69,7 @@ export async function updateLock(
   const diagrams = contracts.flatMap((contract, at): LockedDiagram[] => {
     const [address, before, verdict] = [addressIn(lock, contract.spec), previous[at], verdicts[at]];
     const entry = verdict && acceptedEntry(withCheckedArrows(verdict, contract, false));
-    const changes = entry === undefined ? ['not updated, because it does not pass'] : lockChanges(before, entry);
+    const changes = entry === undefined ? [NOT_UPDATED] : lockChanges(before, entry);
     if (verdict?.paths !== undefined && changes.length > 0)
       lines.push(`${address.file}#${address.name}:`, ...changes.map((change) => `  ${change}`));
     const kept = entry ?? before;

@@ -24,8 +24,10 @@ export function nextSteps(io: Io, specs: readonly Reviewed[], exitCode: number, 
   const isUnsettled = counted.some(
     ({ verdict }) => unsettledArrows(verdict).length > 0 || verdict.outcome === 'vacuous',
   );
+  const isExcused = specs.some(({ verdict }) => verdict.waiver?.kind === 'expected-failure');
+  const excused = isExcused ? ', apart from the expected failures' : '';
   return [
-    `check will return ${exitCode}: ${counted.length === 0 ? 'the recording reaches no diagram' : MEANINGS[exitCode]}.`,
+    `check will return ${exitCode}: ${counted.length === 0 ? 'the recording reaches no diagram' : MEANINGS[exitCode]}${excused}.`,
     stale !== undefined &&
       `If the code is right, correct the binding or the diagram, or try: ${io.command} update ${shellWord(configPath(stale.diagram.file))}`,
     stale !== undefined && 'To decide later, list the diagram under "expectedFailures" in the config.',

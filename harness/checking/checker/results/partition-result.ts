@@ -104,6 +104,7 @@ export type LayerFact =
         | 'mocked'
         | 'visible'
         | 'called'
+        | 'entered'
         | 'whole';
       readonly arrow: number;
     }

@@ -35,7 +35,8 @@ export type Fault = Pick<Violation, 'kind' | 'arrow' | 'text' | 'isUnawaited'>;
 
 /** The verdict of a run whose only violation is this call. */
 export function violatedAt(node: CallNode, fault: Fault, instance = emptyRun('violates')): InstanceVerdict {
-  const event = quote(node.start);
+  const { callerFile: source = node.start.source, callerLine: line = node.start.line } = node.call;
+  const event = quote({ ...node.start, source, line });
   const site = callSiteOf(node);
   return {
     ...instance,

@@ -47,6 +47,8 @@ export interface CallArrow extends Pick<Layer, 'message' | 'drawn' | 'parent'>, 
   readonly mayBeRenamed: boolean;
   /** The drawn name before the function's, unless it is the receiver's own. */
   readonly qualifier: string | undefined;
+  /** That name, if the label gives it and it is a class of the project. */
+  readonly className: string | undefined;
   /** The quoted arguments, and the functions of the source that the binding shows as arguments. */
   readonly strings: readonly string[];
   readonly callbacks: readonly string[];
@@ -109,6 +111,7 @@ function arrowOf(subject: Subject): CallArrow {
     isBound: hasPattern && naming.absent === undefined,
     mayBeRenamed: isOnlyBound && (naming.absent !== undefined || !naming.isDeclared),
     qualifier: !hasPattern && participants.isCalled(message.to, qualifier) ? undefined : label.qualifier,
+    className: hasPattern ? undefined : facts.classes?.find(({ name }) => name === qualifier)?.name,
     callbacks: identifiers.filter((name) => facts.functions.includes(name)),
     verb: comment.split(' ').find((word) => effectOfVerb(word) !== 'unknown') ?? '',
     mayRepeat: naming.isList || isRepeatedByBinding(contract, message.index) || REPEATS.test(comment),

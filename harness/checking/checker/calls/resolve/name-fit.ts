@@ -165,7 +165,10 @@ export function objectFit(name: readonly string[], object: readonly string[], is
   const isPart = object.length > 0 && object.every((word) => name.some((other) => isAlike(word, other)));
   if (isPart && isAlike(object.at(-1), name.at(-1))) return FIT.someWords;
   const sharesWord = name.some((word) => !KIND.test(word) && object.some((other) => isAlike(word, other)));
-  return isConcept && sharesWord ? FIT.folder : FIT.none;
+  // Among three or more words, one says little: `employeeModel` is not CreateEmployeePort.
+  const isSpecific =
+    name.length < 3 || object.every((word) => KIND.test(word) || name.some((other) => isAlike(word, other)));
+  return isConcept && sharesWord && isSpecific ? FIT.folder : FIT.none;
 }
 
 const hasAll = (words: readonly string[], wanted: readonly string[]): boolean =>

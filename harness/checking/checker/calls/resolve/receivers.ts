@@ -77,24 +77,40 @@ export function isVariableGone({ arrow: { qualifier = '' }, callee, facts }: Pai
   return filesWith(facts, qualifier)?.includes(callerFile) === false;
 }
 
+/** Whether the label names a class of the project, and the function is that of an unrelated class. */
+export function isOtherClass({ arrow: { className }, callee: { call }, facts }: Pair): boolean {
+  const owners = call.owners?.filter(isClassName) ?? [];
+  return (
+    className !== undefined && call.file !== undefined && owners.length > 0 && !withBases(facts, owners).has(className)
+  );
+}
+
+/** These classes, and all that they extend or implement. */
+function withBases({ classes = [] }: CallsFacts, names: readonly string[]): Set<string> {
+  const related = new Set(names);
+  for (const name of related)
+    for (const base of classes.find((one) => one.name === name)?.bases ?? []) related.add(base);
+  return related;
+}
+
 /** A test's own fake class is not in the project, so it may stand for anything. */
 export function isOtherClassMock({ arrow, callee: { call }, participants, facts }: Pair): boolean {
   const { to } = arrow.message;
   const { owners = [] } = call;
-  const basesOf = (name: string): readonly string[] | undefined =>
-    facts.classes?.find((one) => one.name === name)?.bases;
   const [imitated = ''] = owners;
-  if (call.isMock !== true || !participants.isCertain(to) || basesOf(imitated) === undefined) return false;
+  if (call.isMock !== true || !participants.isCertain(to) || !facts.classes?.some(({ name }) => name === imitated))
+    return false;
   const own = participants.classesOf(to);
-  const related = new Set(own);
-  for (const name of related) for (const base of basesOf(name) ?? []) related.add(base);
-  return own.length > 0 && !related.has(imitated) && !owners.some((one) => own.includes(one));
+  return own.length > 0 && !withBases(facts, own).has(imitated) && !owners.some((one) => own.includes(one));
 }
 
 /** Whether the callee is a mock of undrawn code whose source makes the drawn call. */
 export function isMockOfCaller({ arrow, callee: { call, standsFor }, participants, facts }: Pair): boolean {
   if (call.isMock !== true || standsFor.length > 0) return false;
-  const isMocked = (file: string): boolean => file === call.module || stemOf(file) === call.owners?.[0];
+  // The variable `tool_executor` and the class `FakeExecutor` may both stand for `executor.py`.
+  const kinds = [call.owners?.[0], call.receiver?.at(-1)].flatMap((name) => wordsOfName(name ?? '').slice(-1));
+  const isMocked = (file: string): boolean =>
+    file === call.module || kinds.includes(wordsOfName(stemOf(file)).at(-1) ?? '');
   const receivers = participants.unitsOf(arrow.message.to).flatMap(({ file, owners }) => [stemOf(file), ...owners]);
   const knowsReceiver = (file: string): boolean => receivers.some((name) => filesWith(facts, name)?.includes(file));
   return filesWith(facts, arrow.drawnName)?.some((file) => isMocked(file) && knowsReceiver(file)) === true;

@@ -6,7 +6,7 @@ import { policyOf } from '../policy.ts';
 import type { CallArrow, Project } from './arrows.ts';
 import { receiversOf, type Callee } from './callees.ts';
 import { foldIdentifier, wordsOfName } from './names.ts';
-import { hasQualifier, isOtherClassMock, isOtherPart, isReceiver } from './receivers.ts';
+import { hasQualifier, isOtherClass, isOtherClassMock, isOtherPart, isReceiver } from './receivers.ts';
 import { isSimilarVariable, isVariableGone, mayBeReceiver } from './receivers.ts';
 
 /**
@@ -111,6 +111,21 @@ const LABEL_RULES: readonly Rule[] = [
     sentence: 'The process served or sent a request with the drawn method and path.',
     fit: 'exact',
     applies: ({ arrow, callee, event }) => callee.call.role !== 'function' && arrow.hasLabel(event),
+  },
+  {
+    name: 'drawn-class',
+    on: 'same name',
+    sentence: "The label names a class, as in `Employee.create()`, and the function is that class's.",
+    fit: 'exact',
+    applies: ({ arrow: { className }, callee }) =>
+      className !== undefined && callee.call.owners?.includes(className) === true,
+  },
+  {
+    name: 'other-class',
+    on: 'same name',
+    sentence: 'The label names a class, and the function is that of an unrelated class.',
+    fit: 'no',
+    applies: isOtherClass,
   },
   {
     name: 'mock-of-other-class',

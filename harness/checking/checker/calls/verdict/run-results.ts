@@ -107,6 +107,7 @@ export class RunResults {
       const kind = DEMAND_FACTS.get(demands.get(message));
       if (kind !== undefined) addFact(builder, { kind, arrow: drawn.index });
     }
+    if (run.entry.arrow !== undefined) addFact(builder, { kind: 'entered', arrow: run.entry.arrow.drawn.index });
     for (const { arrow, lifeline } of otherSendersOf(run))
       addFact(builder, { kind: 'other-sender', arrow, name: this.#resolution.labelOf(lifeline) });
     if (instance === undefined && run.failures.length > 0)

@@ -50,10 +50,12 @@ const textIf =
 
 /** The reason of an arrow that no test reaches, if nothing more is known. */
 const NOT_REACHED = 'no test reaches it';
+const NOT_FROM_SENDER = `${NOT_REACHED} through its sender, although tests call its function`;
 const CALLED_ELSEWHERE = `${NOT_REACHED} here, although its function is called elsewhere`;
 
 /** Whether a reason adds nothing to "no test reaches this line". */
-export const isPlainlyUnreached = (reason = NOT_REACHED): boolean => [NOT_REACHED, CALLED_ELSEWHERE].includes(reason);
+export const isPlainlyUnreached = (reason = NOT_REACHED): boolean =>
+  [NOT_REACHED, NOT_FROM_SENDER, CALLED_ELSEWHERE].includes(reason);
 
 const MOCKED = 'behind a mock in every test';
 
@@ -81,6 +83,11 @@ const REASONS: readonly Reason[] = [
     textOf: textIf(MOCKED, (facts, arrow) => facts.has('mocked', arrow) && !facts.has('visible', arrow)),
   },
   { callStatus: 'not-reached', status: 'unseen', textOf: reasonOf('uncalled') },
+  {
+    callStatus: 'not-reached',
+    status: 'unseen',
+    textOf: textIf(NOT_FROM_SENDER, (facts, arrow) => facts.has('entered', arrow) && !facts.has('visible', arrow)),
+  },
   {
     callStatus: 'not-reached',
     status: 'unseen',
