@@ -22,7 +22,7 @@ bash guide.sh
 cd lending
 check() { asdrawn check docs/ --calls -- "$@"; }
 # This command also replaces PYTHONPATH, as Makefiles do.
-check sh -c 'PYTHONPATH=. coverage run --branch --data-file=recorded -m pytest' | grep 'conforms .* 5 of 5 calls checked'
+check sh -c 'PYTHONPATH=. coverage run --branch --data-file=recorded -m pytest' | grep 'conforms .* checked 5'
 PYTHONPATH=. coverage run --branch --data-file=plain -m pytest
 diff <(coverage report -m --data-file=plain) <(coverage report -m --data-file=recorded)
 

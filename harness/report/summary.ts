@@ -196,11 +196,16 @@ export function arrowCounts(spec: SpecVerdict): readonly (readonly [string, numb
   return rows.filter(([, count], index) => index < 2 || count > 0);
 }
 
-/** The counts of a diagram, each with its word. For function calls, there is only the count of checked calls. */
+/** The counts of a diagram, each with its word. For function calls, replies are not counted. */
 export const countTexts = (spec: SpecVerdict): readonly string[] =>
   spec.isOfCalls === true
-    ? [callCountText(callCountOf(spec.arrows))]
+    ? callCountTexts(callCountOf(spec.arrows))
     : arrowCounts(spec).map(([word, count]) => `${word} ${count}`);
+
+const callCountTexts = ({ drawn, checked }: NonNullable<SpecVerdict['calls']>): string[] => [
+  `calls: drawn ${drawn}`,
+  `checked ${checked}`,
+];
 
 const CHOICE_WORDS: Readonly<Record<Exclude<ChoiceCoverage['kind'], 'operand'>, string>> = {
   none: 'skipped',

@@ -16,7 +16,7 @@ export async function testCallsUnderGradle(project: string, inherited: NodeJS.Pr
     const output = result.stdout + result.stderr;
     assert(result.code === code && output.includes(text), `exit code ${result.code}\n${output}`);
   };
-  await check(0, '5 of 5 calls checked', []);
+  await check(0, 'drawn 5 · checked 5', []);
   await check(2, 'Gradle skips tests that are up to date', []);
   await check(1, '"sendReceipt(isbn)" sent before "markLent(isbn)"', ['--rerun'], 'early-receipt');
 }

@@ -118,7 +118,7 @@ export function headLine(spec: SpecVerdict, name: string, paint: Paint): string 
 /** An outcome may already have the count of calls. The counts of arrows include replies. */
 function headCounts(spec: SpecVerdict): string {
   const hasCount = checkedCount(spec) !== '';
-  if (spec.isOfCalls === true) return hasCount ? '' : countTexts(spec).join();
+  if (spec.isOfCalls === true) return hasCount ? '' : countTexts(spec).join(' · ');
   const counts = arrowCounts(spec)
     .map(([word, count]) => `${word} ${count}${word === 'never seen' ? unseenLines(spec) : ''}`)
     .join(' · ');
