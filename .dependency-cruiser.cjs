@@ -152,7 +152,7 @@ module.exports = {
     mayOnlyUse('bind', 'contract', 'conventions', 'diagram', 'trace', 'checker', 'verdict', 'diagnostics', 'strength'),
     mayOnlyUse('review', 'bind', 'update', 'checker', 'contract', 'conventions', 'diagram', 'trace', 'verdict'),
     mayOnlyUse('requirements', 'contract', 'trace', 'checker'),
-    mayOnlyUse('record', 'bind', 'checker', 'contract', 'conventions', 'diagram', 'dialects', 'trace'),
+    mayOnlyUse('record', 'bind', 'checker', 'contract', 'conventions', 'diagram', 'dialects', 'trace', 'verdict'),
     mayOnlyUse('update', 'checker', 'contract', 'diagnostics', 'diagram', 'dialects', 'trace', 'verdict'),
     mayOnlyUse('exchanges', 'conventions', 'spans', 'trace'),
     mayOnlyUse('spans', 'conventions', 'exchanges', 'trace', 'diagnostics'),

@@ -1,3 +1,4 @@
+import { isatty } from 'node:tty';
 import { readFileSync, writeSync } from 'node:fs';
 import { printable } from '../base/diagnostics/index.ts';
 import { maskText } from '../base/secrets/index.ts';
@@ -65,6 +66,15 @@ function internalError(error: unknown): number {
   return EXIT_INTERNAL_ERROR;
 }
 
+/** The end of the input is an empty answer. */
+async function ask(question: string): Promise<string> {
+  process.stdout.write(question);
+  const lines = (await import('node:readline')).createInterface({ input: process.stdin, terminal: false });
+  const first = await lines[Symbol.asyncIterator]().next();
+  lines.close();
+  return first.done === true ? '' : first.value;
+}
+
 async function run(): Promise<number> {
   try {
     return await runProgram(
@@ -74,6 +84,7 @@ async function run(): Promise<number> {
         openStdin: () => process.stdin,
         command: calledAs(import.meta.url),
         isErrorTerminal: process.stderr.isTTY,
+        ask: process.stdout.isTTY && isatty(0) && process.env['CI'] === undefined ? ask : undefined,
         isColour: process.stdout.isTTY && process.env['NO_COLOR'] === undefined,
       },
       process.argv.slice(2),

@@ -22,7 +22,7 @@ const isRewriting = process.env['REWRITE'] === '1';
  */
 export function datadriven(
   dir: string,
-  begin: () => (stanza: Stanza) => string,
+  begin: () => (stanza: Stanza) => string | Promise<string>,
   includes: (name: string) => boolean = () => true,
 ): void {
   for (const name of readdirSync(dir)
@@ -35,8 +35,8 @@ export function datadriven(
     describe(name, () => {
       test.each(stanzas.map((stanza, index) => [titleOf(name, stanza), stanza, index] as const))(
         '%s',
-        (_, stanza, index) => {
-          actual[index] = run(stanza).trimEnd();
+        async (_, stanza, index) => {
+          actual[index] = (await run(stanza)).trimEnd();
           if (!isRewriting) expect(actual[index]).toBe(stanza.expected);
         },
       );

@@ -20,7 +20,7 @@ export {
   testLikeness,
 } from './calls/resemblance.ts';
 export { isTechnical } from './contradictions.ts';
-export { printShape, type LabelShape } from './label-shapes.ts';
+export { labelShapes, printShape, type LabelShape } from './label-shapes.ts';
 export { mergeBindings } from './merge-bindings.ts';
 export { firstEvents, SAMPLE_EVENTS, sampleOf, withFewRepeats, type Sample } from './sample.ts';
 export type { CallNode, CallTree } from './align/call-tree.ts';

@@ -9,7 +9,7 @@ import { AGREEING_RUNS_MIN, arrowsIn, eitherOf, outlineOf, type Sequence } from 
 import { discover, type Layout, type Request } from './discover.ts';
 import type { EntryPoint } from './entry-points.ts';
 import { oddRequestsOf } from './odd-requests.ts';
-import { toDiagram } from './to-diagram.ts';
+import { labelled, toDiagram } from './to-diagram.ts';
 
 export interface Drawn {
   readonly text: string;
@@ -52,8 +52,8 @@ export function draw(entry: EntryPoint, options: DrawOptions): Drawn {
     // `check` recognizes a recorded diagram by a title that equals its first arrow's label. It then does not compare
     // placeholders, and may take a repeated call for a second span of the first. So where that matters, try another
     // title first.
-    const plain = toDiagram(blocks, label, unit);
-    const strict = toDiagram(blocks, `${label} (${receiver})`, unit);
+    const plain = toDiagram(labelled(blocks, unit), label);
+    const strict = toDiagram(labelled(blocks, unit), `${label} (${receiver})`);
     const hasSharedNames = compileContract(strict, []).value.placeholders !== undefined;
     for (const diagram of !isFlow && (hasSharedNames || hasSpanArrows(plain, trace)) ? [strict, plain] : [plain]) {
       const text = printMermaid(diagram);

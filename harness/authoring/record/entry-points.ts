@@ -95,7 +95,9 @@ const slug = (text: string): string =>
   ).join('-');
 
 /** A distinct file name without extension for each entry point: `post-checkout`, with the service first if needed. */
-export function fileNamesOf(entries: readonly EntryPoint[]): ReadonlyMap<EntryPoint, string> {
+export function fileNamesOf<Entry extends Pick<EntryPoint, 'receiver' | 'label'>>(
+  entries: readonly Entry[],
+): ReadonlyMap<Entry, string> {
   const namesakes = groupBy(entries, ({ label }) => slug(label));
   const taken = new Set<string>();
   return new Map(

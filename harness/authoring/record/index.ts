@@ -1,2 +1,2 @@
 export { recordDiagrams, type RecordedDiagram, type Recording, type RecordOptions } from './record.ts';
-export { recordCalls } from './calls.ts';
+export { recordCalls, type CallsDiagram, type CallsRecording, type RecordCallsOptions } from './calls/record-calls.ts';

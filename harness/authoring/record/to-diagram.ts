@@ -2,32 +2,58 @@ import { counted } from '../../base/text/index.ts';
 import { foldName } from '../../diagrams/contract/index.ts';
 import type { Diagram, Fragment, Item, Message, Participant } from '../../diagrams/diagram/index.ts';
 import { EXTERNAL_CALLER } from '../../traces/trace/index.ts';
-import { arrowsIn, isFragment, requestsIn, type FragmentBlock, type Sequence } from './blocks.ts';
+import { isFragment, requestsIn, type ArrowBlock, type FragmentBlock, type Sequence } from './blocks.ts';
 import { UNKNOWN_CALLER } from './discover.ts';
+
+/** The sender of a function call that a test makes. */
+export const CALLER = '(caller)';
 
 const ACTORS: ReadonlyMap<string, string> = new Map([
   [EXTERNAL_CALLER, 'Client'],
+  [CALLER, 'Caller'],
   [UNKNOWN_CALLER, 'Unknown'],
 ]);
 const at = { line: 1, column: 1 };
 const HEADS = { call: 'arrow', reply: 'arrow', self: 'arrow', async: 'open', lost: 'cross' } as const;
 
-/** Builds a diagram from simplified blocks. Its source locations mean nothing: print it and read it back. */
-export function toDiagram(blocks: Sequence, title: string, unit: 'request' | 'run'): Diagram {
+/** An arrow between named participants. */
+export type DrawnArrow = Pick<ArrowBlock, 'kind' | 'from' | 'to' | 'text'>;
+
+/** A labelled part of a fragment. */
+export interface Operand<Arrow = DrawnArrow> {
+  readonly guard: string;
+  readonly blocks: Drawing<Arrow>;
+}
+
+export type DrawnBlock<Arrow = DrawnArrow> =
+  | Arrow
+  | { readonly kind: 'alt' | 'opt' | 'par' | 'loop'; readonly operands: readonly Operand<Arrow>[] };
+
+/** Arrows and fragments, from top to bottom. */
+export type Drawing<Arrow = DrawnArrow> = readonly DrawnBlock<Arrow>[];
+
+/** The arrows, in the order of a diagram's messages. */
+export const drawnArrows = <Arrow extends DrawnArrow>(blocks: Drawing<Arrow>): Arrow[] =>
+  blocks.flatMap((block) => ('operands' in block ? block.operands.flatMap((one) => drawnArrows(one.blocks)) : [block]));
+
+/** Labels the fragments of simplified blocks. */
+export const labelled = (blocks: Sequence, unit: 'request' | 'run'): Drawing =>
+  blocks.map((block) => {
+    if (!isFragment(block)) return block;
+    const operands = block.operands.map((one) => ({ guard: guardOf(block, one, unit), blocks: labelled(one, unit) }));
+    return { kind: block.kind === 'background' ? 'par' : block.kind, operands };
+  });
+
+/** Builds a diagram. Its source locations mean nothing: print it and read it back. */
+export function toDiagram(blocks: Drawing, title: string): Diagram {
   const participants = participantsOf(blocks);
   const idOf = (name: string): string => participants.get(name)?.id ?? name;
   const [messages, fragments]: [Message[], Fragment[]] = [[], []];
-  const itemsOf = (sequence: Sequence): readonly Item[] =>
+  const itemsOf = (sequence: Drawing): readonly Item[] =>
     sequence.map((block) => {
-      if (isFragment(block)) {
-        const operands = block.operands.map((operand) => ({
-          guard: guardOf(block, operand, unit),
-          at,
-          items: itemsOf(operand),
-        }));
-        return {
-          fragment: fragments.push({ kind: block.kind === 'background' ? 'par' : block.kind, at, operands }) - 1,
-        };
+      if ('operands' in block) {
+        const operands = block.operands.map(({ guard, blocks: inner }) => ({ guard, at, items: itemsOf(inner) }));
+        return { fragment: fragments.push({ kind: block.kind, at, operands }) - 1 };
       }
       const { kind, from, to, text } = block;
       const line = kind === 'reply' ? 'dashed' : 'solid';
@@ -53,8 +79,8 @@ export function toDiagram(blocks: Sequence, title: string, unit: 'request' | 'ru
 const KEYWORD =
   /^(?:participant|actor|create|destroy|box|loop|rect|opt|alt|else|par|par_over|and|critical|option|break|end|links?|properties|details|over|note|(?:de)?activate|title|autonumber|off|as|sequenceDiagram|accTitle|accDescr)$/iu;
 
-function participantsOf(blocks: Sequence): ReadonlyMap<string, Participant> {
-  const names = new Set(arrowsIn(blocks).flatMap(({ from, to }) => [from, to]));
+function participantsOf(blocks: Drawing): ReadonlyMap<string, Participant> {
+  const names = new Set(drawnArrows(blocks).flatMap(({ from, to }) => [from, to]));
   const participants = new Map<string, Participant>();
   for (const name of names) {
     const isExternal = ACTORS.has(name);

@@ -6,7 +6,7 @@ import { examples, type Run } from './definition.ts';
 export function addInitCommand(program: Command, run: Run): void {
   const command = program
     .command('init')
-    .description('find the diagrams; with a command or trace, write the config and bindings')
+    .description('find or draw the diagrams, and write the config and bindings')
     .argument('[path...]', 'files and folders to search (default: the current folder)');
   addSampleOptions(command)
     .addHelpText('after', examples('init -- npm test', 'init docs -- pytest', 'init docs --trace spans.jsonl'))

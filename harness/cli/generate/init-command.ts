@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { counted } from '../../base/text/index.ts';
 import { withoutCalls } from '../../checking/checker/index.ts';
 import { CONFIG_FILE } from '../../checking/config/index.ts';
-import { hasErrors as hasErrorsIn, printable } from '../../base/diagnostics/index.ts';
+import { hasErrors as hasErrorsIn, printable, type Diagnostic } from '../../base/diagnostics/index.ts';
 import { sampleOf } from '../../authoring/bind/index.ts';
 import { bindingFileOf } from '../binding-file.ts';
 import { exists, problem, reasonOf, type Problem } from '../files.ts';
@@ -16,10 +16,15 @@ import { nextSteps } from '../review/next-steps.ts';
 import { hasTraceSource } from '../trace-input.ts';
 import { paragraph } from './binding-summary.ts';
 import { configPath, configText, sourceSetting } from './init-config.ts';
+import { initWithDrawings } from './init-drawing.ts';
 import { plansFor, withAddress, type Plan } from './init-plan.ts';
+import { redrawOffers } from './init-redraw.ts';
 import { initTable } from './init-table.ts';
 import { findUnreadable } from './init-unreadable.ts';
 import { emptySample, fail, shouldRecordCalls, withSample, type SampleOptions } from './sample-input.ts';
+
+/** The error that only says that a folder has no diagram. */
+const NO_DIAGRAM = 'CLI105';
 
 /** `asdrawn init`: lists the diagrams and, given a trace, writes the config and bindings that do not exist yet. */
 export async function initCommand(io: Io, paths: readonly string[], options: SampleOptions): Promise<number> {
@@ -27,13 +32,11 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
   const found = loaded.specs.map((spec) => withAddress(spec, loaded));
   const { unreadable, others } = findUnreadable(loaded);
   const hasTable = found.length > 0 && hasTraceSource(options);
+  if (found.length + unreadable.length === 0 && (await canDraw(loaded.diagnostics, options)))
+    return initWithDrawings(io, paths, options, (page) => initCommand(io, [page], { ...options, calls: true }));
   const hasErrors = printDiagnostics(io, hasTable ? others : loaded.diagnostics, loaded.sources);
   if (hasErrorsIn(loaded.lock?.diagnostics ?? [])) return EXIT_AUTHOR_ERROR;
-  if (found.length === 0) {
-    const record = `To create some from a run: ${io.command} record --out docs/flows -- TEST COMMAND`;
-    io.err(`No usable diagram was found. ${unreadable.length > 0 ? 'Fix the errors above, and try again.' : record}\n`);
-    return EXIT_AUTHOR_ERROR;
-  }
+  if (found.length === 0) return withoutDiagrams(io, unreadable.length > 0);
   if (!hasTable) {
     io.out(
       paragraph(
@@ -97,6 +100,7 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
           ? 'Fix each unreadable diagram, or list it under "exclude" in the config.\n'
           : 'The config lists each unreadable diagram under "exclude". Remove its line once you have fixed it.\n',
       );
+    io.out(redrawOffers(io, result.specs, checked.trace, options));
     const next = nextSteps(
       io,
       result.specs,
@@ -107,6 +111,19 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
       io.out(`${printable(line)}\n`);
     return hasErrors || (isConfigKept && exclude.length > 0) ? EXIT_AUTHOR_ERROR : 0;
   });
+}
+
+/** A path that does not exist or cannot be read may be where the diagrams are. */
+async function canDraw(diagnostics: readonly Diagnostic[], options: SampleOptions): Promise<boolean> {
+  const hasProblem = diagnostics.some(({ severity, code }) => severity === 'error' && code !== NO_DIAGRAM);
+  return !hasProblem && (await shouldRecordCalls([], options)) !== 'no';
+}
+
+function withoutDiagrams(io: Io, hasUnreadable: boolean): number {
+  const draw = `To draw some from the function calls of a run: ${io.command} init -- TEST COMMAND
+To draw some from its spans: ${io.command} record --out docs/flows -- TEST COMMAND`;
+  io.err(`No usable diagram was found. ${hasUnreadable ? 'Fix the errors above, and try again.' : draw}\n`);
+  return EXIT_AUTHOR_ERROR;
 }
 
 function filesFor(

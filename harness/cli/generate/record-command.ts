@@ -1,16 +1,18 @@
 import { join } from 'node:path';
 import { counted } from '../../base/text/index.ts';
 import { printable } from '../../base/diagnostics/index.ts';
-import { recordCalls, recordDiagrams, type RecordedDiagram, type RecordOptions } from '../../authoring/record/index.ts';
+import { recordDiagrams, type RecordCallsOptions, type RecordedDiagram } from '../../authoring/record/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
 import { exists, outputProblem, problem, readText, type Problem } from '../files.ts';
 import type { Io } from '../io.ts';
 import { shellWord } from '../shell-word.ts';
 import { traceArguments } from '../trace-input.ts';
 import { writeWithBackup } from './backup.ts';
 import { paragraph, sampleLines } from './binding-summary.ts';
+import { drawCalls, drawingRequest, drawnText, moreText } from './draw-calls.ts';
 import { emptySample, fail, withSample, type SampleOptions } from './sample-input.ts';
 
-export type RecordFlags = SampleOptions & RecordOptions & { readonly out?: string; readonly force?: boolean };
+export type RecordFlags = SampleOptions & RecordCallsOptions & { readonly out?: string; readonly force?: boolean };
 
 /** `asdrawn record`: writes a diagram per entry point. `print` receives the diagrams, already masked, if there is no folder. */
 export async function recordCommand(io: Io, options: RecordFlags, print: Io['out']): Promise<number> {
@@ -21,38 +23,69 @@ export async function recordCommand(io: Io, options: RecordFlags, print: Io['out
       io,
       problem('CLI505', out, '--out takes a folder', 'name a folder, or omit --out to print one Markdown document'),
     );
-  const callsRequest = {
-    functions: [options.entry?.replace(/^.*\.|\(\)$/gu, '') ?? []].flat(),
-    hasAll: options.internal,
-  };
+  const callsRequest = drawingRequest(options.entry);
   return withSample(io, { ...options, callsRequest }, [], async (trace, { files: inputs }) => {
     if (trace.events.length === 0) return fail(io, emptySample(target));
-    const { diagrams, notes } = (trace.calls === undefined ? recordDiagrams : recordCalls)(trace, options);
-    for (const note of notes) io.err(`note: ${printable(note)}\n`);
-    if (diagrams.length === 0) {
+    const drawn = trace.calls === undefined ? fromSpans(trace, options) : await fromCalls(io, trace, options);
+    for (const note of drawn.notes) io.err(`note: ${printable(note)}\n`);
+    if (drawn.diagrams.length === 0) {
       const hint =
         options.entry === undefined ? 'use a trace with complete requests' : 'omit --entry to see all entry points';
       return fail(io, problem('CLI504', target, 'the trace has no entry point to record', hint));
     }
-    if (out === '-') {
-      print(diagrams.map(({ name, text }) => `## ${name}\n\n\`\`\`mermaid\n${text}\`\`\`\n`).join('\n'));
-      for (const diagram of diagrams) io.err(summaryOf(diagram.name, diagram));
-      return 0;
-    }
-    const files = new Map(diagrams.map((diagram) => [join(out, `${diagram.name}.mmd`), diagram]));
-    const refused =
-      (await outputProblem([...files.keys()], inputs, { replaces: 'diagram' })) ??
-      (options.force === true ? null : await conflictIn(files));
-    if (refused !== null) return fail(io, refused);
-    for (const [file, diagram] of files) {
-      const failed = await writeWithBackup(io, file, diagram.text);
-      if (failed !== null) return fail(io, failed);
-      io.out(summaryOf(`written: ${file}`, diagram));
-    }
-    io.out('The diagrams show what the system did, including any bugs. Review them, and name the branches.\n');
-    io.out(`next: ${io.command} check ${shellWord(out)} ${traceArguments(options)}\n`);
+    if (out !== '-') return writeFiles(io, drawn, { ...options, out }, inputs);
+    print(drawn.diagrams.map(({ name, text }) => `## ${name}\n\n\`\`\`mermaid\n${text}\`\`\`\n`).join('\n'));
+    io.err(drawn.diagrams.map(({ name, summary }) => summary(name)).join('') + drawn.more);
     return 0;
   });
+}
+
+/** Diagrams, with the words that go with them. */
+interface Drawn {
+  readonly diagrams: readonly (RecordedDiagram & { readonly summary: (heading: string) => string })[];
+  readonly notes: readonly string[];
+  readonly more: string;
+  readonly advice: string;
+}
+
+function fromSpans(trace: Trace, options: RecordFlags): Drawn {
+  const { diagrams, notes } = recordDiagrams(trace, options);
+  return {
+    diagrams: diagrams.map((one) => ({ ...one, summary: (heading) => summaryOf(heading, one) })),
+    notes,
+    more: '',
+    advice: 'The diagrams show what the system did, including any bugs. Review them, and name the branches.',
+  };
+}
+
+async function fromCalls(io: Io, trace: Trace, options: RecordFlags): Promise<Drawn> {
+  const recording = await drawCalls(io, trace, options);
+  return {
+    diagrams: recording.diagrams.map((one) => ({ ...one, summary: (heading) => drawnText(heading, one) })),
+    notes: recording.notes,
+    more: moreText(io, recording, options),
+    advice: 'The diagrams show what the code does, including any bugs. Review them; "init" then sets up their gate.',
+  };
+}
+
+async function writeFiles(
+  io: Io,
+  { diagrams, more, advice }: Drawn,
+  options: RecordFlags & { readonly out: string },
+  inputs: readonly string[],
+): Promise<number> {
+  const files = new Map(diagrams.map((diagram) => [join(options.out, `${diagram.name}.mmd`), diagram]));
+  const refused =
+    (await outputProblem([...files.keys()], inputs, { replaces: 'diagram' })) ??
+    (options.force === true ? null : await conflictIn(files));
+  if (refused !== null) return fail(io, refused);
+  for (const [file, { text, summary }] of files) {
+    const failed = await writeWithBackup(io, file, text);
+    if (failed !== null) return fail(io, failed);
+    io.out(summary(`written: ${file}`));
+  }
+  io.out(`${more}${advice}\nnext: ${io.command} check ${shellWord(options.out)} ${traceArguments(options)}\n`);
+  return 0;
 }
 
 function summaryOf(heading: string, { requests, runs, sample }: RecordedDiagram): string {

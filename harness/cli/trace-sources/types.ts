@@ -34,7 +34,7 @@ export interface TraceOptions extends NativeTraceFlags, ReceiverFlags {
   readonly proxy?: readonly ProxyTarget[];
   readonly maxBodyKb?: number;
   readonly maxCaptureMb?: number;
-  readonly saveTrace?: string;
+  readonly saveTrace?: string | undefined;
   /** Keep the recording of a command for `review`. */
   readonly keepsRecording?: boolean;
   /** Milliseconds. */

@@ -82,7 +82,7 @@ export function helper(scope: Scope): Fragment {
   };
 }
 
-/** A constructor and an accessor, which nobody draws. */
+/** A constructor and an accessor, which no diagram shows. */
 export function getters(scope: Scope): Fragment {
   scope.define('Ticket', {
     node: ['code = 7;', 'getCode() {', ['return this.code;'], '}'],

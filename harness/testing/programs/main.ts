@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { CONSTRUCT_NAMES, constructsOf, generate, isConstructName, type Recipe } from './generate.ts';
 import { outlineOf } from './outline.ts';
 import { filesOf } from './project.ts';
-import { allFaults, contractOf, faultOf, problemsOf } from './property.ts';
+import { allFaults, contractOf, faultOf, problemsOf, withDrawing } from './property.ts';
 import { ProjectRecorder, writeFiles } from './recorder.ts';
 import { CHANGES, type Fault } from './scope.ts';
 
@@ -14,6 +14,7 @@ const { values } = parseArgs({
     python: { type: 'boolean', default: false },
     fault: { type: 'string' },
     'all-faults': { type: 'boolean', default: false },
+    draw: { type: 'boolean', default: false },
     show: { type: 'boolean', default: false },
     out: { type: 'string' },
   },
@@ -42,7 +43,8 @@ function faultsOf(recipe: Recipe): Fault[] {
 
 async function show(recipe: Recipe, recorder: ProjectRecorder): Promise<void> {
   const changed = values.fault === undefined ? recipe : { ...recipe, fault: parseFault(values.fault) };
-  const files = filesOf(generate(changed), language);
+  const written = filesOf(generate(changed), language);
+  const files = values.draw ? await withDrawing(written, language, recorder) : written;
   if (values.out !== undefined) writeFiles(values.out, files);
   if (!values.show) return;
   for (const [file, text] of Object.entries(files)) console.log(`==> ${file}\n${text}`);
@@ -57,7 +59,7 @@ let failedCount = 0;
 try {
   for (const recipe of recipes) {
     await show(recipe, recorder);
-    const problems = await problemsOf({ recipe, language, faults: faultsOf(recipe) }, recorder);
+    const problems = await problemsOf({ recipe, language, faults: faultsOf(recipe), isDrawn: values.draw }, recorder);
     if (problems.length === 0) continue;
     failedCount++;
     console.log([`--seeds ${recipe.seed} --constructs ${recipe.constructs.join()}`, ...problems].join('\n  '));

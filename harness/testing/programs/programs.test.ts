@@ -48,3 +48,15 @@ test.each(['node', 'python'] as const)('a fault changes the %s code, but not the
     }
   }
 });
+
+// A worker's jobs are not inside the entry, so they get a diagram of their own.
+const direct = cases.filter(([, { constructs }]) => !constructs.some((name) => name.startsWith('queued')));
+
+describe('The diagram that record --calls draws passes in full, and a changed call fails at its arrow', () => {
+  const languages: Language[] = canRunPython ? ['node', 'python'] : ['node'];
+  test.each(direct)('--draw %s', async (_, recipe) => {
+    const faults = isDeepRun ? allFaults(recipe) : [faultOf(recipe)];
+    for (const language of isDeepRun ? languages : [languages[recipe.seed % languages.length]!])
+      expect(await problemsOf({ recipe, language, faults, isDrawn: true }, recorder)).toEqual([]);
+  });
+});

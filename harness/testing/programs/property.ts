@@ -1,4 +1,5 @@
 /** The property of generated programs: the true diagram passes in full, and a changed call fails at its arrow. */
+import { recordCalls } from '../../authoring/record/index.ts';
 import { checkCalls, withCheckedArrows } from '../../checking/checker/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { compileContract, readBinding, type Contract, type LockEntry } from '../../diagrams/contract/index.ts';
@@ -17,6 +18,8 @@ export interface Trial {
   readonly recipe: Recipe;
   readonly language: Language;
   readonly faults: readonly Fault[];
+  /** The diagram is the one that `record --calls` draws, and not the true one. */
+  readonly isDrawn?: boolean;
 }
 
 /** Every change to every sequence of a program. */
@@ -41,7 +44,8 @@ export function contractOf(files: Files, binding?: string): Contract {
 export async function problemsOf(trial: Trial, recorder: ProjectRecorder): Promise<string[]> {
   const { recipe, language, faults } = trial;
   const program = generate(recipe);
-  const files = filesOf(program, language);
+  const written = filesOf(program, language);
+  const files = trial.isDrawn === true ? await withDrawing(written, language, recorder) : written;
   const bare = contractOf(files);
   const { trace } = await recorder.record(files, language, bare);
   const gateWith = (entry: LockEntry | undefined): Contract => ({
@@ -54,7 +58,7 @@ export async function problemsOf(trial: Trial, recorder: ProjectRecorder): Promi
       const problem = find(verdictOf(contract, recording));
       return problem === undefined ? [] : `${policy}: ${problem}`;
     });
-  const problems = judge(trace, whyNotPassed).map((problem) => `true diagram, ${problem}`);
+  const problems = judge(trace, whyNotPassed).map((problem) => `correct code, ${problem}`);
   if (problems.length > 0) return problems;
   for (const fault of faults) {
     const changed = await recorder.record(filesOf(generate({ ...recipe, fault }), language), language, gate);
@@ -64,6 +68,13 @@ export async function problemsOf(trial: Trial, recorder: ProjectRecorder): Promi
     problems.push(...missed.map((problem) => `${fault.change}:${fault.sequence} of ${labels.join(', ')}, ${problem}`));
   }
   return problems;
+}
+
+/** The limits are raised, so that every sequence of the program is drawn. */
+export async function withDrawing(files: Files, language: Language, recorder: ProjectRecorder): Promise<Files> {
+  const { trace, outlines } = await recorder.recordAll(files, language);
+  const [diagram] = recordCalls(trace, { outlines, entry: 'Desk.handle', maxCalls: 100, maxParticipants: 20 }).diagrams;
+  return { ...files, [DIAGRAM_FILE]: `\`\`\`mermaid\n${diagram?.text}\`\`\`\n` };
 }
 
 function verdictOf(contract: Contract, trace: Trace): SpecVerdict {
@@ -83,7 +94,9 @@ function whyNotPassed(verdict: SpecVerdict): string | undefined {
 function whyNotCaught(verdict: SpecVerdict, labels: readonly string[]): string | undefined {
   const firsts = verdict.instances.flatMap(({ violations }) => violations.slice(0, 1));
   if (verdict.outcome !== 'violates' || firsts.length === 0) return summaryOf(verdict);
-  const misplaced = firsts.find(({ arrow }) => !labels.includes(verdict.arrows[arrow ?? -1]?.text ?? ''));
+  const misplaced = firsts.find(
+    ({ arrow }) => !labels.includes(verdict.arrows[arrow ?? -1]?.text.replace(/\(.*/u, '()') ?? ''),
+  );
   return misplaced && `reported at another arrow: ${misplaced.text}`;
 }
 

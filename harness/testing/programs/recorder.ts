@@ -9,9 +9,16 @@ import type { Readable, Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { Worker } from 'node:worker_threads';
 import type { Contract } from '../../diagrams/contract/index.ts';
-import { PLAN_VARIABLE, startCalls, type CallsSession } from '../../recorders/calls/index.ts';
+import {
+  outlineOf,
+  PLAN_VARIABLE,
+  startCalls,
+  type CallsRequest,
+  type CallsSession,
+} from '../../recorders/calls/index.ts';
+import { FILE_FUNCTIONS } from '../../traces/conventions/index.ts';
 import { decodeOtlpJson, traceOfSpans, type Span } from '../../traces/spans/index.ts';
-import type { Trace } from '../../traces/trace/index.ts';
+import type { FileOutline, Outlines, Trace } from '../../traces/trace/index.ts';
 import { NODE_TEST_FILE, type Files } from './project.ts';
 import type { Language } from './scope.ts';
 
@@ -36,10 +43,24 @@ export class ProjectRecorder {
   #python: PythonProcess | undefined;
 
   /** Returns the calls that `check --calls` would record for the contract. Throws if a test fails. */
-  async record(files: Files, language: Language, contract: Contract): Promise<Recording> {
+  record(files: Files, language: Language, contract: Contract): Promise<Recording> {
+    return this.#record(files, language, { contracts: [contract] });
+  }
+
+  /** Returns what `record --calls` would draw from. */
+  async recordAll(files: Files, language: Language): Promise<{ readonly trace: Trace; readonly outlines: Outlines }> {
+    const { trace } = await this.#record(files, language, { functions: FILE_FUNCTIONS });
+    const outlines = new Map<string, FileOutline>();
+    for (const [file, source] of Object.entries(files)) {
+      const outline = await outlineOf(file, source);
+      if (outline !== undefined) outlines.set(file, outline);
+    }
+    return { trace, outlines };
+  }
+
+  async #record(files: Files, language: Language, request: CallsRequest): Promise<Recording> {
     const root = mkdtempSync(join(this.#scratch, 'project-'));
     writeFiles(root, files);
-    const request = { contracts: [contract] };
     const session = await startCalls({ request, root, temporaryFolder: this.#scratch, callsMax: undefined });
     if ('problem' in session) throw new Error(session.problem.message);
     try {

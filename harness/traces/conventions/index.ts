@@ -14,5 +14,5 @@ export { idempotencyKeyOf, isConditionalWrite, isDeletion, isIdempotentWrite, is
 export { rpc } from './rpc.ts';
 export { drawnJoins } from './sql-summary.ts';
 export { CONVENTIONS, conventionOf, labelsOf, normalizeAttributes, recognize } from './table.ts';
-export { clientsOf, storeNamed, storesOf } from './stores.ts';
+export { clientsOf, FILE_FUNCTIONS, isComputingModule, storeNamed, storesOf, type Store } from './stores.ts';
 export { areOpposed, effectOfName, effectOfVerb } from './verbs.ts';

@@ -38,6 +38,15 @@ const STORES: readonly { readonly store: Store; readonly drawn: RegExp; readonly
   },
 ];
 
+/** Python's functions that read or write a file, which its recorder sees only by name. */
+export const FILE_FUNCTIONS: readonly string[] = ['open', 'read_text', 'write_text', 'read_bytes', 'write_bytes'];
+
+const COMPUTING_MODULE =
+  /^(?:assert|async_hooks|buffer|console|crypto|diagnostics_channel|events|module|os|path|perf_hooks|process|querystring|stream|string_decoder|timers|tty|url|util|v8|vm|zlib)(?:\/|$)/u;
+
+/** Whether a library is a module of the runtime that reaches no store and no other process. */
+export const isComputingModule = (library = ''): boolean => COMPUTING_MODULE.test(library);
+
 /** The store that a word of a participant's name stands for. */
 export const storeNamed = (word: string): Store | undefined => STORES.find(({ drawn }) => drawn.test(word))?.store;
 

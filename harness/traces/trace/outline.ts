@@ -1,4 +1,4 @@
-/** The structure of a source file, as far as a drawing of its calls needs it. */
+/** The structure of a source file, as far as a diagram of its calls needs it. */
 
 /** One source file. Lines count from 1. */
 export interface FileOutline {
@@ -31,6 +31,8 @@ export interface SiteOutline {
   readonly use: 'awaited' | 'discarded' | 'thrown' | 'value';
   /** One of its first two arguments is a sentence: a string literal or template that has a space, or begins with one. */
   readonly hasMessage: boolean;
+  /** The variable that its result is assigned to. */
+  readonly resultName?: string;
   /** The blocks around it, from the top of the file inward. */
   readonly blocks: readonly Block[];
 }
@@ -59,6 +61,8 @@ export interface Block {
    * with `return`, `throw`, `break` or `continue`. It has the `id` of that statement, and is its last operand.
    */
   readonly isImplicit?: true;
+  /** For an implicit `else`: every other arm throws, so only a run that fails leaves it out. */
+  readonly followsThrow?: true;
   /** For a `branch`: how many arms the statement has, counting an `else` that it lacks. */
   readonly arms?: number;
 }

@@ -2,6 +2,8 @@
 import type { Block, FileOutline, FunctionOutline, SiteOutline } from '../../../traces/trace/index.ts';
 import { conditionLabel, oppositeLabel, OTHERWISE, type Operators } from './labels.ts';
 
+const NO_ERROR = 'on success';
+
 export type Use = SiteOutline['use'];
 
 /** One alternative of a statement. `visit` walks its code, and says whether that ends with `return` or the like. */
@@ -23,6 +25,7 @@ export class OutlineBuilder {
   readonly #sites: SiteOutline[] = [];
   #blocks: readonly Block[] = [];
   #idCount = 0;
+  #jumpCount = 0;
 
   constructor(operators: Operators) {
     this.#operators = operators;
@@ -47,6 +50,18 @@ export class OutlineBuilder {
 
   addSite(site: Omit<SiteOutline, 'blocks'>): void {
     this.#sites.push({ ...site, blocks: this.#blocks });
+  }
+
+  /** Says that the result of the last call is assigned to this variable. */
+  nameResult(resultName: string | undefined): void {
+    const site = resultName ? this.#sites.pop() : undefined;
+    if (site !== undefined && resultName !== undefined) this.#sites.push({ ...site, resultName });
+  }
+
+  /** Notes a `return`, `break` or `continue`. */
+  jump(): true {
+    this.#jumpCount++;
+    return true;
   }
 
   addFunction(outline: FunctionOutline, visit: () => unknown): void {
@@ -116,15 +131,22 @@ export class OutlineBuilder {
     const arms = clauses.map(({ condition, visit }) => ({ label: conditionLabel(condition, this.#operators), visit }));
     const common = { kind: 'branch', id: this.newId(), arms: arms.length + 1 } as const;
     if (visitElse !== undefined) return this.#visitArms(common, [...arms, { label, visit: visitElse }]);
-    if (this.#visitArms(common, arms)) this.enter({ ...common, operand: arms.length, label, isImplicit: true });
+    const jumpCount = this.#jumpCount;
+    if (this.#visitArms(common, arms))
+      this.enter({ ...common, operand: arms.length, label, ...this.#implicit(jumpCount) });
     return false;
   }
 
   /** Adds the handlers of a `try`. Returns the block of the code that runs only without an error. */
   handlers(arms: readonly Arm[]): { readonly success: Block; readonly allExit: boolean } {
     const common = { kind: 'catch', id: this.newId() } as const;
+    const jumpCount = this.#jumpCount;
     const allExit = this.#visitArms(common, arms);
-    return { success: { ...common, operand: arms.length, label: OTHERWISE, isImplicit: true }, allExit };
+    return { success: { ...common, operand: arms.length, label: NO_ERROR, ...this.#implicit(jumpCount) }, allExit };
+  }
+
+  #implicit(jumpsBefore: number): Pick<Block, 'isImplicit' | 'followsThrow'> {
+    return { isImplicit: true, ...(this.#jumpCount === jumpsBefore && { followsThrow: true }) };
   }
 
   #visitArms(common: Omit<Block, 'operand' | 'label'>, arms: readonly Arm[]): boolean {

@@ -49,10 +49,10 @@ class Reader {
     Program: (node) => this.#sequence(node.body),
     BlockStatement: (node) => this.#sequence(node.body),
     ExpressionStatement: (node) => this.visit(node.expression, 'discarded'),
-    ReturnStatement: (node) => this.#exit(node.argument, 'value'),
+    ReturnStatement: (node) => this.#exit(node.argument, 'value') && this.builder.jump(),
     ThrowStatement: (node) => this.#exit(node.argument, 'thrown'),
-    BreakStatement: () => true,
-    ContinueStatement: () => true,
+    BreakStatement: () => this.builder.jump(),
+    ContinueStatement: () => this.builder.jump(),
     AwaitExpression: (node) => this.visit(node.argument, 'awaited'),
     UnaryExpression: (node) => this.visit(node.argument, node.operator === 'void' ? 'discarded' : 'value'),
     SequenceExpression: ({ expressions }, use) =>
@@ -61,6 +61,7 @@ class Reader {
     ConditionalExpression: (node, use) => this.#conditional(node, use),
     LogicalExpression: (node, use) => this.#shortCircuit(node, use),
     AssignmentExpression: (node) => this.#shortCircuit(node, 'value'),
+    VariableDeclarator: (node) => this.#declarator(node),
     SwitchStatement: (node) => this.#switch(node),
     TryStatement: (node) => this.#try(node),
     ForOfStatement: (node) => this.#forEach(node),
@@ -117,6 +118,13 @@ class Reader {
   #exit(argument: t.Node | null | undefined, use: Use): true {
     this.visit(argument, use);
     return true;
+  }
+
+  #declarator({ id, init }: t.VariableDeclarator): void {
+    this.#visitAll([id, init]);
+    const value = init && bare(init);
+    const result = value?.type === 'AwaitExpression' ? bare(value.argument) : value;
+    if (result && isCall(result)) this.builder.nameResult(id.type === 'Identifier' ? id.name : undefined);
   }
 
   #class(node: t.Class): void {

@@ -14,15 +14,28 @@ const READERS: Record<string, (text: string, file: string) => FileOutline | unde
   java: outlineJava,
 };
 
-function printBlock({ kind, id, operand, label, arms, isImplicit }: Block): string {
+function printBlock({ kind, id, operand, label, arms, isImplicit, followsThrow }: Block): string {
   if (kind === 'function') return `${label}()`;
-  const words = [kind, `${id}.${operand}${arms === undefined ? '' : `/${arms}`}`, isImplicit && 'implicit', label];
+  const words = [
+    kind,
+    `${id}.${operand}${arms === undefined ? '' : `/${arms}`}`,
+    isImplicit && 'implicit',
+    followsThrow && 'after throw',
+    label,
+  ];
   return `[${words.filter(Boolean).join(' ')}]`;
 }
 
-function printSite({ name, nameLine, line, endLine, use, hasMessage, blocks }: SiteOutline): string {
+function printSite({ name, nameLine, line, endLine, use, hasMessage, resultName, blocks }: SiteOutline): string {
   const lines = line === endLine ? `${nameLine}` : `${nameLine} (${line}-${endLine})`;
-  const words = [lines, name || '?', use !== 'value' && use, hasMessage && 'message', ...blocks.map(printBlock)];
+  const words = [
+    lines,
+    name || '?',
+    use !== 'value' && use,
+    hasMessage && 'message',
+    resultName && `as ${resultName}`,
+    ...blocks.map(printBlock),
+  ];
   return words.filter(Boolean).join(' ');
 }
 

@@ -34,10 +34,10 @@ class Reader {
     ExpressionStatement: (node) => this.#visitAll(node.children, 'discarded'),
     ParenthesizedExpression: (node, use) => this.#visitAll(node.children, use),
     AwaitExpression: (node) => this.#visitAll(node.children, 'awaited'),
-    ReturnStatement: (node) => this.#exit(node, 'value'),
+    ReturnStatement: (node) => this.#exit(node, 'value') && this.builder.jump(),
     RaiseStatement: (node) => this.#exit(node, 'thrown'),
-    BreakStatement: () => true,
-    ContinueStatement: () => true,
+    BreakStatement: () => this.builder.jump(),
+    ContinueStatement: () => this.builder.jump(),
     AssignStatement: (node) => this.#assignment(node),
     AssertStatement: (node) => this.#assertion(node),
     IfStatement: (node) => this.#if(node),
@@ -82,7 +82,15 @@ class Reader {
     const value = children[valueStart];
     if (target !== undefined && value?.type === 'LambdaExpression') this.#lambda(value, this.#nameOf(target));
     else this.#visitAll(children.slice(valueStart));
+    this.#nameResult(children.slice(0, valueStart), children.slice(valueStart));
     this.#visitAll(children.slice(0, valueStart));
+  }
+
+  #nameResult(targets: readonly Node[], [value, ...more]: readonly Node[]): void {
+    const result = value?.type === 'AwaitExpression' ? value.children.at(-1) : value;
+    const [variable, another] = targets.filter(({ type }) => type !== 'TypeDef' && type !== 'AssignOp');
+    const isPlain = variable?.type === 'VariableName' && another === undefined && more.length === 0;
+    if (isPlain && result?.type === 'CallExpression') this.builder.nameResult(this.#nameOf(variable));
   }
 
   #assertion(node: Node): void {

@@ -1,0 +1,62 @@
+/** Ranks the messages that a flow could show. */
+import { groupsOf } from '../../../base/collections/index.ts';
+import type { Sending } from './activations.ts';
+import { isDrawable, type Flow, type Nesting } from './flow.ts';
+
+/** A message at one place in the flow. */
+export interface Candidate {
+  readonly message: string;
+  readonly sending: Sending;
+  /** The calls that it is drawn inside, the outermost first. */
+  readonly around: readonly Candidate[];
+  readonly weight: number;
+  readonly priority: number;
+}
+
+/** What `candidatesOf` may leave out. */
+export interface CandidateOptions {
+  /** The messages whose insides are not drawn. */
+  readonly folded: ReadonlySet<string>;
+  /** Calls within a participant count like any other. */
+  readonly hasSelfCalls: boolean;
+}
+
+const DEPTH_MAX = 6;
+const DEPTH_FACTOR = 0.6;
+const RARE_SHARE = 0.1;
+/** A rare call is drawn only if there is little else. */
+const LIGHT_FACTOR = 0.3;
+
+/** The candidates of a flow, the most important first. That is a heavy call near the top which most runs make. */
+export function candidatesOf(flow: Flow, options: CandidateOptions): Candidate[] {
+  const found: Candidate[] = [];
+  const pending: { nesting: Nesting; around: Candidate[]; share: number }[] = [
+    { nesting: flow.top, around: [], share: 1 },
+  ];
+  for (const { nesting, around, share: outerShare } of pending) {
+    const lists = nesting.activations.map(({ sent }) => sent.filter((one) => isDrawable(one, nesting)));
+    for (const same of groupsOf(lists.flat(), ({ message }) => message)) {
+      const [sending] = same;
+      const { message } = sending;
+      const ownShare = lists.filter((list) => list.some((one) => one.message === message)).length / lists.length;
+      const share = outerShare * ownShare;
+      const heaviest = same.reduce((most, one) => Math.max(most, weightIn(one, options)), 0);
+      const weight = ownShare < RARE_SHARE ? heaviest * LIGHT_FACTOR : heaviest;
+      const priority = weight * DEPTH_FACTOR ** around.length * (0.5 + share);
+      const candidate = { message, sending, around, weight, priority };
+      if (weight === 0) continue;
+      found.push(candidate);
+      if (around.length < DEPTH_MAX && !options.folded.has(message))
+        pending.push({ nesting: flow.inside(same, nesting), around: [...around, candidate], share });
+    }
+  }
+  return found.sort((one, other) => other.priority - one.priority || (one.message < other.message ? -1 : 1));
+}
+
+/** A call between two parts of the project is drawn only from the code that makes it. */
+function weightIn({ from, to, call, isDirect, isRecursion }: Sending, { hasSelfCalls }: CandidateOptions): number {
+  if (!isDirect && call.callee.kind !== 'outside' && call.weight < 2) return 0;
+  if (!isDirect && call.callee.kind === 'code') return 0;
+  // A private function may be inlined or renamed at any time.
+  return from !== to || isRecursion || hasSelfCalls ? call.weight : 0;
+}

@@ -1,0 +1,99 @@
+/** The calls of one entry point, and their diagram for any choice of messages. */
+import { getOrCompute } from '../../../base/collections/index.ts';
+import { hasFailed } from '../../../checking/checker/index.ts';
+import { EXTERNAL_CALLER } from '../../../traces/trace/index.ts';
+import { CALLER } from '../to-diagram.ts';
+import { activationOf, type Activation, type Sending } from './activations.ts';
+import type { Entries, Entry } from './entries.ts';
+import { fragment, Layout, REPEATED, SOMETIMES, withoutLastOption, type Arrow, type Drawing } from './layout.ts';
+import { labelOf } from './naming.ts';
+import { passesOf } from './paths.ts';
+import { distinct, type Call } from './recorded.ts';
+
+/** A way to draw a message that its layout alone does not give. */
+export type Change = 'with reply' | 'async' | 'optional' | 'repeating';
+
+/** The messages to draw. The key of the entry is empty, and its `optional` draws every early return. */
+export type Choice = ReadonlyMap<string, ReadonlySet<Change>>;
+
+/** The participants that are handling a call, the entry's first, and what each handles. */
+export interface Nesting {
+  readonly activations: readonly Activation[];
+  readonly participants: readonly string[];
+}
+
+/** An entry point, as seen by some participants. */
+export class Flow {
+  readonly entry: Entry;
+  readonly top: Nesting;
+  readonly #entries: Entries;
+  readonly #isDrawn: (call: Call) => boolean;
+  readonly #activations = new Map<Call, Activation>();
+
+  /** Without `participants`, all code is drawn. What is not the project's code is never transparent. */
+  constructor(entry: Entry, entries: Entries, participants?: ReadonlySet<string | undefined>) {
+    this.entry = entry;
+    this.#entries = entries;
+    this.#isDrawn = ({ callee }) => callee.kind !== 'code' || (participants?.has(callee.participant) ?? true);
+    this.top = { activations: this.#activationsOf(entry.calls, entry.receiver), participants: [entry.receiver] };
+  }
+
+  /** What is drawn inside some calls of one function. Its own tests count too, and so does any caller if these are mocks. */
+  inside(sendings: readonly Sending[], { participants }: Nesting): Nesting {
+    const [first] = sendings;
+    if (first === undefined || first.from === first.to) return { activations: [], participants };
+    const { key } = first.call.callee;
+    const own = sendings.flatMap(({ inner }) => inner ?? []);
+    const others = own.length > 0 ? this.#entries.testCallsOf(key) : this.#entries.callsOf(key);
+    return {
+      activations: [...own, ...this.#activationsOf(others, first.to)],
+      participants: [...participants, first.to],
+    };
+  }
+
+  /** The whole diagram. */
+  drawing(choice: Choice): Drawing {
+    const { kind, receiver: to, label: text, calls } = this.entry;
+    const from = kind === 'route' ? EXTERNAL_CALLER : CALLER;
+    const statuses = calls.flatMap(({ node }) => (hasFailed(node) ? [] : (node.end?.event.status ?? [])));
+    const reply = choice.get('')?.has('with reply') === true ? [...new Set(statuses)].sort().join(' or ') : '';
+    const arrow: Arrow = { kind: 'call', from, to, text, message: '' };
+    return [arrow, ...this.#sequence(this.top, choice), ...replyTo(arrow, reply)];
+  }
+
+  #activationsOf(calls: readonly Call[], participant: string): Activation[] {
+    return distinct(calls).map((call) =>
+      getOrCompute(this.#activations, call, () => activationOf(call, participant, this.#isDrawn)),
+    );
+  }
+
+  #sequence(nesting: Nesting, choice: Choice): Drawing {
+    const isChosen = (sending: Sending): boolean => choice.has(sending.message) && isDrawable(sending, nesting);
+    const layout = new Layout((sendings) => this.#arrow(sendings, nesting, choice));
+    const drawing = layout.sequence(passesOf(nesting.activations, isChosen));
+    return choice.get('')?.has('optional') === true ? drawing : withoutLastOption(drawing);
+  }
+
+  #arrow(sendings: readonly Sending[], nesting: Nesting, choice: Choice): Drawing {
+    const [first] = sendings;
+    if (first === undefined) return [];
+    const { from, to, message, call } = first;
+    const has = (change: Change): boolean => choice.get(message)?.has(change) === true;
+    const isAsync = has('async') || sendings.every(isDetached);
+    const arrow: Arrow = { kind: isAsync ? 'async' : 'call', from, to, text: labelOf(call.callee, call.node), message };
+    const reply = replyTo(arrow, has('with reply') ? call.site.outline?.resultName : undefined);
+    const blocks = [arrow, ...this.#sequence(this.inside(sendings, nesting), choice), ...reply];
+    if (has('repeating')) return [fragment('loop', REPEATED, blocks)];
+    return has('optional') ? [fragment('opt', SOMETIMES, blocks)] : blocks;
+  }
+}
+
+/** A call back to a participant that is waiting is a part of that participant's work, and no arrow. */
+export const isDrawable = ({ from, to }: Sending, { participants }: Nesting): boolean =>
+  from === to || !participants.includes(to);
+
+const isDetached = ({ call: { node } }: Sending): boolean =>
+  node.call.isUnawaited === true || node.call.queuedMs !== undefined;
+
+const replyTo = ({ kind, from, to, message }: Arrow, text = ''): Arrow[] =>
+  text === '' || kind === 'async' || from === to ? [] : [{ kind: 'reply', from: to, to: from, text, message }];

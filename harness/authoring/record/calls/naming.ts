@@ -1,0 +1,173 @@
+/** Names the participant and the arrow of a recorded call, as the team would and as `check` finds them again. */
+import { getOrCompute, groupBy } from '../../../base/collections/index.ts';
+import { MASK } from '../../../base/secrets/index.ts';
+import { wordsOfName, type CallNode } from '../../../checking/checker/index.ts';
+import { storesOf, type RecordedCall, type Store } from '../../../traces/conventions/index.ts';
+import type { CallsFacts, SourceUnit } from '../../../traces/trace/index.ts';
+
+/** What a call goes to. */
+export interface Callee {
+  /**
+   * - `code`: a function of the project, or a mock of one.
+   * - `outside`: a database, a cache, the file system or a server.
+   * - `library`: another package, or a mock of one.
+   * - `object`: a mock of something unknown, which is named after its variable.
+   * - `none`: anything else, such as a callback or a built-in function.
+   */
+  readonly kind: 'code' | 'outside' | 'library' | 'object' | 'none';
+  readonly participant: string | undefined;
+  /** The arrow's label without its arguments. Undefined if no label could name the call. */
+  readonly name: string | undefined;
+  /** Equal for all calls of one function or operation. */
+  readonly key: string;
+}
+
+type Receiver = Pick<Callee, 'kind' | 'participant'>;
+
+const STORE_NAMES: Readonly<Record<Store, string>> = {
+  database: 'Database',
+  cache: 'Cache',
+  filesystem: 'File system',
+};
+const SOURCE_FOLDER = /^(?:src|source|lib|dist|build|out|app|\.)?$/u;
+const ARGUMENTS_MAX = 28;
+
+/** Names the calls of one recording. */
+export class Namer {
+  readonly #units: readonly SourceUnit[];
+  readonly #bases: ReadonlyMap<string, readonly string[]>;
+  readonly #classes: ReadonlySet<string>;
+  /** By call site: a call that reached the project's code there. Another test may have a mock in its place. */
+  readonly #real: ReadonlyMap<string, RecordedCall>;
+  readonly #requests: ReadonlyMap<CallNode, string>;
+  readonly #callees = new Map<string, Callee>();
+  readonly #byStem: ReadonlyMap<string, readonly SourceUnit[]>;
+
+  /** `requests` has the label of each request that the tests' process sent. */
+  constructor(nodes: readonly CallNode[], facts: CallsFacts, requests: ReadonlyMap<CallNode, string>) {
+    const real = nodes.filter(({ call }) => call.file !== undefined && call.isMock !== true);
+    this.#units = facts.units;
+    this.#bases = new Map(facts.classes?.map(({ name, bases }) => [name, bases]));
+    this.#classes = new Set([...facts.units.flatMap(({ owners }) => owners.filter(isClass)), ...this.#bases.keys()]);
+    this.#real = new Map(real.map(({ call }) => [siteOf(call), call]));
+    this.#requests = requests;
+    const files = new Set(real.map(({ call }) => call.file));
+    const used = facts.units.filter(({ file }) => files.has(file));
+    this.#byStem = groupBy(used, ({ file }) => wordsOfName(moduleOf(file)).join());
+  }
+
+  calleeOf(node: CallNode): Callee {
+    const { call, start } = node;
+    const label = this.#requests.get(node) ?? start.event.label;
+    const { file, line, owners, module, library, isMock, written } = call;
+    const key = [label, start.event.to, file, line, owners, module, library, isMock, written, siteOf(call)].join('\n');
+    return getOrCompute(this.#callees, key, () => {
+      const receiver = this.#receiverOf(node);
+      const name = start.event.span?.protocol === 'other' ? functionName(call, receiver) : label;
+      return { ...receiver, name, key: [receiver.participant, name ?? `${file}:${line} ${label}`].join(' ') };
+    });
+  }
+
+  #receiverOf({ call, start: { event } }: CallNode): Receiver {
+    if (call.role === 'request' || event.span?.isHousekeeping === true) return { kind: 'none', participant: undefined };
+    if (call.role === 'outgoing') return { kind: 'outside', participant: serverName(event.to) };
+    if (event.span?.protocol === 'database') return { kind: 'outside', participant: STORE_NAMES.database };
+    const participant = this.#codeOf(call);
+    return participant === undefined ? this.#foreign(call) : { kind: 'code', participant };
+  }
+
+  /** A mock is what it replaces: the code that its site reaches in another test, its class, its module or its variable. */
+  #codeOf(call: RecordedCall): string | undefined {
+    const { file, isMock, owners = [], callerLine } = call;
+    if (isMock !== true && file !== undefined) return this.#classOf(owners) ?? this.#moduleName(file);
+    const real = isMock === true && callerLine !== undefined ? this.#real.get(siteOf(call)) : undefined;
+    if (real !== undefined) return this.#codeOf(real);
+    const known = owners.find((one) => this.#classes.has(one));
+    return known ?? (isMock === true ? this.#declaring(call) : undefined);
+  }
+
+  /** An inherited method belongs to the class of its object, as `save` does to a repository. */
+  #classOf([defining = '', actual = '']: readonly string[]): string | undefined {
+    const ancestors = new Set(this.#bases.get(actual));
+    for (const name of ancestors) for (const base of this.#bases.get(name) ?? []) ancestors.add(base);
+    if (ancestors.has(defining)) return actual;
+    return isClass(defining) ? defining : undefined;
+  }
+
+  #declaring({ name = '', module, receiver = [] }: RecordedCall): string | undefined {
+    const variable = wordsOfName(receiver.at(-1) ?? '');
+    const fits = (text: string): boolean =>
+      variable.length > 0 && variable.every((word) => wordsOfName(text).some((one) => one.startsWith(word)));
+    const declaring = this.#units.filter(({ functions }) => functions.includes(name));
+    const imported = declaring.filter(({ file }) => file === module);
+    const [unit, another] =
+      imported.length > 0 ? imported : declaring.filter(({ file, owners }) => [file, ...owners].some(fits));
+    if (unit === undefined || another !== undefined) return undefined;
+    return unit.owners.filter(isClass).find(fits) ?? this.#moduleName(unit.file);
+  }
+
+  #foreign(call: RecordedCall): Receiver {
+    const { library, module, isMock, receiver = [] } = call;
+    const [store] = storesOf(call);
+    if (store !== undefined) return { kind: 'outside', participant: STORE_NAMES[store] };
+    if (library !== undefined) return { kind: 'library', participant: library };
+    const participant = module === undefined ? undefined : (receiver.find(isClass) ?? this.#moduleName(module));
+    if (participant !== undefined) return { kind: 'library', participant };
+    return isMock === true && receiver.length > 0
+      ? { kind: 'object', participant: receiver[0] }
+      : { kind: 'none', participant: undefined };
+  }
+
+  /** A file has the name that it is imported by, or that of the class which is named after it. */
+  #moduleName(file: string): string {
+    const name = moduleOf(file);
+    const words = wordsOfName(name).join();
+    const namesakes = this.#byStem.get(words) ?? [];
+    const own = this.#units.find((unit) => unit.file === file)?.owners.filter(isClass);
+    const parts = file.replace(/\.\w+$/u, '').split('/');
+    if (SOURCE_FOLDER.test(name)) return file.split('/').slice(-3).join('/');
+    const qualified = namesakes.some((unit) => unit.file !== file)
+      ? parts.slice(parts.lastIndexOf(name) - 1).join('/')
+      : name;
+    return own?.find((one) => wordsOfName(one).join() === words) ?? qualified;
+  }
+}
+
+const isClass = (name: string): boolean => /^\p{Lu}.*\p{Ll}|^\p{Lu}+$/u.test(name);
+
+const siteOf = ({ callerFile, callerLine, name }: RecordedCall): string => [callerFile, callerLine, name].join(' ');
+
+const moduleOf = (file: string): string =>
+  file
+    .replace(/\.\w+$/u, '')
+    .replace(/(?:^|\/)(?:index|__init__)$/u, '')
+    .replace(/.*\//u, '');
+
+/** A test's server on loopback has no name that the team would use. */
+function serverName(host: string): string {
+  const name = host.replace(/:\d+$/u, '');
+  return /^(?:localhost|[\d.]+|\[.*\])?$/u.test(name) ? 'HTTP server' : name;
+}
+
+/** A call outside the project keeps its model or resource, and a quoted name such as that of an event. */
+function functionName(
+  { name = '', receiver = [], written = '' }: RecordedCall,
+  { kind }: Receiver,
+): string | undefined {
+  if (!/^[A-Za-z_$][\w$]*$/u.test(name) || /^__\w+__$/u.test(name)) return undefined;
+  if (kind === 'code') return name;
+  const model = receiver.findIndex(isClass);
+  const path = receiver.slice(kind === 'outside' && model >= 0 ? model : 1);
+  const [quoted = ''] = /(?<=^[^(]*\()(?:'[\w.:/-]{1,28}'|[A-Z]\w*[a-z]\w*(?=[,)]))/u.exec(written) ?? [];
+  return [...path.slice(-2), name].join('.') + (quoted === '' ? '' : `(${quoted})`);
+}
+
+/** The label of an arrow. It shows the arguments if they are a few plain names. */
+export function labelOf({ name = '' }: Callee, { call, start }: CallNode): string {
+  if (start.event.span?.protocol !== 'other' || name.endsWith(')')) return name;
+  const [, list = ''] = /^[^(]*\((.*)\)$/u.exec(call.written ?? '') ?? [];
+  const names = list.split(', ').map((one) => one.replace(/=.*|^(?:[\w$]+\.){2,}/u, ''));
+  const text = names.join(', ');
+  const isPlain = names.every((one) => /^[A-Za-z_$][\w$.]*$/u.test(one)) && !text.includes(MASK);
+  return `${name}(${isPlain && text.length <= ARGUMENTS_MAX ? text : ''})`;
+}

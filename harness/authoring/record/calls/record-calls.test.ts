@@ -1,0 +1,55 @@
+import { join } from 'node:path';
+import { afterAll } from '@jest/globals';
+import { readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
+import { datadriven } from '../../../testing/index.ts';
+import { NODE_TEST_FILE } from '../../../testing/programs/project.ts';
+import { ProjectRecorder } from '../../../testing/programs/recorder.ts';
+import { recordCalls, type CallsRecording } from './record-calls.ts';
+
+const recorder = new ProjectRecorder();
+afterAll(() => recorder.dispose());
+
+/** Each file begins with a line `==> NAME`. The one named `tests` has the bodies of the tests, one on each line. */
+function filesOf(input: string): Record<string, string> {
+  const parts = input.split(/^==> (.*)\n/mu).slice(1);
+  const { tests = '', ...files } = Object.fromEntries(
+    parts.flatMap((name, at) => (at % 2 ? [] : [[name, parts[at + 1]!]])),
+  );
+  const lines = tests
+    .trim()
+    .split('\n')
+    .map((line, at) => (line.startsWith('import ') ? line : `test('${at}', async (t) => { ${line} });`));
+  return {
+    ...files,
+    'package.json': '{ "type": "module" }',
+    [NODE_TEST_FILE]: ["import test from 'node:test';", ...lines].join('\n'),
+  };
+}
+
+function print({ diagrams, others, notes }: CallsRecording): string {
+  return [
+    ...diagrams.flatMap(({ name, text, folded, stepOf }) => [
+      `# ${name}${stepOf === undefined ? '' : `, a step of ${stepOf}`}`,
+      ...text
+        .split('\n')
+        .filter((line) => !/^(?:sequenceDiagram| *(?:title|actor|participant) |$)/u.test(line))
+        .map((line) => line.slice(4).replaceAll('    ', '  ')),
+      ...(folded.length > 0 ? [`folded: ${folded.join(', ')}`] : []),
+    ]),
+    ...others.map(({ entry }) => `other: ${entry}`),
+    ...notes.map((note) => `note: ${note}`),
+  ].join('\n');
+}
+
+/** `source` runs a project with the real recorder. `runs` draws the calls of testing/call-shorthand.ts, without any source. */
+datadriven(join(import.meta.dirname, 'testdata'), () => async ({ command, input, args }) => {
+  const limits = Object.fromEntries(
+    ['maxCalls', 'maxParticipants', 'maxDiagrams'].flatMap((key) =>
+      args.has(key) ? [[key, Number(args.get(key))]] : [],
+    ),
+  );
+  const facts = { units: unitsIn(input), functions: [], absent: [], gaps: [] };
+  const { trace, ...source } =
+    command === 'source' ? await recorder.recordAll(filesOf(input), 'node') : { trace: readCalls(input, facts) };
+  return print(recordCalls(trace, { ...source, ...limits, entry: args.get('entry') }));
+});

@@ -1,0 +1,177 @@
+/** Draws diagrams of recorded calls. README.md describes the steps. */
+import { counted } from '../../../base/text/index.ts';
+import { callsIn, callTreesOf, type CallNode } from '../../../checking/checker/index.ts';
+import type { CallsFacts, Outlines, Trace } from '../../../traces/trace/index.ts';
+import { sampleCheckOf } from '../../bind/index.ts';
+import { fileNamesOf } from '../entry-points.ts';
+import type { RecordedDiagram, Recording, RecordOptions } from '../record.ts';
+import { Entries, type Entry } from './entries.ts';
+import { Namer } from './naming.ts';
+import { isAlike, rank, staysInside, type Ranked } from './ranking.ts';
+import { describeCalls } from './recorded.ts';
+import { routesOf, type Exchange } from './routes.ts';
+import type { Limits } from './selection.ts';
+import { SiteFinder } from './sites.ts';
+import { largeStepsOf, leftOutOf } from './steps.ts';
+import { drawVerified, type Recorded, type Verified } from './verified.ts';
+
+/** Options for `recordCalls`. `entry` is a function's name, or else a part of a test's name or of a request. */
+export interface RecordCallsOptions extends RecordOptions {
+  /** The source of the recorded files. Without it, the runs alone decide. */
+  readonly outlines?: Outlines | undefined;
+  /** The most participants of one diagram, besides its caller. Default: 7. */
+  readonly maxParticipants?: number | undefined;
+  /** Called before each entry point is drawn. */
+  readonly onEntry?: ((name: string) => void) | undefined;
+}
+
+/** A diagram of function calls. */
+export interface CallsDiagram extends RecordedDiagram {
+  /** The value of `--entry` that draws it. */
+  readonly entry: string;
+  /** Its name in words: `POST /orders`, `Place order`. */
+  readonly heading: string;
+  /** The number of drawn calls, and of tests that call the entry. */
+  readonly calls: number;
+  readonly tests: number;
+  /** For a large step: the entry of the overview that has it. */
+  readonly stepOf?: string | undefined;
+  /** The calls that matter and were folded into their callers, the most important first. */
+  readonly folded: readonly string[];
+}
+
+/** The result of `recordCalls`. */
+export interface CallsRecording extends Recording {
+  readonly diagrams: readonly CallsDiagram[];
+  /** The entry points that were not drawn, the best first. */
+  readonly others: readonly { readonly entry: string; readonly tests: number }[];
+}
+
+const DEFAULTS = { maxDiagrams: 5, maxCalls: 25, maxParticipants: 7 };
+const NO_FACTS: CallsFacts = { units: [], functions: [], absent: [], gaps: [] };
+
+interface Drawn extends Verified {
+  readonly stepOf?: string;
+}
+
+/** Draws the best entry points of a recording. Each diagram passes that recording. */
+export function recordCalls(trace: Trace, options: RecordCallsOptions): CallsRecording {
+  const { entry: wanted, maxDiagrams = DEFAULTS.maxDiagrams } = options;
+  const recorded = read(trace, options.outlines ?? new Map());
+  const { entries } = recorded;
+  const ranked = rank(wanted === undefined ? entries.all : entries.select(wanted), entries);
+  const chosen: Ranked[] = [];
+  const reached = new Set<string | undefined>();
+  const drawn: Drawn[] = [];
+  const notes: string[] = [];
+  for (const one of outermostFirst(ranked, entries)) {
+    if (chosen.length === maxDiagrams || addsLittle(one, chosen, reached)) continue;
+    options.onEntry?.(one.entry.name);
+    const diagrams = drawFlow(one.entry, recorded, options);
+    drawn.push(...diagrams.filter(({ flow }) => !isDrawn(flow.entry, drawn)));
+    if (diagrams.length === 0) {
+      notes.push(`${one.entry.name} is not drawn, because its runs have no order in common`);
+      continue;
+    }
+    chosen.push(one);
+    for (const key of entries.reachedFrom(one.entry)) reached.add(key);
+  }
+  const names = fileNamesOf(drawn.map(({ flow }) => flow.entry));
+  const others = ranked.map(({ entry }) => entry).filter((entry) => !isDrawn(entry, drawn));
+  return {
+    diagrams: drawn.map((one) => diagramOf(one, names.get(one.flow.entry) ?? '')),
+    others: others.map(({ name, testCount }) => ({ entry: name, tests: testCount })),
+    notes: [...notes, ...drawn.flatMap(rejectionNote)],
+  };
+}
+
+function read({ events, calls: facts = NO_FACTS }: Trace, outlines: Outlines): Recorded {
+  const trees = callTreesOf(events);
+  const nodes = trees.flatMap(callsIn);
+  const namer = new Namer(nodes, facts, routesOf(nodes.flatMap(requestsSentBy)));
+  const calls = nodes.map(({ call }) => call);
+  const roots = describeCalls(trees, namer, new SiteFinder(outlines, calls));
+  return { roots, entries: new Entries(roots), facts };
+}
+
+const requestsSentBy = ({ call, children }: CallNode): Exchange[] =>
+  children
+    .filter((node) => node.call.role === 'outgoing')
+    .map((node) => ({ node, code: [call.file ?? call.callerFile, call.line ?? call.callerLine].join() }));
+
+const isDrawn = ({ name }: Entry, drawn: readonly Drawn[]): boolean =>
+  drawn.some(({ flow }) => flow.entry.name === name);
+
+/** A route goes before the functions that it calls, although they have more tests. */
+function outermostFirst(ranked: readonly Ranked[], entries: Entries): Ranked[] {
+  const routes = ranked.filter(({ entry }) => entry.kind === 'route');
+  const served = new Set<string | undefined>(routes.flatMap(({ entry }) => [...entries.reachedFrom(entry)]));
+  const isServed = ({ entry }: Ranked): boolean => served.has(functionOf(entry));
+  return [...ranked.filter((one) => !isServed(one)), ...ranked.filter(isServed)];
+}
+
+const functionOf = ({ kind, calls }: Entry): string | undefined =>
+  kind === 'function' ? calls[0]?.callee.key : undefined;
+
+/** A function that a better entry point calls is a part of that flow. `reached` has the keys of those functions. */
+function addsLittle(ranked: Ranked, chosen: readonly Ranked[], reached: ReadonlySet<string | undefined>): boolean {
+  const { entry, callees } = ranked;
+  const isSmall = callees.size < (entry.kind === 'route' ? 1 : 2) || entry.label.startsWith('_');
+  const isMinor = isSmall && chosen.length > 0;
+  return isMinor || reached.has(functionOf(entry)) || chosen.some((other) => isAlike(ranked, other));
+}
+
+/** One diagram, or an overview and its large steps. */
+function drawFlow(entry: Entry, recorded: Recorded, options: RecordCallsOptions): Drawn[] {
+  const limits: Limits = {
+    arrowsMax: options.maxCalls ?? DEFAULTS.maxCalls,
+    participantsMax: options.maxParticipants ?? DEFAULTS.maxParticipants,
+  };
+  const hasSelfCalls = options.internal === true || staysInside(entry, recorded.entries);
+  const draw = (one: Entry | undefined, folded: readonly string[] = []): Verified | undefined =>
+    one && drawVerified(one, recorded, { ...limits, hasSelfCalls, folded: new Set(folded) });
+  const whole = draw(entry);
+  if (whole === undefined || whole.choice.size < 2) return [];
+  const steps = largeStepsOf(whole).flatMap(({ message, sending }) => {
+    const step = draw(recorded.entries.ofFunction(sending.call.callee.key));
+    return step === undefined || step.choice.size < 4 ? [] : { ...step, message, stepOf: entry.name };
+  });
+  const overview =
+    steps.length === 0
+      ? undefined
+      : draw(
+          entry,
+          steps.map(({ message }) => message),
+        );
+  return overview === undefined ? [whole] : [overview, ...steps];
+}
+
+function diagramOf(drawn: Drawn, name: string): CallsDiagram {
+  const { flow, text, arrows, verdict, stepOf } = drawn;
+  const { name: entry, calls, testCount: tests } = flow.entry;
+  const folded = leftOutOf(drawn).map(({ sending: { to, call } }) => `${to}.${call.callee.name}`);
+  return {
+    ...{ name, text, entry, tests, stepOf },
+    heading: headingOf(flow.entry),
+    calls: arrows.filter(({ kind }) => kind !== 'reply').length,
+    requests: calls.length,
+    sample: sampleCheckOf(verdict),
+    folded: [...new Set(folded)],
+  };
+}
+
+/** One word, such as `create`, needs its receiver. */
+function headingOf({ kind, label, receiver }: Entry): string {
+  const words =
+    label
+      .replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')
+      .toLowerCase()
+      .match(/[\p{L}\p{N}]+/gu) ?? [];
+  const text = words.length > 1 ? words.join(' ') : `${words.join()} (${receiver})`;
+  return kind === 'route' ? label : text.replace(/^./u, (first) => first.toUpperCase());
+}
+
+function rejectionNote({ flow, rejected, candidates }: Drawn): string[] {
+  const { size } = new Set(candidates.map(({ message }) => message).filter((message) => rejected.has(message)));
+  return size === 0 ? [] : [`${flow.entry.name}: left out ${counted(size, 'call')} that the runs make in no fixed way`];
+}

@@ -1,0 +1,111 @@
+/** Adds to each recorded call what a diagram needs: its participant, its place in the source and its weight. */
+import { getOrCompute, groupsOf } from '../../../base/collections/index.ts';
+import { callsIn, hasBody, hasFailed, type CallNode } from '../../../checking/checker/index.ts';
+import type { Callee, Namer } from './naming.ts';
+import { NO_SITE, type Site, type SiteFinder } from './sites.ts';
+import { leavesProject, weightOf } from './weights.ts';
+
+/** A recorded call. */
+export interface Call {
+  readonly node: CallNode;
+  readonly callee: Callee;
+  readonly site: Site;
+  readonly children: Call[];
+  weight: number;
+  /** Equal for the calls that made the same calls at the same sites, in the same order and with the same outcomes. */
+  shape: number;
+}
+
+/** What all calls of one function show about it. */
+interface Usage {
+  reachesOutside: boolean;
+  size: number;
+  readonly callers: Set<string | undefined>;
+}
+
+/** The outermost calls of a recording. */
+export function describeCalls(roots: readonly CallNode[], namer: Namer, sites: SiteFinder): Call[] {
+  const callOf = (node: CallNode, site: Site): Call => ({
+    ...{ node, site, callee: namer.calleeOf(node) },
+    ...{ children: [], weight: 0, shape: 0 },
+  });
+  const described = roots.map((node) => callOf(node, NO_SITE));
+  const all = [...described];
+  for (const { node, children } of all) {
+    const counts = new Map<readonly Site[], number>();
+    for (const child of node.children) {
+      const possible = sites.sitesOf(child.call, node.call);
+      const count = counts.get(possible) ?? 0;
+      counts.set(possible, count + 1);
+      children.push(callOf(child, possible[count % possible.length] ?? NO_SITE));
+    }
+    for (const child of children) all.push(child);
+  }
+  weigh(all.toReversed(), sites);
+  addShapes(all.toReversed());
+  return described;
+}
+
+/** `calls` has each call after those inside it. */
+function weigh(calls: readonly Call[], sites: SiteFinder): void {
+  const usages = new Map<string, Usage>();
+  const usageOf = ({ callee }: Call): Usage =>
+    getOrCompute(usages, callee.key, () => ({ reachesOutside: false, size: 0, callers: new Set() }));
+  const sizes = new Map<Call, number>();
+  const reaching = new Set<Call>();
+  for (const call of calls) {
+    const { node, callee, site, children } = call;
+    const usage = usageOf(call);
+    const size = sizeOf(children, sizes);
+    sizes.set(call, size);
+    if (leavesProject({ node, callee, site: site.outline }) || children.some((one) => reaching.has(one)))
+      reaching.add(call);
+    usage.size = Math.max(usage.size, size);
+    usage.reachesOutside ||= reaching.has(call);
+    if (node.call.callerFile !== undefined) usage.callers.add(node.call.callerFile);
+  }
+  const weights = new Map<Callee, Map<Site, number>>();
+  for (const call of calls) {
+    const { node, callee, site } = call;
+    const { callers, ...usage } = usageOf(call);
+    const bySite = getOrCompute(weights, callee, () => new Map<Site, number>());
+    call.weight = getOrCompute(bySite, site, () => {
+      const definition = hasBody(node) ? sites.functionOf(node.call) : undefined;
+      return weightOf({
+        node,
+        callee,
+        site: site.outline,
+        isInSource: site.isInSource,
+        definition,
+        ...usage,
+        callerCount: callers.size,
+      });
+    });
+  }
+}
+
+/** A function that is called several times counts once. */
+function sizeOf(children: readonly Call[], sizes: ReadonlyMap<Call, number>): number {
+  const named = children.filter(({ callee }) => callee.kind !== 'none');
+  const largest = groupsOf(named, ({ callee }) => callee.key).map((same) =>
+    same.reduce((most, one) => Math.max(most, sizes.get(one) ?? 0), 0),
+  );
+  return largest.reduce((sum, size) => sum + size + 1, 0);
+}
+
+function addShapes(calls: readonly Call[]): void {
+  const shapes = new Map<string, number>();
+  for (const call of calls) {
+    const { node, callee, site, children } = call;
+    const { isMock, isUnawaited, queuedMs } = node.call;
+    const traits = [hasFailed(node), node.end?.event.status, isMock, isUnawaited, queuedMs === undefined];
+    const text = [callee.key, site.key, traits, children.map(({ shape }) => shape)].join('\n');
+    call.shape = getOrCompute(shapes, text, () => shapes.size);
+  }
+}
+
+/** One call of each shape. */
+export const distinct = (calls: readonly Call[]): Call[] => groupsOf(calls, ({ shape }) => shape).map(([one]) => one);
+
+/** These calls and all calls inside them. */
+export const allCalls = (calls: readonly Call[]): Call[] => calls.flatMap(callsIn);

@@ -1,0 +1,65 @@
+/** Finds the route of each HTTP request, although a recording has only its path. */
+import { groupsOf } from '../../../base/collections/index.ts';
+import type { CallNode } from '../../../checking/checker/index.ts';
+import { labelShapes, printShape } from '../../bind/index.ts';
+
+/** A request, and the code that served or sent it. */
+export interface Exchange {
+  readonly node: CallNode;
+  /** Equal for the requests of one handler or call site. Undefined if that is not known. */
+  readonly code: string | undefined;
+  /** The call that registered the handler. */
+  readonly registration?: string | undefined;
+}
+
+interface Path extends Exchange {
+  readonly method: string;
+  readonly segments: readonly string[];
+}
+
+const ID = '{id}';
+
+/**
+ * The label of each request, such as `GET /rooms/{id}`. A segment is a parameter if it looks like an ID, if the
+ * registration says so, or if it varies among the requests of one piece of code.
+ */
+export function routesOf(exchanges: readonly Exchange[]): Map<CallNode, string> {
+  const shapes = labelShapes(exchanges.map(({ node }) => node.start.event));
+  const paths = exchanges.map((exchange, at): Path => {
+    const shape = shapes[at] ?? { method: null, tokens: [] };
+    const [method = '', path = ''] = printShape(shape, () => ID).split(' ');
+    return { ...exchange, method, segments: withRegistration(path.split('/'), exchange.registration) };
+  });
+  const families = groupsOf(paths, ({ code, method, segments }) => [code ?? segments, method, segments.length].join());
+  const varying = new Set(families.flatMap(varyingPrefixes));
+  return new Map(paths.map(({ node, method, segments }) => [node, `${method} ${generalized(segments, varying)}`]));
+}
+
+/** A router may be mounted below a prefix, so the registered path is compared from its end. */
+function withRegistration(segments: readonly string[], registration = ''): readonly string[] {
+  const registered = (/\(['"](\/[^'"]*)['"]/u.exec(registration)?.[1] ?? '').split('/').slice(1);
+  return segments.map((segment, at) => {
+    const name = /^(?::|\{|<(?:\w+:)?)(\w+)/u.exec(registered[at - segments.length + registered.length] ?? '')?.[1];
+    return name === undefined ? segment : `{${name}}`;
+  });
+}
+
+/** A handler that serves several first segments dispatches by itself, so those are different routes. */
+function varyingPrefixes(family: readonly [Path, ...Path[]]): string[] {
+  const [{ segments }] = family;
+  const varies = (at: number): boolean => family.some((one) => one.segments[at] !== segments[at]);
+  const general = segments.map((segment, at) => (varies(at) ? ID : segment));
+  const positions = [...segments.keys()].filter(varies);
+  return positions.includes(1) ? [] : positions.map((at) => [...general.slice(0, at), segments.length].join('/'));
+}
+
+function generalized(segments: readonly string[], varying: ReadonlySet<string>): string {
+  const general: string[] = [];
+  for (const segment of segments) {
+    const isParameter = !segment.startsWith('{') && varying.has([...general, segments.length].join('/'));
+    general.push(isParameter ? ID : segment);
+  }
+  // Placeholders of one name must have one value.
+  let count = 0;
+  return general.map((one) => (one === ID && count++ > 0 ? `{id${count}}` : one)).join('/');
+}

@@ -1,0 +1,116 @@
+/** Chooses the participants and the messages that fit into one diagram. */
+import { drawnArrows } from '../to-diagram.ts';
+import { candidatesOf, type Candidate, type CandidateOptions } from './candidates.ts';
+import type { Entries, Entry } from './entries.ts';
+import { Flow, type Change, type Choice } from './flow.ts';
+import type { Arrow, Drawing } from './layout.ts';
+import { WEIGHT_MIN } from './weights.ts';
+
+/** The size of one diagram. The caller of the entry is not counted. */
+export interface Limits {
+  readonly arrowsMax: number;
+  readonly participantsMax: number;
+}
+
+/** What a diagram may show. */
+export interface SelectOptions extends Limits, CandidateOptions {
+  /** The messages that cannot be drawn, and the changes that others need. */
+  readonly rejected: ReadonlySet<string>;
+  readonly changes: Choice;
+}
+
+/** A flow, and what is drawn of it. */
+export interface Selection {
+  readonly flow: Flow;
+  readonly choice: Choice;
+  /** All that matters in the flow, drawn or not. */
+  readonly candidates: readonly Candidate[];
+}
+
+/** Light calls are added until a diagram has this many arrows. */
+const ARROWS_MIN = 6;
+const DOUBLED_SHARE = 0.7;
+const NESTING_MAX = 3;
+const ARROWS_PER_LEVEL = 8;
+/** The search ends after this many messages have not fitted. */
+const MISSES_MAX = 12;
+
+/** Leaving a participant out makes its code transparent, which changes what the others send. So the choice is made again. */
+export function select(entry: Entry, entries: Entries, options: SelectOptions): Selection {
+  const whole = new Flow(entry, entries);
+  const candidates = candidatesOf(whole, options);
+  let flow = whole;
+  let choice = choose(whole, candidates, options);
+  for (let count = Infinity; ;) {
+    const participants = participantsOf(drawnArrows(flow.drawing(choice)));
+    if (participants.size >= count) break;
+    count = participants.size;
+    flow = new Flow(entry, entries, participants);
+    choice = choose(flow, candidatesOf(flow, options), options);
+  }
+  return {
+    flow,
+    choice: withReplies(flow, choice, options),
+    candidates: candidates.filter(({ weight }) => weight >= WEIGHT_MIN),
+  };
+}
+
+const participantsOf = (arrows: readonly Arrow[]): Set<string> =>
+  new Set(arrows.filter(({ kind }) => kind !== 'reply').map(({ to }) => to));
+
+/** Adds each candidate that fits, with the calls around it. */
+function choose(flow: Flow, candidates: readonly Candidate[], options: SelectOptions): Choice {
+  const { rejected, changes, arrowsMax, participantsMax } = options;
+  const allowed = candidates.filter((one) => [...one.around, one].every(({ message }) => !rejected.has(message)));
+  const [heavy, light] = [true, false].map((is) => allowed.filter(({ weight }) => weight >= WEIGHT_MIN === is));
+  const entryChanges: Change[] = flow.entry.kind === 'route' && !rejected.has(replyKeyOf('')) ? ['with reply'] : [];
+  let choice: Choice = new Map([['', new Set([...entryChanges, ...(changes.get('') ?? [])])]]);
+  let arrows = drawnArrows(flow.drawing(choice));
+  let misses = 0;
+  for (const candidate of [heavy ?? [], light ?? []].flat()) {
+    if (misses > MISSES_MAX || (candidate.weight < WEIGHT_MIN && arrows.length >= ARROWS_MIN)) break;
+    const added = [...candidate.around, candidate].filter(({ message }) => !choice.has(message));
+    const participants = new Set([...participantsOf(arrows), ...added.map(({ sending }) => sending.to)]);
+    if (added.length === 0 || participants.size > participantsMax) continue;
+    const larger: Choice = new Map([...choice, ...added.map(({ message }) => entryOf(message, changes))]);
+    const drawing = flow.drawing(larger);
+    // The inside of a call that is drawn twice would be drawn twice too.
+    const isDoubled = candidate.around.length > 0 && drawnArrows(drawing).length > arrows.length + added.length;
+    if (fits(drawing, isDoubled ? arrowsMax * DOUBLED_SHARE : arrowsMax))
+      [choice, arrows] = [larger, drawnArrows(drawing)];
+    else misses++;
+  }
+  return choice;
+}
+
+/** Many or deep fragments are as hard to read as many arrows. */
+function fits(drawing: Drawing, arrowsMax: number): boolean {
+  const depths = depthsOf(drawing);
+  const isShallow = depths.every((depth) => depth <= Math.max(NESTING_MAX, arrowsMax / ARROWS_PER_LEVEL));
+  return isShallow && drawnArrows(drawing).length <= arrowsMax && depths.length <= arrowsMax / 2;
+}
+
+/** How deeply each fragment is nested, from 1. */
+const depthsOf = (drawing: Drawing, depth = 1): number[] =>
+  drawing.flatMap((block) =>
+    'operands' in block ? [depth, ...block.operands.flatMap(({ blocks }) => depthsOf(blocks, depth + 1))] : [],
+  );
+
+const entryOf = (message: string, changes: Choice): [string, ReadonlySet<Change>] => [
+  message,
+  changes.get(message) ?? new Set(),
+];
+
+/** The name under which a message's reply is rejected. */
+export const replyKeyOf = (message: string): string => `reply ${message}`;
+
+/** Results are drawn if there is room for all of them. */
+function withReplies(flow: Flow, choice: Choice, { rejected, arrowsMax }: SelectOptions): Choice {
+  const replied: Choice = new Map(
+    [...choice].map(([message, changes]) => [
+      message,
+      message === '' || rejected.has(replyKeyOf(message)) ? changes : new Set([...changes, 'with reply'] as const),
+    ]),
+  );
+  return drawnArrows(flow.drawing(replied)).length <= arrowsMax ? replied : choice;
+}

@@ -1,0 +1,100 @@
+/** Finds a recorded call in the outline of its caller's source. */
+import { getOrCompute, groupBy } from '../../../base/collections/index.ts';
+import type { RecordedCall } from '../../../traces/conventions/index.ts';
+import type { Block, FileOutline, FunctionOutline, Outlines, SiteOutline } from '../../../traces/trace/index.ts';
+
+/** Where a call is made. Without the source, only its key and its position are known. */
+export interface Site {
+  /** Equal for the calls that one expression makes. */
+  readonly key: string;
+  /** Orders the sites of one function. */
+  readonly position: number;
+  /** The blocks between the recorded caller and the call, the outermost first. */
+  readonly blocks: readonly Block[];
+  readonly outline: SiteOutline | undefined;
+  /** The source of the caller was read. */
+  readonly isInSource: boolean;
+}
+
+/** The place of a call that a library or another participant makes on the caller's behalf. */
+export const NO_SITE: Site = { key: '', position: Infinity, blocks: [], outline: undefined, isInSource: false };
+
+/** Looks calls up in the outlines of a project. */
+export class SiteFinder {
+  readonly #outlines: Outlines;
+  readonly #found = new Map<string, readonly Site[]>();
+  readonly #byName = new Map<FileOutline, Map<string, { outline: SiteOutline; position: number }[]>>();
+
+  /** The files and names of the calls that were recorded with their line. */
+  readonly #placed: ReadonlySet<string>;
+
+  constructor(outlines: Outlines, calls: readonly RecordedCall[]) {
+    this.#outlines = outlines;
+    this.#placed = new Set(calls.map(({ callerFile, name }) => `${callerFile} ${name}`));
+  }
+
+  /** The expressions that may have made the call. A line has several if it calls one function twice. */
+  sitesOf(call: RecordedCall, caller: RecordedCall): readonly Site[] {
+    const key = [call.callerFile, call.callerLine, call.name, call.written, caller.file, caller.line].join('\n');
+    return getOrCompute(this.#found, key, () => this.#find(call, caller));
+  }
+
+  /** The function that the call entered. */
+  functionOf({ file = '', line = 0, name }: RecordedCall): FunctionOutline | undefined {
+    const around = this.#outlines.get(file)?.functions.filter((one) => one.line <= line && line <= one.endLine) ?? [];
+    return around.findLast((one) => one.name === name) ?? around.findLast((one) => one.line === line) ?? around.at(-1);
+  }
+
+  #find(call: RecordedCall, caller: RecordedCall): Site[] {
+    const { callerFile: file = caller.file ?? '', callerLine } = call;
+    const source = this.#outlines.get(file);
+    // The recorder would have given the line, so the function was passed on and called by other code.
+    if (callerLine === undefined && this.#placed.has(`${file} ${call.name}`)) return [NO_SITE];
+    const scope = file === caller.file ? this.functionOf(caller) : undefined;
+    const [first, last] = callerLine === undefined ? [scope?.line, scope?.endLine] : [callerLine, callerLine];
+    const named = this.#named(source, call).filter(
+      ({ outline }) => outline.line <= (last ?? 0) && (first ?? 0) <= outline.endLine,
+    );
+    const exact = named.filter(({ outline }) => outline.nameLine === callerLine);
+    const found = exact.length > 0 ? exact : named.slice(0, callerLine === undefined ? undefined : 1);
+    const sites = found.map(({ outline, position }) => ({
+      key: `${file} ${position}`,
+      position: outline.endLine + position / POSITIONS_MAX,
+      blocks: blocksInside(
+        outline,
+        source?.functions.findIndex((one) => one === scope),
+      ),
+      outline,
+      isInSource: true,
+    }));
+    return sites.length > 0 ? sites : [{ ...siteAtLine(call), isInSource: Boolean(source?.sites.length) }];
+  }
+
+  #named(source: FileOutline | undefined, { name = '', written = '' }: RecordedCall): Indexed[] {
+    if (source === undefined) return [];
+    const byName = getOrCompute(this.#byName, source, () =>
+      groupBy(
+        source.sites.map((outline, position) => ({ outline, position })),
+        ({ outline }) => outline.name,
+      ),
+    );
+    return byName.get(/([\w$]+)\(/u.exec(written)?.[1] ?? name) ?? byName.get(name) ?? [];
+  }
+}
+
+interface Indexed {
+  readonly outline: SiteOutline;
+  readonly position: number;
+}
+
+const POSITIONS_MAX = 1e6;
+
+const siteAtLine = ({ callerFile, callerLine }: RecordedCall): Site =>
+  callerLine === undefined ? NO_SITE : { ...NO_SITE, key: `${callerFile}:${callerLine}`, position: callerLine };
+
+/** If the caller is not one of the functions around the site, only the innermost function's blocks are known to apply. */
+function blocksInside({ blocks }: SiteOutline, caller: number | undefined): Block[] {
+  const own = blocks.findIndex(({ kind, id }) => kind === 'function' && id === caller);
+  const start = own < 0 ? blocks.findLastIndex(({ kind }) => kind === 'function') : own;
+  return blocks.slice(start + 1).filter(({ kind }) => kind !== 'function');
+}

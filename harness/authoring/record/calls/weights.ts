@@ -1,0 +1,97 @@
+/** Decides how much a call matters to a reader, by what it does and not by its name. */
+import { hasBody, type CallNode } from '../../../checking/checker/index.ts';
+import { isComputingModule, storesOf } from '../../../traces/conventions/index.ts';
+import type { FunctionOutline, SiteOutline } from '../../../traces/trace/index.ts';
+import type { Callee } from './naming.ts';
+
+/** What is known about one call. */
+export interface Behavior {
+  readonly node: CallNode;
+  readonly callee: Callee;
+  readonly site: SiteOutline | undefined;
+  /** The source of its caller was read, so a call that is written there has a `site`. */
+  readonly isInSource: boolean;
+  readonly definition: FunctionOutline | undefined;
+  /** Some call of this function reaches a store, a server or a mock, or waits for a library. */
+  readonly reachesOutside: boolean;
+  /** The most distinct calls that were made below it. */
+  readonly size: number;
+  /** The number of files that call it. */
+  readonly callerCount: number;
+}
+
+/** Calls that weigh less are drawn only if a diagram has little else. */
+export const WEIGHT_MIN = 1;
+
+const UTILITY_CALLERS_MIN = 4;
+const WRAPPER_CALLERS_MIN = 3;
+const STEP_SIZE_MIN = 3;
+
+/** The first rule that applies gives the weight. docs/reference/record-calls.md describes them. */
+const RULES: readonly (readonly [name: string, weight: number, applies: (call: Behavior) => boolean])[] = [
+  ['unnamed', 0, ({ callee }) => callee.kind === 'none' || callee.name === undefined],
+  ['query of a handle', 0.5, isQueryOfHandle],
+  ['outside', 3, ({ callee, site, node }) => callee.kind === 'outside' && (isSent(node) || !hasMessageOnly(site))],
+  ['accessor', 0, ({ definition, size }) => definition?.isAccessor === true && size === 0],
+  [
+    'property',
+    0,
+    ({ site, isInSource, size, reachesOutside }) => isInSource && site === undefined && size === 0 && !reachesOutside,
+  ],
+  ['error', 0, ({ site, node }) => site?.use === 'thrown' || isErrorConstructor(node)],
+  ['logger', 0, isLogger],
+  ['client', 0, ({ callee, node }) => callee.kind === 'library' && node.children.some(isSent)],
+  ['built-in', 0, ({ node, site }) => isComputingModule(node.call.library) && site?.use !== 'awaited'],
+  ['constructor', 0, ({ node }) => isConstructor(node)],
+  [
+    'shared wrapper',
+    1.2,
+    (call) => call.reachesOutside && call.callerCount >= WRAPPER_CALLERS_MIN && !isMethod(call.node),
+  ],
+  ['reaches outside', 3, ({ callee, reachesOutside }) => callee.kind === 'code' && reachesOutside],
+  ['awaited', 2, ({ site, definition }) => site?.use === 'awaited' || definition?.isAsync === true],
+  ['utility', 0, ({ callerCount }) => callerCount >= UTILITY_CALLERS_MIN],
+  ['unknown mock', 0.4, ({ callee }) => callee.kind === 'object'],
+  ['command', 2, ({ site }) => site?.use === 'discarded'],
+  ['step', 1.5, ({ size }) => size >= STEP_SIZE_MIN],
+  ['library', 1, ({ callee }) => callee.kind === 'library'],
+  ['no source', 1, ({ site }) => site === undefined],
+  ['pure helper', 0.5, () => true],
+];
+
+/** The weight of a call. One of weight 0 is never drawn. */
+export const weightOf = (call: Behavior): number => RULES.find(([, , applies]) => applies(call))?.[1] ?? 0;
+
+/** Whether the call itself leaves the project's code for something that matters. Tests mock what does. */
+export function leavesProject({ node, callee, site }: Pick<Behavior, 'node' | 'callee' | 'site'>): boolean {
+  if (hasMessageOnly(site)) return isSent(node);
+  if (callee.kind === 'code' && node.call.library === undefined) return !hasBody(node);
+  // Without the source, an inherited method of a library may be a repository's query.
+  if (callee.kind === 'code' && site === undefined) return !hasBody(node);
+  return callee.kind === 'outside' || (callee.kind !== 'none' && site?.use === 'awaited');
+}
+
+/** `path.exists()` and `file.read()` say less than the call that made the path or the file. */
+function isQueryOfHandle({ node: { call }, site, callee }: Behavior): boolean {
+  const isDatabase = storesOf(call).includes('database') || call.library === undefined;
+  return callee.kind !== 'code' && !isDatabase && site?.use === 'value' && call.written?.endsWith('()') === true;
+}
+
+const hasMessageOnly = (site: SiteOutline | undefined): boolean => site?.use === 'discarded' && site.hasMessage;
+
+/** A logger is given a sentence, and nothing waits for it or uses its result. */
+function isLogger({ site, definition }: Behavior): boolean {
+  return hasMessageOnly(site) && definition?.isAsync !== true;
+}
+
+/** The request or statement says more than the library's function that sends it. */
+const isSent = ({ call, start }: CallNode): boolean =>
+  call.role !== 'request' && start.event.span?.protocol !== 'other';
+
+const isConstructor = ({ call: { name = '', owners = [] } }: CallNode): boolean =>
+  /^\p{Lu}/u.test(name) && owners.includes(name);
+
+const isMethod = ({ call: { owners = [] } }: CallNode): boolean => owners.length > 0;
+
+const isErrorConstructor = (node: CallNode): boolean =>
+  isConstructor(node) && node.call.owners?.some((one) => /^(?:Error|Exception|Throwable)$/u.test(one)) === true;

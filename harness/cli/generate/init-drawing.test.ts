@@ -1,0 +1,74 @@
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { askMermaid } from '../../diagrams/dialects/mermaid/testing/mermaid.ts';
+import { captureIo } from '../../testing/index.ts';
+import { runProgram } from '../index.ts';
+
+const SHOP = `import { stock, till } from './parts.mjs';
+export async function buy(order) {
+  if (order.note !== '<b>; #1') await stock.hold(order);
+  await till.charge(order);
+}
+export async function refund(order) {
+  await till.repay(order);
+  await stock.release(order);
+}
+`;
+const FILES = {
+  'shop.mjs': SHOP,
+  'parts.mjs': `class Stock { async hold() {} async release() {} }
+class Till { async charge() {} async repay() {} }
+export const [stock, till] = [new Stock(), new Till()];
+`,
+  'test.mjs': `import { buy, refund } from './shop.mjs';\nawait buy({});\nawait refund({});\n`,
+};
+
+async function run(line: string, answer?: string) {
+  const io = captureIo();
+  const ask = answer === undefined ? undefined : () => Promise.resolve(answer);
+  const code = await runProgram({ ...io, ask }, line.split(' '), '0.0.0');
+  return { code, out: io.printed(), err: io.complained() };
+}
+
+const page = () => readFileSync('docs/flows.md', 'utf8');
+const home = process.cwd();
+let folder = '';
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
+  process.chdir(folder);
+  for (const [file, text] of Object.entries(FILES)) writeFileSync(file, text);
+});
+afterEach(() => {
+  process.chdir(home);
+  rmSync(folder, { recursive: true });
+});
+
+test('without a diagram or a terminal, init draws every flow, and its gate catches a dropped call', async () => {
+  expect(await run('init -- node test.mjs')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('check will return 0'),
+  });
+  expect(page().match(/^## .*/gmu)).toEqual(['## Buy (shop)', '## Refund (shop)']);
+  const diagrams = [...page().matchAll(/```mermaid\n([^`]*)/gu)].map(([, text]) => text!);
+  expect(askMermaid(diagrams)).toMatchObject([{ ok: true }, { ok: true }]);
+  writeFileSync('shop.mjs', SHOP.replace('await stock.hold(order)', '{}'));
+  expect(await run('check')).toMatchObject({ code: 1, out: expect.stringContaining('hold(order)') });
+}, 60_000);
+
+test('on a terminal, init writes only the chosen flows', async () => {
+  expect(await run('init -- node test.mjs', 'none')).toMatchObject({ code: 2, err: expect.stringContaining('CLI504') });
+  expect(existsSync('docs')).toBe(false);
+  expect((await run('init -- node test.mjs', '2')).code).toBe(0);
+  expect(page().match(/^## .*/gmu)).toEqual(['## Refund (shop)']);
+}, 60_000);
+
+test('init offers a command that draws a stale diagram anew', async () => {
+  mkdirSync('docs');
+  const arrows = ['U->>shop: buy()', 'shop->>Till: repay()', 'shop->>Stock: release()', 'shop->>Till: charge()'];
+  writeFileSync('docs/buy.mmd', ['sequenceDiagram', 'actor U', ...arrows, 'shop->>Stock: count()'].join('\n'));
+  const [, offered = ''] = /^ {2}.*asdrawn (record .*)/mu.exec((await run('init -- node test.mjs')).out) ?? [];
+  expect(offered).toBe('record --entry shop.buy --calls -- node test.mjs');
+  expect(await run(offered)).toMatchObject({ code: 0, out: expect.stringContaining('shop->>Stock: hold(order)') });
+}, 60_000);

@@ -1,0 +1,39 @@
+/** Offers to draw anew the diagrams of which little still holds. */
+import { printable } from '../../base/diagnostics/index.ts';
+import { recordCalls } from '../../authoring/record/index.ts';
+import type { Reviewed } from '../../authoring/review/index.ts';
+import type { ArrowVerdict } from '../../checking/verdict/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
+import type { Io } from '../io.ts';
+import { entryCommand } from './draw-calls.ts';
+import type { SampleOptions } from './sample-input.ts';
+
+/** The labels of a diagram that are tried as its entry point. */
+const TRIES_MAX = 3;
+
+/** One offer for each diagram of function calls that does not pass, and in which fewer than half of the calls hold. */
+export function redrawOffers(io: Io, specs: readonly Reviewed[], trace: Trace, options: SampleOptions): string {
+  const offers = specs.flatMap(({ diagram, verdict }) => {
+    const calls = verdict.arrows.filter(({ callStatus }) => callStatus !== undefined);
+    const held = calls.filter(({ status }) => status === 'conforms');
+    const isStale = verdict.isOfCalls === true && verdict.outcome !== 'conforms' && 2 * held.length < calls.length;
+    const entry = isStale ? drawableEntry(calls, trace) : undefined;
+    if (entry === undefined) return [];
+    const place = `${diagram.file}:${calls[0]?.line}`;
+    return [
+      `Little of the diagram at ${place} holds. To draw its flow from the code:`,
+      `  ${entryCommand(io, entry, options)}`,
+    ];
+  });
+  return offers.map((line) => `${printable(line)}\n`).join('');
+}
+
+/** The first route or function of the diagram that this recording can draw. */
+function drawableEntry(calls: readonly ArrowVerdict[], trace: Trace): string | undefined {
+  const names = calls.flatMap(({ text }) => /^[A-Z]+ \/[\w/.-]*|[\w$]+(?=\()/u.exec(text) ?? []);
+  for (const entry of names.slice(0, TRIES_MAX)) {
+    const [diagram] = recordCalls(trace, { entry, maxDiagrams: 1 }).diagrams;
+    if (diagram !== undefined) return diagram.entry;
+  }
+  return undefined;
+}
