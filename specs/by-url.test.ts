@@ -64,11 +64,11 @@ test(
       expect({ code, out }).toEqual(result(0, /^ {2}api-rules$/m));
       expect(out).toMatch(/^ {2}recreate-exclusive \(not put to the test\)$/m);
       expect(out.match(/^not checked: .*/gm)).toEqual([
-        'not checked: containers-match, which needs containers() in a --system module',
+        'not checked: containers-match, which needs access to the container runtime, through --system',
       ]);
       const checked = await check(cluster);
       expect(checked).toEqual(
-        result(0, /hold +\d+ invariants, in the trace[^]*not checked: \d+ rules, which need .*`conformance`/),
+        result(0, /hold +\d+ invariants, in the trace[^]*not checked: \d+ rules that need .*`conformance`/),
       );
       expect(checked.out.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
       // A streamed trace is checked without the requests of the API rules too.

@@ -106,7 +106,7 @@ test('conformance makes exactly the listed requests, and the listed attributes a
   const { outcome, notChecked = [] } = JSON.parse(io.printed()) as RunVerdict;
   expect({ outcome, needs: notChecked.flatMap(({ needs }) => needs) }).toEqual({
     outcome: 'conforms',
-    needs: ['containers() in a --system module', NO_VERSION, NO_VERSION],
+    needs: ['access to the container runtime, through --system', NO_VERSION, NO_VERSION],
   });
   expect([...requests].sort()).toEqual(firstColumn('API requests').flatMap(expand).sort());
 }, 60_000);

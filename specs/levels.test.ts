@@ -47,7 +47,7 @@ const result = (code: number, pattern: RegExp) => ({ code, out: expect.stringMat
       expect(source('pods.py').split('\n').length).toBeLessThan(150);
       expect(await conformance('pods.py', ['--level pod', '--level pod', '--level deployment'])).toEqual([
         result(0, next),
-        result(0, /16 of 16 arrows checked, in 3 cases/),
+        result(0, /16 of 16 arrows checked; the flow ran 3 times/),
         result(2, next),
       ]);
     }, 60_000);

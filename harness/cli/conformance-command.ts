@@ -28,7 +28,8 @@ import {
   type Run,
   type RunOptions,
 } from './conformance/run.ts';
-import { shortFuzz } from './conformance/short-fuzz.ts';
+import { shortFuzz, type Fuzzed } from './conformance/short-fuzz.ts';
+import { stallText } from './conformance/stall.ts';
 import { outputProblem, writeText, type Problem } from './files.ts';
 import { applySure } from './gate/sure.ts';
 import { settleVerdicts } from './input/conclude.ts';
@@ -61,7 +62,7 @@ interface Context {
 
 /** The run to report, which is a generated one if that failed, or the reason why there is none. */
 type Result = (
-  | { readonly run: Run; readonly verdict: RunVerdict; readonly fuzzed?: ScenarioView['fuzzed'] }
+  | { readonly run: Run; readonly verdict: RunVerdict; readonly fuzzed?: Fuzzed }
   | { readonly failure: Failure | Problem; readonly hasStarted: boolean }
 ) & { readonly levels?: string };
 
@@ -104,12 +105,12 @@ async function blockedOutput({ sources }: LoadedSpecs, options: ConformanceOptio
 }
 
 async function playAndCheck(context: Context, scenario: Scenario, signal: AbortSignal): Promise<Result> {
-  const { system, loaded, options } = context;
+  const { io, system, loaded, options } = context;
   const run = await playScenario(system, scenario, options, signal);
   if (!('played' in run)) return { failure: run, hasStarted: run.isDuringSteps === true };
   const verdict = judge(context, run);
   if (verdict.exitCode !== 0 || options.fuzz === undefined) return { run, verdict };
-  const fuzzed = await shortFuzz(system, loaded, { ...options, runs: options.fuzz }, signal);
+  const fuzzed = await shortFuzz(io, system, loaded, { ...options, runs: options.fuzz, signal });
   if ('hint' in fuzzed) return { failure: fuzzed, hasStarted: true };
   return 'played' in fuzzed ? { run: fuzzed, verdict: judge(context, fuzzed) } : { run, verdict, fuzzed };
 }
@@ -132,7 +133,10 @@ async function withLevels({ io, all, options }: Context, result: Result, signal:
 /** A generated scenario runs only after the fixed one has passed, and an unusable trace is reported without levels. */
 const needsLowerLevels = ({ isGenerated, played }: Run): boolean => !isGenerated && !hasErrors(played.diagnostics);
 
-function judge({ io, loaded, options, replay }: Context, { played, omissions, isGenerated }: Run): RunVerdict {
+function judge(
+  { io, loaded, options, replay }: Context,
+  { scenario, played, omissions, isGenerated }: Run,
+): RunVerdict {
   const { trace, stuck, diagnostics } = played;
   const checked = checkDiagrams(loaded, played, { timelines: options.html !== undefined });
   const verdicts = settleVerdicts(io, loaded, checked.verdicts, diagnostics);
@@ -146,7 +150,10 @@ function judge({ io, loaded, options, replay }: Context, { played, omissions, is
   // Only a simulation can tell that it is idle, so `settles` is no part of a run on any other system.
   const notChecked = [...skipped.filter(({ name }) => name !== 'settles'), ...checked.notChecked];
   const judged = judgeRun(applySure(noted, loaded, options), replay, options.minCoverage);
-  return { ...withInvariants(judged, { broken, notChecked }, trace), ...(stuck !== null && { stuck }) };
+  return {
+    ...withInvariants(judged, { broken, notChecked }, trace),
+    ...(stuck !== null && { stuck: stallText(scenario.steps, stuck, played.stall) }),
+  };
 }
 
 async function publish(context: Context, result: Result): Promise<number> {
@@ -164,7 +171,7 @@ async function publish(context: Context, result: Result): Promise<number> {
   for (const line of omissions) io.err(`${printable(line)}\n`);
   const view: ScenarioView = {
     ...scenarioView(scenario, scenario.name, omissions),
-    ...heldInvariants(played),
+    ...heldInvariants(played, fuzzed?.reached),
     subject: subjectOf(context),
     fuzzed,
     levels,

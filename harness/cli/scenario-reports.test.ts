@@ -4,7 +4,7 @@ import { Ajv } from 'ajv';
 import { check, compileContract, readBinding, readDocument } from '../index.ts';
 import { reporters, type ReportInput } from '../report/index.ts';
 import { readShorthand } from '../testing/index.ts';
-import { judgeRun, type RunVerdict } from '../checking/verdict/index.ts';
+import { judgeRun, specWithMissingEvidence, type RunVerdict } from '../checking/verdict/index.ts';
 import { failedInvariant, scenarioLines, scenarioView } from './scenario-view.ts';
 
 const SOURCE = 'sequenceDiagram\nA->>B: first\nA->>B: second\n';
@@ -99,4 +99,23 @@ test('the scenario of a custom system is shown by field, without its secrets', (
   const scenario = { items: [1, 2], password: 'hunter2', user: { token: 'hunter2' } };
   expect(scenarioView(scenario, '').settings[0]).toEqual(['items', '[1,2]']);
   expect(JSON.stringify([scenarioView(scenario, ''), scenarioLines(scenario)])).not.toContain('hunter2');
+});
+
+test('a stuck scenario does not list the traffic that no arrow draws as a suspect', () => {
+  const input = inputFor(['first', 'noise', 'second']);
+  const specs = input.run.specs.map((spec) => specWithMissingEvidence(spec, 'it is unfinished'));
+  const text = (more: Partial<RunVerdict>) => render('text', { ...input, run: { ...judgeRun(specs), ...more } });
+  expect(text({})).toContain('A → B: noise');
+  expect(text({ stuck: 'two pods' })).not.toContain('A → B: noise');
+});
+
+test('a pass names the step that the trace cannot show, and does not count an untested invariant as held', () => {
+  const [steps] = readDocument('1. A types.\n2. A reports it.\n', 'steps.md').value;
+  const binding = 'steps:\n  1: { unobservable: it is local }\n  2: [A -> B: done]';
+  const compiled = compileContract(steps!, readBinding(binding, 'steps.bindings.yaml').value).value;
+  const run = judgeRun([check(compiled, readShorthand('begin\nA -> B  done\nend'), { complete: true })]);
+  const scenario = { ...scenarioView(SCENARIO, 'test'), held: ['a', 'b', 'c'], untested: ['c'] };
+  const text = render('text', { ...inputFor([]), run, scenario });
+  expect(text).toContain('1 of 2 steps checked; the flow ran once; the trace cannot show step 1 (it is local)');
+  expect(text).toMatch(/hold +2 invariants, .*; 1 more was not put to the test \(try --fuzz 20\)/);
 });

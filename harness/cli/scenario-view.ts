@@ -16,10 +16,13 @@ import type { FailedInvariant, QuotedEvent, RunVerdict } from '../checking/verdi
 export const requirementOf = (name: string): string | undefined =>
   Object.entries(INVARIANT_TABLE).find(([known]) => known === name)?.[1].requirement;
 
-/** The invariants that held, and those of them whose conditions of interest never arose. */
-export const heldInvariants = ({ held, reached }: InvariantResults): Pick<ScenarioView, 'held' | 'untested'> => ({
+/** The invariants that held, and those of them whose conditions of interest arose neither in this run nor in `others`. */
+export const heldInvariants = (
+  { held, reached }: InvariantResults,
+  others: InvariantResults['reached'] = [],
+): Pick<ScenarioView, 'held' | 'untested'> => ({
   held,
-  untested: held.filter((name) => !reached.some(({ invariant }) => invariant === name)),
+  untested: held.filter((name) => ![...reached, ...others].some(({ invariant }) => invariant === name)),
 });
 
 /** Adds the broken invariants to the verdict, and the checks that were skipped. */
@@ -108,7 +111,8 @@ const stepView = (step: Step): ScenarioView['steps'][number] => ({
 /** The other values of a request mean nothing without their keys. */
 const REQUEST_WORDS = ['do', 'verb', 'resource', 'object'];
 
-const describeFields = (fields: object): string =>
+/** `scale replicaset shop replicas=1`. */
+export const describeFields = (fields: object): string =>
   Object.entries(fields)
     .map(([key, field]) =>
       typeof field === 'string' && (!('verb' in fields) || REQUEST_WORDS.includes(key))

@@ -15,6 +15,7 @@ import { BindingFiles, type BindingOptions, type BindingsRead } from './input/bi
 import { findSpecs, type FoundDiagram, type SearchOptions } from './input/find-specs.ts';
 import { withoutPrivateText } from './input/project.ts';
 import { shippedOriginals } from './input/shipped-copies.ts';
+import { isShippedBinding } from './target/shipped-specs.ts';
 
 /** Options that select diagrams and say how to compile them. */
 export interface SpecOptions extends BindingOptions, SearchOptions, CompileOptions, LockOptions {
@@ -241,8 +242,11 @@ function compileOne(entry: Entry, inlined: Read<Diagram>, options: SpecOptions):
   const isBound = binding !== null && (options.binding === undefined || binding.content.diagram !== undefined);
   const isUntested = inlined.value.scenario !== undefined && compiled.value.checked?.length === 0;
   const isOptional = (isUntested || (entry.isOptional && !isBound)) && options.diagram !== inlined.value.name;
-  return { value: { diagram: inlined.value, contract: compiled.value, isOptional }, diagnostics };
+  return { value: { diagram: inlined.value, contract: withBindingOrigin(compiled.value), isOptional }, diagnostics };
 }
+
+const withBindingOrigin = (contract: Contract): Contract =>
+  isShippedBinding(contract.binding) ? { ...contract, isBindingShipped: true } : contract;
 
 function brokenReferences({ file, fragments }: Diagram, all: readonly Entry[]): readonly Diagnostic[] {
   return fragments.flatMap(({ inlined, at }) => {

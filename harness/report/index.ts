@@ -14,6 +14,7 @@ export { CALL_STATUS_WORDS, callCountText, uncheckedLines } from './call-statuse
 export { escapeText } from './markup.ts';
 export { renderSummaryPage } from './html/summary-page.ts';
 export { notCheckedLines, scenarioCauses } from './scenario-causes.ts';
+export { notCheckedSummary } from './scenario-pass.ts';
 export { causesText, specsText } from './text/report.ts';
 export { faultsHtml } from './faults/html.ts';
 export { element, faultsJunit, fuzzJunit, testCase } from './faults/junit.ts';

@@ -1,20 +1,34 @@
 /** The wording of a scenario that passed, for a reader who knows Kubernetes but not the terms of bindings and verdicts. */
+import { groupBy } from '../base/collections/index.ts';
 import { counted, someAndMore } from '../base/text/index.ts';
-import type { RunVerdict, SpecVerdict } from '../checking/verdict/index.ts';
+import type { ArrowVerdict, RunVerdict, SpecVerdict } from '../checking/verdict/index.ts';
 import { notCheckedLines } from './scenario-causes.ts';
 import { instanceTotal } from './summary.ts';
 import type { ScenarioView } from './types.ts';
 
-const NEEDS_MAX = 3;
+const EXAMPLES_MAX = 2;
+const HIDDEN_MAX = 5;
+const ATTRIBUTE = /\b(?:k8s|container)(?:\.\w+)+/g;
 const LINE_MAX = 160;
 
-/** `16 of 16 arrows checked, in 3 cases`. */
+/** `16 of 16 arrows checked; the flow ran 3 times`. */
 export function checkedText(spec: SpecVerdict): string {
   const checked = spec.arrows.filter(({ status }) => status === 'conforms' || status === 'standing').length;
-  const hidden = spec.arrows.filter(({ status }) => status === 'unobservable').length;
   const unit = spec.arrows.some(({ style }) => style === 'step') ? 'step' : 'arrow';
-  const rest = hidden === 0 ? '' : `; the trace cannot show ${hidden}`;
-  return `${checked} of ${counted(spec.arrows.length, unit)} checked, in ${counted(instanceTotal(spec), 'case')}${rest}`;
+  const runs = instanceTotal(spec) === 1 ? 'once' : `${instanceTotal(spec)} times`;
+  const hidden = hiddenText(spec.arrows.filter(({ status }) => status === 'unobservable'));
+  return `${checked} of ${counted(spec.arrows.length, unit)} checked; the flow ran ${runs}${hidden}`;
+}
+
+/** Names the arrows that the trace cannot show. A single one also gets its reason. */
+function hiddenText(hidden: readonly ArrowVerdict[]): string {
+  const [first, second] = hidden;
+  if (first === undefined) return '';
+  const isStep = first.style === 'step';
+  const numbers = hidden.map(({ index, line }) => String(isStep ? index + 1 : line));
+  const reason = first.reason === undefined ? '' : ` (${first.reason})`;
+  const which = second === undefined ? ` ${numbers.join()}${reason}` : `s ${someAndMore(numbers, HIDDEN_MAX)}`;
+  return `; the trace cannot show ${isStep ? 'step' : 'line'}${which}`;
 }
 
 /** The lines of the diagram that its binding corrects or removes. Undefined if there are none. */
@@ -24,24 +38,30 @@ export function differencesText({ arrows }: SpecVerdict): string | undefined {
   return `allows for differences from the diagram in ${lines.length === 1 ? 'line' : 'lines'} ${lines.map(({ line }) => line).join(', ')}`;
 }
 
-/** `27 invariants, in the scenario "scale down" (4 steps); 3 more are left to asdrawn fuzz`. */
-export function invariantsText({ note, steps, held = [], untested = [], levels }: ScenarioView): string {
+/** `27 invariants, in the scenario "scale down" (4 steps); 3 more were not put to the test (try --fuzz 20)`. */
+export function invariantsText({ note, steps, held = [], untested = [], fuzzed }: ScenarioView): string {
   const where = steps.length === 0 ? 'the trace' : `the scenario "${note}" (${counted(steps.length, 'step')})`;
-  const rest =
-    untested.length === 0
-      ? ''
-      : `; ${untested.length} more are left to ${levels === undefined ? '' : 'higher levels and '}the fuzz command`;
+  const next = steps.length > 0 && fuzzed === undefined ? '--fuzz 20' : 'the fuzz command';
+  const more = `${untested.length} more ${untested.length === 1 ? 'was' : 'were'}`;
+  const rest = untested.length === 0 ? '' : `; ${more} not put to the test (try ${next})`;
   return `${counted(held.length - untested.length, 'invariant')}, in ${where}${rest}`;
 }
 
 /** What was not checked, in at most one line. `where` has the whole list. */
-export function notCheckedSummary(run: RunVerdict, where = '--verbose'): readonly string[] {
+export function notCheckedSummary(run: Pick<RunVerdict, 'notChecked'>, where = '--verbose'): readonly string[] {
   const [lines, { notChecked = [] }] = [notCheckedLines(run), run];
   if (lines.length <= 1 && lines.join().length <= LINE_MAX) return lines;
-  const needs = [...new Set(notChecked.flatMap((check) => check.needs))];
-  // Attributes come first, because the system's author can add them.
-  const ranked = needs.toSorted((a, b) => Number(a.includes(' ')) - Number(b.includes(' ')));
-  return [
-    `not checked: ${counted(notChecked.length, 'rule')}, which need ${someAndMore(ranked, NEEDS_MAX)}; ${where} lists them`,
-  ];
+  const rules = notChecked.length === 1 ? '1 rule that needs' : `${notChecked.length} rules that need`;
+  const examples = exampleNeeds(notChecked.flatMap(({ needs }) => needs));
+  return [`not checked: ${rules} more than this run provides, such as ${examples}; ${where} has the list`];
 }
+
+/** What the most checks need. Attributes are preferred, because the system's author can add them. */
+function exampleNeeds(needs: readonly string[]): string {
+  const attributes = byFrequency(needs.flatMap((need) => need.match(ATTRIBUTE) ?? [])).slice(0, EXAMPLES_MAX);
+  if (attributes.length === 0) return byFrequency(needs)[0] ?? '';
+  return `the trace ${attributes.length === 1 ? 'attribute' : 'attributes'} ${attributes.join(' and ')}`;
+}
+
+const byFrequency = (texts: readonly string[]): string[] =>
+  [...groupBy(texts, (text) => text)].sort(([, a], [, b]) => b.length - a.length).map(([text]) => text);

@@ -34,3 +34,10 @@ export function levelLine(next: Level): string {
   const status = passed.length === 0 ? 'no level passes yet' : `levels that pass: ${passed.join(', ')}`;
   return `${status}; --level ${next} needs ${LEVEL_TABLE[next].needs}`;
 }
+
+/** Which levels pass, if the time ran out while the one after them was tried. */
+export function undecidedLevelLine(next: Level): string {
+  const passed = levelsUpTo(next).slice(0, -1);
+  const status = passed.length === 0 ? '' : `levels that pass: ${passed.join(', ')}; `;
+  return `${status}the time ran out before --level ${next} was decided`;
+}

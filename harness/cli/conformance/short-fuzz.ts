@@ -3,11 +3,21 @@ import { counted } from '../../base/text/index.ts';
 import {
   INVARIANTS,
   isDiagramInLevel,
+  type Condition,
   type Scenario,
   type SystemUnderTest,
 } from '../../fuzzing/scenario-runner/index.ts';
-import { fuzz, FuzzError, type Exploration, type FuzzFailure } from '../../fuzzing/scenario-search/index.ts';
+import {
+  fuzz,
+  FuzzError,
+  type Exploration,
+  type FuzzFailure,
+  type FuzzOptions,
+} from '../../fuzzing/scenario-search/index.ts';
 import type { ScenarioView } from '../../report/index.ts';
+import { createFuzzProgress } from '../fuzz/progress.ts';
+import { isSimulated, phaseLimitMs, withShrinkLimit } from '../fuzz/time-limit.ts';
+import type { Io } from '../io.ts';
 import { scenarioLines } from '../scenario-view.ts';
 import type { LoadedSpecs } from '../specs.ts';
 import type { Failure, Run, RunOptions } from './run.ts';
@@ -16,30 +26,42 @@ import type { Failure, Run, RunOptions } from './run.ts';
 const REPLICAS_MAX = 10;
 const SHRINK_RUNS_MAX = 20;
 
+/** The generated scenarios that passed, and the situations in them that put an invariant to the test. */
+export type Fuzzed = NonNullable<ScenarioView['fuzzed']> & { readonly reached: readonly Condition[] };
+
 /** Returns what was varied, or the smallest failing run. */
 export async function shortFuzz(
+  io: Io,
   system: SystemUnderTest,
   { specs }: LoadedSpecs,
-  options: RunOptions & { readonly runs: number },
-  signal: AbortSignal,
-): Promise<NonNullable<ScenarioView['fuzzed']> | Run | Failure> {
+  options: RunOptions & { readonly runs: number; readonly signal: AbortSignal },
+): Promise<Fuzzed | Run | Failure> {
   // Below `kubernetes`, a scenario only creates, scales and waits.
   const level = options.level === 'kubernetes' ? 'deployment' : options.level;
   const scenarios: string[][] = [];
+  const reached: Condition[] = [];
+  const limitMs = phaseLimitMs({ system });
+  const shrinking = isSimulated(system) ? undefined : { limitMs };
+  const progress = createFuzzProgress(io, { runs: options.runs, shrinking }, () => performance.now());
+  const search: FuzzOptions<Scenario> = {
+    contracts: specs.map(({ contract }) => contract).filter(({ spec }) => isDiagramInLevel(spec, level)),
+    system,
+    level,
+    onRun: (run) => {
+      progress.endRun(run.findings[0]);
+      scenarios.push(scenarioLines(run.scenario));
+      reached.push(...(run.reached ?? []));
+    },
+    runs: options.runs,
+    replicasMax: REPLICAS_MAX,
+    shrinkRunsMax: SHRINK_RUNS_MAX,
+    waitTimeoutMs: options.waitTimeout,
+    signal: options.signal,
+  };
   try {
-    const { failure, explored, outcome } = await fuzz<Scenario>({
-      contracts: specs.map(({ contract }) => contract).filter(({ spec }) => isDiagramInLevel(spec, level)),
-      system,
-      level,
-      onRun: ({ scenario }) => scenarios.push(scenarioLines(scenario)),
-      runs: options.runs,
-      replicasMax: REPLICAS_MAX,
-      shrinkRunsMax: SHRINK_RUNS_MAX,
-      waitTimeoutMs: options.waitTimeout,
-      signal,
-    });
+    const { failure, explored, outcome } = await withShrinkLimit(limitMs, search, fuzz).finally(progress.end);
     if (failure !== undefined) return runOf(failure);
-    if (outcome !== 'inconclusive') return { summary: summaryOf(explored), scenarios };
+    if (outcome !== 'inconclusive') return { summary: summaryOf(explored), scenarios, reached };
     const message = `a generated scenario could not be decided: ${explored.firstInconclusive?.reason ?? ''}`;
     return { message, hint: `run fuzz --level ${level}, which reports the scenario` };
   } catch (error) {

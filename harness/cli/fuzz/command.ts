@@ -5,6 +5,7 @@ import {
   checkAfresh,
   FuzzError,
   fuzzWith,
+  isCustomSystem,
   runCount,
   type FuzzFailure,
   type FuzzOptions,
@@ -29,7 +30,9 @@ import { createFuzzProgress } from './progress.ts';
 import { formatJson, readSavedFailures, readScenarioFile, saveFailure, writeOrThrow } from './saved-failures.ts';
 import { replayCommand, specsOfLevel, toFuzzError, toFuzzOptions, type Invocation } from './setup.ts';
 import { failureHtml, failureReport, summaryHtml, summaryJunit } from './summary-files.ts';
+import { briefPassText } from './brief-pass.ts';
 import { summaryText, type FailureSummary, type Summary } from './summary.ts';
+import { isExternal, isSimulated, phaseLimitMs, withShrinkLimit } from './time-limit.ts';
 
 interface Context {
   readonly io: Io;
@@ -52,10 +55,11 @@ export async function fuzzCommand(io: Io, invocation: Invocation): Promise<numbe
     const context = { io, invocation, loaded, search };
     return await interruptible(async ({ signal, code }) => {
       const result = await withCleanStdout(invocation, () => runSearch(context, signal));
-      if (signal.aborted) io.err('asdrawn: interrupted; the system was stopped\n');
       const { scenario } = result.failure ?? {};
       const levels =
         result.failure && (await describeLevels({ io, all, options, system: search.system, scenario }, signal));
+      if (signal.aborted)
+        io.err(`asdrawn: interrupted; the ${isExternal(search.system) ? 'run' : 'system'} was stopped\n`);
       return publish(context, { ...result, ...(levels !== undefined && { levels }) }, code());
     });
   } catch (error) {
@@ -104,23 +108,29 @@ async function readExamples({
   return new Map([...saved].filter(([, scenario]) => isInLevel(scenario, options.level)));
 }
 
-async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzResult> {
+async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzResult & Pick<Summary, 'untested'>> {
   const { io, invocation, search } = context;
   const { jobs, json, keepTraces, out } = invocation.options;
   const saved = await readExamples(context);
   const examples = [...saved.values()];
   const runs = runCount(search);
   if (json !== true) io.out(heading(context, runs, examples.length));
-  const progress = createFuzzProgress(io, runs + examples.length, () => performance.now());
+  const limitMs = search.shrinkRunsMax === undefined ? phaseLimitMs(search) : undefined;
+  const shrinking = isSimulated(search.system) || search.shrinkRunsMax === 0 ? undefined : { limitMs };
+  const progress = createFuzzProgress(io, { runs: runs + examples.length, shrinking }, () => performance.now());
+  const tested = new Set<string>();
   let kept = 0;
-  const onRun: FuzzOptions['onRun'] = async ({ trace, findings }, phase) => {
-    progress.endRun(findings.length > 0);
+  const onRun: FuzzOptions['onRun'] = async ({ trace, findings, reached = [] }, phase) => {
+    progress.endRun(findings[0]);
+    for (const { invariant } of reached) tested.add(invariant);
     if (keepTraces === true && phase === 'search')
       await writeOrThrow(join(out, 'traces', `${++kept}.ndjson`), toNdjson(trace));
   };
   const pool = jobs > 1 ? new WorkerPool(invocation, signal) : undefined;
   try {
-    return await fuzzWith({ ...search, examples, signal, onRun }, pool);
+    const result = await withShrinkLimit(limitMs, { ...search, examples, signal, onRun }, (all) => fuzzWith(all, pool));
+    const untested = result.invariants.filter((name) => !tested.has(name));
+    return isCustomSystem(search.system) || result.failure !== undefined ? result : { ...result, untested };
   } catch (error) {
     throw error instanceof FuzzError && error.scenario !== undefined ? await withReplay(context, error, saved) : error;
   } finally {
@@ -173,7 +183,7 @@ function heading(
 
 async function publish(
   context: Context,
-  { failure, ...result }: FuzzResult & Pick<Summary, 'levels'>,
+  { failure, ...result }: FuzzResult & Pick<Summary, 'levels' | 'untested'>,
   interrupted: number | null,
 ): Promise<number> {
   const {
@@ -192,8 +202,14 @@ async function publish(
   });
   if (options.html !== undefined) await writeReport(io, options.html, summaryHtml(summary, options.html));
   if (options.junit !== undefined) await writeReport(io, options.junit, summaryJunit(summary));
-  io.out(options.json === true ? formatJson(summary) : summaryText(summary, options, io.isColour));
+  io.out(printedSummary(context, summary));
   return summary.exitCode;
+}
+
+function printedSummary({ io, invocation: { options }, search }: Context, summary: Summary): string {
+  if (options.json === true) return formatJson(summary);
+  const isBrief = isExternal(search.system) && summary.exitCode === 0 && options.verbose !== true;
+  return isBrief ? briefPassText(summary, options) : summaryText(summary, options, io.isColour);
 }
 
 async function writeFailure(

@@ -1,10 +1,12 @@
 /** Finds the conformance levels that a control plane passes, after a search has failed. */
 import { isStepInLevel, readScenario, type Level } from '../../fuzzing/scenario-runner/index.ts';
 import { fuzz, FuzzError, isCustomSystem, type FuzzOptions } from '../../fuzzing/scenario-search/index.ts';
-import { decidesLevels, firstFailingLevel, levelLine } from '../conformance/levels.ts';
+import { decidesLevels, firstFailingLevel, levelLine, undecidedLevelLine } from '../conformance/levels.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
+import { limitText } from './progress.ts';
 import { toFuzzOptions, type FuzzCommandOptions } from './setup.ts';
+import { isSimulated, phaseLimitMs, TimeLimit } from './time-limit.ts';
 
 /** Each lower level gets a short search, so that the failure is reported soon. */
 const RUNS_PER_LEVEL = 5;
@@ -26,16 +28,29 @@ interface FailedSearch {
 }
 
 /** Says which levels pass, and what the next one needs. Undefined if the search does not decide that. */
-export async function describeLevels(
-  { io, all, options, system, scenario }: FailedSearch,
-  signal: AbortSignal,
-): Promise<string | undefined> {
+export async function describeLevels(failed: FailedSearch, interruption: AbortSignal): Promise<string | undefined> {
+  const { io, all, options, system } = failed;
   if (isCustomSystem(system) || options.replay !== undefined || options.json === true || !decidesLevels(all))
     return undefined;
-  const passes = async (level: Level): Promise<boolean> => {
-    const search = await toFuzzOptions(io, all, { ...options, level });
+  const limit = new TimeLimit(phaseLimitMs({ system, timeMs: options.time }), interruption);
+  limit.start();
+  const next = await firstFailingLevel(options.level ?? 'kubernetes', async (level) => {
+    if (limit.signal.aborted) return false;
+    if (!isSimulated(system)) io.err(`fuzz: trying the lower level ${level}${limitText(limit.leftMs())}\n`);
+    return passesLevel(failed, level, limit.signal);
+  }).finally(() => limit.stop());
+  if (interruption.aborted) return undefined;
+  return limit.hasExpired() ? undecidedLevelLine(next) : levelLine(next);
+}
+
+async function passesLevel(
+  { io, all, options, scenario }: FailedSearch,
+  level: Level,
+  signal: AbortSignal,
+): Promise<boolean> {
+  try {
     const { outcome } = await fuzz({
-      ...search,
+      ...(await toFuzzOptions(io, all, { ...options, level })),
       examples: isInLevel(scenario, level) ? [scenario] : [],
       runs: RUNS_PER_LEVEL,
       timeMs: undefined,
@@ -44,12 +59,8 @@ export async function describeLevels(
       signal,
     });
     return outcome === 'conforms';
-  };
-  const next = await firstFailingLevel(options.level ?? 'kubernetes', (level) =>
-    passes(level).catch((error: unknown) => {
-      if (!(error instanceof FuzzError)) throw error;
-      return false;
-    }),
-  );
-  return signal.aborted ? undefined : levelLine(next);
+  } catch (error) {
+    if (!(error instanceof FuzzError)) throw error;
+    return false;
+  }
 }

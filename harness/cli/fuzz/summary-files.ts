@@ -103,10 +103,11 @@ const apiTables = (explored: Exploration): readonly SummaryTable[] => [
 ];
 
 /** Whether none of the invariant's conditions of interest arose. */
-const isUntested = (name: string, { conditions }: Exploration): boolean =>
-  conditions?.every(({ invariant, runs }) => invariant !== name || runs === 0) === true;
+const isUntested = (name: string, { untested, explored: { conditions } }: Summary): boolean =>
+  untested?.includes(name) ?? conditions?.every(({ invariant, runs }) => invariant !== name || runs === 0) === true;
 
-function invariantTable({ invariants, notChecked = [], failure, explored }: Summary): SummaryTable {
+function invariantTable(summary: Summary): SummaryTable {
+  const { invariants, notChecked = [], failure } = summary;
   const hasFailed = (name: string): boolean =>
     failure?.findings.some((finding) => finding.kind === 'invariant' && finding.name === name) === true;
   return {
@@ -117,7 +118,7 @@ function invariantTable({ invariants, notChecked = [], failure, explored }: Summ
     rows: [
       ...invariants.map((name) => [
         name,
-        hasFailed(name) ? '✗ failed' : isUntested(name, explored) ? '○ not put to the test' : '✓ held',
+        hasFailed(name) ? '✗ failed' : isUntested(name, summary) ? '○ not put to the test' : '✓ held',
         requirementOf(name) ?? '',
       ]),
       ...notChecked.map(({ name, needs }) => [
@@ -146,7 +147,7 @@ export function summaryJunit(summary: Summary): string {
       testCase(
         'invariant',
         name,
-        resultOf('invariant', name) ?? (isUntested(name, explored) ? '<skipped message="not put to the test"/>' : ''),
+        resultOf('invariant', name) ?? (isUntested(name, summary) ? '<skipped message="not put to the test"/>' : ''),
       ),
     ),
     ...notChecked.map(({ name, needs }) =>

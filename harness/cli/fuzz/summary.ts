@@ -2,7 +2,7 @@ import { counted } from '../../base/text/index.ts';
 import { printable } from '../../base/diagnostics/index.ts';
 import type { Exploration, FuzzFailure, FuzzResult, SpecExploration } from '../../fuzzing/scenario-search/index.ts';
 import { NOT_VARIED } from '../../fuzzing/scenario-runner/index.ts';
-import { causesText, notCheckedLines, scenarioCauses, specsText } from '../../report/index.ts';
+import { causesText, notCheckedLines, notCheckedSummary, scenarioCauses, specsText } from '../../report/index.ts';
 import { judgeRun, type FailedInvariant, type RunVerdict } from '../../checking/verdict/index.ts';
 import { maskedJson, scenarioLines } from '../scenario-view.ts';
 import type { FuzzCommandOptions } from './setup.ts';
@@ -19,12 +19,14 @@ export interface Summary extends Omit<FuzzResult, 'failure'> {
   readonly exitCode: number;
   /** After a failure of a control plane: which conformance levels pass, and what the next one needs. */
   readonly levels?: string;
+  /** After a search of a control plane without a failure: the invariants that no run put to the test. */
+  readonly untested?: readonly string[];
   readonly failure?: FailureSummary;
 }
 
 /** The summary for the terminal. A failure starts with its cause and its scenario. */
 export function summaryText(summary: Summary, options: FuzzCommandOptions, colour: boolean): string {
-  const { replay, html, junit, verbose = false } = options;
+  const { replay, verbose = false } = options;
   const { explored, failure } = summary;
   const ranges = rangeRows(explored).map((row) => row.join(': '));
   const showsExplored = replay === undefined && (failure === undefined || verbose);
@@ -32,16 +34,20 @@ export function summaryText(summary: Summary, options: FuzzCommandOptions, colou
     ...(showsExplored ? ['explored:', ...indent([...ranges, ...explored.specs.map(specLine)])] : []),
     ...(showsExplored ? conditionLines(explored, verbose) : []),
     ...(showsExplored ? apiLines(explored, verbose) : []),
-    ...notCheckedLines(summary),
+    ...(verbose ? notCheckedLines(summary) : notCheckedSummary(summary)),
     `${summary.outcome}: ${totals(summary)}`,
     ...warningLines(summary),
     ...(summary.levels === undefined ? [] : [summary.levels]),
     ...(failure === undefined ? [] : fileLines(failure)),
-    ...Object.entries({ html, junit }).flatMap(([format, file]) => (file === undefined ? [] : [`${format}: ${file}`])),
+    ...reportLines(options),
   ];
   const footer = printLines(lines);
   return failure === undefined ? footer : failureText(failure, footer, { colour, verbose });
 }
+
+/** Where the reports that were asked for are. */
+export const reportLines = ({ html, junit }: Pick<FuzzCommandOptions, 'html' | 'junit'>): string[] =>
+  Object.entries({ html, junit }).flatMap(([format, file]) => (file === undefined ? [] : [`${format}: ${file}`]));
 
 /** The heading of the search and a progress line, which are printed before the summary. */
 const EARLIER_LINES = 2;
@@ -68,7 +74,8 @@ export function failingRun({ verdicts, failedInvariants, replay }: FailureSummar
   return failedInvariants.length === 0 ? run : { ...run, outcome: 'violates', exitCode: 1, failedInvariants };
 }
 
-const printLines = (lines: readonly string[]): string => lines.map((line) => `${printable(line)}\n`).join('');
+/** Joins lines that may quote the system under test. */
+export const printLines = (lines: readonly string[]): string => lines.map((line) => `${printable(line)}\n`).join('');
 const indent = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
 /** How much the search checked, on one line. */
 export function totals({ explored: { runs, events, instances, inconclusive } }: Summary): string {

@@ -18,8 +18,17 @@ const traceWith = (attributes: Record<string, string>): Trace => ({
 
 test('a stuck run names the request that was polled, and nothing about the trace', () => {
   expect(endpointHints('asdrawn', [], { trace: traceWith({}), stuck: 'no pods' })).toEqual([
-    expect.stringMatching(/labelSelector.*--wait-timeout/),
+    expect.stringContaining('--wait-timeout'),
+    expect.stringContaining('labelSelector'),
   ]);
+});
+
+test.each([
+  [300, /only slow/],
+  [20_000, /^(?!.*--wait-timeout).*wrong result/],
+])('a target that was unchanged for %i ms gets the hint %s', (unchangedMs, hint) => {
+  const played = { trace: traceWith({}), stuck: 'two pods', stall: { step: 0, unchangedMs } };
+  expect(endpointHints('asdrawn', [], played).join()).toMatch(hint);
 });
 
 test('a trace without namespaces may hold earlier runs', () => {

@@ -1,10 +1,12 @@
 import type { Contract } from '../../diagrams/contract/index.ts';
 import { findMissing } from '../../checking/requirements/index.ts';
-import type { Level } from '../../fuzzing/scenario-runner/index.ts';
+import type { Level, Stall } from '../../fuzzing/scenario-runner/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 
 const MANUAL = 'docs/kubernetes/implementers.md';
 const NAMESPACE = 'k8s.namespace.name';
+/** After this long without a change, a target has more likely stopped than slowed down. */
+const IDLE_MS = 5_000;
 
 /** What to do about an error that ended a run on a target. */
 export function requestHint(message: string): string {
@@ -22,13 +24,16 @@ export function requestHint(message: string): string {
 export function endpointHints(
   command: string,
   contracts: readonly Contract[],
-  { trace, stuck }: { readonly trace: Trace; readonly stuck: string | null },
+  { trace, stuck, stall }: { readonly trace: Trace; readonly stuck: string | null; readonly stall?: Stall },
   level: Level = 'kubernetes',
 ): readonly string[] {
   // A stuck run lacks the events of its remaining steps, whatever the target records.
   if (stuck !== null)
     return [
-      `pods are counted in the "items" of GET …/pods with a labelSelector or fieldSelector (${MANUAL}); if the target is only slow, raise --wait-timeout`,
+      (stall?.unchangedMs ?? 0) >= IDLE_MS
+        ? 'the target made no more progress, so it has probably finished that step with a wrong result'
+        : 'if the target is only slow, raise --wait-timeout',
+      `pods are counted in the "items" of GET …/pods with a labelSelector or fieldSelector (${MANUAL})`,
     ];
   const gap = contracts.flatMap((contract) => findMissing(contract, trace).missing)[0];
   const hasNamespace =

@@ -13,10 +13,15 @@ export const defaultScenario = (): string => (existsSync(SCENARIO) ? SCENARIO : 
 export const shippedSpecs = (): string => dirname(shippedScenario());
 
 /** Whether the file is one of the Kubernetes diagrams in the package. Only those have invariants. */
-export function isShippedSpec(file: string): boolean {
-  const hasAuditBinding = existsSync(file.replace(/\.\w+$|$/, '.audit.bindings.yaml'));
-  return hasAuditBinding && resolve(realpathSync(file), '../..') === realpathSync(shippedSpecs());
-}
+export const isShippedSpec = (file: string): boolean => isShipped(file, file.replace(/\.\w+$/, ''));
+
+/** Each Kubernetes diagram has a binding for audit logs, whose name starts with `stem`. */
+const isShipped = (file: string, stem: string): boolean =>
+  existsSync(`${stem}.audit.bindings.yaml`) && resolve(realpathSync(file), '../..') === realpathSync(shippedSpecs());
+
+/** Whether the file is the binding of one of the Kubernetes diagrams in the package. */
+export const isShippedBinding = (file: string | null): boolean =>
+  file !== null && existsSync(file) && isShipped(file, file.replace(/(?:\.\w+)?\.bindings\.yaml$/, ''));
 
 /**
  * Without spec arguments, selects the Kubernetes diagrams in the package. For a cluster with trace files, it also selects

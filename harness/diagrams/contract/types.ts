@@ -418,6 +418,8 @@ export interface Contract {
   readonly spec: { readonly name: string; readonly file: string; readonly dialect: Diagram['dialect'] };
   /** The path of the binding, or null if there is none. */
   readonly binding: string | null;
+  /** The binding comes with the package, so the attributes that it names are not mistyped. */
+  readonly isBindingShipped?: true;
   readonly order: Order;
   readonly lifelines: readonly Lifeline[];
   /** All arrows or steps in diagram order, including absent ones. */

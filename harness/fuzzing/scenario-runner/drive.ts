@@ -31,7 +31,11 @@ export type Driven =
       readonly kind: 'stuck' | 'refused' | 'invalid';
       readonly step: number;
       readonly broken: readonly BrokenInvariant[];
+      /** For how long the polls of a stuck step had found the same faults. Absent in a simulation. */
+      readonly unchangedMs?: number;
     };
+
+type Waited = Pick<Exclude<Driven, { kind: 'done' }>, 'broken' | 'unchangedMs'>;
 
 const AWAIT_TIMEOUT_MS = 20_000;
 const VIRTUAL_AWAIT_TIMEOUT_MS = 600_000;
@@ -64,7 +68,8 @@ const refusal = (error: unknown, step: number): Driven => {
 
 async function driveRequests(driver: Driver, steps: readonly Step[]): Promise<Driven> {
   const session = new RequestSession(driver.system, driver.client, steps);
-  const check = (): Promise<readonly BrokenInvariant[]> => waitUntilValid(driver, () => session.check());
+  const check = (): Promise<readonly BrokenInvariant[]> =>
+    waitUntilValid(driver, () => session.check()).then(({ broken }) => broken);
   const take = async (step: Step, index: number): Promise<readonly BrokenInvariant[]> => {
     if (index === 0) await session.start();
     if (step.do === 'request') return session.send(step, index, driver.timeoutMs);
@@ -109,13 +114,13 @@ async function driveOperations(driver: Driver, steps: readonly Step[]): Promise<
         continue;
       }
       const earlier = settled?.snapshot.objects.pod;
-      const broken = await waitUntilValid(driver, async () => {
+      const waited = await waitUntilValid(driver, async () => {
         if (step.do === 'await') return checkPodCount(client, step);
         const snapshot = await readCluster(driver, history, index === steps.length - 1);
         settled = { history, snapshot: { ...snapshot, earlierPods: earlier } };
         return checkState(history, settled.snapshot).filter(({ invariant }) => isInvariantInLevel(invariant, level));
       });
-      if (broken.length > 0) return { kind: 'stuck', step: index, broken };
+      if (waited.broken.length > 0) return { kind: 'stuck', step: index, ...waited };
     } catch (error) {
       return refusal(error, index);
     }
@@ -267,28 +272,24 @@ const hasStatus = (error: unknown, status: number): boolean =>
  * Waits for the check to pass, and returns the invariants that are still broken at the timeout. A simulation is checked
  * once, when it is idle.
  */
-async function waitUntilValid(
-  driver: Driver,
-  check: () => Promise<readonly BrokenInvariant[]>,
-): Promise<readonly BrokenInvariant[]> {
+async function waitUntilValid(driver: Driver, check: () => Promise<readonly BrokenInvariant[]>): Promise<Waited> {
   const {
     system: { simulation },
     timeoutMs,
   } = driver;
   if (simulation !== undefined) {
     if (await within(Infinity, 'the simulation', () => simulation.runUntilIdle(timeoutMs), driver.signal))
-      return check();
-    return [
-      {
-        invariant: 'settles',
-        message: `the system is still busy after ${timeoutMs / 1000} s of virtual time (see --wait-timeout)`,
-      },
-    ];
+      return { broken: await check() };
+    const message = `the system is still busy after ${timeoutMs / 1000} s of virtual time (see --wait-timeout)`;
+    return { broken: [{ invariant: 'settles', message }] };
   }
   const deadline = performance.now() + timeoutMs;
+  let last = { found: '', since: performance.now() };
   for (let pollMs = POLL_MIN_MS; ; pollMs = Math.min(POLL_MAX_MS, pollMs * 1.2)) {
     const broken = await check();
-    if (broken.length === 0 || performance.now() >= deadline) return broken;
+    const [found, now] = [JSON.stringify(broken), performance.now()];
+    if (found !== last.found) last = { found, since: now };
+    if (broken.length === 0 || now >= deadline) return { broken, unchangedMs: now - last.since };
     await wait(driver, pollMs);
   }
 }

@@ -19,7 +19,7 @@ export { checkRecording, EVERY_ATTRIBUTE, hasScenarioEvents, type InvariantResul
 export { drive } from './drive.ts';
 export { importSystem, loadSystem } from './load.ts';
 export { asError, TimeoutError } from './timeouts.ts';
-export { play, skippedChecks, type Played, type PlayOptions } from './play.ts';
+export { play, skippedChecks, type Played, type PlayOptions, type Stall } from './play.ts';
 export {
   CHANNELS,
   COMPONENT_FAULTS,

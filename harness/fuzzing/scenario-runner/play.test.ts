@@ -80,6 +80,11 @@ describe('playing a scenario', () => {
     expect(counting.calls()).toBe(1);
   });
 
+  test('a stuck scenario has its step, and the time without a change', async () => {
+    const played = await play(await systemWith(), scenario(CREATE, { ...AWAIT, pods: 1 }), { awaitTimeoutMs: 1 });
+    expect(played).toMatchObject({ stall: { step: 1, unchangedMs: expect.any(Number) } });
+  });
+
   const started = (value: unknown): SystemUnderTest => ({
     name: 'x',
     start: () => Promise.resolve(value as RunningSystem),

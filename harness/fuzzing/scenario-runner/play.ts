@@ -14,6 +14,12 @@ import { watchUncaughtErrors } from './uncaught-errors.ts';
 import type { RunningSystem, SystemUnderTest } from './types.ts';
 import { fieldAt } from './field-at.ts';
 
+/** The step at which a scenario got stuck, counted from 0, and for how long its polls had found the same state. */
+export interface Stall {
+  readonly step: number;
+  readonly unchangedMs?: number | undefined;
+}
+
 export type Played =
   | (InvariantResults & {
       readonly kind: 'played';
@@ -21,6 +27,7 @@ export type Played =
       readonly diagnostics: readonly Diagnostic[];
       /** Why the system did not reach an awaited state. */
       readonly stuck: string | null;
+      readonly stall?: Stall;
       readonly firedFaults: readonly Fault[];
       /** Only for a scenario of requests: the names of the `API_GOALS` that it reached. */
       readonly covered?: readonly string[];
@@ -184,7 +191,7 @@ async function driveAndReadTrace(
     );
     const notChecked = [
       ...(running.containers === undefined
-        ? [{ name: 'containers-match', needs: ['containers() in a --system module'] }]
+        ? [{ name: 'containers-match', needs: ['access to the container runtime, through --system'] }]
         : []),
       ...(driven.kind === 'done' ? driven.notChecked : []),
       ...(probed.needs === undefined ? [] : [{ name: 'api-rules', needs: [probed.needs] }]),
@@ -208,6 +215,7 @@ async function driveAndReadTrace(
       trace,
       diagnostics,
       stuck: isBehind ? messageOf(stuck) : null,
+      ...(isBehind && { stall: { step: stuck.step, unchangedMs: stuck.unchangedMs } }),
       broken,
       notChecked: checksInLevel(notChecked, level),
       held,

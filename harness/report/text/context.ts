@@ -10,4 +10,6 @@ export interface TextContext {
   /** The text of each spec file, by path. */
   readonly sources: ReadonlyMap<string, string>;
   readonly options: TextOptions;
+  /** The run's scenario got stuck, which is why its diagrams do not conform. */
+  readonly isStuck: boolean;
 }

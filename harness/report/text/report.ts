@@ -114,7 +114,7 @@ function fitted(input: SpecsInput, compose: (specs: string, omitted: readonly st
   const paint = input.colour === true ? ansi : plain;
   const sections = sectionsOf(run.specs, input.isOfScenario === true);
   const render = (detail: Detail): string => {
-    const context = { detail, omissions: new Omissions(), paint, sources, options };
+    const context = { detail, omissions: new Omissions(), paint, sources, options, isStuck: run.stuck !== undefined };
     const lines = [
       ...policyLines(run.specs).map(printable),
       ...specLines(sections, context),

@@ -10,8 +10,10 @@ import type { TextContext } from './context.ts';
 export function unmatchedLines(spec: SpecVerdict, causes: readonly Cause[], context: TextContext): readonly string[] {
   const { detail, omissions } = context;
   const all = unmatchedTraffic(spec);
+  // Without a cause, any event may be the reason, unless the reason is known.
+  const isUnexplained = causes.length === 0 && !context.isStuck;
   const isListed = (row: UnmatchedTraffic): boolean =>
-    detail.isVerbose || causes.length === 0 || causes.some((cause) => mayReplace(spec, cause, row));
+    detail.isVerbose || isUnexplained || causes.some((cause) => mayReplace(spec, cause, row));
   const shown = all.filter(isListed).slice(0, detail.unmatched);
   for (const row of all) if (!shown.includes(row)) omissions.add(row.events, 'unmatched event');
   const rows = shown.map(({ from, to, label, events }) => {

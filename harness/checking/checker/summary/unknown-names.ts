@@ -168,11 +168,13 @@ function attributeWarnings(
   const remarks = [...uses].flatMap(([name, { places, isOnlyAskedFor }]) => {
     if (!missing.has(name) || knownMissing.includes(name)) return [];
     const near = suggestAttribute(name, events);
+    const absence = `\`${name}\` (${firstOf([...places], PLACES_MAX, ', and')}) does not occur in this trace`;
+    const isTypo = near !== undefined && isTypoOf(name, near);
+    // Only the trace can have the typo. Otherwise the attribute is optional, or the events that carry it are missing.
+    if (contract.isBindingShipped) return isTypo ? [`${absence}, which has ${near} instead`] : [];
     // A binding that reads both `k8s.pod.name` and `k8s.node.name` did not mean one by the other.
-    const isMeant = near !== undefined && (!uses.has(near) || isTypoOf(name, near));
-    if (!isMeant && isOnlyAskedFor) return [];
-    const hint = near === undefined ? '; check the name, or record it under `attributes`' : didYouMean(near);
-    return [`\`${name}\` (${firstOf([...places], PLACES_MAX, ', and')}) does not occur in this trace${hint}`];
+    if (isTypo || (near !== undefined && !uses.has(near))) return [absence + didYouMean(near)];
+    return isOnlyAskedFor ? [] : [`${absence}; check the name, or record it under \`attributes\``];
   });
   return [...truncated(remarks), ...truncated(valuelessParameters(contract, events, { missing, count }))];
 }

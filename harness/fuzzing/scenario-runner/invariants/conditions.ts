@@ -40,6 +40,14 @@ import {
 
 const isNew = ({ before }: Version): boolean => before === undefined;
 const growthOf = (write: Version): number => (desiredOf(write) ?? 0) - (desiredOf(write.before) ?? 0);
+/** Without `k8s.replicas.desired`, only the request shows that a write changed the count. */
+const isRescale = (write: Version): boolean =>
+  !isNew(write) && (growthOf(write) !== 0 || write.request.event.label.endsWith('/scale'));
+/** Below the level `kubernetes`, only the kubelet's request needs the phase, and its write may lack it. */
+const isReportedRunning = (pod: Version): boolean =>
+  phaseOf(pod) === 'Running' || pod.request.attributes['k8s.pod.phase'] === 'Running';
+const isStarting = (pod: Version): boolean =>
+  isActive(pod) && !pod.object.versions.some((one) => one.at <= pod.at && isReportedRunning(one));
 const siblingsOf = ({ owner, at }: Version): Version[] => (owner === undefined ? [] : childrenAt(owner, at));
 const isPaused = (write: Version | undefined): boolean => write?.attributes['k8s.deployment.paused'] === true;
 const isPruned = (write: Version): boolean => write.isGone && writerOf(write) === 'DeploymentController';
@@ -56,9 +64,11 @@ const reused = (kind: ClusterObject['kind'], test: (write: Version, history: His
   );
 
 const RAN = { 'a pod ran': wrote('pod', isReady) };
+/** For the invariants that do not read the stored phase. */
+const REPORTED = { 'a pod ran': wrote('pod', isReportedRunning) };
 const BOUND = { 'a pod was bound': wrote('pod', isBinding) };
 const RESTARTED = { 'a container was restarted': ran('start', (pod) => startsOf(pod) > 1) };
-const RESCALED = { 'a ReplicaSet was scaled': wrote('replicaset', (write) => !isNew(write) && growthOf(write) !== 0) };
+const RESCALED = { 'a ReplicaSet was scaled': wrote('replicaset', isRescale) };
 const KUBELET_RESTARTED = {
   'a kubelet restarted while a container ran': wrote(
     'pod',
@@ -262,7 +272,7 @@ const CONDITION_TABLE: Readonly<Record<InvariantName, Readonly<Record<string, Si
       (pod) => phaseOf(pod) === 'Failed' && isActive(pod.before) && writerOf(pod) === 'Kubelet',
     ),
   },
-  'one-container': { ...RAN, ...KUBELET_RESTARTED },
+  'one-container': { ...REPORTED, ...KUBELET_RESTARTED },
   'containers-kept': KUBELET_RESTARTED,
   'containers-stopped': {
     'a running pod was deleted': wrote('pod', (pod) => isDeletion(pod) && isReady(pod.before)),
@@ -302,14 +312,19 @@ const CONDITION_TABLE: Readonly<Record<InvariantName, Readonly<Record<string, Si
 const COMMON: Partial<typeof CONDITION_TABLE> = {
   settles: RAN,
   'no-lost-update': RESCALED,
-  'replicas-running': RAN,
+  'replicas-running': REPORTED,
   'containers-match': RAN,
   'revisions-tracked': { 'a deployment got a ReplicaSet': wrote('replicaset', ({ owner }) => owner !== undefined) },
   'bound-once': BOUND,
-  'no-extra-pods': RESCALED,
-  'owned-objects-kept': RAN,
+  'no-extra-pods': {
+    'a ReplicaSet was scaled while one of its pods was starting': wrote(
+      'replicaset',
+      (write) => isRescale(write) && childrenAt(write.object, write.at).some(isStarting),
+    ),
+  },
+  'owned-objects-kept': REPORTED,
   'pod-moves-forward': RAN,
-  'containers-kept': RAN,
+  'containers-kept': REPORTED,
 };
 
 /** A situation that puts an invariant to the test. */
