@@ -51,7 +51,7 @@ async function run(flags: string[], steps: object[] = [CREATE, AWAIT]) {
 
 const result = (code: number, text: RegExp) => ({ code, text: expect.stringMatching(text) });
 const target = (of = cluster) => ['--target', of.apiUrl, '--endpoint', of.traceUrl];
-const ONE_POD_CONFORMS = result(0, /conforms .* in 1 case$/m);
+const ONE_POD_CONFORMS = result(0, /conforms .* ran once$/m);
 
 async function expectOnlyTheOtherUsersObjects() {
   const list = async (path: string): Promise<unknown> => (await request(cluster.apiUrl).get(path)).body.items;

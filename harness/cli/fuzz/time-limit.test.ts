@@ -9,10 +9,10 @@ const CLUSTER = { name: 'cluster', external: true, start } as const;
 beforeEach(() => void jest.useFakeTimers());
 afterEach(() => void jest.useRealTimers());
 
-/** A search of 100 s, whose failure takes `shrinkMs` to shrink. Returns why shrinking ended early. */
+/** A search of 100 ms, whose failure takes `shrinkMs` to shrink. Returns why shrinking ended early. */
 async function shrinkError(limitMs: number | undefined, shrinkMs: number, signal?: AbortSignal) {
   const search = (options: FuzzOptions): Promise<FuzzResult> => {
-    jest.advanceTimersByTime(100_000);
+    jest.advanceTimersByTime(100);
     options.onRun?.({ findings: [{}] } as unknown as FuzzRun, 'search');
     jest.advanceTimersByTime(shrinkMs);
     const failure = options.signal?.aborted === true ? { shrinkError: 'interrupted' } : {};
@@ -22,10 +22,10 @@ async function shrinkError(limitMs: number | undefined, shrinkMs: number, signal
 }
 
 test('the time limit of shrinking starts at the failure, and is not reported as an interruption', async () => {
-  expect(await shrinkError(15_000, 14_000)).toBeUndefined();
-  expect(await shrinkError(15_000, 16_000)).toMatch(/time was up/);
-  expect(await shrinkError(undefined, 1e9)).toBeUndefined();
-  expect(await shrinkError(15_000, 1, AbortSignal.abort())).toBe('interrupted');
+  expect(await shrinkError(15, 14)).toBeUndefined();
+  expect(await shrinkError(15, 16)).toMatch(/time was up/);
+  expect(await shrinkError(undefined, 1_000)).toBeUndefined();
+  expect(await shrinkError(15, 1, AbortSignal.abort())).toBe('interrupted');
 });
 
 test('only a running cluster has a time limit, which is --time or one minute', () => {
