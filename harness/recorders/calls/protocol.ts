@@ -54,7 +54,8 @@ export interface RecordingPlan {
   readonly entries?: readonly string[] | undefined;
   /**
    * Set with `repeatsMax` for `record --calls`. Each call of a recorded function then has its call site, also within a
-   * file. Nothing is recorded inside a call that is left out for its repeats, and a gap names that call in its caller.
+   * file, and a method of any object that is not the language's own is recorded. Nothing is recorded inside a call that
+   * is left out for its repeats, and a gap names that call in its caller.
    */
   readonly isForDrawing?: boolean | undefined;
   /** Set by `fuzz --calls`, also for its run without delays. */

@@ -336,6 +336,22 @@ test.each([
   expect(run.gaps).toEqual(['reserve was called too often to record']);
 });
 
+test('a drawing has the calls to an object of a library that was passed in, but not those to a collection', async () => {
+  const run = await recorded({
+    files: {
+      'node_modules/orm/index.js': 'exports.client = new Proxy({}, { get: () => ({ create() {} }) });',
+      'src/users.js': 'exports.add = (db, names) => { names.push(1); db.user.create(); };',
+      'main.js': `require('./src/users.js').add(require('orm').client, []);`,
+    },
+    command: 'node main.js',
+    plan: { repeatsMax: 2, isForDrawing: true },
+  });
+  expect(run.calls.map(({ code }) => [code?.receiver, code?.name])).toEqual([
+    [undefined, 'add'],
+    [['db', 'user'], 'create'],
+  ]);
+});
+
 test('an undrawn function that is entered again is a call of its own, but its helper is not', async () => {
   const run = await recorded({
     files: {
