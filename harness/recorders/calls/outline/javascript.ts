@@ -115,22 +115,24 @@ class Reader {
     return exits.includes(true);
   }
 
-  #exit(argument: t.Node | null | undefined, use: Use): true {
+  #exit(argument: t.Node | null | undefined, use: Use): boolean {
     this.visit(argument, use);
     return true;
   }
 
-  #declarator({ id, init }: t.VariableDeclarator): void {
+  #declarator({ id, init }: t.VariableDeclarator): false {
     this.#visitAll([id, init]);
     const value = init && bare(init);
     const result = value?.type === 'AwaitExpression' ? bare(value.argument) : value;
     if (result && isCall(result)) this.builder.nameResult(id.type === 'Identifier' ? id.name : undefined);
+    return false;
   }
 
-  #class(node: t.Class): void {
+  #class(node: t.Class): false {
     const name = givenName(node) ?? this.#names.get(node) ?? '';
     for (const member of node.body.body.filter(isConstructor)) this.#names.set(member, name);
     this.#visitAll([...(node.decorators ?? []), node.superClass, node.body]);
+    return false;
   }
 
   /** `use` is what happens to the value of an arrow function that has no braces. */
@@ -155,16 +157,17 @@ class Reader {
     return this.builder.conditional(clauses, rest ? () => this.visit(rest, use) : undefined);
   }
 
-  #shortCircuit({ left, operator, right }: t.LogicalExpression | t.AssignmentExpression, use: Use): void {
+  #shortCircuit({ left, operator, right }: t.LogicalExpression | t.AssignmentExpression, use: Use): false {
     this.visit(left);
     const label = { '&&': labels.conditionLabel, '||': labels.oppositeLabel, '??': labels.missingLabel }[
       operator.slice(0, 2)
     ];
     if (label === undefined) this.visit(right, use);
     else this.builder.optional(label(this.#source(left), JAVASCRIPT), () => this.visit(right, use));
+    return false;
   }
 
-  #switch({ discriminant, cases }: t.SwitchStatement): void {
+  #switch({ discriminant, cases }: t.SwitchStatement): false {
     this.#visitAll([discriminant, ...cases.map(({ test }) => test)]);
     const subject = this.#source(discriminant);
     const groups: t.SwitchCase[][] = [];
@@ -184,6 +187,7 @@ class Reader {
         cases.some(({ test }) => !test),
       );
     else for (const { label, visit } of arms) this.builder.optional(label, visit);
+    return false;
   }
 
   #try({ block, handler, finalizer }: t.TryStatement): boolean {
@@ -195,36 +199,44 @@ class Reader {
     return finallyExits || (exits && allExit);
   }
 
-  #forEach({ left, right, body }: t.ForXStatement): void {
+  #forEach({ left, right, body }: t.ForXStatement): false {
     this.visit(right);
     const item = left.type === 'VariableDeclaration' ? left.declarations[0]?.id : left;
     this.builder.loop(this.#eachLabel(item, right), () => this.visit(body));
+    return false;
   }
 
-  #while(node: t.ForStatement | t.While, parts: readonly (t.Node | null | undefined)[]): void {
+  #while(node: t.ForStatement | t.While, parts: readonly (t.Node | null | undefined)[]): false {
     if (node.type === 'ForStatement') this.visit(node.init);
     const label = labels.whileLabel(node.test ? this.#source(node.test) : 'true', JAVASCRIPT);
-    this.builder.loop(label, () => this.#visitAll(parts));
+    this.builder.loop(label, () => {
+      this.#visitAll(parts);
+    });
+    return false;
   }
 
   /** Walks `a?.b().c()` from the left. A `?.` opens a branch for the rest of the chain. */
-  #chain(node: t.Node, use: Use): void {
+  #chain(node: t.Node, use: Use): boolean {
     if (node.type === 'TSNonNullExpression') return this.#chain(node.expression, use);
-    if (!isCall(node) && !isMember(node)) return void this.visit(node, use);
+    if (!isCall(node) && !isMember(node)) return this.visit(node, use);
     const head = isCall(node) ? node.callee : node.object;
     this.#chain(head, headUse(node, use));
     if ('optional' in node && node.optional === true)
       this.builder.enter(this.builder.optionalBlock(labels.conditionLabel(this.#source(head), JAVASCRIPT)));
-    if (!isCall(node)) return void this.visit(node.property);
+    if (!isCall(node)) return this.visit(node.property);
     this.#arguments(node, use);
     this.#addSite(node, node.callee, node.arguments, use);
+    return false;
   }
 
   #arguments(call: Call, use: Use): void {
     const callee = bare(call.callee);
     const receiver = isMember(callee) ? callee.object : undefined;
     const name = receiver === undefined ? '' : (nameOf(callee) ?? '');
-    if (COMBINES.test(name) && nameOf(receiver) === 'Promise') return this.#parallel(call.arguments[0], use);
+    if (COMBINES.test(name) && nameOf(receiver) === 'Promise') {
+      this.#parallel(call.arguments[0], use);
+      return;
+    }
     for (const [index, argument] of call.arguments.entries()) {
       const node = bare(argument);
       if (!isFunction(node)) this.visit(node);
@@ -238,7 +250,9 @@ class Reader {
   #iteration(callback: t.Function, method: string, collection: t.Node, use: Use): void {
     const label = this.#eachLabel(callback.params[method.startsWith('reduce') ? 1 : 0], collection);
     const resultUse = method === 'forEach' ? 'discarded' : method === 'map' ? use : 'value';
-    this.builder.loop(label, () => this.#function(callback, resultUse));
+    this.builder.loop(label, () => {
+      this.#function(callback, resultUse);
+    });
   }
 
   #parallel(argument: t.Node | undefined, use: Use): void {

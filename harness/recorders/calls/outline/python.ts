@@ -71,12 +71,12 @@ class Reader {
     return nodes.map((node) => this.visit(node, use)).includes(true);
   }
 
-  #exit(node: Node, use: Use): true {
+  #exit(node: Node, use: Use): boolean {
     this.#visitAll(node.children, use);
     return true;
   }
 
-  #assignment({ children }: Node): void {
+  #assignment({ children }: Node): false {
     const valueStart = children.findLastIndex(({ type }) => type === 'AssignOp') + 1;
     const [target] = children;
     const value = children[valueStart];
@@ -84,6 +84,7 @@ class Reader {
     else this.#visitAll(children.slice(valueStart));
     this.#nameResult(children.slice(0, valueStart), children.slice(valueStart));
     this.#visitAll(children.slice(0, valueStart));
+    return false;
   }
 
   #nameResult(targets: readonly Node[], [value, ...more]: readonly Node[]): void {
@@ -93,26 +94,29 @@ class Reader {
     if (isPlain && result?.type === 'CallExpression') this.builder.nameResult(this.#nameOf(variable));
   }
 
-  #assertion(node: Node): void {
+  #assertion(node: Node): false {
     const [condition = [], message = []] = splitAt(node.children.slice(1), ',');
     this.#visitAll(condition);
     this.builder.optional(labels.oppositeLabel(this.#source(condition), PYTHON), () => this.#visitAll(message));
+    return false;
   }
 
-  #class(node: Node): void {
+  #class(node: Node): false {
     const outer = this.#className;
     this.#className = this.#nameOf(childOf(node, 'VariableName'));
     this.#visitAll(node.children);
     this.#className = outer;
+    return false;
   }
 
-  #decorated({ children, from }: Node): void {
+  #decorated({ children, from }: Node): false {
     for (const child of children)
       if (child.type === 'FunctionDefinition') this.#function(child, from);
       else this.visit(child);
+    return false;
   }
 
-  #function(node: Node, start: number): void {
+  #function(node: Node, start: number): false {
     const written = this.#nameOf(childOf(node, 'VariableName'));
     const outline = {
       name: written === '__init__' && this.#className !== '' ? this.#className : written,
@@ -124,14 +128,16 @@ class Reader {
     // Default values are computed where the function is defined.
     this.#visitAll(node.children.slice(0, -1));
     this.builder.addFunction(outline, () => this.visit(node.children.at(-1)));
+    return false;
   }
 
-  #lambda(node: Node, name: string): void {
+  #lambda(node: Node, name: string): false {
     const lines = { line: this.#lineOf(node.from), endLine: this.#endLineOf(node) };
     this.#visitAll(node.children.slice(0, -1));
     this.builder.addFunction({ name, ...lines, isAsync: false, isAccessor: false }, () =>
       this.visit(node.children.at(-1)),
     );
+    return false;
   }
 
   #if(node: Node): boolean {
@@ -199,7 +205,7 @@ class Reader {
     return this.builder.cases(arms, arms.at(-1)?.label === labels.OTHERWISE);
   }
 
-  #loop(node: Node): void {
+  #loop(node: Node): false {
     const [loop = [], otherwise = []] = splitAt(node.children, 'else');
     const head = loop.slice(loop.findIndex(({ type }) => type === 'for' || type === 'while') + 1, -1);
     this.builder.scope(() => {
@@ -208,6 +214,7 @@ class Reader {
       this.visit(loop.at(-1));
     });
     this.builder.optional('the loop did not break', () => this.#visitAll(otherwise));
+    return false;
   }
 
   #enterFor(head: readonly Node[]): void {
@@ -271,11 +278,11 @@ class Reader {
     return false;
   }
 
-  #call(node: Node, use: Use): void {
+  #call(node: Node, use: Use): false {
     const list = childOf(node, 'ArgList');
     const callee = node.children.filter((child) => child !== list);
     this.#visitAll(callee);
-    if (list === undefined) return;
+    if (list === undefined) return false;
     const last = callee.at(-1);
     const name = this.#nameOf(last);
     const values = splitAt(list.children.slice(1, -1), ',');
@@ -289,6 +296,7 @@ class Reader {
     };
     const hasMessage = values.slice(0, 2).some((value) => this.#isSentence(value.at(-1)));
     this.builder.addSite({ name, ...lines, use, hasMessage });
+    return false;
   }
 
   #argumentUse(callee: string, use: Use): Use {

@@ -43,16 +43,26 @@ export function enter(probe: Probe<FunctionInfo>, self: unknown, outer: Frame | 
   const handOff = hasWaited && !isReply && creator !== undefined ? { call: creator, time } : undefined;
   const call = isPart ? undefined : openCall(parent, { body: info, bodyId: id, classes: classesOf(self) });
   if (call !== undefined && info.parameter === 'callback') expectCallback(call, argument);
-  const isSync = info.promise === undefined && info.isGenerator !== true;
-  const hidesCalls = call === undefined && !isPart && plan.isForDrawing === true;
-  const owner =
-    call ?? (hidesCalls && (!isSync || parent !== current || handOff !== undefined) ? skippedCall(parent) : parent);
+  const isLeftOut = call === undefined && !isPart;
+  const hasContext = parent !== current || handOff !== undefined;
+  const owner = isLeftOut ? ownerOfLeftOut(info, parent, hasContext) : (call ?? parent);
   if (owner !== current || handOff !== undefined) return new Frame(owner, { call, promise, handOff });
-  const isSkipped = !isPart && (isFullyNamed || hidesCalls) && isSync;
+  const isSkipped = isLeftOut && hidesInnerCalls(info);
   const frame = new Frame(owner, undefined, Number(isSkipped));
   if (outer === undefined || (creator === current && !expectsCallbacks(creator))) probe.miss(frame);
   return frame.start();
 }
+
+const isSynchronous = ({ promise, isGenerator }: FunctionInfo): boolean =>
+  promise === undefined && isGenerator !== true;
+
+/** Whether a body that is left out counts in `running.skipped`. */
+const hidesInnerCalls = (info: FunctionInfo): boolean =>
+  (isFullyNamed || plan.isForDrawing === true) && isSynchronous(info);
+
+/** `running.skipped` covers only a body that runs at once in its caller's context. A drawing hides the rest this way. */
+const ownerOfLeftOut = (info: FunctionInfo, parent: Call | undefined, hasContext: boolean): Call | undefined =>
+  plan.isForDrawing === true && (hasContext || !isSynchronous(info)) ? skippedCall(parent) : parent;
 
 /**
  * The call that code in a file belongs to. A callback that the file has given to a library or a mock belongs to the

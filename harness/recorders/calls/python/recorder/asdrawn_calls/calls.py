@@ -212,7 +212,8 @@ def has_repeated_enough(code: Code, parent: Call | None) -> bool:
     if code.repeats > (REPEATS_MAX or _UNDRAWN_REPEATS_MAX):
         if IS_FOR_DRAWING and parent and code.name not in parent.cut:
             parent.cut |= {code.name}
-            output.write(kind="gap", call=parent.id, name=code.name, reason=f"{code.name} was called too often to record")
+            reason = f"{code.name} was called too often to record"
+            output.write(kind="gap", call=parent.id, name=code.name, reason=reason)
         return True
     if code.usage and parent:
         code.usage.count(parent.root.id)
