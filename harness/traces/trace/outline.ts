@@ -17,6 +17,8 @@ export interface FunctionOutline {
   readonly isAsync: boolean;
   /** It only returns a field, or only copies its parameters or literals to fields. */
   readonly isAccessor: boolean;
+  /** In Java: it is declared `void`, so it is called for its effect. */
+  readonly isVoid?: true;
 }
 
 /** A call, a `new` expression or a tagged template. */

@@ -24,7 +24,7 @@ export interface CandidateOptions {
 const DEPTH_MAX = 6;
 const DEPTH_FACTOR = 0.6;
 const RARE_SHARE = 0.1;
-/** A rare call is drawn only if there is little else. */
+/** A rare call is drawn only if there is nothing else. */
 const LIGHT_FACTOR = 0.3;
 
 /** The candidates of a flow, the most important first. That is a heavy call near the top which most runs make. */
@@ -55,8 +55,7 @@ export function candidatesOf(flow: Flow, options: CandidateOptions): Candidate[]
 
 /** A call between two parts of the project is drawn only from the code that makes it. */
 function weightIn({ from, to, call, isDirect, isRecursion }: Sending, { hasSelfCalls }: CandidateOptions): number {
-  if (!isDirect && call.callee.kind !== 'outside' && call.weight < 2) return 0;
-  if (!isDirect && call.callee.kind === 'code') return 0;
+  if (!isDirect && (call.callee.kind === 'code' || call.weight < 2)) return 0;
   // A private function may be inlined or renamed at any time.
   return from !== to || isRecursion || hasSelfCalls ? call.weight : 0;
 }

@@ -98,9 +98,9 @@ export class Entries {
   #routes(requests: readonly Call[]): Entry[] {
     const own = handlersOf(requests.map((request) => [request]));
     const labels = routesOf(
-      requests.map(({ node }, at) => ({
-        node,
-        code: own[at]?.callee.key,
+      requests.map((request, at) => ({
+        node: request.node,
+        code: routeCodeOf(request, own[at]),
         registration: own[at]?.node.call.registration,
       })),
     );
@@ -121,13 +121,24 @@ export class Entries {
 
 /**
  * The handler of each group of requests. Middleware and dependencies also run for other groups, and before the handler.
- * So it is the rarest of the functions that the framework usually calls for the group, and the last of those.
+ * So unless one is registered for a path, it is the rarest of the functions that the framework usually calls for the group, and the last of those.
  */
 function handlersOf(groups: readonly (readonly Call[])[]): (Call | undefined)[] {
   const called = groups.map(usualCallsIn);
   const uses = groupBy(called.flat(), ({ callee }) => callee.key);
   const usesOf = ({ callee }: Call): number => uses.get(callee.key)?.length ?? 0;
-  return called.map((calls) => calls.toReversed().sort((one, other) => usesOf(one) - usesOf(other))[0]);
+  return called.map(
+    (calls) => calls.find(isRegistered) ?? calls.toReversed().sort((one, other) => usesOf(one) - usesOf(other))[0],
+  );
+}
+
+const isRegistered = ({ node }: Call): boolean =>
+  /(?:get|post|put|patch|delete|route)\(['"]\//iu.test(node.call.registration ?? '');
+
+/** Two paths are one route only if their requests succeed and end at the same call site, since a handler may dispatch. */
+function routeCodeOf(request: Call, handler: Call | undefined): string | undefined {
+  const last = handler?.children.findLast(({ weight }) => weight > 0);
+  return handler === undefined || hasFailed(request.node) ? undefined : `${handler.callee.key} ${last?.site.key}`;
 }
 
 /** One call of each function that the framework calls for all of these requests that succeed, or else for the first. */

@@ -63,7 +63,7 @@ export class Layout {
     const instead = leadingWithout(stretches.slice(inside.length), taking);
     const blocks = this.#withOptions(inside, taking, isInLoop);
     return [
-      alternatives(blocks, this.#withOptions(instead, others, isInLoop)),
+      ...alternatives(blocks, this.#withOptions(instead, others, isInLoop)),
       ...this.#withOptions(stretches.slice(inside.length + instead.length), passes, isInLoop),
     ];
   }
@@ -120,12 +120,16 @@ function leadingWithout(stretches: readonly Stretch[], passes: readonly Pass[]):
 }
 
 /** Calls that some passes make, and those that the others make in their place. */
-function alternatives(blocks: Drawing, instead: Drawing): DrawnBlock {
+function alternatives(blocks: Drawing, instead: Drawing): Drawing {
   const [only] = instead;
-  if (only === undefined) return option({ guard: SOMETIMES, blocks });
+  if (only === undefined) return [option({ guard: SOMETIMES, blocks })];
   const nested = instead.length === 1 && only.kind === 'alt' && only.operands[0]?.guard === SOMETIMES;
   const others = nested ? only.operands : [{ guard: OTHERWISE, blocks: instead }];
-  return { kind: 'alt', operands: [{ guard: SOMETIMES, blocks }, ...others] };
+  const different = others.filter((one) => JSON.stringify(one.blocks) !== JSON.stringify(blocks));
+  if (different.length === 0) return [...blocks];
+  const [last] = different.splice(-1);
+  const rest = [...different, ...(last ? [{ ...last, guard: OTHERWISE }] : [])];
+  return [{ kind: 'alt', operands: [{ guard: SOMETIMES, blocks }, ...rest] }];
 }
 
 const lacksAll = ({ items, isPartial }: Pass): boolean => items.length === 0 && !isPartial;
@@ -177,8 +181,10 @@ function option({ guard, blocks }: Operand): DrawnBlock {
   const [inner] = blocks.length === 1 && only?.kind === 'opt' ? only.operands : [];
   if (inner === undefined) return fragment('opt', guard, blocks);
   const known = [...new Set([guard, inner.guard])].filter((one) => one !== SOMETIMES && one !== OTHERWISE);
-  const both = known.map((one) => (/ (?:\|\||or) /u.test(one) && known.length > 1 ? `(${one})` : one)).join(' and ');
-  return fragment('opt', both.length > LABEL_MAX ? `${guard.replace(/ …$/u, '')} …` : both || SOMETIMES, inner.blocks);
+  const both = known
+    .map((one) => (/ (?:\|\||or) /u.test(one) && known.length > 1 ? `(${one})` : one))
+    .join(known.some((one) => /&&|\|\||!|===/u.test(one.replaceAll('!=', ''))) ? ' && ' : ' and ');
+  return fragment('opt', both.length > LABEL_MAX ? `${guard.replace(/ ?…$/u, '')} …` : both || SOMETIMES, inner.blocks);
 }
 
 function concurrently(block: DrawnBlock): DrawnBlock {

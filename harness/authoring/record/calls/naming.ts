@@ -18,7 +18,9 @@ export interface Callee {
   readonly participant: string | undefined;
   /** The arrow's label without its arguments. Undefined if no label could name the call. */
   readonly name: string | undefined;
-  /** Equal for all calls of one function or operation. */
+  /** The name has the model or the resource that the call is about. */
+  readonly hasModel: boolean;
+  /** Equal for all calls of one function or operation. `check` does not compare a class in the arguments. */
   readonly key: string;
 }
 
@@ -30,6 +32,8 @@ const STORE_NAMES: Readonly<Record<Store, string>> = {
   filesystem: 'File system',
 };
 const SOURCE_FOLDER = /^(?:src|source|lib|dist|build|out|app|\.)?$/u;
+/** `user.create`, `User.objects.get` and `select(User)`, but not the column in `User.name.in_`. */
+const MODEL = /\(\w+\)$|^[^.]+\.[^.]+$|^\w+\.(?:objects|query)\./u;
 const ARGUMENTS_MAX = 28;
 
 /** Names the calls of one recording. */
@@ -64,7 +68,8 @@ export class Namer {
     return getOrCompute(this.#callees, key, () => {
       const receiver = this.#receiverOf(node);
       const name = start.event.span?.protocol === 'other' ? functionName(call, receiver) : label;
-      return { ...receiver, name, key: [receiver.participant, name ?? `${file}:${line} ${label}`].join(' ') };
+      const compared = name?.replace(/\(\w+\)$/u, '') ?? `${file}:${line} ${label}`;
+      return { ...receiver, name, hasModel: MODEL.test(name ?? ''), key: `${receiver.participant} ${compared}` };
     });
   }
 
@@ -79,11 +84,32 @@ export class Namer {
   /** A mock is what it replaces: the code that its site reaches in another test, its class, its module or its variable. */
   #codeOf(call: RecordedCall): string | undefined {
     const { file, isMock, owners = [], callerLine } = call;
-    if (isMock !== true && file !== undefined) return this.#classOf(owners) ?? this.#moduleName(file);
+    if (isMock !== true && file !== undefined)
+      return this.#withOuterClass(this.#classOf(owners), file) ?? this.#moduleName(file);
     const real = isMock === true && callerLine !== undefined ? this.#real.get(siteOf(call)) : undefined;
     if (real !== undefined) return this.#codeOf(real);
-    const known = owners.find((one) => this.#classes.has(one));
-    return known ?? (isMock === true ? this.#declaring(call) : undefined);
+    return this.#imitated(call) ?? (isMock === true ? this.#declaring(call) : undefined);
+  }
+
+  /** A fake may implement several interfaces with one method. It then stands for the one that is most like its caller. */
+  #imitated({ owners = [], name = '', callerFile = '' }: RecordedCall): string | undefined {
+    const known = owners.filter((one) => this.#classes.has(one));
+    const fileOf = (owner: string): SourceUnit | undefined => this.#units.find((unit) => unit.owners.includes(owner));
+    const declaring = known.filter((owner) => fileOf(owner)?.functions.includes(name));
+    const likeness = (owner: string): number =>
+      wordsOfName(owner).filter((word) => wordsOfName(moduleOf(callerFile)).includes(word)).length;
+    const related = declaring.some((one) => this.#bases.get(known[0] ?? '')?.includes(one));
+    const [best] =
+      related || declaring.length < 2 ? known : declaring.sort((one, other) => likeness(other) - likeness(one));
+    return this.#withOuterClass(best);
+  }
+
+  /** A nested class of Java is known by the class around it, if that is certain. */
+  #withOuterClass(name: string | undefined, file?: string): string | undefined {
+    const homes = this.#units.filter(({ owners }) => owners.some((one) => one === name)).map((unit) => unit.file);
+    const [home = '', another] = homes.includes(file ?? '') ? [file] : homes;
+    const isNested = home.endsWith('.java') && another === undefined && moduleOf(home) !== name;
+    return isNested ? `${moduleOf(home)}.${name}` : name;
   }
 
   /** An inherited method belongs to the class of its object, as `save` does to a repository. */
@@ -110,7 +136,7 @@ export class Namer {
     const { library, module, isMock, receiver = [] } = call;
     const [store] = storesOf(call);
     if (store !== undefined) return { kind: 'outside', participant: STORE_NAMES[store] };
-    if (library !== undefined) return { kind: 'library', participant: library };
+    if (library !== undefined) return { kind: 'library', participant: importedName(call, library) };
     const participant = module === undefined ? undefined : (receiver.find(isClass) ?? this.#moduleName(module));
     if (participant !== undefined) return { kind: 'library', participant };
     return isMock === true && receiver.length > 0
@@ -125,7 +151,7 @@ export class Namer {
     const namesakes = this.#byStem.get(words) ?? [];
     const own = this.#units.find((unit) => unit.file === file)?.owners.filter(isClass);
     const parts = file.replace(/\.\w+$/u, '').split('/');
-    if (SOURCE_FOLDER.test(name)) return file.split('/').slice(-3).join('/');
+    if (SOURCE_FOLDER.test(name) && parts.at(-1) !== name) return file.split('/').slice(-3).join('/');
     const qualified = namesakes.some((unit) => unit.file !== file)
       ? parts.slice(parts.lastIndexOf(name) - 1).join('/')
       : name;
@@ -134,6 +160,10 @@ export class Namer {
 }
 
 const isClass = (name: string): boolean => /^\p{Lu}.*\p{Ll}|^\p{Lu}+$/u.test(name);
+
+/** Java imports a class, and other languages a package. */
+const importedName = ({ callerFile = '', owners = [] }: RecordedCall, library: string): string =>
+  callerFile.endsWith('.java') ? (owners[0] ?? library) : library;
 
 const siteOf = ({ callerFile, callerLine, name }: RecordedCall): string => [callerFile, callerLine, name].join(' ');
 
@@ -152,10 +182,10 @@ function serverName(host: string): string {
 /** A call outside the project keeps its model or resource, and a quoted name such as that of an event. */
 function functionName(
   { name = '', receiver = [], written = '' }: RecordedCall,
-  { kind }: Receiver,
+  { kind, participant }: Receiver,
 ): string | undefined {
   if (!/^[A-Za-z_$][\w$]*$/u.test(name) || /^__\w+__$/u.test(name)) return undefined;
-  if (kind === 'code') return name;
+  if (kind === 'code' || participant === STORE_NAMES.filesystem) return name;
   const model = receiver.findIndex(isClass);
   const path = receiver.slice(kind === 'outside' && model >= 0 ? model : 1);
   const [quoted = ''] = /(?<=^[^(]*\()(?:'[\w.:/-]{1,28}'|[A-Z]\w*[a-z]\w*(?=[,)]))/u.exec(written) ?? [];
@@ -166,7 +196,7 @@ function functionName(
 export function labelOf({ name = '' }: Callee, { call, start }: CallNode): string {
   if (start.event.span?.protocol !== 'other' || name.endsWith(')')) return name;
   const [, list = ''] = /^[^(]*\((.*)\)$/u.exec(call.written ?? '') ?? [];
-  const names = list.split(', ').map((one) => one.replace(/=.*|^(?:[\w$]+\.){2,}/u, ''));
+  const names = list.split(', ').map((one) => one.replace(/^\w+=|^(?:[\w$]+\.){2,}/u, ''));
   const text = names.join(', ');
   const isPlain = names.every((one) => /^[A-Za-z_$][\w$.]*$/u.test(one)) && !text.includes(MASK);
   return `${name}(${isPlain && text.length <= ARGUMENTS_MAX ? text : ''})`;

@@ -132,7 +132,7 @@ function drawFlow(entry: Entry, recorded: Recorded, options: RecordCallsOptions)
     one && drawVerified(one, recorded, { ...limits, hasSelfCalls, folded: new Set(folded) });
   const whole = draw(entry);
   if (whole === undefined || whole.choice.size < 2) return [];
-  const steps = largeStepsOf(whole).flatMap(({ message, sending }) => {
+  const steps = largeStepsOf(whole, whole.rejected).flatMap(({ message, sending }) => {
     const step = draw(recorded.entries.ofFunction(sending.call.callee.key));
     return step === undefined || step.choice.size < 4 ? [] : { ...step, message, stepOf: entry.name };
   });

@@ -42,6 +42,10 @@ export function describeCalls(roots: readonly CallNode[], namer: Namer, sites: S
     for (const child of children) all.push(child);
   }
   weigh(all.toReversed(), sites);
+  for (const { children } of all) {
+    dropTeardown(children);
+    dropChained(children);
+  }
   addShapes(all.toReversed());
   return described;
 }
@@ -71,16 +75,37 @@ function weigh(calls: readonly Call[], sites: SiteFinder): void {
     const bySite = getOrCompute(weights, callee, () => new Map<Site, number>());
     call.weight = getOrCompute(bySite, site, () => {
       const definition = hasBody(node) ? sites.functionOf(node.call) : undefined;
+      const isGenerated = hasBody(node) && definition === undefined && sites.hasSource(node.call);
       return weightOf({
         node,
         callee,
         site: site.outline,
         isInSource: site.isInSource,
         definition,
+        isGenerated,
         ...usage,
         callerCount: callers.size,
       });
     });
+  }
+}
+
+/** A framework resumes a generator after the handler, to clean up. Those calls would be drawn before the handler's. */
+function dropTeardown(siblings: readonly Call[]): void {
+  for (const [at, { node, site, children }] of siblings.entries()) {
+    const next = siblings[at + 1]?.node;
+    if (next?.end === undefined || site.key !== '' || node.call.isUnawaited === true) continue;
+    for (const late of children.filter((one) => one.node.start.event.seq > (next.end?.event.seq ?? 0))) late.weight = 0;
+  }
+}
+
+/** The first call of a chain stands for it, as `query(User)` does for `query(User).filter().all()`. */
+function dropChained(siblings: readonly Call[]): void {
+  const names = new Set<string | undefined>();
+  for (const call of siblings.filter(({ callee }) => callee.kind === 'outside' || callee.kind === 'library')) {
+    const { name, receiver = [] } = call.node.call;
+    if (receiver.length > 1 && names.has(receiver.at(-1))) call.weight = 0;
+    names.add(name);
   }
 }
 

@@ -32,7 +32,23 @@ export function routesOf(exchanges: readonly Exchange[]): Map<CallNode, string> 
   });
   const families = groupsOf(paths, ({ code, method, segments }) => [code ?? segments, method, segments.length].join());
   const varying = new Set(families.flatMap(varyingPrefixes));
-  return new Map(paths.map(({ node, method, segments }) => [node, `${method} ${generalized(segments, varying)}`]));
+  const labelOf = ({ method, segments }: Path): string => `${method} ${generalized(segments, varying)}`;
+  const known = [...new Set(paths.filter(({ code }) => code !== undefined).map(labelOf))].sort();
+  return new Map(
+    paths.map((path) => [
+      path.node,
+      (path.code === undefined ? routeAmong(known, labelOf(path)) : undefined) ?? labelOf(path),
+    ]),
+  );
+}
+
+/** A request that was refused may not have reached its handler. Literal segments sort before parameters. */
+function routeAmong(routes: readonly string[], label: string): string | undefined {
+  const own = label.split('/');
+  return routes.find((route) => {
+    const segments = route.split('/');
+    return segments.length === own.length && segments.every((one, at) => one === own[at] || one.startsWith('{'));
+  });
 }
 
 /** A router may be mounted below a prefix, so the registered path is compared from its end. */

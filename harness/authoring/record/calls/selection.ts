@@ -27,8 +27,8 @@ export interface Selection {
   readonly candidates: readonly Candidate[];
 }
 
-/** Light calls are added until a diagram has this many arrows. */
-const ARROWS_MIN = 6;
+/** A flow without a heavy call gets this many light ones. */
+const LIGHT_CALLS_MAX = 6;
 const DOUBLED_SHARE = 0.7;
 const NESTING_MAX = 3;
 const ARROWS_PER_LEVEL = 8;
@@ -61,14 +61,11 @@ const participantsOf = (arrows: readonly Arrow[]): Set<string> =>
 /** Adds each candidate that fits, with the calls around it. */
 function choose(flow: Flow, candidates: readonly Candidate[], options: SelectOptions): Choice {
   const { rejected, changes, arrowsMax, participantsMax } = options;
-  const allowed = candidates.filter((one) => [...one.around, one].every(({ message }) => !rejected.has(message)));
-  const [heavy, light] = [true, false].map((is) => allowed.filter(({ weight }) => weight >= WEIGHT_MIN === is));
-  const entryChanges: Change[] = flow.entry.kind === 'route' && !rejected.has(replyKeyOf('')) ? ['with reply'] : [];
-  let choice: Choice = new Map([['', new Set([...entryChanges, ...(changes.get('') ?? [])])]]);
+  let choice = entryChoice(flow, options);
   let arrows = drawnArrows(flow.drawing(choice));
   let misses = 0;
-  for (const candidate of [heavy ?? [], light ?? []].flat()) {
-    if (misses > MISSES_MAX || (candidate.weight < WEIGHT_MIN && arrows.length >= ARROWS_MIN)) break;
+  for (const candidate of worthDrawing(candidates, rejected)) {
+    if (misses > MISSES_MAX) break;
     const added = [...candidate.around, candidate].filter(({ message }) => !choice.has(message));
     const participants = new Set([...participantsOf(arrows), ...added.map(({ sending }) => sending.to)]);
     if (added.length === 0 || participants.size > participantsMax) continue;
@@ -76,22 +73,34 @@ function choose(flow: Flow, candidates: readonly Candidate[], options: SelectOpt
     const drawing = flow.drawing(larger);
     // The inside of a call that is drawn twice would be drawn twice too.
     const isDoubled = candidate.around.length > 0 && drawnArrows(drawing).length > arrows.length + added.length;
-    if (fits(drawing, isDoubled ? arrowsMax * DOUBLED_SHARE : arrowsMax))
+    if (fits(drawing, isDoubled ? arrowsMax * DOUBLED_SHARE : arrowsMax, candidate))
       [choice, arrows] = [larger, drawnArrows(drawing)];
     else misses++;
   }
   return choice;
 }
 
-/** Many or deep fragments are as hard to read as many arrows. */
-function fits(drawing: Drawing, arrowsMax: number): boolean {
-  const depths = depthsOf(drawing);
+/** A route has its reply. */
+function entryChoice({ entry }: Flow, { rejected, changes }: SelectOptions): Choice {
+  const reply: Change[] = entry.kind === 'route' && !rejected.has(replyKeyOf('')) ? ['with reply'] : [];
+  return new Map([['', new Set([...reply, ...(changes.get('') ?? [])])]]);
+}
+
+function worthDrawing(candidates: readonly Candidate[], rejected: ReadonlySet<string>): Candidate[] {
+  const allowed = candidates.filter((one) => [...one.around, one].every(({ message }) => !rejected.has(message)));
+  const heavy = allowed.filter(({ weight }) => weight >= WEIGHT_MIN);
+  return heavy.length > 0 ? heavy : allowed.slice(0, LIGHT_CALLS_MAX);
+}
+
+/** Many or deep fragments are as hard to read as many arrows. A call to a store or server may go one level deeper. */
+function fits(drawing: Drawing, arrowsMax: number, { sending }: Candidate): boolean {
+  const depths = depthsOf(drawing, sending.call.callee.kind === 'outside' ? 0 : 1);
   const isShallow = depths.every((depth) => depth <= Math.max(NESTING_MAX, arrowsMax / ARROWS_PER_LEVEL));
   return isShallow && drawnArrows(drawing).length <= arrowsMax && depths.length <= arrowsMax / 2;
 }
 
-/** How deeply each fragment is nested, from 1. */
-const depthsOf = (drawing: Drawing, depth = 1): number[] =>
+/** How deeply each fragment is nested. */
+const depthsOf = (drawing: Drawing, depth: number): number[] =>
   drawing.flatMap((block) =>
     'operands' in block ? [depth, ...block.operands.flatMap(({ blocks }) => depthsOf(blocks, depth + 1))] : [],
   );

@@ -45,6 +45,10 @@ export class SiteFinder {
     return around.findLast((one) => one.name === name) ?? around.findLast((one) => one.line === line) ?? around.at(-1);
   }
 
+  hasSource({ file = '' }: RecordedCall): boolean {
+    return this.#outlines.has(file);
+  }
+
   #find(call: RecordedCall, caller: RecordedCall): Site[] {
     const { callerFile: file = caller.file ?? '', callerLine } = call;
     const source = this.#outlines.get(file);

@@ -88,7 +88,11 @@ function verdictOn(text: string, { roots, facts }: Recorded): SpecVerdict | unde
     .filter((nodes) => nodes.some(isDrawn))
     .flatMap((nodes) => nodes.flatMap(({ start, end }) => (end === undefined ? [start] : [start, end])))
     .sort((one, other) => one.event.seq - other.event.seq);
-  return check(contract, { events, calls: { ...facts, gaps: [], isBroad: true }, begun: true, ended: true });
+  const trace = { events, calls: { ...facts, gaps: [], isBroad: true }, begun: true, ended: true };
+  const gated = check(contract, trace);
+  // Without a lock, a guess may tie a further call to an arrow.
+  const bare = gated.outcome === 'conforms' ? check(compileContract(diagram, []).value, trace) : gated;
+  return bare.outcome === 'violates' ? bare : gated;
 }
 
 const CHANGES: Partial<Record<Violation['kind'], Change>> = { missing: 'optional', repeated: 'repeating' };

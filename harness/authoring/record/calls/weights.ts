@@ -12,6 +12,8 @@ export interface Behavior {
   /** The source of its caller was read, so a call that is written there has a `site`. */
   readonly isInSource: boolean;
   readonly definition: FunctionOutline | undefined;
+  /** The source of its file was read, and does not have it. A compiler made it, as for an enum or a record. */
+  readonly isGenerated: boolean;
   /** Some call of this function reaches a store, a server or a mock, or waits for a library. */
   readonly reachesOutside: boolean;
   /** The most distinct calls that were made below it. */
@@ -20,7 +22,7 @@ export interface Behavior {
   readonly callerCount: number;
 }
 
-/** Calls that weigh less are drawn only if a diagram has little else. */
+/** Calls that weigh less are drawn only if a diagram has no others. */
 export const WEIGHT_MIN = 1;
 
 const UTILITY_CALLERS_MIN = 4;
@@ -31,8 +33,15 @@ const STEP_SIZE_MIN = 3;
 const RULES: readonly (readonly [name: string, weight: number, applies: (call: Behavior) => boolean])[] = [
   ['unnamed', 0, ({ callee }) => callee.kind === 'none' || callee.name === undefined],
   ['query of a handle', 0.5, isQueryOfHandle],
+  ['part of a query', 0.5, isPartOfQuery],
+  [
+    'file',
+    1.2,
+    ({ node, site }) => storesOf(node.call).includes('filesystem') && !hasMessageOnly(site) && !hasBody(node),
+  ],
   ['outside', 3, ({ callee, site, node }) => callee.kind === 'outside' && (isSent(node) || !hasMessageOnly(site))],
   ['accessor', 0, ({ definition, size }) => definition?.isAccessor === true && size === 0],
+  ['generated', 0, ({ isGenerated, reachesOutside }) => isGenerated && !reachesOutside],
   [
     'property',
     0,
@@ -52,10 +61,14 @@ const RULES: readonly (readonly [name: string, weight: number, applies: (call: B
   ['awaited', 2, ({ site, definition }) => site?.use === 'awaited' || definition?.isAsync === true],
   ['utility', 0, ({ callerCount }) => callerCount >= UTILITY_CALLERS_MIN],
   ['unknown mock', 0.4, ({ callee }) => callee.kind === 'object'],
-  ['command', 2, ({ site }) => site?.use === 'discarded'],
+  ['command', 2, ({ site, definition }) => site?.use === 'discarded' || definition?.isVoid === true],
   ['step', 1.5, ({ size }) => size >= STEP_SIZE_MIN],
-  ['library', 1, ({ callee }) => callee.kind === 'library'],
-  ['no source', 1, ({ site }) => site === undefined],
+  [
+    'library',
+    1,
+    ({ callee, site, node }) => callee.kind === 'library' && (site !== undefined || node.call.isMock === true),
+  ],
+  ['no source', 1, ({ callee, site, definition }) => callee.kind === 'code' && (site ?? definition) === undefined],
   ['pure helper', 0.5, () => true],
 ];
 
@@ -75,6 +88,12 @@ export function leavesProject({ node, callee, site }: Pick<Behavior, 'node' | 'c
 function isQueryOfHandle({ node: { call }, site, callee }: Behavior): boolean {
   const isDatabase = storesOf(call).includes('database') || call.library === undefined;
   return callee.kind !== 'code' && !isDatabase && site?.use === 'value' && call.written?.endsWith('()') === true;
+}
+
+/** An ORM builds a query with several calls, and the one with the model stands for it. */
+function isPartOfQuery({ node, site, callee }: Behavior): boolean {
+  const isOrm = callee.kind === 'outside' && !isSent(node) && storesOf(node.call).includes('database');
+  return isOrm && node.call.isMock !== true && site?.use === 'value' && !callee.hasModel;
 }
 
 const hasMessageOnly = (site: SiteOutline | undefined): boolean => site?.use === 'discarded' && site.hasMessage;

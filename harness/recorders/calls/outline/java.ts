@@ -35,7 +35,9 @@ export function outlineJava(text: string): FileOutline | undefined {
     const name = HEAD.exec(block.head.slice(-HEAD_CHARS_MAX))?.[1];
     if (name === undefined || KEYWORD.test(name)) continue;
     const lines = { line: lineOf(block.headStart ?? block.offset), endLine: lineOf(block.end) };
-    functions.push({ name, ...lines, isAsync: false, isAccessor: isAccessor(code.slice(block.offset + 1, block.end)) });
+    const result = block.head.includes(` void ${name}(`) ? { isVoid: true as const } : {};
+    const body = code.slice(block.offset + 1, block.end);
+    functions.push({ name, ...lines, ...result, isAsync: false, isAccessor: isAccessor(body) });
   }
   return { functions: functions.sort((one, other) => one.line - other.line), sites: [] };
 }

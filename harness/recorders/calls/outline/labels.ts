@@ -157,12 +157,12 @@ function negateComparison(text: string, operators: Operators): string | undefine
   return opposite && text.slice(0, match.index) + opposite + text.slice(match.index + match[0].length);
 }
 
-/** Masks secrets, and then cuts the label before an operator, or else after a word. */
+/** Masks secrets, and then cuts the label after an operator, or else after a word. */
 function shorten(label: string): string {
   const text = maskText(label);
   if (text.length <= LABEL_CHARS_MAX) return text;
   const head = text.slice(0, LABEL_CHARS_MAX);
-  const atOperator = /^.{15,}(?= (?:&&|\|\||and|or) )/.exec(head)?.[0];
+  const atOperator = /^.{15,} (?:&&|\|\||and|or)(?= )/.exec(head)?.[0];
   if (atOperator !== undefined) return `${atOperator} …`;
   return `${/^.{15,}[\w)\]'"](?=[ .,(])/.exec(head)?.[0] ?? head.slice(0, -1).replace(/[\uD800-\uDBFF]$/, '')}…`;
 }

@@ -41,8 +41,7 @@ export const layersOf = perContract((contract): Layers => {
 /** An arrow back to one of the callers is a reply, unless it is solid and shows code. */
 function placed(contract: Contract, layers: Layers, layer: Layer, opening: readonly Layer[]): Layer {
   const { from, to } = layer.message;
-  const latest = latestCallTo(contract, layer, opening);
-  const handled = latest && !isInLaterSection(contract, layers, latest, layer) ? latest : undefined;
+  const handled = handledBy(contract, layers, layer, opening);
   const callers = handled === undefined ? [] : [handled, ...callsAround(layers, handled)];
   const ended = callers.find(({ message }) => message.from === to);
   const isProse = !showsCode(contract, layer);
@@ -50,6 +49,11 @@ function placed(contract: Contract, layers: Layers, layer: Layer, opening: reado
   if (mayReply && ended !== undefined) return { ...layer, kind: 'reply', parent: ended.message.index };
   if (mayReply && answersHiddenCall(contract, layer)) return notACall(layer, 'it answers an unobservable call');
   return isProse && isToPerson(contract, layer) ? notACall(layer) : { ...layer, parent: handled?.message.index };
+}
+
+function handledBy(contract: Contract, layers: Layers, layer: Layer, opening: readonly Layer[]): Layer | undefined {
+  const latest = latestCallTo(contract, layer, opening);
+  return latest && !isInLaterSection(contract, layers, latest, layer) ? latest : undefined;
 }
 
 /** The binding leaves the last arrow to this sender without a message, and this arrow goes back. */

@@ -9,7 +9,7 @@ import { contractForCalls } from '../diagram/marks.ts';
 import { policyOf, type Policy } from '../policy.ts';
 import { callArrowsOf, type CallArrow, type Project } from './arrows.ts';
 import { calleeKeyOf, calleeOf, type Callee } from './callees.ts';
-import { foldIdentifier } from './names.ts';
+import { foldIdentifier, SQL } from './names.ts';
 import { narrowing } from './narrowing.ts';
 import { Participants } from './participants.ts';
 import { isMockOfCaller } from './receivers.ts';
@@ -176,13 +176,16 @@ function withGuesses(matches: readonly Match[]): Match[] {
     .map((match) => (match.fit === 'guess' && match.arrow.allowsGuess ? { ...match, fit: 'exact' } : match));
 }
 
-/** A call through a bus and the function that it reaches are one call. */
+/** A call through a bus and the function that it reaches are one call. Where statements are recorded, no other call is one. */
 function withoutFallbacks(root: ResolvedCall): ResolvedCall {
   const calls = callsIn(root).filter(({ matches }) => matches.length > 0);
-  const exact = new Set(
-    calls.flatMap(({ matches }) => matches.filter(({ fit }) => fit === 'exact').map(({ arrow }) => arrow)),
-  );
-  for (const call of calls.filter((one) => one !== root))
-    call.matches = call.matches.filter(({ arrow, fit }) => fit !== 'fallback' || !exact.has(arrow));
+  const all = calls.flatMap(({ matches }) => matches);
+  const exact = new Set(all.filter(({ fit }) => fit === 'exact').map(({ arrow }) => arrow));
+  const stores = new Set(all.filter(({ rule }) => rule === 'statement').map(({ arrow }) => arrow.message.to));
+  const isReplaced = ({ arrow, fit }: Match): boolean =>
+    fit === 'possible'
+      ? stores.has(arrow.message.to) && SQL.test(arrow.drawn.text)
+      : fit === 'fallback' && exact.has(arrow);
+  for (const call of calls.filter((one) => one !== root)) call.matches = call.matches.filter((one) => !isReplaced(one));
   return root;
 }

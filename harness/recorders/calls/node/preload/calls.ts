@@ -18,7 +18,7 @@ export interface CallDetails {
   /** The ID of its body, or of the one that the site's callee has. */
   readonly bodyId?: string | undefined;
   readonly isMock?: boolean;
-  readonly statement?: string | undefined;
+  statement?: string | undefined;
   /** The function that is to get the reply. */
   callback?: object | undefined;
   ranCallback?: true;

@@ -84,11 +84,15 @@ function leadsTo(call: Call, id: string, { name }: FunctionInfo): boolean {
 function isHelper(info: FunctionInfo, parent: Call): boolean {
   const { file, owners, isLocal, isDrawn, isListener } = info;
   if (isListener === true && (isDrawn === true || plan.repeatsMax !== undefined)) return false;
+  if (plan.isForDrawing === true && isRouteHandler(info)) return false;
   const outer = parent.details.body;
   // A function that is entered again may start a run of its own, even if no arrow names it.
   if (outer === info) return false;
   return outer?.file === file && (isLocal || (plan.repeatsMax === undefined && owners[0] === outer.owners[0]));
 }
+
+/** A handler may run inside the `next()` of a middleware in its own file. */
+const isRouteHandler = ({ registration = '' }: FunctionInfo): boolean => /\(['"`]\//.test(registration);
 
 /** What a body does that has a context of its own. It ends `call`, if it has one. */
 interface Activity {

@@ -9,7 +9,7 @@ import { followChain, mayDropQuery } from './lazy.ts';
 import { drawnNames, plan } from './plan.ts';
 import type { Probe } from './probe.ts';
 import { endWithResult } from './results.ts';
-import { notePrepared, preparedOf, runSiteOf, statementOf } from './statements.ts';
+import { noteOwnPreparation, notePrepared, preparedOf, runSiteOf, statementOf } from './statements.ts';
 import type { Callable } from './tests.ts';
 import { classesOf, describeCallee, errorName, isBuiltIn, methodOf } from './values.ts';
 
@@ -59,6 +59,7 @@ export function calleeFor(probe: Probe<SiteInfo>, self: unknown, callee: Callabl
     if (isSwitched) switchTo(call ?? context);
     try {
       const result: unknown = site.isNew ? construct(callee, args) : apply(callee, receiver, args);
+      noteOwnPreparation(details, result);
       if (call !== undefined) returnFrom(call, result);
       if (pending !== undefined) notePrepared(result, pending);
       followChain(site, receiver, args, result);

@@ -1,8 +1,8 @@
 /** Finds the SQL statement that a call runs. Preparing a statement does not run it. */
 import { types } from 'node:util';
 import type { SiteInfo } from '../rewritten.ts';
-import { BIND_METHOD, isSql, RUN_METHOD } from '../sql.ts';
-import { isObject, ownValue } from './values.ts';
+import { BIND_METHOD, isSql, PREPARE_FUNCTION, RUN_METHOD } from '../sql.ts';
+import { isObject, methodOf, ownValue } from './values.ts';
 
 /** A statement, and the call that prepared it. That call shows whose database it is. */
 export interface Prepared {
@@ -30,6 +30,14 @@ export function notePrepared(result: unknown, own: Prepared): void {
   const known = isAmbiguous ? { ...own, statement: undefined } : { ...own };
   prepared.set(result, known);
   unused.add(known);
+}
+
+/** The project's own `prepare` has run nothing either if it returns a statement that can be run. */
+export function noteOwnPreparation(details: { site: SiteInfo; statement: string | undefined }, result: unknown): void {
+  const { site, statement } = details;
+  if (statement === undefined || !PREPARE_FUNCTION.test(site.name) || methodOf(result, 'run') === undefined) return;
+  details.statement = undefined;
+  notePrepared(result, { statement, site });
 }
 
 /** The prepared statement that a site runs or binds. */
