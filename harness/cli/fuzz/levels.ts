@@ -38,7 +38,9 @@ export async function describeLevels(failed: FailedSearch, interruption: AbortSi
     if (limit.signal.aborted) return false;
     if (!isSimulated(system)) io.err(`fuzz: trying the lower level ${level}${limitText(limit.leftMs())}\n`);
     return passesLevel(failed, level, limit.signal);
-  }).finally(() => limit.stop());
+  }).finally(() => {
+    limit.stop();
+  });
   if (interruption.aborted) return undefined;
   return limit.hasExpired() ? undecidedLevelLine(next) : levelLine(next);
 }

@@ -28,7 +28,9 @@ export async function withShrinkLimit<Scenario>(
     if (phase === 'search' && run.findings.length > 0) limit.start();
     return options.onRun?.(run, phase);
   };
-  const result = await search({ ...options, onRun, signal: limit.signal }).finally(() => limit.stop());
+  const result = await search({ ...options, onRun, signal: limit.signal }).finally(() => {
+    limit.stop();
+  });
   const { failure } = result;
   return limit.hasExpired() && failure?.shrinkError !== undefined
     ? { ...result, failure: { ...failure, shrinkError: TIME_IS_UP } }
@@ -52,7 +54,12 @@ export class TimeLimit {
   start(): void {
     if (this.#limitMs === undefined) return;
     this.#startedAt = performance.now();
-    this.#timer = setTimeout(() => this.#expiry.abort(), Math.min(this.#limitMs, TIMER_MAX_MS));
+    this.#timer = setTimeout(
+      () => {
+        this.#expiry.abort();
+      },
+      Math.min(this.#limitMs, TIMER_MAX_MS),
+    );
   }
 
   stop(): void {
