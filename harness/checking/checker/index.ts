@@ -1,4 +1,5 @@
 export { check, checkCalls, checkWithoutHints, checkWithUnmatched } from './driver/check.ts';
+export { ALIGNMENT_BOUNDS } from './alignment/align.ts';
 export { checkTogether } from './driver/check-together.ts';
 export { checkStream, indexOptionsFor, type StreamedCheck, type StreamOptions } from './driver/check-stream.ts';
 export { createBatchChecker, type BatchChecker } from './large-traces/batch-checker.ts';

@@ -1,5 +1,5 @@
 /** Follows a call through the participants of a diagram, as `check` will: other code is transparent. */
-import { hasBody, hasFailed } from '../../../checking/checker/index.ts';
+import { hasBody } from '../../../checking/checker/index.ts';
 import type { Call } from './recorded.ts';
 import { NO_SITE } from './sites.ts';
 
@@ -8,7 +8,7 @@ export interface Activation {
   readonly call: Call;
   readonly participant: string;
   readonly sent: Sending[];
-  /** It or one of its calls failed, or a mock hid a part of its code. It then says nothing about the calls that it did not make. */
+  /** It or one of its calls failed, or a mock or a limit hid a part of it. It then says nothing about the calls that it did not make. */
   isPartial: boolean;
 }
 
@@ -59,7 +59,7 @@ export function activationOf(call: Call, participant: string, isDrawn: (call: Ca
 
 const newActivation = (call: Call, participant: string): Activation => ({
   ...{ call, participant },
-  ...{ sent: [], isPartial: hasFailed(call.node) },
+  ...{ sent: [], isPartial: call.hasFailed || call.node.call.unfollowed !== undefined },
 });
 
 /** Notes the call, and returns the frame of the calls inside it. There is none for a recursion or a served request. */
@@ -108,7 +108,7 @@ function send(frame: Frame, call: Call, traits: Partial<Pick<Sending, 'inner' | 
   const { participant: to, name, key } = call.callee;
   if (to === undefined || name === undefined) return;
   const plain = { isRecursion: false, inner: undefined };
-  if (activation !== undefined && hasFailed(call.node)) activation.isPartial = true;
+  if (activation !== undefined && call.hasFailed) activation.isPartial = true;
   activation?.sent.push({
     call,
     from,

@@ -1,5 +1,5 @@
 /** The calls of one entry point, and their diagram for any choice of messages. */
-import { getOrCompute } from '../../../base/collections/index.ts';
+import { getOrCompute, groupsOf } from '../../../base/collections/index.ts';
 import { hasFailed } from '../../../checking/checker/index.ts';
 import { EXTERNAL_CALLER } from '../../../traces/trace/index.ts';
 import { CALLER } from '../to-diagram.ts';
@@ -22,19 +22,31 @@ export interface Nesting {
   readonly participants: readonly string[];
 }
 
+/** What has been worked out for one set of participants. */
+interface View {
+  readonly activations: Map<string, Map<Call, Activation>>;
+  readonly courses: Map<Activation, number>;
+  readonly courseIds: Map<string, number>;
+}
+
+const newView = (): View => ({ activations: new Map(), courses: new Map(), courseIds: new Map() });
+/** The entry points of a recording share the functions that they call. */
+const wholeViews = new WeakMap<Entries, View>();
+
 /** An entry point, as seen by some participants. */
 export class Flow {
   readonly entry: Entry;
   readonly top: Nesting;
   readonly #entries: Entries;
   readonly #isDrawn: (call: Call) => boolean;
-  readonly #activations = new Map<Call, Activation>();
+  readonly #view: View;
 
   /** Without `participants`, all code is drawn. What is not the project's code is never transparent. */
   constructor(entry: Entry, entries: Entries, participants?: ReadonlySet<string | undefined>) {
     this.entry = entry;
     this.#entries = entries;
     this.#isDrawn = ({ callee }) => callee.kind !== 'code' || (participants?.has(callee.participant) ?? true);
+    this.#view = participants === undefined ? getOrCompute(wholeViews, entries, newView) : newView();
     this.top = { activations: this.#activationsOf(entry.calls, entry.receiver), participants: [entry.receiver] };
   }
 
@@ -46,7 +58,7 @@ export class Flow {
     const own = sendings.flatMap(({ inner }) => inner ?? []);
     const others = own.length > 0 ? this.#entries.testCallsOf(key) : this.#entries.callsOf(key);
     return {
-      activations: [...own, ...this.#activationsOf(others, first.to)],
+      activations: groupsOf([...own, ...this.#activationsOf(others, first.to)], this.#courseOf).map(([one]) => one),
       participants: [...participants, first.to],
     };
   }
@@ -57,15 +69,27 @@ export class Flow {
     const from = kind === 'route' ? EXTERNAL_CALLER : CALLER;
     const statuses = calls.flatMap(({ node }) => (hasFailed(node) ? [] : (node.end?.event.status ?? [])));
     const reply = choice.get('')?.has('with reply') === true ? [...new Set(statuses)].sort().join(' or ') : '';
-    const arrow: Arrow = { kind: 'call', from, to, text, message: '' };
+    const arrow: Arrow = { kind: 'call', from, to, text, message: '', isToCode: true };
     return [arrow, ...this.#sequence(this.top, choice), ...replyTo(arrow, reply)];
   }
 
   #activationsOf(calls: readonly Call[], participant: string): Activation[] {
-    return distinct(calls).map((call) =>
-      getOrCompute(this.#activations, call, () => activationOf(call, participant, this.#isDrawn)),
+    const activations = getOrCompute(this.#view.activations, participant, () => new Map<Call, Activation>());
+    const all = distinct(calls).map((call) =>
+      getOrCompute(activations, call, () => activationOf(call, participant, this.#isDrawn)),
     );
+    return groupsOf(all, this.#courseOf).map(([first]) => first);
   }
+
+  /** Equal for the activations that make the same calls of some weight, at any depth. */
+  readonly #courseOf = (activation: Activation): number =>
+    getOrCompute(this.#view.courses, activation, () => {
+      const calls = activation.sent
+        .filter(({ call }) => call.weight > 0)
+        .map(({ message, path, inner }) => [message, path.map(({ site }) => site.key), inner && this.#courseOf(inner)]);
+      const { courseIds } = this.#view;
+      return getOrCompute(courseIds, [activation.isPartial, ...calls].join('\n'), () => courseIds.size);
+    });
 
   #sequence(nesting: Nesting, choice: Choice): Drawing {
     const isChosen = (sending: Sending): boolean => choice.has(sending.message) && isDrawable(sending, nesting);
@@ -80,7 +104,14 @@ export class Flow {
     const { from, to, message, call } = first;
     const has = (change: Change): boolean => choice.get(message)?.has(change) === true;
     const isAsync = has('async') || sendings.every(isDetached);
-    const arrow: Arrow = { kind: isAsync ? 'async' : 'call', from, to, text: labelOf(call.callee, call.node), message };
+    const arrow: Arrow = {
+      isToCode: call.callee.kind === 'code',
+      kind: isAsync ? 'async' : 'call',
+      from,
+      to,
+      text: labelOf(call.callee, call.node),
+      message,
+    };
     const reply = replyTo(arrow, has('with reply') ? call.site.outline?.resultName : undefined);
     const blocks = [arrow, ...this.#sequence(this.inside(sendings, nesting), choice), ...reply];
     if (has('repeating')) return [fragment('loop', REPEATED, blocks)];
@@ -95,5 +126,5 @@ export const isDrawable = ({ from, to }: Sending, { participants }: Nesting): bo
 const isDetached = ({ call: { node } }: Sending): boolean =>
   node.call.isUnawaited === true || node.call.queuedMs !== undefined;
 
-const replyTo = ({ kind, from, to, message }: Arrow, text = ''): Arrow[] =>
-  text === '' || kind === 'async' || from === to ? [] : [{ kind: 'reply', from: to, to: from, text, message }];
+const replyTo = ({ kind, from, to, ...rest }: Arrow, text = ''): Arrow[] =>
+  text === '' || kind === 'async' || from === to ? [] : [{ ...rest, kind: 'reply', from: to, to: from, text }];

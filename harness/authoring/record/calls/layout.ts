@@ -9,6 +9,8 @@ import { descended, type Item, type Pass } from './paths.ts';
 /** An arrow, with the `Sending.message` that it is or answers. The entry's is empty. */
 export interface Arrow extends Drawn.DrawnArrow {
   readonly message: string;
+  /** It goes to the project's own code. */
+  readonly isToCode: boolean;
 }
 
 export type Drawing = Drawn.Drawing<Arrow>;

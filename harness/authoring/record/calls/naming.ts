@@ -11,7 +11,7 @@ export interface Callee {
    * - `code`: a function of the project, or a mock of one.
    * - `outside`: a database, a cache, the file system or a server.
    * - `library`: another package, or a mock of one.
-   * - `object`: a mock of something unknown, which is named after its variable.
+   * - `object`: a mock or an injected client of unknown origin, which is named after its variable.
    * - `none`: anything else, such as a callback or a built-in function.
    */
   readonly kind: 'code' | 'outside' | 'library' | 'object' | 'none';
@@ -133,13 +133,13 @@ export class Namer {
   }
 
   #foreign(call: RecordedCall): Receiver {
-    const { library, module, isMock, receiver = [] } = call;
+    const { library, module, receiver = [] } = call;
     const [store] = storesOf(call);
     if (store !== undefined) return { kind: 'outside', participant: STORE_NAMES[store] };
     if (library !== undefined) return { kind: 'library', participant: importedName(call, library) };
     const participant = module === undefined ? undefined : (receiver.find(isClass) ?? this.#moduleName(module));
     if (participant !== undefined) return { kind: 'library', participant };
-    return isMock === true && receiver.length > 0
+    return receiver.length > 0
       ? { kind: 'object', participant: receiver[0] }
       : { kind: 'none', participant: undefined };
   }

@@ -3,6 +3,7 @@ import { groupsOf } from '../../../base/collections/index.ts';
 import { candidatesOf, type Candidate } from './candidates.ts';
 import type { Entries, Entry } from './entries.ts';
 import { Flow } from './flow.ts';
+import { distinct } from './recorded.ts';
 import { WEIGHT_MIN } from './weights.ts';
 
 /** An entry point, and the functions and operations that matter in it. */
@@ -15,6 +16,8 @@ export interface Ranked {
 /** More participants or calls than a diagram can show make it no better. */
 const PARTICIPANTS_MAX = 7;
 const CALLS_MAX = 25;
+/** So many different calls of an entry point are enough to rank it. */
+const SAMPLE_CALLS = 30;
 const OVERLAP_MAX = 0.8;
 const ROUTE_FACTOR = 1.5;
 const PRIVATE_FACTOR = 0.2;
@@ -46,7 +49,10 @@ const sharedBy = (one: Ranked, other: Ranked): number =>
   [...one.callees].filter((key) => other.callees.has(key)).length;
 
 const allCandidatesOf = (entry: Entry, entries: Entries): Candidate[] =>
-  candidatesOf(new Flow(entry, entries), { folded: new Set(), hasSelfCalls: true });
+  candidatesOf(new Flow({ ...entry, calls: distinct(entry.calls).slice(0, SAMPLE_CALLS) }, entries), {
+    folded: new Set(),
+    hasSelfCalls: true,
+  });
 
 const isBetweenTwo = ({ sending }: Candidate): boolean => sending.from !== sending.to;
 

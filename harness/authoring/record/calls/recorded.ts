@@ -10,6 +10,7 @@ export interface Call {
   readonly node: CallNode;
   readonly callee: Callee;
   readonly site: Site;
+  readonly hasFailed: boolean;
   readonly children: Call[];
   weight: number;
   /** Equal for the calls that made the same calls at the same sites, in the same order and with the same outcomes. */
@@ -26,7 +27,7 @@ interface Usage {
 /** The outermost calls of a recording. */
 export function describeCalls(roots: readonly CallNode[], namer: Namer, sites: SiteFinder): Call[] {
   const callOf = (node: CallNode, site: Site): Call => ({
-    ...{ node, site, callee: namer.calleeOf(node) },
+    ...{ node, site, callee: namer.calleeOf(node), hasFailed: hasFailed(node) },
     ...{ children: [], weight: 0, shape: 0 },
   });
   const described = roots.map((node) => callOf(node, NO_SITE));
@@ -123,7 +124,7 @@ function addShapes(calls: readonly Call[]): void {
   for (const call of calls) {
     const { node, callee, site, children } = call;
     const { isMock, isUnawaited, queuedMs } = node.call;
-    const traits = [hasFailed(node), node.end?.event.status, isMock, isUnawaited, queuedMs === undefined];
+    const traits = [call.hasFailed, node.end?.event.status, isMock, isUnawaited, queuedMs === undefined];
     const text = [callee.key, site.key, traits, children.map(({ shape }) => shape)].join('\n');
     call.shape = getOrCompute(shapes, text, () => shapes.size);
   }

@@ -1,6 +1,6 @@
 /** Checks a diagram against the recording, and simplifies the arrows that do not hold. */
 import { getOrCompute } from '../../../base/collections/index.ts';
-import { callsIn, check, wantedCalls, type CallNode } from '../../../checking/checker/index.ts';
+import { ALIGNMENT_BOUNDS, check } from '../../../checking/checker/index.ts';
 import type { SpecVerdict, Violation } from '../../../checking/verdict/index.ts';
 import { compileContract, readBinding } from '../../../diagrams/contract/index.ts';
 import { printMermaid } from '../../../diagrams/diagram/index.ts';
@@ -10,7 +10,8 @@ import { drawnArrows, toDiagram } from '../to-diagram.ts';
 import { titleOf, type Entries, type Entry } from './entries.ts';
 import type { Change } from './flow.ts';
 import type { Arrow } from './layout.ts';
-import { distinct, type Call } from './recorded.ts';
+import { eventsFor } from './relevant.ts';
+import type { Call } from './recorded.ts';
 import { replyKeyOf, select, type Selection, type SelectOptions } from './selection.ts';
 
 /** A recording, prepared to be drawn. */
@@ -36,6 +37,7 @@ interface Fault {
 }
 
 const ROUNDS_MAX = 12;
+const WITHOUT_FIXES = { alignment: { ...ALIGNMENT_BOUNDS, instancesMax: 0 } };
 /** The strictest rule that `init` may add. */
 const BINDING = 'unawaited: violate';
 
@@ -52,9 +54,13 @@ export function drawVerified(
     const drawing = selection.flow.drawing(selection.choice);
     const text = printMermaid(toDiagram(drawing, titleOf(entry)));
     const arrows = drawnArrows(drawing);
-    const verdict = verdictOn(text, recorded);
-    const faults = verdict === undefined ? [] : faultsOf(verdict, arrows);
+    const verdict = verdictOn(
+      text,
+      recorded,
+      arrows.every(({ isToCode }) => isToCode),
+    );
     if (verdict === undefined) break;
+    const faults = faultsOf(verdict, arrows);
     if (faults.length === 0) return { ...selection, text, arrows, verdict, rejected };
     for (const fault of oneForEachMessage(faults)) simplify(fault, rejected, changes);
   }
@@ -74,24 +80,19 @@ function simplify({ arrow, change }: Fault, rejected: Set<string>, changes: Map<
   else own.add(change);
 }
 
-/** Only the outermost calls with a drawn function or route inside matter, and one of each shape. */
-function verdictOn(text: string, { roots, facts }: Recorded): SpecVerdict | undefined {
+function verdictOn(text: string, { roots, facts }: Recorded, isAllCode: boolean): SpecVerdict | undefined {
   const [diagram] = readDocument(text, 'recorded.mmd').value;
   if (diagram === undefined) return undefined;
   const lock = { entry: undefined, acceptsChanges: false };
   const contract = { ...compileContract(diagram, readBinding(BINDING, 'recorded.yaml').value).value, lock };
-  const names = new Set<string | undefined>(wantedCalls([contract], facts.units).drawn);
-  const hasRoute = contract.messages[0]?.match.template !== undefined;
-  const isDrawn = ({ call }: CallNode): boolean => (call.role === 'request' ? hasRoute : names.has(call.name));
-  const events = distinct(roots)
-    .map(({ node }) => callsIn(node))
-    .filter((nodes) => nodes.some(isDrawn))
-    .flatMap((nodes) => nodes.flatMap(({ start, end }) => (end === undefined ? [start] : [start, end])))
-    .sort((one, other) => one.event.seq - other.event.seq);
+  const events = eventsFor(contract, roots, facts);
   const trace = { events, calls: { ...facts, gaps: [], isBroad: true }, begun: true, ended: true };
-  const gated = check(contract, trace);
-  // Without a lock, a guess may tie a further call to an arrow.
-  const bare = gated.outcome === 'conforms' ? check(compileContract(diagram, []).value, trace) : gated;
+  const gated = check(contract, trace, WITHOUT_FIXES);
+  // Without a lock, a guess may tie a further call to an arrow that leaves the project.
+  const bare =
+    gated.outcome === 'conforms' && !isAllCode
+      ? check(compileContract(diagram, []).value, trace, WITHOUT_FIXES)
+      : gated;
   return bare.outcome === 'violates' ? bare : gated;
 }
 

@@ -60,7 +60,7 @@ const RULES: readonly (readonly [name: string, weight: number, applies: (call: B
   ['reaches outside', 3, ({ callee, reachesOutside }) => callee.kind === 'code' && reachesOutside],
   ['awaited', 2, ({ site, definition }) => site?.use === 'awaited' || definition?.isAsync === true],
   ['utility', 0, ({ callerCount }) => callerCount >= UTILITY_CALLERS_MIN],
-  ['unknown mock', 0.4, ({ callee }) => callee.kind === 'object'],
+  ['unknown object', 0, ({ callee }) => callee.kind === 'object'],
   ['command', 2, ({ site, definition }) => site?.use === 'discarded' || definition?.isVoid === true],
   ['step', 1.5, ({ size }) => size >= STEP_SIZE_MIN],
   [
