@@ -31,6 +31,7 @@ export async function initWithDrawings(
     [],
     async (trace) => {
       const recording = await drawCalls(io, trace, options);
+      for (const note of recording.notes) io.err(`note: ${printable(note)}\n`);
       const chosen = await chosenAmong(io, recording.diagrams);
       if (chosen.length === 0) return fail(io, nothingDrawn(page, recording.diagrams));
       const failed = await writeText(page, pageOf(chosen));
@@ -52,12 +53,7 @@ async function pagesIn([first]: readonly string[]): Promise<string[]> {
 
 const nothingDrawn = (page: string, offered: readonly CallsDiagram[]): ReturnType<typeof problem> =>
   offered.length === 0
-    ? problem(
-        'CLI504',
-        page,
-        'the tests make no call between two parts of the project',
-        'use tests that run a whole flow',
-      )
+    ? problem('CLI504', page, 'no flow of these tests can be drawn', 'use tests that run a whole flow')
     : problem('CLI504', page, 'not written, because no diagram was chosen', 'answer with numbers from the list');
 
 /** Lists the diagrams. Without a terminal, all are chosen. */

@@ -69,6 +69,8 @@ function enter(call: Call, frame: Frame, isDrawn: (call: Call) => boolean): Fram
   const frames = framesOf(frame);
   const here = { ...frame, path: [...frame.path, call] };
   if (frames.some(({ activation }) => activation?.call.callee.key === key) && kind === 'code') {
+    // Without a site, it is the proxy or the override around the function that runs.
+    if (call.site.key === '' && frame.path.length === 0) return frame;
     if (participant === frame.participant) send(here, call, { isRecursion: true });
     return undefined;
   }

@@ -53,9 +53,10 @@ export function candidatesOf(flow: Flow, options: CandidateOptions): Candidate[]
   return found.sort((one, other) => other.priority - one.priority || (one.message < other.message ? -1 : 1));
 }
 
-/** A call between two parts of the project is drawn only from the code that makes it. */
+/** Only a query, a request or an awaited library is drawn from a participant whose own code does not make the call. */
 function weightIn({ from, to, call, isDirect, isRecursion }: Sending, { hasSelfCalls }: CandidateOptions): number {
-  if (!isDirect && (call.callee.kind === 'code' || call.weight < 2)) return 0;
+  const leaves = call.callee.kind !== 'code' && (call.weight > 2 || call.site.outline?.use === 'awaited');
+  if (!isDirect && !leaves) return 0;
   // A private function may be inlined or renamed at any time.
   return from !== to || isRecursion || hasSelfCalls ? call.weight : 0;
 }

@@ -152,14 +152,14 @@ function usualCallsIn(requests: readonly Call[]): Call[] {
   return usual.length > 0 ? usual : functions;
 }
 
-/** A framework calls the project's functions directly, or inside the `next()` of a middleware. */
+/** A framework calls the project's functions directly, or inside the `next()` with which a middleware ends. */
 function frameworkCallsIn(request: Call): Call[] {
   const end = request.node.end?.event.seq ?? Infinity;
-  const isCalledByFramework = ({ node, callee, site }: Call): boolean =>
-    callee.kind === 'code' && site.key === '' && node.start.event.seq < end;
-  const found = [request];
-  for (const { children } of found)
-    found.push(...children.filter((one) => isCalledByFramework(one) || one.callee.kind === 'none'));
+  const isInTime = ({ node }: Call): boolean => node.start.event.seq < end;
+  const isCalledByFramework = ({ callee, site }: Call): boolean => callee.kind === 'code' && site.key === '';
+  const leadsOn = (call: Call): boolean => isCalledByFramework(call) || call.children.some(isCalledByFramework);
+  const found = request.children.filter(isInTime);
+  for (const { children } of found) found.push(...children.filter(isInTime).slice(-1).filter(leadsOn));
   return found
     .filter((call) => isCalledByFramework(call) && (call.weight > 0 || call.children.length > 0))
     .sort((one, other) => one.node.start.event.seq - other.node.start.event.seq);

@@ -107,7 +107,7 @@ export class Layout {
     if (only === undefined) return [];
     if (second === undefined) return arms[0]?.block.isImplicit && !isSkipped ? only.blocks : [option(only)];
     const isComplete = arms.length === arms[0]?.block.arms || !isSkipped;
-    if (isComplete && operands.every(({ blocks }) => JSON.stringify(blocks) === JSON.stringify(only.blocks)))
+    if (isComplete && operands.every(({ blocks }) => messagesOf(blocks) === messagesOf(only.blocks)))
       return only.blocks;
     return [{ kind: 'alt', operands: isComplete ? operands : [...operands, { guard: OTHERWISE, blocks: [] }] }];
   }
@@ -127,12 +127,15 @@ function alternatives(blocks: Drawing, instead: Drawing): Drawing {
   if (only === undefined) return [option({ guard: SOMETIMES, blocks })];
   const nested = instead.length === 1 && only.kind === 'alt' && only.operands[0]?.guard === SOMETIMES;
   const others = nested ? only.operands : [{ guard: OTHERWISE, blocks: instead }];
-  const different = others.filter((one) => JSON.stringify(one.blocks) !== JSON.stringify(blocks));
+  const different = others.filter((one) => messagesOf(one.blocks) !== messagesOf(blocks));
   if (different.length === 0) return [...blocks];
   const [last] = different.splice(-1);
   const rest = [...different, ...(last ? [{ ...last, guard: OTHERWISE }] : [])];
   return [{ kind: 'alt', operands: [{ guard: SOMETIMES, blocks }, ...rest] }];
 }
+
+/** `check` cannot tell branches apart that differ only in their labels. */
+const messagesOf = (blocks: Drawing): string => JSON.stringify(blocks, ['kind', 'message', 'operands', 'blocks']);
 
 const lacksAll = ({ items, isPartial }: Pass): boolean => items.length === 0 && !isPartial;
 

@@ -20,20 +20,21 @@ export interface Callee {
   readonly name: string | undefined;
   /** The name has the model or the resource that the call is about. */
   readonly hasModel: boolean;
-  /** Equal for all calls of one function or operation. `check` does not compare a class in the arguments. */
+  /** Equal for all calls of one function or operation. `check` may not tell their arguments apart. */
   readonly key: string;
 }
 
 type Receiver = Pick<Callee, 'kind' | 'participant'>;
 
-const STORE_NAMES: Readonly<Record<Store, string>> = {
+/** The participants for stores. */
+export const STORE_NAMES: Readonly<Record<Store, string>> = {
   database: 'Database',
   cache: 'Cache',
   filesystem: 'File system',
 };
 const SOURCE_FOLDER = /^(?:src|source|lib|dist|build|out|app|\.)?$/u;
 /** `user.create`, `User.objects.get` and `select(User)`, but not the column in `User.name.in_`. */
-const MODEL = /\(\w+\)$|^[^.]+\.[^.]+$|^\w+\.(?:objects|query)\./u;
+const MODEL = /\(.+\)$|^[^.]+\.[^.]+$|^\w+\.(?:objects|query)\./u;
 const ARGUMENTS_MAX = 28;
 
 /** Names the calls of one recording. */
@@ -44,6 +45,8 @@ export class Namer {
   /** By call site: a call that reached the project's code there. Another test may have a mock in its place. */
   readonly #real: ReadonlyMap<string, RecordedCall>;
   readonly #requests: ReadonlyMap<CallNode, string>;
+  /** The names that each file calls. */
+  readonly #called: ReadonlySet<string>;
   readonly #callees = new Map<string, Callee>();
   readonly #byStem: ReadonlyMap<string, readonly SourceUnit[]>;
 
@@ -55,6 +58,7 @@ export class Namer {
     this.#classes = new Set([...facts.units.flatMap(({ owners }) => owners.filter(isClass)), ...this.#bases.keys()]);
     this.#real = new Map(real.map(({ call }) => [siteOf(call), call]));
     this.#requests = requests;
+    this.#called = new Set(nodes.map(({ call }) => `${call.callerFile} ${call.name}`));
     const files = new Set(real.map(({ call }) => call.file));
     const used = facts.units.filter(({ file }) => files.has(file));
     this.#byStem = groupBy(used, ({ file }) => wordsOfName(moduleOf(file)).join());
@@ -67,10 +71,16 @@ export class Namer {
     const key = [label, start.event.to, file, line, owners, module, library, isMock, written, siteOf(call)].join('\n');
     return getOrCompute(this.#callees, key, () => {
       const receiver = this.#receiverOf(node);
-      const name = start.event.span?.protocol === 'other' ? functionName(call, receiver) : label;
-      const compared = name?.replace(/\(\w+\)$/u, '') ?? `${file}:${line} ${label}`;
+      const name = start.event.span?.protocol === 'other' ? functionName(this.#withoutChain(call), receiver) : label;
+      const compared = name?.replace(/\(.*\)$/u, '') ?? `${file}:${line} ${label}`;
       return { ...receiver, name, hasModel: MODEL.test(name ?? ''), key: `${receiver.participant} ${compared}` };
     });
+  }
+
+  /** In `knex('users').where().first()`, the names before `first` are calls, and no model. */
+  #withoutChain(call: RecordedCall): RecordedCall {
+    const { receiver = [], callerFile } = call;
+    return { ...call, receiver: receiver.filter((name, at) => at === 0 || !this.#called.has(`${callerFile} ${name}`)) };
   }
 
   #receiverOf({ call, start: { event } }: CallNode): Receiver {
@@ -120,25 +130,27 @@ export class Namer {
     return isClass(defining) ? defining : undefined;
   }
 
-  #declaring({ name = '', module, receiver = [] }: RecordedCall): string | undefined {
+  #declaring({ name = '', module, callerFile, receiver = [] }: RecordedCall): string | undefined {
     const variable = wordsOfName(receiver.at(-1) ?? '');
     const fits = (text: string): boolean =>
       variable.length > 0 && variable.every((word) => wordsOfName(text).some((one) => one.startsWith(word)));
     const declaring = this.#units.filter(({ functions }) => functions.includes(name));
     const imported = declaring.filter(({ file }) => file === module);
     const [unit, another] =
-      imported.length > 0 ? imported : declaring.filter(({ file, owners }) => [file, ...owners].some(fits));
+      imported.length > 0
+        ? imported
+        : declaring.filter(({ file, owners }) => file !== callerFile && [file, ...owners].some(fits));
     if (unit === undefined || another !== undefined) return undefined;
     return unit.owners.filter(isClass).find(fits) ?? this.#moduleName(unit.file);
   }
 
   #foreign(call: RecordedCall): Receiver {
-    const { library, module, receiver = [] } = call;
-    const [store] = storesOf(call);
+    const { name = '', library, module, receiver = [] } = call;
+    const [store] = storesOf({ library, receiver: receiver.length > 0 ? receiver : [name] });
     if (store !== undefined) return { kind: 'outside', participant: STORE_NAMES[store] };
     if (library !== undefined) return { kind: 'library', participant: importedName(call, library) };
     const participant = module === undefined ? undefined : (receiver.find(isClass) ?? this.#moduleName(module));
-    if (participant !== undefined) return { kind: 'library', participant };
+    if (participant !== undefined) return { kind: call.isMock === true ? 'library' : 'object', participant };
     return receiver.length > 0
       ? { kind: 'object', participant: receiver[0] }
       : { kind: 'none', participant: undefined };

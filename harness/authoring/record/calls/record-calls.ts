@@ -70,7 +70,7 @@ export function recordCalls(trace: Trace, options: RecordCallsOptions): CallsRec
     const diagrams = drawFlow(one.entry, recorded, options);
     drawn.push(...diagrams.filter(({ flow }) => !isDrawn(flow.entry, drawn)));
     if (diagrams.length === 0) {
-      notes.push(`${one.entry.name} is not drawn, because its runs have no order in common`);
+      notes.push(`${one.entry.name} is not drawn, because no diagram of it passes the recording`);
       continue;
     }
     chosen.push(one);

@@ -24,6 +24,8 @@ interface Usage {
   readonly callers: Set<string | undefined>;
 }
 
+const SERIES_MAX = 3;
+
 /** The outermost calls of a recording. */
 export function describeCalls(roots: readonly CallNode[], namer: Namer, sites: SiteFinder): Call[] {
   const callOf = (node: CallNode, site: Site): Call => ({
@@ -33,19 +35,18 @@ export function describeCalls(roots: readonly CallNode[], namer: Namer, sites: S
   const described = roots.map((node) => callOf(node, NO_SITE));
   const all = [...described];
   for (const { node, children } of all) {
-    const counts = new Map<readonly Site[], number>();
-    for (const child of node.children) {
-      const possible = sites.sitesOf(child.call, node.call);
-      const count = counts.get(possible) ?? 0;
-      counts.set(possible, count + 1);
-      children.push(callOf(child, possible[count % possible.length] ?? NO_SITE));
-    }
+    const placed = sites.sitesIn(
+      node.call,
+      node.children.map(({ call }) => call),
+    );
+    for (const [at, child] of node.children.entries()) children.push(callOf(child, placed[at] ?? NO_SITE));
     for (const child of children) all.push(child);
   }
   weigh(all.toReversed(), sites);
   for (const { children } of all) {
     dropTeardown(children);
     dropChained(children);
+    dropSettings(children);
   }
   addShapes(all.toReversed());
   return described;
@@ -100,14 +101,22 @@ function dropTeardown(siblings: readonly Call[]): void {
   }
 }
 
-/** The first call of a chain stands for it, as `query(User)` does for `query(User).filter().all()`. */
+/** The first call of a chain stands for it, as `query(User)` does for `query(User).filter().all()`. An awaited end stays. */
 function dropChained(siblings: readonly Call[]): void {
   const names = new Set<string | undefined>();
   for (const call of siblings.filter(({ callee }) => callee.kind === 'outside' || callee.kind === 'library')) {
     const { name, receiver = [] } = call.node.call;
-    if (receiver.length > 1 && names.has(receiver.at(-1))) call.weight = 0;
+    if (call.site.outline?.use === 'value' && names.has(receiver.at(-1))) call.weight = 0;
     names.add(name);
   }
+}
+
+/** A long series of calls to one function of a library declares options or routes, and is no flow. */
+function dropSettings(siblings: readonly Call[]): void {
+  const calls = siblings.filter(({ callee, site }) => callee.kind === 'library' && site.outline?.use !== 'awaited');
+  const series = groupsOf(calls, ({ callee }) => callee.key);
+  const long = series.filter((same) => new Set(same.map(({ site }) => site.key)).size > SERIES_MAX);
+  for (const call of long.flat()) call.weight = 0;
 }
 
 /** A function that is called several times counts once. */

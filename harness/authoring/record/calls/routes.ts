@@ -1,6 +1,7 @@
 /** Finds the route of each HTTP request, although a recording has only its path. */
 import { groupsOf } from '../../../base/collections/index.ts';
 import type { CallNode } from '../../../checking/checker/index.ts';
+import type { TraceEvent } from '../../../traces/trace/index.ts';
 import { labelShapes, printShape } from '../../bind/index.ts';
 
 /** A request, and the code that served or sent it. */
@@ -24,7 +25,7 @@ const ID = '{id}';
  * registration says so, or if it varies among the requests of one piece of code.
  */
 export function routesOf(exchanges: readonly Exchange[]): Map<CallNode, string> {
-  const shapes = labelShapes(exchanges.map(({ node }) => node.start.event));
+  const shapes = labelShapes(exchanges.map(({ node }) => plainEventOf(node)));
   const paths = exchanges.map((exchange, at): Path => {
     const shape = shapes[at] ?? { method: null, tokens: [] };
     const [method = '', path = ''] = printShape(shape, () => ID).split(' ');
@@ -50,6 +51,12 @@ function routeAmong(routes: readonly string[], label: string): string | undefine
     return segments.length === own.length && segments.every((one, at) => one === own[at] || one.startsWith('{'));
   });
 }
+
+/** The label of a recorded call is taken as fixed, so its attributes are left out. */
+const plainEventOf = ({ start: { event } }: CallNode): TraceEvent => ({
+  ...{ seq: event.seq, from: event.from, to: event.to },
+  ...{ kind: 'call', label: event.label, traceId: String(event.seq) },
+});
 
 /** A router may be mounted below a prefix, so the registered path is compared from its end. */
 function withRegistration(segments: readonly string[], registration = ''): readonly string[] {

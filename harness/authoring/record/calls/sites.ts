@@ -33,8 +33,20 @@ export class SiteFinder {
     this.#placed = new Set(calls.map(({ callerFile, name }) => `${callerFile} ${name}`));
   }
 
+  /** The site of each call that one call made. */
+  sitesIn(caller: RecordedCall, calls: readonly RecordedCall[]): Site[] {
+    const counts = new Map<readonly Site[], number>();
+    const sites = calls.map((call) => {
+      const possible = this.#sitesOf(call, caller);
+      const count = counts.get(possible) ?? 0;
+      counts.set(possible, count + 1);
+      return possible[count % possible.length] ?? NO_SITE;
+    });
+    return withNeighborsBlocks(sites);
+  }
+
   /** The expressions that may have made the call. A line has several if it calls one function twice. */
-  sitesOf(call: RecordedCall, caller: RecordedCall): readonly Site[] {
+  #sitesOf(call: RecordedCall, caller: RecordedCall): readonly Site[] {
     const key = [call.callerFile, call.callerLine, call.name, call.written, caller.file, caller.line].join('\n');
     return getOrCompute(this.#found, key, () => this.#find(call, caller));
   }
@@ -92,6 +104,21 @@ interface Indexed {
 }
 
 const POSITIONS_MAX = 1e6;
+
+/** A call that is not written in its caller, such as a callback, is in the branches that are around both its neighbors. */
+function withNeighborsBlocks(sites: readonly Site[]): Site[] {
+  const following: (Site | undefined)[] = [];
+  for (let at = sites.length - 1; at >= 0; at--) following[at] = sites[at]?.outline ? sites[at] : following[at + 1];
+  let before: readonly Block[] = [];
+  return sites.map((site, at) => {
+    if (site.outline !== undefined) before = site.blocks;
+    const after = following[at]?.blocks ?? [];
+    const shared = before.filter(
+      ({ id, operand }, depth) => after[depth]?.id === id && after[depth].operand === operand,
+    );
+    return site.outline !== undefined || shared.length === 0 ? site : { ...site, blocks: shared };
+  });
+}
 
 const siteAtLine = ({ callerFile, callerLine }: RecordedCall): Site =>
   callerLine === undefined ? NO_SITE : { ...NO_SITE, key: `${callerFile}:${callerLine}`, position: callerLine };

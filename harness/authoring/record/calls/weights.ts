@@ -1,8 +1,8 @@
 /** Decides how much a call matters to a reader, by what it does and not by its name. */
 import { hasBody, type CallNode } from '../../../checking/checker/index.ts';
-import { isComputingModule, storesOf } from '../../../traces/conventions/index.ts';
+import { isComputingModule } from '../../../traces/conventions/index.ts';
 import type { FunctionOutline, SiteOutline } from '../../../traces/trace/index.ts';
-import type { Callee } from './naming.ts';
+import { STORE_NAMES, type Callee } from './naming.ts';
 
 /** What is known about one call. */
 export interface Behavior {
@@ -34,11 +34,7 @@ const RULES: readonly (readonly [name: string, weight: number, applies: (call: B
   ['unnamed', 0, ({ callee }) => callee.kind === 'none' || callee.name === undefined],
   ['query of a handle', 0.5, isQueryOfHandle],
   ['part of a query', 0.5, isPartOfQuery],
-  [
-    'file',
-    1.2,
-    ({ node, site }) => storesOf(node.call).includes('filesystem') && !hasMessageOnly(site) && !hasBody(node),
-  ],
+  ['file', 1.2, ({ callee, site }) => callee.participant === STORE_NAMES.filesystem && !hasMessageOnly(site)],
   ['outside', 3, ({ callee, site, node }) => callee.kind === 'outside' && (isSent(node) || !hasMessageOnly(site))],
   ['accessor', 0, ({ definition, size }) => definition?.isAccessor === true && size === 0],
   ['generated', 0, ({ isGenerated, reachesOutside }) => isGenerated && !reachesOutside],
@@ -66,9 +62,9 @@ const RULES: readonly (readonly [name: string, weight: number, applies: (call: B
   [
     'library',
     1,
-    ({ callee, site, node }) => callee.kind === 'library' && (site !== undefined || node.call.isMock === true),
+    ({ callee, site, node }) => callee.kind === 'library' && (site?.resultName ?? node.call.isMock) !== undefined,
   ],
-  ['no source', 1, ({ callee, site, definition }) => callee.kind === 'code' && (site ?? definition) === undefined],
+  ['no source', 1, ({ node, site, definition }) => hasBody(node) && (site ?? definition) === undefined],
   ['pure helper', 0.5, () => true],
 ];
 
@@ -78,21 +74,19 @@ export const weightOf = (call: Behavior): number => RULES.find(([, , applies]) =
 /** Whether the call itself leaves the project's code for something that matters. Tests mock what does. */
 export function leavesProject({ node, callee, site }: Pick<Behavior, 'node' | 'callee' | 'site'>): boolean {
   if (hasMessageOnly(site)) return isSent(node);
-  if (callee.kind === 'code' && node.call.library === undefined) return !hasBody(node);
-  // Without the source, an inherited method of a library may be a repository's query.
-  if (callee.kind === 'code' && site === undefined) return !hasBody(node);
+  if (callee.kind === 'code') return node.call.isMock === true || (!hasBody(node) && site?.use === 'awaited');
   return callee.kind === 'outside' || (callee.kind !== 'none' && site?.use === 'awaited');
 }
 
 /** `path.exists()` and `file.read()` say less than the call that made the path or the file. */
 function isQueryOfHandle({ node: { call }, site, callee }: Behavior): boolean {
-  const isDatabase = storesOf(call).includes('database') || call.library === undefined;
+  const isDatabase = callee.participant === STORE_NAMES.database || call.library === undefined;
   return callee.kind !== 'code' && !isDatabase && site?.use === 'value' && call.written?.endsWith('()') === true;
 }
 
 /** An ORM builds a query with several calls, and the one with the model stands for it. */
 function isPartOfQuery({ node, site, callee }: Behavior): boolean {
-  const isOrm = callee.kind === 'outside' && !isSent(node) && storesOf(node.call).includes('database');
+  const isOrm = callee.participant === STORE_NAMES.database && !isSent(node);
   return isOrm && node.call.isMock !== true && site?.use === 'value' && !callee.hasModel;
 }
 

@@ -330,3 +330,21 @@ test('a caller that does not wait for an async helper or callback ends before th
     'each free /each /free drops free /drops /free awaits free /free /awaits returns free /free /returns',
   );
 });
+
+test('a Mocha test is outside every call, although a library starts it from the context of the last one', async () => {
+  const { calls } = await recorded(
+    `exports.lend = () => require('queue').start();`,
+    `const Runnable = require('mocha/lib/runnable.js');
+    require('queue').add(() => new Runnable('second', () => app.lend()).run());
+    new Runnable('first', () => app.lend()).run();`,
+    'lend',
+    {
+      'node_modules/queue/index.js': `const jobs = [];
+      module.exports = { add: (job) => jobs.push(job), start: () => void setImmediate(() => jobs.shift()?.()) };`,
+      'node_modules/mocha/lib/runnable.js': `function Runnable(title, fn) { Object.assign(this, { type: 'test', fn, titlePath: () => [title] }); }
+      Runnable.prototype.run = function () { this.fn(); };
+      module.exports = Runnable;`,
+    },
+  );
+  expect(calls.filter(({ code }) => code!.name === 'lend').map(({ parent }) => parent)).toEqual([undefined, undefined]);
+});

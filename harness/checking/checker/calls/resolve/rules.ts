@@ -171,6 +171,13 @@ const LABEL_RULES: readonly Rule[] = [
     applies: isCommonName,
   },
   {
+    name: 'built-in',
+    on: 'same name',
+    sentence: 'The function is part of the language, and the receiver may have its own of that name.',
+    fit: 'fallback',
+    applies: ({ callee: { call } }) => call.isMock !== true && (call.file ?? call.library ?? call.module) === undefined,
+  },
+  {
     name: 'name',
     on: 'same name',
     sentence: 'The function or its import alias has the drawn name, and nothing ties it to another participant.',

@@ -1,7 +1,7 @@
 /** Learns the names of tests and hooks from each test runner. `patches.ts` makes the runners call these functions. */
 import { AsyncResource } from 'node:async_hooks';
 import { toPath } from '../paths.ts';
-import { writeOpenCalls } from './calls.ts';
+import { within, writeOpenCalls } from './calls.ts';
 import { shareTest } from './shared-test.ts';
 import { hasRunner, scoped, startSetup, type Callable } from './tests.ts';
 import { classesOf } from './values.ts';
@@ -114,7 +114,8 @@ export const runners = {
       const task = self as MochaRunnable;
       const name = task.type === 'test' ? task.titlePath().join(SEPARATOR) : undefined;
       task.fn = scoped(task.fn, { name, path: task.file });
-      return run.apply(self, args);
+      // Mocha starts a test from the callback that ended the last one. A promise library may run that inside a call.
+      return within(undefined, () => run.apply(self, args));
     });
   },
 };
