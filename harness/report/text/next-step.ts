@@ -11,9 +11,17 @@ const LINES_MAX = 8;
 
 /** How the text of a violation ends, and how to allow that behavior. */
 const HINTS = [
-  ['had not finished', 'if iterations may overlap, end the label of the loop with "in parallel"'],
   ['draws no error for it', 'if this call may fail, give its arrow "{ mayFail: REASON }" in the binding'],
 ] as const;
+
+/** Other diagrams get advice about a loop only from the checker, which has tried it. */
+const HINTS_FOR_CALLS = [
+  ['had not finished', 'if iterations may overlap, end the label of the loop with "in parallel"'],
+  ...HINTS,
+] as const;
+
+const hintsFor = ({ isOfCalls }: SpecVerdict): readonly (readonly [string, string])[] =>
+  isOfCalls === true ? HINTS_FOR_CALLS : HINTS;
 
 /** The next step for a diagram. */
 export const nextStep: typeof adviceFor = (spec, causes, context) =>
@@ -43,7 +51,7 @@ function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: Tex
     case 'violates': {
       const violated = causes.filter(({ outcome }) => outcome === 'violates');
       const byRemedy = groupBy(violated, (cause) => remedyOf(spec, cause, commands.review !== undefined));
-      const hint = HINTS.flatMap(([ending, text]) =>
+      const hint = hintsFor(spec).flatMap(([ending, text]) =>
         violated.some(({ instances }) => instances[0].violations[0]?.text.endsWith(ending)) ? text : [],
       );
       const steps = [...byRemedy].flatMap(([{ text, command }, own]) =>

@@ -56,7 +56,7 @@ const awaitedArrow = ({ kind, event, arrow, mustFollow }: Violation): number | n
 const countEvents = (machine: Machine, run: Run, arrow: number | null): number =>
   [...run.counts].reduce((sum, [message, count]) => sum + (arrowOf(machine, message) === arrow ? count : 0), 0);
 
-/** Fills in the empty texts. Each loop hint is given only once. */
+/** Fills in the empty texts. Each loop hint is given only once, and not for a binding of the package. */
 function addTexts(context: InstanceContext, run: Run, violations: readonly Violation[]): Violation[] {
   const hints = new Set<string>();
   const { machine, slice } = context;
@@ -73,7 +73,7 @@ function addTexts(context: InstanceContext, run: Run, violations: readonly Viola
         ...one,
         text: describeViolation(one, machine.contract.drawn),
       }));
-    const hint = hints.has(repeat.hint) ? '' : repeat.hint;
+    const hint = hints.has(repeat.hint) || machine.contract.isBindingShipped ? '' : repeat.hint;
     hints.add(hint);
     return { ...violation, text: `${repeat.text}${hint}` };
   });

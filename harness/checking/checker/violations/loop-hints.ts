@@ -85,6 +85,8 @@ export function withParallelHint(
   conformsInParallel: (loop: number) => boolean,
 ): Violation[] {
   const [first, ...others] = violations;
+  // The package's diagrams are not the user's to change.
+  if (contract.isBindingShipped) return [...violations];
   if (first === undefined || first.text.includes(EACH_HINT)) return [...violations];
   const loops = new Set([first.arrow, first.mustFollow].flatMap((arrow) => loopsAround(contract, arrow)));
   const labelOf = ({ fragment }: Loop): string => contract.fragments?.[fragment ?? -1]?.operands[0]?.text.trim() ?? '';
