@@ -4,7 +4,14 @@ import { probeApi } from './api-probe.ts';
 import { drive, type Driven } from './drive.ts';
 import type { Fault } from './faults.ts';
 import { INVARIANTS, type InvariantName, type NotChecked } from './invariant-table.ts';
-import { busyLoops, checkHistory, conditionsIn, isHistoryInvariant, readHistory } from './invariants/index.ts';
+import {
+  busyLoops,
+  checkHistory,
+  conditionsIn,
+  isHistoryInvariant,
+  readHistory,
+  withRepetition,
+} from './invariants/index.ts';
 import { checksInLevel, isInvariantInLevel, type Level } from './levels.ts';
 import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { InvariantResults } from './recording.ts';
@@ -186,9 +193,12 @@ async function driveAndReadTrace(
         ? await probeApi(running, { requestMs: timeouts.requestMs, signal })
         : { broken: [], ...(asksForProbe && { needs: follows }) };
     const spinning = running.simulation === undefined ? [] : busyLoops(trace);
-    const broken = [...history.broken, ...spinning, ...(stuck?.broken ?? []), ...probed.broken].filter(
-      ({ invariant }) => isInvariantInLevel(invariant, level),
-    );
+    const broken = [
+      ...history.broken,
+      ...spinning,
+      ...withRepetition(stuck?.broken ?? [], trace),
+      ...probed.broken,
+    ].filter(({ invariant }) => isInvariantInLevel(invariant, level));
     const notChecked = [
       ...(running.containers === undefined
         ? [{ name: 'containers-match', needs: ['access to the container runtime, through --system'] }]
@@ -239,7 +249,7 @@ function resultOfRequests({ simulation }: RunningSystem, { steps }: Scenario, dr
     kind: 'played',
     trace,
     stuck: null,
-    broken: [...brokenInTrace(steps, trace), ...busyLoops(trace), ...broken],
+    broken: [...brokenInTrace(steps, trace), ...busyLoops(trace), ...withRepetition(broken, trace)],
     notChecked: [],
     held: [],
     reached: [],

@@ -1,6 +1,7 @@
 export { CONDITIONS, conditionsIn, type Condition } from './conditions.ts';
 export { findFamilies, namespaceOf, type Part } from './families.ts';
 export { namesIfAllKnown, readHistory, registrationsIn, type ClusterObject, type Surroundings } from './history.ts';
+export { withRepetition } from './repetition.ts';
 export { busyLoops } from './retries.ts';
 export { checkState, uncheckedInState } from './settled-state.ts';
 export { hasEnded, isLive, nameOf, type Snapshot } from './snapshot.ts';
