@@ -28,12 +28,14 @@ export class ExplorationCounter {
   }
 
   /** Returns the names of the conditions and paths that this run reached. */
-  add({ scenario, verdicts, findings, samples, reached: conditions = [], covered }: FuzzRun): readonly string[] {
+  add({ scenario, trace, verdicts, findings, samples, reached: conditions = [], covered }: FuzzRun): readonly string[] {
     const reached = goalsAmong(conditions);
     for (const total of conditions.flatMap((one) => this.#conditions.get(conditionKey(one)) ?? [])) total.runs++;
     for (const total of (covered ?? []).flatMap((name) => this.#api.get(name) ?? [])) total.runs++;
     this.#totals.runs++;
-    this.#totals.events += Math.max(0, ...verdicts.map(({ counts }) => counts.events));
+    // The diagrams see no event of a scenario of requests.
+    this.#totals.events +=
+      covered === undefined ? Math.max(0, ...verdicts.map(({ counts }) => counts.events)) : trace.events.length;
     if (findings.length === 0 && covered === undefined && verdicts.every(({ outcome }) => outcome === 'vacuous')) {
       this.#totals.vacuousRuns++;
       this.#firstVacuous ??= { scenario };

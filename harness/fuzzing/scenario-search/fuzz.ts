@@ -24,6 +24,9 @@ export const DEFAULT_RUNS = 20;
 /** A simulated run is fast, and this many reach every condition of interest, and play each sweep of the API once. */
 const SIMULATED_RUNS = 800;
 
+/** Scenarios of requests are compared with the model, so they need no instance of a diagram to pass. */
+const ONLY_REQUESTS: NotChecked = { name: 'the order of messages', needs: ['a scenario without request steps'] };
+
 /** How many scenarios a search generates, unless it ends early. */
 export function runCount({ runs, timeMs, system, level = 'kubernetes' }: FuzzOptions): number {
   if (runs !== undefined || timeMs !== undefined) return runs ?? Infinity;
@@ -53,6 +56,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
   const isTimeUp = (): boolean => performance.now() >= deadline;
   const stop = (): Promise<void> => target.stop().then(() => executor.stop?.());
   const notChecked = new Map<string, NotChecked>();
+  let requestRuns = 0;
   let stopError: string | undefined;
   let failure: FuzzFailure | undefined;
   try {
@@ -63,6 +67,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
     )) {
       const reached = counter.add(run);
       if (candidate.seed !== undefined && run.covered === undefined) steering.add(candidate, candidate.seed, reached);
+      if (run.covered !== undefined) requestRuns++;
       for (const check of run.notChecked ?? []) notChecked.set(check.name, check);
       await options.onRun?.(run, 'search');
       if (run.findings.length === 0) continue;
@@ -83,6 +88,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
   });
   const invariants = target.invariants.filter((name) => !notChecked.has(name));
   const explored = counter.summarize(invariants);
+  if (requestRuns > 0 && requestRuns === explored.runs) notChecked.set(ONLY_REQUESTS.name, ONLY_REQUESTS);
   const outcome = failure
     ? worstOf(failure.findings.map((finding) => finding.outcome))
     : outcomeWithoutFailure(explored, notChecked, options);
@@ -106,6 +112,7 @@ function outcomeWithoutFailure(
 ): Outcome {
   if (signal?.aborted === true) return 'incomplete';
   if (inconclusive * 100 > instances * inconclusivePercentMax) return 'inconclusive';
+  if (notChecked.has(ONLY_REQUESTS.name)) return 'conforms';
   const isUnused = specs.some((spec) => spec.instances === 0 && !notChecked.has(spec.name));
   return instances === 0 || isUnused ? 'vacuous' : 'conforms';
 }
