@@ -15,10 +15,11 @@ import {
   type Scenario,
   type Step,
 } from '../harness/fuzzing/scenario-runner/index.ts';
-import { createTarget } from '../harness/fuzzing/scenario-search/index.ts';
+import { createTarget, fuzz } from '../harness/fuzzing/scenario-search/index.ts';
 import { RESOURCES } from '../reference-impl/api/index.ts';
 import { COLLECTION, OBJECT, SUBRESOURCES } from '../reference-impl/apiserver/handlers.ts';
 import { system } from '../reference-impl/simulation/index.ts';
+import { loadAllContracts } from './testing/simulation.ts';
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, '..', path), 'utf8');
 const sourcesIn = (folder: string) =>
@@ -118,6 +119,69 @@ test('coverage counts the state that an object really had', async () => {
   expect(covered).not.toContain('image = "second"');
   expect(API_GOALS.map(({ name }) => name)).toEqual(expect.arrayContaining([...covered]));
 });
+
+const SETTLE: Step = { do: 'settle' };
+const playWith = (mutant: string, steps: Step[]) =>
+  play(system, { name: 'test', start: { ...PLAIN_START, mutants: [mutant] }, steps }, { awaitTimeoutMs: 1_000 });
+
+test('scenarios of requests pass without an instance of a diagram, and say that no order was checked', async () => {
+  const scenario = { name: 'test', steps: [{ ...BARE, verb: 'create' }, SETTLE] };
+  const options = { contracts: loadAllContracts(), system, runs: 0 };
+  const result = await fuzz({ ...options, examples: [scenario] });
+  expect(result).toMatchObject({ outcome: 'conforms', notChecked: [{ name: 'the order of messages' }] });
+  expect(result.explored.events).toBeGreaterThan(0);
+  const empty = { name: 'test', steps: [SETTLE] };
+  expect(await fuzz({ ...options, examples: [scenario, empty] })).toMatchObject({ outcome: 'vacuous' });
+});
+
+test.each(['wrong-namespace', 'wrong-name', 'wrong-kind'])(
+  'a pod whose reference has a living UID and the %s is collected, and no other pod is',
+  async (owners) => {
+    const shop = { do: 'request', verb: 'create', resource: 'replicaset', object: 'shop' } as const;
+    const steps: Step[] = [
+      shop,
+      { ...shop, elsewhere: true },
+      { ...shop, resource: 'deployment', object: 'front' },
+      SETTLE,
+      { ...BARE, verb: 'create', owners },
+      SETTLE,
+      { ...BARE, verb: 'delete' },
+    ];
+    expect(await playSteps(...steps)).toMatchObject({
+      broken: [],
+      covered: expect.arrayContaining(['delete pod: absent']),
+    });
+    expect(await playWith('miss-late-dependents', steps)).toMatchObject({ broken: [{ invariant: 'no-orphans' }] });
+    expect(await playWith('absent-owner-by-uid', steps)).toMatchObject({
+      broken: expect.arrayContaining([expect.anything()]),
+    });
+  },
+);
+
+test.each(['scheduler.request', 'scheduler.reply'] as const)(
+  'a delay of a write on %s lets a request arrive while the write is in flight',
+  async (channel) => {
+    const cordon = { do: 'request', verb: 'change', resource: 'node', object: 0, unschedulable: true } as const;
+    const stepsWith = (...faults: Step[]): Step[] => [
+      cordon,
+      { ...cordon, object: 1 },
+      SETTLE,
+      ...faults,
+      { ...BARE, verb: 'create' },
+      { do: 'wait', ms: 300 },
+      { ...cordon, unschedulable: false },
+      SETTLE,
+    ];
+    const delayed = stepsWith({ do: 'fault', fault: 'delay-write', channel, ms: 600, skip: 0 });
+    const during = expect.arrayContaining(['change node during a write in flight']);
+    expect(await playSteps(...delayed)).toMatchObject({ broken: [], covered: during });
+    expect(await playSteps(...stepsWith())).not.toMatchObject({ covered: during });
+    expect(await playWith('in-flight-pod-misses-change', stepsWith())).toMatchObject({ broken: [] });
+    expect(await playWith('in-flight-pod-misses-change', delayed)).toMatchObject({
+      broken: [{ invariant: 'replicas-running' }],
+    });
+  },
+);
 
 test('a deployment may go back to a ReplicaSet whose template a client restores', async () => {
   const front = { do: 'request', resource: 'deployment', object: 'front' } as const;

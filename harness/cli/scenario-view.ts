@@ -150,6 +150,7 @@ function describeFault(fault: Fault): string {
     'write-conflict': `another writer gets ahead of ${nth('update or deletion')}`,
     'container-exit': `${nth('container')} exits after it starts`,
     delay: `${nth('message')} on this channel arrives late`,
+    'delay-write': `on this channel, ${nth('write')} or its reply arrives late`,
   };
   const effect = effects[fault.fault];
   return 'component' in fault ? `the ${fault.component} ${effect}` : effect;

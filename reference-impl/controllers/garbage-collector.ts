@@ -13,7 +13,7 @@ import {
   REPLICA_SETS,
   type ResourceOf,
 } from '../client/index.ts';
-import { withCause } from '../tracing/index.ts';
+import { currentCause, withCause } from '../tracing/index.ts';
 import { handOver } from './hand-over.ts';
 import type { SharedInformers } from './shared-informers.ts';
 
@@ -31,6 +31,8 @@ export class GarbageCollector extends QueuedComponent {
   readonly #environment: Environment;
   readonly #mutants: ReadonlySet<string>;
   readonly #watched: ReadonlyMap<string, Watched>;
+  /** Only the mutant `absent-owner-by-uid` fills it. */
+  readonly #absentUids = new Set<string>();
 
   constructor(environment: Environment, informers: SharedInformers, mutants: ReadonlySet<string>) {
     super({ environment, client: new ApiClient(environment, { userAgent: 'garbage-collector' }) });
@@ -54,12 +56,12 @@ export class GarbageCollector extends QueuedComponent {
   }
 
   #changed({ kind, object, cause }: Change<KubernetesObject>): void {
-    if (kind === 'deleted') this.#ownerIsGone(object, cause);
+    if (kind === 'deleted') this.#ownerIsGone(object.metadata.uid, cause);
     else if (this.#seemsOrphaned(object) && !this.#mutants.has('miss-late-dependents'))
       this.queue.add(queueKey(object), cause);
   }
 
-  #ownerIsGone({ metadata: { uid } }: KubernetesObject, cause: Cause): void {
+  #ownerIsGone(uid: string, cause: Cause): void {
     for (const { informer } of this.#watched.values()) {
       for (const object of informer.list()) {
         if (ownersOf(object).some((owner) => owner.uid === uid)) this.queue.add(queueKey(object), cause);
@@ -109,9 +111,22 @@ export class GarbageCollector extends QueuedComponent {
     // An owner of an unwatched kind is assumed to exist.
     if (watched === undefined) return true;
     if (this.#mutants.has('trust-owner-cache')) return !this.#seemsOrphaned(dependent);
-    const { namespace } = dependent.metadata;
+    if (this.#absentUids.has(uid)) return false;
+    const exists = await this.#isStored(watched.of, dependent, { name, uid });
+    if (!exists && this.#mutants.has('absent-owner-by-uid')) {
+      this.#absentUids.add(uid);
+      this.#ownerIsGone(uid, { id: currentCause(), resource: watched.of.row.name });
+    }
+    return exists;
+  }
+
+  async #isStored(
+    of: ResourceOf<KubernetesObject>,
+    { metadata: { namespace } }: KubernetesObject,
+    { name, uid }: Pick<OwnerReference, 'name' | 'uid'>,
+  ): Promise<boolean> {
     try {
-      const owner = await this.client.get(watched.of, { namespace, name });
+      const owner = await this.client.get(of, { namespace, name });
       return owner.metadata.uid === uid;
     } catch (error) {
       if (isRefused(error, 'NotFound')) return false;

@@ -23,4 +23,8 @@ export const CONTROLLER_MUTANTS = [
   { name: 'pause-drops-old-pods', does: 'takes a paused rollout for complete once its new pods exist' },
   { name: 'deleted-replica-set-creates', does: 'goes on creating pods for a ReplicaSet that only a finalizer keeps' },
   { name: 'first-owner-decides', does: 'collects an object whose first owner is gone, although another exists' },
+  {
+    name: 'absent-owner-by-uid',
+    does: 'takes an owner for gone everywhere once one reference to its UID finds nothing',
+  },
 ] as const;

@@ -5,4 +5,5 @@ export const SCHEDULER_MUTANTS = [
   { name: 'skip-pending-at-start', does: 'ignores pods that were already pending when it started' },
   { name: 'failed-bind-stays-assumed', does: 'never schedules a pod again whose binding failed' },
   { name: 'ended-pods-hold-capacity', does: 'counts finished pods against their node' },
+  { name: 'in-flight-pod-misses-change', does: 'does not retry a pod if room appears while it reports that none fits' },
 ] as const;

@@ -48,6 +48,7 @@ export async function startSimulation(options: StartOptions): Promise<RunningSys
         faults.add(fault);
       },
       firedFaults: () => faults.fired,
+      hasWriteInFlight: () => world.writesInFlight.size > 0,
     },
     fetch: (url, init) => fetchAsUser(world, url, init),
     readTrace: () => Promise.resolve({ value: traceOf(recorder), diagnostics: [] }),
@@ -80,7 +81,7 @@ function createWorld(options: StartOptions): World {
     clock: loop,
     sources: { now, random: fixedRandom() },
   });
-  return { loop, faults, recorder, compact, apiServer };
+  return { loop, faults, recorder, compact, apiServer, writesInFlight: new Set() };
 }
 
 /** Park and Miller's minimal standard generator, for names and UIDs. */

@@ -74,9 +74,9 @@ export class EventLoop implements Clock {
     };
   }
 
-  /** Puts a message in flight. `deliver` runs when it arrives. */
-  send(lane: Lane, deliver: () => void): void {
-    lane.messages.push({ due: this.#now + this.#latencyOf(lane), run: deliver });
+  /** Puts a message in flight. `deliver` runs when it arrives, after the lane's latency and `delayMs`. */
+  send(lane: Lane, deliver: () => void, delayMs = 0): void {
+    lane.messages.push({ due: this.#now + this.#latencyOf(lane) + delayMs, run: deliver });
     this.#lanes.add(lane);
   }
 

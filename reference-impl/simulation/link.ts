@@ -82,24 +82,27 @@ export class Link {
   }
 
   #call(wire: WireRequest): Promise<WireResponse> {
-    const { loop, faults, apiServer } = this.#world;
-    const isWorkloadWrite = wire.method !== 'GET' && wire.target.includes('/namespaces/');
+    const { faults, apiServer, writesInFlight } = this.#world;
+    if (isWorkloadWrite(wire)) writesInFlight.add(wire);
     this.#openCalls++;
     return new Promise((resolve, reject) => {
       const end = (response: ServerResponse, body: string): void => {
         this.#openCalls--;
         const wasServerUp = apiServer.isUp();
-        loop.send(createLane(`${this.#component}.reply`), () => {
+        this.#send(wire, 'reply', () => {
+          writesInFlight.delete(wire);
           if (!this.#survivesDelivery()) return;
-          const isLost = !wasServerUp || (isWorkloadWrite && faults.fire('lose-reply', this.#component) !== undefined);
+          const isLost =
+            !wasServerUp || (isWorkloadWrite(wire) && faults.fire('lose-reply', this.#component) !== undefined);
           if (isLost) reject(connectionReset());
           else resolve(responseOf(response, body, never));
         });
       };
-      loop.send(createLane(`${this.#component}.request`), () => {
+      this.#send(wire, 'request', () => {
         const failure = this.#fail(wire);
         if (failure !== undefined) {
           this.#openCalls--;
+          writesInFlight.delete(wire);
           resolve(failure);
           return;
         }
@@ -108,6 +111,14 @@ export class Link {
         if (restart !== undefined) apiServer.restart(restart.ms);
       });
     });
+  }
+
+  /** Sends a call or its reply. */
+  #send(wire: WireRequest, direction: 'request' | 'reply', deliver: () => void): void {
+    const { loop, faults } = this.#world;
+    const channel = `${this.#component}.${direction}` as const;
+    const fault = isWorkloadWrite(wire) ? faults.fire('delay-write', channel) : undefined;
+    loop.send(createLane(channel), deliver, fault?.ms);
   }
 
   async #watch(wire: WireRequest): Promise<WireResponse> {
@@ -213,6 +224,8 @@ export class Link {
   }
 }
 
+const isWorkloadWrite = ({ method, target }: WireRequest): boolean =>
+  method !== 'GET' && target.includes('/namespaces/');
 const pathOf = ({ target }: WireRequest): string => target.replace(/\?.*/, '');
 const connectionReset = (): Error => new Error('connection reset (injected fault)');
 

@@ -1,3 +1,4 @@
+import type { WireRequest } from '../client/index.ts';
 import type { Recorder } from '../tracing/index.ts';
 import type { SimulatedApiServer } from './api-server.ts';
 import type { EventLoop } from './event-loop.ts';
@@ -9,6 +10,8 @@ export interface World {
   readonly faults: FaultSchedule;
   readonly recorder: Recorder;
   readonly apiServer: SimulatedApiServer;
+  /** The components' writes of pods and workloads whose replies have not arrived. */
+  readonly writesInFlight: Set<WireRequest>;
   /** Discards the store's history, so that watches cannot resume from an old revision. */
   readonly compact: () => void;
 }

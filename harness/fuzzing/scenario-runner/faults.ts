@@ -18,6 +18,9 @@ export const CHANNELS: readonly Channel[] = [
   'runtime.stop',
 ];
 
+/** The channels that carry a component's writes, and the replies to them. */
+export const WRITE_CHANNELS = CHANNELS.filter((channel) => /\.(?:request|reply)$/.test(channel));
+
 /** Faults that affect one component. */
 export const COMPONENT_FAULTS = ['break-watch', 'expire-watch', 'lose-reply', 'restart'] as const;
 
@@ -37,5 +40,5 @@ export type Fault = { readonly skip: number } & (
   | { readonly fault: 'write-conflict' | 'runtime-error' }
   | { readonly fault: 'api-restart' | 'node-failure'; readonly ms: number }
   | { readonly fault: 'container-exit'; readonly ms: number; readonly code?: number; readonly times?: number }
-  | { readonly fault: 'delay'; readonly channel: Channel; readonly ms: number }
+  | { readonly fault: 'delay' | 'delay-write'; readonly channel: Channel; readonly ms: number }
 );

@@ -1,5 +1,5 @@
 import { editDistance } from '../../base/diagnostics/index.ts';
-import { CHANNELS, COMPONENTS, REQUEST_FAILURES, type Fault } from './faults.ts';
+import { CHANNELS, COMPONENTS, REQUEST_FAILURES, WRITE_CHANNELS, type Fault } from './faults.ts';
 import { fieldAt } from './field-at.ts';
 import { findInvalid, oneOfRule as oneOf, optional, type FieldRule, type FieldRules } from './field-rules.ts';
 import { hasRequests, requestRules, type RequestStep } from './requests/request-step.ts';
@@ -292,6 +292,7 @@ const FAULT_FIELDS: Readonly<Record<Fault['fault'], FieldRules>> = {
   'runtime-error': {},
   'container-exit': { ms: MS, code: optional(count(0, 255)), times: optional(count(1, 5)) },
   delay: { channel: oneOf(CHANNELS), ms: MS },
+  'delay-write': { channel: oneOf(WRITE_CHANNELS), ms: MS },
 };
 
 function faultFields({ fault }: Record<string, unknown>): FieldRules {

@@ -95,4 +95,6 @@ export interface Simulation {
   inject(fault: Fault): void;
   /** The scheduled faults that have occurred. */
   firedFaults(): readonly Fault[];
+  /** Whether a component waits for the reply to a write of a pod or a workload. Only the coverage report uses it. */
+  hasWriteInFlight?(): boolean;
 }

@@ -1,8 +1,10 @@
 /** Scenarios that are derived from the API's schema: one for each operation on an object in each state. */
 import {
+  FIELDS,
   fieldsOf,
   OPERATIONS,
   PAIRS,
+  validChoices,
   WAITS,
   type FieldName,
   type Pair,
@@ -13,39 +15,63 @@ import {
 } from '../scenario-runner/index.ts';
 import { anyStart, type ScenarioSpace } from './cluster-scenarios.ts';
 import { changesNodeHealth, Draws, type Addressee } from './request-draws.ts';
-import { OBSTACLES, PREPARATIONS, SETTLE, wait, waitingSteps, type Scene } from './request-states.ts';
+import {
+  OBSTACLES,
+  PREPARATIONS,
+  releasedDuringWrite,
+  ROOTS,
+  SETTLE,
+  wait,
+  waitingFor,
+  waitingSteps,
+  withOwners,
+  type Preparation,
+  type Scene,
+} from './request-states.ts';
 import { anyFault } from './themes.ts';
 
 /** What one scenario is for. */
 export interface Sweep extends Pair {
   /** The field that it varies most. */
   readonly focus?: FieldName;
-  readonly obstacle?: Scene['obstacle'];
+  /** Default: the preparation of the state. */
+  readonly prepare?: (scene: Scene) => Preparation;
 }
 
 const CREATED = OPERATIONS.create.resources;
+const WAITING = { verb: 'watch', state: 'unscheduled' } as const;
 
-/** One for each pair, for each thing that a pod can wait for, and for each field, by the name that serves as its theme. */
+/**
+ * One for each pair, for each thing that a pod can wait for, for each kind of owner reference, and for each field, by the
+ * name that serves as its theme.
+ */
 export const SWEEPS: ReadonlyMap<string, Sweep> = new Map<string, Sweep>([
   ...PAIRS.map((pair) => [`${pair.verb} ${pair.resource}: ${pair.state}`, pair] as const),
-  ...Object.entries(OBSTACLES).flatMap(([name, obstacle]) =>
-    CREATED.map(
-      (resource) =>
-        [`${resource} waits for ${name}`, { verb: 'watch', resource, state: 'unscheduled', obstacle }] as const,
-    ),
-  ),
+  ...Object.entries(OBSTACLES).flatMap(([name, obstacle]): [string, Sweep][] => [
+    ...CREATED.map((resource): [string, Sweep] => [
+      `${resource} waits for ${name}`,
+      { ...WAITING, resource, prepare: (scene) => waitingFor(scene, obstacle) },
+    ]),
+    [
+      `pod gets ${name} during a write`,
+      { ...WAITING, resource: 'pod', prepare: (scene) => releasedDuringWrite(scene, obstacle) },
+    ],
+  ]),
+  ...validChoices(FIELDS.owners).map((owners): [string, Sweep] => [
+    `pod with the owners ${String(owners)}`,
+    {
+      verb: 'change',
+      resource: 'pod',
+      state: 'running',
+      prepare: (scene) => withOwners({ ...scene, root: ROOTS.pod }, owners),
+    },
+  ]),
   ...CREATED.flatMap((resource) =>
     fieldsOf('change', resource).map(
       (focus) => [`${focus} of a ${resource}`, { verb: 'change', resource, state: 'running', focus }] as const,
     ),
   ),
 ]);
-
-const ROOTS = {
-  pod: { resource: 'pod', object: 'bare' },
-  replicaset: { resource: 'replicaset', object: 'shop' },
-  deployment: { resource: 'deployment', object: 'front' },
-} as const;
 
 /** The requests that follow those for the pair. Changes have the most values to vary. */
 const FURTHER_REQUESTS = 7;
@@ -61,17 +87,17 @@ const FAILURES_MAX = 2;
  */
 export function requestScenario(
   space: ScenarioSpace,
-  { verb, resource, state, focus, obstacle }: Sweep,
+  { verb, resource, state, focus, prepare = PREPARATIONS[state] }: Sweep,
   seed: number,
 ): Scenario {
   const draws = new Draws(seed, space.replicasMax, focus);
   const start = draws.sample(anyStart({ ...space, nodesMax: Math.min(2, space.nodesMax) }));
   const nodes = Array.from({ length: start.nodes }, (_, object): Addressee => ({ resource: 'node', object }));
   const root = rootFor({ verb, resource, state }, draws);
-  const scene: Scene = { draws, root, nodes, obstacle };
+  const scene: Scene = { draws, root, nodes };
   const addressee = addresseeIn(scene, resource);
   const neighbors = neighborsOf(scene);
-  const { enter, resume = [], release = [] } = PREPARATIONS[state](scene);
+  const { enter, resume = [], release = [] } = prepare(scene);
   const further = (): Step[] => furtherSteps(scene, [root, root, ...neighbors]);
   const steps = [
     ...neighbors.map((one) => draws.request('create', one, draws.valuesToCreate(one.resource))),

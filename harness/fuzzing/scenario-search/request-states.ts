@@ -2,6 +2,8 @@
 import {
   COMPONENTS,
   IDLE_MS,
+  type Choice,
+  type ComponentName,
   type Fault,
   type State,
   type Step,
@@ -21,8 +23,6 @@ export interface Scene {
   /** The pod or workload that the scenario creates. */
   readonly root: Addressee;
   readonly nodes: readonly Addressee[];
-  /** What an unscheduled pod waits for. Default: any. */
-  readonly obstacle?: ((scene: Scene) => Obstacle) | undefined;
 }
 
 export interface Preparation {
@@ -33,15 +33,24 @@ export interface Preparation {
   readonly release?: readonly Step[];
 }
 
+export const ROOTS = {
+  pod: { resource: 'pod', object: 'bare' },
+  replicaset: { resource: 'replicaset', object: 'shop' },
+  deployment: { resource: 'deployment', object: 'front' },
+} as const;
+
 const create = ({ draws, root }: Scene, values: Values = {}): Step =>
   draws.request('create', root, { ...draws.valuesToCreate(root.resource), ...values });
+
+/** The values that keep a pod from running, or that have it collected. */
+const FATAL_CHOICES = ['too-large', 'earlier', 'wrong-namespace', 'wrong-name', 'wrong-kind'];
 
 /** Creates the object so that it gets running pods on empty nodes. */
 function createRunnable(scene: Scene, values: Values = {}): Step {
   const { draws, root } = scene;
   const drawn = Object.entries(draws.valuesToCreate(root.resource)).filter(
     ([name, choice]) =>
-      !['nodeSelector', 'schedulerName', 'paused'].includes(name) && !['too-large', 'earlier'].includes(String(choice)),
+      !['nodeSelector', 'schedulerName', 'paused'].includes(name) && !FATAL_CHOICES.includes(String(choice)),
   );
   const replicas = root.resource !== 'pod' && { replicas: draws.pick([1, 2, 3]) };
   return draws.request('create', root, { ...Object.fromEntries(drawn), ...replicas, ...values });
@@ -111,6 +120,48 @@ export const OBSTACLES: Readonly<Record<string, (scene: Scene) => Obstacle>> = {
 const tainting = (scene: Scene): readonly Step[] =>
   onNodes(scene, { taints: scene.draws.pick(['no-schedule', 'two', 'two-effects']) });
 
+/** Creates the object, whose pods then wait. `faults` come just before the creation. */
+export function waitingFor(
+  scene: Scene,
+  obstacle: (scene: Scene) => Obstacle,
+  ...faults: readonly Step[]
+): Preparation {
+  const [before, values, release] = obstacle(scene);
+  return {
+    enter: [...before, wait(500), ...faults, createRunnable(scene, { nodeName: null, ...values }), wait(1_000)],
+    release,
+  };
+}
+
+/** Keeps one of the component's next writes in flight, before or after it takes effect, for longer than a short wait. */
+const delayedWrite = ({ draws, root }: Scene, component: ComponentName): Step =>
+  faulty({
+    fault: 'delay-write',
+    channel: `${component}.${draws.pick(['request', 'reply'] as const)}`,
+    ms: 4_000,
+    // A single pod may cause only one write.
+    skip: root.resource === 'pod' ? 0 : draws.pick([0, 0, 1, 2]),
+  });
+
+/** Removes the obstacle during a write of the scheduler. Nothing follows that would make up for a missed change. */
+export function releasedDuringWrite(scene: Scene, obstacle: (scene: Scene) => Obstacle): Preparation {
+  const { enter, release = [] } = waitingFor(scene, obstacle, delayedWrite(scene, 'scheduler'));
+  return { enter: [...enter, ...release, SETTLE] };
+}
+
+/** Gives a pod these owners, at its creation or later, while each workload that they can refer to exists and has pods. */
+export function withOwners(scene: Scene, owners: Choice): Preparation {
+  const workloads: readonly Addressee[] = [
+    ROOTS.replicaset,
+    ROOTS.deployment,
+    { ...ROOTS.replicaset, elsewhere: true },
+  ];
+  const steps = scene.draws.chance(50)
+    ? [createRunnable(scene, { owners })]
+    : [createRunnable(scene, { owners: null }), SETTLE, change(scene, { owners })];
+  return { enter: [...workloads.map((root) => createRunnable({ ...scene, root })), SETTLE, ...steps, SETTLE] };
+}
+
 /** A fault makes one container exit, so the others of its pod go on. */
 const maybeSidecar = ({ draws }: Scene): Values => (draws.chance(50) ? { sidecar: 'plain' } : {});
 
@@ -131,13 +182,7 @@ const onNode =
 export const PREPARATIONS: Readonly<Record<State, (scene: Scene) => Preparation>> = {
   absent: (scene) =>
     scene.draws.chance(50) ? { enter: [] } : running(scene, scene.draws.request('delete', scene.root, {}), SETTLE),
-  unscheduled: (scene) => {
-    const [before, values, release] = (scene.obstacle ?? scene.draws.pick(Object.values(OBSTACLES)))(scene);
-    return {
-      enter: [...before, wait(500), createRunnable(scene, { nodeName: null, ...values }), wait(1_000)],
-      release,
-    };
-  },
+  unscheduled: (scene) => waitingFor(scene, scene.draws.pick(Object.values(OBSTACLES))),
   starting: (scene) =>
     scene.draws.chance(50)
       ? paused('kubelet', [createRunnable(scene), wait(1_000)])
@@ -215,6 +260,21 @@ export const PREPARATIONS: Readonly<Record<State, (scene: Scene) => Preparation>
 
 const MINUTE_MS = 60_000;
 
+/** The components that write when an object gets another image or another number of pods. */
+const WRITERS: Readonly<Record<Addressee['resource'], readonly ComponentName[]>> = {
+  pod: ['kubelet'],
+  replicaset: ['controller-manager', 'scheduler', 'kubelet'],
+  deployment: COMPONENTS,
+  node: [],
+};
+
+/** Gives the components work, and ends while a write of one of them is in flight. */
+function untilWrite(scene: Scene): readonly Step[] {
+  const { draws, root } = scene;
+  const work = root.resource === 'pod' ? { image: 'second' } : { replicas: draws.pick([2, 3, 5]) };
+  return [delayedWrite(scene, draws.pick(WRITERS[root.resource])), change(scene, work), wait(draws.pick([300, 1_500]))];
+}
+
 /** A fault needs a message to strike at. It strikes at a harmless change, or at the request that follows. */
 export function waitingSteps(kind: Wait, scene: Scene): readonly Step[] {
   const { draws } = scene;
@@ -231,6 +291,7 @@ export function waitingSteps(kind: Wait, scene: Scene): readonly Step[] {
     'a short wait': () => [wait(draws.pick([5, 30, 200, 1_500, 12_000]))],
     settling: () => [SETTLE],
     'an idle time': () => [SETTLE, ...Array.from({ length: IDLE_MS / MINUTE_MS }, () => wait(MINUTE_MS)), SETTLE],
+    'a write in flight': () => untilWrite(scene),
     restart: () => struck({ fault: 'restart', component, ms: draws.pick([50, 2_000]), skip: 0 }),
     'break-watch': () => struck({ fault: 'break-watch', component, skip: 0 }),
     'expire-watch': () => struck({ fault: 'expire-watch', component, skip: 0 }),

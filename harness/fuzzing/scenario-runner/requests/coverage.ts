@@ -1,7 +1,7 @@
 /** Names what a request covered, and everything that requests can cover. */
 import { valuesIn, type RequestStep } from './request-step.ts';
 import { choicesOf, FIELDS, keysOf, OPERATIONS, OPTIONS, type Choice, type Resource, type Verb } from './schema.ts';
-import { STATES, WAITS, type State, type Wait } from './states.ts';
+import { STATES, WAITS, WRITE_IN_FLIGHT, type State, type Wait } from './states.ts';
 
 /** An operation on an object in a state, an operation after a kind of waiting, or a value of a field or option. */
 export interface ApiGoal {
@@ -36,16 +36,20 @@ const inState = ({ verb, resource }: Target, state: State): ApiGoal => ({
 });
 const afterWait = ({ verb, resource }: Target, wait: Wait): ApiGoal => ({
   kind: 'wait',
-  name: `${verb} ${resource} after ${wait}`,
+  name: `${verb} ${resource} ${wait === WRITE_IN_FLIGHT ? 'during' : 'after'} ${wait}`,
 });
 const withChoice = (key: string, choice: Choice): ApiGoal => ({
   kind: 'value',
   name: `${key} = ${JSON.stringify(choice)}`,
 });
 
+/** The cluster is at rest when a client reports the phase of a pod. */
+const waitsOf = ({ verb, resource }: Target): readonly Wait[] =>
+  WAITS.filter((wait) => `${verb} ${resource} ${wait}` !== `report pod ${WRITE_IN_FLIGHT}`);
+
 export const API_GOALS: readonly ApiGoal[] = [
   ...PAIRS.map((pair) => inState(pair, pair.state)),
-  ...TARGETS.flatMap((target) => WAITS.map((wait) => afterWait(target, wait))),
+  ...TARGETS.flatMap((target) => waitsOf(target).map((wait) => afterWait(target, wait))),
   ...keysOf(FIELDS).flatMap((name) => choicesOf(FIELDS[name]).map((choice) => withChoice(name, choice))),
   ...keysOf(OPTIONS).flatMap((name) => OPTIONS[name].map((choice) => withChoice(name, choice))),
 ];

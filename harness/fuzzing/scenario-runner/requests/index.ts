@@ -12,6 +12,7 @@ export {
   TOPICS,
   validChoices,
   valueOf,
+  type Choice,
   type FieldName,
   type Resource,
   type Verb,

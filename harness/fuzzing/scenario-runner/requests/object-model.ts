@@ -1,6 +1,6 @@
 /** Which objects a settled cluster has, and that they are as the client wrote them. */
 import { fieldAt } from '../field-at.ts';
-import { isLive, numberAt } from '../invariants/snapshot.ts';
+import { isLive, nameOf, numberAt } from '../invariants/snapshot.ts';
 import {
   controlledBy,
   controllerOf,
@@ -10,6 +10,7 @@ import {
   findTwin,
   isDeleted,
   keyOf,
+  namespaceOf,
   ownersOf,
   readField,
   selects,
@@ -18,7 +19,7 @@ import {
   type Cluster,
 } from './cluster.ts';
 import type { Ledger } from './ledger.ts';
-import { FIELDS, RESOURCES } from './schema.ts';
+import { FIELDS, keysOf, OWNER_KINDS, RESOURCES } from './schema.ts';
 
 /** Finds a field that differs from the last write to it, and an object that a finalizer should have kept. */
 export function* lostWrites(cluster: Cluster, { written, deleted }: Ledger): Generator<string> {
@@ -47,10 +48,17 @@ export function* needlessWrites(cluster: Cluster, ledger: Ledger): Generator<str
         yield `${resource} ${keyOf(object)} was written, although the cluster had settled and nothing has happened since`;
 }
 
-/** The owners of the object that still exist. */
-const ownersIn = ({ replicaset, deployment }: Cluster, object: unknown): readonly unknown[] =>
-  [...replicaset, ...deployment].filter((one) =>
-    ownersOf(object).some((owner) => fieldAt(owner, 'uid') === uidOf(one)),
+/**
+ * The owners of the object that still exist. An owner is looked up by its kind and name in the object's namespace, so a
+ * reference that has only the UID of a living object counts as one to an owner that is gone.
+ */
+const ownersIn = (cluster: Cluster, object: unknown): readonly unknown[] =>
+  ownersOf(object).flatMap((reference) =>
+    keysOf(OWNER_KINDS)
+      .filter((resource) => OWNER_KINDS[resource] === fieldAt(reference, 'kind'))
+      .flatMap((resource) => cluster[resource])
+      .filter((one) => namespaceOf(one) === namespaceOf(object) && nameOf(one) === fieldAt(reference, 'name'))
+      .filter((one) => uidOf(one) === fieldAt(reference, 'uid')),
   );
 
 /** Finds an object that should be gone. */

@@ -7,6 +7,9 @@ import type { InvariantName } from '../invariant-table.ts';
 export const RESOURCES = ['pod', 'replicaset', 'deployment', 'node'] as const;
 export type Resource = (typeof RESOURCES)[number];
 
+/** The resources that can own an object, with their kinds. */
+export const OWNER_KINDS = { replicaset: 'ReplicaSet', deployment: 'Deployment' } as const;
+
 /** A value as a scenario spells it. `null` removes a field. */
 export type Choice = string | number | boolean | null;
 
@@ -15,8 +18,11 @@ export interface Context {
   readonly name: string;
   readonly images: readonly [string, string];
   readonly nodeAt: (index: number) => string;
-  /** A reference to this workload. It has a UID that no object has if the workload does not exist. */
-  readonly referenceTo: (resource: 'replicaset' | 'deployment', name: string) => object;
+  /**
+   * A reference to this workload, in the request's own namespace or in the other one. It has a UID that no object has if
+   * the workload does not exist.
+   */
+  readonly referenceTo: (resource: keyof typeof OWNER_KINDS, name: string, namespace?: 'other') => object;
 }
 
 /** Fields of one topic affect each other, so a scenario varies them together. */
@@ -120,7 +126,15 @@ const FIELD_TABLE = {
       const [shop, front] = [referenceTo('replicaset', 'shop'), referenceTo('deployment', 'front')];
       const earlier = { ...shop, uid: MISSING_UID.replace(/0$/, '1') };
       const unknown = referenceTo('replicaset', 'never-created');
-      return { shop: [shop], both: [shop, front], earlier: [earlier], 'missing-and-front': [unknown, front] };
+      return {
+        shop: [shop],
+        both: [shop, front],
+        earlier: [earlier],
+        'missing-and-front': [unknown, front],
+        'wrong-namespace': [referenceTo('replicaset', 'shop', 'other')],
+        'wrong-name': [{ ...front, name: 'never-created' }],
+        'wrong-kind': [{ ...shop, kind: OWNER_KINDS.deployment }],
+      };
     },
     invalid: { incomplete: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: '', uid: MISSING_UID }] },
     isShared: true,

@@ -23,14 +23,13 @@ import { canonical, listAt, withValue } from './patches.ts';
 import { needlessWaits, wrongContainers, wrongPlacements, wrongPodStatuses } from './pod-model.ts';
 import { checkList, checkWatch } from './reads.ts';
 import type { RequestStep } from './request-step.ts';
-import { FIELDS, MISSING_UID, type Context, type Resource } from './schema.ts';
-import { IDLE_MS, statesOf, WAITS, type Wait } from './states.ts';
+import { FIELDS, MISSING_UID, OWNER_KINDS, type Context, type Resource } from './schema.ts';
+import { IDLE_MS, statesOf, WAITS, WRITE_IN_FLIGHT, type Wait } from './states.ts';
 import { wrongReplicaSets, wrongRevisions, wrongRollouts, wrongWorkloadStatuses } from './workload-model.ts';
 import { changedFields, WRITES, type Subject, type Write } from './writes.ts';
 
 /** How often a request is sent if a component changes its object between the read and the request. */
 const ATTEMPTS_MAX = 30;
-const KINDS = { replicaset: 'ReplicaSet', deployment: 'Deployment' } as const;
 
 export class RequestSession {
   /** The names of the `API_GOALS` that were reached. */
@@ -146,8 +145,9 @@ export class RequestSession {
 
   #subjectOf(step: RequestStep, cluster: Cluster): Subject {
     const namespace = this.#namespaceOf(step);
-    const find = (resource: Resource, name: unknown): unknown =>
-      cluster[resource].find((one) => nameOf(one) === name && namespaceOf(one) === namespace);
+    const other = this.#namespaces.find((one) => one !== namespace) ?? '';
+    const find = (resource: Resource, name: unknown, within = namespace): unknown =>
+      cluster[resource].find((one) => nameOf(one) === name && namespaceOf(one) === within);
     const nodeAt = (index: number): unknown => cluster.node[index % cluster.node.length];
     const owner = find('deployment', step.object) ?? find('replicaset', step.object);
     const members = step.resource === 'pod' ? podsOf(owner, cluster) : controlledBy(owner, cluster.replicaset);
@@ -157,11 +157,11 @@ export class RequestSession {
       name: before === undefined ? String(step.object) : nameOf(before),
       images: this.#client.images,
       nodeAt: (index) => nameOf(nodeAt(index)),
-      referenceTo: (resource, name) => ({
+      referenceTo: (resource, name, where) => ({
         apiVersion: 'apps/v1',
-        kind: KINDS[resource],
+        kind: OWNER_KINDS[resource],
         name,
-        uid: uidOf(find(resource, name)) ?? `${MISSING_UID}-${name}`,
+        uid: uidOf(find(resource, name, where === 'other' ? other : namespace)) ?? `${MISSING_UID}-${name}`,
       }),
     };
     return { step, before, context, collection: this.#client.path(step.resource, undefined, namespace) };
@@ -178,7 +178,8 @@ export class RequestSession {
     const isSettled = between.some((step) => step.do === 'settle');
     const short = waitedMs === 0 ? 'no wait' : 'a short wait';
     const timed = waitedMs >= IDLE_MS ? 'an idle time' : isSettled ? 'settling' : short;
-    return WAITS.filter((wait) => wait === timed || fired.includes(wait));
+    const overlap = this.#system.simulation?.hasWriteInFlight?.() === true ? [WRITE_IN_FLIGHT] : [];
+    return WAITS.filter((wait) => [timed, ...overlap, ...fired].includes(wait));
   }
 
   /** Says what is wrong with the reply. */

@@ -68,12 +68,16 @@ export function statesOf(resource: Resource, object: unknown, cluster: Cluster):
 /** An idle time outlasts every watch, back-off and expectation of Kubernetes' components, which take five minutes. */
 export const IDLE_MS = 360_000;
 
+/** A component has sent a write of a pod or a workload, and has no reply yet. It must not miss a change at that time. */
+export const WRITE_IN_FLIGHT = 'a write in flight';
+
 /** What can happen between two requests. The last five are faults. */
 export const WAITS = [
   'no wait',
   'a short wait',
   'settling',
   'an idle time',
+  WRITE_IN_FLIGHT,
   'restart',
   'break-watch',
   'expire-watch',
