@@ -1,10 +1,12 @@
 import { checkStream, type StreamedCheck } from '../checking/checker/index.ts';
+import type { LockedDiagram } from '../checking/config/index.ts';
 import type { Contract } from '../diagrams/contract/index.ts';
 import type { ProposedUpdate } from '../report/index.ts';
 import type { Trace } from '../traces/trace/index.ts';
 import { neverSeen, type RunVerdict } from '../checking/verdict/index.ts';
 import { eventsThatFit, limitHints, limitOptions, type LimitFlags } from './commands/limit-options.ts';
 import { outputProblem } from './files.ts';
+import { goneDiagrams, goneErrors, type ScopeOptions } from './gate/gone-diagrams.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
 import { traceReadOptions } from './input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
@@ -19,17 +21,16 @@ import { withTrace, type OpenedTrace, type TraceOptions } from './trace-input.ts
 import { noteSurvivors } from './trace-sources/survivors.ts';
 import { conclude, reportFiles, type Gate, type ReportFiles } from './write-reports.ts';
 
-export interface CheckOptions extends SpecOptions, TraceOptions, ReportFiles, Gate, LimitFlags {
+export interface CheckOptions extends SpecOptions, TraceOptions, ReportFiles, Gate, LimitFlags, ScopeOptions {
   /** For incomplete instances, show the shortest sequence of messages that would complete them. */
   readonly finish?: boolean;
   /** The file to write for `asdrawn merge`. */
   readonly saveResult?: string;
-  readonly configParticipantsOnly?: boolean;
 }
 
 /** `asdrawn check`: checks a trace, writes the reports and returns the exit code. */
 export async function checkCommand(io: Io, paths: readonly string[], options: CheckOptions): Promise<number> {
-  const loaded = await loadSpecs(paths, { ...options, bindsShippedCopies: true });
+  const { loaded, gone } = await loadLockedSpecs(io, paths, options);
   const hasSpecErrors = printDiagnostics(io, loaded.diagnostics, loaded.sources);
   if (hasSpecErrors && loaded.specs.length === 0) return EXIT_AUTHOR_ERROR;
   const isBlocked = async (...request: Parameters<typeof outputProblem>): Promise<boolean> => {
@@ -44,55 +45,70 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
   const contracts = loaded.specs.map(({ contract }) => contract);
   const readOptions = { ...traceReadOptions(options, contracts), ...limitOptions(options) };
   const keepsRecording = options.configParticipantsOnly !== true;
-  return withTrace(io, { ...options, readOptions, callsRequest: { contracts }, keepsRecording }, async (whole) => {
-    if (await isBlocked(reports, whole.files)) return EXIT_AUTHOR_ERROR;
-    const plane = await checkInvariants(io, contracts, whole, options);
-    const opened = plane?.opened ?? whole;
-    const checked = await checkOpened(io, loaded, opened, options);
-    const { diagnostics } = checked.summary;
-    const sources = new Map([...loaded.sources, ...opened.sources]);
-    if (printDiagnostics(io, diagnostics, new Map([...sources, ...(await frameSources(opened.source, diagnostics))])))
-      return EXIT_AUTHOR_ERROR;
-    const explained = plane?.explain(checked.verdicts) ?? checked.verdicts;
-    const verdicts = settleVerdicts(io, loaded, noteSurvivors(explained, diagnostics), diagnostics);
-    // The sample is only used to suggest bindings for arrows that never matched. No binding replaces an attribute.
-    const lacksAttribute = explained.some((verdict, at) => verdict !== checked.verdicts[at]);
-    const needsSample =
-      checked.summary.calls === undefined &&
-      !lacksAttribute &&
-      verdicts.some((verdict) => neverSeen(verdict).length > 0);
-    const example = async (): Promise<Trace> => (await opened.sample()).value;
-    const errors = [...opened.errors];
-    if (options.saveResult !== undefined) {
-      const { saveCheckResult } = await import('./live/save-result.ts');
-      errors.push(...(await saveCheckResult(io, options.saveResult, loaded, { ...checked, errors })));
-    }
-    const proposeUpdates = async (run: RunVerdict): Promise<readonly (ProposedUpdate | null)[]> =>
-      (await import('./update/report-diffs.ts')).reportDiffs(run, loaded, opened, options);
-    const conclusion = {
-      verdicts,
-      sources,
-      errors,
-      proposeUpdates,
-      addInvariants: plane?.addInvariants,
-      ...(needsSample && { example }),
-    };
-    // The test matcher checks the spans of one test.
-    const gate = { ...options, ...(options.configParticipantsOnly === true && { partial: true }) };
-    const code = await conclude(io, loaded, conclusion, gate);
-    for (const hint of limitHints(verdicts)) io.err(hint);
-    // The calls of a command that failed may be incomplete.
-    if (options.updateLock === true && loaded.lock !== undefined && opened.errors.length === 0) {
-      const { updateLock } = await import('./gate/write-lock.ts');
-      const [print, isWhole] = [
-        options.json === true ? io.err : io.out,
-        options.diagram === undefined && !hasSpecErrors,
-      ];
-      const failed = await updateLock(print, { specs: loaded.specs, lock: loaded.lock }, verdicts, isWhole);
-      if (failed !== null && printDiagnostics(io, [failed.problem], sources)) return EXIT_AUTHOR_ERROR;
-    }
-    return hasSpecErrors ? EXIT_AUTHOR_ERROR : code;
-  });
+  const mayBeEmpty = options.saveResult === undefined ? 'if-partial' : 'always';
+  return withTrace(
+    io,
+    { ...options, readOptions, callsRequest: { contracts }, keepsRecording, mayBeEmpty },
+    async (whole) => {
+      if (await isBlocked(reports, whole.files)) return EXIT_AUTHOR_ERROR;
+      const plane = await checkInvariants(io, contracts, whole, options);
+      const opened = plane?.opened ?? whole;
+      const checked = await checkOpened(io, loaded, opened, options);
+      const { diagnostics } = checked.summary;
+      const sources = new Map([...loaded.sources, ...opened.sources]);
+      if (printDiagnostics(io, diagnostics, new Map([...sources, ...(await frameSources(opened.source, diagnostics))])))
+        return EXIT_AUTHOR_ERROR;
+      const explained = plane?.explain(checked.verdicts) ?? checked.verdicts;
+      const verdicts = settleVerdicts(io, loaded, noteSurvivors(explained, diagnostics), diagnostics);
+      // The sample is only used to suggest bindings for arrows that never matched. No binding replaces an attribute.
+      const lacksAttribute = explained.some((verdict, at) => verdict !== checked.verdicts[at]);
+      const needsSample =
+        checked.summary.calls === undefined &&
+        !lacksAttribute &&
+        verdicts.some((verdict) => neverSeen(verdict).length > 0);
+      const example = async (): Promise<Trace> => (await opened.sample()).value;
+      const errors = [...opened.errors];
+      if (options.saveResult !== undefined) {
+        const { saveCheckResult } = await import('./live/save-result.ts');
+        errors.push(...(await saveCheckResult(io, options.saveResult, loaded, { ...checked, errors })));
+      }
+      const proposeUpdates = async (run: RunVerdict): Promise<readonly (ProposedUpdate | null)[]> =>
+        (await import('./update/report-diffs.ts')).reportDiffs(run, loaded, opened, options);
+      const conclusion = {
+        verdicts,
+        sources,
+        errors,
+        proposeUpdates,
+        addInvariants: plane?.addInvariants,
+        ...(needsSample && { example }),
+      };
+      // The test matcher checks the spans of one test.
+      const gate = { ...options, ...(options.configParticipantsOnly === true && { partial: true }) };
+      const code = await conclude(io, loaded, conclusion, gate);
+      for (const hint of limitHints(verdicts)) io.err(hint);
+      // The calls of a command that failed may be incomplete.
+      if (options.updateLock === true && loaded.lock !== undefined && opened.errors.length === 0) {
+        const { updateLock } = await import('./gate/write-lock.ts');
+        const print = options.json === true ? io.err : io.out;
+        const failed = await updateLock(print, { specs: loaded.specs, lock: loaded.lock }, verdicts, gone);
+        if (failed !== null && printDiagnostics(io, [failed.problem], sources)) return EXIT_AUTHOR_ERROR;
+      }
+      return hasSpecErrors ? EXIT_AUTHOR_ERROR : code;
+    },
+  );
+}
+
+/** A diagram of the lock that is gone is an error, unless the lock is being updated. */
+async function loadLockedSpecs(
+  io: Io,
+  paths: readonly string[],
+  options: CheckOptions,
+): Promise<{ readonly loaded: LoadedSpecs; readonly gone: readonly LockedDiagram[] }> {
+  const loaded = await loadSpecs(paths, { ...options, bindsShippedCopies: true });
+  const gone = goneDiagrams(loaded, paths, options);
+  if (loaded.lock === undefined || options.updateLock === true) return { loaded, gone };
+  const errors = goneErrors(loaded.lock, gone, io.command);
+  return { loaded: { ...loaded, diagnostics: [...loaded.diagnostics, ...errors] }, gone };
 }
 
 /** Undefined unless the trace is a control plane's, and is checked against the shipped diagrams. */

@@ -10,7 +10,7 @@ import {
 import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
 import type { Diagram } from '../diagrams/diagram/index.ts';
 import { fileError, problem } from './files.ts';
-import { entriesFor, loadLock, type Lock, type LockOptions } from './gate/load-lock.ts';
+import { entriesFor, loadLock, withSearched, type Lock, type LockOptions } from './gate/load-lock.ts';
 import { BindingFiles, type BindingOptions, type BindingsRead } from './input/binding-files.ts';
 import { findSpecs, type FoundDiagram, type SearchOptions } from './input/find-specs.ts';
 import { withoutPrivateText } from './input/project.ts';
@@ -62,7 +62,7 @@ export interface ReadDiagrams {
 
 /** Finds the diagrams in the given files and folders, and compiles each with its binding. */
 export async function loadSpecs(paths: readonly string[], options: SpecOptions): Promise<LoadedSpecs> {
-  const { all, wanted, excluded, passedOver, sources, bindingFiles, diagnostics } = await select(
+  const { all, wanted, excluded, passedOver, texts, sources, bindingFiles, diagnostics } = await select(
     paths,
     options,
     refuseUnboundList,
@@ -78,7 +78,9 @@ export async function loadSpecs(paths: readonly string[], options: SpecOptions):
     const { value = [], diagnostics: own = [] } = compiled[index] ?? {};
     return value.length > 0 ? [] : [[entry.value, [...entry.diagnostics, ...own]] as const];
   });
-  const lock = await loadLock(options);
+  const isWhole = options.diagram === undefined && refused.length === 0;
+  const documents = [...texts.keys()].filter((file) => isWhole && !excluded.some((one) => one.file === file));
+  const lock = withSearched(await loadLock(options), documents);
   if (lock.text !== undefined) sources.set(lock.file, lock.text);
   diagnostics.push(...lock.diagnostics);
   return {
@@ -100,13 +102,17 @@ export async function loadSpecs(paths: readonly string[], options: SpecOptions):
   };
 }
 
-function withLock(specs: readonly LoadedSpec[], lock: Lock, { updateLock = false }: LockOptions): LoadedSpec[] {
+function withLock(
+  specs: readonly LoadedSpec[],
+  lock: Lock,
+  { updateLock = false, allTests }: LockOptions,
+): LoadedSpec[] {
   const entries = entriesFor(
     lock,
     specs.map(({ contract }) => contract),
   );
   return specs.map((spec, at) => {
-    const state = { entry: entries[at], acceptsChanges: updateLock };
+    const state = { entry: entries[at], acceptsChanges: updateLock, ...(allTests === true && { needsAllTests: true }) };
     return state.entry === undefined && !updateLock ? spec : { ...spec, contract: { ...spec.contract, lock: state } };
   });
 }

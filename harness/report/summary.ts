@@ -261,7 +261,7 @@ export function runHead({ run, errors = [] }: ReportInput): Head {
   if (run.outcome === 'violates' && !isViolated) return WAIVER_HEADS['unexpected-pass'];
   if (run.outcome !== 'conforms') return headOf(run.outcome);
   if (isUncovered(run)) return headOf('violates', 'coverage too low');
-  return run.specs.some(conformsInPart) ? IN_PART : headOf('conforms');
+  return run.specs.some((spec) => conformsInPart(spec) || spec.partialRun !== undefined) ? IN_PART : headOf('conforms');
 }
 
 const WAIVER_HEADS: Readonly<Record<Waiver['kind'], Head>> = {

@@ -1,6 +1,6 @@
 /**
- * Builds a recording of calls from an indented outline. A test's name stands at the margin, after `test`, and may end
- * in `mocks=Class`. Below it, each line is one call:
+ * Builds a recording of calls from an indented outline. A test's name stands at the margin, after `test`. It may begin with
+ * `FILE#`, and end in `mocks=Class`. Below it, each line is one call:
  *
  * - `Class.method`: the project's code, in the file `src/Class.js`. `Class<Base.method` has a base class.
  * - `~variable.method`: a mock. `~Class#method`: a mock that imitates a class. `@library.method`: a library's function.
@@ -19,7 +19,7 @@
  */
 import { writeCall, type RecordedCall } from '../traces/conventions/index.ts';
 import { createResource, traceOfSpans, type Span, type SpanAttributes } from '../traces/spans/index.ts';
-import type { CallsFacts, SourceUnit, Trace } from '../traces/trace/index.ts';
+import { readTestId, type CallsFacts, type SourceUnit, type Trace } from '../traces/trace/index.ts';
 
 interface Line {
   readonly text: string;
@@ -89,8 +89,10 @@ export function readCalls(outline: string, calls: CallsFacts): Trace {
     if (isLate) clock -= LATE_MS;
   };
   for (const { text, children } of linesOf(outline)) {
-    const [test = '', mocked] = text.replace(/^test /u, '').split(' mocks=');
-    for (const line of children) add(line, undefined, undefined, { test, mocked: mocked?.split(',').map(fileOf) });
+    const [id = '', mocked] = text.replace(/^test /u, '').split(' mocks=');
+    const { title: test, file: testFile } = readTestId(id);
+    for (const line of children)
+      add(line, undefined, undefined, { test, testFile, mocked: mocked?.split(',').map(fileOf) });
   }
   return { ...traceOfSpans(spans), calls };
 }

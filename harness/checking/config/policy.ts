@@ -97,5 +97,8 @@ function withWaiver(spec: SpecVerdict, reason: string | undefined, mayBeUnexerci
     return { ...spec, waiver: { kind: 'unexercised', reason: 'listed in allowUnexercised' } };
   if (reason === undefined) return spec;
   if (spec.outcome === 'violates') return { ...spec, waiver: { kind: 'expected-failure', reason } };
-  return spec.outcome === 'conforms' ? { ...spec, waiver: { kind: 'unexpected-pass', reason } } : spec;
+  // The test that violates may be one that did not run.
+  return spec.outcome === 'conforms' && spec.partialRun === undefined
+    ? { ...spec, waiver: { kind: 'unexpected-pass', reason } }
+    : spec;
 }

@@ -30,13 +30,18 @@ export function judgeRun(specs: readonly SpecVerdict[], replay?: string, minCove
   const run: RunVerdict = {
     v: 1,
     outcome,
-    exitCode: exitCodeOf(outcome),
+    exitCode: isLeftToOtherTests(specs) ? 0 : exitCodeOf(outcome),
     specs,
     ...(replay === undefined ? {} : { replay }),
     ...(minCoverage === undefined ? {} : { minCoverage: { percent: minCoverage, reached: coverageOfRun(specs) } }),
   };
   return run.exitCode === 0 && isUncovered(run) ? { ...run, exitCode: 1 } : run;
 }
+
+/** Whether nothing was checked only because the tests did not run. That does not fail the gate. */
+export const isLeftToOtherTests = (specs: readonly SpecVerdict[]): boolean =>
+  specs.every((spec) => spec.outcome === 'vacuous' && gateOutcome(spec) === null) &&
+  specs.some(({ partialRun }) => partialRun !== undefined);
 
 /** The outcome that a spec contributes to the run, after its waiver. Null: it does not count. */
 export function gateOutcome({ outcome, waiver }: SpecVerdict): Outcome | null {
@@ -55,14 +60,20 @@ export function gateOutcome({ outcome, waiver }: SpecVerdict): Outcome | null {
 /** Downgrades a conforming verdict to inconclusive if something was guessed or not checked. */
 export function onlyIfSure(verdict: SpecVerdict): SpecVerdict {
   const { outcome, unchecked = 0 } = verdict;
+  if (isLeftToOtherTests([verdict])) {
+    const { waiver, ...rest } = verdict;
+    return { ...rest, outcome: 'inconclusive', ...(waiver && { reason: waiver.reason }) };
+  }
   if (outcome !== 'conforms' || unchecked === 0) return verdict;
   const notes = unchecked === 1 ? 'the note' : `the ${unchecked} notes`;
   return { ...verdict, outcome: 'inconclusive', reason: `something was not checked (see ${notes})` };
 }
 
-/** Whether the run's coverage is below its threshold. */
-export const isUncovered = ({ minCoverage }: RunVerdict): boolean =>
-  minCoverage !== undefined && minCoverage.reached < minCoverage.percent;
+/** Whether the run's coverage is below its threshold. A run of only some tests is not held to it. */
+export const isUncovered = ({ minCoverage, specs }: RunVerdict): boolean =>
+  minCoverage !== undefined &&
+  minCoverage.reached < minCoverage.percent &&
+  specs.every(({ partialRun }) => partialRun === undefined);
 
 /** The coverage of all specs that count, in percent, rounded down. */
 function coverageOfRun(all: readonly SpecVerdict[]): number {

@@ -1,6 +1,15 @@
 export type * from './types.ts';
 export { codeSiteText } from './code-site-text.ts';
-export { exitCodeOf, gateOutcome, isUncovered, judgeRun, onlyIfSure, percentOf, worstOf } from './exit-code.ts';
+export {
+  exitCodeOf,
+  gateOutcome,
+  isLeftToOtherTests,
+  isUncovered,
+  judgeRun,
+  onlyIfSure,
+  percentOf,
+  worstOf,
+} from './exit-code.ts';
 export { neverSeen } from './never-seen.ts';
 export {
   hasSelfEvidentViolation,

@@ -283,10 +283,18 @@ export interface SpecVerdict {
   readonly unchecked?: number;
   /** Counts the arrows that have a `callStatus`. Present if one was not checked, so that a pass conforms only in part. */
   readonly calls?: { readonly checked: number; readonly drawn: number };
+  /** With recorded calls: present if some tests in the lock did not run. */
+  readonly partialRun?: PartialRun;
   /** With recorded calls: the paths of the tests. Left out of JSON. */
   readonly paths?: PathReport | undefined;
   /** Present when this spec counts towards the exit code differently from its `outcome`. */
   readonly waiver?: Waiver;
+}
+
+/** The tests in the lock that did not run, and the unchecked arrows that this run therefore did not have to reach. */
+export interface PartialRun {
+  readonly testsNotRun: readonly string[];
+  readonly arrows: readonly number[];
 }
 
 /** The lock entry that describes the recorded calls, and the calls that are in neither the diagram nor the lock. */

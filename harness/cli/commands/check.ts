@@ -3,7 +3,7 @@ import { addResultOption } from '../live/result-option.ts';
 import { examples, type Run } from './definition.ts';
 import { addLimitOptions } from './limit-options.ts';
 import { append } from './option-values.ts';
-import { addReportOptions, SURE_HELP } from './report-options.ts';
+import { addReportOptions, ALL_TESTS_HELP, SURE_HELP, UPDATE_LOCK_HELP } from './report-options.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
 import { addTraceOptions } from './trace-options.ts';
 
@@ -31,7 +31,8 @@ export function addCheckCommand(program: Command, run: Run): void {
   addResultOption(command);
   addLimitOptions(command);
   command
-    .option('-u, --update-lock', 'accept the paths that the tests take now, in asdrawn.lock')
+    .option('-u, --update-lock', UPDATE_LOCK_HELP)
+    .option('--all-tests', ALL_TESTS_HELP)
     .option('--partial', 'the trace may continue: report missing messages as incomplete')
     .option('--finish', 'show the fewest messages that would complete an incomplete instance')
     .option('--sure', SURE_HELP)

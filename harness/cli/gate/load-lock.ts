@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import type { LockedDiagram } from '../../checking/config/index.ts';
 import { lockedName, type Contract } from '../../diagrams/contract/index.ts';
+import { readTestId, testId } from '../../traces/trace/index.ts';
 import { readText } from '../files.ts';
 import { findConfig } from './load-config.ts';
 import { relativePath } from './repository-path.ts';
@@ -13,6 +14,8 @@ export interface Lock {
   readonly file: string;
   readonly text?: string;
   readonly diagrams: readonly LockedDiagram[];
+  /** The documents whose diagrams are all being checked, named as in the lock. A diagram may have moved out of one. */
+  readonly searched?: readonly string[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -21,6 +24,8 @@ export interface LockOptions {
   readonly config?: string | false;
   /** Accept the changes that can be accepted, and rewrite the lock. */
   readonly updateLock?: boolean;
+  /** Every test in the lock must run. */
+  readonly allTests?: boolean;
 }
 
 /** Reads the lock beside the config file, or else in the current folder. A lock that is to be rewritten may be damaged. */
@@ -34,15 +39,30 @@ export async function loadLock({ config, updateLock = false }: LockOptions): Pro
   return {
     file,
     text,
-    diagrams: value,
+    diagrams: value.map(withStableTitles),
     diagnostics: diagnostics.filter(({ code }) => !updateLock || code === NEWER_LOCK),
   };
 }
 
+/** Release 0.4.0 wrote the UUIDs and times of titles as they were. */
+const withStableTitles = (diagram: LockedDiagram): LockedDiagram => ({
+  ...diagram,
+  paths: diagram.paths.map((path) => ({ ...path, tests: path.tests.map((name) => testId(readTestId(name))) })),
+});
+
 /** How the lock names a diagram. */
-export const addressIn = (lock: Lock, { file, name }: Contract['spec']): Pick<LockedDiagram, 'file' | 'name'> => ({
+export const addressIn = (
+  lock: Lock,
+  { file, name }: Pick<Contract['spec'], 'file' | 'name'>,
+): Pick<LockedDiagram, 'file' | 'name'> => ({
   file: relativePath(dirname(lock.file), file),
   name,
+});
+
+/** The lock for a check of all diagrams in these documents. */
+export const withSearched = (lock: Lock, files: readonly string[]): Lock => ({
+  ...lock,
+  searched: files.map((file) => relativePath(dirname(lock.file), file)),
 });
 
 /** Whether the document of an entry has been moved or deleted. */
@@ -51,6 +71,7 @@ export const hasLostFile = (lock: Lock, { file }: LockedDiagram): boolean =>
 
 /** The entry of each contract. A diagram with a new heading, or in a new file, takes over the entry that it left behind. */
 export function entriesFor(lock: Lock, contracts: readonly Contract[]): (LockedDiagram | undefined)[] {
+  const left = new Set(lock.searched);
   const exact = contracts.map(({ spec }) => {
     const { file, name } = addressIn(lock, spec);
     return lock.diagrams.find((one) => one.file === file && one.name === name);
@@ -61,8 +82,9 @@ export function entriesFor(lock: Lock, contracts: readonly Contract[]): (LockedD
     const names = new Set(drawn.map(lockedName));
     const wasThisDiagram = (entry: LockedDiagram): boolean => {
       const calls = entry.paths.flatMap((path) => path.calls);
-      const mayBe = entry.file === addressIn(lock, spec).file || hasLostFile(lock, entry);
-      return mayBe && calls.length > 0 && calls.every((name) => names.has(name));
+      const mayBe = entry.file === addressIn(lock, spec).file || hasLostFile(lock, entry) || left.has(entry.file);
+      const isDrawn = (name: string): boolean => names.has(name);
+      return mayBe && calls.some(isDrawn) && (entry.name === spec.name || calls.every(isDrawn));
     };
     const entry = [...unclaimed].find(wasThisDiagram);
     if (entry !== undefined) unclaimed.delete(entry);

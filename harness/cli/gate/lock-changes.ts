@@ -1,11 +1,13 @@
 /** Says what a new entry of the lock no longer checks. */
 import type { LockedPath, LockEntry } from '../../diagrams/contract/index.ts';
+import { titleOfTest } from '../../traces/trace/index.ts';
 
 const LISTED_MAX = 5;
 
 /** One line for each change. Tests with the same change share a line. */
 export function lockChanges(before: LockEntry | undefined, after: LockEntry): string[] {
-  const [old, now] = [callsByTest(before), callsByTest(after)];
+  const now = callsByTest(after);
+  const old = callsByTest(before, renamings(before, now));
   const changes = new Map<string, string[]>();
   const add = (change: string, test: string): void => void changes.set(change, [...(changes.get(change) ?? []), test]);
   for (const [test, calls] of old) {
@@ -19,15 +21,22 @@ export function lockChanges(before: LockEntry | undefined, after: LockEntry): st
       else if (!old.has(test)) add(path.run === 'stops' ? 'added, stopping early' : 'added', test);
   const undrawn = after.undrawn.filter((call) => before?.undrawn.includes(call) === false);
   return [
-    ...[...changes].map(([change, tests]) => `${change} (${testsText([...new Set(tests)])})`),
+    ...[...changes].map(([change, tests]) => `${change} (${testsText([...new Set(tests)].map(titleOfTest))})`),
     ...undrawn.map((call) => `left undrawn: ${call}`),
   ];
 }
 
-function callsByTest(entry: LockEntry | undefined): Map<string, Set<string>> {
+/** A test that has moved, or that gets its file for the first time, is no change. */
+function renamings(before: LockEntry | undefined, now: ReadonlyMap<string, unknown>): (test: string) => string {
+  const known = new Set(before?.paths.flatMap(({ tests }) => tests));
+  const added = new Map([...now.keys()].filter((test) => !known.has(test)).map((test) => [titleOfTest(test), test]));
+  return (test) => (now.has(test) ? test : (added.get(titleOfTest(test)) ?? test));
+}
+
+function callsByTest(entry: LockEntry | undefined, nameOf = (test: string): string => test): Map<string, Set<string>> {
   const byTest = new Map<string, Set<string>>();
   for (const { calls, tests } of entry?.paths ?? [])
-    for (const test of tests) byTest.set(test, new Set([...(byTest.get(test) ?? []), ...calls]));
+    for (const test of tests.map(nameOf)) byTest.set(test, new Set([...(byTest.get(test) ?? []), ...calls]));
   return byTest;
 }
 

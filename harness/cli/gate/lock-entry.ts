@@ -7,9 +7,9 @@ import { lockedCounts, lockedName, type LockEntry } from '../../diagrams/contrac
 const UNTESTED: LockEntry = { paths: [], undrawn: [] };
 
 /** Undefined unless the verdict is about recorded calls. */
-export function lockEntryOf({ outcome, paths, arrows }: SpecVerdict): LockEntry | undefined {
+export function lockEntryOf({ outcome, paths, arrows, partialRun }: SpecVerdict): LockEntry | undefined {
   if (paths === undefined) return undefined;
-  if (outcome === 'vacuous') return UNTESTED;
+  if (outcome === 'vacuous') return partialRun === undefined ? UNTESTED : paths.entry;
   const names = arrows.flatMap((arrow) =>
     arrow.callStatus === 'checked' && arrow.events > 0 ? lockedName(arrow) : [],
   );
@@ -17,7 +17,8 @@ export function lockEntryOf({ outcome, paths, arrows }: SpecVerdict): LockEntry 
   const checked = [...groupBy(names, (name) => name)].flatMap(([name, alike]) =>
     alike.length > (ofPaths.get(name) ?? 0) ? alike : [],
   );
-  return { ...paths.entry, checked };
+  const entry = { ...paths.entry, checked };
+  return partialRun === undefined ? entry : withCheckedCalls(paths.entry, entry);
 }
 
 /** An existing entry, with the checked calls that it lacks of a new one. Its paths stay, so no change is accepted. */

@@ -144,7 +144,7 @@ describe('a gate that init has set up', () => {
   test('names a merge conflict, and repairs it without forgetting either side', () => {
     const { run, read, edit } = after();
     const lock = read('asdrawn.lock');
-    const line = '          - counter > sends a small parcel\n';
+    const line = '          - test/dispatch.test.js#counter > sends a small parcel\n';
     const conflict = `<<<<<<< HEAD\n${line}||||||| base\n=======\n          - sends a letter\n>>>>>>> letters\n`;
     edit('asdrawn.lock', (text) => text.replace(line, conflict).replaceAll('\n', '\r\n'));
     expect(run('check')).toMatchObject({

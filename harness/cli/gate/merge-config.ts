@@ -41,6 +41,7 @@ export function mergeConfig(
     ...compileOptionsOf(loaded.config),
     ...(alternatives.length === 0 ? {} : { listAll: true }),
     isFromConfig: named.length === 0 && !hasSource && typeof flags.config !== 'string',
+    hasAllSpecs: named.length === 0,
     includesFile,
     includesDiagram: diagramFilter(loaded, flags),
     policy,

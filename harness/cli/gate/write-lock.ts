@@ -7,7 +7,7 @@ import type { Contract, LockEntry } from '../../diagrams/contract/index.ts';
 import { writeText, type Problem } from '../files.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
-import { addressIn, entriesFor, hasLostFile, loadLock, type Lock, type LockOptions } from './load-lock.ts';
+import { addressIn, entriesFor, loadLock, type Lock, type LockOptions } from './load-lock.ts';
 import { lockChanges } from './lock-changes.ts';
 import { lockEntryOf, withCheckedCalls } from './lock-entry.ts';
 
@@ -52,19 +52,17 @@ export async function addToLock(
 
 /**
  * Rewrites the entries of the diagrams that pass with their changes accepted, and prints what is no longer checked.
- * `isWhole`: every diagram of the loaded documents was checked, so any other entry for them is obsolete.
+ * The `obsolete` entries are removed.
  */
 export async function updateLock(
   print: Io['out'],
   { specs, lock }: Pick<LoadedSpecs, 'specs'> & { readonly lock: Lock },
   verdicts: readonly SpecVerdict[],
-  isWhole: boolean,
+  obsolete: readonly LockedDiagram[],
 ): Promise<Problem | null> {
   const contracts = specs.map(({ contract }) => contract);
   const previous = entriesFor(lock, contracts);
-  const files = new Set(contracts.map(({ spec }) => addressIn(lock, spec).file));
   const unclaimed = lock.diagrams.filter((one) => !previous.includes(one));
-  const obsolete = unclaimed.filter((one) => isWhole && (files.has(one.file) || hasLostFile(lock, one)));
   const lines = obsolete.map(({ file, name }) => `${file}#${name}: no longer checked, because the diagram is gone`);
   const diagrams = contracts.flatMap((contract, at): LockedDiagram[] => {
     const [address, before, verdict] = [addressIn(lock, contract.spec), previous[at], verdicts[at]];

@@ -37,7 +37,7 @@ export function settleVerdicts(
     if (loss !== undefined) return withLoss(verdict, loss);
     const { isOptional = false, diagram } = loaded.specs[index] ?? {};
     if (verdict.outcome === 'conforms') return withUncheckedNotes(verdict, untestedBeside(diagram));
-    if (verdict.outcome !== 'vacuous' || !isOptional) return verdict;
+    if (verdict.outcome !== 'vacuous' || !isOptional || verdict.waiver !== undefined) return verdict;
     const why =
       verdict.binding === null || diagram?.scenario === undefined
         ? 'it has no binding'

@@ -1,14 +1,16 @@
 import type { Diagnostic, Read } from '../../base/diagnostics/index.ts';
 import { counted } from '../../base/text/index.ts';
-import { countsOfShards, countsText, verdictsOfShards } from '../../checking/live/index.ts';
-import { judgeRun } from '../../checking/verdict/index.ts';
+import { countsOfShards, countsText, verdictsOfShards, type Shard } from '../../checking/live/index.ts';
+import { isLeftToOtherTests, judgeRun, type SpecVerdict } from '../../checking/verdict/index.ts';
 import type { CheckOptions } from '../check-command.ts';
 import { fileError, filesBelow, outputProblem, problem, type Problem } from '../files.ts';
+import { loadLock, type LockOptions } from '../gate/load-lock.ts';
 import { removeStaleReports } from '../gate/report-files.ts';
 import { projectOf } from '../gate/run-check.ts';
+import { updateLock } from '../gate/write-lock.ts';
 import { settleVerdicts } from '../input/conclude.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
-import type { LoadedSpecs } from '../specs.ts';
+import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
 import { conclude, reportFiles } from '../write-reports.ts';
 import { alignResults } from './align-results.ts';
@@ -16,6 +18,7 @@ import { readResult, runIdsOf, type SavedResult } from './result-file.ts';
 import { NOT_STARTED, withoutStartMark } from './save-result.ts';
 
 type NamedResult = SavedResult & { readonly file: string };
+type ShardOptions = Parameters<typeof verdictsOfShards>[2];
 
 /** The options of `asdrawn merge`. */
 export interface MergeOptions extends CheckOptions {
@@ -41,7 +44,9 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Merg
     return EXIT_AUTHOR_ERROR;
   }
 
-  const { specs } = first;
+  const lock = options.updateLock === true ? await loadLock(options) : undefined;
+  if (printDiagnostics(io, lock?.diagnostics ?? [], new Map())) return EXIT_AUTHOR_ERROR;
+  const specs = first.specs.map((spec) => withLockOptions(spec, options));
   const carried = shards.flatMap((shard) => withoutStartMark(shard).diagnostics);
   const diagnostics = [...new Map(carried.map((one) => [JSON.stringify(one), one])).values(), ...absences];
   const loaded: LoadedSpecs = {
@@ -56,17 +61,43 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Merg
   io.err(`merged ${counted(shards.length, 'result')}\n${counts === undefined ? '' : `${countsText(counts)}\n`}`);
   const unfinished = shards.filter(({ unfinishedRuns = 0 }) => unfinishedRuns > 0).map(unfinishedError);
   const losses = [...absences, ...unfinished].map(({ file, message }) => `${file}: ${message}`);
-  const merged = verdictsOfShards(
-    specs.map(({ contract }) => contract),
-    shards.filter(hasSpecs),
-    { ...options, losses },
-  );
+  const merged = verdictsOfAll(specs, shards.filter(hasSpecs), { ...options, losses });
   const verdicts = settleVerdicts(io, loaded, merged, diagnostics);
   // An unfinished result normally makes the verdicts fail. If the run would still pass, as when every diagram is
   // expected to fail, report it as an error instead.
   const errors = judgeRun(options.policy?.(verdicts, false).value ?? verdicts).exitCode === 0 ? unfinished : [];
   printDiagnostics(io, errors, new Map());
-  return conclude(io, loaded, { verdicts, sources: loaded.sources, errors }, options);
+  const code = await conclude(io, loaded, { verdicts, sources: loaded.sources, errors }, options);
+  // The calls of a shard that failed may be incomplete.
+  if (lock === undefined || code === EXIT_AUTHOR_ERROR) return code;
+  const failed = await updateLock(options.json === true ? io.err : io.out, { specs, lock }, verdicts, []);
+  return failed !== null && printDiagnostics(io, [failed.problem], loaded.sources) ? EXIT_AUTHOR_ERROR : code;
+}
+
+/** The shards have the lock's entries, and the options of `merge` say what the whole is held to. */
+function withLockOptions(spec: LoadedSpec, { updateLock: accepts, allTests }: LockOptions): LoadedSpec {
+  const { contract } = spec;
+  const changes = {
+    ...(accepts === true && { acceptsChanges: true }),
+    ...(allTests === true && { needsAllTests: true }),
+  };
+  return contract.lock === undefined
+    ? spec
+    : { ...spec, contract: { ...contract, lock: { ...contract.lock, ...changes } } };
+}
+
+/** One shard may leave everything to other tests, but all shards together may not. */
+function verdictsOfAll(specs: readonly LoadedSpec[], shards: readonly Shard[], options: ShardOptions): SpecVerdict[] {
+  const verdictsOf = (all: readonly LoadedSpec[]): SpecVerdict[] =>
+    verdictsOfShards(
+      all.map(({ contract }) => contract),
+      shards,
+      options,
+    );
+  const verdicts = verdictsOf(specs);
+  return isLeftToOtherTests(verdicts)
+    ? verdictsOf(specs.map((spec) => withLockOptions(spec, { allTests: true })))
+    : verdicts;
 }
 
 /** The file may have been copied from another machine, so the error gets its present name. */

@@ -84,12 +84,7 @@ export class Session {
     if (lock === undefined || verdicts.every(({ paths }) => paths === undefined)) return { lines: [] };
     if (!this.#input.isCurrent) return { lines: [`${lock.file} was not updated: record the tests again`] };
     const lines: string[] = [];
-    const failed = await updateLock(
-      (line) => lines.push(line.trimEnd()),
-      { specs: loaded.specs, lock },
-      verdicts,
-      false,
-    );
+    const failed = await updateLock((line) => lines.push(line.trimEnd()), { specs: loaded.specs, lock }, verdicts, []);
     return failed === null ? { lines } : { error: `${lock.file} ${failed.problem.message}` };
   }
 

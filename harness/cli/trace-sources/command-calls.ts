@@ -3,9 +3,11 @@ import { readdir } from 'node:fs/promises';
 import { someOf } from '../../base/text/index.ts';
 import type { CallsSession, CallsSummary } from '../../recorders/calls/index.ts';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import type { TestStatus } from '../../traces/trace/index.ts';
 import { fileError, problem, reasonOf, warning, type Problem } from '../files.ts';
-import { unsupportedLanguage } from './sdk-hints.ts';
-import { COMMAND_SOURCE, type OpenContext } from './types.ts';
+import { unsupportedLanguage, wordsOf } from './sdk-hints.ts';
+import { taskRunnerAmong } from './task-runners.ts';
+import { COMMAND_SOURCE, type OpenContext, type TraceOptions } from './types.ts';
 
 const UNKNOWN_RUNNER = warning(
   'CLI454',
@@ -34,6 +36,16 @@ export async function openCalls({ io, options, own }: OpenContext): Promise<Call
   }
 }
 
+/** Whether it is no surprise that nothing was recorded: tests ran, but only some, and none that the lock has. */
+export function isEmptyPart(
+  { testCount, facts: { tests = [], gaps } }: CallsSummary,
+  { mayBeEmpty }: TraceOptions,
+): boolean {
+  const has = (wanted: TestStatus['status']): boolean => tests.some(({ status }) => status === wanted);
+  const isPart = mayBeEmpty === 'always' || (mayBeEmpty === 'if-partial' && has('not-run'));
+  return isPart && testCount > 0 && !has('ran') && gaps.length === 0;
+}
+
 /** Names what could not be recorded. Recording no call at all is an error, unless the command sent spans. */
 export async function callsDiagnostics(
   session: CallsSession,
@@ -44,18 +56,29 @@ export async function callsDiagnostics(
     warning('CLI453', COMMAND_SOURCE, `not recorded: ${reason}`, 'the arrows that depend on it are inconclusive'),
   );
   if (summary.callCount > 0) return summary.hasUnnamedTests ? [...gaps, UNKNOWN_RUNNER] : gaps;
-  const [why, hint] = unsupportedLanguage(command, await readdir('.').catch(() => [])) ?? whyEmpty(session, summary);
+  const [why, hint] =
+    unsupportedLanguage(command, await readdir('.').catch(() => [])) ?? whyEmpty(session, summary, command);
   const message = `--calls recorded nothing, because ${why}`;
   return [...gaps, (hasSpans ? warning : fileError)('CLI450', COMMAND_SOURCE, message, hint)];
 }
 
-function whyEmpty({ plan, languages }: CallsSession, summary: CallsSummary): readonly [why: string, hint: string] {
+function whyEmpty(
+  { plan, languages }: CallsSession,
+  summary: CallsSummary,
+  command: readonly string[],
+): readonly [why: string, hint: string] {
   if (languages.size === 0)
     return ['this folder has no source files', "run asdrawn in the project's folder, above its source and tests"];
   if (plan.files.length === 0)
     return [
       "no class, file or module in the source has a participant's name",
       'name the code of each participant in a binding, as in "participants: { Billing: src/payments/ }"',
+    ];
+  const runner = summary.testCount === 0 ? taskRunnerAmong(wordsOf(command)) : undefined;
+  if (runner !== undefined)
+    return [
+      `${runner.name} filters the environment of its tasks, and may replay them from its cache`,
+      `the tasks must run, and get ASDRAWN_CALLS, NODE_OPTIONS, PYTHONPATH and JAVA_TOOL_OPTIONS: ${runner.fix}`,
     ];
   if (![...languages].some((language) => summary.languages.has(language)))
     return [

@@ -8,6 +8,7 @@ import { proxyExemption, type Environment } from '../../recorders/receiver/index
 import { encodeOtlpJson, lossDocument, otlpJsonEditor, type ByteInput } from '../../traces/spans/index.ts';
 import { fileError, problem, reasonOf, warning, type Problem } from '../files.ts';
 import { wordsOf } from './sdk-hints.ts';
+import { taskRunnerAmong } from './task-runners.ts';
 import { COMMAND_SOURCE, MEBIBYTE, type OpenContext, type TraceOptions } from './types.ts';
 
 /** A long stream is split into documents of about this size, which is far below what readers accept. */
@@ -108,20 +109,12 @@ export function captureProblems(
 
 type Reason = readonly [message: string, hint: string];
 
-/** The task runners that hide environment variables from their tasks, and how to stop that. */
-const TASK_RUNNERS = [
-  [/(?:^|[\\/])turbo(?:\.\w+)?$/, 'Turborepo', 'run it with --env-mode=loose --force'],
-  [/(?:^|[\\/])bazel(?:isk)?(?:\.\w+)?$/, 'Bazel', 'use --test_env, --spawn_strategy=local and --nocache_test_results'],
-  [/(?:^|[\\/])tox$/, 'tox', 'list them under pass_env'],
-] as const;
-
 function preloadReason({ scripts }: CaptureResult, { command = [] }: TraceOptions): Reason {
-  const programs = [...wordsOf(command), ...scripts];
-  const [, runner, fix] = TASK_RUNNERS.find(([pattern]) => programs.some((program) => pattern.test(program))) ?? [];
+  const runner = taskRunnerAmong([...wordsOf(command), ...scripts]);
   if (runner !== undefined)
     return [
-      `--capture recorded no HTTP request; ${runner} filters the environment of its tasks, and may replay them from its cache`,
-      `the tasks must run, and get NODE_OPTIONS and ASDRAWN_CAPTURE: ${fix}`,
+      `--capture recorded no HTTP request; ${runner.name} filters the environment of its tasks, and may replay them from its cache`,
+      `the tasks must run, and get NODE_OPTIONS and ASDRAWN_CAPTURE: ${runner.fix}`,
     ];
   if (scripts.length > 0)
     return [

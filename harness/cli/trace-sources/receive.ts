@@ -10,14 +10,14 @@ import type { CallsSession } from '../../recorders/calls/index.ts';
 import type { Capture } from '../../recorders/capture/index.ts';
 import { hasErrors, type Diagnostic } from '../../base/diagnostics/index.ts';
 import { RECEIVER_SOURCE, type Receiver } from '../../recorders/receiver/index.ts';
-import { decodeOtlpJson, isOtlpJson, lossDocument, type ByteInput } from '../../traces/spans/index.ts';
+import { callsDocument, decodeOtlpJson, isOtlpJson, lossDocument, type ByteInput } from '../../traces/spans/index.ts';
 import { fileError, outputProblem, problem, reasonOf, type Problem } from '../files.ts';
 import { interruptible, type Interruption } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
 import { keepRecording } from './kept-recording.ts';
 import { withProgress } from '../streaming/progress-line.ts';
-import { callsDiagnostics, openCalls } from './command-calls.ts';
+import { callsDiagnostics, isEmptyPart, openCalls } from './command-calls.ts';
 import { captureEnvironment, captureProblems, joinedDocuments, openCapture } from './command-capture.ts';
 import { commandEnvironment } from './command-environment.ts';
 import { compareWithoutRecording, type CommandFailure } from './failed-command.ts';
@@ -42,6 +42,8 @@ class Recording {
   calls: CallsSession | undefined;
   /** The recorded run is over. A second run still exports to the receiver, so that it reaches no real backend. */
   isClosed = false;
+  /** The tests that ran are a part of the suite which reaches no participant. */
+  isEmptyPart = false;
   spool: Spool;
 
   constructor(spool: Spool) {
@@ -87,7 +89,7 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
   const { failure } = recorded;
   const diagnostics = [...recorded.diagnostics, ...(await addRecorded(recording, context))];
   if (hasErrors(diagnostics)) return { inputs: [], files: [], isOver: true, diagnostics, failure };
-  if (recording.spanCount === 0)
+  if (recording.spanCount === 0 && !recording.isEmptyPart)
     return { ...rawTraceOf(await noSpans(receiver, recording, { ...options, failure }), diagnostics), failure };
   const name = saveTrace ?? ((recording.capture ?? recording.calls) === undefined ? RECEIVER_SOURCE : COMMAND_SOURCE);
   const input = await recording.spool.finish(name);
@@ -169,6 +171,11 @@ async function addRecorded(recording: Recording, context: OpenContext): Promise<
   const summary = await withProgress(context.io, (show) => finish((document) => recording.write(document), show));
   const hasSpans = recording.spanCount > 0;
   recording.spanCount += summary.callCount;
+  recording.isEmptyPart = recording.spanCount === 0 && isEmptyPart(summary, context.options);
+  if (recording.isEmptyPart) {
+    await recording.write(callsDocument(summary.facts));
+    return captured.map((one) => ({ ...one, severity: 'warning' }));
+  }
   const isIdle = ({ code }: Diagnostic): boolean => code === 'CLI440' && summary.callCount > 0;
   return [
     ...captured.map((one): Diagnostic => (isIdle(one) ? { ...one, severity: 'warning' } : one)),

@@ -37,6 +37,8 @@ export interface TraceOptions extends NativeTraceFlags, ReceiverFlags {
   readonly saveTrace?: string | undefined;
   /** Keep the recording of a command for `review`. */
   readonly keepsRecording?: boolean;
+  /** When it is no error that the tests reach no participant: if tests in the lock did not run, or always, in a shard. */
+  readonly mayBeEmpty?: 'if-partial' | 'always';
   /** Milliseconds. */
   readonly quietPeriod?: number;
   /** Milliseconds. */

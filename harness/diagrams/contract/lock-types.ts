@@ -16,6 +16,7 @@ export interface LockedPath {
   readonly calls: readonly string[];
   /** The calls that failed while the run went on. */
   readonly failed?: readonly string[];
+  /** Each is `FILE#TITLE`, or only a title. */
   readonly tests: readonly string[];
 }
 
@@ -37,4 +38,6 @@ export interface LockState {
   readonly entry?: LockEntry | undefined;
   /** The changes that can be accepted are no violations, as with `check --update-lock`. */
   readonly acceptsChanges?: boolean;
+  /** Every test in the lock must run, as with `check --all-tests`. */
+  readonly needsAllTests?: boolean;
 }

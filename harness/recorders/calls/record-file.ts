@@ -126,6 +126,7 @@ function attributeWriter(index: RecordIndex): (call: CallRecord) => SpanAttribut
       ranCallback,
       delayMs,
       test: test?.name,
+      testFile: test?.file,
       mocked: test?.mocked,
       gap: gaps.get(id),
       unfollowed: index.unfollowed.get(id)?.flatMap(({ name }) => name ?? []),

@@ -4,12 +4,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { callsDocument, encodeOtlpJson, type Span } from '../../traces/spans/index.ts';
-import type { CallsFacts } from '../../traces/trace/index.ts';
+import { testId, type CallsFacts } from '../../traces/trace/index.ts';
 import { startJavaRecorder } from './java/index.ts';
+import { statusesOfTests, testSourceIn } from './locked-tests.ts';
 import { nodeRecorder } from './node/index.ts';
 import { createSpanCopier } from './own-spans.ts';
 import { planCalls, type CallsRequest } from './plan.ts';
-import { PLAN_VARIABLE, TEST_PATTERN, type Recorder, type RecordingPlan } from './protocol.ts';
+import { PLAN_VARIABLE, TEST_PATTERN, type Recorder, type RecordingPlan, type TestRecord } from './protocol.ts';
 import { pythonRecorder } from './python/index.ts';
 import { indexRecords, spansOf, type RecordIndex } from './record-file.ts';
 import { RepeatedTrees } from './repeated-trees.ts';
@@ -46,6 +47,8 @@ export interface CallsSession {
 /** What was recorded. `languages` are those of the processes that loaded a recorder. */
 export interface CallsSummary {
   readonly callCount: number;
+  /** The number of tests that ran, whether or not they made a call. */
+  readonly testCount: number;
   readonly languages: ReadonlySet<string>;
   readonly facts: CallsFacts;
   /** The project has test files, but no known test runner made the calls. */
@@ -104,7 +107,7 @@ export async function startCalls({
     finish: async (write, onProgress) => {
       await java?.finish();
       await copier.finish();
-      return readRecording(plan, facts, write, onProgress);
+      return readRecording(plan, { facts, lockedTests: lockedTestsOf(request) }, write, onProgress);
     },
     dispose,
   };
@@ -112,7 +115,7 @@ export async function startCalls({
 
 async function readRecording(
   plan: RecordingPlan,
-  planned: CallsFacts,
+  { facts: planned, lockedTests }: { readonly facts: CallsFacts; readonly lockedTests: readonly string[] },
   write: (document: unknown) => Promise<void>,
   onProgress: ((text: string) => void) | undefined,
 ): Promise<CallsSummary> {
@@ -121,7 +124,7 @@ async function readRecording(
   const [languages, executed] = [new Set<string>(), new Set<string | undefined>()];
   const gaps = new Map(planned.gaps.map((gap) => [gap.reason, gap]));
   let callCount = 0;
-  let testCount = 0;
+  const tests: TestRecord[][] = [];
   const batch: Span[] = [];
   const repeated = (await isLargeDrawing(plan, files)) ? new RepeatedTrees() : undefined;
   for (const [number, name] of files.entries()) {
@@ -132,7 +135,7 @@ async function readRecording(
     showProgress();
     const index = await indexRecords(join(folder, name), plan);
     index.pruning.dropTrees((await repeated?.find(join(folder, name), index)) ?? []);
-    testCount += index.tests.size;
+    tests.push([...index.tests.values()]);
     if (index.process !== undefined) languages.add(index.process.language);
     for (const file of filesOf(index)) executed.add(languageOf(file));
     for (const gap of wholeGaps(index)) gaps.set(`${gap.reason} ${gap.file}`, gap);
@@ -145,10 +148,21 @@ async function readRecording(
   if (batch.length > 0) await write(encodeOtlpJson(batch));
   // The tests of a Python server say nothing about the JavaScript of its web page.
   const units = planned.units.filter(({ file }) => executed.size === 0 || executed.has(languageOf(file)));
-  const facts = { ...planned, units, gaps: [...gaps.values()] };
+  const ran = idsOf(tests.flat());
+  const statuses = statusesOfTests(lockedTests, ran, testSourceIn(plan.root));
+  const facts = { ...planned, units, gaps: [...gaps.values()], ...(statuses.length > 0 && { tests: statuses }) };
   if (callCount > 0) await write(callsDocument(facts));
-  return { callCount, languages, facts, hasUnnamedTests: testCount === 0 && hasTestFiles(plan) };
+  const hasUnnamedTests = tests.flat().length === 0 && hasTestFiles(plan);
+  return { callCount, testCount: ran.size, languages, facts, hasUnnamedTests };
 }
+
+const lockedTestsOf = (request: CallsRequest): string[] =>
+  ('contracts' in request ? request.contracts : [])
+    .flatMap(({ lock }) => lock?.entry?.paths ?? [])
+    .flatMap(({ tests }) => tests);
+
+const idsOf = (tests: readonly TestRecord[]): Set<string> =>
+  new Set(tests.filter(({ isSetup }) => isSetup !== true).map(({ name, file }) => testId({ title: name, file })));
 
 const filesOf = ({ codes, gaps }: RecordIndex): string[] =>
   [...codes.values(), ...gaps].flatMap(({ file }) => file ?? []);

@@ -66,6 +66,8 @@ function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: Tex
             ? 'the code may have dropped this call; restore it or its test, or else remove its arrow from the diagram'
             : 'the code may have dropped this call; restore it, its test or its recording, or else remove it from "checked" in the binding',
         );
+      if (spec.partialRun !== undefined)
+        return step('run all tests; to forget those that no longer run, add --update-lock to --all-tests');
       return step(
         spec.isOfCalls === true
           ? 'add a test that reaches these arrows, or mark them unobservable in the binding'

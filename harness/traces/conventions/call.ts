@@ -41,8 +41,9 @@ export interface RecordedCall {
   readonly unfollowedReason?: string | undefined;
   /** Only under `fuzz --calls`, for an asynchronous call: how late it was to return, which may be 0. */
   readonly delayMs?: number | undefined;
-  /** On an outermost call: its test, the files that the test replaces, and why calls below it are missing. */
+  /** On an outermost call: its test with its file, the files that the test replaces, and why calls below it are missing. */
   readonly test?: string | undefined;
+  readonly testFile?: string | undefined;
   readonly mocked?: readonly string[] | undefined;
   readonly gap?: string | undefined;
 }
@@ -78,6 +79,7 @@ const ATTRIBUTES = {
   unfollowedReason: ['asdrawn.call.unfollowed.reason', 'string'],
   delayMs: ['asdrawn.call.delay_ms', 'number'],
   test: ['test.case.name', 'string'],
+  testFile: ['asdrawn.call.test.file', 'string'],
   mocked: ['asdrawn.call.mocked', 'list'],
   gap: ['asdrawn.call.gap', 'string'],
 } as const satisfies Record<keyof RecordedCall, readonly [string, string]>;

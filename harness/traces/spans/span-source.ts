@@ -73,7 +73,8 @@ async function readIntoStore(
     }
   if (hasErrors(reader.diagnostics)) return failed();
   await store.add(reader.finish());
-  if (store.spanCount === 0) return failed([...reader.formatsSeen][0]?.name === 'HAR' ? NO_REQUESTS : NO_SPANS);
+  if (store.spanCount === 0 && reader.calls === undefined)
+    return failed([...reader.formatsSeen][0]?.name === 'HAR' ? NO_REQUESTS : NO_SPANS);
   const sorted = revised(await store.sort(), reader);
   const convert = [...reader.formatsSeen].find((format) => format.convert !== undefined)?.convert;
   const together = convert === undefined ? sorted.largestGroup : store.spanCount;

@@ -19,3 +19,4 @@ export type { Findings } from './findings.ts';
 export { linearise } from './linearise.ts';
 export * from './span-events/index.ts';
 export type { Block, FileOutline, FunctionOutline, Outlines, SiteOutline } from './outline.ts';
+export { readTestId, stableTitle, testId, titleOfTest, type TestName } from './test-ids.ts';

@@ -96,6 +96,14 @@ export interface CallsFacts {
   readonly isBroad?: boolean;
   /** For a recording that may be older than its bindings: the names of all its calls. */
   readonly seen?: readonly string[];
+  /** The tests that have the title of a test in the lock. */
+  readonly tests?: readonly TestStatus[];
+}
+
+/** Whether a test ran, is still in its file but did not run, or is no longer in that file. `id` is its name in the lock. */
+export interface TestStatus {
+  readonly id: string;
+  readonly status: 'ran' | 'not-run' | 'gone';
 }
 
 /** A source file with the names that it declares. */

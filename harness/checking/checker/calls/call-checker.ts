@@ -1,6 +1,6 @@
 /** Checks the recorded calls of any number of tests against one diagram. README.md describes the stages. */
 import { NEEDS_REVIEW, type Contract } from '../../../diagrams/contract/index.ts';
-import type { CallsFacts } from '../../../traces/trace/index.ts';
+import { titleOfTest, type CallsFacts, type TestStatus } from '../../../traces/trace/index.ts';
 import { getOrCompute } from '../../../base/collections/index.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { statusFits } from '../matching/status.ts';
@@ -11,6 +11,7 @@ import { Cutter, observeRun } from './cut/cutter.ts';
 import { StartFunctions, type StartFunction } from './cut/start-functions.ts';
 import { TestSelection } from './cut/test-selection.ts';
 import { Evidence } from './evidence.ts';
+import { LockedTests } from './lock/locked-tests.ts';
 import { describesBetter, type Description } from './monitor/alternatives.ts';
 import { unappliedRules } from './monitor/binding-rules.ts';
 import type { CheckedRun } from './monitor/checked-run.ts';
@@ -144,15 +145,24 @@ export class CallChecker {
     for (const reason of unappliedRules(resolution, cutter.entries)) addFact(builder, { kind: 'unapplied', reason });
     for (const note of this.#tests.leftOutNotes) addNote(builder, note, { isBackground: true });
     for (const warning of this.#tests.unusedWarnings) addNote(builder, warning);
+    for (const test of this.#lockedTestStatuses()) builder.count('lockedTests', `${test.status} ${test.id}`, test);
     builder.addTotal('events', eventCount);
     return builder.build();
   }
 
+  #lockedTestStatuses(): TestStatus[] {
+    const { policy, facts } = this.resolution;
+    const titles = new Set(policy.locked?.paths.flatMap(({ tests }) => tests.map(titleOfTest)));
+    return (facts.tests ?? []).filter(({ id }) => titles.has(titleOfTest(id)));
+  }
+
   #addRuns(builder: ResultBuilder): void {
     const { results, doubtful } = this.#pass;
+    const { vouched } = new LockedTests(this.resolution.contract, this.#lockedTestStatuses());
+    const held = new Set([...results.held, ...vouched]);
     builder.add(results.builder.build());
     for (const [arrow, runs] of doubtful) {
-      if (!results.held.has(arrow)) builder.add(runs.builder.build());
+      if (!held.has(arrow)) builder.add(runs.builder.build());
       else
         for (const test of runs.tests.keys()) addFact(builder, { kind: 'other-caller', test: test ?? 'the command' });
     }

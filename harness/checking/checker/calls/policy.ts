@@ -14,9 +14,11 @@ export interface Policy {
   readonly locked: LockEntry | undefined;
   /** The changes that a lock can accept are no violations, as with `check --update-lock`. */
   readonly acceptsChanges: boolean;
+  /** A test of the lock that did not run prevents a pass, or is forgotten if changes are accepted. */
+  readonly needsAllTests: boolean;
 }
 
-const NO_LOCK = { guessesProse: true, locked: undefined, acceptsChanges: false };
+const NO_LOCK = { guessesProse: true, locked: undefined, acceptsChanges: false, needsAllTests: false };
 
 /**
  * A binding without a lock is the strictest. Nothing would remember which tests followed the diagram, and such a binding
@@ -25,6 +27,6 @@ const NO_LOCK = { guessesProse: true, locked: undefined, acceptsChanges: false }
 export const policyOf = perContract(({ lock, binding }: Contract): Policy => {
   if (lock === undefined)
     return { ...NO_LOCK, name: binding === null ? 'diagram' : 'binding', allowsOtherPaths: binding === null };
-  const { entry, acceptsChanges = false } = lock;
-  return { name: 'lock', allowsOtherPaths: true, guessesProse: false, locked: entry, acceptsChanges };
+  const { entry, acceptsChanges = false, needsAllTests = false } = lock;
+  return { name: 'lock', allowsOtherPaths: true, guessesProse: false, locked: entry, acceptsChanges, needsAllTests };
 });

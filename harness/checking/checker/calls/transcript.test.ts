@@ -20,7 +20,7 @@ import { checkCalls, wantedCalls } from '../index.ts';
  * - `lock` and `accept`: like `check`, and they keep and print the lock, as `init` and `check --update-lock` do.
  * - `check`: checks the calls of testing/call-shorthand.ts. `absent=NAME` is missing from the source (`renamed=NEW` in git), `broken=FILE` could
  *   not be recorded, `killed` loses a process, `arrows` lists the arrows that were not checked, and `stages` prints the result of each
- *   stage. The tests are also checked in reverse order, which must give the same outcome.
+ *   stage. `ran=A,B` and `not-run=A,B` are tests of the lock without calls, and `all-tests` demands them. The tests are also checked in reverse order, which must give the same outcome.
  * - `infer` and `update`: what `bind` and `update` make of those calls. Later checks use the inferred binding, which is
  *   printed without its header and rules unless `whole` is given.
  */
@@ -42,7 +42,11 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
     const others = second === undefined ? [] : [compileContract(readDocument(second, 'e.mmd').value[0]!, []).value];
     const writesLock = command === 'lock' || command === 'accept';
     const contracts = [compiled.value, ...others].map((contract, at) => {
-      const lock = { entry: command === 'lock' ? undefined : entries[at], acceptsChanges: command === 'accept' };
+      const lock = {
+        entry: command === 'lock' ? undefined : entries[at],
+        acceptsChanges: command === 'accept',
+        needsAllTests: args.has('all-tests'),
+      };
       return writesLock || lock.entry !== undefined ? { ...contract, lock } : contract;
     });
     const { units, drawn, declared } = wantedCalls(contracts, unitsIn(`${source} ${input}`));
@@ -51,6 +55,9 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
       ...(command === 'infer' && { units: unitsIn(`${source} ${input}`), isBroad: true }),
       functions: [...drawn, ...declared],
       ...sourceFactsOf(args),
+      tests: (['ran', 'not-run'] as const).flatMap((status) =>
+        (args.get(status)?.split(',') ?? []).map((id) => ({ id, status })),
+      ),
       absent: [args.get('absent') ?? []]
         .flat()
         .map((name) => ({ name, ...(args.has('renamed') && { commit: 'abc1234', renamedTo: args.get('renamed')! }) })),
@@ -100,7 +107,7 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
     entries = verdicts.map((verdict, at) =>
       !isKept(verdict)
         ? entries[at]
-        : verdict.outcome === 'vacuous'
+        : verdict.outcome === 'vacuous' && verdict.partialRun === undefined
           ? { paths: [], undrawn: [] }
           : verdict.paths?.entry,
     );

@@ -1,4 +1,4 @@
-import type { SourcedEvent } from '../../../traces/trace/index.ts';
+import type { SourcedEvent, TestStatus } from '../../../traces/trace/index.ts';
 import type { PathKind } from '../../../diagrams/contract/index.ts';
 import type { InstanceVerdict, NewStep, UndrawnWrite } from '../../verdict/index.ts';
 import type { Counted } from '../summary/counted.ts';
@@ -51,6 +51,8 @@ export interface Items {
   /** With recorded calls: the distinct paths of each test, and one of each undrawn call. */
   readonly paths: TakenPath;
   readonly undrawnCalls: NewStep;
+  /** With recorded calls: which tests of the lock ran. */
+  readonly lockedTests: TestStatus;
   /** With recorded calls: what each stage has found, for `--verbose`. */
   readonly stages: { readonly stage: Stage; readonly text: string };
 }
@@ -60,8 +62,11 @@ export type Stage = 'resolve' | 'cut' | 'monitor';
 
 /** The runs of one test that make the same drawn calls. Arrows are listed by index. */
 export interface TakenPath {
+  /** The test's name for the lock. */
   readonly test: string;
   readonly kind: PathKind;
+  /** For a run that differs only because the lock has not accepted it: the path that accepting it gives. */
+  readonly ifAccepted?: Pick<TakenPath, 'kind' | 'violation' | 'prefix'> | undefined;
   /** Another diagram, or another branch with the same entry, describes the run better. */
   readonly isElsewhere: boolean;
   readonly calls: readonly number[];

@@ -8,7 +8,9 @@ import { lostArrows, NEVER_SEEN, type ArrowVerdict, type SpecVerdict } from '../
 export function withCheckedArrows(verdict: SpecVerdict, contract: Contract, isPart: boolean): SpecVerdict {
   const { outcome, arrows, isOfCalls = false } = verdict;
   const lostFrom = (list: Pick<Contract, 'checked'>): readonly ArrowVerdict[] =>
-    lostArrows(list, arrows).filter(({ status }) => !isPart || status === 'unobservable');
+    lostArrows(list, arrows)
+      .filter(({ status }) => !isPart || status === 'unobservable')
+      .filter(({ index }) => verdict.partialRun?.arrows.includes(index) !== true);
   const locked = isOfCalls ? lockedCalls(contract, verdict.paths?.entry) : [];
   const [listed, unreached] = [lostFrom(contract), lostFrom({ checked: locked })];
   // With recorded calls, the checker has already found that no test reaches them.

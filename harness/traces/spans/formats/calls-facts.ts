@@ -1,5 +1,5 @@
 /** The document in a recording of function calls that describes the project's source. */
-import type { CallsFacts } from '../../trace/index.ts';
+import type { CallsFacts, TestStatus } from '../../trace/index.ts';
 import { isObject, MalformedSpans, textOf, type JsonObject } from './fields.ts';
 
 const FIELD = 'asdrawnCalls';
@@ -42,8 +42,12 @@ export function readCallsFacts(document: JsonObject): CallsFacts | undefined {
     mentions: objectsOf(facts['mentions']).map(({ name, files }) => ({ name: textOf(name), files: textsOf(files) })),
     unseenMocks: facts['unseenMocks'] === true,
     ...(facts['isBroad'] === true && { isBroad: true }),
+    ...(facts['tests'] !== undefined && { tests: objectsOf(facts['tests']).flatMap(testStatusOf) }),
   };
 }
+
+const testStatusOf = ({ id, status }: JsonObject): TestStatus[] =>
+  status === 'ran' || status === 'not-run' || status === 'gone' ? [{ id: textOf(id), status }] : [];
 
 /** The facts of two recordings, such as those of two test suites. */
 export function mergeCallsFacts(one: CallsFacts | undefined, other: CallsFacts): CallsFacts {
@@ -55,6 +59,7 @@ export function mergeCallsFacts(one: CallsFacts | undefined, other: CallsFacts):
     gaps: [...one.gaps, ...other.gaps],
     classes: [one, other].flatMap(({ classes = [] }) => classes),
     mentions: [one, other].flatMap(({ mentions = [] }) => mentions),
+    tests: [one, other].flatMap(({ tests = [] }) => tests),
     unseenMocks: one.unseenMocks === true || other.unseenMocks === true,
     ...(one.isBroad === true && other.isBroad === true && { isBroad: true }),
   };

@@ -1,17 +1,13 @@
 /** The fourth stage: compares the paths of all tests with each other and with the lock, after the last test. */
 import { maskText } from '../../../../base/secrets/index.ts';
-import {
-  lockedName,
-  rankOfPath,
-  type Contract,
-  type LockedPath,
-  type LockEntry,
-} from '../../../../diagrams/contract/index.ts';
+import { lockedName, type Contract, type LockedPath } from '../../../../diagrams/contract/index.ts';
 import type { InstanceVerdict, PathReport } from '../../../verdict/index.ts';
 import { groupBy } from '../../../../base/collections/index.ts';
 import type { PartitionResult, TakenPath } from '../../results/partition-result.ts';
 import { nameArrow } from '../../violations/messages.ts';
 import { policyOf } from '../policy.ts';
+import { entryOf } from './entry.ts';
+import { LockedTests } from './locked-tests.ts';
 import { lockedNames } from './paths.ts';
 
 /** What the paths add to a verdict. */
@@ -20,11 +16,17 @@ export interface Comparison extends PathReport {
   /** The runs that left the diagram and are no violations, and the tests that the lock does not have. */
   readonly otherPaths: readonly TakenPath[];
   readonly newTests: readonly string[];
+  readonly tests: LockedTests;
 }
 
 /** The violations that only the whole suite shows, and the entry that the lock would get. */
 export function compareWithLock(contract: Contract, { instances, tables }: PartitionResult): Comparison {
-  const paths = (tables.paths ?? []).map(({ first }) => ({ ...first, test: maskText(first.test) }));
+  const paths = (tables.paths ?? []).map(({ first }) => first);
+  const tests = new LockedTests(
+    contract,
+    (tables.lockedTests ?? []).map(({ first }) => first),
+    paths.map(({ test }) => test),
+  );
   const undrawn = (tables.undrawnCalls ?? []).map(({ first: step }) => ({
     name: maskText(lockedName({ ...step.event, text: step.text })),
     step,
@@ -33,40 +35,43 @@ export function compareWithLock(contract: Contract, { instances, tables }: Parti
   const made = new Set([
     ...paths.flatMap(({ calls }) => calls),
     ...conforming.flatMap(({ taken }) => Object.keys(taken).map(Number)),
+    ...tests.vouched,
   ]);
-  const following = paths.filter(({ kind }) => kind === 'follows');
-  const unexplained = new Set(paths.filter((path) => lacksUnmadeArrow(contract, path, made, following)));
+  const suite = { contract, tests, made, following: paths.filter(({ kind }) => kind === 'follows') };
+  const lacking = paths.filter((path) => lacksUnmadeArrow(suite, path));
+  // A test that did not run may take the arrow, or a way around it.
+  const unexplained = new Set(tests.isPartial ? [] : lacking);
   const judged = paths.map((path): TakenPath => (unexplained.has(path) ? { ...path, kind: 'differs' } : path));
-  const entry = entryOf(
-    contract,
-    judged,
-    undrawn.map(({ name }) => name),
-  );
+  const entry = entryOf(contract, tests, { paths: judged, undrawn: undrawn.map(({ name }) => name), lacking });
   const previous = policyOf(contract).locked;
-  const known = new Set(previous?.paths.flatMap(({ tests }) => tests));
   const isNew = ({ name, step }: (typeof undrawn)[number]): boolean =>
     previous?.undrawn.includes(name) === false && step.run.outcome === 'conforms';
   const otherPaths = judged.filter(({ kind, isElsewhere }) => (kind === 'stops' || kind === 'skips') && !isElsewhere);
+  const listed = new Set(entry.paths.flatMap((path) => path.tests));
   return {
     entry,
+    tests,
     earlyExits: otherPaths.flatMap(({ violation }) => violation?.violations.slice(0, 1) ?? []),
     newSteps: undrawn.filter(isNew).map(({ step }) => step),
-    violations: [...[...unexplained].flatMap(({ violation }) => violation ?? []), ...lostCalls(contract, judged, made)],
+    violations: [...[...unexplained].flatMap(({ violation }) => violation ?? []), ...lostCalls(suite, judged)],
     otherPaths,
-    newTests: [...new Set(entry.paths.flatMap(({ tests }) => tests))].filter((test) => !known.has(test)),
+    newTests: [...listed].filter((test) => tests.nameOf(test) === undefined),
   };
+}
+
+/** What all tests together have done. `made` includes the arrows of the tests that did not run. */
+interface Suite {
+  readonly contract: Contract;
+  readonly tests: LockedTests;
+  readonly made: ReadonlySet<number>;
+  readonly following: readonly TakenPath[];
 }
 
 /**
  * A run may leave out an arrow that other runs take. If no run takes it, the code may have lost that call. But a new
  * test that stops inside a branch which no test completes must not fail a gate that passed without it.
  */
-function lacksUnmadeArrow(
-  contract: Contract,
-  path: TakenPath,
-  made: ReadonlySet<number>,
-  following: readonly TakenPath[],
-): boolean {
+function lacksUnmadeArrow({ contract, tests: lockedTests, made, following }: Suite, path: TakenPath): boolean {
   const { kind, calls, violation, isElsewhere } = path;
   // A run that gets as far and follows the diagram has shown a way around the arrow, such as another branch.
   const isAvoided = (arrow: number): boolean =>
@@ -78,7 +83,9 @@ function lacksUnmadeArrow(
   // A test with a mock may follow the diagram with the same calls, and then explains that path of the lock.
   const isStillFollowed = following.some((other) => other.calls.join() === calls.join());
   const wasMore = ({ run, calls: own, tests }: LockedPath): boolean =>
-    run !== 'stops' && own.join('\n') === names && (!isStillFollowed || tests.includes(path.test));
+    run !== 'stops' &&
+    own.join('\n') === names &&
+    (!isStillFollowed || tests.includes(lockedTests.nameOf(path.test) ?? path.test));
   return kind === 'skips' || (locked?.some(wasMore) ?? true);
 }
 
@@ -86,7 +93,7 @@ function lacksUnmadeArrow(
  * One violation for each test in the lock that makes fewer drawn calls than it did. A call counts only if the test still
  * enters its layer, and does not hide it behind a mock. A call that no test makes any more is never accepted.
  */
-function lostCalls(contract: Contract, paths: readonly TakenPath[], made: ReadonlySet<number>): InstanceVerdict[] {
+function lostCalls({ contract, tests: lockedTests, made }: Suite, paths: readonly TakenPath[]): InstanceVerdict[] {
   const { locked: entry, acceptsChanges } = policyOf(contract);
   const locked = groupBy(
     (entry?.paths ?? []).flatMap(({ calls, tests }) => tests.map((test) => ({ test, calls }))),
@@ -95,9 +102,13 @@ function lostCalls(contract: Contract, paths: readonly TakenPath[], made: Readon
   const most = (lists: readonly (readonly string[])[], name: string): number =>
     Math.max(0, ...lists.map((names) => names.filter((one) => one === name).length));
   const hasVerdict = ({ kind, isElsewhere }: TakenPath): boolean => kind === 'differs' && !isElsewhere;
-  const tests = [...groupBy(paths, ({ test }) => test)].filter(([, own]) => !own.some(hasVerdict));
+  const tests = [...groupBy(paths, ({ test }) => lockedTests.nameOf(test) ?? test)].filter(
+    ([, own]) => !own.some(hasVerdict),
+  );
   return tests.flatMap(([test, own]) => {
     const before = (locked.get(test) ?? []).map(({ calls }) => calls);
+    // In a lock without files, another path under this title may be that of a test which did not run.
+    if (before.length > 1 && lockedTests.notRun.has(test)) return [];
     const now = own.map(({ calls }) => lockedNames(contract, calls));
     const isLost = (arrow: number): boolean =>
       !(acceptsChanges && made.has(arrow)) &&
@@ -111,32 +122,4 @@ function lostCalls(contract: Contract, paths: readonly TakenPath[], made: Readon
     const violation = { kind: 'missing', arrow, event: null, mustFollow: null, expected: [arrow], text } as const;
     return { ...(path.violation ?? path.place), outcome: 'violates', violations: [violation], isAcceptable: true };
   });
-}
-
-/**
- * The entry that describes these paths. A run of another diagram is listed only if it skips a call of this one, so that
- * this diagram also passes when it is checked alone.
- */
-function entryOf(contract: Contract, paths: readonly TakenPath[], undrawn: readonly string[]): LockEntry {
-  const listed = paths.filter(({ kind, isElsewhere }) => !isElsewhere || kind === 'skips');
-  const keyOf = ({ kind, calls, failed }: TakenPath): string =>
-    [
-      rankOfPath(kind),
-      String(1e6 - calls.length),
-      ...lockedNames(contract, calls),
-      '',
-      ...lockedNames(contract, failed),
-    ].join('\n');
-  const groups = [...groupBy(listed, keyOf)].sort(([one], [other]) => (one < other ? -1 : 1));
-  return {
-    paths: groups.flatMap(([, same]) =>
-      same.slice(0, 1).map(({ kind, calls, failed }): LockedPath => ({
-        run: kind,
-        calls: lockedNames(contract, calls),
-        ...(failed.length > 0 && { failed: lockedNames(contract, failed) }),
-        tests: [...new Set(same.map(({ test }) => test))].sort(),
-      })),
-    ),
-    undrawn: [...new Set(undrawn)].sort(),
-  };
 }

@@ -1,8 +1,8 @@
 /** Describes the path that a run took, and decides whether the policy allows it. */
-import { maskText } from '../../../../base/secrets/index.ts';
 import { lockedName, type Contract, type LockedPath, type LockEntry } from '../../../../diagrams/contract/index.ts';
+import { titleOfTest } from '../../../../traces/trace/index.ts';
 import type { InstanceVerdict, NewStep } from '../../../verdict/index.ts';
-import type { TakenPath } from '../../results/partition-result.ts';
+import type { PartitionResult, TakenPath } from '../../results/partition-result.ts';
 import { quote } from '../../violations/excerpt.ts';
 import { callSiteOf, endOf, isFunctionCall } from '../call-tree.ts';
 import { layersOf } from '../diagram/layers.ts';
@@ -48,10 +48,20 @@ export function isAllowed({ contract, policy }: Resolution, checked: CheckedRun,
   // A run that makes no call after an ignored error has stopped. Only a test in the lock shows that this is a change.
   const lastCall = lastStartOf(checked.taken.keys());
   const hasStopped = checked.kind === 'follows' && checked.undrawnFailures.every(({ node }) => lastCall < endOf(node));
-  const isNew = (): boolean => !locked.paths.some(({ tests }) => tests.includes(maskText(path.test)));
+  const isThisTest = (name: string): boolean => name === path.test || name === titleOfTest(path.test);
+  const isNew = (): boolean => !locked.paths.some(({ tests }) => tests.some(isThisTest));
   return (
     (hasStopped && isNew()) || isAccepted(contract, locked, { ...path, elsewhere: separateArrows(contract, checked) })
   );
+}
+
+/** A shard that was checked against the lock has violations which `merge --update-lock` accepts. */
+export function withAcceptedPaths(result: PartitionResult): PartitionResult {
+  const { instances, tables } = result;
+  const paths = (tables.paths ?? []).map((row) => ({ ...row, first: { ...row.first, ...row.first.ifAccepted } }));
+  const isChange = ({ isAcceptable, outcome }: InstanceVerdict): boolean =>
+    isAcceptable === true && outcome !== 'conforms';
+  return { ...result, instances: instances.filter((one) => !isChange(one)), tables: { ...tables, paths } };
 }
 
 const separateArrows = (contract: Contract, { demands }: CheckedRun): number[] =>

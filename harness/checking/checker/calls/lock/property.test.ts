@@ -1,92 +1,10 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { compileContract, readBinding, type LockState } from '../../../../diagrams/contract/index.ts';
-import { readDocument } from '../../../../diagrams/dialects/index.ts';
-import { readCalls, unitsIn } from '../../../../testing/call-shorthand.ts';
+import { allCalls, picks, type Pick } from '../../../../testing/call-programs.ts';
+import { earlyExit, project, runOf, shuffled } from '../../../../testing/call-suites.ts';
 import { caseCount } from '../../../../testing/case-count.ts';
-import {
-  allCalls,
-  arrowsOf,
-  CLASSES,
-  drawCalls,
-  picks,
-  type Call,
-  type Pick,
-} from '../../../../testing/call-programs.ts';
-import { withCheckedArrows } from '../../summary/checked-arrows.ts';
-import { check } from '../../index.ts';
 
 const RUNS = caseCount(60, 1_000);
-
-/** One call that a test's run makes. */
-interface Made {
-  readonly call: Call;
-  readonly depth: number;
-  readonly isMock: boolean;
-  readonly throws?: boolean;
-}
-
-interface Test {
-  readonly name: string;
-  readonly calls: readonly Made[];
-}
-
-/** A run that follows the diagram. Unless it `isFull`, it has mocks, and leaves out some branches and loops. */
-function runOf(root: Call, pick: Pick, isFull: boolean): Made[] {
-  const mocks = new Set(allCalls(root).filter((call) => !isFull && call !== root && pick(5) === 0));
-  const timesOf = ({ fragment }: Call): number =>
-    fragment === undefined ? 1 : Math.max(Number(isFull), pick(fragment === 'opt' ? 2 : 3));
-  const make = (call: Call, depth: number): Made[] => {
-    const inside = mocks.has(call) ? [] : call.inside.flatMap((one) => Array.from({ length: timesOf(one) }, () => one));
-    return [{ call, depth, isMock: mocks.has(call) }, ...inside.flatMap((one) => make(one, depth + 1))];
-  };
-  return make(root, 0);
-}
-
-/** A run that ends after some of its calls, by returning or by throwing. */
-function earlyExit(root: Call, pick: Pick): Made[] {
-  const run = runOf(root, pick, pick(2) === 0);
-  const kept = run.slice(0, 1 + pick(run.length));
-  const isOpen = (at: number): boolean => kept.slice(at + 1).every(({ depth }) => depth > kept[at]!.depth);
-  return pick(2) === 0 ? kept : kept.map((made, at) => ({ ...made, throws: isOpen(at) }));
-}
-
-function shuffled<Item>(items: readonly Item[], pick: Pick): Item[] {
-  const left = [...items];
-  return items.flatMap(() => left.splice(pick(left.length), 1));
-}
-
-/** A generated program with its tests, and the gate that `init` sets up for them. */
-function project(pick: Pick) {
-  const root = drawCalls(pick);
-  const calls = allCalls(root);
-  const tests: Test[] = [
-    { name: 'main', calls: runOf(root, pick, pick(2) === 0) },
-    ...Array.from({ length: pick(4) }, (_, at) => ({ name: `other ${at}`, calls: runOf(root, pick, pick(2) === 0) })),
-    ...Array.from({ length: pick(3) }, (_, at) => ({ name: `early ${at}`, calls: earlyExit(root, pick) })),
-  ];
-  const diagram = readDocument(['sequenceDiagram', 'actor User', ...arrowsOf(root, 'User')].join('\n'), 'd.mmd')
-    .value[0]!;
-  const binding = readBinding('unawaited: violate\nerrors: violate', 'b.yaml').value;
-  const units = unitsIn(calls.map(({ to, name }) => `${CLASSES[to]!}.${name}`).join(' '));
-  const facts = { units, functions: calls.map(({ name }) => name), absent: [], gaps: [] };
-  const lineOf = ({ call: { to, name }, depth, isMock, throws = false }: Made): string =>
-    `${'  '.repeat(depth + 1)}${isMock ? `~${CLASSES[to]!.toLowerCase()}` : CLASSES[to]!}.${name}${throws ? ' !Error' : ''}`;
-  const verdictOf = (suite: readonly Test[], lock: LockState) => {
-    const contract = compileContract(diagram, binding, { lock }).value;
-    const outline = suite.flatMap((one) => [`test ${one.name}`, ...one.calls.map(lineOf)]).join('\n');
-    return withCheckedArrows(check(contract, readCalls(outline, facts)), contract, false);
-  };
-  const first = verdictOf(tests, {});
-  fc.pre(first.outcome === 'conforms');
-  const { entry } = first.paths!;
-  return {
-    root,
-    tests,
-    entry,
-    gate: (suite: readonly Test[], acceptsChanges = false) => verdictOf(suite, { entry, acceptsChanges }),
-  };
-}
 
 const holds = (property: (pick: Pick) => void): void => {
   fc.assert(fc.property(fc.noBias(picks), property), { numRuns: RUNS });

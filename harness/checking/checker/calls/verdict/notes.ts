@@ -1,8 +1,10 @@
 /** Words the notes of a verdict on recorded calls. */
 import { lockedName, NEEDS_REVIEW, type LockEntry } from '../../../../diagrams/contract/index.ts';
+import { titleOfTest } from '../../../../traces/trace/index.ts';
 import { unsettledArrows, type ArrowVerdict, type NewStep } from '../../../verdict/index.ts';
 import { policyOf } from '../policy.ts';
 import { linesOf, type Suite } from './outcome.ts';
+import { notRunText } from './partial-run.ts';
 import { LAYERED } from './statuses.ts';
 
 /** A note. `--sure` counts it if something `isUnchecked`, and short output may leave out background. */
@@ -28,7 +30,9 @@ export function notesOf(suite: Suite, conforms: boolean): Note[] {
   const { name, locked, acceptsChanges } = policyOf(contract);
   const unsettled = unsettledArrows(suite);
   const testsOf = (kind: 'other-caller' | 'stopped'): string[] => facts.of(kind).map(({ test }) => test);
-  const stopped = comparison.otherPaths.filter(({ violation }) => violation !== undefined).map(({ test }) => test);
+  const stopped = comparison.otherPaths
+    .filter(({ violation }) => violation !== undefined)
+    .map(({ test }) => titleOfTest(test));
   const rebound = unsettled.filter(({ index }) => facts.has('rebound', index));
   const unrecorded = arrows.filter(
     ({ status, callStatus, index }) =>
@@ -38,6 +42,7 @@ export function notesOf(suite: Suite, conforms: boolean): Note[] {
     texts.map((text) => ({ text, ...traits }));
   const unsure = { isUnchecked: true, isBackground: true };
   return [
+    ...notes(aboutPartialRun(suite), { isUnchecked: true }),
     ...notes(
       aboutLines(unsettled, (lines) => `${NEEDS_REVIEW}: ${lines}; run "asdrawn review"`),
       unsure,
@@ -65,6 +70,13 @@ export function notesOf(suite: Suite, conforms: boolean): Note[] {
   ];
 }
 
+function aboutPartialRun({ arrows, comparison: { tests } }: Suite): string[] {
+  const left = arrows.filter(({ index, status }) => status === 'unseen' && tests.vouched.has(index));
+  const consequence =
+    left.length === 0 ? '' : `, so ${linesOf(left)} ${left.length === 1 ? 'was' : 'were'} not checked`;
+  return tests.isPartial ? [`partial run: ${notRunText(tests)}${consequence}`] : [];
+}
+
 function aboutLock(
   { arrows, comparison: { entry, newSteps, newTests } }: Suite,
   locked: LockEntry,
@@ -73,7 +85,10 @@ function aboutLock(
   const has = ({ paths }: LockEntry, arrow: ArrowVerdict): boolean =>
     paths.some(({ calls }) => calls.includes(lockedName(arrow)));
   const unlocked = arrows.filter((arrow) => has(entry, arrow) && !has(locked, arrow));
-  const lacking = [...aboutLines(unlocked, (lines) => `${lines}: ${NEW_ARROWS}`), ...aboutTests(NOT_LOCKED, newTests)];
+  const lacking = [
+    ...aboutLines(unlocked, (lines) => `${lines}: ${NEW_ARROWS}`),
+    ...aboutTests(NOT_LOCKED, newTests.map(titleOfTest)),
+  ];
   return [...newSteps.map(newStepText), ...(conforms ? lacking : [])];
 }
 

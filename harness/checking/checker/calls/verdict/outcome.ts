@@ -1,10 +1,17 @@
 /** Decides whether the runs of all tests together have checked enough of the diagram for a pass. */
 import { childrenOf, lockedCalls, messagesIn, NEEDS_REVIEW } from '../../../../diagrams/contract/index.ts';
 import type { Contract, Node } from '../../../../diagrams/contract/index.ts';
-import { lostArrows, unsettledArrows, type ArrowVerdict, type SpecVerdict } from '../../../verdict/index.ts';
+import {
+  lostArrows,
+  unsettledArrows,
+  type ArrowVerdict,
+  type PartialRun,
+  type SpecVerdict,
+} from '../../../verdict/index.ts';
 import { layersOf } from '../diagram/layers.ts';
 import type { Comparison } from '../lock/compare.ts';
 import { policyOf } from '../policy.ts';
+import { notRunText } from './partial-run.ts';
 import { isPlainlyUnreached, type Facts } from './statuses.ts';
 
 /** What is known after the last test. */
@@ -13,6 +20,7 @@ export interface Suite {
   readonly facts: Facts;
   readonly arrows: readonly ArrowVerdict[];
   readonly comparison: Comparison;
+  readonly partialRun: PartialRun | undefined;
 }
 
 /** A suite without violations. `unreached` are the fewest arrows that its tests would still have to reach. */
@@ -23,14 +31,19 @@ interface Open extends Suite {
 
 type Outcome = Pick<SpecVerdict, 'outcome' | 'reason'>;
 
+/** The reason of a diagram of which a partial run has checked nothing. */
+export const LEFT_TO_OTHER_TESTS = 'the tests that follow this diagram did not run';
+
 /** The first rule that gives a reason decides the outcome. If none does, the diagram conforms. */
 const RULES: readonly (readonly [SpecVerdict['outcome'], (suite: Open) => string | undefined])[] = [
+  ['incomplete', missingTests],
   ['inconclusive', unappliedRules],
   ['inconclusive', unrecordedArrow],
   [
     'inconclusive',
     ({ facts, arrows }) => facts.of('lost').find(() => arrows.some(({ status }) => status === 'unseen'))?.reason,
   ],
+  ['vacuous', leftToOtherTests],
   ['inconclusive', waitingForReview],
   ['incomplete', unfinishedRuns],
   ['vacuous', ({ isVacuous }) => (isVacuous ? 'no test made a call that this diagram draws' : undefined)],
@@ -61,6 +74,16 @@ export function outcomeOf(suite: Suite, ofRuns: Outcome): Outcome {
 export function linesOf(arrows: readonly Pick<ArrowVerdict, 'line'>[]): string {
   const lines = [...new Set(arrows.map(({ line }) => line))];
   return `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`;
+}
+
+function missingTests({ contract, comparison: { tests } }: Open): string | undefined {
+  return policyOf(contract).needsAllTests && tests.isPartial ? notRunText(tests) : undefined;
+}
+
+function leftToOtherTests(suite: Open): string | undefined {
+  const { partialRun, isVacuous, unreached } = suite;
+  const isEmpty = (isVacuous || isOnlyEntered(suite)) && unreached.length === 0;
+  return partialRun !== undefined && isEmpty ? LEFT_TO_OTHER_TESTS : undefined;
 }
 
 function unappliedRules({ facts, isVacuous }: Open): string | undefined {
@@ -100,11 +123,12 @@ function unreachedArrows({ unreached }: Open): string | undefined {
 }
 
 /** A binding or a lock that lists the checked arrows accepts that no test reaches the others. */
-function neededArrows({ contract, facts, arrows, comparison }: Suite): ArrowVerdict[] {
+function neededArrows({ contract, facts, arrows, comparison, partialRun }: Suite): ArrowVerdict[] {
   const listed = { checked: [...(contract.checked ?? []), ...lockedCalls(contract, comparison.entry)] };
   const required = (contract.checked ?? policyOf(contract).locked) === undefined ? arrows : lostArrows(listed, arrows);
+  const due = required.filter(({ index }) => partialRun?.arrows.includes(index) !== true);
   const isNeeded = (arrow: ArrowVerdict): boolean =>
-    facts.has('doubtful', arrow.index) || (required.includes(arrow) && facts.has('expected', arrow.index));
+    facts.has('doubtful', arrow.index) || (due.includes(arrow) && facts.has('expected', arrow.index));
   return arrows.filter((arrow) => arrow.status === 'unseen' && isNeeded(arrow));
 }
 

@@ -1,4 +1,5 @@
 /** Collects the results of runs, in a form that can be merged with those of other recordings. */
+import { testId } from '../../../../traces/trace/index.ts';
 import type { InstanceVerdict } from '../../../verdict/index.ts';
 import { ResultBuilder } from '../../results/result-builder.ts';
 import { definitionOf, isFunctionCall, type CallNode } from '../call-tree.ts';
@@ -64,8 +65,9 @@ export class RunResults {
   }
 
   #addPath(checked: CheckedRun, finished: FinishedRun, { name, extra, isElsewhere }: PathDetails): void {
-    const { test } = checked.run.root.call;
-    const path = { test: test ?? NO_TEST, kind: finished.kind, isElsewhere, ...arrowsOfRun(this.#resolution, checked) };
+    const { test, testFile } = checked.run.root.call;
+    const id = testId({ title: test ?? NO_TEST, file: testFile });
+    const path = { test: id, kind: finished.kind, isElsewhere, ...arrowsOfRun(this.#resolution, checked) };
     const mayAccept = ['stops', 'skips'].includes(path.kind);
     const instance = finished.instance && {
       ...finished.instance,
@@ -82,6 +84,7 @@ export class RunResults {
       ...listed,
       place,
       ...(!counts && { violation: instance, prefix }),
+      ...(listed !== path && { ifAccepted: { kind: path.kind, violation: instance, prefix } }),
     });
     this.#addExtraCalls(extra, instance?.outcome === 'conforms' ? instance : place);
   }

@@ -8,9 +8,11 @@ import { countedText } from '../../summary/counted.ts';
 import { coverageOf } from '../../summary/coverage.ts';
 import { contractForCalls } from '../diagram/marks.ts';
 import { compareWithLock, type Comparison } from '../lock/compare.ts';
+import { withAcceptedPaths } from '../lock/paths.ts';
 import { policyOf } from '../policy.ts';
 import { notesOf, type Note } from './notes.ts';
-import { outcomeOf } from './outcome.ts';
+import { LEFT_TO_OTHER_TESTS, outcomeOf } from './outcome.ts';
+import { partialRunOf } from './partial-run.ts';
 import { lockLines, stagesOf } from './stages.ts';
 import { Facts, withStatuses } from './statuses.ts';
 
@@ -18,9 +20,10 @@ import { Facts, withStatuses } from './statuses.ts';
  * Turns a merged result into a verdict. Coverage, and whether nothing matched at all (`vacuous`), are decided here,
  * over all partitions.
  */
-export function verdictOfResult(compiled: Contract, result: PartitionResult): SpecVerdict {
-  if (result.tables.layers === undefined) return verdictOfEvents(compiled, result);
+export function verdictOfResult(compiled: Contract, merged: PartitionResult): SpecVerdict {
+  if (merged.tables.layers === undefined) return verdictOfEvents(compiled, merged);
   const contract = contractForCalls(compiled);
+  const result = policyOf(contract).acceptsChanges ? withAcceptedPaths(merged) : merged;
   const comparison = compareWithLock(contract, result);
   const verdictWith = (instances: readonly InstanceVerdict[]): SpecVerdict =>
     verdictOfRuns(contract, { ...result, instances: [...result.instances, ...instances] }, comparison);
@@ -39,7 +42,9 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
   const policy = policyOf(contract);
   const facts = new Facts(result);
   const arrows = withStatuses(contract, facts, base.arrows);
-  const suite = { contract, facts, arrows, comparison };
+  const partialRun = partialRunOf(comparison.tests, facts, arrows);
+  const suite = { contract, facts, arrows, comparison, partialRun };
+  const outcome = outcomeOf(suite, base);
   const warnings = (result.tables.warnings ?? []).map(({ first }): Note => ({ ...first, text: countedText(first) }));
   const notes = [...notesOf(suite, base.outcome === 'conforms'), ...warnings];
   const unchecked = notes.filter(({ isUnchecked }) => isUnchecked).length;
@@ -48,7 +53,9 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
   const { entry, newSteps, earlyExits } = comparison;
   return {
     ...{ v, spec, binding, order },
-    ...outcomeOf(suite, base),
+    ...outcome,
+    ...(outcome.reason === LEFT_TO_OTHER_TESTS && { waiver: { kind: 'unexercised', reason: outcome.reason } }),
+    ...(partialRun && { partialRun }),
     arrows,
     coverage: coverageOfCalls(contract, arrows, base, result),
     instances,

@@ -129,10 +129,15 @@ export function observeNodeTest(path: string): void {
   if (!hasRunner()) startSetup(process.argv[1] ?? path);
   wrap(AsyncResource.prototype, 'runInAsyncScope', (run, self, args) => {
     const [kind] = classesOf(self);
-    const task = self as Task & { loc?: { file?: string } };
+    const task = self as Task & { loc?: { file?: string }; skipped?: boolean };
     if ((kind !== 'Test' && kind !== 'TestHook') || args[0] !== task.fn) return run.apply(self, args);
     const name = kind === 'Test' ? namesOf(task).join(SEPARATOR) : undefined;
     const [body, ...rest] = args;
-    return run.call(self, scoped(body, { name, path: toPath(task.loc?.file ?? path) }), ...rest);
+    const place = { name, path: toPath(task.loc?.file ?? path) };
+    return run.call(
+      self,
+      scoped(body, place, () => task.skipped === true),
+      ...rest,
+    );
   });
 }

@@ -54,8 +54,11 @@ export function startSetup(path?: string, setupFiles: readonly string[] = []): v
 export const hasRunner = (): boolean => setup !== undefined;
 export const isInTest = (): boolean => running.length > 0;
 
-/** Wraps the function of a test or a hook. It ends when it returns, its promise settles, or it calls its `done`. */
-export function scoped<T>(body: T, place: TestPlace): T {
+/**
+ * Wraps the function of a test or a hook. It ends when it returns, its promise settles, or it calls its `done`. A test
+ * that makes no call is recorded only if it passes, because most runners skip a running test by throwing an error.
+ */
+export function scoped<T>(body: T, place: TestPlace, isSkipped = (): boolean => false): T {
   if (typeof body !== 'function' || scopedFunctions.has(body)) return body;
   const proxy = new Proxy(body, {
     apply(target, self, args: unknown[]): unknown {
@@ -70,9 +73,14 @@ export function scoped<T>(body: T, place: TestPlace): T {
       const done = args.at(-1);
       const takesDone = typeof done === 'function' && target.length >= args.length;
       if (takesDone) args[args.length - 1] = beforeEachCall(done, finish);
+      const notePass = (error?: string): void => {
+        if (error === undefined && place.name !== undefined && !isSkipped()) idOf(stretch);
+      };
       let result: unknown;
       try {
         result = storage.run(stretch, Reflect.apply, target, self, args);
+        if (types.isPromise(result)) whenSettled(result, notePass);
+        else notePass();
         return result;
       } finally {
         if (types.isPromise(result)) whenSettled(result, finish);
@@ -110,7 +118,12 @@ export function testVariable(): Record<string, string> {
 /** The ID of the running test or set-up code. */
 export function currentTestId(): number | undefined {
   const stretch = currentStretch();
-  if (stretch === undefined || stretch.id !== undefined) return stretch?.id;
+  return stretch && idOf(stretch);
+}
+
+/** Writes the record of a test when it is first asked for. */
+function idOf(stretch: Stretch): number {
+  if (stretch.id !== undefined) return stretch.id;
   stretch.id = ++lastId;
   const path = stretch.path ?? setup?.path;
   const file = path === undefined ? undefined : projectFile(plan, path);

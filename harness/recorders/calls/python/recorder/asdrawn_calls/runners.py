@@ -8,6 +8,7 @@ from .current_test import Test, current_test
 from .handoffs import report_unfollowed
 from .links import stretch
 from .mocks import release_fakes
+from .output import output
 from .patching import Advice, around
 from .plan import project_file
 
@@ -24,7 +25,10 @@ def _during(test: Test) -> Advice:
     before = current_test.own or OUTSIDE_TESTS
     stretch.end()
     current_test.set(test)
-    yield
+    result, error = yield
+    # A test that makes no call has still run, unless it was skipped.
+    if not (test.isSetup or error or getattr(result, "skipped", False) or test in output.ids):
+        output.define(test, "test", test._asdict())
     report_unfollowed()
     release_fakes()
     current_test.set(before)

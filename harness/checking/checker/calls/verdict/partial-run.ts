@@ -1,0 +1,36 @@
+/** Says what a run of only some tests leaves open. A test that did not run says nothing. */
+import { counted, someAndMore } from '../../../../base/text/index.ts';
+import { titleOfTest } from '../../../../traces/trace/index.ts';
+import type { ArrowVerdict, PartialRun } from '../../../verdict/index.ts';
+import type { LockedTests } from '../lock/locked-tests.ts';
+import type { Facts } from './statuses.ts';
+
+const LISTED_MAX = 3;
+
+/**
+ * Undefined if all tests ran. An unchecked arrow is excused, unless the lock has it only from tests that ran or are gone,
+ * and nothing calls its function any more.
+ */
+export function partialRunOf(
+  tests: LockedTests,
+  facts: Facts,
+  arrows: readonly ArrowVerdict[],
+): PartialRun | undefined {
+  if (!tests.isPartial) return undefined;
+  const due = tests.arrowsOf((name) => !tests.notRun.has(name));
+  const isExcused = (arrow: number): boolean =>
+    tests.vouched.has(arrow) || !due.has(arrow) || facts.has('called', arrow);
+  const unchecked = arrows.filter(
+    ({ status, events }) => events === 0 && (status === 'unseen' || status === 'unobservable'),
+  );
+  return {
+    testsNotRun: [...tests.notRun].sort(),
+    arrows: unchecked.map(({ index }) => index).filter((arrow) => isExcused(arrow) && !facts.has('rebound', arrow)),
+  };
+}
+
+/** `2 tests in the lock did not run ("a", "b")`. */
+export function notRunText({ notRun }: LockedTests): string {
+  const titles = [...notRun].sort().map((id) => `"${titleOfTest(id)}"`);
+  return `${counted(notRun.size, 'test')} in the lock did not run (${someAndMore(titles, LISTED_MAX)})`;
+}

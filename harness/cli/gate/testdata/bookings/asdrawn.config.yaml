@@ -1,0 +1,4 @@
+version: 1
+specs: [docs]
+command: [node, --test]
+calls: true
