@@ -7,7 +7,7 @@ import { historyOf } from './history.ts';
 import type { RecordingPlan } from './protocol.ts';
 import { FILES_MAX, languageOf, wordsOfFile, type ProjectSource } from './source.ts';
 
-/** What to record: the calls that these diagrams draw, or all calls, for a drawing. */
+/** What to record: the calls that these diagrams draw, or all calls, for `record`. */
 export type CallsRequest =
   /** `isForBinding`: record broadly, since any function may turn out to be the one that a label means. */
   | { readonly contracts: readonly Contract[]; readonly isForBinding?: boolean; readonly delay?: CallDelay }
@@ -16,7 +16,7 @@ export type CallsRequest =
 
 /** Enough to show that a call repeats, and few enough that a computation keeps its speed. */
 const REPEATS_MAX = 20;
-/** A drawing also needs the paths that only a later iteration takes. */
+/** `record` also needs the paths that only a later iteration takes. */
 const DRAWING = { isForDrawing: true, repeatsMax: 50 };
 
 /** The parts of the plan that depend on the request, and what the checker must know about them. */

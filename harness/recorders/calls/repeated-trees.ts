@@ -1,4 +1,4 @@
-/** Finds the outermost calls that add nothing to a drawing, because several earlier ones did exactly the same. */
+/** Finds the outermost calls that add nothing to a new diagram, because several earlier ones did exactly the same. */
 import { createHash } from 'node:crypto';
 import { getOrCompute } from '../../base/collections/index.ts';
 import type { CallRecord } from './protocol.ts';

@@ -58,7 +58,7 @@ export interface CallsSummary {
 const RECORDERS: Readonly<Record<string, Recorder>> = { node: nodeRecorder, python: pythonRecorder };
 const CALLS_MAX = 100_000;
 const DOCUMENT_SPANS_MAX = 1_000;
-/** A recording for a drawing keeps every test up to this size, which is about 30,000 calls. */
+/** A recording for new diagrams keeps every test up to this size, which is about 30,000 calls. */
 const WHOLE_BYTES_MAX = 4 * 1024 * 1024;
 const CANNOT_DELAY: Diagnostic = {
   ...{ code: 'CLI451', severity: 'error', file: '<command>', line: 1, column: 1 },

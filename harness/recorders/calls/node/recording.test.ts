@@ -317,26 +317,35 @@ test('a broad recording has the calls within a file, and few repeats of a functi
 test.each([
   ['', ''],
   ['async', 'await'],
-])('a drawing has the site of each call, and nothing inside a repeated %s call that it cuts', async (async, wait) => {
-  const run = await recorded({
-    files: {
-      'src/shop.js': `const stock = require('./stock.js');
+])(
+  'a recording for new diagrams has the site of each call, and nothing inside a repeated %s call that it cuts',
+  async (async, wait) => {
+    const run = await recorded({
+      files: {
+        'src/shop.js': `const stock = require('./stock.js');
       exports.order = ${async} () => { ${wait} reserveAll(); };
       ${async} function reserveAll() { for (let i = 0; i < 3000; i++) ${wait} stock.reserve(i); }`,
-      'src/stock.js': `const mail = require('./mail.js');
+        'src/stock.js': `const mail = require('./mail.js');
       exports.reserve = ${async} (i) => { ${wait} 0; if (i === 1 || i === 3 || i === 2999) mail.warn(); };`,
-      'src/mail.js': 'exports.warn = () => {};',
-      'main.js': `require('./src/shop.js').order();`,
-    },
-    command: 'node main.js',
-    plan: { repeatsMax: 2, isForDrawing: true },
-  });
-  expect(outline(run)).toEqual(['order', '  reserveAll', '    stock.reserve', '    stock.reserve', '      mail.warn']);
-  expect(run.calls.map(({ code }) => code?.callerLine)).toEqual([undefined, 2, 3, 3, 2]);
-  expect(run.gaps).toEqual(['reserve was called too often to record']);
-});
+        'src/mail.js': 'exports.warn = () => {};',
+        'main.js': `require('./src/shop.js').order();`,
+      },
+      command: 'node main.js',
+      plan: { repeatsMax: 2, isForDrawing: true },
+    });
+    expect(outline(run)).toEqual([
+      'order',
+      '  reserveAll',
+      '    stock.reserve',
+      '    stock.reserve',
+      '      mail.warn',
+    ]);
+    expect(run.calls.map(({ code }) => code?.callerLine)).toEqual([undefined, 2, 3, 3, 2]);
+    expect(run.gaps).toEqual(['reserve was called too often to record']);
+  },
+);
 
-test('a drawing has the calls to an object of a library that was passed in, but not those to a collection', async () => {
+test('a recording for new diagrams has the calls to an object of a library that was passed in, but not those to a collection', async () => {
   const run = await recorded({
     files: {
       'node_modules/orm/index.js': 'exports.client = new Proxy({}, { get: () => ({ create() {} }) });',

@@ -1,4 +1,4 @@
-/** Reads the functions, call sites and enclosing blocks of source files, for drawing their calls. */
+/** Reads the functions, call sites and enclosing blocks of source files, in order to draw their calls. */
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { FileOutline, Outlines } from '../../../traces/trace/index.ts';
@@ -26,7 +26,7 @@ export async function readOutlines(root: string, files: Iterable<string>): Promi
   return outlines;
 }
 
-/** Loads a parser on first use, since only a drawing needs one. */
+/** Loads a parser on first use, since only `record` needs one. */
 async function readerOf(file: string): Promise<((text: string, file: string) => FileOutline | undefined) | undefined> {
   if (/\.[cm]?[jt]sx?$/.test(file)) return (await import('./javascript.ts')).outlineJavaScript;
   if (file.endsWith('.py')) return (await import('./python.ts')).outlinePython;

@@ -46,7 +46,7 @@ export interface Call {
   lastSeen: number | undefined;
   /** For an outermost call, the number of calls below it. */
   descendants: number;
-  /** For a drawing: the names and body IDs of the calls that it made too often. */
+  /** For `record`: the names and body IDs of the calls that it made too often. */
   cut?: Set<string | undefined>;
 }
 

@@ -60,7 +60,7 @@ const isSynchronous = ({ promise, isGenerator }: FunctionInfo): boolean =>
 const hidesInnerCalls = (info: FunctionInfo): boolean =>
   (isFullyNamed || plan.isForDrawing === true) && isSynchronous(info);
 
-/** `running.skipped` covers only a body that runs at once in its caller's context. A drawing hides the rest this way. */
+/** `running.skipped` covers only a body that runs at once in its caller's context. `record` hides the rest this way. */
 const ownerOfLeftOut = (info: FunctionInfo, parent: Call | undefined, hasContext: boolean): Call | undefined =>
   plan.isForDrawing === true && (hasContext || !isSynchronous(info)) ? skippedCall(parent) : parent;
 

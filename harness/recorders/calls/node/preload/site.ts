@@ -77,7 +77,7 @@ export function calleeFor(probe: Probe<SiteInfo>, self: unknown, callee: Callabl
 const addsToBody = ({ id, info }: Probe<SiteInfo>, bodyId: string | undefined): boolean =>
   bodyId !== undefined && (info.isDistinct === true || !bodyId.startsWith(id.slice(0, id.indexOf('['))));
 
-/** A drawing also needs a method of a library's object that no import leads to, as in `this.prisma.user.create()`. */
+/** `record` also needs a method of a library's object that no import leads to, as in `this.prisma.user.create()`. */
 const mayBeInjected = ({ name, receiver }: SiteInfo, bodyId: string | undefined): boolean =>
   plan.isForDrawing === true && bodyId === undefined && name !== '' && receiver.length > 0;
 

@@ -97,7 +97,7 @@ class Body(Link):
 
 
 def _is_cut(code: Code, parent: Call | None) -> bool:
-    """Whether a drawing leaves a body out: after its call site, for its own repeats, or inside a hot function."""
+    """Whether `record` leaves a body out: after its call site, for its own repeats, or inside a hot function."""
     if parent is not None and code.name in parent.cut:
         return True
     return has_repeated_enough(code, parent) or (bool(stretch.turned_off) and _is_in_hot_function(sys._getframe(3)))

@@ -79,7 +79,7 @@ class Call:
     unsent_end = 0
     # The statement that this call prepares, and does not run.
     prepares: str | None = None
-    # For a drawing: the names of the calls that it made too often.
+    # For `record`: the names of the calls that it made too often.
     cut: frozenset[str] = frozenset()
 
     def __init__(self, code: Code, parent: Call | None, is_spare: bool = False) -> None:

@@ -171,7 +171,7 @@ class Site(Link):
         if type(target) is FunctionType and target.__name__ == "<lambda>":
             code.body_names += (ANONYMOUS,)
         is_participant = module in FILES or (callee.file in FILES and callee.file != self.file)
-        # In a broad recording, a literal tells this call from others of the same function. A drawing needs all.
+        # In a broad recording, a literal tells this call from others of the same function. `record` needs all.
         is_distinct = REPEATS_MAX is not None and has_body and (IS_FOR_DRAWING or len(self.all_names) > 2)
         return code, self.is_named or callee.is_mock or is_participant or is_distinct or library is not None
 
