@@ -66,7 +66,7 @@ runs:
         if [ -n "$(ls -A "$folder" 2>/dev/null)" ]; then echo "folder=$folder" >>"$GITHUB_OUTPUT"; fi
         exit "$code"
     - if: ${{ !cancelled() && inputs.artifact-name != '' && steps.check.outputs.folder != '' }}
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v6
       with:
         name: ${{ inputs.artifact-name }}
         path: ${{ steps.check.outputs.folder }}

@@ -709,6 +709,20 @@ test('every SARIF rule has the texts that GitHub requires', () => {
   expect(runs).toMatchObject([{ tool: { driver: { rules: [rule, rule, rule] } } }]);
 });
 
+test.each(['<command>', '<otlp>', '<stdin>'])('an error of %s is reported, but not at a file of that name', (file) => {
+  const errors = [
+    { code: 'CLI415', severity: 'error', message: 'it failed', hint: 'h', file, line: 1, column: 1 },
+  ] as const;
+  const input = { ...inputOf([]), errors };
+  expect(render('github', input)).toMatch(/^::error title=CLI415::it failed/);
+  const toolExecutionNotifications = [
+    { descriptor: { id: 'CLI415' }, level: 'error', message: { text: 'it failed\nh' } },
+  ];
+  expect(JSON.parse(render('sarif', input))).toMatchObject({
+    runs: [{ results: [], invocations: [{ executionSuccessful: false, toolExecutionNotifications }] }],
+  });
+});
+
 describe('GitHub annotations', () => {
   const copies = (verdict: SpecVerdict, count: number): SpecVerdict[] =>
     Array.from({ length: count }, (_, index) => ({

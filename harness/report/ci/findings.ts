@@ -35,6 +35,9 @@ export interface Finding {
   readonly location: { readonly file: string; readonly line: number; readonly column: number } | undefined;
 }
 
+/** The name of a source that is no file, such as `<command>` or `<stdin>`. */
+const NO_FILE = /^<[a-z]+>$/u;
+
 /** Lists everything that fails the run, followed by the waived problems. */
 export function findingsOf({ run, errors = [], scenario }: ReportInput): readonly Finding[] {
   const names = specNames(run.specs);
@@ -46,7 +49,7 @@ export function findingsOf({ run, errors = [], scenario }: ReportInput): readonl
       subject: error.code,
       message: error.message,
       detail: error.hint,
-      location: error,
+      location: NO_FILE.test(error.file) ? undefined : error,
     })),
     ...(run.failedInvariants ?? []).map(({ name, message, requirement }): Finding => ({
       rule: name,

@@ -10,11 +10,19 @@ export function renderSarif(input: ReportInput): string {
   const findings = findingsOf(input);
   const rules = [...new Map(findings.map(({ rule, ruleDescription }) => [rule, ruleDescription]))];
   const exitCode = reportExitCode(input);
+  // Code scanning rejects a file in which a result has no location.
+  const notifications = findings.filter(({ location }) => location === undefined).map(notificationOf);
   const run = {
     tool: { driver: { name: 'asdrawn', rules: rules.map(ruleOf) } },
-    invocations: [{ executionSuccessful: exitCode !== 2, exitCode }],
+    invocations: [
+      {
+        executionSuccessful: exitCode !== 2,
+        exitCode,
+        ...(notifications.length > 0 && { toolExecutionNotifications: notifications }),
+      },
+    ],
     columnKind: 'utf16CodeUnits',
-    results: findings.map((finding) => resultOf(finding, input)),
+    results: findings.filter(({ location }) => location !== undefined).map((finding) => resultOf(finding, input)),
     properties: { instances: instanceCounts(input.run.specs) },
   };
   return `${printableJson({ $schema: 'https://json.schemastore.org/sarif-2.1.0.json', version: '2.1.0', runs: [run] })}\n`;
@@ -26,6 +34,12 @@ const ruleOf = ([id, text]: readonly [string, string]): object => ({
   shortDescription: { text },
   fullDescription: { text: `A trace was checked against a sequence diagram, with this result: ${text}.` },
   help: { text: helpOf(id) },
+});
+
+const notificationOf = ({ rule, level, message, detail }: Finding): object => ({
+  descriptor: { id: rule },
+  level,
+  message: { text: [message, detail ?? []].flat().map(plainText).join('\n') },
 });
 
 function resultOf(
