@@ -50,6 +50,21 @@ export default tseslint.config(
     },
   },
   {
+    files: ['harness/cli/**/*.ts'],
+    ignores: ['**/*.test.ts', '**/testing/**', '**/testdata/**', 'harness/cli/replace-file.ts'],
+    rules: {
+      'no-restricted-imports': [
+        'error',
+        ...['node:fs', 'node:fs/promises'].map((name) => ({
+          name,
+          importNames: ['writeFile', 'writeFileSync', 'createWriteStream', 'copyFile', 'copyFileSync'],
+          allowTypeImports: true,
+          message: 'A killed process would leave a part of the file. Use replace-file.ts.',
+        })),
+      ],
+    },
+  },
+  {
     files: ['reference-impl/{api,apiserver,client,controllers,scheduler,kubelet,simulation}/**/*.ts'],
     ignores: [
       '**/*.test.ts',

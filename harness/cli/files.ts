@@ -1,10 +1,10 @@
-import { randomBytes } from 'node:crypto';
 import { createReadStream, type Stats } from 'node:fs';
-import { access, constants, mkdir, readdir, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { access, constants, mkdir, readdir, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { TextDecoder } from 'node:util';
 import type { Diagnostic } from '../base/diagnostics/index.ts';
 import type { InputKind } from './input/protected-files.ts';
+import { replaceFile } from './replace-file.ts';
 
 /** Files are read whole, so larger ones are refused. The limit is below V8's maximum string length. */
 export const FILE_BYTES_MAX = 500 * 1024 * 1024;
@@ -91,17 +91,11 @@ function newlines(text: string): number {
   return count;
 }
 
-/**
- * Writes a file atomically, so that a killed process leaves no partial report under its name. A device or pipe cannot
- * be replaced, so it is written to directly.
- */
+/** Writes a file in one step, and creates its folder. A failure is returned as a diagnostic. */
 export async function writeText(file: string, text: string): Promise<Problem | null> {
   try {
     await makeFolder(dirname(file));
-    const target = await realpath(file).catch(() => file);
-    const found = await statOf(target);
-    if (found !== null && !found.isFile()) await writeFile(target, text);
-    else await replace(target, text);
+    await replaceFile(file, text);
     return null;
   } catch (error) {
     return unwritable(file, error);
@@ -120,17 +114,6 @@ async function makeFolder(folder: string): Promise<void> {
     await mkdir(next).catch(async (error: unknown) => {
       if ((await statOf(next))?.isDirectory() !== true) throw error;
     });
-}
-
-async function replace(target: string, text: string): Promise<void> {
-  const draft = join(dirname(target), `.${basename(target).slice(0, 60)}.${randomBytes(6).toString('hex')}.tmp`);
-  try {
-    await writeFile(draft, text, { flag: 'wx' });
-    await rename(draft, target);
-  } catch (error) {
-    await rm(draft, { force: true });
-    throw error;
-  }
 }
 
 const unwritable = (file: string, error: unknown): Problem =>
@@ -191,6 +174,9 @@ async function writable(file: string): Promise<Problem | null> {
 export const statOf = (file: string): Promise<Stats | null> => stat(file).catch(() => null);
 
 export const exists = async (file: string): Promise<boolean> => (await statOf(file)) !== null;
+
+/** An empty file may be what a killed process left, and writing to it loses nothing. */
+export const hasContent = async (file: string): Promise<boolean> => ((await statOf(file))?.size ?? 0) > 0;
 
 /** The files that a path expands to: the path itself, or all files below a directory. */
 export interface FilesBelow {

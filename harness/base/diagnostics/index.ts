@@ -4,4 +4,4 @@ export { editDistance } from './edit-distance.ts';
 export { renderDiagnostic } from './render.ts';
 export { displayWidth, expandTabs, printable, printableJson, printableLines } from './display-width.ts';
 export { withoutWorkflowCommands } from './workflow-commands.ts';
-export { explainNoBreakSpaces } from './no-break-space.ts';
+export { explainPastedYaml, withLineFeeds } from './pasted-yaml.ts';

@@ -1,6 +1,6 @@
 /** Reads and writes the text of `asdrawn.lock`. */
 import { Document, LineCounter, parseDocument } from 'yaml';
-import type { Diagnostic, Read } from '../../base/diagnostics/index.ts';
+import { explainPastedYaml, type Diagnostic, type Read } from '../../base/diagnostics/index.ts';
 import { PATH_KINDS, type LockedPath, type LockEntry } from '../../diagrams/contract/index.ts';
 
 /** The entry of one diagram. `file` is relative to the lock, with forward slashes. */
@@ -37,13 +37,19 @@ export function lockText(diagrams: readonly LockedDiagram[]): string {
 
 /** With a merge conflict, the result has an error, and the entries of both sides. */
 export function readLock(source: string, file: string): Read<readonly LockedDiagram[]> {
-  const text = source.replaceAll('\r\n', '\n');
+  const text = source.replace(/\r\n?/gu, '\n');
   const marker = text.split('\n').findIndex((line) => /^(?:<{7}|={7}|>{7})(?: |$)/u.test(line));
-  if (marker < 0) return readVersion(text, file);
+  if (marker < 0) return readWithoutConflict(text, file);
   const sides = ['$1', '$2'].map((side) => readVersion(text.replace(CONFLICT, side), file));
   const newer = sides.flatMap(({ diagnostics }) => diagnostics).filter(({ code }) => code === NEWER_LOCK);
   const conflict = errorAt(file, marker + 1, 'CFG108', 'the lock file has a merge conflict');
   return { value: merged(sides.flatMap(({ value }) => value)), diagnostics: [conflict, ...newer.slice(0, 1)] };
+}
+
+function readWithoutConflict(text: string, file: string): Read<readonly LockedDiagram[]> {
+  const { value, diagnostics } = readVersion(text, file);
+  const diagnose = (corrected: string): readonly Diagnostic[] => readVersion(corrected, file).diagnostics;
+  return { value, diagnostics: explainPastedYaml({ text, file, code: 'CFG109' }, diagnostics, diagnose) };
 }
 
 function readVersion(text: string, file: string): Read<readonly LockedDiagram[]> {

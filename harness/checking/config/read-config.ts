@@ -1,6 +1,12 @@
 import type { DefinedError } from 'ajv';
 import { isMap, isNode, isScalar, LineCounter, parseDocument, visit, type Document } from 'yaml';
-import { editDistance, explainNoBreakSpaces, type Diagnostic, type Read } from '../../base/diagnostics/index.ts';
+import {
+  editDistance,
+  explainPastedYaml,
+  withLineFeeds,
+  type Diagnostic,
+  type Read,
+} from '../../base/diagnostics/index.ts';
 import { configValidator } from './schema-validator.ts';
 import type { Config } from './schema.ts';
 
@@ -20,10 +26,11 @@ export interface ConfigRead extends Read<ConfigFile | null> {
 }
 
 /** Parses and validates the text of a config file. */
-export function readConfig(text: string, file: string): ConfigRead {
+export function readConfig(source: string, file: string): ConfigRead {
+  const text = withLineFeeds(source);
   const read = parseConfig(text, file);
   const diagnose = (corrected: string): readonly Diagnostic[] => parseConfig(corrected, file).diagnostics;
-  return { ...read, diagnostics: explainNoBreakSpaces({ text, file, code: 'CFG101' }, read.diagnostics, diagnose) };
+  return { ...read, diagnostics: explainPastedYaml({ text, file, code: 'CFG101' }, read.diagnostics, diagnose) };
 }
 
 function parseConfig(text: string, file: string): ConfigRead {

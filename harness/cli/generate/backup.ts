@@ -1,7 +1,8 @@
-import { constants, copyFile, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { printable } from '../../base/diagnostics/index.ts';
 import { exists, problem, readText, reasonOf, writeText, type Problem } from '../files.ts';
 import type { Io } from '../io.ts';
+import { replaceWithCopy } from '../replace-file.ts';
 
 /** Writes a file. Different earlier content is first copied to `FILE.bak`, or `FILE.2.bak` and so on. */
 export async function writeWithBackup(io: Io, file: string, text: string): Promise<Problem | null> {
@@ -10,7 +11,7 @@ export async function writeWithBackup(io: Io, file: string, text: string): Promi
     let backup = `${file}.bak`;
     for (let count = 2; await exists(backup); count += 1) backup = `${file}.${count}.bak`;
     try {
-      await copyFile(file, backup, constants.COPYFILE_EXCL);
+      await replaceWithCopy(backup, file);
     } catch (error) {
       const message = `not replaced, because the backup ${backup} cannot be written: ${reasonOf(error)}`;
       return problem('CLI502', file, message, 'move the file away, or choose another output path');

@@ -62,6 +62,15 @@ describe('a project with a technical, a prose and an unexercised diagram', () =>
     );
   });
 
+  test('has the empty files of a killed init filled by the next one', async () => {
+    const files = ['asdrawn.config.yaml', 'docs/technical.bindings.yaml'];
+    for (const file of files) writeFileSync(file, '');
+    writeFileSync('docs/prose.bindings.yaml', '# mine\n{}\n');
+    await run('init', '--trace', GOOD);
+    expect(files.map(read)).toEqual([expect.stringContaining('specs:'), expect.stringContaining('errors:')]);
+    expect(read('docs/prose.bindings.yaml')).toBe('# mine\n{}\n');
+  });
+
   test('gets a gate that passes, and fails on a bug', async () => {
     expect((await run('init', '--trace', GOOD)).code).toBe(0);
     expect(parse(read('asdrawn.config.yaml'))).toMatchObject({

@@ -1,16 +1,16 @@
-import { writeFile } from 'node:fs/promises';
 import { counted } from '../../base/text/index.ts';
 import { withoutCalls } from '../../checking/checker/index.ts';
 import { CONFIG_FILE } from '../../checking/config/index.ts';
 import { hasErrors as hasErrorsIn, printable, type Diagnostic } from '../../base/diagnostics/index.ts';
 import { sampleOf } from '../../authoring/bind/index.ts';
 import { bindingFileOf } from '../binding-file.ts';
-import { exists, problem, reasonOf, type Problem } from '../files.ts';
+import { exists, hasContent, problem, reasonOf, type Problem } from '../files.ts';
 import { projectOf } from '../gate/run-check.ts';
 import { addToLock } from '../gate/write-lock.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { loadSpecs } from '../specs.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
+import { replaceFile } from '../replace-file.ts';
 import { judgeRecording } from '../review/judge.ts';
 import { nextSteps } from '../review/next-steps.ts';
 import { hasTraceSource } from '../trace-input.ts';
@@ -72,7 +72,7 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
     if (trace.events.length === 0) return fail(io, emptySample(CONFIG_FILE));
     const input = sampleOf(trace, options.sampleEvents);
     const plans = await plansFor(found, input);
-    const isConfigKept = await exists(CONFIG_FILE);
+    const isConfigKept = await hasContent(CONFIG_FILE);
     const exclude = unreadable.map(({ address }) => address);
     const written: string[] = [];
     const quiet = { ...io, out: (text: string) => void written.push(text) };
@@ -150,9 +150,9 @@ function filesFor(
 }
 
 async function create(io: Io, file: string, text: string): Promise<Problem | null> {
-  const isKept = await exists(file);
+  const isKept = await hasContent(file);
   try {
-    if (!isKept) await writeFile(file, text, { flag: 'wx' });
+    if (!isKept) await replaceFile(file, text);
   } catch (error) {
     return problem(
       'CLI102',

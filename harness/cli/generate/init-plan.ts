@@ -19,6 +19,7 @@ import {
   type Sample,
 } from '../../authoring/bind/index.ts';
 import { findBindingFile } from '../binding-file.ts';
+import { hasContent } from '../files.ts';
 import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
 import { configPath } from './init-config.ts';
 
@@ -70,7 +71,8 @@ export async function plansFor(specs: readonly Found[], input: Sample): Promise<
 }
 
 async function draftsFor(spec: Found, input: Sample): Promise<readonly Draft[]> {
-  if ((await findBindingFile(spec.diagram.file)) !== null) return [{ spec }];
+  const existing = await findBindingFile(spec.diagram.file);
+  if (existing !== null && (await hasContent(existing))) return [{ spec }];
   const knownOf = new Map<BindingText, Bindings['known']>();
   const parts = bindScenarios(spec.diagram, input.withCalls ?? input.trace, (diagram) => {
     const { guessed, known } = bindingsFor(diagram, input, storiesOf(spec.diagram).length > 0);

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import { copyFile } from 'node:fs/promises';
 import { printable, type Diagnostic } from '../../base/diagnostics/index.ts';
 import { sumOfShards, withFewerDetails, type Shard } from '../../checking/live/index.ts';
 import { problem, reasonOf, statOf, writeText, type Problem } from '../files.ts';
 import { writeOutput } from '../gate/write-output.ts';
 import type { Io } from '../io.ts';
+import { replaceWithCopy } from '../replace-file.ts';
 import type { LoadedSpecs } from '../specs.ts';
 import { alignResults } from './align-results.ts';
 import { readResult, resultText, runIdsOf, savedResultText, type RunResult } from './result-file.ts';
@@ -104,7 +104,7 @@ export class ListenerResult {
   async #setAside(file: string, why: string, text?: string): Promise<Problem | null> {
     const kept = `${file.replace(/\.json$/, '')}.before-${this.#runId.slice(0, 8)}.json`;
     try {
-      await copyFile(file, kept);
+      await replaceWithCopy(kept, file);
     } catch (error) {
       const message = `this earlier result ${why}, and cannot be copied: ${reasonOf(error)}`;
       return problem('CLI102', file, message, 'move it away, or pass another file to --save-result');

@@ -1,13 +1,14 @@
 /** Keeps the latest recording of a command in a folder that git ignores, so that `review` need not run the tests again. */
-import { createHash, randomUUID } from 'node:crypto';
-import { createWriteStream, existsSync, readFileSync } from 'node:fs';
-import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { hasSecret } from '../../base/secrets/index.ts';
 import { sourceFiles } from '../../recorders/calls/index.ts';
 import type { ByteInput } from '../../traces/spans/index.ts';
+import { replaceFile } from '../replace-file.ts';
 import { commandArguments } from './command-arguments.ts';
 import type { TraceOptions } from './types.ts';
 
@@ -51,17 +52,17 @@ export async function keepRecording(
   const [source, files, old] = [hasSecret(command) ? '-- COMMAND' : command, hashSource(), readManifest()];
   const isSame = old?.source === source && !old.hasFailed && changesSince(old, files).length === 0;
   if (isSame && isNarrow && !old.isNarrow) return;
-  const temporary = join(FOLDER, randomUUID());
   try {
     await mkdir(FOLDER, { recursive: true });
-    await writeFile(join(FOLDER, '.gitignore'), '*\n');
+    await replaceFile(join(FOLDER, '.gitignore'), '*\n');
     await rm(MANIFEST, { force: true });
     if (bytes > KEPT_BYTES_MAX) return;
-    await pipeline(input.read(), createGzip({ level: 1 }), createWriteStream(temporary, { mode: 0o600 }));
-    await rename(temporary, TRACE);
-    await writeFile(MANIFEST, JSON.stringify({ v: 1, source, isNarrow, hasFailed, files } satisfies Manifest));
+    await pipeline(input.read(), createGzip({ level: 1 }), (packed: AsyncIterable<Buffer>) =>
+      replaceFile(TRACE, packed, 0o600),
+    );
+    await replaceFile(MANIFEST, JSON.stringify({ v: 1, source, isNarrow, hasFailed, files } satisfies Manifest));
   } catch {
-    await rm(temporary, { force: true }).catch(() => undefined);
+    // Without its manifest, no recording is used.
   }
 }
 

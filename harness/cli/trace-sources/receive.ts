@@ -1,6 +1,5 @@
 /** Records the spans of `-- COMMAND` or `--listen` as OTLP JSON lines, which are then read like any span file. */
 import { once } from 'node:events';
-import { createWriteStream } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { PassThrough } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -15,6 +14,7 @@ import { fileError, outputProblem, problem, reasonOf, type Problem } from '../fi
 import { interruptible, type Interruption } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
+import { replaceFile } from '../replace-file.ts';
 import { keepRecording } from './kept-recording.ts';
 import { withProgress } from '../streaming/progress-line.ts';
 import { callsDiagnostics, isEmptyPart, openCalls } from './command-calls.ts';
@@ -234,7 +234,8 @@ async function noSpans(
 
 async function save(input: ByteInput, file: string): Promise<Problem | null> {
   try {
-    await pipeline(input.read(), file.endsWith('.gz') ? createGzip() : new PassThrough(), createWriteStream(file));
+    const encoder = file.endsWith('.gz') ? createGzip() : new PassThrough();
+    await pipeline(input.read(), encoder, (bytes: AsyncIterable<Buffer>) => replaceFile(file, bytes));
     return null;
   } catch (error) {
     return problem('CLI102', file, `cannot be written: ${reasonOf(error)}`, 'pass another file to --save-trace');

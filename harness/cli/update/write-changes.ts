@@ -1,8 +1,7 @@
 /** Writes updated files. Each keeps its encoding, byte order mark, permissions and symbolic links. */
-import { randomBytes } from 'node:crypto';
-import { access, chmod, constants, readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { access, constants, readFile } from 'node:fs/promises';
 import { problem, reasonOf, statOf, type Problem } from '../files.ts';
+import { stageFile, type StagedFile } from '../replace-file.ts';
 import type { FileChange } from './plan.ts';
 
 const BOM = '\ufeff';
@@ -26,7 +25,7 @@ export async function withByteOrderMark(change: FileChange): Promise<FileChange>
 
 /** Writes every file under a temporary name first, so that an error leaves a document and its binding as they were. */
 export async function writeChanges(changes: readonly FileChange[]): Promise<Problem | null> {
-  const staged: { readonly file: string; readonly draft: string; readonly target: string }[] = [];
+  const staged: (StagedFile & { readonly file: string })[] = [];
   let current = '';
   try {
     for (const { file, before, after } of changes) {
@@ -40,21 +39,17 @@ export async function writeChanges(changes: readonly FileChange[]): Promise<Prob
           'nothing was written, because this file changed after it was read',
           'run the command again',
         );
-      const target = bytes === null ? file : await realpath(file);
-      if (bytes !== null) await access(target, constants.W_OK);
-      const draft = join(dirname(target), `.${basename(target).slice(0, 60)}.${randomBytes(6).toString('hex')}.tmp`);
-      staged.push({ file, draft, target });
-      await writeFile(draft, encode(after), { flag: 'wx' });
-      if (bytes !== null) await chmod(draft, (await stat(target)).mode);
+      if (bytes !== null) await access(file, constants.W_OK);
+      staged.push({ file, ...(await stageFile(file, encode(after))) });
     }
-    for (const { file, draft, target } of staged) {
+    for (const { file, commit } of staged) {
       current = file;
-      await rename(draft, target);
+      await commit();
     }
     return null;
   } catch (error) {
     return problem('CLI102', current, `cannot be written: ${reasonOf(error)}`, 'make the file and its folder writable');
   } finally {
-    for (const { draft } of staged) await rm(draft, { force: true }).catch(() => undefined);
+    for (const { discard } of staged) await discard();
   }
 }

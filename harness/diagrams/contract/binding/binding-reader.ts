@@ -1,4 +1,4 @@
-import { explainNoBreakSpaces, type Diagnostic, type Read } from '../../../base/diagnostics/index.ts';
+import { explainPastedYaml, withLineFeeds, type Diagnostic, type Read } from '../../../base/diagnostics/index.ts';
 import { compileExpression } from '../expressions/expression.ts';
 import type { ExpressionError } from '../expressions/syntax-error.ts';
 import { readArrowPattern } from '../patterns/event-pattern.ts';
@@ -11,10 +11,11 @@ import { readYaml } from './yaml-document.ts';
 const DIAGNOSTICS_MAX = 50;
 
 /** Reads a binding file, which has one binding per YAML document. Invalid documents are reported and left out. */
-export function readBinding(text: string, file: string): Read<readonly Binding[]> {
+export function readBinding(source: string, file: string): Read<readonly Binding[]> {
+  const text = withLineFeeds(source);
   const { value, diagnostics } = readDocuments(text, file);
   const diagnose = (corrected: string): readonly Diagnostic[] => readDocuments(corrected, file).diagnostics;
-  return { value, diagnostics: explainNoBreakSpaces({ text, file, code: 'BND107' }, diagnostics, diagnose) };
+  return { value, diagnostics: explainPastedYaml({ text, file, code: 'BND107' }, diagnostics, diagnose) };
 }
 
 function readDocuments(text: string, file: string): Read<readonly Binding[]> {

@@ -1,0 +1,42 @@
+/** Replaces files in one step, so that a killed process leaves the old content or the new, and never a part. */
+import { randomBytes } from 'node:crypto';
+import { chmod, readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+
+type Content = string | Buffer | AsyncIterable<string | Uint8Array>;
+
+/** New content under a temporary name. `discard` does nothing after `commit`. */
+export interface StagedFile {
+  readonly commit: () => Promise<void>;
+  readonly discard: () => Promise<void>;
+}
+
+/** Creates or replaces a file. A device or pipe cannot be replaced, so it is written to directly. */
+export async function replaceFile(file: string, content: Content, newMode?: number): Promise<void> {
+  const found = await stat(file).catch(() => null);
+  if (found?.isFile() === false) return writeFile(file, content);
+  const staged = await stageFile(file, content, newMode);
+  await staged.commit().finally(staged.discard);
+}
+
+/** Writes the content beside the file. An existing file keeps its permissions and links; a new one gets `newMode`. */
+export async function stageFile(file: string, content: Content, newMode?: number): Promise<StagedFile> {
+  const target = await realpath(file).catch(() => file);
+  const mode = (await stat(target).catch(() => null))?.mode;
+  const draft = join(dirname(target), `.${basename(target).slice(0, 60)}.${randomBytes(6).toString('hex')}.tmp`);
+  const discard = (): Promise<void> => rm(draft, { force: true }).catch(() => undefined);
+  try {
+    await writeFile(draft, content, { flag: 'wx', mode: mode ?? newMode });
+    // The umask may have removed some permissions.
+    if (mode !== undefined) await chmod(draft, mode);
+  } catch (error) {
+    await discard();
+    throw error;
+  }
+  return { commit: () => rename(draft, target), discard };
+}
+
+/** Copies a file in one step, with its permissions. */
+export async function replaceWithCopy(file: string, original: string): Promise<void> {
+  await replaceFile(file, await readFile(original), (await stat(original)).mode);
+}
