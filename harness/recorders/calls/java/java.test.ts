@@ -258,6 +258,19 @@ describe('a recording', () => {
     expect(trees).toEqual(['[CheckoutTest.Inner.places] Checkout.place at Checkout.java:5']);
   });
 
+  test('has the calls of a test outside a span that was current when the test began', async () => {
+    const { trees } = await record([
+      ...[span('1', { ...place, test: 'setup' }), span('11', save)],
+      ...[span('12', { ...place, ...inTest, detached: 'true' }), span('121', save)],
+    ]);
+    expect(trees).toEqual([
+      '[set-up] Checkout.place at Checkout.java:5',
+      '  Store.save from Checkout.java:6',
+      '[CheckoutTest.Inner.places] Checkout.place at Checkout.java:5',
+      '  Store.save from Checkout.java:6',
+    ]);
+  });
+
   test('joins a call site to its method on another thread, but keeps a recursive call', async () => {
     const body = { name: 'save', types: 'shop.Store', body: 'shop.Store 3' };
     const { trees, records } = await record([

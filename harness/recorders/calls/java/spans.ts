@@ -19,6 +19,8 @@ export function createSpanReader(classes: JavaClasses, callsMax: number): (span:
     const test = own('test');
     return {
       ...call,
+      // Its parent was current before the test began, and would make it a part of set-up or of an earlier test.
+      ...(own('detached') !== undefined && { parentSpanId: undefined }),
       code: codes.get(key) ?? call.code ?? repositoryCodeOf(span, classes),
       error: own('error')?.split(/[.$]/).at(-1) ?? call.error,
       test: testOf(test, classes),

@@ -1,8 +1,10 @@
 package asdrawn;
 
 import io.opentelemetry.javaagent.shaded.io.opentelemetry.api.trace.Span;
+import io.opentelemetry.javaagent.shaded.io.opentelemetry.api.trace.SpanContext;
 import java.lang.reflect.Method;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /** One thread's stack of rewritten methods and call sites. Rewritten classes call the static methods. */
@@ -19,6 +21,8 @@ public final class Calls {
   private static final ThreadLocal<Calls> THREAD = ThreadLocal.withInitial(Calls::new);
   /** The test for threads that run none themselves, such as a server's. */
   private static volatile String latestTest;
+  /** The IDs of the spans that were current when a test began: a test runner's, or one whose scope was never closed. */
+  private static final Set<String> AROUND_TESTS = ConcurrentHashMap.newKeySet();
 
   private Frame top;
   private boolean runsTests;
@@ -54,8 +58,7 @@ public final class Calls {
     Code code = frame.code;
     if (code.test != null && frame.test == null) {
       frame.test = frame.type.getName() + " " + code.test;
-      calls.runsTests |= !code.isLambda();
-      if (!code.isLambda()) latestTest = frame.test;
+      if (!code.isLambda()) calls.beginTest(frame.test);
     }
     if (code.role == Code.Role.TEST) calls.enterDouble(frame, code.name);
     else calls.enterSource(frame);
@@ -85,6 +88,13 @@ public final class Calls {
     calls.pop(outcome);
   }
 
+  /** A test starts outside every call. The context stays as it is, since the project's own trace may need it. */
+  private void beginTest(String test) {
+    runsTests = true;
+    latestTest = test;
+    if (isInsideCall()) AROUND_TESTS.add(Span.current().getSpanContext().getSpanId());
+  }
+
   /** A call site and the method that it leads to are one call, whatever proxies lie between them. */
   private void enterSource(Frame frame) {
     Code code = frame.code;
@@ -96,6 +106,7 @@ public final class Calls {
     boolean isCallee = leadsTo(caller, code.name) && (caller.body == null || caller.body == code);
     Frame call = isCallee ? caller : frame;
     if (call.name == null && !(isWanted && record(call, code.name))) return;
+    frame.continueCall(call);
     call.body = code;
     call.participant = frame.participant;
     call.actual = frame.type;
@@ -115,6 +126,7 @@ public final class Calls {
     Frame call = isCallee ? caller : frame;
     boolean isWanted = drawn.contains(name) || (role == Code.Role.PARTICIPANT && (isCallee || !isLambda));
     if (call.name == null && !(isWanted && record(call, isCallee ? caller.code.name : name))) return;
+    frame.continueCall(call);
     call.isMock = true;
     if (!isLambda) call.actual = frame.type;
   }
@@ -161,7 +173,12 @@ public final class Calls {
   }
 
   static boolean isInsideCall() {
-    return Span.current().getSpanContext().isValid();
+    SpanContext current = Span.current().getSpanContext();
+    return current.isValid() && !isAroundTest(current);
+  }
+
+  public static boolean isAroundTest(SpanContext span) {
+    return AROUND_TESTS.contains(span.getSpanId());
   }
 
   private static boolean isCalledByAgent(Method method) {

@@ -74,7 +74,9 @@ public final class Extension implements AutoConfigurationCustomizerProvider, Cla
     @Override
     public void onStart(Context context, ReadWriteSpan span) {
       SpanContext parent = span.getParentSpanContext();
-      if (!parent.isValid() || parent.isRemote()) span.setAttribute("asdrawn.java.test", Calls.currentTest());
+      boolean isDetached = Calls.isAroundTest(parent);
+      if (isDetached) span.setAttribute("asdrawn.java.detached", "true");
+      if (isDetached || !parent.isValid() || parent.isRemote()) span.setAttribute("asdrawn.java.test", Calls.currentTest());
       // The agent's own spans are requests and statements.
       if (!span.getName().equals("asdrawn")) Calls.endStretch();
     }

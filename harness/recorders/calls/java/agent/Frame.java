@@ -2,6 +2,7 @@ package asdrawn;
 
 import io.opentelemetry.javaagent.shaded.io.opentelemetry.api.GlobalOpenTelemetry;
 import io.opentelemetry.javaagent.shaded.io.opentelemetry.api.trace.Span;
+import io.opentelemetry.javaagent.shaded.io.opentelemetry.context.Context;
 import io.opentelemetry.javaagent.shaded.io.opentelemetry.context.Scope;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -44,6 +45,7 @@ public final class Frame {
   boolean isSpare;
   Span span;
   private Scope scope;
+  private final Context entered = Context.current();
 
   Frame(Code code, Frame caller, Class<?> type) {
     this.code = code;
@@ -64,17 +66,31 @@ public final class Frame {
   }
 
   void start() {
+    boolean canOpenScope = canOpenScope();
     if (isDrawn()) Calls.endStretch();
     if (isDrawn() || isSpare) startSpareCaller();
     // A thread that joins a future may wake before the future runs our callback.
     if (PENDING.size() <= SWEPT_MAX) PENDING.forEach((frame, future) -> { if (future.isDone()) frame.endWith(future); });
     isSpare = false;
     span = startSpan();
-    scope = span.makeCurrent();
+    if (canOpenScope) scope = span.makeCurrent();
+  }
+
+  /**
+   * Scopes must close in reverse order, or a span stays current for good. A frame that starts its span late may find
+   * a scope that will close before the frame ends, such as that of a repository's proxy or of a job.
+   */
+  private boolean canOpenScope() {
+    return entered == Context.current();
+  }
+
+  /** Makes the span of the call that led here current while this method runs, if that call could not. */
+  void continueCall(Frame call) {
+    if (call.span != null && call.scope == null) scope = call.span.makeCurrent();
   }
 
   private void startSpareCaller() {
-    if (isInSpareCall()) enclosingCall().start();
+    if (isInSpareCall() && enclosingCall().canOpenScope()) enclosingCall().start();
   }
 
   boolean isInSpareCall() {
@@ -103,8 +119,8 @@ public final class Frame {
 
   /** `outcome` is a future that the call returned, the error that it threw, or null. */
   void leave(Object outcome) {
+    if (scope != null) scope.close();
     if (span == null) return;
-    scope.close();
     describe();
     if (isDrawn()) Calls.endStretch();
     // A subclass may be a mock, or may start work when it is observed.

@@ -15,6 +15,8 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.*;
 import org.springframework.aop.framework.ProxyFactory;
 
@@ -27,6 +29,24 @@ class CheckoutTest {
   static class FakeStore implements Store {
     public int save(String item) {
       return 1;
+    }
+  }
+
+  /** Runs a method inside a span of the agent, as a Spring Data proxy does. The `$$` makes it library code. */
+  public static class Sql$$Advice implements MethodInterceptor {
+    private static MethodInvocation pending;
+
+    public static long proceed() throws Throwable {
+      return (Long) pending.proceed();
+    }
+
+    public Object invoke(MethodInvocation invocation) throws Exception {
+      pending = invocation;
+      try (var connection = DriverManager.getConnection("jdbc:h2:mem:")) {
+        connection.createStatement().execute("CREATE ALIAS PROCEED FOR '" + getClass().getName() + ".proceed'");
+        connection.createStatement().execute("CALL PROCEED()");
+      }
+      return 0L;
     }
   }
 
@@ -133,6 +153,15 @@ class CheckoutTest {
       var proxy = (Store) new ProxyFactory(new SqlStore(connection)).getProxy();
       ((Checkout) new ProxyFactory(new Checkout(proxy, mailer)).getProxy()).place("tea");
     }
+  }
+
+  @Test
+  void proxyWithItsOwnSpan() {
+    var factory = new ProxyFactory(checkout);
+    factory.addAdvice(new Sql$$Advice());
+    ((Checkout) factory.getProxy()).place("tea");
+    // If the proxy's span were still current, these calls would count toward its limit.
+    checkout.place("tea");
   }
 
   @Test
