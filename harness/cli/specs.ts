@@ -225,7 +225,9 @@ function compile(entry: Entry, all: readonly Entry[], options: SpecOptions): Rea
   if (broken.length > 0) return { value: [], diagnostics: broken };
   const scenarios = scenariosOf(inlined.value, bindings.value);
   const selected = scenarios.value.filter((one) => isSelected(value, options) || isSelected(one, options));
-  const compiled = selected.map((diagram) => compileOne(entry, { ...inlined, value: diagram }, options));
+  const compiled = selected
+    .filter((one) => options.includesDiagram?.(one) !== false)
+    .map((diagram) => compileOne(entry, { ...inlined, value: diagram }, options));
   const missing = scenarios.value.length > 0 && selected.length === 0 ? [noSuchDiagram(scenarios.value, options)] : [];
   return {
     value: compiled.flatMap((read) => read.value ?? []),

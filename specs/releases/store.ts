@@ -109,7 +109,7 @@ function answerReview(): void {
     fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace(/needs review +# guess: /g, ''));
   if (!fs.existsSync('calls.bindings.yaml')) return;
   fs.appendFileSync('calls.bindings.yaml', '  reserve(): reserve\n  charge(): charge\n');
-  write('review');
+  write('review --update-lock');
 }
 
 /** Runs `init` in a folder of its own, so that its config and bindings do not apply to the other commands. */

@@ -10,7 +10,7 @@ export {
 export { isSure } from './calls/draft.ts';
 export { memoized } from './calls/memoized.ts';
 export type { Operation, Operations } from './calls/operations.ts';
-export { proposalFor, type Proposal, type Recording } from './calls/proposal.ts';
+export { operationsIn, proposalFor, type Proposal, type Recording } from './calls/proposal.ts';
 export {
   contradicts,
   isAdapterOf,

@@ -22,7 +22,9 @@ export function reviewArrows({ diagram, contract, verdict }: Reviewed, { arrows 
   const [calls, unsettled] = [callsAmong(contract, verdict.arrows), unsettledArrows(verdict)];
   const isListed = (arrow: ArrowVerdict): boolean =>
     arrow.callStatus !== undefined || calls.includes(arrow) || arrow.reason === NOT_A_CALL;
-  return verdict.arrows.filter(isListed).map((arrow): ReviewedArrow => {
+  const listed = verdict.arrows.filter(isListed);
+  const depths = depthsOf(listed);
+  return listed.map((arrow): ReviewedArrow => {
     const { index, line, from, to, text, status, callStatus, events, reason } = arrow;
     const match = contract.messages.find(({ drawn }) => drawn === index)?.match;
     const isBound = contract.bound?.includes(index) === true;
@@ -32,11 +34,12 @@ export function reviewArrows({ diagram, contract, verdict }: Reviewed, { arrows 
     const isSettled = isKnown && (status === 'conforms' || (isBound && match === undefined));
     const value = reason === NOT_A_CALL ? reason : isBound && match?.label !== text ? match?.label : undefined;
     const { candidates = [], isGoodGuess = false } = (isSettled ? undefined : arrows.get(index)) ?? {};
-    const key = keyOf(diagram, index, arrows);
+    const key = bindingKeyOf(diagram, index, arrows);
     const note =
       isSettled && !isUncheckedCall(arrow) ? undefined : reason?.replace(NEEDS_REVIEW, '').replace(/^[:;,] /u, '');
     return {
       ...{ index, line, from, to, text, key },
+      depth: depths.get(arrow) ?? 0,
       state: isKnown ? 'known' : candidates.length > 0 ? 'guessed' : 'open',
       ...(callStatus !== undefined && { callStatus }),
       ...(value !== undefined && { value }),
@@ -47,6 +50,19 @@ export function reviewArrows({ diagram, contract, verdict }: Reviewed, { arrows 
   });
 }
 
+/** A participant's calls are one level below the first call to it. */
+function depthsOf(calls: readonly ArrowVerdict[]): ReadonlyMap<ArrowVerdict, number> {
+  const depths = new Map<ArrowVerdict, number>();
+  const bySender = new Map<string, number>();
+  for (const call of calls) {
+    const depth = bySender.get(call.from) ?? 0;
+    depths.set(call, depth);
+    bySender.set(call.from, depth);
+    if (!bySender.has(call.to)) bySender.set(call.to, depth + 1);
+  }
+  return depths;
+}
+
 /** An entry under `messages`. */
 export const bindingLine = (key: string, value: string): string => `${scalar(key)}: ${scalar(value)}`;
 
@@ -54,12 +70,12 @@ export const bindingLine = (key: string, value: string): string => `${scalar(key
  * The simplest key for an arrow. Arrows with the same ends and label share a key if they seem to mean the same, since a
  * line number changes with every edit of the document.
  */
-function keyOf(diagram: Diagram, arrow: number, suggested: Suggestions['arrows']): string {
+export function bindingKeyOf(diagram: Diagram, arrow: number, suggested?: Suggestions['arrows']): string {
   const addresses = addressesOf(diagram);
   const { text = '', at } = diagram.messages[arrow] ?? {};
   const full = addressOf(diagram, arrow);
   const alike = addresses.find(full)?.arrows ?? [];
-  const guesses = new Set(alike.map((one) => suggested.get(one)?.candidates[0]?.value));
+  const guesses = new Set(alike.map((one) => suggested?.get(one)?.candidates[0]?.value));
   if (!alike.includes(arrow) || guesses.size > 1) return `line ${at?.line}`;
   const label = text.replace(/\s+/gu, ' ').trim();
   return label !== '' && addresses.find(label)?.arrows.join() === alike.join() ? label : full;

@@ -1,10 +1,11 @@
 /** The candidates and call trees of a diagram that is checked against recorded calls. */
 import { hasFailed, type CallArrow, type CallNode } from '../../checking/checker/index.ts';
 import { unsettledArrows } from '../../checking/verdict/index.ts';
-import { isSure, proposalFor, type Operation, type Proposal, type Recording } from '../bind/index.ts';
+import { isSure, operationsIn, proposalFor } from '../bind/index.ts';
+import type { Operation, Operations, Proposal, Recording } from '../bind/index.ts';
 import type { Reviewed } from './arrows.ts';
 import { CallRanking, isConstructor } from './call-candidates.ts';
-import type { CallTree, RecordedOperation, RecordedPath, Suggestions } from './types.ts';
+import type { CallTree, RecordedOperation, RecordedPath, Suggestions, TestedOperation } from './types.ts';
 
 const CANDIDATES_MAX = 5;
 const TESTS_MAX = 3;
@@ -21,7 +22,7 @@ export function suggestForCalls({ diagram, contract, verdict }: Reviewed, trace:
   const proposal = proposalFor(diagram, contract, trace);
   const ranking = new CallRanking(proposal);
   const arrows = [...proposal.calls.arrows.values()];
-  const describe = describer(proposal);
+  const describe = describer(proposal.operations);
   const suggested = arrows.map((arrow) => {
     const entry = proposal.draft.get(arrow);
     // A known arrow that a mock hides, or that no test reaches, needs no other meaning.
@@ -32,10 +33,7 @@ export function suggestForCalls({ diagram, contract, verdict }: Reviewed, trace:
     const candidates = operations.map((operation) => {
       // Another caller may write the same call in another way.
       const use = operation.uses.find((one) => one.outer && proposal.operations.of(one.outer) === around);
-      const tests = [...new Set([use ?? [], operation.uses].flat().flatMap(({ test }) => test ?? []))];
-      const call = describe(use?.node ?? operation.first, operation);
-      const isMock = operation.uses.every(({ node }) => node.call.isMock === true) || undefined;
-      return { ...call, isMock, tests: tests.slice(0, TESTS_MAX), testCount: tests.length };
+      return withTests(describe, operation, use);
     });
     return [
       arrow.message.drawn,
@@ -57,10 +55,29 @@ export function suggestForCalls({ diagram, contract, verdict }: Reviewed, trace:
   return { arrows: new Map(suggested), paths: paths.slice(0, LIMITS.paths) };
 }
 
+/** Every operation of the recording that a binding can name. */
+export function recordedCalls(trace: Recording): TestedOperation[] {
+  const operations = operationsIn(trace);
+  const describe = describer(operations);
+  // The project's own call says more than that of a test.
+  const innerUse = ({ uses }: Operation): Use | undefined => uses.find(({ outer }) => outer !== undefined);
+  return operations.all.map((operation) => withTests(describe, operation, innerUse(operation)));
+}
+
+type Describe = (node: CallNode, operation: Operation) => RecordedOperation;
+type Use = Operation['uses'][number];
+
+function withTests(describe: Describe, operation: Operation, use: Use | undefined): TestedOperation {
+  const tests = [...new Set([use ?? [], operation.uses].flat().flatMap(({ test }) => test ?? []))];
+  const call = describe(use?.node ?? operation.first, operation);
+  const isMock = operation.uses.every(({ node }) => node.call.isMock === true) || undefined;
+  return { ...call, isMock, tests: tests.slice(0, TESTS_MAX), testCount: tests.length };
+}
+
 /** Returns a function that describes a call, with the shortest value that selects only its operation. */
-function describer({ operations }: Proposal): (node: CallNode, operation: Operation) => RecordedOperation {
+function describer({ all }: Operations): Describe {
   const isShared = (one: Operation): boolean =>
-    operations.all.some(({ pattern, file, kind }) => kind === 'code' && pattern === one.pattern && file !== one.file);
+    all.some(({ pattern, file, kind }) => kind === 'code' && pattern === one.pattern && file !== one.file);
   return ({ call }, operation) => {
     const { kind, pattern, className, file = '', place } = operation;
     const isFunction = kind === 'code' && !pattern.includes('(') && !isConstructor(operation);
@@ -90,7 +107,7 @@ function pathsOf(proposal: Proposal, entry: Operation, wanted: ReadonlySet<Opera
     paths.set(key, path);
     path.tests.add(test);
   }
-  const describe = describer(proposal);
+  const describe = describer(proposal.operations);
   const treeOf = ({ node, operation, times, children, omitted }: Branch): CallTree => ({
     ...describe(node, operation),
     times,

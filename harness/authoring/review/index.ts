@@ -1,5 +1,6 @@
 export type * from './types.ts';
-export { bindingLine, reviewArrows, type Reviewed } from './arrows.ts';
-export { suggestForCalls } from './calls.ts';
+export { bindingKeyOf, bindingLine, reviewArrows, type Reviewed } from './arrows.ts';
+export { recordedCalls, suggestForCalls } from './calls.ts';
 export { withAnswers } from './edit-binding.ts';
+export { participantsOfAnswer, recordedSpans, searchOperations } from './search.ts';
 export { suggestForSpans } from './spans.ts';

@@ -23,13 +23,16 @@ export interface RecordedOperation extends Meaning {
   readonly isMock?: true | undefined;
 }
 
-/** An operation that an arrow may mean. */
-export interface Candidate extends RecordedOperation {
-  /** The line that says so under `messages`, without indentation. */
-  readonly line: string;
-  /** Up to three tests that make the call, and the number of all such tests. */
+/** An operation with up to three tests that make it, and the number of all such tests or runs. */
+export interface TestedOperation extends RecordedOperation {
   readonly tests: readonly string[];
   readonly testCount: number;
+}
+
+/** An operation that an arrow may mean. */
+export interface Candidate extends TestedOperation {
+  /** The line that says so under `messages`, without indentation. */
+  readonly line: string;
 }
 
 /** A call and the calls inside it. Equal calls in a row are merged, and counted in `times`. */
@@ -58,6 +61,8 @@ export interface ReviewedArrow {
   readonly from: string;
   readonly to: string;
   readonly text: string;
+  /** The number of calls that it is drawn inside. */
+  readonly depth: number;
   readonly state: ArrowState;
   /** As in a verdict. */
   readonly callStatus?: CallStatus | undefined;
@@ -106,7 +111,7 @@ export interface Answer extends Meaning {
 
 /** What a recording offers for one arrow. */
 export interface Suggested {
-  readonly candidates: readonly Omit<Candidate, 'line'>[];
+  readonly candidates: readonly TestedOperation[];
   readonly isGoodGuess: boolean;
 }
 

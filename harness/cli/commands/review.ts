@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { addSampleOptions } from '../generate/sample-options.ts';
 import { examples, type Run } from './definition.ts';
 import { count } from './option-values.ts';
@@ -9,13 +9,25 @@ export function addReviewCommand(program: Command, run: Run): void {
   const command = program
     .command('review')
     .description('say which call each arrow means, from the last recording')
-    .argument('[diagram...]', `${SPECS_HELP} (default: "specs" in the config)`)
+    .argument('[diagram...]', `${SPECS_HELP}, or FILE#NAME for one diagram (default: "specs" in the config)`)
     .option('--diagram <name>', 'use only the diagram with this name')
-    .option('--page', 'answer on a web page')
+    .option('--answer <line=call...>', 'save answers: a candidate\'s number, 0 for "not a call", or any recorded call')
+    .addOption(new Option('--find <words>', 'search the recorded calls').conflicts(['answer', 'updateLock']))
+    .option('--all', 'show every arrow, candidate and search result')
+    .addOption(new Option('--page', 'answer on a web page').conflicts(['answer', 'find']))
     .option('--port <n>', 'with --page: the port on 127.0.0.1 (default: a free one)', count)
     .option('--json', 'print JSON')
-    .option('-u, --update-lock', 'accept the recorded paths, in asdrawn.lock');
+    .option('-u, --update-lock', 'write the checked calls to asdrawn.lock, and accept the recorded paths');
   addConfigOptions(addSampleOptions(command))
-    .addHelpText('after', examples('review', 'review --page', 'review docs/checkout.md -- npm test'))
+    .addHelpText(
+      'after',
+      examples(
+        'review',
+        'review --answer 12=1 15=0 17=Orders.save',
+        'review --find save',
+        'review --page',
+        'review docs/checkout.md -- npm test',
+      ),
+    )
     .action(run(async () => (await import('../review/review-command.ts')).reviewCommand));
 }

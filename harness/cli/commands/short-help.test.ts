@@ -29,7 +29,7 @@ test('the help starts with the commands of a gate, and their help with the most 
   expect(output.match(/(?<=^ {2})\w+(?= {2})/gm)?.slice(0, 3)).toEqual(['init', 'review', 'check']);
   expect(output).toContain('Examples:\n  asdrawn init -- npm test\n  asdrawn review\n  asdrawn check\n');
   expect((await flagsIn('check', '--help')).slice(0, 2)).toEqual(['--update-lock', '--verbose']);
-  expect((await flagsIn('review', '--help'))[0]).toBe('--page');
+  expect((await flagsIn('review', '--help'))[0]).toBe('--answer');
 });
 
 test('only --help-all names what is superseded', async () => {

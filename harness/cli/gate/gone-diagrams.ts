@@ -28,6 +28,7 @@ export function goneDiagrams(loaded: LoadedSpecs, paths: readonly string[], opti
     .filter((one) => options.includesDiagram?.(one) === false)
     .map((one) => addressIn(lock, one));
   const isExcluded = ({ file, name }: LockedDiagram): boolean =>
+    options.includesDiagram?.({ file: join(dirname(lock.file), file), name }) === false ||
     excluded.some((one) => one.file === file && `${name} > `.startsWith(`${one.name} > `));
   const wasSearched = (entry: LockedDiagram): boolean => {
     const file = resolve(dirname(lock.file), entry.file);

@@ -16,11 +16,11 @@ export function compileOptionsOf({ participants, errors, unawaited, retry, retry
   };
 }
 
-/** Leaves out the diagrams that `exclude` lists as `FILE#NAME`, unless `--diagram` names one. */
+/** Leaves out the diagrams and scenarios that `exclude` lists as `FILE#NAME`, unless `--diagram` names one. */
 export function diagramFilter(
   { config, folder, locate }: LoadedConfig,
   { diagram }: SpecOptions,
-): (one: Diagram) => boolean {
+): (one: Pick<Diagram, 'file' | 'name'>) => boolean {
   const excluded = [config.exclude ?? []].flat().map((entry) => relativePath(folder, locate(entry)));
   return ({ file, name }) => name === diagram || !excluded.includes(relativePath(folder, `${file}#${name}`));
 }

@@ -101,12 +101,9 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
           : 'The config lists each unreadable diagram under "exclude". Remove its line once you have fixed it.\n',
       );
     io.out(redrawOffers(io, result.specs, checked.trace, options));
-    const next = nextSteps(
-      io,
-      result.specs,
-      result.exitCode,
-      `${io.command} review   (or, in a browser: ${io.command} review --page)`,
-    );
+    const next = nextSteps(io, result.specs, result.exitCode, {
+      ifUnsettled: `${io.command} review   (or, in a browser: ${io.command} review --page)`,
+    });
     for (const line of [...closingAdvice(plans, { hasErrors, isConfigNew: !isConfigKept }, options), ...next])
       io.out(`${printable(line)}\n`);
     return hasErrors || (isConfigKept && exclude.length > 0) ? EXIT_AUTHOR_ERROR : 0;

@@ -11,8 +11,8 @@ import { diagramsInOtherFiles } from './source-drawings.ts';
 export interface SearchOptions {
   /** Filters the files found in folders. */
   readonly includesFile?: (file: string) => boolean;
-  /** Filters the diagrams of those files. */
-  readonly includesDiagram?: (diagram: Diagram) => boolean;
+  /** Filters the diagrams of those files, and their scenarios. */
+  readonly includesDiagram?: (diagram: Pick<Diagram, 'file' | 'name'>) => boolean;
   /** The most files that one folder may contain. */
   readonly maxFiles?: number;
 }

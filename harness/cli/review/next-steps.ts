@@ -13,8 +13,17 @@ const MEANINGS: Readonly<Record<number, string>> = {
   4: 'the recording does not reach a diagram',
 };
 
-/** `ifUnsettled` is the next step while arrows need review. */
-export function nextSteps(io: Io, specs: readonly Reviewed[], exitCode: number, ifUnsettled: string): string[] {
+const IDLE_ANSWER =
+  'the binding names a call that is not checked, for the reason above; answer its arrow again, or add a test';
+
+interface Commands {
+  /** The next step while arrows need review. */
+  readonly ifUnsettled: string;
+  /** Updates the lock, if it lacks calls that are now checked. */
+  readonly toLock?: string;
+}
+
+export function nextSteps(io: Io, specs: readonly Reviewed[], exitCode: number, commands: Commands): string[] {
   const counted = specs.filter(({ verdict }) => gateOutcome(verdict) !== null);
   const violated = counted.filter(({ verdict }) => gateOutcome(verdict) === 'violates');
   const skipping = violated.filter(({ verdict: { instances } }) =>
@@ -35,17 +44,26 @@ export function nextSteps(io: Io, specs: readonly Reviewed[], exitCode: number, 
       `A test skips a drawn call that others make. If it does so on purpose, accept its path: ${io.command} review --update-lock`,
     violated.filter(({ verdict }) => verdict.isOfCalls !== true).length > 1 &&
       'If several diagrams show outcomes of one request, such as success and error, group them under "alternatives".',
-    (isUnsettled || exitCode === 0) && `next: ${isUnsettled ? ifUnsettled : stepAfterPass(io, counted)}`,
+    ...(exitCode === 0
+      ? stepsAfterPass(io, counted, isUnsettled, commands)
+      : [isUnsettled && `next: ${commands.ifUnsettled}`]),
   ].filter((line) => line !== false);
 }
 
-/** An answer that checks nothing is probably wrong, so it comes before the gate. */
-function stepAfterPass(io: Io, specs: readonly Reviewed[]): string {
-  const isIdle = ({ contract, verdict }: Reviewed): boolean =>
-    verdict.arrows
-      .filter(isUncheckedCall)
-      .some(({ index, callStatus }) => callStatus !== 'unobservable' && contract.bound?.includes(index) === true);
-  return specs.some(isIdle)
-    ? 'the binding names a call that is not checked, for the reason above; correct its line or its arrow, or add a test'
-    : `${io.command} check`;
+function stepsAfterPass(
+  io: Io,
+  specs: readonly Reviewed[],
+  isUnsettled: boolean,
+  { ifUnsettled, toLock }: Commands,
+): string[] {
+  const next = isUnsettled ? ifUnsettled : specs.some(hasIdleAnswer) ? IDLE_ANSWER : undefined;
+  if (toLock === undefined) return [`next: ${next ?? `${io.command} check`}`];
+  const why = 'The lock does not have your answers yet, so check may not notice if one of those calls is lost.';
+  return next === undefined ? [why, `next: ${toLock}`] : [`${why} To add them: ${toLock}`, `next: ${next}`];
 }
+
+/** An answer that checks nothing is probably wrong, so it comes before the gate. */
+const hasIdleAnswer = ({ contract, verdict }: Reviewed): boolean =>
+  verdict.arrows
+    .filter(isUncheckedCall)
+    .some(({ index, callStatus }) => callStatus !== 'unobservable' && contract.bound?.includes(index) === true);

@@ -1,8 +1,5 @@
 import { once } from 'node:events';
 import { counted } from '../../base/text/index.ts';
-import { printable, printableJson, withoutWorkflowCommands } from '../../base/diagnostics/index.ts';
-import type { SpecVerdict } from '../../checking/verdict/index.ts';
-import { NOT_A_CALL } from '../../diagrams/contract/index.ts';
 import { readCall } from '../../traces/conventions/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { problem, reasonOf } from '../files.ts';
@@ -14,29 +11,30 @@ import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
 import { loadSpecs } from '../specs.ts';
 import { hasTraceSource } from '../trace-input.ts';
-import { keptRecording, type KeptRecording } from '../trace-sources/kept-recording.ts';
-import { nextSteps } from './next-steps.ts';
-import { reviewText } from './review-text.ts';
+import { isCurrent, keptRecording, type KeptRecording } from '../trace-sources/kept-recording.ts';
+import { reviewCommandLine } from './how-to-answer.ts';
+import { splitNames } from './named-diagram.ts';
 import { Session } from './session.ts';
+import { reviewInTerminal, type TerminalOptions } from './terminal.ts';
 
-export interface ReviewOptions extends Omit<CheckFlags, 'logs'>, SampleOptions {
+export interface ReviewOptions extends Omit<CheckFlags, 'logs'>, SampleOptions, TerminalOptions {
   readonly page?: boolean;
   readonly port?: number;
 }
 
 const LISTED_MAX = 3;
-const ANSWER = `add the right lines, and run review again; an arrow may also be "${NOT_A_CALL}", or "{ unobservable: REASON }"`;
-const STILL_GUESSES =
-  'check still guesses for a diagram without an entry in the lock file; "review --update-lock" adds one';
 
 /** `asdrawn review`: shows what each arrow may mean. The exit code does not depend on the verdict. `print` does not mask. */
 export async function reviewCommand(
   io: Io,
   named: readonly string[],
-  flags: ReviewOptions,
+  given: ReviewOptions,
   print: Io['out'],
 ): Promise<number> {
-  const project = await projectOf(io, named, { ...flags, logs: [] });
+  const selection = splitNames(named, given.diagram);
+  if ('problem' in selection) return fail(io, selection);
+  const flags = selection.diagram === undefined ? given : { ...given, diagram: selection.diagram };
+  const project = await projectOf(io, selection.paths, { ...flags, logs: [] });
   if (project === null) return EXIT_AUTHOR_ERROR;
   const { options } = project;
   const paths = project.paths.length === 0 ? ['.'] : project.paths;
@@ -57,42 +55,22 @@ export async function reviewCommand(
       : { trace: kept.file, ...(flags.sampleEvents !== undefined && { sampleEvents: flags.sampleEvents }) };
   return withSample(io, source, loaded.sources.keys(), async (trace, { diagnostics, hasFailed }) => {
     const warnings = kept === undefined ? [] : warningsAbout(io, kept);
-    const isCurrent = !hasFailed && (kept === undefined || (!kept.hasFailed && kept.changed.length === 0));
     const session = new Session(
       io,
-      { trace: kept === undefined ? trace : withSeenNames(trace), diagnostics, paths, options, warnings, isCurrent },
+      {
+        trace: kept === undefined ? trace : withSeenNames(trace),
+        diagnostics,
+        paths,
+        options,
+        warnings,
+        isCurrent: !hasFailed && (kept === undefined || isCurrent(kept)),
+      },
       loaded,
     );
     if (flags.page === true) return serve(io, session, flags.port, print);
-    const { review, specs } = session.first;
-    const locked = await session.lock(session.first, false);
-    if ('error' in locked) return fail(io, problem('CLI102', 'asdrawn.lock', locked.error, 'make it writable'));
-    const lines = (texts: readonly string[]): string => texts.map((line) => `${printable(line)}\n`).join('');
-    if (flags.json === true) {
-      print(`${printableJson(review)}\n`);
-      io.err(lines(locked.lines));
-      return 0;
-    }
-    const isGuessing = loaded.specs.some(
-      ({ contract }, at) => contract.lock === undefined && specs[at]?.verdict.isOfCalls === true,
-    );
-    const isBehind =
-      kept !== undefined && warnings.length === 0 && specs.some(({ verdict }) => lacksRecordedCalls(verdict));
-    const notes = [
-      ...(isBehind ? [`to record again: ${io.command} review ${kept.source}`] : []),
-      ...warnings.map((one) => `warning: ${one}`),
-      ...locked.lines,
-      ...(isGuessing ? [STILL_GUESSES] : []),
-    ];
-    print(withoutWorkflowCommands(`${reviewText(review)}\n`));
-    io.out(lines([...notes, ...nextSteps(io, specs, review.exitCode, ANSWER)]));
-    return 0;
+    return reviewInTerminal({ io, print, kept, command: reviewCommandLine(io, named, given) }, session, flags);
   });
 }
-
-/** Whether a new recording may decide the verdict, as when an answer names a function that the last one left out. */
-const lacksRecordedCalls = ({ isOfCalls, outcome, arrows }: SpecVerdict): boolean =>
-  isOfCalls === true && outcome !== 'conforms' && arrows.some(({ callStatus }) => callStatus === 'not-recorded');
 
 function withSeenNames(trace: Trace): Trace {
   const seen = new Set(trace.events.flatMap(({ event }) => readCall(event.attributes ?? {})?.name ?? []));

@@ -1,141 +1,127 @@
-/** The review for a terminal. Each candidate is a line of YAML that can be pasted under `messages` as it is. */
+/** The review for a terminal. It shows the most important parts that fit, and says how much it leaves out. */
+import type { DiagramReview, Review, ReviewedArrow } from '../../authoring/review/index.ts';
 import { counted } from '../../base/text/index.ts';
-import { bindingLine } from '../../authoring/review/index.ts';
-import type {
-  CallTree,
-  Candidate,
-  DiagramReview,
-  RecordedPath,
-  Review,
-  ReviewedArrow,
-} from '../../authoring/review/index.ts';
-import { printable } from '../../base/diagnostics/index.ts';
 import { isUncheckedCall } from '../../checking/verdict/index.ts';
-import { NOT_A_CALL } from '../../diagrams/contract/index.ts';
+import { NEEDS_REVIEW } from '../../diagrams/contract/index.ts';
+import { callCountText } from '../../report/index.ts';
+import { operationText, pathLines } from './operation-text.ts';
+import { addressOf, questionsOf, type Question } from './questions.ts';
 
-const NAME_MAX = 50;
-/** The JSON and the page have more. */
-const PATHS_MAX = 3;
-const SMALL_TREE = 25;
-const CALL_MAX = 70;
+/** The most diagrams, candidates of an arrow, and paths of a diagram. The JSON and the page have more paths. */
+const SHORT = { diagrams: 16, candidates: 3, paths: 1 };
+const FULL = { diagrams: Infinity, candidates: Infinity, paths: 3 };
+type Limits = typeof SHORT;
 
-/** A diagram that needs nothing gets one line, unless it is the only one. */
-export function reviewText({ diagrams }: Review): string {
-  const shown = new Set<string>();
-  const sections = diagrams.map((diagram) => {
-    const { file, name, result, details, strength, arrows, paths, binding } = diagram;
-    const head = `${file}#${name}: ${[result, strength || []].flat().join('; ')}`;
-    const pending = result === 'not exercised' ? [] : arrows.filter(needsAttention);
-    if (pending.length === 0 && diagrams.length > 1 && result !== 'violates')
-      return [head, ...details.map((line) => `  ${line}`)];
-    const isShared = diagrams.some((other) => other !== diagram && other.binding === binding);
-    const trees = paths
-      .map((path) => pathLines(path, shown))
-      .filter(({ length }) => length > 0)
-      .slice(0, PATHS_MAX)
-      .flat();
-    return [
-      '',
-      head,
-      ...details.map((line) => `  ${line}`),
-      ...(paths.length === 0
-        ? []
-        : ['', trees.length === 0 ? 'Recorded calls: as above' : 'Recorded calls:', ...trees]),
-      ...(pending.length === 0
-        ? []
-        : [
-            '',
-            `Add or replace one line for each arrow under "messages" in ${binding}${isShared ? `, in the part for ${name}` : ''}:`,
-          ]),
-      ...pending.flatMap((arrow) => arrowLines(arrow, diagram)),
-      '',
-    ];
+/** Lines that are shown or left out together, under the diagram with the index `at`. */
+interface Block {
+  readonly at: number;
+  readonly lines: readonly string[];
+  readonly question?: Question;
+}
+
+/** The text, and the questions that it has room for. */
+export interface ReviewText {
+  readonly lines: readonly string[];
+  readonly asked: readonly Question[];
+}
+
+/** Without a limit on its lines, the text also has every candidate. */
+export function reviewText(review: Review, linesMax = Infinity): ReviewText {
+  const limits = linesMax === Infinity ? FULL : SHORT;
+  const questions = questionsOf(review);
+  const listed = listedDiagrams(review, questions, limits);
+  const { results, statuses, paths } = diagramBlocks(review, questions, limits);
+  const asking = questions.map((question) => questionBlock(review, question, limits));
+  const isListed = ({ at }: Block): boolean => listed.includes(at);
+  const byImportance = [...results, ...asking, ...paths, ...statuses].filter(isListed);
+  const shown = fitting(byImportance, linesMax - listed.length - 1);
+  const lines = review.diagrams.flatMap((diagram, at) => {
+    const own = [...results, ...statuses, ...paths, ...asking].filter((one) => one.at === at && shown.has(one));
+    return listed.includes(at) ? [headOf(diagram), ...own.flatMap((one) => one.lines)] : [];
   });
-  return `${sections
-    .flat()
-    .map(printable)
-    .join('\n')
-    .replace(/\n{3,}/gu, '\n\n')
-    .trim()}\n`;
-}
-
-const needsAttention = (arrow: ReviewedArrow): boolean =>
-  arrow.state !== 'known' || arrow.candidates.length > 0 || (arrow.value !== undefined && isUncheckedCall(arrow));
-
-/** A path is left out if it has no call that an earlier one lacks. */
-function pathLines({ tree, tests, count }: RecordedPath, shown: Set<string>): string[] {
-  const lines = treeLines(sizeOf(tree) > SMALL_TREE ? pruned(tree) : tree, 2);
-  const { size } = shown;
-  for (const line of lines) shown.add(line.trim().replace(/; (?:fails|\d+ (?:times|more inside))/gu, ''));
-  return shown.size === size ? [] : [`  ${testsText(tests, count)}`, ...lines];
-}
-
-const sizeOf = ({ children }: CallTree): number => children.reduce((sum, child) => sum + sizeOf(child), 1);
-const leadsToArrow = (tree: CallTree): boolean => tree.isLikely === true || tree.children.some(leadsToArrow);
-
-/** Keeps the calls of the entry, and below them only the way to each likely call. */
-function pruned(tree: CallTree, isEntry = true): CallTree {
-  const kept = tree.children.filter((child) => isEntry || leadsToArrow(child));
-  const omitted = (tree.omitted ?? 0) + tree.children.length - kept.length;
-  return { ...tree, children: kept.map((child) => pruned(child, false)), omitted };
-}
-
-const shortened = (call: string): string => (call.length > CALL_MAX ? `${call.slice(0, CALL_MAX)}…` : call);
-
-function treeLines(tree: CallTree, depth: number): string[] {
-  const { call, value, location, isMock, hasFailed, times, children, omitted = 0 } = tree;
-  const marks = [
-    times > 1 && `${times} times`,
-    isMock && 'mock',
-    hasFailed && 'fails',
-    omitted > 0 && `${omitted} more inside`,
+  const asked = asking.flatMap((block) => (shown.has(block) ? (block.question ?? []) : [])).length;
+  const omitted = [
+    ...some(review.diagrams.length - listed.length, 'more diagram'),
+    ...some(questions.flat().length - asked, 'more arrow'),
   ];
-  const notes = [
-    call.startsWith(value) ? [] : `= ${value}`,
-    location ?? [],
-    marks.filter((mark) => typeof mark === 'string'),
-  ];
-  return [
-    `${'  '.repeat(depth)}${shortened(call)}  ${notes.flat().join('; ')}`.trimEnd(),
-    ...children.flatMap((child) => treeLines(child, depth + 1)),
-  ];
+  return {
+    lines: [
+      ...lines,
+      ...(omitted.length === 0 ? [] : [`Not shown: ${omitted.join(' and ')}. The next ones appear as you answer.`]),
+    ],
+    asked: questions.filter((question) => [...shown].some((block) => block.question === question)),
+  };
 }
 
-function arrowLines(arrow: ReviewedArrow, { arrows }: DiagramReview): string[] {
-  const { line, from, to, text, state, key, value, note, candidates, isGoodGuess } = arrow;
-  const alike = arrows.filter((other) => other.key === key && needsAttention(other));
-  if (alike[0] !== arrow) return [];
-  const lines = alike.length === 1 ? `line ${line}` : `lines ${alike.map((one) => one.line).join(', ')}`;
+const some = (count: number, noun: string): string[] => (count === 0 ? [] : [counted(count, noun)]);
+
+/** The indexes of the diagrams that get a line: first those that fail, and then those with the first questions. */
+function listedDiagrams({ diagrams }: Review, questions: readonly Question[], limits: Limits): number[] {
+  const failing = diagrams.flatMap(({ result }, at) => (result === 'violates' ? at : []));
+  return [...new Set([...failing, ...questions.map(([{ at }]) => at), ...diagrams.keys()])].slice(0, limits.diagrams);
+}
+
+/** The blocks up to the first question that does not fit, so that no inner arrow precedes an outer one, and then whatever fits. */
+function fitting(blocks: readonly Block[], linesMax: number): Set<Block> {
+  const shown = new Set<Block>();
+  let left = linesMax;
+  for (const block of blocks) {
+    if (block.lines.length > left && block.question !== undefined) break;
+    if (block.lines.length > left) continue;
+    shown.add(block);
+    left -= block.lines.length;
+  }
+  return shown;
+}
+
+/** How much a diagram catches says little while its arrows need review. */
+function headOf({ file, name, result, strength, calls, arrows }: DiagramReview): string {
+  const isSettled = arrows.every(({ state }) => state === 'known');
+  const worth = isSettled || strength === '' ? strength : callCountText(calls);
+  return `${file}#${name}: ${[result, worth || []].flat().join('; ')}`;
+}
+
+function diagramBlocks(
+  { diagrams }: Review,
+  questions: readonly Question[],
+  limits: Limits,
+): Readonly<Record<'results' | 'statuses' | 'paths', Block[]>> {
+  const details = diagrams.map(({ details: all, result }, at) => ({
+    at,
+    isPassing: result.startsWith('conforms'),
+    lines: all.filter((line) => !line.startsWith(NEEDS_REVIEW)).map((line) => `  ${line}`),
+  }));
+  const shownCalls = new Set<string>();
+  const paths = diagrams.flatMap((diagram, at) => {
+    const isOpen = diagrams.length === 1 || diagram.result === 'violates' || questions.some(([one]) => one.at === at);
+    const trees = isOpen ? diagram.paths.map((path) => pathLines(path, shownCalls)) : [];
+    return trees
+      .filter(({ length }) => length > 0)
+      .slice(0, limits.paths)
+      .map((lines) => ({ at, lines }));
+  });
+  return {
+    results: details.filter(({ isPassing }) => !isPassing),
+    statuses: details.filter(({ isPassing }) => isPassing),
+    paths,
+  };
+}
+
+function questionBlock(review: Review, question: Question, limits: Limits): Block {
+  const [first, ...alike] = question;
+  const { from, to, text, candidates } = first.arrow;
+  const also = alike.length === 0 ? [] : [`also ${alike.map(({ arrow }) => `line ${arrow.line}`).join(', ')}`];
+  const status = [...statusOf(first.arrow), ...also].join('; ');
+  const lines = [
+    `  line ${addressOf(review, first)}, ${from} -> ${to}: ${text.replace(/\s+/gu, ' ')} (${status})`,
+    ...candidates.slice(0, limits.candidates).map((one, at) => `    ${at + 1}. ${operationText(one)}`),
+  ];
+  return { at: first.at, lines, question };
+}
+
+function statusOf(arrow: ReviewedArrow): string[] {
+  const { state, value, note, isGoodGuess } = arrow;
   const known = `known${value === undefined ? '' : ` as ${value}`}, but ${isUncheckedCall(arrow) ? 'not checked' : 'not seen as drawn'}`;
-  const status = [state === 'known' ? known : isGoodGuess ? 'good guess' : state, note ?? []].flat().join('; ');
-  return [
-    '',
-    `  # ${lines}, ${from} -> ${to}: ${text.replace(/\s+/gu, ' ')} (${status})`,
-    ...candidates.flatMap(candidateLines),
-    ...(state !== 'known' && !isGoodGuess ? [`  ${bindingLine(key, NOT_A_CALL)}`] : []),
-  ];
-}
-
-function candidateLines({
-  line,
-  call,
-  location,
-  receiver,
-  isMock,
-  tests,
-  testCount,
-  participants = {},
-}: Candidate): string[] {
-  const place = location === undefined ? receiver && ` to ${receiver}` : ` at ${location}`;
-  const entries = Object.entries(participants).map(([name, traced]) => `${name}: [${traced.join(', ')}]`);
-  return [
-    `  ${line}  # ${shortened(call)}${place}${isMock === true ? ', mock' : ''}; ${testsText(tests, testCount)}`,
-    ...(entries.length === 0 ? [] : [`    # and under "participants": ${entries.join('; ')}`]),
-  ];
-}
-
-function testsText([first]: readonly string[], count: number): string {
-  if (first === undefined) return counted(Math.max(1, count), 'run');
-  const name = first.length > NAME_MAX ? `…${first.slice(-NAME_MAX)}` : first;
-  return count === 1 ? `test "${name}"` : `${count} tests, such as "${name}"`;
+  const words = { known, guessed: isGoodGuess ? 'good guess' : state, open: 'no candidate' };
+  return [words[state], note ?? []].flat();
 }

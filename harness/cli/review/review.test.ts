@@ -37,7 +37,7 @@ test('gives the guest a room', () => {
 const ANSWERS = `  Asks for a room: Desk.checkIn
   Assign a room: Rooms.assignRoom
   Marks the guest as arrived: not a call
-  "Get token: door": "bus.call('Keys:getToken')"
+  "Get token: door": bus.call('Keys:getToken')
 `;
 
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-review-'));
@@ -45,9 +45,10 @@ const base = mkdtempSync(join(scratch, 'base-'));
 let initSaid = '';
 
 function at(cwd: string) {
-  const run = (args: string, env = {}) => {
+  const run = (args: string | readonly string[], env = {}) => {
+    const words = typeof args === 'string' ? args.split(' ') : args;
     const options = { cwd, encoding: 'utf8', env: { ...process.env, ...env } } as const;
-    const { status, stdout, stderr } = spawnSync(process.execPath, [BUILT_CLI, ...args.split(' ')], options);
+    const { status, stdout, stderr } = spawnSync(process.execPath, [BUILT_CLI, ...words], options);
     return { status, stdout, said: stdout + stderr };
   };
   const append = (file: string, text: string) => {
@@ -85,8 +86,8 @@ test('init writes no guess, excuses nothing, and says what check returns', () =>
   expect(run('review').said).not.toContain('warning');
 });
 
-test('review offers each right line without running the tests, and the lines make a gate', () => {
-  const { run, read, append } = afterInit();
+test('review offers each right call without running the tests, and its answers make a gate', () => {
+  const { run, read } = afterInit();
   const { diagrams } = JSON.parse(run('review --json').stdout) as Review;
   const arrows = diagrams[0]!.arrows;
   expect(arrows[1]!.candidates[0]).toMatchObject({
@@ -94,14 +95,56 @@ test('review offers each right line without running the tests, and the lines mak
     location: 'desk.mjs:4',
     tests: ['gives the guest a room'],
   });
-  const text = run('review').stdout;
-  for (const line of ANSWERS.trimEnd().split('\n')) expect(text).toContain(`\n${line}`);
-  append('flow.bindings.yaml', ANSWERS);
-  expect(run('review').said).toMatch(/conforms;[^]*written: asdrawn.lock\ncheck will return 0/u);
+  expect(run('review').stdout).toContain(' review --answer 3=N 4=N 5=N 6=N\n');
+  const lock = read('asdrawn.lock');
+  const answered = run('review --answer 3=1 4=1 5=0 6=1').said;
+  expect(answered).toMatch(
+    /^answered: line 3, Asks for a room: Desk.checkIn\n[^]*: conforms;[^]*review --update-lock\n$/u,
+  );
+  expect(read('flow.bindings.yaml')).toContain(ANSWERS);
+  expect(read('asdrawn.lock')).toBe(lock);
+  expect(run('review -u').said).toMatch(
+    /conforms;[^]*written: asdrawn.lock\ncheck will return 0.*\nnext: .* check\n$/u,
+  );
   expect(read('runs.log')).toBe('x');
   const passed = run('check');
   expect([passed.status, passed.stdout.split('\n\n')[0]]).toEqual([0, expect.stringMatching(/^✓ conforms .*$/u)]);
   expect(run('check', { BUG: '1' })).toMatchObject({ status: 1, said: expect.stringContaining('line 6') });
+});
+
+test('any recorded call can be found, and given as an answer', () => {
+  const { run, read } = afterInit();
+  expect(run(['review', '--find', 'keys TOKEN']).stdout).toMatch(
+    /^1 recorded call:\n {2}bus.call\('Keys:getToken'\) {2}# .*desk.mjs:5/u,
+  );
+  expect(run('review --find nothing').stdout).toContain('No recorded call has "nothing"');
+  expect(run(['review', '--answer', "flow.mmd:5=bus.call('Keys:getToken')"]).status).toBe(0);
+  expect(read('flow.bindings.yaml')).toContain(`Marks the guest as arrived: bus.call('Keys:getToken')`);
+});
+
+test('one wrong answer is an error, and no answer is written', () => {
+  const { run, read } = afterInit();
+  const binding = read('flow.bindings.yaml');
+  for (const wrong of ['9=1', '4={fold: 3}'])
+    expect(run(['review', '--answer', '3=1', wrong])).toMatchObject({
+      status: 2,
+      said: expect.stringContaining('CLI512'),
+    });
+  expect(read('flow.bindings.yaml')).toBe(binding);
+});
+
+test('review and exclude take the printed name of a section', () => {
+  const { run, append, write, read } = afterInit();
+  append('flow.mmd', '  Note over Guest: Pay / leave\n  Guest->>Front: Pays the bill\n');
+  write('flow.bindings.yaml', `scenario: Asks for a room\nmessages:\n${ANSWERS}---\nscenario: Pay / leave\n`);
+  const name = /^flow.mmd#.*leave(?=: )/mu.exec(run('review').stdout)![0];
+  expect(run(['review', name]).stdout.match(/^flow.mmd#.*?(?=: )/gmu)).toEqual([name]);
+  expect(run('review flow.mmd#other')).toMatchObject({ status: 2, said: expect.stringContaining('CLI106') });
+  run('check -u');
+  run('review -u');
+  write('asdrawn.config.yaml', `${read('asdrawn.config.yaml')}exclude: ['flow.mmd#flow > Asks for a room']\n`);
+  const { said } = run('check');
+  expect([said.includes('Pay / leave'), /Asks for a room|CFG111/u.test(said)]).toEqual([true, false]);
 });
 
 test('review says why an answered arrow is still unchecked, and a gate repeats it', () => {
@@ -129,15 +172,18 @@ test('after a change in the code, review warns and leaves the lock alone', () =>
   const lock = read('asdrawn.lock');
   append('flow.bindings.yaml', ANSWERS);
   append('rooms.mjs', '// changed\n');
-  expect(run('review').said).toContain('the code has changed since the recording (rooms.mjs)');
+  expect(run('review').said).toMatch(
+    /changed since the recording \(rooms.mjs\)[^]*--update-lock --calls -- node --test\n$/u,
+  );
+  expect(run('review -u').said).toContain('asdrawn.lock was not updated');
   expect(read('asdrawn.lock')).toBe(lock);
-  expect(run('review -- node --test').said).toContain('written: asdrawn.lock');
+  expect(run('review -u -- node --test').said).toContain('written: asdrawn.lock');
 });
 
 test('review does not accept a lost call', () => {
   const { run, read, append } = afterInit();
   append('flow.bindings.yaml', ANSWERS);
-  run('review');
+  run('review -u');
   const lock = read('asdrawn.lock');
   expect(run('review -- env BUG=1 node --test').said).toContain('check will return 1');
   expect(read('asdrawn.lock')).toBe(lock);
@@ -160,7 +206,7 @@ test('a call that the recording may have missed is not reported as missing', () 
 
 test('review asks for a new recording also if another arrow violates', () => {
   const { run, append } = afterInit();
-  const swapped = ANSWERS.replace(/"bus.*/u, 'assignRoom').replace('Rooms.assignRoom', "bus.call('Keys:getToken')");
+  const swapped = ANSWERS.replace(/bus.*/u, 'assignRoom').replace('Rooms.assignRoom', "bus.call('Keys:getToken')");
   append('flow.bindings.yaml', swapped.replace('not a call', 'structuredClone'));
   expect(run('review').said).toMatch(/to record again: .*\ncheck will return 1/u);
 });

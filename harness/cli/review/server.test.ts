@@ -36,7 +36,17 @@ function fakeSession(sizes: number[], text = 'reserve the items') {
         const state = value === undefined ? (['guessed', 'guessed', 'open', 'known'] as const)[index % 4]! : 'known';
         const candidates = state === 'guessed' ? [candidate(`first${index}`), candidate(`second${index}`)] : [];
         const ends = { from: message.from!, to: message.to!, text: message.text, line: message.at.line };
-        return { ...ends, index, state, key: '', value, note: text, candidates, isGoodGuess: index % 4 === 0 };
+        return {
+          ...ends,
+          index,
+          depth: 0,
+          state,
+          key: '',
+          value,
+          note: text,
+          candidates,
+          isGoodGuess: index % 4 === 0,
+        };
       });
       const strength = `${arrows.filter(({ state }) => state === 'known').length} checked`;
       const paths = diagram > 0 ? [] : [{ tree: tree('outer', [tree('inner')]), tests: [text], count: 1 }];

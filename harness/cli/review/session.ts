@@ -1,7 +1,9 @@
 /** Checks answers against a recording, and saves them. Bindings are read anew each time, so edits by hand are kept. */
 import { sampleOf } from '../../authoring/bind/index.ts';
-import { reviewArrows, suggestForCalls, suggestForSpans, withAnswers } from '../../authoring/review/index.ts';
-import type { Answer, DiagramReview, Reviewed, Suggestions } from '../../authoring/review/index.ts';
+import { bindingKeyOf, participantsOfAnswer, reviewArrows, withAnswers } from '../../authoring/review/index.ts';
+import { recordedCalls, recordedSpans, searchOperations } from '../../authoring/review/index.ts';
+import { suggestForCalls, suggestForSpans } from '../../authoring/review/index.ts';
+import type { Answer, DiagramReview, Reviewed, Suggestions, TestedOperation } from '../../authoring/review/index.ts';
 import { maskData } from '../../base/secrets/index.ts';
 import { callCountOf } from '../../checking/verdict/index.ts';
 import { lockedCounts, type LockEntry } from '../../diagrams/contract/index.ts';
@@ -24,7 +26,7 @@ export interface ReviewInput extends Recorded {
   readonly isCurrent: boolean;
 }
 
-interface View extends ReviewView {
+export interface View extends ReviewView {
   readonly specs: readonly Reviewed[];
   readonly loaded: LoadedSpecs;
 }
@@ -43,7 +45,8 @@ export class Session {
   readonly #sample: ReturnType<typeof sampleOf>;
   /** By contract, since an answer changes only one of them. */
   readonly #costly = new Map<string, { readonly suggestions: Suggestions; readonly strength: string }>();
-  /** The view without answers, to which their indexes and keys refer. */
+  #operations: readonly TestedOperation[] | undefined;
+  /** The view without answers. */
   readonly first: View;
 
   constructor(io: Io, input: ReviewInput, loaded: LoadedSpecs) {
@@ -57,8 +60,31 @@ export class Session {
     return 'error' in edited ? edited : this.#viewOf(edited.loaded);
   };
 
+  /** The recorded operations that have these words. */
+  readonly search = (text: string): readonly TestedOperation[] => {
+    const { trace } = this.#input;
+    const { specs } = this.first;
+    const hasCalls = trace.calls !== undefined && specs.some(({ verdict }) => verdict.isOfCalls === true);
+    this.#operations ??= maskData([
+      ...(hasCalls ? recordedCalls({ ...trace, calls: trace.calls }) : []),
+      ...(specs.some(({ verdict }) => verdict.isOfCalls !== true) ? recordedSpans(this.#sample) : []),
+    ]);
+    return searchOperations(this.#operations, text);
+  };
+
   /** Writes the answers to the bindings, and updates the lock. */
   readonly save = async (answers: readonly Answer[]): Promise<Saved> => {
+    const written = await this.write(answers);
+    if ('error' in written) return written;
+    const { lines, view } = written;
+    const locked = await this.lock(view);
+    return 'error' in locked ? { error: [...lines, locked.error].join('; ') } : { lines: [...lines, ...locked.lines] };
+  };
+
+  /** Writes the answers to the bindings. */
+  async write(
+    answers: readonly Answer[],
+  ): Promise<{ readonly lines: readonly string[]; readonly view: View } | Refusal> {
     const edited = await this.#load(answers);
     if ('error' in edited) return edited;
     const lines: string[] = [];
@@ -67,19 +93,12 @@ export class Session {
       if (failed !== null) return { error: [...lines, `${file} ${failed.problem.message}`].join('; ') };
       lines.push(`written: ${file}`);
     }
-    const locked = await this.lock(this.#viewOf(edited.loaded), true);
-    return 'error' in locked ? { error: [...lines, locked.error].join('; ') } : { lines: [...lines, ...locked.lines] };
-  };
+    return { lines, view: this.#viewOf(edited.loaded) };
+  }
 
-  /** Brings the lock up to date with the bindings. Unless `addsEntries`, a diagram without an entry stays without one. */
-  async lock({ loaded, specs }: View, addsEntries: boolean): Promise<Saved> {
-    // Only `--update-lock` accepts a change in the code, so an entry otherwise changes only with its arrows.
-    const hasChanged = ({ contract: { lock }, verdict }: Reviewed): boolean =>
-      lock?.acceptsChanges === true ||
-      (verdict.outcome === 'conforms' &&
-        (addsEntries || lock?.entry !== undefined) &&
-        callsIn(lockEntryOf(verdict)) !== callsIn(lock?.entry));
-    const verdicts = specs.map((spec) => (hasChanged(spec) ? spec.verdict : { ...spec.verdict, paths: undefined }));
+  /** Brings the lock up to date with the bindings. */
+  async lock({ loaded, specs }: View): Promise<Saved> {
+    const verdicts = specs.map((spec) => (changesLock(spec) ? spec.verdict : { ...spec.verdict, paths: undefined }));
     const { lock } = loaded;
     if (lock === undefined || verdicts.every(({ paths }) => paths === undefined)) return { lines: [] };
     if (!this.#input.isCurrent) return { lines: [`${lock.file} was not updated: record the tests again`] };
@@ -108,18 +127,29 @@ export class Session {
   ): Promise<ReadonlyMap<string, string> | Refusal> {
     const texts = new Map<string, string>();
     for (const at of new Set(answers.map(({ diagram }) => diagram))) {
-      const [{ binding = '', arrows = [] } = {}, diagram] = [review.diagrams[at], specs[at]?.diagram];
-      const own = answers
-        .filter((answer) => answer.diagram === at)
-        .flatMap((answer) => arrows.flatMap(({ index, key }) => (index === answer.arrow ? { ...answer, key } : [])));
-      if (diagram === undefined || own.length === 0) return { error: 'there is no such arrow; reload the page' };
+      const [binding = '', spec] = [review.diagrams[at]?.binding, specs[at]];
+      const own = answers.filter((answer) => answer.diagram === at);
+      const isDrawn = ({ arrow }: Answer): boolean => spec?.diagram.messages[arrow] !== undefined;
+      if (spec === undefined || !own.every(isDrawn)) return { error: 'there is no such arrow; reload the page' };
+      const { diagram } = spec;
+      const keyed = own.map((answer) => ({
+        ...this.#completed(spec, answer),
+        key: bindingKeyOf(diagram, answer.arrow),
+      }));
       const text = texts.get(binding) ?? ((await exists(binding)) ? await readText(binding) : '');
       const isOneOfSeveral = (loaded.documented ?? []).filter(({ file }) => file === diagram.file).length > 1;
-      const edited = typeof text === 'string' ? withAnswers(text, diagram, isOneOfSeveral, own) : null;
+      const edited = typeof text === 'string' ? withAnswers(text, diagram, isOneOfSeveral, keyed) : null;
       if (edited === null) return { error: `${binding} cannot be read as YAML; fix it first` };
       texts.set(binding, edited);
     }
     return texts;
+  }
+
+  /** With spans, an answer that was searched for or typed may need entries under `participants`, as a candidate does. */
+  #completed(spec: Reviewed, answer: Answer): Answer {
+    const isComplete =
+      answer.participants !== undefined || spec.verdict.isOfCalls === true || spec.diagram.dialect === 'steps';
+    return isComplete ? answer : { ...answer, participants: participantsOfAnswer(spec, this.#sample, answer) };
   }
 
   #viewOf(loaded: LoadedSpecs): View {
@@ -159,6 +189,11 @@ export class Session {
       : suggestForSpans(diagram, contract, this.#sample);
   }
 }
+
+/** Only `--update-lock` accepts a change in the code, so an entry otherwise changes only with its arrows. */
+export const changesLock = ({ contract: { lock }, verdict }: Reviewed): boolean =>
+  lock?.acceptsChanges === true ||
+  (verdict.outcome === 'conforms' && callsIn(lockEntryOf(verdict)) !== callsIn(lock?.entry));
 
 /** The arrows that an entry of the lock has, and those that must stay checked, as a text to compare. */
 const callsIn = (entry: LockEntry | undefined): string | undefined =>

@@ -72,6 +72,9 @@ export function keptRecording(): KeptRecording | undefined {
   return manifest && { ...manifest, file: TRACE, changed: changesSince(manifest, hashSource()) };
 }
 
+/** Whether it shows the code as it is now, with tests that passed. */
+export const isCurrent = ({ hasFailed, changed }: KeptRecording): boolean => !hasFailed && changed.length === 0;
+
 function readManifest(): Manifest | undefined {
   try {
     const { v, source, isNarrow, hasFailed, files } = JSON.parse(readFileSync(MANIFEST, 'utf8')) as Partial<Manifest>;

@@ -24,10 +24,16 @@ const BEAM_WIDTH = 60;
 
 const operationsOf = new WeakMap<Trace['events'], Operations>();
 
-/** The arrows that `contract` binds keep their meaning, and so help to place the others. */
-export function proposalFor(diagram: Diagram, contract: Contract, trace: Recording): Proposal {
+/** The operations of a recording, which all its diagrams share. */
+export function operationsIn(trace: Recording): Operations {
   const operations = operationsOf.get(trace.events) ?? new Operations(trace, trace.calls);
   operationsOf.set(trace.events, operations);
+  return operations;
+}
+
+/** The arrows that `contract` binds keep their meaning, and so help to place the others. */
+export function proposalFor(diagram: Diagram, contract: Contract, trace: Recording): Proposal {
+  const operations = operationsIn(trace);
   const calls = new Resolution(contract, trace.calls);
   // The first sender may be a client, whose arrows are separate entries, or code that makes these calls itself.
   const asClient = propose(calls, operations);

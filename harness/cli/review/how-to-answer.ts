@@ -1,0 +1,49 @@
+/** The commands that a terminal review prints. They select the same diagrams and recording as the one that ran. */
+import { bindingLine, type Review } from '../../authoring/review/index.ts';
+import { NOT_A_CALL } from '../../diagrams/contract/index.ts';
+import type { CheckFlags } from '../gate/check-flags.ts';
+import type { SampleOptions } from '../generate/sample-input.ts';
+import type { Io } from '../io.ts';
+import { flagsText, shellWord } from '../shell-word.ts';
+import { traceArguments } from '../trace-input.ts';
+import { PLACEHOLDER } from './given-answers.ts';
+import { addressOf, type Question } from './questions.ts';
+
+type Flags = Pick<CheckFlags, 'config' | 'diagram'> & SampleOptions;
+
+/** `review` with these diagrams. A test command is not repeated, since its recording is kept. */
+export function reviewCommandLine(io: Io, named: readonly string[], flags: Flags): string {
+  const { config, diagram, timeUnit, sampleEvents, trace, endpoint } = flags;
+  const settings = {
+    diagram,
+    'no-config': config === false,
+    config,
+    'time-unit': timeUnit,
+    'sample-events': sampleEvents,
+  };
+  const source = (trace ?? endpoint) === undefined ? '' : ` ${traceArguments(flags)}`;
+  return [io.command, 'review', ...named.map(shellWord)].join(' ') + flagsText(settings) + source;
+}
+
+/** The command that answers these questions. It has placeholders, since even a good guess may be wrong. */
+export function answerCommand(command: string, review: Review, asked: readonly Question[]): string {
+  const unsettled = asked.map(([first]) => first).filter(({ arrow }) => arrow.state !== 'known');
+  const words = unsettled
+    .sort((one, other) => one.at - other.at)
+    .map((one) => shellWord(`${addressOf(review, one)}=${PLACEHOLDER}`));
+  return words.length === 0 ? `${command} --all` : `${command} --answer ${words.join(' ')}`;
+}
+
+/** What an answer may be, and how to see more. Empty if nothing is asked. */
+export function howToAnswer(command: string, [question]: readonly Question[]): string[] {
+  if (question === undefined) return [];
+  const [{ arrow, diagram }] = question;
+  const line = arrow.candidates[0]?.line ?? bindingLine(arrow.key, NOT_A_CALL);
+  return [
+    '',
+    `Candidates are guesses, so read the code. Answer with LINE=${PLACEHOLDER}: a candidate's number, 0 for "${NOT_A_CALL}", or any recorded call.`,
+    `Each answer becomes a line in ${diagram.binding}, such as: ${line}`,
+    `To search the recorded calls: ${command} --find WORD`,
+    `To see more: ${command} --all   (or, in a browser: --page)`,
+  ];
+}
