@@ -1,5 +1,6 @@
 /** Ranks the recorded operations that an arrow may mean. */
-import type { CallArrow } from '../../checking/checker/index.ts';
+import { wordsOfName, type CallArrow } from '../../checking/checker/index.ts';
+import { storeNamed, storesOf } from '../../traces/conventions/index.ts';
 import {
   contradicts,
   isAdapterOf,
@@ -24,14 +25,19 @@ const WEIGHTS = {
   /** It is called inside the outer arrow's operation, less for each piece of code in between. */
   inside: 3,
   detour: -0.6,
+  /** It is called beside the outer arrow's operation. People often draw a step one layer too deep. */
+  beside: 2.4,
+  /** For an arrow to a database, cache or file system: the operation reaches it, or nothing ties the two. */
+  store: 1.5,
+  noStore: -1.5,
   /** It comes between the operations of the arrows above and below. */
   inOrder: 1,
   /** For an outermost arrow: times the share of the arrows inside that it seems to make, and the likeness of its tests' names. */
   contains: 4,
   tests: 2,
-  opposed: -1,
+  opposed: -2.5,
   /** For a constructor, unless the label speaks of making an object, and if it does. */
-  constructor: -1,
+  constructor: -2,
   created: 3,
 };
 
@@ -43,7 +49,7 @@ const CONSIDERED_MAX = 40;
 /** Requests to many paths must not crowd out the functions. */
 const REQUESTS_MAX = 2;
 
-const CREATES = /^(?:new|creates?|constructs?|init\w*|instantiates?)\b/iu;
+const CREATES = /^(?:new|opens?|creates?|constructs?|init\w*|instantiates?)\b/iu;
 
 export const isConstructor = ({ pattern, first }: Operation): boolean =>
   first.call.owners?.includes(pattern) === true && /^\p{Lu}/u.test(pattern);
@@ -132,6 +138,9 @@ export class CallRanking {
     const parent = calls.arrows.get(arrow.parent ?? -1);
     const around = (parent && this.likeliest(parent)) ?? draft.get(arrow)?.caller;
     const inside = around && operations.inside(around).occurrences;
+    const beside = (around === undefined ? [] : this.#callersOf(around)).map(
+      (one) => operations.inside(one).occurrences,
+    );
     const positionOf = (operation: Operation | undefined): number | undefined =>
       operation && inside?.get(operation)?.[0]?.position;
     const placed = (isAbove: boolean): number[] =>
@@ -144,13 +153,13 @@ export class CallRanking {
       .filter((one) => one.parent === arrow.message.index)
       .map((one) => [draft.get(one)?.operation ?? [], best([...this.#scoresAlone(one)]).slice(0, INNER_MAX)].flat());
     return (operation) => {
-      const detours = (inside?.get(operation) ?? []).map(({ path }) => path.length);
+      const nearby = beside.flatMap((occurrences) => occurrences.get(operation) ?? []);
       const position = positionOf(operation) ?? NaN;
       const made =
         inner.length > 0 && operation.bodies.length > 0 ? operations.inside(operation).occurrences : undefined;
       const share = inner.filter((some) => some.some((one) => made?.has(one))).length / Math.max(1, inner.length);
       return (
-        (detours.length === 0 ? 0 : WEIGHTS.inside + WEIGHTS.detour * Math.min(...detours)) +
+        Math.max(nearness(WEIGHTS.inside, inside?.get(operation) ?? []), nearness(WEIGHTS.beside, nearby)) +
         WEIGHTS.inOrder * Number(after < position && position < before) +
         WEIGHTS.contains * share * (parent === undefined ? 1 : 0.5) +
         (operation === around ? WEIGHTS.taken : 0)
@@ -168,10 +177,21 @@ export class CallRanking {
       WEIGHTS.receiver * this.#fit(to, operation) * (from === to ? 0.5 : 1) +
       WEIGHTS.sender * Math.max(0, ...this.#callersOf(operation).map((caller) => this.#fit(from, caller))) +
       (arrow.parent === undefined ? WEIGHTS.tests * testLikeness(`${text} ${contract.spec.name}`, operation) : 0) +
+      this.#storeScore(to, text, operation) +
       (contradicts(arrow.verb, operation) ? WEIGHTS.opposed : 0) +
       (isConstructor(operation) ? (CREATES.test(text) ? WEIGHTS.created : WEIGHTS.constructor) : 0);
     return new Map(this.#all.map((operation) => [operation, scoreOf(operation)]));
   });
+
+  #storeScore(lifeline: number | null, text: string, operation: Operation): number {
+    const { lifelines } = this.#proposal.calls.contract;
+    const { id = '', label = '' } = lifelines[lifeline ?? -1] ?? {};
+    const drawn = wordsOfName(`${id} ${label}`).flatMap((word) => storeNamed(word) ?? []);
+    const reached = operation.kind === 'statement' ? ['database'] : storesOf(operation.first.call);
+    if (drawn.some((store) => reached.includes(store))) return WEIGHTS.store;
+    const isAdapter = isAdapterOf(lifelines, lifeline, operation) || placeLikeness([label, id], operation) > 0;
+    return drawn.length > 0 && !isAdapter && labelLikeness(text, operation) === 0 ? WEIGHTS.noStore : 0;
+  }
 
   readonly #callersOf = memoized(({ uses }: Operation): readonly Operation[] => [
     ...new Set(uses.flatMap(({ outer }) => (outer && this.#proposal.operations.of(outer)) ?? [])),
@@ -192,6 +212,10 @@ export class CallRanking {
     );
   });
 }
+
+/** The weight of the most direct of these calls, or 0 if there is none. */
+const nearness = (weight: number, calls: readonly { readonly path: readonly string[] }[]): number =>
+  Math.max(0, ...calls.map(({ path }) => weight + WEIGHTS.detour * path.length));
 
 const best = (scored: readonly (readonly [Operation, number])[]): Operation[] =>
   scored

@@ -7,16 +7,27 @@ import { suggestForCalls } from './index.ts';
 
 const TEXT = 'sequenceDiagram\nactor Guest\nGuest->>Desk: checkIn()\nDesk->>Jobs: Put a job in the queue\n';
 
+function candidatesOf(text: string, outline: string, arrow: number) {
+  const facts = { units: unitsIn(outline), isBroad: true, functions: ['checkIn'], absent: [], gaps: [] };
+  const trace = { ...readCalls(outline, facts), calls: facts };
+  const diagram = readDocument(text, 'flow.mmd').value[0]!;
+  const contract = compileContract(diagram, [], { lock: {} }).value;
+  const verdict = checkCalls([contract], trace)![0]!;
+  return suggestForCalls({ diagram, contract, verdict }, trace).arrows.get(arrow)!.candidates;
+}
+
 test.each([
   ['~jobs.put', true],
   ['@jobs.put', undefined],
 ])('a candidate is a mock only if it is one in every test: then %s', (second, isMock) => {
   const outline = `test first\n  Desk.checkIn\n    ~jobs.put\ntest second\n  Desk.checkIn\n    ${second}`;
-  const facts = { units: unitsIn(outline), isBroad: true, functions: ['checkIn'], absent: [], gaps: [] };
-  const trace = { ...readCalls(outline, facts), calls: facts };
-  const diagram = readDocument(TEXT, 'flow.mmd').value[0]!;
-  const contract = compileContract(diagram, [], { lock: {} }).value;
-  const verdict = checkCalls([contract], trace)![0]!;
-  const [best] = suggestForCalls({ diagram, contract, verdict }, trace).arrows.get(1)!.candidates;
+  const [best] = candidatesOf(TEXT, outline, 1);
   expect([best?.value, best?.testCount, best?.isMock]).toEqual(['jobs.put', 2, isMock]);
+});
+
+test('an arrow to a database prefers a call that reaches one, also if it is drawn one layer too deep', () => {
+  const text = `${TEXT.replace('Jobs: Put a job in the queue', 'Pricing: Work out the price')}Pricing->>Database: Get the tariff\n`;
+  const helpers = ['round', 'addTax', 'discount'].map((name) => `      Pricing.${name}`);
+  const outline = ['test first', '  Desk.checkIn', '    @db.query', '    Pricing.price', ...helpers].join('\n');
+  expect(candidatesOf(text, outline, 2)[0]?.value).toBe('db.query');
 });

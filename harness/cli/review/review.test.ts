@@ -140,11 +140,11 @@ test('review and exclude take the printed name of a section', () => {
   const name = /^flow.mmd#.*leave(?=: )/mu.exec(run('review').stdout)![0];
   expect(run(['review', name]).stdout.match(/^flow.mmd#.*?(?=: )/gmu)).toEqual([name]);
   expect(run('review flow.mmd#other')).toMatchObject({ status: 2, said: expect.stringContaining('CLI106') });
-  run('check -u');
   run('review -u');
-  write('asdrawn.config.yaml', `${read('asdrawn.config.yaml')}exclude: ['flow.mmd#flow > Asks for a room']\n`);
-  const { said } = run('check');
-  expect([said.includes('Pay / leave'), /Asks for a room|CFG111/u.test(said)]).toEqual([true, false]);
+  write('asdrawn.config.yaml', `${read('asdrawn.config.yaml')}exclude: ['flow.mmd#flow.mmd > Asks for a room']\n`);
+  const { said } = run('check --trace .asdrawn/recording.jsonl.gz');
+  expect(said).toContain('Pay / leave');
+  expect(said).not.toMatch(/Asks for a room|CFG111/u);
 });
 
 test('review says why an answered arrow is still unchecked, and a gate repeats it', () => {
