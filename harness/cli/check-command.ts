@@ -1,7 +1,6 @@
 import { checkStream, type StreamedCheck } from '../checking/checker/index.ts';
 import type { LockedDiagram } from '../checking/config/index.ts';
 import type { Contract } from '../diagrams/contract/index.ts';
-import type { ProposedUpdate } from '../report/index.ts';
 import type { Trace } from '../traces/trace/index.ts';
 import { neverSeen, type RunVerdict } from '../checking/verdict/index.ts';
 import { eventsThatFit, limitHints, limitOptions, type LimitFlags } from './commands/limit-options.ts';
@@ -30,6 +29,7 @@ export interface CheckOptions extends SpecOptions, TraceOptions, ReportFiles, Ga
 
 /** `asdrawn check`: checks a trace, writes the reports and returns the exit code. */
 export async function checkCommand(io: Io, paths: readonly string[], options: CheckOptions): Promise<number> {
+  const startMs = performance.now();
   const { loaded, gone } = await loadLockedSpecs(io, paths, options);
   const hasSpecErrors = printDiagnostics(io, loaded.diagnostics, loaded.sources);
   if (hasSpecErrors && loaded.specs.length === 0) return EXIT_AUTHOR_ERROR;
@@ -72,13 +72,16 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
         const { saveCheckResult } = await import('./live/save-result.ts');
         errors.push(...(await saveCheckResult(io, options.saveResult, loaded, { ...checked, errors })));
       }
-      const proposeUpdates = async (run: RunVerdict): Promise<readonly (ProposedUpdate | null)[]> =>
-        (await import('./update/report-diffs.ts')).reportDiffs(run, loaded, opened, options);
+      const addRemedies = async (run: RunVerdict): Promise<RunVerdict> => {
+        const { withRemedies } = await import('./remedies/for-check.ts');
+        return withRemedies({ io, paths, options, loaded, verdicts, run }, opened, performance.now() - startMs);
+      };
       const conclusion = {
         verdicts,
         sources,
         errors,
-        proposeUpdates,
+        // The shipped diagrams are not the user's to edit.
+        addRemedies: plane === undefined ? addRemedies : undefined,
         addInvariants: plane?.addInvariants,
         ...(needsSample && { example }),
       };

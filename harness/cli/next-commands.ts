@@ -12,22 +12,12 @@ export function nextCommands(
   io: Io,
   specs: readonly SpecVerdict[],
   { loaded, sources }: { readonly loaded: LoadedSpecs; readonly sources: ReadonlyMap<string, string> },
-  options: SpecOptions & TraceOptions & { readonly isFromConfig?: boolean; readonly logs?: readonly string[] },
+  options: SpecOptions & TraceOptions & { readonly isFromConfig?: boolean },
 ): NonNullable<TextOptions['commandsFor']> {
-  // Standard input cannot be read again.
-  const source = [options.trace].flat().includes('-') ? '--trace FILE' : traceArguments(options);
-  const trace = `${flagsText({ 'time-unit': options.timeUnit, partial: options.partial })} ${source}`;
-  const { binding, bindings, order, errata, config, isFromConfig = false } = options;
-  const settings = flagsText({
-    binding,
-    bindings,
-    order,
-    'no-errata': errata === false,
-    'no-config': config === false,
-    config,
-  });
+  const source = sourceText(options);
+  const { isFromConfig = false } = options;
   return (verdict) => {
-    const { file, name, dialect } = verdict.spec;
+    const { file, name } = verdict.spec;
     const { diagram, contract } =
       loaded.specs.find((one) => one.diagram.file === file && one.diagram.name === name) ?? {};
     const stories = diagram === undefined || verdict.binding !== null ? [] : suspectedStories(diagram, verdict);
@@ -36,11 +26,9 @@ export function nextCommands(
     const isUnproven =
       !hasHeld && /^# With this binding, the sample violates/mu.test(sources.get(verdict.binding ?? '') ?? '');
     const sharesFile = specs.filter(({ spec }) => spec.file === file).length > 1;
-    const selection = shellWord(file) + flagsText({ diagram: sharesFile ? name : options.diagram }) + settings;
-    const canUpdate = dialect !== 'steps' && (options.logs ?? []).length === 0;
+    const selection =
+      shellWord(file) + flagsText({ diagram: sharesFile ? name : options.diagram }) + settingsText(options);
     return {
-      ...(canUpdate && { update: `${io.command} update ${selection}${trace}` }),
-      accept: `${io.command} check --update-lock${isFromConfig ? '' : ` ${selection}${trace}`}`,
       bind: `${io.command} bind ${shellWord(file)} ${source}`,
       explain: `${io.command} explain ${selection}`,
       settle: `${io.command} review${isFromConfig ? '' : ` ${shellWord(file)} ${source}`}`,
@@ -49,6 +37,18 @@ export function nextCommands(
     };
   };
 }
+
+/** The flags that change how diagrams are compiled, each after a space. */
+export const settingsText = ({ binding, bindings, order, errata, config }: SpecOptions): string =>
+  flagsText({ binding, bindings, order, 'no-errata': errata === false, 'no-config': config === false, config });
+
+/** The flags that read the same trace again, each after a space. */
+export const traceText = (options: TraceOptions): string =>
+  `${flagsText({ 'time-unit': options.timeUnit, partial: options.partial })} ${sourceText(options)}`;
+
+/** Standard input cannot be read again. */
+const sourceText = (options: TraceOptions): string =>
+  [options.trace].flat().includes('-') ? '--trace FILE' : traceArguments(options);
 
 /** The first arrow of each story, if those arrows occur, but never in one run. */
 function suspectedStories(diagram: Diagram, { arrows, instances, outcome, isOfCalls }: SpecVerdict): readonly number[] {

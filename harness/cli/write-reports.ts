@@ -2,7 +2,7 @@ import { withCheckedArrows } from '../checking/checker/index.ts';
 import type { Lifeline } from '../diagrams/contract/index.ts';
 import { appendFile } from 'node:fs/promises';
 import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
-import { reporters, reportExitCode, type ProposedUpdate, type ReportInput, type Suggestion } from '../report/index.ts';
+import { reporters, reportExitCode, type ReportInput, type Suggestion } from '../report/index.ts';
 import type { Trace } from '../traces/trace/index.ts';
 import { judgeRun, neverSeen, type RunVerdict, type SpecVerdict } from '../checking/verdict/index.ts';
 import { outputProblem, problem, reasonOf, type Problem } from './files.ts';
@@ -48,8 +48,8 @@ interface Conclusion {
   readonly sources: ReadonlyMap<string, string>;
   /** The trace or a sample of it, from which binding entries are suggested. */
   readonly example?: () => Promise<Trace>;
-  /** Computes the diffs for the HTML and Markdown reports. */
-  readonly proposeUpdates?: (run: RunVerdict) => Promise<readonly (ProposedUpdate | null)[]>;
+  /** Adds remedies to the diagrams that fail. */
+  readonly addRemedies?: ((run: RunVerdict) => Promise<RunVerdict>) | undefined;
   /** For the trace of a control plane. */
   readonly addInvariants?: ((run: RunVerdict) => Pick<ReportInput, 'run' | 'scenario'>) | undefined;
   /** Errors other than those in the specs, already printed. They make the exit code 2. */
@@ -60,7 +60,7 @@ interface Conclusion {
 export async function conclude(
   io: Io,
   loaded: LoadedSpecs,
-  { verdicts, sources, example, proposeUpdates, addInvariants, errors: otherErrors = [] }: Conclusion,
+  { verdicts, sources, example, addRemedies, addInvariants, errors: otherErrors = [] }: Conclusion,
   options: SpecOptions & TraceOptions & ReportFiles & Gate & { readonly isFromConfig?: boolean },
 ): Promise<number> {
   const specErrors = loaded.diagnostics.filter(({ severity }) => severity === 'error');
@@ -75,14 +75,8 @@ export async function conclude(
     commandsFor: nextCommands(io, run.specs, { loaded, sources }, options),
     suggestions: canSuggest ? await suggestionsFor(io, loaded, { run, example }, options) : [],
   };
-  const showsDiffs = (options.html ?? options.markdown) !== undefined || options.github === true;
-  const updates =
-    showsDiffs && run.outcome === 'violates' && errors.length === 0 ? await proposeUpdates?.(run) : undefined;
-  return report(
-    io,
-    { run, diagrams, sources, errors, text, ...(updates && { updates }), ...addInvariants?.(run) },
-    options,
-  );
+  const remedied = run.exitCode !== 0 && errors.length === 0 ? await addRemedies?.(run) : undefined;
+  return report(io, { run: remedied ?? run, diagrams, sources, errors, text, ...addInvariants?.(run) }, options);
 }
 
 /** The result of a run, after the config's rules, the lists of checked arrows and `--sure`. */

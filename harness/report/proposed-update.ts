@@ -1,17 +1,33 @@
 /** The wording and the limits that the HTML and Markdown reports share for a proposed update. */
 import { printable } from '../base/diagnostics/index.ts';
 import { shortened } from './long-text.ts';
-import type { ProposedUpdate } from './types.ts';
+import type { ProposedUpdate, ReportInput } from './types.ts';
 
 export const UPDATE_TITLE = 'If the diagram is out of date';
-export const UPDATE_HINT = 'With this edit the trace conforms. To apply it, run `asdrawn update --write`';
+export const UPDATE_HINT = 'With this edit the diagram passes. To apply it, run';
+export const UPDATE_COMMAND = 'asdrawn update --write';
 
 const LINES_MAX = 200;
 const LINE_LENGTH_MAX = 400;
 
+/** The edits to show for one diagram. */
+export function updatesOf({ run, updates = [] }: ReportInput, index: number): ProposedUpdate[] {
+  const given = updates[index] ?? undefined;
+  if (given !== undefined) return [given];
+  return (run.specs[index]?.remedies ?? []).map(({ diff, command, steps, warnings, stopsChecking }) => ({
+    diff,
+    command,
+    notes: [
+      ...steps,
+      ...warnings.map((warning) => `  warning: ${warning}`),
+      ...stopsChecking.map((loss) => `  no longer checked: ${loss}`),
+    ],
+  }));
+}
+
 /** The lines of the diff, without control characters. */
 export function diffLines({ diff }: ProposedUpdate): string[] {
-  const lines = diff.trimEnd().split(/\r?\n/);
+  const lines = diff === '' ? [] : diff.trimEnd().split(/\r?\n/);
   const shown = lines
     .slice(0, LINES_MAX)
     .map((line) => printable(shortened(line.replaceAll('\t', '    '), LINE_LENGTH_MAX)));

@@ -9,7 +9,7 @@ export interface ReportInput {
   readonly diagrams: readonly (Diagram | null)[];
   /** The text of each spec file, by path. */
   readonly sources: ReadonlyMap<string, string>;
-  /** In the order of `run.specs`: the edit that `asdrawn update` would make, for the HTML and Markdown reports. */
+  /** In the order of `run.specs`: an edit for the HTML and Markdown reports to show. Default: the verdict's remedies. */
   readonly updates?: readonly (ProposedUpdate | null)[];
   /** The scenario that produced the trace. With it, the text and HTML reports start with the cause of a failure. */
   readonly scenario?: ScenarioView;
@@ -68,6 +68,8 @@ export interface Suggestion {
 export interface ProposedUpdate {
   readonly diff: string;
   readonly notes: readonly string[];
+  /** Applies it. */
+  readonly command?: string;
 }
 
 /** A report format. `render` is a pure function; `extension` is the usual file extension, without the dot. */

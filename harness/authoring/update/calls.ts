@@ -62,7 +62,7 @@ function supportOf({ summary, arrows }: Edit, before: SpecVerdict, after: SpecVe
   const { instances = 0, violations = 0 } = before.arrows[arrows[0] ?? -1] ?? {};
   const gains = [conformingCount(after) - conformingCount(before), takenIn(after) - takenIn(before)];
   const requests = gains.find((gain) => gain > 0) ?? Math.max(instances, violations);
-  return { summary, requests, reached: Math.max(requests, conformingCount(after)), warnings: [] };
+  return { summary, requests, reached: Math.max(requests, conformingCount(after)), warnings: [], stopsChecking: [] };
 }
 
 function verdictOf(contract: Contract, trace: Trace, { check, alternatives }: CallOptions): SpecVerdict {

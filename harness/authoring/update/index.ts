@@ -1,5 +1,6 @@
 export { unifiedDiff } from './diff.ts';
-export { draftOf, type Subject, type Texts } from './draft.ts';
+export { draftOf, type Draft, type Subject, type Texts } from './draft.ts';
+export { withRecordedNames } from './recorded-names.ts';
 export type { Refusal } from './refusals.ts';
 export type { Labeller } from './requests.ts';
 export { editLines, updateDiagram, type UpdateOptions } from './update.ts';

@@ -28,16 +28,16 @@ export interface Search extends MeasureOptions {
   readonly subject: Subject;
   readonly trace: Trace;
   readonly tiers: Tiers;
-  readonly budget: { checks: number; events: number };
+  readonly budget: { checks: number };
+  readonly isOutOfTime?: (() => boolean) | undefined;
 }
 
 /** Whether the search may check another candidate. */
-export const hasBudget = ({ budget }: Search): boolean => budget.checks > 0 && budget.events > 0;
+export const hasBudget = ({ budget, isOutOfTime }: Search): boolean => budget.checks > 0 && isOutOfTime?.() !== true;
 
 /** Checks a version of the diagram, at the cost of the budget. */
 export function measureCandidate(search: Search, { contract }: Draft, trace: Trace): Measurement {
   search.budget.checks -= 1;
-  search.budget.events -= trace.events.length;
   return measure(contract, trace, search);
 }
 

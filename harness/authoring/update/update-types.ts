@@ -10,6 +10,8 @@ export interface SupportedEdit {
   readonly reached: number;
   /** Signs that the edit describes a bug, and prose that it may have made wrong. */
   readonly warnings: readonly string[];
+  /** What the diagram requires before the edit, and not after it. */
+  readonly stopsChecking: readonly string[];
 }
 
 /** `edited`: the trace conforms to `texts`. `writesLeft` has the labels of the undrawn writes that were not added. */

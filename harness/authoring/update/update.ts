@@ -1,11 +1,11 @@
 import { check as checkTrace, withoutCalls, type CheckOptions } from '../../checking/checker/index.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
-import type { Trace } from '../../traces/trace/index.ts';
+import type { Outlines, Trace } from '../../traces/trace/index.ts';
 import { updateFromCalls } from './calls.ts';
 import { draftOf, type Subject, type Texts } from './draft.ts';
 import { isEditable } from './edits/labels.ts';
 import { RETRY_TIERS, tiersFor } from './edits/tiers.ts';
-
+import { lossesOf } from './losses.ts';
 import { refuseSize, refuseTrace, refuseViolation, type Refusal } from './refusals.ts';
 import { measure, recordedError, type Labeller } from './requests.ts';
 import { addedLines, hasBudget, improve, type Progress, type Search, type State } from './search.ts';
@@ -23,8 +23,10 @@ export interface UpdateOptions {
   readonly writes?: boolean | undefined;
   /** How many versions of the diagram may be checked. Default: 2,000. */
   readonly candidatesMax?: number | undefined;
-  /** How many events those checks may read in total. Default: no limit. */
-  readonly eventsMax?: number;
+  /** Asked before each of those checks. Default: no limit. */
+  readonly isOutOfTime?: (() => boolean) | undefined;
+  /** With recorded calls: the source, whose conditions label new fragments. */
+  readonly outlines?: Outlines | undefined;
 }
 
 /** Finds a small edit of a diagram, or of its binding, after which the trace conforms. The texts must compile. */
@@ -33,7 +35,7 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
     check = {},
     writes = true,
     candidatesMax = 2_000,
-    eventsMax = Infinity,
+    isOutOfTime,
     labelOf = (_: unknown, listed: string): string => listed,
   } = options;
   const draft = draftOf(subject, texts);
@@ -42,8 +44,8 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
     return checkTrace(draft.contract, trace, check).isOfCalls === true
       ? updateFromCalls(subject, draft, trace, { check, alternatives: options.alternatives ?? [] })
       : updateDiagram(subject, texts, withoutCalls(trace), options);
-  const budget = { checks: candidatesMax, events: eventsMax };
-  const search: Search = { subject, trace, check, budget, labelOf, tiers: tiersFor(draft) };
+  const budget = { checks: candidatesMax };
+  const search: Search = { subject, trace, check, budget, isOutOfTime, labelOf, tiers: tiersFor(draft) };
   const start: State = { ...measure(draft.contract, trace, search), draft };
   const refusal = refuseTrace(start, trace);
   if (refusal !== null) return { kind: 'refused', refusal };
@@ -66,7 +68,7 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
   const last = steps.at(-1);
   if (last === undefined) return { kind: 'current', writesLeft: added.left };
   const edits = steps.map((step, at) =>
-    supportOf(step, lineWarningsOf(steps[at - 1]?.state ?? start, steps.slice(at))),
+    supportOf(steps[at - 1]?.state ?? start, step, lineWarningsOf(steps[at - 1]?.state ?? start, steps.slice(at))),
   );
   return { kind: 'edited', texts: last.state.draft.texts, edits, writesLeft: added.left };
 }
@@ -91,7 +93,11 @@ function lineWarningsOf(start: State, steps: readonly Progress[]): string[] {
   return warnings.toSorted((a, b) => a.line - b.line).map(({ line, text }) => `line ${line} after the edit: ${text}`);
 }
 
-function supportOf({ edit, helped, others }: Progress, lineWarnings: readonly string[]): SupportedEdit {
+function supportOf(
+  before: State,
+  { edit, state, helped, others }: Progress,
+  lineWarnings: readonly string[],
+): SupportedEdit {
   const error = recordedError(helped.flatMap(({ runs }) => runs));
   const warnings = [
     ...(helped.length < others ? ['only a minority of the requests does this, which is often a bug'] : []),
@@ -99,7 +105,8 @@ function supportOf({ edit, helped, others }: Progress, lineWarnings: readonly st
     ...(error === undefined ? [] : [`these requests recorded an error, which is often a bug: ${error}`]),
     ...lineWarnings,
   ];
-  return { summary: edit.summary, requests: helped.length, reached: helped.length + others, warnings };
+  const stopsChecking = lossesOf(before.draft, edit, state.draft);
+  return { summary: edit.summary, requests: helped.length, reached: helped.length + others, warnings, stopsChecking };
 }
 
 /** One line for each edit, and one for each of its warnings. */

@@ -1,4 +1,5 @@
 export type * from './types.ts';
+export type { Remedy } from './remedy.ts';
 export { codeSiteText } from './code-site-text.ts';
 export {
   exitCodeOf,

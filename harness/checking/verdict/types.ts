@@ -1,5 +1,6 @@
 import type { Contract, DrawnArrow, LockEntry, Order } from '../../diagrams/contract/index.ts';
 import type { CodeSite, Attribute } from '../../traces/trace/index.ts';
+import type { Remedy } from './remedy.ts';
 
 /**
  * The result of a check. `conforms`: the trace follows the diagram. `violates`: it does not. `incomplete`: required
@@ -285,6 +286,10 @@ export interface SpecVerdict {
   readonly calls?: { readonly checked: number; readonly drawn: number };
   /** With recorded calls: present if some tests in the lock did not run. */
   readonly partialRun?: PartialRun;
+  /** From `asdrawn check`, for a diagram that fails: the changes that would make it pass, the most exact first. */
+  readonly remedies?: readonly Remedy[];
+  /** A limit ended the search for remedies. `asdrawn update` may find more. */
+  readonly isRemedySearchCut?: true;
   /** With recorded calls: the paths of the tests. Left out of JSON. */
   readonly paths?: PathReport | undefined;
   /** Present when this spec counts towards the exit code differently from its `outcome`. */

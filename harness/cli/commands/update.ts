@@ -7,8 +7,8 @@ import { addTraceOptions } from './trace-options.ts';
 
 const EXIT_CODES = `
 Exit codes:
-  0  each diagram is up to date, or an edit was found
-  1  no edit was found
+  0  each diagram passes, as it is or with the edit
+  1  no edit makes a diagram pass
   2  invalid input
   3  the trace is incomplete
   4  the trace shows another flow`;
@@ -20,6 +20,7 @@ export function addUpdateCommand(program: Command, run: Run): void {
     .description('edit diagrams so that they describe a trace')
     .argument('[diagram...]', `${SPECS_HELP} (default: "specs" in the config)`)
     .option('--write', 'apply the diff')
+    .option('--remedy <name>', 'apply this remedy, as "check" names it (default: the first that works)')
     .option('--partial', 'the trace may continue: refuse if a request has not finished')
     .option('--no-undrawn-writes', 'do not add the undrawn writes that "check" only lists')
     .option('--max-candidates <n>', 'edits to try for one diagram (default: 2000)', positiveCount);

@@ -26,13 +26,14 @@ export interface LockOptions {
   readonly updateLock?: boolean;
   /** Every test in the lock must run. */
   readonly allTests?: boolean;
+  readonly editedTexts?: ReadonlyMap<string, string> | undefined;
 }
 
 /** Reads the lock beside the config file, or else in the current folder. A lock that is to be rewritten may be damaged. */
-export async function loadLock({ config, updateLock = false }: LockOptions): Promise<Lock> {
+export async function loadLock({ config, updateLock = false, editedTexts }: LockOptions): Promise<Lock> {
   const file = join(dirname(findConfig(config) ?? '.'), 'asdrawn.lock');
-  if (!existsSync(file)) return { file, diagrams: [], diagnostics: [] };
-  const text = await readText(file);
+  const text = editedTexts?.get(file) ?? (existsSync(file) ? await readText(file) : undefined);
+  if (text === undefined) return { file, diagrams: [], diagnostics: [] };
   if (typeof text !== 'string') return { file, diagrams: [], diagnostics: [text.problem] };
   const { NEWER_LOCK, readLock } = await import('../../checking/config/index.ts');
   const { value, diagnostics } = readLock(text, file);

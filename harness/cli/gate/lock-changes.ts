@@ -1,5 +1,6 @@
 /** Says what a new entry of the lock no longer checks. */
-import type { LockedPath, LockEntry } from '../../diagrams/contract/index.ts';
+import { groupBy } from '../../base/collections/index.ts';
+import { lockedCounts, type LockedPath, type LockEntry } from '../../diagrams/contract/index.ts';
 import { titleOfTest } from '../../traces/trace/index.ts';
 
 const LISTED_MAX = 5;
@@ -23,6 +24,29 @@ export function lockChanges(before: LockEntry | undefined, after: LockEntry): st
   return [
     ...[...changes].map(([change, tests]) => `${change} (${testsText([...new Set(tests)].map(titleOfTest))})`),
     ...undrawn.map((call) => `left undrawn: ${call}`),
+  ];
+}
+
+/** What a new entry no longer checks of the calls that are still `drawn`. Each completes "no longer checked:". */
+export function lockLosses(before: LockEntry | undefined, after: LockEntry, drawn: ReadonlySet<string>): string[] {
+  const now = callsByTest(after);
+  const lost = [...callsByTest(before, renamings(before, now))].flatMap(([test, calls]) =>
+    [...calls].filter((call) => drawn.has(call) && now.get(test)?.has(call) === false).map((call) => ({ call, test })),
+  );
+  const skipping = (entry?: LockEntry): string[] =>
+    entry?.paths.filter(({ run }) => run === 'skips').map(pathText) ?? [];
+  const checked = lockedCounts(after);
+  const unchecked = [...(before === undefined ? [] : lockedCounts(before).keys())].filter(
+    (call) => drawn.has(call) && !checked.has(call) && !lost.some((one) => one.call === call),
+  );
+  return [
+    ...[...groupBy(lost, ({ call }) => call)].map(
+      ([call, own]) => `${call} in ${testsText(own.map(({ test }) => titleOfTest(test)))}`,
+    ),
+    ...unchecked.map((call) => `that some test makes ${call}`),
+    ...skipping(after)
+      .filter((path) => !skipping(before).includes(path))
+      .map((path) => `that no new test takes ${path}`),
   ];
 }
 

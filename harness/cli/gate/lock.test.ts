@@ -105,7 +105,7 @@ describe('a gate that init has set up', () => {
   test('accepts a lost call with the command that it suggests, says so, and changes only the lock', () => {
     const { run, read } = after('13');
     const binding = read('docs/dispatch.bindings.yaml');
-    expect(run('check').said).toMatch(/accept it:\n.* check --update-lock\n/u);
+    expect(run('check').said).toMatch(/accept the paths.*\n.*no longer checked.*\n.* check --update-lock\n/u);
     expect(run('check', '--update-lock').said).toContain(
       'no longer checked: Dispatcher -> Manifest: append() ("counter > sends a parcel abroad")',
     );

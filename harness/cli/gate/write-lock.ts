@@ -50,16 +50,33 @@ export async function addToLock(
   return failed;
 }
 
-/**
- * Rewrites the entries of the diagrams that pass with their changes accepted, and prints what is no longer checked.
- * The `obsolete` entries are removed.
- */
+type Locked = Pick<LoadedSpecs, 'specs'> & { readonly lock: Lock };
+
+/** Writes the `updatedLock`, and prints what is no longer checked. */
 export async function updateLock(
   print: Io['out'],
-  { specs, lock }: Pick<LoadedSpecs, 'specs'> & { readonly lock: Lock },
+  { specs, lock }: Locked,
   verdicts: readonly SpecVerdict[],
   obsolete: readonly LockedDiagram[],
 ): Promise<Problem | null> {
+  const { text, lines } = updatedLock({ specs, lock }, verdicts, obsolete);
+  const failed = text === undefined ? null : await writeText(lock.file, text);
+  const hasCalls = verdicts.some(({ paths }) => paths !== undefined);
+  const unchanged = `unchanged: ${lock.file}${hasCalls ? '' : ' (it holds only recorded function calls)'}`;
+  const result = text === undefined ? unchanged : `written: ${lock.file}`;
+  if (failed === null) for (const line of [...lines, result]) print(`${printable(line)}\n`);
+  return failed;
+}
+
+/**
+ * The lock with new entries for the diagrams that pass with their changes accepted, and without the `obsolete` ones.
+ * There is no `text` if that changes nothing.
+ */
+export function updatedLock(
+  { specs, lock }: Locked,
+  verdicts: readonly (SpecVerdict | undefined)[],
+  obsolete: readonly LockedDiagram[],
+): { readonly text: string | undefined; readonly lines: readonly string[] } {
   const contracts = specs.map(({ contract }) => contract);
   const previous = entriesFor(lock, contracts);
   const unclaimed = lock.diagrams.filter((one) => !previous.includes(one));
@@ -76,13 +93,7 @@ export async function updateLock(
   const all = [...diagrams, ...unclaimed.filter((one) => !obsolete.includes(one))];
   const text = lockText(all);
   const isSame = text === lock.text?.replaceAll('\r\n', '\n') || (lock.text === undefined && all.length === 0);
-  const failed = isSame ? null : await writeText(lock.file, text);
-  const hasCalls = verdicts.some(({ paths }) => paths !== undefined);
-  const result = isSame
-    ? `unchanged: ${lock.file}${hasCalls ? '' : ' (it holds only recorded function calls)'}`
-    : `written: ${lock.file}`;
-  if (failed === null) for (const line of [...lines, result]) print(`${printable(line)}\n`);
-  return failed;
+  return { text: isSame ? undefined : text, lines };
 }
 
 const acceptedEntry = (verdict: SpecVerdict): LockEntry | undefined =>

@@ -14,7 +14,7 @@ export interface BindingOptions {
   /** A copy of the package's Kubernetes documents gets their bindings. Not for a command that writes bindings. */
   readonly bindsShippedCopies?: boolean;
   /** Texts to use in place of these binding files, which need not exist. */
-  readonly bindingTexts?: ReadonlyMap<string, string> | undefined;
+  readonly editedTexts?: ReadonlyMap<string, string> | undefined;
 }
 
 /** The bindings in one file. Specs that share a file get the same object. */
@@ -48,7 +48,7 @@ export class BindingFiles {
     const { binding, bindings: name } = this.#options;
     const variant = name === undefined ? null : await findBindingFile(spec, name);
     this.#hasVariant ||= variant !== null;
-    const unsaved = this.#options.bindingTexts?.has(bindingFileOf(spec)) === true ? bindingFileOf(spec) : null;
+    const unsaved = this.#options.editedTexts?.has(bindingFileOf(spec)) === true ? bindingFileOf(spec) : null;
     const file = binding ?? variant ?? (await findBindingFile(spec)) ?? unsaved;
     if (file === null) return NO_BINDINGS;
     const read = this.#byFile.get(file) ?? (await this.#read(file));
@@ -93,7 +93,7 @@ export class BindingFiles {
   }
 
   async #read(file: string): Promise<BindingsRead> {
-    const text = this.#options.bindingTexts?.get(file) ?? (await readText(file));
+    const text = this.#options.editedTexts?.get(file) ?? (await readText(file));
     if (typeof text !== 'string') return { file, value: [], diagnostics: [text.problem] };
     this.#sources.set(file, text);
     return { file, ...readBinding(text, file) };

@@ -15,6 +15,8 @@ export interface SearchOptions {
   readonly includesDiagram?: (diagram: Pick<Diagram, 'file' | 'name'>) => boolean;
   /** The most files that one folder may contain. */
   readonly maxFiles?: number;
+  /** By path: the texts of documents, bindings and the lock that are not saved yet. */
+  readonly editedTexts?: ReadonlyMap<string, string> | undefined;
 }
 
 /** A diagram with its parse diagnostics. */
@@ -56,7 +58,7 @@ export async function findSpecs(paths: readonly string[], options: SearchOptions
     found.diagnostics.push(...diagnostics);
     for (const file of files) {
       const key = resolve(file);
-      if (!counts.has(key)) counts.set(key, await readSpecFile(file, named.has(key), found, include));
+      if (!counts.has(key)) counts.set(key, await readSpecFile(file, named.has(key), found, { ...options, include }));
     }
     const isEmptyFolder = files[0] !== path && files.every((file) => counts.get(resolve(file)) === 0);
     if (isEmptyFolder && !hasErrors(found.diagnostics))
@@ -121,9 +123,9 @@ async function readSpecFile(
   file: string,
   isNamed: boolean,
   found: FoundSpecs,
-  include: IncludeResolver,
+  { include, editedTexts }: SearchOptions & { readonly include: IncludeResolver },
 ): Promise<number> {
-  const text = await readText(file);
+  const text = editedTexts?.get(file) ?? (await readText(file));
   if (typeof text !== 'string') {
     // A file in another encoding is probably prose, but it may contain a diagram.
     const isSkipped = !isNamed && text.problem.code === 'CLI108';

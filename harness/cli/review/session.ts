@@ -113,7 +113,7 @@ export class Session {
   ): Promise<{ readonly loaded: LoadedSpecs; readonly texts: ReadonlyMap<string, string> } | Refusal> {
     const texts = await this.#editedBindings(this.first, answers);
     if ('error' in texts) return texts;
-    const loaded = withLocks(await loadSpecs(this.#input.paths, { ...this.#input.options, bindingTexts: texts }));
+    const loaded = withLocks(await loadSpecs(this.#input.paths, { ...this.#input.options, editedTexts: texts }));
     const before = this.first.loaded.diagnostics;
     const error = loaded.diagnostics.find(
       ({ severity, message }) => severity === 'error' && !before.some((one) => one.message === message),

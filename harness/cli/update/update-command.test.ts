@@ -148,7 +148,7 @@ describe('a failed check', () => {
 
   test('names the command, and its reports show the diff as text', async () => {
     const { code, out } = await run('check', write('flow.mmd', `${STALE} <b>\`\`\`</b>`), ...reports());
-    expect([code, out]).toEqual([1, expect.stringContaining(`update ${path('flow.mmd')} --trace`)]);
+    expect([code, out]).toEqual([1, expect.stringContaining(`update ${path('flow.mmd')} --write --trace`)]);
     expect(read('report.md')).toMatch(/^````diff\n[^]*^\+ {4}Shop-->>Web: 201 <b>```<\/b>\n[^]*^````$/m);
     expect(read('report.html')).toMatch(/class="ok">\s*\+ {4}Shop--&gt;&gt;Web: 201 &lt;b&gt;/);
   });

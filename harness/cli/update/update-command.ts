@@ -1,6 +1,12 @@
-import { printable, printableLines, withoutWorkflowCommands, type Diagnostic } from '../../base/diagnostics/index.ts';
-import { collectTrace, type Trace } from '../../traces/trace/index.ts';
-import { editLines, type Refusal } from '../../authoring/update/index.ts';
+import {
+  hasErrors,
+  printable,
+  printableLines,
+  withoutWorkflowCommands,
+  type Diagnostic,
+} from '../../base/diagnostics/index.ts';
+import { collectTrace } from '../../traces/trace/index.ts';
+import type { Refusal } from '../../authoring/update/index.ts';
 import { limitOptions } from '../commands/limit-options.ts';
 import { outputProblem, problem } from '../files.ts';
 import type { CheckFlags } from '../gate/check-flags.ts';
@@ -8,15 +14,20 @@ import { projectOf } from '../gate/run-check.ts';
 import { hasLostEvents } from '../input/conclude.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, refuse, type Io } from '../io.ts';
-import { loadSpecs, type LoadedSpecs } from '../specs.ts';
+import { changesBetween, diffOf, withoutLock, type FileChange } from '../remedies/changes.ts';
+import { REMEDY_NAMES } from '../remedies/find.ts';
+import { outlinesFor } from '../remedies/outlines.ts';
+import { checkProject, type CheckedProject } from '../remedies/project.ts';
+import { loadSpecs, type LoadedSpec, type LoadedSpecs } from '../specs.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
 import { withTrace, type OpenedTrace } from '../trace-input.ts';
-import { diffOf, mergeChanges, planUpdates, type FileChange, type PlannedUpdate } from './plan.ts';
+import { planUpdates, type PlannedUpdate } from './plan.ts';
 import { withByteOrderMark, writeChanges } from './write-changes.ts';
 
 /** The options of `asdrawn update`. */
 export interface UpdateFlags extends Omit<CheckFlags, 'logs'> {
   readonly write?: boolean;
+  readonly remedy?: string;
   readonly undrawnWrites?: boolean;
   readonly maxCandidates?: number;
 }
@@ -25,8 +36,11 @@ interface Run {
   readonly io: Io;
   /** The diff quotes the user's own document, and must apply to it. */
   readonly unmaskedOut: Io['out'];
+  readonly paths: readonly string[];
   readonly loaded: LoadedSpecs;
   readonly options: UpdateFlags;
+  /** The diagrams to edit. */
+  readonly selects: (spec: LoadedSpec) => boolean;
 }
 
 /** The diagnostic code and the exit code of each refusal. The exit codes are those of `check`. */
@@ -47,19 +61,38 @@ export async function updateCommand(
   flags: UpdateFlags,
   unmaskedOut: Io['out'],
 ): Promise<number> {
+  if (flags.remedy !== undefined && !REMEDY_NAMES.includes(flags.remedy))
+    return refuse(
+      io,
+      `asdrawn update: there is no remedy "${printable(flags.remedy)}"\nhint: choose one of: ${REMEDY_NAMES.join(', ')}`,
+    );
   const project = await projectOf(io, named, { ...flags, logs: [] });
   if (project === null) return EXIT_AUTHOR_ERROR;
-  const { paths, options } = project;
+  const { paths } = project;
   if (paths.length === 0)
     return refuse(io, "asdrawn update: missing required argument 'diagram'\nhint: name a file or folder with diagrams");
-  const loaded = await loadSpecs(paths, options);
+  const { loaded, options, selects } = await loadSelection(paths, project.options);
   if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   const blocked = await outputProblem([options.saveTrace], loaded.sources.keys(), { replaces: 'trace' });
   if (blocked !== null && printDiagnostics(io, [blocked.problem], loaded.sources)) return EXIT_AUTHOR_ERROR;
   const contracts = loaded.specs.map(({ contract }) => contract);
   const readOptions = { ...traceReadOptions(options, contracts), ...limitOptions(options) };
-  const run = { io, unmaskedOut, loaded, options: { ...flags, ...options } };
+  const run = { io, unmaskedOut, paths, loaded, selects, options };
   return withTrace(io, { ...options, readOptions, callsRequest: { contracts } }, (opened) => updateFrom(run, opened));
+}
+
+/** With `--diagram`, the other diagrams are loaded too, because they may describe some of the runs. */
+async function loadSelection(
+  paths: readonly string[],
+  options: UpdateFlags,
+): Promise<Pick<Run, 'loaded' | 'options' | 'selects'>> {
+  const { diagram: wanted, ...unselected } = options;
+  const selects = ({ diagram: { file, name } }: LoadedSpec): boolean =>
+    wanted === undefined || [name, `${file}#${name}`].some((one) => `${one} > `.startsWith(`${wanted} > `));
+  const all = await loadSpecs(paths, unselected);
+  if (wanted === undefined || (!hasErrors(all.diagnostics) && all.specs.some(selects)))
+    return { loaded: all, options: unselected, selects };
+  return { loaded: await loadSpecs(paths, options), options, selects: () => true };
 }
 
 async function updateFrom(run: Run, opened: OpenedTrace): Promise<number> {
@@ -79,7 +112,15 @@ async function updateFrom(run: Run, opened: OpenedTrace): Promise<number> {
     printDiagnostics(io, [errorOf(refusal, loaded.specs[0]?.diagram.file ?? '', 'nothing was updated')], new Map());
     return REFUSALS[refusal.kind][1];
   }
-  return conclude(run, await plan(run, trace, opened.isOver));
+  const start = await checkProject({ io, paths: run.paths, options, trace, diagnostics, isOver: opened.isOver });
+  const planned = await planUpdates(start, {
+    selects: run.selects,
+    remedy: options.remedy,
+    writes: options.undrawnWrites,
+    candidatesMax: options.maxCandidates,
+    outlines: await outlinesFor(start),
+  });
+  return conclude(run, start, planned);
 }
 
 /**
@@ -98,36 +139,30 @@ function refuseIncomplete({ errors }: OpenedTrace, diagnostics: readonly Diagnos
     : { kind: 'incomplete', reason: `the trace is incomplete: ${loss.message}`, hint: 'record the trace again' };
 }
 
-function plan({ loaded, options }: Run, trace: Trace, isOver: boolean): Promise<PlannedUpdate[]> {
-  const check = { ...limitOptions(options), complete: isOver && options.partial !== true };
-  const update = { check, writes: options.undrawnWrites, candidatesMax: options.maxCandidates };
-  return planUpdates(loaded, trace, { ...options, update });
-}
-
-async function conclude(run: Run, planned: readonly PlannedUpdate[]): Promise<number> {
+async function conclude(run: Run, start: CheckedProject, planned: readonly PlannedUpdate[]): Promise<number> {
   const { io, options, loaded } = run;
-  const changes = mergeChanges(planned);
-  for (const change of changes) run.unmaskedOut(await printableDiff(change));
+  const changes = await changesBetween(start, planned.at(-1)?.project ?? start);
+  for (const change of withoutLock(changes, start)) run.unmaskedOut(await printableDiff(change));
   for (const one of planned) io.err(summaryOf(one));
-  const refusals = planned.flatMap(({ spec, update }) =>
-    update.kind === 'refused' ? [{ ...update.refusal, spec }] : [],
-  );
-  const errors = refusals.map(({ spec: { diagram }, ...refusal }) =>
-    errorOf(
-      { line: diagram.messages.find(({ at }) => at.file === undefined)?.at.line, ...refusal },
-      diagram.file,
-      `"${diagram.name}" was not updated`,
-    ),
-  );
+  const errors = planned.flatMap(({ spec: { diagram }, refusal, lines }) => {
+    const line = diagram.messages.find(({ at }) => at.file === undefined)?.at.line;
+    const subject = `"${diagram.name}" ${lines.length === 0 ? 'was not updated' : 'still does not pass'}`;
+    return refusal === undefined ? [] : errorOf({ line, ...refusal }, diagram.file, subject);
+  });
   printDiagnostics(io, errors, loaded.sources);
   if (planned.length === 0) io.err('Nothing to update: every diagram is unexercised or expected to fail.\n');
-  if (changes.length > 0) {
-    const failed = options.write === true ? await writeChanges(changes) : null;
-    if (failed !== null && printDiagnostics(io, [failed.problem], new Map())) return EXIT_AUTHOR_ERROR;
-    const files = changes.map(({ file }) => printable(file)).join(', ');
-    io.err(options.write === true ? `Wrote ${files}.\n` : 'To apply this diff, run the command again with --write.\n');
-  }
-  return refusals.length === 0 ? 0 : Math.min(...refusals.map(({ kind }) => REFUSALS[kind][1]));
+  if (changes.length > 0 && !(await apply(io, changes, options))) return EXIT_AUTHOR_ERROR;
+  const codes = planned.flatMap(({ refusal }) => (refusal === undefined ? [] : REFUSALS[refusal.kind][1]));
+  return codes.length === 0 ? 0 : Math.min(...codes);
+}
+
+/** False after printing why the files cannot be written. */
+async function apply(io: Io, changes: readonly FileChange[], { write }: UpdateFlags): Promise<boolean> {
+  const failed = write === true ? await writeChanges(changes) : null;
+  if (failed !== null) return !printDiagnostics(io, [failed.problem], new Map());
+  const files = changes.map(({ file }) => printable(file)).join(', ');
+  io.err(write === true ? `Wrote ${files}.\n` : `To change ${files}, run the command again with --write.\n`);
+  return true;
 }
 
 async function printableDiff(change: FileChange): Promise<string> {
@@ -136,18 +171,12 @@ async function printableDiff(change: FileChange): Promise<string> {
   return withoutWorkflowCommands(diff.replace(/[^\t\r\n\ufeff]+/gu, printableLines));
 }
 
-function summaryOf({ spec: { diagram }, update }: PlannedUpdate): string {
-  if (update.kind === 'refused') return '';
-  const result =
-    update.kind === 'edited' && update.remaining !== undefined
-      ? `this remains: ${update.remaining}`
-      : 'the trace conforms';
-  const head = update.kind === 'current' ? 'up to date' : printable(`with this edit, ${result}`);
-  const left = update.writesLeft.map((write) => `not added, because it has no single place in the diagram: ${write}`);
-  const lines = [...(update.kind === 'edited' ? editLines(update.edits) : []), ...left].map(
-    (line) => `  ${printable(line)}\n`,
-  );
-  return `${printable(diagram.name)} (${printable(diagram.file)}): ${head}\n${lines.join('')}`;
+function summaryOf({ spec: { diagram }, lines, writesLeft, refusal }: PlannedUpdate): string {
+  if (refusal !== undefined && lines.length === 0) return '';
+  const edited = refusal === undefined ? 'with this edit, it passes' : 'this edit is not enough';
+  const left = writesLeft.map((write) => `not added, because it has no single place in the diagram: ${write}`);
+  const head = `${diagram.name} (${diagram.file}): ${lines.length === 0 ? 'up to date' : edited}`;
+  return [head, ...[...lines, ...left].map((line) => `  ${line}`)].map((line) => `${printable(line)}\n`).join('');
 }
 
 const errorOf = ({ kind, reason, hint, line = 1 }: Refusal, file: string, subject: string): Diagnostic => ({

@@ -2,7 +2,7 @@
 import { access, constants, readFile } from 'node:fs/promises';
 import { problem, reasonOf, statOf, type Problem } from '../files.ts';
 import { stageFile, type StagedFile } from '../replace-file.ts';
-import type { FileChange } from './plan.ts';
+import type { FileChange } from '../remedies/changes.ts';
 
 const BOM = '\ufeff';
 

@@ -6,7 +6,7 @@ import { notCheckedLines } from '../scenario-causes.ts';
 import { coverageProviso, uncheckedLines } from '../call-statuses.ts';
 import { checkedCount, instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';
 import type { ProposedUpdate, ReportInput } from '../types.ts';
-import { diffLines, UPDATE_HINT, UPDATE_TITLE } from '../proposed-update.ts';
+import { diffLines, UPDATE_COMMAND, UPDATE_HINT, UPDATE_TITLE, updatesOf } from '../proposed-update.ts';
 import { UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
 import { findingsOf, type Finding } from './findings.ts';
 
@@ -30,7 +30,7 @@ export function renderMarkdown(input: ReportInput): string {
     ['<!-- asdrawn report -->'],
     [`### ${resultLine(input)}`],
     limited(findingsOf(input).map(findingItem), ITEMS_MAX),
-    ...(input.updates ?? []).map((update, index) => (update === null ? [] : updateBlock(update, names[index] ?? ''))),
+    ...names.flatMap((name, index) => updatesOf(input, index).map((update) => updateBlock(update, name))),
     rows.length === 0 ? [] : [...TABLE_HEAD, ...limited(rows, ROWS_MAX)],
     writes.length === 0
       ? []
@@ -73,13 +73,10 @@ function updateBlock(update: ProposedUpdate, name: string): string[] {
   return [
     `#### ${UPDATE_TITLE}: ${code(name)}`,
     '',
-    `${UPDATE_HINT}.`,
+    `${UPDATE_HINT} ${code(update.command ?? UPDATE_COMMAND)}.`,
     '',
     ...notes,
-    '',
-    `${fence}diff`,
-    ...lines,
-    fence,
+    ...(lines.length === 0 ? [] : ['', `${fence}diff`, ...lines, fence]),
   ];
 }
 

@@ -39,7 +39,7 @@ const CHOICE_STATUS: Readonly<Record<ChoiceCoverage['status'], ArrowVerdict['sta
 
 /** The collapsible sections about a spec over all its instances. */
 export const specTables = (view: SpecView, marks: ReadonlyMap<number, Mark>): readonly Markup[] => [
-  updateSection(view.update),
+  ...view.updates.map(updateSection),
   notes(view),
   undrawnWritesTable(view),
   differences(view.spec),

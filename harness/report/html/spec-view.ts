@@ -3,6 +3,7 @@ import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { causesOf, type Cause } from '../causes.ts';
 import { scenarioCauses } from '../scenario-causes.ts';
 import { instanceCounts, OUTCOMES, shortSpecNames, specHead, specNames } from '../summary.ts';
+import { updatesOf } from '../proposed-update.ts';
 import type { ProposedUpdate, ReportInput } from '../types.ts';
 
 /** A verdict together with everything that the page derives from it. */
@@ -12,7 +13,7 @@ export interface SpecView {
   readonly spec: SpecVerdict;
   readonly diagram: Diagram | null;
   readonly source: string | undefined;
-  readonly update: ProposedUpdate | null;
+  readonly updates: readonly ProposedUpdate[];
   /** The trace comes from a scenario. Its diagrams describe only a part of what the system does. */
   readonly isOfScenario: boolean;
   readonly causes: readonly Cause[];
@@ -23,7 +24,8 @@ export interface SpecView {
 }
 
 /** One view per spec, failures first. */
-export function specViewsOf({ run, diagrams, sources, updates, scenario }: ReportInput): readonly SpecView[] {
+export function specViewsOf(input: ReportInput): readonly SpecView[] {
+  const { run, diagrams, sources, scenario } = input;
   const isOfScenario = scenario !== undefined;
   const names = (isOfScenario ? shortSpecNames : specNames)(run.specs);
   const likeliest = isOfScenario ? scenarioCauses({ run }).find(({ origin }) => origin)?.origin?.spec : undefined;
@@ -36,7 +38,7 @@ export function specViewsOf({ run, diagrams, sources, updates, scenario }: Repor
       spec,
       diagram: diagrams[index] ?? null,
       source: sources.get(spec.spec.file),
-      update: updates?.[index] ?? null,
+      updates: updatesOf(input, index),
       isOfScenario,
       causes: causesOf(spec, { isOfScenario }),
       messages: messagesOf(spec, diagrams[index]?.messages ?? []),

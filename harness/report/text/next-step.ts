@@ -4,8 +4,9 @@ import { printable } from '../../base/diagnostics/index.ts';
 import { someOf } from '../../base/text/index.ts';
 import { unsettledArrows, type ArrowVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Cause } from '../causes.ts';
-import { remedyOf } from '../remedies.ts';
+import { likelyCauseOf } from '../likely-cause.ts';
 import type { TextContext } from './context.ts';
+import { remedyLines } from './remedy-lines.ts';
 
 const LINES_MAX = 8;
 
@@ -25,7 +26,7 @@ const hintsFor = ({ isOfCalls }: SpecVerdict): readonly (readonly [string, strin
 
 /** The next step for a diagram. */
 export const nextStep: typeof adviceFor = (spec, causes, context) =>
-  context.options.hasOwnNextStep === true ? [] : adviceFor(spec, causes, context);
+  context.options.hasOwnNextStep === true ? [] : [...adviceFor(spec, causes, context), ...remedyLines(spec, context)];
 
 function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: TextContext): readonly string[] {
   const commands = options.commandsFor?.(spec) ?? {};
@@ -50,12 +51,12 @@ function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: Tex
   switch (spec.outcome) {
     case 'violates': {
       const violated = causes.filter(({ outcome }) => outcome === 'violates');
-      const byRemedy = groupBy(violated, (cause) => remedyOf(spec, cause, commands.review !== undefined));
+      const byCause = groupBy(violated, (cause) => likelyCauseOf(spec, cause, commands.review !== undefined));
       const hint = hintsFor(spec).flatMap(([ending, text]) =>
         violated.some(({ instances }) => instances[0].violations[0]?.text.endsWith(ending)) ? text : [],
       );
-      const steps = [...byRemedy].flatMap(([{ text, command }, own]) =>
-        step(text + (byRemedy.size > 1 ? lines(own.map(({ arrow }) => arrow)) : ''), command && commands[command]),
+      const steps = [...byCause].flatMap(([{ text, command }, own]) =>
+        step(text + (byCause.size > 1 ? lines(own.map(({ arrow }) => arrow)) : ''), command && commands[command]),
       );
       return [...hint, ...steps];
     }

@@ -12,24 +12,29 @@ import {
 } from './edit.ts';
 import { addressOf, chain, fieldsOf, setFields, setInBinding, type Fields } from './entries.ts';
 
-function declare(context: Context, some: readonly number[], fields: Fields, what: string): Edit[] {
+/** What the arrows are declared to be, and what is then no longer checked, with `_` for their names. */
+type Wording = readonly [what: string, loss: string];
+
+function declare(context: Context, some: readonly number[], fields: Fields, [what, loss]: Wording): Edit[] {
   const arrows = some.filter((arrow) => callOf(context, arrow) === undefined);
   const rebind = chain(arrows.map((arrow) => setFields(context.draft, arrow, fields)));
-  return [{ summary: `declare ${nameArrows(context, arrows)} ${what}`, arrows, splices: [], rebind }];
+  const names = nameArrows(context, arrows);
+  const stopsChecking = loss.replace('_', () => names);
+  return [{ summary: `declare ${names} ${what}`, arrows, splices: [], rebind, stopsChecking }];
 }
 
 /** Declares the arrows that no request took. */
 export const declareAbsent: Proposer = (context) =>
-  declare(context, neverTaken(context), { absent: 'the system does not send it' }, 'absent');
+  declare(context, neverTaken(context), { absent: 'the system does not send it' }, ['absent', 'that _ happens']);
 
 /** Lets arrows be skipped or repeated. `times` does not apply to a call with a reply arrow. */
 export const declareTimes: Proposer = (context) => {
   const repeated = arrowsOf(context.steps.filter(({ role }) => role === 'extra'));
-  const widen = (arrow: number, times: '0..1' | '1+', what: string): Edit[] =>
+  const widen = (arrow: number, times: '0..1' | '1+', what: Wording): Edit[] =>
     declare(context, [arrow], { times: (fieldsOf(context.draft, arrow).times ?? 1) === 1 ? times : '0+' }, what);
   return [
-    ...droppable(context).flatMap((arrow) => widen(arrow, '0..1', 'optional')),
-    ...repeated.flatMap((arrow) => widen(arrow, '1+', 'repeatable')),
+    ...droppable(context).flatMap((arrow) => widen(arrow, '0..1', ['optional', 'that _ always happens'])),
+    ...repeated.flatMap((arrow) => widen(arrow, '1+', ['repeatable', 'how often _ happens'])),
   ];
 };
 
@@ -56,7 +61,8 @@ export const declareUnordered: Proposer = (context) => {
         ),
     );
     const summary = `declare that ${nameArrows(context, early)} need not precede ${nameArrows(context, late)}`;
-    return { summary, arrows: inversions.flat(), splices: [], rebind: chain(changes) };
+    const stopsChecking = `that ${nameArrows(context, early)} precedes ${nameArrows(context, late)}`;
+    return { summary, arrows: inversions.flat(), splices: [], rebind: chain(changes), stopsChecking };
   });
 };
 
@@ -68,5 +74,5 @@ export const declareDetached: Proposer = (context) => {
   const late = context.violations.flatMap(({ kind, arrow, expected }) =>
     kind === 'unexpected' && arrow !== null && expected.includes(arrow) ? [arrow] : [],
   );
-  return declare(context, late, { inside: false }, 'free to follow the reply');
+  return declare(context, late, { inside: false }, ['free to follow the reply', 'that _ precedes the reply']);
 };

@@ -19,6 +19,8 @@ export interface Edit {
   readonly splices: readonly Splice[];
   /** Changes the binding's text, before its keys are adjusted to the splices. */
   readonly rebind?: (text: string) => string;
+  /** What its labels or binding entries no longer require. `lossesOf` finds what its arrows and fragments do not. */
+  readonly stopsChecking?: string;
   /** It draws a server's failure, or an error in place of the drawn status. */
   readonly isFailure?: boolean;
   /** Lines of prose that the edit may have made wrong. */
@@ -58,6 +60,12 @@ export function sharedContext(
 
 /** Proposes edits of one kind. Of two equally good ones, the first wins. */
 export type Proposer = (context: Context) => readonly Edit[];
+
+/** A proposer whose edits require less. `loss` gets the names of their arrows. */
+export const loosening =
+  (propose: Proposer, loss: (names: string) => string): Proposer =>
+  (context) =>
+    propose(context).map((edit) => ({ stopsChecking: loss(nameArrows(context, edit.arrows)), ...edit }));
 
 const NAMED_MAX = 3;
 

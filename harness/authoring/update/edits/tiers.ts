@@ -2,13 +2,15 @@
 import type { Draft } from '../draft.ts';
 import { addArrows, addOptionalArrows, moveArrows, removeArrows } from './arrows.ts';
 import { declareAbsent, declareDetached, declareTimes, declareUnordered } from './declarations.ts';
-import type { Proposer } from './edit.ts';
+import { loosening, type Proposer } from './edit.ts';
 import { addBranch, addErrorBranch, addLoop, addOpt, addOutcomeBranch, addPar, changeLoop } from './fragments.ts';
 import { allowStatus, changeOperation, changeParticipant, changeStatus, isEditable } from './labels.ts';
 import { addParForOverlaps } from './overlaps.ts';
 
 /** Groups of edits that compete with each other. */
 export type Tiers = readonly (readonly Proposer[])[];
+
+const allowOtherStatus = loosening(allowStatus, (names) => `that the status is always ${names}`);
 
 const DIAGRAM_TIERS: Tiers = [
   [changeOperation, changeParticipant, declareDetached],
@@ -17,14 +19,14 @@ const DIAGRAM_TIERS: Tiers = [
   [addParForOverlaps],
   [changeStatus, changeLoop, moveArrows, addArrows, removeArrows],
   [addOutcomeBranch],
-  [allowStatus, addLoop, addOpt, addPar, addOptionalArrows],
+  [allowOtherStatus, addLoop, addOpt, addPar, addOptionalArrows],
   [addBranch],
 ];
 
 const BINDING_TIERS: Tiers = [
   [changeOperation, declareDetached],
   [changeStatus, declareAbsent],
-  [allowStatus, declareTimes, declareUnordered],
+  [allowOtherStatus, declareTimes, declareUnordered],
 ];
 
 /** For a second search. Copying or moving part of a concurrent flow may help at first, and then lead nowhere. */

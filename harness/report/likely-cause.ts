@@ -1,10 +1,10 @@
-/** What to do about a violation: fix the code, update the diagram, bind, or accept the path. */
+/** Says whether the code, the diagram or the binding is the likeliest cause of a violation. */
 import { mayBeAccepted, type SpecVerdict, type ViolationKind } from '../checking/verdict/index.ts';
 import type { Cause } from './causes.ts';
 import { unmatchedTraffic } from './summary.ts';
 
 /** A sentence of advice, and the command that follows it. */
-export interface Remedy {
+export interface Advice {
   readonly text: string;
   readonly command?: 'update' | 'bind' | 'review' | 'accept';
 }
@@ -12,7 +12,7 @@ export interface Remedy {
 /** Violations of a rule in the binding or the topology, which a change to the arrows cannot fix. */
 const RULE_KINDS: ReadonlySet<ViolationKind | undefined> = new Set(['forbidden', 'too-late', 'no-such-connection']);
 
-const REMEDIES = {
+const ADVICE = {
   rule: { text: 'fix the code or, if the change is intended, change the rule that it breaks' },
   code: { text: 'fix the code or, if the change is intended, update the diagram', command: 'update' },
   diagram: {
@@ -31,21 +31,21 @@ const REMEDIES = {
     text: 'other tests take this arrow; fix the code, draw the other path or, if this test takes it on purpose, accept it',
     command: 'accept',
   },
-} as const satisfies Record<string, Remedy>;
+} as const satisfies Record<string, Advice>;
 
-/** The most likely remedy. With a binding that once passed, a violation is taken to be a change in the code. */
-export function remedyOf(spec: SpecVerdict, { arrow, instances: [first] }: Cause, isUnproven: boolean): Remedy {
+/** The advice for the likeliest cause. With a binding that once passed, a violation is taken to be a change in the code. */
+export function likelyCauseOf(spec: SpecVerdict, { arrow, instances: [first] }: Cause, isUnproven: boolean): Advice {
   const { events, violations } = first;
   const kind = violations[0]?.kind;
-  if (RULE_KINDS.has(kind)) return REMEDIES.rule;
+  if (RULE_KINDS.has(kind)) return ADVICE.rule;
   const holds = spec.instances.some(({ outcome, taken }) => outcome === 'conforms' && (arrow?.index ?? -1) in taken);
-  if (mayBeAccepted(first, spec.instances)) return REMEDIES.path;
-  if (isUnproven && events > 0 && !holds) return REMEDIES.guess;
-  if (spec.binding !== null || arrow === undefined || holds) return REMEDIES.code;
+  if (mayBeAccepted(first, spec.instances)) return ADVICE.path;
+  if (isUnproven && events > 0 && !holds) return ADVICE.guess;
+  if (spec.binding !== null || arrow === undefined || holds) return ADVICE.code;
   const isUnmatched = arrow.events === 0 && spec.isOfCalls !== true && arrow.style !== 'dashed';
   const isSeen = (name: string): boolean =>
     spec.arrows.some((one) => one.events > 0 && [one.from, one.to].includes(name));
   const hasOthers = unmatchedTraffic(spec).some(({ from, to }) => from === arrow.from && to === arrow.to);
-  if (isUnmatched && (kind === 'wrong-participant' || hasOthers || !isSeen(arrow.to))) return REMEDIES.names;
-  return arrow.violations < Math.max(arrow.instances, 2) && events > 0 ? REMEDIES.code : REMEDIES.diagram;
+  if (isUnmatched && (kind === 'wrong-participant' || hasOthers || !isSeen(arrow.to))) return ADVICE.names;
+  return arrow.violations < Math.max(arrow.instances, 2) && events > 0 ? ADVICE.code : ADVICE.diagram;
 }

@@ -1,0 +1,21 @@
+/** The remedy that edits the diagram. */
+import { updateDiagram, type Update } from '../update/index.ts';
+import type { Proposal, RemedyRule } from './types.ts';
+
+/** The proposal of an update, if it has edits. */
+export function proposalOf(update: Update): Proposal | undefined {
+  if (update.kind !== 'edited') return undefined;
+  const { texts, edits } = update;
+  return {
+    texts,
+    steps: edits.map(({ summary }) => summary),
+    stopsChecking: [...new Set(edits.flatMap(({ stopsChecking }) => stopsChecking))],
+    warnings: [...new Set(edits.flatMap(({ warnings }) => warnings))],
+  };
+}
+
+export const EDIT: RemedyRule = {
+  name: 'edit',
+  sentence: 'Makes the smallest edit after which the diagram describes the runs.',
+  propose: ({ subject, draft, trace, options }) => proposalOf(updateDiagram(subject, draft.texts, trace, options)),
+};

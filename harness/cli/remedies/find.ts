@@ -1,0 +1,103 @@
+/** Finds the remedies of a project's failing diagrams. Each was applied in memory, and worked. */
+import { ACCEPT, REMEDY_RULES, type Failure, type RemedyRule } from '../../authoring/remedies/index.ts';
+import type { UpdateOptions } from '../../authoring/update/index.ts';
+import type { Remedy, SpecVerdict } from '../../checking/verdict/index.ts';
+import { changesBetween, diffOf, withoutLock, type FileChange } from './changes.ts';
+import { acceptCommandOf, updateCommandOf } from './commands.ts';
+import { failureOf } from './failure.ts';
+import { fails, type CheckedProject } from './project.ts';
+import { SET_ASIDE, setAside } from './set-aside.ts';
+import { tryOut, type Trial } from './try-out.ts';
+
+/** A remedy, with the files to write for it and the project after it. */
+export interface TriedRemedy {
+  readonly remedy: Remedy;
+  readonly changes: readonly FileChange[];
+  readonly project: CheckedProject;
+}
+
+/** The remedies of one diagram, the most exact first. `isCut`: a limit ended the search. */
+export interface FoundRemedies {
+  readonly tried: readonly TriedRemedy[];
+  readonly isCut: boolean;
+}
+
+/** The values of `update --remedy`. */
+export const REMEDY_NAMES: readonly string[] = [...REMEDY_RULES, SET_ASIDE].map(({ name }) => name);
+
+/** In the order of the project's diagrams. One that passes has no entry. */
+export async function findRemedies(
+  project: CheckedProject,
+  options: UpdateOptions = {},
+): Promise<(FoundRemedies | undefined)[]> {
+  const found: (FoundRemedies | undefined)[] = [];
+  for (const [at, verdict] of project.run.specs.entries())
+    found.push(fails(verdict) ? await remediesOf(project, at, options) : undefined);
+  const isAccept = ({ remedy }: TriedRemedy): boolean => remedy.rule === ACCEPT.name;
+  if (!found.every((one) => one?.tried.some(isAccept) ?? true)) return found;
+  // `check --update-lock` fails as long as any diagram does, so it is the command only if it settles all of them.
+  const withCheck = (one: TriedRemedy): TriedRemedy =>
+    isAccept(one) ? { ...one, remedy: { ...one.remedy, command: acceptCommandOf(project) } } : one;
+  return found.map((one) => one && { ...one, tried: one.tried.map(withCheck) });
+}
+
+async function remediesOf(project: CheckedProject, at: number, options: UpdateOptions): Promise<FoundRemedies> {
+  const { isOutOfTime = (): boolean => false } = options;
+  const failure = isOutOfTime() ? undefined : await failureOf(project, at, options);
+  if (failure === undefined) return { tried: [], isCut: isOutOfTime() };
+  const tried: TriedRemedy[] = [];
+  for (const rule of REMEDY_RULES) {
+    const one = isOutOfTime() ? undefined : await tryRule(project, failure, rule);
+    if (one !== undefined && !tried.some((other) => isSame(one, other))) tried.push(one);
+  }
+  if (isOutOfTime()) return { tried, isCut: true };
+  // A gate that has held is not given up while a diagram can be repaired.
+  const mayBeSetAside = tried.length === 0 || neverHeld(failure);
+  const last = mayBeSetAside ? await trySetAside(project, failure.verdict) : undefined;
+  return { tried: last === undefined ? tried : [...tried, last], isCut: false };
+}
+
+const isSame = (one: TriedRemedy, other: TriedRemedy): boolean => one.remedy.diff === other.remedy.diff;
+
+const neverHeld = ({ draft, verdict }: Failure): boolean =>
+  draft.contract.lock?.entry?.paths.some(({ run }) => run === 'follows') !== true &&
+  (draft.contract.checked ?? []).length === 0 &&
+  verdict.instances.every(({ outcome }) => outcome !== 'conforms');
+
+/** Undefined if the rule proposes nothing, or if its proposal does not work. */
+export async function tryRule(
+  project: CheckedProject,
+  failure: Failure,
+  { name, propose }: RemedyRule,
+): Promise<TriedRemedy | undefined> {
+  const proposal = propose(failure);
+  return proposal && describe(project, failure.verdict, name, await tryOut(project, failure, proposal));
+}
+
+/** Undefined if the diagram cannot be set aside. */
+export async function trySetAside(project: CheckedProject, verdict: SpecVerdict): Promise<TriedRemedy | undefined> {
+  const trial = await setAside(project, verdict.spec);
+  return trial && describe(project, verdict, SET_ASIDE.name, trial);
+}
+
+async function describe(
+  before: CheckedProject,
+  verdict: SpecVerdict,
+  rule: string,
+  { result, project, steps, stopsChecking, warnings = [], arrows = failingArrows(verdict) }: Trial,
+): Promise<TriedRemedy | undefined> {
+  if (result !== 'passes') return undefined;
+  const changes = await changesBetween(before, project);
+  const diff = withoutLock(changes, before).map(diffOf).join('');
+  const files = changes.map(({ file }) => file);
+  const command = updateCommandOf(before, verdict.spec, rule);
+  return { remedy: { rule, steps, arrows, stopsChecking, warnings, files, diff, command }, changes, project };
+}
+
+/** The arrows with a violation, or else those that were not seen. */
+function failingArrows({ arrows }: SpecVerdict): number[] {
+  const violated = arrows.filter(({ status }) => status === 'violates');
+  return (violated.length > 0 ? violated : arrows.filter(({ status }) => status === 'unseen')).map(
+    ({ index }) => index,
+  );
+}

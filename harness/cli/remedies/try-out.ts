@@ -1,0 +1,65 @@
+/** Applies a proposal in memory, with the lock that it needs, and checks the result. */
+import type { Failure, Proposal } from '../../authoring/remedies/index.ts';
+import { draftOf, withRecordedNames } from '../../authoring/update/index.ts';
+import { isUncovered, type SpecVerdict } from '../../checking/verdict/index.ts';
+import { lockedName } from '../../diagrams/contract/index.ts';
+import { lockLosses } from '../gate/lock-changes.ts';
+import { updatedLock } from '../gate/write-lock.ts';
+import { checkProject, fails, positionIn, withTexts, type CheckedProject, type Project } from './project.ts';
+
+/** The project after a proposal. */
+export interface Trial extends Omit<Proposal, 'texts' | 'needsLock'> {
+  readonly project: CheckedProject;
+  /** `harms`: it causes an error, or makes another diagram fail. */
+  readonly result: 'passes' | 'fails' | 'harms';
+}
+
+/** `stopsChecking` of the result also has what the lock loses. */
+export async function tryOut(before: CheckedProject, failure: Failure, proposal: Proposal): Promise<Trial> {
+  const { subject, draft, verdict } = failure;
+  const { document, binding } = proposal.texts;
+  const texts = new Map([[subject.file, document]]);
+  if (binding !== null) texts.set(subject.bindingFile, binding);
+  const trace = withRecordedNames(before.trace, (draftOf(subject, proposal.texts) ?? draft).contract);
+  const edited = withTexts({ ...before, trace }, texts);
+  const locked = draft.contract.lock?.entry;
+  const needsLock = verdict.isOfCalls === true && (locked !== undefined || proposal.needsLock === true);
+  const project = await checkProject(needsLock ? await withUpdatedLock(edited, verdict.spec) : edited);
+  const at = positionIn(project, verdict.spec);
+  const contract = project.loaded.specs[at]?.contract;
+  const entry = needsLock ? contract?.lock?.entry : undefined;
+  const losses = entry && lockLosses(locked, entry, new Set(contract?.drawn.map(lockedName)));
+  return {
+    ...proposal,
+    stopsChecking: [...proposal.stopsChecking, ...(losses ?? [])],
+    project,
+    result: harms(before, project) ? 'harms' : resultOf(project.run.specs[at]),
+  };
+}
+
+const resultOf = (verdict: SpecVerdict | undefined): Trial['result'] =>
+  verdict?.outcome === 'conforms' && !fails(verdict) ? 'passes' : 'fails';
+
+/** Rewrites the entry of one diagram, as `check --update-lock` would. */
+async function withUpdatedLock(project: Project, spec: SpecVerdict['spec']): Promise<Project> {
+  const accepting = await checkProject({ ...project, options: { ...project.options, updateLock: true } });
+  const { specs, lock } = accepting.loaded;
+  if (lock === undefined) return project;
+  const own = positionIn(accepting, spec);
+  const verdicts = accepting.verdicts.map((verdict, at) => (at === own ? verdict : undefined));
+  const { text } = updatedLock({ specs, lock }, verdicts, []);
+  return text === undefined ? project : withTexts(project, [[lock.file, text]]);
+}
+
+/** Whether a change causes an error, or fails a part of the gate that passed. */
+export function harms(before: CheckedProject, after: CheckedProject): boolean {
+  const passed = ({ spec }: SpecVerdict): boolean => {
+    const earlier = before.run.specs[positionIn(before, spec)];
+    return earlier !== undefined && !fails(earlier);
+  };
+  return (
+    after.errors.length > before.errors.length ||
+    (isUncovered(after.run) && !isUncovered(before.run)) ||
+    after.run.specs.some((verdict) => fails(verdict) && passed(verdict))
+  );
+}

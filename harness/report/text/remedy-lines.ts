@@ -1,0 +1,24 @@
+/** The remedies of a diagram, each with the command that applies it. */
+import { printable } from '../../base/diagnostics/index.ts';
+import type { Remedy, SpecVerdict } from '../../checking/verdict/index.ts';
+import type { TextContext } from './context.ts';
+
+const LISTED_MAX = 2;
+const CUT = 'the search for remedies reached its limit, which "update" does not have';
+
+/** Without `--verbose`, long lists are shortened. `update` prints them whole before it writes. */
+export function remedyLines({ remedies = [], isRemedySearchCut }: SpecVerdict, { options }: TextContext): string[] {
+  const listedMax = options.verbose === true ? Infinity : LISTED_MAX;
+  const lines = remedies.flatMap((remedy, at) => linesOf(remedy, at === 0 ? 'remedy' : 'or', listedMax));
+  return (isRemedySearchCut === true && remedies.length === 0 ? [CUT] : lines).map(printable);
+}
+
+function linesOf({ steps, stopsChecking, command }: Remedy, head: string, listedMax: number): string[] {
+  const listed = (items: readonly string[]): string =>
+    items.slice(0, listedMax).join('; ') + (items.length > listedMax ? `; and ${items.length - listedMax} more` : '');
+  return [
+    `${head}: ${listed(steps)}`,
+    ...(stopsChecking.length === 0 ? [] : [`  no longer checked: ${listed(stopsChecking)}`]),
+    `  ${command}`,
+  ];
+}
