@@ -1,7 +1,8 @@
 import { check as checkTrace, withoutCalls, type CheckOptions } from '../../checking/checker/index.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
 import type { Outlines, Trace } from '../../traces/trace/index.ts';
-import { updateFromCalls } from './calls.ts';
+import { updateFromCalls } from './calls/update-calls.ts';
+import type { CallOptions } from './calls/state.ts';
 import { draftOf, type Subject, type Texts } from './draft.ts';
 import { isEditable } from './edits/labels.ts';
 import { RETRY_TIERS, tiersFor } from './edits/tiers.ts';
@@ -34,7 +35,7 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
   const {
     check = {},
     writes = true,
-    candidatesMax = 2_000,
+    candidatesMax = CANDIDATES_MAX,
     isOutOfTime,
     labelOf = (_: unknown, listed: string): string => listed,
   } = options;
@@ -42,7 +43,7 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
   if (draft === null) throw new Error('The caller has compiled these texts.');
   if (trace.calls !== undefined)
     return checkTrace(draft.contract, trace, check).isOfCalls === true
-      ? updateFromCalls(subject, draft, trace, { check, alternatives: options.alternatives ?? [] })
+      ? updateFromCalls(subject, draft, trace, callOptionsOf(options))
       : updateDiagram(subject, texts, withoutCalls(trace), options);
   const budget = { checks: candidatesMax };
   const search: Search = { subject, trace, check, budget, isOutOfTime, labelOf, tiers: tiersFor(draft) };
@@ -72,6 +73,19 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
   );
   return { kind: 'edited', texts: last.state.draft.texts, edits, writesLeft: added.left };
 }
+
+function callOptionsOf({
+  check = {},
+  alternatives = [],
+  outlines,
+  candidatesMax = CANDIDATES_MAX,
+  isOutOfTime,
+}: UpdateOptions): CallOptions {
+  let checks = 0;
+  return { check, alternatives, outlines, hasBudget: () => checks++ < candidatesMax && isOutOfTime?.() !== true };
+}
+
+const CANDIDATES_MAX = 2_000;
 
 /** The search stops when it has added more lines than this, and more than the diagram has arrows. */
 const ADDED_LINES_MIN = 30;

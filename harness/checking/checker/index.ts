@@ -7,10 +7,11 @@ export { PARTITION_EVENTS_MAX, type CheckOptions, type PartitionOptions, type Pr
 export { emptyResult, type PartitionResult } from './results/partition-result.ts';
 export { mergeResults, ResultBuilder } from './results/result-builder.ts';
 export { callsIn, callTreesOf, hasBody, hasFailed, isCallEvent, withoutCalls } from './calls/index.ts';
+export { drawnParents, type FittingCall, type Handling } from './calls/index.ts';
 export { drawnInside, foldIdentifier, namesFunction, Resolution, turnsOf } from './calls/index.ts';
 export { verdictOfResult, wantedCalls, wordsOfName } from './calls/index.ts';
 export type { CallArrow, CallNode, TimedCall, TimedRun } from './calls/index.ts';
-export { timedRunsOf } from './driver/check-calls.ts';
+export { handlingsIn, timedRunsOf } from './driver/check-calls.ts';
 export { planCheck, planFitted, type CheckPlan } from './adaptation/plan.ts';
 export { drawingOf, fitEvents } from './adaptation/fitting/passes.ts';
 export type { Drawing } from './adaptation/fitting/drawing.ts';

@@ -38,21 +38,21 @@ export function withoutLastOption(drawing: Drawing): Drawing {
 }
 
 /** Draws sequences of calls. `arrowOf` draws the calls of one site, with everything inside them. */
-export class Layout {
-  readonly #arrowOf: (sendings: readonly Sending[]) => Drawing;
+export class Layout<Sent = Sending> {
+  readonly #arrowOf: (sendings: readonly Sent[]) => Drawing;
 
-  constructor(arrowOf: (sendings: readonly Sending[]) => Drawing) {
+  constructor(arrowOf: (sendings: readonly Sent[]) => Drawing) {
     this.#arrowOf = arrowOf;
   }
 
   /** In a loop of the source, a pass has all iterations, so only the source gives the order. */
-  sequence(passes: readonly Pass[], isInLoop = false): Drawing {
+  sequence(passes: readonly Pass<Sent>[], isInLoop = false): Drawing {
     if (isInLoop) return this.#withOptions(sourceOrder(passes).map(single), passes, true);
     return this.#withOptions(stretchesOf(runOrder(passes), passes), passes, false);
   }
 
   /** A stretch that some passes lack, for no reason in the source, opens an `opt` or an `alt`. */
-  #withOptions(stretches: readonly Stretch[], passes: readonly Pass[], isInLoop: boolean): Drawing {
+  #withOptions(stretches: readonly Stretch[], passes: readonly Pass<Sent>[], isInLoop: boolean): Drawing {
     const [first, ...rest] = stretches;
     if (first === undefined) return [];
     const own = restricted(passes, first.parts);
@@ -70,7 +70,7 @@ export class Layout {
     ];
   }
 
-  #stretch({ kind, parts }: Stretch, passes: readonly Pass[], isInLoop: boolean): Drawing {
+  #stretch({ kind, parts }: Stretch, passes: readonly Pass<Sent>[], isInLoop: boolean): Drawing {
     if (kind === 'single') return parts.flatMap((part) => this.#part(part, passes, isInLoop));
     if (kind === 'loop') {
       const iterations = passes.flatMap((pass) => iterationsOf(pass, parts));
@@ -80,14 +80,14 @@ export class Layout {
     return [{ kind: 'par', operands }];
   }
 
-  #part({ block, isArrow }: Part, passes: readonly Pass[], isInLoop: boolean): Drawing {
+  #part({ block, isArrow }: Part, passes: readonly Pass<Sent>[], isInLoop: boolean): Drawing {
     if (isArrow) return this.#arrowOf(passes.flatMap(({ items }) => items.map(({ sending }) => sending)));
     if (block === undefined) return this.sequence(passes.flatMap(passesOfCalls));
     if (block.kind === 'loop') return [fragment('loop', block.label, this.sequence(inside(passes), true))];
     return block.kind === 'parallel' ? this.#parallel(passes, isInLoop) : this.#choice(passes, isInLoop);
   }
 
-  #parallel(passes: readonly Pass[], isInLoop: boolean): Drawing {
+  #parallel(passes: readonly Pass<Sent>[], isInLoop: boolean): Drawing {
     const operands = armsOf(passes).map((arm) => ({
       guard: '',
       blocks: this.sequence(inside(arm.passes), isInLoop).map(concurrently),
@@ -96,7 +96,7 @@ export class Layout {
   }
 
   /** The code after a guard is drawn as a branch only if a run that did not fail leaves through that guard. */
-  #choice(passes: readonly Pass[], isInLoop: boolean): Drawing {
+  #choice(passes: readonly Pass<Sent>[], isInLoop: boolean): Drawing {
     const arms = armsOf(passes);
     const operands = arms.map(({ block, passes: own }): Operand => ({
       guard: block.label,
@@ -116,7 +116,7 @@ export class Layout {
 const single = (part: Part): Stretch => ({ kind: 'single', parts: [part] });
 
 /** The first stretches, as far as none of these passes has them. */
-function leadingWithout(stretches: readonly Stretch[], passes: readonly Pass[]): readonly Stretch[] {
+function leadingWithout(stretches: readonly Stretch[], passes: readonly Pass<unknown>[]): readonly Stretch[] {
   const end = stretches.findIndex(({ parts }) => restricted(passes, parts).some(({ items }) => items.length > 0));
   return end < 0 ? stretches : stretches.slice(0, end);
 }
@@ -137,37 +137,37 @@ function alternatives(blocks: Drawing, instead: Drawing): Drawing {
 /** `check` cannot tell branches apart that differ only in their labels. */
 const messagesOf = (blocks: Drawing): string => JSON.stringify(blocks, ['kind', 'message', 'operands', 'blocks']);
 
-const lacksAll = ({ items, isPartial }: Pass): boolean => items.length === 0 && !isPartial;
+const lacksAll = ({ items, isPartial }: Pass<unknown>): boolean => items.length === 0 && !isPartial;
 
-const isConditional = ({ levels }: Item): boolean =>
+const isConditional = ({ levels }: Item<unknown>): boolean =>
   levels.some(({ block }) => block !== undefined && block.kind !== 'parallel');
 
-const restricted = (passes: readonly Pass[], parts: readonly Part[]): Pass[] =>
+const restricted = <Sent>(passes: readonly Pass<Sent>[], parts: readonly Part[]): Pass<Sent>[] =>
   passes.map((pass) => ({
     ...pass,
     items: pass.items.filter((item) => parts.some(({ key }) => key === partOf(item).key)),
   }));
 
 /** The passes that enter a block. */
-const inside = (passes: readonly Pass[]): Pass[] =>
+const inside = <Sent>(passes: readonly Pass<Sent>[]): Pass<Sent>[] =>
   passes.filter(({ items }) => items.length > 0).map((pass) => ({ ...pass, items: descended(pass.items) }));
 
 /** If one guard follows another, a pass that lacks what they guard may have left through either. */
-function insideGuard(passes: readonly Pass[]): Pass[] {
+function insideGuard<Sent>(passes: readonly Pass<Sent>[]): Pass<Sent>[] {
   const items = passes.flatMap((pass) => pass.items);
-  const isGuarded = ({ levels: [outer, inner] }: Item): boolean =>
+  const isGuarded = ({ levels: [outer, inner] }: Item<Sent>): boolean =>
     [outer, inner].every((level) => level?.block?.isImplicit) && inner?.key === items[0]?.levels[1]?.key;
   return items.every(isGuarded) ? passes.map((pass) => ({ ...pass, items: descended(pass.items) })) : inside(passes);
 }
 
 /** Each call of an undrawn function is a pass through its code. */
-const passesOfCalls = (pass: Pass): Pass[] =>
+const passesOfCalls = <Sent>(pass: Pass<Sent>): Pass<Sent>[] =>
   pass.items.length === 0
     ? [pass]
     : groupsOf(pass.items, (item) => partOf(item).call.node).map((items) => ({ ...pass, items: descended(items) }));
 
 /** The operands of a statement that have drawn calls, each with its part of every pass. */
-function armsOf(passes: readonly Pass[]): { readonly block: Block; readonly passes: Pass[] }[] {
+function armsOf<Sent>(passes: readonly Pass<Sent>[]): { readonly block: Block; readonly passes: Pass<Sent>[] }[] {
   const blocks = passes.flatMap(({ items }) => items.flatMap((item) => partOf(item).block ?? []));
   return groupsOf(blocks, ({ operand }) => operand)
     .map(([block]) => ({

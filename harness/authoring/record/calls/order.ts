@@ -11,10 +11,10 @@ export interface Stretch {
   readonly parts: readonly Part[];
 }
 
-export const partOf = ({ levels }: Item): Part => levels[0];
+export const partOf = ({ levels }: Item<unknown>): Part => levels[0];
 
 /** The parts of these passes, in the order of the source. An arrow comes before the calls that continue it. */
-export function sourceOrder(passes: readonly Pass[]): Part[] {
+export function sourceOrder(passes: readonly Pass<unknown>[]): Part[] {
   const parts = groupsOf(
     passes.flatMap(({ items }) => items.map(partOf)),
     ({ key }) => key,
@@ -25,13 +25,13 @@ export function sourceOrder(passes: readonly Pass[]): Part[] {
 const positionOf = ({ isArrow, call }: Part): number => (isArrow ? -1 : Math.min(call.site.position, 1e9));
 
 /** The keys of the parts that a pass goes through. A call that is made again is listed again. */
-export function visitsOf({ items }: Pass): string[] {
+export function visitsOf({ items }: Pass<unknown>): string[] {
   const visits = groupsOf(items.map(partOf), (part) => (part.block === undefined ? part.call.node : part.key));
   return visits.map(([{ key }]) => key);
 }
 
 /** The parts in the order of the runs. The source decides where they do not. */
-export function runOrder(passes: readonly Pass[]): Part[] {
+export function runOrder(passes: readonly Pass<unknown>[]): Part[] {
   const waiting = sourceOrder(passes);
   const earlier = new Map(waiting.map(({ key }) => [key, new Set<string>()]));
   for (const keys of passes.map((pass) => [...new Set(visitsOf(pass))]))
@@ -45,7 +45,7 @@ export function runOrder(passes: readonly Pass[]): Part[] {
 }
 
 /** Divides the parts where no pass goes back. */
-export function stretchesOf(parts: readonly Part[], passes: readonly Pass[]): Stretch[] {
+export function stretchesOf(parts: readonly Part[], passes: readonly Pass<unknown>[]): Stretch[] {
   const ranks = new Map(parts.map(({ key }, at) => [key, at]));
   const walks = passes.map((pass) => visitsOf(pass).map((key) => ranks.get(key) ?? 0));
   const backSteps = walks.flatMap((walk) =>
@@ -65,9 +65,9 @@ export function stretchesOf(parts: readonly Part[], passes: readonly Pass[]): St
 }
 
 /** Divides a pass through repeating parts wherever it goes back. */
-export function iterationsOf({ items, isPartial }: Pass, parts: readonly Part[]): Pass[] {
-  const rankOf = (item: Item): number => parts.findIndex(({ key }) => key === partOf(item).key);
-  const iterations: Item[][] = [];
+export function iterationsOf<Sent>({ items, isPartial }: Pass<Sent>, parts: readonly Part[]): Pass<Sent>[] {
+  const rankOf = (item: Item<Sent>): number => parts.findIndex(({ key }) => key === partOf(item).key);
+  const iterations: Item<Sent>[][] = [];
   let last = Infinity;
   for (const visit of groupsOf(items, (item) => partOf(item).call.node)) {
     if (rankOf(visit[0]) <= last) iterations.push([]);

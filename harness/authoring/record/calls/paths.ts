@@ -8,20 +8,20 @@ import type { Call } from './recorded.ts';
 export interface Level {
   /** Equal for the operands of one statement. */
   readonly key: string;
-  readonly call: Call;
+  readonly call: Pick<Call, 'node'> & { readonly site: Pick<Call['site'], 'position'> };
   readonly block?: Block;
   readonly isArrow?: true;
 }
 
 /** A drawn call, and the rest of its path. */
-export interface Item {
-  readonly sending: Sending;
+export interface Item<Sent = Sending> {
+  readonly sending: Sent;
   readonly levels: readonly [Level, ...Level[]];
 }
 
 /** The drawn calls of one pass through a part of the code, in the order in which they were made. */
-export interface Pass {
-  readonly items: readonly Item[];
+export interface Pass<Sent = Sending> {
+  readonly items: readonly Item<Sent>[];
   /** It says nothing about the calls that it lacks. */
   readonly isPartial: boolean;
 }
@@ -109,7 +109,7 @@ function shortened(item: Item, head: number, tail: number): Item {
 }
 
 /** The items one level further in. */
-export const descended = (items: readonly Item[]): Item[] =>
+export const descended = <Sent>(items: readonly Item<Sent>[]): Item<Sent>[] =>
   items.flatMap(({ sending, levels: [, next, ...rest] }) =>
     next ? [{ sending, levels: [next, ...rest] as const }] : [],
   );

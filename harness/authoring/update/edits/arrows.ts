@@ -161,8 +161,10 @@ export const addArrows = insertions(false);
 export const addOptionalArrows = insertions(true);
 
 /** Removes the missing arrows that no request took, with the fragments that hold nothing else. */
-export const removeArrows: Proposer = (context) => {
-  const arrows = neverTaken(context);
+export const removeArrows: Proposer = (context) => removalOf(context, neverTaken(context));
+
+/** Empty if one of the arrows cannot be edited. */
+export function removalOf(context: Context, arrows: readonly number[]): Edit[] {
   const ranges = context.outline.rangesOf(arrows);
   const nodes = ranges.flat().flatMap(function all(node): Node[] {
     return [node, ...node.branches.flatMap((branch) => branch.nodes.flatMap(all))];
@@ -178,7 +180,7 @@ export const removeArrows: Proposer = (context) => {
     ranges.flatMap((range) => extentOf(range) ?? []),
   );
   return [{ summary: `remove ${nameArrows(context, arrows)}`, arrows, splices, warnings }];
-};
+}
 
 /** The `activate` and `deactivate` lines of removed arrows, if they pair up. */
 function activationsOf({ lines }: Context, nodes: readonly Node[]): number[] {

@@ -5,7 +5,7 @@ import type { QuotedEvent } from '../../../checking/verdict/index.ts';
 import type { Step } from '../deviation.ts';
 import type { Splice } from '../text/lines.ts';
 import { escaped, labelIn, newArrowOf, withLabel, type NewArrow } from '../text/syntax.ts';
-import { callOf, nameArrows, withReplies, type Context, type Edit, type Proposer } from './edit.ts';
+import { loosening, callOf, nameArrows, withReplies, type Context, type Edit, type Proposer } from './edit.ts';
 import { chain, fieldsOf, setFields } from './entries.ts';
 
 const PHRASE = [...REASON_PHRASES.keys()].join('|');
@@ -106,7 +106,7 @@ const statusEdits =
 /** Replaces a status that no longer occurs. */
 export const changeStatus = statusEdits('replace');
 /** Allows another status. */
-export const allowStatus = statusEdits('add');
+export const allowOtherStatus = loosening(statusEdits('add'), (names) => `that the status is always ${names}`);
 
 /** Gives a missing arrow the label of a similar unmatched message. A prose label stays, and its binding entry changes. */
 export const changeOperation: Proposer = (context) =>

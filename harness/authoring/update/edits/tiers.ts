@@ -2,15 +2,13 @@
 import type { Draft } from '../draft.ts';
 import { addArrows, addOptionalArrows, moveArrows, removeArrows } from './arrows.ts';
 import { declareAbsent, declareDetached, declareTimes, declareUnordered } from './declarations.ts';
-import { loosening, type Proposer } from './edit.ts';
+import type { Proposer } from './edit.ts';
 import { addBranch, addErrorBranch, addLoop, addOpt, addOutcomeBranch, addPar, changeLoop } from './fragments.ts';
-import { allowStatus, changeOperation, changeParticipant, changeStatus, isEditable } from './labels.ts';
+import { allowOtherStatus, changeOperation, changeParticipant, changeStatus, isEditable } from './labels.ts';
 import { addParForOverlaps } from './overlaps.ts';
 
 /** Groups of edits that compete with each other. */
 export type Tiers = readonly (readonly Proposer[])[];
-
-const allowOtherStatus = loosening(allowStatus, (names) => `that the status is always ${names}`);
 
 const DIAGRAM_TIERS: Tiers = [
   [changeOperation, changeParticipant, declareDetached],

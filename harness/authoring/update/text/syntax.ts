@@ -48,6 +48,14 @@ export class Syntax {
       : text.replace(/^([^:]*?[\w"])\s*(?:\+\+|--|\*\*|!!)+(?:\s*#\w+)?(?=\s*(?::|$))/u, '$1');
   }
 
+  /** A statement with the head of an asynchronous message. */
+  asAsync(statement: string): string {
+    return statement.replace(
+      /^([^:]*?[^-])-(?:>>?|&gt;&gt;|x)/u,
+      (_, sender: string) => sender + ARROWS[this.#dialect].async,
+    );
+  }
+
   #name(id: string): string {
     return this.#dialect === 'plantuml' && !/^[\p{L}\p{N}_.]+$/u.test(id) ? `"${id}"` : id;
   }

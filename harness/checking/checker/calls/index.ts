@@ -1,7 +1,8 @@
 export { CallChecker, type CallCheckOptions } from './call-checker.ts';
 export { callsIn, callTreesOf, hasBody, hasFailed, isCallEvent, withoutCalls, type CallNode } from './call-tree.ts';
 export { turnsOf } from './diagram/fragments.ts';
-export { drawnInside } from './diagram/layers.ts';
+export { drawnInside, drawnParents } from './diagram/layers.ts';
+export { handlingsOf, type FittingCall, type Handling } from './handlings.ts';
 export { inconclusive } from './monitor/checked-run.ts';
 export type { Engine } from './monitor/order.ts';
 export type { CallArrow } from './resolve/arrows.ts';

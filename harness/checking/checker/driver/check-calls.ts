@@ -4,6 +4,7 @@ import type { CallsFacts, SourcedEvent, Trace } from '../../../traces/trace/inde
 import { removeMessages } from '../adaptation/scope/remove-messages.ts';
 import { groupBy } from '../../../base/collections/index.ts';
 import { addFact, CallChecker, callTreesOf, isCallEvent } from '../calls/index.ts';
+import { handlingsOf, type Handling } from '../calls/index.ts';
 import { timedRunOf, verdictOfResult, type CallCheckOptions, type TimedRun } from '../calls/index.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { ResultBuilder } from '../results/result-builder.ts';
@@ -153,4 +154,22 @@ export function timedRunsOf(
     checker.add(events);
   } while (checker.beginsAnotherPass());
   return { messages: checker.awaitedMessages, runs };
+}
+
+/** What each drawn call of a recording does inside. The runs that one of the `alternatives` describes are left out. */
+export function handlingsIn(
+  contract: Contract,
+  alternatives: readonly Contract[],
+  { calls, events }: Trace,
+): Handling[] {
+  if (calls === undefined) return [];
+  let handlings: Handling[] = [];
+  const checker = new RecordingChecker([contract, ...alternatives], calls, {}, (run, own) => {
+    if (own.spec === contract.spec) handlings.push(...handlingsOf(own, run));
+  });
+  do {
+    handlings = [];
+    checker.add(events);
+  } while (checker.beginsAnotherPass());
+  return handlings;
 }

@@ -171,3 +171,15 @@ export function ownCallsOf(contract: Contract): number[] {
   const isOpen = (sender?.isActor ?? sender?.isMapped) === undefined;
   return isBound && own.length > 1 && isOpen ? own.map(({ index }) => index) : [];
 }
+
+/** By arrow, for each drawn call and reply: the arrow of the call that it is drawn inside, or that it ends. */
+export function drawnParents(compiled: Contract): Map<number, { readonly isCall: boolean; readonly parent?: number }> {
+  const layers = layersOf(contractForCalls(compiled));
+  const placed = [...layers.values()].filter(({ kind }) => kind !== 'other');
+  return new Map(
+    placed.map(({ kind, drawn, parent }) => {
+      const outer = layers.get(parent);
+      return [drawn.index, { isCall: kind === 'call', ...(outer && { parent: outer.drawn.index }) }];
+    }),
+  );
+}

@@ -1,0 +1,96 @@
+/** Edits for calls that the code no longer makes under their drawn name: a new name, a replacement or a removal. */
+import { drawnInside } from '../../../checking/checker/index.ts';
+import type { ArrowVerdict, SpecVerdict } from '../../../checking/verdict/index.ts';
+import { lockedName } from '../../../diagrams/contract/index.ts';
+import { removalOf } from '../edits/arrows.ts';
+import type { Edit } from '../edits/edit.ts';
+import { fieldsOf, setFields } from '../edits/entries.ts';
+import { isEditable } from '../edits/labels.ts';
+import { Lines } from '../text/lines.ts';
+import { withLabel } from '../text/syntax.ts';
+import { contextOf, faultsOf, type CallProposer, type CallState } from './state.ts';
+
+/** By arrow: the name of the call that the code makes in place of a stale one. */
+function replacementsIn({ instances }: SpecVerdict): Map<number | null, string> {
+  const stale = instances.flatMap(({ events, violations }) => (events === 0 ? violations.slice(0, 1) : []));
+  return new Map(
+    stale.flatMap(({ arrow, event }) => {
+      const name = event?.attributes?.['code.function.name'];
+      return typeof name === 'string' && /^[\w$]+$/u.test(name) ? [[arrow, name] as const] : [];
+    }),
+  );
+}
+
+const wordOf = (name: string): RegExp => new RegExp(`(?<![\\w$])${name.replace(/\W/gu, '\\$&')}(?=\\(|$)`, 'u');
+
+/** A label that names a function gets the new name. Otherwise the binding does, and the label stays. */
+export const renames: CallProposer = (state) => {
+  const { draft, verdict, trace } = state;
+  const replacements = replacementsIn(verdict);
+  return draft.contract.drawn.flatMap(({ index, text }): Edit[] => {
+    const { match } = fieldsOf(draft, index);
+    const named = typeof match === 'string' ? match : text;
+    const absent = trace.calls?.absent.find(({ name }) => wordOf(name).test(named));
+    const stale = absent?.name ?? trace.calls?.functions.findLast((one) => wordOf(one).test(named));
+    const name = absent?.renamedTo ?? replacements.get(index);
+    if (stale === undefined || name === undefined) return [];
+    const rename = (label: string): string => label.replace(wordOf(stale), () => name);
+    const change =
+      match === undefined && isEditable(state)
+        ? relabelling(state, index, rename)
+        : { splices: [], rebind: setFields(draft, index, { match: rename(named) }) };
+    return [{ summary: `rename ${stale} to ${name}`, arrows: [index], ...change }];
+  });
+};
+
+function relabelling({ draft }: CallState, arrow: number, change: (label: string) => string): Pick<Edit, 'splices'> {
+  const { line = 0, file } = draft.contract.drawn[arrow] ?? {};
+  const text = withLabel(new Lines(draft.texts.document).at(line), change);
+  return {
+    splices: file === draft.contract.spec.file ? [{ at: line, remove: 1, insert: [{ text, origin: line }] }] : [],
+  };
+}
+
+/** The calls that a run or the source lacks, and that no test makes. One that some test mocks has a `reason`, and stays. */
+function lostCalls({ verdict }: CallState): ArrowVerdict[] {
+  const missing = new Set(faultsOf(verdict).flatMap(({ kind, arrow }) => (kind === 'missing' ? [arrow] : [])));
+  const replaced = replacementsIn(verdict);
+  return verdict.arrows.filter(
+    ({ index, style, events, reason }) =>
+      index > 0 && missing.has(index) && !replaced.has(index) && style !== 'dashed' && events === 0 && !reason,
+  );
+}
+
+/** The last lost call between two participants becomes a new call between them. */
+export const replacements: CallProposer = (state) => {
+  const { arrows, paths } = state.verdict;
+  const known = state.contract.lock?.entry?.undrawn;
+  const added = (paths?.entry.undrawn ?? []).filter((name) => known?.includes(name) === false);
+  const isLast = ({ index, from, to }: ArrowVerdict): boolean =>
+    !arrows.some((one) => one.index !== index && one.events === 0 && one.from === from && one.to === to);
+  return (isEditable(state) ? lostCalls(state) : []).filter(isLast).flatMap(({ index, from, to, text }) => {
+    const ends = lockedName({ from, to, text: '' });
+    return added
+      .flatMap((name) => (name.startsWith(ends) ? name.slice(ends.length) : []))
+      .map((label) => ({
+        summary: `replace "${text}" with "${label}"`,
+        stopsChecking: `"${text}"`,
+        arrows: [index],
+        ...relabelling(state, index, () => label),
+      }));
+  });
+};
+
+/** Removes a lost call with its reply, and with the calls inside it unless some test still makes them. */
+export const removals: CallProposer = (state) =>
+  lostCalls(state).flatMap(({ index, text }): Edit[] => {
+    if (!isEditable(state)) {
+      const rebind = setFields(state.draft, index, { absent: 'the code no longer makes this call' });
+      return [
+        { summary: `declare "${text}" absent`, stopsChecking: `"${text}"`, arrows: [index], splices: [], rebind },
+      ];
+    }
+    const inside = drawnInside(state.contract, index);
+    const isStillMade = inside.some((one) => (state.verdict.arrows[one]?.events ?? 0) > 0);
+    return isStillMade ? [] : removalOf(contextOf(state), [index, ...inside]);
+  });

@@ -1,0 +1,130 @@
+/** Follows each run through the units of one branch. */
+import { groupsOf } from '../../../base/collections/index.ts';
+import { hasFailed, type CallNode, type FittingCall, type Handling } from '../../../checking/checker/index.ts';
+import type { Visit } from '../../record/index.ts';
+import type { Branch } from '../text/outline.ts';
+import { isFragment, type Unit } from './units.ts';
+
+/** A recorded call, and the one arrow that it is taken to be. */
+interface Placed {
+  readonly arrow: number;
+  readonly node: CallNode;
+}
+
+/** One way through a branch. */
+export interface Walk extends Omit<Handling, 'calls'> {
+  readonly calls: readonly Placed[];
+}
+
+/** A run going through a unit. */
+export interface UnitVisit extends Visit {
+  readonly unit: Unit;
+  readonly caller: CallNode;
+}
+
+export interface Pass {
+  readonly visits: readonly UnitVisit[];
+  readonly isPartial: boolean;
+}
+
+/** The handlings that make some of these calls, which are in diagram order. Equal ones count once. */
+export function walksOf(handlings: readonly Handling[], arrows: readonly number[]): Walk[] {
+  const walks = handlings.map((handling) => ({ ...handling, calls: withoutRetries(placed(handling, arrows)) }));
+  const keyOf = ({ calls, kind, isPartial }: Walk): string => [kind, isPartial, calls.map(({ arrow }) => arrow)].join();
+  return groupsOf(walks, keyOf).flatMap(([walk]) => (walk.calls.length === 0 ? [] : walk));
+}
+
+/** A function may be drawn several times. In a run that differs, the monitor's choice among them may be the fault. */
+function placed({ calls, kind }: Handling, arrows: readonly number[]): Placed[] {
+  const result: Placed[] = [];
+  for (const call of calls) {
+    const own = kind === 'differs' ? undefined : call.taken;
+    const arrow = own ?? nearest(call, result.at(-1)?.arrow, arrows);
+    if (arrow !== undefined && arrows.includes(arrow)) result.push({ arrow, node: call.node });
+  }
+  return result;
+}
+
+/** The arrow after the previous one, else that one again, else the nearest below, else the nearest above. */
+function nearest(call: FittingCall, previous: number | undefined, arrows: readonly number[]): number | undefined {
+  const below = arrows.filter((arrow) => previous === undefined || arrow > previous);
+  const choices = [below[0], previous, ...below, ...arrows.toReversed()];
+  return choices.find((arrow) => arrow !== undefined && call.arrows.includes(arrow));
+}
+
+const withoutRetries = (calls: readonly Placed[]): Placed[] =>
+  calls.filter(({ arrow, node }, at) => !hasFailed(node) || calls[at + 1]?.arrow !== arrow);
+
+/** The parts of these walks inside a branch. Each iteration of a loop is a walk of its own. */
+export function walksInside(walks: readonly Walk[], { nodes, owner }: Branch): Walk[] {
+  const arrows = new Set(nodes.flatMap((node) => node.arrows));
+  const isInLoop = (node: Branch['owner']): boolean =>
+    node !== null && (node.kind === 'loop' || isInLoop(node.parent.owner));
+  return walks.flatMap((walk) => {
+    const calls = walk.calls.filter(({ arrow }) => arrows.has(arrow));
+    return (isInLoop(owner) ? iterationsOf(calls) : [calls]).flatMap((own) =>
+      own.length === 0 ? [] : { ...walk, calls: own },
+    );
+  });
+}
+
+/** An iteration ends before a call that it has already made, unless that call directly repeats. */
+function iterationsOf(calls: readonly Placed[]): Placed[][] {
+  const iterations: Placed[][] = [[]];
+  for (const call of calls) {
+    const open = iterations.at(-1) ?? [];
+    const isOver = open.at(-1)?.arrow !== call.arrow && open.some(({ arrow }) => arrow === call.arrow);
+    if (isOver) iterations.push([call]);
+    else open.push(call);
+  }
+  return iterations;
+}
+
+/** The passes through a range of units. A run that ends above the range says nothing about it. */
+export function passesOf(walks: readonly Walk[], range: readonly Unit[]): Pass[] {
+  const last = Math.max(...range.flatMap(({ calls }) => calls));
+  return walks.map(({ calls, caller, kind, isPartial }) => {
+    const visits = visitsOf(calls, range, caller);
+    const hasEnded =
+      calls.every(({ arrow }) => arrow <= last) && (kind === 'stops' || (visits.length === 0 && kind !== 'skips'));
+    return { visits, isPartial: isPartial || hasEnded };
+  });
+}
+
+/** The calls of a fragment in a row are one visit. */
+function visitsOf(calls: readonly Placed[], range: readonly Unit[], caller: CallNode): UnitVisit[] {
+  const visits: UnitVisit[] = [];
+  for (const { arrow, node } of calls) {
+    const position = range.findIndex((one) => one.calls.includes(arrow));
+    const unit = range[position];
+    if (unit === undefined || (isFragment(unit) && visits.at(-1)?.unit === unit)) continue;
+    visits.push({ key: String(position), position, node, unit, caller });
+  }
+  return visits;
+}
+
+/** The most copies of an arrow. */
+const COPIES_MAX = 3;
+
+/**
+ * The passes in which each repetition of a unit is a part of its own, and so gets its own arrow. Undefined if nothing
+ * repeats, or if one place in the code repeats a call a varying number of times, which is a loop.
+ */
+export function withCopies(passes: readonly Pass[]): Pass[] | undefined {
+  const groups = passes.flatMap(({ visits, isPartial }) => (isPartial ? [] : groupsOf(visits, ({ key }) => key)));
+  const repeated = groups.filter(({ length }) => length > 1);
+  const isFixed = (same: readonly UnitVisit[]): boolean =>
+    groups.every((other) => other[0].key !== same[0]?.key || other.length === same.length);
+  const hasOwnSites = (same: readonly UnitVisit[]): boolean =>
+    new Set(same.map(({ node }) => node.call.callerLine)).size === same.length;
+  const mayBeCopied = (same: readonly UnitVisit[]): boolean =>
+    same.length <= COPIES_MAX && (isFixed(same) || hasOwnSites(same));
+  if (repeated.length === 0 || !repeated.every(mayBeCopied)) return undefined;
+  return passes.map((pass) => ({
+    ...pass,
+    visits: pass.visits.map((visit, at) => {
+      const { length } = pass.visits.slice(0, at).filter(({ key }) => key === visit.key);
+      return { ...visit, key: `${visit.key} ${length}` };
+    }),
+  }));
+}

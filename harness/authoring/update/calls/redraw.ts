@@ -1,0 +1,100 @@
+/** Redraws the smallest stretch of a diagram that holds a difference, from the runs and with the author's own lines. */
+import { drawnParents, handlingsIn, type Handling } from '../../../checking/checker/index.ts';
+import { layOut } from '../../record/index.ts';
+import type { Context, Edit } from '../edits/edit.ts';
+import { isEditable } from '../edits/labels.ts';
+import type { Node } from '../text/outline.ts';
+import { callAt } from './awaits.ts';
+import { passesOf, walksInside, walksOf, withCopies, type Pass, type Walk } from './passes.ts';
+import { rewriteOf, type Block, type Stretch } from './rewrite.ts';
+import { contextOf, distinctFaults, type CallProposer, type CallState } from './state.ts';
+import { unitsOf, type OwnerOf, type Unit } from './units.ts';
+
+/** The calls that one participant makes while it handles one drawn call. */
+interface Layer {
+  readonly context: Context;
+  readonly state: CallState;
+  readonly ownerOf: OwnerOf;
+  readonly walks: readonly Walk[];
+}
+
+/** For each call that has a violation: ever larger stretches around it, first in its own fragment and then outside. */
+export const redrawings: CallProposer = function* (state) {
+  const parents = drawnParents(state.contract);
+  const faults = isEditable(state) ? distinctFaults(state.verdict) : [];
+  const calls = faults.flatMap(({ arrow, mustFollow }) =>
+    [arrow, mustFollow].flatMap((one) => callAt(parents, one) ?? []),
+  );
+  if (calls.length === 0) return;
+  const handlings = handlingsIn(state.contract, state.options.alternatives, state.trace);
+  for (const call of new Set(calls)) {
+    const layer = layerOf(state, handlings, call);
+    for (const node of layer.context.outline.pathOf(call)) yield* editsAround(layer, node);
+  }
+};
+
+function layerOf(state: CallState, handlings: readonly Handling[], call: number): Layer {
+  const parents = drawnParents(state.contract);
+  const outer = parents.get(call)?.parent;
+  const siblings = [...parents].flatMap(([arrow, { isCall, parent }]) => (isCall && parent === outer ? arrow : []));
+  const ownerOf: OwnerOf = (arrow) => {
+    const parent = parents.get(arrow)?.parent;
+    if (siblings.includes(arrow)) return arrow;
+    return parent === undefined ? undefined : ownerOf(parent);
+  };
+  return { context: contextOf(state), state, ownerOf, walks: walksOf(handlings, siblings) };
+}
+
+/** A fragment is first moved as a whole. It is dissolved only if the runs show all of its calls. */
+function* editsAround(layer: Layer, node: Node): Generator<Edit> {
+  const { context, state, ownerOf } = layer;
+  const walks = walksInside(layer.walks, node.parent);
+  const ranges = rangesAround(unitsOf(node.parent.nodes, ownerOf), node);
+  const isSeen = (arrow: number): boolean => walks.some(({ calls }) => calls.some((one) => one.arrow === arrow));
+  const mayDissolve = node.kind !== null && node.arrows.flatMap((arrow) => ownerOf(arrow) ?? []).every(isSeen);
+  for (const dissolved of mayDissolve ? [undefined, node] : [undefined])
+    for (const whole of ranges) {
+      const nodes = whole.flatMap((unit) => unit.nodes);
+      const flat = nodes.flatMap((one) => (one === dissolved ? one.branches.flatMap((branch) => branch.nodes) : one));
+      const stretch: Stretch = { nodes, dissolved, range: unitsOf(flat, ownerOf) };
+      for (const layout of layoutsOf(passesOf(walks, stretch.range)))
+        yield* rewriteOf(context, stretch, layout, state.options.outlines);
+    }
+}
+
+/** The ranges that hold a node and begin and end with a call, the shortest first. None has the diagram's first arrow. */
+function rangesAround(units: readonly Unit[], node: Node): Unit[][] {
+  const own = units.findIndex(({ nodes }) => nodes.includes(node));
+  const ends = units.flatMap(({ calls }, at) => (calls.length > 0 && !calls.includes(0) ? at : []));
+  const firsts = ends.filter((at) => at <= own);
+  const lasts = ends.filter((at) => at >= own);
+  return firsts
+    .flatMap((first) => lasts.map((last) => units.slice(first, last + 1)))
+    .sort((a, b) => a.length - b.length);
+}
+
+/** The most exact first: concurrent calls, then a copy of each repeated arrow, then a loop. */
+function layoutsOf(passes: readonly Pass[]): Block[][] {
+  const plain = layOut(withCopies(passes) ?? passes);
+  return [...concurrently(passes), plain, layOut(passes)];
+}
+
+/** A `par` of all units, if each of them overlaps with another in some run, and all are awaited. */
+function concurrently(passes: readonly Pass[]): Block[][] {
+  const overlapping = passes.flatMap(({ visits }) =>
+    visits.filter((one) => visits.some((other) => other.unit !== one.unit && overlap(one.node, other.node))),
+  );
+  const parts = [...new Map(overlapping.map((visit) => [visit.unit, visit])).values()].sort(
+    (a, b) => a.position - b.position,
+  );
+  const isWhole = passes.every(({ visits }) =>
+    visits.every(({ unit, node }) => node.call.isUnawaited !== true && parts.some((one) => one.unit === unit)),
+  );
+  const operands = parts.map((part) => ({ guard: '', blocks: [{ part }] }));
+  return parts.length > 1 && isWhole ? [[{ kind: 'par', operands }]] : [];
+}
+
+type Timed = Pass['visits'][number]['node'];
+
+const overlap = (one: Timed, other: Timed): boolean => beginsBeforeEnd(one, other) && beginsBeforeEnd(other, one);
+const beginsBeforeEnd = ({ start }: Timed, { end }: Timed): boolean => start.event.seq < (end?.event.seq ?? Infinity);

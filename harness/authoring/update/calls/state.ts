@@ -1,0 +1,81 @@
+/** A version of a diagram, checked against recorded calls. */
+import { checkCalls, withCheckedArrows, type CheckOptions } from '../../../checking/checker/index.ts';
+import type { SpecVerdict, Violation } from '../../../checking/verdict/index.ts';
+import type { Contract } from '../../../diagrams/contract/index.ts';
+import type { Outlines, Trace } from '../../../traces/trace/index.ts';
+import { deviationOf } from '../deviation.ts';
+import type { Draft } from '../draft.ts';
+import { sharedContext, type Context, type Edit } from '../edits/edit.ts';
+import { withRecordedNames } from '../recorded-names.ts';
+
+/** The options of the check, the diagrams that may describe some of the runs instead, and the source. */
+export interface CallOptions {
+  readonly check: CheckOptions;
+  readonly alternatives: readonly Contract[];
+  readonly outlines: Outlines | undefined;
+  /** Whether another candidate may be checked. */
+  readonly hasBudget: () => boolean;
+}
+
+/** `contract` is the draft's, with the lock as this stage of the search sees it. */
+export interface CallState {
+  readonly draft: Draft;
+  readonly contract: Contract;
+  readonly trace: Trace;
+  readonly verdict: SpecVerdict;
+  readonly options: CallOptions;
+}
+
+/** Proposes edits of one kind, the smallest first. */
+export type CallProposer = (state: CallState) => Iterable<Edit>;
+
+/** How a stage of the search reads the lock. */
+export type LockView = (contract: Contract) => Contract;
+
+/** No edit brings back a call that a test has lost, so most edits are compared without the lock's tests. */
+export const withoutTests: LockView = (contract) => {
+  const { entry } = contract.lock ?? {};
+  const paths = entry?.paths.map((path) => ({ ...path, tests: [] })) ?? [];
+  return entry === undefined ? contract : { ...contract, lock: { entry: { ...entry, paths } } };
+};
+
+/** What fails with this view would also fail after the lock is updated. */
+export const acceptingChanges: LockView = (contract) =>
+  contract.lock?.entry === undefined ? contract : { ...contract, lock: { ...contract.lock, acceptsChanges: true } };
+
+/** Checks a version. */
+export function stateOf(draft: Draft, recorded: Trace, options: CallOptions, view: LockView): CallState {
+  const contract = view(draft.contract);
+  const trace = withRecordedNames(recorded, contract);
+  const [plain] = checkCalls([contract, ...options.alternatives], trace, { ...options.check, timelines: true }) ?? [];
+  if (plain === undefined) throw new Error('The caller has found recorded calls in this trace.');
+  return { draft, contract, trace, options, verdict: withCheckedArrows(plain, contract, false) };
+}
+
+/** The first violation of each run that has one. */
+export const faultsOf = ({ instances }: SpecVerdict): Violation[] =>
+  instances.flatMap(({ violations }) => violations.slice(0, 1));
+
+/** One violation of each kind at each arrow. */
+export const distinctFaults = (verdict: SpecVerdict): Violation[] => [
+  ...new Map(faultsOf(verdict).map((fault) => [`${fault.kind} ${fault.arrow} ${fault.mustFollow}`, fault])).values(),
+];
+
+/** The document, for the edits that read no run. */
+export function contextOf({ draft, verdict, trace }: CallState): Context {
+  const none = { steps: [], missing: [], inversions: [], undrawn: [], violations: [] };
+  return { ...none, ...sharedContext(draft, verdict, trace), all: [] };
+}
+
+/** The most distinct runs for which edits are proposed at a time. */
+const RUNS_MAX = 5;
+
+/** For the edits that the search for spans makes too. */
+export function failingContexts(state: CallState): Context[] {
+  const failed = state.verdict.instances.filter(({ outcome, timeline }) => outcome === 'violates' && timeline);
+  const distinct = new Map(failed.toReversed().map((run) => [run.violations.map(({ text }) => text).join(), run]));
+  return [...distinct.values()].slice(0, RUNS_MAX).map((run) => {
+    const deviation = deviationOf({ runs: [run], undrawn: [] });
+    return { ...contextOf(state), ...deviation, all: [deviation] };
+  });
+}

@@ -1,0 +1,53 @@
+// `gate` takes a diagram, `== calls` and the calls that follow it, and keeps the lock. Each `update` gives changed calls.
+import { join } from 'node:path';
+import { expect } from '@jest/globals';
+import { checkCalls, wantedCalls, withCheckedArrows } from '../../../checking/checker/index.ts';
+import type { Contract, LockEntry } from '../../../diagrams/contract/index.ts';
+import { readDocument } from '../../../diagrams/dialects/index.ts';
+import { readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
+import { datadriven } from '../../../testing/index.ts';
+import { draftOf, unifiedDiff, updateDiagram, type Texts } from '../index.ts';
+
+const BINDING = 'unawaited: violate\nerrors: violate\n';
+
+datadriven(join(import.meta.dirname, 'testdata'), () => {
+  let [file, document, original] = ['', '', ''];
+  let entry: LockEntry | undefined;
+  const subjectWith = (lock: Contract['lock']) => ({
+    file,
+    name: readDocument(document, file).value[0]!.name,
+    bindingFile: 'flow.bindings.yaml',
+    compileOptions: { lock },
+  });
+  const traceOf = (contract: Contract, calls: string) => {
+    const { units, drawn, declared } = wantedCalls([contract], unitsIn(`${original} ${calls}`));
+    return readCalls(calls, { units, functions: [...drawn, ...declared], absent: [], gaps: [] });
+  };
+  const check = (texts: Texts, calls: string, lock: Contract['lock']) => {
+    const { contract } = draftOf(subjectWith(lock), texts)!;
+    return withCheckedArrows(checkCalls([contract], traceOf(contract, calls))![0]!, contract, false);
+  };
+
+  return ({ command, input, args }) => {
+    if (command === 'gate') {
+      [document = '', original = ''] = input.split('== calls\n');
+      file = args.get('file') ?? 'flow.mmd';
+      const verdict = check({ document, binding: BINDING }, original, {});
+      entry = verdict.paths?.entry;
+      return verdict.outcome;
+    }
+    const texts = { document, binding: BINDING };
+    const subject = subjectWith({ entry });
+    const update = updateDiagram(subject, texts, traceOf(draftOf(subject, texts)!.contract, input));
+    if (update.kind !== 'edited') return update.kind === 'refused' ? `refused: ${update.refusal.reason}` : update.kind;
+    const accepted = check(update.texts, input, { entry, acceptsChanges: true });
+    const lock = { entry: accepted.paths?.entry };
+    expect([accepted.outcome, check(update.texts, input, lock).outcome]).toEqual(['conforms', 'conforms']);
+    const diff = unifiedDiff(file, document, update.texts.document) + unifiedDiff(file, BINDING, update.texts.binding);
+    return [
+      ...update.edits.flatMap(({ summary, stopsChecking }) => [summary, ...stopsChecking.map((one) => `  no longer checked: ${one}`)]),
+      ...diff.split('\n').filter((line) => /^[-+](?![-+]{2} )/.test(line)),
+      `the earlier code: ${check(update.texts, original, lock).outcome}`,
+    ].join('\n');
+  };
+});
