@@ -24,8 +24,11 @@ export interface Proposal {
   /** Without what the lock loses, which is added later. */
   readonly stopsChecking: readonly string[];
   readonly warnings?: readonly string[];
-  /** The diagram gets an entry in the lock if it has none. An existing entry is always brought up to date. */
-  readonly needsLock?: true;
+  /**
+   * An entry in the lock is always brought up to date. `add`: the diagram gets one if it has none. `replace`: it gets a
+   * new one, which may have fewer calls.
+   */
+  readonly lock?: 'add' | 'replace';
 }
 
 /** One way to make a diagram pass. docs/reference/remedies.md lists them. */

@@ -6,3 +6,6 @@ export type { Labeller } from './requests.ts';
 export { editLines, updateDiagram, type UpdateOptions } from './update.ts';
 export type { Update } from './update-types.ts';
 export { deleteEntry, entryAt, setValue } from './text/yaml-edits.ts';
+export { documentAt } from './text/yaml-edits.ts';
+export { nameLabels } from './edits/edit.ts';
+export { chain, setFields } from './edits/entries.ts';

@@ -1,6 +1,6 @@
 /** Says what a new entry of the lock no longer checks. */
 import { groupBy } from '../../base/collections/index.ts';
-import { lockedCounts, type LockedPath, type LockEntry } from '../../diagrams/contract/index.ts';
+import type { LockedPath, LockEntry } from '../../diagrams/contract/index.ts';
 import { titleOfTest } from '../../traces/trace/index.ts';
 
 const LISTED_MAX = 5;
@@ -35,15 +35,10 @@ export function lockLosses(before: LockEntry | undefined, after: LockEntry, draw
   );
   const skipping = (entry?: LockEntry): string[] =>
     entry?.paths.filter(({ run }) => run === 'skips').map(pathText) ?? [];
-  const checked = lockedCounts(after);
-  const unchecked = [...(before === undefined ? [] : lockedCounts(before).keys())].filter(
-    (call) => drawn.has(call) && !checked.has(call) && !lost.some((one) => one.call === call),
-  );
   return [
     ...[...groupBy(lost, ({ call }) => call)].map(
       ([call, own]) => `${call} in ${testsText(own.map(({ test }) => titleOfTest(test)))}`,
     ),
-    ...unchecked.map((call) => `that some test makes ${call}`),
     ...skipping(after)
       .filter((path) => !skipping(before).includes(path))
       .map((path) => `that no new test takes ${path}`),

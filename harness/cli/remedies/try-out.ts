@@ -1,14 +1,16 @@
 /** Applies a proposal in memory, with the lock that it needs, and checks the result. */
 import type { Failure, Proposal } from '../../authoring/remedies/index.ts';
 import { draftOf, withRecordedNames } from '../../authoring/update/index.ts';
+import { lockText } from '../../checking/config/index.ts';
 import { isUncovered, type SpecVerdict } from '../../checking/verdict/index.ts';
-import { lockedName } from '../../diagrams/contract/index.ts';
+import { lockedName, type LockEntry } from '../../diagrams/contract/index.ts';
 import { lockLosses } from '../gate/lock-changes.ts';
 import { updatedLock } from '../gate/write-lock.ts';
+import type { LoadedSpecs } from '../specs.ts';
 import { checkProject, fails, positionIn, withTexts, type CheckedProject, type Project } from './project.ts';
 
 /** The project after a proposal. */
-export interface Trial extends Omit<Proposal, 'texts' | 'needsLock'> {
+export interface Trial extends Omit<Proposal, 'texts' | 'lock'> {
   readonly project: CheckedProject;
   /** `harms`: it causes an error, or makes another diagram fail. */
   readonly result: 'passes' | 'fails' | 'harms';
@@ -23,8 +25,9 @@ export async function tryOut(before: CheckedProject, failure: Failure, proposal:
   const trace = withRecordedNames(before.trace, (draftOf(subject, proposal.texts) ?? draft).contract);
   const edited = withTexts({ ...before, trace }, texts);
   const locked = draft.contract.lock?.entry;
-  const needsLock = verdict.isOfCalls === true && (locked !== undefined || proposal.needsLock === true);
-  const project = await checkProject(needsLock ? await withUpdatedLock(edited, verdict.spec) : edited);
+  const needsLock = verdict.isOfCalls === true && (locked !== undefined || proposal.lock !== undefined);
+  const unlocked = proposal.lock === 'replace' ? withoutEntry(edited, before.loaded, locked) : edited;
+  const project = await checkProject(needsLock ? await withUpdatedLock(unlocked, verdict.spec) : edited);
   const at = positionIn(project, verdict.spec);
   const contract = project.loaded.specs[at]?.contract;
   const entry = needsLock ? contract?.lock?.entry : undefined;
@@ -39,6 +42,11 @@ export async function tryOut(before: CheckedProject, failure: Failure, proposal:
 
 const resultOf = (verdict: SpecVerdict | undefined): Trial['result'] =>
   verdict?.outcome === 'conforms' && !fails(verdict) ? 'passes' : 'fails';
+
+function withoutEntry(project: Project, { lock }: LoadedSpecs, entry: LockEntry | undefined): Project {
+  if (lock === undefined) return project;
+  return withTexts(project, [[lock.file, lockText(lock.diagrams.filter((one) => one !== entry))]]);
+}
 
 /** Rewrites the entry of one diagram, as `check --update-lock` would. */
 async function withUpdatedLock(project: Project, spec: SpecVerdict['spec']): Promise<Project> {
