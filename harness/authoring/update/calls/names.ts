@@ -51,13 +51,13 @@ function relabelling({ draft }: CallState, arrow: number, change: (label: string
   };
 }
 
-/** The calls that a run or the source lacks, and that no test makes. One that some test mocks has a `reason`, and stays. */
+/** The calls that a run or the source lacks, and that no test makes. */
 function lostCalls({ verdict }: CallState): ArrowVerdict[] {
   const missing = new Set(faultsOf(verdict).flatMap(({ kind, arrow }) => (kind === 'missing' ? [arrow] : [])));
   const replaced = replacementsIn(verdict);
   return verdict.arrows.filter(
-    ({ index, style, events, reason }) =>
-      index > 0 && missing.has(index) && !replaced.has(index) && style !== 'dashed' && events === 0 && !reason,
+    ({ index, style, events }) =>
+      index > 0 && missing.has(index) && !replaced.has(index) && style !== 'dashed' && events === 0,
   );
 }
 
