@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { RunVerdict } from '../../checking/verdict/index.ts';
 import { BUILT_CLI } from '../../testing/built-cli.ts';
+import { isDeepRun } from '../../testing/case-count.ts';
 
 const HISTORY = join(import.meta.dirname, 'testdata/parcel-history');
 const CASES = join(import.meta.dirname, 'testdata/paths');
@@ -119,6 +120,23 @@ describe('a gate that init has set up', () => {
     expect([status, read('asdrawn.lock')]).toEqual([1, lock]);
     expect(said).toContain('not updated, because it does not pass');
     expect(said).not.toMatch(/--update-lock|--force|\bbind /u);
+  });
+
+  test.each([
+    ['12', ['update --write', 'check --update-lock']],
+    ['15', ['update --write']],
+    ...(isDeepRun ? ['11', '14', '16', '17'].map((step): [string, string[]] => [step, ['update --write']]) : []),
+  ])('after step %s, each command that it prints makes the next check pass', (step, expected) => {
+    const commands = [
+      ...after(step)
+        .run('check')
+        .said.matchAll(/^ +(?:npx )?asdrawn (.*)$/gmu),
+    ].map((match) => match[1]!);
+    expect(commands).toEqual(expected);
+    for (const command of commands) {
+      const { run } = after(step);
+      expect([command, run(...command.split(' ')).status, run('check').status]).toEqual([command, 0, 0]);
+    }
   });
 
   test('does not blame a binding that has held since it was guessed', () => {

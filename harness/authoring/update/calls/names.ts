@@ -52,7 +52,7 @@ function relabelling({ draft }: CallState, arrow: number, change: (label: string
 }
 
 /** The calls that a run or the source lacks, and that no test makes. */
-function lostCalls({ verdict }: CallState): ArrowVerdict[] {
+export function lostCalls({ verdict }: CallState): ArrowVerdict[] {
   const missing = new Set(faultsOf(verdict).flatMap(({ kind, arrow }) => (kind === 'missing' ? [arrow] : [])));
   const replaced = replacementsIn(verdict);
   return verdict.arrows.filter(

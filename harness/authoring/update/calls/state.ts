@@ -26,8 +26,13 @@ export interface CallState {
   readonly options: CallOptions;
 }
 
+/** An edit that is a guess has `isConfirmed`, which the verdict after it must satisfy. */
+export interface CallEdit extends Edit {
+  readonly isConfirmed?: (after: SpecVerdict) => boolean;
+}
+
 /** Proposes edits of one kind, the smallest first. */
-export type CallProposer = (state: CallState) => Iterable<Edit>;
+export type CallProposer = (state: CallState) => Iterable<CallEdit>;
 
 /** How a stage of the search reads the lock. */
 export type LockView = (contract: Contract) => Contract;

@@ -1,4 +1,4 @@
-/** Updates a diagram from recorded calls, one edit at a time. README.md lists the edits in the order in which they are tried. */
+/** Updates a diagram from recorded calls, one edit at a time. */
 import type { SpecVerdict } from '../../../checking/verdict/index.ts';
 import { lockedName } from '../../../diagrams/contract/index.ts';
 import type { Trace } from '../../../traces/trace/index.ts';
@@ -12,6 +12,7 @@ import { asyncArrows } from './awaits.ts';
 import { failures, statuses, textDeclarations, unchecked } from './declarations.ts';
 import { removals, renames, replacements } from './names.ts';
 import { newSteps } from './new-steps.ts';
+import { otherParticipants } from './participants.ts';
 import { redrawings } from './redraw.ts';
 import { acceptingChanges, faultsOf, stateOf, withoutTests } from './state.ts';
 import type { CallOptions, CallProposer, CallState, LockView } from './state.ts';
@@ -20,9 +21,20 @@ import type { CallOptions, CallProposer, CallState, LockView } from './state.ts'
 const STAGES: readonly (readonly [LockView, readonly CallProposer[]])[] = [
   [
     withoutTests,
-    [renames, replacements, removals, redrawings, asyncArrows, statuses, textDeclarations, failures, newSteps],
+    [
+      renames,
+      otherParticipants,
+      replacements,
+      removals,
+      redrawings,
+      asyncArrows,
+      statuses,
+      textDeclarations,
+      failures,
+      newSteps,
+    ],
   ],
-  [acceptingChanges, [replacements, removals, unchecked]],
+  [acceptingChanges, [otherParticipants, replacements, removals, unchecked]],
 ];
 
 const EDITS_MAX = 60;
@@ -96,7 +108,8 @@ function* stepsOf(
     if (draft === null || documents.has(key)) continue;
     if (!before.options.hasBudget()) return;
     documents.add(key);
-    yield { edit, before, after: stateOf(draft, trace, before.options, view) };
+    const after = stateOf(draft, trace, before.options, view);
+    if (edit.isConfirmed?.(after.verdict) !== false) yield { edit, before, after };
   }
 }
 

@@ -1,0 +1,50 @@
+/** The edit for a call that another participant now makes or receives. */
+import { drawnParents } from '../../../checking/checker/index.ts';
+import type { ArrowVerdict, SpecVerdict } from '../../../checking/verdict/index.ts';
+import { readCall } from '../../../traces/conventions/index.ts';
+import { isEditable } from '../edits/labels.ts';
+import { labelIn, newArrowOf, withLabel } from '../text/syntax.ts';
+import { lostCalls } from './names.ts';
+import { contextOf, type CallEdit, type CallProposer, type CallState } from './state.ts';
+
+/** If the recording still has a call of a lost arrow's name, each other participant is tried at each end. */
+export const otherParticipants: CallProposer = (state) => {
+  const lost = isEditable(state) ? lostCalls(state) : [];
+  const names = new Set(
+    lost.length === 0 ? [] : state.trace.events.map(({ event }) => readCall(event.attributes ?? {})?.name),
+  );
+  // An arrow from an outside caller would be an entry of its own, which no run requires.
+  const ids = [
+    ...new Set(state.draft.diagram.messages.flatMap(({ to, line }) => (line === 'dashed' ? [] : (to ?? [])))),
+  ];
+  return lost
+    .filter(({ text }) => names.has(/([\w$]+)\(/u.exec(text)?.[1]))
+    .flatMap((arrow) =>
+      (['to', 'from'] as const).flatMap((end) => ids.flatMap((id) => withEnd(state, arrow, end, id))),
+    );
+};
+
+/** The reply changes with its call. */
+function withEnd(state: CallState, { index, text }: ArrowVerdict, end: 'from' | 'to', id: string): CallEdit[] {
+  const { outline, syntax } = contextOf(state);
+  const { messages } = state.draft.diagram;
+  const old = messages[index]?.[end];
+  const replies = [...drawnParents(state.contract)].flatMap(([one, { isCall, parent }]) =>
+    !isCall && parent === index ? one : [],
+  );
+  const splices = [index, ...replies].flatMap((arrow) => {
+    const message = messages[arrow];
+    const { line, prefix = '' } = outline.pathOf(arrow)[0]?.extent ?? {};
+    if (message === undefined || line === undefined) return [];
+    const own = arrow === index ? end : OPPOSITE[end];
+    const statement = withLabel(syntax.arrow({ ...newArrowOf(message), [own]: id }), () =>
+      labelIn(syntax.copy(message)),
+    );
+    return { at: line, remove: 1, insert: [{ text: prefix + statement, origin: line }] };
+  });
+  const isConfirmed = ({ arrows }: SpecVerdict): boolean => (arrows[index]?.events ?? 0) > 0;
+  const summary = `change the ${end === 'to' ? 'receiver' : 'sender'} of "${text}" to ${id}`;
+  return id === old ? [] : [{ summary, arrows: [index], splices, isConfirmed }];
+}
+
+const OPPOSITE = { from: 'to', to: 'from' } as const;
