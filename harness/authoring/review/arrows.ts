@@ -50,15 +50,15 @@ export function reviewArrows({ diagram, contract, verdict }: Reviewed, { arrows 
   });
 }
 
-/** A participant's calls are one level below the first call to it. */
+/** A call is drawn inside the latest solid call to its sender. An arrow that is not a call adds no level. */
 function depthsOf(calls: readonly ArrowVerdict[]): ReadonlyMap<ArrowVerdict, number> {
   const depths = new Map<ArrowVerdict, number>();
   const bySender = new Map<string, number>();
   for (const call of calls) {
     const depth = bySender.get(call.from) ?? 0;
     depths.set(call, depth);
-    bySender.set(call.from, depth);
-    if (!bySender.has(call.to)) bySender.set(call.to, depth + 1);
+    if (call.style === 'solid' && call.from !== call.to)
+      bySender.set(call.to, depth + Number(call.reason !== NOT_A_CALL));
   }
   return depths;
 }

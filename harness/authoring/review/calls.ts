@@ -1,4 +1,5 @@
 /** The candidates and call trees of a diagram that is checked against recorded calls. */
+import { groupsOf } from '../../base/collections/index.ts';
 import { hasFailed, type CallArrow, type CallNode } from '../../checking/checker/index.ts';
 import { unsettledArrows } from '../../checking/verdict/index.ts';
 import { isSure, operationsIn, proposalFor } from '../bind/index.ts';
@@ -37,7 +38,10 @@ export function suggestForCalls({ diagram, contract, verdict }: Reviewed, trace:
     });
     return [
       arrow.message.drawn,
-      { candidates, isGoodGuess: isSure(entry) && entry?.operation === operations[0] },
+      {
+        candidates: groupsOf(candidates, ({ value }) => value).map(([first]) => first),
+        isGoodGuess: isSure(entry) && entry?.operation === operations[0],
+      },
     ] as const;
   });
   const outermost = arrows.filter(({ parent }) => parent === undefined);

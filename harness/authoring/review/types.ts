@@ -1,5 +1,5 @@
 /** What `asdrawn review` shows. The text, the JSON and the page are three views of it. */
-import type { CallStatus } from '../../checking/verdict/index.ts';
+import type { CallStatus, Remedy } from '../../checking/verdict/index.ts';
 
 /** `known`: the label or the binding names the operation. `guessed`: only words or position suggest one. `open`: nothing does. */
 export type ArrowState = 'known' | 'guessed' | 'open';
@@ -92,6 +92,8 @@ export interface DiagramReview {
   readonly strength: string;
   readonly arrows: readonly ReviewedArrow[];
   readonly paths: readonly RecordedPath[];
+  /** As in a verdict. They are searched for once a diagram fails for another reason than missing answers. */
+  readonly remedies?: readonly Remedy[] | undefined;
 }
 
 export interface Review {

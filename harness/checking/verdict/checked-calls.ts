@@ -1,5 +1,5 @@
 /** How much of a diagram a verdict rests on. */
-import { NOT_A_CALL } from '../../diagrams/contract/arrows/unsettled.ts';
+import { ITS_CALL_IS, NOT_A_CALL } from '../../diagrams/contract/arrows/unsettled.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
 import type { ArrowVerdict, CallStatus, InstanceVerdict, SpecVerdict } from './types.ts';
 
@@ -8,9 +8,10 @@ export function callsAmong({ messages }: Contract, arrows: readonly ArrowVerdict
   const replies = new Set(
     messages.flatMap(({ kind, match, drawn }) => (kind === 'reply' || match.orReply ? drawn : [])),
   );
+  const isReply = ({ index, reason = '' }: ArrowVerdict): boolean =>
+    replies.has(index) || reason.startsWith(ITS_CALL_IS);
   return arrows.filter(
-    ({ index, style, status, reason }) =>
-      style === 'solid' && status !== 'absent' && reason !== NOT_A_CALL && !replies.has(index),
+    (arrow) => arrow.style === 'solid' && arrow.status !== 'absent' && arrow.reason !== NOT_A_CALL && !isReply(arrow),
   );
 }
 

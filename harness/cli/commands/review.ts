@@ -13,6 +13,15 @@ export function addReviewCommand(program: Command, run: Run): void {
     .option('--diagram <name>', 'use only the diagram with this name')
     .option('--answer <line=call...>', 'save answers: a candidate\'s number, 0 for "not a call", or any recorded call')
     .addOption(new Option('--find <words>', 'search the recorded calls').conflicts(['answer', 'updateLock']))
+    .addOption(
+      new Option('--set-aside', 'stop checking the named diagram, in the config').conflicts([
+        'answer',
+        'find',
+        'page',
+        'json',
+        'updateLock',
+      ]),
+    )
     .option('--all', 'show every arrow, candidate and search result')
     .addOption(new Option('--page', 'answer on a web page').conflicts(['answer', 'find']))
     .option('--port <n>', 'with --page: the port on 127.0.0.1 (default: a free one)', count)

@@ -1,6 +1,6 @@
 /** Says what a new entry of the lock no longer checks. */
 import { groupBy } from '../../base/collections/index.ts';
-import type { LockedPath, LockEntry } from '../../diagrams/contract/index.ts';
+import { lockedCounts, type LockedPath, type LockEntry } from '../../diagrams/contract/index.ts';
 import { titleOfTest } from '../../traces/trace/index.ts';
 
 const LISTED_MAX = 5;
@@ -13,15 +13,17 @@ export function lockChanges(before: LockEntry | undefined, after: LockEntry): st
   const add = (change: string, test: string): void => void changes.set(change, [...(changes.get(change) ?? []), test]);
   for (const [test, calls] of old) {
     if (!now.has(test)) add('no longer checked, because they did not run this diagram', test);
-    else for (const call of calls) if (now.get(test)?.has(call) !== true) add(`no longer checked: ${call}`, test);
+    else for (const call of lostCalls(calls, now.get(test))) add(`no longer checked: ${call}`, test);
   }
   const accepted = new Set(before?.paths.filter(({ run }) => run === 'skips').map(pathText));
   for (const path of after.paths)
     for (const test of path.tests)
-      if (path.run === 'skips' && !accepted.has(pathText(path))) add(`accepted for any test: ${pathText(path)}`, test);
+      if (path.run === 'skips' && !accepted.has(pathText(path))) add(acceptedText(path, after), test);
       else if (!old.has(test)) add(path.run === 'stops' ? 'added, stopping early' : 'added', test);
   const undrawn = after.undrawn.filter((call) => before?.undrawn.includes(call) === false);
+  const unchecked = lostCalls(lockedCounts(before), lockedCounts(after)).map((call) => `no longer checked: ${call}`);
   return [
+    ...unchecked.filter((change) => !changes.has(change)),
     ...[...changes].map(([change, tests]) => `${change} (${testsText([...new Set(tests)].map(titleOfTest))})`),
     ...undrawn.map((call) => `left undrawn: ${call}`),
   ];
@@ -31,7 +33,9 @@ export function lockChanges(before: LockEntry | undefined, after: LockEntry): st
 export function lockLosses(before: LockEntry | undefined, after: LockEntry, drawn: ReadonlySet<string>): string[] {
   const now = callsByTest(after);
   const lost = [...callsByTest(before, renamings(before, now))].flatMap(([test, calls]) =>
-    [...calls].filter((call) => drawn.has(call) && now.get(test)?.has(call) === false).map((call) => ({ call, test })),
+    [...calls.keys()]
+      .filter((call) => drawn.has(call) && now.get(test)?.has(call) === false)
+      .map((call) => ({ call, test })),
   );
   const skipping = (entry?: LockEntry): string[] =>
     entry?.paths.filter(({ run }) => run === 'skips').map(pathText) ?? [];
@@ -52,15 +56,48 @@ function renamings(before: LockEntry | undefined, now: ReadonlyMap<string, unkno
   return (test) => (now.has(test) ? test : (added.get(titleOfTest(test)) ?? test));
 }
 
-function callsByTest(entry: LockEntry | undefined, nameOf = (test: string): string => test): Map<string, Set<string>> {
-  const byTest = new Map<string, Set<string>>();
+/** For each call, the number of arrows that have its name. */
+type Counts = ReadonlyMap<string, number>;
+
+function callsByTest(entry: LockEntry | undefined, nameOf = (test: string): string => test): Map<string, Counts> {
+  const byTest = new Map<string, Counts>();
   for (const { calls, tests } of entry?.paths ?? [])
-    for (const test of tests.map(nameOf)) byTest.set(test, new Set([...(byTest.get(test) ?? []), ...calls]));
+    for (const test of tests.map(nameOf)) byTest.set(test, withCalls(byTest.get(test), calls));
   return byTest;
 }
 
+function withCalls(known: Counts | undefined, calls: readonly string[]): Counts {
+  const counts = new Map(known);
+  for (const [call, alike] of groupBy(calls, (one) => one))
+    counts.set(call, Math.max(alike.length, counts.get(call) ?? 0));
+  return counts;
+}
+
+/** One of two arrows with the same name is lost too, although the name remains. */
+function lostCalls(before: Counts, after: Counts | undefined): string[] {
+  return [...before].flatMap(([call, count]) => {
+    const left = after?.get(call) ?? 0;
+    if (left >= count) return [];
+    return left === 0 ? call : `${call}, ${count - left} of ${count} times`;
+  });
+}
+
+/** Names the calls that the path lacks of the nearest path that follows the diagram. */
+function acceptedText(path: LockedPath, { paths }: LockEntry): string {
+  const own = withCalls(undefined, path.calls);
+  const [nearest] = paths
+    .filter(({ run }) => run === 'follows')
+    .map(({ calls }) => withCalls(undefined, calls))
+    .map((calls) => ({ lacked: lostCalls(calls, own), extra: lostCalls(own, calls) }))
+    .sort((one, other) => one.extra.length - other.extra.length || one.lacked.length - other.lacked.length);
+  const lacked = (nearest?.lacked ?? []).map(labelOf).join('; ');
+  return `accepted for any test: ${pathText(path)}${lacked === '' ? '' : `, which skips ${lacked}`}`;
+}
+
+const labelOf = (call: string): string => call.replace(/^.*?: /u, '');
+
 const pathText = ({ calls, failed = [] }: LockedPath): string =>
-  `the undrawn path ${calls.map((call) => call.replace(/^.*?: /u, '') + (failed.includes(call) ? ' (failed)' : '')).join(', ')}`;
+  `the undrawn path ${calls.map((call) => labelOf(call) + (failed.includes(call) ? ' (failed)' : '')).join(', ')}`;
 
 function testsText(tests: readonly string[]): string {
   const more = tests.length > LISTED_MAX ? ` and ${tests.length - LISTED_MAX} more` : '';

@@ -13,6 +13,7 @@ import { printDiagnostics } from '../print-diagnostics.ts';
 import { replaceFile } from '../replace-file.ts';
 import { judgeRecording } from '../review/judge.ts';
 import { nextSteps } from '../review/next-steps.ts';
+import { withRemedies } from '../review/remedies.ts';
 import { hasTraceSource } from '../trace-input.ts';
 import { paragraph } from './binding-summary.ts';
 import { configPath, configText, sourceSetting } from './init-config.ts';
@@ -64,7 +65,7 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
     callsRequest: { contracts, isForBinding: true },
     keepsRecording: true,
   };
-  return withSample(io, recording, loaded.sources.keys(), async (recorded, { diagnostics }) => {
+  return withSample(io, recording, loaded.sources.keys(), async (recorded, { diagnostics, hasFailed }) => {
     const spans = withoutCalls(recorded);
     const trace = choice === 'without-spans' && spans.events.length > 0 ? spans : recorded;
     if (choice === 'without-spans' && trace.calls !== undefined)
@@ -88,12 +89,14 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
     );
     // The table comes from the files that were written, so it says what `check` will say.
     const project = unlocked === null ? await projectOf(io, [], { logs: [] }) : null;
-    const specs = project && (project.paths.length > 0 ? project.paths : paths.length > 0 ? paths : ['.']);
+    if (project === null) {
+      io.out(written.join(''));
+      return unlocked === null ? EXIT_AUTHOR_ERROR : fail(io, unlocked);
+    }
+    const specs = project.paths.length > 0 ? project.paths : paths.length > 0 ? paths : ['.'];
     const checked = { trace: input.withCalls ?? input.trace, diagnostics };
-    const result =
-      project && specs && judgeRecording(io, await loadSpecs(specs, project.options), checked, project.options);
-    io.out((result === null ? '' : initTable(result.specs, checked.trace, unreadable)) + written.join(''));
-    if (result === null) return unlocked === null ? EXIT_AUTHOR_ERROR : fail(io, unlocked);
+    const result = judgeRecording(io, await loadSpecs(specs, project.options), checked, project.options);
+    io.out(initTable(result.specs, checked.trace, unreadable) + written.join(''));
     if (exclude.length > 0)
       io.out(
         isConfigKept
@@ -101,8 +104,15 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
           : 'The config lists each unreadable diagram under "exclude". Remove its line once you have fixed it.\n',
       );
     io.out(redrawOffers(io, result.specs, checked.trace, options));
-    const next = nextSteps(io, result.specs, result.exitCode, {
+    const tried = hasFailed
+      ? result.specs
+      : await withRemedies(
+          { io, paths: specs, options: project.options, ...checked, isOver: checked.trace.ended === true },
+          result.specs,
+        );
+    const next = nextSteps(tried, result.exitCode, {
       ifUnsettled: `${io.command} review   (or, in a browser: ${io.command} review --page)`,
+      ifPassing: `${io.command} check`,
     });
     for (const line of [...closingAdvice(plans, { hasErrors, isConfigNew: !isConfigKept }, options), ...next])
       io.out(`${printable(line)}\n`);

@@ -41,7 +41,8 @@ export async function findRemedies(
   return found.map((one) => one && { ...one, tried: one.tried.map(withCheck) });
 }
 
-async function remediesOf(project: CheckedProject, at: number, options: UpdateOptions): Promise<FoundRemedies> {
+/** The remedies of the diagram at this position. */
+export async function remediesOf(project: CheckedProject, at: number, options: UpdateOptions): Promise<FoundRemedies> {
   const { isOutOfTime = (): boolean => false } = options;
   const failure = isOutOfTime() ? undefined : await failureOf(project, at, options);
   if (failure === undefined) return { tried: [], isCut: isOutOfTime() };

@@ -46,8 +46,9 @@ export function judgeRecording(
 /** The sentences that explain a result. */
 export function detailsOf({ verdict }: Reviewed): string[] {
   const unchecked = verdict.outcome === 'vacuous' ? [] : uncheckedLines(verdict).map((line) => maskText(line));
-  // The reason of a verdict may be that same list of the arrows that need review.
-  return [...new Set([...problemsOf(verdict), ...unchecked])];
+  // The reason of a verdict may be another list of the arrows that need review.
+  const isRepeated = (line: string): boolean => /^needs review: lines? [\d, ]+$/u.test(line) && unchecked.length > 0;
+  return [...new Set([...problemsOf(verdict).filter((line) => !isRepeated(line)), ...unchecked])];
 }
 
 function problemsOf(verdict: SpecVerdict): string[] {

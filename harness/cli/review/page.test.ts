@@ -51,6 +51,28 @@ import { Shop } from './shop.js';
 test('sells <b>tea</b>', () => assert.equal(new Shop().submit(['tea']), 'paid'));
 `,
 };
+/** The code debits before it mails, and the second diagram is of code that does not exist. */
+const STALE = {
+  ...FILES,
+  'checkout.md': `# Checkout
+
+\`\`\`mermaid
+sequenceDiagram
+  actor Customer
+  Customer->>Shop: submit(items)
+  Shop->>Stock: reserve the items
+  Shop->>Mailer: deliver(items)
+  Shop->>Bank: debit(amount)
+\`\`\`
+
+# Refunds
+
+\`\`\`mermaid
+sequenceDiagram
+  Clerk->>Ledger: books the refund
+\`\`\`
+`,
+};
 const BINDING = 'checkout.bindings.yaml';
 const TESTS = ['--', 'node', '--test'];
 
@@ -73,9 +95,9 @@ suite('from init to a gate, through the review page (needs Chromium on PATH or i
   }
 
   /** Opens the review of a fresh copy of the project, and returns its URL. */
-  async function open(name: string): Promise<string> {
+  async function open(name: string, from = 'base'): Promise<string> {
     cwd = join(scratch, name);
-    cpSync(join(scratch, 'base'), cwd, { recursive: true, preserveTimestamps: true });
+    cpSync(join(scratch, from), cwd, { recursive: true, preserveTimestamps: true });
     review = spawn(process.execPath, [BUILT_CLI, 'review', '--page'], { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
     const [printed] = (await once(review.stdout!, 'data')) as [Buffer];
     const url = /http:\S+/u.exec(printed.toString())![0];
@@ -97,6 +119,10 @@ suite('from init to a gate, through the review page (needs Chromium on PATH or i
     mkdirSync(cwd);
     for (const [file, text] of Object.entries(FILES)) writeFileSync(join(cwd, file), text);
     expect(run('init', ...TESTS).said).toContain('needs review');
+    cwd = join(scratch, 'red');
+    mkdirSync(cwd);
+    for (const [file, text] of Object.entries(STALE)) writeFileSync(join(cwd, file), text);
+    expect(run('init', ...TESTS).said).toContain('check will return 1');
     browser = await launchBrowser();
     page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
     page.setDefaultTimeout(15_000);
@@ -125,7 +151,7 @@ suite('from init to a gate, through the review page (needs Chromium on PATH or i
       await click(`#calls [data-meaning]:has-text("${call}") >> nth=0`);
     }
     await click('button:has-text("Not a call")');
-    expect(await page.innerText('#progress')).toBe('No arrow needs review');
+    expect(await page.innerText('#progress')).toBe('✓ The check passes');
     expect(await page.innerText('#result')).not.toBe(before);
     expect(await page.innerText('#strength')).toContain('4 of 4');
     const edited = `# Ask the shop team first.\n\nretry: 0 # never\n${read(BINDING)}`;
@@ -139,8 +165,8 @@ suite('from init to a gate, through the review page (needs Chromium on PATH or i
   test('by keyboard, with HTML in a label and in the name of a test', async () => {
     await open('keyboard');
     await press('Enter', '1');
-    while (!(await page.locator('#typed:focus').isVisible())) await press('Tab');
-    await page.keyboard.type('Bank.debit');
+    await press('/', 'd', 'e', 'b', 'Enter');
+    expect(await page.innerText('#found button:focus')).toContain('debit(amount)');
     await press('Enter', 'n');
     const calls = await page.innerText('#calls');
     for (const text of ['<img src=x onerror=alert(1)>', '<b>tea</b>']) expect(calls).toContain(text);
@@ -149,6 +175,57 @@ suite('from init to a gate, through the review page (needs Chromium on PATH or i
     expect(await page.locator('#save:focus').innerText()).toBe('Save 5 answers');
     await press('Enter');
     await expectWorkingGate();
+  });
+
+  async function expectRedArrow() {
+    expect(await page.getAttribute('#progress', 'class')).toBe('tone bad');
+    expect(await page.innerText('#violation')).toMatch(/"debit.* before "deliver[^]*sells <b>tea<\/b>/u);
+    expect(await page.locator('#run [data-mark=bad]').count()).toBe(1);
+    expect(await page.locator('#code .marked').allInnerTexts()).toContainEqual(
+      expect.stringContaining('this.bank.debit(amount);'),
+    );
+    expect(await axeViolations(page)).toEqual([]);
+  }
+
+  async function expectGreenGate() {
+    expect(await page.getAttribute('#progress', 'class')).toBe('tone ok');
+    expect(await page.innerText('#notice')).toContain('Saved.');
+    expect(read('checkout.md')).toMatch(/debit\(amount\)\n.*deliver\(items\)/u);
+    expect(read('asdrawn.config.yaml')).toContain('checkout.md#Refunds');
+    expect(run('check').status).toBe(0);
+    writeFileSync(join(cwd, 'shop.js'), FILES['shop.js'].replace('this.stock.reserveItems(items)', '1'));
+    expect(run('check')).toEqual({ status: 1, said: expect.stringContaining('reserve the items') });
+  }
+
+  test('from a red arrow to a green gate, by mouse', async () => {
+    await open('red-mouse', 'red');
+    await click('.candidate:has-text("reserveItems")');
+    await page.selectOption('#picker', '1').then(idle);
+    await click('#aside');
+    await click('#diagram .arrow.violates');
+    await expectRedArrow();
+    await click('.remedy >> nth=0');
+    await click('#undo');
+    await expectRedArrow();
+    await click('.remedy >> nth=0');
+    expect([await page.innerText('#save'), read('checkout.md')]).toEqual([
+      'Save 1 answer and 2 remedies',
+      STALE['checkout.md'],
+    ]);
+    await click('#save');
+    await expectGreenGate();
+  });
+
+  test('from a red arrow to a green gate, by keyboard alone', async () => {
+    await open('red-keyboard', 'red');
+    await press('1');
+    while (!(await page.locator('#aside:focus').isVisible())) await press('Shift+Tab');
+    await press('Enter');
+    await expectRedArrow();
+    await press('Escape', 'r', 'Enter');
+    expect(await page.locator('#save:focus').isVisible()).toBe(true);
+    await press('Enter');
+    await expectGreenGate();
   });
 
   test('not without the token, and not from another origin', async () => {

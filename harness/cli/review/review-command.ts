@@ -4,16 +4,14 @@ import { readCall } from '../../traces/conventions/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { problem, reasonOf } from '../files.ts';
 import type { CheckFlags } from '../gate/check-flags.ts';
-import { projectOf } from '../gate/run-check.ts';
 import { fail, shouldRecordCalls, withSample, type SampleOptions } from '../generate/sample-input.ts';
 import { interruptible } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
-import { loadSpecs } from '../specs.ts';
 import { hasTraceSource } from '../trace-input.ts';
 import { isCurrent, keptRecording, type KeptRecording } from '../trace-sources/kept-recording.ts';
 import { reviewCommandLine } from './how-to-answer.ts';
-import { splitNames } from './named-diagram.ts';
+import { loadSelected } from './named-diagram.ts';
 import { Session } from './session.ts';
 import { reviewInTerminal, type TerminalOptions } from './terminal.ts';
 
@@ -28,17 +26,12 @@ const LISTED_MAX = 3;
 export async function reviewCommand(
   io: Io,
   named: readonly string[],
-  given: ReviewOptions,
+  flags: ReviewOptions,
   print: Io['out'],
 ): Promise<number> {
-  const selection = splitNames(named, given.diagram);
-  if ('problem' in selection) return fail(io, selection);
-  const flags = selection.diagram === undefined ? given : { ...given, diagram: selection.diagram };
-  const project = await projectOf(io, selection.paths, { ...flags, logs: [] });
-  if (project === null) return EXIT_AUTHOR_ERROR;
-  const { options } = project;
-  const paths = project.paths.length === 0 ? ['.'] : project.paths;
-  const loaded = await loadSpecs(paths, options);
+  const selected = await loadSelected(io, named, { ...flags, logs: [] });
+  if (selected === null) return EXIT_AUTHOR_ERROR;
+  const { paths, options, loaded, selects } = selected;
   if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   const isGiven = hasTraceSource(flags) || (options.trace ?? options.endpoint) !== undefined;
   const kept = isGiven ? undefined : keptRecording();
@@ -55,20 +48,19 @@ export async function reviewCommand(
       : { trace: kept.file, ...(flags.sampleEvents !== undefined && { sampleEvents: flags.sampleEvents }) };
   return withSample(io, source, loaded.sources.keys(), async (trace, { diagnostics, hasFailed }) => {
     const warnings = kept === undefined ? [] : warningsAbout(io, kept);
-    const session = new Session(
+    const project = {
       io,
-      {
-        trace: kept === undefined ? trace : withSeenNames(trace),
-        diagnostics,
-        paths,
-        options,
-        warnings,
-        isCurrent: !hasFailed && (kept === undefined || isCurrent(kept)),
-      },
-      loaded,
-    );
+      paths,
+      // A remedy's command needs a source.
+      options: kept === undefined || hasTraceSource(options) ? options : { ...options, trace: kept.file },
+      trace: kept === undefined ? trace : withSeenNames(trace),
+      diagnostics,
+      isOver: trace.ended === true,
+    };
+    const isFresh = !hasFailed && (kept === undefined || isCurrent(kept));
+    const session = new Session({ project, loaded, selects, warnings, isCurrent: isFresh });
     if (flags.page === true) return serve(io, session, flags.port, print);
-    return reviewInTerminal({ io, print, kept, command: reviewCommandLine(io, named, given) }, session, flags);
+    return reviewInTerminal({ io, print, kept, command: reviewCommandLine(io, named, flags) }, session, flags);
   });
 }
 

@@ -147,6 +147,30 @@ test('review and exclude take the printed name of a section', () => {
   expect(said).not.toMatch(/Asks for a room|CFG111/u);
 });
 
+test('a diagram can be set aside, unless it is the last', () => {
+  const { run, write, read } = afterInit();
+  expect(run('review --set-aside')).toMatchObject({ status: 2, said: expect.stringContaining('another diagram') });
+  write('gone.mmd', 'sequenceDiagram\n  Clerk->>Ledger: Books the refund\n');
+  write('asdrawn.config.yaml', read('asdrawn.config.yaml').replace('  - flow.mmd', '$&\n  - gone.mmd'));
+  expect(run('review --set-aside')).toMatchObject({ status: 2, said: expect.stringContaining('it takes one diagram') });
+  expect(run('review gone.mmd#gone.mmd --set-aside').stdout).toMatch(
+    /^no longer checked: gone.mmd#gone.mmd\nwritten: /u,
+  );
+  expect(run('review').stdout).not.toContain('gone.mmd');
+});
+
+test('the text and the JSON have the remedies of check, and their command works', () => {
+  const { run, append, write, read } = afterInit();
+  append('flow.bindings.yaml', ANSWERS);
+  write('flow.mmd', read('flow.mmd').replace(/(.*Assign.*\n)([^]*)/u, '$2$1'));
+  const [diagram] = (JSON.parse(run('review --json').stdout) as Review).diagrams;
+  const { steps, command } = diagram!.remedies![0]!;
+  for (const name of ['review', 'check'])
+    expect(run(name).stdout).toMatch(new RegExp(`remedy: ${steps[0]}\n +${command}\n`, 'u'));
+  expect(run(command.replace(/^.*? (?=update)/u, '')).status).toBe(0);
+  expect(run('review').stdout).toContain('check will return 0');
+});
+
 test('review says why an answered arrow is still unchecked, and a gate repeats it', () => {
   const { run, append } = afterInit();
   append('flow.mmd', '  opt dirty\n  Front->>Inventory: Clean the room\n  end\n');

@@ -62,18 +62,24 @@ function fakeSession(sizes: number[], text = 'reserve the items') {
         paths,
       };
     });
+  const sources = {
+    search: () => [candidate('found')],
+    remediesOf: () => Promise.resolve({ remedies: [] }),
+    excerptsAt: () => Promise.resolve([]),
+  };
   const refuses = (answers: readonly Answer[], value: string) => answers.some((one) => one.value === value);
   const session: ReviewSession = {
-    view: (answers) =>
+    view: ({ answers }) =>
       Promise.resolve(
         refuses(answers, 'invalid')
           ? { error: `not a pattern: ${text}` }
           : {
               review: { v: 1, exitCode: 0, warnings: [text], diagrams: reviewOf([...saved.flat(), ...answers]) },
               specs,
+              sources,
             },
       ),
-    save(answers) {
+    save({ answers }) {
       if (refuses(answers, 'unsavable')) return Promise.resolve({ error: 'the binding is read-only' });
       saved.push([...answers]);
       return Promise.resolve({ lines: [`wrote ${text}`] });
@@ -118,6 +124,13 @@ describe('the server', () => {
     ['a value of two lines', '/save?token=TOKEN', {}, state({ ...GOOD, value: 'a\nb' }), 400],
     ['an answer without an arrow', '/save?token=TOKEN', {}, state({ diagram: 0, value: 'a' }), 400],
     ['malformed participants', '/save?token=TOKEN', {}, state({ ...GOOD, participants: { A: 'b' } }), 400],
+    [
+      'a remedy without a rule',
+      '/save?token=TOKEN',
+      {},
+      state(GOOD).replace('{', '{"rounds":[{"answers":[],"diagram":0}],'),
+      400,
+    ],
     ['an oversized body', '/save?token=TOKEN', {}, state({ ...GOOD, value: 'a'.repeat(1_000_000) }), 413],
   ])('refuses a request with %s, and writes nothing', async (...[, path, headers, body, status]) => {
     const { session, saved } = fakeSession([1]);
@@ -198,7 +211,7 @@ suite('the review page (needs Chromium on PATH or in CHROMIUM_PATH)', () => {
     expect(await page.inputValue('#picker')).toBe('1');
     expect(await textOf('#paths')).toContain('Does a test run it?');
     await click('#undo');
-    expect(await textOf('#progress')).toBe('Needs review: 3 arrows');
+    expect(await textOf('#progress')).toBe('3 arrows need review');
     await click('button:has-text("Not a call")');
     await page.selectOption('#picker', '0').then(idle);
     await click('#arrow-4');
@@ -219,14 +232,15 @@ suite('the review page (needs Chromium on PATH or in CHROMIUM_PATH)', () => {
     await open(fakeSession([5]).session);
     await press('1');
     await page.fill('#typed', 'invalid');
-    await press('Enter');
+    await click('#use');
     expect([await textOf('#notice'), await textOf('#save')]).toEqual([
       'not a pattern: reserve the items',
       'Save 1 answer',
     ]);
     expect(await page.inputValue('#typed')).toBe('invalid');
     await page.fill('#typed', 'unsavable');
-    await press('Enter', 's');
+    await click('#use:has-text("unsavable")');
+    await press('s');
     expect([await textOf('#notice'), await textOf('#save')]).toEqual(['the binding is read-only', 'Save 2 answers']);
     await page.reload().then(idle);
     expect(dialogs).toEqual(['beforeunload']);

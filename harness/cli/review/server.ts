@@ -5,8 +5,8 @@ import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Answer } from '../../authoring/review/index.ts';
 import { REVIEW_SOURCES, reviewDocument, reviewParts, type PageState, type PageUpdate } from '../../report/index.ts';
-import type { ReviewView } from '../../report/index.ts';
-import type { Session } from './session.ts';
+import type { Round } from '../../report/index.ts';
+import type { PageView, Session } from './session.ts';
 
 export type ReviewSession = Pick<Session, 'view' | 'save'>;
 
@@ -75,7 +75,7 @@ async function reply(request: IncomingMessage, token: string, page: PageUpdates)
 class PageUpdates {
   idle: Promise<unknown> = Promise.resolve();
   readonly #session: ReviewSession;
-  #last: { readonly key: string; readonly view: ReviewView } | null = null;
+  #last: { readonly key: string; readonly view: PageView } | null = null;
 
   constructor(session: ReviewSession) {
     this.#session = session;
@@ -92,17 +92,19 @@ class PageUpdates {
   }
 
   async #view(state: PageState): Promise<PageUpdate> {
-    const key = JSON.stringify(state.answers);
-    const view = this.#last?.key === key ? this.#last.view : await this.#session.view(state.answers);
+    const key = JSON.stringify([state.rounds, state.answers]);
+    const view = this.#last?.key === key ? this.#last.view : await this.#session.view(state);
     if ('error' in view) return view;
     this.#last = { key, view };
-    return reviewParts(view, state);
+    return reviewParts(view, state, view.sources);
   }
 
   async #save(state: PageState): Promise<PageUpdate> {
-    const result = await this.#session.save(state.answers);
+    const result = await this.#session.save(state);
     this.forget();
-    return 'error' in result ? result : { ...(await this.#view({ ...state, answers: [] })), saved: result.lines };
+    return 'error' in result
+      ? result
+      : { ...(await this.#view({ ...state, rounds: [], answers: [] })), saved: result.lines };
   }
 }
 
@@ -139,11 +141,14 @@ function parseState(body: string): PageState | null {
   } catch {
     return null;
   }
-  const { answers, selection, shouldAdvance } = isRecord(data) ? data : {};
-  if (!Array.isArray(answers) || !answers.every(isAnswer) || !isSelection(selection)) return null;
-  return { answers, selection, shouldAdvance: shouldAdvance === true };
+  const { rounds = [], answers, selection, shouldAdvance, search } = isRecord(data) ? data : {};
+  if (!isListOf(rounds, isRound) || !isListOf(answers, isAnswer) || !isSelection(selection)) return null;
+  const words = typeof search === 'string' ? search : undefined;
+  return { rounds, answers, selection, shouldAdvance: shouldAdvance === true, search: words };
 }
 
+const isListOf = <Item>(value: unknown, isItem: (item: unknown) => item is Item): value is Item[] =>
+  Array.isArray(value) && value.every(isItem);
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const isLine = (value: unknown): boolean => typeof value === 'string' && value.trim() !== '' && !/\p{Cc}/u.test(value);
@@ -154,4 +159,9 @@ const isSelection = (value: unknown): value is PageState['selection'] =>
 function isAnswer(answer: unknown): answer is Answer {
   const { value, participants = {} } = isRecord(answer) ? answer : {};
   return isSelection(answer) && isLine(value) && isRecord(participants) && Object.values(participants).every(isNames);
+}
+
+function isRound(round: unknown): round is Round {
+  const { answers, diagram, rule } = isRecord(round) ? round : {};
+  return isListOf(answers, isAnswer) && Number.isInteger(diagram) && isLine(rule);
 }

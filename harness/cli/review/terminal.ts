@@ -4,6 +4,8 @@ import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { problem, type Problem } from '../files.ts';
 import { fail } from '../generate/sample-input.ts';
 import type { Io } from '../io.ts';
+import { SET_ASIDE } from '../remedies/set-aside.ts';
+import { shellWord } from '../shell-word.ts';
 import { isCurrent, type KeptRecording } from '../trace-sources/kept-recording.ts';
 import { readAnswer, type GivenAnswer } from './given-answers.ts';
 import { answerCommand, howToAnswer } from './how-to-answer.ts';
@@ -11,7 +13,10 @@ import { nextSteps } from './next-steps.ts';
 import { foundLines } from './operation-text.ts';
 import { questionsOf, type Question } from './questions.ts';
 import { reviewText } from './review-text.ts';
-import { changesLock, type Session, type View } from './session.ts';
+import { changesLock } from './lock.ts';
+import { withRemedies } from './remedies.ts';
+import type { Session } from './session.ts';
+import type { View } from './views.ts';
 
 /** Two screens. */
 const LINES_MAX = 60;
@@ -19,6 +24,7 @@ const LINES_MAX = 60;
 export interface TerminalOptions {
   readonly answer?: readonly string[];
   readonly find?: string;
+  readonly setAside?: boolean;
   readonly all?: boolean;
   readonly json?: boolean;
   readonly updateLock?: boolean;
@@ -43,22 +49,48 @@ export async function reviewInTerminal(
 ): Promise<number> {
   const { io, print } = terminal;
   if (options.find !== undefined) return printFound(terminal, session, options.find, options);
+  if (options.setAside === true) return setAside(terminal, session);
   const answered = await saveAnswers(session, options.answer ?? []);
   if ('problem' in answered) return fail(io, answered);
-  const { view } = answered;
-  const locked = options.updateLock === true ? await session.lock(view) : { lines: [] };
+  const locked = options.updateLock === true ? await session.lock() : { lines: [] };
   if ('error' in locked) return fail(io, problem('CLI102', 'asdrawn.lock', locked.error, 'make it writable'));
+  const view = session.isCurrent ? await viewWithRemedies(session.saved) : session.saved;
   if (options.json === true) {
     print(`${printableJson(view.review)}\n`);
     io.err(textOf([...answered.lines, ...locked.lines]));
     return 0;
   }
-  const isLockBehind = options.updateLock !== true && view.specs.some(changesLock);
   const footer = (asked: readonly Question[]): string[] =>
-    footerOf(terminal, view, asked, { isLockBehind, locked: locked.lines });
+    footerOf(terminal, view, asked, { listsAll: options.all === true, locked: locked.lines });
   const room = LINES_MAX - footer(questionsOf(view.review)).length;
   const { lines, asked } = reviewText(view.review, options.all === true ? Infinity : room);
   print(withoutWorkflowCommands(textOf([...answered.lines, ...lines, ...footer(asked)])));
+  return 0;
+}
+
+async function viewWithRemedies(view: View): Promise<View> {
+  const specs = await withRemedies(view.project, view.specs);
+  const diagrams = view.review.diagrams.map((diagram, at) => ({ ...diagram, remedies: specs[at]?.verdict.remedies }));
+  return { ...view, specs, review: { ...view.review, diagrams } };
+}
+
+/** Lists the selected diagram under `exclude`. */
+async function setAside({ io, print }: Terminal, session: Session): Promise<number> {
+  const { specs } = session.saved;
+  const addresses = specs.map(({ diagram }) => `${diagram.file}#${diagram.name}`);
+  const refuse = (message: string, hint: string): number => fail(io, problem('CLI512', '--set-aside', message, hint));
+  if (specs.length > 1)
+    return refuse(
+      'it takes one diagram',
+      `name one, as in: ${io.command} review ${shellWord(addresses[0] ?? '')} --set-aside`,
+    );
+  const written = await session.write({ rounds: [{ answers: [], diagram: 0, rule: SET_ASIDE.name }], answers: [] });
+  if ('error' in written) return refuse(written.error, `to draw its flow from the code: ${io.command} record --help`);
+  print(
+    withoutWorkflowCommands(
+      textOf([`no longer checked: ${addresses.join()}`, ...written.lines, `next: ${io.command} review`]),
+    ),
+  );
   return 0;
 }
 
@@ -74,38 +106,41 @@ function printFound({ print, command }: Terminal, session: Session, text: string
 async function saveAnswers(
   session: Session,
   texts: readonly string[],
-): Promise<{ readonly view: View; readonly lines: readonly string[] } | Problem> {
-  const first = session.first;
-  if (texts.length === 0) return { view: first, lines: [] };
+): Promise<{ readonly lines: readonly string[] } | Problem> {
+  if (texts.length === 0) return { lines: [] };
   const given: GivenAnswer[] = [];
   for (const text of texts) {
-    const read = readAnswer(first.review, text);
+    const read = readAnswer(session.saved.review, text);
     if ('problem' in read) return read;
     given.push(read);
   }
-  const written = await session.write(given.flatMap(({ answers }) => answers));
+  const written = await session.write({ answers: given.flatMap(({ answers }) => answers) });
   if ('error' in written)
     return problem('CLI512', '--answer', written.error, 'correct that, and give the answers again');
-  return { view: written.view, lines: [...given.map(({ echo }) => echo), ...written.lines, ''] };
+  return { lines: [...given.map(({ echo }) => echo), ...written.lines, ''] };
 }
 
 function footerOf(
   { io, command, kept }: Terminal,
-  { review, specs }: View,
+  { review, specs, all }: View,
   asked: readonly Question[],
-  { isLockBehind, locked }: { readonly isLockBehind: boolean; readonly locked: readonly string[] },
+  { listsAll, locked }: { readonly listsAll: boolean; readonly locked: readonly string[] },
 ): string[] {
   const isBehind = review.warnings.length === 0 && specs.some(({ verdict }) => lacksRecordedCalls(verdict));
+  const setAsideCommand = specs.length === 1 ? command : `${io.command} review FILE#NAME`;
   const source = kept !== undefined && !isCurrent(kept) ? ` ${kept.source}` : '';
   return [
     ...howToAnswer(command, asked),
+    ...(asked.length > 0 && all.length > 1 ? [`To stop checking a diagram: ${setAsideCommand} --set-aside`] : []),
     '',
     ...(isBehind && kept !== undefined ? [`to record again: ${command} ${kept.source}`] : []),
     ...review.warnings.map((one) => `warning: ${one}`),
     ...locked,
-    ...nextSteps(io, specs, review.exitCode, {
+    ...nextSteps(specs, review.exitCode, {
+      listsAll,
+      ifPassing: `${io.command} ${specs.length < all.length ? 'review' : 'check'}`,
       ifUnsettled: answerCommand(command, review, asked),
-      ...(isLockBehind && { toLock: `${command} --update-lock${source}` }),
+      ...(specs.some(changesLock) && { toLock: `${command} --update-lock${source}` }),
     }),
   ];
 }

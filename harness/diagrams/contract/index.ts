@@ -36,6 +36,6 @@ export { addressesOf, addressOf, type Addresses } from './arrows/addresses.ts';
 export { partsOfName, readClauses, type Clause, type LabelWord } from './patterns/label.ts';
 export { describesRefusal, mentionsError, mentionsSilence, suggestsError } from './patterns/error-words.ts';
 export { cutScenarios, ownStartsOf, scenariosOf, storiesOf, type Story } from './arrows/scenarios.ts';
-export { NEEDS_REVIEW, NOT_A_CALL } from './arrows/unsettled.ts';
+export { ITS_CALL_IS, NEEDS_REVIEW, NOT_A_CALL } from './arrows/unsettled.ts';
 export type * from './lock-types.ts';
 export { lockedCalls, lockedCounts, lockedName, PATH_KINDS, rankOfPath } from './lock.ts';

@@ -6,6 +6,8 @@ import { labelWithStatus, violationWords } from '../summary.ts';
 import type { Fact, Step } from './model.ts';
 import type { SpecView } from './spec-view.ts';
 
+type DrawnSpec = Pick<SpecView, 'spec' | 'diagram' | 'messages'>;
+
 const ATTRIBUTES_MAX = 64;
 
 const EDIT_WORDS: Readonly<Record<Move['kind'], string>> = {
@@ -19,7 +21,7 @@ const EDIT_WORDS: Readonly<Record<Move['kind'], string>> = {
 
 /** The events of an instance with their differences from the diagram marked, and a placeholder for each missing message. */
 export function actualSteps(
-  view: SpecView,
+  view: DrawnSpec,
   instance: InstanceVerdict,
   { hasAttributes }: { readonly hasAttributes: boolean },
 ): readonly Step[] {
@@ -82,7 +84,7 @@ function markOf(
   return isAtFault ? { tone: 'bad', text: violationWords(first) } : null;
 }
 
-function placeholder({ spec, messages }: SpecView, { kind, arrow }: Move): Step {
+function placeholder({ spec, messages }: DrawnSpec, { kind, arrow }: Move): Step {
   const drawn = spec.arrows[arrow];
   return {
     from: messages[arrow]?.from ?? null,
@@ -103,7 +105,7 @@ const foldName = (name: string): string => name.toLowerCase().replace(/[\s_-]/g,
 
 /** Puts events on the diagram's lifelines. The matched events show which participant each name in the trace is. */
 function participantFinder(
-  { spec, diagram, messages }: SpecView,
+  { spec, diagram, messages }: DrawnSpec,
   rows: readonly Excerpt[],
 ): (row: Excerpt) => Pick<Step, 'from' | 'to'> {
   const ids = new Map<string, string>();

@@ -6,6 +6,7 @@ import type {
   RecordedOperation,
   RecordedPath,
   ReviewedArrow,
+  TestedOperation,
 } from '../../authoring/review/index.ts';
 import { counted } from '../../base/text/index.ts';
 import { NOT_A_CALL } from '../../diagrams/contract/arrows/unsettled.ts';
@@ -16,6 +17,7 @@ import { withoutBreaks } from '../summary.ts';
 
 const TEXT_MAX = 300;
 const OPEN_PATHS_MAX = 3;
+const FOUND_MAX = 200;
 
 /** The part of an operation that an answer needs. */
 export const meaningOf = ({ value, participants }: Meaning): Meaning => ({ value, participants });
@@ -32,11 +34,14 @@ export const jsonAttribute = (value: unknown): Markup =>
 export const arrowTitle = ({ from, to, text }: ReviewedArrow): string =>
   shortened(withoutBreaks(`${from} → ${to}${text === '' ? '' : `: ${text}`}`), TEXT_MAX);
 
+/** The heading of the selected arrow. */
+const questionHeading = (arrow: ReviewedArrow): Markup =>
+  html`<h2 id="question">${arrowTitle(arrow)} <span class="muted">line ${arrow.line}</span></h2>`;
+
 /** The ways to answer for an arrow. */
-export function answerPanel(arrow: ReviewedArrow | undefined, isAnswered: boolean): Markup {
-  if (arrow === undefined) return html`<p class="muted">This diagram has no calls to review.</p>`;
+export function answerPanel(arrow: ReviewedArrow, isAnswered: boolean): Markup {
   const { candidates, note, value } = arrow;
-  return html`<h2 id="question">${arrowTitle(arrow)} <span class="muted">line ${arrow.line}</span></h2>
+  return html`${questionHeading(arrow)}
     <p class="row">
       <span>${stateText(arrow, isAnswered)}</span>
       ${isAnswered ? html`<button id="remove">Remove this answer</button>` : NOTHING}
@@ -45,7 +50,7 @@ export function answerPanel(arrow: ReviewedArrow | undefined, isAnswered: boolea
     <ol>
       ${candidates.map((one, at) => candidateItem(one, at + 1, one.value === value))}
     </ol>
-    <form class="row">
+    <form class="row" role="search">
       <button
         type="button"
         data-key="n"
@@ -56,23 +61,44 @@ export function answerPanel(arrow: ReviewedArrow | undefined, isAnswered: boolea
       </button>
       <input
         id="typed"
-        class="mono"
-        aria-label="Value for this arrow"
-        placeholder="or type a value, such as Orders.save"
+        aria-label="Search the recorded calls"
+        placeholder="Search all recorded calls"
         autocomplete="off"
         spellcheck="false"
-        required
       />
-      <button id="use">Use</button>
+      <button>List</button>
     </form>`;
 }
 
+/** The result of a search. Its text may be an answer too, for a pattern or a call that was not recorded. */
+export function foundList(found: readonly TestedOperation[], text: string): Markup {
+  const rest = found.length - FOUND_MAX;
+  const items = found.slice(0, FOUND_MAX).map((one) => html`<li>${operationButton(one, [])}</li>`);
+  const typed = html`<li>
+    <button id="use" data-meaning="${jsonAttribute({ value: text.trim() })}">
+      Use <code>${text.trim()}</code> as typed
+    </button>
+  </li>`;
+  return html`<h3 role="status">${counted(found.length, 'recorded call')}</h3>
+    <ul>
+      ${items} ${rest > 0 ? html`<li class="muted">and ${rest} more; add a word</li>` : NOTHING}
+      ${text.trim() === '' ? NOTHING : typed}
+    </ul>`;
+}
+
+const operationButton = (operation: RecordedOperation, facts: readonly string[]): Markup =>
+  html`<button data-meaning="${jsonAttribute(meaningOf(operation))}">
+    <code>${shortened(operation.call, TEXT_MAX)}</code>
+    <span class="muted">${[...facts, ...factsOf(operation)].join(' · ')}</span>
+  </button>`;
+
 function stateText({ state, value, candidates }: ReviewedArrow, isAnswered: boolean): Markup {
-  if (state === 'known' && value === undefined) return html`This arrow is settled. To change it, choose another call.`;
+  if (state === 'known' && value === undefined)
+    return html`Its label names its call. If it means another call, choose that.`;
   if (state === 'known')
     return html`${isAnswered ? 'Your answer, not saved yet:' : 'The binding says:'} <code>${value ?? ''}</code>`;
   if (candidates.length > 0) return html`Which call does this arrow mean?`;
-  return html`No recorded call resembles this arrow. Choose one from the call trees, or mark it as not a call.`;
+  return html`No recorded call resembles this arrow. Search for it, or mark it as not a call.`;
 }
 
 function candidateItem(candidate: Candidate, key: number, isChosen: boolean): Markup {
@@ -96,7 +122,9 @@ function candidateItem(candidate: Candidate, key: number, isChosen: boolean): Ma
 }
 
 const factsOf = ({ receiver, location, isMock }: RecordedOperation): string[] =>
-  [receiver, isMock ? 'mock' : '', location ?? ''].filter((text) => text !== '');
+  [location?.startsWith(`${receiver}:`) === true ? '' : receiver, isMock ? 'mock' : '', location ?? ''].filter(
+    (text) => text !== '',
+  );
 
 const someOf = (names: readonly string[], count: number): string =>
   [...names.map((name) => shortened(name, TEXT_MAX)), ...(names.length > 0 && count > names.length ? ['…'] : [])].join(
@@ -130,14 +158,12 @@ export function pathList(paths: readonly RecordedPath[]): Markup {
 }
 
 function treeItem(tree: CallTree): Markup {
-  const { call, times, hasFailed, children, omitted = 0 } = tree;
-  const facts = [...(times > 1 ? [`${times} times`] : []), ...(hasFailed ? ['failed'] : []), ...factsOf(tree)];
+  const { times, hasFailed, children, omitted = 0 } = tree;
+  const facts = [...(times > 1 ? [`${times} times`] : []), ...(hasFailed ? ['failed'] : [])];
   const rest = omitted === 0 ? [] : [html`<li class="muted">and ${counted(omitted, 'more call')}</li>`];
   const inner = [...children.map(treeItem), ...rest];
   return html`<li>
-    <button data-meaning="${jsonAttribute(meaningOf(tree))}">
-      <code>${shortened(call, TEXT_MAX)}</code> <span class="muted">${facts.join(' · ')}</span>
-    </button>
+    ${operationButton(tree, facts)}
     ${
       inner.length === 0
         ? NOTHING

@@ -31,10 +31,22 @@ button:disabled, .js button:disabled:hover { color: var(--muted); background: no
 .row { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; } .row input { flex: 1 1 180px; min-width: 0; }
 #calls h3, #calls details { border-top: 1px solid var(--rule); } #calls h3 { padding: 8px 16px; background: var(--inset); }
 #calls details > ul { padding: 0 16px 10px; } #paths ul ul { margin-left: 9px; padding-left: 6px; border-left: 1px solid var(--strong-rule); }
-#paths button { width: 100%; min-height: 24px; padding: 1px 6px; border: 0; text-align: left; } #paths li .muted { font-size: 12px; }
+:is(#paths, #found) button { width: 100%; min-height: 24px; padding: 1px 6px; border: 0; text-align: left; } :is(#paths, #found) li .muted { font-size: 12px; }
+#found ul { padding: 6px 16px 10px; } #calls:has(#found:not(:empty)) :is(#run, #answer ol, #guesses, #paths) { display: none; } #caption .muted { margin-left: 6px; }
+#result button { padding: 2px 10px; font-size: 12px; } .js .arrow.violates .band { fill: var(--bad); fill-opacity: 0.1; } .js .arrow.violates.selected { --soft: var(--bad-soft); }
+#run:not(:empty) { border-bottom: 1px solid var(--rule); } #violation p { overflow-wrap: anywhere; padding: 6px 16px; background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); }
+#violation .muted { display: block; font-size: 12px; } #run .heads { z-index: 1; }
+#ways:not(:empty) { flex: none; display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); gap: 1px; padding-top: 1px; background: var(--rule); }
+#ways .pane { flex: auto; overflow-wrap: anywhere; } #ways figure { max-height: 32vh; } #ways figcaption { flex: none; height: 32px; }
+#ways .pane > p { padding: 8px 16px; } #ways .source { padding: 0 0 6px; background: none; --soft: none; } #ways .source .marked { --soft: var(--bad-soft); }
+#ways .file { padding: 6px 16px 2px; } #ways .source i { width: 3.5em; }
+#remedies { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; padding: 10px 16px; list-style: none; }
+.remedy { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 2px 12px; width: 100%; text-align: left; } .remedy > .tone { grid-column: 1 / -1; } .apply { color: var(--info); font-weight: 600; } .remedy .tone { white-space: normal; font-weight: 400; font-size: 12px; }
+#remedies summary { padding: 3px 12px; font-size: 12px; font-weight: 400; color: var(--muted); } #remedies pre { padding: 6px 0; background: var(--inset); white-space: pre-wrap; }
+#remedies pre span { display: block; padding: 0 12px; background: var(--soft); }
 #paths > p { padding: 8px 16px; } #guesses .pairs { border: 0; padding-top: 0; }
-@media (min-width: 901px) { .compare { grid-template-columns: minmax(0, 11fr) minmax(0, 9fr); grid-template-rows: minmax(0, 1fr); } }
-@media (max-width: 900px) { body { height: auto; } .js #diagram { flex: none; max-height: 45vh; } main, #work, .compare, .pane { flex: none; } }`;
+@media (min-width: 901px) { .compare { grid-template-rows: minmax(0, 1fr); } }
+@media (max-width: 900px) { body { height: auto; } .js #diagram { flex: none; max-height: 45vh; } main, #work, .compare, .pane { flex: none; } #ways:not(:empty) { grid-template-columns: minmax(0, 1fr); } #ways figure { max-height: none; } }`;
 
 /** The page's style sheet and script, for the hashes in its content security policy. */
 export const REVIEW_SOURCES = { style: STYLE + REVIEW_STYLE, script: SCRIPT } as const;
@@ -67,22 +79,26 @@ export function reviewDocument(): string {
             </figure>
             <figure>
               <figcaption>
-                <b>Recorded calls</b> <span class="muted">Choose the one that it means</span>
+                <span id="caption"></span>
                 <b id="checking" class="end tone info">Checking…</b>
               </figcaption>
+              <div id="violation"></div>
               <div id="calls" class="pane">
+                <div id="run"></div>
                 <div id="answer"></div>
+                <div id="found"></div>
                 <div id="guesses"></div>
                 <div id="paths"></div>
               </div>
             </figure>
           </div>
+          <div id="ways"></div>
         </div>
       </main>
       <footer>
         <kbd>↑</kbd> <kbd>↓</kbd> move <kbd>Enter</kbd> choose <kbd>Esc</kbd> back to the diagram
-        <kbd>1–5</kbd> candidate <kbd>n</kbd> not a call <kbd>u</kbd> undo <kbd>s</kbd> save · A line number with * has
-        an answer that is not saved.
+        <kbd>1–5</kbd> candidate <kbd>n</kbd> not a call <kbd>/</kbd> search <kbd>r</kbd> remedies <kbd>u</kbd> undo
+        <kbd>s</kbd> save · * marks an unsaved answer
       </footer>
       ${verbatim(`<script>${REVIEW_SOURCES.script}</script>`)}
     </body>

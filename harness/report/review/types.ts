@@ -1,5 +1,5 @@
-import type { Answer, Review } from '../../authoring/review/index.ts';
-import type { SpecVerdict } from '../../checking/verdict/index.ts';
+import type { Answer, Review, TestedOperation } from '../../authoring/review/index.ts';
+import type { Remedy, SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 
 /** A review with what is needed to draw it. `specs` has the order of `review.diagrams`. */
@@ -11,12 +11,53 @@ export interface ReviewView {
 /** An arrow of a diagram. If the diagram has no such arrow, its first unsettled one is meant. */
 export type Selection = Pick<Answer, 'diagram' | 'arrow'>;
 
-/** What the page's script sends. The server keeps no answers, so each request has all that are not saved. */
-export interface PageState {
+/** Some answers, and the remedy that was chosen after them. `diagram` is an index into the review with those answers. */
+export interface Round {
   readonly answers: readonly Answer[];
+  readonly diagram: number;
+  readonly rule: string;
+}
+
+/** All that is not saved yet. A remedy may move arrows, so `answers` refers to the diagrams after the last round. */
+export interface Choices {
+  readonly rounds?: readonly Round[] | undefined;
+  readonly answers: readonly Answer[];
+}
+
+/** What the page's script sends. The server keeps no choices, so each request has all that are not saved. */
+export interface PageState extends Choices {
   readonly selection: Selection;
-  /** Selects the next unsettled arrow instead, if there is one. */
+  /** Selects the next arrow that needs review or violates instead, if there is one. */
   readonly shouldAdvance: boolean;
+  /** The words of a search among the recorded calls. */
+  readonly search?: string | undefined;
+}
+
+/** A line of a file. */
+export interface SourcePlace {
+  readonly file: string;
+  readonly line: number;
+}
+
+/** Some lines of the project's code. `first` is the number of the first, and `marked` of those that matter. */
+export interface SourceExcerpt {
+  readonly file: string;
+  readonly first: number;
+  readonly lines: readonly string[];
+  readonly marked: readonly number[];
+}
+
+/** The tried remedies of a diagram. `note` says why there may be others. */
+export interface Offered {
+  readonly remedies: readonly Remedy[];
+  readonly note?: string;
+}
+
+/** What the page shows beyond the review. Each is asked for only if the selection needs it. */
+export interface PageSources {
+  readonly search: (text: string) => readonly TestedOperation[];
+  readonly remediesOf: (diagram: number) => Promise<Offered>;
+  readonly excerptsAt: (places: readonly SourcePlace[]) => Promise<readonly SourceExcerpt[]>;
 }
 
 /** The markup of each part of the page by its element's ID, and the arrow that it shows. */

@@ -26,7 +26,9 @@ const hintsFor = ({ isOfCalls }: SpecVerdict): readonly (readonly [string, strin
 
 /** The next step for a diagram. */
 export const nextStep: typeof adviceFor = (spec, causes, context) =>
-  context.options.hasOwnNextStep === true ? [] : [...adviceFor(spec, causes, context), ...remedyLines(spec, context)];
+  context.options.hasOwnNextStep === true
+    ? []
+    : [...adviceFor(spec, causes, context), ...remedyLines(spec, context.options)];
 
 function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: TextContext): readonly string[] {
   const commands = options.commandsFor?.(spec) ?? {};

@@ -1,14 +1,16 @@
 /** The remedies of a diagram, each with the command that applies it. */
 import { printable } from '../../base/diagnostics/index.ts';
 import type { Remedy, SpecVerdict } from '../../checking/verdict/index.ts';
-import type { TextContext } from './context.ts';
 
 const LISTED_MAX = 2;
 const CUT = 'the search for remedies reached its limit, which "update" does not have';
 
 /** Without `--verbose`, long lists are shortened. `update` prints them whole before it writes. */
-export function remedyLines({ remedies = [], isRemedySearchCut }: SpecVerdict, { options }: TextContext): string[] {
-  const listedMax = options.verbose === true ? Infinity : LISTED_MAX;
+export function remedyLines(
+  { remedies = [], isRemedySearchCut }: SpecVerdict,
+  { verbose }: { readonly verbose?: boolean | undefined },
+): string[] {
+  const listedMax = verbose === true ? Infinity : LISTED_MAX;
   const lines = remedies.flatMap((remedy, at) => linesOf(remedy, at === 0 ? 'remedy' : 'or', listedMax));
   return (isRemedySearchCut === true && remedies.length === 0 ? [CUT] : lines).map(printable);
 }

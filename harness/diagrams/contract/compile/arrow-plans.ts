@@ -1,7 +1,7 @@
 import { omissionOf, type Bound, type Omission } from '../arrows/bound-arrows.ts';
 import type { Arrow, Drawing } from '../arrows/drawing.ts';
 import type { Pairing } from '../arrows/pairing.ts';
-import { NEEDS_REVIEW, NOT_A_CALL } from '../arrows/unsettled.ts';
+import { ITS_CALL_IS, NEEDS_REVIEW, NOT_A_CALL } from '../arrows/unsettled.ts';
 import type { BindingContent } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
 import { quoted } from '../patterns/names.ts';
@@ -95,7 +95,7 @@ function omissionByCall(entry: Bound | null, call: ArrowPlan | null, findings: F
       message: `this is the reply to ${quoted(call.arrow.text)}, which is ${kind}`,
       hint: `a reply cannot be matched without its call: mark it ${kind} too, or bind the call`,
     });
-  return { kind, reason: `its call is ${kind}: ${reason}` };
+  return { kind, reason: `${ITS_CALL_IS}${kind}: ${reason}` };
 }
 
 /** Only calls can be retried. An arrow's own `retry` overrides the binding's top-level setting. */

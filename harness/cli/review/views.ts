@@ -1,0 +1,98 @@
+/** Reviews one version of a project: checks its recording, and finds the candidates of its arrows. */
+import { sampleOf, type Sample } from '../../authoring/bind/index.ts';
+import { recordedCalls, recordedSpans, reviewArrows } from '../../authoring/review/index.ts';
+import { suggestForCalls, suggestForSpans } from '../../authoring/review/index.ts';
+import type { DiagramReview, Reviewed, Suggestions, TestedOperation } from '../../authoring/review/index.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
+import { maskData } from '../../base/secrets/index.ts';
+import { callCountOf } from '../../checking/verdict/index.ts';
+import type { Diagram } from '../../diagrams/diagram/index.ts';
+import { specHead, type ReviewView } from '../../report/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
+import { bindingFileOf } from '../binding-file.ts';
+import type { Project } from '../remedies/project.ts';
+import type { LoadedSpecs } from '../specs.ts';
+import { detailsOf, judgeRecording, strengthOfSpec } from './judge.ts';
+
+/** A review with its origin. `specs` has the diagrams that it shows, and `all` every one of `loaded`. */
+export interface View extends ReviewView {
+  readonly specs: readonly Reviewed[];
+  readonly all: readonly Reviewed[];
+  readonly loaded: LoadedSpecs;
+  readonly project: Project;
+}
+
+/** The views of one recording. */
+export class Views {
+  readonly sample: Sample;
+  readonly #trace: Trace;
+  readonly #warnings: readonly string[];
+  readonly #selects: (diagram: Diagram) => boolean;
+  /** By contract, since an answer changes only one of them. */
+  readonly #costly = new Map<string, { readonly suggestions: Suggestions; readonly strength: string }>();
+
+  constructor(trace: Trace, warnings: readonly string[], selects: (diagram: Diagram) => boolean) {
+    this.sample = sampleOf(trace);
+    this.#trace = trace;
+    this.#warnings = warnings;
+    this.#selects = selects;
+  }
+
+  of(project: Project, read: LoadedSpecs): View {
+    const loaded = withLocks(read);
+    const { specs: all, exitCode } = judgeRecording(project.io, loaded, project, project.options);
+    const specs = all.filter(({ diagram }) => this.#selects(diagram));
+    const diagrams = specs.map((spec) => this.#reviewOf(spec, project));
+    return { review: { v: 1, exitCode, warnings: this.#warnings, diagrams }, specs, all, loaded, project };
+  }
+
+  /** Every recorded operation that an arrow of these diagrams may mean. */
+  operationsFor(specs: readonly Reviewed[]): readonly TestedOperation[] {
+    const { calls } = this.#trace;
+    const ofCalls = specs.filter(({ verdict }) => verdict.isOfCalls === true);
+    return maskData([
+      ...(calls !== undefined && ofCalls.length > 0 ? recordedCalls({ ...this.#trace, calls }) : []),
+      ...(ofCalls.length < specs.length ? recordedSpans(this.sample) : []),
+    ]);
+  }
+
+  #reviewOf(spec: Reviewed, { options }: Project): DiagramReview {
+    const { diagram, contract, verdict } = spec;
+    const costly = getOrCompute(this.#costly, JSON.stringify({ ...contract, lock: undefined }), () => ({
+      suggestions: masked(this.#suggest(spec)),
+      strength: strengthOfSpec(spec, this.#trace),
+    }));
+    return {
+      file: diagram.file,
+      name: diagram.name,
+      binding: options.binding ?? verdict.binding ?? bindingFileOf(diagram.file),
+      result: specHead(verdict).word,
+      details: detailsOf(spec),
+      calls: callCountOf(verdict.arrows),
+      strength: costly.strength,
+      arrows: reviewArrows(spec, costly.suggestions),
+      paths: costly.suggestions.paths,
+    };
+  }
+
+  #suggest(spec: Reviewed): Suggestions {
+    const { diagram, contract, verdict } = spec;
+    const { calls } = this.#trace;
+    if (diagram.dialect === 'steps') return { arrows: new Map(), paths: [] };
+    return calls !== undefined && verdict.isOfCalls === true
+      ? suggestForCalls(spec, { ...this.#trace, calls })
+      : suggestForSpans(diagram, contract, this.sample);
+  }
+}
+
+/** A review never guesses, so it checks each diagram as one that has an entry in the lock. */
+const withLocks = (loaded: LoadedSpecs): LoadedSpecs => ({
+  ...loaded,
+  specs: loaded.specs.map((one) => ({ ...one, contract: { lock: {}, ...one.contract } })),
+});
+
+/** Only recorded text is masked. Masking a whole line would corrupt an entry such as `Get token: load`. */
+const masked = ({ arrows, paths }: Suggestions): Suggestions => ({
+  arrows: new Map(maskData([...arrows])),
+  paths: maskData(paths),
+});
