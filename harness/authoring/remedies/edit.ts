@@ -17,5 +17,6 @@ export function proposalOf(update: Update): Proposal | undefined {
 export const EDIT: RemedyRule = {
   name: 'edit',
   sentence: 'Makes the smallest edit after which the diagram describes the runs.',
-  propose: ({ subject, draft, trace, options }) => proposalOf(updateDiagram(subject, draft.texts, trace, options)),
+  propose: ({ subject, draft, trace, verdict, options }) =>
+    verdict.outcome === 'violates' ? proposalOf(updateDiagram(subject, draft.texts, trace, options)) : undefined,
 };

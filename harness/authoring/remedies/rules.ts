@@ -1,13 +1,18 @@
 /** The table of remedies. */
+import type { InstanceVerdict } from '../../checking/verdict/index.ts';
 import { EDIT } from './edit.ts';
 import type { RemedyRule } from './types.ts';
 import { UNTESTED } from './untested.ts';
 
+/** The lock accepts no wrong order and no repeated call, so these need no trial. */
+const mayBeAPath = ({ violations: [first], isAcceptable }: InstanceVerdict): boolean =>
+  isAcceptable === true || !['out-of-order', 'repeated'].includes(first?.kind ?? '');
+
 export const ACCEPT: RemedyRule = {
   name: 'accept',
   sentence: 'Keeps the diagram, and writes the paths that the tests take now to the lock.',
-  propose: ({ draft: { texts }, verdict }) =>
-    verdict.isOfCalls === true
+  propose: ({ draft: { texts }, verdict: { isOfCalls, outcome, instances } }) =>
+    isOfCalls === true && outcome !== 'inconclusive' && instances.every(mayBeAPath)
       ? { texts, steps: ['accept the paths that the tests take now'], stopsChecking: [], lock: 'add' }
       : undefined,
 };

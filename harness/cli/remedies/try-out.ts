@@ -2,7 +2,7 @@
 import type { Failure, Proposal } from '../../authoring/remedies/index.ts';
 import { draftOf, withRecordedNames } from '../../authoring/update/index.ts';
 import { lockText } from '../../checking/config/index.ts';
-import { isUncovered, type SpecVerdict } from '../../checking/verdict/index.ts';
+import { isUncheckedCall, isUncovered, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { lockedName, type LockEntry } from '../../diagrams/contract/index.ts';
 import { lockLosses } from '../gate/lock-changes.ts';
 import { updatedLock } from '../gate/write-lock.ts';
@@ -34,10 +34,23 @@ export async function tryOut(before: CheckedProject, failure: Failure, proposal:
   const losses = entry && lockLosses(locked, entry, new Set(contract?.drawn.map(lockedName)));
   return {
     ...proposal,
-    stopsChecking: [...proposal.stopsChecking, ...(losses ?? [])],
+    stopsChecking: [
+      ...proposal.stopsChecking,
+      ...uncheckedBy(proposal, verdict, project.run.specs[at]),
+      ...(losses ?? []),
+    ],
     project,
     result: harms(before, project) ? 'harms' : resultOf(project.run.specs[at]),
   };
+}
+
+/** The calls that are still drawn and were checked, and that the proposal leaves unchecked without saying so. */
+function uncheckedBy({ stopsChecking }: Proposal, before: SpecVerdict, after: SpecVerdict | undefined): string[] {
+  const checked = new Set(before.arrows.filter(({ callStatus }) => callStatus === 'checked').map(lockedName));
+  const lost = (after?.arrows ?? []).filter((arrow) => isUncheckedCall(arrow) && checked.has(lockedName(arrow)));
+  const wasUnchecked = new Set(before.arrows.filter(isUncheckedCall).map(lockedName));
+  const names = lost.filter((arrow) => !wasUnchecked.has(lockedName(arrow))).map(({ text }) => `"${text}"`);
+  return [...new Set(names)].filter((name) => !stopsChecking.some((loss) => loss.includes(name)));
 }
 
 const resultOf = (verdict: SpecVerdict | undefined): Trial['result'] =>

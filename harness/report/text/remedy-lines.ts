@@ -3,16 +3,16 @@ import { printable } from '../../base/diagnostics/index.ts';
 import type { Remedy, SpecVerdict } from '../../checking/verdict/index.ts';
 
 const LISTED_MAX = 2;
-const CUT = 'the search for remedies reached its limit, which "update" does not have';
+const CUT = 'no remedy was found within the limits of a check; "update" searches further';
 
 /** Without `--verbose`, long lists are shortened. `update` prints them whole before it writes. */
 export function remedyLines(
-  { remedies = [], isRemedySearchCut }: SpecVerdict,
+  { remedies = [], isRemedySearchCut, outcome }: SpecVerdict,
   { verbose }: { readonly verbose?: boolean | undefined },
 ): string[] {
   const listedMax = verbose === true ? Infinity : LISTED_MAX;
   const lines = remedies.flatMap((remedy, at) => linesOf(remedy, at === 0 ? 'remedy' : 'or', listedMax));
-  return (isRemedySearchCut === true && remedies.length === 0 ? [CUT] : lines).map(printable);
+  return (isRemedySearchCut === true && outcome === 'violates' && remedies.length === 0 ? [CUT] : lines).map(printable);
 }
 
 function linesOf({ steps, stopsChecking, command }: Remedy, head: string, listedMax: number): string[] {

@@ -1,8 +1,9 @@
 /** Binding entries for calls, where no arrow or fragment can say what the runs do, or where the diagram is text art. */
 import { drawnParents } from '../../../checking/checker/index.ts';
+import type { ViolationKind } from '../../../checking/verdict/index.ts';
 import { declareTimes, declareUnordered } from '../edits/declarations.ts';
 import type { Edit } from '../edits/edit.ts';
-import { setFields } from '../edits/entries.ts';
+import { setFields, type Fields } from '../edits/entries.ts';
 import { allowOtherStatus, changeStatus, isEditable } from '../edits/labels.ts';
 import { callAt } from './awaits.ts';
 import { distinctFaults, failingContexts, type CallProposer, type CallState } from './state.ts';
@@ -18,44 +19,59 @@ export const textDeclarations: CallProposer = (state) =>
     : [declareUnordered, declareTimes].flatMap((propose) => failingContexts(state).flatMap(propose));
 
 /** A call after whose error the code goes on. */
-export const failures: CallProposer = (state) =>
-  blamedCalls(state, (kind) => kind === 'wrong-status').map(({ arrow, text }) => ({
-    summary: `declare that "${text}" may fail`,
-    stopsChecking: `that "${text}" succeeds`,
-    arrows: [arrow],
-    splices: [],
-    rebind: setFields(state.draft, arrow, { mayFail: 'the code goes on after its error' }),
-  }));
+export const failures: CallProposer = (state) => {
+  const parents = drawnParents(state.contract);
+  const faults = distinctFaults(state.verdict).filter(({ kind }) => kind === 'wrong-status');
+  return faults
+    .flatMap(({ arrow }) => callAt(parents, arrow) ?? [])
+    .flatMap((arrow) =>
+      declaration(state, arrow, { mayFail: 'the code goes on after its error' }, (name) => ({
+        summary: `declare that ${name} may fail`,
+        stopsChecking: `that ${name} succeeds`,
+      })),
+    );
+};
 
-/** The last resort keeps the arrow, and stops checking it. A rule of the binding, such as `forbid`, is never given up. */
-export const unchecked: CallProposer = (state) =>
-  blamedCalls(state, (kind) => STRUCTURAL.has(kind)).map(({ arrow, text }): Edit => ({
-    summary: `declare "${text}" unobservable, because no diagram of it fits all runs`,
-    stopsChecking: `"${text}"`,
-    arrows: [arrow],
-    splices: [],
-    rebind: setFields(state.draft, arrow, { unobservable: 'the code does not make this call as it is drawn' }),
-  }));
+/**
+ * The last resort keeps an arrow, and stops checking it. A reply goes before a call. A rule of the binding, such as
+ * `forbid`, is never given up.
+ */
+export const unchecked: CallProposer = (state) => {
+  const parents = drawnParents(state.contract);
+  const runs = state.verdict.instances.filter(({ violations: [first] }) => STRUCTURAL.has(first?.kind));
+  const blamed = runs.flatMap(({ violations: [first] }) =>
+    [first?.arrow, first?.mustFollow].flatMap((one) => one ?? []),
+  );
+  const early = runs.flatMap(({ excerpt }) =>
+    excerpt.flatMap(({ arrow, violating }) => (violating ? (arrow ?? []) : [])),
+  );
+  const replies = [...early, ...blamed].filter((arrow) => parents.get(arrow)?.isCall === false);
+  return [...new Set([...replies, ...blamed])].flatMap((arrow) =>
+    declaration(state, arrow, { unobservable: 'the code does not do this as it is drawn' }, (name) => ({
+      summary: `declare ${name} unobservable, because no diagram of it fits all runs`,
+      stopsChecking: name,
+    })),
+  );
+};
 
-const STRUCTURAL: ReadonlySet<string> = new Set([
+const STRUCTURAL: ReadonlySet<ViolationKind | undefined> = new Set([
   'out-of-order',
   'missing',
   'repeated',
   'unexpected',
+  'wrong-status',
   'wrong-participant',
 ]);
 
-/** Without the first arrow, which says what the diagram describes. */
-function blamedCalls(
-  { verdict, contract }: CallState,
-  selects: (kind: string) => boolean,
-): { readonly arrow: number; readonly text: string }[] {
-  const parents = drawnParents(contract);
-  const faults = distinctFaults(verdict).filter(({ kind }) => selects(kind));
-  const calls = faults.flatMap(({ arrow, mustFollow }) =>
-    [arrow, mustFollow].flatMap((one) => callAt(parents, one) ?? []),
-  );
-  return [...new Set(calls)].flatMap((arrow) =>
-    arrow === 0 ? [] : { arrow, text: contract.drawn[arrow]?.text ?? '' },
-  );
+/** None for the first arrow, which says what the diagram describes. */
+function declaration(
+  { draft }: CallState,
+  arrow: number,
+  fields: Fields,
+  wording: (name: string) => Pick<Edit, 'summary' | 'stopsChecking'>,
+): Edit[] {
+  const name = `"${draft.contract.drawn[arrow]?.text}"`;
+  return arrow === 0
+    ? []
+    : [{ ...wording(name), arrows: [arrow], splices: [], rebind: setFields(draft, arrow, fields) }];
 }

@@ -13,10 +13,12 @@ export const otherParticipants: CallProposer = (state) => {
   const names = new Set(
     lost.length === 0 ? [] : state.trace.events.map(({ event }) => readCall(event.attributes ?? {})?.name),
   );
-  // An arrow from an outside caller would be an entry of its own, which no run requires.
-  const ids = [
-    ...new Set(state.draft.diagram.messages.flatMap(({ to, line }) => (line === 'dashed' ? [] : (to ?? [])))),
-  ];
+  // The code of a participant is known if it received a call. Any call could be taken for one to or from the others.
+  const { arrows } = state.verdict;
+  const receiving = state.draft.diagram.messages.filter(
+    ({ line }, at) => line !== 'dashed' && (arrows[at]?.events ?? 0) > 0,
+  );
+  const ids = [...new Set(receiving.flatMap(({ to }) => to ?? []))];
   return lost
     .filter(({ text }) => names.has(/([\w$]+)\(/u.exec(text)?.[1]))
     .flatMap((arrow) =>

@@ -3,7 +3,7 @@ import { groupsOf } from '../../../base/collections/index.ts';
 import { hasFailed, type CallNode, type FittingCall, type Handling } from '../../../checking/checker/index.ts';
 import type { Visit } from '../../record/index.ts';
 import type { Branch } from '../text/outline.ts';
-import { isFragment, type Unit } from './units.ts';
+import { isFragment, isSkippable, type Unit } from './units.ts';
 
 /** A recorded call, and the one arrow that it is taken to be. */
 interface Placed {
@@ -80,13 +80,14 @@ function iterationsOf(calls: readonly Placed[]): Placed[][] {
   return iterations;
 }
 
-/** The passes through a range of units. A run that ends above the range says nothing about it. */
+/** The passes through a range of units. A run that ends above it, or in one of its branches, says nothing about the rest. */
 export function passesOf(walks: readonly Walk[], range: readonly Unit[]): Pass[] {
   const last = Math.max(...range.flatMap(({ calls }) => calls));
   return walks.map(({ calls, caller, kind, isPartial }) => {
     const visits = visitsOf(calls, range, caller);
+    const hasLeft = kind === 'stops' || visits.slice(-1).some(({ unit }) => isSkippable(unit));
     const hasEnded =
-      calls.every(({ arrow }) => arrow <= last) && (kind === 'stops' || (visits.length === 0 && kind !== 'skips'));
+      calls.every(({ arrow }) => arrow <= last) && (hasLeft || (visits.length === 0 && kind !== 'skips'));
     return { visits, isPartial: isPartial || hasEnded };
   });
 }

@@ -6,7 +6,7 @@ import { isEditable } from '../edits/labels.ts';
 import type { Node } from '../text/outline.ts';
 import { callAt } from './awaits.ts';
 import { passesOf, walksInside, walksOf, withCopies, type Pass, type Walk } from './passes.ts';
-import { rewriteOf, type Block, type Stretch } from './rewrite.ts';
+import { rewriteOf, visitsIn, withoutNeedlessOptions, type Block, type Stretch } from './rewrite.ts';
 import { contextOf, distinctFaults, type CallProposer, type CallState } from './state.ts';
 import { unitsOf, type OwnerOf, type Unit } from './units.ts';
 
@@ -16,6 +16,8 @@ interface Layer {
   readonly state: CallState;
   readonly ownerOf: OwnerOf;
   readonly walks: readonly Walk[];
+  /** The calls that have a violation, in any layer. */
+  readonly blamed: readonly number[];
 }
 
 /** For each call that has a violation: ever larger stretches around it, first in its own fragment and then outside. */
@@ -28,12 +30,12 @@ export const redrawings: CallProposer = function* (state) {
   if (calls.length === 0) return;
   const handlings = handlingsIn(state.contract, state.options.alternatives, state.trace);
   for (const call of new Set(calls)) {
-    const layer = layerOf(state, handlings, call);
+    const layer = { ...layerOf(state, handlings, call), blamed: calls };
     for (const node of layer.context.outline.pathOf(call)) yield* editsAround(layer, node);
   }
 };
 
-function layerOf(state: CallState, handlings: readonly Handling[], call: number): Layer {
+function layerOf(state: CallState, handlings: readonly Handling[], call: number): Omit<Layer, 'blamed'> {
   const parents = drawnParents(state.contract);
   const outer = parents.get(call)?.parent;
   const siblings = [...parents].flatMap(([arrow, { isCall, parent }]) => (isCall && parent === outer ? arrow : []));
@@ -57,10 +59,17 @@ function* editsAround(layer: Layer, node: Node): Generator<Edit> {
       const nodes = whole.flatMap((unit) => unit.nodes);
       const flat = nodes.flatMap((one) => (one === dissolved ? one.branches.flatMap((branch) => branch.nodes) : one));
       const stretch: Stretch = { nodes, dissolved, range: unitsOf(flat, ownerOf) };
-      for (const layout of layoutsOf(passesOf(walks, stretch.range)))
+      for (const layout of layoutsOf(passesOf(walks, stretch.range)).filter((one) => isJustified(one, layer.blamed)))
         yield* rewriteOf(context, stretch, layout, state.options.outlines);
     }
 }
+
+/** A new fragment must hold a call that has a violation. The runs may differ elsewhere for reasons that the lock accepts. */
+const isJustified = (layout: readonly Block[], blamed: readonly number[]): boolean =>
+  layout.every(
+    (block) =>
+      'part' in block || visitsIn([block]).some(({ unit }) => unit.calls.some((call) => blamed.includes(call))),
+  );
 
 /** The ranges that hold a node and begin and end with a call, the shortest first. None has the diagram's first arrow. */
 function rangesAround(units: readonly Unit[], node: Node): Unit[][] {
@@ -76,7 +85,7 @@ function rangesAround(units: readonly Unit[], node: Node): Unit[][] {
 /** The most exact first: concurrent calls, then a copy of each repeated arrow, then a loop. */
 function layoutsOf(passes: readonly Pass[]): Block[][] {
   const plain = layOut(withCopies(passes) ?? passes);
-  return [...concurrently(passes), plain, layOut(passes)];
+  return [...concurrently(passes), plain, layOut(passes)].map((layout) => layout.flatMap(withoutNeedlessOptions));
 }
 
 /** A `par` of all units, if each of them overlaps with another in some run, and all are awaited. */

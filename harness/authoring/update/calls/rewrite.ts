@@ -21,13 +21,12 @@ export interface Stretch {
 }
 
 /** The visits of a layout, from top to bottom. */
-const visitsIn = (blocks: readonly Block[]): UnitVisit[] =>
+export const visitsIn = (blocks: readonly Block[]): UnitVisit[] =>
   blocks.flatMap((block) => ('part' in block ? block.part : block.operands.flatMap((one) => visitsIn(one.blocks))));
 
 /** Empty if the layout is the author's, or if the lines cannot be edited. */
-export function rewriteOf(context: Context, stretch: Stretch, layout: readonly Block[], outlines?: Outlines): Edit[] {
+export function rewriteOf(context: Context, stretch: Stretch, blocks: readonly Block[], outlines?: Outlines): Edit[] {
   const extent = extentOf(stretch.nodes);
-  const blocks = layout.flatMap(withoutNeedlessOptions);
   const steps = stepsOf(context, stretch, blocks);
   if (extent === null || steps.length === 0 || stretch.range.some(({ nodes }) => extentOf(nodes) === null)) return [];
   const insert = indented(extent.prefix, new Writer(context, stretch, blocks, outlines).lines());
@@ -35,13 +34,14 @@ export function rewriteOf(context: Context, stretch: Stretch, layout: readonly B
   return [{ summary: steps.join(', '), arrows: arrowsIn(stretch.nodes), splices }];
 }
 
-/** An author's `opt` or `loop` needs no `opt` around it. */
-function withoutNeedlessOptions(block: Block): Block[] {
+/** An author's `opt` or `loop` needs no `opt` around it, and what follows a branch that returns needs no `else`. */
+export function withoutNeedlessOptions(block: Block): Block[] {
   if ('part' in block) return [block];
   const operands = block.operands.map((one) => ({ ...one, blocks: one.blocks.flatMap(withoutNeedlessOptions) }));
   const inside = operands.flatMap(({ blocks }) => blocks);
-  const isNeedless =
-    ['opt', 'alt'].includes(block.kind) && inside.every((one) => 'part' in one && isSkippable(one.part.unit));
+  const isOptional = ({ blocks }: (typeof operands)[number]): boolean =>
+    blocks.every((one) => 'part' in one && isSkippable(one.part.unit));
+  const isNeedless = ['opt', 'alt'].includes(block.kind) && operands.some(isOptional);
   return isNeedless ? inside : [{ ...block, operands }];
 }
 

@@ -1,5 +1,5 @@
 /** A version of a diagram, checked against recorded calls. */
-import { checkCalls, withCheckedArrows, type CheckOptions } from '../../../checking/checker/index.ts';
+import { ALIGNMENT_BOUNDS, checkCalls, withCheckedArrows, type CheckOptions } from '../../../checking/checker/index.ts';
 import type { SpecVerdict, Violation } from '../../../checking/verdict/index.ts';
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { Outlines, Trace } from '../../../traces/trace/index.ts';
@@ -48,11 +48,14 @@ export const withoutTests: LockView = (contract) => {
 export const acceptingChanges: LockView = (contract) =>
   contract.lock?.entry === undefined ? contract : { ...contract, lock: { ...contract.lock, acceptsChanges: true } };
 
+/** The edits read the runs and their violations. Aligning each run would only cost time. */
+const OPTIONS = { timelines: true, alignment: { ...ALIGNMENT_BOUNDS, instancesMax: 0 } };
+
 /** Checks a version. */
 export function stateOf(draft: Draft, recorded: Trace, options: CallOptions, view: LockView): CallState {
   const contract = view(draft.contract);
   const trace = withRecordedNames(recorded, contract);
-  const [plain] = checkCalls([contract, ...options.alternatives], trace, { ...options.check, timelines: true }) ?? [];
+  const [plain] = checkCalls([contract, ...options.alternatives], trace, { ...options.check, ...OPTIONS }) ?? [];
   if (plain === undefined) throw new Error('The caller has found recorded calls in this trace.');
   return { draft, contract, trace, options, verdict: withCheckedArrows(plain, contract, false) };
 }

@@ -8,7 +8,8 @@ import { readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
 import { datadriven } from '../../../testing/index.ts';
 import { draftOf, unifiedDiff, updateDiagram, type Texts } from '../index.ts';
 
-const BINDING = 'unawaited: violate\nerrors: violate\n';
+/** As `init` writes it. */
+const BINDING = 'unawaited: violate\nerrors: violate\nmessages:\n';
 
 datadriven(join(import.meta.dirname, 'testdata'), () => {
   let [file, document, original] = ['', '', ''];
@@ -45,7 +46,10 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
     expect([accepted.outcome, check(update.texts, input, lock).outcome]).toEqual(['conforms', 'conforms']);
     const diff = unifiedDiff(file, document, update.texts.document) + unifiedDiff(file, BINDING, update.texts.binding);
     return [
-      ...update.edits.flatMap(({ summary, stopsChecking }) => [summary, ...stopsChecking.map((one) => `  no longer checked: ${one}`)]),
+      ...update.edits.flatMap(({ summary, stopsChecking }) => [
+        summary,
+        ...stopsChecking.map((one) => `  no longer checked: ${one}`),
+      ]),
       ...diff.split('\n').filter((line) => /^[-+](?![-+]{2} )/.test(line)),
       `the earlier code: ${check(update.texts, original, lock).outcome}`,
     ].join('\n');

@@ -102,7 +102,7 @@ export function statementOf(context: Context, step: Step): Line {
 
 /** Indents statements. */
 export const indented = (prefix: string, lines: readonly Line[]): Line[] =>
-  lines.map((line) => ({ ...line, text: prefix + line.text }));
+  lines.map((line) => ({ ...line, text: line.text === '' ? prefix.trimEnd() : prefix + line.text }));
 
 /** One level of indentation, as the diagram's fragments use it, or else as its arrows do. */
 export function indentStep({ outline, draft, lines }: Context): string {
@@ -237,6 +237,13 @@ export const moveArrows: Proposer = (context) => {
   ];
   return [...observed, ...swaps];
 };
+
+/** Moves these arrows to the line above another. */
+export function moveAbove(context: Context, arrows: readonly number[], other: number): Edit[] {
+  const { outline } = context;
+  const slots = outline.pathOf(other).flatMap((node) => before(node, other));
+  return slots.flatMap((slot) => move(context, outline.rangesOf(arrows).flat(), slot));
+}
 
 /** The slot, or the one below the reply if a call by the sender of `arrow` is still waiting there. */
 function outsideCalls(context: Context, slot: Slot, arrow: number): Slot {

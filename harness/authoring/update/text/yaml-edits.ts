@@ -37,6 +37,8 @@ export function setValue(text: string, path: YamlPath, value: unknown): string {
     return replace(text, parent, isMap(parent) ? `{ ${added} }` : `[ ${added} ]`);
   }
   if (isCollection(parent)) return append(text, parent, [entryText(key, value)], lineBreak);
+  if (isScalar(parent) && parent.source === '' && keys.length === 2)
+    return fill(text, parent, entryText(key, value), lineBreak);
   if (keys.length > 2) return setValue(text, above, typeof key === 'number' ? [value] : { [key]: value });
   const lines = keys.length === 1 ? [entryText(key, value)] : [`${keys[0]}:`, `  ${entryText(key, value)}`];
   const root = rootOf(text, document);
@@ -123,6 +125,14 @@ const spansOf = (text: string, { items }: YAMLMap | YAMLSeq): { start: number; e
     const [first, last = first] = (isPair(item) ? [item.key, item.value] : [item]).filter((node) => isNode(node));
     return first === undefined || last === undefined ? [] : { start: startOf(first), end: endOf(text, last) };
   });
+
+/** Adds the first entry below a top-level key that has no value yet, and keeps a comment on its line. */
+function fill(text: string, empty: Node, entry: string, lineBreak: string): string {
+  const end = text.indexOf('\n', startOf(empty)) + 1;
+  return end === 0
+    ? `${text}${lineBreak}  ${entry}${lineBreak}`
+    : `${text.slice(0, end)}  ${entry}${lineBreak}${text.slice(end)}`;
+}
 
 function append(text: string, parent: Node, lines: readonly string[], lineBreak: string): string {
   const indent = ' '.repeat(startOf(parent) - (text.lastIndexOf('\n', startOf(parent)) + 1));

@@ -1,6 +1,6 @@
 /** The drawn calls that were made directly inside each drawn call of a run. `update` redraws a diagram from these. */
 import type { Contract, PathKind } from '../../../diagrams/contract/index.ts';
-import { hasBody, hasFailed, startOf, type CallNode } from './call-tree.ts';
+import { hasFailed, startOf, type CallNode } from './call-tree.ts';
 import type { DrawnCall } from './cut/run.ts';
 import { layersOf } from './diagram/layers.ts';
 import type { CheckedRun } from './monitor/checked-run.ts';
@@ -22,7 +22,7 @@ export interface Handling {
   readonly isPartial: boolean;
 }
 
-/** The handlings of a run that made a drawn call. */
+/** The handling of a run's first call, and of each other that made a drawn call. */
 export function handlingsOf(contract: Contract, { run, taken, kind, demands }: CheckedRun): Handling[] {
   const arrowOf = (message: number): number => contract.messages[message]?.drawn ?? message;
   const fitting = (call: DrawnCall): FittingCall => {
@@ -37,7 +37,7 @@ export function handlingsOf(contract: Contract, { run, taken, kind, demands }: C
   const certain = run.calls.filter((call) => !call.isOptional || taken.has(call));
   return run.calls.flatMap((outer) => {
     const own = certain.filter(({ sender }) => sender === outer).sort((a, b) => startOf(a.node) - startOf(b.node));
-    if (!hasBody(outer.node) || own.length === 0) return [];
+    if (outer !== run.first && own.length === 0) return [];
     const parents = new Set(own.flatMap(({ messages }) => messages.map((one) => layersOf(contract).get(one)?.parent)));
     const isHidden = layers.some(
       ({ parent, message }) => parents.has(parent) && HIDDEN.has(demands.get(message.index)),

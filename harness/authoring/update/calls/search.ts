@@ -1,0 +1,89 @@
+/** Checks the proposed edits of one stage, and keeps those that help. */
+import type { SpecVerdict } from '../../../checking/verdict/index.ts';
+import { lockedName } from '../../../diagrams/contract/index.ts';
+import { applyEdit } from '../apply.ts';
+import type { Subject } from '../draft.ts';
+import type { Edit } from '../edits/edit.ts';
+import { faultsOf, stateOf, type CallProposer, type CallState, type LockView } from './state.ts';
+
+/** Some kinds of edit, and how to compare them. */
+export interface Stage {
+  readonly view: LockView;
+  readonly proposers: readonly CallProposer[];
+  /** Whether to take an edit after which as many runs fail as before. */
+  readonly isProgress: (step: Step) => boolean;
+}
+
+/** An edit that was checked. */
+export interface Step {
+  readonly edit: Edit;
+  readonly before: CallState;
+  readonly after: CallState;
+}
+
+const STEPS_MAX = 40;
+
+/** Edits until none helps. */
+export function stepsOf(subject: Subject, stage: Stage, start: CallState): Step[] {
+  const steps: Step[] = [];
+  while (steps.length < STEPS_MAX) {
+    const earlier = [start, ...steps.map(({ after }) => after)];
+    const step = nextStep(subject, stage, earlier);
+    if (step === undefined) break;
+    steps.push(step);
+  }
+  return steps;
+}
+
+/** Of the first kind that helps: the first edit after which fewer runs fail, or else the first that is progress. */
+function nextStep(subject: Subject, stage: Stage, earlier: readonly CallState[]): Step | undefined {
+  const before = earlier.at(-1);
+  const seen = new Set(earlier.map(({ draft }) => JSON.stringify(draft.texts)));
+  if (before === undefined) return undefined;
+  for (const propose of stage.proposers) {
+    let progress: Step | undefined;
+    for (const step of checked({ subject, stage, seen }, before, propose)) {
+      if (isBetter(step)) return step;
+      if (stage.isProgress(step)) progress ??= step;
+    }
+    if (progress !== undefined) return progress;
+  }
+  return undefined;
+}
+
+function* checked(
+  { subject, stage, seen }: { readonly subject: Subject; readonly stage: Stage; readonly seen: Set<string> },
+  before: CallState,
+  propose: CallProposer,
+): Generator<Step> {
+  for (const edit of propose(before)) {
+    const draft = applyEdit(subject, before.draft, edit);
+    const key = JSON.stringify(draft?.texts);
+    if (draft === null || seen.has(key)) continue;
+    if (!before.options.hasBudget()) return;
+    seen.add(key);
+    const after = stateOf(draft, before.trace, before.options, stage.view);
+    if (edit.isConfirmed?.(after.verdict) !== false) yield { edit, before, after };
+  }
+}
+
+const newStepCount = ({ paths }: SpecVerdict): number => paths?.newSteps.length ?? 0;
+const followerCount = ({ paths }: SpecVerdict): number =>
+  paths?.entry.paths.flatMap(({ run, tests }) => (run === 'follows' ? tests : [])).length ?? 0;
+
+/** No edit may succeed by making the runs that followed the diagram stop early. */
+function isBetter({ before: { verdict: old }, after: { verdict: now } }: Step): boolean {
+  const gain = faultsOf(old).length - faultsOf(now).length;
+  const addsStep = gain === 0 && newStepCount(now) < newStepCount(old) && now.outcome === old.outcome;
+  return (gain > 0 || addsStep) && followerCount(now) >= followerCount(old);
+}
+
+/** Whether the faults at the edit's arrows are gone, although their runs now fail further on. */
+export function uncovers({ edit, before: { verdict: old }, after: { verdict: now } }: Step): boolean {
+  const names = new Set(edit.arrows.flatMap((arrow) => old.arrows[arrow] ?? []).map(lockedName));
+  const blamed = ({ arrows, instances }: SpecVerdict): number =>
+    instances
+      .flatMap(({ violations }) => violations)
+      .filter(({ arrow }) => arrows.some((one) => one.index === arrow && names.has(lockedName(one)))).length;
+  return blamed(old) > 0 && blamed(now) === 0 && followerCount(now) >= followerCount(old);
+}
