@@ -3,7 +3,13 @@ import type { LockedDiagram } from '../checking/config/index.ts';
 import type { Contract } from '../diagrams/contract/index.ts';
 import type { Trace } from '../traces/trace/index.ts';
 import { neverSeen, type RunVerdict } from '../checking/verdict/index.ts';
-import { eventsThatFit, limitHints, limitOptions, type LimitFlags } from './commands/limit-options.ts';
+import {
+  eventsThatFit,
+  hasRefusedPartition,
+  limitHints,
+  limitOptions,
+  type LimitFlags,
+} from './commands/limit-options.ts';
 import { outputProblem } from './files.ts';
 import { goneDiagrams, goneErrors, type ScopeOptions } from './gate/gone-diagrams.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
@@ -61,10 +67,12 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
       const explained = plane?.explain(checked.verdicts) ?? checked.verdicts;
       const verdicts = settleVerdicts(io, loaded, noteSurvivors(explained, diagnostics), diagnostics);
       // The sample is only used to suggest bindings for arrows that never matched. No binding replaces an attribute.
+      // A partition that was refused as too large must not be matched again for that.
       const lacksAttribute = explained.some((verdict, at) => verdict !== checked.verdicts[at]);
       const needsSample =
         checked.summary.calls === undefined &&
         !lacksAttribute &&
+        !verdicts.some(hasRefusedPartition) &&
         verdicts.some((verdict) => neverSeen(verdict).length > 0);
       const example = async (): Promise<Trace> => (await opened.sample()).value;
       const errors = [...opened.errors];

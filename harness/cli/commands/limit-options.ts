@@ -74,6 +74,10 @@ export const limitOptions = (flags: LimitFlags): Omit<StreamOptions, 'complete'>
 export const eventsThatFit = (): number =>
   Math.floor(Math.min(totalmem(), process.constrainedMemory() || Infinity, 1e11) / 100);
 
+/** Whether a partition was too large to check. */
+export const hasRefusedPartition = ({ reason = '' }: SpecVerdict): boolean =>
+  reason.includes(LIMITS.maxPartitionEvents.flag);
+
 /** One hint line for each limit that these verdicts exceeded. */
 export function limitHints(verdicts: readonly SpecVerdict[]): string[] {
   const reasons = verdicts.flatMap((verdict) => [verdict, ...verdict.instances].flatMap(({ reason }) => reason ?? []));
