@@ -344,6 +344,11 @@ describe('a recording', () => {
     expect(records.filter(({ kind }) => kind === 'gap')).toEqual([{ kind: 'gap', ...gap }]);
   });
 
+  test('names a test that ran without making a call', async () => {
+    const { records } = await record([], 'test\tshop.SumTest adds\nspans\t0\n');
+    expect(records.filter(({ kind }) => kind === 'test')).toMatchObject([{ name: 'SumTest.adds' }]);
+  });
+
   test('has a gap in only the calls that are too large or lack their parent', async () => {
     const root = { ...place, test: 'none' };
     const { records } = await record([

@@ -2,10 +2,10 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { Span } from '../../../traces/spans/index.ts';
-import type { GapRecord, RecordingPlan } from '../protocol.ts';
+import type { GapRecord, RecordingPlan, TestRecord } from '../protocol.ts';
 import { recordsOf, textOf, writeRecords, type SpanCall } from '../span-records.ts';
 import type { JavaClasses } from './classes.ts';
-import { createSpanReader, fileOf } from './spans.ts';
+import { createSpanReader, fileOf, testOf } from './spans.ts';
 
 const NO_JVM =
   'no JVM that runs Java tests was recorded: Gradle skips tests that are up to date (add --rerun), Maven must fork its tests (forkCount above 0), and JAVA_TOOL_OPTIONS must reach them';
@@ -47,7 +47,8 @@ export function createRecording(plan: RecordingPlan, classes: JavaClasses, folde
       for (const jvm of jvms) {
         const calls = received.get(jvm) ?? new Map<string, never>();
         const pid = Number.parseInt(jvm, 10);
-        const gaps = gapsOf(await readFile(join(folder, jvm), 'utf8'), { pid, count: calls.size, classes });
+        const status = await readFile(join(folder, jvm), 'utf8');
+        const gaps = gapsOf(status, { pid, count: calls.size, classes });
         const gap = 'an enclosing call did not end before its JVM did';
         const spans = [...calls.values()].map((call) =>
           call.isRoot || calls.has(call.parentSpanId ?? '') ? call : { ...call, gap },
@@ -56,6 +57,7 @@ export function createRecording(plan: RecordingPlan, classes: JavaClasses, folde
           join(plan.folder, `java-${jvm}.ndjson`),
           [{ kind: 'process', language: 'java', pid }],
           recordsOf(spans),
+          testsOf(status, classes),
           gaps,
         );
       }
@@ -78,6 +80,12 @@ function fileGaps(file: string, hasJvm: boolean): GapRecord[] {
     return [{ kind: 'gap', file, reason: `${file} cannot be recorded: of the JVM languages, only Java is` }];
   return file.endsWith('.java') && !hasJvm ? [{ kind: 'gap', file, reason: NO_JVM }] : [];
 }
+
+/** Every test that ran, since one that made no call has no span. `recordsOf` uses the positive IDs. */
+const testsOf = (status: string, classes: JavaClasses): TestRecord[] =>
+  [...status.matchAll(/^test\t(.+)$/gmu)]
+    .flatMap(([, text]) => testOf(text, classes) ?? [])
+    .map((test, at) => ({ kind: 'test', id: -1 - at, ...test }));
 
 function gapsOf(
   status: string,

@@ -90,7 +90,8 @@ function unfollowedOf(text: string | undefined, classes: JavaClasses): SpanCall[
     .map((name) => ({ name, reason: `${place} passes on a job that calls ${name}, which no test ran` }));
 }
 
-function testOf(text: string | undefined, classes: JavaClasses): SpanCall['test'] {
+/** Reads a test as the extension names it: `CLASS METHOD`, `setup` or `none`. */
+export function testOf(text: string | undefined, classes: JavaClasses): SpanCall['test'] {
   if (text === undefined || text === 'none') return undefined;
   if (text === 'setup') return { name: 'set-up', isSetup: true };
   const [type = '', method = ''] = text.split(' ');

@@ -24,6 +24,9 @@ public final class Calls {
   /** The IDs of the spans that were current when a test began: a test runner's, or one whose scope was never closed. */
   private static final Set<String> AROUND_TESTS = ConcurrentHashMap.newKeySet();
 
+  /** The tests that began, including those that made no recorded call. */
+  public static final Set<String> TESTS = ConcurrentHashMap.newKeySet();
+
   private Frame top;
   private boolean runsTests;
   private String traceId;
@@ -92,6 +95,7 @@ public final class Calls {
   private void beginTest(String test) {
     runsTests = true;
     latestTest = test;
+    TESTS.add(test);
     if (isInsideCall()) AROUND_TESTS.add(Span.current().getSpanContext().getSpanId());
   }
 

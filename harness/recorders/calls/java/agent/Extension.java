@@ -91,6 +91,7 @@ public final class Extension implements AutoConfigurationCustomizerProvider, Cla
     public CompletableResultCode shutdown() {
       Frame.endPending();
       Job.endWaiting();
+      for (String test : Calls.TESTS) report("test\t" + test);
       report("spans\t" + count);
       return exporting.shutdown();
     }
