@@ -6,7 +6,7 @@ const STAGES = {
   base: ['v8', 'collections', 'text', 'diagnostics', 'secrets'],
   diagrams: ['diagram', 'dialects', 'contract'],
   traces: ['trace', 'conventions', 'spans', 'exchanges', 'audit'],
-  recorders: ['receiver', 'capture', 'calls', 'inject'],
+  recorders: ['receiver', 'capture', 'calls', 'inject', 'runners'],
   checking: ['verdict', 'checker', 'strength', 'requirements', 'live', 'config'],
   authoring: ['bind', 'record', 'update', 'remedies', 'review'],
   fuzzing: ['faults', 'scenario-runner', 'scenario-search', 'kubernetes'],

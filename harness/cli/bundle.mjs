@@ -145,7 +145,10 @@ await build({
   outdir: 'dist/preload',
   outExtension: { '.js': '.cjs' },
 });
-// It has a stand-in for `node` of its own, so that each of the two can put its preload back.
+// These have their own stand-ins for `node`, so that each can put its preload back.
 const standIn = await readFile('harness/recorders/capture/preload/node.sh', 'utf8');
-await mkdir('dist/preload/calls-bin', { recursive: true });
-await writeFile('dist/preload/calls-bin/node', standIn.replaceAll('_CAPTURE_', '_CALLS_'), { mode: 0o755 });
+for (const name of ['calls', 'runners']) {
+  await mkdir(`dist/preload/${name}-bin`, { recursive: true });
+  const script = standIn.replaceAll('_CAPTURE_', `_${name.toUpperCase()}_`);
+  await writeFile(`dist/preload/${name}-bin/node`, script, { mode: 0o755 });
+}

@@ -31,8 +31,8 @@ export async function explainCommand(io: Io, paths: readonly string[], flags: Ex
   return printDiagnostics(io, diagnostics, sources) ? EXIT_AUTHOR_ERROR : 0;
 }
 
-async function configuredSource(io: Io, { config }: ExplainOptions): Promise<SampleOptions> {
-  const file = findConfig(config);
+async function configuredSource(io: Io, flags: ExplainOptions): Promise<SampleOptions> {
+  const file = findConfig(flags.config);
   const { loaded } = file === undefined ? { loaded: null } : await loadConfig(io, file);
-  return loaded === null ? {} : (await import('./gate/merge-config.ts')).sourceOptionsOf(loaded);
+  return loaded === null ? {} : (await import('./gate/merge-config.ts')).sourceOptionsOf(loaded, flags);
 }

@@ -5,6 +5,7 @@ import { endpointOptions } from './input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, refuse, type Io } from './io.ts';
 import { shellWord } from './shell-word.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
+import { testCommand } from './test-command.ts';
 import { commandArguments } from './trace-sources/command-arguments.ts';
 import { openContent } from './trace-sources/content.ts';
 import { UnreadableTrace } from './trace-sources/native-content.ts';
@@ -70,12 +71,11 @@ export function problemOfSource(options: TraceOptions): string | null {
   const [first, second] = sourceFlags(options);
   const recorder = (['calls', 'capture', 'proxy'] as const).find((name) => Boolean(options[name]));
   if (recorder !== undefined && options.command === undefined)
-    return `asdrawn: --${recorder} records a command, but none was given\nhint: end the line with -- COMMAND, such as -- npm test`;
+    return `asdrawn: --${recorder} records a command, but none was given\nhint: end the line with -- COMMAND, such as -- ${testCommand()}`;
   if (first === undefined)
     return 'asdrawn: no trace was given\nhint: add --trace FILE, --trace - for standard input, --endpoint URL, or -- COMMAND (with --calls or --capture if it has no OpenTelemetry)';
   if (second !== undefined) return `asdrawn: ${first} and ${second} are two sources\nhint: use only one of them`;
-  if (options.command?.length === 0)
-    return 'asdrawn: no command follows --\nhint: for example, -- npm run test:integration';
+  if (options.command?.length === 0) return `asdrawn: no command follows --\nhint: for example, -- ${testCommand()}`;
   if (options.saveTrace !== undefined && (options.command ?? options.listen) === undefined)
     return 'asdrawn: --save-trace saves received spans, but no receiver is started\nhint: use it with -- COMMAND or --listen';
   return null;

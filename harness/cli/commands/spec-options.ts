@@ -11,7 +11,7 @@ export const orderOption = (description: string): Option =>
 /** Adds the options that select the config file. */
 export const addConfigOptions = (command: Command): Command =>
   command
-    .option('--config <file>', 'config file (default: asdrawn.config.yaml)', once)
+    .option('--config <file>', 'config file (default: the nearest asdrawn.config.yaml)', once)
     .option('--no-config', 'ignore asdrawn.config.yaml');
 
 /** Adds the options that select diagrams and their bindings. */

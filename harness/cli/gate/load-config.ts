@@ -1,8 +1,9 @@
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import type { ConfigFile } from '../../checking/config/index.ts';
 import { setCustomSecrets } from '../../base/secrets/index.ts';
 import { readText } from '../files.ts';
+import { foldersAbove } from '../input/folders-above.ts';
 import type { Io } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
 
@@ -16,9 +17,20 @@ export interface LoadedConfig extends ConfigFile {
   readonly locate: (path: string) => string;
 }
 
-/** The config file to use, given `--config FILE` or `--no-config` (false). */
+/** The config file to use, given `--config FILE` or `--no-config` (false). The default is the nearest one above. */
 export const findConfig = (option: string | false | undefined): string | undefined =>
-  option === false ? undefined : (option ?? [DEFAULT_FILE, ALTERNATIVE_FILE].find((file) => existsSync(file)));
+  option === false ? undefined : (option ?? foldersAbove('.').flatMap(configsIn)[0]);
+
+/** The folder of the project's source and of its kept recording: that of the config that was found, or the current one. */
+export const projectFolder = ({ config }: { readonly config?: string | false }): string =>
+  config === undefined ? dirname(findConfig(config) ?? '.') : '.';
+
+/** A config runs a command, so one that another user has put in a shared parent, such as /tmp, is not used. */
+function configsIn(folder: string): string[] {
+  const files = [DEFAULT_FILE, ALTERNATIVE_FILE].map((name) => join(folder, name)).filter((file) => existsSync(file));
+  const owners = [statSync('.').uid, process.getuid?.()];
+  return files.filter((file) => folder === '.' || owners.includes(statSync(file).uid));
+}
 
 /** Reads a config file, prints its errors and starts to mask its secrets. `reportFiles` is filled even if `loaded` is null because of errors. */
 export async function loadConfig(

@@ -4,7 +4,7 @@ import { applyPolicy, pathMatcher } from '../../checking/config/index.ts';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { shellCommand } from '../trace-sources/process-group.ts';
 import type { Gate, ReportFiles } from '../write-reports.ts';
-import type { LoadedConfig } from './load-config.ts';
+import { projectFolder, type LoadedConfig } from './load-config.ts';
 import { compileOptionsOf, diagramFilter } from './project-settings.ts';
 import { FILE_REPORTS } from './report-files.ts';
 import { relativePath } from './repository-path.ts';
@@ -30,7 +30,7 @@ export function mergeConfig(
   // --listen receives the spans of the configured command, but replaces a configured trace or endpoint.
   const isListening = flags.listen !== undefined && loaded.config.command === undefined;
   const hasSource = hasLogs || isListening || (flags.trace ?? flags.endpoint ?? flags.command) !== undefined;
-  const source = hasSource ? {} : traceSource(loaded);
+  const source = hasSource ? {} : traceSource(loaded, flags);
   const options = {
     ...source,
     ...((flags.command ?? source.command) === undefined ? {} : captureOptions(loaded)),
@@ -93,16 +93,22 @@ function selectSpecs({ config, folder, locate, errorAt }: LoadedConfig, named: r
 }
 
 /** The options that repeat the config's trace source. */
-export const sourceOptionsOf = (loaded: LoadedConfig): Partial<CheckFlags> => ({
-  ...traceSource(loaded),
+export const sourceOptionsOf = (loaded: LoadedConfig, flags: Pick<CheckFlags, 'config'>): Partial<CheckFlags> => ({
+  ...traceSource(loaded, flags),
   ...(loaded.config.command === undefined ? {} : captureOptions(loaded)),
 });
 
-function traceSource({ config: { trace, endpoint, command }, locate }: LoadedConfig): Partial<CheckFlags> {
+function traceSource(
+  { config: { trace, endpoint, command }, locate }: LoadedConfig,
+  flags: Pick<CheckFlags, 'config'>,
+): Partial<CheckFlags> {
   if (trace !== undefined) return { trace: [trace].flat().map(locate) };
   if (endpoint !== undefined) return { endpoint };
   if (command === undefined) return {};
-  return { command: typeof command === 'string' ? shellCommand(command) : command };
+  return {
+    command: typeof command === 'string' ? shellCommand(command) : command,
+    commandFolder: projectFolder(flags),
+  };
 }
 
 function captureOptions({ config: { calls, capture, proxy } }: LoadedConfig): Partial<CheckFlags> {

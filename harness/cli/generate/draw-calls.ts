@@ -12,6 +12,7 @@ import type { Io } from '../io.ts';
 import { shellWord } from '../shell-word.ts';
 import { withProgress } from '../streaming/progress-line.ts';
 import { traceArguments } from '../trace-input.ts';
+import { projectFolder } from '../gate/load-config.ts';
 import { paragraph } from './binding-summary.ts';
 import type { SampleOptions } from './sample-input.ts';
 
@@ -27,7 +28,7 @@ export const drawingRequest = (entry?: string): NonNullable<SampleOptions['calls
 
 /** The source is read only for a command that has just run, since a saved trace may be of other code. */
 export async function drawCalls(io: Io, trace: Trace, options: Options): Promise<CallsRecording> {
-  const outlines = options.command === undefined ? undefined : await outlinesOf(trace);
+  const outlines = options.command === undefined ? undefined : await outlinesOf(trace, projectFolder(options));
   return withProgress(io, (onProgress) =>
     Promise.resolve(
       recordCalls(trace, { ...options, outlines, onEntry: (name) => onProgress(`making the diagram of ${name}`) }),
@@ -35,13 +36,13 @@ export async function drawCalls(io: Io, trace: Trace, options: Options): Promise
   );
 }
 
-async function outlinesOf({ events }: Trace): Promise<Outlines> {
+async function outlinesOf({ events }: Trace, root: string): Promise<Outlines> {
   const files = new Set<string>();
   for (const { event } of events) {
     const { file, callerFile } = readCall(event.attributes ?? {}) ?? {};
     for (const one of [file, callerFile]) if (one !== undefined) files.add(one);
   }
-  return (await import('../../recorders/calls/index.ts')).readOutlines('.', files);
+  return (await import('../../recorders/calls/index.ts')).readOutlines(root, files);
 }
 
 /** What a diagram shows, and what it folds away. */

@@ -5,8 +5,10 @@ import { hasErrors as hasErrorsIn, printable, type Diagnostic } from '../../base
 import { sampleOf } from '../../authoring/bind/index.ts';
 import { bindingFileOf } from '../binding-file.ts';
 import { exists, hasContent, problem, reasonOf, type Problem } from '../files.ts';
+import { projectFolder } from '../gate/load-config.ts';
 import { projectOf } from '../gate/run-check.ts';
 import { addToLock } from '../gate/write-lock.ts';
+import { isInside } from '../input/project.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { loadSpecs } from '../specs.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
@@ -14,12 +16,14 @@ import { replaceFile } from '../replace-file.ts';
 import { judgeRecording } from '../review/judge.ts';
 import { nextSteps } from '../review/next-steps.ts';
 import { withRemedies } from '../review/remedies.ts';
+import { testCommand } from '../test-command.ts';
 import { hasTraceSource } from '../trace-input.ts';
 import { paragraph } from './binding-summary.ts';
-import { configPath, configText, sourceSetting } from './init-config.ts';
+import { configPath, configText, sourceSetting, type Exclusions } from './init-config.ts';
 import { initWithDrawings } from './init-drawing.ts';
 import { plansFor, withAddress, type Plan } from './init-plan.ts';
 import { redrawOffers } from './init-redraw.ts';
+import { searchProject } from './init-search.ts';
 import { initTable } from './init-table.ts';
 import { findUnreadable } from './init-unreadable.ts';
 import { emptySample, fail, shouldRecordCalls, withSample, type SampleOptions } from './sample-input.ts';
@@ -28,8 +32,11 @@ import { emptySample, fail, shouldRecordCalls, withSample, type SampleOptions } 
 const NO_DIAGRAM = 'CLI105';
 
 /** `asdrawn init`: lists the diagrams and, given a trace, writes the config and bindings that do not exist yet. */
-export async function initCommand(io: Io, paths: readonly string[], options: SampleOptions): Promise<number> {
-  const loaded = await loadSpecs(paths.length === 0 ? ['.'] : paths, {});
+export async function initCommand(io: Io, paths: readonly string[], flags: SampleOptions): Promise<number> {
+  // Like `git init`, it sets up the current folder, also below another project.
+  const options = { ...flags, config: false as const };
+  noteOuterConfig(io, flags);
+  const { loaded, ignored } = await searchProject(paths);
   const found = loaded.specs.map((spec) => withAddress(spec, loaded));
   const { unreadable, others } = findUnreadable(loaded);
   const hasTable = found.length > 0 && hasTraceSource(options);
@@ -46,7 +53,7 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
       ),
     );
     io.out(
-      `Nothing was written. To write the config and bindings, add a test command or --trace FILE:\n  ${io.command} init -- npm test\n`,
+      `Nothing was written. To write the config and bindings, add a test command or --trace FILE:\n  ${io.command} init -- ${testCommand()}\n`,
     );
     return hasErrors ? EXIT_AUTHOR_ERROR : 0;
   }
@@ -77,7 +84,12 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
     const exclude = unreadable.map(({ address }) => address);
     const written: string[] = [];
     const quiet = { ...io, out: (text: string) => void written.push(text) };
-    for (const [file, text] of filesFor(plans, paths, exclude, { ...recording, calls: trace.calls !== undefined })) {
+    for (const [file, text] of filesFor(
+      plans,
+      paths,
+      { unreadable: exclude, ignored },
+      { ...recording, calls: trace.calls !== undefined },
+    )) {
       const failed = await create(quiet, file, text);
       if (failed === null) continue;
       io.out(written.join(''));
@@ -120,6 +132,12 @@ export async function initCommand(io: Io, paths: readonly string[], options: Sam
   });
 }
 
+function noteOuterConfig(io: Io, flags: SampleOptions): void {
+  const outer = projectFolder(flags);
+  if (outer !== '.')
+    io.err(`note: this folder gets a config of its own; to add to the one in ${outer}, run init there\n`);
+}
+
 /** A path that does not exist or cannot be read may be where the diagrams are. */
 async function canDraw(diagnostics: readonly Diagnostic[], options: SampleOptions): Promise<boolean> {
   const hasProblem = diagnostics.some(({ severity, code }) => severity === 'error' && code !== NO_DIAGRAM);
@@ -127,8 +145,8 @@ async function canDraw(diagnostics: readonly Diagnostic[], options: SampleOption
 }
 
 function withoutDiagrams(io: Io, hasUnreadable: boolean): number {
-  const draw = `To draw some from the function calls of a run: ${io.command} init -- TEST COMMAND
-To draw some from its spans: ${io.command} record --out docs/flows -- TEST COMMAND`;
+  const draw = `To draw some from the function calls of a run: ${io.command} init -- ${testCommand()}
+To draw some from its spans: ${io.command} record --out docs/flows -- ${testCommand()}`;
   io.err(`No usable diagram was found. ${hasUnreadable ? 'Fix the errors above, and try again.' : draw}\n`);
   return EXIT_AUTHOR_ERROR;
 }
@@ -136,7 +154,7 @@ To draw some from its spans: ${io.command} record --out docs/flows -- TEST COMMA
 function filesFor(
   plans: readonly Plan[],
   paths: readonly string[],
-  exclude: readonly string[],
+  { unreadable, ignored }: Exclusions,
   options: SampleOptions,
 ): ReadonlyMap<string, string> {
   const files = new Map<string, string>();
@@ -153,7 +171,8 @@ function filesFor(
   const unexercised = plans.flatMap(({ diagram, binding, address, isUntested }) =>
     isUntested && (binding === undefined || diagram.scenario === undefined) ? address : [],
   );
-  return files.set(CONFIG_FILE, configText([...new Set(specs)], [...new Set(unexercised)], options, exclude));
+  const exclusions = { unreadable, ignored: ignored.filter((path) => specs.some((spec) => isInside(path, spec))) };
+  return files.set(CONFIG_FILE, configText([...new Set(specs)], [...new Set(unexercised)], options, exclusions));
 }
 
 async function create(io: Io, file: string, text: string): Promise<Problem | null> {

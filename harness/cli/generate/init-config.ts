@@ -22,21 +22,36 @@ export function sourceSetting(options: SampleOptions): object | null {
   return files.length === 0 || files.includes('-') ? null : { trace: files.map(configPath) };
 }
 
+/** What a new config lists under `exclude`. */
+export interface Exclusions {
+  readonly unreadable: readonly string[];
+  /** The paths that git ignores, and that contain diagrams. */
+  readonly ignored: readonly string[];
+}
+
+const yaml = (content: object): string => new Document(content).toString({ lineWidth: 0 });
+
+function excludeText({ unreadable, ignored }: Exclusions): string {
+  const group = (paths: readonly string[], comment: string): string =>
+    paths.length === 0 ? '' : `# ${comment}\n${yaml(paths)}`.replace(/^(?=.)/gmu, '  ');
+  const entries =
+    group(unreadable, 'These diagrams could not be read. Remove each line once it is fixed.') +
+    group(ignored, 'These are not part of the Git repository.');
+  return entries === '' ? '' : `exclude:\n${entries}`;
+}
+
 /** The text of a new `asdrawn.config.yaml`. */
 export function configText(
   specs: readonly string[],
   unexercised: readonly string[],
   options: SampleOptions,
-  exclude: readonly string[] = [],
+  exclusions: Exclusions = { unreadable: [], ignored: [] },
 ): string {
-  const yaml = (content: object): string => new Document(content).toString({ lineWidth: 0 });
   const source = sourceSetting(options);
   return [
     existsSync(SCHEMA) ? `# yaml-language-server: $schema=${SCHEMA}\n` : '',
     yaml({ version: 1, specs }),
-    exclude.length === 0
-      ? ''
-      : `# These diagrams could not be read. Remove each line once it is fixed.\n${yaml({ exclude })}`,
+    excludeText(exclusions),
     source === null ? '# Set the trace source, for example:\n# command: [npm, test]\n' : yaml(source),
     yaml({ reports: { html: 'reports/asdrawn.html' } }),
     ...(unexercised.length === 0

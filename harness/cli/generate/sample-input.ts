@@ -3,6 +3,7 @@ import type { Contract } from '../../diagrams/contract/index.ts';
 import { firstEvents, SAMPLE_EVENTS } from '../../authoring/bind/index.ts';
 import { collectTrace, type Trace } from '../../traces/trace/index.ts';
 import { outputProblem, problem, type Problem } from '../files.ts';
+import { projectFolder } from '../gate/load-config.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
 import { withTrace } from '../trace-input.ts';
@@ -63,8 +64,9 @@ export const emptySample = (output: string): Problem =>
 /** Only a command can be recorded, and a user who chose a recorder keeps that choice. */
 export async function shouldRecordCalls(
   contracts: readonly Contract[],
-  { command, capture, proxy }: SampleOptions,
+  options: SampleOptions,
 ): Promise<'yes' | 'without-spans' | 'no'> {
+  const { command, capture, proxy } = options;
   if (command === undefined || capture !== undefined || proxy !== undefined) return 'no';
-  return (await import('../../recorders/calls/index.ts')).fitsCalls(contracts, '.');
+  return (await import('../../recorders/calls/index.ts')).fitsCalls(contracts, projectFolder(options));
 }

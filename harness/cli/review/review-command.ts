@@ -4,10 +4,12 @@ import { readCall } from '../../traces/conventions/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { problem, reasonOf } from '../files.ts';
 import type { CheckFlags } from '../gate/check-flags.ts';
+import { projectFolder } from '../gate/load-config.ts';
 import { fail, shouldRecordCalls, withSample, type SampleOptions } from '../generate/sample-input.ts';
 import { interruptible } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
+import { testCommand } from '../test-command.ts';
 import { hasTraceSource } from '../trace-input.ts';
 import { isCurrent, keptRecording, type KeptRecording } from '../trace-sources/kept-recording.ts';
 import { reviewCommandLine } from './how-to-answer.ts';
@@ -34,11 +36,16 @@ export async function reviewCommand(
   const { paths, options, loaded, selects } = selected;
   if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   const isGiven = hasTraceSource(flags) || (options.trace ?? options.endpoint) !== undefined;
-  const kept = isGiven ? undefined : keptRecording();
+  const kept = isGiven ? undefined : keptRecording(projectFolder(options));
   if (kept === undefined && !hasTraceSource(options))
     return fail(
       io,
-      problem('CLI510', paths[0] ?? '.', 'there is no recording to review', `run: ${io.command} init -- npm test`),
+      problem(
+        'CLI510',
+        paths[0] ?? '.',
+        'there is no recording to review',
+        `run: ${io.command} init -- ${testCommand()}`,
+      ),
     );
   const contracts = loaded.specs.map(({ contract }) => contract);
   const calls = kept === undefined && (options.calls ?? (await shouldRecordCalls(contracts, options)) === 'yes');

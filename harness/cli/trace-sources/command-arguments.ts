@@ -1,9 +1,25 @@
 import { shellWord } from '../shell-word.ts';
+import { shellCommand } from './process-group.ts';
 import type { TraceOptions } from './types.ts';
 
 /** The arguments that record the same command again. */
-export function commandArguments({ command = [], calls, capture, proxy = [] }: TraceOptions): string {
+export function commandArguments({
+  command = [],
+  commandFolder = '.',
+  calls,
+  capture,
+  proxy = [],
+}: TraceOptions): string {
   const proxies = proxy.flatMap(({ variable, url }) => ['--proxy', `${variable}=${url}`]);
   const recorders = [...(calls === true ? ['--calls'] : []), ...(capture === true ? ['--capture'] : [])];
-  return [...recorders, ...proxies, '--', ...command].map(shellWord).join(' ');
+  return argumentsIn(commandFolder, [...recorders, ...proxies, '--', ...command].map(shellWord).join(' '));
+}
+
+/** Changes such arguments so that their command runs in `folder`. A command after `--` runs in the current folder. */
+export function argumentsIn(folder: string, text: string): string {
+  const inFolder = (line: string): string =>
+    shellCommand(`cd ${shellWord(folder)} && ${line}`)
+      .map(shellWord)
+      .join(' ');
+  return folder === '.' ? text : text.replace(/(?<=(?:^| )-- ).*/su, inFolder);
 }

@@ -5,7 +5,9 @@ import type { CallsSession, CallsSummary } from '../../recorders/calls/index.ts'
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import type { TestStatus } from '../../traces/trace/index.ts';
 import { fileError, problem, reasonOf, warning, type Problem } from '../files.ts';
-import { unsupportedLanguage, wordsOf } from './sdk-hints.ts';
+import { projectFolder } from '../gate/load-config.ts';
+import { statementsOf } from './package-scripts.ts';
+import { unsupportedLanguage } from './sdk-hints.ts';
 import { taskRunnerAmong } from './task-runners.ts';
 import { COMMAND_SOURCE, type OpenContext, type TraceOptions } from './types.ts';
 
@@ -16,6 +18,11 @@ const UNKNOWN_RUNNER = warning(
   'the lock cannot notice that one test stops earlier than it did; to name the tests, use Jest, Vitest, node:test, Mocha, AVA, Playwright, pytest, unittest or JUnit',
 );
 
+const OTHER_RUNTIMES = [
+  ['Bun', /(?:^| )bunx? (?:test\b|.*--bun\b|(?:run )?\S+\.[cm]?[jt]sx?\b)/u],
+  ['Deno', /(?:^| )deno /u],
+] as const;
+
 /** Starts to record calls, if the options ask for it. */
 export async function openCalls({ io, options, own }: OpenContext): Promise<CallsSession | Problem | undefined> {
   const { calls, callsRequest: request = { functions: [] }, maxNestedCalls: callsMax } = options;
@@ -24,7 +31,7 @@ export async function openCalls({ io, options, own }: OpenContext): Promise<Call
   try {
     const session = await startCalls({
       request,
-      root: '.',
+      root: projectFolder(options),
       temporaryFolder: io.temporaryFolder,
       callsMax,
       err: io.err,
@@ -50,22 +57,38 @@ export function isEmptyPart(
 export async function callsDiagnostics(
   session: CallsSession,
   summary: CallsSummary,
-  { hasSpans, command }: { readonly hasSpans: boolean; readonly command: readonly string[] },
+  { hasSpans, command = [], commandFolder = '.' }: TraceOptions & { readonly hasSpans: boolean },
 ): Promise<readonly Diagnostic[]> {
   const gaps = [...new Set(summary.facts.gaps.map(({ reason }) => reason))].map((reason) =>
     warning('CLI453', COMMAND_SOURCE, `not recorded: ${reason}`, 'the arrows that depend on it are inconclusive'),
   );
   if (summary.callCount > 0) return summary.hasUnnamedTests ? [...gaps, UNKNOWN_RUNNER] : gaps;
+  const statements = statementsOf(command, commandFolder);
   const [why, hint] =
-    unsupportedLanguage(command, await readdir('.').catch(() => [])) ?? whyEmpty(session, summary, command);
+    unsupportedLanguage(command, await readdir(commandFolder).catch(() => [])) ??
+    unsupportedRuntime(statements) ??
+    whyEmpty(session, summary, statements.flat());
   const message = `--calls recorded nothing, because ${why}`;
   return [...gaps, (hasSpans ? warning : fileError)('CLI450', COMMAND_SOURCE, message, hint)];
+}
+
+/** `bun run` alone is a package manager, whose scripts may start Node.js. */
+function unsupportedRuntime(
+  statements: readonly (readonly string[])[],
+): readonly [why: string, hint: string] | undefined {
+  const lines = statements.map((words) => words.join(' '));
+  const [name] = OTHER_RUNTIMES.find(([, pattern]) => lines.some((line) => pattern.test(line))) ?? [];
+  if (name === undefined) return undefined;
+  return [
+    `code that runs under ${name} is not recorded`,
+    'run the tests with Node.js, or check their HTTP requests with --proxy VARIABLE=URL',
+  ];
 }
 
 function whyEmpty(
   { plan, languages }: CallsSession,
   summary: CallsSummary,
-  command: readonly string[],
+  words: readonly string[],
 ): readonly [why: string, hint: string] {
   if (languages.size === 0)
     return ['this folder has no source files', "run asdrawn in the project's folder, above its source and tests"];
@@ -74,11 +97,11 @@ function whyEmpty(
       "no class, file or module in the source has a participant's name",
       'name the code of each participant in a binding, as in "participants: { Billing: src/payments/ }"',
     ];
-  const runner = summary.testCount === 0 ? taskRunnerAmong(wordsOf(command)) : undefined;
-  if (runner !== undefined)
+  const runner = summary.testCount === 0 ? taskRunnerAmong(words) : undefined;
+  if (runner !== undefined && !summary.languages.has(runner.language ?? ''))
     return [
-      `${runner.name} filters the environment of its tasks, and may replay them from its cache`,
-      `the tasks must run, and get ASDRAWN_CALLS, NODE_OPTIONS, PYTHONPATH and JAVA_TOOL_OPTIONS: ${runner.fix}`,
+      `no test was seen to run; ${runner.name} ${runner.cause}`,
+      `the command must select some tests, which must run and get ASDRAWN_CALLS, NODE_OPTIONS, PYTHONPATH and JAVA_TOOL_OPTIONS: ${runner.fix}`,
     ];
   if (![...languages].some((language) => summary.languages.has(language)))
     return [

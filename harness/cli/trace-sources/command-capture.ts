@@ -111,9 +111,9 @@ type Reason = readonly [message: string, hint: string];
 
 function preloadReason({ scripts }: CaptureResult, { command = [] }: TraceOptions): Reason {
   const runner = taskRunnerAmong([...wordsOf(command), ...scripts]);
-  if (runner !== undefined)
+  if (runner !== undefined && runner.language === undefined)
     return [
-      `--capture recorded no HTTP request; ${runner.name} filters the environment of its tasks, and may replay them from its cache`,
+      `--capture recorded no HTTP request; ${runner.name} ${runner.cause}`,
       `the tasks must run, and get NODE_OPTIONS and ASDRAWN_CAPTURE: ${runner.fix}`,
     ];
   if (scripts.length > 0)

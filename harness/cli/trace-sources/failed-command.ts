@@ -13,7 +13,7 @@ export interface CommandFailure {
 export async function compareWithoutRecording(
   command: readonly string[],
   failure: string,
-  options: Pick<CommandOptions, 'env' | 'interruption' | 'timeoutMs' | 'err'>,
+  options: Pick<CommandOptions, 'env' | 'folder' | 'interruption' | 'timeoutMs' | 'err'>,
 ): Promise<CommandFailure> {
   const unknown = { message: failure, hint: "see the command's output; it is not known whether it fails unrecorded" };
   const isInterrupted = (): boolean => options.interruption.signal.aborted;

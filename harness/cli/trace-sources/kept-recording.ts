@@ -2,14 +2,15 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { hasSecret } from '../../base/secrets/index.ts';
 import { sourceFiles } from '../../recorders/calls/index.ts';
 import type { ByteInput } from '../../traces/spans/index.ts';
+import { projectFolder } from '../gate/load-config.ts';
 import { replaceFile } from '../replace-file.ts';
-import { commandArguments } from './command-arguments.ts';
+import { argumentsIn, commandArguments } from './command-arguments.ts';
 import type { TraceOptions } from './types.ts';
 
 const FOLDER = '.asdrawn';
@@ -20,7 +21,7 @@ const KEPT_BYTES_MAX = 1024 * 1024 * 1024;
 
 /** How a recording was made. */
 interface Origin {
-  /** The arguments that make it again, as in `--calls -- npm test`. */
+  /** The arguments that make it again, as in `--calls -- npm test`. In the manifest, they are for the project's folder. */
   readonly source: string;
   /** It has only the calls that `check` needed, and so fewer candidates. */
   readonly isNarrow: boolean;
@@ -48,37 +49,50 @@ export async function keepRecording(
   const { calls, callsRequest: request } = options;
   const isNarrow =
     calls === true && !(request !== undefined && 'contracts' in request && request.isForBinding === true);
-  const command = commandArguments(options);
-  const [source, files, old] = [hasSecret(command) ? '-- COMMAND' : command, hashSource(), readManifest()];
+  const root = projectFolder(options);
+  const command = commandArguments({ ...options, commandFolder: relative(root, options.commandFolder ?? '.') || '.' });
+  const [source, files, old] = [hasSecret(command) ? '-- COMMAND' : command, hashSource(root), readManifest(root)];
   const isSame = old?.source === source && !old.hasFailed && changesSince(old, files).length === 0;
   if (isSame && isNarrow && !old.isNarrow) return;
   try {
-    await mkdir(FOLDER, { recursive: true });
-    await replaceFile(join(FOLDER, '.gitignore'), '*\n');
-    await rm(MANIFEST, { force: true });
+    await mkdir(join(root, FOLDER), { recursive: true });
+    await replaceFile(join(root, FOLDER, '.gitignore'), '*\n');
+    await rm(join(root, MANIFEST), { force: true });
     if (bytes > KEPT_BYTES_MAX) return;
     await pipeline(input.read(), createGzip({ level: 1 }), (packed: AsyncIterable<Buffer>) =>
-      replaceFile(TRACE, packed, 0o600),
+      replaceFile(join(root, TRACE), packed, 0o600),
     );
-    await replaceFile(MANIFEST, JSON.stringify({ v: 1, source, isNarrow, hasFailed, files } satisfies Manifest));
+    await replaceFile(
+      join(root, MANIFEST),
+      JSON.stringify({ v: 1, source, isNarrow, hasFailed, files } satisfies Manifest),
+    );
   } catch {
     // Without its manifest, no recording is used.
   }
 }
 
 /** Undefined if nothing usable was kept. */
-export function keptRecording(): KeptRecording | undefined {
-  const manifest = readManifest();
-  return manifest && { ...manifest, file: TRACE, changed: changesSince(manifest, hashSource()) };
+export function keptRecording(root: string): KeptRecording | undefined {
+  const manifest = readManifest(root);
+  return (
+    manifest && {
+      ...manifest,
+      source: argumentsIn(root, manifest.source),
+      file: join(root, TRACE),
+      changed: changesSince(manifest, hashSource(root)),
+    }
+  );
 }
 
 /** Whether it shows the code as it is now, with tests that passed. */
 export const isCurrent = ({ hasFailed, changed }: KeptRecording): boolean => !hasFailed && changed.length === 0;
 
-function readManifest(): Manifest | undefined {
+function readManifest(root: string): Manifest | undefined {
   try {
-    const { v, source, isNarrow, hasFailed, files } = JSON.parse(readFileSync(MANIFEST, 'utf8')) as Partial<Manifest>;
-    const isValid = v === 1 && typeof source === 'string' && typeof files === 'object' && existsSync(TRACE);
+    const { v, source, isNarrow, hasFailed, files } = JSON.parse(
+      readFileSync(join(root, MANIFEST), 'utf8'),
+    ) as Partial<Manifest>;
+    const isValid = v === 1 && typeof source === 'string' && typeof files === 'object' && existsSync(join(root, TRACE));
     return isValid
       ? { v, source, files: { ...files }, isNarrow: isNarrow === true, hasFailed: hasFailed === true }
       : undefined;
@@ -87,15 +101,18 @@ function readManifest(): Manifest | undefined {
   }
 }
 
-function hashSource(): Manifest['files'] {
+function hashSource(root: string): Manifest['files'] {
   const hashOf = (file: string): string => {
     try {
-      return createHash('sha256').update(readFileSync(file)).digest('base64url').slice(0, 12);
+      return createHash('sha256')
+        .update(readFileSync(join(root, file)))
+        .digest('base64url')
+        .slice(0, 12);
     } catch {
       return '';
     }
   };
-  return Object.fromEntries(sourceFiles('.', { hasTests: true }).map((file) => [file, hashOf(file)]));
+  return Object.fromEntries(sourceFiles(root, { hasTests: true }).map((file) => [file, hashOf(file)]));
 }
 
 const changesSince = ({ files: before }: Manifest, now: Manifest['files']): string[] =>

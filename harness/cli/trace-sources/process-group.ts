@@ -28,11 +28,12 @@ export function startGroup(
   command: readonly string[],
   env: Environment,
   { platform, start } = { platform: process.platform, start: spawn },
-  output?: number,
+  { output, folder }: { readonly output?: number | undefined; readonly folder?: string | undefined } = {},
 ): ProcessGroup {
   const [program = '', ...args] = command;
   const options: SpawnOptions = {
     env,
+    cwd: folder,
     stdio: output === undefined ? ['inherit', STDERR, STDERR] : ['ignore', output, output],
   };
   if (platform !== 'win32') return posixGroup(() => start(program, args, { ...options, detached: true }));

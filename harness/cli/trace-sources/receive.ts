@@ -23,6 +23,7 @@ import { commandEnvironment } from './command-environment.ts';
 import { compareWithoutRecording, type CommandFailure } from './failed-command.ts';
 import { openReceiver } from './open-receiver.ts';
 import { runCommand } from './run-command.ts';
+import { environmentToRunOnce, watchProblem } from './run-once.ts';
 import { noSpansHint } from './sdk-hints.ts';
 import { Spool } from './spool.ts';
 import { survivorWarning } from './survivors.ts';
@@ -58,7 +59,7 @@ class Recording {
 export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
   const { io, options, own } = context;
   const { saveTrace } = options;
-  const blocked = await outputProblem([saveTrace], [], { replaces: 'trace' });
+  const blocked = watchProblem(options) ?? (await outputProblem([saveTrace], [], { replaces: 'trace' }));
   if (blocked !== null) return rawTraceOf(blocked);
   const recording = new Recording(own(new Spool(io.temporaryFolder)));
   const receiver = await openReceiver(options, {
@@ -107,7 +108,7 @@ async function record(
   context: OpenContext,
 ): Promise<Pick<RawTrace, 'failure' | 'diagnostics'> | Problem> {
   const { io, options } = context;
-  const { command, listen, timeout: timeoutMs, trial } = options;
+  const { command, listen, timeout: timeoutMs, trial, commandFolder: folder } = options;
   let isPrompt = listen === undefined;
   const afterExit = async (hasSurvivors = false): Promise<void> => {
     const { spanCount } = recording;
@@ -137,12 +138,13 @@ async function record(
   const env = calls?.environment(capturing) ?? capturing;
   printDiagnostics(io, warnings, new Map());
   const ended = await runCommand(command, {
-    env,
+    env: environmentToRunOnce(trial?.environment(env) ?? env, options),
+    folder,
     interruption,
     timeoutMs,
     err: io.err,
     afterExit,
-    ...(trial && { env: trial.environment(env), output: trial.output, stopsSurvivors: true }),
+    ...(trial && { output: trial.output, stopsSurvivors: true }),
   });
   if ('problem' in ended) return ended;
   const diagnostics = ended.survivors.length === 0 ? [] : [survivorWarning(ended.survivors)];
@@ -152,7 +154,13 @@ async function record(
       return { message, hint: "see the command's output; the run fails even if the spans conform" };
     recording.isClosed = true;
     const direct = Object.fromEntries((options.proxy ?? []).map(({ variable, url }) => [variable, url]));
-    const alone = { env: { ...exporting, ...direct }, interruption, timeoutMs, err: io.err };
+    const alone = {
+      env: environmentToRunOnce({ ...exporting, ...direct }, options),
+      folder,
+      interruption,
+      timeoutMs,
+      err: io.err,
+    };
     return compareWithoutRecording(command, message, alone);
   };
   const failure = ended.failure === null ? undefined : await explain(ended.failure);
@@ -179,7 +187,7 @@ async function addRecorded(recording: Recording, context: OpenContext): Promise<
   const isIdle = ({ code }: Diagnostic): boolean => code === 'CLI440' && summary.callCount > 0;
   return [
     ...captured.map((one): Diagnostic => (isIdle(one) ? { ...one, severity: 'warning' } : one)),
-    ...(await callsDiagnostics(recording.calls, summary, { hasSpans, command: context.options.command ?? [] })),
+    ...(await callsDiagnostics(recording.calls, summary, { ...context.options, hasSpans })),
   ];
 }
 

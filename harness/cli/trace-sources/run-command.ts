@@ -13,6 +13,8 @@ const POLL_MS = 50;
 
 export interface CommandOptions {
   readonly env: Environment;
+  /** Default: the current folder. */
+  readonly folder?: string | undefined;
   readonly interruption: Interruption;
   readonly timeoutMs?: number | undefined;
   /** How long the command may clean up after SIGTERM, SIGHUP or the timeout. After Ctrl-C there is no limit. */
@@ -43,7 +45,7 @@ export async function runCommand(
   let group: ProcessGroup;
   try {
     const start = (variables: Environment): ProcessGroup =>
-      startGroup(command, { ...options.env, ...variables }, undefined, options.output);
+      startGroup(command, { ...options.env, ...variables }, undefined, options);
     group = options.stopsSurvivors === true ? includingDetached(start) : start({});
   } catch (error) {
     return cannotRun(command, error);

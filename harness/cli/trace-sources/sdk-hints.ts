@@ -65,7 +65,8 @@ const LANGUAGES: readonly Language[] = [
   },
 ];
 
-const CONTAINER_WORD = /^(?:docker|docker-compose|podman|podman-compose|kubectl)$/;
+/** The programs that start containers. */
+export const CONTAINER_WORD = /^(?:docker|docker-compose|podman|podman-compose|kubectl)$/;
 const CONTAINER_HINT =
   'containers do not inherit the OTEL_* variables: give the receiver a fixed address with --listen, and set OTEL_EXPORTER_OTLP_ENDPOINT to it in each container';
 const PROXY_HINT = '--proxy VARIABLE=URL records HTTP requests without any instrumentation';

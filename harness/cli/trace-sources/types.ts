@@ -26,6 +26,10 @@ export interface TraceOptions extends NativeTraceFlags, ReceiverFlags {
   readonly endpoint?: string;
   /** The words after `--`. */
   readonly command?: readonly string[];
+  /** Where the command runs. Default: the current folder. */
+  readonly commandFolder?: string;
+  /** The value of `--config`, which decides the project's folder. */
+  readonly config?: string | false;
   readonly capture?: boolean;
   readonly calls?: boolean;
   /** What `--calls` records. */

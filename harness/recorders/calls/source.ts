@@ -149,10 +149,17 @@ export function sourceFiles(root: string, { hasTests = false } = {}): string[] {
       if (entry.isFile() && languageOf(path) !== undefined && !GENERATED.test(path) && !isLeftOut(path))
         files.push(path);
       if (!entry.isDirectory() || SKIPPED.test(entry.name) || isLeftOut(`${path}/`)) continue;
-      if (!['pyvenv.cfg', 'conda-meta'].some((mark) => existsSync(join(root, path, mark)))) folders.push(`${path}/`);
+      if (!isForeign(join(root, path))) folders.push(`${path}/`);
     }
   }
   return files.sort();
+}
+
+/** A Python environment, or another work tree of the repository. A submodule's `.git` file names no work tree. */
+function isForeign(folder: string): boolean {
+  const has = (name: string): boolean => existsSync(join(folder, name));
+  const link = has('.git') ? attempt(() => readFileSync(join(folder, '.git'), 'utf8')) : undefined;
+  return has('pyvenv.cfg') || has('conda-meta') || /\/worktrees\/[^/]+$/u.test(link?.trim() ?? '');
 }
 
 function attempt<T>(read: () => T): T | undefined {

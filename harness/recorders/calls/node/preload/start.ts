@@ -12,6 +12,12 @@ import { wrap } from './wrap.ts';
 import { flush, write } from './writer.ts';
 
 export function start(): void {
+  // Deno loads the preloads of Node.js, but lacks some of the hooks.
+  if ('deno' in process.versions) leaveUnrecorded('code that runs under Deno');
+  else install();
+}
+
+function install(): void {
   try {
     exposeRuntime();
     observeCompilers();
@@ -30,9 +36,13 @@ export function start(): void {
       }
     });
   } catch (error) {
-    write({ kind: 'gap', reason: `Node ${process.version} cannot be recorded: ${String(error)}` });
-    flush();
+    leaveUnrecorded(`Node ${process.version} cannot be recorded: ${String(error)}`);
   }
+}
+
+function leaveUnrecorded(reason: string): void {
+  write({ kind: 'gap', reason });
+  flush();
 }
 
 function finish(): void {

@@ -1,0 +1,7 @@
+package hotel;
+
+class Rooms {
+  void hold() {}
+
+  void release() {}
+}

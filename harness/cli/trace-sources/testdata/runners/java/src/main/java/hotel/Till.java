@@ -1,0 +1,7 @@
+package hotel;
+
+class Till {
+  void charge() {}
+
+  void refund() {}
+}

@@ -1,0 +1,3 @@
+const { Bookings } = require('./bookings.js');
+
+test('books a stay', () => new Bookings().book(2));

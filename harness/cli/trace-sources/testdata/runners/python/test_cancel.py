@@ -1,0 +1,5 @@
+from bookings import Bookings
+
+
+def test_cancels():
+    Bookings().cancel()
