@@ -1,11 +1,12 @@
 /** Reads the source around the drawn calls, whose conditions label the fragments that a remedy adds. */
 import { readCall } from '../../traces/conventions/index.ts';
 import type { Outlines } from '../../traces/trace/index.ts';
+import { projectFolder } from '../gate/load-config.ts';
 import type { Project } from './project.ts';
 
 /** The source is read only for a command that has just run, since a saved trace may be of other code. */
 export async function outlinesFor({ options, trace }: Project): Promise<Outlines | undefined> {
   if (options.command === undefined || trace.calls === undefined) return undefined;
   const files = new Set(trace.events.flatMap(({ event }) => readCall(event.attributes ?? {})?.file ?? []));
-  return (await import('../../recorders/calls/index.ts')).readOutlines('.', files);
+  return (await import('../../recorders/calls/index.ts')).readOutlines(projectFolder(options), files);
 }

@@ -6,6 +6,7 @@ import type { Choices, Offered, PageSources, ReviewView, Round } from '../../rep
 import { exists, readText } from '../files.ts';
 import type { FileChange } from '../remedies/changes.ts';
 import type { Project } from '../remedies/project.ts';
+import { projectFolder } from '../gate/load-config.ts';
 import { loadSpecs, type LoadedSpecs } from '../specs.ts';
 import { writeChanges } from '../update/write-changes.ts';
 import { answered, type Refusal } from './answered.ts';
@@ -57,7 +58,8 @@ export class Session {
     if ('error' in view) return view;
     const offers = new Map<number, Promise<Offered>>();
     const remediesOf = (at: number): Promise<Offered> => getOrCompute(offers, at, () => this.#offered(view, at));
-    return { ...view, sources: { search: this.search, remediesOf, excerptsAt } };
+    const root = projectFolder(view.project.options);
+    return { ...view, sources: { search: this.search, remediesOf, excerptsAt: (places) => excerptsAt(places, root) } };
   };
 
   /** The recorded operations that have these words. */

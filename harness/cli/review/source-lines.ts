@@ -1,5 +1,5 @@
 /** Reads the lines of code around the calls of a failing run. */
-import { relative } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { groupBy } from '../../base/collections/index.ts';
 import { maskText } from '../../base/secrets/index.ts';
 import { sourceFiles } from '../../recorders/calls/index.ts';
@@ -9,15 +9,15 @@ import { readText } from '../files.ts';
 const CONTEXT_LINES = 3;
 const PLACES_MAX = 4;
 
-/** Only the project's own source files are read, whatever a trace names. */
-export async function excerptsAt(places: readonly SourcePlace[]): Promise<SourceExcerpt[]> {
-  const sources = new Set(sourceFiles('.', { hasTests: true }));
+/** Only the source files below `root` are read, whatever a trace names. */
+export async function excerptsAt(places: readonly SourcePlace[], root: string): Promise<SourceExcerpt[]> {
+  const sources = new Set(sourceFiles(root, { hasTests: true }));
   const own = places
-    .map(({ file, line }) => ({ file: relative('.', file).replaceAll('\\', '/'), line }))
+    .map(({ file, line }) => ({ file: relative(root, resolve(root, file)).replaceAll('\\', '/'), line }))
     .filter(({ file }) => sources.has(file));
   const excerpts: SourceExcerpt[] = [];
   for (const [file, inFile] of groupBy(own.slice(0, PLACES_MAX), (place) => place.file)) {
-    const text = await readText(file);
+    const text = await readText(join(root, file));
     const lines = typeof text === 'string' ? text.trimEnd().split(/\r?\n/u) : [];
     const marked = inFile.map(({ line }) => line).filter((line) => lines[line - 1] !== undefined);
     excerpts.push(...nearEachOther(marked).map((near) => excerptOf(file, lines, near)));
