@@ -361,6 +361,18 @@ test('a recording for new diagrams has the calls to an object of a library that 
   ]);
 });
 
+test('a call that is still open is written although an exit listener ends the process', async () => {
+  const run = await recorded({
+    files: {
+      'src/jobs.js': 'exports.start = () => new Promise(() => {});',
+      'main.js': `process.on('exit', () => process.exit(0)); require('./src/jobs.js').start();`,
+    },
+    command: 'node main.js',
+    plan: { functions: ['start'] },
+  });
+  expect(outline(run)).toEqual([expect.stringContaining('start')]);
+});
+
 test('an undrawn function that is entered again is a call of its own, but its helper is not', async () => {
   const run = await recorded({
     files: {

@@ -35,6 +35,11 @@ function install(): void {
         if (args[0] === 'exit') finish();
       }
     });
+    // A listener that calls `process.exit()`, as Mocha's does, never returns.
+    wrap(process, 'reallyExit', (exit, self, args) => {
+      writeOpenCalls();
+      return exit.apply(self, args);
+    });
   } catch (error) {
     leaveUnrecorded(`Node ${process.version} cannot be recorded: ${String(error)}`);
   }

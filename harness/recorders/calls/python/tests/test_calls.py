@@ -18,6 +18,15 @@ def test_bodies_are_chosen_by_file_or_name_and_helpers_are_left_out(project):
     assert expected.items() <= recording["named"].items()
 
 
+def test_a_function_of_a_stub_library_is_a_mock(project):
+    project.write(
+        app="def run(store): store.put()",
+        pretend="def recorder(): return lambda: None",
+        test_app="import app, pretend, types; app.run(types.SimpleNamespace(put=pretend.recorder()))",
+    )
+    assert project.record(files="app").tree == "run(put~)"
+
+
 def test_every_kind_of_mock_is_seen_at_its_call_site(project):
     project.write(
         store="""

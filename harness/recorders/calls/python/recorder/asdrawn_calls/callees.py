@@ -23,6 +23,8 @@ GENERATOR_FLAGS = 0x20 | 0x200
 _PLAIN = re.compile(
     r"(builtins|array|asdrawn_calls.*|collections(\.abc)?):|_io:(String|Bytes)IO|pathlib[\w.]*:(Pure|\w*Path$)"
 )
+# Their test doubles are plain functions.
+_STUB_LIBRARY = re.compile(r"(doublex|flexmock|mockito|pretend)\b")
 _CACHED_FUNCTION = type(cache(len))
 
 ANY_MOCK = object()
@@ -153,7 +155,7 @@ def describe(target: Any, cls: type | None) -> Callee:
 def _describe_function(function: FunctionType, cls: type | None) -> Callee:
     code = function.__code__
     file = project_file(code.co_filename)
-    if is_test_code(file):
+    if is_test_code(file) or _STUB_LIBRARY.match(str(function.__module__)):
         return Callee(owners=class_names(cls), is_mock=True)
     *scopes, _ = function.__qualname__.split(".")
     owners = list(dict.fromkeys([scope for scope in scopes if scope != "<locals>"][-1:] + class_names(cls)))
