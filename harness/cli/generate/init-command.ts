@@ -20,8 +20,8 @@ import { testCommand } from '../test-command.ts';
 import { hasTraceSource } from '../trace-input.ts';
 import { paragraph } from './binding-summary.ts';
 import { configPath, configText, sourceSetting, type Exclusions } from './init-config.ts';
-import { initWithDrawings } from './init-drawing.ts';
-import { plansFor, withAddress, type Plan } from './init-plan.ts';
+import { initWithDrawings, type Revise } from './init-drawing.ts';
+import { plansFor, withAddress, type Found, type Plan } from './init-plan.ts';
 import { redrawOffers } from './init-redraw.ts';
 import { searchProject } from './init-search.ts';
 import { initTable } from './init-table.ts';
@@ -32,7 +32,10 @@ import { emptySample, fail, shouldRecordCalls, withSample, type SampleOptions } 
 const NO_DIAGRAM = 'CLI105';
 
 /** `asdrawn init`: lists the diagrams and, given a trace, writes the config and bindings that do not exist yet. */
-export async function initCommand(io: Io, paths: readonly string[], flags: SampleOptions): Promise<number> {
+export const initCommand = (io: Io, paths: readonly string[], flags: SampleOptions): Promise<number> =>
+  setUp(io, paths, flags);
+
+async function setUp(io: Io, paths: readonly string[], flags: SampleOptions, revise?: Revise): Promise<number> {
   // Like `git init`, it sets up the current folder, also below another project.
   const options = { ...flags, config: false as const };
   noteOuterConfig(io, flags);
@@ -41,7 +44,7 @@ export async function initCommand(io: Io, paths: readonly string[], flags: Sampl
   const { unreadable, others } = findUnreadable(loaded);
   const hasTable = found.length > 0 && hasTraceSource(options);
   if (found.length + unreadable.length === 0 && (await canDraw(loaded.diagnostics, options)))
-    return initWithDrawings(io, paths, options, (page) => initCommand(io, [page], { ...options, calls: true }));
+    return initWithDrawings(io, paths, options, (page, again) => setUp(io, [page], { ...options, calls: true }, again));
   const hasErrors = printDiagnostics(io, hasTable ? others : loaded.diagnostics, loaded.sources);
   if (hasErrorsIn(loaded.lock?.diagnostics ?? [])) return EXIT_AUTHOR_ERROR;
   if (found.length === 0) return withoutDiagrams(io, unreadable.length > 0);
@@ -79,7 +82,9 @@ export async function initCommand(io: Io, paths: readonly string[], flags: Sampl
       io.out('The command sent no spans, so its function calls are checked instead (--calls).\n');
     if (trace.events.length === 0) return fail(io, emptySample(CONFIG_FILE));
     const input = sampleOf(trace, options.sampleEvents);
-    const plans = await plansFor(found, input);
+    const unrevised = await revise?.(trace);
+    if (unrevised) return fail(io, unrevised);
+    const plans = await plansFor(revise === undefined ? found : await diagramsIn(paths), input);
     const isConfigKept = await hasContent(CONFIG_FILE);
     const exclude = unreadable.map(({ address }) => address);
     const written: string[] = [];
@@ -136,6 +141,11 @@ function noteOuterConfig(io: Io, flags: SampleOptions): void {
   const outer = projectFolder(flags);
   if (outer !== '.')
     io.err(`note: this folder gets a config of its own; to add to the one in ${outer}, run init there\n`);
+}
+
+async function diagramsIn(paths: readonly string[]): Promise<Found[]> {
+  const { loaded } = await searchProject(paths);
+  return loaded.specs.map((spec) => withAddress(spec, loaded));
 }
 
 /** A path that does not exist or cannot be read may be where the diagrams are. */

@@ -57,6 +57,27 @@ test('without a diagram or a terminal, init draws every flow, and its gate catch
   expect(await run('check')).toMatchObject({ code: 1, out: expect.stringContaining('hold(order)') });
 }, 60_000);
 
+test('init simplifies a diagram that the second run of the tests contradicts, and the gate keeps the rest', async () => {
+  const twice = 'for (let left = order.times; left > 0; left--) await till.charge(order);';
+  const shop = SHOP.replace('await till.charge(order);', `await till.charge(order);\n  if (order.times) ${twice}`);
+  writeFileSync('shop.mjs', shop);
+  writeFileSync(
+    'test.mjs',
+    `import { existsSync, writeFileSync } from 'node:fs';
+import { buy } from './shop.mjs';
+await buy({ times: existsSync('ran') ? 2 : 0 });
+writeFileSync('ran', '');`,
+  );
+  expect(await run('init -- node test.mjs')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('check will return 0'),
+    err: expect.stringContaining('shop.buy was simplified'),
+  });
+  expect((await run('check')).code).toBe(0);
+  writeFileSync('shop.mjs', shop.replace('await stock.hold(order)', '{}'));
+  expect(await run('check')).toMatchObject({ code: 1, out: expect.stringContaining('hold(order)') });
+}, 60_000);
+
 test('on a terminal, init writes only the chosen flows', async () => {
   expect(await run('init -- node test.mjs', 'none')).toMatchObject({ code: 2, err: expect.stringContaining('CLI504') });
   expect(existsSync('docs')).toBe(false);

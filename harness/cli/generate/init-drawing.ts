@@ -1,21 +1,25 @@
 /** The first half of `init` in a project without a diagram: draws its main flows, and writes them as a page. */
-import { stat } from 'node:fs/promises';
+import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { printable } from '../../base/diagnostics/index.ts';
 import type { CallsDiagram } from '../../authoring/record/index.ts';
-import { exists, problem, writeText } from '../files.ts';
+import type { Trace } from '../../traces/trace/index.ts';
+import { exists, problem, writeText, type Problem } from '../files.ts';
 import type { Io } from '../io.ts';
 import { drawCalls, drawingRequest, drawnText, moreText } from './draw-calls.ts';
 import { fail, withSample, type SampleOptions } from './sample-input.ts';
 
 const PAGES = ['flows.md', 'call-flows.md'];
 
+/** Rewrites the page so that the recording for its gate passes too. */
+export type Revise = (trace: Trace) => Promise<Problem | null>;
+
 /** Draws the calls of the command, and passes the page to `setUp`. `paths` are those that `init` searched. */
 export async function initWithDrawings(
   io: Io,
   paths: readonly string[],
   options: SampleOptions,
-  setUp: (page: string) => Promise<number>,
+  setUp: (page: string, revise: Revise) => Promise<number>,
 ): Promise<number> {
   const pages = await pagesIn(paths);
   const [page] = (await Promise.all(pages.map(async (one) => ((await exists(one)) ? [] : one)))).flat();
@@ -25,6 +29,7 @@ export async function initWithDrawings(
       problem('CLI123', pages.join(' and '), 'these files already exist', 'name another folder after "init"'),
     );
   io.out('found no diagram; recording function calls to draw the main flows\n');
+  let chosen: readonly CallsDiagram[] = [];
   const code = await withSample(
     io,
     { ...options, saveTrace: undefined, calls: true, callsRequest: drawingRequest() },
@@ -32,7 +37,7 @@ export async function initWithDrawings(
     async (trace) => {
       const recording = await drawCalls(io, trace, options);
       for (const note of recording.notes) io.err(`note: ${printable(note)}\n`);
-      const chosen = await chosenAmong(io, recording.diagrams);
+      chosen = await chosenAmong(io, recording.diagrams);
       if (chosen.length === 0) return fail(io, nothingDrawn(page, recording.diagrams));
       const failed = await writeText(page, pageOf(chosen));
       if (failed !== null) return fail(io, failed);
@@ -43,7 +48,28 @@ export async function initWithDrawings(
       return 0;
     },
   );
-  return code === 0 ? setUp(page) : code;
+  return code === 0 ? setUp(page, (trace) => revisePage(io, page, chosen, trace)) : code;
+}
+
+/** A test may take another path in the second run, and a recording for `check` has other calls than one of everything. */
+async function revisePage(io: Io, page: string, drawn: readonly CallsDiagram[], trace: Trace): Promise<Problem | null> {
+  const revised = drawn.flatMap((before) => {
+    const after = before.confirmedBy(trace);
+    const change = after === undefined ? 'left out' : 'simplified';
+    if (after?.text !== before.text)
+      io.err(
+        `note: ${printable(before.entry)} was ${change}, because the second run of the tests differs from the first\n`,
+      );
+    return after ?? [];
+  });
+  if (revised.length > 0) return writeText(page, pageOf(revised));
+  await rm(page, { force: true });
+  return problem(
+    'CLI504',
+    page,
+    'removed, because no diagram holds in both runs',
+    'use tests that take the same path in every run',
+  );
 }
 
 async function pagesIn([first]: readonly string[]): Promise<string[]> {

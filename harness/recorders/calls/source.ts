@@ -43,6 +43,8 @@ const CLASS = pattern(String.raw`^[ \t]*(?:[a-z]+ +)*(?:class|record|struct|obje
 const INTERFACE = pattern(String.raw`^[ \t]*(?:[a-z]+ +)*interface +${NAME}`);
 /** A class with the rest of its header, which names the types that it extends. */
 const CLASS_HEADER = pattern(String.raw`^[ \t]*(?:[a-z]+ +)*(?:class|record|interface) +${NAME}([^{:;]{0,400})`);
+/** The same in older JavaScript. */
+const INHERITS = pattern(String.raw`\binherits\(${NAME}, *${NAME}\)`);
 const TOP_LEVEL = pattern(
   String.raw`^(?:[a-z]+ +)*(?:function\*?|def) +${NAME}|^(?:export +)?(?:const|let|var) +${NAME}[^=\n]*= *(?:\{|async\b|function\b|\()`,
 );
@@ -118,7 +120,7 @@ export function unitOf(file: string, source: string): SourceUnit {
 
 /** The classes and interfaces of a file. Any capitalized word in a header counts as a base type. */
 export function classesOf(text: string): NonNullable<CallsFacts['classes']> {
-  return [...text.matchAll(CLASS_HEADER)].map(([, name = '', header = '']) => ({
+  return [...text.matchAll(CLASS_HEADER), ...text.matchAll(INHERITS)].map(([, name = '', header = '']) => ({
     name,
     bases: header.match(/(?<![\w$])\p{Lu}[\w$]*/gu) ?? [],
   }));

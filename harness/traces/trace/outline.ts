@@ -45,7 +45,7 @@ export interface Block {
    * - `branch`: one arm of `if` with all its `else if`, `switch`, `match`, `?:`, or the right side of `&&`, `||`, `??` or `?.`.
    * - `loop`: a loop with its condition, a comprehension, or the callback of `map`, `forEach` and the like.
    * - `catch`: one handler of a `try`, or the callback of `.catch()`.
-   * - `parallel`: one element of `Promise.all` or `gather`. Around a `loop`, it makes the iterations concurrent.
+   * - `parallel`: one element of `Promise.all`, `gather` or Prisma's `$transaction`. Around a `loop`, it makes the iterations concurrent.
    * - `function`: the body of a function, named or not.
    */
   readonly kind: 'branch' | 'loop' | 'catch' | 'parallel' | 'function';

@@ -2,6 +2,7 @@
 import { groupsOf } from '../../../base/collections/index.ts';
 import type { Sending } from './activations.ts';
 import { isDrawable, type Flow, type Nesting } from './flow.ts';
+import type { Call } from './recorded.ts';
 
 /** A message at one place in the flow. */
 export interface Candidate {
@@ -55,8 +56,13 @@ export function candidatesOf(flow: Flow, options: CandidateOptions): Candidate[]
 
 /** Only a query, a request or an awaited library is drawn from a participant whose own code does not make the call. */
 function weightIn({ from, to, call, isDirect, isRecursion }: Sending, { hasSelfCalls }: CandidateOptions): number {
-  const leaves = call.callee.kind !== 'code' && (call.weight > 2 || call.site.outline?.use === 'awaited');
-  if (!isDirect && !leaves) return 0;
+  if (!isDirect && !leaves(call)) return 0;
   // A private function may be inlined or renamed at any time.
   return from !== to || isRecursion || hasSelfCalls ? call.weight : 0;
+}
+
+/** A library that calls the project's code back, as the next layer of a middleware stack does, is only on the way. */
+function leaves({ callee, weight, site, children }: Call): boolean {
+  const isAwaited = site.outline?.use === 'awaited' && children.every((one) => one.callee.kind !== 'code');
+  return callee.kind !== 'code' && (weight > 2 || isAwaited);
 }

@@ -152,15 +152,28 @@ function usualCallsIn(requests: readonly Call[]): Call[] {
   return usual.length > 0 ? usual : functions;
 }
 
+/** A middleware that wraps the rest of the stack awaits a callable object or a library, and may go on afterwards. */
+const isNextLayer = ({ callee, site }: Call): boolean =>
+  site.outline?.use === 'awaited' && (callee.name === undefined || callee.kind === 'library');
+
 /** A framework calls the project's functions directly, or inside the `next()` with which a middleware ends. */
 function frameworkCallsIn(request: Call): Call[] {
   const end = request.node.end?.event.seq ?? Infinity;
   const isInTime = ({ node }: Call): boolean => node.start.event.seq < end;
   const isCalledByFramework = ({ callee, site }: Call): boolean => callee.kind === 'code' && site.key === '';
   const leadsOn = (call: Call): boolean => isCalledByFramework(call) || call.children.some(isCalledByFramework);
+  const passedOn = (calls: readonly Call[]): Call[] =>
+    calls.filter((call) => isNextLayer(call) || (call === calls.findLast(isInTime) && leadsOn(call)));
   const found = request.children.filter(isInTime);
-  for (const { children } of found) found.push(...children.filter(isInTime).slice(-1).filter(leadsOn));
-  return found
-    .filter((call) => isCalledByFramework(call) && (call.weight > 0 || call.children.length > 0))
-    .sort((one, other) => one.node.start.event.seq - other.node.start.event.seq);
+  for (const { children, callee } of found)
+    found.push(...(callee.kind === 'library' ? children : passedOn(children)).filter(isInTime));
+  const called = found.filter((call) => isCalledByFramework(call) && (call.weight > 0 || call.children.length > 0));
+  return withoutLayers(called, found).sort((one, other) => one.node.start.event.seq - other.node.start.event.seq);
+}
+
+/** A middleware that is a callable object, and the closures with which it sees the response, are no handlers. */
+function withoutLayers(calls: readonly Call[], stack: readonly Call[]): Call[] {
+  const files = new Set(stack.flatMap(({ node: { call } }) => (call.name === '__call__' ? call.file : [])));
+  const others = calls.filter(({ node }) => !files.has(node.call.file));
+  return others.length > 0 ? others : [...calls];
 }

@@ -123,8 +123,9 @@ export class Flow {
 export const isDrawable = ({ from, to }: Sending, { participants }: Nesting): boolean =>
   from === to || !participants.includes(to);
 
-const isDetached = ({ call: { node } }: Sending): boolean =>
-  node.call.isUnawaited === true || node.call.queuedMs !== undefined;
+/** A callback may be queued and still wait for its own calls. */
+const isDetached = ({ call: { node, site } }: Sending): boolean =>
+  site.outline?.use !== 'awaited' && (node.call.isUnawaited === true || node.call.queuedMs !== undefined);
 
 const replyTo = ({ kind, from, to, ...rest }: Arrow, text = ''): Arrow[] =>
   text === '' || kind === 'async' || from === to ? [] : [{ ...rest, kind: 'reply', from: to, to: from, text }];

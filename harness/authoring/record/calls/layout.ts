@@ -88,9 +88,11 @@ export class Layout<Sent = Sending> {
   }
 
   #parallel(passes: readonly Pass<Sent>[], isInLoop: boolean): Drawing {
-    const operands = armsOf(passes).map((arm) => ({
-      guard: '',
-      blocks: this.sequence(inside(arm.passes), isInLoop).map(concurrently),
+    const operands = armsOf(passes).map((arm, at) => ({
+      guard: at === 0 ? arm.block.label : '',
+      blocks: this.sequence(inside(arm.passes), isInLoop).map((one) =>
+        arm.block.label === '' ? concurrently(one) : one,
+      ),
     }));
     return operands.length > 1 ? [{ kind: 'par', operands }] : operands.flatMap(({ blocks }) => blocks);
   }

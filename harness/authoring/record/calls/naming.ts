@@ -35,6 +35,8 @@ export const STORE_NAMES: Readonly<Record<Store, string>> = {
 const SOURCE_FOLDER = /^(?:src|source|lib|dist|build|out|app|\.)?$/u;
 /** `user.create`, `User.objects.get` and `select(User)`, but not the column in `User.name.in_`. */
 const MODEL = /\(.+\)$|^[^.]+\.[^.]+$|^\w+\.(?:objects|query)\./u;
+/** The client that an ORM passes to the callback of a transaction, as in `tx.user.create()`. */
+const TRANSACTION_MODEL = /^tr?x\.\w+$/u;
 const ARGUMENTS_MAX = 28;
 
 /** Names the calls of one recording. */
@@ -42,7 +44,7 @@ export class Namer {
   readonly #units: readonly SourceUnit[];
   readonly #bases: ReadonlyMap<string, readonly string[]>;
   readonly #classes: ReadonlySet<string>;
-  /** By call site: a call that reached the project's code there. Another test may have a mock in its place. */
+  /** By call site: a call that reached the project's code or a library there. Another test may have a mock in its place. */
   readonly #real: ReadonlyMap<string, RecordedCall>;
   readonly #requests: ReadonlyMap<CallNode, string>;
   /** The names that each file calls. */
@@ -56,7 +58,8 @@ export class Namer {
     this.#units = facts.units;
     this.#bases = new Map(facts.classes?.map(({ name, bases }) => [name, bases]));
     this.#classes = new Set([...facts.units.flatMap(({ owners }) => owners.filter(isClass)), ...this.#bases.keys()]);
-    this.#real = new Map(real.map(({ call }) => [siteOf(call), call]));
+    const foreign = nodes.filter(({ call }) => call.library !== undefined && call.isMock !== true);
+    this.#real = new Map([...foreign, ...real].map(({ call }) => [siteOf(call), call]));
     this.#requests = requests;
     this.#called = new Set(nodes.map(({ call }) => `${call.callerFile} ${call.name}`));
     const files = new Set(real.map(({ call }) => call.file));
@@ -87,18 +90,24 @@ export class Namer {
     if (call.role === 'request' || event.span?.isHousekeeping === true) return { kind: 'none', participant: undefined };
     if (call.role === 'outgoing') return { kind: 'outside', participant: serverName(event.to) };
     if (event.span?.protocol === 'database') return { kind: 'outside', participant: STORE_NAMES.database };
+    if (call.file === undefined && TRANSACTION_MODEL.test(call.receiver?.join('.') ?? ''))
+      return { kind: 'outside', participant: STORE_NAMES.database };
     const participant = this.#codeOf(call);
-    return participant === undefined ? this.#foreign(call) : { kind: 'code', participant };
+    return participant === undefined ? this.#foreign(this.#realOf(call) ?? call) : { kind: 'code', participant };
   }
 
   /** A mock is what it replaces: the code that its site reaches in another test, its class, its module or its variable. */
   #codeOf(call: RecordedCall): string | undefined {
-    const { file, isMock, owners = [], callerLine } = call;
+    const { file, isMock, owners = [] } = call;
     if (isMock !== true && file !== undefined)
       return this.#withOuterClass(this.#classOf(owners), file) ?? this.#moduleName(file);
-    const real = isMock === true && callerLine !== undefined ? this.#real.get(siteOf(call)) : undefined;
+    const real = this.#realOf(call);
     if (real !== undefined) return this.#codeOf(real);
     return this.#imitated(call) ?? (isMock === true ? this.#declaring(call) : undefined);
+  }
+
+  #realOf(call: RecordedCall): RecordedCall | undefined {
+    return call.isMock === true && call.callerLine !== undefined ? this.#real.get(siteOf(call)) : undefined;
   }
 
   /** A fake may implement several interfaces with one method. It then stands for the one that is most like its caller. */

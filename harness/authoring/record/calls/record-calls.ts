@@ -9,11 +9,12 @@ import { Entries, type Entry } from './entries.ts';
 import { Namer } from './naming.ts';
 import { isAlike, rank, staysInside, type Ranked } from './ranking.ts';
 import { describeCalls } from './recorded.ts';
+import { Runs } from './relevant.ts';
 import { routesOf, type Exchange } from './routes.ts';
 import type { Limits } from './selection.ts';
 import { SiteFinder } from './sites.ts';
 import { largeStepsOf, leftOutOf } from './steps.ts';
-import { drawVerified, type Recorded, type Verified } from './verified.ts';
+import { confirmed, drawVerified, type TraceFor, type Verified } from './verified.ts';
 
 /** Options for `recordCalls`. `entry` is a function's name, or else a part of a test's name or of a request. */
 export interface RecordCallsOptions extends RecordOptions {
@@ -38,6 +39,8 @@ export interface CallsDiagram extends RecordedDiagram {
   readonly stepOf?: string | undefined;
   /** The calls that matter and were folded into their callers, the most important first. */
   readonly folded: readonly string[];
+  /** The diagram without what a later recording contradicts or cannot check. Undefined if too little is left. */
+  readonly confirmedBy: (later: Trace) => CallsDiagram | undefined;
 }
 
 /** The result of `recordCalls`. */
@@ -50,25 +53,33 @@ export interface CallsRecording extends Recording {
 const DEFAULTS = { maxDiagrams: 5, maxCalls: 25, maxParticipants: 7 };
 const NO_FACTS: CallsFacts = { units: [], functions: [], absent: [], gaps: [] };
 
+/** A recording, prepared to be drawn. */
+interface Recorded {
+  readonly entries: Entries;
+  readonly runs: Runs;
+}
+
 interface Drawn extends Verified {
-  readonly stepOf?: string;
+  readonly stepOf?: string | undefined;
 }
 
 /** Draws the best entry points of a recording. Each diagram passes that recording. */
 export function recordCalls(trace: Trace, options: RecordCallsOptions): CallsRecording {
   const { entry: wanted, maxDiagrams = DEFAULTS.maxDiagrams } = options;
   const recorded = read(trace, options.outlines ?? new Map());
-  const { entries } = recorded;
+  const { entries, runs } = recorded;
   const ranked = rank(wanted === undefined ? entries.all : entries.select(wanted), entries);
   const chosen: Ranked[] = [];
   const reached = new Set<string | undefined>();
   const drawn: Drawn[] = [];
   const notes: string[] = [];
   for (const one of outermostFirst(ranked, entries)) {
-    if (chosen.length === maxDiagrams || addsLittle(one, chosen, reached)) continue;
+    if (chosen.length === maxDiagrams || isDrawn(one.entry, drawn) || addsLittle(one, chosen, reached)) continue;
     options.onEntry?.(one.entry.name);
-    const diagrams = drawFlow(one.entry, recorded, options);
-    drawn.push(...diagrams.filter(({ flow }) => !isDrawn(flow.entry, drawn)));
+    const diagrams = drawFlow(one.entry, recorded, options, drawn).flatMap((draft) =>
+      runs.isLarge ? (confirm(draft, entries, runs.all) ?? []) : draft,
+    );
+    drawn.push(...diagrams);
     if (diagrams.length === 0) {
       notes.push(`${one.entry.name} is not drawn, because no diagram of it passes the recording`);
       continue;
@@ -79,7 +90,7 @@ export function recordCalls(trace: Trace, options: RecordCallsOptions): CallsRec
   const names = fileNamesOf(drawn.map(({ flow }) => flow.entry));
   const others = ranked.map(({ entry }) => entry).filter((entry) => !isDrawn(entry, drawn));
   return {
-    diagrams: drawn.map((one) => diagramOf(one, names.get(one.flow.entry) ?? '')),
+    diagrams: drawn.map((one) => diagramOf(one, names.get(one.flow.entry) ?? '', entries)),
     others: others.map(({ name, testCount }) => ({ entry: name, tests: testCount })),
     notes: [...notes, ...drawn.flatMap(rejectionNote)],
   };
@@ -91,7 +102,7 @@ function read({ events, calls: facts = NO_FACTS }: Trace, outlines: Outlines): R
   const namer = new Namer(nodes, facts, routesOf(nodes.flatMap(requestsSentBy)));
   const calls = nodes.map(({ call }) => call);
   const roots = describeCalls(trees, namer, new SiteFinder(outlines, calls));
-  return { roots, entries: new Entries(roots), facts };
+  return { entries: new Entries(roots), runs: new Runs(roots, facts) };
 }
 
 const requestsSentBy = ({ call, children }: CallNode): Exchange[] =>
@@ -113,40 +124,51 @@ function outermostFirst(ranked: readonly Ranked[], entries: Entries): Ranked[] {
 const functionOf = ({ kind, calls }: Entry): string | undefined =>
   kind === 'function' ? calls[0]?.callee.key : undefined;
 
+/** A private function or a constructor. */
+const isInternal = ({ label, receiver }: Entry): boolean =>
+  /^_/u.test(label) || (/^\p{Lu}/u.test(label) && label === `${receiver}()`);
+
 /** A function that a better entry point calls is a part of that flow. `reached` has the keys of those functions. */
 function addsLittle(ranked: Ranked, chosen: readonly Ranked[], reached: ReadonlySet<string | undefined>): boolean {
   const { entry, callees } = ranked;
-  const isSmall = callees.size < (entry.kind === 'route' ? 1 : 2) || entry.label.startsWith('_');
+  const isSmall = callees.size < (entry.kind === 'route' ? 1 : 2) || isInternal(entry);
   const isMinor = isSmall && chosen.length > 0;
   return isMinor || reached.has(functionOf(entry)) || chosen.some((other) => isAlike(ranked, other));
 }
 
-/** One diagram, or an overview and its large steps. */
-function drawFlow(entry: Entry, recorded: Recorded, options: RecordCallsOptions): Drawn[] {
+/** One diagram, or an overview and those of its large steps that are not among the `earlier` diagrams. */
+function drawFlow(
+  entry: Entry,
+  { entries, runs }: Recorded,
+  options: RecordCallsOptions,
+  earlier: readonly Drawn[],
+): Drawn[] {
   const limits: Limits = {
     arrowsMax: options.maxCalls ?? DEFAULTS.maxCalls,
     participantsMax: options.maxParticipants ?? DEFAULTS.maxParticipants,
   };
-  const hasSelfCalls = options.internal === true || staysInside(entry, recorded.entries);
-  const draw = (one: Entry | undefined, folded: readonly string[] = []): Verified | undefined =>
-    one && drawVerified(one, recorded, { ...limits, hasSelfCalls, folded: new Set(folded) });
+  const hasSelfCalls = options.internal === true || staysInside(entry, entries);
+  const fresh = { ...limits, hasSelfCalls, folded: new Set<string>(), rejected: new Set<string>(), changes: new Map() };
+  const draw = (one: Entry | undefined): Verified | undefined => one && drawVerified(one, entries, fresh, runs.sample);
   const whole = draw(entry);
   if (whole === undefined || whole.choice.size < 2) return [];
-  const steps = largeStepsOf(whole, whole.rejected).flatMap(({ message, sending }) => {
-    const step = draw(recorded.entries.ofFunction(sending.call.callee.key));
+  const steps = largeStepsOf(whole, whole.options.rejected).flatMap(({ message, sending }) => {
+    const own = entries.ofFunction(sending.call.callee.key);
+    const step = earlier.find(({ flow }) => flow.entry.name === own?.name) ?? draw(own);
     return step === undefined || step.choice.size < 4 ? [] : { ...step, message, stepOf: entry.name };
   });
-  const overview =
-    steps.length === 0
-      ? undefined
-      : draw(
-          entry,
-          steps.map(({ message }) => message),
-        );
-  return overview === undefined ? [whole] : [overview, ...steps];
+  if (steps.length === 0) return [whole];
+  const folded = new Set(steps.map(({ message }) => message));
+  const overview = drawVerified(entry, entries, { ...whole.options, folded }, runs.sample);
+  return overview === undefined ? [whole] : [overview, ...steps.filter(({ flow }) => !isDrawn(flow.entry, earlier))];
 }
 
-function diagramOf(drawn: Drawn, name: string): CallsDiagram {
+function confirm(drawn: Drawn, entries: Entries, traceFor: TraceFor): Drawn | undefined {
+  const rest = confirmed(drawn, entries, traceFor);
+  return rest === undefined || rest.choice.size < 2 ? undefined : { ...rest, stepOf: drawn.stepOf };
+}
+
+function diagramOf(drawn: Drawn, name: string, entries: Entries): CallsDiagram {
   const { flow, text, arrows, verdict, stepOf } = drawn;
   const { name: entry, calls, testCount: tests } = flow.entry;
   const folded = leftOutOf(drawn).map(({ sending: { to, call } }) => `${to}.${call.callee.name}`);
@@ -157,6 +179,10 @@ function diagramOf(drawn: Drawn, name: string): CallsDiagram {
     requests: calls.length,
     sample: sampleCheckOf(verdict),
     folded: [...new Set(folded)],
+    confirmedBy: (later) => {
+      const rest = confirm(drawn, entries, () => later);
+      return rest && diagramOf(rest, name, entries);
+    },
   };
 }
 
@@ -171,7 +197,7 @@ function headingOf({ kind, label, receiver }: Entry): string {
   return kind === 'route' ? label : text.replace(/^./u, (first) => first.toUpperCase());
 }
 
-function rejectionNote({ flow, rejected, candidates }: Drawn): string[] {
+function rejectionNote({ flow, options: { rejected }, candidates }: Drawn): string[] {
   const { size } = new Set(candidates.map(({ message }) => message).filter((message) => rejected.has(message)));
   return size === 0 ? [] : [`${flow.entry.name}: left out ${counted(size, 'call')} that the runs make in no fixed way`];
 }

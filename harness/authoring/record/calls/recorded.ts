@@ -43,7 +43,8 @@ export function describeCalls(roots: readonly CallNode[], namer: Namer, sites: S
     for (const child of children) all.push(child);
   }
   weigh(all.toReversed(), sites);
-  for (const { children } of all) {
+  for (const { node, children } of all) {
+    if (node.call.isMock === true) dropRequestsOfTest(children);
     dropTeardown(children);
     dropChained(children);
     dropSettings(children);
@@ -83,6 +84,8 @@ function weigh(calls: readonly Call[], sites: SiteFinder): void {
         callee,
         site: site.outline,
         isInSource: site.isInSource,
+        isInMessage: site.isInMessage === true,
+        logs: hasBody(node) && sites.logsIn(node.call),
         definition,
         isGenerated,
         ...usage,
@@ -90,6 +93,11 @@ function weigh(calls: readonly Call[], sites: SiteFinder): void {
       });
     });
   }
+}
+
+/** What a mock or a test's callback sends is the test's own doing. */
+function dropRequestsOfTest(inMock: readonly Call[]): void {
+  for (const call of inMock.filter(({ node }) => node.call.role === 'outgoing')) call.weight = 0;
 }
 
 /** A framework resumes a generator after the handler, to clean up. Those calls would be drawn before the handler's. */

@@ -17,6 +17,8 @@ export interface SelectOptions extends Limits, CandidateOptions {
   /** The messages that cannot be drawn, and the changes that others need. */
   readonly rejected: ReadonlySet<string>;
   readonly changes: Choice;
+  /** If given, no other message is drawn. */
+  readonly only?: ReadonlySet<string>;
 }
 
 /** A flow, and what is drawn of it. */
@@ -58,13 +60,20 @@ export function select(entry: Entry, entries: Entries, options: SelectOptions): 
 const participantsOf = (arrows: readonly Arrow[]): Set<string> =>
   new Set(arrows.filter(({ kind }) => kind !== 'reply').map(({ to }) => to));
 
-/** Adds each candidate that fits, with the calls around it. */
+/** A flow whose calls are all deeply nested is better drawn so than not at all. */
 function choose(flow: Flow, candidates: readonly Candidate[], options: SelectOptions): Choice {
-  const { rejected, changes, arrowsMax, participantsMax } = options;
+  const nestingMax = Math.max(NESTING_MAX, options.arrowsMax / ARROWS_PER_LEVEL);
+  const shallow = fitting(flow, candidates, options, nestingMax);
+  return shallow.size > 1 ? shallow : fitting(flow, candidates, options, 2 * nestingMax);
+}
+
+/** Adds each candidate that fits, with the calls around it. */
+function fitting(flow: Flow, candidates: readonly Candidate[], options: SelectOptions, nestingMax: number): Choice {
+  const { changes, arrowsMax, participantsMax } = options;
   let choice = entryChoice(flow, options);
   let arrows = drawnArrows(flow.drawing(choice));
   let misses = 0;
-  for (const candidate of worthDrawing(candidates, rejected)) {
+  for (const candidate of worthDrawing(candidates, options)) {
     if (misses > MISSES_MAX) break;
     const added = [...candidate.around, candidate].filter(({ message }) => !choice.has(message));
     const participants = new Set([...participantsOf(arrows), ...added.map(({ sending }) => sending.to)]);
@@ -73,7 +82,7 @@ function choose(flow: Flow, candidates: readonly Candidate[], options: SelectOpt
     const drawing = flow.drawing(larger);
     // The inside of a call that is drawn twice would be drawn twice too.
     const isDoubled = candidate.around.length > 0 && drawnArrows(drawing).length > arrows.length + added.length;
-    if (fits(drawing, isDoubled ? arrowsMax * DOUBLED_SHARE : arrowsMax, candidate))
+    if (fits(drawing, candidate, isDoubled ? arrowsMax * DOUBLED_SHARE : arrowsMax, nestingMax))
       [choice, arrows] = [larger, drawnArrows(drawing)];
     else misses++;
   }
@@ -86,16 +95,17 @@ function entryChoice({ entry }: Flow, { rejected, changes }: SelectOptions): Cho
   return new Map([['', new Set([...reply, ...(changes.get('') ?? [])])]]);
 }
 
-function worthDrawing(candidates: readonly Candidate[], rejected: ReadonlySet<string>): Candidate[] {
-  const allowed = candidates.filter((one) => [...one.around, one].every(({ message }) => !rejected.has(message)));
+function worthDrawing(candidates: readonly Candidate[], { rejected, only }: SelectOptions): Candidate[] {
+  const isAllowed = ({ message }: Candidate): boolean => !rejected.has(message) && only?.has(message) !== false;
+  const allowed = candidates.filter((one) => [...one.around, one].every(isAllowed));
   const heavy = allowed.filter(({ weight }) => weight >= WEIGHT_MIN);
   return heavy.length > 0 ? heavy : allowed.slice(0, LIGHT_CALLS_MAX);
 }
 
 /** Many or deep fragments are as hard to read as many arrows. A call to a store or server may go one level deeper. */
-function fits(drawing: Drawing, arrowsMax: number, { sending }: Candidate): boolean {
+function fits(drawing: Drawing, { sending }: Candidate, arrowsMax: number, nestingMax: number): boolean {
   const depths = depthsOf(drawing, sending.call.callee.kind === 'outside' ? 0 : 1);
-  const isShallow = depths.every((depth) => depth <= Math.max(NESTING_MAX, arrowsMax / ARROWS_PER_LEVEL));
+  const isShallow = depths.every((depth) => depth <= nestingMax);
   return isShallow && drawnArrows(drawing).length <= arrowsMax && depths.length <= arrowsMax / 2;
 }
 

@@ -14,6 +14,8 @@ export interface Site {
   readonly outline: SiteOutline | undefined;
   /** The source of the caller was read. */
   readonly isInSource: boolean;
+  /** Its result only goes into an error or a logged sentence. */
+  readonly isInMessage?: boolean;
 }
 
 /** The place of a call that a library or another participant makes on the caller's behalf. */
@@ -57,6 +59,13 @@ export class SiteFinder {
     return around.findLast((one) => one.name === name) ?? around.findLast((one) => one.line === line) ?? around.at(-1);
   }
 
+  /** Whether the function that the call entered writes to a log. */
+  logsIn(call: RecordedCall): boolean {
+    const { line = 0, endLine = 0 } = this.functionOf(call) ?? {};
+    const own = this.#outlines.get(call.file ?? '')?.sites.filter((one) => line <= one.line && one.endLine <= endLine);
+    return own?.some((one) => hasMessageOnly(one) || LOG_METHOD.test(one.name)) === true;
+  }
+
   hasSource({ file = '' }: RecordedCall): boolean {
     return this.#outlines.has(file);
   }
@@ -82,6 +91,7 @@ export class SiteFinder {
       ),
       outline,
       isInSource: true,
+      isInMessage: isInMessage(outline, source?.sites.slice(position + 1, position + ARGUMENTS_MAX) ?? []),
     }));
     return sites.length > 0 ? sites : [{ ...siteAtLine(call), isInSource: Boolean(source?.sites.length) }];
   }
@@ -104,6 +114,20 @@ interface Indexed {
 }
 
 const POSITIONS_MAX = 1e6;
+const ARGUMENTS_MAX = 10;
+const LOG_METHOD = /^(?:log|trace|debug|info|warn|warning|error|exception|critical)$/u;
+
+/** It is given a sentence, and nothing waits for it or uses its result. */
+export const hasMessageOnly = (site: SiteOutline | undefined): boolean => site?.use === 'discarded' && site.hasMessage;
+
+/** A call comes after its arguments, and has their lines and no further block. */
+function isInMessage({ use, resultName, line, endLine, blocks }: SiteOutline, later: readonly SiteOutline[]): boolean {
+  const around = later.filter(
+    (one) => one.line <= line && endLine <= one.endLine && one.blocks.length <= blocks.length,
+  );
+  const isArgument = use === 'value' && resultName === undefined;
+  return isArgument && around.some((one) => one.use === 'thrown' || hasMessageOnly(one));
+}
 
 /** A call that is not written in its caller, such as a callback, is in the branches that are around both its neighbors. */
 function withNeighborsBlocks(sites: readonly Site[]): Site[] {

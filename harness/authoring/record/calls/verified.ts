@@ -1,33 +1,27 @@
 /** Checks a diagram against the recording, and simplifies the arrows that do not hold. */
-import { getOrCompute } from '../../../base/collections/index.ts';
 import { ALIGNMENT_BOUNDS, check } from '../../../checking/checker/index.ts';
 import type { SpecVerdict, Violation } from '../../../checking/verdict/index.ts';
 import { compileContract, readBinding } from '../../../diagrams/contract/index.ts';
 import { printMermaid } from '../../../diagrams/diagram/index.ts';
 import { readDocument } from '../../../diagrams/dialects/index.ts';
-import type { CallsFacts } from '../../../traces/trace/index.ts';
+import type { Trace } from '../../../traces/trace/index.ts';
 import { drawnArrows, toDiagram } from '../to-diagram.ts';
 import { titleOf, type Entries, type Entry } from './entries.ts';
 import type { Change } from './flow.ts';
 import type { Arrow } from './layout.ts';
-import { eventsFor } from './relevant.ts';
-import type { Call } from './recorded.ts';
+import type { Draft } from './relevant.ts';
 import { replyKeyOf, select, type Selection, type SelectOptions } from './selection.ts';
 
-/** A recording, prepared to be drawn. */
-export interface Recorded {
-  readonly roots: readonly Call[];
-  readonly entries: Entries;
-  readonly facts: CallsFacts;
-}
+/** Gives the trace that a diagram is checked against. */
+export type TraceFor = (draft: Draft) => Trace;
 
-/** A diagram that its recording passes, with every call checked. */
+/** A diagram that a recording passes, with every call checked. */
 export interface Verified extends Selection {
   readonly text: string;
   readonly arrows: readonly Arrow[];
   readonly verdict: SpecVerdict;
-  /** The messages that had to be left out. */
-  readonly rejected: ReadonlySet<string>;
+  /** With the messages that had to be left out or changed. */
+  readonly options: SelectOptions;
 }
 
 /** What a round of checking says about an arrow. Without a change that may help, the arrow is left out. */
@@ -44,27 +38,32 @@ const BINDING = 'unawaited: violate';
 /** Draws an entry point. Undefined if no diagram of it passes. */
 export function drawVerified(
   entry: Entry,
-  recorded: Recorded,
-  options: Omit<SelectOptions, 'rejected' | 'changes'>,
+  entries: Entries,
+  options: SelectOptions,
+  traceFor: TraceFor,
 ): Verified | undefined {
-  const rejected = new Set<string>();
-  const changes = new Map<string, Set<Change>>();
-  for (let round = 0; round < ROUNDS_MAX && !rejected.has(''); round++) {
-    const selection = select(entry, recorded.entries, { ...options, rejected, changes });
+  let current = options;
+  for (let round = 0; round < ROUNDS_MAX && !current.rejected.has(''); round++) {
+    const selection = select(entry, entries, current);
     const drawing = selection.flow.drawing(selection.choice);
     const text = printMermaid(toDiagram(drawing, titleOf(entry)));
     const arrows = drawnArrows(drawing);
-    const verdict = verdictOn(
-      text,
-      recorded,
-      arrows.every(({ isToCode }) => isToCode),
-    );
+    const verdict = verdictOn({ ...selection, text, arrows }, traceFor);
     if (verdict === undefined) break;
     const faults = faultsOf(verdict, arrows);
-    if (faults.length === 0) return { ...selection, text, arrows, verdict, rejected };
-    for (const fault of oneForEachMessage(faults)) simplify(fault, rejected, changes);
+    if (faults.length === 0) return { ...selection, text, arrows, verdict, options: current };
+    current = simplified(current, faults);
   }
   return undefined;
+}
+
+/** Simplifies a diagram until another recording passes too. It gets no new message, which that recording might lack. */
+export function confirmed(drawn: Verified, entries: Entries, traceFor: TraceFor): Verified | undefined {
+  const { flow, choice, options, arrows } = drawn;
+  const verdict = verdictOn(drawn, traceFor);
+  const faults = verdict === undefined ? [] : faultsOf(verdict, arrows);
+  if (faults.length === 0) return verdict && { ...drawn, verdict };
+  return drawVerified(flow.entry, entries, { ...simplified(options, faults), only: new Set(choice.keys()) }, traceFor);
 }
 
 const keyOf = ({ kind, message }: Arrow): string => (kind === 'reply' ? replyKeyOf(message) : message);
@@ -74,19 +73,28 @@ const oneForEachMessage = (faults: readonly Fault[]): Fault[] => [
 ];
 
 /** A reply goes first, then a change is tried, and then the call goes. */
-function simplify({ arrow, change }: Fault, rejected: Set<string>, changes: Map<string, Set<Change>>): void {
-  const own = getOrCompute(changes, arrow.message, () => new Set<Change>());
-  if (arrow.kind === 'reply' || change === undefined || own.has(change)) rejected.add(keyOf(arrow));
-  else own.add(change);
+function simplified(options: SelectOptions, faults: readonly Fault[]): SelectOptions {
+  const rejected = new Set(options.rejected);
+  const changes = new Map(options.changes);
+  for (const { arrow, change } of oneForEachMessage(faults)) {
+    const own = changes.get(arrow.message) ?? new Set<Change>();
+    if (arrow.kind === 'reply' || change === undefined || own.has(change)) rejected.add(keyOf(arrow));
+    else changes.set(arrow.message, new Set([...own, change]));
+  }
+  return { ...options, rejected, changes };
 }
 
-function verdictOn(text: string, { roots, facts }: Recorded, isAllCode: boolean): SpecVerdict | undefined {
+function verdictOn(
+  { flow, text, arrows }: Pick<Verified, 'flow' | 'text' | 'arrows'>,
+  traceFor: TraceFor,
+): SpecVerdict | undefined {
   const [diagram] = readDocument(text, 'recorded.mmd').value;
   if (diagram === undefined) return undefined;
   const lock = { entry: undefined, acceptsChanges: false };
   const contract = { ...compileContract(diagram, readBinding(BINDING, 'recorded.yaml').value).value, lock };
-  const events = eventsFor(contract, roots, facts);
-  const trace = { events, calls: { ...facts, gaps: [], isBroad: true }, begun: true, ended: true };
+  const hasOperation = arrows.slice(1).some(({ kind, text }) => kind !== 'reply' && !text.endsWith(')'));
+  const trace = traceFor({ entry: flow.entry, contract, hasOperation });
+  const isAllCode = arrows.every(({ isToCode }) => isToCode);
   const gated = check(contract, trace, WITHOUT_FIXES);
   // Without a lock, a guess may tie a further call to an arrow that leaves the project.
   const bare =

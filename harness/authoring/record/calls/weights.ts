@@ -1,8 +1,9 @@
 /** Decides how much a call matters to a reader, by what it does and not by its name. */
-import { hasBody, type CallNode } from '../../../checking/checker/index.ts';
+import { hasBody, wordsOfName, type CallNode } from '../../../checking/checker/index.ts';
 import { isComputingModule } from '../../../traces/conventions/index.ts';
 import type { FunctionOutline, SiteOutline } from '../../../traces/trace/index.ts';
 import { STORE_NAMES, type Callee } from './naming.ts';
+import { hasMessageOnly } from './sites.ts';
 
 /** What is known about one call. */
 export interface Behavior {
@@ -11,6 +12,10 @@ export interface Behavior {
   readonly site: SiteOutline | undefined;
   /** The source of its caller was read, so a call that is written there has a `site`. */
   readonly isInSource: boolean;
+  /** Its result only goes into an error or a logged sentence. */
+  readonly isInMessage: boolean;
+  /** Its own code writes to a log. */
+  readonly logs: boolean;
   readonly definition: FunctionOutline | undefined;
   /** The source of its file was read, and does not have it. A compiler made it, as for an enum or a record. */
   readonly isGenerated: boolean;
@@ -32,6 +37,8 @@ const STEP_SIZE_MIN = 3;
 /** The first rule that applies gives the weight. docs/reference/record-calls.md describes them. */
 const RULES: readonly (readonly [name: string, weight: number, applies: (call: Behavior) => boolean])[] = [
   ['unnamed', 0, ({ callee }) => callee.kind === 'none' || callee.name === undefined],
+  ['transaction', 0, isAroundQueries],
+  ['handle', 0, isAboutHandle],
   ['query of a handle', 0.5, isQueryOfHandle],
   ['part of a query', 0.5, isPartOfQuery],
   ['file', 1.2, ({ callee, site }) => callee.participant === STORE_NAMES.filesystem && !hasMessageOnly(site)],
@@ -41,12 +48,19 @@ const RULES: readonly (readonly [name: string, weight: number, applies: (call: B
   [
     'property',
     0,
-    ({ site, isInSource, size, reachesOutside }) => isInSource && site === undefined && size === 0 && !reachesOutside,
+    ({ site, isInSource, size, reachesOutside }) =>
+      isInSource && site === undefined && size < STEP_SIZE_MIN && !reachesOutside,
   ],
   ['error', 0, ({ site, node }) => site?.use === 'thrown' || isErrorConstructor(node)],
   ['logger', 0, isLogger],
+  ["project's logger", 0, isProjectLogger],
+  ['part of a message', 0, ({ isInMessage, reachesOutside }) => isInMessage && !reachesOutside],
   ['client', 0, ({ callee, node }) => callee.kind === 'library' && node.children.some(isSent)],
-  ['built-in', 0, ({ node, site }) => isComputingModule(node.call.library) && site?.use !== 'awaited'],
+  [
+    'built-in',
+    0,
+    ({ node, site }) => (isComputingModule(node.call.library) || isCollection(node)) && site?.use !== 'awaited',
+  ],
   ['constructor', 0, ({ node }) => isConstructor(node)],
   [
     'shared wrapper',
@@ -56,6 +70,7 @@ const RULES: readonly (readonly [name: string, weight: number, applies: (call: B
   ['reaches outside', 3, ({ callee, reachesOutside }) => callee.kind === 'code' && reachesOutside],
   ['awaited', 2, ({ site, definition }) => site?.use === 'awaited' || definition?.isAsync === true],
   ['utility', 0, ({ callerCount }) => callerCount >= UTILITY_CALLERS_MIN],
+  ['mocked client', 2, isMockedClient],
   ['unknown object', 0, ({ callee }) => callee.kind === 'object'],
   ['command', 2, ({ site, definition }) => site?.use === 'discarded' || definition?.isVoid === true],
   ['step', 1.5, ({ size }) => size >= STEP_SIZE_MIN],
@@ -74,8 +89,28 @@ export const weightOf = (call: Behavior): number => RULES.find(([, , applies]) =
 /** Whether the call itself leaves the project's code for something that matters. Tests mock what does. */
 export function leavesProject({ node, callee, site }: Pick<Behavior, 'node' | 'callee' | 'site'>): boolean {
   if (hasMessageOnly(site)) return isSent(node);
+  if (isAboutHandle({ node, callee })) return false;
   if (callee.kind === 'code') return node.call.isMock === true || (!hasBody(node) && site?.use === 'awaited');
   return callee.kind === 'outside' || (callee.kind !== 'none' && site?.use === 'awaited');
+}
+
+/** The queries that a transaction is given are drawn in its place. */
+function isAroundQueries({ node: { call } }: Behavior): boolean {
+  return /^\$?transaction$/u.test(call.name ?? '');
+}
+
+/** It only gets a session, as `Session()` does, closes a connection, or uses a file that is open. */
+function isAboutHandle({ node: { call }, callee }: Pick<Behavior, 'node' | 'callee'>): boolean {
+  const { name, receiver, written, library } = call;
+  const getsSession = callee.participant === STORE_NAMES.database && receiver === undefined && written === `${name}()`;
+  const usesFile = library === 'io' && receiver !== undefined && name !== 'open';
+  return getsSession || usesFile || (name === 'close' && library !== undefined);
+}
+
+/** A test mocks what it cannot reach. The object is given a request, and its answer is kept. */
+function isMockedClient({ node: { call }, callee, site }: Behavior): boolean {
+  const isAsked = site?.resultName !== undefined && call.written?.endsWith('()') === false;
+  return callee.kind === 'object' && call.isMock === true && isAsked;
 }
 
 /** `path.exists()` and `file.read()` say less than the call that made the path or the file. */
@@ -90,11 +125,17 @@ function isPartOfQuery({ node, site, callee }: Behavior): boolean {
   return isOrm && node.call.isMock !== true && site?.use === 'value' && !callee.hasModel;
 }
 
-const hasMessageOnly = (site: SiteOutline | undefined): boolean => site?.use === 'discarded' && site.hasMessage;
-
 /** A logger is given a sentence, and nothing waits for it or uses its result. */
 function isLogger({ site, definition }: Behavior): boolean {
   return hasMessageOnly(site) && definition?.isAsync !== true;
+}
+
+/** The outline has no assignments, so only the name tells `logRequest()` from a `cancel()` that sets a field and logs. */
+function isProjectLogger({ callee, site, logs, reachesOutside }: Behavior): boolean {
+  const isLog = logs && wordsOfName(callee.key).includes('log');
+  return (
+    (isLog || /(?:logger|logging)$/iu.test(callee.participant ?? '')) && site?.use === 'discarded' && !reachesOutside
+  );
 }
 
 /** The request or statement says more than the library's function that sends it. */
@@ -103,6 +144,10 @@ const isSent = ({ call, start }: CallNode): boolean =>
 
 const isConstructor = ({ call: { name = '', owners = [] } }: CallNode): boolean =>
   /^\p{Lu}/u.test(name) && owners.includes(name);
+
+/** A library's own kind of dictionary, such as the headers of a request. */
+const isCollection = ({ call: { library, owners = [] } }: CallNode): boolean =>
+  library !== undefined && owners.includes('Mapping');
 
 const isMethod = ({ call: { owners = [] } }: CallNode): boolean => owners.length > 0;
 

@@ -105,9 +105,9 @@ export class OutlineBuilder {
     this.within(this.loopBlock(label), visit);
   }
 
-  parallel(visits: readonly (() => unknown)[]): void {
+  parallel(visits: readonly (() => unknown)[], label = ''): void {
     const id = this.newId();
-    for (const [operand, visit] of visits.entries()) this.within({ kind: 'parallel', id, operand, label: '' }, visit);
+    for (const [operand, visit] of visits.entries()) this.within({ kind: 'parallel', id, operand, label }, visit);
   }
 
   /** Adds the arms of a `switch` or `match`, and says whether it always exits. */

@@ -237,6 +237,10 @@ class Reader {
       this.#parallel(call.arguments[0], use);
       return;
     }
+    if (name === '$transaction' && call.arguments[0]?.type === 'ArrayExpression') {
+      this.#parallel(call.arguments[0], 'awaited', 'in one transaction');
+      return;
+    }
     for (const [index, argument] of call.arguments.entries()) {
       const node = bare(argument);
       if (!isFunction(node)) this.visit(node);
@@ -255,11 +259,12 @@ class Reader {
     });
   }
 
-  #parallel(argument: t.Node | undefined, use: Use): void {
+  #parallel(argument: t.Node | undefined, use: Use, label = ''): void {
     const list = argument && bare(argument);
     const elements = list?.type === 'ArrayExpression' ? list.elements : [list];
     this.builder.parallel(
       elements.map((node) => () => this.visit(node?.type === 'SpreadElement' ? node.argument : node, use)),
+      label,
     );
   }
 
