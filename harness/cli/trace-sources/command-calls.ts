@@ -98,7 +98,7 @@ function whyEmpty(
       'name the code of each participant in a binding, as in "participants: { Billing: src/payments/ }"',
     ];
   const runner = summary.testCount === 0 ? taskRunnerAmong(words) : undefined;
-  if (runner !== undefined && !summary.languages.has(runner.language ?? ''))
+  if (runner !== undefined)
     return [
       `no test was seen to run; ${runner.name} ${runner.cause}`,
       `the command must select some tests, which must run and get ASDRAWN_CALLS, NODE_OPTIONS, PYTHONPATH and JAVA_TOOL_OPTIONS: ${runner.fix}`,
