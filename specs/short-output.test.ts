@@ -82,7 +82,7 @@ describe('a native trace', () => {
   test('a long diagram shows only the lines around the arrow, and the command that updates it', async () => {
     const output = await checkBriefly(long, '--trace', skipped);
     expect(output).toMatch(/> 102 \| A-\)B: step 100 +← missing/);
-    expect(output).toContain(`asdrawn update ${long} --trace ${skipped}\n`);
+    expect(output).toContain(`asdrawn update ${long} --write --trace ${skipped}\n`);
   });
 
   test('a diagram that matches nothing is reported in 30 lines, with the command that binds it', async () => {

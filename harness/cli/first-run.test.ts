@@ -218,9 +218,9 @@ describe('the next step after a violation', () => {
     expect(await next(LIST, LIST)).toMatch(/^no run follows the diagram here, so update it/u);
   });
 
-  test('is to bind if another message passes between the same participants', async () => {
+  test('is to review if another message passes between the same participants', async () => {
     draw(...story(['GET /notes', 'Load the notes']));
-    expect(await next(LIST, LIST)).toMatch(/under another name; if so, bind it/u);
+    expect(await next(LIST, LIST)).toMatch(/under another name; if so, say which it is/u);
   });
 });
 

@@ -6,7 +6,7 @@ import { unmatchedTraffic } from './summary.ts';
 /** A sentence of advice, and the command that follows it. */
 export interface Advice {
   readonly text: string;
-  readonly command?: 'update' | 'bind' | 'review' | 'accept';
+  readonly command?: 'update' | 'settle' | 'review' | 'accept';
 }
 
 /** Violations of a rule in the binding or the topology, which a change to the arrows cannot fix. */
@@ -20,8 +20,8 @@ const ADVICE = {
     command: 'update',
   },
   names: {
-    text: 'the trace may have this message under another name; if so, bind it, or else fix the code',
-    command: 'bind',
+    text: 'the trace may have this message under another name; if so, say which it is, or else fix the code',
+    command: 'settle',
   },
   guess: {
     text: 'the binding was guessed, and may be wrong here; correct its entry, or else fix the code or update the diagram',
