@@ -20,6 +20,8 @@ const MEANINGS: Readonly<Record<number, string>> = {
 const IDLE_ANSWER =
   'the binding names a call that is not checked, for the reason above; answer its arrow again, or add a test';
 
+const ANSWER_AGAIN = 'If an arrow means another call, or none, "review --answer" corrects it.';
+
 interface Options {
   /** The next command while arrows need review, and once the diagrams pass. */
   readonly ifUnsettled: string;
@@ -54,7 +56,9 @@ function remediesOf(specs: readonly Reviewed[], { listsAll = false }: Options): 
     .flatMap(({ diagram, verdict }) => {
       const remedies = (verdict.remedies ?? []).slice(0, limits.remedies);
       const lines = remedyLines({ ...verdict, remedies }, { verbose: listsAll }).map((line) => `  ${line}`);
-      return lines.length === 0 ? [] : [[`If the code is right and ${diagram.file}#${diagram.name} is not:`, ...lines]];
+      const name = `${diagram.file}#${diagram.name}`;
+      if (lines.length > 0) return [[`If the code is right and ${name} is not:`, ...lines]];
+      return verdict.remedies === undefined ? [] : [[`No remedy makes ${name} pass. ${ANSWER_AGAIN}`]];
     });
   const listed = lists.slice(0, limits.diagrams);
   const rest = lists.length - listed.length;

@@ -13,7 +13,7 @@ import { testCommand } from '../test-command.ts';
 import { hasTraceSource } from '../trace-input.ts';
 import { isCurrent, keptRecording, type KeptRecording } from '../trace-sources/kept-recording.ts';
 import { reviewCommandLine } from './how-to-answer.ts';
-import { loadSelected } from './named-diagram.ts';
+import { loadSelected, type Selected } from './named-diagram.ts';
 import { Session } from './session.ts';
 import { reviewInTerminal, type TerminalOptions } from './terminal.ts';
 
@@ -34,7 +34,14 @@ export async function reviewCommand(
   const selected = await loadSelected(io, named, { ...flags, logs: [] });
   if (selected === null) return EXIT_AUTHOR_ERROR;
   const { paths, options, loaded, selects } = selected;
-  if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
+  let printed = '';
+  const hasErrors = printDiagnostics(
+    { ...io, err: (text) => void (printed += text) },
+    loaded.diagnostics,
+    loaded.sources,
+  );
+  io.err(printed);
+  if (hasErrors) return EXIT_AUTHOR_ERROR;
   const isGiven = hasTraceSource(flags) || (options.trace ?? options.endpoint) !== undefined;
   const kept = isGiven ? undefined : keptRecording(projectFolder(options));
   if (kept === undefined && !hasTraceSource(options))
@@ -47,12 +54,7 @@ export async function reviewCommand(
         `run: ${io.command} init -- ${testCommand()}`,
       ),
     );
-  const contracts = loaded.specs.map(({ contract }) => contract);
-  const calls = kept === undefined && (options.calls ?? (await shouldRecordCalls(contracts, options)) === 'yes');
-  const source =
-    kept === undefined
-      ? { ...options, ...(calls && { calls }), callsRequest: { contracts, isForBinding: true }, keepsRecording: true }
-      : { trace: kept.file, ...(flags.sampleEvents !== undefined && { sampleEvents: flags.sampleEvents }) };
+  const source = kept === undefined ? await newRecording(selected) : keptSource(kept, flags);
   return withSample(io, source, loaded.sources.keys(), async (trace, { diagnostics, hasFailed }) => {
     const warnings = kept === undefined ? [] : warningsAbout(io, kept);
     const project = {
@@ -67,9 +69,21 @@ export async function reviewCommand(
     const isFresh = !hasFailed && (kept === undefined || isCurrent(kept));
     const session = new Session({ project, loaded, selects, warnings, isCurrent: isFresh });
     if (flags.page === true) return serve(io, session, flags.port, print);
-    return reviewInTerminal({ io, print, kept, command: reviewCommandLine(io, named, flags) }, session, flags);
+    const command = reviewCommandLine(io, named, flags);
+    return reviewInTerminal({ io, print, kept, command, linesUsed: printed.split('\n').length - 1 }, session, flags);
   });
 }
+
+async function newRecording({ options, loaded }: Selected): Promise<SampleOptions> {
+  const contracts = loaded.specs.map(({ contract }) => contract);
+  const calls = options.calls ?? (await shouldRecordCalls(contracts, options)) === 'yes';
+  return { ...options, ...(calls && { calls }), callsRequest: { contracts, isForBinding: true }, keepsRecording: true };
+}
+
+const keptSource = ({ file }: KeptRecording, { sampleEvents }: SampleOptions): SampleOptions => ({
+  trace: file,
+  ...(sampleEvents !== undefined && { sampleEvents }),
+});
 
 function withSeenNames(trace: Trace): Trace {
   const seen = new Set(trace.events.flatMap(({ event }) => readCall(event.attributes ?? {})?.name ?? []));

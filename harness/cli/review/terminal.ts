@@ -20,6 +20,8 @@ import type { View } from './views.ts';
 
 /** Two screens. */
 const LINES_MAX = 60;
+/** The arrows get this many lines, however many the warnings and remedies need. */
+const ROOM_MIN = 24;
 
 export interface TerminalOptions {
   readonly answer?: readonly string[];
@@ -35,6 +37,8 @@ export interface Terminal {
   readonly io: Io;
   readonly print: Io['out'];
   readonly command: string;
+  /** The lines of the warnings that were already printed. */
+  readonly linesUsed: number;
   /** The recording, if it is a kept one. */
   readonly kept: KeptRecording | undefined;
 }
@@ -62,7 +66,7 @@ export async function reviewInTerminal(
   }
   const footer = (asked: readonly Question[]): string[] =>
     footerOf(terminal, view, asked, { listsAll: options.all === true, locked: locked.lines });
-  const room = LINES_MAX - footer(questionsOf(view.review)).length;
+  const room = Math.max(ROOM_MIN, LINES_MAX - terminal.linesUsed - footer(questionsOf(view.review)).length);
   const { lines, asked } = reviewText(view.review, options.all === true ? Infinity : room);
   print(withoutWorkflowCommands(textOf([...answered.lines, ...lines, ...footer(asked)])));
   return 0;
