@@ -22,6 +22,8 @@ const WEIGHTS = {
   words: 5,
   receiver: 3,
   sender: 2,
+  /** Its whole name is the label's first word, as `emit` is for "emit run-start". */
+  verb: 3,
   /** It is called inside the outer arrow's operation, less for each piece of code in between. */
   inside: 3,
   detour: -0.6,
@@ -53,6 +55,8 @@ const CREATES = /^(?:new|opens?|creates?|constructs?|init\w*|instantiates?)\b/iu
 
 export const isConstructor = ({ pattern, first }: Operation): boolean =>
   first.call.owners?.includes(pattern) === true && /^\p{Lu}/u.test(pattern);
+
+const isNamedBy = (verb: string, { pattern }: Operation): boolean => pattern.split('.').at(-1) === verb.toLowerCase();
 
 const isRequest = ({ kind }: Operation): boolean => kind === 'request' || kind === 'outgoing';
 
@@ -177,6 +181,7 @@ export class CallRanking {
       WEIGHTS.receiver * this.#fit(to, operation) * (from === to ? 0.5 : 1) +
       WEIGHTS.sender * Math.max(0, ...this.#callersOf(operation).map((caller) => this.#fit(from, caller))) +
       (arrow.parent === undefined ? WEIGHTS.tests * testLikeness(`${text} ${contract.spec.name}`, operation) : 0) +
+      WEIGHTS.verb * Number(isNamedBy(arrow.verb, operation)) +
       this.#storeScore(to, text, operation) +
       (contradicts(arrow.verb, operation) ? WEIGHTS.opposed : 0) +
       (isConstructor(operation) ? (CREATES.test(text) ? WEIGHTS.created : WEIGHTS.constructor) : 0);

@@ -151,7 +151,7 @@ suite('from init to a gate, through the review page (needs Chromium on PATH or i
       await click(`#calls [data-meaning]:has-text("${call}") >> nth=0`);
     }
     await click('button:has-text("Not a call")');
-    expect(await page.innerText('#progress')).toBe('✓ The check passes');
+    expect(await page.innerText('#progress')).toBe('✓ The check passes once you save');
     expect(await page.innerText('#result')).not.toBe(before);
     expect(await page.innerText('#strength')).toContain('4 of 4');
     const edited = `# Ask the shop team first.\n\nretry: 0 # never\n${read(BINDING)}`;

@@ -17,8 +17,9 @@ export function actions(review: Review, arrows: readonly Selectable[], { rounds 
     ...some([...rounds.flatMap((round) => round.answers), ...answers].length, 'answer', 'answers'),
     ...some(rounds.length, 'remedy', 'remedies'),
   ];
+  const proviso = tone === 'ok' && unsaved.length > 0 ? ' once you save' : '';
   const enabledIf = (count: number): Markup => (count > 0 ? NOTHING : html`disabled`);
-  return html`<span id="progress" class="tone ${tone}" data-left="${left}">${progress}</span>
+  return html`<span id="progress" class="tone ${tone}" data-left="${left}">${progress}${proviso}</span>
     <button id="confirm" data-answers="${jsonAttribute(guesses)}" ${enabledIf(guesses.length)}>
       Confirm all good guesses (${guesses.length})
     </button>

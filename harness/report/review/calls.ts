@@ -104,6 +104,7 @@ function stateText({ state, value, candidates }: ReviewedArrow, isAnswered: bool
 function candidateItem(candidate: Candidate, key: number, isChosen: boolean): Markup {
   const { call, tests, testCount } = candidate;
   const names = someOf(tests, testCount);
+  const made = tests.length === 0 ? counted(testCount, 'run') : `${counted(testCount, 'test')}: ${names}`;
   return html`<li>
     <button
       class="candidate"
@@ -116,7 +117,7 @@ function candidateItem(candidate: Candidate, key: number, isChosen: boolean): Ma
       <span
         ><code>${shortened(call, TEXT_MAX)}</code> <span class="muted">${factsOf(candidate).join(' · ')}</span></span
       >
-      ${testCount === 0 ? NOTHING : html`<span class="muted" title="${names}">${counted(testCount, 'test')}: ${names}</span>`}
+      ${testCount === 0 ? NOTHING : html`<span class="muted" title="${names}">${made}</span>`}
     </button>
   </li>`;
 }

@@ -46,7 +46,7 @@ button:disabled, .js button:disabled:hover { color: var(--muted); background: no
 #remedies pre span { display: block; padding: 0 12px; background: var(--soft); }
 #paths > p { padding: 8px 16px; } #guesses .pairs { border: 0; padding-top: 0; }
 @media (min-width: 901px) { .compare { grid-template-rows: minmax(0, 1fr); } }
-@media (max-width: 900px) { body { height: auto; } .js #diagram { flex: none; max-height: 45vh; } main, #work, .compare, .pane { flex: none; } #ways:not(:empty) { grid-template-columns: minmax(0, 1fr); } #ways figure { max-height: none; } }`;
+@media (max-width: 900px) { body { height: auto; } .js #diagram { flex: none; max-height: 45vh; } main, #work, .compare, .pane { flex: none; } #ways:not(:empty) { grid-template-columns: minmax(0, 1fr); } #ways figure { max-height: none; } #work:has(.remedy) #paths { display: none; } }`;
 
 /** The page's style sheet and script, for the hashes in its content security policy. */
 export const REVIEW_SOURCES = { style: STYLE + REVIEW_STYLE, script: SCRIPT } as const;
