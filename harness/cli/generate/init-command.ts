@@ -124,7 +124,7 @@ async function setUp(io: Io, paths: readonly string[], flags: SampleOptions, rev
     const tried = hasFailed
       ? result.specs
       : await withRemedies(
-          { io, paths: specs, options: project.options, ...checked, isOver: checked.trace.ended === true },
+          { io, paths: specs, options: project.options, ...checked, isOver: checked.trace.ended },
           result.specs,
         );
     const next = nextSteps(tried, result.exitCode, {

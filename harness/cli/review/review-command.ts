@@ -64,7 +64,7 @@ export async function reviewCommand(
       options: kept === undefined || hasTraceSource(options) ? options : { ...options, trace: kept.file },
       trace: kept === undefined ? trace : withSeenNames(trace),
       diagnostics,
-      isOver: trace.ended === true,
+      isOver: trace.ended,
     };
     const isFresh = !hasFailed && (kept === undefined || isCurrent(kept));
     const session = new Session({ project, loaded, selects, warnings, isCurrent: isFresh });

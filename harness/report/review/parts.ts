@@ -1,6 +1,5 @@
 /** Renders the parts of the review page that change: the result, the diagram and what its selected arrow needs. */
 import type { DiagramReview, Review, ReviewedArrow } from '../../authoring/review/index.ts';
-import { counted } from '../../base/text/index.ts';
 import { isUncheckedCall, type ArrowVerdict } from '../../checking/verdict/index.ts';
 import { NOT_A_CALL } from '../../diagrams/contract/arrows/unsettled.ts';
 import { CALL_STATUS_WORDS } from '../call-statuses.ts';
