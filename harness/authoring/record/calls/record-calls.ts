@@ -22,6 +22,8 @@ export interface RecordCallsOptions extends RecordOptions {
   readonly outlines?: Outlines | undefined;
   /** The most participants of one diagram, besides its caller. Default: 7. */
   readonly maxParticipants?: number | undefined;
+  /** For each diagram of `maxDiagrams`: the events that may be checked before no further entry point is begun. */
+  readonly maxEvents?: number | undefined;
   /** Called before each entry point is drawn. */
   readonly onEntry?: ((name: string) => void) | undefined;
 }
@@ -50,13 +52,15 @@ export interface CallsRecording extends Recording {
   readonly others: readonly { readonly entry: string; readonly tests: number }[];
 }
 
-const DEFAULTS = { maxDiagrams: 5, maxCalls: 25, maxParticipants: 7 };
+const DEFAULTS = { maxDiagrams: 5, maxCalls: 25, maxParticipants: 7, maxEvents: 60_000 };
+const TOO_LARGE = 'the recording is large, so no further entry point is drawn; use --entry, or raise --max-diagrams';
 const NO_FACTS: CallsFacts = { units: [], functions: [], absent: [], gaps: [] };
 
 /** A recording, prepared to be drawn. */
 interface Recorded {
   readonly entries: Entries;
   readonly runs: Runs;
+  readonly eventsMax: number;
 }
 
 interface Drawn extends Verified {
@@ -65,8 +69,9 @@ interface Drawn extends Verified {
 
 /** Draws the best entry points of a recording. Each diagram passes that recording. */
 export function recordCalls(trace: Trace, options: RecordCallsOptions): CallsRecording {
-  const { entry: wanted, maxDiagrams = DEFAULTS.maxDiagrams } = options;
-  const recorded = read(trace, options.outlines ?? new Map());
+  const { entry: wanted, maxDiagrams = DEFAULTS.maxDiagrams, maxEvents = DEFAULTS.maxEvents } = options;
+  const eventsMax = maxEvents * Math.max(maxDiagrams, DEFAULTS.maxDiagrams);
+  const recorded = { ...read(trace, options.outlines ?? new Map()), eventsMax };
   const { entries, runs } = recorded;
   const ranked = rank(wanted === undefined ? entries.all : entries.select(wanted), entries);
   const chosen: Ranked[] = [];
@@ -75,13 +80,15 @@ export function recordCalls(trace: Trace, options: RecordCallsOptions): CallsRec
   const notes: string[] = [];
   for (const one of outermostFirst(ranked, entries)) {
     if (chosen.length === maxDiagrams || isDrawn(one.entry, drawn) || addsLittle(one, chosen, reached)) continue;
+    if (runs.eventCount > eventsMax) {
+      notes.push(TOO_LARGE);
+      break;
+    }
     options.onEntry?.(one.entry.name);
-    const diagrams = drawFlow(one.entry, recorded, options, drawn).flatMap((draft) =>
-      runs.isLarge ? (confirm(draft, entries, runs.all) ?? []) : draft,
-    );
+    const diagrams = confirmedFlow(drawFlow(one.entry, recorded, options, drawn), recorded);
     drawn.push(...diagrams);
     if (diagrams.length === 0) {
-      notes.push(`${one.entry.name} is not drawn, because no diagram of it passes the recording`);
+      notes.push(`${one.entry.name} is not drawn, because no diagram of it was found that passes the recording`);
       continue;
     }
     chosen.push(one);
@@ -96,7 +103,7 @@ export function recordCalls(trace: Trace, options: RecordCallsOptions): CallsRec
   };
 }
 
-function read({ events, calls: facts = NO_FACTS }: Trace, outlines: Outlines): Recorded {
+function read({ events, calls: facts = NO_FACTS }: Trace, outlines: Outlines): Omit<Recorded, 'eventsMax'> {
   const trees = callTreesOf(events);
   const nodes = trees.flatMap(callsIn);
   const namer = new Namer(nodes, facts, routesOf(nodes.flatMap(requestsSentBy)));
@@ -137,19 +144,16 @@ function addsLittle(ranked: Ranked, chosen: readonly Ranked[], reached: Readonly
 }
 
 /** One diagram, or an overview and those of its large steps that are not among the `earlier` diagrams. */
-function drawFlow(
-  entry: Entry,
-  { entries, runs }: Recorded,
-  options: RecordCallsOptions,
-  earlier: readonly Drawn[],
-): Drawn[] {
+function drawFlow(entry: Entry, recorded: Recorded, options: RecordCallsOptions, earlier: readonly Drawn[]): Drawn[] {
+  const { entries, runs } = recorded;
+  const sample = limited(runs.sample, recorded);
   const limits: Limits = {
     arrowsMax: options.maxCalls ?? DEFAULTS.maxCalls,
     participantsMax: options.maxParticipants ?? DEFAULTS.maxParticipants,
   };
   const hasSelfCalls = options.internal === true || staysInside(entry, entries);
   const fresh = { ...limits, hasSelfCalls, folded: new Set<string>(), rejected: new Set<string>(), changes: new Map() };
-  const draw = (one: Entry | undefined): Verified | undefined => one && drawVerified(one, entries, fresh, runs.sample);
+  const draw = (one: Entry | undefined): Verified | undefined => one && drawVerified(one, entries, fresh, sample);
   const whole = draw(entry);
   if (whole === undefined || whole.choice.size < 2) return [];
   const steps = largeStepsOf(whole, whole.options.rejected).flatMap(({ message, sending }) => {
@@ -159,9 +163,21 @@ function drawFlow(
   });
   if (steps.length === 0) return [whole];
   const folded = new Set(steps.map(({ message }) => message));
-  const overview = drawVerified(entry, entries, { ...whole.options, folded }, runs.sample);
+  const overview = drawVerified(entry, entries, { ...whole.options, folded }, sample);
   return overview === undefined ? [whole] : [overview, ...steps.filter(({ flow }) => !isDrawn(flow.entry, earlier))];
 }
+
+/** The diagrams of a large recording were drafted with a sample of its runs. */
+function confirmedFlow(drafts: readonly Drawn[], recorded: Recorded): readonly Drawn[] {
+  const { entries, runs } = recorded;
+  return runs.isLarge ? drafts.flatMap((draft) => confirm(draft, entries, limited(runs.all, recorded)) ?? []) : drafts;
+}
+
+/** An entry point that was begun may use as much again as the limit. */
+const limited =
+  (traceFor: TraceFor, { runs, eventsMax }: Recorded): TraceFor =>
+  (draft) =>
+    runs.eventCount > 2 * eventsMax ? undefined : traceFor(draft);
 
 function confirm(drawn: Drawn, entries: Entries, traceFor: TraceFor): Drawn | undefined {
   const rest = confirmed(drawn, entries, traceFor);

@@ -35,6 +35,8 @@ const SAMPLED_CALLS_MIN = 3_000;
 export class Runs {
   /** Whether `sample` may leave runs out. */
   readonly isLarge: boolean;
+  /** The events of all traces so far, which measure the work of checking them. */
+  eventCount = 0;
   readonly #trees: readonly (readonly Call[])[];
   readonly #facts: CallsFacts;
 
@@ -73,6 +75,7 @@ export class Runs {
     const events = courses
       .flatMap(({ calls }) => calls.flatMap(({ node: { start, end } }) => (end === undefined ? start : [start, end])))
       .sort((one, other) => one.event.seq - other.event.seq);
+    this.eventCount += events.length;
     return { events, calls: this.#facts, begun: true, ended: true };
   }
 }

@@ -12,8 +12,8 @@ import type { Arrow } from './layout.ts';
 import type { Draft } from './relevant.ts';
 import { replyKeyOf, select, type Selection, type SelectOptions } from './selection.ts';
 
-/** Gives the trace that a diagram is checked against. */
-export type TraceFor = (draft: Draft) => Trace;
+/** Gives the trace that a diagram is checked against, or nothing if the limit for checking has been reached. */
+export type TraceFor = (draft: Draft) => Trace | undefined;
 
 /** A diagram that a recording passes, with every call checked. */
 export interface Verified extends Selection {
@@ -94,6 +94,7 @@ function verdictOn(
   const contract = { ...compileContract(diagram, readBinding(BINDING, 'recorded.yaml').value).value, lock };
   const hasOperation = arrows.slice(1).some(({ kind, text }) => kind !== 'reply' && !text.endsWith(')'));
   const trace = traceFor({ entry: flow.entry, contract, hasOperation });
+  if (trace === undefined) return undefined;
   const isAllCode = arrows.every(({ isToCode }) => isToCode);
   const gated = check(contract, trace, WITHOUT_FIXES);
   // Without a lock, a guess may tie a further call to an arrow that leaves the project.
