@@ -125,7 +125,7 @@ test('init checks calls if the source has OpenTelemetry but the tests send no sp
   });
   expect((await run('init -- node test.js')).stdout).toContain('sent no spans');
   expect(read('asdrawn.config.yaml')).toContain('calls: true');
-  expect((await run('review')).stdout).toContain('Reserve the item: reserve');
+  expect((await run('review')).stdout).toMatch(/Reserve the item.*\n +1\. reserve /u);
   expect((await run('check')).status).toBe(3);
 });
 
