@@ -44,7 +44,7 @@ function print({ diagrams, others, notes }: CallsRecording): string {
 /** `source` runs a project with the real recorder. `runs` draws the calls of testing/call-shorthand.ts, without any source. */
 datadriven(join(import.meta.dirname, 'testdata'), () => async ({ command, input, args }) => {
   const limits = Object.fromEntries(
-    ['maxCalls', 'maxParticipants', 'maxDiagrams', 'maxEvents'].flatMap((key) =>
+    ['maxCalls', 'maxParticipants', 'maxDiagrams', 'checkedEventsMax'].flatMap((key) =>
       args.has(key) ? [[key, Number(args.get(key))]] : [],
     ),
   );

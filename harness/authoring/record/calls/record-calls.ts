@@ -23,7 +23,7 @@ export interface RecordCallsOptions extends RecordOptions {
   /** The most participants of one diagram, besides its caller. Default: 7. */
   readonly maxParticipants?: number | undefined;
   /** For each diagram of `maxDiagrams`: the events that may be checked before no further entry point is begun. */
-  readonly maxEvents?: number | undefined;
+  readonly checkedEventsMax?: number | undefined;
   /** Called before each entry point is drawn. */
   readonly onEntry?: ((name: string) => void) | undefined;
 }
@@ -52,7 +52,7 @@ export interface CallsRecording extends Recording {
   readonly others: readonly { readonly entry: string; readonly tests: number }[];
 }
 
-const DEFAULTS = { maxDiagrams: 5, maxCalls: 25, maxParticipants: 7, maxEvents: 60_000 };
+const DEFAULTS = { maxDiagrams: 5, maxCalls: 25, maxParticipants: 7, checkedEventsMax: 60_000 };
 const TOO_LARGE = 'the recording is large, so no further entry point is drawn; use --entry, or raise --max-diagrams';
 const NO_FACTS: CallsFacts = { units: [], functions: [], absent: [], gaps: [] };
 
@@ -69,8 +69,8 @@ interface Drawn extends Verified {
 
 /** Draws the best entry points of a recording. Each diagram passes that recording. */
 export function recordCalls(trace: Trace, options: RecordCallsOptions): CallsRecording {
-  const { entry: wanted, maxDiagrams = DEFAULTS.maxDiagrams, maxEvents = DEFAULTS.maxEvents } = options;
-  const eventsMax = maxEvents * Math.max(maxDiagrams, DEFAULTS.maxDiagrams);
+  const { entry: wanted, maxDiagrams = DEFAULTS.maxDiagrams, checkedEventsMax = DEFAULTS.checkedEventsMax } = options;
+  const eventsMax = checkedEventsMax * Math.max(maxDiagrams, DEFAULTS.maxDiagrams);
   const recorded = { ...read(trace, options.outlines ?? new Map()), eventsMax };
   const { entries, runs } = recorded;
   const ranked = rank(wanted === undefined ? entries.all : entries.select(wanted), entries);
