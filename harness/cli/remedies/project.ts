@@ -3,18 +3,19 @@ import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { check, checkCalls, type PartitionOptions } from '../../checking/checker/index.ts';
 import { gateOutcome, type RunVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
-import type { CheckOptions as CommandOptions } from '../check-command.ts';
-import { limitOptions } from '../commands/limit-options.ts';
+import { limitOptions, type LimitFlags } from '../commands/limit-options.ts';
+import type { ScopeOptions } from '../gate/gone-diagrams.ts';
 import { settleVerdicts } from '../input/conclude.ts';
 import type { Io } from '../io.ts';
-import { loadSpecs, type LoadedSpecs } from '../specs.ts';
-import { applyGate } from '../write-reports.ts';
+import { loadSpecs, type LoadedSpecs, type SpecOptions } from '../specs.ts';
+import type { TraceOptions } from '../trace-input.ts';
+import { applyGate, type Gate } from '../write-reports.ts';
 
 /** The diagrams, settings and recording of one check. `options.editedTexts` has the unsaved edits. */
 export interface Project {
   readonly io: Io;
   readonly paths: readonly string[];
-  readonly options: CommandOptions & { readonly isFromConfig?: boolean };
+  readonly options: SpecOptions & TraceOptions & Gate & LimitFlags & ScopeOptions & { readonly isFromConfig?: boolean };
   readonly trace: Trace;
   /** What was wrong with the recording. */
   readonly diagnostics: readonly Diagnostic[];
