@@ -29,7 +29,7 @@ export const withClockDomains = (batch: Batch, drafts: readonly Draft[]): readon
 
 /** Gives the processes of one host the same clock. Returns false if no two of them share a host, or if it would be unsafe. */
 function shareHostClocks(drafts: readonly Draft[]): boolean {
-  if (drafts.some(arrivesAfterItsReply)) return false;
+  if (drafts.some(arrivesAfterItsReply) || drafts.some(arrivesBeforeItsSend)) return false;
   const ends = drafts.flatMap(({ event: { span } }) => [span.sender, span.receiver]);
   const clockOf = ({ clock, host }: SpanEnd): string => (host === undefined ? clock : `host ${host}`);
   if (new Set(ends.map(clockOf)).size === new Set(ends.map(({ clock }) => clock)).size) return false;
@@ -53,6 +53,16 @@ const arrivesAfterItsReply = ({ event: { kind, span }, returnedMs = Infinity }: 
   span.sender.host !== undefined &&
   span.sender.host === span.receiver.host &&
   span.receiver.tickMs > returnedMs;
+
+/**
+ * Whether the host's clock has a message arrive before it was published. The span of a long poll starts before the
+ * message exists, and its time would move the publish ahead of the producer's earlier calls.
+ */
+const arrivesBeforeItsSend = ({ event: { point, span }, cause }: Draft): boolean =>
+  point === 'receive' &&
+  span.receiver.host !== undefined &&
+  span.receiver.host === cause?.event.span.sender.host &&
+  span.receiver.tickMs < cause.event.span.sender.tickMs;
 
 const comparesAcrossLifelines = ({
   order,
