@@ -99,6 +99,7 @@ function solidReplyTo({ messages }: Contract, arrow: number): number | undefined
 /** Warns about replies whose status seems to contradict the prose on their arrow. */
 export const proseReplyWarnings = (findings: Findings): readonly string[] => [
   ...acceptedErrorWarnings(findings),
+  ...wrongBranchWarnings(findings),
   ...acceptedSuccessWarnings(findings),
 ];
 
@@ -126,6 +127,32 @@ function acceptedSuccessWarnings({ contract, inside }: Findings): string[] {
       `${arrowText(contract, contract.drawn[arrow])} names no status, so it matched a successful HTTP reply; add the expected status to its label`,
   );
 }
+
+/**
+ * HTTP errors that match the prose replies of several branches, and were consumed by the one for success. The runs do
+ * not list their events, so this compares how often they took that reply with the number of its other events.
+ */
+function wrongBranchWarnings(findings: Findings): string[] {
+  const { contract, inside, tally } = findings;
+  const open = contract.messages.filter(({ index }) => presumedSuccessReplies(contract).has(index));
+  return [...groupBy(open, ({ replyOf = -1 }) => contract.messages[replyOf]?.drawn)].flatMap(([call = -1, replies]) => {
+    const isOwn = (message: number): boolean => replies.some(({ index }) => index === message);
+    const isAmbiguous = ({ messages, sourced: { event } }: MatchedEvent): boolean =>
+      (httpStatusOf(event) ?? 0) >= 400 && !messages.every(isOwn);
+    const matched = inside.filter(({ messages }) => messages.some(isOwn));
+    const others = matched.filter((one) => !isAmbiguous(one)).map(({ sourced }) => sourced);
+    if (others.length === matched.length) return [];
+    const taken = replies.filter(({ drawn }) => timesTaken(findings, drawn) > 0);
+    const count = taken.reduce((sum, { drawn }) => sum + timesTaken(findings, drawn), 0) - countAll(others, tally);
+    if (count <= 0) return [];
+    const places = taken.map(({ drawn }) => placeName(contract, contract.drawn[drawn])).join(', ');
+    return `${arrowText(contract, contract.drawn[call])} got an error reply ${timesText(count)} in the branch for success; its reply (${places}) has no status`;
+  });
+}
+
+const timesTaken = ({ instances, tally }: Findings, arrow: number): number =>
+  instances.reduce((sum, { taken }) => sum + (taken[arrow] ?? 0), 0) +
+  (tally?.unlisted ?? []).reduce((sum, { instance, count }) => sum + count * (instance.taken[arrow] ?? 0), 0);
 
 /** Error replies that conform only because their arrow names no status. */
 function acceptedErrorWarnings({ contract, inside, isSingleTrace, tally }: Findings): string[] {
