@@ -1,12 +1,13 @@
 /** Completes an inferred binding: names its scenario, lists the arrows that the sample checked, and measures its strength. */
-import { addressOf, compileContract, type Contract } from '../../diagrams/contract/index.ts';
+import { compileContract, type Contract } from '../../diagrams/contract/index.ts';
 import { checkCalls } from '../../checking/checker/index.ts';
 import { checkRuns, strengthOf, type Strength } from '../../checking/strength/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
+import { checkedCalls, checkedLines } from './checked-list.ts';
 import type { Bound } from './scenarios.ts';
 import { compileLines, describeSample, sampleCheckOf } from './verify.ts';
-import { comment, scalar } from './yaml-text.ts';
+import { scalar } from './yaml-text.ts';
 
 /** A binding that is ready to be written. It has no strength if the sample matches nothing. */
 export interface Completed extends Bound {
@@ -63,7 +64,7 @@ export function completeBinding(
   const contract = diagram.dialect === 'steps' ? null : compileLines(diagram, [text, 'checked: []']);
   const verdict = contract && (ofCalls ?? checkRuns(contract, trace));
   if (contract === null || verdict === null) return { diagram, binding: { ...binding, text } };
-  const calls = verdict.arrows.filter(({ callStatus, events }) => callStatus === 'checked' && events > 0);
+  const calls = checkedCalls(verdict);
   const sample = sampleCheckOf(verdict);
   const updated = text.replace(describeSample(binding.sample ?? sample), describeSample(sample));
   // An empty list lets a scenario stay untested, but says nothing about a whole diagram.
@@ -72,11 +73,7 @@ export function completeBinding(
       diagram,
       binding: ofCalls?.isOfCalls === true ? { ...binding, text: updated, sample } : { ...binding, text },
     };
-  const lines = [
-    comment('The sample checked these calls. A run that checks fewer does not pass.'),
-    calls.length === 0 ? 'checked: []' : 'checked:',
-    ...calls.map(({ index }) => `  - ${scalar(addressOf(diagram, index))}`),
-  ];
+  const lines = checkedLines(diagram, calls);
   const isInLock = writesLock && verdict.paths !== undefined && calls.length > 0;
   return {
     diagram,

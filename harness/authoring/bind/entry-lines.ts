@@ -109,7 +109,10 @@ export const entryKey = (contract: Contract, drawn: DrawnArrow): string =>
 
 const keyOf = (contract: Contract, drawn: DrawnArrow): string => scalar(entryKey(contract, drawn));
 
-function valueOf({ details }: Entry): string {
+const valueOf = ({ details }: Entry): string => entryValue(details);
+
+/** An entry under `messages`, as YAML. */
+export function entryValue(details: EntryDetails): string {
   const pairs = Object.entries(details).map(([key, value]: [string, unknown]) => {
     if (Array.isArray(value)) return `${key}: [${value.map(String).map(scalar).join(', ')}]`;
     return `${key}: ${typeof value === 'string' ? scalar(value) : String(value)}`;

@@ -9,6 +9,7 @@ import { hasEvidence } from './evidence.ts';
 import { knownPartOf } from './known.ts';
 import { inferFromProposals } from './proposals.ts';
 import { withRacesProposed } from './races.ts';
+import { RULES_PENDING } from './rules/pending-rules.ts';
 import { GUESSED, REVIEW } from './rules/rule.ts';
 import { withStrictRules } from './rules/strict-rules.ts';
 import { sampleOf, type Sample } from './sample.ts';
@@ -213,17 +214,10 @@ export function knownBindingFor(diagram: Diagram, sample: Sample, options: Bindi
   if (known.lines.length === 0 && (inferred.lines.length === 0 || keysOf(unbound) !== keysOf(inferred))) return null;
   const summary = summarize(inferred);
   // What the sample did with this binding would be out of date after the first answer.
-  return {
-    text: fileOf(
-      diagram,
-      options,
-      summary.open.length > 0 || inferred.contract.notes.some(({ reason }) => reason === NEEDS_REVIEW)
-        ? []
-        : notesOn(summary),
-      inferred.lines,
-    ),
-    ...summary,
-  };
+  const isUnsettled = inferred.contract.notes.some(({ reason }) => reason === NEEDS_REVIEW);
+  const notes = summary.open.length > 0 || isUnsettled ? [] : notesOn(summary);
+  const pending = isUnsettled && sample.hasSpans ? [RULES_PENDING] : [];
+  return { text: fileOf(diagram, options, notes, [...pending, ...inferred.lines]), ...summary };
 }
 
 const guesses = new WeakMap<Sample, WeakMap<Diagram, Guess>>();

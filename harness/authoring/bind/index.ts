@@ -19,14 +19,19 @@ export {
   SURE_LIKENESS,
   testLikeness,
 } from './calls/resemblance.ts';
+export { entryValue, uniqueName } from './entry-lines.ts';
 export { isTechnical } from './contradictions.ts';
 export { labelShapes, printShape, type LabelShape } from './label-shapes.ts';
 export { mergeBindings } from './merge-bindings.ts';
 export { firstEvents, SAMPLE_EVENTS, sampleOf, withFewRepeats, type Sample } from './sample.ts';
 export type { CallNode, CallTree } from './align/call-tree.ts';
 export { patternOf } from './align/entries.ts';
-export { rankCandidates, type Ranked } from './align/ranking.ts';
+export { isLasting } from './align/binding-lines.ts';
+export { OWN_TRACE } from './align/repairs.ts';
+export { joiningNamesOf } from './flows/sample-runs.ts';
+export { participantsOfNode, rankCandidates, type Ranked } from './align/ranking.ts';
 export { isHealthCheck } from './align/scoring.ts';
+export { hasPendingRules, RULES_PENDING, withPendingRules } from './rules/pending-rules.ts';
 export { bindAdvice, unmatchedText } from './unmatched-text.ts';
 export { describeSample, hasSpanArrows, sampleCheckOf, verify, type SampleCheck } from './verify.ts';
 export { scalar } from './yaml-text.ts';

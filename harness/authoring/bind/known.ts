@@ -22,6 +22,7 @@ interface Guessed {
   readonly events: readonly (readonly TraceEvent[])[];
   /** The calls whose labels name their events. Only these prove a participant. */
   readonly named: readonly ContractMessage[];
+  readonly isFlow: boolean;
 }
 
 /** The binding with only known entries, and `needs review` for the other calls. Null if the diagram's entry never occurs. */
@@ -35,13 +36,15 @@ export function knownPartOf(diagram: Diagram, sample: Sample, unbound: Inferred,
       const contract = compileLines(diagram, lines);
       return contract === null ? [] : { ...unbound, ...verify(contract, sample.trace), lines };
     });
-    return conformingShare(unkeyed) > conformingShare(keyed) ? unkeyed : keyed;
+    return needsKey(keyed, unkeyed, sample) ? keyed : unkeyed;
   };
   // The events of an unsettled arrow may also match a known one. A violation that the whole guess lacks is of that kind.
   const certain = new Set(best.violations.map(({ arrow }) => arrow));
   // These come first, because no event matches an arrow that is nested in a required call without events.
   const unsettled = new Set(
-    guessed.plain.messages.flatMap(({ drawn, kind, match }) => {
+    guessed.plain.messages.flatMap((message) => {
+      const { drawn, kind, match } = message;
+      if (isOtherResponse(guessed, message)) return drawn;
       const calls = guessed.events[drawn]?.filter((event) => event.kind !== 'reply') ?? [];
       const isGuess = kind !== 'reply' && calls.length > 0 && !calls.some(labelTestOf(match));
       return isGuess && !isNamed(guessed, drawn) && !unbound.matched.has(drawn) ? drawn : [];
@@ -58,17 +61,36 @@ export function knownPartOf(diagram: Diagram, sample: Sample, unbound: Inferred,
   }
 }
 
+/**
+ * `instance: traceId` stops requests from being joined, and an arrow that needs review may turn out to be a request of
+ * its own. So it is never written for a diagram that starts several requests, and else only if it helps or all is known.
+ */
+function needsKey(keyed: Inferred, unkeyed: Inferred, { trace }: Sample): boolean {
+  const gain = conformingShare(keyed) - conformingShare(unkeyed);
+  if (keyed.contract.instance !== 'traceId') return gain >= 0;
+  const { entries, shape } = planCheck(unkeyed.contract, trace);
+  const isSettled = keyed.contract.notes.every(({ reason }) => reason !== NEEDS_REVIEW);
+  return entries.size < 2 && (gain > 0 || (gain === 0 && isSettled && shape !== 'flow'));
+}
+
+/** A dashed arrow in a flow that the search takes for a later request or page, and not for the reply to the call above. */
+const isOtherResponse = (guessed: Guessed, { drawn, kind, match }: ContractMessage): boolean =>
+  guessed.isFlow &&
+  kind === 'reply' &&
+  match.status === undefined &&
+  guessed.events[drawn]?.some((event) => event.kind !== 'reply' && event.span?.stream !== 'message') === true;
+
 const callOf = ({ messages }: Contract, arrow: number): number =>
   messages[messages.find(({ drawn }) => drawn === arrow)?.replyOf ?? -1]?.drawn ?? arrow;
 
-function readGuess(plain: Contract, { contract: bound, lines }: Inferred, sample: Sample): Guessed {
+function readGuess(plain: Contract, { contract: bound, lines, search }: Inferred, sample: Sample): Guessed {
   const [document, events] = [parseDocument(lines.join('\n')), eventsByArrow(bound, sample)];
   const named = plain.messages.filter((message) => {
     const own = events[message.drawn]?.filter(({ kind }) => kind !== 'reply') ?? [];
     const hasLabel = labelTestOf(message.match, { rejectsProse: true });
     return own.length > 0 && own.every((event) => hasLabel(event) || hasOnlyApiPrefix(message.match, event));
   });
-  return { plain, bound, document, events, named };
+  return { plain, bound, document, events, named, isFlow: search?.problem.tree.flow !== undefined };
 }
 
 function eventsByArrow(contract: Contract, { trace }: Sample): readonly TraceEvent[][] {

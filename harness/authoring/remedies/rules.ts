@@ -1,6 +1,7 @@
 /** The table of remedies. */
 import type { InstanceVerdict } from '../../checking/verdict/index.ts';
 import { EDIT } from './edit.ts';
+import { BINDING_RULES, RUN_RULES } from './spans/rules.ts';
 import type { RemedyRule } from './types.ts';
 import { UNTESTED } from './untested.ts';
 
@@ -18,4 +19,4 @@ export const ACCEPT: RemedyRule = {
 };
 
 /** The most exact first. `update` applies the first that works. */
-export const REMEDY_RULES: readonly RemedyRule[] = [EDIT, ACCEPT, UNTESTED];
+export const REMEDY_RULES: readonly RemedyRule[] = [...RUN_RULES, EDIT, ...BINDING_RULES, ACCEPT, UNTESTED];

@@ -19,9 +19,11 @@ export interface Reviewed {
 }
 
 export function reviewArrows({ diagram, contract, verdict }: Reviewed, { arrows }: Suggestions): ReviewedArrow[] {
-  const [calls, unsettled] = [callsAmong(contract, verdict.arrows), unsettledArrows(verdict)];
+  const calls = callsAmong(contract, verdict.arrows);
+  const replies = verdict.arrows.filter(({ index }) => arrows.get(index)?.needsStatus === true);
+  const unsettled = [...unsettledArrows(verdict), ...replies];
   const isListed = (arrow: ArrowVerdict): boolean =>
-    arrow.callStatus !== undefined || calls.includes(arrow) || arrow.reason === NOT_A_CALL;
+    arrow.callStatus !== undefined || unsettled.includes(arrow) || calls.includes(arrow) || arrow.reason === NOT_A_CALL;
   const listed = verdict.arrows.filter(isListed);
   const depths = depthsOf(listed);
   return listed.map((arrow): ReviewedArrow => {

@@ -1,6 +1,6 @@
 /** Finds recorded operations by words, so that any of them can be the answer for an arrow. */
 import { groupsOf } from '../../base/collections/index.ts';
-import { guessFor, patternOf, rankCandidates, type CallNode, type Sample } from '../bind/index.ts';
+import { guessFor, participantsOfNode, patternOf, rankCandidates, type CallNode, type Sample } from '../bind/index.ts';
 import type { Reviewed } from './arrows.ts';
 import type { Meaning, TestedOperation } from './types.ts';
 
@@ -36,7 +36,8 @@ export function participantsOfAnswer(
   sample: Sample,
   { arrow, value }: { readonly arrow: number; readonly value: string },
 ): Meaning['participants'] {
-  const { arrows } = rankCandidates({ diagram, sample }, guessFor(diagram, sample), contract);
-  const ranked = arrows.get(arrow)?.find(({ node }) => valueOf(node) === value);
-  return ranked && Object.fromEntries(ranked.participants);
+  const guess = guessFor(diagram, sample);
+  const ranked = rankCandidates({ diagram, sample }, guess, contract).arrows.get(arrow) ?? [];
+  const node = [...ranked.map((one) => one.node), ...sample.tree().nodes].find((one) => valueOf(one) === value);
+  return node && Object.fromEntries(participantsOfNode({ diagram, sample, contract }, guess, arrow, node));
 }

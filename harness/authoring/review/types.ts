@@ -49,11 +49,13 @@ export interface CallTree extends RecordedOperation {
 /** One distinct way through a likely entry point. `count` is the number of tests or requests that take it. */
 export interface RecordedPath {
   readonly tree: CallTree;
+  /** In a flow: the other requests of the run, in order. */
+  readonly later?: readonly CallTree[] | undefined;
   readonly tests: readonly string[];
   readonly count: number;
 }
 
-/** A drawn call. Replies follow from their calls, and are not listed. */
+/** A drawn call. A reply follows from its call, and is listed only if it needs a status. */
 export interface ReviewedArrow {
   /** Its index among the diagram's arrows, and its line in the document. */
   readonly index: number;
@@ -115,6 +117,8 @@ export interface Answer extends Meaning {
 export interface Suggested {
   readonly candidates: readonly TestedOperation[];
   readonly isGoodGuess: boolean;
+  /** The arrow is a reply that chooses a branch, and the candidates are statuses. */
+  readonly needsStatus?: true;
 }
 
 /** What a recording offers for one diagram: the candidates of each arrow, by its index, and the likely paths. */

@@ -5,7 +5,19 @@ export type { Refusal } from './refusals.ts';
 export type { Labeller } from './requests.ts';
 export { editLines, updateDiagram, type UpdateOptions } from './update.ts';
 export type { Update } from './update-types.ts';
-export { deleteEntry, entryAt, setValue } from './text/yaml-edits.ts';
-export { documentAt } from './text/yaml-edits.ts';
-export { nameLabels } from './edits/edit.ts';
-export { chain, setFields } from './edits/entries.ts';
+export { deleteEntry, documentAt, entryAt, setValue } from './text/yaml-edits.ts';
+export { applyEdit } from './apply.ts';
+export { arrowsOf, deviationOf } from './deviation.ts';
+export { declareDetached, declareUnordered } from './edits/declarations.ts';
+export {
+  callOf,
+  droppable,
+  nameArrows,
+  nameLabels,
+  sharedContext,
+  withReplies,
+  type Context,
+  type Edit,
+} from './edits/edit.ts';
+export { chain, fieldsOf, replaceFields, setFields, setInBinding } from './edits/entries.ts';
+export { measure, variantsOf, type Measurement } from './requests.ts';

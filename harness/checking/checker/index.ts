@@ -22,6 +22,7 @@ export { pairLifelines, type LifelinePairs } from './equivalence/pair-lifelines.
 export { checkLogs, problemOfLogs, type CheckLogsOptions } from './separate-logs/check-logs.ts';
 export { arrowsOfEvents, arrowsSeen, matchEvents } from './adaptation/event-arrows.ts';
 export { isUnsuccessful, outcomeOf } from './matching/outcome.ts';
+export { presumedSuccessReplies } from './matching/error-replies.ts';
 export { EventMatcher } from './matching/pattern.ts';
 export { SPAN_ARROW } from './adaptation/fitting/span-arrows.ts';
 export { labelTestOf } from './adaptation/label-test.ts';

@@ -5,9 +5,14 @@ import { settingsText, traceText } from '../next-commands.ts';
 import { flagsText, shellWord } from '../shell-word.ts';
 import type { CheckedProject } from './project.ts';
 
-/** Applies one rule to one diagram. */
-export function updateCommandOf(project: CheckedProject, spec: SpecVerdict['spec'], rule: string): string {
-  const remedy = rule === EDIT.name ? undefined : rule;
+/** Applies one rule to one diagram. An edit needs no name, unless `update` would apply another remedy first. */
+export function updateCommandOf(
+  project: CheckedProject,
+  spec: SpecVerdict['spec'],
+  rule: string,
+  isFirst = true,
+): string {
+  const remedy = rule === EDIT.name && isFirst ? undefined : rule;
   return commandOf(project, 'update', flagsText({ diagram: selectorOf(project, spec), remedy, write: true }));
 }
 

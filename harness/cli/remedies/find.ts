@@ -49,7 +49,9 @@ export async function remediesOf(project: CheckedProject, at: number, options: U
   const tried: TriedRemedy[] = [];
   for (const rule of REMEDY_RULES) {
     const one = isOutOfTime() ? undefined : await tryRule(project, failure, rule);
-    if (one !== undefined && !tried.some((other) => isSame(one, other))) tried.push(one);
+    if (one === undefined || tried.some((other) => isSame(one, other))) continue;
+    const command = updateCommandOf(project, failure.verdict.spec, rule.name, tried.length === 0);
+    tried.push({ ...one, remedy: { ...one.remedy, command } });
   }
   if (isOutOfTime()) return { tried, isCut: true };
   // A gate that has held is not given up while a diagram can be repaired.

@@ -1,5 +1,5 @@
 /** Applies a proposal in memory, with the lock that it needs, and checks the result. */
-import type { Failure, Proposal } from '../../authoring/remedies/index.ts';
+import { withDueRules, type Failure, type Proposal } from '../../authoring/remedies/index.ts';
 import { draftOf, withRecordedNames } from '../../authoring/update/index.ts';
 import { lockText } from '../../checking/config/index.ts';
 import { isUncheckedCall, isUncovered, type SpecVerdict } from '../../checking/verdict/index.ts';
@@ -17,7 +17,8 @@ export interface Trial extends Omit<Proposal, 'texts' | 'lock'> {
 }
 
 /** `stopsChecking` of the result also has what the lock loses. */
-export async function tryOut(before: CheckedProject, failure: Failure, proposal: Proposal): Promise<Trial> {
+export async function tryOut(before: CheckedProject, failure: Failure, proposed: Proposal): Promise<Trial> {
+  const proposal = withDueRules(failure, proposed);
   const { subject, draft, verdict } = failure;
   const { document, binding } = proposal.texts;
   const texts = new Map([[subject.file, document]]);

@@ -1,8 +1,9 @@
 /** Puts answers into the bindings, in memory. A binding is read anew each time, so edits by hand are kept. */
-import type { Sample } from '../../authoring/bind/index.ts';
+import { hasPendingRules, withPendingRules, type Sample } from '../../authoring/bind/index.ts';
 import { bindingKeyOf, participantsOfAnswer, withAnswers } from '../../authoring/review/index.ts';
 import type { Answer, Reviewed, ReviewedArrow } from '../../authoring/review/index.ts';
 import { groupBy } from '../../base/collections/index.ts';
+import { unsettledArrows } from '../../checking/verdict/index.ts';
 import { exists, readText } from '../files.ts';
 import { withTexts, type Project } from '../remedies/project.ts';
 import type { View } from './views.ts';
@@ -15,7 +16,9 @@ export interface Refusal {
 /** Any arrow can be answered, also one that `view` does not list because only another answer makes it a call. */
 export async function answered(view: View, answers: readonly Answer[], sample: Sample): Promise<Project | Refusal> {
   let { project } = view;
-  for (const [at, own] of groupBy(answers, ({ diagram }) => diagram)) {
+  const byDiagram = groupBy(answers, ({ diagram }) => diagram);
+  for (const at of new Set([...byDiagram.keys(), ...dueForRules(view)])) {
+    const own = byDiagram.get(at) ?? [];
     const spec = view.specs[at];
     const { binding = '', arrows = [] } = view.review.diagrams[at] ?? {};
     if (spec === undefined || own.some(({ arrow }) => spec.diagram.messages[arrow] === undefined))
@@ -28,10 +31,17 @@ export async function answered(view: View, answers: readonly Answer[], sample: S
     const isOneOfSeveral = (view.loaded.documented ?? []).filter(({ file }) => file === diagram.file).length > 1;
     const edited = typeof text === 'string' ? withAnswers(text, diagram, isOneOfSeveral, keyed) : null;
     if (edited === null) return { error: `${binding} cannot be read as YAML; fix it first` };
-    project = withTexts(project, [[binding, edited]]);
+    project = withTexts(project, [[binding, withPendingRules(diagram, edited, sample)]]);
   }
   return project;
 }
+
+/** The indexes of the diagrams that were answered in an editor, and whose bindings still wait for their strict rules. */
+export const dueForRules = ({ specs, loaded }: Pick<View, 'specs' | 'loaded'>): number[] =>
+  specs.flatMap(({ diagram, contract, verdict }, at) => {
+    const isDone = verdict.outcome === 'conforms' && unsettledArrows(verdict).length === 0;
+    return isDone && hasPendingRules(diagram, loaded.sources.get(contract.binding ?? '') ?? '') ? at : [];
+  });
 
 /** With spans, an answer that was searched for or typed may need entries under `participants`, as a candidate does. */
 function completed(spec: Reviewed, answer: Answer, sample: Sample): Answer {

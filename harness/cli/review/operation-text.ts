@@ -36,8 +36,8 @@ export function foundLines(found: readonly TestedOperation[], text: string, show
 }
 
 /** A path has no lines if `shown`, to which it adds its calls, has them all. */
-export function pathLines({ tree, tests, count }: RecordedPath, shown: Set<string>): string[] {
-  const lines = treeLines(sizeOf(tree) > SMALL_TREE ? pruned(tree) : tree, 2);
+export function pathLines({ tree, later = [], tests, count }: RecordedPath, shown: Set<string>): string[] {
+  const lines = [tree, ...later].flatMap((one) => treeLines(sizeOf(one) > SMALL_TREE ? pruned(one) : one, 2));
   const { size } = shown;
   for (const line of lines) shown.add(line.trim().replace(/; (?:fails|\d+ (?:times|more inside))/gu, ''));
   return shown.size === size ? [] : [`  Recorded calls: ${testsText(tests, count)}`, ...lines];

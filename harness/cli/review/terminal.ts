@@ -7,6 +7,7 @@ import type { Io } from '../io.ts';
 import { SET_ASIDE } from '../remedies/set-aside.ts';
 import { shellWord } from '../shell-word.ts';
 import { isCurrent, type KeptRecording } from '../trace-sources/kept-recording.ts';
+import { dueForRules } from './answered.ts';
 import { readAnswer, type GivenAnswer } from './given-answers.ts';
 import { answerCommand, howToAnswer } from './how-to-answer.ts';
 import { nextSteps } from './next-steps.ts';
@@ -22,6 +23,7 @@ import type { View } from './views.ts';
 const LINES_MAX = 60;
 /** The arrows get this many lines, however many the warnings and remedies need. */
 const ROOM_MIN = 24;
+const RULES_DUE = 'Every arrow has an answer. To add the stricter rules that the recording supports:';
 
 export interface TerminalOptions {
   readonly answer?: readonly string[];
@@ -54,7 +56,7 @@ export async function reviewInTerminal(
   const { io, print } = terminal;
   if (options.find !== undefined) return printFound(terminal, session, options.find, options);
   if (options.setAside === true) return setAside(terminal, session);
-  const answered = await saveAnswers(session, options.answer ?? []);
+  const answered = await saveAnswers(session, options);
   if ('problem' in answered) return fail(io, answered);
   const locked = options.updateLock === true ? await session.lock() : { lines: [] };
   if ('error' in locked) return fail(io, problem('CLI102', 'asdrawn.lock', locked.error, 'make it writable'));
@@ -109,9 +111,10 @@ function printFound({ print, command }: Terminal, session: Session, text: string
 /** Writes all the answers, or none. */
 async function saveAnswers(
   session: Session,
-  texts: readonly string[],
+  { answer: texts = [], updateLock }: TerminalOptions,
 ): Promise<{ readonly lines: readonly string[] } | Problem> {
-  if (texts.length === 0) return { lines: [] };
+  const addsRules = updateLock === true && dueForRules(session.saved).length > 0;
+  if (texts.length === 0 && !addsRules) return { lines: [] };
   const given: GivenAnswer[] = [];
   for (const text of texts) {
     const read = readAnswer(session.saved.review, text);
@@ -126,7 +129,7 @@ async function saveAnswers(
 
 function footerOf(
   { io, command, kept }: Terminal,
-  { review, specs, all }: View,
+  { review, specs, all, loaded }: View,
   asked: readonly Question[],
   { listsAll, locked }: { readonly listsAll: boolean; readonly locked: readonly string[] },
 ): string[] {
@@ -140,6 +143,7 @@ function footerOf(
     ...(isBehind && kept !== undefined ? [`to record again: ${command} ${kept.source}`] : []),
     ...review.warnings.map((one) => `warning: ${one}`),
     ...locked,
+    ...(dueForRules({ specs, loaded }).length > 0 ? [`${RULES_DUE} ${command} --update-lock`] : []),
     ...nextSteps(specs, review.exitCode, {
       listsAll,
       ifPassing: `${io.command} ${specs.length < all.length ? 'review' : 'check'}`,

@@ -1,5 +1,5 @@
 /** Updates the diagrams of a project one after the other, in memory. Several may share a document or a binding file. */
-import { EDIT, proposalOf, REMEDY_RULES, type Failure } from '../../authoring/remedies/index.ts';
+import { EDIT, proposalOf, REMEDY_RULES, type Failure, type RemedyRule } from '../../authoring/remedies/index.ts';
 import { editLines, updateDiagram, type Refusal, type UpdateOptions } from '../../authoring/update/index.ts';
 import type { Remedy, SpecVerdict } from '../../checking/verdict/index.ts';
 import { failureOf } from '../remedies/failure.ts';
@@ -56,13 +56,23 @@ function isExcused({ run, verdicts }: CheckedProject, at: number): boolean {
 
 async function planOne(project: CheckedProject, failure: Failure, remedy: string | undefined): Promise<Plan> {
   if (remedy !== undefined && remedy !== EDIT.name) return planNamed(project, failure, remedy);
-  const edited = await planEdit(project, failure);
-  if (edited.refusal === undefined || remedy !== undefined) return edited;
-  for (const rule of REMEDY_RULES.filter((one) => one !== EDIT)) {
+  if (remedy !== undefined || !fails(failure.verdict)) return planEdit(project, failure);
+  const at = REMEDY_RULES.indexOf(EDIT);
+  const earlier = await planFirst(project, failure, REMEDY_RULES.slice(0, at));
+  const plan = earlier ?? (await planEdit(project, failure));
+  return plan.refusal === undefined ? plan : ((await planFirst(project, failure, REMEDY_RULES.slice(at + 1))) ?? plan);
+}
+
+async function planFirst(
+  project: CheckedProject,
+  failure: Failure,
+  rules: readonly RemedyRule[],
+): Promise<Plan | undefined> {
+  for (const rule of rules) {
     const tried = await tryRule(project, failure, rule);
     if (tried !== undefined) return planOf(tried);
   }
-  return edited;
+  return undefined;
 }
 
 async function planNamed(project: CheckedProject, failure: Failure, name: string): Promise<Plan> {
@@ -85,9 +95,10 @@ async function planEdit(before: CheckedProject, failure: Failure): Promise<Plan>
   const proposal = proposalOf(update);
   if (update.kind === 'current' || proposal === undefined)
     return fails(verdict) ? { refusal: remainsOf(verdict) } : { writesLeft };
-  const { project, result, stopsChecking } = await tryOut(before, failure, proposal);
+  const { project, result, steps, stopsChecking } = await tryOut(before, failure, proposal);
   if (result === 'harms') return fails(verdict) ? { refusal: HARMFUL } : { writesLeft };
-  const plan = { project, writesLeft, lines: [...editLines(update.edits), ...lossLines(stopsChecking)] };
+  const added = steps.slice(proposal.steps.length);
+  const plan = { project, writesLeft, lines: [...editLines(update.edits), ...added, ...lossLines(stopsChecking)] };
   const after = project.run.specs[positionIn(project, verdict.spec)];
   return result === 'passes' || after === undefined ? plan : { ...plan, refusal: remainsOf(after) };
 }

@@ -143,11 +143,11 @@ export const guessList = (arrows: readonly ReviewedArrow[]): Markup =>
 
 /** The call trees of a diagram, in which every call is a possible answer. */
 export function pathList(paths: readonly RecordedPath[]): Markup {
-  const trees = paths.map(({ tree, tests, count }, at) =>
+  const trees = paths.map(({ tree, later = [], tests, count }, at) =>
     section(
       { title: counted(count, 'run'), note: someOf(tests, count), isOpen: at < OPEN_PATHS_MAX },
       html`<ul>
-        ${treeItem(tree)}
+        ${[tree, ...later].map((one) => treeItem(one))}
       </ul>`,
     ),
   );

@@ -1,12 +1,12 @@
 import { readPattern } from '../../../diagrams/contract/index.ts';
 import { MASK } from '../../../base/secrets/index.ts';
 import type { EntryDetails } from '../entry-lines.ts';
-import { refusalDetails, requestDetails } from '../flows/entries.ts';
+import { refusalDetails, requestDetails, type ArrowContext } from '../flows/entries.ts';
 import { printShape } from '../label-shapes.ts';
 import { isDrawnAsCall, type Arrow } from './arrows.ts';
 import type { CallNode } from './call-tree.ts';
 import type { InstanceKey } from './instance-key.ts';
-import type { Choice, Mapping, MappingProblem } from './problem.ts';
+import type { Choice, Mapping, MappingProblem, MessageChoice } from './problem.ts';
 import { isHealthCheck } from './scoring.ts';
 import type { Scored } from './search.ts';
 import { unobservableReasons } from './unobservable.ts';
@@ -47,16 +47,22 @@ export function entriesFor(problem: MappingProblem, mapping: Scored, key: Instan
       const details = { ...otherDetails(arrow, choice, reasons[at]), ...refusal };
       return [{ arrow, choice, details, alternatives: patternsOf(others, key) }];
     }
-    const match = patternFor(problem, arrow, choice.node, key);
-    const selection = isFlow ? requestDetails(context, choice, match) : { match };
     const { isExact, isDistinctive, words } = problem.labelSimilarity(arrow, choice.node);
     const closest = isExact || isDistinctive ? [] : (closeRivals[at] ?? []);
-    const details = { ...selection, ...messageDetails(problem, mapping, arrow, at) };
+    const details = detailsFor(context, choice, key);
     const rivals = [...new Set([closest, others].flat())].slice(0, ALTERNATIVES_MAX);
     const isLoose = arrow.from === arrow.to && !isExact && words < SIMILAR_WORDS;
     const doubt = isLoose ? { doubt: 'the span has only some words of the label' } : {};
     return [{ arrow, choice, details, alternatives: patternsOf(rivals, key), rivals, ...doubt }];
   });
+}
+
+/** The keys that make an arrow match the chosen events. */
+export function detailsFor(context: ArrowContext, choice: MessageChoice, key: InstanceKey): EntryDetails {
+  const { problem, mapping, arrow } = context;
+  const match = patternFor(problem, arrow, choice.node, key);
+  const selection = problem.tree.flow === undefined ? { match } : requestDetails(context, choice, match);
+  return { ...selection, ...messageDetails(problem, mapping, arrow, problem.arrows.indexOf(arrow)) };
 }
 
 const patternsOf = (nodes: readonly CallNode[], key: InstanceKey): readonly string[] =>

@@ -2,12 +2,14 @@
 import { labelTestOf } from '../../../checking/checker/index.ts';
 import { NOT_A_CALL, type Contract } from '../../../diagrams/contract/index.ts';
 import type { Diagram } from '../../../diagrams/diagram/index.ts';
-import { uniqueName } from '../entry-lines.ts';
+import { uniqueName, type EntryDetails } from '../entry-lines.ts';
+import type { ArrowContext } from '../flows/entries.ts';
 import type { Sample } from '../sample.ts';
 import type { Guess } from '../verify.ts';
 import type { Arrow } from './arrows.ts';
 import { isLasting } from './binding-lines.ts';
 import { asParent, type CallNode, type CallTree } from './call-tree.ts';
+import { detailsFor, patternOf } from './entries.ts';
 import { inputsOf } from './infer.ts';
 import { hasName } from './name-similarity.ts';
 import type { Mapping, MappingProblem } from './problem.ts';
@@ -17,6 +19,8 @@ import { obeys, SEARCH_WIDTH, searchMappings, type Pins } from './search.ts';
 /** An operation that an arrow may mean, and the entries under `participants` that it needs. */
 export interface Ranked {
   readonly node: CallNode;
+  /** The keys of its entry under `messages`. */
+  readonly details: EntryDetails;
   readonly participants: readonly (readonly [string, readonly string[]])[];
   /** The search chose it, and the label has a word that only it has. */
   readonly isSingledOut: boolean;
@@ -42,9 +46,12 @@ export function rankCandidates(
   const mapping = isCurrent ? search.mapping : searchMappings(problem, REPEAT_WIDTH, pinned)[0];
   const isTrusted = !guess.isRefused || pins.some((nodes) => (nodes?.length ?? 0) > 0);
   const replies = new Set(problem.contract.messages.flatMap(({ kind, drawn }) => (kind === 'reply' ? drawn : [])));
-  const found = contract.lifelines.map((lifeline) => problem.names.filter((name) => hasName(lifeline, name)));
-  const mayBe = (lifeline: number, name: string): boolean =>
-    found[lifeline]?.length === 0 || found[lifeline]?.includes(name) === true;
+  const mayBe = nameTestOf(problem, contract);
+  const settled = problem.arrows.flatMap((arrow, at) => {
+    const choice = mapping?.choices[at];
+    if (choice?.kind !== 'message') return [];
+    return pinned.has(arrow) || problem.labelSimilarity(arrow, choice.node).isExact ? choice.node : [];
+  });
   const arrows = problem.arrows.flatMap((arrow, at) => {
     const choice = mapping?.choices[at];
     const chosen = choice?.kind === 'message' ? choice.node : undefined;
@@ -52,14 +59,52 @@ export function rankCandidates(
     const others = rankNodes(problem, mapping ?? { choices: [], names: new Map() }, arrow).filter(
       ({ from, to }) => mayBe(arrow.from, from) && mayBe(arrow.to, to),
     );
-    const ranked = [...new Set([chosen ?? [], others].flat())].map((node): Ranked => {
+    // An operation that is known to be another arrow's comes last.
+    const free = others.filter((node) => !settled.includes(node));
+    const ranked = [...new Set([chosen ?? [], free, others].flat())].map((node): Ranked => {
       const { isExact, isDistinctive } = problem.labelSimilarity(arrow, node);
       const isSingledOut = node === chosen && isTrusted && (isExact || isDistinctive);
-      return { node, participants: participantsFor(problem, contract, arrow, node), isSingledOut };
+      const details = node === chosen && mapping ? chosenDetails({ problem, mapping, arrow }, at) : undefined;
+      return {
+        node,
+        details: details ?? { match: patternOf(node) },
+        participants: participantsFor(problem, contract, arrow, node),
+        isSingledOut,
+      };
     });
     return [[arrow.drawn.index, ranked] as const];
   });
   return { tree: problem.tree, arrows: new Map(arrows) };
+}
+
+/** The entries under `participants` that an arrow needs for any node, also one that is no candidate. */
+export function participantsOfNode(
+  { diagram, sample, contract }: { readonly diagram: Diagram; readonly sample: Sample; readonly contract: Contract },
+  guess: Guess,
+  index: number,
+  node: CallNode,
+): Ranked['participants'] {
+  const problem = guess.best.search?.problem ?? problems.get(guess) ?? problemFor(diagram, sample);
+  const arrow = problem.arrows.find(({ drawn }) => drawn.index === index);
+  return arrow === undefined ? [] : participantsFor(problem, contract, arrow, node);
+}
+
+/** A participant may have a second name, such as another RPC service, but not the name of another participant. */
+function nameTestOf(problem: MappingProblem, { lifelines }: Contract): (lifeline: number, name: string) => boolean {
+  const found = lifelines.map((lifeline) => problem.names.filter((name) => hasName(lifeline, name)));
+  const owned = new Set(found.flat());
+  return (lifeline, name) =>
+    found[lifeline]?.length === 0 || found[lifeline]?.includes(name) === true || !owned.has(name);
+}
+
+/** In a flow, the pattern alone may also match the requests of other arrows, or only a part of a person's action. */
+function chosenDetails(context: ArrowContext, at: number): EntryDetails | undefined {
+  const choice = context.mapping.choices[at];
+  if (choice?.kind !== 'message') return undefined;
+  const { match = patternOf(choice.node), ...details } = detailsFor(context, choice, { kind: 'none' });
+  // The user says what the arrow means, so its label is not declared wrong.
+  delete details.erratum;
+  return details.fold === undefined ? { match, ...details } : details;
 }
 
 function problemFor(diagram: Diagram, sample: Sample): MappingProblem {
@@ -113,10 +158,15 @@ function participantsFor(
     [arrow.from, node.from],
     [arrow.to, node.to],
   ]);
+  const mayBe = nameTestOf(problem, contract);
   return [...ends].flatMap(([index, name]) => {
+    if (!mayBe(index, name)) return [];
     const [lifeline, plain] = [contract.lifelines[index], problem.contract.lifelines[index]];
     if (lifeline === undefined || plain === undefined || hasName(lifeline, name) || !isLasting(name)) return [];
-    const others = lifeline.isMapped === true ? lifeline.traced.map((one) => one.name) : [];
+    const others =
+      lifeline.isMapped === true
+        ? lifeline.traced.map((one) => one.name)
+        : problem.names.filter((one) => hasName(lifeline, one));
     return [[uniqueName(problem.contract, plain), [...others, ...(problem.pools.get(name) ?? [name])]] as const];
   });
 }

@@ -9,14 +9,15 @@ import type { Occurrences } from '../align/occurrences.ts';
 import type { Mapping, MappingProblem, MessageChoice } from '../align/problem.ts';
 import { conditionFor } from './features.ts';
 
-interface Context {
+/** An arrow, and the mapping that it is part of. */
+export interface ArrowContext {
   readonly problem: MappingProblem;
   readonly mapping: Mapping;
   readonly arrow: Arrow;
 }
 
 /** The keys that select the chosen requests, and no others that have the same `pattern`. */
-export function requestDetails(context: Context, choice: MessageChoice, pattern: string): EntryDetails {
+export function requestDetails(context: ArrowContext, choice: MessageChoice, pattern: string): EntryDetails {
   const { problem, mapping, arrow } = context;
   const { node, seen } = choice;
   const [at = 0] = seen.events;
@@ -52,7 +53,7 @@ export function requestDetails(context: Context, choice: MessageChoice, pattern:
 }
 
 /** A reply that fails in every run, such as a 401 challenge or a cache miss, is a normal part of the flow. */
-export function refusalDetails({ problem: { tree }, arrow }: Context, replies: Occurrences | null): EntryDetails {
+export function refusalDetails({ problem: { tree }, arrow }: ArrowContext, replies: Occurrences | null): EntryDetails {
   const isRefused = replies?.events.flatMap((reply) => tree.events[reply] ?? []).every(isUnsuccessful) === true;
   const isOneOfSeveral = arrow.scopes.some(({ kind }) => kind === 'alt' || kind === 'loop');
   return isRefused && arrow.status === undefined && !isOneOfSeveral ? { status: 'error' } : {};
@@ -65,7 +66,7 @@ const isPerson = (problem: MappingProblem, lifeline: number): boolean =>
  * Why an arrow that has no request in the run is unobservable. Undefined if no reason applies: the missing request may
  * then be a bug, so the arrow is still checked.
  */
-export function reasonInFlow({ problem, mapping: { names }, arrow }: Context): string | undefined {
+export function reasonInFlow({ problem, mapping: { names }, arrow }: ArrowContext): string | undefined {
   const { from, to, template } = arrow;
   if (template !== undefined) return undefined;
   if ([from, to].some((end) => isPerson(problem, end) && !names.has(end)))

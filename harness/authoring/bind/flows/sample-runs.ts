@@ -37,6 +37,11 @@ export function divisionsOf(tree: CallTree): Division[] {
   return [...runCounts].map((runCount) => divide(tree, traces, runCount));
 }
 
+/** The names of the values that join requests, however the sample is divided. */
+export const joiningNamesOf = (tree: CallTree): string[] => [
+  ...new Set(divisionsOf(tree).flatMap(({ joinedBy }) => joinedBy)),
+];
+
 const countBy = <Key>(keys: readonly Key[]): Map<Key, number> =>
   new Map([...groupBy(keys, (key) => key)].map(([key, { length }]) => [key, length]));
 

@@ -29,7 +29,7 @@ export function withBranchStatuses(lines: readonly string[], observed: Observed)
       .map(({ drawn }) => replies.filter(({ arrow }) => arrow === drawn));
     const rivals = [...others, ...byBranch(contract, own).flat()];
     const isSeparate = others.some((other) => areDisjoint(own, other)) || byBranch(contract, own).some(areSeparated);
-    if (!isSeparate) return [];
+    if (!isSeparate && !isOnlySuccess(contract, message, own, others)) return [];
     const isAnyError = ANY_ERROR.test(labelsAround(contract, message.drawn));
     const rules = rulesFor(own, rivals.filter((one) => areDisjoint(own, one)).flat(), isAnyError);
     return { arrow: message.drawn, own, rules };
@@ -80,6 +80,22 @@ export function withBranchGuards(lines: readonly string[], observed: Observed): 
     });
   });
   return entries.length === 0 ? lines : [...lines, ...section('guards', entries, [])];
+}
+
+/**
+ * The sample has only successes for this reply, and never takes the replies of the other branches. The branch must
+ * have a call of its own. Otherwise the check had no way to choose among the replies, and this may be the wrong one.
+ */
+function isOnlySuccess(
+  contract: Contract,
+  { drawn }: ContractMessage,
+  own: readonly Reply[],
+  others: readonly (readonly Reply[])[],
+): boolean {
+  const branch = contract.fragments?.flatMap(({ operands }) => operands).find(({ arrows }) => arrows.includes(drawn));
+  const calls = contract.messages.filter((one) => one.kind !== 'reply' && branch?.arrows.includes(one.drawn) === true);
+  const isChosenSuccess = ({ run, isError }: Reply): boolean => !isError && calls.some((one) => one.drawn in run.taken);
+  return own.length > 0 && others.length > 0 && others.flat().length === 0 && own.every(isChosenSuccess);
 }
 
 const isProseReply = ({ kind, entry, match }: ContractMessage): boolean =>

@@ -70,7 +70,7 @@ export const loosening =
 const NAMED_MAX = 3;
 
 /** The labels of some arrows, for a summary. Replies are left out if there is anything else. */
-export function nameArrows({ draft: { contract } }: Context, arrows: readonly number[]): string {
+export function nameArrows({ draft: { contract } }: Pick<Context, 'draft'>, arrows: readonly number[]): string {
   const drawn = [...new Set(arrows)].flatMap((arrow) => contract.drawn[arrow] ?? []);
   const requests = drawn.filter(({ style }) => style !== 'dashed');
   return nameLabels((requests.length > 0 ? requests : drawn).map(({ from, to, text }) => text || `${from} → ${to}`));
@@ -90,7 +90,7 @@ export function callOf({ draft: { contract } }: Pick<Context, 'draft'>, arrow: n
 }
 
 /** These arrows and the replies to them, in drawn order. */
-export const withReplies = (context: Context, arrows: readonly number[]): number[] =>
+export const withReplies = (context: Pick<Context, 'draft'>, arrows: readonly number[]): number[] =>
   context.draft.contract.drawn.flatMap(({ index }) =>
     arrows.includes(index) || arrows.includes(callOf(context, index) ?? -1) ? [index] : [],
   );

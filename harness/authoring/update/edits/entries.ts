@@ -73,6 +73,19 @@ export const setFields =
     );
   };
 
+/** Returns the change that replaces an arrow's entry. `unobservable` needs this, since it allows no pattern beside it. */
+export const replaceFields =
+  (draft: Draft, arrow: number, fields: Fields) =>
+  (text: string): string => {
+    const { keys = ['messages', addressOf(draft, arrow)], isShared = false } = entryOf(draft, arrow) ?? {};
+    return setInBinding(
+      draft,
+      text,
+      isShared ? ['messages', `line ${draft.contract.drawn[arrow]?.line}`] : keys,
+      fields,
+    );
+  };
+
 /** Applies changes of the binding one after the other. */
 export const chain =
   (changes: readonly ((text: string) => string)[]) =>

@@ -1,0 +1,117 @@
+/** Changes a binding one line at a time, until a trace of spans or HTTP exchanges conforms. */
+import { withoutCalls } from '../../../checking/checker/index.ts';
+import { lostArrows } from '../../../checking/verdict/index.ts';
+import type { Trace } from '../../../traces/trace/index.ts';
+import { applyEdit, deviationOf, measure, sharedContext, variantsOf } from '../../update/index.ts';
+import type { Context, Draft, Measurement } from '../../update/index.ts';
+import type { Failure, Proposal } from '../types.ts';
+import type { Change, Move, Situation } from './change.ts';
+
+/** Changes are proposed for this many kinds of failing run. */
+const VARIANTS_MAX = 6;
+const CHANGES_MAX = 40;
+
+/** A version of the binding, checked against the trace. */
+interface State extends Measurement {
+  readonly draft: Draft;
+  /** The number of differences, undecided runs and lost arrows. */
+  readonly cost: number;
+}
+
+/** The changes that make the diagram pass, each with the move that proposed it. */
+export interface Found {
+  readonly proposal: Proposal;
+  readonly moves: ReadonlySet<Move>;
+}
+
+/** Takes the first change that helps, from the first move that has one, and repeats. Undefined if that does not lead to a pass. */
+export function searchBinding(failure: Failure, moves: readonly Move[]): Found | undefined {
+  if (failure.verdict.isOfCalls === true || failure.draft.diagram.dialect === 'steps') return undefined;
+  const { trace, start } = startOf(failure);
+  const steps: Step[] = [];
+  let state = start;
+  while (state.cost > 0 && steps.length < CHANGES_MAX) {
+    const step = nextStep(failure, situationOf(state, trace), state, moves);
+    if (step === undefined) return undefined;
+    steps.push(step);
+    state = step.state;
+  }
+  if (state.cost > 0 || steps.length === 0) return undefined;
+  const changes = steps.map(({ change }) => change);
+  const proposal = {
+    texts: state.draft.texts,
+    steps: changes.map(({ summary }) => summary),
+    stopsChecking: [...new Set(changes.flatMap(({ stopsChecking }) => stopsChecking))],
+    warnings: warningsAbout(start),
+  };
+  return { proposal, moves: new Set(steps.map(({ move }) => move)) };
+}
+
+const starts = new WeakMap<Failure, { readonly trace: Trace; readonly start: State }>();
+
+/** All rules start from the same check. */
+function startOf(failure: Failure): { readonly trace: Trace; readonly start: State } {
+  const trace = starts.get(failure)?.trace ?? withoutCalls(failure.trace);
+  const found = starts.get(failure) ?? { trace, start: stateOf(failure, failure.draft, trace) };
+  starts.set(failure, found);
+  return found;
+}
+
+function stateOf({ options }: Failure, draft: Draft, trace: Trace): State {
+  const { contract } = draft;
+  const measured = measure(contract, trace, { check: options.check ?? {}, labelOf: (_, listed) => listed });
+  const { outcome, arrows } = measured.verdict;
+  // An undecided run counts as one that has every arrow wrong.
+  const distances = [...measured.requests.values()].map(({ distance, runs }) =>
+    runs.every((run) => run.outcome === 'conforms' || run.outcome === 'violates') ? distance : arrows.length + 1,
+  );
+  const differences = distances.reduce((sum, distance) => sum + distance, Number(outcome !== 'conforms'));
+  const cost = outcome === 'vacuous' ? Infinity : differences + lostArrows(contract, arrows).length;
+  return { ...measured, draft, cost };
+}
+
+function situationOf(state: State, trace: Trace): Situation {
+  const { draft, verdict, requests } = state;
+  const shared = sharedContext(draft, verdict, trace);
+  const all = variantsOf(state)
+    .flatMap(([key = '']) => requests.get(key) ?? [])
+    .filter(({ distance }) => distance > 0)
+    .slice(0, VARIANTS_MAX)
+    .map(deviationOf);
+  return { draft, verdict, trace, runs: all.map((deviation): Context => ({ ...deviation, ...shared, all })) };
+}
+
+interface Step {
+  readonly move: Move;
+  readonly change: Change;
+  readonly state: State;
+}
+
+function nextStep(failure: Failure, situation: Situation, before: State, moves: readonly Move[]): Step | undefined {
+  const tried = new Set<string | null>();
+  for (const move of moves)
+    for (const change of move(situation)) {
+      if (failure.options.isOutOfTime?.() === true) return undefined;
+      const draft = applyEdit(failure.subject, before.draft, { ...change, stopsChecking: '', splices: [] });
+      if (draft === null || tried.has(draft.texts.binding)) continue;
+      tried.add(draft.texts.binding);
+      const state = stateOf(failure, draft, situation.trace);
+      if (state.cost < before.cost && keepsOtherArrows(before, state, change)) return { move, change, state };
+    }
+  return undefined;
+}
+
+/** A change may not succeed by leaving unchecked an arrow that it does not name. */
+const keepsOtherArrows = (before: State, after: State, { arrows }: Change): boolean =>
+  after.verdict.arrows.every(
+    ({ index, status }) =>
+      (status !== 'unobservable' && status !== 'unseen') ||
+      arrows.includes(index) ||
+      before.verdict.arrows[index]?.events === 0,
+  );
+
+function warningsAbout({ requests }: State): string[] {
+  const failing = [...requests.values()].filter(({ distance }) => distance > 0).length;
+  const isMinority = failing > 0 && failing * 2 < requests.size;
+  return isMinority ? [`only ${failing} of ${requests.size} runs differ from the diagram, which is often a bug`] : [];
+}

@@ -1,0 +1,68 @@
+/** The change that gives a participant a further name in the trace. */
+import { arrowsOfEvents, compare } from '../../../checking/checker/index.ts';
+import { foldName, type Contract, type ContractMessage } from '../../../diagrams/contract/index.ts';
+import type { TraceEvent } from '../../../traces/trace/index.ts';
+import { isLasting, uniqueName } from '../../bind/index.ts';
+import { setInBinding, type Draft } from '../../update/index.ts';
+import type { Change, Move } from './change.ts';
+
+/** A participant, by its index, and a name in the trace. */
+type End = readonly [lifeline: number, name: string];
+
+/** A missing call happens, but one of its ends has a name that no participant has. */
+export const addServices: Move = ({ draft, verdict, trace, runs }) => {
+  const { contract } = draft;
+  const isMissing = ({ drawn }: ContractMessage): boolean =>
+    verdict.arrows[drawn]?.status === 'unseen' || runs.some(({ missing }) => missing.includes(drawn));
+  const missing = contract.messages.filter((one) => one.kind !== 'reply' && hasPattern(one) && isMissing(one));
+  if (missing.length === 0) return [];
+  const arrows = arrowsOfEvents(contract, trace);
+  const known = distinct(trace.events.flatMap(({ event }, at) => matchedEnds(contract, event, arrows[at] ?? [])));
+  const others = trace.events
+    .filter(({ event }, at) => event.kind !== 'reply' && arrows[at]?.length === 0)
+    .flatMap(({ event }) => missing.flatMap((message) => otherEnds(contract, message, event)));
+  return distinct(others)
+    .filter(([, name]) => isLasting(name) && known.every(([, taken]) => taken !== name))
+    .flatMap((end) => changesFor(draft, end, known));
+};
+
+const hasPattern = ({ match }: ContractMessage): boolean =>
+  (match.template ?? match.words ?? match.label) !== undefined;
+
+const distinct = (ends: readonly End[]): End[] => [...new Map(ends.map((end) => [end.join(), end])).values()];
+
+function matchedEnds({ messages }: Contract, event: TraceEvent, arrows: readonly number[]): End[] {
+  const { from = null, to = null } = messages.find(({ drawn }) => drawn === arrows[0]) ?? {};
+  if (event.kind === 'reply' || from === null || to === null) return [];
+  return [
+    [from, event.from],
+    [to, event.to],
+  ];
+}
+
+/** The end in which the event differs from the message, if it differs in nothing else. */
+function otherEnds(contract: Contract, message: ContractMessage, event: TraceEvent): End[] {
+  const difference = compare(contract, message, event).join();
+  if (difference === 'sender' && message.from !== null) return [[message.from, event.from]];
+  return difference === 'receiver' && message.to !== null ? [[message.to, event.to]] : [];
+}
+
+function changesFor(draft: Draft, [index, name]: End, known: readonly End[]): Change[] {
+  const lifeline = draft.contract.lifelines[index];
+  if (lifeline === undefined) return [];
+  const spellings = [lifeline.id, lifeline.label].map(foldName);
+  const entries = Object.entries(draft.binding?.content.participants ?? {});
+  const seen = known.flatMap(([owner, one]) => (owner === index ? one : []));
+  const [key = uniqueName(draft.contract, lifeline), old = seen] =
+    entries.find(([one]) => spellings.includes(foldName(one))) ?? [];
+  const names = [old, name].flat();
+  const listed = names.map((one) => (typeof one === 'string' ? one : one.is)).join(' or ');
+  return [
+    {
+      summary: `add the service "${name}" to the participant "${lifeline.label}"`,
+      arrows: [],
+      rebind: (text) => setInBinding(draft, text, ['participants', key], names),
+      stopsChecking: names.length > 1 ? [`which service is "${lifeline.label}" in each call: ${listed}`] : [],
+    },
+  ];
+}
