@@ -257,8 +257,8 @@ module.exports = {
     ),
     rule(
       'tests-are-leaves',
-      'Nothing imports a test, and only tests and the scripts of `test:clients` and `test:stacks` import harness/testing.',
-      { pathNot: [TEST, '^harness/testing/', '^specs/clients/main\\.ts$', '^specs/stacks/'] },
+      'Nothing imports a test, and only tests and the scripts of `test:clients`, `test:stacks` and `test:runners` import harness/testing.',
+      { pathNot: [TEST, '^harness/testing/', '^specs/clients/main\\.ts$', '^specs/(stacks|runners)/'] },
       { path: [TEST, '^harness/testing/'] },
     ),
   ],

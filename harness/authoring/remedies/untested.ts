@@ -1,7 +1,7 @@
 /** The remedy for calls that no test reaches, as after their only test was deleted. */
 import { check } from '../../checking/checker/index.ts';
 import type { ArrowVerdict } from '../../checking/verdict/index.ts';
-import { chain, deleteEntry, documentAt, draftOf, nameLabels, setFields } from '../update/index.ts';
+import { chain, deleteEntry, documentAt, draftOf, nameLabels, replaceFields } from '../update/index.ts';
 import type { Failure, Proposal, RemedyRule } from './types.ts';
 
 export const UNTESTED: RemedyRule = {
@@ -24,7 +24,9 @@ function proposalOf(
   declared: readonly ArrowVerdict[],
 ): Proposal {
   const { texts, binding } = draft;
-  const declare = chain(declared.map(({ index }) => setFields(draft, index, { unobservable: 'no test reaches it' })));
+  const declare = chain(
+    declared.map(({ index }) => replaceFields(draft, index, { unobservable: 'no test reaches it' })),
+  );
   const edited = declare(texts.binding ?? '');
   // The lock replaces this list.
   const text = binding === null ? edited : deleteEntry(edited, [documentAt(edited, binding.at.line), 'checked']);

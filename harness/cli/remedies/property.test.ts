@@ -7,8 +7,9 @@ import { caseCount, isDeepRun } from '../../testing/case-count.ts';
 import { captureIo } from '../../testing/index.ts';
 import { CONSTRUCT_NAMES, constructsOf, generate, type Recipe } from '../../testing/programs/generate.ts';
 import { DIAGRAM_FILE, filesOf, type Files } from '../../testing/programs/project.ts';
-import { allFaults, faultOf } from '../../testing/programs/property.ts';
+import { faultOf } from '../../testing/programs/property.ts';
 import { ProjectRecorder, writeFiles } from '../../testing/programs/recorder.ts';
+import { CHANGES } from '../../testing/programs/scope.ts';
 import { updateLock } from '../gate/write-lock.ts';
 import { loadSpecs } from '../specs.ts';
 import { planUpdates } from '../update/plan.ts';
@@ -64,7 +65,7 @@ test.each(
   async (_, recipe) => {
     const earlier = filesOf(generate(recipe), 'node');
     const { folder, files } = await gateOf(earlier);
-    for (const fault of isDeepRun ? allFaults(recipe) : [faultOf(recipe)]) {
+    for (const fault of isDeepRun ? CHANGES.map((change) => ({ ...faultOf(recipe), change })) : [faultOf(recipe)]) {
       const changed = filesOf(generate({ ...recipe, fault }), 'node');
       writeFiles(folder, files);
       const failed = await check(folder, changed);

@@ -3,7 +3,7 @@ import { drawnParents } from '../../../checking/checker/index.ts';
 import type { ViolationKind } from '../../../checking/verdict/index.ts';
 import { declareTimes, declareUnordered } from '../edits/declarations.ts';
 import type { Edit } from '../edits/edit.ts';
-import { setFields, type Fields } from '../edits/entries.ts';
+import { replaceFields, setFields } from '../edits/entries.ts';
 import { allowOtherStatus, changeStatus, isEditable } from '../edits/labels.ts';
 import { callAt } from './awaits.ts';
 import { distinctFaults, failingContexts, type CallProposer, type CallState } from './state.ts';
@@ -25,10 +25,15 @@ export const failures: CallProposer = (state) => {
   return faults
     .flatMap(({ arrow }) => callAt(parents, arrow) ?? [])
     .flatMap((arrow) =>
-      declaration(state, arrow, { mayFail: 'the code goes on after its error' }, (name) => ({
-        summary: `declare that ${name} may fail`,
-        stopsChecking: `that ${name} succeeds`,
-      })),
+      declaration(
+        state,
+        arrow,
+        setFields(state.draft, arrow, { mayFail: 'the code goes on after its error' }),
+        (name) => ({
+          summary: `declare that ${name} may fail`,
+          stopsChecking: `that ${name} succeeds`,
+        }),
+      ),
     );
 };
 
@@ -47,10 +52,15 @@ export const unchecked: CallProposer = (state) => {
   );
   const replies = [...early, ...blamed].filter((arrow) => parents.get(arrow)?.isCall === false);
   return [...new Set([...replies, ...blamed])].flatMap((arrow) =>
-    declaration(state, arrow, { unobservable: 'the code does not do this as it is drawn' }, (name) => ({
-      summary: `declare ${name} unobservable, because no diagram of it fits all runs`,
-      stopsChecking: name,
-    })),
+    declaration(
+      state,
+      arrow,
+      replaceFields(state.draft, arrow, { unobservable: 'the code does not do this as it is drawn' }),
+      (name) => ({
+        summary: `declare ${name} unobservable, because no diagram of it fits all runs`,
+        stopsChecking: name,
+      }),
+    ),
   );
 };
 
@@ -67,11 +77,9 @@ const STRUCTURAL: ReadonlySet<ViolationKind | undefined> = new Set([
 function declaration(
   { draft }: CallState,
   arrow: number,
-  fields: Fields,
+  rebind: (binding: string) => string,
   wording: (name: string) => Pick<Edit, 'summary' | 'stopsChecking'>,
 ): Edit[] {
   const name = `"${draft.contract.drawn[arrow]?.text}"`;
-  return arrow === 0
-    ? []
-    : [{ ...wording(name), arrows: [arrow], splices: [], rebind: setFields(draft, arrow, fields) }];
+  return arrow === 0 ? [] : [{ ...wording(name), arrows: [arrow], splices: [], rebind }];
 }

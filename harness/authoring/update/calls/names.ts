@@ -4,7 +4,7 @@ import type { ArrowVerdict, SpecVerdict } from '../../../checking/verdict/index.
 import { lockedName } from '../../../diagrams/contract/index.ts';
 import { removalOf } from '../edits/arrows.ts';
 import type { Edit } from '../edits/edit.ts';
-import { fieldsOf, setFields } from '../edits/entries.ts';
+import { fieldsOf, replaceFields, setFields } from '../edits/entries.ts';
 import { isEditable } from '../edits/labels.ts';
 import { Lines } from '../text/lines.ts';
 import { withLabel } from '../text/syntax.ts';
@@ -85,7 +85,7 @@ export const replacements: CallProposer = (state) => {
 export const removals: CallProposer = (state) =>
   lostCalls(state).flatMap(({ index, text }): Edit[] => {
     if (!isEditable(state)) {
-      const rebind = setFields(state.draft, index, { absent: 'the code no longer makes this call' });
+      const rebind = replaceFields(state.draft, index, { absent: 'the code no longer makes this call' });
       return [
         { summary: `declare "${text}" absent`, stopsChecking: `"${text}"`, arrows: [index], splices: [], rebind },
       ];

@@ -1,4 +1,4 @@
-// `gate` takes a diagram, `== calls` and the calls that follow it, and keeps the lock. Each `update` gives changed calls.
+// `gate` takes a diagram, any `== messages` of its binding, `== calls` and the calls that follow it, and keeps the lock. Each `update` gives changed calls.
 import { join } from 'node:path';
 import { expect } from '@jest/globals';
 import { checkCalls, wantedCalls, withCheckedArrows } from '../../../checking/checker/index.ts';
@@ -12,7 +12,7 @@ import { draftOf, unifiedDiff, updateDiagram, type Texts } from '../index.ts';
 const BINDING = 'unawaited: violate\nerrors: violate\nmessages:\n';
 
 datadriven(join(import.meta.dirname, 'testdata'), () => {
-  let [file, document, original] = ['', '', ''];
+  let [file, document, original, binding] = ['', '', '', ''];
   let entry: LockEntry | undefined;
   const subjectWith = (lock: Contract['lock']) => ({
     file,
@@ -33,18 +33,20 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
     if (command === 'gate') {
       [document = '', original = ''] = input.split('== calls\n');
       file = args.get('file') ?? 'flow.mmd';
-      const verdict = check({ document, binding: BINDING }, original, {});
+      const [drawn = '', entries = ''] = document.split('== messages\n');
+      [document, binding] = [drawn, BINDING + entries];
+      const verdict = check({ document, binding }, original, {});
       entry = verdict.paths?.entry;
       return verdict.outcome;
     }
-    const texts = { document, binding: BINDING };
+    const texts = { document, binding };
     const subject = subjectWith({ entry });
     const update = updateDiagram(subject, texts, traceOf(draftOf(subject, texts)!.contract, input));
     if (update.kind !== 'edited') return update.kind === 'refused' ? `refused: ${update.refusal.reason}` : update.kind;
     const accepted = check(update.texts, input, { entry, acceptsChanges: true });
     const lock = { entry: accepted.paths?.entry };
     expect([accepted.outcome, check(update.texts, input, lock).outcome]).toEqual(['conforms', 'conforms']);
-    const diff = unifiedDiff(file, document, update.texts.document) + unifiedDiff(file, BINDING, update.texts.binding);
+    const diff = unifiedDiff(file, document, update.texts.document) + unifiedDiff(file, binding, update.texts.binding);
     return [
       ...update.edits.flatMap(({ summary, stopsChecking }) => [
         summary,
