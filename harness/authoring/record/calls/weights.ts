@@ -133,9 +133,8 @@ function isLogger({ site, definition }: Behavior): boolean {
 /** The outline has no assignments, so only the name tells `logRequest()` from a `cancel()` that sets a field and logs. */
 function isProjectLogger({ callee, site, logs, reachesOutside }: Behavior): boolean {
   const isLog = logs && wordsOfName(callee.key).includes('log');
-  return (
-    (isLog || /(?:logger|logging)$/iu.test(callee.participant ?? '')) && site?.use === 'discarded' && !reachesOutside
-  );
+  const isNamedSo = isLog || /(?:logger|logging)$/iu.test(callee.participant ?? '');
+  return isNamedSo && (site?.use ?? 'discarded') === 'discarded' && !reachesOutside;
 }
 
 /** The request or statement says more than the library's function that sends it. */
