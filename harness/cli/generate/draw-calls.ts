@@ -31,7 +31,13 @@ export async function drawCalls(io: Io, trace: Trace, options: Options): Promise
   const outlines = options.command === undefined ? undefined : await outlinesOf(trace, projectFolder(options));
   return withProgress(io, (onProgress) =>
     Promise.resolve(
-      recordCalls(trace, { ...options, outlines, onEntry: (name) => onProgress(`making the diagram of ${name}`) }),
+      recordCalls(trace, {
+        ...options,
+        outlines,
+        onEntry: (name) => {
+          onProgress(`making the diagram of ${name}`);
+        },
+      }),
     ),
   );
 }

@@ -16,7 +16,9 @@ import { SET_ASIDE } from './set-aside.ts';
 let folder: string;
 const path = (name: string): string => join(folder, name);
 const read = (name: string): string => readFileSync(path(name), 'utf8');
-const write = (name: string, text: string): void => writeFileSync(path(name), text);
+const write = (name: string, text: string): void => {
+  writeFileSync(path(name), text);
+};
 
 const ORDER = 'sequenceDiagram\n  Web->>Shop: POST /orders\n  Shop->>Bank: POST /charges\n  Shop-->>Web: 200\n';
 const HEALTH = 'sequenceDiagram\n  Web->>Shop: GET /health\n';
