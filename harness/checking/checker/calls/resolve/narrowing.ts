@@ -42,12 +42,12 @@ export function narrowing(
     return file === undefined && (callerFile === undefined || files.has(callerFile));
   };
   const narrow = (root: CallNode): CallNode[] => {
-    const { test, mocked, gap } = root.call;
+    const { test, testFile, mocked, gap } = root.call;
     const roots: CallNode[] = [];
     const pending: { readonly node: CallNode; readonly outer?: CallNode | undefined }[] = [{ node: root }];
     for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
       const { node, outer } = next;
-      const call = outer === undefined ? { ...node.call, test, mocked, gap } : node.call;
+      const call = outer === undefined ? { ...node.call, test, testFile, mocked, gap } : node.call;
       const kept = isKept(call, outer?.call) ? { ...node, call, children: [] } : undefined;
       if (kept !== undefined) (outer?.children ?? roots).push(kept);
       for (const child of node.children.toReversed()) pending.push({ node: child, outer: kept ?? outer });
