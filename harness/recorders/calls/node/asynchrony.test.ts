@@ -348,3 +348,17 @@ test('a Mocha test is outside every call, although a library starts it from the 
   );
   expect(calls.filter(({ code }) => code!.name === 'lend').map(({ parent }) => parent)).toEqual([undefined, undefined]);
 });
+
+test('a listener belongs to the call that emits, and to its creator if that call has ended', async () => {
+  const { calls } = await recorded(
+    `const { EventEmitter } = require('node:events');
+    function fill(stream) { setImmediate(() => stream.emit('data')); }
+    function flush(stream) { stream.emit('data'); }
+    function read(stream, db) { stream.on('data', onData); function onData() { db.save(); } }
+    exports.run = (db) => { const stream = new EventEmitter(); fill(stream); read(stream, db); flush(stream); };`,
+    'app.run({ save() {} });',
+    'run fill flush read save',
+  );
+  const saves = calls.filter(({ code }) => code!.name === 'save');
+  expect(saves.map(({ parent }) => calls.find(({ id }) => id === parent)!.code!.name)).toEqual(['flush', 'read']);
+});

@@ -1,6 +1,7 @@
 /** Finds the call that asked for some work. A queue or limiter may run it in the async context of another call. */
 import type { FunctionInfo, SiteInfo } from '../rewritten.ts';
 import { currentCall, enclosingCalls, isDrawn, isOpen, type Call } from './calls.ts';
+import { drawnNames } from './plan.ts';
 import { currentTestId } from './tests.ts';
 import { describeCallee } from './values.ts';
 import { write } from './writer.ts';
@@ -12,15 +13,20 @@ const reported = new WeakMap<SiteInfo, Call>();
 const isServing = (calls: readonly Call[]): boolean => calls.some(({ details }) => details.http?.role === 'server');
 
 /** Whether a function that `creator` has made runs for that call, although the calls in `outer` are running it. */
-export function runsForCreator({ isJob }: FunctionInfo, creator: Call, outer: readonly Call[]): boolean {
+export function runsForCreator({ name, isJob }: FunctionInfo, creator: Call, outer: readonly Call[]): boolean {
   if (outer.includes(creator) || creator.test !== currentTestId()) return false;
   // A handler belongs to its request, and not to the call that has set up the server.
   if (isServing(outer) && !isServing(enclosingCalls(creator))) return false;
   if (isOpen(creator)) return true;
+  if (!drawnNames.has(name) && isLeftOver(outer[0], creator)) return true;
   // A drawn call of another function may run the hooks that earlier calls have left.
   const isSameFunction = outer.some(({ details }) => details.body === creator.details.body);
   return isJob === true && (isSameFunction || !outer.some((call) => isOpen(call) && isDrawn(call.details)));
 }
+
+/** A stream runs its reader in the context of the earlier step that filled it, although that step has ended. */
+const isLeftOver = (context: Call | undefined, creator: Call): boolean =>
+  context?.root !== undefined && context.root === creator.root && !isOpen(context) && context.start < creator.start;
 
 /** The call for which a body runs if no call site leads to it. */
 export function askerOf(id: string, current: Call | undefined): Call | undefined {
