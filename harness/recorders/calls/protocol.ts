@@ -142,7 +142,7 @@ export interface CallRecord {
   readonly isUnsent?: true;
   /** The class name of the error that the call threw or was rejected with. */
   readonly error?: string;
-  /** A library or mock ran a callback of the caller. The callback's calls belong to the caller. */
+  /** A library or mock ran a callback of the caller, or a generator yielded to it. Those calls belong to the caller. */
   readonly ranCallback?: true;
   /** If the plan has a `delay` and the call is asynchronous: how late it was to return, which may be 0. */
   readonly delayMs?: number;

@@ -4,6 +4,7 @@ import * as flow from './control-flow.ts';
 import * as handOffs from './hand-offs.ts';
 import * as runs from './runs.ts';
 import { join, Scope, type Draft, type Fault, type Fragment, type Lines } from './scope.ts';
+import * as turns from './turns.ts';
 
 interface Construct {
   readonly build: (scope: Scope) => Fragment;
@@ -39,6 +40,9 @@ const TABLE = {
   queuedFunction: { build: handOffs.queuedFunction },
   background: { build: handOffs.background },
   lazyQuery: { build: handOffs.lazyQuery },
+  generator: { build: turns.generator },
+  transaction: { build: turns.transaction },
+  listener: { build: turns.listener },
 } as const satisfies Record<string, Construct>;
 
 export type ConstructName = keyof typeof TABLE;
@@ -47,6 +51,8 @@ export const isConstructName = (name: string): name is ConstructName => Object.h
 export const CONSTRUCT_NAMES: readonly ConstructName[] = Object.keys(TABLE).filter(isConstructName);
 
 const CONSTRUCTS: Readonly<Record<ConstructName, Construct>> = TABLE;
+/** Seeds choose from a fixed list, so that a seed keeps its program. `--constructs` combines the later ones. */
+const SEEDED = CONSTRUCT_NAMES.slice(0, CONSTRUCT_NAMES.indexOf('lazyQuery') + 1);
 const CONSTRUCTS_PER_PROGRAM = 3;
 const VERBS = [
   'weigh',
@@ -82,7 +88,7 @@ export function constructsOf(seed: number): ConstructName[] {
   const groupOf = (name: ConstructName): string => CONSTRUCTS[name].group ?? name;
   const chosen: ConstructName[] = [];
   while (chosen.length < CONSTRUCTS_PER_PROGRAM) {
-    const name = random.of(CONSTRUCT_NAMES);
+    const name = random.of(SEEDED);
     if (name !== undefined && !chosen.map(groupOf).includes(groupOf(name))) chosen.push(name);
   }
   return chosen;

@@ -47,6 +47,12 @@ export function sendersOf({ participants }: Resolution, call: ResolvedCall, fram
   return [outward.find((one) => one.call !== undefined || participants.isCertain(one.lifeline)) ?? nearest];
 }
 
+/** The participant that runs a callback which only passes the call on, as `() => this.onPaid()` does. */
+export function callbackRunnersOf({ callee }: ResolvedCall, frame: Frame): Frame[] {
+  const others = callee.owner === frame.lifeline ? framesOf(frame).filter((one) => one.lifeline !== callee.owner) : [];
+  return others.slice(0, 1).filter(({ open }) => open.some((call) => call === frame.call));
+}
+
 function isFromFramework({ node, callee }: ResolvedCall, { enclosing, lifeline }: Frame): boolean {
   const isServing = enclosing[0]?.node.call.role === 'request';
   const isFunction = node.call.role === 'function' && hasBody(node);

@@ -4,7 +4,7 @@ import { layersInside } from '../diagram/layers.ts';
 import { repliesOf } from '../diagram/replies.ts';
 import type { Match, Resolution, ResolvedCall } from '../resolve/resolution.ts';
 import type { DrawnCall, Run, UndrawnCall } from './run.ts';
-import { framesOf, isWrapped, sendersOf, sentBy, type Frame } from './senders.ts';
+import { callbackRunnersOf, framesOf, isWrapped, sendersOf, sentBy, type Frame } from './senders.ts';
 import { stepsOf } from './steps.ts';
 
 /** Where a run begins. */
@@ -54,7 +54,7 @@ class Walk {
   readonly #start: Start;
   /** By participant: the latest drawn call to it. */
   readonly #latest = new Map<number | null | undefined, DrawnCall>();
-  /** The calls to a library or mock that may still be running a callback, whose calls are recorded beside them. */
+  /** The open calls to a library, mock or generator that let their caller's code run. Its calls are recorded beside them. */
   #runningCallbacks: DrawnCall[] = [];
 
   constructor(resolution: Resolution, start: Start, resolved: ResolvedCall, ignored: ReadonlySet<ResolvedCall>) {
@@ -108,7 +108,8 @@ class Walk {
     if (inScope.length === 0) return undefined;
     // A function that a participant hands out as a callback is still its self-arrow.
     const own = framesOf(frame).filter(({ lifeline }) => lifeline === call.callee.owner);
-    for (const sender of [...senders, ...own.slice(0, 1)].filter((one) => one.call !== undefined)) {
+    const runners = inScope.some(isNamed) ? callbackRunnersOf(call, frame) : [];
+    for (const sender of [...senders, ...own.slice(0, 1), ...runners].filter((one) => one.call !== undefined)) {
       const [best, ...others] = sentBy(this.#resolution, sender, inScope, root);
       if (best !== undefined) return { sender, matches: [best, ...others] };
     }
@@ -127,6 +128,7 @@ class Walk {
       sender: sender.call,
       continues: [...this.#callbacksAt(node), ...handOn(frame, sender)],
       separate: this.#separationOf(node, sent, isRecursion),
+      ...(isGenerator(node) && { hasHandedOn: true }),
     };
     this.calls.push(call);
     if (isWrapped(resolved, frame)) this.wrapped.add(call);
@@ -215,6 +217,9 @@ function isSameFunction(open: DrawnCall, { node, callee, matches }: ResolvedCall
     open.node.call.role === node.call.role && matches.some(({ arrow }) => open.messages.includes(arrow.message.index))
   );
 }
+
+/** A generator hands its items to the caller, which may never ask for the last one. */
+const isGenerator = (node: CallNode): boolean => node.call.ranCallback === true && hasBody(node);
 
 const mayBeUndrawn = ({ arrow, fit }: Match): boolean => arrow.mayRepeat || fit === 'possible' || fit === 'replacement';
 

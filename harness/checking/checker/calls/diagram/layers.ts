@@ -53,7 +53,20 @@ function placed(contract: Contract, layers: Layers, layer: Layer, opening: reado
 
 function handledBy(contract: Contract, layers: Layers, layer: Layer, opening: readonly Layer[]): Layer | undefined {
   const latest = latestCallTo(contract, layer, opening);
-  return latest && !isInLaterSection(contract, layers, latest, layer) ? latest : undefined;
+  if (latest === undefined || isInLaterSection(contract, layers, latest, layer)) return undefined;
+  const own = [latest, ...callsAround(layers, latest)].filter(({ message }) => message.to === layer.message.from);
+  return own.find((call) => !isOver(contract, layers, call, layer)) ?? own.at(-1);
+}
+
+/** A call back to a participant is over below its loop or branch, and below the reply that the participant waits for. */
+function isOver(contract: Contract, layers: Layers, call: Layer, { message: sent }: Layer): boolean {
+  const { index, to, oneWay } = call.message;
+  const awaited = callsAround(layers, call).find(({ message }) => message.from === to);
+  const hasReply = [...layers.values()]
+    .filter(({ kind, parent }) => kind === 'reply' && parent === awaited?.message.index)
+    .some(({ message }) => message.index > index && !areExclusive(contract, message.index, sent.index));
+  const left = fragmentsAround(contract, index, sent.index);
+  return (hasReply && oneWay !== true) || left.some((turn) => isBranch(turn) || turn.node.kind === 'loop');
 }
 
 /** The binding leaves the last arrow to this sender without a message, and this arrow goes back. */

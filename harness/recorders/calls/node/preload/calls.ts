@@ -220,7 +220,9 @@ function writeCall(
   end: number | undefined,
   error: string | undefined,
 ): void {
-  const { http, statement, ranCallback, isUnsent, delayMs } = details;
+  const { http, statement, isUnsent, delayMs } = details;
+  // A generator that starts within its call site is a compiled `async` function, and does not yield to its caller.
+  const ranCallback = details.site === undefined ? details.body?.isGenerator : details.ranCallback;
   const record = {
     kind: 'call',
     id,

@@ -243,7 +243,8 @@ def test_a_generator_is_the_parent_only_of_its_own_calls(project):
     )
     recording = project.record(files="app store")
     assert recording.tree == "run(rows(first~ second~) use~ use~ transaction(begin~ rollback~) work~ last~)"
-    assert recording["transaction"]["end"] < recording["work"]["start"]
+    assert recording["transaction"]["end"] > recording["rollback"]["end"]
+    assert recording["transaction"]["ranCallback"] and recording["rows"]["ranCallback"]
 
 
 def test_a_missing_await_shows_in_the_times(project):

@@ -136,9 +136,9 @@ class GeneratorBody(Body):
     def suspend(self, value: object = None) -> object:
         if call := _generators.get(id(sys._getframe(1))):
             call.leave()
-            # The user of a context manager goes on at its `yield`, so the call ends there.
+            call.has_yielded = True
             if (consumer := sys._getframe(1).f_back) and consumer.f_globals.get("__name__") == "contextlib":
-                call.end()
+                call.is_context = True
         return value
 
     def resume(self, value: object = None) -> object:
@@ -164,4 +164,5 @@ class Running:
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> None:
         _generators.pop(self.key, None)
-        self.call.__exit__(kind, error, traceback)
+        # The error of a `with` block only passes through its context manager.
+        self.call.__exit__(kind, None if self.call.is_context else error, traceback)

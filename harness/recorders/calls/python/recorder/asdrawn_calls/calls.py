@@ -68,6 +68,8 @@ class Call:
     statement: str | None = None
     delay_ms: int | None = None
     has_ended = has_children = False
+    # For a generator: whether it has let its caller go on, and whether that caller is a `with` block.
+    has_yielded = is_context = False
     descendants = 0
     # Whether nothing more is recorded below this call.
     is_full = False
@@ -153,6 +155,8 @@ class Call:
             return
         if self.unsent_end:
             fields = f',"end":{self.unsent_end},"isUnsent":true'
+        if self.has_yielded:
+            fields += ',"ranCallback":true'
         if self.handed_off:
             fields += f',"handedOff":{self.handed_off}'
         if self.parent:
