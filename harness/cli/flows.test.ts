@@ -1,7 +1,7 @@
 // Flows of several requests: small cases, and recordings that are checked with the unedited output of `bind`.
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { testCases } from '../testing/cases.ts';
 import { captureIo } from '../testing/index.ts';
@@ -45,7 +45,9 @@ test('check names a request that lacks its drawn query, and bind warns that its 
   const diagram = join(scratch, 'query.mmd');
   const arrows = ['Browser->>App: GET /login', 'App->>Provider: Redirect to GET /auth?method=S256'];
   writeFileSync(diagram, ['sequenceDiagram', ...arrows, 'Provider->>App: Redirect to GET /callback'].join('\n'));
-  const [io, args] = [captureIo(), [diagram, '--trace', join(RECORDINGS, 'code-login/good.har.gz')]];
+  // A long path of the checkout would wrap the printed commands, and so shorten the report.
+  const trace = relative('.', join(RECORDINGS, 'code-login/good.har.gz'));
+  const [io, args] = [captureIo(), [diagram, '--trace', trace]];
   expect(await runProgram(io, ['check', ...args], '0')).toBe(1);
   expect(io.printed()).toMatch(/line 3: the request is GET \/auth\w*\nonly if this run is correct/);
   await runProgram(io, ['bind', ...args], '0');

@@ -7,7 +7,8 @@ export interface Detail {
   readonly isVerbose: boolean;
   /** Diagrams that conform or matched no event are only counted, and those that repeat a failure get two lines. */
   readonly foldsOtherSpecs: boolean;
-  readonly hasFullSuggestions: boolean;
+  /** A brief suggestion names the similar message that was sent, which often explains a missing one. */
+  readonly suggestions: 'full' | 'brief' | 'none';
   /** For each diagram. */
   readonly causes: number;
   readonly notes: number;
@@ -21,7 +22,7 @@ export interface Detail {
 export const VERBOSE: Detail = {
   isVerbose: true,
   foldsOtherSpecs: false,
-  hasFullSuggestions: true,
+  suggestions: 'full',
   causes: Infinity,
   notes: Infinity,
   unmatched: Infinity,
@@ -31,7 +32,8 @@ export const VERBOSE: Detail = {
 };
 
 const NORMAL: Detail = { ...VERBOSE, isVerbose: false, causes: 5, unmatched: 3, context: 2, events: 5, codeSites: 3 };
-const FOLDED: Detail = { ...NORMAL, foldsOtherSpecs: true, hasFullSuggestions: false, notes: 3, context: 1 };
+const FOLDED: Detail = { ...NORMAL, foldsOtherSpecs: true, suggestions: 'brief', notes: 3, context: 1 };
+const SHORT: Detail = { ...FOLDED, notes: 0, unmatched: 1, context: 0, events: 2, codeSites: 1 };
 
 /** From most to least detail. A failing run uses the first level that fits. */
 export const LEVELS: readonly [Detail, ...Detail[]] = [
@@ -39,14 +41,21 @@ export const LEVELS: readonly [Detail, ...Detail[]] = [
   { ...NORMAL, notes: 3, context: 1 },
   FOLDED,
   { ...FOLDED, notes: 1, unmatched: 2, events: 3, codeSites: 2 },
-  { ...FOLDED, notes: 0, unmatched: 1, context: 0, events: 2, codeSites: 1 },
+  SHORT,
+  { ...SHORT, suggestions: 'none' },
 ];
 
 /** The most lines that a run with one cause prints. */
-export const RUN_LINES_MAX = 30;
-/** A run with several causes may print this many lines for each. */
-export const CAUSE_LINES_MAX = 15;
+const RUN_LINES_MAX = 30;
+/** A run with several causes may print this many lines for each, and its remedies. */
+const CAUSE_LINES_MAX = 15;
 const TERMINAL_COLUMNS = 120;
+
+/** The rows that a failing report may take. A remedy's command may wrap freely, since it repeats the user's paths. */
+export function rowLimit(causes: number, remedyLines: readonly string[]): number {
+  const wrapped = screenRows(remedyLines.join('\n')) - remedyLines.length;
+  return Math.max(RUN_LINES_MAX, CAUSE_LINES_MAX * causes + remedyLines.length) + wrapped;
+}
 
 /** The rows that a text takes on a terminal, where long lines wrap. */
 export function screenRows(text: string): number {

@@ -21,7 +21,8 @@ import { ansi, indent, joinLines, padded, plain, type Paint } from '../terminal.
 import type { ReportInput, ScenarioView } from '../types.ts';
 import { undrawnWritesOf } from '../undrawn-writes.ts';
 import type { TextContext } from './context.ts';
-import { CAUSE_LINES_MAX, LEVELS, Omissions, RUN_LINES_MAX, screenRows, VERBOSE, type Detail } from './detail.ts';
+import { LEVELS, Omissions, rowLimit, screenRows, VERBOSE, type Detail } from './detail.ts';
+import { remedyLines } from './remedy-lines.ts';
 import { evidenceLines } from './full-example.ts';
 import { invariantLines, passLines } from './scenario-pass.ts';
 import { briefFailure, headLine, sectionBody, type Section } from './spec-section.ts';
@@ -129,7 +130,8 @@ function fitted(input: SpecsInput, compose: (specs: string, omitted: readonly st
   const levels: readonly Detail[] =
     input.isOfScenario === true ? LEVELS.filter(({ foldsOtherSpecs }) => foldsOtherSpecs) : LEVELS;
   if (causes === 0) return render(levels[0] ?? LEVELS[0]);
-  const rowsMax = Math.max(RUN_LINES_MAX, CAUSE_LINES_MAX * causes) - (options.otherLines ?? 0);
+  const remedies = run.specs.flatMap((spec) => remedyLines(spec, options));
+  const rowsMax = rowLimit(causes, remedies) - (options.otherLines ?? 0);
   let result = '';
   for (const detail of levels) {
     result = render(detail);
@@ -220,8 +222,8 @@ function foldedLines(sections: readonly Section[], { paint, omissions }: TextCon
 }
 
 function suggestionLines({ options: { suggestions = [] }, detail, omissions }: TextContext): readonly string[] {
-  if (detail.hasFullSuggestions) return suggestions.flatMap(({ lines }) => ['', ...lines]);
-  const brief = detail.notes === 0 ? [] : (suggestions[0]?.brief ?? []);
+  if (detail.suggestions === 'full') return suggestions.flatMap(({ lines }) => ['', ...lines]);
+  const brief = detail.suggestions === 'none' ? [] : (suggestions[0]?.brief ?? []);
   const isWhole = suggestions[0]?.lines.length === brief.length;
   omissions.add(suggestions.length - Number(isWhole), 'binding suggestion');
   return brief.length === 0 ? [] : ['', ...brief];
