@@ -45,8 +45,11 @@ describe('another system, with its own names and labels', () => {
       );
       expect(a!.outcome).toBe(outcome);
       expect(b!.outcome).toBe(outcome);
+      // A remedy's command names the source too.
       const withoutSource = (verdict: SpecVerdict): unknown =>
-        JSON.parse(JSON.stringify(verdict, (key, value: unknown) => (key === 'source' ? '' : value)));
+        JSON.parse(
+          JSON.stringify(verdict, (key, value: unknown) => (['source', 'remedies'].includes(key) ? undefined : value)),
+        );
       expect(withoutSource(b!)).toEqual(withoutSource(a!));
     },
   );

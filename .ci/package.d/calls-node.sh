@@ -60,8 +60,8 @@ verify() (
   BUG=1 asdrawn check flow.mmd --calls -- "$@" >report.txt || status=$?
   cat report.txt
   test "$status" = 1
-  grep -qF 'flow.mmd:5' report.txt
-  grep -qE 'src/tickets\.[jt]sx?:7' report.txt
+  grep -qF '"charge()" is not awaited (line 3)' report.txt
+  grep -qE 'src/tickets\.[jt]sx?:5' report.txt
   grep -qF "$name" report.txt
 )
 

@@ -18,9 +18,9 @@ test.each(readdirSync(SHOP).filter((name) => name.endsWith('.gz')))(
       '0.0.0',
     );
     expect(code).toBe(trace.startsWith('good') ? 0 : 1);
-    // The two files have each arrow on the same line.
+    // The two files have each arrow on the same line. A remedy edits the text, so it differs between dialects.
     const { specs } = JSON.parse(io.printed().replaceAll(PLANTUML, `${SHOP}technical.mmd`), (key, value: unknown) =>
-      ['spec', 'file', 'column'].includes(key) ? undefined : value,
+      ['spec', 'file', 'column', 'remedies', 'isRemedySearchCut'].includes(key) ? undefined : value,
     ) as RunVerdict;
     expect(specs).toHaveLength(2);
     expect(specs[1]).toEqual(specs[0]);
