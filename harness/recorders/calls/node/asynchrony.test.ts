@@ -362,3 +362,37 @@ test('a listener belongs to the call that emits, and to its creator if that call
   const saves = calls.filter(({ code }) => code!.name === 'save');
   expect(saves.map(({ parent }) => calls.find(({ id }) => id === parent)!.code!.name)).toEqual(['flush', 'read']);
 });
+
+/** Like Bluebird, it runs all callbacks from one queue, in the async context of whoever started that queue. */
+const PROMISE_LIBRARY = `const jobs = [];
+const later = (job) => jobs.push(job) === 1 && setImmediate(() => { for (; jobs.length > 0; jobs.shift()) jobs[0](); });
+module.exports = class Promise {
+  state = 'pending'; waiting = [];
+  static resolve() { return Object.assign(new Promise(), { state: 'done' }); }
+  isPending() { return this.state === 'pending'; }
+  isRejected() { return this.state === 'failed'; }
+  settle(state) { this.state = state; this.waiting.forEach(later); }
+  when(job) { this.isPending() ? this.waiting.push(job) : later(job); }
+  then(step) {
+    const next = new Promise();
+    this.when(() => {
+      try { const inner = step() ?? Promise.resolve(); inner.when(() => next.settle(inner.state)); }
+      catch { next.settle('failed'); }
+    });
+    return next;
+  }
+};`;
+
+test("a call lasts until its library's promise settles, and owns that promise's callbacks", async () => {
+  const run = await recorded(
+    `const Promise = require('promises');
+    function hold(db) { return Promise.resolve().then(() => db.lock()); }
+    exports.buy = (db) => hold(db).then(() => db.pay());`,
+    `app.buy({ lock() {}, pay() { throw new Error('declined'); } });`,
+    'buy hold lock pay',
+    { 'node_modules/promises/index.js': PROMISE_LIBRARY },
+  );
+  const idOf = (name: string) => run.calls.find(({ code }) => code!.name === name)!.id;
+  expect(timeline(run)).toBe('buy hold lock /lock /hold pay /pay!Error /buy!Error');
+  expect(run.calls.find(({ id }) => id === idOf('pay'))!.parent).toBe(idOf('buy'));
+});

@@ -23,6 +23,8 @@ export interface FunctionInfo {
   readonly isGenerator?: true;
   /** It is an argument of a call whose result is not kept, as in `queue.push(() => …)`. */
   readonly isJob?: boolean;
+  /** It is a callback of a library's promise, so it continues the call that created it. */
+  readonly isContinuation?: boolean;
   /** The parameter that `enter` is given: a callback for its reply, or the error of a reply that it receives. */
   readonly parameter?: 'callback' | 'error' | undefined;
 }

@@ -2,6 +2,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { CallRecord } from '../../protocol.ts';
 import type { FunctionInfo, SiteInfo } from '../rewritten.ts';
+import { endSettledCalls } from './library-promises.ts';
 import { drawnNames, plan } from './plan.ts';
 import { endEpoch, running } from './probe.ts';
 import { isRepeatedTooOften, isUtility, noteDrawnCall, noteUsage } from './repeats.ts';
@@ -108,6 +109,7 @@ export const isDrawn = ({ site, body, http, statement }: CallDetails): boolean =
 
 /** Starts a call. Returns undefined if it is repeated too often, or if its outermost call already has too many. */
 export function openCall(parent: Call | undefined, details: CallDetails): Call | undefined {
+  endSettledCalls();
   const root = parent?.root ?? parent;
   const test = parent === undefined ? currentTestId() : parent.test;
   const code = details.site ?? details.body;
@@ -173,6 +175,7 @@ export const skippedCall = (parent: Call | undefined): Call => ({
 });
 
 export function endCall(call: Call, error?: string): void {
+  endSettledCalls();
   if (!openCalls.delete(call)) return;
   lingering.delete(call);
   writeCall(call, now(), error);
@@ -211,6 +214,7 @@ export function dropCall(call: Call): void {
 
 /** Writes the calls that have not ended, because this thread may now exit or be killed. */
 export function writeOpenCalls(): void {
+  endSettledCalls();
   for (const call of openCalls) endAsLastSeen(call);
   flush();
 }

@@ -13,7 +13,12 @@ const reported = new WeakMap<SiteInfo, Call>();
 const isServing = (calls: readonly Call[]): boolean => calls.some(({ details }) => details.http?.role === 'server');
 
 /** Whether a function that `creator` has made runs for that call, although the calls in `outer` are running it. */
-export function runsForCreator({ name, isJob }: FunctionInfo, creator: Call, outer: readonly Call[]): boolean {
+export function runsForCreator(
+  { name, isJob, isContinuation }: FunctionInfo,
+  creator: Call,
+  outer: readonly Call[],
+): boolean {
+  if (isContinuation === true) return true;
   if (outer.includes(creator) || creator.test !== currentTestId()) return false;
   // A handler belongs to its request, and not to the call that has set up the server.
   if (isServing(outer) && !isServing(enclosingCalls(creator))) return false;

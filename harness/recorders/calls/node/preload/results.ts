@@ -4,13 +4,17 @@ import { endsByCallback } from './callbacks.ts';
 import { currentCall, enclosingCalls, endCall, type Call } from './calls.ts';
 import { delayResult } from './delays.ts';
 import { keepsIfLazy } from './lazy.ts';
+import { watchLibraryPromise } from './library-promises.ts';
 import { consume, isPlainPromise, whenConsumed, whenSettled } from './promises.ts';
 import { latestTime, now, write } from './writer.ts';
+
+/** Each says whether it will end a call later, although the result is no promise of the language. */
+const KEEPS_OPEN = [endsByCallback, endsByLibraryPromise, keepsIfLazy];
 
 /** Ends a call now, or when its promise settles, its callback is called or its lazy work starts. */
 export function endWithResult(call: Call, result: unknown): void {
   if (!types.isPromise(result)) {
-    if (!endsByCallback(call, result) && !keepsIfLazy(call, result)) endCall(call);
+    if (!KEEPS_OPEN.some((keeps) => keeps(call, result))) endCall(call);
     return;
   }
   // To return a promise is to pass it on.
@@ -23,6 +27,12 @@ export function endWithResult(call: Call, result: unknown): void {
     // A caller that has returned did not wait, even if an instant mock's promise is the first to be looked at.
     for (const outer of enclosingCalls(call.parent))
       if (outer.details.hasReturned === true && outer.details.delayMs === undefined) endCall(outer);
+    endCall(call, error);
+  });
+}
+
+function endsByLibraryPromise(call: Call, result: unknown): boolean {
+  return watchLibraryPromise(call.id, result, (error) => {
     endCall(call, error);
   });
 }

@@ -12,7 +12,7 @@ import { trackPromises } from './promises.ts';
 import { observeNodeTest, runners } from './runners.ts';
 import { calleeFor, MISSING } from './site.ts';
 import type { Callable } from './tests.ts';
-import { addTestText, ownValue } from './values.ts';
+import { addTestText, describeAs, ownValue } from './values.ts';
 import { flush, write } from './writer.ts';
 
 /** The classes of a context. Jest runs each test file in a context of its own. */
@@ -89,6 +89,7 @@ function awaitedModule(key: string): unknown {
 function runtimeFor(realm: Realm): object {
   const { runtime } = realm;
   let isChainBroken = false;
+  let adapted: unknown;
   function checkedSite(probe: Probe<SiteInfo>, self: unknown, callee: unknown): unknown {
     const site = probe.info;
     runtime.held = undefined;
@@ -127,6 +128,13 @@ function runtimeFor(realm: Realm): object {
       if (probe.last !== callee || probe.idleUntil < running.epoch) return checkedSite(probe, self, callee);
       runtime.held = undefined;
       return self === undefined ? callee : (callee as Callable).bind(self);
+    },
+    /** These pass on the argument and the result of `promisify`. */
+    adapt: (original: unknown): unknown => (adapted = original),
+    adapter(adapter: unknown): unknown {
+      describeAs(adapter, adapted);
+      adapted = undefined;
+      return adapter;
     },
     refer({ info }: Probe<SiteInfo>, value: unknown): unknown {
       noteReference(info, value);

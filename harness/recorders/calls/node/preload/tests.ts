@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { types } from 'node:util';
 import { originOf, projectFile } from '../paths.ts';
 import { plan } from './plan.ts';
+import { endSettledCalls } from './library-promises.ts';
 import { endEpoch } from './probe.ts';
 import { whenSettled } from './promises.ts';
 import { readSharedTest } from './shared-test.ts';
@@ -64,6 +65,7 @@ export function scoped<T>(body: T, place: TestPlace, isSkipped = (): boolean => 
     apply(target, self, args: unknown[]): unknown {
       const stretch: Stretch = { ...place };
       const finish = (): void => {
+        endSettledCalls();
         running = running.filter((other) => other !== stretch);
         flush();
       };

@@ -95,6 +95,13 @@ export function describeCallee(callee: object): Callee {
   return known;
 }
 
+/** An adapter is a mock, or leads to a recorded body, if the function behind it does. */
+export function describeAs(adapter: unknown, original: unknown): void {
+  if (typeof adapter !== 'function' || typeof original !== 'function') return;
+  const { isMock, bodyId } = describeCallee(original);
+  callees.set(adapter, { ...describeCallee(adapter), isMock, bodyId });
+}
+
 function isLibraryMock(callee: object): boolean {
   const isMarked = (mark: string): boolean => ownValue(callee, mark) === true;
   if (!types.isProxy(callee)) return isMarked('_isMockFunction') || isMarked('isSinonProxy');

@@ -33,7 +33,8 @@ export function describeFunction(path: Path<FunctionNode>, unit: Unit): Function
   if ('kind' in node && (node.kind === 'get' || node.kind === 'set')) return undefined;
   if (isCalledAtOnce(path) && !('id' in node && node.id)) return undefined;
   const name = writtenName(path, source);
-  if (name === undefined && !isHandler(path, unit)) return undefined;
+  const isContinuation = isQueuedByLibrary(path, unit);
+  if (name === undefined && !isHandler(path, unit) && !isContinuation) return undefined;
   const handler = name === undefined ? registrationOf(path, unit) : {};
   if (!unit.isParticipant && !(name === undefined ? handler.isDrawn : plan.functions.includes(name))) return undefined;
   const position = source.positionOf('key' in node ? node.key : node) ?? source.positionOf(node.body);
@@ -42,13 +43,26 @@ export function describeFunction(path: Path<FunctionNode>, unit: Unit): Function
   const given = callAround(path);
   const isJob = given !== undefined && !isListening(given.name) && useOf(given.path) !== undefined;
   const owners = ownersOf(path, source);
-  const info = { name: name ?? ANONYMOUS, file, line: position.line, owners, isLocal, isJob, ...handler };
+  const info = {
+    name: name ?? ANONYMOUS,
+    file,
+    line: position.line,
+    owners,
+    isLocal,
+    isJob,
+    isContinuation,
+    ...handler,
+  };
   if (node.generator === true) return { ...info, isGenerator: true };
   const repliesByCallback = !node.async && isCallbackName(node.params.at(-1)) && !isListening(name);
   if (!node.async)
     return { ...info, parameter: takesError(node) ? 'error' : repliesByCallback ? 'callback' : undefined };
   return { ...info, promise: node.params.some((parameter) => contains(parameter, isCall)) ? 'unknown' : 'own' };
 }
+
+/** A callback of a library's promise has to be returned to the call that created it. */
+const isQueuedByLibrary = (path: Path, { replacesPromise }: Unit): boolean =>
+  replacesPromise && /^(?:then|catch|finally|spread|tap|tapCatch)$/.test(callAround(path)?.name ?? '');
 
 /** Whether other code may call an anonymous function: a route handler, a returned middleware, a default export. */
 function isHandler(path: Path<FunctionNode>, { source }: Unit): boolean {
@@ -71,7 +85,8 @@ export function recordBody(path: Path<FunctionNode>, info: FunctionInfo, depth: 
   const frame = frameAt(depth);
   const given = callAround(path);
   const creator = depth === 0 || isListening(given?.name) ? undefined : frameAt(depth - 1);
-  const isHandedOff = creator !== undefined && given !== undefined && source.isWritten(given.name);
+  const queue = info.isContinuation === true ? undefined : given;
+  const isHandedOff = creator !== undefined && queue !== undefined && source.isWritten(queue.name);
   if (isHandedOff) editor.before(node, `${creator}.handOff(${probe},`);
   const parameter = info.parameter && nameOf(node.params.at(info.parameter === 'error' ? 0 : -1));
   const args = [selfOf(path, isField(path, source)), creator ?? 'void 0', parameter ?? 'void 0'];

@@ -1,6 +1,7 @@
 /** Finds where the names in a module come from. Scopes are ignored, apart from parameters that hide a name. */
 import type { Node } from '@babel/types';
 import { originOf, type Origin } from '../paths.ts';
+import { promisifiedIn } from './promises.ts';
 import { chainOf, childrenOf, isCall, isMember, nameOf, unwrap } from './syntax.ts';
 import type { Unit } from './unit.ts';
 
@@ -22,7 +23,7 @@ export function findOrigins(program: Node, { plan, source }: Unit): Map<string, 
     return makesClient && origin?.library !== undefined ? origin : undefined;
   };
   const bind = (target: Node, value: Node | null | undefined): void => {
-    const origin = value ? valueOrigin(unwrap(value)) : undefined;
+    const origin = value ? valueOrigin(withoutAdapter(value)) : undefined;
     if (origin !== undefined) for (const name of targetNames(target)) origins.set(name, origin);
   };
   const visit = (node: Node): void => {
@@ -32,7 +33,7 @@ export function findOrigins(program: Node, { plan, source }: Unit): Map<string, 
     } else if (node.type === 'VariableDeclarator') bind(node.id, node.init);
     else if (node.type === 'AssignmentExpression') bind(node.left, node.right);
     else if (node.type === 'ClassProperty' || node.type === 'ClassPrivateProperty') {
-      const origin = node.value ? valueOrigin(unwrap(node.value)) : undefined;
+      const origin = node.value ? valueOrigin(withoutAdapter(node.value)) : undefined;
       if (origin !== undefined) origins.set(`this.${nameOf(node.key) ?? ''}`, origin);
     }
     childrenOf(node).forEach(visit);
@@ -40,6 +41,9 @@ export function findOrigins(program: Node, { plan, source }: Unit): Map<string, 
   visit(program);
   return origins;
 }
+
+/** `promisify(fs.stat)` comes from where `fs.stat` does. */
+const withoutAdapter = (value: Node): Node => promisifiedIn(unwrap(value))?.original ?? unwrap(value);
 
 /** The variable or field at the start of a chain of names. */
 export const rootOf = (chain: readonly string[]): string => chain.slice(0, chain[0] === 'this' ? 2 : 1).join('.');

@@ -12,7 +12,8 @@ import { describeFunction, fitsInBlock, recordBody, recordControlFlow } from './
 import { Editor } from './editor.ts';
 import { findOrigins } from './imports.ts';
 import { isFunction, type Path } from './naming.ts';
-import { recordReference, recordSite } from './sites.ts';
+import { replacesPromise } from './promises.ts';
+import { recordPromisified, recordReference, recordSite } from './sites.ts';
 import { sourceOf } from './source.ts';
 import { chainOf, childrenOf, isCall, nameOf } from './syntax.ts';
 import type { Unit } from './unit.ts';
@@ -44,6 +45,8 @@ export function rewrite({ plan, code, path, key, wrapperLength }: RewriteRequest
     ownFunctions: new Set(
       declarations.flatMap((node) => (node?.type === 'FunctionDeclaration' ? nameOf(node.id) : [])),
     ),
+    replacesPromise: replacesPromise(top),
+    promisified: new Set(),
     addProbe: (info) => `${RUNTIME}.${key}[${probes.push(info) - 1}]`,
   };
   visit({ node: top }, { depth: 0, isRecorded: false }, findOrigins(top, unit), unit);
@@ -83,7 +86,7 @@ interface Scope {
 function visit(path: Path, scope: Scope, origins: ReadonlyMap<string, Origin>, unit: Unit): void {
   const { node } = path;
   if (definesExports(node, unit)) return;
-  const closers = [recordReference(path, unit)];
+  const closers = [unit.promisified.has(node) ? recordPromisified(node, unit) : recordReference(path, unit)];
   let inner = scope;
   if (isFunction(node)) {
     const info = describeFunction({ ...path, node }, unit);

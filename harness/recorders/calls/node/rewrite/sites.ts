@@ -9,6 +9,7 @@ import { RUNTIME, type SiteInfo } from '../rewritten.ts';
 import { isSql, PREPARE_FUNCTION, QUERY_FUNCTION } from '../sql.ts';
 import { rootOf, targetNames } from './imports.ts';
 import { closest, isFunction, type Path } from './naming.ts';
+import { promisifiedIn, type Promisified } from './promises.ts';
 import { chainOf, childrenOf, contains, isCall, isMember, memberOf, nameOf, unwrap } from './syntax.ts';
 import type { Closer, Unit } from './unit.ts';
 import { callAround, isCallbackName, isListening, methodCallOn, takesError, useOf } from './usage.ts';
@@ -25,6 +26,40 @@ export function recordSite(path: Path, origins: ReadonlyMap<string, Origin>, uni
   const { node } = path;
   const written = isCall(node) ? node.callee : node.type === 'TaggedTemplateExpression' ? node.tag : undefined;
   if (written === undefined) return undefined;
+  const promisified = promisifiedIn(written);
+  return promisified
+    ? recordAdapterSite(path, promisified, origins, unit)
+    : recordPlainSite(path, written, origins, unit);
+}
+
+/** `promisify(a.b)(x)` is a call of `a.b`. It becomes `site(probe, void 0, adapter(promisify(adapt(a.b))))(x)`. */
+function recordAdapterSite(
+  path: Path,
+  { adapter, original }: Promisified,
+  origins: ReadonlyMap<string, Origin>,
+  unit: Unit,
+): Closer {
+  const { node } = path;
+  const info = describeSite(path, original, origins, unit);
+  if (info === undefined || node.type !== 'CallExpression') return undefined;
+  const values = node.arguments.slice(node.callee === adapter ? 0 : 1);
+  const written = writtenCall([...info.receiver, info.name], { ...node, arguments: values }, unit);
+  unit.promisified.add(original);
+  unit.editor.before(adapter, `${RUNTIME}.site(${unit.addProbe({ ...info, written })},void 0,${RUNTIME}.adapter(`);
+  return () => {
+    unit.editor.after(adapter, '))');
+  };
+}
+
+/** Shows the recorder the function that `promisify` is given. The function is not replaced. */
+export function recordPromisified(node: Node, { editor }: Unit): Closer {
+  editor.before(node, `${RUNTIME}.adapt(`);
+  return () => {
+    editor.after(node, ')');
+  };
+}
+
+function recordPlainSite(path: Path, written: Node, origins: ReadonlyMap<string, Origin>, unit: Unit): Closer {
   const compiledOptional = optionalCallee(path, written, unit);
   const callee = compiledOptional?.variable ?? written;
   const info = describeSite(path, compiledOptional?.value ?? callee, origins, unit);

@@ -1,3 +1,4 @@
+import type { Node } from '@babel/types';
 import type { RecordingPlan } from '../../protocol.ts';
 import type { FunctionInfo, SiteInfo } from '../rewritten.ts';
 import type { Editor } from './editor.ts';
@@ -13,6 +14,10 @@ export interface Unit {
   readonly editor: Editor;
   /** The functions that it declares at its top. No test can replace them with a mock. */
   readonly ownFunctions: ReadonlySet<string | undefined>;
+  /** Its `Promise` is a library's. */
+  readonly replacesPromise: boolean;
+  /** The functions that a recorded site calls through `promisify`. */
+  readonly promisified: Set<Node>;
   /** Returns the expression through which the code refers to a function or a site. */
   readonly addProbe: (info: FunctionInfo | SiteInfo) => string;
 }
