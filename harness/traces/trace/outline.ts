@@ -17,8 +17,12 @@ export interface FunctionOutline {
   readonly isAsync: boolean;
   /** It only returns a field, or only copies its parameters or literals to fields. */
   readonly isAccessor: boolean;
+  /** In Python: a decorator makes it a property. */
+  readonly isProperty?: true;
   /** In Java: it is declared `void`, so it is called for its effect. */
   readonly isVoid?: true;
+  /** In Java: an annotation maps a route to it. */
+  readonly isHandler?: true;
 }
 
 /** A call, a `new` expression or a tagged template. */
@@ -31,7 +35,7 @@ export interface SiteOutline {
   readonly endLine: number;
   /** What happens to its result. `awaited` includes `.then()`, and an element of an awaited `Promise.all` or `gather`. */
   readonly use: 'awaited' | 'discarded' | 'thrown' | 'value';
-  /** One of its first two arguments is a sentence: a string literal or template that has a space, or begins with one. */
+  /** One of its first two arguments is a sentence: a string literal or template that has a space, or begins with one. In Java, only for a method such as `warn`. */
   readonly hasMessage: boolean;
   /** The variable that its result is assigned to. */
   readonly resultName?: string;

@@ -3,7 +3,8 @@ import { parse, type ParserPlugin } from '@babel/parser';
 import type * as t from '@babel/types';
 import type { FileOutline } from '../../../traces/trace/index.ts';
 import { isFunction } from '../node/rewrite/naming.ts';
-import { childrenOf, isCall, isMember, nameOf } from '../node/rewrite/syntax.ts';
+import { promisifiedIn } from '../node/rewrite/promises.ts';
+import { chainOf, childrenOf, isCall, isMember, nameOf } from '../node/rewrite/syntax.ts';
 import { OutlineBuilder, type Clause, type Use } from './builder.ts';
 import { bare, describeFunction, givenName, isConstructor, isWrapper, linesOf } from './javascript-functions.ts';
 import * as labels from './labels.ts';
@@ -49,7 +50,8 @@ class Reader {
     Program: (node) => this.#sequence(node.body),
     BlockStatement: (node) => this.#sequence(node.body),
     ExpressionStatement: (node) => this.visit(node.expression, 'discarded'),
-    ReturnStatement: (node) => this.#exit(node.argument, 'value') && this.builder.jump(),
+    ReturnStatement: ({ argument }) =>
+      isRejection(argument) ? this.#exit(argument, 'thrown') : this.#exit(argument, 'value') && this.builder.jump(),
     ThrowStatement: (node) => this.#exit(node.argument, 'thrown'),
     BreakStatement: () => this.builder.jump(),
     ContinueStatement: () => this.builder.jump(),
@@ -225,7 +227,10 @@ class Reader {
       this.builder.enter(this.builder.optionalBlock(labels.conditionLabel(this.#source(head), JAVASCRIPT)));
     if (!isCall(node)) return this.visit(node.property);
     this.#arguments(node, use);
-    this.#addSite(node, node.callee, node.arguments, use);
+    const original = promisifiedIn(node.callee)?.original;
+    // A function is promisified in order to wait for it, even if its promise is only returned.
+    if (original === undefined) this.#addSite(node, node.callee, node.arguments, use);
+    else this.#addSite(node, original, node.arguments, use === 'value' ? 'awaited' : use);
     return false;
   }
 
@@ -306,6 +311,10 @@ function headUse(node: t.Node, use: Use): Use {
   if (name === 'then') return 'awaited';
   return name === 'catch' || name === 'finally' ? use : 'value';
 }
+
+/** To return `Promise.reject(error)` is to throw. */
+const isRejection = (node: t.Node | null | undefined): boolean =>
+  node?.type === 'CallExpression' && chainOf(node).join('.') === 'Promise.reject';
 
 function isSentence(argument: t.Node): boolean {
   const node = bare(argument);

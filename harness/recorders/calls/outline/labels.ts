@@ -41,37 +41,39 @@ export const PYTHON: Operators = {
 export const OTHERWISE = 'otherwise';
 /** A reader needs to pass no more of an expression than this. It keeps a long chain of operators linear. */
 export const SOURCE_CHARS_MAX = 600;
-const LABEL_CHARS_MAX = 50;
+/** A longer label loses the arguments of its calls. Mermaid wraps labels, so only a much longer one is cut. */
+const FULL_CHARS_MAX = 60;
+const LABEL_CHARS_MAX = 100;
 
 export const conditionLabel = (source: string, operators: Operators): string =>
-  shorten(simplify(tidy(source, operators), operators));
+  shorten(simplify(tidy(source, operators), operators), operators);
 
 export const oppositeLabel = (source: string, operators: Operators): string =>
-  shorten(negate(tidy(source, operators), operators));
+  shorten(negate(tidy(source, operators), operators), operators);
 
 export const whileLabel = (source: string, operators: Operators): string =>
-  shorten(`while ${simplify(tidy(source, operators), operators)}`);
+  shorten(`while ${simplify(tidy(source, operators), operators)}`, operators);
 
 /** For the right side of `??`. */
 export const missingLabel = (source: string, operators: Operators): string =>
-  shorten(`${tidy(source, operators)} == null`);
+  shorten(`${tidy(source, operators)} == null`, operators);
 
 /** A name such as `x` says nothing, so the label then names the collection too. */
 export function eachLabel(item: string, collection: string, operators: Operators): string {
   const name = tidy(item, operators).replace(/^[[{] ?(.*?) ?[\]}]$/, '$1');
   const source = tidy(collection, operators);
-  if (/^_*$/.test(name)) return shorten(`for each of ${source}`);
-  return shorten(/\w{3}/.test(name) ? `for each ${name}` : `for each ${name} in ${source}`);
+  if (/^_*$/.test(name)) return shorten(`for each of ${source}`, operators);
+  return shorten(/\w{3}/.test(name) ? `for each ${name}` : `for each ${name} in ${source}`, operators);
 }
 
 export function caseLabel(subject: string, values: readonly string[], operators: Operators): string {
   const text = values.map((value) => tidy(value, operators)).join(' or ');
-  return shorten(subject === 'true' ? text : `${tidy(subject, operators)} is ${text}`);
+  return shorten(subject === 'true' ? text : `${tidy(subject, operators)} is ${text}`, operators);
 }
 
 export function errorLabel(types: string, operators: Operators): string {
   const names = tidy(types, operators).split(/, ?/);
-  return shorten(`on ${names.filter(Boolean).join(' or ') || 'error'}`);
+  return shorten(`on ${names.filter(Boolean).join(' or ') || 'error'}`, operators);
 }
 
 /** The expression on one line, without comments, `this.`, `await` and needless parentheses. */
@@ -157,12 +159,23 @@ function negateComparison(text: string, operators: Operators): string | undefine
   return opposite && text.slice(0, match.index) + opposite + text.slice(match.index + match[0].length);
 }
 
-/** Masks secrets, and then cuts the label after an operator, or else after a word. */
-function shorten(label: string): string {
-  const text = maskText(label);
+/** Replaces the longest lists of arguments with `…`, until the text is short. */
+function withoutArguments(text: string, operators: Operators): string {
+  const lists = [...outermost(text, operators).matchAll(/(?<=[\w$]\()_{12,}(?=\))/g)];
+  const [longest] = lists.sort((one, other) => other[0].length - one[0].length);
+  if (longest === undefined || text.length <= FULL_CHARS_MAX) return text;
+  return withoutArguments(
+    `${text.slice(0, longest.index)}…${text.slice(longest.index + longest[0].length)}`,
+    operators,
+  );
+}
+
+/** Masks secrets and drops arguments, and then cuts the label after an outermost operator, or else after a word. */
+function shorten(label: string, operators: Operators): string {
+  const text = withoutArguments(maskText(label), operators);
   if (text.length <= LABEL_CHARS_MAX) return text;
   const head = text.slice(0, LABEL_CHARS_MAX);
-  const atOperator = /^.{15,} (?:&&|\|\||and|or)(?= )/.exec(head)?.[0];
-  if (atOperator !== undefined) return `${atOperator} …`;
+  const atOperator = /^.{15,} (?:&&|\|\||and|or)(?= )/.exec(outermost(text, operators).slice(0, LABEL_CHARS_MAX))?.[0];
+  if (atOperator !== undefined) return `${head.slice(0, atOperator.length)} …`;
   return `${/^.{15,}[\w)\]'"](?=[ .,(])/.exec(head)?.[0] ?? head.slice(0, -1).replace(/[\uD800-\uDBFF]$/, '')}…`;
 }

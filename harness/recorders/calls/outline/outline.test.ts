@@ -39,8 +39,10 @@ function printSite({ name, nameLine, line, endLine, use, hasMessage, resultName,
   return words.filter(Boolean).join(' ');
 }
 
-const printFunction = ({ name, line, endLine, isAsync, isAccessor }: FunctionOutline): string =>
-  [`${line}-${endLine}`, name || '?', isAsync && 'async', isAccessor && 'accessor'].filter(Boolean).join(' ');
+const printFunction = ({ name, line, endLine, isAsync, isAccessor, isProperty }: FunctionOutline): string =>
+  [`${line}-${endLine}`, name || '?', isAsync && 'async', isAccessor && 'accessor', isProperty && 'property']
+    .filter(Boolean)
+    .join(' ');
 
 datadriven(join(import.meta.dirname, 'testdata'), () => ({ command, args, input }) => {
   const file = args.get('file') ?? 'a.ts';

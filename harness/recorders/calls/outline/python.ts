@@ -9,6 +9,7 @@ import { childOf, ERROR, flatten, isLogical, parsePython, splitAt, splitBefore, 
 const { PYTHON } = labels;
 /** These pass on what happens to their result to the coroutine in their first argument. */
 const SCHEDULES = /^(?:create_task|ensure_future|wait_for|shield)$/;
+const PROPERTY = /@[\w.]*(?:property|\.setter)\b/;
 const CLAUSE_KEYWORD = /^(?:if|elif|else|except|finally)$/;
 
 /** Walks a node. Returns true if it ends with `return`, `raise`, `break` or `continue`. */
@@ -124,6 +125,7 @@ class Reader {
       endLine: this.#endLineOf(node),
       isAsync: childOf(node, 'async') !== undefined,
       isAccessor: isAccessor(node, (part) => this.#source([part])),
+      ...(PROPERTY.test(this.#text.slice(start, node.from)) && { isProperty: true as const }),
     };
     // Default values are computed where the function is defined.
     this.#visitAll(node.children.slice(0, -1));
