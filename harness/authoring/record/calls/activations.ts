@@ -93,11 +93,16 @@ function inOwnCode(frame: Frame, call: Call): Frame {
   return { ...inUndrawnCode(frame, call), isOwnCode: true };
 }
 
-function inUndrawnCode(frame: Frame, { callee, node }: Call): Frame {
+function inUndrawnCode(frame: Frame, call: Call): Frame {
+  const { callee, node } = call;
   const isCode = callee.kind === 'code';
   if (isCode && !hasBody(node) && frame.activation !== undefined) frame.activation.isPartial = true;
-  return { ...frame, isOwnCode: frame.isOwnCode && !isCode };
+  return { ...frame, isOwnCode: frame.isOwnCode && (!isCode || isPrivateHelper(call)) };
 }
+
+/** A private function beside a class does that class's work, so it does not make its module a participant. */
+export const isPrivateHelper = ({ node: { call } }: Call): boolean =>
+  call.name?.startsWith('_') === true && call.owners === undefined && call.file === (call.callerFile ?? call.file);
 
 function inParticipant(outer: Frame, call: Call, participant: string): Frame {
   const inner = hasBody(call.node) ? newActivation(call, participant) : undefined;

@@ -3,6 +3,7 @@ import { groupsOf } from '../../../base/collections/index.ts';
 import type { Sending } from './activations.ts';
 import { isDrawable, type Flow, type Nesting } from './flow.ts';
 import type { Call } from './recorded.ts';
+import { OUTSIDE_WEIGHT, STEP_WEIGHT } from './weights.ts';
 
 /** A message at one place in the flow. */
 export interface Candidate {
@@ -51,7 +52,23 @@ export function candidatesOf(flow: Flow, options: CandidateOptions): Candidate[]
         pending.push({ nesting: flow.inside(same, nesting), around: [...around, candidate], share });
     }
   }
-  return found.sort((one, other) => other.priority - one.priority || (one.message < other.message ? -1 : 1));
+  return withoutDetails(found).sort(
+    (one, other) => other.priority - one.priority || (one.message < other.message ? -1 : 1),
+  );
+}
+
+/** A flow that reaches a store or a server is about that, so it does not show how its steps compute their values. */
+function withoutDetails(candidates: Candidate[]): Candidate[] {
+  if (!candidates.some(({ sending }) => sending.call.callee.kind === 'outside')) return candidates;
+  return candidates.filter((one) => ![...one.around, one].some(isDetail));
+}
+
+/** It is inside a computation, or is itself one: inside a call that stays in memory, or by a library below the top. */
+function isDetail({ around, sending: { call } }: Candidate): boolean {
+  const outer = around.at(-1)?.sending.call;
+  if (outer === undefined || call.callee.kind === 'outside' || call.weight === OUTSIDE_WEIGHT) return false;
+  if (outer.weight === STEP_WEIGHT) return true;
+  return call.weight <= STEP_WEIGHT && (outer.weight < OUTSIDE_WEIGHT || call.callee.kind === 'library');
 }
 
 /** Only a query, a request or an awaited library is drawn from a participant whose own code does not make the call. */

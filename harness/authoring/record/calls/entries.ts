@@ -60,7 +60,7 @@ export class Entries {
   /** The keys of the functions that an entry point calls at any depth, even if no single test goes all the way. */
   reachedFrom({ calls }: Entry): Set<string> {
     const keysIn = (some: readonly Call[]): string[] =>
-      allCalls(distinct(some).flatMap(({ children }) => children)).map(({ callee }) => callee.key);
+      allCalls(distinct(some).flatMap(({ children }) => children)).flatMap(keysOf);
     const reached = new Set(keysIn(calls));
     for (const key of reached) for (const inner of keysIn(this.testCallsOf(key))) reached.add(inner);
     return reached;
@@ -119,6 +119,12 @@ export class Entries {
   }
 }
 
+/** An inherited method is also that of the class which defines it. */
+const keysOf = ({ callee, node: { call } }: Call): string[] => [
+  callee.key,
+  `${call.owners?.[0] ?? callee.participant} ${callee.name}`,
+];
+
 /**
  * The handler of each group of requests. Middleware and dependencies also run for other groups, and before the handler.
  * So unless one is registered for a path, it is the rarest of the functions that the framework usually calls for the group, and the last of those.
@@ -132,8 +138,8 @@ function handlersOf(groups: readonly (readonly Call[])[]): (Call | undefined)[] 
   );
 }
 
-const isRegistered = ({ node }: Call): boolean =>
-  /(?:get|post|put|patch|delete|route)\(['"]\//iu.test(node.call.registration ?? '');
+const isRegistered = ({ node, definition }: Call): boolean =>
+  definition?.isHandler === true || /(?:get|post|put|patch|delete|route)\(['"]\//iu.test(node.call.registration ?? '');
 
 /** Two paths are one route only if their requests succeed and end at the same call site, since a handler may dispatch. */
 function routeCodeOf(request: Call, handler: Call | undefined): string | undefined {

@@ -3,7 +3,7 @@ import { getOrCompute, groupsOf } from '../../../base/collections/index.ts';
 import { hasFailed } from '../../../checking/checker/index.ts';
 import { EXTERNAL_CALLER } from '../../../traces/trace/index.ts';
 import { CALLER } from '../to-diagram.ts';
-import { activationOf, type Activation, type Sending } from './activations.ts';
+import { activationOf, isPrivateHelper, type Activation, type Sending } from './activations.ts';
 import type { Entries, Entry } from './entries.ts';
 import { fragment, Layout, REPEATED, SOMETIMES, withoutLastOption, type Arrow, type Drawing } from './layout.ts';
 import { labelOf } from './naming.ts';
@@ -41,11 +41,12 @@ export class Flow {
   readonly #isDrawn: (call: Call) => boolean;
   readonly #view: View;
 
-  /** Without `participants`, all code is drawn. What is not the project's code is never transparent. */
+  /** Without `participants`, all code but private helpers is drawn. What is not the project's code is never transparent. */
   constructor(entry: Entry, entries: Entries, participants?: ReadonlySet<string | undefined>) {
     this.entry = entry;
     this.#entries = entries;
-    this.#isDrawn = ({ callee }) => callee.kind !== 'code' || (participants?.has(callee.participant) ?? true);
+    this.#isDrawn = (call) =>
+      call.callee.kind !== 'code' || (participants?.has(call.callee.participant) ?? !isPrivateHelper(call));
     this.#view = participants === undefined ? getOrCompute(wholeViews, entries, newView) : newView();
     this.top = { activations: this.#activationsOf(entry.calls, entry.receiver), participants: [entry.receiver] };
   }

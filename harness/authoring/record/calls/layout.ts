@@ -22,7 +22,7 @@ export const SOMETIMES = 'in some cases';
 export const REPEATED = 'repeated';
 
 const OTHERWISE = 'otherwise';
-const LABEL_MAX = 70;
+const LABEL_MAX = 110;
 
 /** A fragment with one operand. */
 export const fragment = (kind: 'opt' | 'loop', guard: string, blocks: Drawing): DrawnBlock => ({
@@ -188,10 +188,10 @@ function option({ guard, blocks }: Operand): DrawnBlock {
   const [inner] = blocks.length === 1 && only?.kind === 'opt' ? only.operands : [];
   if (inner === undefined) return fragment('opt', guard, blocks);
   const known = [...new Set([guard, inner.guard])].filter((one) => one !== SOMETIMES && one !== OTHERWISE);
-  const both = known
-    .map((one) => (/ (?:\|\||or) /u.test(one) && known.length > 1 ? `(${one})` : one))
-    .join(known.some((one) => /&&|\|\||!|===/u.test(one.replaceAll('!=', ''))) ? ' && ' : ' and ');
-  return fragment('opt', both.length > LABEL_MAX ? `${guard.replace(/ ?…$/u, '')} …` : both || SOMETIMES, inner.blocks);
+  const parts = known.map((one) => (/ (?:\|\||or) /u.test(one) && known.length > 1 ? `(${one})` : one));
+  const and = known.some((one) => /&&|\|\||!|===/u.test(one.replaceAll('!=', ''))) ? ' && ' : ' and ';
+  const shown = parts.join(and).length > LABEL_MAX ? [parts[0]?.replace(/ (?:&&|and) …$/u, ''), '…'] : parts;
+  return fragment('opt', shown.join(and) || SOMETIMES, inner.blocks);
 }
 
 function concurrently(block: DrawnBlock): DrawnBlock {

@@ -209,7 +209,7 @@ function functionName(
   if (kind === 'code' || participant === STORE_NAMES.filesystem) return name;
   const model = receiver.findIndex(isClass);
   const path = receiver.slice(kind === 'outside' && model >= 0 ? model : 1);
-  const [quoted = ''] = /(?<=^[^(]*\()(?:'[\w.:/-]{1,28}'|[A-Z]\w*[a-z]\w*(?=[,)]))/u.exec(written) ?? [];
+  const [quoted = ''] = /(?<=^[^(]*\()(?:'[\w.:/-]{1,48}'|[A-Z]\w*[a-z]\w*(?=[,)]))/u.exec(written) ?? [];
   return [...path.slice(-2), name].join('.') + (quoted === '' ? '' : `(${quoted})`);
 }
 

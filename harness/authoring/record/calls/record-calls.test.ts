@@ -1,9 +1,11 @@
 import { join } from 'node:path';
 import { afterAll } from '@jest/globals';
+import { outlineOf } from '../../../recorders/calls/index.ts';
 import { readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
 import { datadriven } from '../../../testing/index.ts';
 import { NODE_TEST_FILE } from '../../../testing/programs/project.ts';
 import { ProjectRecorder } from '../../../testing/programs/recorder.ts';
+import type { Outlines, Trace } from '../../../traces/trace/index.ts';
 import { recordCalls, type CallsRecording } from './record-calls.ts';
 
 const recorder = new ProjectRecorder();
@@ -11,10 +13,7 @@ afterAll(() => recorder.dispose());
 
 /** Each file begins with a line `==> NAME`. The one named `tests` has the bodies of the tests, one on each line. */
 function filesOf(input: string): Record<string, string> {
-  const parts = input.split(/^==> (.*)\n/mu).slice(1);
-  const { tests = '', ...files } = Object.fromEntries(
-    parts.flatMap((name, at) => (at % 2 ? [] : [[name, parts[at + 1]!]])),
-  );
+  const { tests = '', ...files } = partsOf(input);
   const lines = tests
     .trim()
     .split('\n')
@@ -25,6 +24,28 @@ function filesOf(input: string): Record<string, string> {
     [NODE_TEST_FILE]: ["import test from 'node:test';", ...lines].join('\n'),
   };
 }
+
+function partsOf(input: string): Record<string, string> {
+  const parts = input.split(/^==> (.*)\n/mu).slice(1);
+  return Object.fromEntries(parts.flatMap((name, at) => (at % 2 ? [] : [[name, parts[at + 1]!]])));
+}
+
+const traceOf = (calls: string): Trace =>
+  readCalls(calls, { units: unitsIn(calls), functions: [], absent: [], gaps: [] });
+
+/** Reads Java files, and their `calls` in the shorthand, which names its files `.js`. */
+async function readJava(input: string): Promise<{ trace: Trace; outlines: Outlines }> {
+  const { calls = '', ...files } = partsOf(input);
+  const trace = JSON.parse(JSON.stringify(traceOf(calls)).replaceAll('.js"', '.java"')) as Trace;
+  const outlines = Object.entries(files).map(async ([file, text]) => [file, (await outlineOf(file, text))!] as const);
+  return { trace, outlines: new Map(await Promise.all(outlines)) };
+}
+
+const READERS: Record<string, (input: string) => Promise<{ trace: Trace; outlines?: Outlines }>> = {
+  source: (input) => recorder.recordAll(filesOf(input), 'node'),
+  runs: (input) => Promise.resolve({ trace: traceOf(input) }),
+  java: readJava,
+};
 
 function print({ diagrams, others, notes }: CallsRecording): string {
   return [
@@ -48,8 +69,6 @@ datadriven(join(import.meta.dirname, 'testdata'), () => async ({ command, input,
       args.has(key) ? [[key, Number(args.get(key))]] : [],
     ),
   );
-  const facts = { units: unitsIn(input), functions: [], absent: [], gaps: [] };
-  const { trace, ...source } =
-    command === 'source' ? await recorder.recordAll(filesOf(input), 'node') : { trace: readCalls(input, facts) };
+  const { trace, ...source } = await READERS[command]!(input);
   return print(recordCalls(trace, { ...source, ...limits, entry: args.get('entry') }));
 });

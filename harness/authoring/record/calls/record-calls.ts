@@ -131,9 +131,9 @@ function outermostFirst(ranked: readonly Ranked[], entries: Entries): Ranked[] {
 const functionOf = ({ kind, calls }: Entry): string | undefined =>
   kind === 'function' ? calls[0]?.callee.key : undefined;
 
-/** A private function or a constructor. */
-const isInternal = ({ label, receiver }: Entry): boolean =>
-  /^_/u.test(label) || (/^\p{Lu}/u.test(label) && label === `${receiver}()`);
+/** A private function, a property or a constructor. */
+const isInternal = ({ label, receiver, calls: [call] }: Entry): boolean =>
+  /^_/u.test(label) || call?.definition?.isProperty === true || (/^\p{Lu}/u.test(label) && label === `${receiver}()`);
 
 /** A function that a better entry point calls is a part of that flow. `reached` has the keys of those functions. */
 function addsLittle(ranked: Ranked, chosen: readonly Ranked[], reached: ReadonlySet<string | undefined>): boolean {
@@ -156,7 +156,11 @@ function drawFlow(entry: Entry, recorded: Recorded, options: RecordCallsOptions,
   const draw = (one: Entry | undefined): Verified | undefined => one && drawVerified(one, entries, fresh, sample);
   const whole = draw(entry);
   if (whole === undefined || whole.choice.size < 2) return [];
-  const steps = largeStepsOf(whole, whole.options.rejected).flatMap(({ message, sending }) => {
+  const earlierSteps = new Set(
+    earlier.flatMap(({ stepOf, flow }) => (stepOf === undefined ? [] : functionOf(flow.entry))),
+  );
+  const shared = whole.candidates.filter(({ sending }) => earlierSteps.has(sending.call.callee.key));
+  const steps = [...largeStepsOf(whole, whole.options.rejected), ...shared].flatMap(({ message, sending }) => {
     const own = entries.ofFunction(sending.call.callee.key);
     const step = earlier.find(({ flow }) => flow.entry.name === own?.name) ?? draw(own);
     return step === undefined || step.choice.size < 4 ? [] : { ...step, message, stepOf: entry.name };

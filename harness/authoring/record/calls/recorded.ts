@@ -1,15 +1,19 @@
 /** Adds to each recorded call what a diagram needs: its participant, its place in the source and its weight. */
 import { getOrCompute, groupsOf } from '../../../base/collections/index.ts';
 import { callsIn, hasBody, hasFailed, type CallNode } from '../../../checking/checker/index.ts';
+import type { FunctionOutline } from '../../../traces/trace/index.ts';
 import type { Callee, Namer } from './naming.ts';
+import { ormLoadsIn } from './orm-loads.ts';
 import { NO_SITE, type Site, type SiteFinder } from './sites.ts';
-import { leavesProject, weightOf } from './weights.ts';
+import { leavesProject, STEP_WEIGHT, weightOf } from './weights.ts';
 
 /** A recorded call. */
 export interface Call {
   readonly node: CallNode;
   readonly callee: Callee;
   readonly site: Site;
+  /** The source of the function that ran. */
+  readonly definition: FunctionOutline | undefined;
   readonly hasFailed: boolean;
   readonly children: Call[];
   weight: number;
@@ -30,6 +34,7 @@ const SERIES_MAX = 3;
 export function describeCalls(roots: readonly CallNode[], namer: Namer, sites: SiteFinder): Call[] {
   const callOf = (node: CallNode, site: Site): Call => ({
     ...{ node, site, callee: namer.calleeOf(node), hasFailed: hasFailed(node) },
+    definition: hasBody(node) ? sites.functionOf(node.call) : undefined,
     ...{ children: [], weight: 0, shape: 0 },
   });
   const described = roots.map((node) => callOf(node, NO_SITE));
@@ -42,9 +47,12 @@ export function describeCalls(roots: readonly CallNode[], namer: Namer, sites: S
     for (const [at, child] of node.children.entries()) children.push(callOf(child, placed[at] ?? NO_SITE));
     for (const child of children) all.push(child);
   }
-  weigh(all.toReversed(), sites);
+  const loads = new Set(all.flatMap(({ node }) => ormLoadsIn(node, sites)));
+  weigh(all.filter(({ node }) => !loads.has(node)).reverse(), sites);
   for (const { node, children } of all) {
     if (node.call.isMock === true) dropRequestsOfTest(children);
+    if (hasBody(node)) dropWrittenElsewhere(children, node.call.file);
+    dropAroundHandler(children);
     dropTeardown(children);
     dropChained(children);
     dropSettings(children);
@@ -73,11 +81,10 @@ function weigh(calls: readonly Call[], sites: SiteFinder): void {
   }
   const weights = new Map<Callee, Map<Site, number>>();
   for (const call of calls) {
-    const { node, callee, site } = call;
+    const { node, callee, site, definition } = call;
     const { callers, ...usage } = usageOf(call);
     const bySite = getOrCompute(weights, callee, () => new Map<Site, number>());
     call.weight = getOrCompute(bySite, site, () => {
-      const definition = hasBody(node) ? sites.functionOf(node.call) : undefined;
       const isGenerated = hasBody(node) && definition === undefined && sites.hasSource(node.call);
       return weightOf({
         node,
@@ -98,6 +105,19 @@ function weigh(calls: readonly Call[], sites: SiteFinder): void {
 /** What a mock or a test's callback sends is the test's own doing. */
 function dropRequestsOfTest(inMock: readonly Call[]): void {
   for (const call of inMock.filter(({ node }) => node.call.role === 'outgoing')) call.weight = 0;
+}
+
+/** Java's constructors and JavaScript's getters are not recorded, so their computations would seem to be their caller's. */
+function dropWrittenElsewhere(children: readonly Call[], file: string | undefined): void {
+  const foreign = children.filter(({ node, site }) => site.isInSource && (node.call.callerFile ?? file) !== file);
+  for (const call of foreign.filter(({ weight }) => weight <= STEP_WEIGHT)) call.weight = 0;
+}
+
+/** A framework binds a form before a declared handler, and renders a template after it. Neither is the handler's call. */
+function dropAroundHandler(siblings: readonly Call[]): void {
+  const handler = siblings.find(({ definition, site }) => definition?.isHandler === true && !site.isInSource);
+  if (handler === undefined) return;
+  for (const call of siblings.filter((one) => one !== handler && one.definition !== undefined)) call.weight = 0;
 }
 
 /** A framework resumes a generator after the handler, to clean up. Those calls would be drawn before the handler's. */
@@ -127,9 +147,9 @@ function dropSettings(siblings: readonly Call[]): void {
   for (const call of long.flat()) call.weight = 0;
 }
 
-/** A function that is called several times counts once. */
+/** A function that is called several times counts once, and an accessor does not count. */
 function sizeOf(children: readonly Call[], sizes: ReadonlyMap<Call, number>): number {
-  const named = children.filter(({ callee }) => callee.kind !== 'none');
+  const named = children.filter(({ callee, definition }) => callee.kind !== 'none' && definition?.isAccessor !== true);
   const largest = groupsOf(named, ({ callee }) => callee.key).map((same) =>
     same.reduce((most, one) => Math.max(most, sizes.get(one) ?? 0), 0),
   );

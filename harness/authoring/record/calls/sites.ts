@@ -25,6 +25,7 @@ export const NO_SITE: Site = { key: '', position: Infinity, blocks: [], outline:
 export class SiteFinder {
   readonly #outlines: Outlines;
   readonly #found = new Map<string, readonly Site[]>();
+  readonly #functions = new Map<string, FunctionOutline | undefined>();
   readonly #byName = new Map<FileOutline, Map<string, { outline: SiteOutline; position: number }[]>>();
 
   /** The files and names of the calls that were recorded with their line. */
@@ -55,8 +56,12 @@ export class SiteFinder {
 
   /** The function that the call entered. */
   functionOf({ file = '', line = 0, name }: RecordedCall): FunctionOutline | undefined {
-    const around = this.#outlines.get(file)?.functions.filter((one) => one.line <= line && line <= one.endLine) ?? [];
-    return around.findLast((one) => one.name === name) ?? around.findLast((one) => one.line === line) ?? around.at(-1);
+    return getOrCompute(this.#functions, `${file}:${line} ${name}`, () => {
+      const around = this.#outlines.get(file)?.functions.filter((one) => one.line <= line && line <= one.endLine) ?? [];
+      return (
+        around.findLast((one) => one.name === name) ?? around.findLast((one) => one.line === line) ?? around.at(-1)
+      );
+    });
   }
 
   /** Whether the function that the call entered writes to a log. */
@@ -64,6 +69,11 @@ export class SiteFinder {
     const { line = 0, endLine = 0 } = this.functionOf(call) ?? {};
     const own = this.#outlines.get(call.file ?? '')?.sites.filter((one) => line <= one.line && one.endLine <= endLine);
     return own?.some((one) => hasMessageOnly(one) || LOG_METHOD.test(one.name)) === true;
+  }
+
+  /** Whether the file that the call entered was read, and calls no function of such a name. */
+  lacksCall({ file = '' }: RecordedCall, name: RegExp): boolean {
+    return this.#outlines.get(file)?.sites.some((one) => name.test(one.name)) === false;
   }
 
   hasSource({ file = '' }: RecordedCall): boolean {

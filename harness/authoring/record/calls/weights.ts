@@ -30,6 +30,10 @@ export interface Behavior {
 /** Calls that weigh less are drawn only if a diagram has no others. */
 export const WEIGHT_MIN = 1;
 
+/** The weights of a call that only computes a value in several steps, and of one that reaches a store or a server. */
+export const STEP_WEIGHT = 1.5;
+export const OUTSIDE_WEIGHT = 3;
+
 const UTILITY_CALLERS_MIN = 4;
 const WRAPPER_CALLERS_MIN = 3;
 const STEP_SIZE_MIN = 3;
@@ -42,7 +46,11 @@ const RULES: readonly (readonly [name: string, weight: number, applies: (call: B
   ['query of a handle', 0.5, isQueryOfHandle],
   ['part of a query', 0.5, isPartOfQuery],
   ['file', 1.2, ({ callee, site }) => callee.participant === STORE_NAMES.filesystem && !hasMessageOnly(site)],
-  ['outside', 3, ({ callee, site, node }) => callee.kind === 'outside' && (isSent(node) || !hasMessageOnly(site))],
+  [
+    'outside',
+    OUTSIDE_WEIGHT,
+    ({ callee, site, node }) => callee.kind === 'outside' && (isSent(node) || !hasMessageOnly(site)),
+  ],
   ['accessor', 0, ({ definition, size }) => definition?.isAccessor === true && size === 0],
   ['generated', 0, ({ isGenerated, reachesOutside }) => isGenerated && !reachesOutside],
   [
@@ -67,13 +75,14 @@ const RULES: readonly (readonly [name: string, weight: number, applies: (call: B
     1.2,
     (call) => call.reachesOutside && call.callerCount >= WRAPPER_CALLERS_MIN && !isMethod(call.node),
   ],
-  ['reaches outside', 3, ({ callee, reachesOutside }) => callee.kind === 'code' && reachesOutside],
+  ['reaches outside', OUTSIDE_WEIGHT, ({ callee, reachesOutside }) => callee.kind === 'code' && reachesOutside],
   ['awaited', 2, ({ site, definition }) => site?.use === 'awaited' || definition?.isAsync === true],
   ['utility', 0, ({ callerCount }) => callerCount >= UTILITY_CALLERS_MIN],
   ['mocked client', 2, isMockedClient],
   ['unknown object', 0, ({ callee }) => callee.kind === 'object'],
+  ['Java library', 0.5, isJavaLibrary],
   ['command', 2, ({ site, definition }) => site?.use === 'discarded' || definition?.isVoid === true],
-  ['step', 1.5, ({ size }) => size >= STEP_SIZE_MIN],
+  ['step', STEP_WEIGHT, ({ size }) => size >= STEP_SIZE_MIN],
   [
     'library',
     1,
@@ -111,6 +120,11 @@ function isAboutHandle({ node: { call }, callee }: Pick<Behavior, 'node' | 'call
 function isMockedClient({ node: { call }, callee, site }: Behavior): boolean {
   const isAsked = site?.resultName !== undefined && call.written?.endsWith('()') === false;
   return callee.kind === 'object' && call.isMock === true && isAsked;
+}
+
+/** The agent records what a library sends. A call that sends nothing only works on a request, a model or the like. */
+function isJavaLibrary({ node: { call }, callee }: Behavior): boolean {
+  return callee.kind === 'library' && call.isMock !== true && call.callerFile?.endsWith('.java') === true;
 }
 
 /** `path.exists()` and `file.read()` say less than the call that made the path or the file. */
