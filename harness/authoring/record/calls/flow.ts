@@ -110,7 +110,7 @@ export class Flow {
       kind: isAsync ? 'async' : 'call',
       from,
       to,
-      text: labelOf(call.callee, call.node),
+      text: (sendings.some(hasWrapper) ? `${to}.` : '') + labelOf(call.callee, call.node),
       message,
     };
     const reply = replyTo(arrow, has('with reply') ? call.site.outline?.resultName : undefined);
@@ -123,6 +123,12 @@ export class Flow {
 /** A call back to a participant that is waiting is a part of that participant's work, and no arrow. */
 export const isDrawable = ({ from, to }: Sending, { participants }: Nesting): boolean =>
   from === to || !participants.includes(to);
+
+/** `check` would take the sender's function of the same name for the call, and then miss that the call is dropped. */
+function hasWrapper({ from, to, call, path }: Sending): boolean {
+  const isWrapper = ({ callee }: Call): boolean => callee.participant === from && callee.name === call.callee.name;
+  return call.callee.kind !== 'code' && /^[\w$]+$/u.test(to) && path.some(isWrapper);
+}
 
 /** A callback may be queued and still wait for its own calls. */
 const isDetached = ({ call: { node, site } }: Sending): boolean =>

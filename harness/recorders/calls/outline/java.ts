@@ -178,7 +178,7 @@ class Reader {
     };
   }
 
-  #expression(tokens: Tokens, use: Use = 'value'): false {
+  #expression(tokens: Tokens, use: Use = 'value'): boolean {
     const at = tokens.findIndex(isLooseOperator);
     if (at < 0) return this.#junction(tokens, '||', use);
     const [left, right] = [tokens.slice(0, at), tokens.slice(at + 1)];

@@ -29,6 +29,15 @@ function isOtherParticipant({ arrow, callee, participants }: Pair): boolean {
   return !callee.isInSubclass && receiversOf(callee).some((one) => isTrusted(one) && !isOwnHelper(one));
 }
 
+/** Whether the sender's own function was called, although the label spells out a call on the receiver. */
+export function isOwnWrapper({ arrow, callee, contract }: Pair): boolean {
+  const { from, to } = arrow.message;
+  const object = contract.lifelines.find((_, at) => at === to)?.label;
+  const isSpelledOut = !arrow.isBound && arrow.drawn.text.startsWith(`${object}.${arrow.drawnName}(`);
+  const isOnObject = holdersOf(callee.call).some((one) => one === object);
+  return isSpelledOut && from !== to && callee.owner === from && !isOnObject;
+}
+
 /** A mock may be held in a variable of any name. A self-arrow may name a helper in any file, unless the participant has one. */
 function mayBeOwnCode({ arrow, callee: { call, isInSubclass }, participants }: Pair): boolean {
   const { from, to } = arrow.message;

@@ -7,7 +7,7 @@ import type { CallArrow, Project } from './arrows.ts';
 import { receiversOf, type Callee } from './callees.ts';
 import { foldIdentifier, wordsOfName } from './names.ts';
 import { hasQualifier, isOtherClass, isOtherClassMock, isOtherPart, isReceiver } from './receivers.ts';
-import { isSimilarVariable, isVariableGone, mayBeReceiver } from './receivers.ts';
+import { isOwnWrapper, isSimilarVariable, isVariableGone, mayBeReceiver } from './receivers.ts';
 
 /**
  * - `exact`: the call is the arrow.
@@ -147,6 +147,13 @@ const LABEL_RULES: readonly Rule[] = [
     sentence: "The function is another participant's, or it is undrawn code while the receiver's own code is known.",
     fit: 'no',
     applies: (pair) => !mayBeReceiver(pair),
+  },
+  {
+    name: 'own-wrapper',
+    on: 'same name',
+    sentence: "The label begins with the receiver's name, as in `store.save()`, and the function is the sender's own.",
+    fit: 'no',
+    applies: isOwnWrapper,
   },
   {
     name: 'other-string',
