@@ -147,5 +147,5 @@ verify node-test "$name" "${c8[@]}" node --test tickets.test.js
 verify mocha "$name" "${c8[@]}" mocha tickets.test.js
 verify ava 'sells a seat' "${c8[@]}" ava tickets.test.js
 verify playwright "$name" "${c8[@]}" playwright test
-verify none '"markSold(seat)" sent before' "${c8[@]}" node tickets.test.js
+verify none 'is not awaited' "${c8[@]}" node tickets.test.js
 wait $!
