@@ -15,7 +15,7 @@ test.each([
 test("a task gets our variables back, but not the user's own, nor one that a test removed", () => {
   const inherited = { DATABASE_URL: 'private', PATH: '/bin' };
   const env = withCarriedVariables({ ...inherited, PATH: '/ours:/bin', ASDRAWN_CALLS: 'plan' }, inherited);
-  const task = Object.fromEntries(Object.entries(env).filter(([name]) => name.startsWith('TURBO_')));
+  const task = { NODE_OPTIONS: `--no-warnings ${env['NODE_OPTIONS']} --trace-exit` };
   const lost = lostVariables(task);
   expect(lost).toEqual({ ASDRAWN_CALLS: 'plan', ASDRAWN_VARIABLES_KEPT: '1' });
   expect(lostVariables({ ...task, ...lost, ASDRAWN_CALLS: undefined })).toEqual({});
