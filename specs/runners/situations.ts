@@ -38,6 +38,15 @@ export const SITUATIONS: Readonly<Record<string, (project: Project) => Promise<v
     await project.expect(commands.join(' && '), 0, /partial run/);
   },
 
+  async 'sharded-job'(project) {
+    const guide = readFileSync(join(import.meta.dirname, '../../docs/guides/ci.md'), 'utf8');
+    const [check = '', merge = ''] = guide.match(/(?<=run: )npx asdrawn .* results.*/g) ?? [];
+    project.edit('package.json', '"private"', '"scripts": { "test": "jest" }, "private"');
+    await project.expect('asdrawn init -- npm test');
+    for (const shard of ['1', '2']) await project.expect(check.replaceAll('${{ matrix.shard }}', shard));
+    await project.expect(merge, 0, WHOLE);
+  },
+
   async subfolder(project) {
     project.edit('package.json', '"private"', '"scripts": { "test": "turbo run test" }, "private"');
     await project.expect('npm test && asdrawn init -- npm test');
