@@ -106,8 +106,9 @@ test('the manual has the sentence of each rule', () => {
 const SMALL = 'test small\n  Desk.handle\n    Scale.weigh\n';
 const HEAVY = 'test heavy\n  Desk.handle\n    Scale.weigh\n    Till.charge\n';
 
-async function checkCalls(calls: string, updateLock = false) {
-  const facts = { units: unitsIn(HEAVY), functions: ['handle', 'weigh', 'charge'], absent: [], gaps: [] };
+async function checkCalls(calls: string, updateLock = false, notRun: string[] = []) {
+  const tests = notRun.map((id) => ({ id, status: 'not-run' as const }));
+  const facts = { units: unitsIn(HEAVY), functions: ['handle', 'weigh', 'charge'], absent: [], gaps: [], tests };
   const options = { config: path('config.yaml'), updateLock };
   const trace = readCalls(calls, facts);
   return checkProject({ io: captureIo(), paths: [path('desk.mmd')], options, trace, diagnostics: [], isOver: true });
@@ -131,6 +132,24 @@ test('after the only test of a branch is deleted, the lock can forget it, and th
   await writeChanges(found!.tried[0]!.changes);
   expect((await checkCalls(SMALL)).run.exitCode).toBe(0);
   expect((await checkCalls(`${SMALL}${HEAVY}    Till.charge\n`)).run.exitCode).toBe(1);
+});
+
+test('a partial run gives up no call that another test makes, and a whole run does', async () => {
+  await gate();
+  const changed = HEAVY.replace('    Scale.weigh\n', '');
+  const [partial] = await findRemedies(await checkCalls(changed, false, ['small']));
+  expect(partial!.tried.map(({ remedy: { rule, warnings } }) => [rule, warnings])).toEqual([
+    ['accept', ['not tried on 1 test that did not run']],
+  ]);
+  const [whole] = await findRemedies(await checkCalls(changed));
+  expect(whole!.tried[0]!.remedy).toMatchObject({ steps: ['remove "weigh()"'], warnings: [] });
+});
+
+test('a partial run does not say that no test reaches the call of another test', async () => {
+  await gate();
+  const reasonIn = async (notRun: string[]) => (await checkCalls(SMALL, false, notRun)).run.specs[0]!.arrows[2]!.reason;
+  expect(await reasonIn(['heavy'])).toBe('the tests that reach it did not run');
+  expect(await reasonIn([])).toBe('no test reaches it');
 });
 
 test('a search that is out of time says so, and offers nothing that it has not tried', async () => {

@@ -7,13 +7,14 @@ import { lockedName, type LockEntry } from '../../diagrams/contract/index.ts';
 import { lockLosses } from '../gate/lock-changes.ts';
 import { updatedLock } from '../gate/write-lock.ts';
 import type { LoadedSpecs } from '../specs.ts';
+import { dropsCallOfOtherTest, partialRunWarnings } from './other-tests.ts';
 import { checkProject, fails, positionIn, withTexts, type CheckedProject, type Project } from './project.ts';
 
 /** The project after a proposal. */
 export interface Trial extends Omit<Proposal, 'texts' | 'lock'> {
   readonly project: CheckedProject;
-  /** `harms`: it causes an error, or makes another diagram fail. */
-  readonly result: 'passes' | 'fails' | 'harms';
+  /** `harms`: it causes an error, or makes another diagram fail. `needs-all-tests`: a partial run cannot justify it. */
+  readonly result: 'passes' | 'fails' | 'harms' | 'needs-all-tests';
 }
 
 /** `stopsChecking` of the result also has what the lock loses. */
@@ -40,8 +41,9 @@ export async function tryOut(before: CheckedProject, failure: Failure, proposed:
       ...uncheckedBy(proposal, verdict, project.run.specs[at]),
       ...(losses ?? []),
     ],
+    warnings: [...(proposal.warnings ?? []), ...partialRunWarnings(verdict)],
     project,
-    result: harms(before, project) ? 'harms' : resultOf(project.run.specs[at]),
+    result: harms(before, project) ? 'harms' : resultOf(failure, project.run.specs[at]),
   };
 }
 
@@ -54,8 +56,12 @@ function uncheckedBy({ stopsChecking }: Proposal, before: SpecVerdict, after: Sp
   return [...new Set(names)].filter((name) => !stopsChecking.some((loss) => loss.includes(name)));
 }
 
-const resultOf = (verdict: SpecVerdict | undefined): Trial['result'] =>
-  verdict?.outcome === 'conforms' && !fails(verdict) ? 'passes' : 'fails';
+function resultOf({ draft, verdict }: Failure, after: SpecVerdict | undefined): Trial['result'] {
+  if (dropsCallOfOtherTest(draft.contract.lock?.entry, verdict, after)) return 'needs-all-tests';
+  // After a partial run, the tests that follow the diagram may all be among the others.
+  const holds = after?.outcome === 'conforms' || after?.partialRun !== undefined;
+  return holds && !fails(after) ? 'passes' : 'fails';
+}
 
 function withoutEntry(project: Project, { lock }: LoadedSpecs, entry: LockEntry | undefined): Project {
   if (lock === undefined) return project;

@@ -4,6 +4,7 @@ import { editLines, updateDiagram, type Refusal, type UpdateOptions } from '../.
 import type { Remedy, SpecVerdict } from '../../checking/verdict/index.ts';
 import { failureOf } from '../remedies/failure.ts';
 import { tryRule, trySetAside, type TriedRemedy } from '../remedies/find.ts';
+import { partialRunWarnings } from '../remedies/other-tests.ts';
 import { fails, positionIn, type CheckedProject } from '../remedies/project.ts';
 import { SET_ASIDE } from '../remedies/set-aside.ts';
 import { tryOut } from '../remedies/try-out.ts';
@@ -97,7 +98,8 @@ async function planEdit(before: CheckedProject, failure: Failure): Promise<Plan>
     return fails(verdict) ? { refusal: remainsOf(verdict) } : { writesLeft };
   const { project, result, steps, stopsChecking } = await tryOut(before, failure, proposal);
   if (result === 'harms') return fails(verdict) ? { refusal: HARMFUL } : { writesLeft };
-  const added = steps.slice(proposal.steps.length);
+  if (result === 'needs-all-tests') return { refusal: PARTIAL };
+  const added = [...steps.slice(proposal.steps.length), ...warningLines(partialRunWarnings(verdict))];
   const plan = { project, writesLeft, lines: [...editLines(update.edits), ...added, ...lossLines(stopsChecking)] };
   const after = project.run.specs[positionIn(project, verdict.spec)];
   return result === 'passes' || after === undefined ? plan : { ...plan, refusal: remainsOf(after) };
@@ -107,10 +109,11 @@ const planOf = ({ project, remedy }: TriedRemedy): Plan => ({ project, lines: li
 
 const linesOf = ({ steps, warnings, stopsChecking }: Remedy): string[] => [
   ...steps,
-  ...warnings.map((warning) => `  warning: ${warning}`),
+  ...warningLines(warnings),
   ...lossLines(stopsChecking),
 ];
 
+const warningLines = (warnings: readonly string[]): string[] => warnings.map((warning) => `  warning: ${warning}`);
 const lossLines = (losses: readonly string[]): string[] => losses.map((loss) => `no longer checked: ${loss}`);
 
 const KINDS: Partial<Record<SpecVerdict['outcome'], Refusal['kind']>> = { violates: 'no-edit', vacuous: 'no-match' };
@@ -128,6 +131,11 @@ const AFFECTED: Refusal = {
   kind: 'no-edit',
   reason: 'its binding does not fit the diagrams that it refers to',
   hint: 'correct the binding by hand, then update this diagram',
+};
+const PARTIAL: Refusal = {
+  kind: 'incomplete',
+  reason: 'the edit would give up a call that the lock has from a test which did not run',
+  hint: 'update it from a run of all tests',
 };
 const HARMFUL: Refusal = {
   kind: 'no-edit',

@@ -3,7 +3,7 @@ import { counted, someAndMore } from '../../../../base/text/index.ts';
 import { titleOfTest } from '../../../../traces/trace/index.ts';
 import type { ArrowVerdict, PartialRun } from '../../../verdict/index.ts';
 import type { LockedTests } from '../lock/locked-tests.ts';
-import type { Facts } from './statuses.ts';
+import { isPlainlyUnreached, type Facts } from './statuses.ts';
 
 const LISTED_MAX = 3;
 
@@ -27,6 +27,13 @@ export function partialRunOf(
     testsNotRun: [...tests.notRun].sort(),
     arrows: unchecked.map(({ index }) => index).filter((arrow) => isExcused(arrow) && !facts.has('rebound', arrow)),
   };
+}
+
+/** "No test reaches it" is false of a call that the lock has from a test which did not run. */
+export function withPartialRunReason({ vouched }: LockedTests, arrow: ArrowVerdict): ArrowVerdict {
+  const { index, callStatus, reason } = arrow;
+  const isUnreached = callStatus === 'mocked' || (callStatus === 'not-reached' && isPlainlyUnreached(reason));
+  return isUnreached && vouched.has(index) ? { ...arrow, reason: 'the tests that reach it did not run' } : arrow;
 }
 
 /** `2 tests in the lock did not run ("a", "b")`. */

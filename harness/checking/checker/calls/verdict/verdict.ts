@@ -12,7 +12,7 @@ import { withAcceptedPaths } from '../lock/paths.ts';
 import { policyOf } from '../policy.ts';
 import { notesOf, type Note } from './notes.ts';
 import { LEFT_TO_OTHER_TESTS, outcomeOf } from './outcome.ts';
-import { partialRunOf } from './partial-run.ts';
+import { partialRunOf, withPartialRunReason } from './partial-run.ts';
 import { lockLines, stagesOf } from './stages.ts';
 import { Facts, withStatuses } from './statuses.ts';
 
@@ -56,7 +56,7 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
     ...outcome,
     ...(outcome.reason === LEFT_TO_OTHER_TESTS && { waiver: { kind: 'unexercised', reason: outcome.reason } }),
     ...(partialRun && { partialRun }),
-    arrows,
+    arrows: arrows.map((arrow) => withPartialRunReason(comparison.tests, arrow)),
     coverage: coverageOfCalls(contract, arrows, base, result),
     instances,
     ...(unlisted !== undefined && { unlisted }),
