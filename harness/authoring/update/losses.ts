@@ -3,6 +3,7 @@ import { groupBy } from '../../base/collections/index.ts';
 import type { Diagram, FragmentKind, Item } from '../../diagrams/diagram/index.ts';
 import type { Draft } from './draft.ts';
 import { nameLabels, type Edit } from './edits/edit.ts';
+import { lostWaits } from './lost-waits.ts';
 import { Lines } from './text/lines.ts';
 
 /** What an arrow may do, because of the fragments around it or its head. `gone`: it is not drawn. */
@@ -37,7 +38,7 @@ export function lossesOf(before: Draft, { splices, stopsChecking }: Edit, after:
   const losses = [...groupBy(gained, ({ freedom }) => freedom)].map(([freedom, arrows]) =>
     LOSSES[freedom](nameLabels(arrows.map(({ text }) => text))),
   );
-  return [...own, ...losses];
+  return [...own, ...losses, ...lostWaits(before, after, origins)];
 }
 
 interface PlacedArrow {

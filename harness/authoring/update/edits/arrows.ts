@@ -15,6 +15,7 @@ import {
   type Proposer,
 } from './edit.ts';
 import { isSameProcess, replaceStatus, statusText } from './labels.ts';
+import { callsBeforeReplies } from './timing.ts';
 import { moveWarnings, removalWarnings } from './warnings.ts';
 
 /** A place for new lines: before the 1-based line `at`, next to `arrow`. */
@@ -263,10 +264,20 @@ function outsideCalls(context: Context, slot: Slot, arrow: number): Slot {
   return (last && after(last, call)[0]) ?? slot;
 }
 
+/**
+ * Whether a move to the line `at` puts a call below a reply that waited for it. The checker may accept that, because a
+ * server span ends a little after its reply.
+ */
+const passesWaitingReply = (context: Context, arrows: readonly number[], at: number): boolean =>
+  callsBeforeReplies(context)
+    .filter(({ call, reply, isAwaited }) => isAwaited && arrows.includes(call) && !arrows.includes(reply))
+    .some(({ reply }) => (context.outline.pathOf(reply)[0]?.extent?.line ?? at) < at);
+
 /** A call moves with its replies. Calls that overlap belong in a `par`, whichever reply came first in this trace. */
 function move(context: Context, nodes: readonly Node[], slot: Slot): Edit[] {
   const arrows = arrowsIn(nodes);
   const { at, prefix } = outsideCalls(context, slot, arrows[0] ?? -1);
+  if (passesWaitingReply(context, arrows, at)) return [];
   const extents = extentsOf(context, nodes);
   const isWhole =
     withReplies(context, arrows).length === arrows.length &&

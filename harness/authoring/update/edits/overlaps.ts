@@ -3,23 +3,19 @@ import type { Deviation } from '../deviation.ts';
 import { arrowsIn, type Node, type Range } from '../text/outline.ts';
 import { callOf, withReplies, type Context, type Edit, type Proposer } from './edit.ts';
 import { parOf } from './fragments.ts';
+import { timedCalls } from './timing.ts';
 
 type Pair = readonly [number, number];
 
 /** The pairs of calls, by arrow, of which one sender sent the second before the first was answered. */
-function overlapsOf({ trace }: Context, { steps }: Deviation): Pair[] {
-  const calls = steps.flatMap((step) =>
-    step.arrow !== null && step.role !== 'extra' && step.event.kind === 'call' ? [step] : [],
-  );
-  const ids = new Set(calls.map(({ event }) => event.id));
-  const replies = trace.events.filter(({ event }) => event.replyTo !== undefined && ids.has(event.replyTo));
-  return calls.flatMap(({ arrow, event: { id, traceId, from, to } }, at) => {
-    const end = replies.find(({ event }) => event.replyTo === id && event.traceId === traceId)?.event.seq ?? 0;
-    return calls
+function overlapsOf(context: Context, deviation: Deviation): Pair[] {
+  const calls = timedCalls(context, deviation);
+  return calls.flatMap(({ arrow, event: { from, to }, end }, at) =>
+    calls
       .slice(at + 1)
       .filter((other) => other.arrow !== arrow && other.event.from === from && from !== to && other.event.seq < end)
-      .map((other): Pair => [arrow, other.arrow]);
-  });
+      .map((other): Pair => [arrow, other.arrow]),
+  );
 }
 
 /** The sets of arrows that these pairs connect, each in drawn order. */
@@ -33,7 +29,7 @@ function groupsOf(pairs: readonly Pair[]): number[][] {
 }
 
 /** The nodes of `level` from a call to its last reply, and those directly below that its receivers send. */
-function wholeCall(context: Context, level: Range, call: number): Range {
+export function wholeCall(context: Context, level: Range, call: number): Range {
   const { messages } = context.draft.diagram;
   const own = withReplies(context, [call]);
   const isOwn = ({ arrows }: Node): boolean => arrows.some((arrow) => own.includes(arrow));

@@ -6,6 +6,7 @@ import type { Proposer } from './edit.ts';
 import { addBranch, addErrorBranch, addLoop, addOpt, addOutcomeBranch, addPar, changeLoop } from './fragments.ts';
 import { allowOtherStatus, changeOperation, changeParticipant, changeStatus, isEditable } from './labels.ts';
 import { addParForOverlaps } from './overlaps.ts';
+import { releaseEarlyCalls, releaseLastCalls } from './unawaited.ts';
 
 /** Groups of edits that compete with each other. */
 export type Tiers = readonly (readonly Proposer[])[];
@@ -13,11 +14,12 @@ export type Tiers = readonly (readonly Proposer[])[];
 const DIAGRAM_TIERS: Tiers = [
   [changeOperation, changeParticipant, declareDetached],
   [addErrorBranch],
+  [releaseEarlyCalls],
   // Before any move, which would fix the order that overlapping calls happen to have in this trace.
   [addParForOverlaps],
   [changeStatus, changeLoop, moveArrows, addArrows, removeArrows],
   [addOutcomeBranch],
-  [allowOtherStatus, addLoop, addOpt, addPar, addOptionalArrows],
+  [allowOtherStatus, addLoop, addOpt, addPar, addOptionalArrows, releaseLastCalls],
   [addBranch],
 ];
 
