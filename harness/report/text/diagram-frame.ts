@@ -55,10 +55,13 @@ function marksOf({ arrows }: SpecVerdict, arrow: ArrowVerdict, instance: Instanc
   const { kind, mustFollow, expected } = violation;
   return [
     { arrow, label: violationWords(violation) },
-    ...mark(mustFollow, RELATED_WORDS[kind]),
+    ...mark(mustFollow, hadOtherStatus(instance, mustFollow) ? 'had another status' : RELATED_WORDS[kind]),
     ...(kind === 'unexpected' ? alternatives(expected, 'expected instead') : []),
   ];
 }
+
+const hadOtherStatus = ({ alignment }: InstanceVerdict, arrow: number | null): boolean =>
+  alignment?.kind === 'found' && alignment.edits.some((edit) => edit.kind === 'status' && edit.arrow === arrow);
 
 interface Row {
   readonly line: number;

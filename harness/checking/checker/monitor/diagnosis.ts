@@ -9,6 +9,7 @@ import { loopOverlapText, tooManyIterationsText } from '../violations/loop-hints
 import { describeViolation, tooFewIterationsText, missingReplyText } from '../violations/messages.ts';
 import { withCause, type Consumed } from './causes.ts';
 import { arrowOf, arrowsOf } from './message-lookup.ts';
+import { withOtherStatus } from './other-status.ts';
 import type { Run } from './run.ts';
 import type { InstanceContext } from './trace-facts.ts';
 
@@ -66,7 +67,8 @@ function addTexts(context: InstanceContext, run: Run, violations: readonly Viola
       const event = slice.events[countWhile(slice.events, ({ index }) => index < at)];
       return event === undefined ? [] : { event, arrow: arrowOf(machine, message) };
     }));
-  return violations.flatMap((violation) => {
+  return violations.flatMap((logged) => {
+    const violation = withOtherStatus(machine.contract, logged, consumedEvents);
     const repeat = violation.text === '' ? describeRepeat(context, run, violation) : null;
     if (repeat === null)
       return withCause(machine.contract, violation, consumedEvents).map((one) => ({
