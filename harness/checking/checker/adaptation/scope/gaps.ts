@@ -1,5 +1,10 @@
 /** Reports what is missing from the spans of a trace, so that it is not mistaken for a fault of the system. */
-import { hasRedactedValue, printWords, type ContractMessage } from '../../../../diagrams/contract/index.ts';
+import {
+  hasRedactedValue,
+  printWords,
+  type Contract,
+  type ContractMessage,
+} from '../../../../diagrams/contract/index.ts';
 import { conventionOf, drawnJoins, UNKNOWN_JOINS } from '../../../../traces/conventions/index.ts';
 import { resembles } from '../../matching/compare.ts';
 import { placeholderValues } from '../../matching/placeholder-values.ts';
@@ -7,6 +12,7 @@ import { readStatus } from '../../matching/status.ts';
 import { messageText } from '../../summary/arrow-names.ts';
 import { arrowIndexOf } from '../arrow-index.ts';
 import type { Batch, Draft } from '../batch.ts';
+import { assumedPeerNote } from './assumed-peers.ts';
 import { addGap, arrowsAround, withFragments } from './reach.ts';
 import { SPAN_ARROW } from '../fitting/span-arrows.ts';
 
@@ -138,13 +144,11 @@ function notePeer({ plan, warnings }: Batch, { event, messages, assumed, origina
       key: `${name} sent no spans, so calls to it were checked on the caller's side`,
       isUnchecked: false,
     });
-  else
-    warnings.add({
-      key: `${name} sent no spans, and was assumed to be ${peerOf(original)} because the labels match`,
-      fix: `to confirm this, add \`participants: { ${JSON.stringify(name)}: ${JSON.stringify(peerOf(original))} }\` to the binding`,
-      isUnchecked: true,
-    });
+  else warnings.add(assumedPeerNote(name, peerOf(original), isBound(plan.contract, messages)));
 }
+
+const isBound = ({ bound = [] }: Contract, messages: readonly ContractMessage[]): boolean =>
+  messages.some(({ drawn }) => bound.includes(drawn));
 
 function noteHiddenTarget({ plan, warnings }: Batch, { event, messages: [message] }: Draft): void {
   if (message === undefined || event.span.isTargetHidden !== true) return;

@@ -60,7 +60,7 @@ export function scopeSpans(batch: Batch, drafts: readonly Draft[]): void {
       .map(({ entry }) => entry),
   );
   const shared = drafts.find(({ entry, messages }) => entry === undefined && messages.length > 0);
-  if (shared !== undefined) noteOtherEntry(batch, shared);
+  if (shared !== undefined) noteUnscopedCall(batch, shared);
   for (const draft of drafts) {
     // An unmatched internal span is not traffic, so `closed` does not apply to it.
     if (draft.event.kind === 'self' && draft.messages.length === 0) draft.event.isOutOfScope = true;
@@ -163,6 +163,14 @@ function isExcludedByStatus({ plan, warnings }: Batch, reply: SourcedEvent): boo
     return false;
   warnings.add({ key: '`entryStatus` excluded a request that returned another status', isUnchecked: false }, reply);
   return true;
+}
+
+const OUTSIDE_REQUESTS = 'a drawn call was made outside any recorded request, as at start-up, and was not checked';
+
+function noteUnscopedCall(batch: Batch, draft: Draft): void {
+  const isOwnWork = draft.cause === undefined && draft.event.span.sender.aliases === undefined;
+  if (isOwnWork) batch.warnings.add({ key: OUTSIDE_REQUESTS, isUnchecked: false }, draft);
+  else noteOtherEntry(batch, draft);
 }
 
 function noteOtherEntry({ plan: { contract, entries }, warnings }: Batch, at: SourcedEvent): void {
