@@ -81,6 +81,8 @@ async function setUp(io: Io, paths: readonly string[], flags: SampleOptions, rev
     if (choice === 'without-spans' && trace.calls !== undefined)
       io.out('The command sent no spans, so its function calls are checked instead (--calls).\n');
     if (trace.events.length === 0) return fail(io, emptySample(CONFIG_FILE));
+    if (choice === 'yes' && trace.calls === undefined)
+      io.out('No function calls were recorded, so the spans of the command are checked instead.\n');
     const input = sampleOf(trace, options.sampleEvents);
     const unrevised = await revise?.(trace);
     if (unrevised) return fail(io, unrevised);

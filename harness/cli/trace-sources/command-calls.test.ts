@@ -21,5 +21,12 @@ test.each([
 });
 
 test.each(['mvn test', 'bun run jest'])('%s is not blamed if tests ran', async (line) => {
-  expect(await explanationOf(line, 1)).toContain("no test called the participants' code");
+  expect(await explanationOf(line, 1)).toContain("no recorded process called the participants' code");
+});
+
+test('if the command sent spans, the warning does not claim that its code never ran', async () => {
+  const summary = { callCount: 0, testCount: 1, languages, facts: { gaps: [] } } as unknown as CallsSummary;
+  const [warning] = await callsDiagnostics(session, summary, { hasSpans: true, command: ['pytest'] });
+  expect(warning?.message).toContain("no recorded process called the participants' code");
+  expect(warning?.hint).toContain('opentelemetry-instrument');
 });

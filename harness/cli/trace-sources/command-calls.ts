@@ -109,7 +109,7 @@ function whyEmpty(
       'check that the tests ran; calls are recorded in Node.js, Python and Java, outside containers; a script or task runner must pass on ASDRAWN_CALLS, NODE_OPTIONS, PYTHONPATH and JAVA_TOOL_OPTIONS; other languages need OpenTelemetry spans or --proxy',
     ];
   return [
-    `no test called the participants' code (${someOf(plan.files, 3)})`,
-    'check that the tests ran, and that they load the source in this folder rather than an installed or bundled copy',
+    `no recorded process called the participants' code (${someOf(plan.files, 3)})`,
+    'check that the tests ran, and that they load the source in this folder rather than an installed or bundled copy; a process in a container or under opentelemetry-instrument is not recorded',
   ];
 }
