@@ -22,6 +22,10 @@ const WEIGHTS = {
   words: 5,
   receiver: 3,
   sender: 2,
+  /** The label is a call of its very name, which outweighs where it was recorded. */
+  named: 12,
+  /** The label is a route that ends with its name. A unit test calls such a handler directly. */
+  handler: 5,
   /** Its whole name is the label's first word, as `emit` is for "emit run-start". */
   verb: 3,
   /** It is called inside the outer arrow's operation, less for each piece of code in between. */
@@ -57,6 +61,15 @@ export const isConstructor = ({ pattern, first }: Operation): boolean =>
   first.call.owners?.includes(pattern) === true && /^\p{Lu}/u.test(pattern);
 
 const isNamedBy = (verb: string, { pattern }: Operation): boolean => pattern.split('.').at(-1) === verb.toLowerCase();
+
+const hasDrawnName = ({ kind, drawnName }: CallArrow, { first }: Operation): boolean =>
+  kind !== 'prose' && kind !== 'request' && first.call.name === drawnName;
+
+/** Whether a function has the name of the last segment of the label's route, as `callback` for `GET /auth/callback?x`. */
+export function isHandlerOf(label: string, { kind, pattern }: Operation): boolean {
+  const [, segment] = /\b[A-Z]+ (?:\/[^\s?]*)?\/([\w-]+)\/?(?:[\s?]|$)/u.exec(label) ?? [];
+  return kind === 'code' && segment !== undefined && wordsOfName(segment).join() === wordsOfName(pattern).join();
+}
 
 const isRequest = ({ kind }: Operation): boolean => kind === 'request' || kind === 'outgoing';
 
@@ -181,6 +194,8 @@ export class CallRanking {
       WEIGHTS.receiver * this.#fit(to, operation) * (from === to ? 0.5 : 1) +
       WEIGHTS.sender * Math.max(0, ...this.#callersOf(operation).map((caller) => this.#fit(from, caller))) +
       (arrow.parent === undefined ? WEIGHTS.tests * testLikeness(`${text} ${contract.spec.name}`, operation) : 0) +
+      WEIGHTS.named * Number(hasDrawnName(arrow, operation)) +
+      WEIGHTS.handler * Number(isHandlerOf(text, operation)) +
       WEIGHTS.verb * Number(isNamedBy(arrow.verb, operation)) +
       this.#storeScore(to, text, operation) +
       (contradicts(arrow.verb, operation) ? WEIGHTS.opposed : 0) +

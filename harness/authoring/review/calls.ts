@@ -1,11 +1,11 @@
 /** The candidates and call trees of a diagram that is checked against recorded calls. */
 import { groupsOf } from '../../base/collections/index.ts';
 import { hasFailed, type CallArrow, type CallNode } from '../../checking/checker/index.ts';
-import { unsettledArrows } from '../../checking/verdict/index.ts';
-import { isSure, operationsIn, proposalFor } from '../bind/index.ts';
+import { unsettledArrows, type ArrowVerdict } from '../../checking/verdict/index.ts';
+import { isSure, memoized, operationsIn, proposalFor } from '../bind/index.ts';
 import type { Operation, Operations, Proposal, Recording } from '../bind/index.ts';
 import type { Reviewed } from './arrows.ts';
-import { CallRanking, isConstructor } from './call-candidates.ts';
+import { CallRanking, isConstructor, isHandlerOf } from './call-candidates.ts';
 import type { CallTree, RecordedOperation, RecordedPath, Suggestions, TestedOperation } from './types.ts';
 
 const CANDIDATES_MAX = 5;
@@ -14,13 +14,14 @@ const TESTS_MAX = 3;
 const LIMITS = { paths: 8, pathsOfEntry: 4, uses: 300, calls: 45, depth: 5 };
 
 export function suggestForCalls({ diagram, contract, verdict }: Reviewed, trace: Recording): Suggestions {
+  const proposal = proposalFor(diagram, contract, trace);
   const doubtful = [
     ...unsettledArrows(verdict),
     ...verdict.arrows.filter(({ status, events }) => status === 'violates' && events === 0),
+    ...verdict.arrows.filter((arrow) => isTestedByHandler(proposal, arrow)),
   ];
   const isInDoubt = (arrow: number): boolean =>
     verdict.outcome === 'vacuous' || doubtful.some(({ index }) => index === arrow);
-  const proposal = proposalFor(diagram, contract, trace);
   const ranking = new CallRanking(proposal);
   const arrows = [...proposal.calls.arrows.values()];
   const describe = describer(proposal.operations);
@@ -59,6 +60,10 @@ export function suggestForCalls({ diagram, contract, verdict }: Reviewed, trace:
   return { arrows: new Map(suggested), paths: paths.slice(0, LIMITS.paths) };
 }
 
+/** A route that no test requests, although a test calls a function of its name. */
+const isTestedByHandler = ({ operations }: Proposal, { callStatus, text }: ArrowVerdict): boolean =>
+  callStatus === 'not-reached' && operations.all.some((one) => one.tests.size > 0 && isHandlerOf(text, one));
+
 /** Every operation of the recording that a binding can name. */
 export function recordedCalls(trace: Recording): TestedOperation[] {
   const operations = operationsIn(trace);
@@ -78,15 +83,26 @@ function withTests(describe: Describe, operation: Operation, use: Use | undefine
   return { ...call, isMock, tests: tests.slice(0, TESTS_MAX), testCount: tests.length };
 }
 
+const hasStubClass = ({ uses, className = '' }: Operation): boolean =>
+  uses
+    .map(({ node }) => node.call)
+    .some(({ isMock, owners = [] }) => isMock === true && owners.length > 0 && !owners.includes(className));
+
 /** Returns a function that describes a call, with the shortest value that selects only its operation. */
 function describer({ all }: Operations): Describe {
   const isShared = (one: Operation): boolean =>
     all.some(({ pattern, file, kind }) => kind === 'code' && pattern === one.pattern && file !== one.file);
+  // `Parser.parse` would not select the `parse` of a test's `FakeParser`.
+  const classOf = memoized((one: Operation): string | undefined =>
+    hasStubClass(one) && !all.some((other) => other !== one && other.pattern === one.pattern)
+      ? undefined
+      : one.className,
+  );
   return ({ call }, operation) => {
-    const { kind, pattern, className, file = '', place } = operation;
+    const { kind, pattern, file = '', place } = operation;
     const isFunction = kind === 'code' && !pattern.includes('(') && !isConstructor(operation);
     const stem = /([\w$]+)(?:\/(?:index|__init__))?\.[^/]*$/u.exec(file)?.[1];
-    const qualifier = isFunction ? (className ?? (isShared(operation) ? stem : undefined)) : undefined;
+    const qualifier = isFunction ? (classOf(operation) ?? (isShared(operation) ? stem : undefined)) : undefined;
     const value = qualifier === undefined ? pattern : `${qualifier}.${pattern}`;
     const [source, line] = call.callerFile === undefined ? [call.file, call.line] : [call.callerFile, call.callerLine];
     const isWritten = kind === 'code' || kind === 'foreign';

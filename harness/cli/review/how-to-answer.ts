@@ -7,7 +7,7 @@ import type { Io } from '../io.ts';
 import { flagsText, shellWord } from '../shell-word.ts';
 import { traceArguments } from '../trace-input.ts';
 import { PLACEHOLDER } from './given-answers.ts';
-import { addressOf, type Question } from './questions.ts';
+import { addressOf, questionsOf, type Question } from './questions.ts';
 
 type Flags = Pick<CheckFlags, 'config' | 'diagram'> & SampleOptions;
 
@@ -25,10 +25,17 @@ export function reviewCommandLine(io: Io, named: readonly string[], flags: Flags
   return [io.command, 'review', ...named.map(shellWord)].join(' ') + flagsText(settings) + source;
 }
 
-/** The command that answers these questions. It has placeholders, since even a good guess may be wrong. */
+const NOTHING_TO_ASK = 'add a test that runs the flow of the diagram, and record again';
+
+/**
+ * The command that answers these questions. It has placeholders, since even a good guess may be wrong. If all their arrows
+ * are known, one of them probably means another call.
+ */
 export function answerCommand(command: string, review: Review, asked: readonly Question[]): string {
-  const unsettled = asked.map(([first]) => first).filter(({ arrow }) => arrow.state !== 'known');
-  const words = unsettled
+  if (questionsOf(review).length === 0) return NOTHING_TO_ASK;
+  const arrows = asked.map(([first]) => first);
+  const unsettled = arrows.filter(({ arrow }) => arrow.state !== 'known');
+  const words = (unsettled.length > 0 ? unsettled : arrows)
     .sort((one, other) => one.at - other.at)
     .map((one) => shellWord(`${addressOf(review, one)}=${PLACEHOLDER}`));
   return words.length === 0 ? `${command} --all` : `${command} --answer ${words.join(' ')}`;

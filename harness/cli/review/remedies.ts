@@ -12,8 +12,8 @@ import { checkProject, fails, positionIn, type CheckedProject, type Project } fr
 import { SET_ASIDE } from '../remedies/set-aside.ts';
 import type { Refusal } from './answered.ts';
 
-/** Processor time for all diagrams of a terminal, and for one diagram of the page. */
-const SEARCH_MS = 5_000;
+/** Processor time for all diagrams of a terminal, and for one diagram of the page. `check` searches for as long as its tests ran. */
+const SEARCH_MS = 15_000;
 
 /** A diagram that only lacks answers needs no remedy yet. */
 export const needsRemedy = (verdict: SpecVerdict): boolean =>

@@ -1,6 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 import type { Candidate, DiagramReview, Review, ReviewedArrow } from '../../authoring/review/index.ts';
 import { readAnswer } from './given-answers.ts';
+import { answerCommand } from './how-to-answer.ts';
+import { questionsOf } from './questions.ts';
 import { reviewText } from './review-text.ts';
 
 const candidate = (value: string): Candidate => ({
@@ -92,4 +94,13 @@ describe('an answer', () => {
   ])('%j is refused: %s', (text, message) => {
     expect(readAnswer(reviewOf(2, 3), text)).toMatchObject({ problem: { message: expect.stringContaining(message) } });
   });
+});
+
+test('if every arrow is known, the next step is never a review that shows the same again', () => {
+  const diagram = diagramOf('0.mmd', 2);
+  const arrows = diagram.arrows.map((arrow): ReviewedArrow => ({ ...arrow, state: 'known' }));
+  const review = { ...reviewOf(0, 0), diagrams: [{ ...diagram, arrows }] };
+  expect(answerCommand('review', review, questionsOf(review))).toBe('review --answer 2=N 3=N');
+  expect(answerCommand('review', review, [])).toBe('review --all');
+  expect(answerCommand('review', reviewOf(1, 0), [])).toMatch(/^add a test/u);
 });
