@@ -8,6 +8,8 @@ export interface SupportedEdit {
   /** The number of requests that need it, out of `reached` that get to its place in the diagram. */
   readonly requests: number;
   readonly reached: number;
+  /** What those two numbers count, if not requests. */
+  readonly unit?: 'run';
   /** Signs that the edit describes a bug, and prose that it may have made wrong. */
   readonly warnings: readonly string[];
   /** What the diagram requires before the edit, and not after it. */

@@ -125,7 +125,7 @@ function supportOf(
 
 /** One line for each edit, and one for each of its warnings. */
 export const editLines = (edits: readonly SupportedEdit[]): string[] =>
-  edits.flatMap(({ summary, requests, reached, warnings }) => [
-    `${summary} (${requests} of ${reached} request${reached === 1 ? '' : 's'})`,
+  edits.flatMap(({ summary, requests, reached, unit = 'request', warnings }) => [
+    `${summary} (${requests} of ${reached} ${unit}${reached === 1 ? '' : 's'})`,
     ...warnings.map((warning) => `  warning: ${warning}`),
   ]);

@@ -1,16 +1,35 @@
 /** Binding entries for calls, where no arrow or fragment can say what the runs do, or where the diagram is text art. */
 import { drawnParents } from '../../../checking/checker/index.ts';
 import type { ViolationKind } from '../../../checking/verdict/index.ts';
+import { arrowsOf, type Step } from '../deviation.ts';
 import { declareTimes, declareUnordered } from '../edits/declarations.ts';
-import type { Edit } from '../edits/edit.ts';
+import { callOf, nameArrows, type Edit, type Proposer } from '../edits/edit.ts';
 import { replaceFields, setFields } from '../edits/entries.ts';
-import { allowOtherStatus, changeStatus, isEditable } from '../edits/labels.ts';
+import { allowOtherStatus, changeStatus, isEditable, relabel } from '../edits/labels.ts';
 import { callAt } from './awaits.ts';
 import { distinctFaults, failingContexts, type CallProposer, type CallState } from './state.ts';
 
-/** Another status of a request. */
+/** Another status of a request, or an error in place of a function's drawn result. */
 export const statuses: CallProposer = (state) =>
-  [changeStatus, allowOtherStatus].flatMap((propose) => failingContexts(state).flatMap(propose));
+  [changeRequestStatus, allowThrowing, allowOtherStatus].flatMap((propose) => failingContexts(state).flatMap(propose));
+
+const isThrown = (step: Step): boolean =>
+  step.role === 'status' && step.arrow !== null && (step.event.status ?? 0) <= 0;
+
+const changeRequestStatus: Proposer = (context) =>
+  changeStatus({ ...context, steps: context.steps.filter((step) => !isThrown(step)) });
+
+/** The result stays drawn even if every test throws, since a stub is the usual reason for that. */
+const allowThrowing: Proposer = (context) =>
+  arrowsOf(isEditable(context) ? context.steps.filter(isThrown) : []).map((reply) => {
+    const call = callOf(context, reply) ?? reply;
+    return {
+      summary: `also allow an error for ${nameArrows(context, [reply])}`,
+      arrows: [call, reply],
+      splices: relabel(context, reply, (label) => `${label} (or error)`.trim()),
+      stopsChecking: `that ${nameArrows(context, [call])} succeeds`,
+    };
+  });
 
 /** For text art: calls that are left out, repeated or made in another order. */
 export const textDeclarations: CallProposer = (state) =>

@@ -71,11 +71,16 @@ const newStepCount = ({ paths }: SpecVerdict): number => paths?.newSteps.length 
 const followerCount = ({ paths }: SpecVerdict): number =>
   paths?.entry.paths.flatMap(({ run, tests }) => (run === 'follows' ? tests : [])).length ?? 0;
 
+const unseenCount = ({ arrows }: SpecVerdict): number => arrows.filter(({ status }) => status === 'unseen').length;
+
+/** A new arrow may not take its calls from one that is already drawn. */
+const drawsNewStep = (old: SpecVerdict, now: SpecVerdict): boolean =>
+  newStepCount(now) < newStepCount(old) && now.outcome === old.outcome && unseenCount(now) <= unseenCount(old);
+
 /** No edit may succeed by making the runs that followed the diagram stop early. */
 function isBetter({ before: { verdict: old }, after: { verdict: now } }: Step): boolean {
   const gain = faultsOf(old).length - faultsOf(now).length;
-  const addsStep = gain === 0 && newStepCount(now) < newStepCount(old) && now.outcome === old.outcome;
-  return (gain > 0 || addsStep) && followerCount(now) >= followerCount(old);
+  return (gain > 0 || (gain === 0 && drawsNewStep(old, now))) && followerCount(now) >= followerCount(old);
 }
 
 /** Whether the faults at the edit's arrows are gone, although their runs now fail further on. */

@@ -6,7 +6,7 @@ import type { Contract, LockEntry } from '../../../diagrams/contract/index.ts';
 import { readDocument } from '../../../diagrams/dialects/index.ts';
 import { readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
 import { datadriven } from '../../../testing/index.ts';
-import { draftOf, unifiedDiff, updateDiagram, type Texts } from '../index.ts';
+import { draftOf, editLines, unifiedDiff, updateDiagram, type Texts } from '../index.ts';
 
 /** As `init` writes it. */
 const BINDING = 'unawaited: violate\nerrors: violate\nmessages:\n';
@@ -46,6 +46,7 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
     const accepted = check(update.texts, input, { entry, acceptsChanges: true });
     const lock = { entry: accepted.paths?.entry };
     expect([accepted.outcome, check(update.texts, input, lock).outcome]).toEqual(['conforms', 'conforms']);
+    if (args.has('counts')) return editLines(update.edits).join('\n');
     const diff = unifiedDiff(file, document, update.texts.document) + unifiedDiff(file, binding, update.texts.binding);
     return [
       ...update.edits.flatMap(({ summary, stopsChecking }) => [

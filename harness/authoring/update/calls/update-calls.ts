@@ -73,18 +73,23 @@ function ownCalls(trace: Trace, { contract }: Draft, { alternatives }: CallOptio
   return { ...trace, events: trace.events.filter(({ event }) => own.has(event.traceId)) };
 }
 
-const conformingCount = ({ instances }: SpecVerdict): number =>
-  instances.filter(({ outcome }) => outcome === 'conforms').length;
+/** The runs that take one of these arrows, or fail at one. */
+const runsAt = ({ instances }: SpecVerdict, arrows: readonly number[]): number =>
+  instances.filter(({ taken, violations }) =>
+    arrows.some((arrow) => arrow in taken || violations.some((one) => one.arrow === arrow)),
+  ).length;
 
-/** The runs that need an edit are those that it makes conform, or those that take its new arrow. */
+/** The runs that need an edit are those that no longer fail, or those that take its new arrow. */
 function supportOf({ edit, before, after }: Step): SupportedEdit {
   const takenIn = ({ verdict }: CallState): number => verdict.arrows.reduce((sum, arrow) => sum + arrow.instances, 0);
-  const gains = [conformingCount(after.verdict) - conformingCount(before.verdict), takenIn(after) - takenIn(before)];
-  const requests = gains.find((gain) => gain > 0) ?? Math.max(1, faultsOf(before.verdict).length);
+  const failing = faultsOf(before.verdict).length;
+  const gains = [failing - faultsOf(after.verdict).length, takenIn(after) - takenIn(before)];
+  const requests = gains.find((gain) => gain > 0) ?? Math.max(1, failing);
   return {
     summary: edit.summary,
+    unit: 'run',
     requests,
-    reached: Math.max(requests, conformingCount(after.verdict)),
+    reached: Math.max(requests, runsAt(before.verdict, edit.arrows)),
     warnings: (edit.warnings ?? []).map(({ line, text }) => `line ${line} before the edit: ${text}`),
     stopsChecking: lossesOf(before.draft, edit, after.draft),
   };

@@ -54,7 +54,8 @@ function addStatus(label: string, status: string): string {
   return `${label.slice(0, end)} or ${withPhrase(status, last[0])}${label.slice(end)}`;
 }
 
-function relabel({ outline, lines }: Context, arrow: number, change: (label: string) => string): Splice[] {
+/** Changes the label of an arrow. Empty if its line cannot be edited. */
+export function relabel({ outline, lines }: Context, arrow: number, change: (label: string) => string): Splice[] {
   const { line } = outline.pathOf(arrow)[0]?.extent ?? {};
   if (line === undefined) return [];
   return [{ at: line, remove: 1, insert: [{ text: withLabel(lines.at(line), change), origin: line }] }];
