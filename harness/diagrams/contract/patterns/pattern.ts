@@ -31,7 +31,8 @@ export function readPattern(text: string): Pattern {
   }
   const error = conditionError(text);
   if (error === null) return { kind: 'when', when: text };
-  const words = PLACEHOLDER.test(text) ? readWords(text) : null;
+  // The hole of a template literal is no placeholder.
+  const words = PLACEHOLDER.test(text.replace(/`.*`/u, '')) ? readWords(text) : null;
   if (words !== null) return { kind: 'words', words };
   const isCall = readWrittenCalls(text).length > 0 && !EXPRESSION.test(text);
   return isCall ? { kind: 'label', label: text, isCall } : { kind: 'wrong', ...error };

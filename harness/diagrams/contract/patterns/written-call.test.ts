@@ -18,3 +18,13 @@ test('a call keeps its readable strings and the names among its arguments', () =
     { name: 'submit', qualifier: 'pool', strings: ['a, b)'], identifiers: ['send'] },
   ]);
 });
+
+test.each([
+  ['fetch(`*/orders`)', '*/orders'],
+  ['fetch(`${base(region)}/orders/${order.id}`, options)', '*/orders/*'],
+  ['session.get(f"{base}/orders/{order.id}")', '*/orders/*'],
+  ["app.get('/orders/{id}')", '/orders/{id}'],
+])('a template is read as the recorders write it: %s', (text, string) => {
+  expect(readPattern(text).kind).toBe('label');
+  expect(readWrittenCalls(text)).toMatchObject([{ strings: [string] }]);
+});

@@ -12,15 +12,19 @@ export interface WrittenCall {
 }
 
 const STRING = String.raw`'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"`;
+/** A template literal or an f-string. */
+const TEMPLATE = String.raw`\x60(?:[^\x60\\]|\\.)*\x60|\bf(?:${STRING})`;
 const PATH = String.raw`(?:([\p{L}\p{N}_$#-]+)(?:\.|::))*#?([\p{L}_$][\p{L}\p{N}_$]*)`;
 const CALL = new RegExp(String.raw`${PATH}\(((?:${STRING}|[^()'"]|\([^()'"]*\))*)\)[\s,;]*`, 'guy');
 const NAME = new RegExp(`^${PATH}$`, 'u');
+const LITERALS = new RegExp(`(${TEMPLATE})|${STRING}`, 'gu');
 const STRINGS = new RegExp(STRING, 'gu');
 
 /** The calls that a text consists of, as `heat() unlock()` does of two. Empty for any other text. */
 export function readWrittenCalls(text: string): WrittenCall[] {
-  const found = [...text.matchAll(CALL)];
-  if (found.reduce((length, [whole]) => length + whole.length, 0) !== text.length) return [];
+  const plain = withPlainStrings(text);
+  const found = [...plain.matchAll(CALL)];
+  if (found.reduce((length, [whole]) => length + whole.length, 0) !== plain.length) return [];
   return found.map(([whole, qualifier, name = '', list = '']) => ({
     text: whole.replace(/[\s,;]+$/u, ''),
     name,
@@ -28,6 +32,17 @@ export function readWrittenCalls(text: string): WrittenCall[] {
     strings: stringsIn(list),
     identifiers: list.replace(STRINGS, '').match(/[\p{L}_$][\p{L}\p{N}_$]*(?=\s*(?:,|$))/gu) ?? [],
   }));
+}
+
+/** Writes each template as the recorders do: in single quotes, with `*` for each hole. */
+function withPlainStrings(text: string): string {
+  return text.replace(LITERALS, (literal, template: string | undefined) => {
+    if (template === undefined) return literal;
+    const content = template.startsWith('f')
+      ? template.slice(2, -1).replace(/\{[^{}]*\}/gu, '*')
+      : template.slice(1, -1).replace(/\$\{[^{}]*\}/gu, '*');
+    return `'${content.replace(/\\?'/gu, String.raw`\'`)}'`;
+  });
 }
 
 /** A function's name, with or without its arguments. */
