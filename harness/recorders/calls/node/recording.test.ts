@@ -194,6 +194,23 @@ test('node:test names its tests, and a spy that calls through is no mock', async
   expect(run.calls.map(({ test: owner }) => owner?.isSetup).slice(0, 3)).toEqual([true, true, undefined]);
 });
 
+test('a mock is a mock in whatever file it is made, and another wrapped function is not', async () => {
+  const run = await recorded({
+    files: {
+      ...SHOP,
+      'src/doubles.js': `exports.mocked = (mock) => ({ take: mock.fn(() => 1) });
+      exports.traced = (tracer) => ({ take: tracer.fn(() => 1) });`,
+      'a.test.js': `const { it, mock } = require('node:test');
+      const { Shop } = require('./src/shop.js'), { mocked, traced } = require('./src/doubles.js');
+      it('mocked', () => new Shop(mocked(mock)).buy());
+      it('traced', () => new Shop(traced({ fn: (inner) => inner })).buy());`,
+    },
+    command: 'node a.test.js',
+  });
+  const takes = outline(run).filter((line) => line.includes('take'));
+  expect(takes.map((line) => line.endsWith('(mock)'))).toEqual([true, false]);
+});
+
 test('Jest records with a warm cache, fake timers and a mocked fs, and leaves nothing in its cache', async () => {
   const run = await recorded({
     files: {

@@ -22,6 +22,7 @@ import { registrationOf } from './written.ts';
 const ERROR = `${RUNTIME}_error`;
 /** The name of a function that has none. */
 const ANONYMOUS = '<anonymous>';
+const MOCK_FACTORY = /\b(?:(?:vi|jest|mock)\.fn|sinon[\w.]*\.(?:fake|spy)|mockImplementation(?:Once)?|callsFake)$/;
 
 /** The variable that holds the frame of a recorded function, inside this many others. */
 const frameAt = (depth: number): string => `${RUNTIME}_call${depth}`;
@@ -32,6 +33,7 @@ export function describeFunction(path: Path<FunctionNode>, unit: Unit): Function
   const { node } = path;
   if ('kind' in node && (node.kind === 'get' || node.kind === 'set')) return undefined;
   if (isCalledAtOnce(path) && !('id' in node && node.id)) return undefined;
+  if (isMockImplementation(path)) return undefined;
   const name = writtenName(path, source);
   const isContinuation = isQueuedByLibrary(path, unit);
   if (name === undefined && !isHandler(path, unit) && !isContinuation) return undefined;
@@ -58,6 +60,12 @@ export function describeFunction(path: Path<FunctionNode>, unit: Unit): Function
   if (!node.async)
     return { ...info, parameter: takesError(node) ? 'error' : repliesByCallback ? 'callback' : undefined };
   return { ...info, promise: node.params.some((parameter) => contains(parameter, isCall)) ? 'unknown' : 'own' };
+}
+
+/** The function in `vi.fn(() => …)` is test code in any file. If it were recorded, its mock would look like a spy. */
+function isMockImplementation(path: Path): boolean {
+  const call = callAround(path)?.path.node;
+  return call !== undefined && isCall(call) && MOCK_FACTORY.test(chainOf(unwrap(call.callee)).join('.'));
 }
 
 /** A callback of a library's promise has to be returned to the call that created it. */
