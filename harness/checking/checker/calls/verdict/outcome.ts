@@ -46,7 +46,7 @@ const RULES: readonly (readonly [SpecVerdict['outcome'], (suite: Open) => string
   ['vacuous', leftToOtherTests],
   ['inconclusive', waitingForReview],
   ['incomplete', unfinishedRuns],
-  ['vacuous', ({ isVacuous }) => (isVacuous ? 'no test made a call that this diagram draws' : undefined)],
+  ['vacuous', nothingChecked],
   ['incomplete', unreachedArrows],
   [
     'inconclusive',
@@ -111,6 +111,15 @@ function unfinishedRuns({ contract, facts, isVacuous, comparison }: Open): strin
   if (comparison.otherPaths.some(({ violation }) => violation !== undefined))
     return 'no run follows the diagram to its end';
   return facts.has('stopped') ? 'every run stopped with an error that the diagram does not draw' : undefined;
+}
+
+function nothingChecked({ facts, arrows, isVacuous }: Open): string | undefined {
+  if (!isVacuous) return undefined;
+  const made = arrows.filter(({ index }) => facts.isMade(index) || facts.has('entered', index));
+  if (made.length > 0) return `tests reach ${linesOf(made)}, but no run follows this diagram to its end`;
+  const called = arrows.filter(({ index }) => facts.has('called', index));
+  if (called.length > 0) return `tests call the code of ${linesOf(called)}, but not from where this diagram draws it`;
+  return 'no test made a call that this diagram draws';
 }
 
 function unreachedArrows({ unreached }: Open): string | undefined {

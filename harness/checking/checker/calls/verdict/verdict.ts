@@ -33,7 +33,8 @@ export function verdictOfResult(compiled: Contract, merged: PartitionResult): Sp
   const stopped = comparison.otherPaths
     .flatMap(({ prefix }) => prefix ?? [])
     .filter(({ taken }) => unseen.some(({ index }) => index in taken));
-  const fuller = verdict.outcome === 'conforms' && stopped.length > 0 ? verdictWith(stopped) : verdict;
+  const fuller =
+    ['conforms', 'violates'].includes(verdict.outcome) && stopped.length > 0 ? verdictWith(stopped) : verdict;
   return fuller.outcome === verdict.outcome ? fuller : verdict;
 }
 
