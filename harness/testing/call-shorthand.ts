@@ -106,13 +106,14 @@ function lateness(marks: readonly string[]): number {
   return marks.includes('&') ? 1_000_000 : 0;
 }
 
-/** Reads the facts about the source from `classes=A,B<Base` and `mentions=word:File:File,word`. */
-export function sourceFactsOf(args: ReadonlyMap<string, string>): Pick<CallsFacts, 'classes' | 'mentions'> {
+/** Reads the facts about the source from `classes=A,B<Base`, `mentions=word:File:File,word` and `aliases=variable:File:alias`. */
+export function sourceFactsOf(args: ReadonlyMap<string, string>): Pick<CallsFacts, 'classes' | 'mentions' | 'aliases'> {
   const listOf = (key: string, separator: string): string[][] =>
     (args.get(key)?.split(',') ?? []).map((item) => item.split(separator));
   return {
     classes: listOf('classes', '<').map(([name = '', ...bases]) => ({ name, bases })),
     mentions: listOf('mentions', ':').map(([name = '', ...files]) => ({ name, files: files.map(fileOf) })),
+    aliases: listOf('aliases', ':').map(([name = '', stem = '', alias = '']) => ({ name, file: fileOf(stem), alias })),
   };
 }
 

@@ -3,9 +3,10 @@ import { foldIdentifier, wantedCalls } from '../../checking/checker/index.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
 import type { CallDelay } from '../../traces/conventions/index.ts';
 import type { CallsFacts, SourceUnit } from '../../traces/trace/index.ts';
+import { aliasesIn } from './aliases.ts';
 import { historyOf } from './history.ts';
 import type { RecordingPlan } from './protocol.ts';
-import { FILES_MAX, languageOf, wordsOfFile, type ProjectSource } from './source.ts';
+import { FILES_MAX, languageOf, textOfFile, wordsOfFile, type ProjectSource } from './source.ts';
 
 /** What to record: the calls that these diagrams draw, or all calls, for `record`. */
 export type CallsRequest =
@@ -25,7 +26,7 @@ export function planCalls(
   root: string,
   { units: source, functions: identifiers, mentioned, callers, classes = [], isCut }: ProjectSource,
 ): Omit<RecordingPlan, 'root' | 'folder' | 'testPattern' | 'callsMax'> & { readonly facts: CallsFacts } {
-  const { units, drawn, declared, objects, holders, entries } =
+  const { units, drawn, declared, objects, holders, qualifiers, entries } =
     'contracts' in request
       ? wantedCalls(request.contracts, source, callers)
       : {
@@ -34,6 +35,7 @@ export function planCalls(
           declared: request.functions,
           objects: [],
           holders: [],
+          qualifiers: [],
           entries: undefined,
         };
   const folded = new Set(drawn.map(foldIdentifier));
@@ -58,7 +60,11 @@ export function planCalls(
   const isOpen = 'contracts' in request && isBroad && entries === undefined;
   const recorded = isOpen ? broadly(source, units) : units;
   const mentions = mentionsIn(root, drawn, holders, callers);
-  const facts = { units: recorded, functions, absent, gaps, classes, mentions, ...(isBroad && { isBroad }) };
+  const aliases = aliasesOf(
+    root,
+    mentions.filter(({ name }) => qualifiers.some((one) => one === name)),
+  );
+  const facts = { units: recorded, functions, absent, gaps, classes, mentions, aliases, ...(isBroad && { isBroad }) };
   return {
     files: recorded.map(({ file }) => file),
     functions,
@@ -90,6 +96,12 @@ function mentionsIn(
     })),
     ...holders.map((name) => ({ name, files: filesOf(texts.filter(({ words }) => words.has(name))) })),
   ];
+}
+
+function aliasesOf(root: string, variables: NonNullable<CallsFacts['mentions']>): NonNullable<CallsFacts['aliases']> {
+  return variables.flatMap(({ name, files }) =>
+    files.flatMap((file) => aliasesIn(textOfFile(root, file), name).map((alias) => ({ name, file, alias }))),
+  );
 }
 
 /** Recording Java needs a download and a compiler, which is too much for the Android folder of a web project. */

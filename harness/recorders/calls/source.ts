@@ -126,9 +126,15 @@ export function classesOf(text: string): NonNullable<CallsFacts['classes']> {
   }));
 }
 
-/** The words of a source file. One that cannot be read has none. */
-export const wordsOfFile = (root: string, file: string): ReadonlySet<string> =>
-  new Set(attempt(() => readFileSync(join(root, file), 'utf8'))?.match(/[\p{L}\p{N}_$]+/gu));
+/** The words of a file, and its pairs of the form `variable.member`. */
+export function wordsOfFile(root: string, file: string): ReadonlySet<string> {
+  const words = [...textOfFile(root, file).matchAll(/([\p{L}\p{N}_$]+)(?=\s*[?!]?\.([\p{L}\p{N}_$]+)|)/gu)];
+  return new Set(words.flatMap(([word, , member]) => (member === undefined ? word : [word, `${word}.${member}`])));
+}
+
+/** Empty if the file cannot be read. */
+export const textOfFile = (root: string, file: string): string =>
+  attempt(() => readFileSync(join(root, file), 'utf8')) ?? '';
 
 /** The import aliases of a file, and the words of its strings that are neither sentences nor relative paths. */
 export function mentionsOf(file: string, text: string): string[] {

@@ -90,6 +90,8 @@ export interface CallsFacts {
    * variable in a binding: the files that call a drawn function and have that word.
    */
   readonly mentions?: readonly { readonly name: string; readonly files: readonly string[] }[];
+  /** The other names that a variable of a binding has in a file, such as the parameter of a helper. */
+  readonly aliases?: readonly { readonly name: string; readonly file: string; readonly alias: string }[];
   /** Calls to mocks may be missing, although their callers were recorded. */
   readonly unseenMocks?: boolean;
   /** All functions of `units` were recorded, whatever the diagrams name. */

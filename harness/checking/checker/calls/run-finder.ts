@@ -89,7 +89,11 @@ export class RunFinder {
     const drawn = cutter.drawnRunsAt(place).map((run) => this.#check(run, place));
     if (drawn.length > 0) return this.#amongEntries(drawn, place);
     const undrawn = cutter.undrawnEntriesAt(place).flatMap((entry) => this.#undrawnRuns(entry, place));
-    return (undrawn.length > 0 ? undrawn : cutter.innerRunsAt(place, evidence)).map((run) => this.#check(run, place));
+    if (undrawn.length > 0) return undrawn.map((run) => this.#check(run, place));
+    return [
+      ...cutter.innerRunsAt(place, evidence).map((run) => this.#check(run, place)),
+      ...cutter.adapterRunsAt(place).map((run) => ({ ...this.#check(run, place), isDoubtful: true })),
+    ];
   }
 
   /** An inner layer in which everything drawn is hidden has checked nothing. */

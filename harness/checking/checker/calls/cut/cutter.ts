@@ -5,6 +5,7 @@ import type { Resolution, ResolvedCall } from '../resolve/resolution.ts';
 import { hasEntered, isIdle } from './demands.ts';
 import { entriesOf, insideOf, type Entry } from './entries.ts';
 import type { Run } from './run.ts';
+import { adaptedArrowsOf } from './senders.ts';
 import { runOf, type Start } from './walk.ts';
 
 /** A call, and its place among the calls around it. */
@@ -25,11 +26,15 @@ export class Cutter {
   readonly entries: readonly Entry[];
   readonly #resolution: Resolution;
   readonly #insides: ReadonlyMap<Entry, Entry>;
+  readonly #adapterFiles: ReadonlySet<string | undefined>;
 
   constructor(resolution: Resolution) {
     this.entries = entriesOf(resolution);
     this.#resolution = resolution;
     this.#insides = new Map(this.entries.map((entry) => [entry, insideOf(resolution, entry)]));
+    this.#adapterFiles = new Set(
+      [...resolution.arrows.values()].flatMap(({ adapters }) => adapters.map(({ file }) => file)),
+    );
   }
 
   /** The runs of the arrows that name the call. */
@@ -70,6 +75,17 @@ export class Cutter {
       evidence.add('resumed', root.call.test, entry.within);
       return evidence.has('deferred', root.call.test, entry.within) ? jobs : [];
     });
+  }
+
+  /** A function of an adapter is a helper of the participant whose calls it makes. */
+  adapterRunsAt({ call, root, isInRun }: Visit): Run[] {
+    if (isInRun || !this.#adapterFiles.has(call.node.call.file)) return [];
+    const arrows = callsIn(call).flatMap((inner) => adaptedArrowsOf(inner, call.callee.owner));
+    return [...this.#insides.values()]
+      .filter(({ within, lifeline }) =>
+        arrows.some(({ parent, message }) => parent === within && message.from === lifeline),
+      )
+      .map((entry) => runOf(this.#resolution, { entry, rule: 'helper', root }, call));
   }
 
   /**

@@ -29,8 +29,18 @@ export function framesOf(innermost: Frame): Frame[] {
 }
 
 /** Whether the call may be reached through an undrawn function of its own participant, such as a cache in front of it. */
-export const isWrapped = ({ callee }: ResolvedCall, frame: Frame): boolean =>
-  callee.owner === frame.lifeline && frame.call === undefined && frame.isOtherCall !== true;
+export const isWrapped = (call: ResolvedCall, frame: Frame): boolean =>
+  (call.callee.owner === frame.lifeline || adaptedArrowsOf(call, frame.lifeline).length > 0) &&
+  frame.call === undefined &&
+  frame.isOtherCall !== true;
+
+/** The arrows to a participant that the call is, if an adapter with that participant's name made it. */
+export const adaptedArrowsOf = ({ matches, node }: ResolvedCall, lifeline: number | null | undefined): CallArrow[] =>
+  matches
+    .map(({ arrow }) => arrow)
+    .filter(
+      ({ message, adapters }) => message.to === lifeline && adapters.some(({ file }) => file === node.call.callerFile),
+    );
 
 /**
  * The participants that may have made a call, the likeliest first. It is the one whose file has the call site, or else

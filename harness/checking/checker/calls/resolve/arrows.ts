@@ -1,13 +1,22 @@
 /** Reads what the label or the binding of each arrow says about its call, before any call is seen. */
 import { lockedName, messagesIn, NEEDS_REVIEW, nodesOf, type Contract } from '../../../../diagrams/contract/index.ts';
 import { effectOfVerb, type RecordedCall } from '../../../../traces/conventions/index.ts';
-import type { CallsFacts, TraceEvent } from '../../../../traces/trace/index.ts';
+import type { CallsFacts, SourceUnit, TraceEvent } from '../../../../traces/trace/index.ts';
 import { labelTestOf } from '../../adaptation/label-test.ts';
 import { testOf } from '../../matching/selectors.ts';
 import { callsOf, type Layer } from '../diagram/layers.ts';
 import { hasMark } from '../diagram/marks.ts';
 import { policyOf } from '../policy.ts';
-import { foldIdentifier, functionsOf, namesOf, SQL, textOfMessage, wordsOfName, type DrawnNames } from './names.ts';
+import {
+  filesWith,
+  foldIdentifier,
+  functionsOf,
+  namesOf,
+  SQL,
+  textOfMessage,
+  wordsOfName,
+  type DrawnNames,
+} from './names.ts';
 import type { Participants } from './participants.ts';
 
 /** The functions that an arrow names. */
@@ -43,6 +52,8 @@ export interface CallArrow extends Pick<Layer, 'message' | 'drawn' | 'parent'>, 
   readonly isLocked: boolean;
   /** The binding gives its pattern, so the two ends of a call are not enough. */
   readonly isBound: boolean;
+  /** The files that have the receiver's name, but make the bound call for the sender. */
+  readonly adapters: readonly SourceUnit[];
   /** Only the binding names its function, and the receiver lacks it. */
   readonly mayBeRenamed: boolean;
   /** The drawn name before the function's, unless it is the receiver's own. */
@@ -103,13 +114,14 @@ function arrowOf(subject: Subject): CallArrow {
   const hasPattern = (message.pattern ?? label.selects) !== undefined;
   const comment = text.replace(/\(.*\)/u, '');
   const isOnlyBound = hasPattern && label.certain.some((name) => !drawn.text.includes(`${name}(`));
+  const adapters = hasPattern ? adaptersOf(subject, naming) : [];
   return {
-    ...{ message, drawn, parent, isLocked, strings },
+    ...{ message, drawn, parent, isLocked, strings, adapters },
     ...naming,
     ...certaintyOf(subject, naming),
     kind: kindOf(subject, naming),
     isBound: hasPattern && naming.absent === undefined,
-    mayBeRenamed: isOnlyBound && (naming.absent !== undefined || !naming.isDeclared),
+    mayBeRenamed: isOnlyBound && isLacking(naming, adapters),
     qualifier: !hasPattern && participants.isCalled(message.to, qualifier) ? undefined : label.qualifier,
     className: hasPattern ? undefined : facts.classes?.find(({ name }) => name === qualifier)?.name,
     callbacks: identifiers.filter((name) => facts.functions.includes(name)),
@@ -118,6 +130,25 @@ function arrowOf(subject: Subject): CallArrow {
     hasLabel: labelTestOf(message.match),
     meetsCondition: testOf(message.match.when) ?? (() => true),
   };
+}
+
+const isLacking = ({ absent, isDeclared }: Naming, adapters: readonly SourceUnit[]): boolean =>
+  absent !== undefined || (!isDeclared && adapters.length === 0);
+
+/** If the binding says `sdk.capture`, and only the class Bank calls that, the drawn Bank is what lies behind that class. */
+function adaptersOf({ participants, facts, message, label }: Subject, { drawnName, isDeclared }: Naming): SourceUnit[] {
+  const { from, to } = message;
+  const { qualifier = '' } = label;
+  const unitsWith = (lifeline: number | null, name: string): SourceUnit[] =>
+    participants.unitsOf(lifeline).filter(({ file }) => filesWith(facts, name)?.includes(file));
+  const written = qualifier === '' ? drawnName : `${qualifier}.${drawnName}`;
+  const namesReceiver = qualifier === '' || participants.isCalled(to, qualifier);
+  // `bank.capture` means the receiver's own function, if it has one.
+  if (from === to || unitsWith(from, written).length > 0 || (isDeclared && namesReceiver)) return [];
+  // The adapter may have renamed its variable.
+  return unitsWith(to, isDeclared || namesReceiver ? written : drawnName).filter(
+    ({ owners }) => !owners.includes(qualifier),
+  );
 }
 
 /** A name that is written as a call counts as it stands. A plain word counts if the receiver declares it. */

@@ -9,7 +9,7 @@ import {
 } from '../../../../diagrams/contract/index.ts';
 import type { Clause, Contract, ContractMessage, Forbidden } from '../../../../diagrams/contract/index.ts';
 import { writeCall, type RecordedCall } from '../../../../traces/conventions/index.ts';
-import type { SourceUnit } from '../../../../traces/trace/index.ts';
+import type { CallsFacts, SourceUnit } from '../../../../traces/trace/index.ts';
 import { testOf } from '../../matching/selectors.ts';
 
 /** A name without case and separators: `get_user`, `getUser` and `Get user` are the same. */
@@ -144,3 +144,9 @@ export const forbiddenName = ({ match: { label = '' } }: Forbidden): string | un
 /** Each function of a source file, as a call. The source does not say which of its classes has it. */
 export const functionsOf = ({ file, owners, functions }: SourceUnit): (RecordedCall & { readonly name: string })[] =>
   functions.map((name) => ({ role: 'function', name, file, owners }));
+
+/** The files that mention a name. Undefined if the source was not searched for it. */
+export function filesWith({ mentions = [] }: CallsFacts, name: string): readonly string[] | undefined {
+  const searches = mentions.filter((one) => one.name === name);
+  return searches.length === 0 ? undefined : searches.flatMap(({ files }) => files);
+}

@@ -3,7 +3,7 @@ import type { CallsFacts } from '../../../../traces/trace/index.ts';
 import type { CallArrow, Project } from './arrows.ts';
 import { receiversOf, type Callee } from './callees.ts';
 import { FIT, objectFit } from './name-fit.ts';
-import { holdersOf, isClassName, stemOf, wordsOfName } from './names.ts';
+import { filesWith, holdersOf, isClassName, stemOf, wordsOfName } from './names.ts';
 
 interface Pair extends Project {
   readonly arrow: CallArrow;
@@ -86,6 +86,12 @@ export function isVariableGone({ arrow: { qualifier = '' }, callee, facts }: Pai
   return filesWith(facts, qualifier)?.includes(callerFile) === false;
 }
 
+/** Whether the call's variable is another name of the bound one. */
+export const isAlias = ({ arrow, callee: { call }, facts: { aliases = [] } }: Pair): boolean =>
+  aliases.some(
+    ({ name, file, alias }) => name === arrow.qualifier && file === call.callerFile && alias === call.receiver?.at(-1),
+  );
+
 /** Whether the label names a class of the project, and the function is that of an unrelated class. */
 export function isOtherClass({ arrow: { className }, callee: { call }, facts }: Pair): boolean {
   const owners = call.owners?.filter(isClassName) ?? [];
@@ -125,8 +131,14 @@ export function isMockOfCaller({ arrow, callee: { call, standsFor }, participant
   return filesWith(facts, arrow.drawnName)?.some((file) => isMocked(file) && knowsReceiver(file)) === true;
 }
 
-/** Undefined if the source was not searched for the name. */
-function filesWith({ mentions = [] }: CallsFacts, name: string): readonly string[] | undefined {
-  const searches = mentions.filter((one) => one.name === name);
-  return searches.length === 0 ? undefined : searches.flatMap(({ files }) => files);
+/** Whether the callee is a mock of a function of the arrow's adapter, or of a type that the adapter extends. */
+export function isMockOfAdapter(pair: Pair): boolean {
+  const { isMock, name = '', owners = [] } = pair.callee.call;
+  const adapters = pair.arrow.adapters.filter(({ functions }) => functions.includes(name));
+  if (isMock !== true || adapters.length === 0) return false;
+  const types = withBases(
+    pair.facts,
+    adapters.flatMap((unit) => unit.owners),
+  );
+  return isReceiver(pair) || owners.some((one) => types.has(one)) || owners.length + pair.callee.standsFor.length === 0;
 }

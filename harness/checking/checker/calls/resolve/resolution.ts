@@ -12,7 +12,7 @@ import { calleeKeyOf, calleeOf, type Callee } from './callees.ts';
 import { foldIdentifier, SQL } from './names.ts';
 import { narrowing } from './narrowing.ts';
 import { Participants } from './participants.ts';
-import { isMockOfCaller } from './receivers.ts';
+import { isMockOfAdapter, isMockOfCaller } from './receivers.ts';
 import { isRelay, ruleFor, RULES, type Fit, type Pair, type Rule } from './rules.ts';
 
 /** An arrow that a call fits, whoever made the call, and the rule that says so. */
@@ -30,7 +30,7 @@ interface Decision {
   readonly matches: readonly Match[];
   /** If nothing else fits: the arrows that only a guess, which is not allowed, would tie to the call. */
   readonly guesses: readonly CallArrow[];
-  /** For a mock of undrawn code: the arrows that the real code would have sent. */
+  /** For a mock of undrawn code or of an adapter: the arrows that the real code would have sent. */
   readonly hides: readonly CallArrow[];
   /** The functions that its code may have called unseen, as arrows. */
   readonly unfollowed: readonly CallArrow[];
@@ -143,7 +143,7 @@ export class Resolution implements Project {
       ...{ callee, matches, isInScope },
       guesses: matches.length === 0 ? own.map(({ arrow }) => arrow) : [],
       hides:
-        node.call.isMock === true ? arrows.filter((arrow) => isMockOfCaller(this.#pairOf(arrow, node, callee))) : [],
+        node.call.isMock === true ? arrows.filter((arrow) => isHiddenByMock(this.#pairOf(arrow, node, callee))) : [],
       unfollowed: arrows.filter(({ names }) => unfollowed.some((name) => names.includes(name))),
     };
   }
@@ -167,6 +167,8 @@ export class Resolution implements Project {
     return { contract, participants, facts, arrow, callee, event: node.start.event };
   }
 }
+
+const isHiddenByMock = (pair: Pair): boolean => isMockOfCaller(pair) || isMockOfAdapter(pair);
 
 /** An allowed guess counts as exact. But of `emit('paid')` and `emit('sent')`, only the one with the call's string fits. */
 function withGuesses(matches: readonly Match[]): Match[] {

@@ -6,7 +6,7 @@ import { policyOf } from '../policy.ts';
 import type { CallArrow, Project } from './arrows.ts';
 import { receiversOf, type Callee } from './callees.ts';
 import { foldIdentifier, wordsOfName } from './names.ts';
-import { hasQualifier, isOtherClass, isOtherClassMock, isOtherPart, isReceiver } from './receivers.ts';
+import { hasQualifier, isAlias, isOtherClass, isOtherClassMock, isOtherPart, isReceiver } from './receivers.ts';
 import { isOwnWrapper, isSimilarVariable, isVariableGone, mayBeReceiver } from './receivers.ts';
 
 /**
@@ -74,11 +74,27 @@ const BINDING_RULES: readonly Rule[] = [
     applies: (pair) => pair.arrow.isBound && (hasQualifier(pair) || isSelectedByObject(pair)),
   },
   {
+    name: 'adapter',
+    on: 'same name',
+    sentence:
+      "The receiver's function is not the bound call of the same name that it makes itself, or made in the lock.",
+    fit: 'no',
+    applies: isAdapter,
+  },
+  {
     name: 'renamed-variable',
     on: 'same name',
     sentence: 'The binding names a variable that the calling file no longer has, and the callee may be the receiver.',
     fit: 'fallback',
     applies: (pair) => isOtherObject(pair) && isVariableGone(pair) && mayBeReceiver(pair),
+  },
+  {
+    name: 'aliased-variable',
+    on: 'same name',
+    sentence:
+      'The binding names a variable, and the calling file passes or assigns only that one to the variable of this call.',
+    fit: 'exact',
+    applies: (pair) => isOtherObject(pair) && isAlias(pair),
   },
   {
     name: 'other-object',
@@ -295,6 +311,13 @@ const isSelectedByObject = ({ arrow, callee }: Pair): boolean =>
 
 function isOtherObject(pair: Pair): boolean {
   return pair.arrow.isBound && pair.arrow.qualifier !== undefined && !isSimilarVariable(pair, pair.arrow.qualifier);
+}
+
+/** Once the bound call is dropped, only the lock shows that this function was not the arrow. */
+function isAdapter(pair: Pair): boolean {
+  const { arrow, callee } = pair;
+  if (!arrow.isBound || arrow.qualifier === undefined || callee.owner !== arrow.message.to) return false;
+  return arrow.adapters.some(({ file }) => file === callee.call.file) || (arrow.isLocked && !isNewCall(pair));
 }
 
 const isProjectOrLibrary = ({ call }: Callee): boolean =>

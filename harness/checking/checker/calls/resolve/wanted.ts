@@ -16,8 +16,10 @@ export interface WantedCalls {
   readonly declared: readonly string[];
   /** Words of the participants' names, in lower case. */
   readonly objects: readonly string[];
-  /** The names of the participants' files and classes, and the variables that the bindings name. */
+  /** The names of the participants' files and classes, and the variables that the bindings name, also as `variable.function`. */
   readonly holders: readonly string[];
+  /** The names that stand before a drawn or bound function. */
+  readonly qualifiers: readonly string[];
   /** The functions in or around which runs begin, and `''` for requests. Undefined if an arrow's meaning is left to infer. */
   readonly entries: readonly string[] | undefined;
 }
@@ -59,9 +61,21 @@ export function wantedCalls(
     drawn,
     declared: [...new Set(declared)],
     objects: all(objectsOf).filter((word) => word.length > 1),
-    holders: [...new Set([...own.flatMap(({ file, owners }) => [stemOf(file), ...owners]), ...qualifiers])],
+    holders: [
+      ...new Set([
+        ...own.flatMap(({ file, owners }) => [stemOf(file), ...owners]),
+        ...qualifiers,
+        ...ofCalls(qualifiedNames),
+      ]),
+    ],
+    qualifiers,
     entries: searches.every(isFullyNamed) ? ofCalls(entryNames) : undefined,
   };
+}
+
+function qualifiedNames({ contract }: Search, { message }: Layer): string[] {
+  const { qualifier, certain } = namesOf(contract, message);
+  return qualifier === undefined ? [] : certain.map((name) => `${qualifier}.${name}`);
 }
 
 /** The functions that a glob or an expression selects. */
