@@ -65,17 +65,28 @@ export function isOtherPart(pair: Pair): boolean {
 }
 
 /** Whether the bound name and the call's variable are short for each other, for the callee's class or for the receiver. */
-export function isSimilarVariable({ arrow, callee, participants }: Pair, qualifier: string): boolean {
-  const { receiver = [], owners = [], file } = callee.call;
+export function isSimilarVariable(pair: Pair, qualifier: string): boolean {
+  const { arrow, callee, participants } = pair;
+  const { receiver = [], owners = [] } = callee.call;
   const variable = receiver.at(-1) ?? '';
   const isOwnName = (name: string): boolean => participants.isCalled(arrow.message.to, name);
   const isShortFor = (short: string, name: string, isLoose = false): boolean =>
     objectFit(wordsOfName(name), wordsOfName(short), isLoose) < FIT.none;
   const isAlike = isShortFor(qualifier, variable) || isShortFor(variable, qualifier);
   // A class never stands for another, but a mock may not show its class.
-  if (isClassName(qualifier)) return (file ?? owners[0]) === undefined && (isAlike || isOwnName(variable));
+  if (isClassName(qualifier)) return mayImitate(pair, qualifier) && (isAlike || isOwnName(variable));
   if (callee.owner === arrow.message.to && [qualifier, variable].some(isOwnName)) return true;
   return isAlike || owners.some((one) => isShortFor(qualifier, one, true));
+}
+
+/** Whether the callee shows no class, or is a test's own fake that is named after no other: `FakeAuditRepo` is no OrderRepo. */
+function mayImitate({ callee: { call }, facts: { classes = [] } }: Pair, className: string): boolean {
+  const [owner] = call.owners ?? [];
+  if (owner === undefined) return call.file === undefined;
+  const isFake = call.isMock === true && !classes.some(({ name }) => name === owner);
+  const words = wordsOfName(owner);
+  const sharedWith = (name: string): number => wordsOfName(name).filter((word) => words.includes(word)).length;
+  return isFake && classes.every(({ name }) => sharedWith(name) <= sharedWith(className));
 }
 
 /** Whether the bound name is a variable that the source of the calling file no longer has. */
