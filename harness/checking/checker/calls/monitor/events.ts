@@ -59,9 +59,7 @@ export class ShownSteps {
    * the wrong status. Returns whether there was any.
    */
   addMissing(violations: readonly Violation[]): boolean {
-    const missing = new Set(
-      violations.filter(({ kind }) => kind === 'missing').flatMap(({ arrow, expected }) => [arrow, ...expected]),
-    );
+    const missing = new Set(violations.flatMap(absentArrowsOf));
     const { size } = this.#shown;
     for (const step of this.#steps.filter((one) => !this.#shown.has(one))) {
       const drawn = step.isEnd ? this.#repliesOf(step) : this.#possible(step);
@@ -146,6 +144,10 @@ export class ShownSteps {
     return typeof lifeline === 'number' ? this.#contract.lifelines[lifeline]?.label : undefined;
   }
 }
+
+/** In the beginning of a run, the engine takes an absent arrow for one that is late. */
+const absentArrowsOf = ({ kind, arrow, expected, mustFollow }: Violation): (number | null)[] =>
+  kind === 'missing' ? [arrow, ...expected] : [mustFollow];
 
 const withoutUndefined = (fields: Record<string, unknown>): Partial<TraceEvent> =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
