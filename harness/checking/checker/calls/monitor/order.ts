@@ -6,11 +6,12 @@ import { FAIL } from '../../algebra/terms.ts';
 import { cachedMachine } from '../../automaton/machine-cache.ts';
 import type { Machine } from '../../automaton/step.ts';
 import type { MatchedEvent } from '../../matching/matcher.ts';
+import { nameArrow } from '../../violations/messages.ts';
 import type { Demand, Demands } from '../cut/demands.ts';
 import type { DrawnCall, Run, Step } from '../cut/run.ts';
 import { layersOf } from '../diagram/layers.ts';
 import type { Evidence } from '../evidence.ts';
-import { inconclusive, type CheckedRun } from './checked-run.ts';
+import { inconclusive, violatedAt, type CheckedRun } from './checked-run.ts';
 import { messagesOfSteps, ShownSteps } from './events.ts';
 import { explained } from './explain.ts';
 import { runContract } from './run-contract.ts';
@@ -81,11 +82,12 @@ export class OrderChecker {
     const verdict = shown.addMissing(first?.violations ?? []) ? monitor(true) : first;
     const explain = (one: InstanceVerdict | undefined): InstanceVerdict | undefined =>
       one && explained(this.#contract, { run, taken }, one);
+    const unplaced = shown.unplaced();
     const isUndecided = strict.isCut && verdict?.outcome === 'violates';
     return {
       ...{ selected, taken },
-      instance: isUndecided ? inconclusive(TOO_MANY_CHOICES) : explain(verdict),
-      unplaced: shown.unplaced(),
+      instance: isUndecided ? inconclusive(TOO_MANY_CHOICES) : this.#withRepetition(run, unplaced, explain(verdict)),
+      unplaced,
       faults: () => explain(monitor(false))?.violations ?? [],
     };
   }
@@ -111,6 +113,14 @@ export class OrderChecker {
       const own = messages.filter((one) => layers.get(one)?.parent === parent);
       return own.reduce((term, message) => afterMessage(machine, term, message), machine.initial) !== FAIL;
     });
+  }
+
+  /** No drawn call encloses the calls of a helper. If it repeats them all, the engine sees two runs that conform. */
+  #withRepetition(run: Run, [call]: readonly DrawnCall[], instance: Ordered['instance']): Ordered['instance'] {
+    if (run.rule !== 'helper' || instance?.outcome !== 'conforms' || call === undefined) return instance;
+    const arrow = call.matches[0]?.arrow.drawn.index ?? null;
+    const text = `${nameArrow(this.#contract.drawn, arrow)} happened again, but the diagram does not repeat it`;
+    return violatedAt(call.node, { kind: 'repeated', arrow, text }, instance);
   }
 
   #loose(within: number | undefined, demands: Demands): Loose {
