@@ -192,8 +192,5 @@ export interface Recorder {
   readonly environment: (env: Readonly<NodeJS.ProcessEnv>, plan: RecordingPlan) => NodeJS.ProcessEnv;
 }
 
-/** A folder or file such as `test-utils/`, `testHelpers.ts` or `orders.test.utils.ts`. */
-const TEST_UTILITIES = String.raw`((^|[/.])test(ing)?|\.spec)[._-]?([Uu]til|[Hh]elper|[Ss]upport|[Ff]ixture|[Mm]ock|[Dd]ouble)s?(/|\.[^/.]+$)`;
-
 /** The paths of test code, in any language. */
-export const TEST_PATTERN = String.raw`(^|/)(tests?|__tests__|__mocks__|__fixtures__|e2e|spec)/|[._-](test|spec)\.[^/.]+$|(^|/)(test_[^/]*|tests?|conftest)\.(py|[cm]?[jt]s)$|${TEST_UTILITIES}`;
+export const TEST_PATTERN = String.raw`(^|/)(tests?|__tests__|__mocks__|e2e|spec)/|[._-](test|spec)\.[^/.]+$|(^|/)(test_[^/]*|tests?|conftest)\.(py|[cm]?[jt]s)$`;

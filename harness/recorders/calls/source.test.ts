@@ -1,6 +1,5 @@
 import { expect, test } from '@jest/globals';
 import { removalOf } from './history.ts';
-import { TEST_PATTERN } from './protocol.ts';
 import { maskLiterals } from './record-file.ts';
 import { unitOf } from './source.ts';
 
@@ -51,18 +50,4 @@ test('a name was renamed only if one other name took its place', () => {
   expect(removalOf('load', patch('a.py', '-PROMPT = "first load the file"'))).toBeUndefined();
   expect(removalOf('load', patch('a.js', '-const load = async (path) => {'))).toEqual({});
   expect(removalOf('load', patch('tests/test_a.py', '-def load(path):'))).toBeUndefined();
-});
-
-test.each([
-  ['src/test-utils/provider.ts', true],
-  ['src/orders.test.utils.ts', true],
-  ['src/orders.spec-helper.js', true],
-  ['src/testHelpers.ts', true],
-  ['src/__fixtures__/provider.ts', true],
-  ['shop/testutils.py', true],
-  ['src/latest-utils.ts', false],
-  ['src/ab-test.service.ts', false],
-  ['src/test-runner/main.ts', false],
-])('the utilities of tests are test code: %s', (file, isTestCode) => {
-  expect(new RegExp(TEST_PATTERN, 'u').test(file)).toBe(isTestCode);
 });
