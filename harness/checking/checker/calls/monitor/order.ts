@@ -86,7 +86,7 @@ export class OrderChecker {
     const isUndecided = strict.isCut && verdict?.outcome === 'violates';
     return {
       ...{ selected, taken },
-      instance: isUndecided ? inconclusive(TOO_MANY_CHOICES) : this.#withRepetition(run, unplaced, explain(verdict)),
+      instance: isUndecided ? inconclusive(TOO_MANY_CHOICES) : this.#withRepetition(unplaced, explain(verdict)),
       unplaced,
       faults: () => explain(monitor(false))?.violations ?? [],
     };
@@ -115,9 +115,9 @@ export class OrderChecker {
     });
   }
 
-  /** No drawn call encloses the calls of a helper. If it repeats them all, the engine sees two runs that conform. */
-  #withRepetition(run: Run, [call]: readonly DrawnCall[], instance: Ordered['instance']): Ordered['instance'] {
-    if (run.rule !== 'helper' || instance?.outcome !== 'conforms' || call === undefined) return instance;
+  /** If a helper or an undrawn entry repeats all of its calls, the engine sees two runs that conform. */
+  #withRepetition([call]: readonly DrawnCall[], instance: Ordered['instance']): Ordered['instance'] {
+    if (instance?.outcome !== 'conforms' || call === undefined) return instance;
     const arrow = call.matches[0]?.arrow.drawn.index ?? null;
     const text = `${nameArrow(this.#contract.drawn, arrow)} happened again, but the diagram does not repeat it`;
     return violatedAt(call.node, { kind: 'repeated', arrow, text }, instance);
