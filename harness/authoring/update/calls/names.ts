@@ -56,8 +56,7 @@ export function lostCalls({ verdict }: CallState): ArrowVerdict[] {
   const missing = new Set(faultsOf(verdict).flatMap(({ kind, arrow }) => (kind === 'missing' ? [arrow] : [])));
   const replaced = replacementsIn(verdict);
   return verdict.arrows.filter(
-    ({ index, style, events }) =>
-      index > 0 && missing.has(index) && !replaced.has(index) && style !== 'dashed' && events === 0,
+    ({ index, style, events }) => missing.has(index) && !replaced.has(index) && style !== 'dashed' && events === 0,
   );
 }
 

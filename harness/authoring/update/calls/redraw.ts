@@ -51,8 +51,10 @@ function layerOf(state: CallState, handlings: readonly Handling[], call: number)
 function* editsAround(layer: Layer, node: Node): Generator<Edit> {
   const { context, state, ownerOf } = layer;
   const walks = walksInside(layer.walks, node.parent);
-  const ranges = rangesAround(unitsOf(node.parent.nodes, ownerOf), node);
   const isSeen = (arrow: number): boolean => walks.some(({ calls }) => calls.some((one) => one.arrow === arrow));
+  // The first arrow is the entry, unless the sender's undrawn function makes it like any other call.
+  const entry = isSeen(0) ? undefined : 0;
+  const ranges = rangesAround(unitsOf(node.parent.nodes, ownerOf), node, entry);
   const mayDissolve = node.kind !== null && node.arrows.flatMap((arrow) => ownerOf(arrow) ?? []).every(isSeen);
   for (const dissolved of mayDissolve ? [undefined, node] : [undefined])
     for (const whole of ranges) {
@@ -71,10 +73,10 @@ const isJustified = (layout: readonly Block[], blamed: readonly number[]): boole
       'part' in block || visitsIn([block]).some(({ unit }) => unit.calls.some((call) => blamed.includes(call))),
   );
 
-/** The ranges that hold a node and begin and end with a call, the shortest first. None has the diagram's first arrow. */
-function rangesAround(units: readonly Unit[], node: Node): Unit[][] {
+/** The ranges that hold a node and begin and end with a call, the shortest first. None has the entry. */
+function rangesAround(units: readonly Unit[], node: Node, entry: number | undefined): Unit[][] {
   const own = units.findIndex(({ nodes }) => nodes.includes(node));
-  const ends = units.flatMap(({ calls }, at) => (calls.length > 0 && !calls.includes(0) ? at : []));
+  const ends = units.flatMap(({ calls }, at) => (calls.length > 0 && calls.every((call) => call !== entry) ? at : []));
   const firsts = ends.filter((at) => at <= own);
   const lasts = ends.filter((at) => at >= own);
   return firsts
