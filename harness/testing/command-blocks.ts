@@ -35,10 +35,16 @@ const COMMAND = /^\s*(?:\$ )?(?:\w+=\S+ )*(?:asdrawn|npx|npm|node|python3?|pip|p
 const codeIn = (node: Nodes): Code[] =>
   node.type === 'code' ? [node] : 'children' in node ? node.children.flatMap(codeIn) : [];
 
+/** A command of a matrix job runs once for each of two shards. Any other runs once. */
+const inEachShard = (command: string): string[] => [
+  ...new Set(['1', '2'].map((shard) => command.replaceAll('${{ matrix.shard }}', shard))),
+];
+
 /** Returns the blocks in this language, and the asdrawn commands of CI files. A `text` block after one is its output. */
 export function commandBlocksOf(markdown: string, language = 'sh'): CommandBlock[] {
   return codeIn(fromMarkdown(markdown)).flatMap(({ lang, value, position }, index, blocks) => {
-    if (lang === 'yaml') return (value.match(/npx asdrawn .*/g) ?? []).map((script) => ({ script, output: [] }));
+    if (lang === 'yaml')
+      return (value.match(/npx asdrawn .*/g) ?? []).flatMap(inEachShard).map((script) => ({ script, output: [] }));
     if (lang !== language) return [];
     const next = blocks[index + 1];
     const isOutput = next?.lang === 'text' && next.position?.start.line === (position?.end.line ?? 0) + 2;

@@ -41,8 +41,8 @@ export const SITUATIONS: Readonly<Record<string, (project: Project) => Promise<v
   async 'sharded-job'(project) {
     const guide = readFileSync(join(import.meta.dirname, '../../docs/guides/ci.md'), 'utf8');
     const [check = '', merge = ''] = guide.match(/(?<=run: )npx asdrawn .* results.*/g) ?? [];
-    project.edit('package.json', '"private"', '"scripts": { "test": "jest" }, "private"');
-    await project.expect('asdrawn init -- npm test');
+    project.edit('package.json', '"private"', '"scripts": { "test:integration": "jest" }, "private"');
+    await project.expect('asdrawn init -- npm run test:integration');
     for (const shard of ['1', '2']) await project.expect(check.replaceAll('${{ matrix.shard }}', shard));
     await project.expect(merge, 0, WHOLE);
   },
