@@ -5,13 +5,15 @@ const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', f
 const STAGES = {
   base: ['v8', 'collections', 'text', 'diagnostics', 'secrets'],
   diagrams: ['diagram', 'dialects', 'contract'],
-  traces: ['trace', 'conventions', 'spans', 'exchanges', 'audit'],
+  traces: ['trace', 'conventions', 'spans', 'exchanges'],
   recorders: ['receiver', 'capture', 'calls', 'inject', 'runners'],
   checking: ['verdict', 'checker', 'strength', 'requirements', 'live', 'config'],
   authoring: ['bind', 'record', 'update', 'remedies', 'review'],
-  fuzzing: ['faults', 'scenario-runner', 'scenario-search', 'kubernetes'],
+  fuzzing: ['faults'],
   report: [],
   cli: [],
+  // Its commands are in control-plane/cli.
+  'control-plane': ['audit', 'scenario-runner', 'scenario-search', 'kubernetes'],
 };
 const STAGE_NAMES = Object.keys(STAGES);
 /** Matches the folder of any module, and captures it. */
@@ -36,7 +38,7 @@ const mayOnlyUse = (r, ...allowed) =>
 
 /** The call recorder asks the checker which functions the diagrams name, so that both read a label in the same way. */
 const PLANS_CALLS = '^harness/recorders/calls/(plan|fits)[.]ts$';
-const stageRules = STAGE_NAMES.slice(0, -1).map((stage, index) =>
+const stageRules = STAGE_NAMES.slice(0, STAGE_NAMES.indexOf('cli')).map((stage, index) =>
   rule(
     `stage-${stage}`,
     `harness/${stage} may import only from earlier stages. Move the shared code down.`,
@@ -44,6 +46,34 @@ const stageRules = STAGE_NAMES.slice(0, -1).map((stage, index) =>
     { path: STAGE_NAMES.slice(index + 1).map(folder) },
   ),
 );
+
+/** The only general files that use the control plane's code, and what each adds from it. */
+const CONTROL_PLANE_USERS = {
+  '^harness/index[.]ts$': '(audit|scenario-runner|scenario-search)/index',
+  '^harness/cli/program[.]ts$': 'cli/commands/(conformance|validate)',
+  '^harness/cli/commands/fuzz[.]ts$': 'cli/(fuzz/(command|setup|worker)|target/(default-specs|options))',
+  '^harness/cli/check-command[.]ts$': 'cli/target/recorded-plane',
+  '^harness/cli/trace-sources/formats[.]ts$': 'audit/index',
+};
+const CONTROL_PLANE_CLI = folder('control-plane/cli');
+const STAY_GENERAL =
+  'General code must work without the control plane. Move the shared code out of harness/control-plane.';
+const controlPlaneRules = [
+  rule(
+    'general-code-is-general',
+    STAY_GENERAL,
+    { path: '^harness/', pathNot: [folder('control-plane'), TEST, ...Object.keys(CONTROL_PLANE_USERS)] },
+    { path: folder('control-plane') },
+  ),
+  ...Object.entries(CONTROL_PLANE_USERS).map(([path, allowed]) =>
+    rule(
+      'only-the-listed-parts-of-the-control-plane',
+      STAY_GENERAL,
+      { path },
+      { path: folder('control-plane'), pathNot: `^harness/control-plane/${allowed}[.]ts$` },
+    ),
+  ),
+];
 
 /** The checker's folders, lowest first. Matching merges the attempts of a retried call, so those two share a layer. */
 const CHECKER_LAYERS = [
@@ -94,14 +124,14 @@ module.exports = {
     ),
     rule(
       'only-the-port',
-      'Of the harness, the system under test may see only harness/fuzzing/scenario-runner and harness/traces/trace.',
+      'Of the harness, the system under test may see only harness/control-plane/scenario-runner and harness/traces/trace.',
       { path: '^reference-impl/', pathNot: TEST },
       { path: '^harness/', pathNot: ['scenario-runner', 'trace'].map(folder) },
     ),
     rule(
       'use-the-entry-point',
       'Import another module through its index.ts.',
-      { path: MODULE, pathNot: '^harness/testing/hibou/' },
+      { path: MODULE, pathNot: ['^harness/testing/hibou/', CONTROL_PLANE_CLI] },
       {
         path: '^harness/[^/]+/',
         pathNot: [
@@ -109,6 +139,8 @@ module.exports = {
           `${MODULE}index[.]ts$`,
           '^harness/testing/',
           ORACLE,
+          // The rules of CONTROL_PLANE_USERS say who may import these files.
+          CONTROL_PLANE_CLI,
           '^harness/diagrams/dialects/lazy[.]ts$',
           // The span model: spans reads HAR files through exchanges, which therefore cannot use its entry point.
           '^harness/traces/spans/span[.]ts$',
@@ -120,12 +152,22 @@ module.exports = {
       },
     ),
     rule(
+      'control-plane-cli-uses-entry-points',
+      'These commands are part of the CLI, and may use its files. Import any other module through its index.ts.',
+      { path: CONTROL_PLANE_CLI },
+      {
+        path: '^harness/[^/]+/',
+        pathNot: [CONTROL_PLANE_CLI, folder('cli'), `${MODULE}index[.]ts$`, '^harness/testing/'],
+      },
+    ),
+    rule(
       'dialects-are-independent',
       'Dialects share the diagram, not code.',
       { path: '^harness/diagrams/dialects/(mermaid|ascii|steps|plantuml)/' },
       { path: '^harness/diagrams/dialects/[^/]+/', pathNot: '^harness/diagrams/dialects/$1/' },
     ),
     ...stageRules,
+    ...controlPlaneRules,
     ...layerRules,
     ...['partition', 'fast-path', 'routing'].map((part) =>
       rule(
@@ -206,7 +248,9 @@ module.exports = {
       {
         path: '^harness/',
         pathNot: [
-          ...['cli', 'testing', 'matcher', 'recorders', 'scenario-runner', 'kubernetes'].map(folder),
+          ...['cli', 'control-plane/cli', 'testing', 'matcher', 'recorders', 'scenario-runner', 'kubernetes'].map(
+            folder,
+          ),
           ...['spans', 'exchanges', 'audit', 'trace/endpoint'].map(folder),
           ORACLE,
           '/oracle-[a-z]+[.]ts$',

@@ -34,7 +34,7 @@ export default tseslint.config(
   },
   {
     files: ['harness/**/*.ts'],
-    ignores: ['harness/cli/**', '**/testing/**', '**/*.test.ts'],
+    ignores: ['harness/cli/**', 'harness/control-plane/cli/**', '**/testing/**', '**/*.test.ts'],
     rules: { 'no-console': 'error' },
   },
   {
@@ -50,7 +50,7 @@ export default tseslint.config(
     },
   },
   {
-    files: ['harness/cli/**/*.ts'],
+    files: ['harness/cli/**/*.ts', 'harness/control-plane/cli/**/*.ts'],
     ignores: ['**/*.test.ts', '**/testing/**', '**/testdata/**', 'harness/cli/replace-file.ts'],
     rules: {
       'no-restricted-imports': [

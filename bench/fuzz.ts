@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import fc from 'fast-check';
-import { saveFailure } from '../harness/cli/fuzz/saved-failures.ts';
-import type { Scenario } from '../harness/fuzzing/scenario-runner/index.ts';
+import { saveFailure } from '../harness/control-plane/cli/fuzz/saved-failures.ts';
+import type { Scenario } from '../harness/control-plane/scenario-runner/index.ts';
 import { system } from '../reference-impl/simulation/index.ts';
 
 interface BaselinePlans {

@@ -1,7 +1,7 @@
 // CPU time of checking the 33-arrow diagram for one ReplicaSet, by its number of replicas.
 // Usage: npm run bench:replicas -- [REPLICAS...]
 import { check } from '../harness/index.ts';
-import type { Step } from '../harness/fuzzing/scenario-runner/index.ts';
+import type { Step } from '../harness/control-plane/scenario-runner/index.ts';
 import { loadAllContracts, simulate } from '../specs/testing/simulation.ts';
 
 const SHOP = { kind: 'replicaset', name: 'shop' } as const;

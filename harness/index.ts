@@ -61,7 +61,7 @@ export type {
   StartOptions,
   Step,
   SystemUnderTest,
-} from './fuzzing/scenario-runner/index.ts';
+} from './control-plane/scenario-runner/index.ts';
 export { collectTrace, sourceOfTrace } from './traces/trace/index.ts';
 export {
   createResource,
@@ -74,9 +74,9 @@ export {
   traceOfSpans,
 } from './traces/spans/index.ts';
 export { startReceiver } from './recorders/receiver/index.ts';
-export { auditLogFormat } from './traces/audit/index.ts';
+export { auditLogFormat } from './control-plane/audit/index.ts';
 export { recordDiagrams } from './authoring/record/index.ts';
-export { fuzz, FuzzError } from './fuzzing/scenario-search/index.ts';
+export { fuzz, FuzzError } from './control-plane/scenario-search/index.ts';
 export type {
   ByteSource,
   EventSource,
@@ -96,6 +96,6 @@ export type {
   FuzzOptions,
   FuzzResult,
   FuzzRun,
-} from './fuzzing/scenario-search/index.ts';
+} from './control-plane/scenario-search/index.ts';
 export type { Reporter, ReportInput } from './report/index.ts';
 export type { FindOptions, IncludeResolver } from './diagrams/dialects/index.ts';

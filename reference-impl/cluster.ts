@@ -1,4 +1,4 @@
-import type { RunningContainer, RunningSystem, StartOptions } from '../harness/fuzzing/scenario-runner/types.ts';
+import type { RunningContainer, RunningSystem, StartOptions } from '../harness/control-plane/scenario-runner/types.ts';
 import { textAt } from './api/index.ts';
 import { createApiServer } from './apiserver/index.ts';
 import { ApiClient, type Component, type Environment, systemClock } from './client/index.ts';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import request from 'supertest';
-import { PLAIN_START } from '../harness/fuzzing/scenario-runner/index.ts';
+import { PLAIN_START } from '../harness/control-plane/scenario-runner/index.ts';
 import type { KubernetesEvent } from './api/index.ts';
 import { deploymentNamed, DEPLOYMENTS, podNamed, PODS } from './apiserver/testing/test-server.ts';
 import { TestWatch } from './apiserver/testing/test-watch.ts';

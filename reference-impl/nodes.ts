@@ -1,4 +1,4 @@
-import type { RunningContainer } from '../harness/fuzzing/scenario-runner/types.ts';
+import type { RunningContainer } from '../harness/control-plane/scenario-runner/types.ts';
 import type { ContainerRuntime } from './runtime/index.ts';
 
 /** Returns a function that gives each pod its own loopback address. 127.0.x.y is left to the machine. */

@@ -1,4 +1,4 @@
-import type { SystemUnderTest } from '../harness/fuzzing/scenario-runner/types.ts';
+import type { SystemUnderTest } from '../harness/control-plane/scenario-runner/types.ts';
 import { startCluster } from './cluster.ts';
 
 /** The reference control plane on real HTTP, for `--system`. */

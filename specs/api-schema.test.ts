@@ -14,8 +14,8 @@ import {
   valueOf,
   type Scenario,
   type Step,
-} from '../harness/fuzzing/scenario-runner/index.ts';
-import { createTarget, fuzz } from '../harness/fuzzing/scenario-search/index.ts';
+} from '../harness/control-plane/scenario-runner/index.ts';
+import { createTarget, fuzz } from '../harness/control-plane/scenario-search/index.ts';
 import { RESOURCES } from '../reference-impl/api/index.ts';
 import { COLLECTION, OBJECT, SUBRESOURCES } from '../reference-impl/apiserver/handlers.ts';
 import { system } from '../reference-impl/simulation/index.ts';
@@ -28,7 +28,7 @@ const sourcesIn = (folder: string) =>
     .map((name) => read(`${folder}/${name}`))
     .join('\n');
 const captures = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, name]) => name!);
-const REQUESTS = sourcesIn('harness/fuzzing/scenario-runner/requests');
+const REQUESTS = sourcesIn('harness/control-plane/scenario-runner/requests');
 
 test('each route of the reference has an operation, or a reason why it has none', () => {
   // Every request reads its object first, and `via` turns a PATCH into a PUT.

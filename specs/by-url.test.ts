@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import request from 'supertest';
 import { runProgram } from '../harness/cli/index.ts';
-import { PLAIN_START, type Scenario } from '../harness/fuzzing/scenario-runner/index.ts';
+import { PLAIN_START, type Scenario } from '../harness/control-plane/scenario-runner/index.ts';
 import { captureIo, isDeepRun } from '../harness/testing/index.ts';
 import { deploymentNamed, DEPLOYMENTS, PODS } from '../reference-impl/apiserver/testing/test-server.ts';
 import { startCluster, type Cluster } from '../reference-impl/cluster.ts';

@@ -15,7 +15,7 @@ import {
   readScenario,
   type Played,
   type Scenario,
-} from '../harness/fuzzing/scenario-runner/index.ts';
+} from '../harness/control-plane/scenario-runner/index.ts';
 import { caseCount } from '../harness/testing/index.ts';
 import { loadSeedContracts, SPEC_NAMES as SEED_NAMES } from './testing/load-specs.ts';
 import { loadAllContracts, simulate } from './testing/simulation.ts';

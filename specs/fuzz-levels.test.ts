@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { runProgram } from '../harness/cli/index.ts';
-import { isStepInLevel, type Scenario } from '../harness/fuzzing/scenario-runner/index.ts';
-import { createTarget } from '../harness/fuzzing/scenario-search/index.ts';
+import { isStepInLevel, type Scenario } from '../harness/control-plane/scenario-runner/index.ts';
+import { createTarget } from '../harness/control-plane/scenario-search/index.ts';
 import { captureIo } from '../harness/testing/index.ts';
 import { system } from '../reference-impl/simulation/index.ts';
 

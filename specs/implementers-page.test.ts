@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers';
 import { expect, test } from '@jest/globals';
 import { runProgram } from '../harness/cli/index.ts';
 import type { RunVerdict } from '../harness/index.ts';
-import { PLAIN_START } from '../harness/fuzzing/scenario-runner/index.ts';
+import { PLAIN_START } from '../harness/control-plane/scenario-runner/index.ts';
 import { captureIo } from '../harness/testing/index.ts';
 import { startCluster, type Cluster } from '../reference-impl/cluster.ts';
 import { attributesUsed, generatedSections } from './testing/implementers-page.ts';
@@ -38,9 +38,9 @@ test('the events are those of the shipped specs (update with npm run test:accept
 });
 
 test('the attributes are those that the bindings and the invariants read', () => {
-  const sources = readdirSync('harness/fuzzing/scenario-runner', { recursive: true, encoding: 'utf8' })
+  const sources = readdirSync('harness/control-plane/scenario-runner', { recursive: true, encoding: 'utf8' })
     .filter((file) => /^invariants.*(?<!\.test)\.ts$/.test(file))
-    .map((file) => readFileSync(join('harness/fuzzing/scenario-runner', file), 'utf8'));
+    .map((file) => readFileSync(join('harness/control-plane/scenario-runner', file), 'utf8'));
   const read = sources.flatMap((source) => source.match(/(?<=')(?:k8s|container|process)\.[\w.]+(?=')/g) ?? []);
   const ofAuditLogs = ['k8s.audit.id', 'k8s.dry_run'];
   const used = new Set([...attributesUsed(contracts), ...read].filter((name) => !ofAuditLogs.includes(name)));

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, test } from '@jest/globals';
-import { fuzz } from '../harness/fuzzing/scenario-search/index.ts';
+import { fuzz } from '../harness/control-plane/scenario-search/index.ts';
 import { check, readTraceText, type Trace, type TraceEvent } from '../harness/index.ts';
 import {
   checkHistory,
@@ -12,7 +12,7 @@ import {
   type Settings,
   type StartOptions,
   type Step,
-} from '../harness/fuzzing/scenario-runner/index.ts';
+} from '../harness/control-plane/scenario-runner/index.ts';
 import { system } from '../reference-impl/simulation/index.ts';
 import { loadAllContracts, simulate } from './testing/simulation.ts';
 

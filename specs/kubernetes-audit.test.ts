@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { check } from '../harness/checking/checker/index.ts';
 import { runProgram } from '../harness/cli/index.ts';
-import { auditLogFormat } from '../harness/traces/audit/index.ts';
+import { auditLogFormat } from '../harness/control-plane/audit/index.ts';
 import { decodeOtlpJson, type Span } from '../harness/traces/spans/index.ts';
 import { captureIo } from '../harness/testing/capture-io.ts';
 import { loadContract } from './testing/load-specs.ts';

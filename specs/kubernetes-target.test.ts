@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { TLSSocket } from 'node:tls';
 import request from 'supertest';
 import { runProgram } from '../harness/cli/index.ts';
-import { PLAIN_START } from '../harness/fuzzing/scenario-runner/index.ts';
+import { PLAIN_START } from '../harness/control-plane/scenario-runner/index.ts';
 import { captureIo } from '../harness/testing/capture-io.ts';
 import { podNamed, PODS } from '../reference-impl/apiserver/testing/test-server.ts';
 import { type Cluster, startCluster } from '../reference-impl/cluster.ts';

@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
-import { createTarget } from '../harness/fuzzing/scenario-search/index.ts';
+import { createTarget } from '../harness/control-plane/scenario-search/index.ts';
 import {
   PLAIN_START,
   play,
   type RunningSystem,
   type Scenario,
   type Step,
-} from '../harness/fuzzing/scenario-runner/index.ts';
+} from '../harness/control-plane/scenario-runner/index.ts';
 import { system } from '../reference-impl/simulation/index.ts';
 
 const STEPS: Step[] = [

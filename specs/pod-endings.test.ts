@@ -9,7 +9,7 @@ import {
   type RunningSystem,
   type Settings,
   type Step,
-} from '../harness/fuzzing/scenario-runner/index.ts';
+} from '../harness/control-plane/scenario-runner/index.ts';
 import { system } from '../reference-impl/simulation/index.ts';
 import { failedProperties, loadAllContracts, simulate } from './testing/simulation.ts';
 

@@ -7,7 +7,7 @@ import {
   play,
   type InvariantResults,
   type Scenario,
-} from '../harness/fuzzing/scenario-runner/index.ts';
+} from '../harness/control-plane/scenario-runner/index.ts';
 import type { Trace, TraceEvent } from '../harness/index.ts';
 import { indexBytes, indexEvents, toNdjson } from '../harness/traces/trace/index.ts';
 import { system } from '../reference-impl/simulation/index.ts';

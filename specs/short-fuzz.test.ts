@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { fuzz } from '../harness/fuzzing/scenario-search/index.ts';
+import { fuzz } from '../harness/control-plane/scenario-search/index.ts';
 import { isDeepRun } from '../harness/testing/index.ts';
 import { system } from '../reference-impl/simulation/index.ts';
 import { loadAllContracts } from './testing/simulation.ts';

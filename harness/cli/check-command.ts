@@ -19,8 +19,8 @@ import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
 import { frameSources } from './streaming/code-frames.ts';
 import { withLimitedHeapGrowth } from './streaming/heap-growth.ts';
 import { withProgress } from './streaming/progress-line.ts';
-import type { RecordedPlane } from './target/recorded-plane.ts';
-import { isShippedSpec } from './target/shipped-specs.ts';
+import type { RecordedPlane } from '../control-plane/cli/target/recorded-plane.ts';
+import { isShippedSpec } from './input/shipped-specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 import { withTrace, type OpenedTrace, type TraceOptions } from './trace-input.ts';
 import { noteSurvivors } from './trace-sources/survivors.ts';
@@ -130,7 +130,7 @@ async function checkInvariants(
   options: CheckOptions,
 ): Promise<RecordedPlane | undefined> {
   if (!contracts.some(({ spec }) => isShippedSpec(spec.file))) return undefined;
-  const { recordedPlane } = await import('./target/recorded-plane.ts');
+  const { recordedPlane } = await import('../control-plane/cli/target/recorded-plane.ts');
   const limits = { ...traceReadOptions(options, contracts), eventsMax: eventsThatFit(), ...limitOptions(options) };
   return withProgress(io, (onProgress) =>
     recordedPlane(opened, contracts, { ...limits, endpoint: options.endpoint, onProgress }),

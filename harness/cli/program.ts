@@ -3,7 +3,7 @@ import { printableLines, withoutWorkflowCommands, type Diagnostic } from '../bas
 import { maskOutput, setCustomSecrets } from '../base/secrets/index.ts';
 import { addBindCommand } from './commands/bind.ts';
 import { addCheckCommand } from './commands/check.ts';
-import { addConformanceCommand } from './commands/conformance.ts';
+import { addConformanceCommand } from '../control-plane/cli/commands/conformance.ts';
 import { addConvertCommand } from './commands/convert.ts';
 import { addDiffCommand } from './commands/diff.ts';
 import { addExplainCommand } from './commands/explain.ts';
@@ -15,7 +15,7 @@ import { addRecordCommand } from './commands/record.ts';
 import { addReviewCommand } from './commands/review.ts';
 import { addUpdateCommand } from './commands/update.ts';
 import { shortenHelp } from './commands/short-help.ts';
-import { addValidateCommand } from './commands/validate.ts';
+import { addValidateCommand } from '../control-plane/cli/commands/validate.ts';
 import { examples, type Run } from './commands/definition.ts';
 import { VERDICT_COMMANDS } from './gate/report-files.ts';
 import { CLEAR_LINE, EXIT_AUTHOR_ERROR, type Io } from './io.ts';

@@ -15,7 +15,7 @@ import { BindingFiles, type BindingOptions, type BindingsRead } from './input/bi
 import { findSpecs, type FoundDiagram, type SearchOptions } from './input/find-specs.ts';
 import { withoutPrivateText } from './input/project.ts';
 import { shippedOriginals } from './input/shipped-copies.ts';
-import { isShippedBinding } from './target/shipped-specs.ts';
+import { isShippedBinding } from './input/shipped-specs.ts';
 
 /** Options that select diagrams and say how to compile them. */
 export interface SpecOptions extends BindingOptions, SearchOptions, CompileOptions, LockOptions {

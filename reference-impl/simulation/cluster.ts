@@ -1,4 +1,4 @@
-import type { RunningSystem, StartOptions } from '../../harness/fuzzing/scenario-runner/index.ts';
+import type { RunningSystem, StartOptions } from '../../harness/control-plane/scenario-runner/index.ts';
 import type { Trace } from '../../harness/traces/trace/index.ts';
 import { ControllerManager, DeploymentController } from '../controllers/index.ts';
 import { Kubelet } from '../kubelet/index.ts';

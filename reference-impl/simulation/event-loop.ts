@@ -1,6 +1,6 @@
 import { nextTick } from 'node:process';
 import { setImmediate as yieldToNode } from 'node:timers/promises';
-import type { Channel, StartOptions } from '../../harness/fuzzing/scenario-runner/index.ts';
+import type { Channel, StartOptions } from '../../harness/control-plane/scenario-runner/index.ts';
 import type { Clock, Timer } from '../client/index.ts';
 import { currentCause, withCause } from '../tracing/index.ts';
 import type { FaultSchedule } from './fault-schedule.ts';

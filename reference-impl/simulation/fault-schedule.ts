@@ -1,4 +1,4 @@
-import type { Channel, ComponentName, Fault } from '../../harness/fuzzing/scenario-runner/index.ts';
+import type { Channel, ComponentName, Fault } from '../../harness/control-plane/scenario-runner/index.ts';
 
 type FaultOf<Kind> = Fault & { readonly fault: Kind };
 

@@ -1,4 +1,4 @@
-import type { SystemUnderTest } from '../../harness/fuzzing/scenario-runner/index.ts';
+import type { SystemUnderTest } from '../../harness/control-plane/scenario-runner/index.ts';
 import { startSimulation } from './cluster.ts';
 
 /** The reference control plane as a deterministic simulation, for `--system`. */

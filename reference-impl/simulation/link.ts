@@ -1,5 +1,5 @@
 import { type ServerResponse, STATUS_CODES } from 'node:http';
-import type { ComponentName } from '../../harness/fuzzing/scenario-runner/index.ts';
+import type { ComponentName } from '../../harness/control-plane/scenario-runner/index.ts';
 import { textAt } from '../api/index.ts';
 import type { WireRequest, WireResponse } from '../client/index.ts';
 import { REPLY_ID_HEADER, REQUEST_ID_HEADER, WATCH_HEADER } from '../tracing/index.ts';

@@ -1,4 +1,4 @@
-import type { ComponentName } from '../../harness/fuzzing/scenario-runner/index.ts';
+import type { ComponentName } from '../../harness/control-plane/scenario-runner/index.ts';
 import type { Component, Environment } from '../client/index.ts';
 import { type Message, type Recorder, withCause } from '../tracing/index.ts';
 import { DOWNTIME_MS, Link } from './link.ts';

@@ -1,4 +1,4 @@
-import type { Fault } from '../../harness/fuzzing/scenario-runner/index.ts';
+import type { Fault } from '../../harness/control-plane/scenario-runner/index.ts';
 import { type ContainerEvent, type ContainerRuntime, type ContainerStatus, RuntimeError } from '../runtime/index.ts';
 import { createLane } from './event-loop.ts';
 import type { Link } from './link.ts';

@@ -1,6 +1,6 @@
 /** Confirms the models of the settled state and of the API on real Kubernetes, where no field may be missing. */
-import { createTarget } from '../../harness/fuzzing/scenario-search/index.ts';
-import { loadTarget } from '../../harness/fuzzing/kubernetes/index.ts';
+import { createTarget } from '../../harness/control-plane/scenario-search/index.ts';
+import { loadTarget } from '../../harness/control-plane/kubernetes/index.ts';
 import {
   DISRUPTIONS,
   drive,
@@ -11,9 +11,9 @@ import {
   type RunningSystem,
   type Scenario,
   type Step,
-} from '../../harness/fuzzing/scenario-runner/index.ts';
-import { ZONE } from '../../harness/fuzzing/scenario-runner/requests/schema.ts';
-import { UserClient } from '../../harness/fuzzing/scenario-runner/user-client.ts';
+} from '../../harness/control-plane/scenario-runner/index.ts';
+import { ZONE } from '../../harness/control-plane/scenario-runner/requests/schema.ts';
+import { UserClient } from '../../harness/control-plane/scenario-runner/user-client.ts';
 import { system as simulation } from '../../reference-impl/simulation/index.ts';
 
 const ROUNDS = 2;

@@ -1,6 +1,6 @@
 /** Records how a simulated control plane behaves, independently of what the checks look at. */
 import { createHash } from 'node:crypto';
-import type { RunningSystem, SystemUnderTest } from '../../harness/fuzzing/scenario-runner/index.ts';
+import type { RunningSystem, SystemUnderTest } from '../../harness/control-plane/scenario-runner/index.ts';
 
 const COLLECTIONS = ['api/v1/nodes', 'api/v1/pods', 'apis/apps/v1/replicasets', 'apis/apps/v1/deployments'];
 /** Fields whose values change with any shift in timing. */

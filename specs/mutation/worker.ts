@@ -1,8 +1,8 @@
 /** Runs the conformance scenario and a short fuzz against one mutant after another. `main.ts` starts it. */
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { createTarget, fuzz, runScenario, type FuzzRun } from '../../harness/fuzzing/scenario-search/index.ts';
-import type { SystemUnderTest } from '../../harness/fuzzing/scenario-runner/index.ts';
+import { createTarget, fuzz, runScenario, type FuzzRun } from '../../harness/control-plane/scenario-search/index.ts';
+import type { SystemUnderTest } from '../../harness/control-plane/scenario-runner/index.ts';
 import { loadAllContracts } from '../testing/simulation.ts';
 import { describeDifference, observe, type Behavior } from './observe.ts';
 

@@ -9,7 +9,7 @@ import { BUILT_CLI } from '../../harness/testing/built-cli.ts';
 import { captureIo } from '../../harness/testing/index.ts';
 import { openDurableStore } from '../../reference-impl/store/index.ts';
 import { startCluster } from '../../reference-impl/cluster.ts';
-import { PLAIN_START } from '../../harness/fuzzing/scenario-runner/index.ts';
+import { PLAIN_START } from '../../harness/control-plane/scenario-runner/index.ts';
 import { interfaceOf, type Interface } from './interface.ts';
 
 const ROOT = join(import.meta.dirname, '../..');

@@ -10,7 +10,7 @@ import {
   requiredEvents,
   type RequiredEvent,
 } from '../../harness/checking/requirements/index.ts';
-import { INVARIANT_TABLE, isDiagramInLevel, LEVELS } from '../../harness/fuzzing/scenario-runner/index.ts';
+import { INVARIANT_TABLE, isDiagramInLevel, LEVELS } from '../../harness/control-plane/scenario-runner/index.ts';
 
 const code = (text: string | undefined): string => (text === undefined ? '' : `\`${text}\``);
 

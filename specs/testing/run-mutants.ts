@@ -3,9 +3,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { scenarioLines } from '../../harness/cli/scenario-view.ts';
-import { fuzz, type FuzzFailure } from '../../harness/fuzzing/scenario-search/index.ts';
-import { readScenario, type Scenario } from '../../harness/fuzzing/scenario-runner/index.ts';
+import { scenarioLines } from '../../harness/control-plane/cli/scenario-view.ts';
+import { fuzz, type FuzzFailure } from '../../harness/control-plane/scenario-search/index.ts';
+import { readScenario, type Scenario } from '../../harness/control-plane/scenario-runner/index.ts';
 import { MUTANTS } from '../../reference-impl/mutants.ts';
 import { system } from '../../reference-impl/simulation/index.ts';
 import { CAUGHT_FILE, readCaughtMutants, withDefaultSchedule, type CaughtMutant } from './caught-mutants.ts';

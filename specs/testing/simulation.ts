@@ -1,6 +1,6 @@
-import { createTarget, runScenario } from '../../harness/fuzzing/scenario-search/index.ts';
+import { createTarget, runScenario } from '../../harness/control-plane/scenario-search/index.ts';
 import type { Contract, Trace } from '../../harness/index.ts';
-import { PLAIN_START, play, type Scenario, type Step } from '../../harness/fuzzing/scenario-runner/index.ts';
+import { PLAIN_START, play, type Scenario, type Step } from '../../harness/control-plane/scenario-runner/index.ts';
 import { system } from '../../reference-impl/simulation/index.ts';
 import { loadContract, loadSeedContracts } from './load-specs.ts';
 

@@ -11,7 +11,7 @@ import {
 } from '../../diagrams/contract/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import { readDocument } from '../../diagrams/dialects/index.ts';
-import { loadSystem, play, readScenario } from '../../fuzzing/scenario-runner/index.ts';
+import { loadSystem, play, readScenario } from '../../control-plane/scenario-runner/index.ts';
 import { isDeepRun } from '../../testing/case-count.ts';
 import { readTraceText, type Trace } from '../../traces/trace/index.ts';
 import { firstBinding } from './index.ts';

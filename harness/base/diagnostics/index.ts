@@ -5,3 +5,4 @@ export { renderDiagnostic } from './render.ts';
 export { displayWidth, expandTabs, printable, printableJson, printableLines } from './display-width.ts';
 export { withoutWorkflowCommands } from './workflow-commands.ts';
 export { explainPastedYaml, withLineFeeds } from './pasted-yaml.ts';
+export { FuzzError } from './fuzz-error.ts';

@@ -1,8 +1,8 @@
 import { Option, type Command } from 'commander';
 import type { FaultOptions } from '../fuzz/faults/options.ts';
-import type { FuzzCommandOptions } from '../fuzz/setup.ts';
+import type { FuzzCommandOptions } from '../../control-plane/cli/fuzz/setup.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
-import { addTargetOptions, levelOption } from '../target/options.ts';
+import { addTargetOptions, levelOption } from '../../control-plane/cli/target/options.ts';
 import { addCaptureOptions } from '../trace-sources/capture-options.ts';
 import { addReceiverOptions } from '../trace-sources/receiver-options.ts';
 import { examples, type Run } from './definition.ts';
@@ -69,7 +69,7 @@ export function addFuzzCommand(program: Command, run: Run): void {
     .action(run(() => Promise.resolve(runFuzz)));
   program
     .command('fuzz-worker', { hidden: true })
-    .action(run(async () => (await import('../fuzz/worker.ts')).workerCommand));
+    .action(run(async () => (await import('../../control-plane/cli/fuzz/worker.ts')).workerCommand));
 }
 
 type FuzzFlags = FuzzCommandOptions & Partial<FaultOptions>;
@@ -84,8 +84,8 @@ async function runFuzz(io: Io, paths: readonly string[], flags: FuzzFlags): Prom
     const { faultsCommand } = await import('../fuzz/faults/command.ts');
     return faultsCommand(io, paths, { ...options, command: options.command });
   }
-  const { fuzzCommand } = await import('../fuzz/command.ts');
-  const { withShippedSpecs } = await import('../target/shipped-specs.ts');
+  const { fuzzCommand } = await import('../../control-plane/cli/fuzz/command.ts');
+  const { withShippedSpecs } = await import('../../control-plane/cli/target/default-specs.ts');
   return fuzzCommand(io, withShippedSpecs(paths, options));
 }
 

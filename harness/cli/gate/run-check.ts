@@ -1,5 +1,5 @@
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
-import { shippedSpecs } from '../target/shipped-specs.ts';
+import { shippedSpecs } from '../input/shipped-specs.ts';
 import type { CheckFlags } from './check-flags.ts';
 import { findConfig, loadConfig } from './load-config.ts';
 import { compileOptionsOf } from './project-settings.ts';

@@ -1,4 +1,4 @@
-import { auditLogFormat } from '../../traces/audit/index.ts';
+import { auditLogFormat } from '../../control-plane/audit/index.ts';
 import { spanFormats, type SpanFormat } from '../../traces/spans/index.ts';
 
 /** The formats that `--trace` recognizes by content. Anything else is read as a native trace. */

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isHttpTarget } from '../../../recorders/capture/index.ts';
 import type { CallDelay } from '../../../traces/conventions/index.ts';
-import { printable, printableLines } from '../../../base/diagnostics/index.ts';
+import { FuzzError, printable, printableLines } from '../../../base/diagnostics/index.ts';
 import {
   coverageOf,
   readBaseline,
@@ -13,7 +13,6 @@ import {
   type FaultReport,
   type FaultResult,
 } from '../../../fuzzing/faults/index.ts';
-import { FuzzError } from '../../../fuzzing/scenario-search/index.ts';
 import type { RequestPlan } from '../../../recorders/inject/index.ts';
 import { faultsHtml, faultsJunit, faultsText, specsText } from '../../../report/index.ts';
 import { maskData } from '../../../base/secrets/index.ts';
@@ -26,8 +25,7 @@ import { EXIT_AUTHOR_ERROR, type Io } from '../../io.ts';
 import { shellWord } from '../../shell-word.ts';
 import { loadSpecs, type LoadedSpecs } from '../../specs.ts';
 import { printDiagnostics } from '../../print-diagnostics.ts';
-import { formatJson, writeOrThrow } from '../saved-failures.ts';
-import { toFuzzError } from '../setup.ts';
+import { formatJson, toFuzzError, writeOrThrow } from '../output-files.ts';
 import { replayOf, type FaultOptions } from './options.ts';
 import { play, type Played } from './play.ts';
 import { createFaultProgress, type FaultProgress } from './progress.ts';

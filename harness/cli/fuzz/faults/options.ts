@@ -1,11 +1,11 @@
 /** The options of `fuzz -- COMMAND`. */
 import type { Replay } from '../../../fuzzing/faults/index.ts';
-import { judgementFlags } from '../../conformance-command.ts';
+import { judgementFlags } from '../../judgement-flags.ts';
 import type { TraceOptions } from '../../trace-input.ts';
-import type { FuzzCommandOptions } from '../setup.ts';
+import type { SearchOptions } from '../options.ts';
 import { commandLineOf } from './secret-words.ts';
 
-export interface FaultOptions extends Omit<TraceOptions, 'trace'>, FuzzCommandOptions {
+export interface FaultOptions extends Omit<TraceOptions, 'trace'>, SearchOptions {
   readonly command: readonly string[];
   /** Hosts besides loopback whose calls may be faulted. */
   readonly faultHost?: readonly string[];

@@ -3,12 +3,11 @@ import { createHash } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readSavedPlans, savedFormOf, type FaultFinding } from '../../../fuzzing/faults/index.ts';
-import { FuzzError } from '../../../fuzzing/scenario-search/index.ts';
+import { FuzzError } from '../../../base/diagnostics/index.ts';
 import type { RequestPlan } from '../../../recorders/inject/index.ts';
 import { maskData } from '../../../base/secrets/index.ts';
 import { readText, reasonOf } from '../../files.ts';
-import { formatJson, writeOrThrow } from '../saved-failures.ts';
-import { toFuzzError } from '../setup.ts';
+import { formatJson, toFuzzError, writeOrThrow } from '../output-files.ts';
 
 /** Separate from `failures`, whose subfolders are named after the user's system modules. */
 const folderOf = (out: string): string => join(out, 'faults');

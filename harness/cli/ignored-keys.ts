@@ -1,8 +1,0 @@
-import { printable } from '../base/diagnostics/index.ts';
-import { ignoredKeys } from '../fuzzing/scenario-runner/index.ts';
-import type { Io } from './io.ts';
-
-/** Names each key of a valid scenario's steps that has no effect. */
-export function warnOfIgnoredKeys(io: Io, file: string, text: string): void {
-  for (const warning of ignoredKeys(text)) io.err(`${printable(`asdrawn: warning: ${file}: ${warning}`)}\n`);
-}

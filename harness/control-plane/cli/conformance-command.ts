@@ -1,0 +1,222 @@
+import { hasErrors, printable } from '../../base/diagnostics/index.ts';
+import { maskData } from '../../base/secrets/index.ts';
+import { counted } from '../../base/text/index.ts';
+import {
+  judgeRun,
+  specWithMissingEvidence,
+  withUncheckedNotes,
+  type RunVerdict,
+  type SpecVerdict,
+} from '../../checking/verdict/index.ts';
+import { checksInLevel, LEVELS, skippedChecks, type Scenario, type SystemUnderTest } from '../scenario-runner/index.ts';
+import type { ScenarioView } from '../../report/index.ts';
+import { toNdjson } from '../../traces/trace/index.ts';
+import { decidesLevels, firstFailingLevel, levelLine, scenarioOfLevel, specsInLevel } from './conformance/levels.ts';
+import {
+  checkDiagrams,
+  chooseSystem,
+  loadScenario,
+  passesLevel,
+  playScenario,
+  type Failure,
+  type Run,
+  type RunOptions,
+} from './conformance/run.ts';
+import { shortFuzz, type Fuzzed } from './conformance/short-fuzz.ts';
+import { stallText } from './conformance/stall.ts';
+import { outputProblem, writeText, type Problem } from '../../cli/files.ts';
+import { applySure } from '../../cli/gate/sure.ts';
+import { settleVerdicts } from '../../cli/input/conclude.ts';
+import { interruptible } from '../../cli/interrupt.ts';
+import { EXIT_AUTHOR_ERROR, type Io } from '../../cli/io.ts';
+import { heldInvariants, scenarioView, withInvariants } from './scenario-view.ts';
+import { flagsText, shellWord } from '../../cli/shell-word.ts';
+import { loadSpecs, type LoadedSpecs, type SpecOptions } from '../../cli/specs.ts';
+import { endpointHints } from './target/hints.ts';
+import { targetFiles, targetFlags } from './target/options.ts';
+import { judgementFlags } from '../../cli/judgement-flags.ts';
+import { withShippedSpecs } from './target/default-specs.ts';
+import { printDiagnostics } from '../../cli/print-diagnostics.ts';
+import { report, reportFiles, type Gate, type ReportFiles } from '../../cli/write-reports.ts';
+
+export interface ConformanceOptions extends SpecOptions, RunOptions, ReportFiles, Gate {
+  readonly saveTrace?: string;
+  /** The number of generated scenarios to play after the fixed one. */
+  readonly fuzz?: number;
+}
+
+interface Context {
+  readonly io: Io;
+  readonly options: ConformanceOptions;
+  /** The diagrams of every level. `loaded` has those of the chosen one. */
+  readonly all: LoadedSpecs;
+  readonly loaded: LoadedSpecs;
+  readonly system: SystemUnderTest;
+  readonly replay: string;
+}
+
+/** The run to report, which is a generated one if that failed, or the reason why there is none. */
+type Result = (
+  | { readonly run: Run; readonly verdict: RunVerdict; readonly fuzzed?: Fuzzed }
+  | { readonly failure: Failure | Problem; readonly hasStarted: boolean }
+) & { readonly levels?: string };
+
+/** `asdrawn conformance`: runs a scenario on a control plane and checks its trace. Returns the exit code. */
+export async function conformanceCommand(
+  io: Io,
+  specs: readonly string[],
+  flags: Partial<ConformanceOptions>,
+): Promise<number> {
+  const { paths, options } = withShippedSpecs<ConformanceOptions>(specs, { level: 'kubernetes', ...flags });
+  const all = await loadSpecs(paths, options);
+  if (printDiagnostics(io, all.diagnostics, all.sources)) return EXIT_AUTHOR_ERROR;
+  const loaded = specsInLevel(all, options.level);
+  if (loaded.specs.length === 0 && all.specs.length > 0)
+    return fail(io, { message: `every diagram is above the level ${options.level}`, hint: 'raise --level' });
+  const scenario = await loadScenario(io, options);
+  if (!('steps' in scenario)) return fail(io, scenario);
+  const system = (await blockedOutput(loaded, options)) ?? (await chooseSystem(io, loaded, options));
+  if (!('start' in system)) return fail(io, system);
+
+  const context = { io, options, all, loaded, system, replay: replayCommand(io, paths, options) };
+  const { result, interrupted } = await interruptible(async ({ signal, code }) => ({
+    result: await withLevels(context, await playAndCheck(context, scenario, signal), signal),
+    interrupted: code(),
+  }));
+  if (interrupted === null) return publish(context, result);
+  io.err(
+    `asdrawn: interrupted; the ${system.external === true ? 'run' : 'system'} was stopped and nothing was checked\n`,
+  );
+  return interrupted;
+}
+
+async function blockedOutput({ sources }: LoadedSpecs, options: ConformanceOptions): Promise<Problem | null> {
+  const inputs = [...sources.keys(), options.scenario ?? scenarioOfLevel(options.level), ...targetFiles(options)];
+  const reports = reportFiles(options);
+  return (
+    (await outputProblem(reports, inputs)) ??
+    outputProblem([options.saveTrace], [...inputs, ...reports, options.system ?? ''], { replaces: 'trace' })
+  );
+}
+
+async function playAndCheck(context: Context, scenario: Scenario, signal: AbortSignal): Promise<Result> {
+  const { io, system, loaded, options } = context;
+  const run = await playScenario(system, scenario, options, signal);
+  if (!('played' in run)) return { failure: run, hasStarted: run.isDuringSteps === true };
+  const verdict = judge(context, run);
+  if (verdict.exitCode !== 0 || options.fuzz === undefined) return { run, verdict };
+  const fuzzed = await shortFuzz(io, system, loaded, { ...options, runs: options.fuzz, signal });
+  if ('hint' in fuzzed) return { failure: fuzzed, hasStarted: true };
+  return 'played' in fuzzed ? { run: fuzzed, verdict: judge(context, fuzzed) } : { run, verdict, fuzzed };
+}
+
+/** Adds which levels pass. After a failure, that takes a run of each lower level. */
+async function withLevels({ io, all, options }: Context, result: Result, signal: AbortSignal): Promise<Result> {
+  const { level, scenario, json } = options;
+  if (scenario !== undefined || json === true || !decidesLevels(all) || signal.aborted) return result;
+  if ('verdict' in result && result.verdict.exitCode === 0) {
+    const next = LEVELS[LEVELS.indexOf(level) + 1];
+    return next === undefined ? result : { ...result, levels: levelLine(next) };
+  }
+  if ('run' in result && !needsLowerLevels(result.run)) return result;
+  const next = await firstFailingLevel(level, (lower) => passesLevel(io, all, { ...options, level: lower }, signal));
+  // A system that starts at no level has another problem than a missing feature.
+  const isUnusable = next === LEVELS[0] && 'failure' in result && !result.hasStarted;
+  return isUnusable ? result : { ...result, levels: levelLine(next) };
+}
+
+/** A generated scenario runs only after the fixed one has passed, and an unusable trace is reported without levels. */
+const needsLowerLevels = ({ isGenerated, played }: Run): boolean => !isGenerated && !hasErrors(played.diagnostics);
+
+function judge(
+  { io, loaded, options, replay }: Context,
+  { scenario, played, omissions, isGenerated }: Run,
+): RunVerdict {
+  const { trace, stuck, diagnostics } = played;
+  const checked = checkDiagrams(loaded, played, { timelines: options.html !== undefined });
+  const verdicts = settleVerdicts(io, loaded, checked.verdicts, diagnostics);
+  const noted = verdicts.map((verdict) => withRunNotes(verdict, omissions, stuck));
+  // A stuck system may only be slow, so its final state does not count as a violation. Events always do.
+  const broken = played.broken.filter(({ events }) => stuck === null || events !== undefined);
+  const skipped = checksInLevel(
+    played.broken.length === 0 && !isGenerated ? skippedChecks(played) : played.notChecked,
+    options.level,
+  );
+  // Only a simulation can tell that it is idle, so `settles` is no part of a run on any other system.
+  const notChecked = [...skipped.filter(({ name }) => name !== 'settles'), ...checked.notChecked];
+  const judged = judgeRun(applySure(noted, loaded, options), replay, options.minCoverage);
+  return {
+    ...withInvariants(judged, { broken, notChecked }, trace),
+    ...(stuck !== null && { stuck: stallText(scenario.steps, stuck, played.stall) }),
+  };
+}
+
+async function publish(context: Context, result: Result): Promise<number> {
+  const { io, options, loaded } = context;
+  if ('failure' in result) {
+    const code = fail(io, result.failure);
+    if (result.levels !== undefined) io.err(`${result.levels}\n`);
+    return code;
+  }
+  const { run, verdict, fuzzed, levels } = result;
+  const { scenario, played, omissions } = run;
+  const unsaved = options.saveTrace === undefined ? null : await writeText(options.saveTrace, toNdjson(played.trace));
+  if (unsaved !== null) return fail(io, unsaved);
+  if (printDiagnostics(io, played.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
+  for (const line of omissions) io.err(`${printable(line)}\n`);
+  const view: ScenarioView = {
+    ...scenarioView(scenario, scenario.name, omissions),
+    ...heldInvariants(played, fuzzed?.reached),
+    subject: subjectOf(context),
+    fuzzed,
+    levels,
+  };
+  const diagrams = loaded.specs.map(({ diagram }) => diagram);
+  const code = await report(io, { run: verdict, diagrams, sources: loaded.sources, scenario: view }, options);
+  if (code !== 0) for (const hint of hintsFor(context, played, verdict)) io.err(`hint: ${printable(hint)}\n`);
+  return code;
+}
+
+function subjectOf({ system, loaded, all, options }: Context): string {
+  const level = options.scenario === undefined && decidesLevels(all) ? `, at the level ${options.level}` : '';
+  const diagrams = counted(loaded.specs.length, 'sequence diagram');
+  return `Testing the message order of "${system.name.replace(/^the run on /, '')}" against ${diagrams}${level}`;
+}
+
+function hintsFor({ io, loaded, options }: Context, played: Run['played'], { specs }: RunVerdict): readonly string[] {
+  const isAuditLog = played.trace.events[0]?.event.attributes?.['k8s.audit.id'] !== undefined;
+  const lacksBindings = isAuditLog && (options.bindings ?? options.binding) === undefined;
+  // A reply that was a refusal is not missing from the trace.
+  const isRefusal = played.broken.some(({ invariant }) => invariant === 'failures-respected');
+  const contracts = loaded.specs.map(({ contract }) => contract).filter((_, at) => specs[at]?.outcome !== 'conforms');
+  const mayLackEvents = options.endpoint !== undefined && !isRefusal && contracts.length > 0;
+  return [
+    ...(lacksBindings ? ['the trace is an audit log; for the Kubernetes diagrams, add --bindings audit'] : []),
+    ...(mayLackEvents ? maskData(endpointHints(io.command, contracts, played, options.level)) : []),
+  ];
+}
+
+/** Adds notes on the omitted parts of the scenario. If the scenario did not finish, the diagram cannot conform. */
+function withRunNotes(verdict: SpecVerdict, omissions: readonly string[], stuck: string | null): SpecVerdict {
+  const noted = withUncheckedNotes(verdict, omissions.length === 0 ? [] : [omissions.join('; ')]);
+  if (stuck === null || verdict.outcome !== 'conforms') return noted;
+  return specWithMissingEvidence(noted, `the scenario got stuck: ${stuck}`);
+}
+
+function replayCommand(io: Io, paths: readonly string[], options: ConformanceOptions): string {
+  const { system, scenario, level, fuzz, minCoverage, waitTimeout, sure } = options;
+  return [
+    `${io.command} conformance ${paths.map(shellWord).join(' ')}`,
+    targetFlags(options),
+    flagsText({ system, scenario, 'wait-timeout': waitTimeout === undefined ? undefined : `${waitTimeout}ms` }),
+    flagsText({ level: level === 'kubernetes' ? undefined : level, fuzz }),
+    judgementFlags(options),
+    flagsText({ 'min-coverage': minCoverage, sure }),
+  ].join('');
+}
+
+function fail(io: Io, failure: Failure | Problem): number {
+  if ('problem' in failure) printDiagnostics(io, [failure.problem], new Map());
+  else io.err(`asdrawn: ${printable(failure.message)}\nhint: ${failure.hint}\n`);
+  return EXIT_AUTHOR_ERROR;
+}

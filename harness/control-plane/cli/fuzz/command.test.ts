@@ -1,0 +1,48 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import { captureIo } from '../../../testing/index.ts';
+import { runProgram } from '../../../cli/index.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
+const spec = join(folder, 'd.mmd');
+writeFileSync(spec, 'sequenceDiagram\nA->>B: first\n');
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+});
+
+async function cli(...args: string[]) {
+  const io = captureIo();
+  return { code: await runProgram(io, args, '0'), text: io.printed() + io.complained() };
+}
+
+function fuzzModule(name: string, fields: string, ...flags: string[]) {
+  const module = join(folder, `${name}.mjs`);
+  writeFileSync(module, `export default { name: '${name}', scenarios: (fc) => fc.constant({ size: 7 }), ${fields} };`);
+  return cli('fuzz', spec, '--system', module, '--out', folder, ...flags);
+}
+
+test('an error in play() has its location, its scenario and a command that replays it', async () => {
+  const result = await fuzzModule('throws', 'play: ({ items }) => items.length');
+  expect(result).toEqual({ code: 2, text: expect.stringMatching(/throws\.mjs:1:\d+\)\nscenario: \{"size":7\}/) });
+  const replayed = await cli(.../^replay: asdrawn (.*)$/m.exec(result.text)![1]!.split(' '));
+  expect(replayed).toEqual({ code: 2, text: expect.stringContaining("reading 'length'") });
+});
+
+test('an error in a saved failure names the file', async () => {
+  mkdirSync(join(folder, 'failures/stale'), { recursive: true });
+  writeFileSync(join(folder, 'failures/stale/old.json'), '{}');
+  expect((await fuzzModule('stale', 'play: ({ size }) => size.toFixed()')).text).toContain('old.json is out of date');
+});
+
+test('a system without events gets a hint about its instrumentation', async () => {
+  expect(await fuzzModule('silent', 'play: () => ({ trace: [] })')).toEqual({
+    code: 4,
+    text: expect.stringContaining('no events were received'),
+  });
+});
+
+test('a fixed receiver port is rejected with several jobs', async () => {
+  expect((await fuzzModule('port', 'play() {}, otlpPort: 1', '--jobs', '2')).text).toContain('cannot share');
+});

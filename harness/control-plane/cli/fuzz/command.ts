@@ -1,0 +1,258 @@
+import { join } from 'node:path';
+import { counted } from '../../../base/text/index.ts';
+import { printable, printableLines } from '../../../base/diagnostics/index.ts';
+import {
+  checkAfresh,
+  FuzzError,
+  fuzzWith,
+  isCustomSystem,
+  runCount,
+  type FuzzFailure,
+  type FuzzOptions,
+  type FuzzResult,
+} from '../../scenario-search/index.ts';
+import { reporters, type ReportInput } from '../../../report/index.ts';
+import { maskData } from '../../../base/secrets/index.ts';
+import { readTraceText, toNdjson } from '../../../traces/trace/index.ts';
+import { exitCodeOf } from '../../../checking/verdict/index.ts';
+import { outputProblem } from '../../../cli/files.ts';
+import { interruptible } from '../../../cli/interrupt.ts';
+import { EXIT_AUTHOR_ERROR, type Io } from '../../../cli/io.ts';
+import { removeStaleReports } from '../../../cli/gate/report-files.ts';
+import { writeOutput } from '../../../cli/gate/write-output.ts';
+import { failedInvariant, maskedJson } from '../scenario-view.ts';
+import { loadSpecs, type LoadedSpecs } from '../../../cli/specs.ts';
+import { targetFiles } from '../target/options.ts';
+import { printDiagnostics } from '../../../cli/print-diagnostics.ts';
+import { describeLevels, isInLevel } from './levels.ts';
+import { WorkerPool } from './pool.ts';
+import { createFuzzProgress } from './progress.ts';
+import { formatJson, toFuzzError, writeOrThrow } from '../../../cli/fuzz/output-files.ts';
+import { readSavedFailures, readScenarioFile, saveFailure } from './saved-failures.ts';
+import { replayCommand, specsOfLevel, toFuzzOptions, type Invocation } from './setup.ts';
+import { failureHtml, failureReport, summaryHtml, summaryJunit } from './summary-files.ts';
+import { briefPassText } from './brief-pass.ts';
+import { summaryText, type FailureSummary, type Summary } from './summary.ts';
+import { isExternal, isSimulated, phaseLimitMs, withShrinkLimit } from './time-limit.ts';
+
+interface Context {
+  readonly io: Io;
+  readonly invocation: Invocation;
+  readonly loaded: LoadedSpecs;
+  readonly search: FuzzOptions;
+}
+
+/** `asdrawn fuzz`: searches for a failing scenario, shrinks and saves it, and prints the command that replays it. */
+export async function fuzzCommand(io: Io, invocation: Invocation): Promise<number> {
+  const { options } = invocation;
+  await removeStaleReports([options.html, options.junit].filter((file) => file !== undefined));
+  const all = await loadSpecs(invocation.paths, options);
+  const loaded = specsOfLevel(all, options);
+  if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
+  try {
+    const search = await withCleanStdout(invocation, () => toFuzzOptions(io, loaded, options));
+    // Checked first, so that a failure is never found and then lost.
+    await checkOutputs(invocation, loaded);
+    const context = { io, invocation, loaded, search };
+    return await interruptible(async ({ signal, code }) => {
+      const result = await withCleanStdout(invocation, () => runSearch(context, signal));
+      const { scenario } = result.failure ?? {};
+      const levels =
+        result.failure && (await describeLevels({ io, all, options, system: search.system, scenario }, signal));
+      if (signal.aborted)
+        io.err(`asdrawn: interrupted; the ${isExternal(search.system) ? 'run' : 'system'} was stopped\n`);
+      return publish(context, { ...result, ...(levels !== undefined && { levels }) }, code());
+    });
+  } catch (error) {
+    if (!(error instanceof FuzzError)) throw error;
+    io.err(printableLines(`asdrawn: ${error.message}\nhint: ${error.hint}\n`));
+    return EXIT_AUTHOR_ERROR;
+  }
+}
+
+/** With --json, sends anything that the system module prints to standard error. */
+async function withCleanStdout<T>({ options }: Invocation, work: () => Promise<T>): Promise<T> {
+  if (options.json !== true) return work();
+  const write = process.stdout.write.bind(process.stdout);
+  process.stdout.write = process.stderr.write.bind(process.stderr);
+  try {
+    return await work();
+  } finally {
+    process.stdout.write = write;
+  }
+}
+
+const failureFiles = (out: string): FailureSummary['files'] => ({
+  scenario: join(out, 'scenario.json'),
+  trace: join(out, 'trace.ndjson'),
+  report: join(out, 'index.html'),
+});
+
+async function checkOutputs({ options }: Invocation, { sources }: LoadedSpecs): Promise<void> {
+  const { out, html, junit, system, replay } = options;
+  const files = Object.values(failureFiles(out));
+  const others = [system, replay].filter((file) => file !== undefined);
+  const blocked =
+    (await outputProblem([html, junit], others)) ??
+    (await outputProblem([...files, html, junit], [...sources.keys(), ...targetFiles(options)], { replaces: 'trace' }));
+  if (blocked !== null) throw toFuzzError(blocked);
+}
+
+async function readExamples({
+  io,
+  invocation: { options },
+  search: { system },
+}: Context): Promise<ReadonlyMap<string, unknown>> {
+  if (options.replay !== undefined)
+    return new Map([[options.replay, await readScenarioFile(io, options.replay, system)]]);
+  const saved = options.saved ? await readSavedFailures(io, options.out, system) : [];
+  return new Map([...saved].filter(([, scenario]) => isInLevel(scenario, options.level)));
+}
+
+async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzResult & Pick<Summary, 'untested'>> {
+  const { io, invocation, search } = context;
+  const { jobs, json, keepTraces, out } = invocation.options;
+  const saved = await readExamples(context);
+  const examples = [...saved.values()];
+  const runs = runCount(search);
+  if (json !== true) io.out(heading(context, runs, examples.length));
+  const limitMs = search.shrinkRunsMax === undefined ? phaseLimitMs(search) : undefined;
+  const shrinking = isSimulated(search.system) || search.shrinkRunsMax === 0 ? undefined : { limitMs };
+  const progress = createFuzzProgress(io, { runs: runs + examples.length, shrinking }, () => performance.now());
+  const tested = new Set<string>();
+  let kept = 0;
+  const onRun: FuzzOptions['onRun'] = async ({ trace, findings, reached = [] }, phase) => {
+    progress.endRun(findings[0]);
+    for (const { invariant } of reached) tested.add(invariant);
+    if (keepTraces === true && phase === 'search')
+      await writeOrThrow(join(out, 'traces', `${++kept}.ndjson`), toNdjson(trace));
+  };
+  const pool = jobs > 1 ? new WorkerPool(invocation, signal) : undefined;
+  try {
+    const result = await withShrinkLimit(limitMs, { ...search, examples, signal, onRun }, (all) => fuzzWith(all, pool));
+    const untested = result.invariants.filter((name) => !tested.has(name));
+    return isCustomSystem(search.system) || result.failure !== undefined ? result : { ...result, untested };
+  } catch (error) {
+    throw error instanceof FuzzError && error.scenario !== undefined ? await withReplay(context, error, saved) : error;
+  } finally {
+    progress.end();
+    // The search stops the pool and reports its errors, unless it failed before the first scenario.
+    await pool?.stop().catch(() => undefined);
+  }
+}
+
+/** Adds the scenario and a replay command to an error, because a crash or a hang is often a bug that the scenario exposed. */
+async function withReplay(
+  { io, invocation }: Context,
+  { message, hint, scenario }: FuzzError,
+  saved: ReadonlyMap<string, unknown>,
+): Promise<FuzzError> {
+  const text = formatJson(scenario);
+  const [savedFile] = [...saved].find(([, example]) => formatJson(example) === text) ?? [];
+  const file = savedFile ?? join(invocation.options.out, 'error-scenario.json');
+  if (savedFile === undefined) await writeOrThrow(file, text);
+  const isSavedFailure = savedFile !== undefined && invocation.options.replay === undefined;
+  return new FuzzError(
+    `${message}\nscenario: ${maskedJson(scenario)}\nreplay: ${replayCommand(io.command, invocation, file)}`,
+    isSavedFailure ? `${hint}. If the saved failure ${file} is out of date, delete it` : hint,
+  );
+}
+
+function heading(
+  {
+    invocation: {
+      options: { replay, time, seed, level },
+    },
+    search: { system },
+  }: Context,
+  runs: number,
+  saved: number,
+): string {
+  if (replay !== undefined) return `${printable(`fuzz: replaying ${replay}, ${system.name}`)}\n`;
+  const limits = [
+    ...(runs === Infinity ? [] : [counted(runs, 'run')]),
+    ...(time === undefined ? [] : [`${time / 1000} s`]),
+  ];
+  return [
+    `fuzz: ${limits.join(' or ')}, seed ${seed}, ${level === undefined ? '' : `level ${level}, `}${printable(system.name)}\n`,
+    saved > 0 ? `saved failures that run first: ${saved}\n` : '',
+    'external' in system
+      ? 'external system: only API operations are generated, no faults, delays or node counts\n'
+      : '',
+  ].join('');
+}
+
+async function publish(
+  context: Context,
+  { failure, ...result }: FuzzResult & Pick<Summary, 'levels' | 'untested'>,
+  interrupted: number | null,
+): Promise<number> {
+  const {
+    io,
+    invocation: { options },
+  } = context;
+  const written = failure && (await writeFailure(context, failure));
+  // A single scenario is not expected to exercise every spec.
+  const isCleanReplay = options.replay !== undefined && result.outcome === 'vacuous' && result.explored.instances > 0;
+  const outcome = isCleanReplay ? 'conforms' : result.outcome;
+  const summary: Summary = maskData({
+    ...result,
+    outcome,
+    exitCode: interrupted ?? exitCodeOf(outcome),
+    ...(written && { failure: written }),
+  });
+  if (options.html !== undefined) await writeReport(io, options.html, summaryHtml(summary, options.html));
+  if (options.junit !== undefined) await writeReport(io, options.junit, summaryJunit(summary));
+  io.out(printedSummary(context, summary));
+  return summary.exitCode;
+}
+
+function printedSummary({ io, invocation: { options }, search }: Context, summary: Summary): string {
+  if (options.json === true) return formatJson(summary);
+  const isBrief = isExternal(search.system) && summary.exitCode === 0 && options.verbose !== true;
+  return isBrief ? briefPassText(summary, options) : summaryText(summary, options, io.isColour);
+}
+
+async function writeFailure(
+  { io, invocation, loaded, search }: Context,
+  failure: FuzzFailure,
+): Promise<FailureSummary> {
+  const { scenario, findings, shrinkRuns, isMinimal, isReproduced, shrinkError, isComplete } = failure;
+  const files = failureFiles(invocation.options.out);
+  const replay = replayCommand(
+    io.command,
+    invocation,
+    await saveFailure(invocation.options.out, search.system, scenario),
+  );
+  const ndjson = toNdjson(failure.trace);
+  await writeOrThrow(files.scenario, formatJson(scenario));
+  await writeOrThrow(files.trace, ndjson);
+  // Parse the saved trace again, so that the report quotes lines of a file that still exists when the system is gone.
+  const trace = { ...failure.trace, events: readTraceText(ndjson, files.trace).value.events };
+  const failing = loaded.specs.filter((_, index) =>
+    ['violates', 'incomplete'].includes(failure.verdicts[index]?.outcome ?? ''),
+  );
+  const summary = {
+    scenario,
+    findings,
+    failedInvariants: findings.filter(({ kind }) => kind === 'invariant').map((one) => failedInvariant(one, trace)),
+    shrinkRuns,
+    isMinimal,
+    isReproduced,
+    ...(shrinkError !== undefined && { shrinkError }),
+    replay,
+    files,
+    verdicts: failing.map(({ contract }) => checkAfresh(contract, trace, isComplete)),
+  };
+  const input = { ...failureReport(summary), diagrams: failing.map(({ diagram }) => diagram), sources: loaded.sources };
+  await writeReport(io, files.report, failing.length > 0 ? render('html', input) : failureHtml(maskData(summary)));
+  return summary;
+}
+
+async function writeReport(io: Io, file: string, text: string): Promise<void> {
+  const failed = await writeOutput(io, file, text);
+  if (failed !== null) throw toFuzzError(failed);
+}
+
+const render = (format: string, input: ReportInput): string =>
+  reporters.find(({ name }) => name === format)?.render(input) ?? '';

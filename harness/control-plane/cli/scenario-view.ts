@@ -1,0 +1,157 @@
+/** Describes scenarios and failed invariants for the reports of `conformance` and `fuzz`. */
+import type { ScenarioView } from '../../report/index.ts';
+import { isSecretName, MASK } from '../../base/secrets/index.ts';
+import {
+  INVARIANT_TABLE,
+  readScenario,
+  type Fault,
+  type InvariantResults,
+  type StartOptions,
+  type Step,
+} from '../scenario-runner/index.ts';
+import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
+import type { FailedInvariant, QuotedEvent, RunVerdict } from '../../checking/verdict/index.ts';
+
+/** What an invariant requires. Undefined for the assertions of a custom system. */
+export const requirementOf = (name: string): string | undefined =>
+  Object.entries(INVARIANT_TABLE).find(([known]) => known === name)?.[1].requirement;
+
+/** The invariants that held, and those of them whose conditions of interest arose neither in this run nor in `others`. */
+export const heldInvariants = (
+  { held, reached }: InvariantResults,
+  others: InvariantResults['reached'] = [],
+): Pick<ScenarioView, 'held' | 'untested'> => ({
+  held,
+  untested: held.filter((name) => ![...reached, ...others].some(({ invariant }) => invariant === name)),
+});
+
+/** Adds the broken invariants to the verdict, and the checks that were skipped. */
+export function withInvariants(
+  run: RunVerdict,
+  { broken, notChecked }: Pick<InvariantResults, 'broken' | 'notChecked'>,
+  trace: Trace,
+): RunVerdict {
+  const failedInvariants = broken.map((one) => failedInvariant({ ...one, name: one.invariant }, trace));
+  return {
+    ...run,
+    ...(failedInvariants.length > 0 && { outcome: 'violates', exitCode: 1, failedInvariants }),
+    ...(notChecked.length > 0 && { notChecked }),
+  };
+}
+
+/** A failed invariant as verdicts list it, with the location of each event in the trace. */
+export function failedInvariant(
+  { name, message, events }: Pick<FailedInvariant, 'name' | 'message'> & { readonly events?: readonly TraceEvent[] },
+  trace: Trace,
+): FailedInvariant {
+  const requirement = requirementOf(name);
+  return {
+    name,
+    message,
+    ...(requirement !== undefined && { requirement }),
+    ...(events && { events: quote(events, trace) }),
+  };
+}
+
+/** Events are found by position, because the trace may have been saved and read again. */
+function quote(events: readonly TraceEvent[], trace: Trace): readonly QuotedEvent[] {
+  const positionOf = ({ domain = '', seq }: TraceEvent): string => `${seq} ${domain}`;
+  const located = new Map(trace.events.map((sourced) => [positionOf(sourced.event), sourced]));
+  return events.map((event) => {
+    const { seq, from, to, kind, label, status, attributes } = event;
+    const { source = 'trace', line = 1 } = located.get(positionOf(event)) ?? {};
+    return {
+      seq,
+      source,
+      line,
+      from,
+      to,
+      kind,
+      label,
+      ...(status !== undefined && { status }),
+      ...(attributes && { attributes }),
+    };
+  });
+}
+
+/** A scenario on one line, with its secrets masked. */
+export const maskedJson = (scenario: unknown): string =>
+  JSON.stringify(scenario, (key, value: unknown) => (isSecretName(key) ? MASK : value));
+
+/** One line for each step of a control plane scenario. Any other scenario is one line of JSON. */
+export function scenarioLines(value: unknown): string[] {
+  const scenario = readScenario(JSON.stringify(value));
+  if (typeof scenario === 'string') return [maskedJson(value)];
+  return [
+    `start ${describeFields(scenario.start)}`,
+    ...scenario.steps.map((step) => describeFields(step) + (step.do === 'fault' ? `  # ${describeFault(step)}` : '')),
+  ];
+}
+
+/** The steps and start options of a control plane scenario, or the fields of any other scenario. */
+export function scenarioView(value: unknown, note: string, warnings: readonly string[] = []): ScenarioView {
+  const scenario = readScenario(JSON.stringify(value));
+  if (typeof scenario !== 'string')
+    return { note, warnings, settings: startSettings(scenario.start), steps: scenario.steps.map(stepView) };
+  const isRecord = typeof value === 'object' && value !== null && !Array.isArray(value);
+  const fields = Object.entries(isRecord ? value : { scenario: value });
+  return {
+    note,
+    warnings,
+    settings: fields.map(([name, field]) => [name, isSecretName(name) ? MASK : maskedJson(field)]),
+    steps: [],
+  };
+}
+
+const stepView = (step: Step): ScenarioView['steps'][number] => ({
+  text: describeFields(step),
+  ...(step.do === 'fault' && { effect: describeFault(step) }),
+});
+
+/** The other values of a request mean nothing without their keys. */
+const REQUEST_WORDS = ['do', 'verb', 'resource', 'object'];
+
+/** `scale replicaset shop replicas=1`. */
+export const describeFields = (fields: object): string =>
+  Object.entries(fields)
+    .map(([key, field]) =>
+      typeof field === 'string' && (!('verb' in fields) || REQUEST_WORDS.includes(key))
+        ? field
+        : `${key}=${JSON.stringify(field)}`,
+    )
+    .filter((word) => !/=(\[\]|\{\})$/.test(word))
+    .join(' ');
+
+function startSettings(start: StartOptions): ScenarioView['settings'] {
+  const { nodes, dispatch, replyDelaysMs, watchDelaysMs, latencyMs = {}, choices = [], mutants } = start;
+  const lists = {
+    Nodes: [nodes],
+    Notifications: dispatch === 'free' ? ['may overtake replies'] : [],
+    'Reply delays (ms)': replyDelaysMs,
+    'Watch delays (ms)': watchDelaysMs,
+    Latencies: Object.entries(latencyMs).map(([channel, ms]) => `${channel} ${ms} ms`),
+    'Delivery choices': choices,
+    'Planted bugs': mutants,
+  };
+  return Object.entries(lists).flatMap(([name, list]) => (list.length === 0 ? [] : [[name, list.join(', ')] as const]));
+}
+
+function describeFault(fault: Fault): string {
+  const nth = (noun: string): string => (fault.skip === 0 ? `the next ${noun}` : `${noun} ${fault.skip + 1} from here`);
+  const effects: Readonly<Record<Fault['fault'], string>> = {
+    restart: `crashes on ${nth('message')}, and restarts with empty caches`,
+    'break-watch': `loses its watch connection at ${nth('watch event')}`,
+    'expire-watch': `loses its watch at ${nth('watch event')}, and must list again`,
+    'lose-reply': `gets no reply to ${nth('write')}, which still takes effect`,
+    'fail-request': `sees ${nth('request')} fail before it takes effect`,
+    'api-restart': `the API server restarts while it handles ${nth('request')}`,
+    'node-failure': `a node fails, with its containers, on ${nth('message')} to a kubelet`,
+    'runtime-error': `${nth('call')} to the container runtime fails`,
+    'write-conflict': `another writer gets ahead of ${nth('update or deletion')}`,
+    'container-exit': `${nth('container')} exits after it starts`,
+    delay: `${nth('message')} on this channel arrives late`,
+    'delay-write': `on this channel, ${nth('write')} or its reply arrives late`,
+  };
+  const effect = effects[fault.fault];
+  return 'component' in fault ? `the ${fault.component} ${effect}` : effect;
+}

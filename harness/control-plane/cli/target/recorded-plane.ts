@@ -1,0 +1,78 @@
+/** Lets `check` run the invariants when it checks the trace of a control plane against the shipped diagrams. */
+import { hasErrors } from '../../../base/diagnostics/index.ts';
+import { indexOptionsFor, PARTITION_EVENTS_MAX, type StreamOptions } from '../../../checking/checker/index.ts';
+import type { RunVerdict, SpecVerdict } from '../../../checking/verdict/index.ts';
+import type { Contract } from '../../../diagrams/contract/index.ts';
+import { checkRecording, EVERY_ATTRIBUTE, hasScenarioEvents, namespaceOf } from '../../scenario-runner/index.ts';
+import type { ReportInput } from '../../../report/index.ts';
+import { PROBE_NAMESPACE } from '../../audit/index.ts';
+import { indexSource, type EventSource, type IndexedTrace, type SourcedEvent } from '../../../traces/trace/index.ts';
+import { hasLostEvents } from '../../../cli/input/conclude.ts';
+import { heldInvariants, withInvariants } from '../scenario-view.ts';
+import type { OpenedTrace, TraceOptions } from '../../../cli/trace-input.ts';
+import { withAttributeCauses } from './unrecorded-attributes.ts';
+
+const BATCH_EVENTS = 1000;
+
+/** The trace to check against the diagrams, and functions that complete their verdicts. */
+export interface RecordedPlane {
+  readonly opened: OpenedTrace;
+  /** Names the cause for each diagram that fails for lack of an attribute. */
+  readonly explain: (verdicts: readonly SpecVerdict[]) => readonly SpecVerdict[];
+  readonly addInvariants: (run: RunVerdict) => Pick<ReportInput, 'run' | 'scenario'>;
+}
+
+/** Checks the invariants. Undefined for a file that `conformance` or `fuzz` did not produce: it may be an excerpt. */
+export async function recordedPlane(
+  opened: OpenedTrace,
+  contracts: readonly Contract[],
+  options: StreamOptions & { readonly endpoint: TraceOptions['endpoint'] },
+): Promise<RecordedPlane | undefined> {
+  if (options.endpoint === undefined && !hasScenarioEvents((await opened.sample()).value)) return undefined;
+  const indexed = await indexSource(opened.source, indexOptionsFor(EVERY_ATTRIBUTE, options));
+  const { index, summary } = indexed;
+  // The check of the diagrams reads the trace again, and reports its errors.
+  if (hasErrors(summary.diagnostics)) return undefined;
+  const lost = summary.diagnostics.filter((one) => hasLostEvents([one])).map(({ message }) => message);
+  const results = checkRecording(index, {
+    losses: [...(summary.losses ?? []), ...lost],
+    isLeftOut: isProbe,
+    partitionEventsMax: options.partitionEventsMax ?? PARTITION_EVENTS_MAX,
+    onProgress: (done) => options.onProgress?.({ phase: 'checking', spec: 'invariants', done, total: index.size }),
+  });
+  const source = results.namespaces.some(isProbe) ? withoutProbes(opened.source, indexed) : opened.source;
+  return { opened: { ...opened, source }, ...conclusionsOf(results, contracts) };
+}
+
+/** These functions must not refer to the index, so that it is freed before the diagrams are checked. */
+function conclusionsOf(
+  results: ReturnType<typeof checkRecording>,
+  contracts: readonly Contract[],
+): Omit<RecordedPlane, 'opened'> {
+  const quoted = { events: results.quoted, begun: true, ended: true };
+  const scenario = { note: 'not in the trace', warnings: [], settings: [], steps: [], ...heldInvariants(results) };
+  return {
+    explain: (verdicts) => withAttributeCauses(verdicts, contracts, results.unrecorded),
+    addInvariants: (run) => ({ run: withInvariants(run, results, quoted), scenario }),
+  };
+}
+
+/** The requests of `api-rules` break the diagrams and the invariants on purpose. */
+const isProbe = (namespace: string): boolean => namespace.startsWith(PROBE_NAMESPACE);
+
+/** A large native trace comes from the index, because its source would read all of it into memory. */
+function withoutProbes(source: EventSource, { index, summary }: IndexedTrace): EventSource {
+  function* indexedBatches(): Generator<readonly SourcedEvent[]> {
+    for (let from = 0; from < index.size; from += BATCH_EVENTS)
+      yield Array.from({ length: Math.min(BATCH_EVENTS, index.size - from) }, (_, at) => index.eventAt(from + at));
+  }
+  const { bytes, ...rest } = source;
+  return {
+    ...rest,
+    async *read() {
+      for await (const batch of bytes === undefined ? source.read() : indexedBatches())
+        yield batch.filter((one) => !isProbe(namespaceOf(one) ?? ''));
+    },
+    summary: () => summary,
+  };
+}

@@ -1,0 +1,193 @@
+import {
+  API_GOALS,
+  CONDITIONS,
+  desiredState,
+  INVARIANTS,
+  isInvariantInLevel,
+  isStepInLevel,
+  play,
+  readScenario,
+  uncheckedParts,
+  type Fault,
+  type Level,
+  type Scenario,
+  type Step,
+  type SystemUnderTest,
+} from '../scenario-runner/index.ts';
+import { clusterScenario, plainScenario } from './cluster-scenarios.ts';
+import { requestScenario, SWEEPS } from './request-scenarios.ts';
+import { simplerScenarios, sizeOf } from './simplify.ts';
+import { FuzzError } from '../../base/diagnostics/index.ts';
+import type { Target } from './target.ts';
+import { LARGE, themeOfLevel, THEMES, type Theme } from './themes.ts';
+import type { FuzzOptions, Sample } from './types.ts';
+
+/** A kubelet's default limit of 110, halved to leave room for surge and terminating pods. */
+const PODS_PER_NODE = 55;
+
+/**
+ * The index of the first run with more than 50 replicas, which is within the default 20 runs, and the interval between
+ * such runs.
+ */
+const FIRST_LARGE_RUN = 17;
+const LARGE_PERIOD = 100;
+
+const NOT_PLAIN = {
+  name: 'scenarios that scale down, roll out or delete early',
+  needs: ['exceptions in the bindings'],
+};
+
+/** Fuzzes a control plane with the built-in scenarios and invariants. */
+export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Target {
+  const [isSimulated, isExternal] = [system.simulated === true, system.external === true];
+  const {
+    replicasMax = isExternal ? 10 : 100,
+    nodesMax = 10,
+    faults = true,
+    level = 'kubernetes',
+    signal,
+    waitTimeoutMs,
+  } = options;
+  const hasAll = level === 'kubernetes';
+  const space = {
+    replicasMax,
+    nodesMax: isExternal ? 1 : nodesMax,
+    hasDelays: !isExternal,
+    hasFaults: isSimulated && faults,
+    isSimulated: isSimulated && hasAll,
+  };
+  // Older bindings have no exceptions, so they allow neither deleting a pod that is starting nor a workload without
+  // pods.
+  const isPlainOnly =
+    !isSimulated && !isExternal && options.contracts.every(({ exceptions = [] }) => exceptions.length === 0);
+  const themes = new Map(
+    Object.entries<Theme>(hasAll ? THEMES : { counts: themeOfLevel(level) }).filter(
+      ([, { needsSimulation }]) => !isPlainOnly && (isSimulated || needsSimulation !== true),
+    ),
+  );
+  const prepare = (value: unknown): Scenario => {
+    const scenario = readScenario(JSON.stringify(value));
+    if (typeof scenario === 'string')
+      throw new FuzzError(`invalid scenario: ${scenario}`, 'see docs/kubernetes/scenarios.md');
+    const above = scenario.steps.findIndex((step) => !isStepInLevel(step, level));
+    if (above >= 0)
+      throw new FuzzError(
+        `step ${above + 1} of "${scenario.name}" is above the level ${level}`,
+        'choose a higher --level',
+      );
+    const nodes = Math.max(scenario.start.nodes, isSimulated || isExternal ? 1 : nodesNeeded(scenario));
+    return { ...scenario, start: { ...scenario.start, nodes, ...options.start } };
+  };
+  const unsettled = isSimulated ? [] : [{ name: 'settles', needs: ['a simulation'] }];
+  return {
+    invariants: INVARIANTS.filter((name) => isInvariantInLevel(name, level)),
+    // Most conditions of interest need a fault or a deletion, which the lower levels do not have.
+    ...(hasAll && { conditions: CONDITIONS }),
+    isDeterministic: isSimulated,
+    themes: [...themes.keys()],
+    ...(space.isSimulated && { sweeps: [...SWEEPS.keys()], apiGoals: API_GOALS }),
+    fixedTheme: (index) => {
+      if (index === 0 || isPlainOnly) return 'plain';
+      return index % LARGE_PERIOD === FIRST_LARGE_RUN ? 'large' : undefined;
+    },
+    generate: (seed, name = '', ancestors = []) => {
+      const pair = SWEEPS.get(name);
+      if (pair !== undefined) return requestScenario(space, pair, seed);
+      const theme =
+        name === 'large' ? { ...LARGE, ...(!hasAll && { kinds: themeOfLevel(level).kinds }) } : themes.get(name);
+      const scenario =
+        theme === undefined ? plainScenario(space, seed) : clusterScenario(space, theme, [...ancestors, seed]);
+      return hasAll ? scenario : withinLevel(scenario, level);
+    },
+    play: async (value) => {
+      const scenario = prepare(value);
+      // Outside a simulation, a rejected request more likely means a missing permission or feature than a bug.
+      const played = await play(system, scenario, {
+        areStepsValid: isSimulated,
+        awaitTimeoutMs: waitTimeoutMs,
+        level,
+        ...(signal && { signal }),
+      });
+      if (played.kind === 'failed') throw new FuzzError(played.message, played.hint, played.isDuringSteps && scenario);
+      // A real system that timed out may only be slow. An idle simulation is certain to do nothing more.
+      const isComplete = played.trace.ended && (isSimulated || played.stuck === null);
+      const samples = describeScenario(scenario, played.firedFaults).filter(
+        ([name]) => !isExternal || name !== 'nodes',
+      );
+      // The diagrams draw one container, a scheduler and one namespace, and a request may ask for anything else.
+      if (played.covered !== undefined)
+        return { ...played, scenario, isComplete, samples, skipped: new Set(options.contracts) };
+      const { notChecked, skipped, unrecorded } = uncheckedParts(options.contracts, played.trace);
+      return {
+        ...played,
+        scenario,
+        isComplete,
+        samples,
+        skipped,
+        unrecorded,
+        notChecked: [...unsettled, ...played.notChecked, ...notChecked, ...(isPlainOnly && hasAll ? [NOT_PLAIN] : [])],
+      };
+    },
+    shrink: ({ scenario }, fails) => shrinkGreedily(prepare(scenario), fails),
+    stop: () => Promise.resolve(),
+  };
+}
+
+const withinLevel = ({ name, start, steps }: Scenario, level: Level): Scenario => ({
+  name,
+  start,
+  steps: steps.filter((step) => isStepInLevel(step, level)),
+});
+
+const nodesNeeded = ({ steps }: Scenario): number =>
+  Math.ceil(desiredState(steps).reduce((sum, { creationsMax }) => sum + creationsMax, 0) / PODS_PER_NODE);
+
+/**
+ * Shrinks the scenario until no simpler one fails. fast-check's shrinker does not retry a removal that did not work
+ * earlier, so its result need not be minimal.
+ */
+async function shrinkGreedily(
+  scenario: Scenario,
+  fails: (scenario: Scenario) => Promise<boolean>,
+  tried = new Set([keyOf(scenario)]),
+): Promise<void> {
+  for (const simpler of simplerScenarios(scenario)) {
+    if (tried.has(keyOf(simpler))) continue;
+    tried.add(keyOf(simpler));
+    if (await fails(simpler)) return shrinkGreedily(simpler, fails, tried);
+  }
+}
+
+function keyOf({
+  start: { nodes, replyDelaysMs, watchDelaysMs, latencyMs = {}, choices = [] },
+  steps,
+}: Scenario): string {
+  return JSON.stringify([nodes, replyDelaysMs, watchDelaysMs, latencyMs, choices, steps]);
+}
+
+/** Requests are counted as operation and state pairs instead. */
+const isOperation = (step: Step): boolean => step.do !== 'request' && ('kind' in step || 'node' in step);
+
+function describeScenario(scenario: Scenario, fired: readonly Fault[]): readonly Sample[] {
+  const { start, steps } = scenario;
+  const named = (name: string, values: readonly Sample[1][]): Sample[] => values.map((value) => [name, value]);
+  return [
+    ['nodes', start.nodes],
+    ['operations per scenario', sizeOf(scenario).operations],
+    ...named(
+      'replicas',
+      steps.flatMap((step) => ('replicas' in step && typeof step.replicas === 'number' ? [step.replicas] : [])),
+    ),
+    ...named('reply and watch delay (ms)', [...start.replyDelaysMs, ...start.watchDelaysMs]),
+    ...named('channel latency (ms)', Object.values(start.latencyMs ?? {})),
+    ...named('delivery choice', start.choices ?? []),
+    ...named(
+      'operations',
+      steps.flatMap((step) => (isOperation(step) ? [step.do] : [])),
+    ),
+    ...named(
+      'faults that occurred',
+      fired.map(({ fault }) => fault),
+    ),
+  ];
+}

@@ -1,0 +1,120 @@
+import { check, checkWithoutHints } from '../../checking/checker/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
+import { attributeCause, specName } from '../scenario-runner/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
+import { clusterTarget } from './cluster-target.ts';
+import { customTarget, isCustomSystem } from './custom-target.ts';
+import { FuzzError } from '../../base/diagnostics/index.ts';
+import type { Target } from './target.ts';
+import type { FuzzFinding, FuzzOptions, FuzzRun } from './types.ts';
+
+const NO_ALIGNMENT = { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 };
+
+/** Creates the target for the kind of system in the options. */
+export function createTarget(options: FuzzOptions): Target {
+  const { system } = options;
+  return isCustomSystem(system) ? customTarget(system, options) : clusterTarget(system, options);
+}
+
+/** Plays one scenario and checks every contract. */
+export async function runScenario(target: Target, contracts: readonly Contract[], input: unknown): Promise<FuzzRun> {
+  const {
+    scenario,
+    trace,
+    diagnostics,
+    isComplete,
+    broken,
+    notChecked = [],
+    reached,
+    covered,
+    skipped,
+    unrecorded = [],
+    samples,
+  } = await target.play(input);
+  const error = diagnostics.find(({ severity }) => severity === 'error');
+  if (error !== undefined)
+    throw new FuzzError(`${error.file}:${error.line} ${error.code} ${error.message}`, error.hint, scenario);
+  // Hints and alignments only explain a failure, and most failing runs are discarded while shrinking.
+  const verdicts = contracts.map((contract) =>
+    checkWithoutHints(contract, skipped?.has(contract) === true ? { ...trace, events: [] } : trace, {
+      complete: isComplete,
+      alignment: NO_ALIGNMENT,
+    }),
+  );
+  for (const contract of contracts.filter((_, at) => verdicts[at]?.outcome === 'violates')) {
+    const cause = attributeCause(contract, unrecorded);
+    if (cause !== undefined) throw new FuzzError(`${specName(contract.spec)} cannot be checked: ${cause}`, RECORD_IT);
+  }
+  const invariants = broken.map(({ invariant, message, events }): FuzzFinding => ({
+    kind: 'invariant',
+    name: invariant,
+    outcome: 'violates',
+    message,
+    ...(events && { events }),
+  }));
+  const findings = allFindings(verdicts, invariants);
+  return {
+    scenario,
+    trace,
+    isComplete,
+    verdicts,
+    findings,
+    notChecked,
+    samples,
+    ...(reached && { reached }),
+    ...(covered && { covered }),
+  };
+}
+
+/** The same run with full explanations in its verdicts. */
+export function explainRun(run: FuzzRun, contracts: readonly Contract[]): FuzzRun {
+  const verdicts = contracts.map((contract, index) => {
+    const known = run.verdicts[index];
+    return known?.counts.events === 0 ? known : checkAfresh(contract, run.trace, run.isComplete);
+  });
+  const findings = allFindings(
+    verdicts,
+    run.findings.filter(({ kind }) => kind === 'invariant'),
+  );
+  return findings.length === 0 ? run : { ...run, verdicts, findings };
+}
+
+/** Checks a copy of the contract, so that the choice among equally good explanations cannot depend on what the checker cached. */
+export const checkAfresh = (contract: Contract, trace: Trace, complete: boolean): SpecVerdict =>
+  check({ ...contract }, trace, { complete });
+
+/**
+ * Orders the findings by time, because the first is the likely cause. A missing message and a wrong final state have no
+ * time, and come last. Incomplete instances are dropped if an invariant is broken, since they are only a symptom.
+ */
+function allFindings(verdicts: readonly SpecVerdict[], invariants: readonly FuzzFinding[]): readonly FuzzFinding[] {
+  const ofSpecs = verdicts.flatMap((verdict) =>
+    findingsOf(verdict).map((finding) => ({ finding, at: firstViolationSeq(verdict) })),
+  );
+  const timed = invariants.map((finding) => ({ finding, at: finding.events?.at(-1)?.seq ?? NO_TIME }));
+  // If one event breaks both, an invariant says more about the cause than a diagram does.
+  return [...timed.filter(({ at }) => at !== NO_TIME), ...ofSpecs, ...timed.filter(({ at }) => at === NO_TIME)]
+    .filter(({ finding }) => finding.outcome === 'violates' || invariants.length === 0)
+    .sort((a, b) => a.at - b.at)
+    .map(({ finding }) => finding);
+}
+
+const RECORD_IT = 'record the attribute; docs/kubernetes/implementers.md lists the attributes and their values';
+const NO_TIME = Number.MAX_SAFE_INTEGER;
+
+const firstViolationSeq = ({ instances }: SpecVerdict): number =>
+  instances.reduce((first, { violations }) => Math.min(first, violations[0]?.event?.seq ?? NO_TIME), NO_TIME);
+
+function findingsOf({ spec, outcome, instances, reason }: SpecVerdict): FuzzFinding[] {
+  if (outcome !== 'violates' && outcome !== 'incomplete') return [];
+  const violation = instances.find((instance) => instance.outcome === outcome)?.violations[0];
+  return [
+    {
+      kind: 'spec',
+      name: specName(spec),
+      outcome,
+      message: violation?.text ?? reason ?? 'the trace ended before an instance finished',
+    },
+  ];
+}

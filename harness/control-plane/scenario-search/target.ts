@@ -1,0 +1,43 @@
+import type { Contract } from '../../diagrams/contract/index.ts';
+import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import type { ApiGoal, BrokenInvariant, Condition } from '../scenario-runner/index.ts';
+import type { Recipe } from './steering.ts';
+import type { FuzzRun } from './types.ts';
+
+/** What playing a scenario produced. */
+export interface Observation extends Omit<FuzzRun, 'verdicts' | 'findings'> {
+  readonly diagnostics: readonly Diagnostic[];
+  readonly broken: readonly (Omit<BrokenInvariant, 'invariant'> & { readonly invariant: string })[];
+  /** The specs that cannot be checked, because the system does not record the attributes that they need. */
+  readonly skipped?: ReadonlySet<Contract>;
+  /** The attributes that a control plane does not record. */
+  readonly unrecorded?: readonly string[];
+}
+
+/** A scenario, and the seed that generated it. An example has none. */
+export interface Candidate extends Recipe {
+  readonly scenario: unknown;
+  readonly seed?: number;
+}
+
+/** One kind of system, as the search sees it. */
+export interface Target {
+  readonly invariants: readonly string[];
+  readonly conditions?: readonly Condition[];
+  readonly isDeterministic: boolean;
+  /** The kinds of scenario among which the search may choose. */
+  readonly themes?: readonly string[];
+  /** Themes that take every second run, each in its turn, whatever the runs reach. */
+  readonly sweeps?: readonly string[];
+  /** What the sweeps try to reach. */
+  readonly apiGoals?: readonly ApiGoal[];
+  /** A theme that overrides steering for the run with this index, if the target has one. */
+  fixedTheme?(index: number): string | undefined;
+  /** With `ancestors`, the result is a variation of the scenario that they generated. */
+  generate(seed: number, theme?: string, ancestors?: readonly number[]): unknown;
+  /** Throws `FuzzError` if the scenario cannot be played. */
+  play(scenario: unknown): Promise<Observation>;
+  /** Tries simpler scenarios. The last one for which `fails` is true is the result. */
+  shrink(failing: Candidate, fails: (scenario: unknown) => Promise<boolean>): Promise<void>;
+  stop(): Promise<void>;
+}
