@@ -302,7 +302,7 @@ module.exports = {
     rule(
       'tests-are-leaves',
       'Nothing imports a test, and only tests and the scripts of `test:clients`, `test:stacks` and `test:runners` import harness/testing.',
-      { pathNot: [TEST, '^harness/testing/', '^specs/clients/main\\.ts$', '^specs/(stacks|runners)/'] },
+      { pathNot: [TEST, '^harness/testing/', '^tests/clients/main\\.ts$', '^tests/(stacks|runners)/'] },
       { path: [TEST, '^harness/testing/'] },
     ),
   ],

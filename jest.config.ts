@@ -6,7 +6,7 @@ const config: Config = {
   runner: '<rootDir>/harness/testing/runner.mjs',
   // Use all cores. By default Jest leaves one idle, which is half of a small machine.
   maxWorkers: '100%',
-  testMatch: ['<rootDir>/{harness,reference-impl,specs}/**/*.test.ts'],
+  testMatch: ['<rootDir>/{harness,reference-impl,specs,tests}/**/*.test.ts'],
   // These need third-party data that is not in the repository. `npm run test:external` runs them.
   testPathIgnorePatterns: ['/node_modules/', '\\.external\\.test\\.ts$'],
   // `npm test` leaves out the files in slow-tests.txt, unless they are named. `npm run test:full` runs all.

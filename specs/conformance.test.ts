@@ -117,9 +117,13 @@ describe('the reference control plane conforms', () => {
     const folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
     const file = join(folder, 'trace.ndjson');
     writeFileSync(file, toNdjson(trace));
-    const server = spawn(process.execPath, [join(import.meta.dirname, 'other-system.mjs'), file], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
+    const server = spawn(
+      process.execPath,
+      [join(import.meta.dirname, '../tests/other-systems/other-system.mjs'), file],
+      {
+        stdio: ['ignore', 'pipe', 'inherit'],
+      },
+    );
     try {
       const [url] = (await once(createInterface({ input: server.stdout }), 'line')) as [string];
       const { value, diagnostics } = await fetchTrace(url);

@@ -21,7 +21,7 @@ export interface System {
 
 const SHOP = 'harness/traces/spans/testdata/shop';
 const TICKETS = 'harness/traces/spans/testdata/tickets';
-const STACKS = 'specs/stacks/recordings';
+const STACKS = 'tests/stacks/recordings';
 
 export const SHOP_SPEC = `${SHOP}/technical.mmd`;
 

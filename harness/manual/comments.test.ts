@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { NONSTANDARD } from './vocabulary.ts';
 
-const FOLDERS = ['.ci', 'bench', 'docs', 'harness', 'reference-impl', 'specs'];
+const FOLDERS = ['.ci', 'bench', 'docs', 'harness', 'reference-impl', 'specs', 'tests'];
 const SOURCE = /\.[cm]?[jt]s$/;
 
 // Regular expressions instead of a parser, because parsing the whole repository takes too long for `npm test`.

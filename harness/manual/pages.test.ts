@@ -14,7 +14,7 @@ const PAGES = [
   'README.md',
   'CHANGELOG.md',
   ...filesIn('docs').filter((file) => file.endsWith('.md')),
-  ...['harness', 'reference-impl', 'specs'].flatMap(filesIn).filter((file) => file.endsWith('README.md')),
+  ...['harness', 'reference-impl', 'specs', 'tests'].flatMap(filesIn).filter((file) => file.endsWith('README.md')),
 ];
 const { scripts, files } = JSON.parse(readFileSync('package.json', 'utf8')) as {
   scripts: Record<string, string>;
@@ -44,7 +44,7 @@ describe.each(PAGES)('%s', (page) => {
 
   test('refers only to pages, headings, source files and scripts that exist', () => {
     const links = linksOf(page).filter(isBroken);
-    const paths = captures(text, /`((?:harness|reference-impl|specs|bench)\/[\w./-]+)`/g).filter(
+    const paths = captures(text, /`((?:harness|reference-impl|specs|tests|bench)\/[\w./-]+)`/g).filter(
       (path) => !existsSync(path),
     );
     const names = captures(text, /`npm run (?:-s )?([\w:]+)/g).filter(
@@ -94,7 +94,7 @@ test('pages in the package link only to files in the package', () => {
     return { isIncluded: pattern === rule, matches: picomatch([pattern, `${pattern}/**`]) };
   });
   const isShipped = (file: string) => rules.findLast(({ matches }) => matches(file))?.isIncluded === true;
-  expect(['docs/README.md', 'specs/stacks/README.md', 'harness/index.ts'].map(isShipped)).toEqual([true, false, false]);
+  expect(['docs/README.md', 'tests/stacks/README.md', 'harness/index.ts'].map(isShipped)).toEqual([true, false, false]);
   const links = PAGES.filter(isShipped).flatMap(linksOf);
   expect(links.filter(({ target }) => !isShipped(target))).toEqual([]);
 });
@@ -106,7 +106,7 @@ test('messages, comments and schemas name only pages and headings that exist', (
     /^docs.(guides|reference|kubernetes|contributing|examples)\//.test(path) ||
     /see $/i.test(before) ||
     (names.includes(basename(path)) && after !== ' --');
-  const mentions = ['action.yml', ...['harness', 'reference-impl', 'specs', 'bench'].flatMap(filesIn)]
+  const mentions = ['action.yml', ...['harness', 'reference-impl', 'specs', 'tests', 'bench'].flatMap(filesIn)]
     .filter((file) => /(?<!\.test)\.([cm]?[jt]s|ya?ml|schema\.json)$/.test(file))
     .flatMap((file) =>
       [...readFileSync(file, 'utf8').matchAll(/(?<=(.{0,4}))(docs\/[\w/-]+\.md)(?:#([\w-]+))?(?=(.{0,3}))/g)]

@@ -29,7 +29,7 @@ export function correctRecordings(): readonly Recording[] {
     const docs = join(ROOT, 'docs/examples', stack, 'docs');
     return readdirSync(docs).map((spec) => [
       join(docs, spec),
-      join(ROOT, `specs/stacks/recordings/${stack}-good.jsonl.gz`),
+      join(ROOT, `tests/stacks/recordings/${stack}-good.jsonl.gz`),
     ]);
   });
   const cases = ['stacks', 'outcomes']

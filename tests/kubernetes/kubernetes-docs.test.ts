@@ -1,0 +1,13 @@
+import { expect, test } from '@jest/globals';
+import { readFileSync } from 'node:fs';
+import { runProgram } from '../../harness/cli/index.ts';
+import { captureIo } from '../../harness/testing/capture-io.ts';
+
+const page = readFileSync('docs/kubernetes/checking.md', 'utf8').replace(/\\\n */g, '');
+const examples = [...page.matchAll(/^npx asdrawn (.+)\n# exit (\d): (.+)$/gm)].map((match) => match.slice(1));
+
+test.each(examples)('docs/kubernetes/checking.md: asdrawn %s exits with %s', async (command, code, text) => {
+  const io = captureIo();
+  expect(await runProgram(io, command.split(' '), '0')).toBe(Number(code));
+  expect(io.printed()).toContain(text);
+});

@@ -1,0 +1,217 @@
+// Lets a built release write a project, and saves it with that release's results. See README.md.
+// Usage: npx tsx tests/releases/store.ts CHECKOUT FOLDER_NAME
+import assert from 'node:assert/strict';
+import { execFileSync, spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import * as fs from 'node:fs';
+import { hostname, tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import type * as Library from '../../harness/index.ts';
+import { interfaceOf } from './interface.ts';
+
+const [checkout, folderName] = process.argv.slice(2);
+assert.ok(checkout !== undefined && folderName !== undefined, 'usage: store.ts CHECKOUT FOLDER_NAME');
+const root = resolve(checkout);
+const CLI = join(root, 'dist/asdrawn.js');
+const TSX = import.meta.resolve('tsx');
+const target = join(import.meta.dirname, folderName);
+assert.ok(!fs.existsSync(target), `${target} exists, and a release's files are never written again`);
+const project = fs.mkdtempSync(join(tmpdir(), 'asdrawn-release-'));
+fs.cpSync(join(import.meta.dirname, '.sample'), project, { recursive: true });
+process.chdir(project);
+fs.mkdirSync('verdicts');
+fs.mkdirSync('node_modules');
+fs.symlinkSync(root, 'node_modules/asdrawn');
+
+function run(line: string, BUG = ''): { status: number | null; stdout: string; stderr: string } {
+  const args = line.split(' ').map((word) => word.replace('$ROOT', root));
+  // The first release cannot load a system that is written in TypeScript by itself.
+  const loader = args[0] === 'conformance' ? ['--import', TSX] : [];
+  return spawnSync(process.execPath, [...loader, CLI, ...args], { encoding: 'utf8', env: { ...process.env, BUG } });
+}
+
+/** Runs a command for the files that it writes. */
+function write(line: string, BUG = ''): void {
+  const { status, stdout, stderr } = run(line, BUG);
+  assert.ok(status === 0 || status === 1, `${line}\n${stdout}${stderr}`);
+}
+
+const runs: Record<string, { line: string; exitCode: number }> = {};
+
+/** Runs a command that reads stored files. Every later release must give the same result. */
+function keep(name: string, exitCode: number, line: string): void {
+  const { status, stdout, stderr } = run(line);
+  assert.equal(status, exitCode, `${line}\n${stdout}${stderr}`);
+  fs.writeFileSync(`verdicts/${name}.json`, `${JSON.stringify(JSON.parse(stdout))}\n`);
+  runs[name] = { line, exitCode };
+}
+
+/** Starts a server, and returns the first URL that it prints. */
+async function serve(...args: string[]): Promise<[ChildProcess, string]> {
+  const child = spawn(process.execPath, args);
+  let text = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (data: Buffer) => (text += data.toString()));
+  for (;;) {
+    const url = /http:\/\/127\.0\.0\.1:\d+/.exec(text)?.[0];
+    if (url !== undefined) return [child, url];
+    assert.equal(child.exitCode, null, text);
+    await delay(50);
+  }
+}
+
+async function storeNativeTraces(): Promise<void> {
+  const { createRecorder, toNdjson } = (await import(join(root, 'dist/harness/index.js'))) as typeof Library;
+  for (const [name, charges] of Object.entries({ good: 1, bug: 2 })) {
+    const recorder = createRecorder();
+    const order = recorder.message({ from: 'User', to: 'Shop', label: 'POST /orders' });
+    for (let count = 0; count < charges; count++)
+      recorder.reply(recorder.message({ from: 'Shop', to: 'Bank', label: 'POST /charges' }), { status: 201 });
+    recorder.reply(order, { status: 201 });
+    recorder.end();
+    fs.writeFileSync(`${name}.ndjson`, toNdjson(recorder.trace()));
+  }
+  write('bind prose.mmd --trace good.ndjson --out native.yaml');
+  keep('native-good', 0, 'check prose.mmd --binding native.yaml --trace good.ndjson --json');
+  keep('native-bug', 1, 'check prose.mmd --binding native.yaml --trace bug.ndjson --json');
+  keep('vacuous', 4, 'check calls.mmd --trace good.ndjson --json');
+}
+
+function storeScenario(): void {
+  for (const file of ['diagram.txt', 'diagram.bindings.yaml'])
+    fs.cpSync(join(root, 'specs/create-pod', file), join('pod', file));
+  keep('scenario', 0, 'conformance pod --system $ROOT/reference-impl/system.ts --scenario scenario.json --json');
+}
+
+function storeFuzzFailure(): void {
+  const fuzz = 'fuzz pod --system $ROOT/reference-impl/simulation/index.ts --mutant bind-twice';
+  write(`${fuzz} --out reports`);
+  fs.cpSync('reports/failures', 'fuzz/failures', { recursive: true });
+  fs.cpSync('reports/scenario.json', 'failure.json');
+  keep('fuzz-replay', 1, `${fuzz} --replay failure.json --out reports --json`);
+  keep('fuzz-saved', 1, `${fuzz} --runs 0 --out fuzz --json`);
+  for (const name of fs.readdirSync('fuzz')) if (name !== 'failures') fs.rmSync(`fuzz/${name}`, { recursive: true });
+}
+
+/** Saves a correct and a faulty recording, and the results of checking them. */
+function storeRecordings(kind: string, spec: string, source: string): void {
+  for (const [name, bug] of Object.entries({ good: '', bug: '1' })) {
+    const stem = `${kind}-${name}`;
+    write(`check ${spec} --save-trace ${stem}.jsonl --save-result ${stem}.result.json ${source}`, bug);
+    keep(stem, Number(bug), `check ${spec} --trace ${stem}.jsonl --json`);
+  }
+  keep(`${kind}-merge`, 1, `merge ${kind}-good.result.json ${kind}-bug.result.json --json`);
+}
+
+/** Confirms each guess that `init` left, and says which calls the arrows of calls.mmd mean. */
+function answerReview(): void {
+  for (const file of fs.readdirSync('.').filter((name) => name.endsWith('.bindings.yaml')))
+    fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace(/needs review +# guess: /g, ''));
+  if (!fs.existsSync('calls.bindings.yaml')) return;
+  fs.appendFileSync('calls.bindings.yaml', '  reserve(): reserve\n  charge(): charge\n');
+  write('review --update-lock');
+}
+
+/** Runs `init` in a folder of its own, so that its config and bindings do not apply to the other commands. */
+function storeGate(kind: string, files: readonly string[], source: string): void {
+  const folder = `${kind}-gate`;
+  for (const file of files) fs.cpSync(file, join(folder, file));
+  process.chdir(folder);
+  write(`init ${source}`);
+  if (has('review --json')) answerReview();
+  fs.rmSync('reports', { recursive: true, force: true });
+  process.chdir(project);
+  keep(folder, 0, `check --config ${folder}/asdrawn.config.yaml --json`);
+  keep(`${folder}-bug`, 1, `check --config ${folder}/asdrawn.config.yaml --trace ${kind}-bug.jsonl --json`);
+  for (const name of ['reports', '.asdrawn']) fs.rmSync(join(folder, name), { recursive: true, force: true });
+}
+
+async function storeCluster(): Promise<void> {
+  const [cluster, url] = await serve(
+    '--import',
+    TSX,
+    `${root}/reference-impl/main.ts`,
+    '--port=0',
+    '--data-dir=cluster',
+  );
+  const labels = { app: 'web' };
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'nginx' }] } };
+  const deployments = `${url}/apis/apps/v1/namespaces/default/deployments`;
+  for (const name of ['kept', 'deleted']) {
+    const body = JSON.stringify({
+      metadata: { name },
+      spec: { replicas: 0, selector: { matchLabels: labels }, template },
+    });
+    assert.ok((await fetch(deployments, { method: 'POST', headers: { 'content-type': 'application/json' }, body })).ok);
+  }
+  await fetch(`${deployments}/deleted`, { method: 'DELETE' });
+  fs.writeFileSync('deployments.json', await (await fetch(deployments)).text());
+  cluster.kill();
+  await once(cluster, 'exit');
+}
+
+async function storeCheckpoint(): Promise<void> {
+  const flags = ['--listen=127.0.0.1:0', '--quiet-period=10ms', '--save-result=checkpoint.json'];
+  const [listener, url] = await serve(CLI, 'listen', 'order.mmd', ...flags);
+  execFileSync(process.execPath, ['spans.mjs'], { env: { BUG: '1', OTEL_EXPORTER_OTLP_ENDPOINT: url } });
+  while (!fs.readFileSync('checkpoint.json', 'utf8').includes('"violates"')) await delay(50);
+  listener.kill('SIGKILL');
+  await once(listener, 'exit');
+  keep('checkpoint', 1, 'merge checkpoint.json --json');
+}
+
+function storeFaultFinding(): void {
+  const fuzz = 'fuzz order.mmd --capture --quiet-period 0';
+  const { findings } = JSON.parse(run(`${fuzz} --out reports --json -- node http.mjs`).stdout) as {
+    findings: { replay: string }[];
+  };
+  fs.cpSync(/--replay (\S+)/.exec(findings[0]?.replay ?? '')?.[1] ?? '', 'finding.json');
+  keep('fault-replay', 1, `${fuzz} --replay finding.json --out reports --json -- node http.mjs`);
+}
+
+function runProgram(file: string): void {
+  const tsc = join(import.meta.dirname, '../../node_modules/typescript-native/bin/tsc');
+  const flags = '--noEmit --strict --skipLibCheck --module nodenext --target es2023 --types node'.split(' ');
+  const typeRoots = ['--typeRoots', join(root, 'node_modules/@types')];
+  execFileSync(process.execPath, [tsc, ...flags, ...typeRoots, file], { stdio: 'inherit' });
+  execFileSync(process.execPath, ['--import', TSX, file], { stdio: 'inherit' });
+}
+
+const names = await interfaceOf(root, (...args) => Promise.resolve(run(args.join(' ')).stdout));
+const has = (flag: string): boolean => names.flags.includes(flag);
+const drop = (...files: string[]): void => {
+  for (const file of files) fs.rmSync(file, { recursive: true, force: true });
+};
+
+fs.writeFileSync('package.json', '{ "type": "module" }\n');
+await storeNativeTraces();
+storeScenario();
+runProgram('program.ts');
+if (has('check --save-trace')) {
+  storeRecordings('spans', 'order.mmd', '-- node spans.mjs');
+  storeGate('spans', ['prose.mmd', 'spans-good.jsonl'], '--trace spans-good.jsonl');
+  storeFuzzFailure();
+  await storeCluster();
+  runProgram('spans-program.ts');
+} else drop('spans-program.ts', 'order.mmd');
+if (has('check --capture')) {
+  storeRecordings('http', 'order.mmd', '--capture -- node http.mjs');
+  storeFaultFinding();
+  await storeCheckpoint();
+} else drop('http.mjs');
+if (has('check --calls')) {
+  storeRecordings('calls', 'calls.mmd', '--calls -- node orders.cjs');
+  storeGate('calls', ['calls.mmd', 'orders.cjs'], '-- node orders.cjs');
+} else drop('orders.cjs');
+drop('node_modules', 'reports', '.asdrawn', 'spans.mjs');
+
+for (const file of fs.readdirSync('.', { recursive: true, encoding: 'utf8' })) {
+  if (!fs.statSync(file).isFile()) continue;
+  const text = fs.readFileSync(file, 'latin1');
+  const portable = text.replaceAll(root, '$ROOT').replaceAll(project, '.');
+  assert.doesNotMatch(portable, new RegExp(`${tmpdir()}/|\\b${hostname()}\\b`), `${file} names this machine`);
+  if (portable !== text) fs.writeFileSync(file, portable, 'latin1');
+}
+fs.cpSync(project, join(target, '.project'), { recursive: true });
+fs.writeFileSync(join(target, 'release.json'), `${JSON.stringify({ runs, interface: names }, null, 2)}\n`);
+fs.rmSync(project, { recursive: true });
