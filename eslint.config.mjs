@@ -1,4 +1,8 @@
+import { tsImport } from 'tsx/esm/api';
 import tseslint from 'typescript-eslint';
+
+const { branchLimit } = await tsImport('./tests/branch-limit/rule.ts', import.meta.url);
+const { readBaseline } = await tsImport('./tests/branch-limit/baseline.ts', import.meta.url);
 
 /** Benchmarks that are older than linting in bench/. */
 const UNLINTED = [
@@ -24,6 +28,12 @@ export default tseslint.config(
       '@typescript-eslint/no-dynamic-delete': 'off',
       'max-params': ['error', 5],
     },
+  },
+  {
+    // Sample projects stand for the code of users.
+    ignores: ['**/testdata/**', 'tests/releases/*/**'],
+    plugins: { local: { rules: { 'branch-limit': branchLimit(readBaseline()) } } },
+    rules: { 'local/branch-limit': 'error' },
   },
   {
     files: ['**/*.test.ts'],
