@@ -36,4 +36,17 @@ export default class Sequencer extends DefaultSequencer {
     const slow = SLOW_FILES.flatMap((file) => tests.filter(({ path }) => path === file));
     return this.#isQuick ? quick : [...slow, ...quick];
   }
+
+  /**
+   * Deals the files out in turn, slowest first, so that the shards take about equally long. The order must be the same on
+   * every machine, so it cannot use the times in Jest's cache.
+   * @param {import('@jest/test-result').Test[]} tests
+   * @param {import('@jest/test-sequencer').ShardOptions} options
+   * @returns {import('@jest/test-result').Test[]}
+   */
+  shard(tests, { shardIndex, shardCount }) {
+    const paths = tests.map(({ path }) => path).sort();
+    const order = [...new Set([...SLOW_FILES, ...paths])].filter((path) => paths.includes(path));
+    return tests.filter(({ path }) => order.indexOf(path) % shardCount === shardIndex - 1);
+  }
 }

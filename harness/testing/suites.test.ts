@@ -14,12 +14,20 @@ function filesOf(script: string, ...args: string[]): string[] {
     .map((path) => relative(ROOT, path));
 }
 
+let allFiles: string[] | undefined;
+const full = () => (allFiles ??= filesOf('test:full'));
+
 test('the full suite is the slow files, each once, and then the files of npm test', () => {
-  const full = filesOf('test:full');
-  expect(full.slice(0, slow.length)).toEqual([...new Set(slow)]);
-  expect(full.slice(slow.length).sort()).toEqual(filesOf('test').sort());
+  expect(full().slice(0, slow.length)).toEqual([...new Set(slow)]);
+  expect(full().slice(slow.length).sort()).toEqual(filesOf('test').sort());
 });
 
 test('npm test runs a slow file that is named', () => {
   expect(filesOf('test', slow[0])).toEqual([slow[0]]);
+});
+
+test('two shards have each file once, and share the slowest', () => {
+  const shards = ['1/2', '2/2'].map((shard) => filesOf('test:full', `--shard=${shard}`));
+  expect(shards.flat().sort()).toEqual([...full()].sort());
+  expect(shards.map(([first]) => first)).toEqual(slow.slice(0, 2));
 });
