@@ -126,6 +126,22 @@ function storeGate(kind: string, files: readonly string[], source: string): void
   for (const name of ['reports', '.asdrawn']) fs.rmSync(join(folder, name), { recursive: true, force: true });
 }
 
+/** A gate over named tests. Its lock has a test that stops early, an accepted path, a mock and a title with a UUID. */
+function storeSuiteGate(): void {
+  process.chdir('suite-gate');
+  write('init -- node --test');
+  fs.appendFileSync('docs/dispatch.bindings.yaml', '  Find the weight: findWeight\n');
+  write('check --update-lock');
+  process.chdir(project);
+  const line = (bug: string): string =>
+    `check --config suite-gate/asdrawn.config.yaml --json -- env BUG=${bug} node --test suite-gate/test/dispatch.test.js`;
+  keep('suite-gate', 0, line(''));
+  keep('suite-gate-double', 1, line('double'));
+  // Only the lock knows that this test used to make the last call.
+  keep('suite-gate-early', 1, line('early'));
+  drop('suite-gate/reports', 'suite-gate/.asdrawn');
+}
+
 async function storeCluster(): Promise<void> {
   const [cluster, url] = await serve(
     '--import',
@@ -203,6 +219,8 @@ if (has('check --calls')) {
   storeRecordings('calls', 'calls.mmd', '--calls -- node orders.cjs');
   storeGate('calls', ['calls.mmd', 'orders.cjs'], '-- node orders.cjs');
 } else drop('orders.cjs');
+if (has('check --update-lock')) storeSuiteGate();
+else drop('suite-gate');
 drop('node_modules', 'reports', '.asdrawn', 'spans.mjs');
 
 for (const file of fs.readdirSync('.', { recursive: true, encoding: 'utf8' })) {

@@ -1,0 +1,14 @@
+# The binding of Dispatch a parcel.
+# REVIEW: a drawn call must be awaited before its caller goes on
+unawaited: violate
+# REVIEW: a run may not go on after an error that is not drawn
+errors: violate
+# The sample checked these calls. A run that checks fewer does not pass.
+checked:
+  - "Clerk -> Dispatcher: dispatch(parcel)"
+  - "Dispatcher -> Till: charge(parcel)"
+  - "Dispatcher -> Printer: printLabel(parcel)"
+  - "Dispatcher -> Manifest: append(parcel)"
+# One line for each arrow whose label does not name its call. "asdrawn review" offers them.
+messages:
+  Find the weight: findWeight
