@@ -84,7 +84,7 @@ describe('the README', () => {
   const readme = readFileSync('README.md', 'utf8');
   const [setUp, ...examples] = commandBlocksOf(readme);
 
-  test('has commands only in `sh` blocks, which run here, and in `shell` blocks, which test:stacks runs', () => {
+  test('has commands only in `sh` blocks, which run here, and in `shell` blocks, which the package tests run', () => {
     expect(findUnrunBlocks(readme, ['sh', 'shell'])).toEqual([]);
   });
 

@@ -1,22 +1,7 @@
-/** Runs the commands of the guides and the README as they are written, in a project that has the package installed. */
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+/** Runs the commands of the guides as they are written, in a project that has the package installed. */
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  commandBlocksOf,
-  continuesTutorial,
-  guideBlocksOf,
-  readGuide,
-  scriptOf,
-} from '../../harness/testing/command-blocks.ts';
+import { continuesTutorial, guideBlocksOf, readGuide, scriptOf } from '../../harness/testing/command-blocks.ts';
 import type { CommandBlock } from '../../harness/testing/command-blocks.ts';
 import { run, runOrThrow } from './processes.ts';
 import { ROOT } from './stacks.ts';
@@ -49,13 +34,6 @@ export async function testGuide(name: string, setting: Setting): Promise<void> {
   } else symlinkSync(join(setting.project, 'node_modules'), join(cwd, 'node_modules'));
   await runBlocks(guideBlocksOf(name), cwd, setting);
   if (name === 'spans') shop = join(cwd, 'shop');
-}
-
-/** Runs the README's `shell` blocks in the Node example. */
-export async function testReadme(setting: Setting): Promise<void> {
-  const cwd = createFolder('readme', setting);
-  cpSync(join(setting.project, 'node_modules/asdrawn/docs/examples/calls-node'), cwd, { recursive: true });
-  await runBlocks(commandBlocksOf(readFileSync(join(ROOT, 'README.md'), 'utf8'), 'shell'), cwd, setting);
 }
 
 function createFolder(name: string, { project }: Setting): string {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { basename, delimiter, join } from 'node:path';
 import { GUIDES, LIVE_GUIDES } from '../../harness/testing/command-blocks.ts';
 import { testCallsUnderGradle } from './calls-java.ts';
-import { testGuide, testReadme } from './guides.ts';
+import { testGuide } from './guides.ts';
 import { testJavaRecorder } from './java-recorder.ts';
 import { run, runOrThrow, stopAll } from './processes.ts';
 import { testPythonFaults } from './python-faults.ts';
@@ -17,7 +17,7 @@ const args = process.argv.slice(2);
 const isRecording = args.includes('--record');
 const isGuidesOnly = args.includes('--guides');
 const names = args.filter((arg) => arg !== '--record' && arg !== '--guides');
-const pages = [...new Set(['getting-started', 'spans', ...GUIDES, ...LIVE_GUIDES, 'readme'])];
+const pages = [...new Set(['getting-started', 'spans', ...GUIDES, ...LIVE_GUIDES])];
 const unknown = names.find((name) => !pages.includes(name));
 if (unknown !== undefined) {
   console.error(`Unknown name "${unknown}".`);
@@ -65,7 +65,7 @@ async function installPackage(): Promise<void> {
 
 async function testPage(name: string, env: NodeJS.ProcessEnv): Promise<void> {
   const startMs = Date.now();
-  await (name === 'readme' ? testReadme({ project, env }) : testGuide(name, { project, env }));
+  await testGuide(name, { project, env });
   counts.passed++;
   console.log(`${name}: the commands work as documented, ${Math.round((Date.now() - startMs) / 1000)} s`);
 }

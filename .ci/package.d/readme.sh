@@ -1,0 +1,32 @@
+#!/usr/bin/env bash
+# The README's three ways in work as they are written, and the first two give a gate that catches a bug.
+set -eu
+example=../node_modules/asdrawn/docs/examples/calls-node
+
+# Prints the README's nth `shell` block as a script that checks its output.
+block() { (cd "$root" && node --import tsx tests/stacks/readme-block.ts "$1"); }
+
+catches_bug() {
+  local code=0
+  BUG=unawaited-charge asdrawn check || code=$?
+  test "$code" -eq 1
+}
+
+cp -r "$example" drawn
+script=$(block 1)
+(cd drawn && bash -c "$script" && catches_bug)
+
+cp -r "$example" undrawn
+rm -r undrawn/docs
+script=$(block 2)
+(cd undrawn && bash -c "$script" && catches_bug)
+
+# Only the port differs from the README, because another program may have that one.
+port=$(node -e "const s = require('net').createServer().listen(0, '127.0.0.1', () => { console.log(s.address().port + ''); s.close(); })")
+script=$(block 3)
+# The script gets a process group of its own, so that the control plane can be stopped with it.
+set -m
+(cd .. && PYTHONDONTWRITEBYTECODE=1 bash -c "${script//8001/$port}") &
+group=$!
+trap 'kill -- -$group' EXIT
+wait $group
