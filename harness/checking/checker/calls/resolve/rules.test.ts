@@ -57,8 +57,21 @@ test('each rule has an example', () => {
   expect(examples).toEqual(RULES.map(({ name }) => name));
 });
 
+const MANUAL_ROWS = readFileSync(join(import.meta.dirname, '../../../../../docs/reference/call-rules.md'), 'utf8')
+  .split('\n')
+  .filter((line) => line.startsWith('| `'))
+  .map((row) => row.split(/ *\| */u).slice(1, -1));
+
 test('the manual has the sentence of each rule, in their order', () => {
-  const page = readFileSync(join(import.meta.dirname, '../../../../../docs/reference/call-rules.md'), 'utf8');
-  const rows = [...page.matchAll(/^\| `([\w -]+)` +\| (.*?) +\|/gmu)].map(([, name, sentence]) => [name, sentence]);
-  expect(rows).toEqual([...RULES.map(({ name, sentence }) => [name, sentence]), ...Object.entries(START_RULES)]);
+  const tables = ['same name', 'other name', 'request'].flatMap((on) => RULES.filter((rule) => rule.on === on));
+  const rules = [...tables.map(({ name, sentence }) => [name, sentence]), ...Object.entries(START_RULES)];
+  expect(MANUAL_ROWS.map((row) => row.slice(0, 2))).toEqual(rules.map(([name, sentence]) => [`\`${name}\``, sentence]));
+});
+
+test.each([...RULES])('the manual has the fit of $name, and an example from its stanza', ({ name, fit }) => {
+  const stanzas = readFileSync(join(TESTDATA, 'rules.txt'), 'utf8').split('\nrule name=');
+  const stanza = stanzas.find((one) => one.split(/\s/u)[0] === name);
+  const [, , arrow, call, shownFit] = MANUAL_ROWS.find(([first]) => first === `\`${name}\``) ?? [];
+  expect(shownFit).toBe(fit);
+  for (const code of `${arrow} ${call}`.match(/`[^`]+`/gu)!) expect(stanza).toContain(code.slice(1, -1));
 });

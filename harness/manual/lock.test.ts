@@ -1,0 +1,46 @@
+/** Runs the table of examples at the top of docs/reference/lock.md. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@jest/globals';
+import { checkCalls, wantedCalls } from '../checking/checker/index.ts';
+import { compileContract, type Contract } from '../diagrams/contract/index.ts';
+import { readDocument } from '../diagrams/dialects/index.ts';
+import { readCalls, unitsIn } from '../testing/call-shorthand.ts';
+
+const PAGE = readFileSync('docs/reference/lock.md', 'utf8');
+const CONTRACT = compileContract(readDocument(PAGE, 'lock.md').value[0]!, []).value;
+const FUNCTIONS = ['Stock.hold', 'Stock.count', 'Till.charge', 'Mailer.send'];
+const DRAWN = 'hold, charge, send';
+
+/** The calls of each test, by the word in the column "Test". The lock has the first two. */
+const SUITES: Record<string, (calls: string) => string[]> = {
+  new: (calls) => [DRAWN, DRAWN, calls],
+  locked: (calls) => [DRAWN, calls],
+  both: (calls) => [calls, calls],
+};
+
+const EXAMPLES = PAGE.split(/^## /m)[0]!
+  .split('\n')
+  .filter((line) => line.startsWith('|'))
+  .slice(2)
+  .map((row) => row.split(/ *\| */).slice(1, -1));
+
+function shorthandOf(call: string): string {
+  const qualified = call.replace(/^\w+/, (name) => FUNCTIONS.find((one) => one.endsWith(`.${name}`))!);
+  return `    ${qualified.replace(' fails', ' !Error').replace(' unawaited', ' &')}`;
+}
+
+function verdictOf(suite: readonly string[], lock: NonNullable<Contract['lock']>) {
+  const outline = suite.flatMap((calls, at) => [`test t${at}`, '  Shop.buy', ...calls.split(', ').map(shorthandOf)]);
+  const contract = { ...CONTRACT, lock };
+  const { units, drawn, declared } = wantedCalls([contract], unitsIn(`Shop.buy ${FUNCTIONS.join(' ')}`));
+  const facts = { units, functions: [...drawn, ...declared], absent: [], gaps: [] };
+  return checkCalls([contract], readCalls(outline.join('\n'), facts))![0]!;
+}
+
+test.each(EXAMPLES)('%s', (_rule, kind, calls, ...results) => {
+  const { entry } = verdictOf([DRAWN, DRAWN], {}).paths!;
+  const outcomes = [false, true].map(
+    (acceptsChanges) => verdictOf(SUITES[kind]!(calls), { entry, acceptsChanges }).outcome,
+  );
+  expect(outcomes).toEqual(results.map((result) => result.replace('passes', 'conforms')));
+});
