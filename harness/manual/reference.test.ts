@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { runProgram } from '../cli/index.ts';
+import * as library from '../index.ts';
 import { captureIo } from '../testing/capture-io.ts';
 
 async function help(...command: string[]) {
@@ -89,4 +90,10 @@ test('the manual lists exactly the diagnostic codes in the source', () => {
     .flatMap((file) => codesIn(join('harness', file)));
   const documented = ['diagnostics', 'mermaid'].flatMap((page) => codesIn(`docs/reference/${page}.md`));
   expect([...new Set(documented)].sort()).toEqual([...new Set(inSource)].sort());
+});
+
+test('docs/reference/library.md mentions every value that the package exports', () => {
+  const page = readFileSync('docs/reference/library.md', 'utf8');
+  expect(Object.keys(library)).toContain('check');
+  expect(Object.keys(library).filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });
