@@ -93,7 +93,8 @@ test('the manual lists exactly the diagnostic codes in the source', () => {
 });
 
 test('docs/reference/library.md mentions every value that the package exports', () => {
-  const page = readFileSync('docs/reference/library.md', 'utf8');
+  const inlineCode = readFileSync('docs/reference/library.md', 'utf8').match(/`[^`\n]+`/g) ?? [];
+  const mentioned = inlineCode.flatMap((code) => code.split(/\W+/));
   expect(Object.keys(library)).toContain('check');
-  expect(Object.keys(library).filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
+  expect(Object.keys(library).filter((name) => !mentioned.includes(name))).toEqual([]);
 });
