@@ -169,6 +169,12 @@ module.exports = {
     ...stageRules,
     ...controlPlaneRules,
     ...layerRules,
+    rule(
+      'call-checker-has-one-entry-point',
+      'Import the call checker through checker/calls/index.ts, so that its stages can change freely.',
+      { pathNot: folder('checker/calls') },
+      { path: folder('checker/calls'), pathNot: '/calls/index[.]ts$' },
+    ),
     ...['partition', 'fast-path', 'routing'].map((part) =>
       rule(
         `large-traces-${part}`,

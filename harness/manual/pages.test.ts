@@ -117,6 +117,12 @@ test('messages, comments and schemas name only pages and headings that exist', (
   expect(mentions.filter(isBroken)).toEqual([]);
 });
 
+test("the contributors' pages list every npm script", () => {
+  const text = ['docs/CONTRIBUTING.md', 'docs/contributing/testing.md'].map(withoutBlocks).join();
+  const listed = captures(text, /`(?:npm (?:run )?)?([\w:]+)`/g);
+  expect(Object.keys(scripts).filter((name) => !listed.includes(name))).toEqual([]);
+});
+
 test('the glossary is the only table of terms', () => {
   expect(PAGES.filter((page) => /^(\| Term +\| Meaning|#+ Terms$)/m.test(withoutBlocks(page)))).toEqual([]);
 });
