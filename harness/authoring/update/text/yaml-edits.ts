@@ -46,7 +46,10 @@ export function setValue(text: string, path: YamlPath, value: unknown): string {
   return text + (text === '' || text.endsWith('\n') ? '' : lineBreak) + lines.map((line) => line + lineBreak).join('');
 }
 
-/** Deletes an entry, and its map or list if that is left empty. */
+/** The comments that `init` and `bind` write above an entry. Left behind, they would seem to describe the next one. */
+const REVIEW_MARKS_AT_END = /(?<=^|\n)(?: *# REVIEW\b[^\n]*\n)+$/;
+
+/** Deletes an entry with its review marks, and its map or list if that is left empty. */
 export function deleteEntry(text: string, path: YamlPath): string {
   const [document, ...keys] = path;
   const entry = entryAt(text, path);
@@ -60,7 +63,7 @@ export function deleteEntry(text: string, path: YamlPath): string {
     return text.slice(0, after ? own?.start : (before?.end ?? own?.start)) + text.slice(after?.start ?? own?.end);
   }
   const start = text.lastIndexOf('\n', startOf(key ?? value)) + 1;
-  return text.slice(0, start) + text.slice(lineEnd(text, value));
+  return text.slice(0, start).replace(REVIEW_MARKS_AT_END, '') + text.slice(lineEnd(text, value));
 }
 
 /** Renames a key of a map. */
