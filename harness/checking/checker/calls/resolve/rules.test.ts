@@ -15,7 +15,8 @@ const TESTDATA = join(import.meta.dirname, 'testdata');
 
 /**
  * Each stanza has arrows, an optional `binding` line, and the `calls` that `Shop.run` makes. With `lock` nothing is guessed,
- * and with `locked` the lock also has each arrow. The result must change if the stanza's rule is taken away.
+ * and with `locked` the lock also has each arrow. `absent` names a function that the source lacks, and `source` those that
+ * it has besides the called ones. The result must change if the stanza's rule is taken away.
  */
 datadriven(TESTDATA, () => ({ input, args }) => {
   const [head = '', calls = ''] = input.split('\ncalls\n');
