@@ -2,7 +2,7 @@ import { withCheckedArrows } from '../checking/checker/index.ts';
 import type { Lifeline } from '../diagrams/contract/index.ts';
 import { appendFile } from 'node:fs/promises';
 import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
-import { reporters, reportExitCode, type ReportInput, type Suggestion } from '../report/index.ts';
+import { reporters, reportExitCode, type Origin, type ReportInput, type Suggestion } from '../report/index.ts';
 import type { Trace } from '../traces/trace/index.ts';
 import { judgeRun, neverSeen, type RunVerdict, type SpecVerdict } from '../checking/verdict/index.ts';
 import { outputProblem, problem, reasonOf, type Problem } from './files.ts';
@@ -12,6 +12,7 @@ import { applySure } from './gate/sure.ts';
 import { writeOutput } from './gate/write-output.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { nextCommands } from './next-commands.ts';
+import { findOrigin } from './origin/find-origin.ts';
 import type { LoadedSpecs, SpecOptions } from './specs.ts';
 import { printHeldWarnings, printHeldWarningsBriefly, printDiagnostics } from './print-diagnostics.ts';
 import type { TraceOptions } from './trace-input.ts';
@@ -115,7 +116,8 @@ async function suggestionsFor(
 /** Writes the requested reports, then prints the verdict. Returns the exit code. */
 export async function report(io: Io, verdict: ReportInput, options: ReportFiles): Promise<number> {
   const { traceUrl } = options;
-  const input = { ...verdict, repositoryPath, ...(traceUrl === undefined ? {} : { traceUrl }) };
+  const origin = await originOf(verdict, options);
+  const input = { ...verdict, origin, repositoryPath, ...(traceUrl === undefined ? {} : { traceUrl }) };
   const failed =
     (await writeFiles(io, input, options)) ?? (options.github === true ? await appendJobSummary(input) : null);
   if (failed !== null) {
@@ -131,6 +133,16 @@ export async function report(io: Io, verdict: ReportInput, options: ReportFiles)
   io.onReported?.();
   return reportExitCode(input);
 }
+
+/** Only files and the job summary show the origin, so other checks do not wait for git. */
+async function originOf({ run }: ReportInput, options: ReportFiles): Promise<Origin | undefined> {
+  const outputs = reportFiles(options);
+  const hasJobSummary = options.github === true && jobSummaryFile() !== '';
+  if (outputs.length === 0 && !hasJobSummary) return undefined;
+  return findOrigin({ diagrams: run.specs.map(({ spec }) => spec.file), outputs });
+}
+
+const jobSummaryFile = (): string => process.env['GITHUB_STEP_SUMMARY'] ?? '';
 
 /** Lines that a command may print after its report, such as the hint to raise a limit. */
 const LATER_LINES = 1;
@@ -163,7 +175,7 @@ async function writeFiles(io: Io, input: ReportInput, paths: ReportPaths): Promi
 }
 
 async function appendJobSummary(input: ReportInput): Promise<Problem | null> {
-  const file = process.env['GITHUB_STEP_SUMMARY'] ?? '';
+  const file = jobSummaryFile();
   if (file === '') return null;
   return appendFile(file, `\n${render('markdown', input)}`).then(
     () => null,

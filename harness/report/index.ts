@@ -7,6 +7,7 @@ export type {
   SummaryTable,
   TextOptions,
 } from './types.ts';
+export { originText, type Origin } from './origin.ts';
 export { reporters } from './reporters.ts';
 export { shortenedLines } from './long-text.ts';
 export { reportExitCode, specHead, specNames } from './summary.ts';

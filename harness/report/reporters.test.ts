@@ -328,6 +328,7 @@ const anyInput = fc
     run: judgeRun(specs, text, percent),
     diagrams: specs.map(() => hostileDiagram(text)),
     sources: new Map([[specs[0]?.spec.file ?? '', text]]),
+    origin: { project: text, commit: text, date: text },
   }));
 const hostileDiagram = (text: string): Diagram => ({
   ...DIAGRAM,
@@ -372,6 +373,42 @@ function elementsOf(markup: string): readonly Element[] {
   if (open.length > 0) throw new Error(`never closed: ${open.join(' ')}`);
   return elements;
 }
+
+describe('the origin', () => {
+  const commit = '0123456789abcdef0123456789abcdef01234567';
+  const origin = { project: 'shop', commit, hasUncommittedChanges: true, date: '2026-03-01T09:30:05Z' };
+  const input = inputOf([RED], { origin });
+
+  test('is the first line of the HTML report, and its project is in the title', () => {
+    const page = render('html', input);
+    expect(page).toContain('>shop · commit 01234567 with uncommitted changes · 2026-03-01 09:30 UTC<');
+    expect(page).toContain('<title>✗ violates - pod - shop</title>');
+  });
+
+  test('without a commit has only the project and the date', () => {
+    const uncommitted = inputOf([RED], { origin: { project: 'shop', date: origin.date } });
+    expect(render('html', uncommitted)).toContain('>shop · 2026-03-01 09:30 UTC<');
+    expect(render('junit', uncommitted)).not.toContain('commit');
+  });
+
+  test('is in the timestamp and the properties of a JUnit suite', () => {
+    const junit = render('junit', input);
+    expect(junit).toMatch(/<testsuite [^>]* timestamp="2026-03-01T09:30:05">/);
+    expect(junit).toContain('<property name="project" value="shop"/>');
+    expect(junit).toContain(`<property name="commit" value="${commit}"/>`);
+  });
+
+  test('is in the invocation and the properties of a SARIF run', () => {
+    const { date, ...properties } = origin;
+    expect(JSON.parse(render('sarif', input))).toMatchObject({
+      runs: [{ invocations: [{ endTimeUtc: date }], properties }],
+    });
+  });
+
+  test.each(['text', 'json'])('does not change the %s report', (name) => {
+    expect(render(name, input)).toBe(render(name, inputOf([RED])));
+  });
+});
 
 describe('every report', () => {
   test.each(reporters.map(({ name }) => name))('%s gives the same bytes for the same verdict, and no date', (name) => {

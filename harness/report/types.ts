@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../base/diagnostics/index.ts';
 import type { Diagram } from '../diagrams/diagram/index.ts';
 import type { Outcome, RunVerdict, SpecVerdict } from '../checking/verdict/index.ts';
+import type { Origin } from './origin.ts';
 
 /** The input of every reporter. */
 export interface ReportInput {
@@ -13,6 +14,8 @@ export interface ReportInput {
   readonly updates?: readonly (ProposedUpdate | null)[];
   /** The scenario that produced the trace. With it, the text and HTML reports start with the cause of a failure. */
   readonly scenario?: ScenarioView;
+  /** The project, commit and date, for the reports that are kept as files. Text and JSON never show them. */
+  readonly origin?: Origin | undefined;
   /** Use terminal colours in the text report. Default: false. */
   readonly colour?: boolean;
   /** Options of the text report. */
@@ -104,6 +107,7 @@ export interface SummaryPage {
   readonly title: string;
   readonly outcome: Outcome;
   readonly totals: string;
+  readonly origin?: Origin | undefined;
   readonly warnings: readonly string[];
   readonly failure?: Pick<ReportInput, 'run' | 'scenario'>;
   /** `href` is a relative URL. */

@@ -4,6 +4,7 @@ import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { judgeRun } from '../../checking/verdict/index.ts';
 import { problem, writeText } from '../files.ts';
 import type { Io } from '../io.ts';
+import { findOrigin } from '../origin/find-origin.ts';
 import { render } from '../write-reports.ts';
 import { findConfig, loadConfig } from './load-config.ts';
 import { FILE_REPORTS, removeStaleReports, VERDICT_COMMANDS } from './report-files.ts';
@@ -52,7 +53,10 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
   };
   const junit = valuesOf('junit')[0] ?? configured?.junitFile;
   // A path that cannot be written has been reported already, or will be by the next run.
-  if (junit !== undefined && (await isFree(junit))) await writeText(junit, render('junit', input));
+  if (junit !== undefined && (await isFree(junit))) {
+    const origin = await findOrigin({ diagrams: [], outputs: [...FILE_REPORTS.flatMap(valuesOf), junit] });
+    await writeText(junit, render('junit', { ...input, origin }));
+  }
   if (own.includes('--json')) io.out(render('json', input));
 }
 

@@ -4,15 +4,17 @@ import type { Contract } from '../../diagrams/contract/index.ts';
 import { GroupChecker, LiveChecker, verdictsOfShards, type Shard } from '../../checking/live/index.ts';
 import { LOOPBACK, type Page, type Receiver } from '../../recorders/receiver/index.ts';
 import { judgeRun, onlyIfSure, type SpecVerdict } from '../../checking/verdict/index.ts';
+import type { Origin } from '../../report/index.ts';
 import type { CheckOptions } from '../check-command.ts';
 import { limitOptions } from '../commands/limit-options.ts';
 import type { Problem } from '../files.ts';
 import { settleVerdicts } from '../input/conclude.ts';
 import type { Io } from '../io.ts';
+import { findOrigin, reportDate } from '../origin/find-origin.ts';
 import type { LoadedSpecs } from '../specs.ts';
 import { withLimitedHeapGrowth } from '../streaming/heap-growth.ts';
 import { openReceiver } from '../trace-sources/open-receiver.ts';
-import { render } from '../write-reports.ts';
+import { render, reportFiles } from '../write-reports.ts';
 import { ListenerResult } from './listener-result.ts';
 import { LiveLog } from './live-log.ts';
 import { Metrics } from './metrics.ts';
@@ -48,6 +50,7 @@ export class Listener {
   readonly #metrics: Metrics;
   #receiver: Receiver | undefined;
   #begun: Promise<Problem | null> | undefined;
+  #origin: Promise<Origin> | undefined;
   #lastSpanMs = -Infinity;
 
   constructor(io: Io, loaded: LoadedSpecs, options: ListenOptions) {
@@ -151,7 +154,7 @@ export class Listener {
   }
 
   #pages(): ReadonlyMap<string, Page> {
-    const html = { contentType: 'text/html; charset=utf-8', render: () => this.#report('html') };
+    const html = { contentType: 'text/html; charset=utf-8', render: () => this.#htmlReport() };
     const metrics = (): Promise<string> =>
       this.#metrics.render({ ...this.live.counts, unauthorized: this.#receiver?.counts.unauthorized ?? 0 });
     return new Map<string, Page>([
@@ -164,7 +167,14 @@ export class Listener {
     ]);
   }
 
-  #report(format: string): string {
+  /** Git runs for the first request only, because it holds up the spans. */
+  async #htmlReport(): Promise<string> {
+    const diagrams = this.#loaded.specs.map(({ diagram }) => diagram.file);
+    this.#origin ??= findOrigin({ diagrams, outputs: reportFiles(this.#options) });
+    return this.#report('html', { ...(await this.#origin), date: reportDate() });
+  }
+
+  #report(format: string, origin?: Origin): string {
     const { policy, sure, minCoverage, traceUrl } = this.#options;
     const { specs, sources } = this.#loaded;
     const verdicts = this.verdicts();
@@ -175,6 +185,7 @@ export class Listener {
       diagrams: specs.map(({ diagram }) => diagram),
       sources,
       errors,
+      origin,
       ...(traceUrl !== undefined && { traceUrl }),
     };
     return render(format, input);

@@ -20,6 +20,7 @@ import {
 } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
 import { withUniqueNames } from '../unique-names.ts';
+import { originProperties, timestampAttribute } from './junit-origin.ts';
 
 /** Limits on the causes that a failure describes, and on the example instances of each. */
 const CAUSES_MAX = 20;
@@ -66,7 +67,7 @@ export function renderJunit(input: ReportInput): string {
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites name="asdrawn"${totals(suites.flatMap(({ cases }) => cases))}>`,
-    ...suites.flatMap(suiteLines),
+    ...suites.flatMap((suite) => suiteLines(suite, input)),
     '</testsuites>',
     '',
   ].join('\n');
@@ -115,22 +116,24 @@ const countOf = (cases: readonly Case[], wanted: Case['result']): number =>
 const totals = (cases: readonly Case[]): string =>
   ` tests="${cases.length}" failures="${countOf(cases, 'failure')}" errors="${countOf(cases, 'error')}"`;
 
-const suiteLines = ({ name, cases, spec }: Suite): readonly string[] => [
-  `  <testsuite name="${xml(name)}"${totals(cases)} skipped="${countOf(cases, 'skipped')}">`,
-  ...(spec === undefined ? [] : propertyLines(spec)),
+const suiteLines = ({ name, cases, spec }: Suite, { origin }: ReportInput): readonly string[] => [
+  `  <testsuite name="${xml(name)}"${totals(cases)} skipped="${countOf(cases, 'skipped')}"${timestampAttribute(origin)}>`,
+  ...propertyLines([...(spec === undefined ? [] : countProperties(spec)), ...originProperties(origin)]),
   ...withUniqueNames(cases, xml).flatMap((testCase) => caseLines(name, testCase)),
   ...(spec === undefined ? [] : [`    <system-out>${xml(noteOf(spec))}</system-out>`]),
   '  </testsuite>',
 ];
 
+type Property = readonly [name: string, value: string];
+
 /** The number of instances with each outcome. */
-const propertyLines = (spec: SpecVerdict): readonly string[] => [
-  '    <properties>',
-  ...Object.entries(instanceCounts([spec])).map(
-    ([outcome, count]) => `      <property name="instances.${outcome}" value="${count}"/>`,
-  ),
-  '    </properties>',
-];
+const countProperties = (spec: SpecVerdict): readonly Property[] =>
+  Object.entries(instanceCounts([spec])).map(([outcome, count]) => [`instances.${outcome}`, String(count)]);
+
+function propertyLines(properties: readonly Property[]): readonly string[] {
+  const lines = properties.map(([name, value]) => `      <property name="${name}" value="${xml(value)}"/>`);
+  return lines.length === 0 ? [] : ['    <properties>', ...lines, '    </properties>'];
+}
 
 function caseOf(spec: SpecVerdict, isOfScenario: boolean): Case {
   const { outcome, waiver } = spec;

@@ -10,6 +10,7 @@ export function renderSarif(input: ReportInput): string {
   const findings = findingsOf(input);
   const rules = [...new Map(findings.map(({ rule, ruleDescription }) => [rule, ruleDescription]))];
   const exitCode = reportExitCode(input);
+  const { date, ...version } = input.origin ?? {};
   // Code scanning rejects a file in which a result has no location.
   const notifications = findings.filter(({ location }) => location === undefined).map(notificationOf);
   const run = {
@@ -18,12 +19,14 @@ export function renderSarif(input: ReportInput): string {
       {
         executionSuccessful: exitCode !== 2,
         exitCode,
+        endTimeUtc: date,
         ...(notifications.length > 0 && { toolExecutionNotifications: notifications }),
       },
     ],
     columnKind: 'utf16CodeUnits',
     results: findings.filter(({ location }) => location !== undefined).map((finding) => resultOf(finding, input)),
-    properties: { instances: instanceCounts(input.run.specs) },
+    // `versionControlProvenance` requires the repository's URL, and `automationDetails` would replace GitHub's category.
+    properties: { instances: instanceCounts(input.run.specs), ...version },
   };
   return `${printableJson({ $schema: 'https://json.schemastore.org/sarif-2.1.0.json', version: '2.1.0', runs: [run] })}\n`;
 }

@@ -4,6 +4,7 @@ import { cell, factList, OUTCOME_TONES, row, section, table, warningCard } from 
 import { diagramOfMessages, messageOf } from '../html/instance-view.ts';
 import { staticPage } from '../html/summary-page.ts';
 import { html, type Markup } from '../markup.ts';
+import type { Origin } from '../origin.ts';
 import { drawSequence, type Mark } from '../sequence/sequence-svg.ts';
 import { stepText } from './text.ts';
 import {
@@ -28,10 +29,10 @@ const STYLE = `
 .finding .pane { padding: 8px 0; border-top: 1px solid var(--rule); } .finding .pairs:last-child dd { font-family: monospace; user-select: all; }`;
 
 /** A self-contained page with each finding as a sequence diagram, and the tables. The caller masks secrets. */
-export function faultsHtml(report: FaultReport): string {
+export function faultsHtml(report: FaultReport, origin?: Origin): string {
   const { outcome, command, seed, findings, tables } = report;
   return staticPage(
-    { outcome, title: `Faults in ${command}, seed ${seed}`, totals: totalsOf(report), head: headOf(report) },
+    { outcome, origin, title: `Faults in ${command}, seed ${seed}`, totals: totalsOf(report), head: headOf(report) },
     html`${findings.map(findingCard)} ${warningCard(warningsOf(report))} ${tables.map(tableCard)}`,
     STYLE,
   );

@@ -1,5 +1,7 @@
 import type { FaultCell, FaultReport, FaultRow, FaultTable } from '../../fuzzing/faults/index.ts';
+import { originProperties, timestampAttribute } from '../ci/junit-origin.ts';
 import { escapeText } from '../markup.ts';
+import type { Origin } from '../origin.ts';
 import { stepText } from './text.ts';
 import {
   arrowName,
@@ -14,7 +16,7 @@ import {
 } from './wording.ts';
 
 /** One test case for each arrow and fault, and one for the search, which fails whenever the command does. */
-export function faultsJunit(report: FaultReport): string {
+export function faultsJunit(report: FaultReport, origin?: Origin): string {
   const { tables, findings, exitCode, seed } = report;
   const warnings = warningsOf(report);
   const headline = `${headOf(report).word}: ${totalsOf(report)}`;
@@ -29,18 +31,23 @@ export function faultsJunit(report: FaultReport): string {
       exitCode === 0 ? element('system-out', warnings) : element('failure', details, headline),
     ),
   ];
-  return fuzzJunit('fuzz', Object.entries({ seed: String(seed), result: headline }), cases);
+  return fuzzJunit('fuzz', Object.entries({ seed: String(seed), result: headline }), cases, origin);
 }
 
 /** The document of either kind of fuzzing. `cases` are the results of `testCase`. */
-export function fuzzJunit(name: string, properties: readonly (readonly [string, string])[], cases: string[]): string {
+export function fuzzJunit(
+  name: string,
+  properties: readonly (readonly [string, string])[],
+  cases: string[],
+  origin?: Origin,
+): string {
   const countWith = (tag: string): number => cases.filter((text) => text.includes(`<${tag} `)).length;
   const counts = `tests="${cases.length}" failures="${countWith('failure')}" errors="0"`;
   return `<?xml version="1.0" encoding="UTF-8"?>
 <testsuites name="asdrawn" ${counts}>
-<testsuite name="${escapeText(name)}" ${counts} skipped="${countWith('skipped')}">
+<testsuite name="${escapeText(name)}" ${counts} skipped="${countWith('skipped')}"${timestampAttribute(origin)}>
 <properties>
-${properties.map(([key, value]) => `<property name="${escapeText(key)}" value="${escapeText(value)}"/>`).join('\n')}
+${[...properties, ...originProperties(origin)].map(([key, value]) => `<property name="${escapeText(key)}" value="${escapeText(value)}"/>`).join('\n')}
 </properties>
 ${cases.join('\n')}
 </testsuite>

@@ -16,7 +16,17 @@ import {
   waiverText,
 } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
-import { OUTCOME_TONES, outcomeText, reportPage, resultSeal, section, table, warningCard } from './elements.ts';
+import {
+  OUTCOME_TONES,
+  originLine,
+  outcomeText,
+  pageTitle,
+  reportPage,
+  resultSeal,
+  section,
+  table,
+  warningCard,
+} from './elements.ts';
 import { embeddedJson, pageDataOf } from './page-data.ts';
 import { SCRIPT, SCRIPT_HASH } from './page-script.generated.ts';
 import { fuzzedCard, scenarioOverview } from './scenario-overview.ts';
@@ -29,8 +39,8 @@ const CAUSES_MAX = 100;
 const POLICY = `default-src 'none'; style-src 'unsafe-inline'; script-src '${SCRIPT_HASH}'; base-uri 'none'; form-action 'none'`;
 
 /**
- * One HTML file that needs no network and is readable without its script. It contains no date or random ID, so the same
- * verdict always gives the same bytes.
+ * One HTML file that needs no network and is readable without its script. It contains no random ID, so the same
+ * input always gives the same bytes.
  */
 export function renderHtml(input: ReportInput): string {
   const views = specViewsOf(input);
@@ -40,10 +50,10 @@ export function renderHtml(input: ReportInput): string {
       ? []
       : [specCard(views[index], page, data, input.scenario?.subject === undefined ? undefined : 'case')],
   );
-  const { glyph, word } = runHead(input);
   const { replay } = input.run;
   const { above, below } = surroundings(input, views);
-  const title = `${glyph} ${word} - ${views.length === 1 ? (views[0]?.name ?? '') : `${views.length} diagrams`}`;
+  const subject = views.length === 1 ? (views[0]?.name ?? '') : `${views.length} diagrams`;
+  const title = pageTitle(runHead(input), subject, input.origin);
   const body = html`${header(input)}
     <main>
       ${above}${policyLines(input.run.specs).map((line) => html`<p class="muted">${line}</p>`)}
@@ -97,7 +107,7 @@ function header(input: ReportInput): Markup {
       </button>`,
   );
   return html`<header class="top">
-    ${resultSeal(runHead(input))}
+    ${originLine(input.origin)}${resultSeal(runHead(input))}
     <p class="muted">${resultSentence(input)} · exit code <b>${reportExitCode(input)}</b></p>
     <input
       id="search"

@@ -1,5 +1,6 @@
 import type { Outcome } from '../../checking/verdict/index.ts';
 import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
+import { originText, type Origin } from '../origin.ts';
 import { OUTCOME_GLYPH, type Head } from '../summary.ts';
 import type { Fact } from './model.ts';
 
@@ -83,6 +84,16 @@ export const resultSeal = ({ glyph, word, tone }: Head): Markup =>
     <span class="seal" aria-hidden="true">${glyph}</span>
     <h1>${word}</h1>
   </div>`;
+
+/** The first line of a report. Its tooltip has the whole hash. */
+export const originLine = (origin: Origin | undefined): Markup =>
+  origin === undefined
+    ? NOTHING
+    : html`<p class="origin muted" title="${origin.commit ?? ''}">${originText(origin)}</p>`;
+
+/** The title of a report's tab. */
+export const pageTitle = ({ glyph, word }: Head, subject: string, origin: Origin | undefined): string =>
+  [`${glyph} ${word}`, subject, origin?.project ?? []].flat().join(' - ');
 
 /** A whole report. `policy` is its content security policy. */
 export function reportPage(title: string, policy: string, style: string, body: Markup): string {

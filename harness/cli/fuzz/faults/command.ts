@@ -19,9 +19,10 @@ import { maskData } from '../../../base/secrets/index.ts';
 import { toNdjson } from '../../../traces/trace/index.ts';
 import { exitCodeOf, judgeRun } from '../../../checking/verdict/index.ts';
 import { outputProblem } from '../../files.ts';
-import { removeStaleReports } from '../../gate/report-files.ts';
+import { removeStaleReports, reportFiles } from '../../gate/report-files.ts';
 import { interruptible, type Interruption } from '../../interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../io.ts';
+import { findOrigin } from '../../origin/find-origin.ts';
 import { shellWord } from '../../shell-word.ts';
 import { loadSpecs, type LoadedSpecs } from '../../specs.ts';
 import { printDiagnostics } from '../../print-diagnostics.ts';
@@ -230,12 +231,23 @@ async function publish({ io, paths, options, interruption }: Context, result: Fa
     findings,
   });
   if (interruption.signal.aborted) io.err('asdrawn: interrupted; the command was stopped\n');
-  if (html !== undefined) await writeOrThrow(html, faultsHtml(report));
-  if (junit !== undefined) await writeOrThrow(junit, faultsJunit(report));
+  await writeReports(report, paths, options);
   io.out(options.json === true ? formatJson(report) : faultsText(report, { colour: io.isColour }));
   for (const [format, file] of Object.entries({ html, junit }))
     if (file !== undefined && options.json !== true) io.out(`${format}: ${printable(file)}\n`);
   return exitCode;
+}
+
+async function writeReports(
+  report: FaultReport,
+  diagrams: readonly string[],
+  options: Context['options'],
+): Promise<void> {
+  const { html, junit, out } = options;
+  if (html === undefined && junit === undefined) return;
+  const origin = await findOrigin({ diagrams, outputs: [...reportFiles(options), out] });
+  if (html !== undefined) await writeOrThrow(html, faultsHtml(report, origin));
+  if (junit !== undefined) await writeOrThrow(junit, faultsJunit(report, origin));
 }
 
 const onlyTried = (table: FaultResult['tables'][number]): typeof table => ({

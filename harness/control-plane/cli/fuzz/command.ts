@@ -11,15 +11,16 @@ import {
   type FuzzOptions,
   type FuzzResult,
 } from '../../scenario-search/index.ts';
-import { reporters, type ReportInput } from '../../../report/index.ts';
+import { reporters, type Origin, type ReportInput } from '../../../report/index.ts';
 import { maskData } from '../../../base/secrets/index.ts';
 import { readTraceText, toNdjson } from '../../../traces/trace/index.ts';
 import { exitCodeOf } from '../../../checking/verdict/index.ts';
 import { outputProblem } from '../../../cli/files.ts';
 import { interruptible } from '../../../cli/interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../../cli/io.ts';
-import { removeStaleReports } from '../../../cli/gate/report-files.ts';
+import { removeStaleReports, reportFiles } from '../../../cli/gate/report-files.ts';
 import { writeOutput } from '../../../cli/gate/write-output.ts';
+import { findOrigin } from '../../../cli/origin/find-origin.ts';
 import { failedInvariant, maskedJson } from '../scenario-view.ts';
 import { loadSpecs, type LoadedSpecs } from '../../../cli/specs.ts';
 import { targetFiles } from '../target/options.ts';
@@ -201,11 +202,21 @@ async function publish(
     exitCode: interrupted ?? exitCodeOf(outcome),
     ...(written && { failure: written }),
   });
-  if (options.html !== undefined) await writeReport(io, options.html, summaryHtml(summary, options.html));
-  if (options.junit !== undefined) await writeReport(io, options.junit, summaryJunit(summary));
+  await writeSummaries(context, summary);
   io.out(printedSummary(context, summary));
   return summary.exitCode;
 }
+
+async function writeSummaries(context: Context, summary: Summary): Promise<void> {
+  const { html, junit } = context.invocation.options;
+  if (html === undefined && junit === undefined) return;
+  const origin = await originOf(context);
+  if (html !== undefined) await writeReport(context.io, html, summaryHtml(summary, html, origin));
+  if (junit !== undefined) await writeReport(context.io, junit, summaryJunit(summary, origin));
+}
+
+const originOf = ({ invocation: { paths, options } }: Context): Promise<Origin> =>
+  findOrigin({ diagrams: paths, outputs: [...reportFiles(options), options.out] });
 
 function printedSummary({ io, invocation: { options }, search }: Context, summary: Summary): string {
   if (options.json === true) return formatJson(summary);
@@ -213,10 +224,8 @@ function printedSummary({ io, invocation: { options }, search }: Context, summar
   return isBrief ? briefPassText(summary, options) : summaryText(summary, options, io.isColour);
 }
 
-async function writeFailure(
-  { io, invocation, loaded, search }: Context,
-  failure: FuzzFailure,
-): Promise<FailureSummary> {
+async function writeFailure(context: Context, failure: FuzzFailure): Promise<FailureSummary> {
+  const { io, invocation, loaded, search } = context;
   const { scenario, findings, shrinkRuns, isMinimal, isReproduced, shrinkError, isComplete } = failure;
   const files = failureFiles(invocation.options.out);
   const replay = replayCommand(
@@ -245,7 +254,9 @@ async function writeFailure(
     verdicts: failing.map(({ contract }) => checkAfresh(contract, trace, isComplete)),
   };
   const input = { ...failureReport(summary), diagrams: failing.map(({ diagram }) => diagram), sources: loaded.sources };
-  await writeReport(io, files.report, failing.length > 0 ? render('html', input) : failureHtml(maskData(summary)));
+  const origin = await originOf(context);
+  const page = failing.length > 0 ? render('html', { ...input, origin }) : failureHtml(maskData(summary), origin);
+  await writeReport(io, files.report, page);
   return summary;
 }
 

@@ -2,7 +2,7 @@ import { dirname, relative, sep } from 'node:path';
 import type { Exploration, FuzzFinding, SpecExploration } from '../../scenario-search/index.ts';
 import { NOT_VARIED } from '../../scenario-runner/index.ts';
 import { element, escapeText, fuzzJunit, renderSummaryPage, testCase } from '../../../report/index.ts';
-import type { ReportInput, SummaryTable } from '../../../report/index.ts';
+import type { Origin, ReportInput, SummaryTable } from '../../../report/index.ts';
 import { requirementOf, scenarioView } from '../scenario-view.ts';
 import {
   apiCoverage,
@@ -22,12 +22,13 @@ import {
 const headline = (summary: Summary): string => `${summary.outcome}: ${totals(summary)}`;
 
 /** A self-contained page with the outcome, the failure and what was explored. `file` is where it will be written. */
-export function summaryHtml(summary: Summary, file: string): string {
+export function summaryHtml(summary: Summary, file: string, origin?: Origin): string {
   const { system, seed, outcome, explored, failure } = summary;
   const href = (target: string): string => relative(dirname(file), target).split(sep).map(encodeURIComponent).join('/');
   return renderSummaryPage({
     title: `Fuzzing ${system}, seed ${seed}`,
     outcome,
+    origin,
     totals: totals(summary),
     warnings: [...warningLines(summary), ...(summary.levels === undefined ? [] : [summary.levels])],
     ...(failure && { failure: failureReport(failure) }),
@@ -46,10 +47,11 @@ export function summaryHtml(summary: Summary, file: string): string {
 }
 
 /** The page for a run that broke an invariant but no diagram. */
-export const failureHtml = (failure: FailureSummary): string =>
+export const failureHtml = (failure: FailureSummary, origin?: Origin): string =>
   renderSummaryPage({
     title: 'An invariant failed',
     outcome: 'violates',
+    origin,
     totals: `no diagram failed · trace: ${failure.files.trace}`,
     warnings: [],
     failure: failureReport(failure),
@@ -131,7 +133,7 @@ function invariantTable(summary: Summary): SummaryTable {
 }
 
 /** One test case for each spec and invariant, and one for the search, so that the file fails whenever the command does. */
-export function summaryJunit(summary: Summary): string {
+export function summaryJunit(summary: Summary, origin?: Origin): string {
   const { system, seed, explored, failure, invariants, notChecked = [], exitCode } = summary;
   const resultOf = (kind: FuzzFinding['kind'], name: string): string | undefined => {
     const finding = failure?.findings.find((one) => one.kind === kind && one.name === name);
@@ -160,5 +162,5 @@ export function summaryJunit(summary: Summary): string {
     ),
   ];
   const properties = [['seed', String(seed)] as const, ['result', headline(summary)] as const, ...rangeRows(explored)];
-  return fuzzJunit(`fuzz ${system}`, properties, cases);
+  return fuzzJunit(`fuzz ${system}`, properties, cases, origin);
 }
