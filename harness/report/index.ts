@@ -3,12 +3,16 @@ export type {
   Reporter,
   ReportInput,
   ScenarioView,
+  SourceExcerpt,
+  SourcePlace,
+  SourceReader,
   Suggestion,
   SummaryTable,
   TextOptions,
 } from './types.ts';
 export { originText, type Origin } from './origin.ts';
 export { reporters } from './reporters.ts';
+export { excerptOf } from './source-excerpt.ts';
 export { shortenedLines } from './long-text.ts';
 export { reportExitCode, specHead, specNames } from './summary.ts';
 export { CALL_STATUS_WORDS, callCountText, uncheckedLines } from './call-statuses.ts';

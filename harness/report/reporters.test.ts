@@ -286,6 +286,7 @@ const anyInstance = fc
       ...(outcome === 'violates' ? { alignment: anyAlignment(event, text)[run % 3] } : {}),
       expected: outcome === 'incomplete' ? [2] : [],
       reason: text,
+      codeSites: [{ service: text, span: text, location: `${text}:1` }],
       excerpt: [{ event, arrow: 1, violating: outcome === 'violates' }],
     });
   });
@@ -329,6 +330,7 @@ const anyInput = fc
     diagrams: specs.map(() => hostileDiagram(text)),
     sources: new Map([[specs[0]?.spec.file ?? '', text]]),
     origin: { project: text, commit: text, date: text },
+    excerptsAt: () => [{ file: text, first: 1, lines: [text], marked: [1], note: text }],
   }));
 const hostileDiagram = (text: string): Diagram => ({
   ...DIAGRAM,
@@ -407,6 +409,68 @@ describe('the origin', () => {
 
   test.each(['text', 'json'])('does not change the %s report', (name) => {
     expect(render(name, input)).toBe(render(name, inputOf([RED])));
+  });
+});
+
+describe('the source lines of a violation', () => {
+  const site = { service: 'Payments', span: 'charge', location: 'pay (src/my (new) shop.js:7)' };
+  const ofCalls = (change: Partial<InstanceVerdict> = {}): SpecVerdict => ({
+    ...RED,
+    isOfCalls: true,
+    instances: [{ ...VIOLATING, codeSites: [site], ...change }],
+  });
+  const echo: ReportInput['excerptsAt'] = (places) =>
+    places.map(({ file, line, function: name, words = [] }) => ({
+      file,
+      first: line,
+      marked: [line],
+      lines: [`${name} ${words.join()}`],
+    }));
+  const linesOf = (input: ReportInput): string =>
+    /data-slot="source">([^]*?)<figure/
+      .exec(render('html', input))![1]!
+      .replace(/<[^>]*>/g, ' ')
+      .replace(/\s+/g, ' ')
+      .trim();
+
+  test('are those of the diagram, and the code at the place that the verdict names', () => {
+    expect(linesOf(inputOf([ofCalls()], { excerptsAt: echo }))).toMatch(
+      /^docs\/pod.mmd:8 6 API.* 8 API--&gt;&gt;-Dev: 201 .* 10 API.*bind src\/my \(new\) shop.js:7 7 pay$/,
+    );
+  });
+
+  test('of a missing call are the calls of its sender before and after it', () => {
+    const call = (seq: number, index: number, name: string) => {
+      const caller = { 'asdrawn.call.caller.file': 'api.js', 'asdrawn.call.caller.line': seq + 1 };
+      const attributes = { 'asdrawn.call': 'function', 'code.function.name': name, ...caller };
+      return { event: quoted(seq, { source: 'api.js', attributes }), arrow: index, violating: false };
+    };
+    const missing = { kind: 'missing', arrow: 4, event: null, mustFollow: 6, expected: [], text: '' } as const;
+    const run = instance('web-2', { outcome: 'violates' });
+    const excerpt = [call(1, 1, 'write'), call(2, 0, 'other'), call(3, 6, 'retry')];
+    const specs = [{ ...ofCalls(), instances: [{ ...run, violations: [missing], excerpt, codeSites: [site] }] }];
+    expect(linesOf(inputOf(specs, { excerptsAt: echo }))).toMatch(
+      /api.js:2 next to the missing call .* write api.js:4 .* retry$/,
+    );
+  });
+
+  test('name the place whose code cannot be read', () => {
+    expect(linesOf(inputOf([ofCalls()], { excerptsAt: () => [] }))).toMatch(
+      /^docs\/pod.mmd:8 8 API--&gt;&gt;-Dev: 201 Cannot show src\/my \(new\) shop.js:7/,
+    );
+  });
+
+  test('stand above the index too, for the first cause', () => {
+    const page = render('html', inputOf([GREEN, ofCalls()], { excerptsAt: echo }));
+    expect(page.slice(page.indexOf('<main'), page.indexOf('class="index"'))).toContain('shop.js:7');
+  });
+
+  test.each(['text', 'html', 'junit', 'sarif', 'markdown'])('in %s, a function call is not called a span', (name) => {
+    const text = render(name, inputOf([ofCalls()], { traceUrl: 'http://localhost/{traceId}' }))
+      .replace(/<(style|script)>[^]*?<\/\1>/g, '')
+      .replace(/<\/?t?span\b/g, '');
+    expect(text).toContain('in call ');
+    expect(text).not.toMatch(/\bspans?\b|\brequests?\b|trace ID/i);
   });
 });
 
@@ -944,7 +1008,7 @@ describe('html', () => {
         expect(elements.filter(({ name }) => !names.has(name))).toEqual([]);
         expect(elements.flatMap((element) => element.attributes).filter((name) => !attributes.has(name))).toEqual([]);
         for (const [, href = ''] of withoutStyle(page).matchAll(/href="([^"]*)"/g))
-          expect(href).toMatch(/^#spec-\d+(-arrow-\d+)?$/);
+          expect(href).toMatch(/^#(spec=[\w%+*./:-]*)?$/);
       }),
       { numRuns: 60 },
     );
@@ -978,7 +1042,7 @@ describe('html', () => {
     const page = render('html', { ...inputOf([GREEN, RED]), diagrams });
     const ids = [...page.matchAll(/ id="([^"]*)"/g)].map(([, id]) => id);
     expect(new Set(ids).size).toBe(ids.length);
-    const targets = [...page.matchAll(/href="#([^"]*)"/g)].map(([, target]) => target);
+    const targets = [...page.matchAll(/href="#([^"]+)"/g)].map(([, target]) => target);
     expect(targets.length).toBeGreaterThan(2);
     expect(targets.filter((target) => !ids.includes(target))).toEqual([]);
   });

@@ -1,7 +1,8 @@
 /** The wording of a scenario that passed, for a reader who knows Kubernetes but not the terms of bindings and verdicts. */
 import { groupBy } from '../base/collections/index.ts';
 import { counted, someAndMore } from '../base/text/index.ts';
-import type { ArrowVerdict, RunVerdict, SpecVerdict } from '../checking/verdict/index.ts';
+import type { RunVerdict, SpecVerdict } from '../checking/verdict/index.ts';
+import { scenarioShare, shareText } from './checked-share.ts';
 import { notCheckedLines } from './scenario-causes.ts';
 import { instanceTotal } from './summary.ts';
 import type { ScenarioView } from './types.ts';
@@ -13,22 +14,22 @@ const LINE_MAX = 160;
 
 /** `16 of 16 arrows checked; the flow ran 3 times`. */
 export function checkedText(spec: SpecVerdict): string {
-  const checked = spec.arrows.filter(({ status }) => status === 'conforms' || status === 'standing').length;
-  const unit = spec.arrows.some(({ style }) => style === 'step') ? 'step' : 'arrow';
   const runs = instanceTotal(spec) === 1 ? 'once' : `${instanceTotal(spec)} times`;
-  const hidden = hiddenText(spec.arrows.filter(({ status }) => status === 'unobservable'));
-  return `${checked} of ${counted(spec.arrows.length, unit)} checked; the flow ran ${runs}${hidden}`;
+  return [`${shareText(scenarioShare(spec))} checked`, `the flow ran ${runs}`, hiddenText(spec) ?? []]
+    .flat()
+    .join('; ');
 }
 
 /** Names the arrows that the trace cannot show. A single one also gets its reason. */
-function hiddenText(hidden: readonly ArrowVerdict[]): string {
+export function hiddenText({ arrows }: SpecVerdict): string | undefined {
+  const hidden = arrows.filter(({ status }) => status === 'unobservable');
   const [first, second] = hidden;
-  if (first === undefined) return '';
+  if (first === undefined) return undefined;
   const isStep = first.style === 'step';
   const numbers = hidden.map(({ index, line }) => String(isStep ? index + 1 : line));
   const reason = first.reason === undefined ? '' : ` (${first.reason})`;
   const which = second === undefined ? ` ${numbers.join()}${reason}` : `s ${someAndMore(numbers, HIDDEN_MAX)}`;
-  return `; the trace cannot show ${isStep ? 'step' : 'line'}${which}`;
+  return `the trace cannot show ${isStep ? 'step' : 'line'}${which}`;
 }
 
 /** The lines of the diagram that its binding corrects or removes. Undefined if there are none. */

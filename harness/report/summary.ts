@@ -1,6 +1,7 @@
 import { counted } from '../base/text/index.ts';
 import {
   callCountOf,
+  codeSiteText,
   isUncovered,
   isUncheckedCall,
   neverSeen,
@@ -16,6 +17,7 @@ import {
   type ViolationKind,
   type Waiver,
 } from '../checking/verdict/index.ts';
+import type { CodeSite } from '../traces/trace/index.ts';
 import { CALL_STATUS_WORDS, callCountText, reasonBeyondStatus } from './call-statuses.ts';
 import { LINE_BREAK } from './sequence/text-width.ts';
 import type { ReportInput } from './types.ts';
@@ -159,6 +161,10 @@ export const instanceNoun = ({ instances, isOfCalls }: SpecVerdict): string =>
       ? 'request'
       : 'instance';
 
+/** An error or a location in the code. A recorded function call is stored as a span, but is not called one. */
+export const siteText = ({ isOfCalls }: SpecVerdict, site: CodeSite): string =>
+  codeSiteText(site, isOfCalls === true ? 'call' : 'span');
+
 export const OUTCOME_VERB: Readonly<Record<Outcome, string>> = {
   conforms: 'conform',
   violates: 'violate',
@@ -168,10 +174,10 @@ export const OUTCOME_VERB: Readonly<Record<Outcome, string>> = {
 };
 
 /** `3 instances`, or with their outcomes: `21 instances (2 violate, 19 conform)`. */
-export function instancesLine(spec: SpecVerdict): string {
+export function instancesLine(spec: SpecVerdict, noun = spec.isOfCalls === true ? 'run' : 'instance'): string {
   const counts = instanceCounts([spec]);
   const present = OUTCOMES.filter((outcome) => counts[outcome] > 0);
-  const total = counted(instanceTotal(spec), spec.isOfCalls === true ? 'run' : 'instance');
+  const total = counted(instanceTotal(spec), noun);
   if (present.every((outcome) => outcome === spec.outcome)) return total;
   return `${total} (${present.map((outcome) => `${counts[outcome]} ${OUTCOME_VERB[outcome]}`).join(', ')})`;
 }

@@ -28,6 +28,31 @@ export interface ReportInput {
   readonly traceUrl?: string;
   /** Converts a spec's path to one relative to the repository root, for SARIF and GitHub annotations. */
   readonly repositoryPath?: (file: string) => string;
+  /** With it, the HTML report shows the code of a violation. */
+  readonly excerptsAt?: SourceReader;
+}
+
+/** Returns the masked code at those of the places that are in the project, with `context` lines before and after each. */
+export type SourceReader = (places: readonly SourcePlace[], context: number) => readonly SourceExcerpt[];
+
+/** A line of a file, as a trace names it. */
+export interface SourcePlace {
+  readonly file: string;
+  readonly line: number;
+  /** The name of the function that contains the line. */
+  readonly function?: string | undefined;
+  /** When it was recorded, the line had at least one of these words. */
+  readonly words?: readonly string[];
+}
+
+/** Some lines of a file. `first` is the number of the first, and `marked` of those that matter. */
+export interface SourceExcerpt {
+  readonly file: string;
+  readonly first: number;
+  readonly lines: readonly string[];
+  readonly marked: readonly number[];
+  /** What the reader should know about the marked lines, such as that they may have moved. */
+  readonly note?: string;
 }
 
 /** What the text report shows besides the verdict. */

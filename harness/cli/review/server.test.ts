@@ -65,7 +65,7 @@ function fakeSession(sizes: number[], text = 'reserve the items') {
   const sources = {
     search: () => [candidate('found')],
     remediesOf: () => Promise.resolve({ remedies: [] }),
-    excerptsAt: () => Promise.resolve([]),
+    excerptsAt: () => [],
   };
   const refuses = (answers: readonly Answer[], value: string) => answers.some((one) => one.value === value);
   const session: ReviewSession = {

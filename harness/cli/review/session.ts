@@ -12,7 +12,7 @@ import { writeChanges } from '../update/write-changes.ts';
 import { answered, type Refusal } from './answered.ts';
 import { writeLock, type Saved } from './lock.ts';
 import { offeredFor, remedied } from './remedies.ts';
-import { excerptsAt } from './source-lines.ts';
+import { sourceReader } from '../input/source-lines.ts';
 import { Views, type View } from './views.ts';
 
 export interface ReviewInput {
@@ -59,7 +59,7 @@ export class Session {
     const offers = new Map<number, Promise<Offered>>();
     const remediesOf = (at: number): Promise<Offered> => getOrCompute(offers, at, () => this.#offered(view, at));
     const root = projectFolder(view.project.options);
-    return { ...view, sources: { search: this.search, remediesOf, excerptsAt: (places) => excerptsAt(places, root) } };
+    return { ...view, sources: { search: this.search, remediesOf, excerptsAt: sourceReader(root) } };
   };
 
   /** The recorded operations that have these words. */

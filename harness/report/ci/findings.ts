@@ -1,5 +1,5 @@
 import { counted } from '../../base/text/index.ts';
-import { codeSiteText, gateOutcome, isUncheckedCall, type SpecVerdict } from '../../checking/verdict/index.ts';
+import { gateOutcome, isUncheckedCall, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { causeLine, causesOf } from '../causes.ts';
 import {
   checkedCount,
@@ -8,6 +8,7 @@ import {
   instanceName,
   instanceNoun,
   OUTCOME_MEANING,
+  siteText,
   specHead,
   specNames,
   VIOLATION_WORDS,
@@ -107,7 +108,7 @@ function specFindings(spec: SpecVerdict, subject: string, isOfScenario: boolean)
       message: causeLine(spec, cause) + suffix,
       detail: `Example: ${instanceName(instance)}${violation === undefined ? '' : `: ${violation.text}`}`,
       sites: (instance.codeSites ?? []).map(
-        (site) => `${site.isFailed === true ? 'Error' : 'Code'}: ${codeSiteText(site)}`,
+        (site) => `${site.isFailed === true ? 'Error' : 'Code'}: ${siteText(spec, site)}`,
       ),
       count: cause.instances.length,
       location: cause.arrow ?? base.location,

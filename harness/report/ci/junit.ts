@@ -1,5 +1,5 @@
 import { counted, firstOf } from '../../base/text/index.ts';
-import { codeSiteText, gateOutcome, type InstanceVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
+import { gateOutcome, type InstanceVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { alignmentWords, type AlignmentWords } from '../alignment-words.ts';
 import { causeLine, causesOf, type Cause } from '../causes.ts';
 import { shortened } from '../long-text.ts';
@@ -14,6 +14,7 @@ import {
   instanceName,
   instancesLine,
   OUTCOME_MEANING,
+  siteText,
   specHead,
   specNames,
   waiverText,
@@ -179,7 +180,7 @@ function bodyOf(spec: SpecVerdict, { violations, expected, alignment, codeSites 
   const edits = alignment === undefined ? [] : [alignmentText(alignmentWords(spec, alignment))];
   // If the run has no violation so far, list the arrows that may come next.
   const next = told.length > 0 || expected.length === 0 ? [] : [`expected: ${places(expected)}`];
-  const sites = codeSites.map((site) => `${site.isFailed === true ? 'error:' : 'code: '}    ${codeSiteText(site)}`);
+  const sites = codeSites.map((site) => `${site.isFailed === true ? 'error:' : 'code: '}    ${siteText(spec, site)}`);
   return [...told, ...next, ...sites, ...edits].join('\n\n');
 }
 

@@ -5,7 +5,7 @@ const HELP: Readonly<
   Record<ViolationKind | Exclude<Outcome, 'conforms'> | 'coverage' | 'in-part' | 'unexpected-pass', string>
 > = {
   'out-of-order': 'Make the sender wait for the earlier message. If either order is correct, draw the two in a "par".',
-  missing: 'Send the message, or draw it in an "opt". If it is missing in every request, check its label.',
+  missing: 'Send the message, or draw it in an "opt". If it is missing in every run, check its label.',
   repeated: 'Remove the duplicate. If repeats are correct, draw a "loop" or allow a "retry" in the binding.',
   unexpected: 'The run had ended or chosen another branch. Remove the message, or draw it on that path.',
   'wrong-status': 'Fix the cause of the status, or draw it as another branch of an "alt".',
@@ -19,8 +19,8 @@ const HELP: Readonly<
   'wrong-participant':
     'Send the message between the participants in the diagram, or correct their names in the binding.',
   violates: 'Fix the system or update the diagram. The HTML report shows the failing instances.',
-  incomplete: 'Record until every request has ended, and flush spans before exit.',
-  inconclusive: 'Record the evidence that the message names, such as the spans of a missing service.',
+  incomplete: 'Record every run to its end, and add a test for the arrows that no run reaches.',
+  inconclusive: 'Record the evidence that the message names, such as the messages of a missing participant.',
   vacuous: 'Add a test for this flow, run "asdrawn bind" if the labels are prose, or list it under "allowUnexercised".',
   coverage: 'Add tests for the arrows and branches that were never seen, or lower the threshold.',
   'in-part': 'Add tests or recordings for the calls that were never seen or cannot be observed.',

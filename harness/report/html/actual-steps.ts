@@ -144,7 +144,7 @@ function timeFinder(events: readonly QuotedEvent[]): (event: QuotedEvent) => Pic
 function attributesOf({ from, to, status, attributes = {} }: QuotedEvent): readonly Fact[] {
   const all = Object.entries(attributes);
   return [
-    ['Traced as', `${from} → ${to}`],
+    ['Recorded as', `${from} → ${to}`],
     ...(status === undefined ? [] : [['Status', String(status)] as const]),
     ...all.slice(0, ATTRIBUTES_MAX).map(([name, value]): Fact => [name, String(value)]),
     ...(all.length > ATTRIBUTES_MAX ? [['Not shown', `${all.length - ATTRIBUTES_MAX} more attributes`] as const] : []),

@@ -139,21 +139,24 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
         expect(mark.y + mark.height <= y || mark.x >= x + width || mark.x + mark.width <= x).toBe(true);
       }
     }
-    expect(await page.locator('main').innerText()).not.toMatch(/<br/);
+    // Only the quoted line of the diagram is as it was written.
+    const quoted = await page.locator('.lines').innerText();
+    expect(quoted).toContain('one<br/>two');
+    expect((await page.locator('main').innerText()).replace(quoted, '')).not.toMatch(/<br/);
   });
 
   test('searches and filters instances', async () => {
     const page = await open(failing);
     const status = page.getByRole('status');
     await page.getByRole('searchbox').fill('incrby');
-    expect(await status.innerText()).toBe('7 instances match');
+    expect(await status.innerText()).toBe('7 requests match');
     expect(await slot(page, 'actual').textContent()).toContain('INCRBY');
     expect(await page.locator('[data-mark=bad]').count()).toBe(0);
     await page.locator('[data-outcome=violates]').click();
     await page.reload();
-    expect(await status.innerText()).toBe('0 instances match');
+    expect(await status.innerText()).toBe('0 requests match');
     await page.getByRole('searchbox').fill('');
-    expect(await status.innerText()).toBe('4 instances match');
+    expect(await status.innerText()).toBe('4 requests match');
   });
 
   test('works with the keyboard', async () => {
@@ -197,6 +200,7 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
     const page = await open(
       await report('many', join(folder, 'a.mmd'), join(folder, 'b.mmd'), '--trace', join(folder, 't.ndjson')),
     );
+    await page.locator('.index').getByRole('link', { name: 'b.mmd' }).click();
     await page.getByText('Next page').click();
     await page.locator('[data-instance="204"]').click();
     expect(await slot(page, 'position').innerText()).toBe('205 of 205');
@@ -204,7 +208,7 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
     expect(await page.locator('#inspector').innerText()).toContain(text);
     expect(await page.locator('img').count()).toBe(0);
     expect(await axeViolations(page)).toEqual([]);
-    await page.locator('.causes a').last().click();
-    expect(page.url()).toContain('#spec=a.mmd');
+    await page.getByRole('link', { name: 'Next', exact: true }).click();
+    expect(page.url()).toMatch(/#spec=.*\/a\.mmd$/);
   });
 });

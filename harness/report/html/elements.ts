@@ -18,6 +18,27 @@ export const OUTCOME_TONES: Readonly<Record<Outcome, Tone>> = {
 export const outcomeText = (outcome: Outcome, word: string = outcome, glyph = OUTCOME_GLYPH[outcome]): Markup =>
   html`<span class="tone ${OUTCOME_TONES[outcome]}">${glyph} ${word}</span>`;
 
+export const capitalized = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
+
+/** Buttons that filter by a word. `key` is the part of the page's state that they set, and `noun` is what they count. One word needs no filter. */
+export function chips(
+  key: 'outcome' | 'result',
+  noun: string,
+  counts: readonly (Head & { readonly count: number })[],
+): Markup {
+  const total = counts.reduce((sum, { count }) => sum + count, 0);
+  if (counts.length < 2) return NOTHING;
+  const buttons = counts.map(
+    ({ tone, word, glyph, count }) =>
+      html`<button data-${key}="${word}">
+        ${outcomeText(tone, word, glyph)} <span class="count">${count}</span>
+      </button>`,
+  );
+  return html`<div class="filters scripted" role="group" aria-label="Filter ${noun}s by ${key}">
+    <button data-${key}="">All ${noun}s <span class="count">${total}</span></button>${buttons}
+  </div>`;
+}
+
 export const factList = (facts: readonly Fact[]): Markup =>
   facts.length === 0
     ? NOTHING

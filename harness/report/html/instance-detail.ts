@@ -1,16 +1,17 @@
 import { firstOf } from '../../base/text/index.ts';
-import { codeSiteText, type InstanceVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
+import { type InstanceVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { alignmentWords } from '../alignment-words.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
-import { arrowName, placeName, violationWords } from '../summary.ts';
+import { arrowName, placeName, siteText, violationWords } from '../summary.ts';
 import { actualSteps } from './actual-steps.ts';
 import type { Detail, Fact } from './model.ts';
 import type { SpecView } from './spec-view.ts';
+import { violationSource } from './violation-source.ts';
 
 const LISTED_MAX = 10;
-const BRIEF_NOTE: Fact = [
+const briefNote = (noun: string): Fact => [
   'Note',
-  'Attributes and further explanations are left out to keep the report small. Check this instance on its own to see them.',
+  `Attributes and further explanations are left out to keep the report small. Check this ${noun} on its own to see them.`,
 ];
 
 /** Everything that the page shows about one instance. A brief detail has no attributes and only the first violation. */
@@ -20,18 +21,29 @@ export function detailOf(
   { isBrief }: { readonly isBrief: boolean },
 ): Detail {
   const rows = instance.timeline ?? instance.excerpt;
-  const events = [instance.violations[0]?.event, ...rows.map(({ event }) => event)];
+  const steps = actualSteps(view, instance, { hasAttributes: !isBrief });
   const explanation = explain(view.spec, instance);
   const isPartial = rows.length > 0 && (instance.timeline === undefined || rows.length < instance.events);
   return {
-    traceId: events.find((event) => event?.traceId !== undefined)?.traceId ?? instance.key['trace'] ?? '',
-    steps: actualSteps(view, instance, { hasAttributes: !isBrief }),
+    traceId: traceIdOf(view.spec, instance),
+    steps,
+    source: violationSource(view, instance, steps),
     marks: [...diagramMarks(instance)],
     explanation: [
-      ...(isBrief ? [...explanation.slice(0, 1), BRIEF_NOTE] : explanation),
-      ...(isPartial ? [['Note', 'The events shown are an excerpt of this instance.'] as const] : []),
+      ...(isBrief ? [...explanation.slice(0, 1), briefNote(view.noun)] : explanation),
+      ...(isPartial ? [['Note', `The events shown are an excerpt of this ${view.noun}.`] as const] : []),
     ],
   };
+}
+
+/** Empty for recorded calls, which no trace viewer has. */
+function traceIdOf(
+  { isOfCalls }: SpecVerdict,
+  { violations, key, excerpt, timeline = excerpt }: InstanceVerdict,
+): string {
+  if (isOfCalls === true) return '';
+  const events = [violations[0]?.event, ...timeline.map(({ event }) => event)];
+  return events.find((event) => event?.traceId !== undefined)?.traceId ?? key['trace'] ?? '';
 }
 
 /** The first violation is marked, and so is every missing message. Other violations often just follow from the first. */
@@ -58,8 +70,14 @@ function explain(
   return [
     ...facts('First violation', first === undefined ? [] : [first.text]),
     ...facts('Reason', reason === undefined ? [] : [reason]),
-    ...facts('Errors', codeSites.filter(({ isFailed }) => isFailed).map(codeSiteText)),
-    ...facts('Code', codeSites.filter(({ isFailed }) => isFailed !== true).map(codeSiteText)),
+    ...facts(
+      'Errors',
+      codeSites.filter(({ isFailed }) => isFailed).map((site) => siteText(spec, site)),
+    ),
+    ...facts(
+      'Code',
+      codeSites.filter(({ isFailed }) => isFailed !== true).map((site) => siteText(spec, site)),
+    ),
     ...facts(
       'Expected',
       arrows.map((arrow) => `${arrowName(arrow)} (${placeName(spec, arrow)})`),

@@ -4,7 +4,7 @@ import type { Diagram, Message } from '../../diagrams/diagram/index.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { drawSequence } from '../sequence/sequence-svg.ts';
 import { milliseconds, withoutBreaks } from '../summary.ts';
-import { factList, outcomeText, section, table } from './elements.ts';
+import { capitalized, factList, outcomeText, section, table } from './elements.ts';
 import type { Detail, PageInstance, PageSpec, Step } from './model.ts';
 
 const NOWHERE = { line: 0, column: 0 };
@@ -13,8 +13,8 @@ const NOWHERE = { line: 0, column: 0 };
 export function actualDiagram(spec: PageSpec, detail: Detail | undefined): Markup {
   if (detail === undefined || detail.steps.length === 0)
     return html`<p class="empty">
-      The report does not include the events of this instance. To see them, run "asdrawn check" with --html on a small
-      trace that contains it.
+      The report does not include the events of this ${spec.noun}. To see them, run "asdrawn check" with --html on a
+      small trace that contains it.
     </p>`;
   return drawSteps(spec, detail.steps);
 }
@@ -129,5 +129,5 @@ export function instanceTable(spec: PageSpec, instances: readonly PageInstance[]
         <td class="long">${spec.causes[cause] ?? ''}</td>
       </tr>`,
   );
-  return table(['Outcome', 'Instance', 'Cause'], rows);
+  return table(['Outcome', capitalized(spec.noun), 'Cause'], rows);
 }

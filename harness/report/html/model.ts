@@ -1,6 +1,7 @@
 import type { ParticipantKind } from '../../diagrams/diagram/index.ts';
 import type { Outcome } from '../../checking/verdict/index.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
+import type { SourceExcerpt } from '../types.ts';
 
 /** The data embedded in the page, from which its script draws the selected instance. */
 export interface PageData {
@@ -13,7 +14,10 @@ export interface PageSpec {
   /** The ID of the spec's element. */
   readonly id: string;
   /** Unique in the page and stable between runs, for deep links. */
+  readonly address: string;
   readonly name: string;
+  /** What the page calls an instance, such as `run`. */
+  readonly noun: string;
   readonly file: string;
   readonly outcome: Outcome;
   readonly participants: readonly { readonly id: string; readonly label: string; readonly kind: ParticipantKind }[];
@@ -42,6 +46,16 @@ export interface Detail {
   readonly marks: readonly (readonly [arrow: number, mark: Mark])[];
   /** Violations, expected arrows, the smallest fix and notes. */
   readonly explanation: readonly Fact[];
+  readonly source: ViolationSource | undefined;
+}
+
+/** The lines that a failing instance points to. */
+export interface ViolationSource {
+  /** At most one. */
+  readonly diagram: readonly SourceExcerpt[];
+  readonly code: readonly SourceExcerpt[];
+  /** Without `code`: the place that could not be read, as `file:line`. */
+  readonly unread: readonly string[];
 }
 
 /** The part of a step that repeats across instances. */
@@ -73,6 +87,7 @@ export interface Tables {
   readonly labels: readonly string[];
   readonly facts: readonly Fact[];
   readonly marks: readonly Detail['marks'][];
+  readonly sources: readonly ViolationSource[];
 }
 
 export type PackedStep = readonly [
@@ -88,9 +103,10 @@ export type PackedDetail = readonly [
   steps: readonly PackedStep[],
   marks: number,
   explanation: readonly number[],
+  source?: number,
 ];
 
-export function unpackDetail([traceId, steps, marks, explanation]: PackedDetail, tables: Tables): Detail {
+export function unpackDetail([traceId, steps, marks, explanation, source]: PackedDetail, tables: Tables): Detail {
   const factsAt = (indexes: readonly number[]): Fact[] => indexes.map((index) => entry(tables.facts, index));
   return {
     traceId,
@@ -104,6 +120,7 @@ export function unpackDetail([traceId, steps, marks, explanation]: PackedDetail,
     })),
     marks: entry(tables.marks, marks),
     explanation: factsAt(explanation),
+    source: tables.sources[source ?? -1],
   };
 }
 

@@ -1,10 +1,19 @@
 import { counted } from '../../base/text/index.ts';
 import type { ArrowVerdict, InstanceVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
-import { ARROW_MEANING, arrowName, instanceName, instanceNoun, latencyText } from '../summary.ts';
+import { ARROW_MEANING, arrowName, instanceName, latencyText } from '../summary.ts';
 import { withUniqueNames } from '../unique-names.ts';
 import { detailOf } from './instance-detail.ts';
-import type { Detail, Fact, PackedDetail, PageData, PageInstance, PageSpec, StepShape } from './model.ts';
+import type {
+  Detail,
+  Fact,
+  PackedDetail,
+  PageData,
+  PageInstance,
+  PageSpec,
+  StepShape,
+  ViolationSource,
+} from './model.ts';
 import type { SpecView } from './spec-view.ts';
 
 /**
@@ -79,6 +88,8 @@ function entriesOf(view: SpecView): readonly Entry[] {
 
 const pageSpecOf = (view: SpecView, instances: readonly PageInstance[]): PageSpec => ({
   id: view.id,
+  address: view.address,
+  noun: view.noun,
   name: shortened(view.name, NAME_LENGTH_MAX),
   file: view.spec.spec.file,
   outcome: view.spec.outcome,
@@ -90,8 +101,7 @@ const pageSpecOf = (view: SpecView, instances: readonly PageInstance[]): PageSpe
 
 const clip = (text: string): string => shortened(text, VALUE_LENGTH_MAX);
 
-function arrowFacts({ spec, failuresByArrow }: SpecView, arrow: ArrowVerdict): readonly Fact[] {
-  const noun = instanceNoun(spec);
+function arrowFacts({ noun, failuresByArrow }: SpecView, arrow: ArrowVerdict): readonly Fact[] {
   const failures = arrow.status === 'violates' ? ` in ${counted(failuresByArrow[arrow.index] ?? 0, noun)}` : '';
   return [
     ['Location', `${arrow.file}:${arrow.line}`],
@@ -104,17 +114,24 @@ function arrowFacts({ spec, failuresByArrow }: SpecView, arrow: ArrowVerdict): r
 /** Interns repeated values, and tracks the size of the resulting JSON. */
 class Packer {
   bytes = 0;
-  readonly tables: { shapes: StepShape[]; labels: string[]; facts: Fact[]; marks: Detail['marks'][] } = {
+  readonly tables: {
+    shapes: StepShape[];
+    labels: string[];
+    facts: Fact[];
+    marks: Detail['marks'][];
+    sources: ViolationSource[];
+  } = {
     shapes: [],
     labels: [],
     facts: [],
     marks: [],
+    sources: [],
   };
   /** The tables hold values of different JSON shapes, so they can share one index. */
   readonly #indexes = new Map<string, number>();
   readonly #encoder = new TextEncoder();
 
-  pack({ traceId, steps, marks, explanation }: Detail): PackedDetail {
+  pack({ traceId, steps, marks, explanation, source }: Detail): PackedDetail {
     const { tables } = this;
     const fact = ([name, value]: Fact): number => this.#intern<Fact>(tables.facts, [clip(name), clip(value)]);
     const detail: PackedDetail = [
@@ -129,9 +146,14 @@ class Packer {
       ]),
       this.#intern(tables.marks, marks),
       explanation.map(fact),
+      ...this.#packSource(source),
     ];
     this.count({ detail });
     return detail;
+  }
+
+  #packSource(source: Detail['source']): [] | [number] {
+    return source === undefined ? [] : [this.#intern(this.tables.sources, source)];
   }
 
   count(value: unknown): void {

@@ -40,9 +40,11 @@ export function scenarioPanel(input: Pick<ReportInput, 'run' | 'scenario'>): Mar
 /** The scenario, and the invariants that held in it. Closed unless the run failed. */
 export function scenarioCard({ scenario, run }: Pick<ReportInput, 'run' | 'scenario'>): Markup {
   if (scenario === undefined) return NOTHING;
-  const held = scenario.held === undefined ? '' : ` · ${counted(scenario.held.length, 'invariant')} held`;
+  const { untested = [] } = scenario;
+  const tested = scenario.held?.filter((name) => !untested.includes(name));
+  const held = tested === undefined ? '' : ` · ${counted(tested.length, 'invariant')} held`;
   const heading = { title: 'Scenario', note: scenario.note + held, isOpen: run.exitCode !== 0 };
-  const lists = { 'Invariants that held': scenario.held, 'Not put to the test': scenario.untested };
+  const lists = { 'Invariants that held': tested, 'Not put to the test': untested };
   const names = factList(
     Object.entries(lists).flatMap(([title, list = []]) =>
       list.length === 0 ? [] : [[title, list.join(', ')] as const],

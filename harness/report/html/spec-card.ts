@@ -1,7 +1,8 @@
 import { counted } from '../../base/text/index.ts';
-import type { ArrowVerdict, SpecVerdict } from '../../checking/verdict/index.ts';
+import type { ArrowVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { coverageProviso } from '../call-statuses.ts';
+import { shareText } from '../checked-share.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
 import { drawSequence, type Mark, type RowStyle } from '../sequence/sequence-svg.ts';
 import {
@@ -9,69 +10,74 @@ import {
   ARROW_MEANING,
   countTexts,
   arrowName,
-  instanceNoun,
+  headOf,
+  instanceCounts,
   instancesLine,
   instanceTotal,
   isUnseen,
   meaningOf,
-  checkedCount,
+  OUTCOMES,
   specHead,
 } from '../summary.ts';
-import { outcomeText, section } from './elements.ts';
+import { capitalized, chips, outcomeText, section } from './elements.ts';
 import { actualDiagram, instanceDetails, INSTANCES_PER_PAGE, instanceTable, traceLink } from './instance-view.ts';
 import { unpackDetail, type PageData, type PageSpec } from './model.ts';
+import { violationLines } from './source-lines.ts';
 import { ARROW_TONES, specTables } from './spec-tables.ts';
 import type { SpecView } from './spec-view.ts';
 
 /** One spec: its diagram beside its first instance, then the details. The script refills the `data-slot` elements. */
-export function specCard(
-  view: SpecView,
-  page: PageSpec,
-  { tables, traceUrl }: PageData,
-  noun = instanceNoun(view.spec),
-): Markup {
-  const { spec, diagram, id } = view;
+export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: PageData): Markup {
+  const { spec, id, noun } = view;
   const [instance] = page.instances;
   const detail = instance?.detail && unpackDetail(instance.detail, tables);
   const marks = new Map(detail?.marks);
-  const { glyph, tone, word } = specHead(spec);
   return html`<section class="card" id="${id}">
-    <header>
-      ${outcomeText(tone, word + checkedCount(spec), glyph)}
-      <h2>${diagram?.title ?? view.name}</h2>
-      <span class="muted"
-        >${instancesLine(spec).replace('instance', noun)} · coverage
-        ${spec.coverage.percent}%${coverageProviso(spec)}${spec.remarks.length === 0 ? '' : ` · ${counted(spec.remarks.length, 'note')} below`}</span
-      >
-      <span class="end" data-slot="link">${traceLink(traceUrl, detail)}</span>
-    </header>
-    <div class="compare">
+    ${cardHeader(view, traceLink(traceUrl, detail))}
+    <div class="compare with-lines">
+      <div data-slot="source">${violationLines(detail?.source)}</div>
       <figure>
         <figcaption><b>Diagram</b> <span class="muted mono">${spec.spec.file}</span></figcaption>
         <div class="pane" data-slot="expected" tabindex="0">${expectedDiagram(view, marks)}</div>
       </figure>
       <figure>
         <figcaption>
-          <b>What actually happened</b> ${instance === undefined ? NOTHING : picker(instance.name)}
+          <b>What actually happened</b> ${instance === undefined ? NOTHING : picker(instance.name, noun)}
         </figcaption>
         <div class="pane" data-slot="actual" tabindex="0">
-          ${instance === undefined ? html`<p class="empty">No instance of this diagram is listed.</p>` : actualDiagram(page, detail)}
+          ${instance === undefined ? html`<p class="empty">No ${noun} of this diagram is listed.</p>` : actualDiagram(page, detail)}
         </div>
       </figure>
     </div>
-    ${legend(spec)}
+    ${legend(view)}
     <div data-slot="details">${instanceDetails(page, detail)}</div>
-    ${instanceSection(spec, page)}${specTables(view, marks)}${facts(spec)}
+    ${instanceSection(view, page)}${specTables(view, marks)}${facts(view)}
   </section>`;
 }
 
-const picker = (name: string): Markup =>
+function cardHeader({ spec, diagram, name, noun, share }: SpecView, link: Markup): Markup {
+  const { glyph, tone, word } = specHead(spec);
+  const notes = spec.remarks.length === 0 ? [] : `${counted(spec.remarks.length, 'note')} below`;
+  const totals = instanceCounts([spec]);
+  const counts = OUTCOMES.map((outcome) => ({ ...headOf(outcome), count: totals[outcome] })).filter(
+    ({ count }) => count > 0,
+  );
+  return html`<header>
+    ${outcomeText(tone, word, glyph)}
+    <h2 tabindex="-1">${diagram?.title ?? name}</h2>
+    <span class="muted">${[`${shareText(share)} checked`, instancesLine(spec, noun), notes].flat().join(' · ')}</span>
+    <span class="end" data-slot="link">${link}</span>
+    ${chips('outcome', noun, counts)}
+  </header>`;
+}
+
+const picker = (name: string, noun: string): Markup =>
   html`<span class="static muted mono">${name}</span
     ><span class="picker scripted">
-      <select data-slot="picker" aria-label="Instance"></select>
-      <button data-move="-1" aria-label="Previous instance">‹</button>
+      <select data-slot="picker" aria-label="${capitalized(noun)}"></select>
+      <button data-move="-1" aria-label="Previous ${noun}">‹</button>
       <span class="muted" data-slot="position"></span>
-      <button data-move="1" aria-label="Next instance">›</button>
+      <button data-move="1" aria-label="Next ${noun}">›</button>
     </span>`;
 
 function expectedDiagram(view: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
@@ -126,7 +132,7 @@ function stepList(view: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
   </ol>`;
 }
 
-function legend(spec: SpecVerdict): Markup {
+function legend({ spec, noun }: SpecView): Markup {
   const entries = [...new Set(spec.arrows.map(({ status }) => status))].map(
     (status) =>
       html`<li><span class="tone ${ARROW_TONES[status]}">${ARROW_GLYPH[status]}</span> ${ARROW_MEANING[status]}</li>`,
@@ -136,30 +142,31 @@ function legend(spec: SpecVerdict): Markup {
     : NOTHING;
   return html`<ul class="facts">
     ${entries}${errata}
-    <li>Beside each arrow: its source line and a count of ${instanceNoun(spec)}s</li>
+    <li>Beside each arrow: its source line and a count of ${noun}s</li>
     <li class="scripted end">Click an arrow for its events</li>
   </ul>`;
 }
 
-function instanceSection(spec: SpecVerdict, page: PageSpec): Markup {
+function instanceSection({ spec, noun }: SpecView, page: PageSpec): Markup {
   if (page.instances.length === 0) return NOTHING;
   const hidden = page.instances.length - INSTANCES_PER_PAGE;
   const unlisted = instanceTotal(spec) - page.instances.length;
   return section(
-    { title: 'Instances', note: instancesLine(spec), isOpen: spec.outcome !== 'conforms' },
+    { title: `${capitalized(noun)}s`, note: instancesLine(spec, noun), isOpen: spec.outcome !== 'conforms' },
     html`<div class="instances" data-slot="instances">
         ${instanceTable(page, page.instances.slice(0, INSTANCES_PER_PAGE))}
-        ${hidden > 0 ? html`<p class="muted">Enable JavaScript to see ${counted(hidden, 'more instance')}.</p>` : NOTHING}
+        ${hidden > 0 ? html`<p class="muted">Enable JavaScript to see ${counted(hidden, `more ${noun}`)}.</p>` : NOTHING}
       </div>
-      ${unlisted > 0 ? html`<p class="muted">Counted but not listed or searchable: ${counted(unlisted, 'more instance')}.</p>` : NOTHING}`,
+      ${unlisted > 0 ? html`<p class="muted">Counted but not listed or searchable: ${counted(unlisted, `more ${noun}`)}.</p>` : NOTHING}`,
   );
 }
 
-const facts = (spec: SpecVerdict): Markup =>
+const facts = ({ spec, noun }: SpecView): Markup =>
   html`<ul class="facts">
     <li>${countTexts(spec).join(' · ')}</li>
+    <li>coverage of arrows, branches and loops: ${spec.coverage.percent}%${coverageProviso(spec)}</li>
     <li>${spec.counts.taken} of ${spec.counts.events} events matched</li>
     <li>order: ${spec.order}</li>
-    ${spec.key.length === 0 ? NOTHING : html`<li>instance key: ${spec.key.join(', ')}</li>`}
+    ${spec.key.length === 0 ? NOTHING : html`<li>${noun} key: ${spec.key.join(', ')}</li>`}
     <li>${spec.binding === null ? 'no binding' : html`binding: <code>${spec.binding}</code>`}</li>
   </ul>`;

@@ -15,7 +15,7 @@ import {
   unmatchedTraffic,
 } from '../summary.ts';
 import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
-import { cell, row, section, tableSection, type Tone } from './elements.ts';
+import { capitalized, cell, row, section, tableSection, type Tone } from './elements.ts';
 import type { SpecView } from './spec-view.ts';
 import { updateSection } from './update-section.ts';
 
@@ -44,7 +44,7 @@ export const specTables = (view: SpecView, marks: ReadonlyMap<number, Mark>): re
   undrawnWritesTable(view),
   differences(view.spec),
   arrowTable(view),
-  fragmentTable(view.spec),
+  fragmentTable(view),
   unmatchedTable(view.spec),
   sourceListing(view, marks),
 ];
@@ -73,7 +73,7 @@ function differences(spec: SpecVerdict): Markup {
 }
 
 /** The diagram as text, with the numbers that do not fit beside an arrow. */
-function arrowTable({ spec, diagram }: SpecView): Markup {
+function arrowTable({ spec, diagram, noun }: SpecView): Markup {
   const latencies = spec.arrows.some(({ latencyMs }) => latencyMs !== undefined)
     ? (['p50', 'p95', 'max'] as const)
     : [];
@@ -88,12 +88,12 @@ function arrowTable({ spec, diagram }: SpecView): Markup {
       ...numbers,
     );
   });
-  const numbered = ['Events', 'Instances', 'Violations', ...latencies].map((name) => `#${name}`);
+  const numbered = ['Events', `${capitalized(noun)}s`, 'Violations', ...latencies].map((name) => `#${name}`);
   const heading = { title: 'Every arrow', note: counted(rows.length, 'row'), isOpen: diagram === null };
   return tableSection(heading, ['#Line', 'Arrow', 'Result', ...numbered], rows);
 }
 
-function fragmentTable(spec: SpecVerdict): Markup {
+function fragmentTable({ spec, noun }: SpecView): Markup {
   const { fragments, seen, possible } = spec.coverage;
   const rows = fragments.flatMap((fragment) =>
     fragment.choices.map((choice, index) => {
@@ -108,7 +108,7 @@ function fragmentTable(spec: SpecVerdict): Markup {
     }),
   );
   const heading = { title: 'Branches and loops', note: `${seen} of ${possible} seen, including arrows` };
-  return tableSection(heading, ['#Line', 'Fragment', 'Path', 'Coverage', '#Instances'], rows);
+  return tableSection(heading, ['#Line', 'Fragment', 'Path', 'Coverage', `#${capitalized(noun)}s`], rows);
 }
 
 function undrawnWritesTable({ spec, isOfScenario }: SpecView): Markup {
@@ -133,14 +133,13 @@ function unmatchedTable(spec: SpecVerdict): Markup {
 }
 
 /** The lines of the diagram and a few around them, since the document may be long. */
-function sourceListing({ spec, source }: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
+function sourceListing({ spec, lines: source }: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
   const own = spec.arrows.filter(({ file }) => file === spec.spec.file);
-  if (source === undefined || own.length === 0) return NOTHING;
+  if (source.length === 0 || own.length === 0) return NOTHING;
   const arrows = new Map(own.map(({ line, index }) => [line, index]));
   const from = Math.max(1, own.reduce((first, { line }) => Math.min(first, line), Infinity) - SOURCE_MARGIN);
   const to = own.reduce((last, { line }) => Math.max(last, line), 1) + SOURCE_MARGIN;
   const lines = source
-    .split(/\r?\n/)
     .slice(from - 1, to)
     .slice(0, SOURCE_LINES_MAX)
     .map((text, index) => {

@@ -1,18 +1,39 @@
+import { getOrCompute } from '../../base/collections/index.ts';
 import type { Diagram, Message, Place } from '../../diagrams/diagram/index.ts';
-import type { SpecVerdict } from '../../checking/verdict/index.ts';
+import { gateOutcome, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { causesOf, type Cause } from '../causes.ts';
+import { checkedShare, scenarioShare, type CheckedShare } from '../checked-share.ts';
+import { shortened } from '../long-text.ts';
 import { scenarioCauses } from '../scenario-causes.ts';
-import { instanceCounts, OUTCOMES, shortSpecNames, specHead, specNames } from '../summary.ts';
+import {
+  instanceCounts,
+  instanceNoun,
+  OUTCOMES,
+  reportExitCode,
+  shortSpecNames,
+  specHead,
+  specNames,
+} from '../summary.ts';
 import { updatesOf } from '../proposed-update.ts';
-import type { ProposedUpdate, ReportInput } from '../types.ts';
+import type { ProposedUpdate, ReportInput, SourceReader } from '../types.ts';
+import { withUniqueNames } from '../unique-names.ts';
+
+const ADDRESS_LENGTH_MAX = 500;
 
 /** A verdict together with everything that the page derives from it. */
 export interface SpecView {
   readonly id: string;
   readonly name: string;
+  /** Identifies the diagram in a link. It does not depend on the other diagrams or on the result. */
+  readonly address: string;
+  /** What the page calls an instance. */
+  readonly noun: string;
+  readonly share: CheckedShare;
   readonly spec: SpecVerdict;
   readonly diagram: Diagram | null;
-  readonly source: string | undefined;
+  /** The lines of the spec's file; none if it is not available. */
+  readonly lines: readonly string[];
+  readonly excerptsAt: SourceReader | undefined;
   readonly updates: readonly ProposedUpdate[];
   /** The trace comes from a scenario. Its diagrams describe only a part of what the system does. */
   readonly isOfScenario: boolean;
@@ -29,15 +50,20 @@ export function specViewsOf(input: ReportInput): readonly SpecView[] {
   const isOfScenario = scenario !== undefined;
   const names = (isOfScenario ? shortSpecNames : specNames)(run.specs);
   const likeliest = isOfScenario ? scenarioCauses({ run }).find(({ origin }) => origin)?.origin?.spec : undefined;
-  const rank = ({ spec }: SpecView): number =>
-    spec.waiver?.kind === 'unexercised' ? OUTCOMES.length : OUTCOMES.indexOf(specHead(spec).tone);
+  const addresses = addressesOf(input);
+  const files = new Map<string, readonly string[]>();
+  const linesOf = (file: string): readonly string[] =>
+    getOrCompute(files, file, () => sources.get(file)?.split(/\r?\n/) ?? []);
   return run.specs
     .map((spec, index): SpecView => ({
       id: `spec-${index + 1}`,
       name: names[index] ?? spec.spec.name,
+      address: addresses[index] ?? '',
+      ...countsOf(spec, isScenarioPass(input)),
       spec,
       diagram: diagrams[index] ?? null,
-      source: sources.get(spec.spec.file),
+      lines: linesOf(spec.spec.file),
+      excerptsAt: input.excerptsAt,
       updates: updatesOf(input, index),
       isOfScenario,
       causes: causesOf(spec, { isOfScenario }),
@@ -45,6 +71,33 @@ export function specViewsOf(input: ReportInput): readonly SpecView[] {
       failuresByArrow: countFailures(spec),
     }))
     .sort((a, b) => rank(a) - rank(b) || Number(b.spec === likeliest) - Number(a.spec === likeliest));
+}
+
+/** A diagram that conforms in part has the colour of an incomplete one, but comes after all that fail. */
+function rank({ spec }: SpecView): number {
+  if (spec.waiver?.kind === 'unexercised') return OUTCOMES.length;
+  return OUTCOMES.indexOf(specHead(spec).tone) - (failsGate(spec) ? OUTCOMES.length : 0);
+}
+
+/** Whether the diagram makes the run fail. */
+export const failsGate = (spec: SpecVerdict): boolean => (gateOutcome(spec) ?? 'conforms') !== 'conforms';
+
+/** Whether this is the report of a conformance run that passed. */
+export const isScenarioPass = (input: ReportInput): boolean =>
+  reportExitCode(input) === 0 && input.scenario?.subject !== undefined;
+
+const countsOf = (spec: SpecVerdict, isOfPassedScenario: boolean): Pick<SpecView, 'noun' | 'share'> =>
+  isOfPassedScenario
+    ? { noun: 'run', share: scenarioShare(spec) }
+    : { noun: instanceNoun(spec), share: checkedShare(spec) };
+
+/** `docs/shop.md:Checkout`, or only the file if the diagram is named after it. */
+function addressesOf({ run, repositoryPath = (file) => file }: ReportInput): readonly string[] {
+  const named = run.specs.map(({ spec: { file, name } }) => {
+    const path = repositoryPath(file);
+    return { name: shortened(`/${path}`.endsWith(`/${name}`) ? path : `${path}:${name}`, ADDRESS_LENGTH_MAX) };
+  });
+  return withUniqueNames(named).map(({ name }) => name);
 }
 
 /** Arrows and messages normally share indexes. If the contract has fewer arrows, they are matched by location. */

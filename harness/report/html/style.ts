@@ -51,6 +51,8 @@ h1 { font-size: 20px; } h1::first-letter { text-transform: uppercase; }
 .filters button { border-radius: 0; margin-left: -1px; }
 .filters button:first-child { border-radius: 6px 0 0 6px; } .filters button:last-child { border-radius: 0 6px 6px 0; }
 .filters [aria-pressed=true] { background: var(--info-soft); box-shadow: inset 0 -2px 0 var(--info); }
+.card .filters { align-self: center; margin-block: -4px; font-size: 13px; } .card .filters button { padding: 2px 10px; }
+h2[tabindex] { outline: none; }
 .count { margin-left: 2px; padding: 1px 7px; border-radius: 10px; background: var(--rule); font-size: 12px; }
 #matches:not(:empty) { margin-bottom: 10px; }
 .card, .causes { margin-bottom: 12px; background: var(--card); border: 1px solid var(--rule); border-radius: 8px; overflow: hidden; }
@@ -68,7 +70,7 @@ figcaption .mono { overflow: hidden; text-overflow: ellipsis; }
 .picker { display: flex; flex: 1; align-items: center; gap: 6px; min-width: 0; font-size: 12px; }
 .picker select { flex: 1; width: 0; padding: 3px 4px; text-overflow: ellipsis; } .picker button { padding: 3px 10px; }
 .pane { overflow: auto; scrollbar-width: thin; scroll-padding-top: 70px; }
-.js .pane { max-height: max(320px, 100vh - var(--pane-top, 200px) - 44px); }
+.js .pane { max-height: max(240px, 100vh - var(--pane-top, 200px) - 12px); }
 .empty { padding: 60px 40px; color: var(--muted); text-align: center; }
 .facts { display: flex; flex-wrap: wrap; gap: 2px 18px; padding: 7px 16px; list-style: none; border-top: 1px solid var(--rule); background: var(--inset); color: var(--muted); font-size: 12px; }
 .pairs { display: grid; grid-template-columns: fit-content(45%) minmax(0, 1fr); gap: 4px 18px; padding: 12px 16px; border-top: 1px solid var(--rule); overflow-wrap: anywhere; }
@@ -100,9 +102,44 @@ footer { padding: 4px 0 32px; color: var(--muted); font-size: 12px; line-height:
 @media (max-width: 900px) { .compare { grid-template-columns: minmax(0, 1fr); } }
 @media print { .js .pane, .causes, .instances .scroll { max-height: none; } #search, #theme, #inspector { display: none; } }`;
 
+// The lines stand below the captions, so that the picker does not move when they come and go.
+const LINES = `
+.lines { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); gap: 1px; background: var(--rule); }
+.with-lines { row-gap: 0; } .with-lines .lines { padding-bottom: 1px; } .with-lines .pane { background: var(--card); }
+@media (min-width: 901px) { .with-lines figure { display: contents; } .with-lines figcaption { grid-row: 1; } [data-slot=source] { grid-area: 2 / 1 / 3 / 3; } }
+.lines > div { max-height: 176px; overflow: auto; scrollbar-width: thin; background: var(--card); }
+.lines .file, .lines p { position: sticky; left: 0; padding: 4px 16px 1px; font-size: 12px; overflow-wrap: anywhere; } .lines .file .tone { white-space: normal; }
+.lines .source { width: max-content; min-width: 100%; padding: 0 0 4px; overflow: visible; background: none; tab-size: 4; --soft: none; }
+.lines .source i { width: 3.5em; } .lines .marked { --soft: var(--bad-soft); box-shadow: inset 3px 0 0 var(--bad); font-weight: 600; }
+.lines.brief > div { display: flex; align-items: center; } .brief .file, .brief p { position: static; flex: none; max-width: 100%; padding-block: 4px; }
+.brief .source { flex: 1 0 auto; min-width: 0; padding: 0; } .brief .source i { display: none; } .brief .source span { padding: 4px 12px; }
+@media (max-width: 900px) { .lines { grid-auto-flow: row; } .lines.brief > div { display: block; } }
+@media print { .lines > div { max-height: none; } }`;
+
+// The script marks the page of a diagram as current. Without the script, it is the target of the URL.
+const INDEX = `
+.page { scroll-margin-top: 100vh; }
+@media screen { .js .page:not(.current), :root:not(.js) .page:not(.current, :target) { display: none; } }
+.js:has(.page[id].current) :is(.of-index, .page:not(.current)), :root:not(.js):has(.page:target) :is(.of-index, .page:not(:target)) { display: none; }
+.diagram-links { display: flex; flex-wrap: wrap; gap: 0 16px; margin: -4px 0 8px; font-size: 13px; }
+.lead .causes li { background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); } .lead .causes[hidden] + .card { display: none; }
+.lead .causes:has(+ .card) { margin-bottom: -1px; border-radius: 8px 8px 0 0; } .lead .card { border-radius: 0 0 8px 8px; }
+.index th, .index td { padding: 6px 12px; vertical-align: baseline; } .index :is(th, td):first-child { padding-left: 16px; } .index > .filters { padding: 8px 16px; margin: 0; } .card > .index > .scroll:first-child th { border-top: 0; }
+.index tbody tr:first-child { font-weight: 600; } .index tr[id]:hover, .index tr:focus-within { background: var(--tint); }
+.index a { margin-right: 6px; font-weight: 600; } .index .mono { display: inline-block; } .index .runs { min-width: 110px; } .index .cause { min-width: 240px; max-width: 460px; }
+.share { white-space: nowrap; font-variant-numeric: tabular-nums; }
+.share span { display: inline-block; width: 72px; height: 8px; margin-right: 8px; border-radius: 4px; background: var(--rule); overflow: hidden; print-color-adjust: exact; }
+.share i { display: block; height: 100%; background: var(--info); }
+.unmatched > :not(header) { display: none; } .policy { margin-bottom: 12px; }
+@media (max-width: 700px) {
+  .card header .filters { margin-block: 2px; } [data-slot=link]:empty { display: none; }
+  .index thead, .index td:empty { display: none; } .index :is(table, tbody) { display: block; }
+  .index tr { display: flex; flex-wrap: wrap; gap: 2px 14px; padding: 8px 16px; border-top: 1px solid var(--rule); }
+  .index td:is(td, :first-child, .runs, .cause) { min-width: 0; padding: 0; border: 0; } .index :is(td:first-child, .cause) { flex: 0 0 100%; } }
+@media print { .page[id]:not(.current, :target) { break-before: page; } .diagram-links, .filters, footer .scripted { display: none; } .index td:is(.long, .runs) { min-width: 0; } }`;
+
 const SCENARIO = `
 .failure { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(460px, 100%), 1fr)); gap: 0 12px; }
-.js .failure ~ .card .pane { max-height: max(320px, 100vh - 200px); }
 .failure h3, .reasons li, .warning { padding: 8px 16px; border-top: 1px solid var(--rule); overflow-wrap: anywhere; }
 details h3 { padding: 8px 16px; }
 .reasons { list-style: none; } .reasons .tone { white-space: normal; } .reasons .message { white-space: pre-wrap; }
@@ -154,4 +191,4 @@ text.mark { text-anchor: start; fill: var(--tone); font-size: 10px; font-weight:
 text.mark.right { text-anchor: end; }`;
 
 /** The style sheet of the HTML report. */
-export const STYLE = BASE + PAGE + SCENARIO + SEQUENCE;
+export const STYLE = BASE + PAGE + LINES + INDEX + SCENARIO + SEQUENCE;

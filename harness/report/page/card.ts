@@ -1,5 +1,6 @@
 import { actualDiagram, instanceDetails, INSTANCES_PER_PAGE, instanceTable, traceLink } from '../html/instance-view.ts';
 import { unpackDetail, type Detail, type PageData, type PageInstance, type PageSpec } from '../html/model.ts';
+import { violationLines } from '../html/source-lines.ts';
 import { html, NOTHING } from '../markup.ts';
 import { OUTCOME_GLYPH } from '../summary.ts';
 import { fill, required, scrollWithin } from './dom.ts';
@@ -9,6 +10,12 @@ import type { Filter } from './search.ts';
 export class Card {
   readonly spec: PageSpec;
   readonly element: HTMLElement;
+  /** The element around the section, which also has the diagram's causes. */
+  readonly page: HTMLElement;
+  /** Its row in the index. Null if the report has only one diagram. */
+  readonly row: HTMLElement | null;
+  /** Whether the spec or one of its instances passes the filter. */
+  isMatch = true;
   /** The instances that pass the filter. */
   matches: readonly PageInstance[] = [];
   selected: PageInstance | undefined;
@@ -20,12 +27,15 @@ export class Card {
   constructor(spec: PageSpec, data: PageData) {
     this.spec = spec;
     this.element = required(`#${spec.id}`, HTMLElement);
+    this.page = required(`.page:has(> #${spec.id})`, HTMLElement);
+    this.row = document.getElementById(`${spec.id}-row`);
     this.#data = data;
   }
 
   filter(passes: Filter): void {
     this.matches = this.spec.instances.filter((instance) => passes(this.spec, instance));
-    this.element.hidden = this.matches.length === 0 && !passes(this.spec);
+    this.isMatch = this.matches.length > 0 || passes(this.spec);
+    this.element.classList.toggle('unmatched', !this.isMatch);
     this.#listStart = null;
   }
 
@@ -46,6 +56,17 @@ export class Card {
   /** The instance so many positions after the selected one, if there is one. */
   neighbour(offset: number): PageInstance | undefined {
     return this.matches[this.matches.findIndex((instance) => instance === this.selected) + offset];
+  }
+
+  /** Lets the drawings fill the rest of the screen, and scrolls them to their marks. */
+  fit(): void {
+    if (!this.page.classList.contains('current')) return;
+    const topOf = (element: Element): number => element.getBoundingClientRect().top;
+    // A card that starts far down is read after scrolling to it.
+    const start = topOf(this.element) + scrollY > innerHeight / 2 ? topOf(this.element) : -scrollY;
+    this.element.style.setProperty('--pane-top', `${topOf(this.#slot('expected')) - start}px`);
+    for (const pane of [this.#slot('expected'), this.#slot('actual')])
+      scrollWithin(pane, pane.querySelector('[data-mark=bad]') ?? pane.querySelector('[data-mark=warn]'));
   }
 
   #list(start: number): void {
@@ -71,6 +92,7 @@ export class Card {
   #draw(instance: PageInstance): void {
     this.selected = instance;
     this.detail = instance.detail && unpackDetail(instance.detail, this.#data.tables);
+    fill(this.#slot('source'), violationLines(this.detail?.source));
     fill(this.#slot('actual'), actualDiagram(this.spec, this.detail));
     fill(this.#slot('details'), instanceDetails(this.spec, this.detail));
     fill(this.#slot('link'), traceLink(this.#data.traceUrl, this.detail));
@@ -80,8 +102,7 @@ export class Card {
       row.setAttribute('data-mark', mark?.tone ?? '');
       row.querySelector('.mark')?.replaceChildren(mark?.text ?? '');
     }
-    for (const pane of [this.#slot('expected'), this.#slot('actual')])
-      scrollWithin(pane, pane.querySelector('[data-mark=bad]') ?? pane.querySelector('[data-mark=warn]'));
+    this.fit();
   }
 
   #slot(name: string): HTMLElement {

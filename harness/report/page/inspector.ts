@@ -32,7 +32,7 @@ export function showInspector(card: Card | undefined, state: State): void {
         <button class="end" data-close="">Close</button>
       </div>
       ${arrow === undefined ? html`<p>No arrow of the diagram consumed this event.</p>` : factList(arrow.facts)}
-      ${events.length === 0 ? html`<p>The selected instance has no event to show here.</p>` : events}`,
+      ${events.length === 0 ? html`<p>The selected ${card.spec.noun} has no event to show here.</p>` : events}`,
   );
 }
 

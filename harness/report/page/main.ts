@@ -2,6 +2,7 @@
 import type { PageData } from '../html/model.ts';
 import type { Card } from './card.ts';
 import { required } from './dom.ts';
+import { moveInIndex } from './pages.ts';
 import { ReportPage } from './report-page.ts';
 
 const root = document.documentElement;
@@ -16,7 +17,8 @@ let opener: Element | null = null;
 function onClick(scope: HTMLElement, attribute: string, handle: (value: string, element: Element) => void): void {
   scope.addEventListener('click', (event) => {
     const element = event.target instanceof Element ? event.target.closest(`[${attribute}]`) : null;
-    if (element === null) return;
+    // With a modifier, a link opens in another tab or window.
+    if (element === null || [event.ctrlKey, event.metaKey, event.shiftKey].includes(true)) return;
     event.preventDefault();
     handle(element.getAttribute(attribute) ?? '', element);
   });
@@ -52,12 +54,11 @@ function connectCard(card: Card): void {
 function openCause(id: string, link: Element): void {
   const card = page.cards.find(({ spec }) => spec.id === id);
   if (card === undefined) return;
-  if (card.element.hidden !== false) page.filter({ q: '', outcome: '' });
+  if (!card.isMatch) page.filter({ q: '', outcome: '' });
   const cause = Number(link.getAttribute('data-cause') ?? -1);
-  page.select(
-    card,
-    card.matches.find((instance) => cause < 0 || instance.cause === cause),
-  );
+  // The first instance is the default, so a link to it stays valid in the next report.
+  const instance = card.matches.find((one) => one.cause === cause);
+  page.select(card, instance === card.matches[0] ? undefined : instance);
   page.reveal();
 }
 
@@ -71,20 +72,35 @@ function closeInspector(): void {
   opener = null;
 }
 
+function showIndex(): void {
+  if (page.cards.length > 1) page.showIndex();
+}
+
+function move(offset: number): void {
+  if (page.active === undefined) moveInIndex(offset);
+  else page.move(page.active, offset);
+}
+
+const SHORTCUTS: ReadonlyMap<string, () => void> = new Map([
+  ['/', search.focus.bind(search)],
+  ['Escape', closeInspector],
+  ['i', showIndex],
+  ['j', move.bind(null, 1)],
+  ['k', move.bind(null, -1)],
+]);
+
 /** Returns whether the key was a shortcut. */
 function handleKey({ key, target }: KeyboardEvent): boolean {
   if (target === search) {
     if (key === 'Enter' || key === 'Escape') search.blur();
     return false;
   }
-  const arrow = target instanceof SVGGElement ? target : null;
-  if (key === '/') search.focus();
-  else if (key === 'Escape') closeInspector();
-  else if ((key === 'j' || key === 'k') && page.active !== undefined) page.move(page.active, key === 'j' ? 1 : -1);
-  else if (arrow === null) return false;
-  else if (key === 'Enter' || key === ' ') arrow.dispatchEvent(new MouseEvent('click', { bubbles: true }));
-  else if (key === 'ArrowDown') focus(arrow.nextElementSibling);
-  else if (key === 'ArrowUp') focus(arrow.previousElementSibling);
+  const shortcut = SHORTCUTS.get(key);
+  if (shortcut !== undefined) shortcut();
+  else if (!(target instanceof SVGGElement)) return false;
+  else if (key === 'Enter' || key === ' ') target.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  else if (key === 'ArrowDown') focus(target.nextElementSibling);
+  else if (key === 'ArrowUp') focus(target.previousElementSibling);
   else return false;
   return true;
 }
@@ -94,6 +110,10 @@ onClick(root, 'data-spec', openCause);
 onClick(root, 'data-outcome', (outcome) => {
   page.filter({ outcome });
 });
+onClick(root, 'data-result', (result) => {
+  page.filter({ result });
+});
+onClick(root, 'data-index', showIndex);
 onClick(inspector, 'data-close', closeInspector);
 search.addEventListener('input', () => {
   page.filter({ q: search.value });
@@ -109,8 +129,4 @@ addEventListener('hashchange', () => {
 });
 
 root.classList.add('js');
-// The first pair of diagrams fills the rest of the first screen.
-const firstPane = document.querySelector('.pane')?.getBoundingClientRect().top ?? 0;
-if (document.querySelector('nav [open]') === null)
-  page.cards[0]?.element.style.setProperty('--pane-top', `${firstPane + scrollY}px`);
 page.restore();

@@ -3,24 +3,32 @@ import type { PageData, PageInstance } from '../html/model.ts';
 import { Card } from './card.ts';
 import { required } from './dom.ts';
 import { showInspector } from './inspector.ts';
+import { turnPage } from './pages.ts';
 import { createFilter } from './search.ts';
 import { hashOf, stateOf, type State } from './state.ts';
+
+const FILTER_KEYS = ['q', 'outcome', 'result'] as const;
+
+function showStatus(text: string): void {
+  required('#matches', HTMLElement).textContent = text;
+}
 
 /** Holds the state of the page, mirrors it in the URL and renders it. */
 export class ReportPage {
   readonly cards: readonly Card[];
   readonly #data: PageData;
   #state: State | undefined;
+  #active: Card | undefined;
 
   constructor(data: PageData) {
     this.#data = data;
     this.cards = data.specs.map((spec) => new Card(spec, data));
+    this.#active = this.cards.find(({ page }) => page.classList.contains('current'));
   }
 
-  /** The card that keyboard shortcuts apply to. */
+  /** The card that is shown. Undefined for the index. */
   get active(): Card | undefined {
-    const visible = this.cards.filter(({ element }) => element.hidden === false);
-    return visible.find(({ spec }) => spec.name === this.#state?.spec) ?? visible[0];
+    return this.#active;
   }
 
   /** Shows the state in the URL. */
@@ -28,24 +36,31 @@ export class ReportPage {
     const state = stateOf(location.hash);
     this.#render(state);
     if (state.spec !== '') this.reveal();
-    if (state.instance !== '' && this.active?.selected?.name !== state.instance)
-      required('#matches', HTMLElement).textContent = `The linked instance is not in this report: ${state.instance}`;
+    if (state.spec !== '' && this.#cardAt(state.spec) === undefined)
+      showStatus(`The linked diagram is not in this report: ${state.spec}`);
+    else if (state.instance !== '' && this.#active?.selected?.name !== state.instance)
+      showStatus(`The linked ${this.#active?.spec.noun ?? 'run'} is not in this report: ${state.instance}`);
   }
 
   update(change: Partial<State>): void {
     const state = { ...(this.#state ?? stateOf('')), ...change };
-    this.#render(state);
-    // Typing a query should not add a history entry per key.
+    // The history comes first, so that it keeps the old scroll position. Typing a query should not add an entry per key.
     if (hashOf(state) !== (location.hash || '#'))
       history['q' in change ? 'replaceState' : 'pushState'](null, '', hashOf(state));
+    this.#render(state);
   }
 
   select(card: Card, instance: PageInstance | undefined, change: Partial<State> = {}): void {
-    this.update({ spec: card.spec.name, instance: instance?.name ?? '', arrow: '', event: '', ...change });
+    this.update({ spec: card.spec.address, instance: instance?.name ?? '', arrow: '', event: '', ...change });
   }
 
-  filter(change: Partial<Pick<State, 'q' | 'outcome'>>): void {
-    this.update({ spec: '', instance: '', arrow: '', event: '', ...change });
+  filter(change: Partial<Pick<State, (typeof FILTER_KEYS)[number]>>): void {
+    this.update({ instance: '', arrow: '', event: '', ...change });
+  }
+
+  /** Keeps the search, so that its other results can be opened. */
+  showIndex(): void {
+    this.update({ spec: '', instance: '', arrow: '', event: '', outcome: '' });
   }
 
   /** Selects the next or previous instance, continuing in the neighbouring spec. */
@@ -65,33 +80,56 @@ export class ReportPage {
     if (top < 0 || top > innerHeight / 2) element?.scrollIntoView();
   }
 
+  /** A link may also give only the name or the file of a diagram. */
+  #cardAt(address: string): Card | undefined {
+    const having = (key: 'address' | 'name' | 'file'): Card | undefined =>
+      this.cards.find(({ spec }) => spec[key] === address);
+    return having('address') ?? having('name') ?? having('file');
+  }
+
   #render(state: State): void {
-    const isNewFilter = state.q !== this.#state?.q || state.outcome !== this.#state.outcome;
+    const isNewFilter = FILTER_KEYS.some((key) => state[key] !== this.#state?.[key]);
     this.#state = state;
     if (isNewFilter) this.#applyFilter(state);
-    const { active } = this;
+    const previous = this.#active;
+    const active = this.cards.length === 1 ? this.cards[0] : this.#cardAt(state.spec);
+    this.#active = active;
+    showStatus(this.#matchesText(state));
+    if (active !== previous) turnPage(previous, active);
     for (const card of this.cards) card.select(card === active ? state.instance : card.selected?.name);
-    const count = this.cards.reduce((sum, { matches }) => sum + matches.length, 0);
-    required('#matches', HTMLElement).textContent =
-      state.q + state.outcome === '' ? '' : counted(count, 'instance matches', 'instances match');
+    if (active !== previous) active?.fit();
     for (const [link, card, cause] of this.#causeLinks())
       link.setAttribute('aria-current', String(card === active && (cause < 0 || card.selected?.cause === cause)));
     showInspector(active, state);
   }
 
+  #matchesText({ q, outcome, result }: State): string {
+    const card = this.#active;
+    const [count, noun, filter] =
+      card === undefined
+        ? [this.cards.filter(({ row }) => row?.hidden === false).length, 'diagram', q + outcome + result]
+        : [card.matches.length, card.spec.noun, q + outcome];
+    return filter === '' ? '' : counted(count, `${noun} matches`, `${noun}s match`);
+  }
+
   #applyFilter(state: State): void {
     const filter = createFilter(state, this.#data.tables);
-    for (const card of this.cards) card.filter(filter);
+    for (const card of this.cards) {
+      card.filter(filter);
+      card.row?.toggleAttribute('hidden', !card.isMatch || !['', card.row.dataset['word']].includes(state.result));
+    }
     required('#search', HTMLInputElement).value = state.q;
-    for (const button of document.querySelectorAll('[data-outcome]'))
-      button.setAttribute('aria-pressed', String(button.getAttribute('data-outcome') === state.outcome));
-    for (const [link, { element, matches }, cause] of this.#causeLinks())
-      link.parentElement?.toggleAttribute(
-        'hidden',
-        cause < 0 ? element.hidden !== false : !matches.some((one) => one.cause === cause),
-      );
-    const list = document.querySelector('.causes');
-    list?.toggleAttribute('hidden', list.querySelector('li:not([hidden])') === null);
+    for (const key of ['outcome', 'result'] as const)
+      for (const button of document.querySelectorAll(`[data-${key}]`))
+        button.setAttribute('aria-pressed', String(button.getAttribute(`data-${key}`) === state[key]));
+    this.#filterCauses();
+  }
+
+  #filterCauses(): void {
+    for (const [link, { isMatch, matches }, cause] of this.#causeLinks())
+      link.parentElement?.toggleAttribute('hidden', cause < 0 ? !isMatch : !matches.some((one) => one.cause === cause));
+    for (const list of document.querySelectorAll('.causes'))
+      list.toggleAttribute('hidden', list.querySelector('li:not([hidden])') === null);
   }
 
   *#causeLinks(): Generator<readonly [link: Element, card: Card, cause: number]> {

@@ -1,5 +1,8 @@
+import { fragmentOf } from '../html/address.ts';
+
 /** Everything that a deep link restores. An empty string means "not set". */
 export interface State {
+  /** The address of the open diagram. If there are several and none is open, the page shows the index. */
   readonly spec: string;
   readonly instance: string;
   /** The index of the open arrow in the author's diagram. */
@@ -7,7 +10,10 @@ export interface State {
   /** The index of the open event in the selected instance. */
   readonly event: string;
   readonly q: string;
+  /** Filters instances. */
   readonly outcome: string;
+  /** Filters the diagrams in the index. */
+  readonly result: string;
 }
 
 export function stateOf(hash: string): State {
@@ -20,8 +26,8 @@ export function stateOf(hash: string): State {
     event: get('event'),
     q: get('q'),
     outcome: get('outcome'),
+    result: get('result'),
   };
 }
 
-export const hashOf = (state: State): string =>
-  `#${new URLSearchParams(Object.entries({ ...state }).filter(([, value]) => value !== '')).toString()}`;
+export const hashOf = (state: State): string => `#${fragmentOf({ ...state })}`;

@@ -5,11 +5,16 @@ import { gateOutcome, type InstanceVerdict, type Remedy } from '../../checking/v
 import { actualSteps } from '../html/actual-steps.ts';
 import { drawSteps } from '../html/instance-view.ts';
 import type { Step } from '../html/model.ts';
+import { excerptBlock } from '../html/source-lines.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
+import { placeOfSite, placeOfStep, placesAround } from '../source-places.ts';
+import type { SourceExcerpt, SourcePlace } from '../types.ts';
 import { isRed, isUnsettled, type Selectable } from './selection.ts';
-import type { Offered, PageSources, ReviewView, Selection, SourceExcerpt, SourcePlace } from './types.ts';
+import type { Offered, PageSources, ReviewView, Selection } from './types.ts';
 
 type Spec = ReviewView['specs'][number];
+
+const CONTEXT_LINES = 3;
 
 /**
  * No parts unless the selected arrow is red, or the diagram fails although none of its `arrows` is red or needs review.
@@ -31,10 +36,7 @@ export async function failureParts(
       : maskData(
           actualSteps({ ...spec, spec: spec.verdict, messages: spec.diagram.messages }, run, { hasAttributes: false }),
         );
-  const excerpts = await excerptsAt([
-    ...placesIn(steps),
-    ...(run?.codeSites ?? []).flatMap(({ frame, location }) => placeOf(frame ?? location)),
-  ]);
+  const excerpts = excerptsAt([...placesIn(steps), ...(run?.codeSites ?? []).flatMap(placeOfSite)], CONTEXT_LINES);
   const ways = html`${codePane(excerpts)}${remedyPane(await remediesOf(selection.diagram))}`;
   if (run === undefined) return { ways };
   return {
@@ -65,23 +67,12 @@ function violationText({ verdict }: Spec, { violations, key }: InstanceVerdict, 
   </p>`;
 }
 
-/** The code of each marked call. A missing call has none, so it gets that of the calls around it. */
-function placesIn(steps: readonly Step[]): SourcePlace[] {
-  const isMade = ({ source, kind }: Step): boolean => source !== null && kind !== 'reply';
-  const marked = steps.flatMap((step, at) => {
+/** The code of each marked call. */
+const placesIn = (steps: readonly Step[]): SourcePlace[] =>
+  steps.flatMap((step, at) => {
     if (step.mark === null) return [];
-    return step.source === null && step.mark.tone === 'bad'
-      ? [steps.slice(0, at).findLast(isMade), steps.slice(at).find(isMade)]
-      : step;
+    return step.source === null && step.mark.tone === 'bad' ? placesAround(steps, at) : placeOfStep(step);
   });
-  return marked.flatMap((step) => (step?.source ? { file: step.source, line: step.line } : []));
-}
-
-/** Reads `src/shop.js:12`, also inside a stack frame. */
-function placeOf(text = ''): SourcePlace[] {
-  const [, file, line] = /([^\s():]+):(\d+)/u.exec(text) ?? [];
-  return file === undefined ? [] : [{ file, line: Number(line) }];
-}
 
 function codePane(excerpts: readonly SourceExcerpt[]): Markup {
   const none = html`<p class="muted">The recording names no line of this project's code.</p>`;
@@ -91,14 +82,6 @@ function codePane(excerpts: readonly SourceExcerpt[]): Markup {
       ${excerpts.length === 0 ? none : excerpts.map(excerptBlock)}
     </div>
   </figure>`;
-}
-
-function excerptBlock({ file, first, lines, marked }: SourceExcerpt): Markup {
-  const rows = lines.map(
-    (text, at) => html`<span class="${marked.includes(first + at) ? 'marked' : ''}"><i>${first + at}</i>${text}</span>`,
-  );
-  return html`<div class="file mono muted">${file}:${marked.join(', ')}</div>
-    <pre class="source">${rows}</pre>`;
 }
 
 function remedyPane({ remedies, note }: Offered): Markup {

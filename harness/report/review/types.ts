@@ -1,6 +1,7 @@
 import type { Answer, Review, TestedOperation } from '../../authoring/review/index.ts';
 import type { Remedy, SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
+import type { SourceReader } from '../types.ts';
 
 /** A review with what is needed to draw it. `specs` has the order of `review.diagrams`. */
 export interface ReviewView {
@@ -33,20 +34,6 @@ export interface PageState extends Choices {
   readonly search?: string | undefined;
 }
 
-/** A line of a file. */
-export interface SourcePlace {
-  readonly file: string;
-  readonly line: number;
-}
-
-/** Some lines of the project's code. `first` is the number of the first, and `marked` of those that matter. */
-export interface SourceExcerpt {
-  readonly file: string;
-  readonly first: number;
-  readonly lines: readonly string[];
-  readonly marked: readonly number[];
-}
-
 /** The tried remedies of a diagram. `note` says why there may be others. */
 export interface Offered {
   readonly remedies: readonly Remedy[];
@@ -57,7 +44,7 @@ export interface Offered {
 export interface PageSources {
   readonly search: (text: string) => readonly TestedOperation[];
   readonly remediesOf: (diagram: number) => Promise<Offered>;
-  readonly excerptsAt: (places: readonly SourcePlace[]) => Promise<readonly SourceExcerpt[]>;
+  readonly excerptsAt: SourceReader;
 }
 
 /** The markup of each part of the page by its element's ID, and the arrow that it shows. */

@@ -2,7 +2,6 @@
 import { displayWidth, printable } from '../../base/diagnostics/index.ts';
 import { firstOf } from '../../base/text/index.ts';
 import {
-  codeSiteText,
   type ArrowVerdict,
   type Excerpt,
   type InstanceVerdict,
@@ -20,6 +19,7 @@ import {
   OUTCOME_GLYPH,
   OUTCOME_MEANING,
   placeName,
+  siteText,
   violationWords,
 } from '../summary.ts';
 import { cut, indent, padded, wrap, type Paint } from '../terminal.ts';
@@ -42,7 +42,7 @@ export function fullExample(spec: SpecVerdict, instance: InstanceVerdict, paint:
   return [
     head,
     ...indent(2, body),
-    ...indent(2, codeLines(instance)),
+    ...indent(2, codeLines(spec, instance)),
     ...indent(2, laterLines(later)),
     ...indent(2, alignmentLines(spec, instance)),
     ...indent(2, excerptLines(spec, instance.excerpt)),
@@ -72,8 +72,8 @@ function expectedLines(spec: SpecVerdict, expected: readonly number[]): readonly
 }
 
 /** The errors that the spans recorded, and the code location of the violation. */
-export const codeLines = ({ codeSites = [] }: InstanceVerdict): readonly string[] =>
-  codeSites.map((site) => `${site.isFailed === true ? 'error' : 'code '}     ${printable(codeSiteText(site))}`);
+export const codeLines = (spec: SpecVerdict, { codeSites = [] }: InstanceVerdict): readonly string[] =>
+  codeSites.map((site) => `${site.isFailed === true ? 'error' : 'code '}     ${printable(siteText(spec, site))}`);
 
 function laterLines(later: readonly Violation[]): readonly string[] {
   if (later.length === 0) return [];

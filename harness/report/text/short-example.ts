@@ -29,7 +29,7 @@ export function shortExample(spec: SpecVerdict, cause: Cause, context: TextConte
     ...eventTable(rows),
     ...(violation === undefined ? [] : [`because   ${printable(withShortPlaces(spec, violation.text))}`]),
     ...also.map(({ text }) => `also      ${printable(withShortPlaces(spec, text))}`),
-    ...omissions.take(codeLines(instance), detail.codeSites, 'code location'),
+    ...omissions.take(codeLines(spec, instance), detail.codeSites, 'code location'),
     // An incomplete instance has an alignment only if --finish asked for it.
     ...(instance.outcome === 'incomplete' ? alignmentLines(spec, instance) : []),
   ];

@@ -21,3 +21,4 @@ export * from './convert/index.ts';
 export { openSpanSource, traceOfGroups, traceOfSpans } from './span-source.ts';
 export type { SpanSource, SpanSourceOptions } from './span-source.ts';
 export { SharingParsers } from './sharing/sharing-parsers.ts';
+export { isLibraryCode } from './formats/stack-frames.ts';

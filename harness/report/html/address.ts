@@ -1,0 +1,8 @@
+/** The fragment of a URL for these parameters, without the `#`. Paths stay readable, and empty values are left out. */
+export const fragmentOf = (parameters: Readonly<Record<string, string>>): string =>
+  new URLSearchParams(Object.entries(parameters).filter(([, value]) => value !== ''))
+    .toString()
+    .replace(/%2F|%3A/g, decodeURIComponent);
+
+/** The link to a diagram, or to the index if the address is empty. */
+export const hrefOf = (address: string): string => `#${fragmentOf({ spec: address })}`;

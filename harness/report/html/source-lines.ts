@@ -1,0 +1,31 @@
+/** The markup for lines of code and of diagrams. The page's script uses it too. */
+import { html, NOTHING, type Markup } from '../markup.ts';
+import type { SourceExcerpt } from '../types.ts';
+import type { ViolationSource } from './model.ts';
+
+/** The lines with their numbers, below `file:line`. */
+export function excerptBlock({ file, first, lines, marked, note }: SourceExcerpt): Markup {
+  const rows = lines.map(
+    (text, at) => html`<span class="${marked.includes(first + at) ? 'marked' : ''}"><i>${first + at}</i>${text}</span>`,
+  );
+  const warning = note === undefined ? NOTHING : html` <span class="tone warn">${note}</span>`;
+  return html`<div class="file mono muted">${file}:${marked.join(', ')}${warning}</div>
+    <pre class="source">${rows}</pre>`;
+}
+
+/** The diagram's line on the left and the code on the right, like the two drawings below them. */
+export function violationLines(source: ViolationSource | undefined): Markup {
+  if (source === undefined) return NOTHING;
+  const { diagram, code, unread } = source;
+  const missing = unread.map(
+    (place) => html`<p class="muted">Cannot show <code>${place}</code>: the project's source has no such line.</p>`,
+  );
+  const sides = [
+    side('Lines of the diagram', diagram.map(excerptBlock)),
+    side('Lines of code', [...code.map(excerptBlock), ...missing]),
+  ];
+  return html`<div class="lines ${code.length === 0 ? 'brief' : ''}">${sides}</div>`;
+}
+
+const side = (label: string, blocks: readonly Markup[]): Markup =>
+  blocks.length === 0 ? NOTHING : html`<div tabindex="0" role="group" aria-label="${label}">${blocks}</div>`;

@@ -1,0 +1,65 @@
+/** Chooses the lines that the page shows above the drawings of a failing instance. */
+import type { InstanceVerdict } from '../../checking/verdict/index.ts';
+import { shortened } from '../long-text.ts';
+import { excerptOf } from '../source-excerpt.ts';
+import { placeOfSite, placesAround, withRecordedWords } from '../source-places.ts';
+import type { SourceExcerpt, SourcePlace } from '../types.ts';
+import type { Step, ViolationSource } from './model.ts';
+import type { SpecView } from './spec-view.ts';
+
+/** With more, the marked arrow would leave the first screen of a laptop. */
+const CONTEXT_LINES = 2;
+const PLACE_LENGTH_MAX = 200;
+
+/** Undefined for an instance that conforms, or that points to no line. */
+export function violationSource(
+  view: SpecView,
+  instance: InstanceVerdict,
+  steps: readonly Step[],
+): ViolationSource | undefined {
+  if (instance.outcome === 'conforms') return undefined;
+  const { code, unread } = aroundMissingCall(view, instance, steps) ?? codeAt(view, instance, sitePlaces(instance));
+  const diagram = diagramLines(view, instance, code.length === 0 ? 0 : CONTEXT_LINES);
+  return diagram.length + code.length + unread.length === 0 ? undefined : { diagram, code, unread };
+}
+
+type Code = Omit<ViolationSource, 'diagram'>;
+
+/** Undefined unless the first violation is a missing function call whose neighbours are in the project. */
+function aroundMissingCall(view: SpecView, instance: InstanceVerdict, steps: readonly Step[]): Code | undefined {
+  const [first] = instance.violations;
+  const gap = steps.findIndex(
+    ({ source, arrow, kind }) => source === null && arrow === first?.arrow && kind !== 'reply',
+  );
+  // The events of other traces are located in the trace file.
+  if (view.spec.isOfCalls !== true || first?.kind !== 'missing' || gap < 0) return undefined;
+  const { code } = codeAt(view, instance, placesAround(steps, gap));
+  const noted = code.map((excerpt) => ({ note: 'next to the missing call', ...excerpt }));
+  return code.length === 0 ? undefined : { code: noted, unread: [] };
+}
+
+/** The violating call comes first, and then the errors. */
+const sitePlaces = ({ codeSites = [] }: InstanceVerdict): SourcePlace[] =>
+  codeSites
+    .toSorted((one, other) => Number(one.isFailed ?? false) - Number(other.isFailed ?? false))
+    .flatMap(placeOfSite);
+
+function codeAt({ excerptsAt }: SpecView, instance: InstanceVerdict, places: readonly SourcePlace[]): Code {
+  const [first] = places;
+  if (first === undefined || excerptsAt === undefined) return { code: [], unread: [] };
+  const code = excerptsAt(
+    places.map((place) => withRecordedWords(place, instance)),
+    CONTEXT_LINES,
+  );
+  return { code, unread: code.length > 0 ? [] : [shortened(`${first.file}:${first.line}`, PLACE_LENGTH_MAX)] };
+}
+
+function diagramLines(
+  { spec, lines }: SpecView,
+  { violations: [first], expected }: InstanceVerdict,
+  context: number,
+): SourceExcerpt[] {
+  const arrow = spec.arrows[(first === undefined ? expected[0] : first.arrow) ?? -1];
+  if (arrow?.file !== spec.spec.file || arrow.line > lines.length) return [];
+  return [excerptOf(arrow.file, lines, [arrow.line], context)];
+}
