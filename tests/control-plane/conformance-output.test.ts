@@ -64,7 +64,7 @@ test('a failed invariant is reported briefly, with its messages drawn in the HTM
   );
 }, 60_000);
 
-test('a failure names its components, and the HTML lists each cause once, above the diagrams', async () => {
+test('a failure names its components, and the HTML lists each cause once, above the index', async () => {
   const steps = [{ do: 'create', kind: 'deployment', name: 'front' }, { do: 'settle' }];
   const scenario = file(
     'early.json',
@@ -73,7 +73,7 @@ test('a failure names its components, and the HTML lists each cause once, above 
   const { code, output } = await conformance('--scenario', scenario, '--html', file('fail.html'));
   expect(code).toBe(1);
   expect(output.split('\n')[0]).toMatch(/"OK" \(API Server → User\) sent before "write" \(API Server → Etcd\)/);
-  const [top = '', ...rest] = readFileSync(file('fail.html'), 'utf8').split('<section class="card"');
+  const [top = '', ...rest] = readFileSync(file('fail.html'), 'utf8').split('<div class="index"');
   expect(top.match(/\(API Server → User\) sent before/g)).toHaveLength(1);
   expect(rest.join()).toContain('scenario-steps');
 }, 60_000);
