@@ -420,11 +420,11 @@ describe('the source lines of a violation', () => {
     instances: [{ ...VIOLATING, codeSites: [site], ...change }],
   });
   const echo: ReportInput['excerptsAt'] = (places) =>
-    places.map(({ file, line, function: name, words = [] }) => ({
+    places.map(({ file, line, function: name, attributes }) => ({
       file,
       first: line,
       marked: [line],
-      lines: [`${name} ${words.join()}`],
+      lines: [String(name ?? attributes?.['code.function.name'])],
     }));
   const linesOf = (input: ReportInput): string =>
     /data-slot="source">([^]*?)<figure/
@@ -450,7 +450,7 @@ describe('the source lines of a violation', () => {
     const excerpt = [call(1, 1, 'write'), call(2, 0, 'other'), call(3, 6, 'retry')];
     const specs = [{ ...ofCalls(), instances: [{ ...run, violations: [missing], excerpt, codeSites: [site] }] }];
     expect(linesOf(inputOf(specs, { excerptsAt: echo }))).toMatch(
-      /api.js:2 next to the missing call .* write api.js:4 .* retry$/,
+      /api.js:2 next to the missing call 2 write api.js:4 .* retry$/,
     );
   });
 

@@ -1,6 +1,5 @@
 /** The lines of code that a failing run points to. */
 import type { InstanceVerdict } from '../checking/verdict/index.ts';
-import { readCall } from '../traces/conventions/index.ts';
 import type { CodeSite } from '../traces/trace/index.ts';
 import type { Step } from './html/model.ts';
 import type { SourcePlace } from './types.ts';
@@ -26,14 +25,8 @@ export function placesAround(steps: readonly Step[], at: number): SourcePlace[] 
 export const placeOfStep = (step: Step | undefined): SourcePlace[] =>
   step?.source ? [{ file: step.source, line: step.line }] : [];
 
-/** Adds the words of the call that the run made at this place, by which a reader can tell that the line has moved. */
-export function withRecordedWords(place: SourcePlace, { excerpt, timeline = excerpt }: InstanceVerdict): SourcePlace {
-  const words = timeline
-    .flatMap(({ event }) => readCall(event.attributes ?? {}) ?? [])
-    .filter(
-      ({ role, callerFile, callerLine }) =>
-        role === 'function' && callerFile === place.file && callerLine === place.line,
-    )
-    .flatMap(({ name = '', written = '' }) => `${name} ${written.split('(', 1).join()}`.match(/[\p{L}\d_$]+/gu) ?? []);
-  return words.length === 0 ? place : { ...place, words };
+/** Adds the attributes of the event that the run has at this place, if any. */
+export function withAttributes(place: SourcePlace, { excerpt, timeline = excerpt }: InstanceVerdict): SourcePlace {
+  const row = timeline.find(({ event }) => event.source === place.file && event.line === place.line);
+  return { ...place, attributes: row?.event.attributes };
 }

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../base/diagnostics/index.ts';
 import type { Diagram } from '../diagrams/diagram/index.ts';
-import type { Outcome, RunVerdict, SpecVerdict } from '../checking/verdict/index.ts';
+import type { Outcome, QuotedEvent, RunVerdict, SpecVerdict } from '../checking/verdict/index.ts';
 import type { Origin } from './origin.ts';
 
 /** The input of every reporter. */
@@ -41,8 +41,8 @@ export interface SourcePlace {
   readonly line: number;
   /** The name of the function that contains the line. */
   readonly function?: string | undefined;
-  /** When it was recorded, the line had at least one of these words. */
-  readonly words?: readonly string[];
+  /** Those of the event that was recorded there. They can show that the line has changed since. */
+  readonly attributes?: QuotedEvent['attributes'] | undefined;
 }
 
 /** Some lines of a file. `first` is the number of the first, and `marked` of those that matter. */

@@ -87,6 +87,8 @@ test('cuts long lines', () => {
 });
 
 test('says so if the line no longer has the recorded call', () => {
-  const noteAt = (line: number) => read({ file: 'src/shop.py', line, words: ['charge'] })[0]?.note;
+  const call = { 'asdrawn.call': 'function', 'code.function.name': 'charge' };
+  const noteAt = (line: number) =>
+    read({ file: 'src/shop.py', line, attributes: { ...call, 'asdrawn.call.caller.line': line } })[0]?.note;
   expect([noteAt(3), noteAt(2)]).toEqual([undefined, 'may have changed since the recording']);
 });

@@ -5,6 +5,7 @@ import { getOrCompute, groupBy } from '../../base/collections/index.ts';
 import { maskText } from '../../base/secrets/index.ts';
 import { sourceFiles } from '../../recorders/calls/index.ts';
 import { excerptOf, type SourceExcerpt, type SourcePlace, type SourceReader } from '../../report/index.ts';
+import { readCall } from '../../traces/conventions/index.ts';
 import { isLibraryCode } from '../../traces/spans/index.ts';
 import { ignoredPathsIn } from './git-ignored.ts';
 
@@ -94,7 +95,14 @@ function nearEachOther(places: readonly SourcePlace[], context: number): Group[]
 
 function excerptAt(places: Group, lines: readonly string[], context: number): SourceExcerpt {
   const marked = [...new Set(places.map(({ line }) => line))].sort((one, other) => one - other);
-  const hasMoved = ({ line, words }: SourcePlace): boolean =>
-    words?.some((word) => lines[line - 1]?.includes(word)) === false;
-  return { ...excerptOf(places[0].file, lines, marked, context), ...(places.some(hasMoved) && { note: CHANGED }) };
+  const hasChanged = places.some((place) => lacksRecordedCall(place, lines));
+  return { ...excerptOf(places[0].file, lines, marked, context), ...(hasChanged && { note: CHANGED }) };
+}
+
+/** Whether a function was called from this line, which now has neither its name nor that of its receiver. */
+function lacksRecordedCall({ line, attributes = {} }: SourcePlace, lines: readonly string[]): boolean {
+  const call = readCall(attributes);
+  if (call?.role !== 'function' || call.callerLine !== line) return false;
+  const words = [call.name, call.written?.split('(', 1)].join(' ').match(/[\p{L}\d_$]+/gu);
+  return words?.some((word) => lines[line - 1]?.includes(word)) === false;
 }

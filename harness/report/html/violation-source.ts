@@ -2,7 +2,7 @@
 import type { InstanceVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { excerptOf } from '../source-excerpt.ts';
-import { placeOfSite, placesAround, withRecordedWords } from '../source-places.ts';
+import { placeOfSite, placesAround, withAttributes } from '../source-places.ts';
 import type { SourceExcerpt, SourcePlace } from '../types.ts';
 import type { Step, ViolationSource } from './model.ts';
 import type { SpecView } from './spec-view.ts';
@@ -48,7 +48,7 @@ function codeAt({ excerptsAt }: SpecView, instance: InstanceVerdict, places: rea
   const [first] = places;
   if (first === undefined || excerptsAt === undefined) return { code: [], unread: [] };
   const code = excerptsAt(
-    places.map((place) => withRecordedWords(place, instance)),
+    places.map((place) => withAttributes(place, instance)),
     CONTEXT_LINES,
   );
   return { code, unread: code.length > 0 ? [] : [shortened(`${first.file}:${first.line}`, PLACE_LENGTH_MAX)] };
