@@ -13,7 +13,7 @@ export function excerptBlock({ file, first, lines, marked, note }: SourceExcerpt
     <pre class="source">${rows}</pre>`;
 }
 
-/** The diagram's line on the left and the code on the right, like the two drawings below them. */
+/** The diagram's line on the left and the code on the right, like the two panes below them. */
 export function violationLines(source: ViolationSource | undefined): Markup {
   if (source === undefined) return NOTHING;
   const { diagram, code, unread } = source;

@@ -1,4 +1,4 @@
-/** Chooses the lines that the page shows above the drawings of a failing instance. */
+/** Chooses the lines that the page shows above the diagrams of a failing instance. */
 import type { InstanceVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { excerptOf } from '../source-excerpt.ts';

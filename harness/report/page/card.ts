@@ -58,7 +58,7 @@ export class Card {
     return this.matches[this.matches.findIndex((instance) => instance === this.selected) + offset];
   }
 
-  /** Lets the drawings fill the rest of the screen, and scrolls them to their marks. */
+  /** Lets the diagrams fill the rest of the screen, and scrolls them to their marks. */
   fit(): void {
     if (!this.page.classList.contains('current')) return;
     const topOf = (element: Element): number => element.getBoundingClientRect().top;
