@@ -90,3 +90,16 @@ test('the older names of the code attributes give the same location', async () =
     'code      at views.create (views.py:7), in span "POST /orders" of shop',
   );
 });
+
+test('the HTML report shows the lines that the code attributes and the exception name', async () => {
+  const lines = (call: string): string => Array.from({ length: 20 }, (_, at) => `${call}(${at + 1})`).join('\n');
+  writeFileSync(path('views.py'), lines('view'));
+  writeFileSync(path('pool.py'), lines('pool'));
+  const home = process.cwd();
+  process.chdir(folder);
+  await report('current.json', '--html', path('lines.html')).finally(() => {
+    process.chdir(home);
+  });
+  const marked = readFileSync(path('lines.html'), 'utf8').match(/(?<=<span class="marked"><i>\d+<\/i>)[^<]*/g);
+  expect(marked).toEqual(['Shop-&gt;&gt;DB: INSERT orders', 'view(7)', 'pool(12)']);
+});

@@ -5,11 +5,13 @@ import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index
 import { reporters, reportExitCode, type Origin, type ReportInput, type Suggestion } from '../report/index.ts';
 import type { Trace } from '../traces/trace/index.ts';
 import { judgeRun, neverSeen, type RunVerdict, type SpecVerdict } from '../checking/verdict/index.ts';
+import { projectFolder } from './gate/load-config.ts';
 import { outputProblem, problem, reasonOf, type Problem } from './files.ts';
 import { FILE_REPORTS, removeStaleReports, reportFiles, type ReportPaths } from './gate/report-files.ts';
 import { repositoryPath } from './gate/repository-path.ts';
 import { applySure } from './gate/sure.ts';
 import { writeOutput } from './gate/write-output.ts';
+import { sourceReader } from './input/source-lines.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { nextCommands } from './next-commands.ts';
 import { findOrigin } from './origin/find-origin.ts';
@@ -77,7 +79,8 @@ export async function conclude(
     suggestions: canSuggest ? await suggestionsFor(io, loaded, { run, example }, options) : [],
   };
   const remedied = run.exitCode !== 0 && errors.length === 0 ? await addRemedies?.(run) : undefined;
-  return report(io, { run: remedied ?? run, diagrams, sources, errors, text, ...addInvariants?.(run) }, options);
+  const input = { run: remedied ?? run, diagrams, sources, errors, text, ...addInvariants?.(run) };
+  return report(io, { ...input, excerptsAt: sourceReader(projectFolder(options)) }, options);
 }
 
 /** The result of a run, after the config's rules, the lists of checked arrows and `--sure`. */
