@@ -20,6 +20,17 @@ export function mermaidText(text: string): string {
 }
 
 /**
+ * Like `mermaidText`, for a diagram that a page renders. It also escapes the start of a tag, the `$$` of KaTeX, a code
+ * fence, and the `ﬂ` and `¶` with which Mermaid marks entity codes internally. Nothing else is escaped, because Mermaid
+ * measures an entity code as seven characters. A line break becomes `<br/>`, and an empty text a no-break space.
+ */
+export const mermaidTextToRender = (text: string): string =>
+  (text || '\u00a0')
+    .split('\n')
+    .map((line) => mermaidText(line).replace(/<(?=[a-z/!?])|\$(?=\$)|`(?=`)|[ﬂ¶]/gi, entity))
+    .join('<br/>');
+
+/**
  * A character that needs no escaping in a name. A single dash inside a word is safe unless `x` follows (`-x` is an
  * arrow).
  */

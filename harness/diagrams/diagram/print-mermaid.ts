@@ -30,10 +30,10 @@ const OUTSIDE = { from: 'found', to: 'lost' } as const;
 /**
  * Prints a diagram as Mermaid. The output reads back as the same diagram, apart from source positions and what Mermaid
  * cannot express: `group` and `ref` become `rect`, found and lost messages get an extra lifeline, and the notes and
- * activations listed by `marksMoved` move down.
+ * activations listed by `marksMoved` move down. `escape` is applied to every label, guard and note.
  */
-export function printMermaid(diagram: Diagram): string {
-  return new Printer(diagram).print();
+export function printMermaid(diagram: Diagram, escape: (text: string) => string = mermaidText): string {
+  return new Printer(diagram, escape).print();
 }
 
 /**
@@ -41,7 +41,7 @@ export function printMermaid(diagram: Diagram): string {
  * first of them and reject the real `create`, so `printMermaid` moves them down to the creation.
  */
 export function marksMoved(diagram: Diagram): readonly Mark[] {
-  const printer = new Printer(diagram);
+  const printer = new Printer(diagram, mermaidText);
   printer.print();
   return printer.moved;
 }
@@ -49,6 +49,7 @@ export function marksMoved(diagram: Diagram): readonly Mark[] {
 class Printer {
   readonly moved: Mark[] = [];
   readonly #diagram: Diagram;
+  readonly #escape: (text: string) => string;
   readonly #lines: string[] = [];
   readonly #names = new Map<string, string>();
   readonly #createdBy = new Map<string, number>();
@@ -61,8 +62,9 @@ class Printer {
   readonly #marks: MarkQueue;
   #participantsDone = 0;
 
-  constructor(diagram: Diagram) {
+  constructor(diagram: Diagram, escape: (text: string) => string) {
     this.#diagram = diagram;
+    this.#escape = escape;
     this.#marks = new MarkQueue(diagram);
     for (const participant of diagram.participants) {
       const { id, createdBy, destroyedBy } = participant;
@@ -82,7 +84,7 @@ class Printer {
     this.#lines.push('sequenceDiagram');
     this.#depth = 1;
     const { title } = this.#diagram;
-    if (title !== undefined && title !== '') this.#line(`title ${mermaidText(title)}`);
+    if (title !== undefined && title !== '') this.#line(`title ${this.#escape(title)}`);
     this.#declare();
     const { fragments } = this.#diagram;
     const events = walkDiagram(this.#diagram);
@@ -122,7 +124,7 @@ class Printer {
     const name = this.#name(id);
     const keyword = kind === 'actor' ? 'actor' : 'participant';
     const type = kind === 'actor' || kind === 'participant' ? '' : `@{ "type": "${kind}" }`;
-    return `${keyword} ${name}${type}${label === id ? '' : ` as ${mermaidText(label)}`}`;
+    return `${keyword} ${name}${type}${label === id ? '' : ` as ${this.#escape(label)}`}`;
   }
 
   /** Prints the `create`, notes, activations and `destroy` that precede a message, at any nesting depth. */
@@ -174,12 +176,12 @@ class Printer {
     if (first === undefined || last === undefined) return;
     const over = participants.length > 1 ? `${this.#name(first)},${this.#name(last)}` : this.#name(first);
     const where = placement === 'over' ? `over ${over}` : `${placement} of ${this.#name(first)}`;
-    this.#line(`note ${where}: ${mermaidText(text)}`);
+    this.#line(`note ${where}: ${this.#escape(text)}`);
   }
 
   #message({ from, to, text, line, head }: Message, index: number, arrow = ARROWS[head][line]): void {
     this.#before(index);
-    this.#line(`${this.#name(from, 'from')}${arrow}${this.#name(to, 'to')}: ${mermaidText(text)}`);
+    this.#line(`${this.#name(from, 'from')}${arrow}${this.#name(to, 'to')}: ${this.#escape(text)}`);
     this.#marks.passMessage(index);
   }
 
@@ -224,7 +226,7 @@ class Printer {
     // Mermaid has no `group` or `ref`, so they become `rect`, which does not affect order either.
     const open = fragment.kind === 'group' || fragment.kind === 'ref' ? 'rect' : fragment.kind;
     const divider = DIVIDERS[fragment.kind];
-    const label = guard === '' || open !== fragment.kind ? '' : ` ${mermaidText(guard)}`;
+    const label = guard === '' || open !== fragment.kind ? '' : ` ${this.#escape(guard)}`;
     if (index === 0) {
       this.#line(open + label);
       this.#depth += 1;
