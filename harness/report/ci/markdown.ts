@@ -1,5 +1,5 @@
 import { printable } from '../../base/diagnostics/index.ts';
-import { firstOf } from '../../base/text/index.ts';
+import { counted } from '../../base/text/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { notCheckedLines } from '../scenario-causes.ts';
@@ -8,17 +8,37 @@ import { checkedCount, instanceCounts, instanceTotal, resultLine, specHead, spec
 import type { ProposedUpdate, ReportInput } from '../types.ts';
 import { diffLines, UPDATE_COMMAND, UPDATE_HINT, UPDATE_TITLE, updatesOf } from '../proposed-update.ts';
 import { UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
+import { failsGate, specViewsOf, type SpecView } from '../html/spec-view.ts';
+import { originText } from '../origin.ts';
+import { markedMermaid } from '../sequence/marked-mermaid.ts';
 import { findingsOf, type Finding } from './findings.ts';
+import { fitSections, type Section } from './size-limit.ts';
 
-/** These limits keep the summary below the 1 MiB that GitHub accepts. */
+/** A GitHub comment has at most 65,536 characters, and a job summary 1 MiB. The rest is for the lines around the sections. */
+const SECTION_CHARACTERS_MAX = 60_000;
+/** Mermaid's default `maxTextSize`. */
+const MERMAID_CHARACTERS_MAX = 50_000;
 const ITEMS_MAX = 100;
 const ROWS_MAX = 500;
+const PICTURES_MAX = 20;
 const WRITES_MAX = 10;
 const TEXT_MAX = 400;
 
 /** A Markdown summary for a CI job page or a pull request comment. */
 export function renderMarkdown(input: ReportInput): string {
-  const { specs, replay } = input.run;
+  const { origin, run } = input;
+  const blocks = [
+    '<!-- asdrawn report -->',
+    `### ${resultLine(input)}`,
+    origin === undefined ? '' : code(originText(origin)),
+    ...fitSections(sectionsOf(input), SECTION_CHARACTERS_MAX),
+    run.replay === undefined ? '' : `Replay: ${code(run.replay)}`,
+  ];
+  return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
+}
+
+function sectionsOf(input: ReportInput): readonly Section[] {
+  const { specs } = input.run;
   const names = specNames(specs);
   const rows = specs.map((spec, index) => tableRow(spec, names[index] ?? ''));
   const notes = [
@@ -26,19 +46,44 @@ export function renderMarkdown(input: ReportInput): string {
     ...specs.flatMap((spec, index) => notesOf(spec).map((note) => `- ${code(names[index] ?? '')}: ${code(note)}`)),
   ];
   const writes = specs.flatMap((spec, index) => writeItems(spec, names[index] ?? ''));
-  const blocks = [
-    ['<!-- asdrawn report -->'],
-    [`### ${resultLine(input)}`],
-    limited(findingsOf(input).map(findingItem), ITEMS_MAX),
-    ...names.flatMap((name, index) => updatesOf(input, index).map((update) => updateBlock(update, name))),
-    rows.length === 0 ? [] : [...TABLE_HEAD, ...limited(rows, ROWS_MAX)],
-    writes.length === 0
-      ? []
-      : ['#### Undrawn writes', '', `To resolve these, ${UNDRAWN_WRITES_HINT}.`, '', ...limited(writes, ITEMS_MAX)],
-    notes.length === 0 ? [] : ['#### Notes', '', ...limited(notes, ITEMS_MAX)],
-    replay === undefined ? [] : [`Replay: ${code(replay)}`],
+  const updates = names.flatMap((name, index) => updatesOf(input, index).map((update) => updateBlock(update, name)));
+  const pictures = specViewsOf(input).flatMap((view) => (failsGate(view.spec) ? pictureBlocks(view) : []));
+  return [
+    list(findingsOf(input).map(findingItem)),
+    blockList(pictures, PICTURES_MAX, 'failing diagram'),
+    blockList(updates, ITEMS_MAX, 'proposed edit'),
+    { ...list(rows, `${TABLE_HEAD.join('\n')}\n`), entriesMax: ROWS_MAX },
+    list(writes, `#### Undrawn writes\n\nTo resolve these, ${UNDRAWN_WRITES_HINT}.\n\n`),
+    list(notes, '#### Notes\n\n'),
   ];
-  return `${blocks.flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')])).join('\n\n')}\n`;
+}
+
+const list = (entries: readonly string[], head = ''): Section => ({
+  head,
+  entries,
+  separator: '\n',
+  entriesMax: ITEMS_MAX,
+  more: (count) => `And ${count} more: see the HTML report.`,
+});
+
+const blockList = (entries: readonly string[], entriesMax: number, noun: string): Section => ({
+  head: '',
+  entries,
+  separator: '\n\n',
+  entriesMax,
+  more: (count) => `This summary has no room for ${counted(count, noun)}: see the HTML report.`,
+});
+
+/** No line of the Mermaid starts with user text, so none can close the fence. */
+function pictureBlocks(view: SpecView): readonly string[] {
+  const mermaid = markedMermaid(view);
+  if (mermaid === null) return [];
+  const { glyph, word } = specHead(view.spec);
+  const body =
+    mermaid.length > MERMAID_CHARACTERS_MAX
+      ? 'This diagram is too large for Mermaid: see the HTML report.'
+      : `\`\`\`mermaid\n${mermaid}\`\`\``;
+  return [`#### ${glyph} ${word}: ${code(view.name)}\n\n${body}`];
 }
 
 const notesOf = (spec: SpecVerdict): readonly string[] => [
@@ -66,7 +111,7 @@ function writeItems(spec: SpecVerdict, name: string): string[] {
   return [...items, ...(more === 0 ? [] : [`and ${more} more`])].map((item) => `- ${code(name)}: ${item}`);
 }
 
-function updateBlock(update: ProposedUpdate, name: string): string[] {
+function updateBlock(update: ProposedUpdate, name: string): string {
   const lines = diffLines(update);
   const fence = '`'.repeat(Math.max(2, ...(lines.join().match(/`+/g) ?? []).map((run) => run.length)) + 1);
   const notes = update.notes.map((note) => `${note.startsWith(' ') ? '  ' : ''}- ${code(note.trim())}`);
@@ -77,7 +122,7 @@ function updateBlock(update: ProposedUpdate, name: string): string[] {
     '',
     ...notes,
     ...(lines.length === 0 ? [] : ['', `${fence}diff`, ...lines, fence]),
-  ];
+  ].join('\n');
 }
 
 function findingItem({ level, message, detail = '', sites = [], location }: Finding): string {
@@ -85,9 +130,6 @@ function findingItem({ level, message, detail = '', sites = [], location }: Find
   const details = [detail, ...sites].flatMap((text) => (text === '' ? [] : `\n  - ${code(text)}`));
   return `- ${level === 'error' ? '✗' : '○'} ${code(message)}${place}${details.join('')}`;
 }
-
-const limited = (lines: readonly string[], max: number): readonly string[] =>
-  firstOf(lines, max, (count) => `\nAnd ${count} more: see the HTML report.`);
 
 /** User text goes in a code span: backslash escapes would not stop autolinks, @mentions or issue references. */
 function code(text: string): string {
