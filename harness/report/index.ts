@@ -11,8 +11,9 @@ export type {
   TextOptions,
 } from './types.ts';
 export { originText, type Origin } from './origin.ts';
-export { reporters } from './reporters.ts';
 export { excerptOf } from './source-excerpt.ts';
+export { renderBadge } from './badge.ts';
+export { renderSvg, renderSvgs, reporters } from './reporters.ts';
 export { shortenedLines } from './long-text.ts';
 export { reportExitCode, specHead, specNames } from './summary.ts';
 export { CALL_STATUS_WORDS, callCountText, uncheckedLines } from './call-statuses.ts';

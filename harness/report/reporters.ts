@@ -6,6 +6,7 @@ import { renderMarkdown } from './ci/markdown.ts';
 import { renderSarif } from './ci/sarif.ts';
 import { renderHtml } from './html/document.ts';
 import { renderJson } from './json.ts';
+import { drawPicture, drawPictures } from './sequence/picture.ts';
 import { renderText } from './text/report.ts';
 import type { Reporter, ReportInput } from './types.ts';
 
@@ -51,3 +52,9 @@ export const reporters: readonly Reporter[] = [
   { name: 'markdown', extension: 'md', render: masked(renderMarkdown) },
   { name: 'github', extension: 'txt', render: masked(renderGithub) },
 ];
+
+/** One SVG with all diagrams. It shows no trace data, so it is not among the reports above. */
+export const renderSvg: Reporter['render'] = masked(drawPicture);
+
+/** An SVG for each diagram, in the order of `run.specs`. */
+export const renderSvgs = (input: ReportInput): readonly string[] => drawPictures(maskSecrets(withoutTimelines(input)));

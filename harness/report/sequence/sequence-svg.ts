@@ -89,7 +89,7 @@ export function drawSequence({ diagram, styles = [], isUnseen = () => false }: S
   </div>`;
 }
 
-const drawLifeline = ({ x, headTop, headHeight, bottom, destroyed }: Column): Markup =>
+export const drawLifeline = ({ x, headTop, headHeight, bottom, destroyed }: Column): Markup =>
   html`<line
       class="lifeline"
       x1="${x}"
@@ -98,10 +98,10 @@ const drawLifeline = ({ x, headTop, headHeight, bottom, destroyed }: Column): Ma
       y2="${bottom}"
     />${destroyed ? html`<path class="destroyed" d="M${x - 9} ${bottom - 9}L${x + 9} ${bottom + 9}M${x + 9} ${bottom - 9}L${x - 9} ${bottom + 9}" />` : NOTHING}`;
 
-const drawBar = ({ x, y, height }: Bar): Markup =>
+export const drawBar = ({ x, y, height }: Bar): Markup =>
   html`<rect class="bar" x="${x}" y="${y}" width="${BAR_WIDTH}" height="${height}" rx="2" />`;
 
-function drawHead(column: Column): Markup {
+export function drawHead(column: Column): Markup {
   const { x, kind, headTop: top, headHeight: height, headWidth: width } = column;
   const stereotype = ['boundary', 'control', 'entity', 'collections', 'queue'].includes(kind)
     ? html`<text class="stereotype" x="${x}" y="${top + 17}">«${kind}»</text>`
@@ -129,7 +129,7 @@ function drawHead(column: Column): Markup {
   >`;
 }
 
-function textLines(
+export function textLines(
   name: string,
   lines: readonly string[],
   { x, y, line }: { readonly x: number; readonly y: number; readonly line: number },
@@ -139,7 +139,7 @@ function textLines(
   return html`<text class="${name}">${spans}</text>`;
 }
 
-function drawNote({ x, y, width, height, lines }: NoteBox): Markup {
+export function drawNote({ x, y, width, height, lines }: NoteBox): Markup {
   const fold = 9;
   const outline = html`<path
       class="note"
@@ -148,7 +148,7 @@ function drawNote({ x, y, width, height, lines }: NoteBox): Markup {
   return html`<g>${outline}${textLines('note-text', lines, { x: x + width / 2, y: y + LINE + 2, line: LINE })}</g>`;
 }
 
-function drawFrame(
+export function drawFrame(
   { kind, index: fragment, x, y, width, height, tabWidth, operands }: Frame,
   isUnseen: NonNullable<StyledDiagram['isUnseen']>,
 ): {
@@ -234,7 +234,7 @@ function drawBadge(text: string | undefined, x: number, y: number): Markup {
   >`;
 }
 
-function drawLine(row: Row): Markup {
+export function drawLine(row: Row): Markup {
   const { from, to, y, tipY, isSelf, message } = row;
   const dashed = message.line === 'dashed' ? ' dashed' : '';
   const direction = isSelf ? -1 : Math.sign(to - from);
