@@ -2,12 +2,20 @@ import { withCheckedArrows } from '../checking/checker/index.ts';
 import type { Lifeline } from '../diagrams/contract/index.ts';
 import { appendFile } from 'node:fs/promises';
 import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
-import { reporters, reportExitCode, type Origin, type ReportInput, type Suggestion } from '../report/index.ts';
+import {
+  renderBadge,
+  renderSvg,
+  reporters,
+  reportExitCode,
+  type Origin,
+  type ReportInput,
+  type Suggestion,
+} from '../report/index.ts';
 import type { Trace } from '../traces/trace/index.ts';
 import { judgeRun, neverSeen, type RunVerdict, type SpecVerdict } from '../checking/verdict/index.ts';
 import { projectFolder } from './gate/load-config.ts';
 import { outputProblem, problem, reasonOf, type Problem } from './files.ts';
-import { FILE_REPORTS, removeStaleReports, reportFiles, type ReportPaths } from './gate/report-files.ts';
+import { FILE_REPORTS, isSvgFolder, removeStaleReports, reportFiles, type ReportPaths } from './gate/report-files.ts';
 import { repositoryPath } from './gate/repository-path.ts';
 import { applySure } from './gate/sure.ts';
 import { writeOutput } from './gate/write-output.ts';
@@ -171,10 +179,17 @@ async function writeFiles(io: Io, input: ReportInput, paths: ReportPaths): Promi
   if (blocked !== null) return blocked;
   for (const name of FILE_REPORTS) {
     const file = paths[name];
-    const failed = file === undefined ? null : await writeOutput(io, file, render(name, input));
+    const failed = file === undefined ? null : await writeReport(io, name, file, input);
     if (failed !== null) return failed;
   }
   return null;
+}
+
+async function writeReport(io: Io, name: keyof ReportPaths, path: string, input: ReportInput): Promise<Problem | null> {
+  if (name === 'badge') return writeOutput(io, path, await renderBadge(input));
+  if (name !== 'svg') return writeOutput(io, path, render(name, input));
+  if (!isSvgFolder(path)) return writeOutput(io, path, renderSvg(input));
+  return (await import('./gate/svg-folder.ts')).writeSvgFolder(path, input);
 }
 
 async function appendJobSummary(input: ReportInput): Promise<Problem | null> {

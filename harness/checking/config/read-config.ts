@@ -19,10 +19,10 @@ export interface ConfigFile {
   readonly errorAt: (path: ConfigPath, problem: Problem) => Diagnostic;
 }
 
-/** `value` is null if the file has errors. `reportFiles` is filled even then, so that stale reports can be removed. */
+/** `value` is null if the file has errors. `reportPaths` is filled even then, so that stale reports can be removed. */
 export interface ConfigRead extends Read<ConfigFile | null> {
-  readonly reportFiles: readonly string[];
-  readonly junitFile?: string;
+  /** By key under `reports`. */
+  readonly reportPaths: Readonly<Record<string, string>>;
 }
 
 /** Parses and validates the text of a config file. */
@@ -41,12 +41,13 @@ function parseConfig(text: string, file: string): ConfigRead {
     return { ...problem, severity: 'error', file, line: Math.max(1, line), column: Math.max(1, col) };
   };
   const errorAt: ConfigFile['errorAt'] = (path, problem) => errorAtOffset(offsetOf(document, path), problem);
-  const reportFiles = ['html', 'junit', 'sarif', 'markdown']
-    .map((name) => document.getIn(['reports', name]))
-    .filter((path) => typeof path === 'string');
-  const junitFile = document.getIn(['reports', 'junit']);
-  const paths = { reportFiles, ...(typeof junitFile === 'string' && { junitFile }) };
-  const failed = (diagnostics: readonly Diagnostic[]): ConfigRead => ({ value: null, diagnostics, ...paths });
+  const reportPaths = Object.fromEntries(
+    ['html', 'junit', 'sarif', 'markdown', 'svg', 'badge'].flatMap((name) => {
+      const path = document.getIn(['reports', name]);
+      return typeof path === 'string' ? [[name, path] as const] : [];
+    }),
+  );
+  const failed = (diagnostics: readonly Diagnostic[]): ConfigRead => ({ value: null, diagnostics, reportPaths });
 
   const [syntaxError] = document.errors;
   if (syntaxError !== undefined) return failed([errorAtOffset(syntaxError.pos[0], invalidYaml(syntaxError.message))]);
@@ -68,7 +69,7 @@ function parseConfig(text: string, file: string): ConfigRead {
   if (invalid.length > 0) return failed(invalid);
 
   const [first, second] = ['trace', 'endpoint', 'command'].filter((key) => key in config);
-  if (first === undefined || second === undefined) return { value: { config, errorAt }, diagnostics: [], ...paths };
+  if (first === undefined || second === undefined) return { value: { config, errorAt }, diagnostics: [], reportPaths };
   const message = `"${first}" and "${second}" are both trace sources`;
   return failed([errorAt([second], { code: 'CFG104', message, hint: 'keep one of them' })]);
 }

@@ -19,6 +19,8 @@ export interface Config extends NonNullable<CompileOptions['rules']> {
     readonly junit?: string;
     readonly sarif?: string;
     readonly markdown?: string;
+    readonly svg?: string;
+    readonly badge?: string;
     readonly github?: boolean;
     readonly traceUrl?: string;
   };
@@ -90,6 +92,8 @@ export const CONFIG_SCHEMA = {
         junit: text('The path of the JUnit XML report.'),
         sarif: text('The path of the SARIF report.'),
         markdown: text('The path of the Markdown summary.'),
+        svg: text('The folder for an SVG of each diagram, or a path that ends in .svg for one picture of all.'),
+        badge: text('The path of the SVG badge.'),
         github: flag('When running in GitHub Actions, print annotations and write the job summary.'),
         traceUrl: {
           ...text('A link to your trace viewer: an http or https URL that contains {traceId}.'),

@@ -18,6 +18,8 @@ export function addReportOptions(command: Command): Command {
     .option('--junit <file>', 'write a JUnit XML report', once)
     .option('--sarif <file>', 'write a SARIF report', once)
     .option('--markdown <file>', 'write a Markdown summary', once)
+    .option('--svg <path>', 'write an SVG of each diagram to a folder, or of all to FILE.svg', once)
+    .option('--badge <file>', 'write an SVG badge with the result and the count', once)
     .addOption(new Option('--github', 'print GitHub Actions annotations and write the job summary').conflicts('json'))
     .option('--min-coverage <percent>', 'fail if diagram coverage is below this percentage', percent)
     .optionsGroup(group)

@@ -2,12 +2,20 @@
 import { stat } from 'node:fs/promises';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { judgeRun } from '../../checking/verdict/index.ts';
+import { renderBadge } from '../../report/index.ts';
 import { problem, writeText } from '../files.ts';
 import type { Io } from '../io.ts';
 import { findOrigin } from '../origin/find-origin.ts';
 import { render } from '../write-reports.ts';
 import { findConfig, loadConfig } from './load-config.ts';
-import { FILE_REPORTS, removeStaleReports, VERDICT_COMMANDS } from './report-files.ts';
+import {
+  FILE_REPORTS,
+  outputPath,
+  removeStaleReports,
+  reportFiles,
+  VERDICT_COMMANDS,
+  type ReportPaths,
+} from './report-files.ts';
 
 /** What a run printed to the error stream. */
 export interface Failure {
@@ -19,7 +27,7 @@ export interface Failure {
 }
 
 /**
- * Removes stale reports, and writes the errors to JSON, JUnit and the result file if those were requested. It reads the raw
+ * Removes stale reports, and writes the errors to JSON, JUnit, the badge and the result file if those were requested. It reads the raw
  * arguments, because the failure may be that they cannot be parsed.
  */
 export async function reportFailedRun(io: Io, args: readonly string[], failure: Failure): Promise<void> {
@@ -30,13 +38,15 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
       if (arg === `--${flag}`) return own[index + 1] ?? [];
       return arg.startsWith(`--${flag}=`) ? arg.slice(arg.indexOf('=') + 1) : [];
     });
-  await removeStaleReports(FILE_REPORTS.flatMap(valuesOf));
+  const outputs = FILE_REPORTS.flatMap((report) => valuesOf(report).map((path) => outputPath(report, path)));
+  await removeStaleReports(outputs);
   if (!VERDICT_COMMANDS.has(name)) return;
   const usesConfig =
     name !== 'conformance' && !own.some((arg) => /^--(?:no-config|config-participants-only)$/.test(arg));
   const config = usesConfig ? findConfig(valuesOf('config')[0]) : undefined;
-  const configured = config === undefined ? null : await loadConfig({ ...io, err: () => undefined }, config);
-  await removeStaleReports(configured?.reportFiles ?? []);
+  const configured =
+    config === undefined ? {} : (await loadConfig({ ...io, err: () => undefined }, config)).reportPaths;
+  await removeStaleReports(reportFiles(configured));
 
   const errors = failure.errors.length > 0 ? [...failure.errors] : [usageError(failure.lastText)];
   const [result] = name === 'check' || name === 'listen' ? valuesOf('save-result') : [];
@@ -51,13 +61,19 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
     sources: new Map(),
     errors,
   };
-  const junit = valuesOf('junit')[0] ?? configured?.junitFile;
-  // A path that cannot be written has been reported already, or will be by the next run.
-  if (junit !== undefined && (await isFree(junit))) {
-    const origin = await findOrigin({ diagrams: [], outputs: [...FILE_REPORTS.flatMap(valuesOf), junit] });
-    await writeText(junit, render('junit', { ...input, origin }));
-  }
+  const pathOf = (report: keyof ReportPaths): string | undefined => valuesOf(report)[0] ?? configured[report];
+  await writeIfFree(pathOf('junit'), async (junit) => {
+    const origin = await findOrigin({ diagrams: [], outputs: [...outputs, ...reportFiles(configured), junit] });
+    return render('junit', { ...input, origin });
+  });
+  // Without a new badge, a site that is published by copying files would keep the green one.
+  await writeIfFree(pathOf('badge'), () => renderBadge(input));
   if (own.includes('--json')) io.out(render('json', input));
+}
+
+/** A path that cannot be written has been reported already, or will be by the next run. */
+async function writeIfFree(file: string | undefined, textOf: (file: string) => Promise<string>): Promise<void> {
+  if (file !== undefined && (await isFree(file))) await writeText(file, await textOf(file));
 }
 
 /**

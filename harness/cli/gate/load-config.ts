@@ -6,6 +6,7 @@ import { readText } from '../files.ts';
 import { foldersAbove } from '../input/folders-above.ts';
 import type { Io } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
+import type { ReportPaths } from './report-files.ts';
 
 /** Repeats `CONFIG_FILE`, so that a run without a config does not load the config module. */
 const DEFAULT_FILE = 'asdrawn.config.yaml';
@@ -32,29 +33,27 @@ function configsIn(folder: string): string[] {
   return files.filter((file) => folder === '.' || owners.includes(statSync(file).uid));
 }
 
-/** Reads a config file, prints its errors and starts to mask its secrets. `reportFiles` is filled even if `loaded` is null because of errors. */
+/** Reads a config file, prints its errors and starts to mask its secrets. `reportPaths` is filled even if `loaded` is null because of errors. */
 export async function loadConfig(
   io: Io,
   file: string,
 ): Promise<{
   readonly loaded: LoadedConfig | null;
-  readonly reportFiles: readonly string[];
-  readonly junitFile?: string;
+  readonly reportPaths: ReportPaths;
 }> {
   const text = await readText(file);
   if (typeof text !== 'string') {
     printDiagnostics(io, [text.problem], new Map());
-    return { loaded: null, reportFiles: [] };
+    return { loaded: null, reportPaths: {} };
   }
   const { readConfig } = await import('../../checking/config/index.ts');
-  const { value, diagnostics, reportFiles, junitFile } = readConfig(text, file);
+  const { value, diagnostics, reportPaths } = readConfig(text, file);
   printDiagnostics(io, diagnostics, new Map([[file, text]]));
   setCustomSecrets(value?.config.mask);
   const folder = dirname(file);
   const locate = (path: string): string => (isAbsolute(path) || path === '-' ? path : join(folder, path));
   return {
     loaded: value && { ...value, folder, locate },
-    reportFiles: reportFiles.map(locate),
-    ...(junitFile !== undefined && { junitFile: locate(junitFile) }),
+    reportPaths: Object.fromEntries(Object.entries(reportPaths).map(([name, path]) => [name, locate(path)])),
   };
 }

@@ -20,11 +20,11 @@ export async function projectOf(
 ): Promise<{ readonly paths: readonly string[]; readonly options: CheckFlags } | null> {
   const file = findConfig(flags.config);
   if (file === undefined) return { paths: named, options: flags };
-  const { loaded, reportFiles: configured } = await loadConfig(io, file);
+  const { loaded, reportPaths } = await loadConfig(io, file);
   if (flags.configParticipantsOnly === true)
     return loaded && { paths: named, options: { ...flags, ...compileOptionsOf(loaded.config) } };
   const project = loaded && (await import('./merge-config.ts')).mergeConfig(loaded, named, flags);
-  await onReports?.(project === null ? configured : reportFiles(project.options));
+  await onReports?.(reportFiles(project?.options ?? reportPaths));
   return project;
 }
 

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Origin } from '../../report/index.ts';
-import { isOwnOutput, startOf } from '../gate/report-files.ts';
+import { ANY_SVG, isOwnOutput, startOf } from '../gate/report-files.ts';
 import { isInside } from '../input/project.ts';
 
 /** The files of a run that decide whether the work tree has changes. */
@@ -61,7 +61,7 @@ async function hasChanges(status: string, root: string, { diagrams, outputs }: R
     const path = join(root, entry.slice(3));
     const isRelevant = entry.startsWith('??')
       ? diagrams.some((diagram) => isInside(diagram, path))
-      : !outputs.some((output) => isInside(path, output));
+      : !outputs.some((output) => isInside(path, output) || output === path.replace(/[^/\\]*\.svg$/, ANY_SVG));
     // An earlier command of the same job may have written a tracked report.
     if (isRelevant && !isOwnOutput(await startOf(path))) return true;
   }
