@@ -78,6 +78,15 @@ describe('a verdict on recorded calls', () => {
     return checkCalls([contract], trace)![0]!;
   }
 
+  test('the Markdown table has the count of each diagram, and a note is listed once', () => {
+    const markdown = render('markdown', [verdictOf('pay()'), verdictOf('Take the money', '', {})]);
+    expect(markdown).toContain('| ✓ conforms | 2 of 2 calls |');
+    expect(markdown).toContain('| 1 of 3 calls |');
+    expect(markdown.split('#### Notes')[1]!.match(/`needs review: line 4\b[^`]*/g)).toEqual([
+      '`needs review: line 4; run "asdrawn review"',
+    ]);
+  });
+
   test('asks only about the outer of two calls that need review', () => {
     const verdict = verdictOf('settle it', '', {});
     expect(statusesOf(verdict)).toEqual(['checked', 'needs-review', 'needs-review', undefined]);

@@ -4,7 +4,8 @@ import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { notCheckedLines } from '../scenario-causes.ts';
 import { coverageProviso, uncheckedLines } from '../call-statuses.ts';
-import { checkedCount, instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';
+import { checkedShare, shareText } from '../checked-share.ts';
+import { instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';
 import type { ProposedUpdate, ReportInput } from '../types.ts';
 import { diffLines, UPDATE_COMMAND, UPDATE_HINT, UPDATE_TITLE, updatesOf } from '../proposed-update.ts';
 import { UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
@@ -86,14 +87,16 @@ function pictureBlocks(view: SpecView): readonly string[] {
   return [`#### ${glyph} ${word}: ${code(view.name)}\n\n${body}`];
 }
 
-const notesOf = (spec: SpecVerdict): readonly string[] => [
-  ...(spec.outcome === 'vacuous' ? [] : uncheckedLines(spec)),
-  ...spec.remarks,
-];
+/** A remark may repeat a line about unchecked calls, and add the command to run. */
+function notesOf(spec: SpecVerdict): readonly string[] {
+  const unchecked = spec.outcome === 'vacuous' ? [] : uncheckedLines(spec);
+  const isRepeated = (line: string): boolean => spec.remarks.some((remark) => `${remark};`.startsWith(`${line};`));
+  return [...unchecked.filter((line) => !isRepeated(line)), ...spec.remarks];
+}
 
 const TABLE_HEAD = [
-  '| Diagram | Result | Instances | Conform | Violate | Incomplete | Inconclusive | Coverage |',
-  '| --- | --- | --: | --: | --: | --: | --: | --: |',
+  '| Diagram | Result | Checked | Instances | Conform | Violate | Incomplete | Inconclusive | Coverage |',
+  '| --- | --- | --: | --: | --: | --: | --: | --: | --: |',
 ];
 
 function tableRow(spec: SpecVerdict, name: string): string {
@@ -102,7 +105,7 @@ function tableRow(spec: SpecVerdict, name: string): string {
   const counts = [instanceTotal(spec), conforms, violates, incomplete, inconclusive].join(' | ');
   // Parsers disagree about a backslash before an escaped pipe, so a space separates them.
   const cell = code(name).replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
-  return `| ${cell} | ${glyph} ${word}${checkedCount(spec)} | ${counts} | ${spec.coverage.percent}%${coverageProviso(spec)} |`;
+  return `| ${cell} | ${glyph} ${word} | ${shareText(checkedShare(spec))} | ${counts} | ${spec.coverage.percent}%${coverageProviso(spec)} |`;
 }
 
 function writeItems(spec: SpecVerdict, name: string): string[] {
