@@ -127,7 +127,9 @@ interface Position {
 
 function graphOf(events: readonly SourcedEvent[]): Graph {
   const size = 2 * events.length;
+  const domains = [...positionsByDomain(events).values()];
   const graph = {
+    domains: domains.length,
     instant: new Uint8Array(events.map(({ event }) => (isInstant(event) ? 1 : 0))),
     firstShown: new Int32Array(events.map(({ event }, index) => firstShownEnd(index, event))),
     domain: new Int32Array(size).fill(-1),
@@ -137,7 +139,6 @@ function graphOf(events: readonly SourcedEvent[]): Graph {
     before: new Map<number, number[]>(),
     after: new Map<number, number[]>(),
   };
-  const domains = [...positionsByDomain(events).values()];
   domains.forEach((positions, number) => {
     positions.sort((a, b) => a.seq - b.seq || a.tie - b.tie);
     positions.forEach(({ end }, place) => {
@@ -159,7 +160,7 @@ function graphOf(events: readonly SourcedEvent[]): Graph {
   events.forEach(({ event }, index) => {
     for (const earlier of endsBefore(event, events, byId)) relate(earlier, sendEnd(index));
   });
-  return { ...graph, domains: domains.length };
+  return graph;
 }
 
 function positionsByDomain(events: readonly SourcedEvent[]): ReadonlyMap<string, Position[]> {

@@ -1,3 +1,4 @@
+import { withFields } from '../../../base/collections/index.ts';
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
 
 /** A warning that may occur many times. To merge partitions, add the counts of equal keys and keep the first occurrence. */
@@ -23,11 +24,9 @@ export class Warnings {
   }
 
   add(warning: Omit<Counted, 'count' | 'first'>, at?: SourcedEvent): void {
-    const known = this.#byKey.get(warning.key) ?? {
-      ...warning,
-      count: 0,
-      ...(at === undefined ? {} : { first: locationOf(at) }),
-    };
+    const known =
+      this.#byKey.get(warning.key) ??
+      withFields(warning, { count: 0, ...(at === undefined ? {} : { first: locationOf(at) }) });
     this.#byKey.set(warning.key, { ...known, count: known.count + 1 });
   }
 

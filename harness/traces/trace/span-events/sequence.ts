@@ -76,7 +76,9 @@ function clocksOf(events: readonly SpanEvent[]): Iterable<Clock> {
     if (span.sender.aliases === undefined) end = add(sourced, false, end);
     if (span.receiver.aliases === undefined && kind !== 'self') end = add(sourced, true, end);
     // The checker may have removed one of the two ends when it adapted the events to a diagram (see `fitEvents`).
-    if (end?.isSecond === false && sourced.event.receivedSeq !== undefined) delete sourced.event.receivedSeq;
+    // Deleting the field would make the event slow to read.
+    if (end?.isSecond === false && sourced.event.receivedSeq !== undefined)
+      Object.assign(sourced.event, { receivedSeq: undefined });
     if (id !== undefined && end !== undefined) lastEnds.set(id, end);
   }
   for (const { ends } of clocks.values()) ends.sort((one, other) => one.at.tickMs - other.at.tickMs);

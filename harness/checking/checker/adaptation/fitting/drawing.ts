@@ -34,12 +34,9 @@ export const rewritten = (sourced: FittedEvent, event: TraceEvent): FittedEvent 
 });
 
 /** A copy of the event with another parent, or with none. */
-export function withParent(event: TraceEvent, parent: string | undefined): TraceEvent {
-  const copy: { -readonly [Key in keyof TraceEvent]: TraceEvent[Key] } = { ...event };
-  if (parent === undefined) delete copy.parent;
-  else copy.parent = parent;
-  return copy;
-}
+export const withParent = (event: TraceEvent, parent: string | undefined): TraceEvent =>
+  // An undefined field counts as absent. Deleting it would make the object slow to read.
+  Object.assign({}, event, { parent });
 
 /** Every name of one end of an event. */
 export const namesOf = (name: string, end: SpanEnd | undefined): readonly string[] => [name, ...(end?.aliases ?? [])];

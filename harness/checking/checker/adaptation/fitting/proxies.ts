@@ -1,7 +1,7 @@
 /** Leaves out the proxies, gateways and sidecars that the diagram does not show. */
 import { conventionOf, mergeAttributes } from '../../../../traces/conventions/index.ts';
 import type { SpanEnd, SpanFacts, TraceEvent } from '../../../../traces/trace/index.ts';
-import { groupBy } from '../../../../base/collections/index.ts';
+import { groupBy, withFields } from '../../../../base/collections/index.ts';
 import { rewritten, withParent, type Drawing, type FittedEvent, type FittingPass } from './drawing.ts';
 import { forwardedCalls } from './forwarding.ts';
 
@@ -48,10 +48,12 @@ export const collapseProxies: FittingPass = (drawing, events) => {
     if (!hasOwnCalls) changes.set(request, null).set(outerReply, null);
   }
   if (changes.size === 0) return events;
-  return events.flatMap((sourced) => {
-    const event = changes.get(sourced);
-    return event === undefined ? sourced : event === null ? [] : rewritten(sourced, event);
-  });
+  return events
+    .filter((sourced) => changes.get(sourced) !== null)
+    .map((sourced) => {
+      const event = changes.get(sourced);
+      return event ? rewritten(sourced, event) : sourced;
+    });
 };
 
 /**
@@ -76,8 +78,7 @@ function joinCalls(outer: SpanEvent, inner: SpanEvent): TraceEvent {
     from: outer.from,
     time: outer.time ?? sender.tickMs,
     attributes: mergeAttributes(outer.attributes ?? {}, inner.attributes ?? {}),
-    span: {
-      ...inner.span,
+    span: withFields(inner.span, {
       ...joinEnds(sender, inner.span.receiver),
       labels: [...labels],
       startsTrace,
@@ -85,7 +86,7 @@ function joinCalls(outer: SpanEvent, inner: SpanEvent): TraceEvent {
       within,
       hasBorrowedTimes: outer.span.hasBorrowedTimes,
       proxies: [...proxies, outer.to],
-    },
+    }),
   };
 }
 
@@ -107,6 +108,6 @@ function joinReplies(call: SpanEvent, outer: TraceEvent | undefined, inner: Trac
  * instead.
  */
 const joinEnds = (sender: SpanEnd, receiver: SpanEnd): Pick<SpanFacts, 'sender' | 'receiver'> => ({
-  sender: sender.aliases === undefined ? sender : { ...receiver, aliases: sender.aliases },
-  receiver: receiver.aliases === undefined ? receiver : { ...sender, aliases: receiver.aliases },
+  sender: sender.aliases === undefined ? sender : withFields(receiver, { aliases: sender.aliases }),
+  receiver: receiver.aliases === undefined ? receiver : withFields(sender, { aliases: receiver.aliases }),
 });

@@ -45,7 +45,10 @@ export function draftOf(fitted: FittedEvent, span: SpanFacts, cause: Draft | und
   };
 }
 
-/** Copies field by field, so that all copies have one object shape. A spread makes every later step slower. */
+/**
+ * Copies field by field, so that all copies have one object shape. A spread makes every later step slower. The copy also
+ * has the fields that later steps set.
+ */
 function copyOf(event: TraceEvent, span: SpanFacts): Draft['event'] {
   const { seq, receivedSeq, from, to, kind, label, id, replyTo, parent, traceId, point, time, status, attributes } =
     event;
@@ -68,6 +71,9 @@ function copyOf(event: TraceEvent, span: SpanFacts): Draft['event'] {
     isOutOfScope: undefined,
     write: undefined,
     recorded: undefined,
+    domain: undefined,
+    receivedDomain: undefined,
+    receivedTime: undefined,
   };
   // The checker treats an undefined field like an absent one.
   return copy as Pick<typeof copy, 'seq' | 'from' | 'to' | 'kind' | 'label' | 'span'>;

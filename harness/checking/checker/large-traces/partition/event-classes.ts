@@ -85,7 +85,7 @@ export class EventClasses {
       const id = this.#ids.get(name) ?? this.#ids.size;
       this.#ids.set(name, id);
       const columns = traits.slots.map(({ attribute }) => index.identifiers.get(attribute ?? '') ?? null);
-      found = { ...traits, number: this.all.length, id, flags, firstEvent, columns };
+      found = { number: this.all.length, id, flags, firstEvent, columns, ...traits };
       known.set(traits.key, found);
       this.all.push(found);
     }
