@@ -18,7 +18,7 @@ export { lateMessages, overtakenPairs } from './ordering/overtaking.ts';
 export { errorBranches, repliesAfterLoops, retriedCalls } from './compile/error-branches.ts';
 export { isRetryLabel } from './patterns/branch-labels.ts';
 export { childrenOf, flatItems, holdsConcurrent, mapChildren, messagesIn, nodesOf, placeName } from './walk-term.ts';
-export { printWords, wordsMatcher } from './patterns/label-words.ts';
+export { printWords, readWords, wordsMatcher } from './patterns/label-words.ts';
 export { foldLabel, foldName, mistypedFrom } from './patterns/names.ts';
 export { decoded, hasRedactedValue, matchQuery, matchTemplate, printTemplate } from './patterns/template.ts';
 export { printStatusRule, readStatusRule } from './patterns/status-rule.ts';

@@ -7,10 +7,12 @@ import {
   partsOfName,
   readClauses,
   readPattern,
+  readWords,
   wordsMatcher,
   type Clause,
   type LabelWord,
 } from '../../../diagrams/contract/index.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { areOpposed } from '../../../traces/conventions/index.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
 import { foldSeparators, operationOf, type NamedOperation } from './named-operation.ts';
@@ -72,8 +74,7 @@ export function labelRule(text: string): (event: TraceEvent) => Fit | null {
   const known = new WeakMap<NamedOperation, Fit | null>();
   return (event) => {
     const operation = operationOf(event);
-    if (!known.has(operation)) known.set(operation, fitOf(operation));
-    return known.get(operation) ?? null;
+    return getOrCompute(known, operation, () => fitOf(operation));
   };
 }
 
@@ -221,14 +222,13 @@ function labelAt(
     const run = words.slice(start, end).map(({ text }) => text);
     const text = run.join(' ');
     if (operation.labels.has(foldLabel(text))) return foldLabel(text).split(' ');
-    const pattern = /[{*]/u.test(text) && !run.some((word) => WILDCARD.test(word)) ? readPattern(text) : undefined;
-    if (pattern?.kind !== 'words') continue;
-    const match = wordsMatcher(pattern.words);
-    for (const [folded, label] of operation.labels) {
-      const captures = match(label);
-      for (const [name, value] of captures ?? []) values.set(name, value);
-      if (captures !== null) return folded.split(' ');
-    }
+    if (!/[{*]/u.test(text) || run.some((word) => WILDCARD.test(word))) continue;
+    const match = wordsMatcher(readWords(text) ?? []);
+    const found = [...operation.labels].find(([, label]) => match(label) !== null);
+    // `readPattern` comes last, because it parses the text as a condition.
+    if (found === undefined || readPattern(text).kind !== 'words') continue;
+    for (const [name, value] of match(found[1]) ?? []) values.set(name, value);
+    return found[0].split(' ');
   }
   return undefined;
 }

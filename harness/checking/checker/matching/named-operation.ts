@@ -4,8 +4,11 @@ import { conventionOf, effectOf, type Convention, type Effect } from '../../../t
 import type { TraceEvent } from '../../../traces/trace/index.ts';
 import { BoundedMap } from '../base/bounded-map.ts';
 
-/** All texts but `label` and the values of `labels` are in lower case. */
-export interface NamedOperation {
+/**
+ * All texts but `label` and the values of `labels` are in lower case. Most comparisons end before they need `names`,
+ * `parts` or `words`, so those are computed on first use.
+ */
+export class NamedOperation {
   readonly convention: Convention;
   /** The event was not made from a span, so nothing says which of its words is a name. */
   readonly isNative: boolean;
@@ -13,15 +16,47 @@ export interface NamedOperation {
   readonly effect: Effect;
   /** Every label, with its recorded spelling. */
   readonly labels: ReadonlyMap<string, string>;
-  /** Every label without its separators. */
-  readonly names: ReadonlySet<string>;
-  /** The parts of the identifiers in the labels. */
-  readonly parts: ReadonlySet<string>;
-  /** The words of the labels, and of the peer's names. */
-  readonly words: ReadonlySet<string>;
   /** The spellings of its table, key, path, topic or tool. Undefined if operations of this kind have only a name. */
   readonly targets: readonly string[] | undefined;
   readonly isTargetHidden: boolean;
+  readonly #recorded: readonly string[];
+  readonly #peers: readonly string[];
+  #names: ReadonlySet<string> | undefined;
+  #parts: ReadonlySet<string> | undefined;
+  #words: ReadonlySet<string> | undefined;
+
+  constructor(event: TraceEvent, peers: readonly string[]) {
+    const { label, span } = event;
+    this.convention = conventionOf(span);
+    this.isNative = span === undefined;
+    this.label = label;
+    this.effect = effectOf(event);
+    this.isTargetHidden = span?.isTargetHidden === true;
+    this.#recorded = [label, ...(span?.labels ?? [])];
+    this.#peers = peers;
+    const labels = new Map(this.#recorded.map((one) => [foldLabel(one), one]));
+    const recorded = this.convention.targetIn?.(label);
+    const target = recorded && foldLabel(recorded);
+    if (recorded && target) labels.set(target, recorded);
+    const short = target?.slice(target.lastIndexOf('.') + 1) ?? '';
+    this.labels = labels;
+    this.targets = target === undefined ? undefined : [target, ...(labels.has(short) ? [short] : [])].filter(Boolean);
+  }
+
+  /** Every label without its separators. */
+  get names(): ReadonlySet<string> {
+    return (this.#names ??= new Set(this.#recorded.map(foldSeparators)));
+  }
+
+  /** The parts of the identifiers in the labels. */
+  get parts(): ReadonlySet<string> {
+    return (this.#parts ??= new Set(this.#recorded.flatMap(partsOfName)));
+  }
+
+  /** The words of the labels, and of the peer's names. */
+  get words(): ReadonlySet<string> {
+    return (this.#words ??= new Set([...this.#recorded, ...this.#peers].flatMap((one) => foldLabel(one).split(' '))));
+  }
 }
 
 /** A name without the separators between its words. Those between digits stay, because `1.2` is not `12`. */
@@ -40,30 +75,7 @@ export function operationOf(event: TraceEvent): NamedOperation {
   const peers = [...(span?.sender.aliases ?? []), ...(span?.receiver.aliases ?? [])];
   const key = span ? [conventionOf(span).name, effectOf(event), label, ...span.labels, '', ...peers].join('\0') : label;
   let operation = operations.get(key);
-  if (operation === undefined) operations.set(key, (operation = describe(event, peers)));
+  if (operation === undefined) operations.set(key, (operation = new NamedOperation(event, peers)));
   latest = [event, operation];
   return operation;
-}
-
-function describe(event: TraceEvent, peers: readonly string[]): NamedOperation {
-  const { label, span } = event;
-  const convention = conventionOf(span);
-  const all = [label, ...(span?.labels ?? [])];
-  const labels = new Map(all.map((one) => [foldLabel(one), one]));
-  const recorded = convention.targetIn?.(label);
-  const target = recorded && foldLabel(recorded);
-  if (recorded && target) labels.set(target, recorded);
-  const short = target?.slice(target.lastIndexOf('.') + 1) ?? '';
-  return {
-    convention,
-    isNative: span === undefined,
-    label,
-    effect: effectOf(event),
-    labels,
-    names: new Set(all.map(foldSeparators)),
-    parts: new Set(all.flatMap(partsOfName)),
-    words: new Set([...all, ...peers].flatMap((one) => foldLabel(one).split(' '))),
-    targets: target === undefined ? undefined : [target, ...(labels.has(short) ? [short] : [])].filter(Boolean),
-    isTargetHidden: span?.isTargetHidden === true,
-  };
 }

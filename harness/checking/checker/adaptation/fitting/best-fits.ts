@@ -2,14 +2,18 @@
 import type { Contract, ContractMessage } from '../../../../diagrams/contract/index.ts';
 import type { TraceEvent } from '../../../../traces/trace/index.ts';
 import { labelFit } from '../../matching/content.ts';
-import { BY_NAME, IN_FULL } from '../../matching/label-rule.ts';
+import { BY_NAME, IN_FULL, type Fit } from '../../matching/label-rule.ts';
 import { perContract } from '../../matching/per-contract.ts';
 
-const fitsOf = perContract(({ messages }) => messages.map(({ match }) => match.asDrawn && labelFit(match)));
+const fitsOf = perContract(({ messages }) => messages.map(({ match }) => labelFit(match)));
+
+/** How well the label of one of the contract's messages fits an event. */
+export const fitOf = (contract: Contract, { index }: ContractMessage, event: TraceEvent): Fit | null =>
+  fitsOf(contract)[index]?.(event) ?? null;
 
 /** How well a message's label fits an event that matches it. */
-export const rankOf = (contract: Contract, { index }: ContractMessage, event: TraceEvent): number =>
-  fitsOf(contract)[index]?.(event)?.rank ?? IN_FULL;
+export const rankOf = (contract: Contract, message: ContractMessage, event: TraceEvent): number =>
+  (message.match.asDrawn && fitOf(contract, message, event))?.rank ?? IN_FULL;
 
 /**
  * Restricts each message to the events that fit it best. If a recording has both `findUser` and `find`, the arrow

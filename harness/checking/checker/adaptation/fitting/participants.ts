@@ -2,9 +2,9 @@
 import type { ContractMessage } from '../../../../diagrams/contract/index.ts';
 import { conventionOf, grpcStatusOf } from '../../../../traces/conventions/index.ts';
 import type { SourcedEvent, SpanEnd, SpanFacts, TraceEvent } from '../../../../traces/trace/index.ts';
-import { labelFit } from '../../matching/content.ts';
 import { IN_FULL } from '../../matching/label-rule.ts';
 import type { ArrowIndex } from '../arrow-index.ts';
+import { fitOf } from './best-fits.ts';
 import { isFromBrowser, isRedirect } from './http-clients.ts';
 import { guessServers } from './unnamed-servers.ts';
 
@@ -130,7 +130,8 @@ function receiversByLabel(index: ArrowIndex, presence: Presence, event: TraceEve
   const isStore = conventionOf(event.span).peer === 'store';
   const arrows = index.matching(event, from, null).filter((message) => {
     const { to, match } = message;
-    if (to === null || (match.template === undefined && labelFit(match)(event)?.rank !== IN_FULL)) return false;
+    if (to === null || (match.template === undefined && fitOf(index.contract, message, event)?.rank !== IN_FULL))
+      return false;
     if (to === message.from) return match.template === undefined;
     if (presence.instrumented.has(to) || isMapped(index, to)) return false;
     if (index.contract.lifelines[to]?.isActor === true) return !isStore;
