@@ -1,3 +1,4 @@
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { receivedDomainOf } from '../proven-order.ts';
 import type { SourcedEvent } from '../types.ts';
 import {
@@ -29,6 +30,8 @@ type Positions = Pick<LineScanner, 'seq' | 'receivedSeq' | 'time' | 'receivedTim
 export class IndexWriter {
   readonly index: TraceIndex;
   readonly #attributeNumbers = new Map<string, number>();
+  /** These texts are long and are never read back, so they stay out of `index.texts`, which would encode each. */
+  readonly #extras = new Map<string, number>();
   #shape = new Int32Array(64);
   #length = 0;
   #flags = 0;
@@ -80,7 +83,8 @@ export class IndexWriter {
     this.#shape[SHAPE.from] = texts.numberOf(event.from);
     this.#shape[SHAPE.to] = texts.numberOf(event.to);
     this.#shape[SHAPE.label] = texts.numberOf(event.label);
-    if (extra !== '' && !index.projection.readsPosition) this.#shape[SHAPE.extra] = texts.numberOf(extra);
+    if (extra !== '' && !index.projection.readsPosition)
+      this.#shape[SHAPE.extra] = getOrCompute(this.#extras, extra, () => this.#extras.size + 1);
     for (const name of Object.keys(attributes)) {
       const number = this.attributeNumber(name);
       const attribute = number === UNWANTED ? undefined : index.attributes[number];

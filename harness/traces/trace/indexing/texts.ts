@@ -29,13 +29,13 @@ const FIRST_ROW = 4;
  */
 export class Texts {
   /** Open addressing with linear probing: pairs of a hash key and a row offset. */
-  #table = new Int32Array(1 << 13);
-  #mask = (1 << 12) - 1;
+  #table = new Int32Array(1 << 9);
+  #mask = (1 << 8) - 1;
   /** A string's number, length and bytes are adjacent, so a lookup causes one cache miss. */
-  #rows = new DataView(new ArrayBuffer(1 << 16));
+  #rows = new DataView(new ArrayBuffer(1 << 12));
   #end = FIRST_ROW;
   /** The row offset of each string. */
-  #offsets = new Int32Array(1 << 11);
+  #offsets = new Int32Array(1 << 7);
   readonly #cachedTexts = new Int32Array(CACHED);
   readonly #cachedStrings = new Array<string>(CACHED).fill('');
   #size = 0;
