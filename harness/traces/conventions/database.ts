@@ -45,14 +45,14 @@ export const database: Convention = {
   },
   peerNames(attributes) {
     const system = firstText(attributes, ['db.system.name']);
-    const names = allTexts(attributes, ['db.namespace']);
+    const name = firstText(attributes, ['db.namespace']);
     return {
       own: [system, ...(COMMON_NAMES.get(system) ?? [])],
       generic: [
         ...serviceNames(firstText(attributes, ['rpc.service'])),
         'database',
         'db',
-        ...names.flatMap((name) => [`${name} db`, `${name} database`, name]),
+        ...(name === undefined ? [] : [`${name} db`, `${name} database`, name]),
       ],
     };
   },
@@ -112,7 +112,7 @@ function effect(attributes: Attributes, label: string): Effect {
   const query = firstText(attributes, ['db.query.text']) ?? '';
   const { summary, selectEffect } = analysisOf(query);
   if (summary !== null && verb === 'SELECT') return selectEffect;
-  if (summary !== null) return verb === 'ALTER' ? 'write' : effectOfName(verb);
+  if (summary !== null) return /^(?:INSERT|UPDATE|DELETE|ALTER)$/u.test(verb) ? 'write' : effectOfName(verb);
   // An aggregation may store its result, and Elasticsearch calls a write `index`.
   return /"\$(?:out|merge)"/u.test(query) || verb === 'index' ? 'write' : effectOfName(verb);
 }
@@ -148,22 +148,15 @@ function queryLabels(attributes: Attributes): string[] {
   const tables = main === undefined ? [] : [...new Set([main, ...named])];
   if (tables.length === 0) return query === undefined ? [...summary, verb, `${verb} ?`] : [...summary, verb];
   const isCall = procedures.length > 0 || /^(?:CALL|EXEC|EXECUTE)$/u.test(verb);
-  const labelsFor = (table: string): string[] => [
-    `${verb} ${unqualified(table)}`,
-    `${verb} ${table}`,
-    `${table}.${verb}`,
-    ...(isCall ? ['CALL ', 'EXEC ', 'EXECUTE ', ''].map((prefix) => prefix + unqualified(table)) : []),
-  ];
+  const labels: string[] = [];
+  tables.forEach((table) => {
+    labels.push(`${verb} ${unqualified(table)}`, `${verb} ${table}`, `${table}.${verb}`);
+    if (isCall) labels.push(...['CALL ', 'EXEC ', 'EXECUTE ', ''].map((prefix) => prefix + unqualified(table)));
+  });
   const methods = isMongo(attributes) ? otherNamesOf(verb) : [];
   const byMethod = methods.flatMap((method) => tables.flatMap((table) => [`${method} ${table}`, `${table}.${method}`]));
-  return [
-    ...tables.flatMap(labelsFor),
-    verb,
-    ...summary,
-    ...byMethod,
-    ...methods,
-    ...joinLabels(verb, query, summary[0]),
-  ];
+  labels.push(verb, ...summary, ...byMethod, ...methods, ...joinLabels(verb, query, summary[0]));
+  return labels;
 }
 
 /** The label of a query whose span does not show which tables it joins. */

@@ -26,8 +26,10 @@ export class Dependencies {
     const { sets } = terms;
     if (this.#relations === null)
       return sets.of(contract.messages.flatMap(({ index }) => [sendOf(index), receiptOf(index)]));
-    const withSends = (set: OccurrenceSet): OccurrenceSet =>
-      sets.of(sets.members(set).flatMap((end) => [end, sendOf(messageOf(deriver.untagged(end)))]));
+    const withSends = (set: OccurrenceSet): OccurrenceSet => {
+      const ends = sets.members(set);
+      return sets.of(ends.concat(ends.map((end) => sendOf(messageOf(deriver.untagged(end))))));
+    };
     let [closure, previous] = [withSends(sets.singleton(occurrence)), NONE];
     while (closure !== previous) {
       previous = closure;

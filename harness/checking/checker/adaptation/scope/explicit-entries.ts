@@ -18,7 +18,7 @@ const forbiddenOf = perContract(({ forbidden = [] }) =>
 export function applyExplicitEntries(batch: Batch, drafts: readonly Draft[], presence: Presence): void {
   const index = arrowIndexOf(batch.plan.contract);
   const assumed = new Map(
-    drafts.flatMap((draft) => (draft.assumed?.[0] === undefined ? [] : [[peerKeyOf(draft), draft.event.to] as const])),
+    drafts.filter((draft) => draft.assumed?.[0] !== undefined).map((draft) => [peerKeyOf(draft), draft.event.to]),
   );
   for (const draft of drafts) {
     const { event, messages, entry } = draft;

@@ -4,7 +4,7 @@
  */
 import type { Contract } from '../../../../diagrams/contract/index.ts';
 import { proveOrder, receiptEnd, type SpanEnd } from '../../../../traces/trace/index.ts';
-import { groupBy } from '../../../../base/collections/index.ts';
+import { append } from '../../../../base/collections/index.ts';
 import type { Batch, Draft } from '../batch.ts';
 import { resequence } from './tie-order.ts';
 
@@ -105,16 +105,15 @@ function isEachLifelineOrdered(drafts: readonly Draft[]): boolean {
   const proof = proveOrder(drafts);
   if (proof.kind !== 'order') return false;
   const { order } = proof;
-  const ends = drafts.flatMap(({ event, messages }, index) =>
-    messages.flatMap(({ from, to }) => [
-      ...(event.point === 'receive' ? [] : [{ lifeline: from, end: 2 * index }]),
-      { lifeline: to, end: receiptEnd(index, event) },
-    ]),
-  );
-  return [...groupBy(ends, ({ lifeline }) => lifeline).values()].every((own) => {
-    const sorted = [...new Set(own.map(({ end }) => end))].sort(
-      (one, other) => order.rankOf(one) - order.rankOf(other),
-    );
+  const ends = new Map<number | null, number[]>();
+  drafts.forEach(({ event, messages }, index) => {
+    for (const { from, to } of messages) {
+      if (event.point !== 'receive') append(ends, from, 2 * index);
+      append(ends, to, receiptEnd(index, event));
+    }
+  });
+  return [...ends.values()].every((own) => {
+    const sorted = [...new Set(own)].sort((one, other) => order.rankOf(one) - order.rankOf(other));
     return sorted.every((end, index) => index === 0 || order.isBefore(sorted[index - 1] ?? 0, end));
   });
 }

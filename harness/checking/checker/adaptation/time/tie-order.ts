@@ -60,9 +60,9 @@ export function resequence(batch: Batch, drafts: readonly Draft[]): Draft[] {
       receipts.set(replies.get(attempt) ?? attempt, end - 1 + (at + 0.75) / attempts.length);
     });
   }
-  return sequenceEvents(drafts, drafts[0]?.event.seq ?? 1, (one, other) => rankOf(one) < rankOf(other)).flatMap(
-    (one) => byEvent.get(one) ?? [],
-  );
+  return sequenceEvents(drafts, drafts[0]?.event.seq ?? 1, (one, other) => rankOf(one) < rankOf(other))
+    .map((one) => byEvent.get(one))
+    .filter((draft) => draft !== undefined);
 }
 
 /** The diagram shows one attempt, so the search leaves out the others and what they caused. */
