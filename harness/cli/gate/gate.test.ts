@@ -58,6 +58,14 @@ const numbers = (text: string, pattern: RegExp): number[] =>
   [...text.matchAll(pattern)].map(([, digits]) => Number(digits));
 const sum = (text: string, pattern: RegExp): number => numbers(text, pattern).reduce((a, b) => a + b, 0);
 
+/** A diagram's heading lists the outcomes of its runs, unless all have that of the diagram. */
+function countInHeadings(html: string, outcome: string): number {
+  const stem = outcome.replace(/s$/, '');
+  const headings = [...html.matchAll(/<header>((?:(?!<header>)[^])*?)<h2[^]*?checked · (\d+) \w+(?: \(([^)]*)\))?/g)];
+  const lists = headings.map(([, own, total, list]) => list ?? `${total} ${own!.replace(/<[^>]*>|[^a-z]/g, '')}`);
+  return sum(lists.join().replaceAll('expectedfailure', 'violates'), new RegExp(`(\\d+) ${stem}`, 'g'));
+}
+
 /** Runs the gate, and asserts that every format has the same exit code and counts. */
 async function gate() {
   const verdict = JSON.parse((await run('check', '--json')).out) as RunVerdict;
@@ -78,7 +86,7 @@ async function gate() {
   for (const [column, outcome] of ['conforms', 'violates', 'incomplete', 'inconclusive'].entries()) {
     const count = instances.filter((instance) => instance.outcome === outcome).length;
     expect({
-      html: sum(html, new RegExp(`${outcome}</span> <span class="count">(\\d+)`, 'g')),
+      html: countInHeadings(html, outcome),
       junit: sum(junit, new RegExp(`instances.${outcome}" value="(\\d+)`, 'g')),
       sarif: sum(sarif, new RegExp(`"${outcome}": (\\d+)`, 'g')),
       markdown: sum(markdown, new RegExp(` (\\d+) \\|(?: \\d+ \\|){${3 - column}} \\d+% \\|`, 'g')),
