@@ -1,0 +1,9 @@
+version: 1
+specs:
+  - docs
+command:
+  - node
+  - --test
+calls: true
+reports:
+  html: reports/asdrawn.html
