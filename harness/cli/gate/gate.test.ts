@@ -63,7 +63,10 @@ function countInHeadings(html: string, outcome: string): number {
   const stem = outcome.replace(/s$/, '');
   const headings = [...html.matchAll(/<header>((?:(?!<header>)[^])*?)<h2[^]*?checked · (\d+) \w+(?: \(([^)]*)\))?/g)];
   const lists = headings.map(([, own, total, list]) => list ?? `${total} ${own!.replace(/<[^>]*>|[^a-z]/g, '')}`);
-  return sum(lists.join().replaceAll('expectedfailure', 'violates'), new RegExp(`(\\d+) ${stem}`, 'g'));
+  return sum(
+    lists.join().replaceAll('expectedfailure', 'violates').replaceAll('unexpectedpass', 'conforms'),
+    new RegExp(`(\\d+) ${stem}`, 'g'),
+  );
 }
 
 /** Runs the gate, and asserts that every format has the same exit code and counts. */
