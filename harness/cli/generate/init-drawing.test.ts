@@ -85,10 +85,21 @@ test('on a terminal, init writes only the chosen flows', async () => {
   expect(page().match(/^## .*/gmu)).toEqual(['## Refund (shop)']);
 }, 60_000);
 
-test('init offers a command that draws a stale diagram anew', async () => {
+function drawStaleDiagram() {
   mkdirSync('docs');
   const arrows = ['U->>shop: buy()', 'shop->>Till: repay()', 'shop->>Stock: release()', 'shop->>Till: charge()'];
   writeFileSync('docs/buy.mmd', ['sequenceDiagram', 'actor U', ...arrows, 'shop->>Stock: count()'].join('\n'));
+}
+
+test('init makes no offer to draw a diagram anew if trying it would take long', async () => {
+  drawStaleDiagram();
+  writeFileSync('test.mjs', `${FILES['test.mjs']}for (let left = 5100; left > 0; left--) await refund({});\n`);
+  const { code, out } = await run('init -- node test.mjs');
+  expect([code, out.includes('docs/buy.mmd'), out.includes('record --entry')]).toEqual([0, true, false]);
+}, 60_000);
+
+test('init offers a command that draws a stale diagram anew', async () => {
+  drawStaleDiagram();
   const [, offered = ''] = /^ {2}.*asdrawn (record .*)/mu.exec((await run('init -- node test.mjs')).out) ?? [];
   expect(offered).toBe('record --entry shop.buy --calls -- node test.mjs');
   expect(await run(offered)).toMatchObject({ code: 0, out: expect.stringContaining('shop->>Stock: hold(order)') });
