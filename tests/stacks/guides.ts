@@ -26,6 +26,9 @@ export async function testGuide(name: string, setting: Setting): Promise<void> {
   } else if (continuesTutorial(guide)) {
     if (shop === undefined) await testGuide('spans', setting);
     await runOrThrow(['cp', '-a', `${shop ?? ''}/.`, cwd]);
+    // The guide may also have a part that starts in the reader's project.
+    mkdirSync(join(cwd, 'node_modules'), { recursive: true });
+    symlinkSync(join(setting.project, 'node_modules/asdrawn'), join(cwd, 'node_modules/asdrawn'));
   } else if (name === 'node') {
     // This guide describes the reader's own project, and has its diagram.
     cpSync(join(ROOT, 'tests/stacks/node-project'), cwd, { recursive: true });
