@@ -183,7 +183,7 @@ for (const { name } of isDeepRun ? MUTANTS.filter((one) => one.name !== RACY) : 
         );
         const byTarget = await conformance(cluster, DEFAULT, ...flags);
         expect(byTarget.code).toBe(bySystem.code);
-        const checked = await check(cluster);
+        const checked = await check(cluster, '--verbose');
         const failed = [...byTarget.out.matchAll(/"name": "([a-z-]+)",\s*"message"/g)].map(
           ([, invariant]) => invariant!,
         );
