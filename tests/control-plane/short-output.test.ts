@@ -60,12 +60,17 @@ test.each(sample(STACKS))('the bug in the $name example is reported in 30 lines'
 
 // Skip this mutant: it puts an event before its parent, so its trace file is rejected as invalid before any check.
 const mutants = Object.entries(MUTANTS).filter(([name]) => name !== 'statusWrittenBeforeItWasReported');
+// Several diagrams fail for this one cause, and the report has no room for the remedies of each.
+const sharedCause = mutants.filter(([name]) => name === 'podBoundBeforeSchedulerWasTold');
 
-test.each(sample(mutants))('Kubernetes: %s is reported in 30 lines for all diagrams', async (_, mutate) => {
-  const pod = new PodTrace(loadRecording('a-deployment-create-3'), 'my-deploy-8645575df9-56bzs');
-  const trace = file('pods.ndjson', toNdjson(mutate(pod)));
-  await checkBriefly(...SEED_FILES.map((name) => join('specs', name)), '--bindings', 'kubernetes', '--trace', trace);
-});
+test.each([...new Set([...sample(mutants), ...sharedCause])])(
+  'Kubernetes: %s is reported in 30 lines for all diagrams',
+  async (_, mutate) => {
+    const pod = new PodTrace(loadRecording('a-deployment-create-3'), 'my-deploy-8645575df9-56bzs');
+    const trace = file('pods.ndjson', toNdjson(mutate(pod)));
+    await checkBriefly(...SEED_FILES.map((name) => join('specs', name)), '--bindings', 'kubernetes', '--trace', trace);
+  },
+);
 
 describe('a native trace', () => {
   const steps = Array.from({ length: 200 }, (_, index) => `step ${index}`);

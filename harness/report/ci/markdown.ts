@@ -87,7 +87,7 @@ function pictureBlocks(view: SpecView): readonly string[] {
   return [`#### ${glyph} ${word}: ${code(view.name)}\n\n${body}`];
 }
 
-/** A remark may repeat a line about unchecked calls, and add the command to run. */
+/** A note may repeat a line about unchecked calls, and add the command to run. */
 function notesOf(spec: SpecVerdict): readonly string[] {
   const unchecked = spec.outcome === 'vacuous' ? [] : uncheckedLines(spec);
   const isRepeated = (line: string): boolean => spec.remarks.some((remark) => `${remark};`.startsWith(`${line};`));

@@ -130,7 +130,7 @@ function fitted(input: SpecsInput, compose: (specs: string, omitted: readonly st
   const levels: readonly Detail[] =
     input.isOfScenario === true ? LEVELS.filter(({ foldsOtherSpecs }) => foldsOtherSpecs) : LEVELS;
   if (causes === 0) return render(levels[0] ?? LEVELS[0]);
-  const remedies = run.specs.flatMap((spec) => remedyLines(spec, options));
+  const remedies = sections.filter(({ isRepeat }) => !isRepeat).flatMap(({ spec }) => remedyLines(spec, options));
   const rowsMax = rowLimit(causes, remedies) - (options.otherLines ?? 0);
   let result = '';
   for (const detail of levels) {
