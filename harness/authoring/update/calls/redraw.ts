@@ -1,5 +1,5 @@
 /** Redraws the smallest stretch of a diagram that holds a difference, from the runs and with the author's own lines. */
-import { drawnParents, handlingsIn, type Handling } from '../../../checking/checker/index.ts';
+import { drawnParents, handlingsIn } from '../../../checking/checker/index.ts';
 import { layOut } from '../../record/index.ts';
 import type { Context, Edit } from '../edits/edit.ts';
 import { isEditable } from '../edits/labels.ts';
@@ -7,6 +7,7 @@ import type { Node } from '../text/outline.ts';
 import { callAt } from './awaits.ts';
 import { passesOf, walksInside, walksOf, withCopies, type Pass, type Walk } from './passes.ts';
 import { rewriteOf, visitsIn, withoutNeedlessOptions, type Block, type Stretch } from './rewrite.ts';
+import { siblingsOf } from './siblings.ts';
 import { contextOf, distinctFaults, type CallProposer, type CallState } from './state.ts';
 import { unitsOf, type OwnerOf, type Unit } from './units.ts';
 
@@ -29,23 +30,13 @@ export const redrawings: CallProposer = function* (state) {
   );
   if (calls.length === 0) return;
   const handlings = handlingsIn(state.contract, state.options.alternatives, state.trace);
-  for (const call of new Set(calls)) {
-    const layer = { ...layerOf(state, handlings, call), blamed: calls };
-    for (const node of layer.context.outline.pathOf(call)) yield* editsAround(layer, node);
-  }
+  const context = contextOf(state);
+  for (const call of new Set(calls))
+    for (const { calls: siblings, ownerOf } of siblingsOf(parents, context.outline, call)) {
+      const layer = { context, state, ownerOf, walks: walksOf(handlings, siblings), blamed: calls };
+      for (const node of context.outline.pathOf(call)) yield* editsAround(layer, node);
+    }
 };
-
-function layerOf(state: CallState, handlings: readonly Handling[], call: number): Omit<Layer, 'blamed'> {
-  const parents = drawnParents(state.contract);
-  const outer = parents.get(call)?.parent;
-  const siblings = [...parents].flatMap(([arrow, { isCall, parent }]) => (isCall && parent === outer ? arrow : []));
-  const ownerOf: OwnerOf = (arrow) => {
-    const parent = parents.get(arrow)?.parent;
-    if (siblings.includes(arrow)) return arrow;
-    return parent === undefined ? undefined : ownerOf(parent);
-  };
-  return { context: contextOf(state), state, ownerOf, walks: walksOf(handlings, siblings) };
-}
 
 /** A fragment is first moved as a whole. It is dissolved only if the runs show all of its calls. */
 function* editsAround(layer: Layer, node: Node): Generator<Edit> {
