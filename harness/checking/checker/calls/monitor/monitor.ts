@@ -11,6 +11,7 @@ import { repliesOf } from '../diagram/replies.ts';
 import type { Evidence } from '../evidence.ts';
 import type { Resolution } from '../resolve/resolution.ts';
 import { inconclusive, lastStartOf, violatedAt, type CheckedRun } from './checked-run.ts';
+import { afterEarlyReturns } from './early-returns.ts';
 import { drawnFailuresIn, errorRepliesIn } from './error-branches.ts';
 import { loosened, OrderChecker, type Attempt, type Engine, type Ordered } from './order.ts';
 import { retriesIn } from './retries.ts';
@@ -102,7 +103,8 @@ export class Monitor {
     const errors = run.failures.filter((node) => !drawnEnds.has(node));
     const stoppedAt = goesOnAfterReply(this.#resolution.contract, checked) ? undefined : stopOf(run, errors, instance);
     if (stoppedAt !== undefined) return this.#stoppedByError(attempt, checked, whole, stoppedAt);
-    if (instance.outcome === 'violates') return { ...checked, ...this.#leftTheDiagram(attempt, checked, whole) };
+    if (instance.outcome === 'violates')
+      return this.#withFaultFirst(attempt, { ...checked, ...this.#leftTheDiagram(attempt, checked, whole) });
     return { ...checked, kind: instance.outcome === 'conforms' ? 'follows' : 'differs' };
   }
 
@@ -137,6 +139,24 @@ export class Monitor {
     return hasStopped
       ? { kind: 'stops', prefix: this.#madeCalls(attempt, lastStartOf(checked.taken.keys()) + 1) }
       : { kind: 'skips' };
+  }
+
+  /** An inner call may return early. If the run also has a fault, what that call left out is listed after it. */
+  #withFaultFirst(attempt: Attempt, checked: CheckedRun): CheckedRun {
+    const { contract, policy } = this.#resolution;
+    if (checked.kind === 'stops' || !policy.allowsOtherPaths) return checked;
+    const unreached = afterEarlyReturns(contract, checked);
+    const isUnreached = ({ kind, arrow }: Violation): boolean =>
+      kind === 'missing' && contract.messages.some(({ index, drawn }) => drawn === arrow && unreached.has(index));
+    const { violations = [] } = checked.instance ?? {};
+    if (!violations.slice(0, 1).some(isUnreached)) return checked;
+    const { instance } = this.#order.check({
+      ...attempt,
+      demands: loosened(attempt.demands, (message) => unreached.has(message)),
+    });
+    if (instance?.outcome !== 'violates') return checked;
+    const all = [...instance.violations, ...violations.filter(isUnreached)];
+    return { ...checked, instance: { ...instance, violations: all } };
   }
 
   /** The result of the steps before `end`, without the arrows that they lack. */
