@@ -36,9 +36,22 @@ export function* killedContainers(history: History): Generator<Breach> {
       };
 }
 
+/**
+ * Tells whether a stop was sent before the kubelet received the watch event of the pod's deletion. Such a stop has another
+ * cause, such as a changed image, and cannot know the deletion's grace period.
+ */
+function stopsBeforeNotice({ events }: History): (action: ContainerAction) => boolean {
+  const notices = events.filter(({ to, attributes }) => to === 'Kubelet' && attributes?.['k8s.deletion.started']);
+  const firsts = new Map(notices.toReversed().map((notice) => [notice.attributes?.['k8s.pod.uid'], notice]));
+  firsts.delete(undefined);
+  return ({ action, event, attributes }) =>
+    action === 'stop' && event.seq < (firsts.get(attributes['k8s.pod.uid'])?.receivedSeq ?? -Infinity);
+}
+
 /** Finds a deletion that does not give a running container its grace period. */
 export function* ungracefulDeletions(history: History): Generator<Breach> {
   const mayForce = !history.hasScenario || history.steps.some((step) => 'force' in step);
+  const isBeforeNotice = stopsBeforeNotice(history);
   for (const pod of objectsOf(history, 'pod')) {
     const marked = pod.versions.find(({ isTerminating }) => isTerminating);
     const removal = pod.versions.find(({ isGone }) => isGone);
@@ -47,7 +60,8 @@ export function* ungracefulDeletions(history: History): Generator<Breach> {
     const wanted = history.hasScenario
       ? [pod.step?.graceSeconds ?? DEFAULT_GRACE_SECONDS]
       : pod.versions.flatMap((one) => numberOf(one, 'k8s.deletion.grace_seconds') ?? []);
-    for (const action of actions.filter(({ at, endsIt }) => endsIt && at > (marked?.at ?? Infinity))) {
+    const endings = actions.filter(({ at, endsIt }) => endsIt && at > (marked?.at ?? Infinity));
+    for (const action of endings.filter((one) => !isBeforeNotice(one))) {
       const given = action.action === 'remove' ? 0 : numberOf(action, 'k8s.deletion.grace_seconds');
       if (action.action !== 'exit' && given !== undefined && wanted.length > 0 && !wanted.includes(given))
         yield {
