@@ -175,7 +175,8 @@ async function record(
 async function addRecorded(recording: Recording, context: OpenContext): Promise<readonly Diagnostic[]> {
   const captured = await addExchanges(recording, context);
   if (recording.calls === undefined) return captured;
-  const { finish } = recording.calls;
+  const { stop, finish } = recording.calls;
+  await stop();
   const summary = await withProgress(context.io, (show) => finish((document) => recording.write(document), show));
   const hasSpans = recording.spanCount > 0;
   recording.spanCount += summary.callCount;

@@ -2,7 +2,14 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join, parse } from 'node:path';
 import { getOrCompute, groupBy } from '../../base/collections/index.ts';
-import { readTestId, testId, titleOfTest, type TestName, type TestStatus } from '../../traces/trace/index.ts';
+import {
+  readTestId,
+  testId,
+  titleOfTest,
+  type CallsFacts,
+  type TestName,
+  type TestStatus,
+} from '../../traces/trace/index.ts';
 import { TEST_PATTERN } from './protocol.ts';
 import { sourceFiles } from './source.ts';
 import { TestTitles } from './test-titles.ts';
@@ -26,6 +33,24 @@ export const testSourceIn = (root: string): TestSource => ({
     }
   },
 });
+
+/** What a recording says about its tests. `failed` is set if the command failed, and those tests count as not run. */
+export function factsOfTests(
+  locked: readonly string[],
+  ran: ReadonlySet<string>,
+  failed: ReadonlySet<string> | undefined,
+  source: TestSource,
+): Pick<CallsFacts, 'tests' | 'failedTests'> {
+  const statuses = statusesOfTests(locked, new Set([...ran, ...(failed ?? [])]), source);
+  if (failed === undefined) return statuses.length > 0 ? { tests: statuses } : {};
+  // A test that fails may not get as far as to define its subtests.
+  const isLeftOut = ({ id, status }: TestStatus): boolean =>
+    status === 'not-run' || id.split(' > ').some((_, at, names) => failed.has(names.slice(0, at + 1).join(' > ')));
+  const tests = statuses.map((test): TestStatus =>
+    !ran.has(test.id) && isLeftOut(test) ? { id: test.id, status: 'not-run', mayHaveFailed: true } : test,
+  );
+  return { tests, failedTests: [...failed] };
+}
 
 /** The status of each test that has the title of a test in the lock. Both lists have test IDs. */
 export function statusesOfTests(locked: readonly string[], ran: ReadonlySet<string>, source: TestSource): TestStatus[] {

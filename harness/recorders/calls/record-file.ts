@@ -15,6 +15,7 @@ import type {
   TestRecord,
 } from './protocol.ts';
 import { Pruning } from './pruning.ts';
+import { asSetupIfFailed } from './run-results.ts';
 
 /** Everything in a record file but its calls. */
 export interface RecordIndex {
@@ -38,7 +39,11 @@ const STATEMENT_CHARS_MAX = 2_000;
 const PLAIN_FIELDS: ReadonlySet<string> = new Set(['kind', 'id', 'parent', 'root', 'code', 'start', 'end']);
 
 /** Reads a file once. An outermost call is written after the calls inside it, so this must precede `spansOf`. */
-export async function indexRecords(file: string, plan: RecordingPlan): Promise<RecordIndex> {
+export async function indexRecords(
+  file: string,
+  plan: RecordingPlan,
+  failed?: ReadonlySet<string>,
+): Promise<RecordIndex> {
   const index: RecordIndex = {
     process: undefined,
     codes: new Map(),
@@ -51,7 +56,9 @@ export async function indexRecords(file: string, plan: RecordingPlan): Promise<R
     pruning: new Pruning(plan),
     isSearch: plan.delay !== undefined,
   };
-  for await (const records of readRecords(file)) for (const record of records) addRecord(index, record, plan);
+  for await (const records of readRecords(file))
+    for (const record of records)
+      addRecord(index, record.kind === 'test' ? asSetupIfFailed(record, failed) : record, plan);
   return index;
 }
 

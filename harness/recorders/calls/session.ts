@@ -6,7 +6,7 @@ import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { callsDocument, encodeOtlpJson, type Span } from '../../traces/spans/index.ts';
 import { testId, type CallsFacts } from '../../traces/trace/index.ts';
 import { startJavaRecorder } from './java/index.ts';
-import { statusesOfTests, testSourceIn } from './locked-tests.ts';
+import { factsOfTests, testSourceIn } from './locked-tests.ts';
 import { nodeRecorder } from './node/index.ts';
 import { createSpanCopier } from './own-spans.ts';
 import { planCalls, type CallsRequest } from './plan.ts';
@@ -14,6 +14,7 @@ import { PLAN_VARIABLE, TEST_PATTERN, type Recorder, type RecordingPlan, type Te
 import { pythonRecorder } from './python/index.ts';
 import { indexRecords, spansOf, type RecordIndex } from './record-file.ts';
 import { RepeatedTrees } from './repeated-trees.ts';
+import { expectResults, readResults, type RunResults } from './run-results.ts';
 import { languageOf, readSource, sourceFiles } from './source.ts';
 
 /** Options of `startCalls`. */
@@ -36,10 +37,13 @@ export interface CallsSession {
   readonly environment: (env: Readonly<NodeJS.ProcessEnv>) => NodeJS.ProcessEnv;
   /** Takes a batch from the OTLP receiver. Returns true if it only carries calls, and so is no part of the trace. */
   readonly claim: (spans: readonly Span[]) => boolean;
-  /** Passes the recording to `write` as OTLP/JSON documents. Call it after the command has ended. */
+  /** Ends the recording. Call it once, after the command has ended. */
+  readonly stop: () => Promise<RunResults>;
+  /** After `stop`: passes the recording to `write` as OTLP/JSON documents, without the calls of the `failed` tests. */
   readonly finish: (
     write: (document: unknown) => Promise<void>,
     onProgress?: (text: string) => void,
+    failed?: ReadonlySet<string>,
   ) => Promise<CallsSummary>;
   readonly dispose: () => Promise<void>;
 }
@@ -84,6 +88,7 @@ export async function startCalls({
   const plan: RecordingPlan = { root, folder, ...wanted, testPattern: TEST_PATTERN, callsMax: callsMax ?? CALLS_MAX };
   const planFile = join(folder, 'plan.json');
   await writeFile(planFile, JSON.stringify(plan));
+  await expectResults(folder);
   const languages = new Set(source.units.flatMap(({ file }) => languageOf(file) ?? []));
   const recorders = [...languages].flatMap((language) => RECORDERS[language] ?? []);
   const dispose = (): Promise<void> => rm(folder, { recursive: true, force: true });
@@ -104,18 +109,28 @@ export async function startCalls({
       if (!isClaimed) copier.add(spans);
       return isClaimed;
     },
-    finish: async (write, onProgress) => {
+    stop: async () => {
       await java?.finish();
       await copier.finish();
-      return readRecording(plan, { facts, lockedTests: lockedTestsOf(request) }, write, onProgress);
+      return readResults(folder);
     },
+    finish: (write, onProgress, failed) =>
+      readRecording(plan, { facts, lockedTests: lockedTestsOf(request), failed }, write, onProgress),
     dispose,
   };
 }
 
 async function readRecording(
   plan: RecordingPlan,
-  { facts: planned, lockedTests }: { readonly facts: CallsFacts; readonly lockedTests: readonly string[] },
+  {
+    facts: planned,
+    lockedTests,
+    failed,
+  }: {
+    readonly facts: CallsFacts;
+    readonly lockedTests: readonly string[];
+    readonly failed: ReadonlySet<string> | undefined;
+  },
   write: (document: unknown) => Promise<void>,
   onProgress: ((text: string) => void) | undefined,
 ): Promise<CallsSummary> {
@@ -133,7 +148,7 @@ async function readRecording(
         `reading the calls of process ${number + 1} of ${files.length}: ${callCount.toLocaleString('en-US')} calls`,
       );
     showProgress();
-    const index = await indexRecords(join(folder, name), plan);
+    const index = await indexRecords(join(folder, name), plan, failed);
     index.pruning.dropTrees((await repeated?.find(join(folder, name), index)) ?? []);
     tests.push([...index.tests.values()]);
     if (index.process !== undefined) languages.add(index.process.language);
@@ -149,8 +164,8 @@ async function readRecording(
   // The tests of a Python server say nothing about the JavaScript of its web page.
   const units = planned.units.filter(({ file }) => executed.size === 0 || executed.has(languageOf(file)));
   const ran = idsOf(tests.flat());
-  const statuses = statusesOfTests(lockedTests, ran, testSourceIn(plan.root));
-  const facts = { ...planned, units, gaps: [...gaps.values()], ...(statuses.length > 0 && { tests: statuses }) };
+  const ofTests = factsOfTests(lockedTests, ran, failed, testSourceIn(plan.root));
+  const facts = { ...planned, units, gaps: [...gaps.values()], ...ofTests };
   if (callCount > 0) await write(callsDocument(facts));
   const hasUnnamedTests = tests.flat().length === 0 && hasTestFiles(plan);
   return { callCount, testCount: ran.size, languages, facts, hasUnnamedTests };

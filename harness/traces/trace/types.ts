@@ -100,12 +100,16 @@ export interface CallsFacts {
   readonly seen?: readonly string[];
   /** The tests that have the title of a test in the lock. */
   readonly tests?: readonly TestStatus[];
+  /** The IDs of the tests whose calls were left out, because they failed. */
+  readonly failedTests?: readonly string[];
 }
 
 /** Whether a test ran, is still in its file but did not run, or is no longer in that file. `id` is its name in the lock. */
 export interface TestStatus {
   readonly id: string;
   readonly status: 'ran' | 'not-run' | 'gone';
+  /** With `not-run`: the command failed, so this test may have failed or been prevented from running. */
+  readonly mayHaveFailed?: true;
 }
 
 /** A source file with the names that it declares. */

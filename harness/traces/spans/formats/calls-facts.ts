@@ -48,11 +48,14 @@ export function readCallsFacts(document: JsonObject): CallsFacts | undefined {
     unseenMocks: facts['unseenMocks'] === true,
     ...(facts['isBroad'] === true && { isBroad: true }),
     ...(facts['tests'] !== undefined && { tests: objectsOf(facts['tests']).flatMap(testStatusOf) }),
+    ...(facts['failedTests'] !== undefined && { failedTests: textsOf(facts['failedTests']) }),
   };
 }
 
-const testStatusOf = ({ id, status }: JsonObject): TestStatus[] =>
-  status === 'ran' || status === 'not-run' || status === 'gone' ? [{ id: textOf(id), status }] : [];
+const testStatusOf = ({ id, status, mayHaveFailed }: JsonObject): TestStatus[] =>
+  status === 'ran' || status === 'not-run' || status === 'gone'
+    ? [{ id: textOf(id), status, ...(mayHaveFailed === true && { mayHaveFailed }) }]
+    : [];
 
 /** The facts of two recordings, such as those of two test suites. */
 export function mergeCallsFacts(one: CallsFacts | undefined, other: CallsFacts): CallsFacts {
@@ -66,6 +69,7 @@ export function mergeCallsFacts(one: CallsFacts | undefined, other: CallsFacts):
     mentions: [one, other].flatMap(({ mentions = [] }) => mentions),
     aliases: [one, other].flatMap(({ aliases = [] }) => aliases),
     tests: [one, other].flatMap(({ tests = [] }) => tests),
+    failedTests: [one, other].flatMap(({ failedTests = [] }) => failedTests),
     unseenMocks: one.unseenMocks === true || other.unseenMocks === true,
     ...(one.isBroad === true && other.isBroad === true && { isBroad: true }),
   };

@@ -12,6 +12,8 @@ export class LockedTests {
   readonly vouched: ReadonlySet<number>;
   /** Some tests did not run, and an update of the lock is not about to forget them. */
   readonly isPartial: boolean;
+  /** The command failed, so the lock must not forget the tests that did not pass. */
+  readonly mayHaveFailed: boolean;
   readonly #drawn: Contract['drawn'];
   readonly #paths: readonly LockedPath[];
   readonly #names: ReadonlySet<string>;
@@ -37,7 +39,9 @@ export class LockedTests {
     );
     this.#existing = new Set([...present].map((id) => this.nameOf(id)));
     this.notRun = new Set(waiting.flatMap((id) => this.nameOf(id) ?? []));
-    this.isPartial = this.notRun.size > 0 && !(needsAllTests && acceptsChanges);
+    this.mayHaveFailed = statuses.some(({ mayHaveFailed }) => mayHaveFailed);
+    const forgetsTests = needsAllTests && acceptsChanges && !this.mayHaveFailed;
+    this.isPartial = this.notRun.size > 0 && !forgetsTests;
     this.vouched = this.arrowsOf((name) => this.isPartial && this.notRun.has(name));
   }
 

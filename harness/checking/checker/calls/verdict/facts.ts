@@ -1,4 +1,6 @@
 /** Records what the verdict needs to know about a diagram's arrows and participants, apart from its runs. */
+import { counted, someAndMore } from '../../../../base/text/index.ts';
+import { titleOfTest } from '../../../../traces/trace/index.ts';
 import type { Stage, LayerFact } from '../../results/partition-result.ts';
 import type { ResultBuilder } from '../../results/result-builder.ts';
 import type { Entry } from '../cut/entries.ts';
@@ -33,6 +35,14 @@ export function addDiagramFacts(builder: ResultBuilder, resolution: Resolution):
     addNote(builder, `calls may be missing: ${reason}`, { isUnchecked: true });
     addFact(builder, { kind: 'lost', reason });
   }
+  addFailedTestsNote(builder, facts.failedTests);
+}
+
+function addFailedTestsNote(builder: ResultBuilder, failed: readonly string[] = []): void {
+  if (failed.length === 0) return;
+  const titles = failed.map((id) => `"${titleOfTest(id)}"`);
+  const note = `not checked: the calls of ${counted(failed.length, 'failed test')} (${someAndMore(titles, 3)})`;
+  addNote(builder, note, { isUnchecked: true });
 }
 
 /** A reply shares the reasons of its call. */

@@ -30,14 +30,15 @@ export function partialRunOf(
 }
 
 /** "No test reaches it" is false of a call that the lock has from a test which did not run. */
-export function withPartialRunReason({ vouched }: LockedTests, arrow: ArrowVerdict): ArrowVerdict {
+export function withPartialRunReason({ vouched, mayHaveFailed }: LockedTests, arrow: ArrowVerdict): ArrowVerdict {
   const { index, callStatus, reason } = arrow;
   const isUnreached = callStatus === 'mocked' || (callStatus === 'not-reached' && isPlainlyUnreached(reason));
-  return isUnreached && vouched.has(index) ? { ...arrow, reason: 'the tests that reach it did not run' } : arrow;
+  const excuse = `the tests that reach it did not ${mayHaveFailed ? 'pass' : 'run'}`;
+  return isUnreached && vouched.has(index) ? { ...arrow, reason: excuse } : arrow;
 }
 
 /** `2 tests in the lock did not run ("a", "b")`. */
-export function notRunText({ notRun }: LockedTests): string {
+export function notRunText({ notRun, mayHaveFailed }: LockedTests): string {
   const titles = [...notRun].sort().map((id) => `"${titleOfTest(id)}"`);
-  return `${counted(notRun.size, 'test')} in the lock did not run (${someAndMore(titles, LISTED_MAX)})`;
+  return `${counted(notRun.size, 'test')} in the lock did not ${mayHaveFailed ? 'pass' : 'run'} (${someAndMore(titles, LISTED_MAX)})`;
 }
