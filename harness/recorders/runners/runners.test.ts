@@ -7,6 +7,12 @@ test.each([
   ['C:\\p\\node_modules\\jest\\bin\\jest.js', '--watchAll=true --ci', '--ci'],
   ['/p/node_modules/.bin/vitest', 'watch -w a', 'run a --run'],
   ['/p/node_modules/vitest/vitest.mjs', '--run a -- b', 'a --run -- b'],
+  ['/p/node_modules/.bin/jest', '--watchAll false --ci false a', '--watchAll=false --ci false a'],
+  ['/p/node_modules/.bin/jest', '--watchAll --watchAll=false', '--watchAll=false'],
+  ['/p/node_modules/.bin/jest', '--watch true a', 'a'],
+  ['/p/node_modules/.bin/vitest', '--watch false a', 'a --run'],
+  ['/p/node_modules/.bin/vitest', '--run=true --watch=false false', 'false --run'],
+  ['/p/node_modules/.bin/mocha', '-w false a', 'a'],
   ['/p/node_modules/.bin/tsc', '--watch', '--watch'],
 ])('%s %s runs as %s', (script, args, once) => {
   expect(argumentsToRunOnce(script, args.split(' ')).join(' ')).toBe(once);
