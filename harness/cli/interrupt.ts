@@ -1,8 +1,19 @@
+/**
+ * A signal normally ends the process at once, also during synchronous work, which would delay a handler. So handlers
+ * exist only while something needs cleaning up.
+ */
 import { constants } from 'node:os';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { Io } from './io.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** Under npm, one Ctrl-C arrives twice: from the terminal, and forwarded by npm. */
 const DUPLICATE_MS = 500;
+const GRACE_SECONDS = 1.5;
+const GRACE_SECONDS_MAX = 86_400;
+
+/** For each `interruptible` in progress, the function that adds or removes its handlers. */
+const scopes = new Set<(method: 'on' | 'off') => void>();
 
 /** The exit code that a shell reports for a program killed by this signal. */
 const codeOf = (name: (typeof SIGNALS)[number]): number => 128 + constants.signals[name];
@@ -29,9 +40,13 @@ export async function interruptible<T>(work: (interruption: Interruption) => Pro
       first ??= name;
       controller.abort();
     };
-    process.on(name, listener);
     return { name, listener };
   });
+  const setHandlers = (method: 'on' | 'off'): void => {
+    for (const { name, listener } of listeners) process[method](name, listener);
+  };
+  setHandlers('on');
+  scopes.add(setHandlers);
   try {
     return await work({
       signal: controller.signal,
@@ -39,6 +54,60 @@ export async function interruptible<T>(work: (interruption: Interruption) => Pro
       name: () => first,
     });
   } finally {
-    for (const { name, listener } of listeners) process.off(name, listener);
+    scopes.delete(setHandlers);
+    setHandlers('off');
+  }
+}
+
+/** Like `interruptible`, but exits if the clean-up takes longer than the grace period. */
+export function interruptibleWithDeadline<T>(io: Io, work: (interruption: Interruption) => Promise<T>): Promise<T> {
+  let deadline: NodeJS.Timeout | undefined;
+  return interruptible(async (interruption) => {
+    const giveUp = (): void => {
+      io.err(`asdrawn: interrupted; ${overdueText('the system')}, so its processes or objects may remain\n`);
+      process.exit(interruption.code());
+    };
+    interruption.signal.addEventListener('abort', () => (deadline = setTimeout(giveUp, graceMs())));
+    return work(interruption);
+  }).finally(() => {
+    clearTimeout(deadline);
+  });
+}
+
+/** Runs long work that needs no clean-up without the handlers of the innermost `interruptible`. */
+export async function killable<T>(work: () => T | Promise<T>): Promise<T> {
+  const setHandlers = [...scopes].at(-1);
+  await deliverSignals();
+  setHandlers?.('off');
+  try {
+    return await work();
+  } finally {
+    setHandlers?.('on');
+  }
+}
+
+/** A signal that came during synchronous work is lost if its handler goes before the event loop has polled again. */
+export async function deliverSignals(): Promise<void> {
+  await nextTurn();
+  await nextTurn();
+}
+
+/** How long the user's command or system may clean up after a signal. */
+export function graceMs(): number {
+  const seconds = Number.parseFloat(process.env['ASDRAWN_GRACE_SECONDS'] ?? '');
+  return 1000 * (seconds >= 0 ? Math.min(seconds, GRACE_SECONDS_MAX) : GRACE_SECONDS);
+}
+
+/** Says that the grace period is over, and how to raise it. */
+export const overdueText = (subject: string): string =>
+  `${subject} did not stop within ${graceMs() / 1000} s (ASDRAWN_GRACE_SECONDS)`;
+
+/** Ends an asdrawn command once a signal has stopped the user's command. `runProgram` reports it. */
+export class Interrupted extends Error {
+  readonly exitCode: number;
+
+  constructor(interruption: Interruption) {
+    super('the command was interrupted');
+    this.exitCode = interruption.code() ?? codeOf('SIGTERM');
   }
 }

@@ -12,6 +12,8 @@ export interface Io {
   readonly isColour: boolean;
   /** Standard error is a terminal, so a progress line can be overwritten. */
   readonly isErrorTerminal?: boolean;
+  /** Sets the text of the lines that long work prints without a terminal. It must be printable and masked. */
+  readonly onActivity?: ((activity: string) => void) | undefined;
   /** Asks the user a question, and returns the answer. Present only on a terminal. */
   readonly ask?: ((question: string) => Promise<string>) | undefined;
   /** The prefix of suggested commands: `npx asdrawn`, or `npm run -s asdrawn --` in a checkout. */

@@ -3,6 +3,7 @@ import { readFileSync, writeSync } from 'node:fs';
 import { printable } from '../base/diagnostics/index.ts';
 import { maskText } from '../base/secrets/index.ts';
 import { calledAs } from './called-as.ts';
+import { startHeartbeat } from './heartbeat.ts';
 import { EXIT_AUTHOR_ERROR } from './io.ts';
 import { runProgram } from './program.ts';
 
@@ -84,6 +85,7 @@ async function run(): Promise<number> {
         openStdin: () => process.stdin,
         command: calledAs(import.meta.url),
         isErrorTerminal: process.stderr.isTTY,
+        onActivity: process.stderr.isTTY ? undefined : startHeartbeat(process.argv.slice(2)),
         ask: process.stdout.isTTY && isatty(0) && process.env['CI'] === undefined ? ask : undefined,
         isColour: process.stdout.isTTY && process.env['NO_COLOR'] === undefined,
       },

@@ -18,6 +18,7 @@ import { shortenHelp } from './commands/short-help.ts';
 import { addValidateCommand } from '../control-plane/cli/commands/validate.ts';
 import { examples, type Run } from './commands/definition.ts';
 import { VERDICT_COMMANDS } from './gate/report-files.ts';
+import { Interrupted } from './interrupt.ts';
 import { CLEAR_LINE, EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { WarningLog } from './warning-log.ts';
 
@@ -86,10 +87,18 @@ async function parseAndRun(
     await createProgram(io, run, version).parseAsync(words, { from: 'user' });
     return code;
   } catch (error) {
+    if (error instanceof Interrupted) return reportInterruption(io, error);
     if (!(error instanceof CommanderError)) throw error;
     // Commander also throws after --help and --version, which are not errors.
     return error.exitCode === 0 ? 0 : 'usage-error';
   }
+}
+
+async function reportInterruption(io: Io, { message, exitCode }: Interrupted): Promise<number> {
+  const { fileError } = await import('./files.ts');
+  io.onErrors?.([fileError('CLI415', '<command>', message, 'run it again; an interrupted run is not checked')]);
+  io.err('asdrawn: interrupted; the command was stopped and its run was not checked\n');
+  return exitCode;
 }
 
 function createProgram(io: Io, run: Run, version: string): Command {

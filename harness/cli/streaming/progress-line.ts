@@ -1,5 +1,6 @@
 import type { Progress } from '../../checking/checker/index.ts';
-import { printable } from '../../base/diagnostics/index.ts';
+import { printable, withoutWorkflowCommands } from '../../base/diagnostics/index.ts';
+import { maskText } from '../../base/secrets/index.ts';
 import { CLEAR_LINE, type Io } from '../io.ts';
 
 /** A check that takes less than this shows no progress. */
@@ -8,19 +9,21 @@ const UPDATE_INTERVAL_MS = 200;
 
 /** Runs a check or a search, showing its progress on one line of a terminal, and erases that line afterwards. */
 export async function withProgress<Result>(
-  io: Pick<Io, 'err' | 'isErrorTerminal'>,
+  io: Pick<Io, 'err' | 'isErrorTerminal' | 'onActivity'>,
   work: (onProgress: (progress: Progress | string) => void) => Promise<Result>,
   now: () => number = Date.now,
 ): Promise<Result> {
   const line = { isShown: false, nextUpdateMs: now() + FIRST_UPDATE_MS };
   try {
     return await work((progress) => {
-      if (io.isErrorTerminal !== true || now() < line.nextUpdateMs) return;
-      line.isShown = true;
+      if (now() < line.nextUpdateMs) return;
       line.nextUpdateMs = now() + UPDATE_INTERVAL_MS;
-      io.err(CLEAR_LINE + describe(progress));
+      io.onActivity?.(withoutWorkflowCommands(maskText(describe(progress))));
+      line.isShown = io.isErrorTerminal === true;
+      if (line.isShown) io.err(CLEAR_LINE + describe(progress));
     });
   } finally {
+    io.onActivity?.('');
     if (line.isShown) io.err(CLEAR_LINE);
   }
 }

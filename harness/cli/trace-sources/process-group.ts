@@ -77,6 +77,17 @@ export function startGuard(...args: readonly string[]): ChildProcess {
   return guard;
 }
 
+/** Removes a temporary folder if a signal ends this process before `dispose`. Without /bin/sh, the folder stays. */
+export function removedOnKill(folder: string): { readonly dispose: () => Promise<void> } {
+  const guard = startGuard('read line || rm -rf -- "$1"', 'sh', folder);
+  return {
+    dispose: () => {
+      guard.stdin?.end('\n');
+      return Promise.resolve();
+    },
+  };
+}
+
 function posixGroup(startLeader: () => ChildProcess): ProcessGroup {
   const guard = startGuard(GUARD);
   let leader: ChildProcess | undefined;

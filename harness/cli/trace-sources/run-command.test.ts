@@ -10,6 +10,7 @@ import type crossSpawn from 'cross-spawn';
 import { BUILT_CLI } from '../../testing/built-cli.ts';
 import { captureIo } from '../../testing/index.ts';
 import { recordedSpans, recordingPath, toOtlpJson } from '../../testing/otlp.ts';
+import { Interrupted } from '../interrupt.ts';
 import { runProgram } from '../program.ts';
 import { windowsWord } from '../shell-word.ts';
 import { shellCommand, startGroup } from './process-group.ts';
@@ -45,7 +46,7 @@ describe('in this process', () => {
 
   test.each([
     ['SIGTERM', 60_000],
-    ['SIGINT', 0],
+    ['SIGINT', 60_000],
   ] as const)('%s reaches the children of the command, and their clean-up finishes', async (name, killAfterMs) => {
     const { controller, result } = start(
       nested(`trap 'sleep 0.1; touch clean; exit' ${name.slice(3)}`),
@@ -54,15 +55,15 @@ describe('in this process', () => {
     );
     await fileAppears('ready');
     controller.abort();
-    expect(await result).toEqual({ failure: 'the command was interrupted', survivors: [] });
+    await expect(result).rejects.toThrow(Interrupted);
     expect(existsSync(join(folder, 'clean'))).toBe(true);
   });
 
-  test('a child that ignores SIGTERM is killed', async () => {
-    const { controller, result } = start(nested("trap '' TERM"), 'SIGTERM', 1);
+  test.each(['SIGINT', 'SIGTERM'] as const)('a child that ignores %s is killed', async (name) => {
+    const { controller, result } = start(nested("trap '' INT TERM"), name, 1);
     await fileAppears('ready');
     controller.abort();
-    expect(await result).toEqual({ failure: 'the command was interrupted', survivors: [] });
+    await expect(result).rejects.toThrow(Interrupted);
   });
 
   async function check(...args: string[]) {
@@ -99,6 +100,7 @@ describe('as a process', () => {
   async function startCli(traps: string, ...flags: string[]) {
     const child = spawn(process.execPath, [BUILT_CLI, 'check', SPEC, ...flags, '--', ...nested(traps)], {
       stdio: ['ignore', 'ignore', 'pipe'],
+      env: { ...process.env, ASDRAWN_GRACE_SECONDS: '600' },
     });
     const [exited, output] = [once(child, 'exit'), text(child.stderr)];
     await fileAppears('ready');
@@ -112,15 +114,15 @@ describe('as a process', () => {
     const again = setInterval(() => child.kill('SIGINT'), 100);
     expect(await exited).toEqual([130, null]);
     clearInterval(again);
-    expect(await output).toContain('press Ctrl-C again');
+    expect(await output).toBe('');
   });
 
-  test('SIGTERM before any span still writes JUnit, and blames the command before the SDK', async () => {
+  test('SIGTERM before any span still writes JUnit, and does not blame the SDK', async () => {
     const junit = join(folder, 'junit.xml');
     const { child, exited } = await startCli('', '--quiet-period', '0', '--junit', junit);
     child.kill('SIGTERM');
     expect(await exited).toEqual([143, null]);
-    expect(readFileSync(junit, 'utf8')).toMatch(/hint: the command may have ended[^]*the command was interrupted/);
+    expect(readFileSync(junit, 'utf8')).toMatch(/errors="1"[^]*the command was interrupted/);
   });
 
   test('the command does not survive SIGKILL of asdrawn', async () => {

@@ -1,11 +1,14 @@
 import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Environment } from '../../recorders/receiver/index.ts';
+import { TemporaryFile } from '../../traces/spans/index.ts';
 import { problem, reasonOf, type Problem } from '../files.ts';
-import type { Interruption } from '../interrupt.ts';
+import { deliverSignals, graceMs, Interrupted, overdueText, type Interruption } from '../interrupt.ts';
 import { includingDetached } from './detached-processes.ts';
+import { endOfOutput } from './hidden-output.ts';
 import { startGroup, type ProcessGroup } from './process-group.ts';
 
+/** How long the command may clean up after the timeout. */
 const KILL_AFTER_MS = 10_000;
 /** A process needs a moment to end after SIGKILL. One that is blocked in the kernel may never end. */
 const WAIT_AFTER_KILL_MS = 2000;
@@ -17,13 +20,15 @@ export interface CommandOptions {
   readonly folder?: string | undefined;
   readonly interruption: Interruption;
   readonly timeoutMs?: number | undefined;
-  /** How long the command may clean up after SIGTERM, SIGHUP or the timeout. After Ctrl-C there is no limit. */
+  /** Replaces the time that the command gets to clean up after a signal. */
   readonly killAfterMs?: number;
   readonly err: (text: string) => void;
   /** Runs when the command has ended, while its remaining processes are still managed. */
   readonly afterExit: (hasSurvivors: boolean) => Promise<void>;
   /** The file descriptor for the command's output. Default: standard error. */
   readonly output?: number | undefined;
+  /** Hides the command's output, and gets its last lines if the command fails. */
+  readonly onFailedOutput?: ((lines: readonly string[]) => void) | undefined;
   /** Stop the processes that the command leaves running. `afterExit` then runs again. */
   readonly stopsSurvivors?: boolean;
 }
@@ -37,11 +42,26 @@ export interface CommandResult {
   readonly timedOutAtMs?: number | undefined;
 }
 
-/** Runs the user's command without a shell. An interruption or the timeout stops all its processes. */
+/** Runs the user's command without a shell. The timeout stops all its processes. So does a signal, which throws `Interrupted`. */
 export async function runCommand(
   command: readonly string[],
   options: CommandOptions,
 ): Promise<CommandResult | Problem> {
+  const { interruption, onFailedOutput } = options;
+  // Without a temporary file, the output is shown.
+  const hidden = onFailedOutput && (await TemporaryFile.create().catch(() => undefined));
+  try {
+    const result = await runToEnd(command, { output: hidden?.handle.fd, ...options });
+    await deliverSignals();
+    if (interruption.signal.aborted) throw new Interrupted(interruption);
+    if (hidden && 'failure' in result && result.failure !== null) onFailedOutput(await endOfOutput(hidden));
+    return result;
+  } finally {
+    await hidden?.remove();
+  }
+}
+
+async function runToEnd(command: readonly string[], options: CommandOptions): Promise<CommandResult | Problem> {
   let group: ProcessGroup;
   try {
     const start = (variables: Environment): ProcessGroup =>
@@ -55,15 +75,21 @@ export async function runCommand(
     const failure = await failureOf(group).catch((error: unknown) => cannotRun(command, error));
     if (failure !== null && typeof failure !== 'string') return failure;
     await stopper.commandEnded();
-    await options.afterExit(group.members().length > 0);
+    await afterExit(options, group.members().length > 0);
     await stopper.commandEnded();
     const reason = stopper.reason ?? failure;
-    if (options.stopsSurvivors === true && (await stopper.stopSurvivors())) await options.afterExit(true);
+    if (options.stopsSurvivors === true && (await stopper.stopSurvivors())) await afterExit(options, true);
     return { failure: reason, survivors: group.members(), timedOutAtMs: stopper.timedOutAtMs };
   } finally {
     stopper.dispose();
     group.release();
   }
+}
+
+/** Nothing is checked after a signal, so it ends the wait for late spans. */
+async function afterExit(options: CommandOptions, hasSurvivors: boolean): Promise<void> {
+  const { signal } = options.interruption;
+  if (!signal.aborted) await Promise.race([options.afterExit(hasSurvivors), once(signal, 'abort')]);
 }
 
 async function failureOf({ leader }: ProcessGroup): Promise<string | null> {
@@ -79,7 +105,7 @@ class Stopper {
   readonly #group: ProcessGroup;
   readonly #options: CommandOptions;
   readonly #timeout: NodeJS.Timeout | undefined;
-  #kill: NodeJS.Timeout | undefined;
+  readonly #timers: NodeJS.Timeout[] = [];
   #waitsUntilMs = Infinity;
 
   constructor(group: ProcessGroup, options: CommandOptions) {
@@ -112,23 +138,24 @@ class Stopper {
 
   dispose(): void {
     clearTimeout(this.#timeout);
-    clearTimeout(this.#kill);
+    for (const timer of this.#timers) clearTimeout(timer);
     this.#options.interruption.signal.removeEventListener('abort', this.#onInterrupt);
   }
 
   readonly #onInterrupt = (): void => {
-    this.#stop(this.#options.interruption.name() ?? 'SIGTERM', 'the command was interrupted');
+    const { interruption, err, killAfterMs = graceMs() } = this.#options;
+    this.#timers.push(setTimeout(err, killAfterMs, `${overdueText('the command')}, so it was killed\n`));
+    this.#stop(interruption.name() ?? 'SIGTERM', 'the command was interrupted', killAfterMs);
   };
 
-  #stop(signal: NodeJS.Signals, reason: string): void {
+  #stop(signal: NodeJS.Signals, reason: string, killAfterMs = KILL_AFTER_MS): void {
     this.reason ??= reason;
     this.#group.signal(signal);
-    if (signal === 'SIGINT') this.#options.err('waiting for the command to clean up; press Ctrl-C again to kill it\n');
-    else
-      this.#kill ??= setTimeout(() => {
-        this.#waitsUntilMs = performance.now() + WAIT_AFTER_KILL_MS;
-        this.#group.signal('SIGKILL');
-      }, this.#options.killAfterMs ?? KILL_AFTER_MS);
+    const kill = (): void => {
+      this.#waitsUntilMs = performance.now() + WAIT_AFTER_KILL_MS;
+      this.#group.signal('SIGKILL');
+    };
+    this.#timers.push(setTimeout(kill, killAfterMs));
   }
 }
 

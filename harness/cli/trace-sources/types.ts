@@ -7,7 +7,7 @@ import type { EventSource, Trace, TraceReadOptions } from '../../traces/trace/in
 import type { Problem } from '../files.ts';
 import type { NativeTraceFlags } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
-import type { CommandResult } from './run-command.ts';
+import type { CommandOptions, CommandResult } from './run-command.ts';
 
 /** The options of `addReceiverOptions`. */
 export interface ReceiverFlags {
@@ -21,7 +21,7 @@ export interface ReceiverFlags {
 }
 
 /** The options of `addTraceOptions`, and what the calling command adds to them. */
-export interface TraceOptions extends NativeTraceFlags, ReceiverFlags {
+export interface TraceOptions extends NativeTraceFlags, ReceiverFlags, Pick<CommandOptions, 'onFailedOutput'> {
   readonly trace?: string | readonly string[];
   readonly endpoint?: string;
   /** The words after `--`. */

@@ -20,7 +20,7 @@ import { toNdjson } from '../../../traces/trace/index.ts';
 import { exitCodeOf, judgeRun } from '../../../checking/verdict/index.ts';
 import { outputProblem } from '../../files.ts';
 import { removeStaleReports, reportFiles } from '../../gate/report-files.ts';
-import { interruptible, type Interruption } from '../../interrupt.ts';
+import { interruptible, killable, type Interruption } from '../../interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../io.ts';
 import { findOrigin } from '../../origin/find-origin.ts';
 import { shellWord } from '../../shell-word.ts';
@@ -89,10 +89,12 @@ async function fuzzWithFaults(context: Context): Promise<number> {
   if (first.failure !== null) throw await failedWithoutFaults(context, first.failure);
   io.err(first.messages);
   if (!first.hasTrace) return EXIT_AUTHOR_ERROR;
-  const baselines = readBaseline(
-    loaded.specs.map(({ contract }) => contract),
-    first,
-    process.env,
+  const baselines = await killable(() =>
+    readBaseline(
+      loaded.specs.map(({ contract }) => contract),
+      first,
+      process.env,
+    ),
   );
   const violated = baselines.filter(({ verdict }) => verdict.outcome === 'violates');
   if (violated.length > 0) return publish(context, violatedWithoutFaults(context, violated));

@@ -4,6 +4,7 @@ import { hasErrors } from '../../../base/diagnostics/index.ts';
 import type { FaultRun } from '../../../fuzzing/faults/index.ts';
 import { startInjector, type RequestPlan } from '../../../recorders/inject/index.ts';
 import type { Span } from '../../../traces/spans/index.ts';
+import { Interrupted, overdueText } from '../../interrupt.ts';
 import type { Io } from '../../io.ts';
 import { printDiagnostics } from '../../print-diagnostics.ts';
 import { withTrace } from '../../trace-input.ts';
@@ -50,7 +51,7 @@ export async function play(
   };
   // Messages are collected for later, except the notice after Ctrl-C, which is printed at once.
   const err = (text: string): void => {
-    if (text.startsWith('waiting for the command')) io.err(text);
+    if (text.startsWith(overdueText('the command'))) io.err(text);
     else run.messages += text;
   };
   try {
@@ -59,6 +60,9 @@ export async function play(
       printDiagnostics({ ...io, err }, diagnostics, sources);
       if (!hasErrors(diagnostics)) Object.assign(run, { trace: value, hasTrace: true });
       return 0;
+    }).catch((error: unknown) => {
+      // The search has got the signal too, and reports what it has found.
+      if (!(error instanceof Interrupted)) throw error;
     });
     return { ...run, injection: injector.result(batches.flat()), durationMs: performance.now() - startMs };
   } finally {

@@ -6,11 +6,11 @@ import { join } from 'node:path';
 export class TemporaryFile {
   size = 0;
   readonly #folder: string;
-  readonly #handle: FileHandle;
+  readonly handle: FileHandle;
 
   private constructor(folder: string, handle: FileHandle) {
     this.#folder = folder;
-    this.#handle = handle;
+    this.handle = handle;
   }
 
   static async create(parent: string = tmpdir()): Promise<TemporaryFile> {
@@ -26,13 +26,13 @@ export class TemporaryFile {
   async write(bytes: Buffer, position = this.size): Promise<void> {
     this.size = Math.max(this.size, position + bytes.length);
     for (let done = 0; done < bytes.length;)
-      done += (await this.#handle.write(bytes, done, bytes.length - done, position + done)).bytesWritten;
+      done += (await this.handle.write(bytes, done, bytes.length - done, position + done)).bytesWritten;
   }
 
   async read(position: number, length: number): Promise<Buffer> {
     const bytes = Buffer.allocUnsafe(length);
     for (let done = 0; done < length;) {
-      const { bytesRead } = await this.#handle.read(bytes, done, length - done, position + done);
+      const { bytesRead } = await this.handle.read(bytes, done, length - done, position + done);
       if (bytesRead === 0) throw new Error('a temporary file is shorter than the data written to it');
       done += bytesRead;
     }
@@ -40,7 +40,7 @@ export class TemporaryFile {
   }
 
   async remove(): Promise<void> {
-    await this.#handle.close();
+    await this.handle.close();
     await removeFolder(this.#folder);
   }
 }
