@@ -7,7 +7,8 @@ export function addInitCommand(program: Command, run: Run): void {
   const command = program
     .command('init')
     .description('find or draw the diagrams, and write the config and bindings')
-    .argument('[path...]', 'files and folders to search (default: the current folder)');
+    .argument('[path...]', 'files and folders to search, or FILE#NAME for one diagram (default: the current folder)')
+    .option('--verbose', "show the tests' output, and the details and strength of each diagram");
   addSampleOptions(command)
     .addHelpText('after', examples('init -- npm test', 'init docs -- pytest', 'init docs --trace spans.jsonl'))
     .action(run(async () => (await import('../generate/init-command.ts')).initCommand));

@@ -6,7 +6,7 @@ const SOURCES = '--trace --calls --capture --proxy';
 
 /** In the order of `--help`: most used first. */
 const COMMON_OPTIONS: Readonly<Record<string, string>> = {
-  init: SOURCES,
+  init: `--verbose ${SOURCES}`,
   review: '--answer --find --set-aside --all --page --update-lock --json --diagram',
   check: `--update-lock ${REPORTS} --github --diagram --sure --min-coverage --config ${SOURCES}`,
   conformance: `--system --target --kubeconfig --trace --endpoint --scenario --bindings --diagram ${REPORTS} --sure`,

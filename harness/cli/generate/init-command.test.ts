@@ -123,8 +123,8 @@ describe('a project with a technical, a prose and an unexercised diagram', () =>
       '! unreadable README.md#Broken',
       '! unreadable docs/broken.mmd',
     ]);
-    expect(out).toMatch(/technical.mmd +9 of 9 calls checked; catches \d+ of \d+ planted faults/);
-    expect(out).toMatch(/prose.mmd +needs review: lines 9, 10, .*\n +0 of 9 calls checked/);
+    expect(out).toMatch(/technical.mmd +9 of 9 calls checked\n/);
+    expect(out).toMatch(/prose.mmd +0 of 9 calls checked; needs review: lines 9, 10, /);
     expect(out).toMatch(/broken.mmd +line 2: message has no receiver/);
     await run('bind', 'docs/prose.mmd', '--trace', GOOD, '--force');
     expect((await run('check')).code).toBe(0);

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { relative, sep } from 'node:path';
 import { Document } from 'yaml';
 import { hasSecret } from '../../base/secrets/index.ts';
+import { rulesText, type Rules } from './init-rules.ts';
 import type { SampleOptions } from './sample-input.ts';
 
 /** A global installation leaves no schema in the project. */
@@ -27,16 +28,19 @@ export interface Exclusions {
   readonly unreadable: readonly string[];
   /** The paths that git ignores, and that contain diagrams. */
   readonly ignored: readonly string[];
+  /** The diagrams that share a file with one that was named as `FILE#NAME`. */
+  readonly unnamed: readonly string[];
 }
 
 const yaml = (content: object): string => new Document(content).toString({ lineWidth: 0 });
 
-function excludeText({ unreadable, ignored }: Exclusions): string {
+function excludeText({ unreadable, ignored, unnamed }: Exclusions): string {
   const group = (paths: readonly string[], comment: string): string =>
     paths.length === 0 ? '' : `# ${comment}\n${yaml(paths)}`.replace(/^(?=.)/gmu, '  ');
   const entries =
     group(unreadable, 'These diagrams could not be read. Remove each line once it is fixed.') +
-    group(ignored, 'These are not part of the Git repository.');
+    group(ignored, 'These are not part of the Git repository.') +
+    group(unnamed, 'These were not named. To set one up, remove its line and run init again.');
   return entries === '' ? '' : `exclude:\n${entries}`;
 }
 
@@ -44,8 +48,8 @@ function excludeText({ unreadable, ignored }: Exclusions): string {
 export function configText(
   specs: readonly string[],
   unexercised: readonly string[],
-  options: SampleOptions,
-  exclusions: Exclusions = { unreadable: [], ignored: [] },
+  options: SampleOptions & { readonly rules?: Rules },
+  exclusions: Exclusions = { unreadable: [], ignored: [], unnamed: [] },
 ): string {
   const source = sourceSetting(options);
   return [
@@ -54,6 +58,7 @@ export function configText(
     excludeText(exclusions),
     source === null ? '# Set the trace source, for example:\n# command: [npm, test]\n' : yaml(source),
     yaml({ reports: { html: 'reports/asdrawn.html' } }),
+    rulesText({ ...options.rules }),
     ...(unexercised.length === 0
       ? []
       : [

@@ -94,13 +94,14 @@ function drawStaleDiagram() {
 test('init makes no offer to draw a diagram anew if trying it would take long', async () => {
   drawStaleDiagram();
   writeFileSync('test.mjs', `${FILES['test.mjs']}for (let left = 5100; left > 0; left--) await refund({});\n`);
-  const { code, out } = await run('init -- node test.mjs');
+  const { code, out } = await run('init --verbose -- node test.mjs');
   expect([code, out.includes('docs/buy.mmd'), out.includes('record --entry')]).toEqual([0, true, false]);
 }, 60_000);
 
 test('init offers a command that draws a stale diagram anew', async () => {
   drawStaleDiagram();
-  const [, offered = ''] = /^ {2}.*asdrawn (record .*)/mu.exec((await run('init -- node test.mjs')).out) ?? [];
+  const [, offered = ''] =
+    /^ {2}.*asdrawn (record .*)/mu.exec((await run('init --verbose -- node test.mjs')).out) ?? [];
   expect(offered).toBe('record --entry shop.buy --calls -- node test.mjs');
   expect(await run(offered)).toMatchObject({ code: 0, out: expect.stringContaining('shop->>Stock: hold(order)') });
 }, 60_000);

@@ -1,26 +1,28 @@
 /** The first half of `init` in a project without a diagram: draws its main flows, and writes them as a page. */
-import { rm, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { printable } from '../../base/diagnostics/index.ts';
-import type { CallsDiagram } from '../../authoring/record/index.ts';
+import type { CallsDiagram, CallsRecording } from '../../authoring/record/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
-import { exists, problem, writeText, type Problem } from '../files.ts';
+import { exists, problem, readText, writeText, type Problem } from '../files.ts';
 import type { Io } from '../io.ts';
 import { drawCalls, drawingRequest, drawnText, moreText } from './draw-calls.ts';
-import { fail, withSample, type SampleOptions } from './sample-input.ts';
+import { checkAsDrawn } from './init-as-drawn.ts';
+import type { Checked } from './init-gate.ts';
+import type { InitOptions } from './init-output.ts';
+import { searchProject } from './init-search.ts';
+import { fail, withSample } from './sample-input.ts';
 
 const PAGES = ['flows.md', 'call-flows.md'];
 
-/** Rewrites the page so that the recording for its gate passes too. */
-export type Revise = (trace: Trace) => Promise<Problem | null>;
+/** A page that `init` has written, with its diagrams in order. */
+export interface Page {
+  readonly file: string;
+  readonly diagrams: readonly CallsDiagram[];
+}
 
-/** Draws the calls of the command, and passes the page to `setUp`. `paths` are those that `init` searched. */
-export async function initWithDrawings(
-  io: Io,
-  paths: readonly string[],
-  options: SampleOptions,
-  setUp: (page: string, revise: Revise) => Promise<number>,
-): Promise<number> {
+/** Draws the calls of the command, or returns an exit code. `paths` are those that `init` searched. */
+export async function drawPage(io: Io, paths: readonly string[], options: InitOptions): Promise<Page | number> {
   const pages = await pagesIn(paths);
   const [page] = (await Promise.all(pages.map(async (one) => ((await exists(one)) ? [] : one)))).flat();
   if (page === undefined)
@@ -36,40 +38,50 @@ export async function initWithDrawings(
     [],
     async (trace) => {
       const recording = await drawCalls(io, trace, options);
-      for (const note of recording.notes) io.err(`note: ${printable(note)}\n`);
+      if (options.verbose === true || recording.diagrams.length === 0) printDetails(io, recording, options);
       chosen = await chosenAmong(io, recording.diagrams);
       if (chosen.length === 0) return fail(io, nothingDrawn(page, recording.diagrams));
       const failed = await writeText(page, pageOf(chosen));
       if (failed !== null) return fail(io, failed);
-      io.out(`${moreText(io, recording, options)}written: ${printable(page)}\n`);
-      io.out(
-        'The diagrams show what the code does, including any bugs. The tests now run again, to set up the gate.\n',
-      );
+      io.out(`written: ${printable(page)}\n`);
       return 0;
     },
   );
-  return code === 0 ? setUp(page, (trace) => revisePage(io, page, chosen, trace)) : code;
+  if (code !== 0) return code;
+  io.out('It shows what the code does, including any bugs. The tests now run again, to set up the gate.\n');
+  return { file: page, diagrams: chosen };
 }
 
-/** A test may take another path in the second run, and a recording for `check` has other calls than one of everything. */
-async function revisePage(io: Io, page: string, drawn: readonly CallsDiagram[], trace: Trace): Promise<Problem | null> {
-  const revised = drawn.flatMap((before) => {
-    const after = before.confirmedBy(trace);
-    const change = after === undefined ? 'left out' : 'simplified';
-    if (after?.text !== before.text)
-      io.err(
-        `note: ${printable(before.entry)} was ${change}, because the second run of the tests differs from the first\n`,
-      );
-    return after ?? [];
-  });
-  if (revised.length > 0) return writeText(page, pageOf(revised));
-  await rm(page, { force: true });
-  return problem(
-    'CLI504',
-    page,
-    'removed, because no diagram holds in both runs',
-    'use tests that take the same path in every run',
-  );
+function printDetails(io: Io, recording: CallsRecording, options: InitOptions): void {
+  for (const note of recording.notes) io.err(`note: ${printable(note)}\n`);
+  for (const diagram of recording.diagrams) io.out(drawnText(diagram.entry, diagram));
+  io.out(moreText(io, recording, options));
+}
+
+/** Simplifies the diagrams that the second run contradicts, since a test may take another path each time. */
+export async function revisePage(io: Io, page: Page, checked: Checked, trace: Trace): Promise<Checked | Problem> {
+  const holds = checked.search.found.map(({ diagram }) => checked.asDrawn.has(diagram));
+  const versions = page.diagrams.map((before, at) => ({
+    before,
+    after: holds[at] === true ? before : before.confirmedBy(trace),
+  }));
+  const changed = versions.filter(({ before, after }) => after?.text !== before.text);
+  const revised = versions.flatMap(({ after }) => after ?? []);
+  // The user may have edited the page while the tests ran.
+  if (changed.length === 0 || (await readText(page.file)) !== pageOf(page.diagrams)) return checked;
+  if (revised.length === 0)
+    return problem(
+      'CLI504',
+      page.file,
+      'kept, but no gate was set up, because the second run of the tests confirms none of its diagrams',
+      'run init again to check this page, with tests that take the same path in every run',
+    );
+  const failed = await writeText(page.file, pageOf(revised));
+  if (failed !== null) return failed;
+  const notes = changed.map(({ before, after }) => `${before.entry} was ${after ? 'simplified' : 'left out'}`);
+  io.err(`note: the second run of the tests differs from the first, so ${printable(notes.join(', '))}\n`);
+  const search = await searchProject([page.file]);
+  return { search, asDrawn: checkAsDrawn(search.found, trace) };
 }
 
 async function pagesIn([first]: readonly string[]): Promise<string[]> {
@@ -82,11 +94,13 @@ const nothingDrawn = (page: string, offered: readonly CallsDiagram[]): ReturnTyp
     ? problem('CLI504', page, 'no flow of these tests can be drawn', 'use tests that run a whole flow')
     : problem('CLI504', page, 'not written, because no diagram was chosen', 'answer with numbers from the list');
 
-/** Lists the diagrams. Without a terminal, all are chosen. */
+/** Without a terminal, all are chosen. */
 async function chosenAmong(io: Io, diagrams: readonly CallsDiagram[]): Promise<readonly CallsDiagram[]> {
-  for (const [at, diagram] of diagrams.entries()) io.out(drawnText(`${at + 1}. ${diagram.entry}`, diagram));
+  if (io.ask === undefined || diagrams.length === 0) return diagrams;
+  for (const [at, diagram] of diagrams.entries())
+    io.out(drawnText(`${at + 1}. ${diagram.entry}`, { ...diagram, folded: [] }));
   const question = 'Which of them should be written? Enter their numbers, or nothing for all: ';
-  const answer = diagrams.length === 0 ? '' : ((await io.ask?.(question)) ?? '').trim();
+  const answer = (await io.ask(question)).trim();
   const numbers = answer.split(/\D+/u).map(Number);
   return /^(?:all|y|yes)?$/iu.test(answer) ? diagrams : diagrams.filter((_, at) => numbers.includes(at + 1));
 }

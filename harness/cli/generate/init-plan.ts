@@ -3,7 +3,6 @@ import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { lockEntryOf } from '../gate/lock-entry.ts';
-import type { NewEntry } from '../gate/write-lock.ts';
 import { NEEDS_REVIEW, storiesOf } from '../../diagrams/contract/index.ts';
 import {
   bindingFor,
@@ -13,15 +12,19 @@ import {
   emptyBinding,
   judgeTogether,
   knownBindingFor,
+  sampleCheckOf,
   type Bound,
   verify,
   type BindingText,
   type Sample,
+  type SampleCheck,
 } from '../../authoring/bind/index.ts';
 import { findBindingFile } from '../binding-file.ts';
 import { hasContent } from '../files.ts';
 import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
+import { STRICT_RULES, type AsDrawn } from './init-as-drawn.ts';
 import { configPath } from './init-config.ts';
+import { rulesText, type Planned } from './init-rules.ts';
 
 export interface Found extends LoadedSpec {
   /** The diagram as the config names it: `FILE` or `FILE#NAME`. */
@@ -29,18 +32,11 @@ export interface Found extends LoadedSpec {
   readonly isOneOfSeveral: boolean;
 }
 
-export interface Plan extends Found {
-  /** The binding to write, if the diagram needs one. */
-  readonly binding?: string | undefined;
-  /** No test runs it. A diagram that only could not be mapped is not untested. */
-  readonly isUntested: boolean;
-  /** With recorded calls: its first entry in the lock. */
-  readonly locked?: NewEntry;
-}
+export type Plan = Found & Planned;
 
-export function withAddress(spec: LoadedSpec, { diagrams }: LoadedSpecs): Found {
+export function withAddress(spec: LoadedSpec, { diagrams, documented = diagrams }: LoadedSpecs): Found {
   const { file, name } = spec.diagram;
-  const isOneOfSeveral = diagrams.filter((diagram) => diagram.file === file).length > 1;
+  const isOneOfSeveral = documented.filter((diagram) => diagram.file === file).length > 1;
   return { ...spec, isOneOfSeveral, address: `${configPath(file)}${isOneOfSeveral ? `#${name}` : ''}` };
 }
 
@@ -55,13 +51,17 @@ interface Draft {
 }
 
 /** The plan for each diagram, or for each of its scenarios. */
-export async function plansFor(specs: readonly Found[], input: Sample): Promise<readonly Plan[]> {
+export async function plansFor(specs: readonly Found[], input: Sample, asDrawn: AsDrawn): Promise<readonly Plan[]> {
   const trace = input.withCalls ?? input.trace;
-  const drafts = (await Promise.all(specs.map((spec) => draftsFor(spec, input)))).flat();
-  const judged = judgeTogether(
-    drafts.map(({ spec, part }) => part ?? spec.contract),
-    trace,
-  );
+  const drafts = (await Promise.all(specs.map((spec) => draftsFor(spec, input, asDrawn)))).flat();
+  // A run may belong to any diagram of its entry point, so one new binding can change every verdict.
+  const judged =
+    asDrawn.size === specs.length
+      ? specs.map(({ contract, diagram }) => ({ contract, verdict: asDrawn.get(diagram) }))
+      : judgeTogether(
+          drafts.map(({ spec, part }) => part ?? spec.contract),
+          trace,
+        );
   return drafts.map((draft, at) => {
     const { contract = draft.spec.contract, verdict } = judged[at] ?? {};
     const plan = completed(draft, trace, verdict);
@@ -70,9 +70,12 @@ export async function plansFor(specs: readonly Found[], input: Sample): Promise<
   });
 }
 
-async function draftsFor(spec: Found, input: Sample): Promise<readonly Draft[]> {
+async function draftsFor(spec: Found, input: Sample, asDrawn: AsDrawn): Promise<readonly Draft[]> {
   const existing = await findBindingFile(spec.diagram.file);
   if (existing !== null && (await hasContent(existing))) return [{ spec }];
+  const held = asDrawn.get(spec.diagram);
+  if (held !== undefined)
+    return [{ spec, part: { diagram: spec.diagram, binding: strictBinding(held) }, isNeeded: true }];
   const knownOf = new Map<BindingText, Bindings['known']>();
   const parts = bindScenarios(spec.diagram, input.withCalls ?? input.trace, (diagram) => {
     const { guessed, known } = bindingsFor(diagram, input, storiesOf(spec.diagram).length > 0);
@@ -89,6 +92,16 @@ async function draftsFor(spec: Found, input: Sample): Promise<readonly Draft[]> 
     return { spec: { ...spec, diagram }, part: { diagram, binding }, isNeeded, isUnmapped };
   });
 }
+
+const strictBinding = (verdict: SpecVerdict): BindingText => ({
+  text: `# Every label names its call.\n${rulesText(STRICT_RULES)}`,
+  arrows: verdict.arrows.length,
+  matched: verdict.arrows.filter(({ events }) => events > 0).length,
+  open: [],
+  unseen: [],
+  sample: sampleCheckOf(verdict),
+  isOfCalls: true,
+});
 
 /** The guesses only decide how a diagram is cut into scenarios. `known` gives the binding to write, if there is one. */
 interface Bindings {
@@ -115,7 +128,8 @@ function completed(draft: Draft, trace: Trace, verdict: SpecVerdict | undefined)
       ? {}
       : completeBinding(part, trace, { isOneOfSeveral: spec.isOneOfSeveral, ofCalls: verdict, writesLock: true });
   const bound = binding?.sample;
-  const { outcome, instances } = bound && (isNeeded || verdict) ? bound : verify(spec.contract, trace).sample;
+  const unbound = (): SampleCheck => (verdict ? sampleCheckOf(verdict) : verify(spec.contract, trace).sample);
+  const { outcome, instances } = bound && isNeeded ? bound : unbound();
   // Any binding stops a drawn placeholder from being the instance key, so one that only lists arrows may do harm.
   const isHarmless = outcome === 'conforms' && bound?.outcome === outcome && bound.instances === instances;
   const isOpen = binding?.isOfCalls === true && (binding.open.length > 0 || isUnmapped);

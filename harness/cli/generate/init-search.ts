@@ -4,11 +4,23 @@ import { findSpecs } from '../input/find-specs.ts';
 import { ignoredPathsIn } from '../input/git-ignored.ts';
 import { loadSpecs, type LoadedSpecs } from '../specs.ts';
 import { configPath } from './init-config.ts';
+import { addressOf } from './init-names.ts';
+import { withAddress, type Found } from './init-plan.ts';
+import { findUnreadable } from './init-unreadable.ts';
 
-/** `ignored` has the outermost ignored paths that contain a diagram, since `check` would find those. */
-export async function searchProject(
-  paths: readonly string[],
-): Promise<{ readonly loaded: LoadedSpecs; readonly ignored: readonly string[] }> {
+/** The diagrams to set up, and those to leave out. */
+export interface Search extends ReturnType<typeof findUnreadable> {
+  /** The paths that the user named, if any. */
+  readonly paths: readonly string[];
+  readonly loaded: LoadedSpecs;
+  readonly found: readonly Found[];
+  /** The outermost ignored paths that contain a diagram, since `check` would find those. */
+  readonly ignored: readonly string[];
+  readonly unnamed: readonly string[];
+}
+
+/** `unnamed` lists the diagrams to leave out, as `FILE#NAME`. */
+export async function searchProject(paths: readonly string[], unnamed: readonly string[] = []): Promise<Search> {
   const searched = paths.length === 0 ? ['.'] : paths;
   const ignoredPathOf = ignoredPathsIn(searched);
   const skipped = new Map<string, string>();
@@ -17,10 +29,15 @@ export async function searchProject(
     if (path !== undefined && fileTypeOf(file) !== null) skipped.set(file, configPath(path));
     return path === undefined;
   };
-  const loaded = await loadSpecs(searched, { config: false, includesFile });
+  const loaded = await loadSpecs(searched, {
+    config: false,
+    includesFile,
+    includesDiagram: (diagram) => !unnamed.includes(addressOf(diagram)),
+  });
   const ignored = new Set<string>();
   for (const [file, path] of skipped) if (!ignored.has(path) && (await hasDiagram(file))) ignored.add(path);
-  return { loaded, ignored: [...ignored] };
+  const found = loaded.specs.map((spec) => withAddress(spec, loaded));
+  return { paths, loaded, found, ignored: [...ignored], unnamed, ...findUnreadable(loaded) };
 }
 
 async function hasDiagram(file: string): Promise<boolean> {

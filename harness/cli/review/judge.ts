@@ -35,6 +35,16 @@ export function judgeRecording(
     ...(gate.partial === true && { complete: false }),
   };
   const plain = checkCalls(contracts, trace, options) ?? contracts.map((contract) => check(contract, trace, options));
+  return judgeVerdicts(io, loaded, { verdicts: plain, diagnostics }, gate);
+}
+
+/** Like `judgeRecording`, for diagrams that have been checked already. */
+export function judgeVerdicts(
+  io: Io,
+  loaded: LoadedSpecs,
+  { verdicts: plain, diagnostics }: Pick<Recorded, 'diagnostics'> & { readonly verdicts: readonly SpecVerdict[] },
+  gate: Gate,
+): ReturnType<typeof judgeRecording> {
   const verdicts = settleVerdicts(io, { ...loaded, passedOver: [] }, plain, diagnostics);
   const { value: run, diagnostics: own } = applyGate(loaded, verdicts, gate);
   return {

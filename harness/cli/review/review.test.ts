@@ -76,7 +76,7 @@ afterAll(() => {
 
 test('init writes no guess, excuses nothing, and says what check returns', () => {
   const { run, read } = afterInit();
-  expect(initSaid).toMatch(/inconclusive +flow.mmd +needs review: lines 3, 4, 5, 6\n +0 of 4 calls checked/u);
+  expect(initSaid).toMatch(/inconclusive +flow.mmd +0 of 4 calls checked; needs review: lines 3, 4, 5, 6/u);
   expect(initSaid).toContain('check will return 3');
   expect(read('flow.bindings.yaml')).not.toMatch(/assignRoom|checkIn|checked/u);
   expect(read('asdrawn.config.yaml')).not.toContain('allowUnexercised');

@@ -1,4 +1,5 @@
 /** Writes a first binding from recorded calls: the strict rules that hold and, for `bind`, the best guess for each arrow. */
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { check, withoutCalls } from '../../../checking/checker/index.ts';
 import { compileContract } from '../../../diagrams/contract/index.ts';
 import type { Diagram } from '../../../diagrams/diagram/index.ts';
@@ -37,8 +38,13 @@ export function bindCalls(diagram: Diagram, trace: Recording): CallsBindings | u
   const hasOtherEvents = withoutCalls(trace).events.length > 0;
   if (hasOtherEvents && check(unbound, trace).isOfCalls !== true) return undefined;
   const { calls, draft: proposed } = proposalFor(diagram, unbound, trace);
-  const verdictOf = (draft: Draft, lines: readonly string[] = []): SpecVerdict =>
-    check(compileLines(diagram, ['order: lifeline', ...draftLines(calls, draft), ...lines]) ?? unbound, trace, JUDGING);
+  // Without guesses, both bindings have the same lines.
+  const verdicts = new Map<string, SpecVerdict>();
+  const verdictOf = (draft: Draft, lines: readonly string[] = []): SpecVerdict => {
+    const text = ['order: lifeline', ...draftLines(calls, draft), ...lines].join('\n');
+    const key = text.replace(/\n *#.*/gu, '');
+    return getOrCompute(verdicts, key, () => check(compileLines(diagram, [text]) ?? unbound, trace, JUDGING));
+  };
   const isBroad = trace.calls.isBroad === true;
   const { draft, verdict } = withoutContradictions(proposed, verdictOf);
   const holding = (rules: readonly Rule[], own: Draft, plain: SpecVerdict): readonly Rule[] => {

@@ -1,5 +1,6 @@
 /** The changes that take back one of the binding's strict rules. */
-import { fieldsOf, setFields } from '../../update/index.ts';
+import type { Contract } from '../../../diagrams/contract/index.ts';
+import { fieldsOf, setFields, setInBinding } from '../../update/index.ts';
 import { deleting, labelsOf, type Move } from './change.ts';
 
 /** What each rule checks. */
@@ -8,6 +9,15 @@ const RULES = {
   errors: 'that no call fails, unless the diagram shows it',
   closed: 'for calls and writes that the diagram does not show',
 } as const;
+
+/** The value that turns each rule off. */
+const OFF = { unawaited: 'warn', errors: 'note', closed: false } as const;
+
+const isOn = ({ unawaited, errors, closed, closedToWrites }: Contract): Record<keyof typeof RULES, boolean> => ({
+  unawaited: unawaited === 'violate',
+  errors: errors === 'violate',
+  closed: closed || closedToWrites === true,
+});
 
 /** A reply to which the binding gives a status may also have the recorded one. */
 export const allowStatuses: Move = (situation) => {
@@ -38,13 +48,13 @@ export const dropGuards: Move = ({ draft, runs }) =>
       }))
     : [];
 
-/** A rule for the whole diagram is removed. */
+/** A rule for the whole diagram is removed. One that comes from the config is turned off for this diagram alone. */
 export const dropRules: Move = ({ draft }) =>
-  Object.entries(RULES)
-    .filter(([key]) => key in (draft.binding?.content ?? {}))
-    .map(([key, loss]) => ({
-      summary: `remove "${key}" from the binding`,
-      arrows: [],
-      rebind: deleting(draft, key),
-      stopsChecking: [loss],
-    }));
+  (['unawaited', 'errors', 'closed'] as const).flatMap((key) => {
+    const change = { arrows: [], stopsChecking: [RULES[key]] };
+    if (key in (draft.binding?.content ?? {}))
+      return { ...change, summary: `remove "${key}" from the binding`, rebind: deleting(draft, key) };
+    if (!isOn(draft.contract)[key]) return [];
+    const rebind = (text: string): string => setInBinding(draft, text, [key], OFF[key]);
+    return { ...change, summary: `turn off the config's "${key}" in the binding`, rebind };
+  });

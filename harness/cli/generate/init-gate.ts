@@ -1,0 +1,113 @@
+/** The last step of `init`: makes a gate from the diagrams and their recording, and says what `check` will return. */
+import { sampleOf } from '../../authoring/bind/index.ts';
+import type { Reviewed } from '../../authoring/review/index.ts';
+import { hasErrors, printable } from '../../base/diagnostics/index.ts';
+import { someAndMore } from '../../base/text/index.ts';
+import { CONFIG_FILE } from '../../checking/config/index.ts';
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
+import { hasContent } from '../files.ts';
+import { projectOf } from '../gate/run-check.ts';
+import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
+import { judgeRecording, judgeVerdicts, type Recorded } from '../review/judge.ts';
+import { nextSteps } from '../review/next-steps.ts';
+import { loadSpecs } from '../specs.ts';
+import type { AsDrawn } from './init-as-drawn.ts';
+import { sourceSetting } from './init-config.ts';
+import { writeGate } from './init-files.ts';
+import { addressOf } from './init-names.ts';
+import type { InitOptions } from './init-output.ts';
+import { plansFor } from './init-plan.ts';
+import { redrawOffers } from './init-redraw.ts';
+import { sharedRules } from './init-rules.ts';
+import type { Search } from './init-search.ts';
+import { initTable } from './init-table.ts';
+import { fail } from './sample-input.ts';
+
+const LISTED_MAX = 3;
+
+/** The diagrams to set up, after their first check. */
+export interface Checked {
+  readonly search: Search;
+  readonly asDrawn: AsDrawn;
+}
+
+type Result = ReturnType<typeof judgeRecording>;
+
+/** Returns the exit code of `init`. */
+export async function setUpGate(io: Io, checked: Checked, recorded: Recorded, options: InitOptions): Promise<number> {
+  const { search, asDrawn } = checked;
+  const input = sampleOf(recorded.trace, options.sampleEvents);
+  const trace = input.withCalls ?? input.trace;
+  const plans = await plansFor(search.found, input, asDrawn);
+  const isConfigKept = await hasContent(CONFIG_FILE);
+  const rules = isConfigKept ? { ...(await projectOf(io, [], { logs: [] }))?.options.rules } : sharedRules(plans);
+  const written: string[] = [];
+  const failed = await writeGate(
+    { ...io, out: (text) => void written.push(text) },
+    { search, plans, rules, source: { ...options, calls: trace.calls !== undefined } },
+  );
+  const known = isConfigKept ? [] : finalVerdicts(checked);
+  const result = failed === null ? await judgeGate(io, search, { ...recorded, trace }, known) : null;
+  if (result === null) {
+    io.out(written.join(''));
+    return failed === null ? EXIT_AUTHOR_ERROR : fail(io, failed);
+  }
+  io.out(initTable(result.specs, trace, search.unreadable, options) + written.join(''));
+  if (options.verbose === true) io.out(redrawOffers(io, result.specs, trace, options));
+  const advice = isConfigKept ? adviceOnKeptConfig(search, result.specs) : adviceOnNewConfig(search, options);
+  for (const line of [...advice, ...closingLines(io, result)]) io.out(`${printable(line)}\n`);
+  return exitCodeOf(search, isConfigKept);
+}
+
+const exitCodeOf = ({ others, unreadable }: Search, isConfigKept: boolean): number =>
+  hasErrors(others) || (isConfigKept && unreadable.length > 0) ? EXIT_AUTHOR_ERROR : 0;
+
+/** If every diagram holds as drawn, a new config and a new lock only restate that check, which need not be repeated. */
+const finalVerdicts = ({ search, asDrawn }: Checked): readonly SpecVerdict[] =>
+  search.loaded.lock?.text === undefined ? [...asDrawn.values()] : [];
+
+/** Reads the files that were written, so the result is that of `check`. Null after printing the config's errors. */
+async function judgeGate(
+  io: Io,
+  search: Search,
+  recorded: Recorded,
+  known: readonly SpecVerdict[],
+): Promise<Result | null> {
+  const project = await projectOf(io, [], { logs: [] });
+  if (project === null) return null;
+  const paths = [project.paths, search.paths].find(({ length }) => length > 0) ?? ['.'];
+  const loaded = await loadSpecs(paths, project.options);
+  const verdicts = loaded.specs.flatMap(
+    ({ diagram }) => known.find(({ spec }) => addressOf(spec) === addressOf(diagram)) ?? [],
+  );
+  return verdicts.length === loaded.specs.length
+    ? judgeVerdicts(io, loaded, { ...recorded, verdicts }, project.options)
+    : judgeRecording(io, loaded, recorded, project.options);
+}
+
+const adviceOnNewConfig = ({ unreadable }: Search, options: InitOptions): readonly string[] =>
+  [
+    'Review and commit these files. Git should ignore reports/, where check writes its report.',
+    unreadable.length > 0 &&
+      'The config lists each unreadable diagram under "exclude". Remove its line once you have fixed it.',
+    sourceSetting(options) === null &&
+      'The trace source contains a secret or cannot be repeated. Set "command" or "trace" in the config.',
+  ].filter((line) => line !== false);
+
+function adviceOnKeptConfig({ found, unreadable }: Search, specs: readonly Reviewed[]): readonly string[] {
+  const wholeOf = ({ diagram }: Pick<Reviewed, 'diagram'>): string => addressOf(diagram.scenario?.whole ?? diagram);
+  const gated = new Set(specs.map(wholeOf));
+  const leftOut = found.filter((spec) => !gated.has(wholeOf(spec))).map(({ address }) => address);
+  return [
+    unreadable.length > 0 && 'Fix each unreadable diagram, or list it under "exclude" in the config.',
+    leftOut.length > 0 &&
+      `Not checked until you edit "specs" or "exclude" in the config: ${someAndMore(leftOut, LISTED_MAX)}`,
+  ].filter((line) => line !== false);
+}
+
+/** The result and one command. `review` has the explanations and the remedies. */
+function closingLines(io: Io, { specs, exitCode }: Result): readonly string[] {
+  const review = `${io.command} review   (or, in a browser: ${io.command} review --page)`;
+  const lines = nextSteps(specs, exitCode, { ifUnsettled: review, ifPassing: `${io.command} check` });
+  return [...lines.slice(0, 1), lines.find((line) => line.startsWith('next: ')) ?? `next: ${review}`];
+}
