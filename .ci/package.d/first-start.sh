@@ -9,7 +9,7 @@ start() (
   cp -r "$package/docs/examples/$1" .
   cd "$1"
   asdrawn check docs --calls -- "${@:3}"
-  asdrawn init -- "${@:3}" | grep 'conforms .* planted faults'
+  asdrawn init -- "${@:3}" | grep 'conforms .* calls checked'
   asdrawn review | grep 'check will return 0'
   asdrawn check
   code=0
