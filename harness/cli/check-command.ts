@@ -97,8 +97,7 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
       const gate = { ...options, ...(options.configParticipantsOnly === true && { partial: true }) };
       const code = await conclude(io, loaded, conclusion, gate);
       for (const hint of limitHints(verdicts)) io.err(hint);
-      // The calls of a command that failed may be incomplete.
-      if (options.updateLock === true && loaded.lock !== undefined && opened.errors.length === 0) {
+      if (options.updateLock === true && loaded.lock !== undefined && !hasLostEvents(diagnostics)) {
         const { updateLock } = await import('./gate/write-lock.ts');
         const print = options.json === true ? io.err : io.out;
         const failed = await updateLock(print, { specs: loaded.specs, lock: loaded.lock }, verdicts, gone);

@@ -13,13 +13,16 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import {
+  expectResults,
   nodeRecorder,
   PLAN_VARIABLE,
+  readResults,
   TEST_PATTERN,
   type CallRecord,
   type CallsRecord,
   type CodeRecord,
   type RecordingPlan,
+  type RunResults,
   type TestRecord,
 } from '../recorders/calls/index.ts';
 
@@ -29,6 +32,8 @@ export interface Project {
   /** A shell command. */
   readonly command: string;
   readonly plan?: Partial<RecordingPlan>;
+  /** The `node_modules` folder to use. Default: ours. */
+  readonly modules?: string | undefined;
 }
 
 export type RecordedCall = Omit<CallRecord, 'code' | 'test'> & {
@@ -47,11 +52,15 @@ export interface ProjectRun {
   /** In the order of their start. */
   readonly calls: readonly RecordedCall[];
   readonly gaps: readonly string[];
+  readonly results: RunResults;
 }
 
 const MODULES = join(import.meta.dirname, '../../node_modules');
 
-export async function runProject({ files, command, plan }: Project, { isRecorded = true } = {}): Promise<ProjectRun> {
+export async function runProject(
+  { files, command, plan, modules = MODULES }: Project,
+  { isRecorded = true } = {},
+): Promise<ProjectRun> {
   const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'asdrawn-calls-')));
   const root = join(scratch, 'project');
   try {
@@ -59,7 +68,7 @@ export async function runProject({ files, command, plan }: Project, { isRecorded
       mkdirSync(dirname(join(root, file)), { recursive: true });
       writeFileSync(join(root, file), text);
     }
-    symlinkSync(MODULES, join(scratch, 'node_modules'));
+    symlinkSync(modules, join(scratch, 'node_modules'));
     const sources = Object.keys(files).filter((file) => file.startsWith('src/'));
     const fullPlan = {
       root,
@@ -72,7 +81,8 @@ export async function runProject({ files, command, plan }: Project, { isRecorded
       ...plan,
     };
     writeFileSync(join(scratch, 'plan.json'), JSON.stringify(fullPlan));
-    const plain = { PATH: `${MODULES}/.bin:${process.env['PATH'] ?? ''}`, TMPDIR: scratch, HOME: scratch };
+    await expectResults(scratch);
+    const plain = { PATH: `${modules}/.bin:${process.env['PATH'] ?? ''}`, TMPDIR: scratch, HOME: scratch };
     const env = isRecorded
       ? nodeRecorder.environment({ ...plain, [PLAN_VARIABLE]: join(scratch, 'plan.json') }, fullPlan)
       : plain;
@@ -94,7 +104,12 @@ export async function runProject({ files, command, plan }: Project, { isRecorded
           .map((line) => JSON.parse(line) as CallsRecord),
       );
     const gaps = threads.flat().flatMap((record) => (record.kind === 'gap' ? [record.reason] : []));
-    return { ...output, calls: threads.flatMap(callsOf).sort((a, b) => a.start - b.start), gaps };
+    return {
+      ...output,
+      calls: threads.flatMap(callsOf).sort((a, b) => a.start - b.start),
+      gaps,
+      results: await readResults(scratch),
+    };
   } finally {
     rmSync(scratch, { recursive: true });
   }

@@ -58,7 +58,11 @@ export const SITUATIONS: Readonly<Record<string, (project: Project) => Promise<v
     // Turborepo does not hash the file that breaks the test, so its cache still has a pass.
     project.edit('packages/sum/sum.test.js', '1 + 1', "require('node:fs').existsSync('../../broken') ? 0 : 2");
     await project.expect('turbo run test && touch broken && turbo run test', 0, /3 cached/);
-    await project.expect(`${CHECK} -- turbo run test`, 2, /it also fails without recording/);
+    await project.expect(
+      `${CHECK} -- turbo run test`,
+      2,
+      /CLI415 .*(?:1 that failed: .*sum|it also fails without recording)/,
+    );
   },
 
   async runtimes(project) {

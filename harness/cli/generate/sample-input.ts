@@ -32,7 +32,7 @@ export async function withSample(
 ): Promise<number> {
   const refused = await outputProblem([options.saveTrace], specs, { replaces: 'trace' });
   if (refused !== null) return fail(io, refused);
-  return withTrace(io, options, async ({ source, sources, files, isOver, errors }) => {
+  return withTrace(io, { ...options, isSample: true }, async ({ source, sources, files, isOver, errors }) => {
     // A binding lists tests by name, so it needs all of them.
     const { sampleEvents = source.summary().calls === undefined ? SAMPLE_EVENTS : CALL_EVENTS_MAX } = options;
     const { value, diagnostics } = await collectTrace(source, sampleEvents + 1);

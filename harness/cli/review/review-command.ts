@@ -95,7 +95,7 @@ function warningsAbout(io: Io, { changed, source, isNarrow, hasFailed }: KeptRec
   const reason = [
     changed.length > 0 &&
       `the code has changed since the recording (${changed.slice(0, LISTED_MAX).join(', ')}${more})`,
-    hasFailed && 'the tests failed, so calls may be missing',
+    hasFailed && 'the command failed or its recording is incomplete, so calls may be missing',
     isNarrow && 'this recording has only the calls that check needed, so candidates may be missing',
   ].find((text) => text !== false);
   return reason === undefined ? [] : [`${reason}; to record again: ${io.command} review ${source}`];

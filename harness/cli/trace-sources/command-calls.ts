@@ -7,6 +7,7 @@ import type { TestStatus } from '../../traces/trace/index.ts';
 import { fileError, problem, reasonOf, warning, type Problem } from '../files.ts';
 import { projectFolder } from '../gate/load-config.ts';
 import { statementsOf } from './package-scripts.ts';
+import { removedOnKill } from './process-group.ts';
 import { unsupportedLanguage } from './sdk-hints.ts';
 import { taskRunnerAmong } from './task-runners.ts';
 import { COMMAND_SOURCE, type OpenContext, type TraceOptions } from './types.ts';
@@ -36,7 +37,9 @@ export async function openCalls({ io, options, own }: OpenContext): Promise<Call
       callsMax,
       err: io.err,
     });
-    return 'problem' in session ? session : own(session);
+    if ('problem' in session) return session;
+    own(removedOnKill(session.plan.folder));
+    return own(session);
   } catch (error) {
     const hint = 'set TMPDIR to a writable local folder';
     return problem('CLI451', COMMAND_SOURCE, `cannot start to record calls: ${reasonOf(error)}`, hint);
@@ -97,6 +100,8 @@ function whyEmpty(
       "no class, file or module in the source has a participant's name",
       'name the code of each participant in a binding, as in "participants: { Billing: src/payments/ }"',
     ];
+  if (summary.facts.failedTests !== undefined)
+    return ["no test that passed called the participants' code", 'fix the failed tests'];
   const runner = summary.testCount === 0 ? taskRunnerAmong(words) : undefined;
   if (runner !== undefined)
     return [

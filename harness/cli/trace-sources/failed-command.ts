@@ -16,8 +16,6 @@ export async function compareWithoutRecording(
   options: Pick<CommandOptions, 'env' | 'folder' | 'interruption' | 'timeoutMs' | 'err'>,
 ): Promise<CommandFailure> {
   const unknown = { message: failure, hint: "see the command's output; it is not known whether it fails unrecorded" };
-  const isInterrupted = (): boolean => options.interruption.signal.aborted;
-  if (isInterrupted()) return unknown;
   options.err(`${failure}; running it again without recording, to see whether it fails alone\n`);
   const sink = await open(devNull, 'w');
   const alone = await runCommand(command, {
@@ -26,7 +24,7 @@ export async function compareWithoutRecording(
     stopsSurvivors: true,
     afterExit: () => Promise.resolve(),
   }).finally(() => sink.close());
-  if ('problem' in alone || isInterrupted()) return unknown;
+  if ('problem' in alone) return unknown;
   if (alone.failure === null)
     return {
       message: `${failure} while its calls were recorded, but it passes without recording`,

@@ -5,13 +5,13 @@ import { PassThrough } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { createGzip } from 'node:zlib';
-import type { CallsSession } from '../../recorders/calls/index.ts';
+import type { CallsSession, RunResults } from '../../recorders/calls/index.ts';
 import type { Capture } from '../../recorders/capture/index.ts';
 import { hasErrors, type Diagnostic } from '../../base/diagnostics/index.ts';
 import { RECEIVER_SOURCE, type Receiver } from '../../recorders/receiver/index.ts';
 import { callsDocument, decodeOtlpJson, isOtlpJson, lossDocument, type ByteInput } from '../../traces/spans/index.ts';
 import { fileError, outputProblem, problem, reasonOf, type Problem } from '../files.ts';
-import { interruptible, type Interruption } from '../interrupt.ts';
+import { interruptible, killable, type Interruption } from '../interrupt.ts';
 import { EXIT_AUTHOR_ERROR } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
 import { replaceFile } from '../replace-file.ts';
@@ -21,6 +21,7 @@ import { callsDiagnostics, isEmptyPart, openCalls } from './command-calls.ts';
 import { captureEnvironment, captureProblems, joinedDocuments, openCapture } from './command-capture.ts';
 import { commandEnvironment } from './command-environment.ts';
 import { compareWithoutRecording, type CommandFailure } from './failed-command.ts';
+import { hasPassedTests, lossError, reportFailedTests } from './failed-tests.ts';
 import { openReceiver } from './open-receiver.ts';
 import { runCommand } from './run-command.ts';
 import { environmentToRunOnce, watchProblem } from './run-once.ts';
@@ -41,10 +42,15 @@ class Recording {
   refusedOrigin: string | undefined;
   capture: Capture | undefined;
   calls: CallsSession | undefined;
+  results: RunResults = { failed: [], passedCount: 0, losses: [] };
+  /** Set if the command failed, and the tests that passed are used: the IDs of the others. */
+  failedTests: ReadonlySet<string> | undefined;
   /** The recorded run is over. A second run still exports to the receiver, so that it reaches no real backend. */
   isClosed = false;
   /** The tests that ran are a part of the suite which reaches no participant. */
   isEmptyPart = false;
+  /** Calls of the tests that are used may be missing. */
+  isIncomplete = false;
   spool: Spool;
 
   constructor(spool: Spool) {
@@ -53,6 +59,11 @@ class Recording {
 
   async write(document: unknown): Promise<void> {
     if (isOtlpJson(document)) await this.spool.write(Buffer.from(`${JSON.stringify(document)}\n`));
+  }
+
+  async writeLoss(reason: string): Promise<void> {
+    this.isIncomplete = true;
+    await this.write(lossDocument(reason));
   }
 }
 
@@ -95,7 +106,7 @@ export async function receiveSpans(context: OpenContext): Promise<RawTrace> {
   const name = saveTrace ?? ((recording.capture ?? recording.calls) === undefined ? RECEIVER_SOURCE : COMMAND_SOURCE);
   const input = await recording.spool.finish(name);
   if (options.keepsRecording === true && options.command !== undefined && !('problem' in input))
-    await keepRecording(input, options, { bytes: recording.spool.bytes, hasFailed: failure !== undefined });
+    await keepRecording(input, options, { bytes: recording.spool.bytes, hasFailed: recording.isIncomplete });
   if (saveTrace === undefined || 'problem' in input) return { ...rawTraceOf(input, diagnostics), failure };
   return { ...rawTraceOf((await save(input, saveTrace)) ?? input, diagnostics), files: [saveTrace], failure };
 }
@@ -130,7 +141,7 @@ async function record(
   const capture = await openCapture(context, receiver.urls);
   if (capture !== undefined && 'problem' in capture) return capture;
   recording.capture = capture;
-  const calls = await openCalls(context);
+  const calls = await killable(() => openCalls(context));
   if (calls !== undefined && 'problem' in calls) return calls;
   recording.calls = calls;
   const { env: exporting, warnings } = await commandEnvironment(command, receiver.env);
@@ -144,6 +155,7 @@ async function record(
     timeoutMs,
     err: io.err,
     afterExit,
+    onFailedOutput: options.onFailedOutput,
     ...(trial && { output: trial.output, stopsSurvivors: true }),
   });
   if ('problem' in ended) return ended;
@@ -163,21 +175,47 @@ async function record(
     };
     return compareWithoutRecording(command, message, alone);
   };
-  const failure = ended.failure === null ? undefined : await explain(ended.failure);
-  trial?.onEnd({ failure: failure?.message ?? null, timedOutAtMs: ended.timedOutAtMs, isPrompt });
-  if (failure === undefined || trial !== undefined) return { diagnostics };
-  await recording.write(lossDocument(`${ended.failure}, so ${calls === undefined ? 'spans' : 'calls'} may be missing`));
-  const error = fileError('CLI415', COMMAND_SOURCE, failure.message, failure.hint);
-  return { diagnostics, failure: { error, exitCode: interruption.code() ?? EXIT_AUTHOR_ERROR } };
+  if (calls !== undefined) recording.results = await calls.stop();
+  if (trial === undefined) {
+    const settled = await settleFailure(ended.failure, recording, options, explain);
+    return { ...settled, diagnostics: [...diagnostics, ...settled.diagnostics] };
+  }
+  const failure = ended.failure === null ? null : (await explain(ended.failure)).message;
+  trial.onEnd({ failure, timedOutAtMs: ended.timedOutAtMs, isPrompt });
+  return { diagnostics };
+}
+
+/** Leaves out the tests that failed, or else marks the whole recording as incomplete. */
+async function settleFailure(
+  failure: string | null,
+  recording: Recording,
+  options: TraceOptions,
+  explain: (failure: string) => Promise<CommandFailure>,
+): Promise<Pick<RawTrace, 'failure' | 'diagnostics'>> {
+  if (failure === null) return { diagnostics: [] };
+  const { results, calls, capture, spanCount } = recording;
+  // Spans and captured requests do not say which test they belong to.
+  if (spanCount === 0 && capture === undefined && hasPassedTests(failure, results)) {
+    recording.failedTests = new Set(results.failed);
+    return reportFailedTests(failure, results, options);
+  }
+  const { message, hint } = await explain(failure);
+  await recording.writeLoss(`${failure}, so ${calls === undefined ? 'spans' : 'calls'} may be missing`);
+  const error = fileError('CLI415', COMMAND_SOURCE, message, hint);
+  return { diagnostics: [], failure: { error, exitCode: EXIT_AUTHOR_ERROR } };
 }
 
 /** Adds the captured exchanges and the recorded calls. A recorder that found nothing is an error only if all did. */
 async function addRecorded(recording: Recording, context: OpenContext): Promise<readonly Diagnostic[]> {
   const captured = await addExchanges(recording, context);
   if (recording.calls === undefined) return captured;
-  const { stop, finish } = recording.calls;
-  await stop();
-  const summary = await withProgress(context.io, (show) => finish((document) => recording.write(document), show));
+  const { finish } = recording.calls;
+  const summary = await withProgress(context.io, (show) =>
+    finish((document) => recording.write(document), show, recording.failedTests),
+  );
+  const { losses } = recording.results;
+  if (losses.length > 0 && (context.options.isSample === true || summary.callCount === 0)) return losses.map(lossError);
+  for (const loss of losses) await recording.writeLoss(loss);
   const hasSpans = recording.spanCount > 0;
   recording.spanCount += summary.callCount;
   recording.isEmptyPart = recording.spanCount === 0 && isEmptyPart(summary, context.options);

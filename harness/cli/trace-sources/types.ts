@@ -39,6 +39,8 @@ export interface TraceOptions extends NativeTraceFlags, ReceiverFlags, Pick<Comm
   readonly maxBodyKb?: number;
   readonly maxCaptureMb?: number;
   readonly saveTrace?: string | undefined;
+  /** The trace is used to learn from, and not for a verdict, so it is no error that some tests fail. */
+  readonly isSample?: boolean;
   /** Keep the recording of a command for `review`. */
   readonly keepsRecording?: boolean;
   /** When it is no error that the tests reach no participant: if tests in the lock did not run, or always, in a shard. */

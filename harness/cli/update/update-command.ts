@@ -124,19 +124,18 @@ async function updateFrom(run: Run, opened: OpenedTrace): Promise<number> {
 }
 
 /**
- * Refuses to update from a failed command or an incomplete trace, since the edit would remove arrows that are correct.
+ * Refuses to update from an incomplete trace, since the edit would remove arrows that are correct.
  */
 function refuseIncomplete({ errors }: OpenedTrace, diagnostics: readonly Diagnostic[]): Refusal | null {
+  const loss = diagnostics.find((one) => hasLostEvents([one]));
+  if (loss === undefined) return null;
   if (errors.length > 0)
     return {
       kind: 'incomplete',
       reason: 'the command failed, so its trace may be incomplete',
       hint: 'make the command succeed, or keep its trace with --save-trace and pass that to --trace',
     };
-  const loss = diagnostics.find((one) => hasLostEvents([one]));
-  return loss === undefined
-    ? null
-    : { kind: 'incomplete', reason: `the trace is incomplete: ${loss.message}`, hint: 'record the trace again' };
+  return { kind: 'incomplete', reason: `the trace is incomplete: ${loss.message}`, hint: 'record the trace again' };
 }
 
 async function conclude(run: Run, start: CheckedProject, planned: readonly PlannedUpdate[]): Promise<number> {

@@ -6,4 +6,4 @@ export { sourceFiles } from './source.ts';
 export { outlineOf, readOutlines } from './outline/index.ts';
 export { nodeRecorder } from './node/index.ts';
 export * from './protocol.ts';
-export type { RunResults } from './run-results.ts';
+export { expectResults, readResults, type RunResults } from './run-results.ts';

@@ -1,8 +1,9 @@
 /** Collects the spans of each JVM, and writes them as call records. */
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { Span } from '../../../traces/spans/index.ts';
 import type { GapRecord, RecordingPlan, TestRecord } from '../protocol.ts';
+import { RESULTS_SUFFIX, type ResultRecord, type RunRecord } from '../result-protocol.ts';
 import { recordsOf, textOf, writeRecords, type SpanCall } from '../span-records.ts';
 import type { JavaClasses } from './classes.ts';
 import { createSpanReader, fileOf, testOf } from './spans.ts';
@@ -60,6 +61,9 @@ export function createRecording(plan: RecordingPlan, classes: JavaClasses, folde
           testsOf(status, classes),
           gaps,
         );
+        const results = [...resultsOf(status, classes), ...lossesOf(gaps, spans)];
+        const lines = results.map((record) => `${JSON.stringify(record)}\n`);
+        await writeFile(join(plan.folder, `java-${jvm}${RESULTS_SUFFIX}`), lines.join(''));
       }
       await writeGaps(
         plan,
@@ -83,9 +87,21 @@ function fileGaps(file: string, hasJvm: boolean): GapRecord[] {
 
 /** Every test that ran, since one that made no call has no span. `recordsOf` uses the positive IDs. */
 const testsOf = (status: string, classes: JavaClasses): TestRecord[] =>
-  [...status.matchAll(/^test\t(.+)$/gmu)]
+  [...status.matchAll(/^test\t([^\t\r\n]+)/gmu)]
     .flatMap(([, text]) => testOf(text, classes) ?? [])
     .map((test, at) => ({ kind: 'test', id: -1 - at, ...test }));
+
+const resultsOf = (status: string, classes: JavaClasses): ResultRecord[] =>
+  [...status.matchAll(/^test\t(.+)\t(\w+)$/gmu)].flatMap(([, text, result]) => {
+    const test = testOf(text, classes);
+    return test === undefined ? [] : { kind: result === 'passed' ? 'passed' : 'failed', ...test };
+  });
+
+/** A JVM that ran tests and lost spans has cut the recording short. Another one, such as a server, may be killed. */
+function lossesOf(gaps: readonly GapRecord[], spans: readonly SpanCall[]): RunRecord[] {
+  if (spans.every(({ test }) => test === undefined)) return [];
+  return gaps.filter(({ file }) => file === undefined).map(({ reason }) => ({ kind: 'loss', reason }));
+}
 
 function gapsOf(
   status: string,

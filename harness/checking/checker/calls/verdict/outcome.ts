@@ -77,7 +77,8 @@ export function linesOf(arrows: readonly Pick<ArrowVerdict, 'line'>[]): string {
 }
 
 function missingTests({ contract, comparison: { tests } }: Open): string | undefined {
-  return policyOf(contract).needsAllTests && tests.isPartial ? notRunText(tests) : undefined;
+  const { needsAllTests, acceptsChanges } = policyOf(contract);
+  return needsAllTests && !acceptsChanges && tests.isPartial ? notRunText(tests) : undefined;
 }
 
 function leftToOtherTests(suite: Open): string | undefined {

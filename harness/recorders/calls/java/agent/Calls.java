@@ -3,6 +3,7 @@ package asdrawn;
 import io.opentelemetry.javaagent.shaded.io.opentelemetry.api.trace.Span;
 import io.opentelemetry.javaagent.shaded.io.opentelemetry.api.trace.SpanContext;
 import java.lang.reflect.Method;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -24,8 +25,11 @@ public final class Calls {
   /** The IDs of the spans that were current when a test began: a test runner's, or one whose scope was never closed. */
   private static final Set<String> AROUND_TESTS = ConcurrentHashMap.newKeySet();
 
-  /** The tests that began, including those that made no recorded call. */
-  public static final Set<String> TESTS = ConcurrentHashMap.newKeySet();
+  /** The tests that began, including those that made no recorded call, each with `started`, `passed` or `failed`. */
+  public static final Map<String, String> TESTS = new ConcurrentHashMap<>();
+
+  /** The exceptions with which JUnit and TestNG skip a running test. */
+  private static final String SKIP = ".*\\.(TestAborted|AssumptionViolated|Skip)Exception";
 
   private Frame top;
   private boolean runsTests;
@@ -87,15 +91,25 @@ public final class Calls {
     leaveSite(outcome);
     Calls calls = THREAD.get();
     if (calls.top == null) return;
-    if (calls.top.code.test != null && !calls.top.code.isLambda() && calls.top.test == latestTest) latestTest = null;
+    if (calls.top.code.test != null) endTest(calls.top, outcome);
     calls.pop(outcome);
+  }
+
+  /** One failed row fails a parameterized test. A lambda that outlives its method is a dynamic test. */
+  private static void endTest(Frame frame, Object outcome) {
+    if (frame.caller != null && frame.caller.test != null) return;
+    if (frame.code.isLambda() && "started".equals(TESTS.get(frame.test))) return;
+    if (frame.test == latestTest) latestTest = null;
+    boolean hasFailed = outcome instanceof Throwable && !frame.code.expectsError && !outcome.getClass().getName().matches(SKIP);
+    if (hasFailed) TESTS.put(frame.test, "failed");
+    else TESTS.replace(frame.test, "started", "passed");
   }
 
   /** A test starts outside every call. The context stays as it is, since the project's own trace may need it. */
   private void beginTest(String test) {
     runsTests = true;
     latestTest = test;
-    TESTS.add(test);
+    TESTS.merge(test, "started", (before, started) -> before.equals("failed") ? before : started);
     if (isInsideCall()) AROUND_TESTS.add(Span.current().getSpanContext().getSpanId());
   }
 

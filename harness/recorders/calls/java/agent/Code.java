@@ -25,6 +25,8 @@ public final class Code {
   public boolean isDrawn;
   /** A test method, or a lambda in one. The tests of a `@TestFactory` run after it has returned. */
   public String test;
+  /** The test's annotation names an exception that it must throw. */
+  public boolean expectsError;
   /** For a call site whose result nothing uses: `future`, or `lazy` if the work then never starts. */
   public String dropped;
   /** For a lambda or method reference: the drawn methods that it leads to, with commas between them. */

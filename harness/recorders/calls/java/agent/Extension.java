@@ -58,7 +58,8 @@ public final class Extension implements AutoConfigurationCustomizerProvider, Cla
     try {
       Files.write(status, Collections.singleton(line), StandardOpenOption.APPEND);
     } catch (IOException error) {
-      // The recording is over, and its folder is gone.
+      // Removing this file tells the CLI that the recording was cut short.
+      status.getParent().resolveSibling("intact").toFile().delete();
     }
   }
 
@@ -91,7 +92,7 @@ public final class Extension implements AutoConfigurationCustomizerProvider, Cla
     public CompletableResultCode shutdown() {
       Frame.endPending();
       Job.endWaiting();
-      for (String test : Calls.TESTS) report("test\t" + test);
+      Calls.TESTS.forEach((test, result) -> report("test\t" + test + "\t" + result));
       report("spans\t" + count);
       return exporting.shutdown();
     }

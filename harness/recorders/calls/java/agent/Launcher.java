@@ -17,9 +17,18 @@ public final class Launcher {
           + "|net\\.bytebuddy\\.agent\\.|jdk\\.\\w+/|(com\\.)?sun\\.tools\\.|.*gradle-[\\w.-]+\\.jar|.*Gradle Worker Daemon";
 
   /** `argument` is the receiver's URL, a comma, and the folder of the jars and the plan. */
-  public static void premain(String argument, Instrumentation instrumentation) throws IOException {
+  public static void premain(String argument, Instrumentation instrumentation) {
     if (System.getProperty("sun.java.command", "").matches("(?s)(" + BUILD_TOOL + ").*")) return;
     String folder = argument.split(",", 2)[1];
+    try {
+      start(argument, folder, instrumentation);
+    } catch (IOException error) {
+      // An exception would end the JVM. Removing this file tells the CLI that the recording was cut short.
+      Paths.get(folder).resolveSibling("intact").toFile().delete();
+    }
+  }
+
+  private static void start(String argument, String folder, Instrumentation instrumentation) throws IOException {
     String pid = ManagementFactory.getRuntimeMXBean().getName().split("@")[0];
     Path status = Files.createTempFile(Paths.get(folder), pid + "-", ".jvm");
     try {

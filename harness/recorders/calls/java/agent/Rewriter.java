@@ -54,6 +54,7 @@ final class Rewriter implements Opcodes {
     code.isWanted = role == Role.PARTICIPANT && isOrdinary(method.name) && type.outerClass == null;
     String host = method.name.replaceAll("^lambda\\$|\\$\\d+$", "");
     if (tests.contains(host)) code.test = host;
+    code.expectsError = expectsError(method);
     if (role == Role.SOURCE && !hasSites && !code.isDrawn) return;
     AbstractInsnNode self = (method.access & ACC_STATIC) == 0 ? new VarInsnNode(ALOAD, 0) : new InsnNode(ACONST_NULL);
     AbstractInsnNode enter = call("enterMethod", "(Ljava/lang/Object;Ljava/lang/Class;I)V");
@@ -152,6 +153,11 @@ final class Rewriter implements Opcodes {
   private static boolean isTest(MethodNode method) {
     if (method.visibleAnnotations != null) return method.visibleAnnotations.stream().anyMatch(one -> one.desc.matches(TEST_ANNOTATION));
     return method.name.startsWith("test") && method.desc.equals("()V") && (method.access & ACC_PUBLIC) != 0;
+  }
+
+  private static boolean expectsError(MethodNode method) {
+    return method.visibleAnnotations != null && method.visibleAnnotations.stream()
+        .anyMatch(one -> one.values != null && (one.values.contains("expected") || one.values.contains("expectedExceptions")));
   }
 
   /** Not a constructor, a generated method, or a method that collections and loggers call. */

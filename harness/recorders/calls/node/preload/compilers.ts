@@ -2,6 +2,7 @@
 import Module from 'node:module';
 import vm from 'node:vm';
 import { toPath } from '../paths.ts';
+import { attempt } from './guard.ts';
 import { isOfInterest, prepare } from './prepare.ts';
 import { addModule, exposeRuntime } from './runtime.ts';
 import type { Callable } from './tests.ts';
@@ -23,10 +24,13 @@ const changedScripts = new WeakSet<object>();
 /** Returns the code to run in place of a module's code. */
 export function intercept(code: unknown, name: unknown, context?: object, wrapperLength?: number): unknown {
   if (typeof code !== 'string' || typeof name !== 'string' || !isOfInterest(toPath(name))) return code;
-  const prepared = prepare(code, toPath(name), wrapperLength);
-  addModule(prepared.module);
-  if (prepared.code !== code) exposeRuntime(context);
-  return prepared.code;
+  const changed = attempt('a module', () => {
+    const prepared = prepare(code, toPath(name), wrapperLength);
+    addModule(prepared.module);
+    if (prepared.code !== code) exposeRuntime(context);
+    return prepared.code;
+  });
+  return changed ?? code;
 }
 
 export function observeCompilers(): void {

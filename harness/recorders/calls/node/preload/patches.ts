@@ -14,6 +14,10 @@ interface Patch {
 const VITEST = /\/(?:@vitest\/runner|vitest)\/dist\/.*\.js$/;
 const PLAYWRIGHT = /\/playwright\/lib\/worker\/worker\w+\.js$/;
 
+/** An expression for a class of the patched module, which does not throw if the class is gone. */
+const declared = (name: string): string =>
+  `typeof ${name} === 'function' ? ${name} : typeof module === 'object' && module.exports.${name}`;
+
 const PATCHES: readonly Patch[] = [
   {
     path: /\/jest-circus\/build\/(?:runner|.*\/jestAdapter)\.js$/,
@@ -39,12 +43,17 @@ const PATCHES: readonly Patch[] = [
   {
     path: /\/mocha\/lib\/runnable\.c?js$/,
     text: /$/,
-    replacement: `\n;${RUNTIME}.runners.mocha(typeof Runnable === 'function' ? Runnable : module.exports.Runnable);`,
+    replacement: `\n;${RUNTIME}.runners.mochaTests(${declared('Runnable')});`,
+  },
+  {
+    path: /\/mocha\/lib\/runner\.c?js$/,
+    text: /$/,
+    replacement: `\n;${RUNTIME}.runners.mochaResults(${declared('Runner')});`,
   },
   {
     path: /\/ava\/lib\/runner\.js$/,
     text: /this\.file = options\.file;/,
-    replacement: `$&${RUNTIME}.runners.startFile(options.file);`,
+    replacement: `$&${RUNTIME}.runners.ava(this);`,
   },
   {
     path: /\/ava\/lib\/test\.js$/,
@@ -54,7 +63,12 @@ const PATCHES: readonly Patch[] = [
   {
     path: PLAYWRIGHT,
     text: /async runTestGroup\(runPayload\) \{/,
-    replacement: `$&${RUNTIME}.runners.startFile(runPayload.file);`,
+    replacement: `$&${RUNTIME}.runners.playwrightFile(runPayload.file);`,
+  },
+  {
+    path: PLAYWRIGHT,
+    text: /function buildTestEndPayload\(testInfo\) \{/,
+    replacement: `$&${RUNTIME}.runners.playwrightResult(testInfo);`,
   },
   {
     path: PLAYWRIGHT,

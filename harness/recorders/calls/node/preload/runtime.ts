@@ -9,7 +9,7 @@ import { correctStacks, hasInsertions, restoreFunctionTexts, trackPositions } fr
 import { NODE_TEST_IMPORT } from './prepare.ts';
 import { running, Probe } from './probe.ts';
 import { trackPromises } from './promises.ts';
-import { observeNodeTest, runners } from './runners.ts';
+import { runners } from './runners/table.ts';
 import { calleeFor, MISSING } from './site.ts';
 import type { Callable } from './tests.ts';
 import { addTestText, describeAs, ownValue } from './values.ts';
@@ -54,7 +54,7 @@ export function addModule(module: LoadedModule | undefined): void {
     flush();
   } else if (module.kind === 'test') {
     addTestText(module.path, module.text);
-    if (NODE_TEST_IMPORT.test(module.text)) observeNodeTest(module.path);
+    if (NODE_TEST_IMPORT.test(module.text)) runners.nodeTest(module.path);
   } else {
     trackPromises();
     if (!hasInsertions()) observeClients();

@@ -5,7 +5,9 @@ import { followChildren } from './children.ts';
 import { observeCompilers } from './compilers.ts';
 import { correctCoverageFiles, observeCoverage } from './coverage.ts';
 import { observeEsModules } from './es-modules.ts';
+import { attempt } from './guard.ts';
 import { observeServers } from './http.ts';
+import { flushAtExit } from './line-file.ts';
 import { observeSourceMaps } from './positions.ts';
 import { drainModules, exposeRuntime } from './runtime.ts';
 import { wrap } from './wrap.ts';
@@ -37,7 +39,7 @@ function install(): void {
     });
     // A listener that calls `process.exit()`, as Mocha's does, never returns.
     wrap(process, 'reallyExit', (exit, self, args) => {
-      writeOpenCalls();
+      writeRest();
       return exit.apply(self, args);
     });
   } catch (error) {
@@ -50,9 +52,16 @@ function leaveUnrecorded(reason: string): void {
   flush();
 }
 
+function writeRest(): void {
+  attempt('the last calls of a process', () => {
+    drainModules();
+    writeOpenCalls();
+  });
+  flushAtExit();
+}
+
 function finish(): void {
-  drainModules();
-  writeOpenCalls();
+  writeRest();
   try {
     correctCoverageFiles();
   } catch {

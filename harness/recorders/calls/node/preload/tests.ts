@@ -3,10 +3,12 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { readFileSync } from 'node:fs';
 import { types } from 'node:util';
 import { originOf, projectFile } from '../paths.ts';
+import { around, guarded, type Outcome } from './guard.ts';
 import { plan } from './plan.ts';
 import { endSettledCalls } from './library-promises.ts';
 import { endEpoch } from './probe.ts';
 import { whenSettled } from './promises.ts';
+import { logResult } from './run-log.ts';
 import { readSharedTest } from './shared-test.ts';
 import { flush, write } from './writer.ts';
 
@@ -22,6 +24,13 @@ interface Stretch extends TestPlace {
   endsUnseen?: true;
 }
 
+/** How a runner has called the function of a test or a hook. */
+interface Invocation {
+  readonly args: unknown[];
+  readonly arity: number;
+  readonly isSkipped: () => boolean;
+}
+
 export type Callable = (...args: unknown[]) => unknown;
 
 /** A top-level `jest.mock('a', …)`, with the lines that continue it. */
@@ -30,6 +39,7 @@ const MODULE_MOCK =
 /** The statement names its module a second time, as in `jest.requireActual('a')`, or asks for the original. */
 const KEEPS_ORIGINAL = /^[^'"`]*.([^'"`]+)[^]*Actual\b.*\1|importOriginal|importActual\(\)|spy: *true/;
 
+const SUBJECT = 'the start or end of a test';
 const TEST_VARIABLE = 'ASDRAWN_CALLS_NODE_TEST';
 
 const read = readFileSync;
@@ -62,38 +72,57 @@ export const isInTest = (): boolean => running.length > 0;
 export function scoped<T>(body: T, place: TestPlace, isSkipped = (): boolean => false): T {
   if (typeof body !== 'function' || scopedFunctions.has(body)) return body;
   const proxy = new Proxy(body, {
-    apply(target, self, args: unknown[]): unknown {
-      const stretch: Stretch = { ...place };
-      const finish = (): void => {
-        endSettledCalls();
-        running = running.filter((other) => other !== stretch);
-        flush();
-      };
-      endEpoch();
-      running = [...running.filter(({ endsUnseen }) => !endsUnseen), stretch];
-      flush();
-      const done = args.at(-1);
-      const takesDone = typeof done === 'function' && target.length >= args.length;
-      if (takesDone) args[args.length - 1] = beforeEachCall(done, finish);
-      const notePass = (error?: string): void => {
-        if (error === undefined && place.name !== undefined && !isSkipped()) idOf(stretch);
-      };
-      let result: unknown;
-      try {
-        result = storage.run(stretch, Reflect.apply, target, self, args);
-        if (types.isPromise(result)) whenSettled(result, notePass);
-        else notePass();
-        return result;
-      } finally {
-        if (types.isPromise(result)) whenSettled(result, finish);
-        else if (types.isGeneratorObject(result) || (typeof result === 'object' && result !== null && 'then' in result))
-          stretch.endsUnseen = true;
-        else if (!takesDone) finish();
-      }
-    },
+    apply: (target, self, args: unknown[]): unknown =>
+      around(
+        SUBJECT,
+        (): unknown => Reflect.apply(target, self, args),
+        (proceed) => {
+          runStretch({ ...place }, { args, arity: target.length, isSkipped }, proceed);
+        },
+      ),
   });
   scopedFunctions.add(proxy);
   return proxy;
+}
+
+function runStretch(stretch: Stretch, { args, arity, isSkipped }: Invocation, proceed: () => Outcome): void {
+  const finish = guarded(SUBJECT, () => {
+    endStretch(stretch);
+  });
+  const notePass = guarded(SUBJECT, (error?: string) => {
+    if (error === undefined && stretch.name !== undefined && !isSkipped()) idOf(stretch);
+  });
+  startStretch(stretch);
+  const done = args.at(-1);
+  const takesDone = typeof done === 'function' && arity >= args.length;
+  if (takesDone) args[args.length - 1] = beforeEachCall(done, finish);
+  const { value, isThrown } = storage.run(stretch, proceed);
+  if (isThrown) finish();
+  else if (types.isPromise(value)) {
+    whenSettled(value, notePass);
+    whenSettled(value, finish);
+  } else {
+    notePass();
+    if (isLazy(value)) stretch.endsUnseen = true;
+    else if (!takesDone) finish();
+  }
+}
+
+const isLazy = (value: unknown): boolean =>
+  types.isGeneratorObject(value) || (typeof value === 'object' && value !== null && 'then' in value);
+
+function startStretch(stretch: Stretch): void {
+  const { name, path = setup?.path } = stretch;
+  endEpoch();
+  running = [...running.filter(({ endsUnseen }) => !endsUnseen), stretch];
+  flush();
+  if (name !== undefined) logResult('started', { name, path });
+}
+
+function endStretch(stretch: Stretch): void {
+  endSettledCalls();
+  running = running.filter((other) => other !== stretch);
+  flush();
 }
 
 /** A server that a hook has started serves the test that is running now. */

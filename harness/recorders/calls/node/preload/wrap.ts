@@ -1,4 +1,4 @@
-import type { Callable } from './tests.ts';
+type Callable = (...args: unknown[]) => unknown;
 
 /**
  * Replaces a function with `around`, and keeps its name, length and properties. An inherited method is looked up at

@@ -50,8 +50,9 @@ class CurrentTest:
         """Maps the file into memory, so that a change of test costs no system call."""
         self.path = f"{_PREFIX}{process_id()}"
         os.putenv(TEST_VARIABLE, self.path)
-        with suppress(OSError), open_file(self.path, "w+") as file:
-            file.truncate(_SIZE_MAX)
+        with suppress(OSError, ValueError), open_file(self.path, "w+") as file:
+            # On a full disk, writing to a mapped sparse file would kill the process.
+            file.write(bytes(_SIZE_MAX))
             self.memory = mmap(file.fileno(), _SIZE_MAX)
 
 

@@ -179,7 +179,7 @@ def watch_imports(patches: dict[str, Patch]) -> None:
 
     SourceFileLoader.get_code = get_code  # type: ignore[method-assign, assignment]
     for name in patches.keys() & sys.modules.keys():
-        patches[name](sys.modules[name])
+        _apply_patch(patches[name], name)
 
 
 def _instrument_loaded(code: CodeType, loader: SourceFileLoader) -> CodeType:
@@ -191,10 +191,14 @@ def _instrument_loaded(code: CodeType, loader: SourceFileLoader) -> CodeType:
 
 def _load_and_patch(code: CodeType, patch: Patch, namespace: dict[str, Any]) -> None:
     exec(code, namespace)
+    _apply_patch(patch, namespace["__name__"])
+
+
+def _apply_patch(patch: Patch, name: str) -> None:
     try:
-        patch(sys.modules[namespace["__name__"]])
-    except (AttributeError, KeyError, ValueError) as error:
-        output.gap(f"this version of {namespace['__name__']} is not supported: {error}")
+        patch(sys.modules[name])
+    except Exception as error:
+        output.gap(f"this version of {name} is not supported: {error}")
 
 
 def patch_compile(module: Any) -> None:

@@ -4,6 +4,8 @@ import json
 import os
 import time
 from _thread import RLock
+from contextlib import suppress
+from errno import EMFILE
 from functools import partial
 from io import FileIO
 from itertools import count
@@ -15,6 +17,7 @@ LINES_MAX = 1000
 # freezegun and pyfakefs replace the originals in every module's globals, but do not look inside a partial.
 open_file = partial(FileIO)
 process_id = partial(os.getpid)
+_report_cut = partial(os.unlink, os.path.join(FOLDER, "intact"))
 _clock_ns = partial(time.perf_counter_ns)
 _EPOCH_NS = time.time_ns() - _clock_ns()
 _PREFIX = os.path.join(FOLDER, "python-")
@@ -62,16 +65,27 @@ class Output:
 
     def flush(self) -> None:
         with self.lock:
-            lines = self.lines[:]
-            if not lines:
-                return
-            del self.lines[: len(lines)]
-            # The file is not kept open, because a program may close or count its descriptors.
-            try:
-                with open_file(self.path, "a") as file:
-                    file.write("\n".join([*lines, ""]).encode())
-            except OSError:
-                pass  # The process has outlived the recording.
+            append_lines(self.path, self.lines)
+
+
+def append_lines(path: str, pending: list[str]) -> None:
+    """Moves lines to a file. It is not kept open, because a program may close or count its descriptors."""
+    lines = pending[:]
+    if not lines:
+        return
+    del pending[: len(lines)]
+    try:
+        with open_file(path, "a") as file:
+            data = "\n".join([*lines, ""]).encode()
+            while data:
+                data = data[file.write(data) :]
+    except OSError as error:
+        if error.errno == EMFILE:  # A test has used up the descriptors for now.
+            pending[:0] = lines
+            return
+        # This fails if the cut has been reported already, or if the process has outlived the recording.
+        with suppress(OSError):
+            _report_cut()
 
 
 output = Output()

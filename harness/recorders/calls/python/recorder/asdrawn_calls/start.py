@@ -10,7 +10,6 @@ from .output import output
 
 PATCHES: dict[str, loading.Patch] = {
     "_pytest.config": runners.patch_pytest_config,
-    "_pytest.runner": runners.patch_pytest_runner,
     "_pytest.assertion.rewrite": loading.patch_assertion_rewriter,
     "unittest": runners.patch_unittest,
     "unittest.async_case": runners.patch_async_unittest,
