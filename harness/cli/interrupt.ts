@@ -2,8 +2,9 @@
  * A signal normally ends the process at once, also during synchronous work, which would delay a handler. So handlers
  * exist only while something needs cleaning up.
  */
+import { once } from 'node:events';
 import { constants } from 'node:os';
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises';
 import type { Io } from './io.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
@@ -11,6 +12,8 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const DUPLICATE_MS = 500;
 const GRACE_SECONDS = 1.5;
 const GRACE_SECONDS_MAX = 86_400;
+/** The time that killed processes need to end. */
+const KILL_MS = 250;
 
 /** For each `interruptible` in progress, the function that adds or removes its handlers. */
 const scopes = new Set<(method: 'on' | 'off') => void>();
@@ -72,6 +75,19 @@ export function interruptibleWithDeadline<T>(io: Io, work: (interruption: Interr
   }).finally(() => {
     clearTimeout(deadline);
   });
+}
+
+/** The result of the work, or undefined after a signal. The work is then awaited only for the grace period. */
+export async function untilOverdue<T>({ signal }: Interruption, work: Promise<T>): Promise<T | undefined> {
+  const done = new AbortController();
+  const options = { signal: done.signal };
+  const overdue = once(signal, 'abort', options).then(() => delay(graceMs() + KILL_MS, undefined, options));
+  try {
+    const result = await Promise.race([work, overdue]);
+    return signal.aborted ? undefined : result;
+  } finally {
+    done.abort();
+  }
 }
 
 /** Runs long work that needs no clean-up without the handlers of the innermost `interruptible`. */

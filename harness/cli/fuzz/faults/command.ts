@@ -20,7 +20,7 @@ import { toNdjson } from '../../../traces/trace/index.ts';
 import { exitCodeOf, judgeRun } from '../../../checking/verdict/index.ts';
 import { outputProblem } from '../../files.ts';
 import { removeStaleReports, reportFiles } from '../../gate/report-files.ts';
-import { interruptible, killable, type Interruption } from '../../interrupt.ts';
+import { Interrupted, interruptible, killable, untilOverdue, type Interruption } from '../../interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../io.ts';
 import { findOrigin } from '../../origin/find-origin.ts';
 import { shellWord } from '../../shell-word.ts';
@@ -82,10 +82,12 @@ async function fuzzWithFaults(context: Context): Promise<number> {
   const startMs = performance.now();
   progress.show('without faults');
   for (const name of ['baseline', 'latest']) await writeOrThrow(logOf(options, name), '');
-  const first = await play(io, withDelay(context, NO_DELAY), [], logOf(options, 'baseline'));
+  const first = await untilOverdue(
+    interruption,
+    play(io, withDelay(context, NO_DELAY), [], logOf(options, 'baseline')),
+  );
   progress.end();
-  const interrupted = interruption.code();
-  if (interrupted !== null) return interrupted;
+  if (first === undefined) throw new Interrupted(interruption);
   if (first.failure !== null) throw await failedWithoutFaults(context, first.failure);
   io.err(first.messages);
   if (!first.hasTrace) return EXIT_AUTHOR_ERROR;
@@ -148,15 +150,17 @@ function faultedPlayer(context: Context, first: Played) {
     const usualMs = Math.ceil(first.durationMs / 1000) * 1000;
     const timeout =
       options.timeout ?? delays.reduce((sum, ms) => sum + ms, usualMs * TIMEOUT_FACTOR + TIMEOUT_MARGIN_MS);
-    const played = await play(
+    const playing = play(
       io,
       { ...withDelay(context, delay), timeout, expectsPrompt: first.isPrompt },
       plans,
       logOf(options, 'latest'),
     );
+    const played = await untilOverdue(interruption, playing);
+    if (played === undefined) return undefined;
     if (options.keepTraces === true)
       await writeOrThrow(join(options.out, 'traces', `${++count}.ndjson`), toNdjson(played.trace));
-    return interruption.code() === null ? played : undefined;
+    return played;
   };
 }
 
