@@ -182,6 +182,47 @@ describe('a project with a technical, a prose and an unexercised diagram', () =>
   });
 });
 
+describe('a page with three diagrams', () => {
+  beforeEach(() => {
+    const good = read(data('shop', 'technical.mmd')).replace(/^ *title .*\n/mu, '');
+    const sections = Object.entries({ 'Order #1': good, Copy: good, Broken: 'sequenceDiagram\nA->>: x' });
+    writeFileSync('c#.md', sections.map(([name, text]) => `## ${name}\n\n~~~mermaid\n${text}\n~~~\n`).join('\n'));
+  });
+
+  test('gets a gate for the one that FILE#NAME names', async () => {
+    const first = await run('init', './c#.md#Order #1', '--trace', GOOD, '--verbose');
+    expect(first).toEqual({ code: 0, err: '', out: expect.stringMatching(/catches \d+ of \d+ planted faults/) });
+    expect(parse(read('asdrawn.config.yaml'))).toMatchObject({
+      specs: ['c#.md'],
+      exclude: ['c#.md#Copy', 'c#.md#Broken'],
+    });
+    expect(parse(read('c#.bindings.yaml')).diagram).toBe('Order #1');
+    expect(JSON.parse((await run('check', '--json')).out)).toMatchObject({
+      exitCode: 0,
+      specs: [{ spec: { name: 'Order #1' } }],
+    });
+    expect((await run('init', 'c#.md#Copy', '--trace', GOOD)).out).toMatch(/Not checked until .*: c#.md#Copy/);
+  });
+
+  test('has its names listed after a wrong one', async () => {
+    expect(await run('init', 'c#.md#Cpoy', '--trace', GOOD)).toEqual({
+      code: 2,
+      out: '',
+      err: expect.stringMatching(/CLI106[^]*Order #1, Copy, Broken/),
+    });
+  });
+
+  test('gets the rules that its diagrams share once, in the config', async () => {
+    expect((await run('init', '--trace', GOOD)).out).toContain('check will return 0');
+    expect(parse(read('asdrawn.config.yaml'))).toMatchObject({
+      unawaited: 'violate',
+      errors: 'violate',
+      closed: 'writes',
+    });
+    expect(read('c#.bindings.yaml')).not.toMatch(/^(?:unawaited|errors|closed):/mu);
+  });
+});
+
 test('a project without diagrams is pointed to record', async () => {
   expect(await run('init')).toMatchObject({ code: 2, err: expect.stringContaining('asdrawn record') });
 });

@@ -71,8 +71,8 @@ async function setUp(io: Io, search: Search, options: InitOptions, page?: Page):
     const trace = traceToCheck(io, recorded, choice);
     if (trace.events.length === 0) return fail(io, emptySample(CONFIG_FILE));
     io.onActivity?.(`checking ${diagrams}`);
-    const first = { search, asDrawn: checkAsDrawn(found, trace) };
-    const checked = page === undefined ? first : await revisePage(io, page, first, trace);
+    const checked =
+      page === undefined ? { search, asDrawn: checkAsDrawn(found, trace) } : await revisePage(io, page, search, trace);
     return 'problem' in checked ? fail(io, checked) : setUpGate(io, checked, { trace, diagnostics }, options);
   });
 }

@@ -1,8 +1,10 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { askMermaid } from '../../diagrams/dialects/mermaid/testing/mermaid.ts';
+import { BUILT_CLI } from '../../testing/built-cli.ts';
 import { captureIo } from '../../testing/index.ts';
 import { runProgram } from '../index.ts';
 
@@ -48,7 +50,20 @@ afterEach(() => {
 test('without a diagram or a terminal, init draws every flow, and its gate catches a dropped call', async () => {
   expect(await run('init -- node test.mjs')).toMatchObject({
     code: 0,
-    out: expect.stringContaining('check will return 0'),
+    out: [
+      'found no diagram; recording function calls to draw the main flows',
+      'written: docs/flows.md',
+      'It shows what the code does, including any bugs. The tests now run again, to set up the gate.',
+      '',
+      '✓ conforms  docs/flows.md#Buy (shop)     3 of 3 calls checked',
+      '✓ conforms  docs/flows.md#Refund (shop)  3 of 3 calls checked',
+      '',
+      'written: asdrawn.lock',
+      'written: asdrawn.config.yaml',
+      'Review and commit these files. Git should ignore reports/, where check writes its report.',
+      'check will return 0: every checked arrow holds.',
+      'next: asdrawn check\n',
+    ].join('\n'),
   });
   expect(page().match(/^## .*/gmu)).toEqual(['## Buy (shop)', '## Refund (shop)']);
   const diagrams = [...page().matchAll(/```mermaid\n([^`]*)/gu)].map(([, text]) => text!);
@@ -76,6 +91,55 @@ writeFileSync('ran', '');`,
   expect((await run('check')).code).toBe(0);
   writeFileSync('shop.mjs', shop.replace('await stock.hold(order)', '{}'));
   expect(await run('check')).toMatchObject({ code: 1, out: expect.stringContaining('hold(order)') });
+}, 60_000);
+
+test('the rules of a drawn page are in the config, and a second init does not restore one that was removed', async () => {
+  await run('init -- node test.mjs');
+  const config = readFileSync('asdrawn.config.yaml', 'utf8');
+  expect(config.match(/^\w+: violate$/gmu)).toEqual(['unawaited: violate', 'errors: violate']);
+  writeFileSync('asdrawn.config.yaml', config.replace('errors: violate', ''));
+  expect((await run('init -- node test.mjs')).out).not.toContain('written');
+  expect(readdirSync('docs')).toEqual(['flows.md']);
+  expect((await run('check -u')).out).toContain('unchanged: asdrawn.lock');
+  writeFileSync('shop.mjs', SHOP.replace('await till.charge', 'till.charge'));
+  writeFileSync(
+    'parts.mjs',
+    FILES['parts.mjs'].replace('charge() {}', 'charge() { await new Promise(setImmediate); }'),
+  );
+  expect(await run('check')).toMatchObject({ code: 1, out: expect.stringContaining('charge(order)') });
+}, 60_000);
+
+test("a rule that one flow breaks is left out for a drawn page, and goes into a binding for the user's page", async () => {
+  writeFileSync('shop.mjs', SHOP.replace('till.repay(order)', 'till.repay(order).catch(() => {})'));
+  writeFileSync('parts.mjs', FILES['parts.mjs'].replace('repay() {}', 'repay({ error }) { if (error) throw error; }'));
+  writeFileSync('test.mjs', `${FILES['test.mjs']}await refund({ error: new Error() });`);
+  const rulesIn = (file: string) => readFileSync(file, 'utf8').match(/^(?:diagram|unawaited|errors):.*/gmu);
+  await run('init -- node test.mjs');
+  expect([readdirSync('docs'), rulesIn('asdrawn.config.yaml')]).toEqual([['flows.md'], ['unawaited: violate']]);
+  expect((await run('check')).code).toBe(0);
+  for (const file of ['asdrawn.config.yaml', 'asdrawn.lock']) rmSync(file);
+  expect((await run('init -- node test.mjs')).out).toContain('check will return 0');
+  expect(rulesIn('docs/flows.bindings.yaml')).toEqual(['diagram: Buy (shop)', 'errors: violate']);
+}, 60_000);
+
+test('init keeps a page of which the second run confirms nothing', async () => {
+  const tests = `import { existsSync } from 'node:fs';
+import { buy } from './shop.mjs';
+await buy(existsSync('docs') ? null : {}).catch(() => {});`;
+  writeFileSync('test.mjs', tests);
+  expect(await run('init -- node test.mjs')).toMatchObject({ code: 2, err: expect.stringContaining('CLI504 kept') });
+  expect(page()).toContain('charge(order)');
+}, 60_000);
+
+test("init shows the tests' output on request, and its end if they fail", () => {
+  drawStaleDiagram();
+  const noise = 'for (let line = 1; line <= 900; line++) console.log(`noise ${line}`);';
+  writeFileSync('test.mjs', `${FILES['test.mjs']}${noise}\nprocess.exitCode = Number(process.argv[2]);`);
+  const noiseOf = (line: string) =>
+    spawnSync(process.execPath, [BUILT_CLI, ...line.split(' ')], { encoding: 'utf8' }).stderr.match(/noise \d+/gu);
+  expect(noiseOf('init -- node test.mjs 0')).toBeNull();
+  expect(noiseOf('init --verbose -- node test.mjs 0')).toHaveLength(900);
+  expect(noiseOf('init -- node test.mjs 1')).toEqual(Array.from({ length: 12 }, (_, at) => `noise ${889 + at}`));
 }, 60_000);
 
 test('on a terminal, init writes only the chosen flows', async () => {

@@ -7,10 +7,10 @@ import type { Trace } from '../../traces/trace/index.ts';
 import { exists, problem, readText, writeText, type Problem } from '../files.ts';
 import type { Io } from '../io.ts';
 import { drawCalls, drawingRequest, drawnText, moreText } from './draw-calls.ts';
-import { checkAsDrawn } from './init-as-drawn.ts';
+import { checkDrawnPage } from './init-as-drawn.ts';
 import type { Checked } from './init-gate.ts';
 import type { InitOptions } from './init-output.ts';
-import { searchProject } from './init-search.ts';
+import { searchProject, type Search } from './init-search.ts';
 import { fail, withSample } from './sample-input.ts';
 
 const PAGES = ['flows.md', 'call-flows.md'];
@@ -59,8 +59,9 @@ function printDetails(io: Io, recording: CallsRecording, options: InitOptions): 
 }
 
 /** Simplifies the diagrams that the second run contradicts, since a test may take another path each time. */
-export async function revisePage(io: Io, page: Page, checked: Checked, trace: Trace): Promise<Checked | Problem> {
-  const holds = checked.search.found.map(({ diagram }) => checked.asDrawn.has(diagram));
+export async function revisePage(io: Io, page: Page, drawn: Search, trace: Trace): Promise<Checked | Problem> {
+  const checked = { search: drawn, asDrawn: checkDrawnPage(drawn.found, trace) };
+  const holds = drawn.found.map(({ diagram }) => checked.asDrawn.verdicts.has(diagram));
   const versions = page.diagrams.map((before, at) => ({
     before,
     after: holds[at] === true ? before : before.confirmedBy(trace),
@@ -81,7 +82,7 @@ export async function revisePage(io: Io, page: Page, checked: Checked, trace: Tr
   const notes = changed.map(({ before, after }) => `${before.entry} was ${after ? 'simplified' : 'left out'}`);
   io.err(`note: the second run of the tests differs from the first, so ${printable(notes.join(', '))}\n`);
   const search = await searchProject([page.file]);
-  return { search, asDrawn: checkAsDrawn(search.found, trace) };
+  return { search, asDrawn: checkDrawnPage(search.found, trace) };
 }
 
 async function pagesIn([first]: readonly string[]): Promise<string[]> {

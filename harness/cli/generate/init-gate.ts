@@ -16,7 +16,7 @@ import { sourceSetting } from './init-config.ts';
 import { writeGate } from './init-files.ts';
 import { addressOf } from './init-names.ts';
 import type { InitOptions } from './init-output.ts';
-import { plansFor } from './init-plan.ts';
+import { plansFor, type Plan } from './init-plan.ts';
 import { redrawOffers } from './init-redraw.ts';
 import { sharedRules } from './init-rules.ts';
 import type { Search } from './init-search.ts';
@@ -38,8 +38,9 @@ export async function setUpGate(io: Io, checked: Checked, recorded: Recorded, op
   const { search, asDrawn } = checked;
   const input = sampleOf(recorded.trace, options.sampleEvents);
   const trace = input.withCalls ?? input.trace;
-  const plans = await plansFor(search.found, input, asDrawn);
   const isConfigKept = await hasContent(CONFIG_FILE);
+  const planned = await plansFor(search.found, input, asDrawn);
+  const plans = isConfigKept ? planned.map(withoutSecondSetUp) : planned;
   const rules = isConfigKept ? { ...(await projectOf(io, [], { logs: [] }))?.options.rules } : sharedRules(plans);
   const written: string[] = [];
   const failed = await writeGate(
@@ -59,12 +60,16 @@ export async function setUpGate(io: Io, checked: Checked, recorded: Recorded, op
   return exitCodeOf(search, isConfigKept);
 }
 
+/** A diagram whose paths are locked gets no binding, which would restore a rule that was removed from the config. */
+const withoutSecondSetUp = (plan: Plan): Plan =>
+  plan.contract.lock?.entry?.paths[0] === undefined ? plan : { ...plan, binding: undefined };
+
 const exitCodeOf = ({ others, unreadable }: Search, isConfigKept: boolean): number =>
   hasErrors(others) || (isConfigKept && unreadable.length > 0) ? EXIT_AUTHOR_ERROR : 0;
 
 /** If every diagram holds as drawn, a new config and a new lock only restate that check, which need not be repeated. */
 const finalVerdicts = ({ search, asDrawn }: Checked): readonly SpecVerdict[] =>
-  search.loaded.lock?.text === undefined ? [...asDrawn.values()] : [];
+  search.loaded.lock?.text === undefined ? [...asDrawn.verdicts.values()] : [];
 
 /** Reads the files that were written, so the result is that of `check`. Null after printing the config's errors. */
 async function judgeGate(

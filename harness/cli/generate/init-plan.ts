@@ -22,7 +22,7 @@ import {
 import { findBindingFile } from '../binding-file.ts';
 import { hasContent } from '../files.ts';
 import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
-import { STRICT_RULES, type AsDrawn } from './init-as-drawn.ts';
+import type { AsDrawn } from './init-as-drawn.ts';
 import { configPath } from './init-config.ts';
 import { rulesText, type Planned } from './init-rules.ts';
 
@@ -56,8 +56,8 @@ export async function plansFor(specs: readonly Found[], input: Sample, asDrawn: 
   const drafts = (await Promise.all(specs.map((spec) => draftsFor(spec, input, asDrawn)))).flat();
   // A run may belong to any diagram of its entry point, so one new binding can change every verdict.
   const judged =
-    asDrawn.size === specs.length
-      ? specs.map(({ contract, diagram }) => ({ contract, verdict: asDrawn.get(diagram) }))
+    asDrawn.verdicts.size === specs.length
+      ? specs.map(({ contract, diagram }) => ({ contract, verdict: asDrawn.verdicts.get(diagram) }))
       : judgeTogether(
           drafts.map(({ spec, part }) => part ?? spec.contract),
           trace,
@@ -73,9 +73,9 @@ export async function plansFor(specs: readonly Found[], input: Sample, asDrawn: 
 async function draftsFor(spec: Found, input: Sample, asDrawn: AsDrawn): Promise<readonly Draft[]> {
   const existing = await findBindingFile(spec.diagram.file);
   if (existing !== null && (await hasContent(existing))) return [{ spec }];
-  const held = asDrawn.get(spec.diagram);
+  const held = asDrawn.verdicts.get(spec.diagram);
   if (held !== undefined)
-    return [{ spec, part: { diagram: spec.diagram, binding: strictBinding(held) }, isNeeded: true }];
+    return [{ spec, part: { diagram: spec.diagram, binding: bindingOfRules(held, asDrawn) }, isNeeded: true }];
   const knownOf = new Map<BindingText, Bindings['known']>();
   const parts = bindScenarios(spec.diagram, input.withCalls ?? input.trace, (diagram) => {
     const { guessed, known } = bindingsFor(diagram, input, storiesOf(spec.diagram).length > 0);
@@ -93,8 +93,8 @@ async function draftsFor(spec: Found, input: Sample, asDrawn: AsDrawn): Promise<
   });
 }
 
-const strictBinding = (verdict: SpecVerdict): BindingText => ({
-  text: `# Every label names its call.\n${rulesText(STRICT_RULES)}`,
+const bindingOfRules = (verdict: SpecVerdict, { rules }: AsDrawn): BindingText => ({
+  text: `# Every label names its call.\n${rulesText(rules)}`,
   arrows: verdict.arrows.length,
   matched: verdict.arrows.filter(({ events }) => events > 0).length,
   open: [],

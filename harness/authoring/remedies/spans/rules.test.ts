@@ -2,14 +2,19 @@ import { describe, expect, test } from '@jest/globals';
 import { check } from '../../../checking/checker/index.ts';
 import { simulatedSpans } from '../../../testing/index.ts';
 import type { Action } from '../../../testing/simulated-spans.ts';
-import { draftOf } from '../../update/index.ts';
+import { draftOf, type Subject } from '../../update/index.ts';
 import { BINDING_RULES, RUN_RULES } from './rules.ts';
 
 const { http, par, publish, sql, traceOf } = simulatedSpans;
-const subject = { file: 'order.mmd', name: 'order.mmd', bindingFile: 'order.bindings.yaml' };
+const SUBJECT: Subject = { file: 'order.mmd', name: 'order.mmd', bindingFile: 'order.bindings.yaml' };
 
 /** The proposal of each rule that has one. `outcomeOf` checks other requests with its binding. */
-function remediesFor(arrows: readonly string[], requests: readonly Action[], binding: string | null = null) {
+function remediesFor(
+  arrows: readonly string[],
+  requests: readonly Action[],
+  binding: string | null = null,
+  subject = SUBJECT,
+) {
   const document = ['sequenceDiagram', ...arrows, ''].join('\n');
   const draft = draftOf(subject, { document, binding })!;
   const trace = traceOf(requests);
@@ -29,6 +34,13 @@ const ORDER = ['User->>shop: POST /orders', 'shop->>stock: PUT /holds', 'shop->>
 const order = (...calls: Action[]) => http('shop POST /orders', ...calls);
 const hold = http('stock PUT /holds');
 const charge = http('bank POST /charges');
+
+test('a rule of the config is turned off for one diagram, whose calls are still required', () => {
+  const subject: Subject = { ...SUBJECT, compileOptions: { rules: { closed: 'writes', errors: 'violate' } } };
+  const { relax } = remediesFor(ORDER, [order(hold, charge, http('bank POST /fees'))], null, subject);
+  expect(relax?.steps).toEqual(['turn off the config\'s "closed" in the binding']);
+  expect(relax?.outcomeOf(order(charge))).toBe('violates');
+});
 
 describe('counts', () => {
   test('a call that may repeat is still required, and no other call may repeat', () => {
