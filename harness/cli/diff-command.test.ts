@@ -6,9 +6,9 @@ import { captureIo } from '../testing/index.ts';
 import { runProgram } from './index.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const CREATE_POD = join(ROOT, 'specs/create-pod/diagram.txt');
-const COLLECTION = join(ROOT, 'specs/k8s-diagram-collection/diagrams.md');
-const STEPS = join(ROOT, 'specs/pod-scheduling/steps.md');
+const CREATE_POD = join(ROOT, 'tests/spec-copies/create-pod/diagram.txt');
+const COLLECTION = join(ROOT, 'tests/spec-copies/k8s-diagram-collection/diagrams.md');
+const STEPS = join(ROOT, 'tests/spec-copies/pod-scheduling/steps.md');
 
 async function diff(...args: string[]): Promise<{ readonly code: number; readonly said: string }> {
   const io = captureIo();

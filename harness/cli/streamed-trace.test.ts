@@ -81,6 +81,14 @@ describe('a large trace file', () => {
     expect(text).toContain('order=o7');
   });
 
+  test('reports a declared difference that only one late event uses', async () => {
+    const entry = 'POST /charges: { match: POST /payments, or: as drawn, erratum: the route is moving }';
+    writeFileSync(file('moving.yaml'), `${BINDING}messages:\n  ${entry}\n`);
+    const trace = ordersTrace(LARGE, []).replace('/charges","id":"c900"', '/payments","id":"c900"');
+    const { out } = await checked(trace, '--binding', file('moving.yaml'));
+    expect(out).toContain('sent "POST /payments": the route is moving');
+  });
+
   test('that conforms passes', async () => {
     const { code, out } = await checked(ordersTrace(LARGE, []));
     expect(code).toBe(0);

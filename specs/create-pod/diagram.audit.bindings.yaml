@@ -8,19 +8,23 @@ participants:
   Dev: User
 unordered: # etcd's watch event may overtake its reply to the write
   - [etcd --> API Server, watch(new pod), watch (bound pod), write, etcd --> API Server]
-  - [line 15, API Server --> Scheduler, API Server --> Kubelet]
-  - [line 30, API Server --> Kubelet]
+  - [1st etcd --> API Server, API Server --> Scheduler, API Server --> Kubelet]
+  - [2nd etcd --> API Server, API Server --> Kubelet]
 ordered: # but the write itself comes first
-  - [line 11, bind pod]
-  - [line 26, update pod status]
+  - [1st write, bind pod]
+  - [2nd write, update pod status]
 messages:
   create Pod: POST /api/v1/namespaces/*/pods
   write:
     match: PUT /registry/pods/*/*
     retry: 9 # the API server repeats a write after a conflict
-  watch(new pod): { unobservable: the API server records no watch events }
+  watch(new pod):
+    drawn: watch(new pod)
+    unobservable: the API server records no watch events
   bind pod: POST /api/v1/namespaces/*/pods/*/binding
-  watch (bound pod): { unobservable: the API server records no watch events }
+  watch (bound pod):
+    drawn: watch (bound pod)
+    unobservable: the API server records no watch events
   update pod status:
     match: PATCH /api/v1/namespaces/*/pods/*/status
     when: k8s.pod.phase == "Running"

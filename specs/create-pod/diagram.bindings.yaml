@@ -11,13 +11,18 @@ messages:
   write: # appears three times; each write belongs to the request that is open
     match: PUT /registry/pods/*/{pod}
     retry: 9 # the API server repeats a write after a conflict
-  watch(new pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
+  watch(new pod):
+    drawn: watch(new pod)
+    match: k8s.resource == "pods" && k8s.watch.type == "ADDED"
   bind pod:
     match: POST /api/v1/namespaces/*/pods/{pod}/binding
     or: PATCH /api/v1/namespaces/*/pods/{pod}/status # as the ReplicaSet's diagram draws it
     when: has(k8s.node.name) || !has(k8s.pod.phase) || label.endsWith("/binding") # not a report that no node has room
-  watch (bound pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
+  watch (bound pod):
+    drawn: watch (bound pod)
+    match: k8s.resource == "pods" && k8s.watch.type == "ADDED"
   docker run: # one arrow, two calls
+    drawn: docker run
     fold: [CreateContainer, StartContainer]
     or: as drawn
   update pod status:
@@ -64,7 +69,7 @@ exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/
     repeat: [docker run, update pod status, update pod status]
   the pod ended before it was reported as running:
     after: ['Kubelet -> ApiServer: k8s.pod.phase in ["Succeeded", "Failed"]']
-    omit: [update pod status, line 47]
+    omit: [update pod status, 3rd write]
   a ReplicaSet adopted the pod, which takes its later events out of this diagram:
     after: ["ReplicaSetController -> ApiServer: PATCH /api/v1/namespaces/*/pods/{pod}"]
     ignore: [watch(new pod), bind pod, watch (bound pod), docker run, update pod status]

@@ -8,10 +8,15 @@ participants:
 messages:
   create Pod: POST /api/v1/namespaces/*/pods
   write: PUT /registry/pods/*/{pod} # appears three times; each belongs to the request that is open
-  watch(new pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
+  watch(new pod):
+    drawn: watch(new pod)
+    match: k8s.resource == "pods" && k8s.watch.type == "ADDED"
   bind pod: POST /api/v1/namespaces/*/pods/{pod}/binding
-  watch (bound pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
+  watch (bound pod):
+    drawn: watch (bound pod)
+    match: k8s.resource == "pods" && k8s.watch.type == "ADDED"
   docker run: # one arrow, two calls; the container that holds the pod's network comes before it
+    drawn: docker run
     fold: [POST /containers/create, POST /containers/*/start]
     when: container.name != "POD"
   update pod status:

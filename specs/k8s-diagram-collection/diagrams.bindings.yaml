@@ -23,16 +23,21 @@ unordered: # the store may report the next change while the controller still han
   - [Acknowledge delete, Notify ReplicaSet change]
 messages:
   Persist ReplicaSet object:
+    drawn: Persist ReplicaSet object (PUT /registry/apps/replicasets/default/my-replicaset)
     match: PUT /registry/replicasets/*/{replicaset}
     or: as drawn
     erratum: the key is /registry/replicasets/…, without "apps"
   Notify ReplicaSet change:
+    drawn: Notify ReplicaSet change (Event)
     via: ApiServer
     or: as drawn
     times: 1+ # several changes may be handled at once
     when: k8s.resource == "replicasets" && kind != "lost"
-  Delegate handling ReplicaSet change: k8s.resource == "replicasets" # a sync may also be triggered by a pod
+  Delegate handling ReplicaSet change:
+    drawn: Delegate handling ReplicaSet change
+    match: k8s.resource == "replicasets" # a sync may also be triggered by a pod
   List Pods matching ReplicaSet selector:
+    drawn: List Pods matching ReplicaSet selector (GET /api/v1/pods?labelSelector=app=my-app)
     match: GET /api/v1/namespaces/*/pods?labelSelector
     or: as drawn
     erratum: the controller lists the pods of its ReplicaSet's namespace, not of all namespaces
@@ -40,29 +45,40 @@ messages:
   Return Pod list: { status: OK }
   Persist Pod object: { when: "!has(k8s.deletion.started)" }
   Delete Pod object:
+    drawn: Delete Pod object (DELETE /registry/pods/default/my-pod-xxx)
     match: PUT /registry/pods/*/{pod}
     or: as drawn
     erratum: a bound pod is only marked for deletion here; its kubelet removes it (specs/pod-deletion)
     retry: 9 # the API server repeats a write after a conflict
   update pod object: { when: "!has(k8s.deletion.started)", retry: 9 }
   Notify Pod change:
+    drawn: Notify Pod change (Event)
     via: ApiServer
     or: as drawn
     when: has(k8s.pod.name) && k8s.watch.type == "ADDED" && kind != "lost"
   "ApiServer --> Scheduler: return pod object": { status: OK }
   Assign Node to Pod:
+    drawn: Assign Node to Pod (PATCH /api/v1/namespaces/default/pods/my-pod-xxx/status)
     match: POST /api/v1/namespaces/*/pods/{pod}/binding
     or: as drawn
     when: has(k8s.node.name) || !has(k8s.pod.phase) || label.endsWith("/binding") # not a report that no node has room
     erratum: a pod is bound through pods/binding; pods/status cannot set the node
   "ApiServer --> Scheduler: return status object":
+    drawn: return status object (200 OK)
     when: status == 200 || status == 201 || status == 404
     erratum: pods/binding replies 201, or 404 if the pod was deleted
-  create container from pod spec: { match: CreateContainer, when: has(k8s.pod.name) }
+  create container from pod spec:
+    drawn: create container from pod spec docker run ...
+    match: CreateContainer
+    when: has(k8s.pod.name)
   return container id: { status: OK }
-  start container: { match: StartContainer, when: has(k8s.pod.name) }
+  start container:
+    drawn: start container docker start xxxxxxxx
+    match: StartContainer
+    when: has(k8s.pod.name)
   return status running: { status: OK }
   update pod status with container id and status:
+    drawn: update pod status with container id and status PATCH /api/v1/namespaces/default/pods/my-pod-xxx/status
     match: PATCH /api/v1/namespaces/*/pods/{pod}/status
     when: k8s.pod.phase == "Running"
 exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/fuzzing.md
@@ -162,13 +178,18 @@ messages:
     - { match: "PUT /registry/deployments/*/{deployment}", or: "PUT /registry/apps/deployments/*/{deployment}" }
     - { match: "PUT /registry/pods/*/{pod}", retry: 9 }
     - { match: "PUT /registry/pods/*/{pod}", retry: 9 }
-  watcher - API Server(new pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
+  watcher - API Server(new pod):
+    drawn: watcher - API Server(new pod)
+    match: k8s.resource == "pods" && k8s.watch.type == "ADDED"
   bind pod:
     match: POST /api/v1/namespaces/*/pods/{pod}/binding
     or: PATCH /api/v1/namespaces/*/pods/{pod}/status # as the ReplicaSet's diagram draws it
     when: has(k8s.node.name) || !has(k8s.pod.phase) || label.endsWith("/binding") # not a report that no node has room
-  watcher - API Server(bound pod): k8s.resource == "pods" && k8s.watch.type == "ADDED"
+  watcher - API Server(bound pod):
+    drawn: watcher - API Server(bound pod)
+    match: k8s.resource == "pods" && k8s.watch.type == "ADDED"
   docker run: # one arrow, two calls
+    drawn: docker run
     fold: [CreateContainer, StartContainer]
     or: as drawn
   update pod status:

@@ -5,7 +5,7 @@ instance: pod
 parameters:
   pod: k8s.pod.key # NAMESPACE/NAME
 unordered: # etcd's watch event may overtake its reply to the write
-  - [line 10, pod is terminating, remove pod, Etcd --> ApiServer, ApiServer --> Kubelet]
+  - [1st Etcd --> ApiServer, pod is terminating, remove pod, Etcd --> ApiServer, ApiServer --> Kubelet]
 ordered: # but the write itself comes first
   - [set deletionTimestamp, delete pod]
 messages:
@@ -13,6 +13,8 @@ messages:
     match: PUT /registry/pods/*/*
     when: k8s.verb == "delete" && k8s.deletion.grace_seconds > 0
     retry: 9 # the API server repeats a write after a conflict
-  pod is terminating: { unobservable: the API server records no watch events }
+  pod is terminating:
+    drawn: pod is terminating
+    unobservable: the API server records no watch events
   delete pod: DELETE /api/v1/namespaces/*/pods/*
   remove pod: { match: DELETE /registry/pods/*/*, retry: 9 }

@@ -8,9 +8,14 @@ messages:
   set deletionTimestamp:
     match: PUT /registry/pods/*/{pod}
     when: has(k8s.deletion.started)
-  pod is terminating: has(k8s.deletion.started)
-  stop container: StopContainer
+  pod is terminating:
+    drawn: pod is terminating
+    match: has(k8s.deletion.started)
+  stop container:
+    drawn: stop container
+    match: StopContainer
   remove container:
+    drawn: remove container
     match: RemoveContainer
     when: has(k8s.pod.terminating) # a restart also removes a container
   delete pod: DELETE /api/v1/namespaces/*/pods/{pod}

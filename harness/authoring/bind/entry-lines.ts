@@ -16,6 +16,7 @@ export interface EntryDetails {
   readonly inside?: false;
   readonly unobservable?: string;
   readonly erratum?: string;
+  readonly drawn?: string;
   readonly status?: string | number;
 }
 
@@ -109,7 +110,9 @@ export const entryKey = (contract: Contract, drawn: DrawnArrow): string =>
 
 const keyOf = (contract: Contract, drawn: DrawnArrow): string => scalar(entryKey(contract, drawn));
 
-const valueOf = ({ details }: Entry): string => entryValue(details);
+/** An erratum holds only for the label that it corrects. */
+const valueOf = ({ arrow, details }: Entry): string =>
+  entryValue(details.erratum === undefined ? details : { ...details, drawn: arrow.drawn.text.trim() });
 
 /** An entry under `messages`, as YAML. */
 export function entryValue(details: EntryDetails): string {

@@ -328,7 +328,9 @@ describe('arrows', () => {
     if (diagram === undefined) throw new Error('no steps');
     const trace = traced('client > shop call create order', 'shop > client reply ok');
     const text = bound(diagram, trace);
-    expect(text).toMatch(/# - client -> shop: create order # 1 events?\n {2}1: \{ unobservable: not bound yet \}/);
+    expect(text).toMatch(
+      /1:\n +drawn: .+\n +unobservable: not bound yet\n +# show:\n +# - client -> shop: create order/,
+    );
     expect(verdictWith(diagram, trace, text)).toBe('vacuous');
   });
 });

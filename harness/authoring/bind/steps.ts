@@ -30,9 +30,15 @@ export function stepLines({ steps }: Diagram, { events }: Trace): readonly strin
       .slice(0, CANDIDATES_MAX)
       .map(({ node }) => {
         const ends = scalar(`${node.from} ${node.kind === 'call' ? '->' : '-x'} ${node.to}`);
-        return comment(`- ${ends}: ${scalar(patternOf(node))} # ${node.events.length} events`, 2);
+        return comment(`- ${ends}: ${scalar(patternOf(node))} # ${node.events.length} events`, 4);
       });
-    return [comment(text, 2), ...candidates, `  ${number}: { unobservable: not bound yet }`];
+    return [
+      `  ${number}:`,
+      `    drawn: ${scalar(text)}`,
+      '    unobservable: not bound yet',
+      comment('show:', 4),
+      ...candidates,
+    ];
   });
   return section('steps', lines, []);
 }

@@ -174,6 +174,13 @@ export interface ArrowVerdict extends DrawnArrow {
   readonly erratum: boolean;
   /** The relays that the message passes through, although the diagram does not show them. */
   readonly via?: readonly string[];
+  /** Present if the trace differs from the arrow: the label or status of the first event that the binding accepted for it. */
+  readonly sent?: string;
+  /**
+   * The arrow was not checked as drawn. `contradicted`: its binding matches another method, path, key or status, and
+   * declares no difference. `outdated`: its binding was written for another text.
+   */
+  readonly mismatch?: 'contradicted' | 'outdated';
   /** Percentiles of the time from send to receipt, if the trace has both times. */
   readonly latencyMs?: { readonly p50: number; readonly p95: number; readonly max: number };
 }

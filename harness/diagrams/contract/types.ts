@@ -494,6 +494,8 @@ export interface Contract {
   readonly exclusive?: true;
   readonly lifetimes?: readonly Lifetime[];
   readonly replaced?: readonly Replaced[];
+  /** The arrows and steps whose entry was written for another `text`. The diagram cannot pass until that is settled. */
+  readonly outdated?: readonly { readonly drawn: number; readonly text: string }[];
   /** Unresolved references, which are not checked. */
   readonly gaps?: readonly DrawnReference[];
   /** References that were replaced by the diagram they name. */

@@ -144,6 +144,8 @@ export interface Diagram {
   /** The path as the user gave it. */
   readonly file: string;
   readonly dialect: Dialect;
+  /** The file name that captions the diagram, if a heading below that caption gives it its `name`. */
+  readonly alias?: string;
   readonly title?: string;
   readonly participants: readonly Participant[];
   /** All messages in the order of their sends, including those inside fragments. */

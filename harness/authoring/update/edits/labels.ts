@@ -1,6 +1,12 @@
 /** Edits that change what one arrow says: its status, its operation or its participants. */
 import { wordsInCommon } from '../../../checking/checker/index.ts';
-import { foldName, printStatusRule, readStatusRule, REASON_PHRASES } from '../../../diagrams/contract/index.ts';
+import {
+  findRequest,
+  foldName,
+  printStatusRule,
+  readStatusRule,
+  REASON_PHRASES,
+} from '../../../diagrams/contract/index.ts';
 import type { QuotedEvent } from '../../../checking/verdict/index.ts';
 import type { Step } from '../deviation.ts';
 import type { Splice } from '../text/lines.ts';
@@ -114,8 +120,9 @@ export const changeOperation: Proposer = (context) =>
   context.missing.flatMap((arrow) => {
     const { draft, undrawn, verdict } = context;
     const { match } = fieldsOf(draft, arrow);
-    const message = draft.contract.messages.find(({ drawn }) => drawn === arrow);
-    const old = match ?? draft.contract.drawn[arrow]?.text ?? '';
+    const message = draft.contract.messages.find((one) => one.drawn === arrow);
+    const drawn = draft.contract.drawn[arrow]?.text ?? '';
+    const old = match ?? drawn;
     if (message === undefined || message.kind === 'reply' || verdict.arrows[arrow]?.events !== 0) return [];
     const likeness = (label: string): number => wordsInCommon(old, label);
     const isEnd = (lifeline: number | null, name: string): boolean => isSameProcess(context, lifeline, name);
@@ -126,12 +133,13 @@ export const changeOperation: Proposer = (context) =>
       .sort((a, b) => likeness(b) - likeness(a))
       .map((label): Edit => {
         const edit = { summary: `change "${old}" to "${label}"`, arrows: [arrow], splices: [] };
-        if (match !== undefined) return { ...edit, rebind: setFields(draft, arrow, { match: label }) };
-        if (isEditable(context))
+        if (match !== undefined && findRequest(drawn) === null)
+          return { ...edit, rebind: setFields(draft, arrow, { match: label }) };
+        if (match === undefined && isEditable(context))
           return { ...edit, splices: relabel(context, arrow, (text) => withOperation(text, label)) };
         return {
           ...edit,
-          rebind: setFields(draft, arrow, { erratum: 'the system sends another message', match: label }),
+          rebind: setFields(draft, arrow, { erratum: 'the system sends another message', match: label, drawn }),
         };
       });
   });

@@ -1,5 +1,7 @@
 /** Reduces the findings of a partition to counted examples. */
+import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
+import { differenceKey } from '../matching/as-drawn.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import { readStatus } from '../matching/status.ts';
 import type { Findings } from '../summary/findings.ts';
@@ -14,7 +16,8 @@ import { ResultBuilder } from './result-builder.ts';
 export function tabulate(findings: Findings): PartitionResult['tables'] {
   const { inside, ignored = [], foreign = [], failed, sharedCounts = [], counted = [], reason } = findings;
   const builder = new ResultBuilder();
-  for (const { key, first } of inside.map(matchedRow)) builder.count('matched', key, first);
+  for (const { key, first } of inside.map((event) => matchedRow(findings.contract, event)))
+    builder.count('matched', key, first);
   for (const event of ignored) builder.count('ignored', candidatesOfEvent(event).join(), exampleOf(event));
   for (const { event, cause } of foreign)
     builder.count('crossInstance', candidatesOfEvent(event).join(), {
@@ -32,12 +35,13 @@ export function tabulate(findings: Findings): PartitionResult['tables'] {
 }
 
 /** Matched events are counted together if no warning can tell them apart. */
-export function matchedRow(event: MatchedEvent): Row<MatchedExample> {
+export function matchedRow(contract: Contract, event: MatchedEvent): Row<MatchedExample> {
   const first = exampleOf(event);
   const { messages, wrongStatus, parameters, sourced } = first;
   const { kind, parent } = sourced.event;
   const status = readStatus(sourced.event);
-  const key = `${messages.join()} ${wrongStatus.join()} ${parameters.join()} ${kind} ${parent === undefined}${first.isHandled === true ? ' handled' : ''}`;
+  const differences = messages.map((message) => differenceKey(contract, message, sourced.event)).join('');
+  const key = `${messages.join()}${differences} ${wrongStatus.join()} ${parameters.join()} ${kind} ${parent === undefined}${first.isHandled === true ? ' handled' : ''}`;
   return { key: status === undefined ? key : key + JSON.stringify(status), first, count: 1 };
 }
 

@@ -13,6 +13,7 @@ import { withJoiningValue } from '../runs/names.ts';
 import { arrowsForCoverage, withCallStatuses } from './call-statuses.ts';
 import { countedText } from './counted.ts';
 import { coverageOf } from './coverage.ts';
+import { contradictionNotes, outdatedReason, withDifferences } from './differences.ts';
 import type { Findings } from './findings.ts';
 import { identicalBranchesOf } from './identical-branches.ts';
 import { clockWarnings, latenciesOf, percentilesOf, type Latencies } from './latencies.ts';
@@ -44,13 +45,13 @@ export function assemble(
   const events = tally?.events ?? trace.events.length + (findings.repeats?.events ?? 0);
   const inside = tally?.inside ?? findings.inside.length;
   const latencies = tally?.latencies ?? latenciesOf(contract, findings.inside);
-  const plain = arrowVerdicts(findings, latencies);
+  const plain = withDifferences(findings, arrowVerdicts(findings, latencies));
   const arrows = isOfCalls ? plain : withCallStatuses(contract, plain);
   const isVacuous = !instances.some(
     ({ events, violations, outcome }) => events > 0 || violations.length > 0 || outcome === 'inconclusive',
   );
   const unsettled = isOfCalls ? [] : unsettledNotes(contract);
-  const reason = findings.reason ?? (isVacuous && hasUnsettledEntry(contract) ? (unsettled[0] ?? null) : null);
+  const reason = doubtOf(findings) ?? (isVacuous && hasUnsettledEntry(contract) ? (unsettled[0] ?? null) : null);
   const worst = worstOf(instances.map((instance) => instance.outcome));
   const bounded = reason !== null && worst !== 'violates';
   const outcome = bounded ? 'inconclusive' : isVacuous ? 'vacuous' : worst;
@@ -66,9 +67,9 @@ export function assemble(
   // The statuses of the arrows say the same, and the reason of a vacuous verdict repeats its likeliest cause.
   const background = [...(outcome === 'vacuous' ? unseen.causes.slice(0, 1) : []), ...advice, ...neverSeen];
   const { counted = [] } = findings;
-  const typos = suspectedTypos(findings, arrows);
+  const mistakes = [...contradictionNotes(contract, arrows), ...suspectedTypos(findings, arrows)];
   const uncheckedNotes = [...notes.status, ...notes.prose, ...notes.unsure, ...notes.gaps, ...advice];
-  const unchecked = uncheckedNotes.length + typos.length + counted.filter((one) => one.isUnchecked).length;
+  const unchecked = uncheckedNotes.length + mistakes.length + counted.filter((one) => one.isUnchecked).length;
   const taken = inside - (findings.ignored ?? []).length - (findings.surplusCount ?? 0);
   return {
     v: 1,
@@ -89,7 +90,7 @@ export function assemble(
       ...unseen.causes,
       ...unseen.others,
       ...(hints ? [...advice, ...neverSeen, ...warningsOf(findings, notes)] : uncheckedNotes),
-      ...typos,
+      ...mistakes,
       ...counted.map(countedText),
       ...clockWarnings(contract, latencies),
     ],
@@ -98,6 +99,8 @@ export function assemble(
     ...(!isVacuous && countCalls(arrows)),
   };
 }
+
+const doubtOf = ({ contract, reason }: Findings): string | null => outdatedReason(contract) ?? reason;
 
 /** Starts with the most likely cause. */
 function vacuousReason(trace: Trace, [cause]: readonly string[]): string {

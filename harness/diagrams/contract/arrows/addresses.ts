@@ -27,8 +27,13 @@ export class Addresses {
     this.#labels = drawing.arrows.map((arrow) => foldLabel(arrow.text));
   }
 
-  /** Tries the full label, then `From -> To`, then the label's first words, then `line N`. Null if nothing matches. */
+  /** Null if nothing matches. */
   find(address: string): Addressed | null {
+    return this.#byText(address) ?? this.#byOrdinal(address) ?? this.#byLine(address);
+  }
+
+  /** Tries the full label, then `From -> To`, then the label's first words. */
+  #byText(address: string): Addressed | null {
     const folded = foldLabel(address);
     const exact = this.#where(({ index }) => this.#labels[index] === folded);
     if (exact.length > 0) return { arrows: exact, rank: 5 };
@@ -36,7 +41,14 @@ export class Addresses {
     const byArrow = form === null ? null : this.#byArrow(form);
     if (byArrow !== null) return byArrow;
     const prefix = this.#where(({ index }) => beginsAtWord(this.#labels[index] ?? '', folded));
-    return prefix.length > 0 ? { arrows: prefix, rank: 3 } : this.#byLine(address);
+    return prefix.length > 0 ? { arrows: prefix, rank: 3 } : null;
+  }
+
+  /** `2nd write` selects one of the arrows of `write`, wherever the diagram is in its file. */
+  #byOrdinal(address: string): Addressed | null {
+    const [, ordinal, rest] = /^(\d+)(?:st|nd|rd|th) (.+)$/su.exec(address.trim()) ?? [];
+    const arrow = rest === undefined ? undefined : this.#byText(rest)?.arrows[Number(ordinal) - 1];
+    return arrow === undefined ? null : { arrows: [arrow], rank: 7 };
   }
 
   /** `line 15` selects one of several arrows that have the same participants and label. */

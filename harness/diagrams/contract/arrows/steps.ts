@@ -21,6 +21,8 @@ export interface ShownStep {
   /** Its messages, by arrow index. */
   readonly arrows: readonly number[];
   readonly omitted: Omission | null;
+  /** The text that the entry was written for, if it says so. */
+  readonly writtenFor: string | undefined;
   /** If the step is a precondition, the reason that the binding gives. */
   readonly standing: string | null;
   /** The index of the step that this one is concurrent with (`while`), or else its own index. */
@@ -64,6 +66,7 @@ export function showSteps(diagram: Diagram, content: BindingContent, findings: F
       drawn,
       arrows: arrows.slice(first).map(({ index }) => index),
       omitted: omissionOf(details),
+      writtenFor: details.drawn,
       standing: details.standing ?? null,
       beside: besideOf(diagram, drawn, details, steps, findings),
     });

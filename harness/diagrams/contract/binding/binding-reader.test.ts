@@ -46,7 +46,7 @@ describe('a mistake is reported at its location', () => {
     ['steps:\n  1:\n    - A --> B', '3:7 BND105 "1", entry 1 is "A --> B", not a map'],
     ['steps:\n  x: {absent: why}', '2:3 BND105 "x" is not a step number'],
     ['steps:\n  1: {while: 1}', '2:6 BND105 the step needs "show"'],
-    ['steps:\n  1: {show: [A -> B: x]}', '2:6 BND105 "show" needs "while" or "standing"'],
+    ['steps:\n  1: {show: [A -> B: x]}', '2:6 BND105 "show" needs "drawn", "while" or "standing"'],
     ['steps:\n  1:\n    - A to B: x', '3:7 BND105 "A to B" is not an arrow'],
     ['steps:\n  1:\n    - A -> B: x\n      B -> C: y', '3:7 BND105 "1", entry 1 has more than 1 keys'],
     [

@@ -25,7 +25,8 @@ const why = { type: 'string', minLength: 3, description: 'The reason, which is s
 const address = {
   type: 'string',
   minLength: 1,
-  description: 'An arrow: its label, the first words of its label, From -> To, From --> To, or From -> To: label.',
+  description:
+    'An arrow: its label, the first words of its label, From -> To, From --> To, or From -> To: label. 2nd before any of them selects one of several.',
 } as const;
 
 /**
@@ -134,6 +135,11 @@ const omitted = {
   },
 } as const;
 
+const drawn = {
+  type: 'string',
+  description: 'The whole text that this entry was written for. If the diagram says anything else, it cannot pass.',
+} as const;
+
 const WAY_CONFLICTS = { fold: excludes(['match', 'via']) };
 const MESSAGE_CONFLICTS = {
   ...WAY_CONFLICTS,
@@ -148,8 +154,10 @@ const STEP_CONFLICTS = {
   unobservable: excludes(['while', 'standing', 'show']),
   while: { required: ['show'], ...excludes(['standing']) },
   standing: { required: ['show'] },
+  drawn: { if: excludes(['absent', 'unobservable']), then: { required: ['show'] } },
   show: {
     anyOf: [
+      { required: ['drawn'] },
       { required: ['while'] },
       { required: ['standing'] },
       { required: ['absent'] },
@@ -181,7 +189,7 @@ const part = {
 
 const message = {
   ...textOrMap,
-  properties: { ...ways, ...omitted, reply, call, status },
+  properties: { ...ways, ...omitted, reply, call, status, drawn },
   dependencies: MESSAGE_CONFLICTS,
 } as const;
 
@@ -258,6 +266,7 @@ export const BINDING_SCHEMA = {
       additionalProperties: false,
       properties: {
         ...omitted,
+        drawn,
         while: {
           type: 'integer',
           minimum: 0,

@@ -70,6 +70,7 @@ export type StatusBinding = number | string | readonly (number | string)[];
 export type MessageBinding = string | MessageDetails;
 
 export interface MessageDetails {
+  readonly drawn?: string;
   readonly match?: string;
   readonly or?: string;
   readonly when?: string;
@@ -97,6 +98,7 @@ export type StepBinding = readonly ShownMessage[] | StepDetails;
 export type ShownMessage = Readonly<Record<string, MessageBinding>>;
 
 export interface StepDetails {
+  readonly drawn?: string;
   readonly absent?: string;
   readonly unobservable?: string;
   readonly while?: number;

@@ -17,11 +17,13 @@ export function checkBindings(diagrams: readonly Diagram[], bindings: readonly B
   });
 }
 
-/** Whether `wanted` is the diagram's name, its name without an extension, or its title. */
+/** Whether `wanted` is the diagram's name, its name without an extension, its title or its alias. */
 export function isCalled(diagram: Diagram, wanted: string): boolean {
-  const { name, title } = diagram.scenario?.whole ?? diagram;
+  const { name, title, alias } = diagram.scenario?.whole ?? diagram;
   const folded = foldLabel(wanted);
-  return [name, name.replace(/\.\w+$/u, ''), title].some((one) => one !== undefined && foldLabel(one) === folded);
+  return [name, name.replace(/\.\w+$/u, ''), title, alias].some(
+    (one) => one !== undefined && foldLabel(one) === folded,
+  );
 }
 
 /** The binding that names the diagram, else the one that names no diagram, else null. A scenario prefers its own. */

@@ -20,9 +20,11 @@ export function schemaDiagnostics(document: YamlDocument, file: string): Diagnos
     });
 }
 
-/** Drops redundant errors: the `pattern` error inside a `propertyNames` error, and those inside an `anyOf`. */
+/** Drops redundant errors: that of an `if`, the `pattern` error inside a `propertyNames` error, and those inside an `anyOf`. */
 const isWorthTelling = (error: ErrorObject): error is DefinedError =>
-  !(error.keyword === 'pattern' && error.propertyName !== undefined) && !error.schemaPath.includes('/anyOf/');
+  error.keyword !== 'if' &&
+  !(error.keyword === 'pattern' && error.propertyName !== undefined) &&
+  !error.schemaPath.includes('/anyOf/');
 
 interface Told {
   readonly code: string;
@@ -66,7 +68,7 @@ function schemaMessage(error: DefinedError): Told {
           );
     case 'anyOf':
       return form(
-        '"show" needs "while" or "standing"',
+        '"show" needs "drawn", "while" or "standing"',
         'otherwise, write the list of messages directly under the step number',
       );
     case 'not':

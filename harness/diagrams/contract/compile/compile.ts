@@ -24,6 +24,7 @@ import { entryStatusOf, instanceKey } from './instances.ts';
 import { lifetimesOf } from './lifetimes.ts';
 import { draftMessages, replacedArrows, withKeys } from './messages.ts';
 import { notesOf } from './notes.ts';
+import { outdatedEntries } from './outdated-entries.ts';
 import { connectionsOf } from './participants.ts';
 import { inlinedReferences, unresolvedReferences } from './references.ts';
 import { checkedArrows, forbiddenEvents, standingMessages, switches, timingsOf } from './rules.ts';
@@ -134,6 +135,7 @@ function compile(diagram: Diagram, binding: Binding | null, options: CompileOpti
     ...switches(content),
     ...listed('lifetimes', diagram.dialect === 'steps' ? [] : lifetimesOf(diagram, plans)),
     ...listed('replaced', replacedArrows(sources)),
+    ...listed('outdated', outdatedEntries(sources)),
     ...listed('gaps', unresolvedReferences(diagram)),
     ...listed('inlined', inlinedReferences(diagram)),
     notes: notesOf(plans, steps, unordered),

@@ -101,7 +101,8 @@ export function matchDrawnText(
   return also.length === 0 ? match : { ...match, also };
 }
 
-function templateOf({ method, path, query }: RequestLine, parameters: Parameters): UrlTemplate {
+/** The template of a request as a diagram spells it. */
+export function templateOf({ method, path, query }: RequestLine, parameters: Parameters): UrlTemplate {
   const queryParameter = ({ key, value }: QueryParameter): QueryParameter => {
     if (value === null || value === '*' || /\.{3}|…/u.test(value)) return { key, value: null };
     const pattern = wordOf(value, parameters);

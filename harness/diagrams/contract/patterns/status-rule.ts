@@ -14,6 +14,8 @@ const NEGATION = /(?<![\p{L}\p{N}_])(no|not|non|without)(?![\p{L}\p{N}_])/iu;
  */
 const EXPLAINED_OUTCOME =
   /^(?:returns?\s+)?(ok|success|error|failed|failure)(?:\s*[:(]|\s[-–]\s)(?!.*(?:\sor\s|[/|]))/iu;
+/** In `Acknowledge write (error)`, the first word only says that this is a reply. */
+const ACKNOWLEDGED_ERROR = /^ack(?:nowledge\w*)?\b[^()]*\((error|failed|failure)\)$/iu;
 /** Fields such as `success: false` and `error: null`. They describe the body, so their names imply no status. */
 const UNSET_FIELD = /\b(?:ok|success|errors?|failed)"?\s*[:=]\s*(?:false|null|nil|none)\b/iu;
 /**
@@ -173,7 +175,7 @@ function ruleOfWords(label: string): SingleStatusRule | undefined {
   const phrase = statusOfPhrase(label.replace(/^returns?\s/iu, '')) ?? 0;
   // Any error fits: authors write "Unauthorized" for 401, 403 and gRPC's PERMISSION_DENIED alike.
   if (phrase >= 400 && !AMBIGUOUS_PHRASES.has(phrase)) return { kind: 'error' };
-  const text = EXPLAINED_OUTCOME.exec(label)?.[1] ?? label;
+  const text = (EXPLAINED_OUTCOME.exec(label) ?? ACKNOWLEDGED_ERROR.exec(label))?.[1] ?? label;
   const isError = ERROR.test(text);
   const isSuccess = SUCCESS.test(text);
   // A label such as "no error" or "success or failed" does not clearly name one outcome, so it requires none.

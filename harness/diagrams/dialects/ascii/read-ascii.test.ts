@@ -12,7 +12,7 @@ import { arrowsOf, isRefused, read, said } from './testing/read-helpers.ts';
 
 const drawing = (...rows: string[]): string => rows.join('\n');
 
-const SEED = readFileSync(new URL('../../../../specs/create-pod/diagram.txt', import.meta.url), 'utf8');
+const SEED = readFileSync(new URL('../../../../tests/spec-copies/create-pod/diagram.txt', import.meta.url), 'utf8');
 const SEED_ARROWS = [
   'Dev -> API Server: create Pod',
   'API Server -> etcd: write',

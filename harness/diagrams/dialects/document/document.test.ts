@@ -23,9 +23,9 @@ const told = (text: string, file: string): readonly string[] =>
 const SEQUENCE = 'sequenceDiagram\nA->>B: x';
 
 describe('the Kubernetes documents', () => {
-  const COLLECTION = 'specs/k8s-diagram-collection/diagrams.md';
-  const CREATE_POD = 'specs/create-pod/diagram.txt';
-  const SCHEDULING = 'specs/pod-scheduling/steps.md';
+  const COLLECTION = 'tests/spec-copies/k8s-diagram-collection/diagrams.md';
+  const CREATE_POD = 'tests/spec-copies/create-pod/diagram.txt';
+  const SCHEDULING = 'tests/spec-copies/pod-scheduling/steps.md';
 
   test('the collection holds two diagrams without fences, named by the lines above them', () => {
     expect(summary(spec(COLLECTION), COLLECTION)).toEqual([

@@ -14,6 +14,7 @@ import { baseName } from './file-types.ts';
 import { type Block, type Caption, linesOf, type Page, withoutRanges } from './markup/blocks.ts';
 import { isDiagramSource, languageOf } from './markup/languages.ts';
 import { readTextPage } from './markup/plain-text.ts';
+import { fileNameIn } from './markup/unfenced.ts';
 import { noDiagram, noSequence, tooExpensive, tooLong } from './no-diagram.ts';
 import { ESCAPED_FENCE, escapedDiagrams, includedFile, overlookedDiagrams, unreadBlock } from './unread-diagrams.ts';
 
@@ -168,11 +169,21 @@ function readAll(found: readonly Found[], file: string, captions: readonly Capti
   const unique = new UniqueNames();
   let caption = -1;
   const diagrams = found.flatMap(({ startLine, text, place, read, info }) => {
+    const first = caption + 1;
     while ((captions[caption + 1]?.line ?? Infinity) < startLine) caption += 1;
-    const reads = [read(text, { file, name: captions[caption]?.text ?? baseName(file), place })].flat();
+    const alias = aliasAmong(captions.slice(first, caption + 1), captions);
+    const reads = [read(text, { file, name: captions[caption]?.text ?? baseName(file), place })]
+      .flat()
+      .map((one) => ({ ...one, value: { ...one.value, ...alias } }));
     return info === undefined ? reads : reads.map((one) => ({ ...one, info }));
   });
   return diagrams.map((read) => ({ ...read, value: { ...read.value, name: unique.of(read.value.name) } }));
+}
+
+/** A heading that is added between a file name and its diagram must not detach the diagram from its binding. */
+function aliasAmong(own: readonly Caption[], all: readonly Caption[]): { readonly alias?: string } {
+  const alias = fileNameIn(own.at(-2)?.text ?? '');
+  return alias !== null && all.filter(({ text }) => text === alias).length === 1 ? { alias } : {};
 }
 
 /** Gives every diagram of a document its own name: the second under one heading becomes `Heading (2)`. */

@@ -101,7 +101,7 @@ export function matchKinds(
       )[0],
       isBlocking:
         event.kind === 'call' && messages.length > 0 && messages.every((one) => blockingCalls(contract).has(one)),
-      row: matchedRow({ ...label, messages: ordered, index: at, sourced }),
+      row: matchedRow(contract, { ...label, messages: ordered, index: at, sourced }),
     };
   };
   return (event, label) => {

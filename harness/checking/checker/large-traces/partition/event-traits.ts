@@ -18,6 +18,7 @@ import { allowsRetries, isRetryable } from '../../retries/chains.ts';
 import { requestKeyOf } from '../../retries/same-call.ts';
 import { retryLoopsOf } from '../../matching/retry-loops.ts';
 import { rulesOf } from '../../matching/rules.ts';
+import { differenceKey } from '../../matching/as-drawn.ts';
 import { readStatus } from '../../matching/status.ts';
 import { NO_VALUES } from '../../matching/value-sets.ts';
 import { isUndrawnWrite } from '../../summary/undrawn-writes.ts';
@@ -112,7 +113,7 @@ export class TraitReader {
 
     let key = `${Number(isBetweenParticipants)}${Number(isStray)}${Number(this.#only?.(event) ?? true)}`;
     for (const { message, isAsDrawn, sign, captures } of candidates)
-      key += ` ${message.index}${isAsDrawn ? '+' : '-'}${sign ?? ''}${captures.size}`;
+      key += ` ${message.index}${isAsDrawn ? '+' : '-'}${sign ?? ''}${captures.size}${differenceKey(contract, message.index, event)}`;
     for (const { message } of candidates)
       for (const { placeholder, forms, isOneOfSeveral } of placeholderValues(
         withUncompared(contract),

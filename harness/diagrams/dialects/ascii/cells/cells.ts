@@ -52,7 +52,7 @@ function gridOf(text: string): Cells | { readonly tooLarge: string; readonly lin
   const rows = withStraightReplies(
     withPlainShafts(withPlainFrames(withColonLines(layOut(lines, commentPrefix(lines))))),
   );
-  const firstRow = rows.findIndex((row) => row.glyphs.some((glyph) => glyph !== ' '));
+  const firstRow = firstDrawnRow(rows);
   const shift = firstRow < 0 ? 0 : lostIndent(rows, firstRow);
   const first = rows[firstRow];
   if (shift > 0 && first !== undefined) rows[firstRow] = indented(first, shift);
@@ -230,6 +230,13 @@ function withColonLines(rows: Row[]): Row[] {
 }
 
 // ----------------------------------------------------------------------------------------------------------- first row
+
+/** The row that may have lost its indentation: the tops of the boxes if only text is above them, or else the first row. */
+function firstDrawnRow(rows: readonly Row[]): number {
+  const drawn = rows.findIndex(({ glyphs }) => /[|│─]|[,+]-/u.test(glyphs.join('')));
+  const isTopOfBoxes = /^[┌,][─-][┌┐─,. -]+$/u.test(rows[drawn]?.glyphs.join('') ?? '');
+  return isTopOfBoxes ? drawn : rows.findIndex(({ glyphs }) => glyphs.some((glyph) => glyph !== ' '));
+}
 
 /**
  * Computes the indentation that the first row lost, typically to `trim()`: the shift that aligns its corners or names
