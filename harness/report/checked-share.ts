@@ -1,8 +1,8 @@
-/** How much of a diagram was checked, in the unit in which the terminal counts it. */
+/** How much of a diagram was checked. */
 import { groupsOf } from '../base/collections/index.ts';
 import { counted } from '../base/text/index.ts';
 import { callCountOf, type SpecVerdict } from '../checking/verdict/index.ts';
-import { arrowCounts, conformsInPart } from './summary.ts';
+import { checkedArrowCount, conformsInPart } from './summary.ts';
 
 export interface CheckedShare {
   readonly checked: number;
@@ -10,18 +10,16 @@ export interface CheckedShare {
   readonly unit: 'call' | 'arrow' | 'step';
 }
 
-/** Calls for recorded calls and for a diagram that conforms in part, and otherwise arrows, which include replies. */
+/** Calls for recorded calls, and otherwise arrows, which include replies and preconditions. The result has no effect on the unit. */
 export function checkedShare(spec: SpecVerdict): CheckedShare {
-  if (spec.isOfCalls === true || conformsInPart(spec)) return { ...callCountOf(spec.arrows), unit: 'call' };
-  return { checked: new Map(arrowCounts(spec)).get('checked') ?? 0, drawn: spec.arrows.length, unit: 'arrow' };
+  if (spec.isOfCalls === true) return { ...callCountOf(spec.arrows), unit: 'call' };
+  const unit = spec.spec.dialect === 'steps' ? 'step' : 'arrow';
+  return { checked: checkedArrowCount(spec), drawn: spec.arrows.length, unit };
 }
 
-/** In a scenario that passed, a precondition counts as checked. */
-export const scenarioShare = ({ arrows }: SpecVerdict): CheckedShare => ({
-  checked: arrows.filter(({ status }) => status === 'conforms' || status === 'standing').length,
-  drawn: arrows.length,
-  unit: arrows.some(({ style }) => style === 'step') ? 'step' : 'arrow',
-});
+/** The count in a headline. A diagram that conforms in part has that of its calls, as in the terminal. */
+export const headlineShare = (spec: SpecVerdict): CheckedShare =>
+  conformsInPart(spec) ? { ...callCountOf(spec.arrows), unit: 'call' } : checkedShare(spec);
 
 /** `5 of 6 calls`. */
 export const shareText = ({ checked, drawn, unit }: CheckedShare): string => `${checked} of ${counted(drawn, unit)}`;

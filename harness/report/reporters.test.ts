@@ -221,7 +221,7 @@ const RED = spec({
   instances: [instance('web-1'), VIOLATING],
   arrows: [
     arrow(0),
-    arrow(1, { erratum: true, reason: 'a transaction, not a write' }),
+    arrow(1, { erratum: true, sent: 'TXN', reason: 'a transaction, not a write' }),
     arrow(2, { events: 1, instances: 1, violations: 1, status: 'violates' }),
     arrow(3, { violations: 1, status: 'violates', latencyMs: { p50: 1.25, p95: 8, max: 90 } }),
     arrow(4, { events: 0, instances: 0, status: 'absent', reason: 'binding is done elsewhere' }),
@@ -605,7 +605,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
   test('--verbose adds every note, and the attributes, later violations and smallest fix of the example', () => {
     expect(verbose(inputOf([RED]))).toBe(
       `✗ violates     pod   2 instances (1 violate, 1 conform)   drawn 7 · checked 4 · absent 1 · errata 1 · unobservable 1 · never seen 1 (line 14)
-  erratum      line 6    write   a transaction, not a write
+  erratum      line 6    write   sent "TXN": a transaction, not a write
   absent       line 10   bind    binding is done elsewhere
   unobservable line 13   wait    not instrumented
   note: the entry "bind" of the binding is stale

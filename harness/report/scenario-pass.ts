@@ -2,7 +2,7 @@
 import { groupBy } from '../base/collections/index.ts';
 import { counted, someAndMore } from '../base/text/index.ts';
 import type { RunVerdict, SpecVerdict } from '../checking/verdict/index.ts';
-import { scenarioShare, shareText } from './checked-share.ts';
+import { checkedShare, shareText } from './checked-share.ts';
 import { notCheckedLines } from './scenario-causes.ts';
 import { instanceTotal } from './summary.ts';
 import type { ScenarioView } from './types.ts';
@@ -15,9 +15,7 @@ const LINE_MAX = 160;
 /** `16 of 16 arrows checked; the flow ran 3 times`. */
 export function checkedText(spec: SpecVerdict): string {
   const runs = instanceTotal(spec) === 1 ? 'once' : `${instanceTotal(spec)} times`;
-  return [`${shareText(scenarioShare(spec))} checked`, `the flow ran ${runs}`, hiddenText(spec) ?? []]
-    .flat()
-    .join('; ');
+  return [`${shareText(checkedShare(spec))} checked`, `the flow ran ${runs}`, hiddenText(spec) ?? []].flat().join('; ');
 }
 
 /** Names the arrows that the trace cannot show. A single one also gets its reason. */
@@ -30,13 +28,6 @@ export function hiddenText({ arrows }: SpecVerdict): string | undefined {
   const reason = first.reason === undefined ? '' : ` (${first.reason})`;
   const which = second === undefined ? ` ${numbers.join()}${reason}` : `s ${someAndMore(numbers, HIDDEN_MAX)}`;
   return `the trace cannot show ${isStep ? 'step' : 'line'}${which}`;
-}
-
-/** The lines of the diagram that its binding corrects or removes. Undefined if there are none. */
-export function differencesText({ arrows }: SpecVerdict): string | undefined {
-  const lines = arrows.filter(({ erratum, via, status }) => erratum || via !== undefined || status === 'absent');
-  if (lines.length === 0) return undefined;
-  return `allows for differences from the diagram in ${lines.length === 1 ? 'line' : 'lines'} ${lines.map(({ line }) => line).join(', ')}`;
 }
 
 /** `27 invariants, in the scenario "scale down" (4 steps); 3 more were not put to the test (try --fuzz 20)`. */

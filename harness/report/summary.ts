@@ -20,6 +20,7 @@ import {
 import type { CodeSite } from '../traces/trace/index.ts';
 import { CALL_STATUS_WORDS, callCountText, reasonBeyondStatus } from './call-statuses.ts';
 import { LINE_BREAK } from './sequence/text-width.ts';
+import { usedDifferences, usesDifference } from './differences.ts';
 import type { ReportInput } from './types.ts';
 import { listedAttributes } from './exchange-attributes.ts';
 
@@ -63,8 +64,12 @@ export const ARROW_MEANING: Readonly<Record<ArrowVerdict['status'], string>> = {
 };
 
 /** What happened to an arrow, or why a call was not checked. */
-export const meaningOf = (arrow: ArrowVerdict): string =>
-  isUncheckedCall(arrow) ? CALL_STATUS_WORDS[arrow.callStatus] : ARROW_MEANING[arrow.status];
+export function meaningOf(arrow: ArrowVerdict): string {
+  if (arrow.mismatch !== undefined) return MISMATCH_WORDS;
+  return isUncheckedCall(arrow) ? CALL_STATUS_WORDS[arrow.callStatus] : ARROW_MEANING[arrow.status];
+}
+
+const MISMATCH_WORDS = 'not checked as drawn';
 
 export const VIOLATION_WORDS: Readonly<Record<ViolationKind, string>> = {
   'out-of-order': 'out of order',
@@ -182,6 +187,14 @@ export function instancesLine(spec: SpecVerdict, noun = spec.isOfCalls === true 
   return `${total} (${present.map((outcome) => `${counts[outcome]} ${OUTCOME_VERB[outcome]}`).join(', ')})`;
 }
 
+/** The arrows that were compared with the trace, whether or not they hold. */
+export function checkedArrowCount(spec: SpecVerdict): number {
+  const unseen = new Set(neverSeen(spec));
+  const isCompared = ({ status, events }: ArrowVerdict): boolean =>
+    status === 'standing' ? events > 0 : !['absent', 'unobservable'].includes(status);
+  return spec.arrows.filter((arrow) => isCompared(arrow) && !unseen.has(arrow) && arrow.mismatch === undefined).length;
+}
+
 /** Arrow counts by status. Zero counts are left out, except for the first two. */
 export function arrowCounts(spec: SpecVerdict): readonly (readonly [string, number])[] {
   const having = (...statuses: readonly ArrowVerdict['status'][]): number =>
@@ -190,10 +203,11 @@ export function arrowCounts(spec: SpecVerdict): readonly (readonly [string, numb
   const unsettled = spec.arrows.filter(({ callStatus }) => callStatus === 'needs-review').length;
   const rows: readonly (readonly [string, number])[] = [
     ['drawn', spec.arrows.length],
-    ['checked', having('conforms', 'violates', 'unseen') - unseen],
+    ['checked', checkedArrowCount(spec)],
+    [MISMATCH_WORDS, spec.arrows.filter(({ mismatch }) => mismatch !== undefined).length],
     ['absent', having('absent')],
-    ['errata', spec.arrows.filter(({ erratum }) => erratum).length],
-    ['relayed', spec.arrows.filter(({ via }) => via !== undefined).length],
+    ['errata', spec.arrows.filter(usesDifference).filter(({ erratum }) => erratum).length],
+    ['relayed', spec.arrows.filter(usesDifference).filter(({ via }) => via !== undefined).length],
     ['needs review', unsettled],
     ['unobservable', having('unobservable') - unsettled],
     ['standing', having('standing')],
@@ -354,15 +368,17 @@ export interface NotedArrow {
 
 /** The arrows that are not checked as drawn, in diagram order. The unchecked calls are in `uncheckedRows`. */
 export function notedArrows(spec: SpecVerdict): readonly NotedArrow[] {
-  return spec.arrows.flatMap((arrow) => {
-    const { status, erratum, via, reason = '' } = arrow;
-    const isLeftOut = status === 'absent' || status === 'unobservable' || status === 'standing';
-    const isNoted = erratum || (isLeftOut && !isUncheckedCall(arrow));
-    return [
-      ...(isNoted ? [{ word: erratum ? 'erratum' : status, arrow, reason }] : []),
-      ...(via ? [{ word: 'relayed', arrow, reason: `the message passes through ${via.join(', then ')}` }] : []),
-    ];
-  });
+  const leftOut = spec.arrows
+    .filter((arrow) => ['absent', 'unobservable', 'standing'].includes(arrow.status) && !isUncheckedCall(arrow))
+    .map((arrow) => ({ word: arrow.status, arrow, reason: arrow.reason ?? '' }));
+  const different = usedDifferences(spec)
+    .filter(({ arrow }) => usesDifference(arrow))
+    .map(({ arrow, sent, why }) => ({
+      word: arrow.erratum ? 'erratum' : 'relayed',
+      arrow,
+      reason: `sent ${sent}: ${why}`,
+    }));
+  return inDiagramOrder([...leftOut, ...different]);
 }
 
 /** The calls that were not checked, with the word for their status. */

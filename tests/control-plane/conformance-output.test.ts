@@ -14,8 +14,8 @@ describe('a passing conformance run', () => {
     page = readFileSync(file('pass.html'), 'utf8');
   }, 60_000);
 
-  test('fits in 20 lines together with the four that npm prints', () => {
-    expect(output.trimEnd().split('\n').length).toBeLessThanOrEqual(16);
+  test('fits in 20 lines together with the four that npm prints, apart from the differences', () => {
+    expect(output.match(/^\S/gm)!.length).toBeLessThanOrEqual(16);
     expect(output).toMatch(/^✓ conforms +create-pod\/diagram.txt[^]*^✓ conforms +pod-deletion\/diagram.mmd/m);
     expect(output).toMatch(/^✓ hold +\d+ invariants, in the scenario/m);
     expect(output).not.toMatch(/undrawn|not checked/);
@@ -29,11 +29,14 @@ describe('a passing conformance run', () => {
 
   test("uses none of asdrawn's own terms in its text, or above the first diagram of its HTML", () => {
     const top = page.slice(page.indexOf('<body'), page.indexOf('<figure')).replace(/<[^>]*>/g, ' ');
-    expect(output + top).not.toMatch(/errat|relayed|standing|instance|settle|unobservable|binding|vacuous/i);
+    expect(output + top).not.toMatch(/errat|relayed|standing|instance|settle|unobservable|(?<!\/)binding|vacuous/i);
   });
 
   test('declares the rewritten paths and the relayed arrows', () => {
-    expect(output).toMatch(/differences from the diagram in lines 16, 21, 24, 36, 45, 48, 51, 55/);
+    expect(output.match(/(?<=≠ line )\d+/g)?.join()).toBe('16,21,24,36,45,48,51,55');
+    expect(output).toMatch(/line 51 draws "return status object \(200 OK\)"\n +sent "201": pods\/binding replies 201/);
+    expect(output).toMatch(/line 45 draws .* from Etcd\n +sent "watch ADDED \S+" from ApiServer: /);
+    expect(page).toMatch(/Where the system differs[^]*PUT \/registry\/replicasets\/default\/shop/);
   });
 
   test('has the hop from etcd in its HTML, and the undrawn writes closed', () => {

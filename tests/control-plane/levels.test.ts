@@ -55,6 +55,8 @@ const result = (code: number, pattern: RegExp) => ({ code, out: expect.stringMat
     test('passes every level but kubernetes, in at most 12 lines', async () => {
       const [drawn, whole] = await conformance('workloads.py', ['--level deployment', '--level kubernetes']);
       expect(drawn).toEqual(result(0, /4 diagrams: 4 conform/));
+      // It sends every arrow as drawn.
+      expect(drawn!.out).not.toContain('≠');
       expect(drawn!.out.trimEnd().split('\n').length).toBeLessThanOrEqual(12);
       expect(whole).toEqual(
         result(2, /^levels that pass: pod, replicaset, deployment; --level kubernetes needs names/m),

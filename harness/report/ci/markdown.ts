@@ -4,7 +4,7 @@ import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { shortened } from '../long-text.ts';
 import { notCheckedLines } from '../scenario-causes.ts';
 import { coverageProviso, uncheckedLines } from '../call-statuses.ts';
-import { checkedShare, shareText } from '../checked-share.ts';
+import { headlineShare, shareText } from '../checked-share.ts';
 import { instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';
 import type { ProposedUpdate, ReportInput } from '../types.ts';
 import { diffLines, UPDATE_COMMAND, UPDATE_HINT, UPDATE_TITLE, updatesOf } from '../proposed-update.ts';
@@ -105,7 +105,7 @@ function tableRow(spec: SpecVerdict, name: string): string {
   const counts = [instanceTotal(spec), conforms, violates, incomplete, inconclusive].join(' | ');
   // Parsers disagree about a backslash before an escaped pipe, so a space separates them.
   const cell = code(name).replaceAll('\\|', '\\ |').replaceAll('|', '\\|');
-  return `| ${cell} | ${glyph} ${word} | ${shareText(checkedShare(spec))} | ${counts} | ${spec.coverage.percent}%${coverageProviso(spec)} |`;
+  return `| ${cell} | ${glyph} ${word} | ${shareText(headlineShare(spec))} | ${counts} | ${spec.coverage.percent}%${coverageProviso(spec)} |`;
 }
 
 function writeItems(spec: SpecVerdict, name: string): string[] {

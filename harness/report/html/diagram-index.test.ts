@@ -73,17 +73,27 @@ suite('the index of the HTML report (needs Chromium on PATH or in CHROMIUM_PATH)
     await browser.close();
   });
 
-  test('lists the totals, then the failures, and shows no diagram', async () => {
+  test('lists the totals, then the failures, and opens no diagram', async () => {
     const page = await open(url);
-    const rows = (await texts(page, '.index tbody tr')).map((text) => text.replace(/ \S+flows\.md/, ''));
+    const rows = (await texts(page, '.index :is(.totals, .caption)')).map((text) => text.replace(/ \S+flows\.md/, ''));
     expect(rows).toEqual([
-      'All 4 diagrams 6 of 6 arrows 2 of 3 calls 8 requests',
-      'Pay ✗ violates 2 of 2 arrows 2 requests (1 violate, 1 conform) 1 of 2 requests: "second" is missing',
-      'Ship ◐ conforms in part 2 of 3 calls 2 requests never seen: line 32',
-      'Browse ✓ conforms 2 of 2 arrows 2 requests',
-      `${HOSTILE} ✓ conforms 2 of 2 arrows 2 requests`,
+      'All 4 diagrams 8 of 9 arrows checked 8 requests',
+      'Pay ✗ violates 2 of 2 arrows checked 2 requests (1 violate, 1 conform) 1 of 2 requests: "second" is missing',
+      'Ship ◐ conforms in part 2 of 3 arrows checked 2 requests never seen: line 32',
+      'Browse ✓ conforms 2 of 2 arrows checked 2 requests',
+      `${HOSTILE} ✓ conforms 2 of 2 arrows checked 2 requests`,
     ]);
     expect(await shown(page)).toEqual([]);
+  });
+
+  test('pictures each diagram on the first screen, and a picture opens its diagram', async () => {
+    const page = await open(url);
+    const pictures = await page.locator('.thumbnail').all();
+    const boxes = await Promise.all(pictures.map(async (picture) => (await picture.boundingBox())!));
+    expect(boxes.map(({ y, height }) => y + height < 720)).toEqual([true, true, true, true]);
+    expect((await pictures[0]!.locator('.violates').textContent())?.trim()).toBe('second');
+    await page.mouse.click(boxes[0]!.x + 50, boxes[0]!.y + 50);
+    expect(await shown(page)).toEqual(['Pay']);
   });
 
   test('has chips that count diagrams, and a diagram has chips that count its runs', async () => {

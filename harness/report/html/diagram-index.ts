@@ -1,65 +1,75 @@
-/** The table of all diagrams, and the links between their pages. */
+/** The index of all diagrams, and the links between their pages. */
 import { groupsOf } from '../../base/collections/index.ts';
 import { counted, ellipsized } from '../../base/text/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { uncheckedLines } from '../call-statuses.ts';
 import { causeLine } from '../causes.ts';
 import { shareText, shareTotals, type CheckedShare } from '../checked-share.ts';
+import { usedDifferences } from '../differences.ts';
 import { html, NOTHING, type Markup } from '../markup.ts';
-import { differencesText, hiddenText } from '../scenario-pass.ts';
-import { instancesLine, instanceTotal, OUTCOME_MEANING, specHead } from '../summary.ts';
+import { hiddenText } from '../scenario-pass.ts';
+import { instancesLine, instanceTotal, meaningOf, OUTCOME_MEANING, specHead } from '../summary.ts';
 import { hrefOf } from './address.ts';
-import { cell, chips, OUTCOME_TONES, outcomeText, row, table } from './elements.ts';
+import { cell, chips, OUTCOME_TONES, outcomeText, row, tableSection } from './elements.ts';
 import type { SpecView } from './spec-view.ts';
+import { thumbnail } from './thumbnail.ts';
 
 const CAUSE_LENGTH_MAX = 160;
 
-/** One row for each diagram, below the totals. */
-export function indexTable(views: readonly SpecView[]): Markup {
-  const headings = [
-    'Diagram',
-    'Result',
-    'Checked',
-    'Runs',
-    views.some(({ spec }) => spec.outcome !== 'conforms') ? 'First cause' : 'Note',
-  ];
-  return html`<div class="index">
-    ${resultChips(views)}${table(headings, [totalsRow(views), ...views.map(diagramRow)])}
-  </div>`;
-}
+/** Later diagrams get no picture, which limits the size of the file. Failing diagrams come first. */
+const PICTURES_MAX = 60;
 
-function totalsRow(views: readonly SpecView[]): Markup {
+/** One tile for each diagram, below the totals. */
+export const diagramIndex = (views: readonly SpecView[]): Markup =>
+  html`<div class="index">
+    <div class="summary">${totals(views)}${resultChips(views)}</div>
+    <ul>
+      ${views.map(diagramTile)}
+    </ul>
+  </div>`;
+
+function totals(views: readonly SpecView[]): Markup {
   const runs = groupsOf(views, ({ noun }) => noun).flatMap((group) => {
     const count = group.reduce((sum, { spec }) => sum + instanceTotal(spec), 0);
     return count === 0 ? [] : counted(count, group[0].noun);
   });
   const bars = shareTotals(views.map(({ share }) => share)).map(shareBar);
-  return row(
-    cell(`All ${views.length} diagrams`),
-    cell(''),
-    cell(html`${bars}`),
-    cell(runs.join(', ') || '0'),
-    cell(''),
-  );
+  return html`<div class="totals"><b>All ${views.length} diagrams</b>${bars}<span>${runs.join(', ')}</span></div>`;
 }
 
-function diagramRow(view: SpecView): Markup {
+function diagramTile(view: SpecView, position: number): Markup {
   const { id, spec, address, share, noun } = view;
   const { file } = spec.spec;
   const name = view.name.replace(`${file}: `, '');
   const { glyph, tone, word } = specHead(spec);
-  const link = html`<a href="${hrefOf(address)}" data-spec="${id}">${name}</a>
-    <span class="muted mono">${name === file ? '' : file}</span>`;
-  return html`<tr id="${id}-row" class="${OUTCOME_TONES[tone]}" data-word="${word}">
-    ${cell(link, 'long')}${cell(outcomeText(tone, word, glyph))}${cell(shareBar(share))}
-    ${cell(instancesLine(spec, noun), 'runs')}${cell(ellipsized(firstCause(view), CAUSE_LENGTH_MAX), 'long cause')}
-  </tr>`;
+  return html`<li id="${id}-row" class="${OUTCOME_TONES[tone]}" data-word="${word}">
+    ${position < PICTURES_MAX ? thumbnail(view) : NOTHING}
+    <div class="caption">
+      <a href="${hrefOf(address)}" data-spec="${id}">${name}</a>
+      <span class="muted mono">${name === file ? '' : file}</span>
+      ${outcomeText(tone, word, glyph)}${shareBar(share)}
+      <span>${instancesLine(spec, noun)}</span>
+      <span class="cause">${ellipsized(firstCause(view), CAUSE_LENGTH_MAX)}</span>
+    </div>
+  </li>`;
+}
+
+/** What is drawn, what was sent and why that is allowed, for each declared difference that the trace used. */
+export function differencesCard(views: readonly SpecView[]): Markup {
+  const rows = views.flatMap(({ name, spec }) =>
+    usedDifferences(spec).map(({ arrow, drawn, sent, why }) =>
+      row(...[`${name}, line ${arrow.line}`, drawn, sent, why].map((text) => cell(text, 'long'))),
+    ),
+  );
+  if (rows.length === 0) return NOTHING;
+  const heading = { title: 'Where the system differs from the diagrams', note: String(rows.length), isOpen: true };
+  return html`<div class="card of-index">${tableSection(heading, ['Arrow', 'Drawn', 'Sent', 'Why'], rows)}</div>`;
 }
 
 function shareBar(share: CheckedShare): Markup {
   const percent = (100 * share.checked) / Math.max(1, share.drawn);
   return html`<div class="share">
-    <span aria-hidden="true"><i style="width:${percent}%"></i></span>${shareText(share)}
+    <span aria-hidden="true"><i style="width:${percent}%"></i></span>${shareText(share)} checked
   </div>`;
 }
 
@@ -70,8 +80,14 @@ function firstCause({ spec, causes: [cause] }: SpecView): string {
 }
 
 /** What a pass leaves unchecked or allows for. */
-const passNote = (spec: SpecVerdict): string =>
-  [uncheckedLines(spec)[0] ?? hiddenText(spec), differencesText(spec)].filter((text) => text !== undefined).join('; ');
+function passNote(spec: SpecVerdict): string {
+  const { length } = usedDifferences(spec);
+  const differences = length === 0 ? [] : `${counted(length, 'declared difference')}, listed below`;
+  const mismatches = spec.arrows
+    .filter(({ mismatch }) => mismatch !== undefined)
+    .map((arrow) => `line ${arrow.line} was ${meaningOf(arrow)}`);
+  return [mismatches, uncheckedLines(spec)[0] ?? hiddenText(spec) ?? [], differences].flat().join('; ');
+}
 
 /** Filters the index. It counts diagrams by the same words as the heading of the report. */
 function resultChips(views: readonly SpecView[]): Markup {

@@ -5,7 +5,7 @@ import { reportExitCode, resultSentence, runHead } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
 import { fragmentOf } from './address.ts';
 import { causeList, listedCauses, type ListedCause } from './cause-list.ts';
-import { diagramLinks, indexTable } from './diagram-index.ts';
+import { diagramIndex, diagramLinks, differencesCard } from './diagram-index.ts';
 import { originLine, pageTitle, reportPage, resultSeal, warningCard } from './elements.ts';
 import { unpackDetail, type PageData } from './model.ts';
 import { embeddedJson, pageDataOf } from './page-data.ts';
@@ -18,6 +18,8 @@ import { failsGate, isScenarioPass, specViewsOf, type SpecView } from './spec-vi
 import { STYLE } from './style.ts';
 
 const POLICY = `default-src 'none'; style-src 'unsafe-inline'; script-src '${SCRIPT_HASH}'; base-uri 'none'; form-action 'none'`;
+
+const ERRORS_MAX = 5;
 
 /** What the parts of the report are made from. */
 interface Content {
@@ -49,7 +51,7 @@ export function renderHtml(input: ReportInput): string {
   const { replay } = input.run;
   const body = html`${header(input)}
     <main>
-      ${above}${layout.pages}${policyLines(input.run.specs).map((line) => html`<p class="policy muted">${line}</p>`)}${below}
+      ${warningCard(errorLines(input))}${above}${layout.pages}${differencesCard(views)}${policyLines(input.run.specs).map((line) => html`<p class="policy muted">${line}</p>`)}${below}
     </main>
     <aside id="inspector" aria-label="Arrow details" tabindex="0" hidden="hidden"></aside>
     <footer>
@@ -65,6 +67,10 @@ export function renderHtml(input: ReportInput): string {
     ${verbatim(`<script type="application/json" id="data">${embeddedJson(data)}</script><script>${SCRIPT}</script>`)}`;
   return reportPage(pageTitle(runHead(input), layout.subject, input.origin), POLICY, STYLE, body);
 }
+
+/** A diagram with an error has no verdict, so it would otherwise be missing from the report. */
+const errorLines = ({ errors = [] }: ReportInput): readonly string[] =>
+  errors.slice(0, ERRORS_MAX).map(({ file, line, code, message }) => `not checked: ${file}:${line} ${code} ${message}`);
 
 function withoutIndex({ views, data, causes }: Content): Layout {
   return {
@@ -89,7 +95,7 @@ function withIndex(content: Content): Layout {
   return {
     subject: `${views.length} diagrams`,
     causes: leadingCause(content),
-    index: indexTable(views),
+    index: diagramIndex(views),
     pages,
     keys: html`<kbd>i</kbd> index`,
   };

@@ -1,5 +1,6 @@
 import { counted } from '../../base/text/index.ts';
 import type { ArrowVerdict } from '../../checking/verdict/index.ts';
+import { usesDifference } from '../differences.ts';
 import { shortened } from '../long-text.ts';
 import { coverageProviso } from '../call-statuses.ts';
 import { shareText } from '../checked-share.ts';
@@ -25,6 +26,7 @@ import { unpackDetail, type PageData, type PageSpec } from './model.ts';
 import { violationLines } from './source-lines.ts';
 import { ARROW_TONES, specTables } from './spec-tables.ts';
 import type { SpecView } from './spec-view.ts';
+import { arrowClass } from './thumbnail.ts';
 
 /** One spec: its diagram beside its first instance, then the details. The script refills the `data-slot` elements. */
 export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: PageData): Markup {
@@ -90,7 +92,7 @@ function expectedDiagram(view: SpecView, marks: ReadonlyMap<number, Mark>): Mark
       arrow && {
         attributes: html`id="${view.id}-arrow-${arrow.index}" data-arrow="${arrow.index}"`,
         name: `${shortened(arrowName(arrow), 500)} (line ${arrow.line}): ${meaningOf(arrow)}`,
-        status: arrow.status,
+        status: arrowClass(arrow),
         gutter: `${message.at.file === undefined ? '' : '↪'}${arrow.line}`,
         badge: badgeText(view, arrow),
         mark: marks.get(arrow.index) ?? null,
@@ -105,10 +107,12 @@ function expectedDiagram(view: SpecView, marks: ReadonlyMap<number, Mark>): Mark
 }
 
 /** `✗ 4` for an arrow that 4 instances violate, `✓ 20` for one seen in 20 instances. */
-function badgeText({ failuresByArrow }: SpecView, { index, status, instances, erratum, via }: ArrowVerdict): string {
+function badgeText({ failuresByArrow }: SpecView, arrow: ArrowVerdict): string {
+  const { index, status, instances } = arrow;
+  if (arrow.mismatch !== undefined) return '?';
   const count = status === 'violates' ? (failuresByArrow[index] ?? 0) : instances;
   const isCounted = status === 'conforms' || status === 'violates' || status === 'unseen';
-  return `${ARROW_GLYPH[status]}${isCounted ? ` ${count}` : ''}${erratum || via ? ' ≠' : ''}`;
+  return `${ARROW_GLYPH[status]}${isCounted ? ` ${count}` : ''}${usesDifference(arrow) ? ' ≠' : ''}`;
 }
 
 function stepList(view: SpecView, marks: ReadonlyMap<number, Mark>): Markup {
@@ -137,9 +141,7 @@ function legend({ spec, noun }: SpecView): Markup {
     (status) =>
       html`<li><span class="tone ${ARROW_TONES[status]}">${ARROW_GLYPH[status]}</span> ${ARROW_MEANING[status]}</li>`,
   );
-  const errata = spec.arrows.some(({ erratum, via }) => erratum || via !== undefined)
-    ? html`<li>≠ corrected by the binding</li>`
-    : NOTHING;
+  const errata = spec.arrows.some(usesDifference) ? html`<li>≠ corrected by the binding</li>` : NOTHING;
   return html`<ul class="facts">
     ${entries}${errata}
     <li>Beside each arrow: its source line and a count of ${noun}s</li>

@@ -2,7 +2,7 @@ import { getOrCompute } from '../../base/collections/index.ts';
 import type { Diagram, Message, Place } from '../../diagrams/diagram/index.ts';
 import { gateOutcome, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { causesOf, type Cause } from '../causes.ts';
-import { checkedShare, scenarioShare, type CheckedShare } from '../checked-share.ts';
+import { checkedShare, type CheckedShare } from '../checked-share.ts';
 import { shortened } from '../long-text.ts';
 import { scenarioCauses } from '../scenario-causes.ts';
 import {
@@ -59,7 +59,8 @@ export function specViewsOf(input: ReportInput): readonly SpecView[] {
       id: `spec-${index + 1}`,
       name: names[index] ?? spec.spec.name,
       address: addresses[index] ?? '',
-      ...countsOf(spec, isScenarioPass(input)),
+      noun: isOfScenario ? 'run' : instanceNoun(spec),
+      share: checkedShare(spec),
       spec,
       diagram: diagrams[index] ?? null,
       lines: linesOf(spec.spec.file),
@@ -85,11 +86,6 @@ export const failsGate = (spec: SpecVerdict): boolean => (gateOutcome(spec) ?? '
 /** Whether this is the report of a conformance run that passed. */
 export const isScenarioPass = (input: ReportInput): boolean =>
   reportExitCode(input) === 0 && input.scenario?.subject !== undefined;
-
-const countsOf = (spec: SpecVerdict, isOfPassedScenario: boolean): Pick<SpecView, 'noun' | 'share'> =>
-  isOfPassedScenario
-    ? { noun: 'run', share: scenarioShare(spec) }
-    : { noun: instanceNoun(spec), share: checkedShare(spec) };
 
 /** `docs/shop.md:Checkout`, or only the file if the diagram is named after it. */
 function addressesOf({ run, repositoryPath = (file) => file }: ReportInput): readonly string[] {

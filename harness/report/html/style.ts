@@ -124,19 +124,24 @@ const INDEX = `
 .diagram-links { display: flex; flex-wrap: wrap; gap: 0 16px; margin: -4px 0 8px; font-size: 13px; }
 .lead .causes li { background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); } .lead .causes[hidden] + .card { display: none; }
 .lead .causes:has(+ .card) { margin-bottom: -1px; border-radius: 8px 8px 0 0; } .lead .card { border-radius: 0 0 8px 8px; }
-.index th, .index td { padding: 6px 12px; vertical-align: baseline; } .index :is(th, td):first-child { padding-left: 16px; } .index > .filters { padding: 8px 16px; margin: 0; } .card > .index > .scroll:first-child th { border-top: 0; }
-.index tbody tr:first-child { font-weight: 600; } .index tr[id]:hover, .index tr:focus-within { background: var(--tint); }
-.index a { margin-right: 6px; font-weight: 600; } .index .mono { display: inline-block; } .index .runs { min-width: 110px; } .index .cause { min-width: 240px; max-width: 460px; }
+.index .summary, .index .totals { display: flex; flex-wrap: wrap; align-items: center; gap: 8px 20px; }
+.index .summary { justify-content: space-between; padding: 10px 16px; font-size: 13px; } details .index .summary { padding-top: 0; }
+.index ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(225px, 100%), 1fr)); gap: 12px; padding: 0 16px 16px; list-style: none; }
+.index li { position: relative; display: flex; flex-direction: column; border: 1px solid var(--rule); border-top: 3px solid var(--tone); border-radius: 8px; overflow: hidden; break-inside: avoid; }
+.index li:hover, .index li:focus-within { border-color: var(--tone); box-shadow: 0 0 0 1px var(--tone); }
+.index .caption { display: grid; flex: 1; align-content: start; gap: 1px; padding: 8px 10px; background: var(--inset); border-top: 1px solid var(--rule); font-size: 13px; overflow-wrap: anywhere; }
+.index li:not(.ok) .caption { background: var(--soft); } .index .caption .mono { font-size: 11px; } .caption .share { white-space: normal; } .caption .share span { width: 36px; }
+.index a { font-weight: 600; } .index a::after { content: ""; position: absolute; inset: 0; }
+.thumbnail { width: 100%; height: 250px; padding: 6px; font-size: 12px; --tone: var(--line); --soft: var(--card); } .thumbnail .shaft { stroke-width: 2; }
+.thumbnail .violates { --tone: var(--bad); --soft: var(--bad-soft); } :is(.thumbnail, .sequence) .mismatch { --tone: var(--warn); --status: var(--warn); --soft: var(--warn-soft); }
+.thumbnail .violates .band, .mismatch .band { fill-opacity: 0.16; } .thumbnail :is(.violates, .mismatch) .shaft { stroke-width: 4; }
 .share { white-space: nowrap; font-variant-numeric: tabular-nums; }
 .share span { display: inline-block; width: 72px; height: 8px; margin-right: 8px; border-radius: 4px; background: var(--rule); overflow: hidden; print-color-adjust: exact; }
 .share i { display: block; height: 100%; background: var(--info); }
 .unmatched > :not(header) { display: none; } .policy { margin-bottom: 12px; }
 @media (max-width: 700px) {
-  .card header .filters { margin-block: 2px; } [data-slot=link]:empty { display: none; }
-  .index thead, .index td:empty { display: none; } .index :is(table, tbody) { display: block; }
-  .index tr { display: flex; flex-wrap: wrap; gap: 2px 14px; padding: 8px 16px; border-top: 1px solid var(--rule); }
-  .index td:is(td, :first-child, .runs, .cause) { min-width: 0; padding: 0; border: 0; } .index :is(td:first-child, .cause) { flex: 0 0 100%; } }
-@media print { .page[id]:not(.current, :target) { break-before: page; } .diagram-links, .filters, footer .scripted { display: none; } .index td:is(.long, .runs) { min-width: 0; } }`;
+  .card header .filters { margin-block: 2px; } [data-slot=link]:empty { display: none; } }
+@media print { .page[id]:not(.current, :target) { break-before: page; } .diagram-links, .filters, footer .scripted { display: none; } }`;
 
 const SCENARIO = `
 .failure { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(460px, 100%), 1fr)); gap: 0 12px; }

@@ -14,7 +14,7 @@ export function turnPage(from: Card | undefined, to: Card | undefined): void {
 
 /** Moves the focus to the next or previous diagram in the index. */
 export function moveInIndex(offset: number): void {
-  const links = [...document.querySelectorAll<HTMLElement>('.index tr:not([hidden]) a')];
+  const links = [...document.querySelectorAll<HTMLElement>('.index li:not([hidden]) a')];
   const position = links.findIndex((link) => link === document.activeElement);
   links[position < 0 ? 0 : position + offset]?.focus();
 }

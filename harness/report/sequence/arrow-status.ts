@@ -2,6 +2,7 @@
 import { groupBy } from '../../base/collections/index.ts';
 import { isUncheckedCall, type ArrowVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { reasonBeyondStatus } from '../call-statuses.ts';
+import { usesDifference } from '../differences.ts';
 import { ARROW_MEANING, meaningOf, violationWords } from '../summary.ts';
 
 export interface ArrowStatus {
@@ -21,13 +22,14 @@ export function arrowStatuses(spec: SpecVerdict): readonly ArrowStatus[] {
 }
 
 function statusOf(arrow: ArrowVerdict): ArrowStatus {
-  const { status, erratum, via, reason = '' } = arrow;
+  const { status, erratum, via = [], reason = '' } = arrow;
+  if (arrow.mismatch !== undefined) return { kind: 'unchecked', words: meaningOf(arrow), reason: '' };
   if (isUncheckedCall(arrow)) return { kind: 'unchecked', words: meaningOf(arrow), reason: reasonBeyondStatus(arrow) };
   if (status === 'standing') return { kind: 'precondition', words: meaningOf(arrow), reason };
   if (status !== 'conforms') return { kind: 'unchecked', words: meaningOf(arrow), reason };
+  if (!usesDifference(arrow)) return { kind: 'checked', words: '', reason: '' };
   if (erratum) return { kind: 'checked', words: 'corrected by the binding', reason };
-  if (via !== undefined) return { kind: 'checked', words: 'relayed', reason: `through ${via.join(', then ')}` };
-  return { kind: 'checked', words: '', reason: '' };
+  return { kind: 'checked', words: 'relayed', reason: `through ${via.join(', then ')}` };
 }
 
 /** By arrow index: the ways in which it is violated, such as `missing, out of order`, or else `violated`. */

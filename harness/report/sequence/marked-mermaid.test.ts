@@ -13,7 +13,7 @@ import { reporters } from '../index.ts';
 
 const FOLDERS = [
   isDeepRun ? ['harness', 'tests', 'docs/examples'] : 'harness/diagrams/dialects/ascii/testdata/plantuml',
-  'specs',
+  'tests/spec-copies',
   process.env['ASDRAWN_CORPUS'] ?? [],
 ].flat();
 const isMarked = (index: number): boolean => index % 3 === 0;

@@ -3,7 +3,7 @@
  * or counts of instances: it changes only with the diagram or its result.
  */
 import { firstOf } from '../../base/text/index.ts';
-import { shareText } from '../checked-share.ts';
+import { headlineShare, shareText } from '../checked-share.ts';
 import { failsGate, specViewsOf, type SpecView } from '../html/spec-view.ts';
 import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
 import { OUTCOME_MEANING, reportExitCode, runHead, specHead, waiverText } from '../summary.ts';
@@ -88,9 +88,9 @@ function sectionBlocks(view: SpecView, figure: Figure, width: number): readonly 
 }
 
 /** `◐ conforms in part (12 of 14 calls checked)`. */
-function resultText({ spec, share }: SpecView): string {
+function resultText({ spec }: SpecView): string {
   const { glyph, word } = specHead(spec);
-  return `${glyph} ${word} (${shareText(share)} checked)`;
+  return `${glyph} ${word} (${shareText(headlineShare(spec))} checked)`;
 }
 
 /** What the arrows cannot show: a waiver, an outcome that is neither a pass nor a violation, or an undrawn message. */
@@ -103,7 +103,7 @@ function explanations({ spec: { outcome, waiver }, causes }: SpecView): readonly
   ];
 }
 
-function legend({ spec, share }: SpecView): Block {
+function legend({ spec }: SpecView): Block {
   const entries = [
     ['checked', 'checked', 0],
     ['violated', 'violated', 80],
@@ -114,7 +114,7 @@ function legend({ spec, share }: SpecView): Block {
       html`<g class="${kind}"><text class="glyph start" x="${x}" y="13">${GLYPHS[kind]}</text></g
         ><text class="start muted" x="${x + 15}" y="13">${words}</text>`,
   );
-  const proviso = share.drawn < spec.arrows.length ? 'The count includes only calls.' : '';
+  const proviso = headlineShare(spec).drawn < spec.arrows.length ? 'The count includes only calls.' : '';
   return { markup: html`${keys}<text class="start muted" x="270" y="13">${proviso}</text>`, height: 20 };
 }
 

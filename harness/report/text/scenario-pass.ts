@@ -1,9 +1,10 @@
 /** The terminal report of a scenario that passed. It fits on one screen; `--verbose` prints the full report instead. */
 import { displayWidth, printable } from '../../base/diagnostics/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
-import { checkedText, differencesText, invariantsText } from '../scenario-pass.ts';
+import { differenceLines } from '../differences.ts';
+import { checkedText, invariantsText } from '../scenario-pass.ts';
 import { OUTCOME_GLYPH, shortSpecNames, specHead } from '../summary.ts';
-import { padded, type Paint } from '../terminal.ts';
+import { indent, padded, type Paint } from '../terminal.ts';
 import type { ScenarioView } from '../types.ts';
 
 /** A row for each diagram, followed by its differences from the system. */
@@ -13,9 +14,9 @@ export function passLines(specs: readonly SpecVerdict[], paint: Paint): readonly
   // A diagram's notes are shown only if something was not checked, and once for all diagrams that share them.
   const notes = new Set(specs.flatMap(({ unchecked = 0, remarks }) => (unchecked > 0 ? remarks : [])));
   const rows = specs.flatMap((spec, index) => {
-    const [{ glyph, word, tone }, differences] = [specHead(spec), differencesText(spec)];
+    const { glyph, word, tone } = specHead(spec);
     const row = `${paint(tone, `${glyph} ${word.padEnd(12)}`)} ${padded(names[index] ?? '', columns)}   ${checkedText(spec)}`;
-    return differences === undefined ? row : [row, `  ${differences}`];
+    return [row, ...indent(2, differenceLines(spec).map(printable))];
   });
   return [...rows, ...[...notes].map((note) => `note: ${printable(note)}`)];
 }
