@@ -14,7 +14,8 @@ const PAGES = [
   'README.md',
   'CHANGELOG.md',
   ...filesIn('docs').filter((file) => file.endsWith('.md')),
-  ...['harness', 'reference-impl', 'specs', 'tests'].flatMap(filesIn).filter((file) => file.endsWith('README.md')),
+  'specs/README.md',
+  ...['harness', 'reference-impl', 'tests'].flatMap(filesIn).filter((file) => file.endsWith('README.md')),
 ];
 const { scripts, files } = JSON.parse(readFileSync('package.json', 'utf8')) as {
   scripts: Record<string, string>;

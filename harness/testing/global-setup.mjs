@@ -1,4 +1,6 @@
 import { execFileSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /**
@@ -9,5 +11,7 @@ import { join } from 'node:path';
 export default function buildCli() {
   // No test uses the network. Node would read these certificates at each of some thousand starts.
   delete process.env.NODE_EXTRA_CA_CERTS;
+  // specs/diagrams.test.ts leaves the conformance summary here, for the teardown.
+  process.env.ASDRAWN_SUMMARY_FILE = join(tmpdir(), `asdrawn-summary-${randomUUID()}.txt`);
   execFileSync(process.execPath, ['harness/cli/bundle.mjs'], { cwd: join(import.meta.dirname, '../..') });
 }

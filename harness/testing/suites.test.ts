@@ -22,6 +22,12 @@ test('the full suite is the slow files, each once, and then the files of npm tes
   expect(full().slice(slow.length).sort()).toEqual(filesOf('test').sort());
 });
 
+test('no unit test of npm test loads a diagram from specs', () => {
+  const loadsSpecs = /testing\/(load-specs|simulation)\.ts|\.\.\/specs\/(create-pod|k8s-|pod-)/;
+  const quick = full().slice(slow.length);
+  expect(quick.filter((file) => loadsSpecs.test(readFileSync(join(ROOT, file), 'utf8')))).toEqual([]);
+});
+
 test('npm test runs a slow file that is named', () => {
   expect(filesOf('test', slow[0])).toEqual([slow[0]]);
 });

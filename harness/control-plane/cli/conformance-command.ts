@@ -27,7 +27,7 @@ import { stallText } from './conformance/stall.ts';
 import { outputProblem, writeText, type Problem } from '../../cli/files.ts';
 import { applySure } from '../../cli/gate/sure.ts';
 import { settleVerdicts } from '../../cli/input/conclude.ts';
-import { interruptible } from '../../cli/interrupt.ts';
+import { interruptibleWithDeadline, killable } from '../../cli/interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../cli/io.ts';
 import { heldInvariants, scenarioView, withInvariants } from './scenario-view.ts';
 import { flagsText, shellWord } from '../../cli/shell-word.ts';
@@ -43,6 +43,8 @@ export interface ConformanceOptions extends SpecOptions, RunOptions, ReportFiles
   readonly saveTrace?: string;
   /** The number of generated scenarios to play after the fixed one. */
   readonly fuzz?: number;
+  /** Receives the verdict that is reported. */
+  readonly onVerdict?: (verdict: RunVerdict) => void;
 }
 
 interface Context {
@@ -69,7 +71,8 @@ export async function conformanceCommand(
 ): Promise<number> {
   const { paths, options } = withShippedSpecs<ConformanceOptions>(specs, { level: 'kubernetes', ...flags });
   const all = await loadSpecs(paths, options);
-  if (printDiagnostics(io, all.diagnostics, all.sources)) return EXIT_AUTHOR_ERROR;
+  // As in `check`, a diagram with an error fails the run, but the others still get their verdicts.
+  if (printDiagnostics(io, all.diagnostics, all.sources) && all.specs.length === 0) return EXIT_AUTHOR_ERROR;
   const loaded = specsInLevel(all, options.level);
   if (loaded.specs.length === 0 && all.specs.length > 0)
     return fail(io, { message: `every diagram is above the level ${options.level}`, hint: 'raise --level' });
@@ -79,7 +82,7 @@ export async function conformanceCommand(
   if (!('start' in system)) return fail(io, system);
 
   const context = { io, options, all, loaded, system, replay: replayCommand(io, paths, options) };
-  const { result, interrupted } = await interruptible(async ({ signal, code }) => ({
+  const { result, interrupted } = await interruptibleWithDeadline(io, async ({ signal, code }) => ({
     result: await withLevels(context, await playAndCheck(context, scenario, signal), signal),
     interrupted: code(),
   }));
@@ -103,7 +106,7 @@ async function playAndCheck(context: Context, scenario: Scenario, signal: AbortS
   const { io, system, loaded, options } = context;
   const run = await playScenario(system, scenario, options, signal);
   if (!('played' in run)) return { failure: run, hasStarted: run.isDuringSteps === true };
-  const verdict = judge(context, run);
+  const verdict = await killable(() => judge(context, run));
   if (verdict.exitCode !== 0 || options.fuzz === undefined) return { run, verdict };
   const fuzzed = await shortFuzz(io, system, loaded, { ...options, runs: options.fuzz, signal });
   if ('hint' in fuzzed) return { failure: fuzzed, hasStarted: true };
@@ -144,12 +147,19 @@ function judge(
   );
   // Only a simulation can tell that it is idle, so `settles` is no part of a run on any other system.
   const notChecked = [...skipped.filter(({ name }) => name !== 'settles'), ...checked.notChecked];
-  const judged = judgeRun(applySure(noted, loaded, options), replay, options.minCoverage);
+  const gated = isGenerated ? noted.map(excuseUnexercised) : (options.policy?.(noted, false).value ?? noted);
+  const judged = judgeRun(applySure(gated, loaded, options), replay, options.minCoverage);
   return {
     ...withInvariants(judged, { broken, notChecked }, trace),
     ...(stuck !== null && { stuck: stallText(scenario.steps, stuck, played.stall) }),
   };
 }
+
+/** The fixed scenario has passed, and the smallest failing one need not reach every diagram. */
+const excuseUnexercised = (verdict: SpecVerdict): SpecVerdict =>
+  verdict.outcome === 'vacuous'
+    ? { ...verdict, waiver: { kind: 'unexercised', reason: 'the failing random scenario does not reach it' } }
+    : verdict;
 
 async function publish(context: Context, result: Result): Promise<number> {
   const { io, options, loaded } = context;
@@ -172,7 +182,9 @@ async function publish(context: Context, result: Result): Promise<number> {
     levels,
   };
   const diagrams = loaded.specs.map(({ diagram }) => diagram);
-  const code = await report(io, { run: verdict, diagrams, sources: loaded.sources, scenario: view }, options);
+  const errors = loaded.diagnostics.filter(({ severity }) => severity === 'error');
+  options.onVerdict?.(verdict);
+  const code = await report(io, { run: verdict, errors, diagrams, sources: loaded.sources, scenario: view }, options);
   if (code !== 0) for (const hint of hintsFor(context, played, verdict)) io.err(`hint: ${printable(hint)}\n`);
   return code;
 }

@@ -16,7 +16,7 @@ import { maskData } from '../../../base/secrets/index.ts';
 import { readTraceText, toNdjson } from '../../../traces/trace/index.ts';
 import { exitCodeOf } from '../../../checking/verdict/index.ts';
 import { outputProblem } from '../../../cli/files.ts';
-import { interruptible } from '../../../cli/interrupt.ts';
+import { interruptibleWithDeadline } from '../../../cli/interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../../cli/io.ts';
 import { removeStaleReports, reportFiles } from '../../../cli/gate/report-files.ts';
 import { writeOutput } from '../../../cli/gate/write-output.ts';
@@ -55,7 +55,7 @@ export async function fuzzCommand(io: Io, invocation: Invocation): Promise<numbe
     // Checked first, so that a failure is never found and then lost.
     await checkOutputs(invocation, loaded);
     const context = { io, invocation, loaded, search };
-    return await interruptible(async ({ signal, code }) => {
+    return await interruptibleWithDeadline(io, async ({ signal, code }) => {
       const result = await withCleanStdout(invocation, () => runSearch(context, signal));
       const { scenario } = result.failure ?? {};
       const levels =

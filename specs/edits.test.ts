@@ -1,0 +1,129 @@
+// Every edit of a diagram in this folder counts, unless it leaves the diagram true.
+import { existsSync, readFileSync } from 'node:fs';
+import { beforeAll, describe, expect, test } from '@jest/globals';
+import { hasErrors } from '../harness/base/diagnostics/index.ts';
+import { check } from '../harness/checking/checker/index.ts';
+import { loadSpecs } from '../harness/cli/specs.ts';
+import type { Scenario } from '../harness/control-plane/scenario-runner/index.ts';
+import type { Diagram } from '../harness/diagrams/diagram/index.ts';
+import { compileContract, readBinding, type Contract, type Trace } from '../harness/index.ts';
+import { mutantsOf } from './testing/diagram-mutants.ts';
+import { withSpecsGate } from './testing/gate.ts';
+import { simulate } from './testing/simulation.ts';
+
+/** By diagram: the mutants that pass, each with the reason why it is still true. */
+const STILL_TRUE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  'specs/k8s-diagram-collection/diagrams.md: k8s-event-seq-complicate.md': {
+    '23 swapped':
+      "the reply to the scheduler and etcd's event for the kubelet share no participant, so they have no order",
+  },
+};
+
+type TextEdit = (text: string) => string;
+
+const inMermaid =
+  (line: string): TextEdit =>
+  (text) =>
+    text.replace(/^sequenceDiagram.*\n/gm, `$&${line}\n`);
+
+const ABOVE: Readonly<Record<string, TextEdit>> = {
+  'a title above it': (text) => `How it works\n\n${text}`,
+  'a title directly above it': (text) => `How it works\n${text}`,
+  'a heading above it': (text) => `# How it works\n\n${text}`,
+};
+
+const HARMLESS: Partial<Record<Diagram['dialect'], Readonly<Record<string, TextEdit>>>> = {
+  ascii: {
+    ...ABOVE,
+    'a comment above it': (text) => `// reviewed in May\n${text}`,
+    'a note below it': (text) => `${text}\n\nRetries are left out.\n`,
+  },
+  steps: {
+    ...ABOVE,
+    'a comment above it': (text) => `<!-- reviewed in May -->\n\n${text}`,
+    'blank lines between its steps': (text) => text.replace(/^\d+\. /gm, '\n$&'),
+    'wrapped steps': (text) => text.replace(/^(\d+\. \w+) /gm, '$1\n    '),
+  },
+  mermaid: {
+    'a comment above it': (text) => text.replace(/^sequenceDiagram/gm, '%% reviewed in May\n$&'),
+    'a heading above it': (text) => text.replace(/^\S+\.md\n+(?=sequenceDiagram)/gm, '## How it works\n\n$&'),
+    'a heading below its name': (text) => text.replace(/^\S+\.md\n+(?=sequenceDiagram)/gm, '$&## How it works\n\n'),
+    'a title below its name': (text) => text.replace(/^\S+\.md\n+(?=sequenceDiagram)/gm, '$&How it works\n\n'),
+    'a comment': inMermaid('%% reviewed in May'),
+    'a title': inMermaid('title How it works'),
+    'a note after each call': (text) => text.replace(/^ *(\w[\w ]*?) *->>.*\n/gm, '$&Note over $1: see the manual\n'),
+    'blank lines between its arrows': (text) => text.replace(/^.*->>/gm, '\n$&'),
+  },
+};
+
+const { specs, sources } = await loadSpecs(['specs'], {});
+let traces: readonly Trace[];
+
+beforeAll(async () => {
+  const short = await simulate([
+    ...(['pod', 'replicaset', 'deployment'] as const).map(
+      (kind) => ({ do: 'create', kind, name: kind, replicas: 1 }) as const,
+    ),
+    { do: 'settle' },
+    { do: 'scale', kind: 'replicaset', name: 'replicaset', replicas: 0 },
+  ]);
+  const { steps } = JSON.parse(readFileSync('specs/conformance.scenario.json', 'utf8')) as Scenario;
+  traces = [short, await simulate(steps)];
+});
+
+const NO_ALIGNMENT = { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 };
+const passesOn = (trace: Trace, contract: Contract): boolean =>
+  withSpecsGate(check(contract, trace, { alignment: NO_ALIGNMENT })).outcome === 'conforms';
+
+describe.each(specs.map((spec) => [`${spec.diagram.file}: ${spec.diagram.name}`, spec] as const))(
+  '%s',
+  (name, { diagram, contract }) => {
+    const { binding } = contract;
+    let usable: readonly Trace[];
+    beforeAll(() => {
+      // Most mutants already fail on the short trace, which saves time. It may not exercise a new diagram.
+      usable = traces.slice(passesOn(traces[0]!, contract) ? 0 : 1);
+    });
+    const passes = (edited: Contract): boolean => usable.every((trace) => passesOn(trace, edited));
+    const { file } = diagram;
+    const bindings = binding === null ? [] : readBinding(sources.get(binding)!, binding).value;
+    const survives = (edited: Diagram): boolean => {
+      const { value, diagnostics } = compileContract(edited, bindings);
+      return !hasErrors(diagnostics) && passes(value);
+    };
+
+    test('fails after each edit of an arrow, except those that are listed as still true', () => {
+      expect(survives(diagram)).toBe(true);
+      const survivors = mutantsOf(diagram).filter((mutant) => survives(mutant.diagram));
+      expect(survivors.map((mutant) => mutant.name)).toEqual(Object.keys(STILL_TRUE[name] ?? {}));
+    });
+
+    test('passes with its participants in another order', () => {
+      expect(survives({ ...diagram, participants: diagram.participants.toReversed() })).toBe(true);
+    });
+
+    const original = sources.get(file)!;
+    const edits = Object.entries({
+      'blank lines above it': (text: string) => `\n\n${text}`,
+      ...HARMLESS[diagram.dialect],
+    });
+    test.each(edits.filter(([, edit]) => edit(original) !== original))('passes with %s', async (_, edit) => {
+      const editedTexts = new Map([[file, edit(original)]]);
+      const position = specs.filter((one) => one.diagram.file === file).findIndex((one) => one.diagram === diagram);
+      const load = async (options: Parameters<typeof loadSpecs>[1]): Promise<Contract> => {
+        const loaded = await loadSpecs([file], options);
+        expect(loaded.diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
+        return loaded.specs[position]!.contract;
+      };
+      expect(passes(await load({ editedTexts }))).toBe(true);
+      // The bindings for real Kubernetes need other traces, so their rules are compared instead.
+      const others = ['audit', 'kubernetes'].filter((one) => existsSync(file.replace(/\w+$/, `${one}.bindings.yaml`)));
+      for (const other of others) {
+        const { messages, unordered, notes } = await load({ bindings: other });
+        const edited = await load({ bindings: other, editedTexts });
+        expect(edited).toMatchObject({ messages, unordered, notes });
+        expect(edited.outdated).toBeUndefined();
+      }
+    });
+  },
+);

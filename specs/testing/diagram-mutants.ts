@@ -1,0 +1,99 @@
+/** Small edits that change what a diagram claims. */
+import { findRequest } from '../../harness/diagrams/contract/index.ts';
+import type { Diagram, Item, Message } from '../../harness/diagrams/diagram/index.ts';
+import { caseCount } from '../../harness/testing/index.ts';
+
+/** An edited diagram. The name has the arrow's number, which unlike its line survives harmless edits. */
+export interface Mutant {
+  readonly name: string;
+  readonly diagram: Diagram;
+}
+
+type Edit = readonly [name: string, diagram: Diagram];
+
+/** The mutants of every arrow or step. */
+export function mutantsOf(diagram: Diagram): Mutant[] {
+  const edits = [
+    ...diagram.messages.map((_, at) => arrowEdits(diagram, at)),
+    ...diagram.steps.map((_, at) => stepEdits(diagram, at)),
+  ];
+  return edits.flatMap((own, at) => own.map(([name, edited]) => ({ name: `${at + 1} ${name}`, diagram: edited })));
+}
+
+function arrowEdits(diagram: Diagram, at: number): Edit[] {
+  const { messages, participants } = diagram;
+  const message = messages[at]!;
+  const changed = (change: Partial<Message>): Diagram => ({
+    ...diagram,
+    messages: messages.with(at, { ...message, ...change }),
+  });
+  const others = participants.map(({ id }) => id).filter((id) => id !== message.from && id !== message.to);
+  const ends = others.map((_, offset) => others[(at + offset) % others.length]!).slice(0, caseCount(1, Infinity));
+  return [
+    ...ends.map((from): Edit => [`from ${from}`, changed({ from })]),
+    ...ends.map((to): Edit => [`to ${to}`, changed({ to })]),
+    ...otherLabels(message).map((text): Edit => [`says ${text}`, changed({ text })]),
+    ['doubled', doubled(diagram, at)],
+    ...messages.slice(at + 1, at + 2).map((next): Edit => {
+      const swapped = messages.toSpliced(at, 2, { ...next, at: message.at }, { ...message, at: next.at });
+      return ['swapped', { ...diagram, messages: swapped }];
+    }),
+  ];
+}
+
+/** Another status, method or path. A label that has none gets a false one. */
+function otherLabels({ text, line }: Message): string[] {
+  if (line === 'dashed')
+    return ['(418)', '(error)'].map((status) => text.replace(/\(?(?:\d{3} \w+|OK)\)?|$/, ` ${status}`).trim());
+  const request = findRequest(text);
+  if (request === null) return [`${text} (DELETE /api/v1/nodes/foo)`];
+  return [
+    text.replace(request.method, request.method === 'DELETE' ? 'PUT' : 'DELETE'),
+    text.replace(request.path, '/api/v1/nodes/foo'),
+    text.replace(request.path, `${request.path}/proxy`),
+  ];
+}
+
+function doubled(diagram: Diagram, at: number): Diagram {
+  const renumbered = (items: readonly Item[]): Item[] =>
+    items.flatMap((item) => {
+      if (!('message' in item) || item.message < at) return item;
+      const next = { message: item.message + 1 };
+      return item.message === at ? [item, next] : next;
+    });
+  const moved = <Mark extends { readonly before: number }>(mark: Mark): Mark =>
+    mark.before > at ? { ...mark, before: mark.before + 1 } : mark;
+  return {
+    ...diagram,
+    messages: diagram.messages.toSpliced(at, 0, diagram.messages[at]!),
+    items: renumbered(diagram.items),
+    fragments: diagram.fragments.map((fragment) => ({
+      ...fragment,
+      operands: fragment.operands.map((operand) => ({ ...operand, items: renumbered(operand.items) })),
+    })),
+    notes: diagram.notes.map(moved),
+    activations: diagram.activations.map(moved),
+  };
+}
+
+const COMPONENT = /kubectl|API server|scheduler|kubelet|etcd|controller-manager|container runtime/g;
+
+function stepEdits(diagram: Diagram, at: number): Edit[] {
+  const { steps } = diagram;
+  const step = steps[at]!;
+  const replaced = (count: number, ...texts: string[]): Diagram => ({
+    ...diagram,
+    steps: steps
+      .toSpliced(at, count, ...texts.map((text) => ({ ...step, text })))
+      .map((one, index) => ({ ...one, number: index + 1 })),
+  });
+  return [
+    ...[...step.text.matchAll(COMPONENT)].map(({ 0: name, index }): Edit => [
+      `without ${name}`,
+      replaced(1, `${step.text.slice(0, index)}proxy${step.text.slice(index + name.length)}`),
+    ]),
+    ['with a request', replaced(1, `${step.text} (DELETE /api/v1/nodes/foo)`)],
+    ['doubled', replaced(1, step.text, step.text)],
+    ...steps.slice(at + 1, at + 2).map((next): Edit => ['swapped', replaced(2, next.text, step.text)]),
+  ];
+}
