@@ -69,7 +69,7 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
   const contracts = compiled.map(({ value }) => value);
   return withSample(
     io,
-    { ...options, callsRequest: { contracts, isForBinding: true }, keepsRecording: true },
+    { ...options, callsRequest: { contracts }, keepsRecording: true },
     sources.keys(),
     async (trace, { files: traceFiles }) => {
       if (trace.events.length === 0 && options.trace === undefined)

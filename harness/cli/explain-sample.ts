@@ -19,7 +19,7 @@ export async function explainWithSample(
 ): Promise<number> {
   const contracts = loaded.specs.map(({ contract }) => contract);
   const calls = options.calls ?? (await shouldRecordCalls(contracts, options)) === 'yes';
-  const recording = { ...options, ...(calls && { calls }), callsRequest: { contracts, isForBinding: true } };
+  const recording = { ...options, ...(calls && { calls }), callsRequest: { contracts } };
   return withSample(io, recording, loaded.sources.keys(), (trace) => {
     const ofCalls = checkCalls(contracts, trace, { timelines: true });
     const all = loaded.specs.map(({ diagram, contract }, at) => ({

@@ -39,6 +39,7 @@ export interface Project {
 export type RecordedCall = Omit<CallRecord, 'code' | 'test'> & {
   readonly code: CodeRecord | undefined;
   readonly test: TestRecord | undefined;
+  readonly isCut: boolean;
   readonly depth: number;
   /** Set if its promise was not consumed at once. */
   readonly awaited: number | undefined;
@@ -77,6 +78,7 @@ export async function runProject(
       functions: [],
       objects: [],
       testPattern: TEST_PATTERN,
+      repeatsMax: 20,
       callsMax: 1000,
       ...plan,
     };
@@ -125,6 +127,7 @@ function callsOf(records: readonly CallsRecord[]): RecordedCall[] {
     code: records.filter((record) => record.kind === 'code').find(({ id }) => id === call.code),
     test: records.filter((record) => record.kind === 'test').find(({ id }) => id === call.test),
     depth: depthOf(call),
+    isCut: records.some((one) => one.kind === 'cut' && one.call === call.id),
     awaited: awaits.get(call.id),
   }));
 }

@@ -77,7 +77,7 @@ type Describe = (node: CallNode, operation: Operation) => RecordedOperation;
 type Use = Operation['uses'][number];
 
 function withTests(describe: Describe, operation: Operation, use: Use | undefined): TestedOperation {
-  const tests = [...new Set([use ?? [], operation.uses].flat().flatMap(({ test }) => test ?? []))];
+  const tests = [...new Set([use ?? [], operation.uses].flat().flatMap((one) => one.tests))];
   const call = describe(use?.node ?? operation.first, operation);
   const isMock = operation.uses.every(({ node }) => node.call.isMock === true) || undefined;
   return { ...call, isMock, tests: tests.slice(0, TESTS_MAX), testCount: tests.length };
@@ -119,13 +119,13 @@ function describer({ all }: Operations): Describe {
 /** The distinct trees of an entry point. Those that have the most of the `wanted` operations come first. */
 function pathsOf(proposal: Proposal, entry: Operation, wanted: ReadonlySet<Operation>): RecordedPath[] {
   const paths = new Map<string, { readonly tree: Branch; readonly tests: Set<string>; readonly gain: number }>();
-  for (const { node, test = '' } of entry.uses.filter((use) => use.node.children.length > 0).slice(0, LIMITS.uses)) {
+  for (const { node, tests } of entry.uses.filter((use) => use.node.children.length > 0).slice(0, LIMITS.uses)) {
     const branches = branchesOf(proposal, { node, operation: entry, times: 1, children: [], omitted: 0 }, wanted);
     const key = branches.map((one) => `${one.operation.pattern} ${one.children.length} ${hasFailed(one.node)}`).join();
     const gain = new Set(branches.map(({ operation }) => operation).filter((one) => wanted.has(one))).size;
     const path = paths.get(key) ?? { tree: branches[0], tests: new Set(), gain };
     paths.set(key, path);
-    path.tests.add(test);
+    for (const test of tests.length > 0 ? tests : ['']) path.tests.add(test);
   }
   const describe = describer(proposal.operations);
   const treeOf = ({ node, operation, times, children, omitted }: Branch): CallTree => ({

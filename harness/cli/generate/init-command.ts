@@ -64,7 +64,7 @@ async function setUp(io: Io, search: Search, options: InitOptions, page?: Page):
   const recording = {
     ...options,
     ...(choice !== 'no' && { calls: true }),
-    callsRequest: { contracts, isForBinding: true },
+    callsRequest: { contracts },
     keepsRecording: true,
   };
   return withSample(io, recording, loaded.sources.keys(), async (recorded, { diagnostics }) => {

@@ -21,7 +21,6 @@ export async function withRemedies(checked: Checked, opened: OpenedTrace, elapse
   const isOutOfTime = timeLimit(Math.max(TIME_MIN_MS, elapsedMs));
   const eventsMax = EVENTS_MAX[opened.source.summary().calls === undefined ? 'spans' : 'calls'];
   const cut = withFound(run, (verdict) => (fails(verdict) ? { tried: [], isCut: true } : undefined));
-  if (run.specs.some(({ counts }) => counts.events > eventsMax)) return cut;
   const { value: trace, diagnostics } = await collectTrace(opened.source, eventsMax + 1);
   if (trace.events.length > eventsMax) return cut;
   if (hasLostEvents(diagnostics)) return run;

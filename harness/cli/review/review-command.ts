@@ -77,7 +77,7 @@ export async function reviewCommand(
 async function newRecording({ options, loaded }: Selected): Promise<SampleOptions> {
   const contracts = loaded.specs.map(({ contract }) => contract);
   const calls = options.calls ?? (await shouldRecordCalls(contracts, options)) === 'yes';
-  return { ...options, ...(calls && { calls }), callsRequest: { contracts, isForBinding: true }, keepsRecording: true };
+  return { ...options, ...(calls && { calls }), callsRequest: { contracts }, keepsRecording: true };
 }
 
 const keptSource = ({ file }: KeptRecording, { sampleEvents }: SampleOptions): SampleOptions => ({

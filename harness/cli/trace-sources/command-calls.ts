@@ -35,6 +35,8 @@ export async function openCalls({ io, options, own }: OpenContext): Promise<Call
       root: projectFolder(options),
       temporaryFolder: io.temporaryFolder,
       callsMax,
+      isChecked: options.readOptions !== undefined,
+      isSaved: options.saveTrace !== undefined,
       err: io.err,
     });
     if ('problem' in session) return session;
@@ -89,13 +91,13 @@ function unsupportedRuntime(
 }
 
 function whyEmpty(
-  { plan, languages }: CallsSession,
+  { participants, languages }: CallsSession,
   summary: CallsSummary,
   words: readonly string[],
 ): readonly [why: string, hint: string] {
   if (languages.size === 0)
     return ['this folder has no source files', "run asdrawn in the project's folder, above its source and tests"];
-  if (plan.files.length === 0)
+  if (participants.length === 0)
     return [
       "no class, file or module in the source has a participant's name",
       'name the code of each participant in a binding, as in "participants: { Billing: src/payments/ }"',
@@ -114,7 +116,7 @@ function whyEmpty(
       'check that the tests ran; calls are recorded in Node.js, Python and Java, outside containers; a script or task runner must pass on ASDRAWN_CALLS, NODE_OPTIONS, PYTHONPATH and JAVA_TOOL_OPTIONS; other languages need OpenTelemetry spans or --proxy',
     ];
   return [
-    `no recorded process called the participants' code (${someOf(plan.files, 3)})`,
+    `no recorded process called the participants' code (${someOf(participants, 3)})`,
     'check that the tests ran, and that they load the source in this folder rather than an installed or bundled copy; a process in a container or under opentelemetry-instrument is not recorded',
   ];
 }

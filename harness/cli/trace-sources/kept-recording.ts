@@ -23,13 +23,14 @@ const KEPT_BYTES_MAX = 1024 * 1024 * 1024;
 interface Origin {
   /** The arguments that make it again, as in `--calls -- npm test`. In the manifest, they are for the project's folder. */
   readonly source: string;
-  /** It has only the calls that `check` needed, and so fewer candidates. */
+  /** A `check` of a release up to 0.5.0 made it, so it has only the calls that the diagrams named. */
   readonly isNarrow: boolean;
   readonly hasFailed: boolean;
 }
 
 interface Manifest extends Origin {
-  readonly v: 1;
+  /** Version 2 has packed call trees. An earlier release ignores it, and records again. */
+  readonly v: 1 | 2;
   /** The hash of each source and test file. */
   readonly files: Readonly<Record<string, string>>;
 }
@@ -40,20 +41,16 @@ export interface KeptRecording extends Origin {
   readonly changed: readonly string[];
 }
 
-/** Replaces the kept recording, unless that one has more calls of the same code. A cache may fail silently. */
+/** Replaces the kept recording. A cache may fail silently. */
 export async function keepRecording(
   input: ByteInput,
   options: TraceOptions,
   { bytes, hasFailed }: { readonly bytes: number; readonly hasFailed: boolean },
 ): Promise<void> {
-  const { calls, callsRequest: request } = options;
-  const isNarrow =
-    calls === true && !(request !== undefined && 'contracts' in request && request.isForBinding === true);
   const root = projectFolder(options);
   const command = commandArguments({ ...options, commandFolder: relative(root, options.commandFolder ?? '.') || '.' });
-  const [source, files, old] = [hasSecret(command) ? '-- COMMAND' : command, hashSource(root), readManifest(root)];
-  const isSame = old?.source === source && !old.hasFailed && changesSince(old, files).length === 0;
-  if (isSame && isNarrow && !old.isNarrow) return;
+  const source = hasSecret(command) ? '-- COMMAND' : command;
+  const files = hashSource(root);
   try {
     await mkdir(join(root, FOLDER), { recursive: true });
     await replaceFile(join(root, FOLDER, '.gitignore'), '*\n');
@@ -64,7 +61,7 @@ export async function keepRecording(
     );
     await replaceFile(
       join(root, MANIFEST),
-      JSON.stringify({ v: 1, source, isNarrow, hasFailed, files } satisfies Manifest),
+      JSON.stringify({ v: 2, source, isNarrow: false, hasFailed, files } satisfies Manifest),
     );
   } catch {
     // Without its manifest, no recording is used.
@@ -92,7 +89,8 @@ function readManifest(root: string): Manifest | undefined {
     const { v, source, isNarrow, hasFailed, files } = JSON.parse(
       readFileSync(join(root, MANIFEST), 'utf8'),
     ) as Partial<Manifest>;
-    const isValid = v === 1 && typeof source === 'string' && typeof files === 'object' && existsSync(join(root, TRACE));
+    const isValid =
+      (v === 1 || v === 2) && typeof source === 'string' && typeof files === 'object' && existsSync(join(root, TRACE));
     return isValid
       ? { v, source, files: { ...files }, isNarrow: isNarrow === true, hasFailed: hasFailed === true }
       : undefined;

@@ -93,7 +93,7 @@ test('a saved recording cannot decide an arrow that it was not made for', async 
 });
 
 test('a recording of a later version is refused', async () => {
-  const { run } = project({ ...SHOP, 'later.jsonl': '{"resourceSpans":[],"asdrawnCalls":{"v":2}}\n' });
+  const { run } = project({ ...SHOP, 'later.jsonl': '{"resourceSpans":[],"asdrawnCalls":{"v":3}}\n' });
   expect(await run('check docs --trace later.jsonl')).toMatchObject({
     status: 2,
     stderr: expect.stringContaining('a later release'),

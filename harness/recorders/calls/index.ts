@@ -1,5 +1,5 @@
 export type { CallsRequest } from './plan.ts';
-export { startCalls, type CallsSession, type CallsSummary } from './session.ts';
+export { startCalls, type CallsSession } from './session.ts';
 export { fitsCalls } from './fits.ts';
 export { statusesOfTests } from './locked-tests.ts';
 export { sourceFiles } from './source.ts';
@@ -7,3 +7,4 @@ export { outlineOf, readOutlines } from './outline/index.ts';
 export { nodeRecorder } from './node/index.ts';
 export * from './protocol.ts';
 export { expectResults, readResults, type RunResults } from './run-results.ts';
+export type { CallsSummary } from './read-recording.ts';

@@ -25,6 +25,7 @@ async function copy(spans: readonly Span[], recorded?: string): Promise<string[]
         functions: [],
         objects: [],
         testPattern: '',
+        repeatsMax: 20,
         callsMax: 9,
       },
       [{ file: 'store/stock.go', owners: ['Stock'], functions: ['Reserve', 'Open'] }],

@@ -8,36 +8,30 @@ import { historyOf } from './history.ts';
 import type { RecordingPlan } from './protocol.ts';
 import { FILES_MAX, languageOf, textOfFile, wordsOfFile, type ProjectSource } from './source.ts';
 
-/** What to record: the calls that these diagrams draw, or all calls, for `record`. */
+/** The diagrams, or else the functions, whose calls are recorded however often they repeat. */
 export type CallsRequest =
-  /** `isForBinding`: record broadly, since any function may turn out to be the one that a label means. */
-  | { readonly contracts: readonly Contract[]; readonly isForBinding?: boolean; readonly delay?: CallDelay }
-  /** The calls of `functions` are recorded however often they repeat. */
+  | { readonly contracts: readonly Contract[]; readonly delay?: CallDelay }
   | { readonly functions: readonly string[] };
 
 /** Enough to show that a call repeats, and few enough that a computation keeps its speed. */
 const REPEATS_MAX = 20;
-/** `record` also needs the paths that only a later iteration takes. */
-const DRAWING = { isForDrawing: true, repeatsMax: 50 };
+
+interface Planned {
+  readonly facts: CallsFacts;
+  /** The files that the diagrams name. */
+  readonly participants: readonly string[];
+}
 
 /** The parts of the plan that depend on the request, and what the checker must know about them. */
 export function planCalls(
   request: CallsRequest,
   root: string,
   { units: source, functions: identifiers, mentioned, callers, classes = [], isCut }: ProjectSource,
-): Omit<RecordingPlan, 'root' | 'folder' | 'testPattern' | 'callsMax'> & { readonly facts: CallsFacts } {
-  const { units, drawn, declared, objects, holders, qualifiers, entries } =
+): Omit<RecordingPlan, 'root' | 'folder' | 'testPattern' | 'callsMax'> & Planned {
+  const { units, drawn, declared, objects, holders, qualifiers, entries, proseFiles } =
     'contracts' in request
       ? wantedCalls(request.contracts, source, callers)
-      : {
-          units: source,
-          drawn: [],
-          declared: request.functions,
-          objects: [],
-          holders: [],
-          qualifiers: [],
-          entries: undefined,
-        };
+      : { ...wantedCalls([], source), units: source, declared: request.functions, entries: undefined };
   const folded = new Set(drawn.map(foldIdentifier));
   const present = [...identifiers].filter((name) => folded.has(foldIdentifier(name)));
   const found = new Set(present.map(foldIdentifier));
@@ -53,18 +47,13 @@ export function planCalls(
   const gaps = isCut
     ? [{ reason: `only the first ${FILES_MAX} source files were read; run asdrawn in a subfolder` }]
     : [];
-  // Until some diagram of a gate has a path, its participants may match no code that runs.
-  const isUnmapped = ({ lock }: Contract): boolean => lock?.entry?.paths.length === 0;
-  const isBroad = 'functions' in request || request.isForBinding === true || request.contracts.every(isUnmapped);
-  // If every arrow is named, a broad recording would add nothing to choose from.
-  const isOpen = 'contracts' in request && isBroad && entries === undefined;
-  const recorded = isOpen ? broadly(source, units) : units;
+  const recorded = recordedUnits(source, units);
   const mentions = mentionsIn(root, drawn, holders, callers);
   const aliases = aliasesOf(
     root,
     mentions.filter(({ name }) => qualifiers.some((one) => one === name)),
   );
-  const facts = { units: recorded, functions, absent, gaps, classes, mentions, aliases, ...(isBroad && { isBroad }) };
+  const facts = { units: recorded, functions, absent, gaps, classes, mentions, aliases, isBroad: true };
   return {
     files: recorded.map(({ file }) => file),
     functions,
@@ -74,8 +63,9 @@ export function planCalls(
     entries:
       entries &&
       [...functions, ''].filter((name) => entries.some((one) => foldIdentifier(one) === foldIdentifier(name))),
-    ...(isOpen && { repeatsMax: REPEATS_MAX, participants: units.map(({ file }) => file) }),
-    ...('functions' in request && DRAWING),
+    repeatsMax: REPEATS_MAX,
+    proseFiles,
+    participants: units.map(({ file }) => file),
   };
 }
 
@@ -105,7 +95,7 @@ function aliasesOf(root: string, variables: NonNullable<CallsFacts['mentions']>)
 }
 
 /** Recording Java needs a download and a compiler, which is too much for the Android folder of a web project. */
-function broadly(source: readonly SourceUnit[], wanted: readonly SourceUnit[]): readonly SourceUnit[] {
+function recordedUnits(source: readonly SourceUnit[], wanted: readonly SourceUnit[]): readonly SourceUnit[] {
   const isJava = ({ file }: SourceUnit): boolean => languageOf(file) === 'java';
   const others = source.filter((unit) => !isJava(unit));
   return wanted.some(isJava) || others.length < source.length / 2 ? source : others;

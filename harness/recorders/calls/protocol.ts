@@ -10,14 +10,13 @@ export const PLAN_VARIABLE = 'ASDRAWN_CALLS';
 /**
  * What to record. Paths in plans and records are relative to `root`, with forward slashes.
  *
- * A function of the project is recorded if it is in one of `files`, or if `functions` has its name. Unless `functions`
- * has its name, it is left out when the enclosing recorded call is another function with the same file and the same
- * first owner. A handler also has the names of its registration, as `namesIn` finds them.
+ * Every command records by the same rules. A function of the project is recorded if it is in one of `files`, or if
+ * `functions` has its name. A handler also has the names of its registration, as `namesIn` finds them.
  *
- * A call site is recorded only inside a recorded call, and never in test code. In any file, it is recorded if
- * `functions` has the callee's name or alias, the name of an argument or a word of a literal, or if a name in its
- * receiver contains one of `objects`. In one of `files`, it is also recorded if the callee is a mock, is in another of
- * `files`, comes from a library, or is given an SQL statement.
+ * A call site is recorded only inside a recorded call, and never in test code. In one of `files`, it is recorded if the
+ * callee is the project's, a library's or a mock, or is given an SQL statement. Any other site is recorded if `functions`
+ * has the callee's name or alias, the name of an argument or a word of a literal, or if a name in its receiver contains
+ * one of `objects`.
  * Methods of the language's own strings and collections are never recorded: `tools.push()` is no call to Tools.
  */
 export interface RecordingPlan {
@@ -25,7 +24,7 @@ export interface RecordingPlan {
   readonly root: string;
   /** The folder for the record files, whose names end in `.ndjson`. */
   readonly folder: string;
-  /** The source files of the participants. */
+  /** The source files of the project. */
   readonly files: readonly string[];
   /** The names of the functions that the diagrams may mean. A class name stands for its constructor. */
   readonly functions: readonly string[];
@@ -36,34 +35,28 @@ export interface RecordingPlan {
   /** The most calls to record below one outermost call. */
   readonly callsMax: number;
   /**
-   * Set for a broad recording. It also has the calls within a file, but only this many from each function or call site
-   * that `functions` does not name: below each outermost call, and among the outermost calls of each test.
+   * The most calls to record of each function or call site: below each outermost call, and among the outermost calls of
+   * each test. A further call is left out with the calls inside it, and its caller gets a `CutRecord`. The limit does not
+   * apply to drawn calls: those of `functions`, requests and statements.
    */
-  readonly repeatsMax?: number | undefined;
+  readonly repeatsMax: number;
   /**
-   * Set for a broad recording: the files that the diagrams name. A function that is neither in one nor called from one,
-   * nor in `functions`, is a utility once it has 500 calls and two for each outermost call that used it. Unless it calls
-   * a mock or a library, the CLI drops all its calls, so a recorder may stop recording it.
+   * The participants' files of the diagrams that have prose, which may mean any call. So that each iteration of a drawn
+   * loop is complete, the counts in these files restart after each drawn call. So do those of mocks, and of the code
+   * around a drawn call.
    */
-  readonly participants?: readonly string[] | undefined;
+  readonly proseFiles?: readonly string[] | undefined;
   /**
    * Set if every arrow names a function or route. Runs then begin only at these functions, and at requests if it has
-   * `''`. The CLI drops the outermost calls that have no run inside, and a recorder may leave out any call that is not
-   * in or around a run.
+   * `''`. A recorder may cut any call that is not in or around a run.
    */
   readonly entries?: readonly string[] | undefined;
-  /**
-   * Set with `repeatsMax` for `record --calls`. Each call of a recorded function then has its call site, also within a
-   * file, and a method of any object that is not the language's own is recorded. Nothing is recorded inside a call that
-   * is left out for its repeats, and a gap names that call in its caller.
-   */
-  readonly isForDrawing?: boolean | undefined;
   /** Set by `fuzz --calls`, also for its run without delays. */
   readonly delay?: CallDelay | undefined;
 }
 
-/** One line of a record file. A `code` or `test` record comes before the first record that refers to it. */
-export type CallsRecord = ProcessRecord | CodeRecord | TestRecord | CallRecord | AwaitRecord | GapRecord;
+/** One line of a record file, with `kind` first and no spaces. A `code` or `test` record comes before the first record that refers to it. */
+export type CallsRecord = ProcessRecord | CodeRecord | TestRecord | CallRecord | AwaitRecord | CutRecord | GapRecord;
 
 /** The first record of a file. */
 export interface ProcessRecord {
@@ -169,6 +162,12 @@ export interface AwaitRecord {
   readonly call: number;
   /** When it was first consumed. Absent if that had not happened when its outermost call ended. */
   readonly at?: number;
+}
+
+/** Some undrawn calls inside this call were left out. This record may come before or after that of its call. */
+export interface CutRecord {
+  readonly kind: 'cut';
+  readonly call: number;
 }
 
 /**

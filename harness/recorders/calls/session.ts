@@ -1,21 +1,18 @@
 /** One recording of calls: prepares the command's environment, and afterwards reads what its processes wrote. */
-import { mkdtemp, readdir, realpath, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
-import { callsDocument, encodeOtlpJson, type Span } from '../../traces/spans/index.ts';
-import { testId, type CallsFacts } from '../../traces/trace/index.ts';
+import type { Span } from '../../traces/spans/index.ts';
 import { startJavaRecorder } from './java/index.ts';
-import { factsOfTests, testSourceIn } from './locked-tests.ts';
 import { nodeRecorder } from './node/index.ts';
 import { createSpanCopier } from './own-spans.ts';
 import { planCalls, type CallsRequest } from './plan.ts';
-import { PLAN_VARIABLE, TEST_PATTERN, type Recorder, type RecordingPlan, type TestRecord } from './protocol.ts';
+import { PLAN_VARIABLE, TEST_PATTERN, type Recorder, type RecordingPlan } from './protocol.ts';
 import { pythonRecorder } from './python/index.ts';
-import { indexRecords, spansOf, type RecordIndex } from './record-file.ts';
-import { RepeatedTrees } from './repeated-trees.ts';
+import { readRecording, type CallsSummary } from './read-recording.ts';
 import { expectResults, readResults, type RunResults } from './run-results.ts';
-import { languageOf, readSource, sourceFiles } from './source.ts';
+import { languageOf, readSource } from './source.ts';
 
 /** Options of `startCalls`. */
 export interface CallsOptions {
@@ -25,6 +22,10 @@ export interface CallsOptions {
   readonly temporaryFolder: string | undefined;
   /** The most calls below one outermost call. Default: 100,000. */
   readonly callsMax: number | undefined;
+  /** The recording goes to a file that other tools may read. */
+  readonly isSaved?: boolean;
+  /** It is for a verdict, and so of no use unless some participant's code ran. */
+  readonly isChecked?: boolean;
   /** Prints a line of progress. */
   readonly err?: (text: string) => void;
 }
@@ -32,6 +33,8 @@ export interface CallsOptions {
 /** A recording in progress. */
 export interface CallsSession {
   readonly plan: RecordingPlan;
+  /** The files that the diagrams name. */
+  readonly participants: readonly string[];
   /** The languages that the project has source files in. */
   readonly languages: ReadonlySet<string>;
   readonly environment: (env: Readonly<NodeJS.ProcessEnv>) => NodeJS.ProcessEnv;
@@ -48,22 +51,8 @@ export interface CallsSession {
   readonly dispose: () => Promise<void>;
 }
 
-/** What was recorded. `languages` are those of the processes that loaded a recorder. */
-export interface CallsSummary {
-  readonly callCount: number;
-  /** The number of tests that ran, whether or not they made a call. */
-  readonly testCount: number;
-  readonly languages: ReadonlySet<string>;
-  readonly facts: CallsFacts;
-  /** The project has test files, but no known test runner made the calls. */
-  readonly hasUnnamedTests: boolean;
-}
-
 const RECORDERS: Readonly<Record<string, Recorder>> = { node: nodeRecorder, python: pythonRecorder };
 const CALLS_MAX = 100_000;
-const DOCUMENT_SPANS_MAX = 1_000;
-/** A recording for new diagrams keeps every test up to this size, which is about 30,000 calls. */
-const WHOLE_BYTES_MAX = 4 * 1024 * 1024;
 const CANNOT_DELAY: Diagnostic = {
   ...{ code: 'CLI451', severity: 'error', file: '<command>', line: 1, column: 1 },
   message: 'fuzz --calls does not support Java or other languages; it delays calls only in Node.js and Python',
@@ -76,12 +65,14 @@ export async function startCalls({
   root: given,
   temporaryFolder,
   callsMax,
+  isSaved,
+  isChecked,
   err,
 }: CallsOptions): Promise<CallsSession | { readonly problem: Diagnostic }> {
   const root = await realpath(given);
   const source = readSource(root);
-  const { facts, ...wanted } = planCalls(request, root, source);
-  const kinds = new Set(wanted.files.map(languageOf));
+  const { facts, participants, ...wanted } = planCalls(request, root, source);
+  const kinds = new Set(participants.map(languageOf));
   if (wanted.delay !== undefined && kinds.size > 0 && !kinds.has('node') && !kinds.has('python'))
     return { problem: CANNOT_DELAY };
   const folder = await mkdtemp(join(temporaryFolder ?? tmpdir(), 'asdrawn-calls-'));
@@ -96,8 +87,12 @@ export async function startCalls({
   if (java !== undefined && 'problem' in java) return dispose().then(() => java);
   if (java !== undefined) recorders.push(java);
   const copier = createSpanCopier(plan, source.units);
+  // A search with delays needs the times of every call.
+  const form = isSaved === true || plan.delay !== undefined ? 'spans' : 'packed';
+  const neededFiles = isChecked === true && isMapped(request) ? participants : undefined;
   return {
     plan,
+    participants,
     languages,
     environment: (env) =>
       recorders.reduce<NodeJS.ProcessEnv>((all, one) => one.environment(all, plan), {
@@ -115,86 +110,16 @@ export async function startCalls({
       return readResults(folder);
     },
     finish: (write, onProgress, failed) =>
-      readRecording(plan, { facts, lockedTests: lockedTestsOf(request), failed }, write, onProgress),
+      readRecording(plan, { facts, lockedTests: lockedTestsOf(request), failed, form, neededFiles, write, onProgress }),
     dispose,
   };
 }
 
-async function readRecording(
-  plan: RecordingPlan,
-  {
-    facts: planned,
-    lockedTests,
-    failed,
-  }: {
-    readonly facts: CallsFacts;
-    readonly lockedTests: readonly string[];
-    readonly failed: ReadonlySet<string> | undefined;
-  },
-  write: (document: unknown) => Promise<void>,
-  onProgress: ((text: string) => void) | undefined,
-): Promise<CallsSummary> {
-  const { folder } = plan;
-  const files = (await readdir(folder)).filter((name) => name.endsWith('.ndjson')).sort();
-  const [languages, executed] = [new Set<string>(), new Set<string | undefined>()];
-  const gaps = new Map(planned.gaps.map((gap) => [gap.reason, gap]));
-  let callCount = 0;
-  const tests: TestRecord[][] = [];
-  const batch: Span[] = [];
-  const repeated = (await isLargeDrawing(plan, files)) ? new RepeatedTrees() : undefined;
-  for (const [number, name] of files.entries()) {
-    const showProgress = (): void =>
-      onProgress?.(
-        `reading the calls of process ${number + 1} of ${files.length}: ${callCount.toLocaleString('en-US')} calls`,
-      );
-    showProgress();
-    const index = await indexRecords(join(folder, name), plan, failed);
-    index.pruning.dropTrees((await repeated?.find(join(folder, name), index)) ?? []);
-    tests.push([...index.tests.values()]);
-    if (index.process !== undefined) languages.add(index.process.language);
-    for (const file of filesOf(index)) executed.add(languageOf(file));
-    for (const gap of wholeGaps(index)) gaps.set(`${gap.reason} ${gap.file}`, gap);
-    for await (const spans of spansOf(join(folder, name), number, index)) {
-      callCount += spans.length;
-      showProgress();
-      if (batch.push(...spans) >= DOCUMENT_SPANS_MAX) await write(encodeOtlpJson(batch.splice(0)));
-    }
-  }
-  if (batch.length > 0) await write(encodeOtlpJson(batch));
-  // The tests of a Python server say nothing about the JavaScript of its web page.
-  const units = planned.units.filter(({ file }) => executed.size === 0 || executed.has(languageOf(file)));
-  const ran = idsOf(tests.flat());
-  const ofTests = factsOfTests(lockedTests, ran, failed, testSourceIn(plan.root));
-  const facts = { ...planned, units, gaps: [...gaps.values()], ...ofTests };
-  if (callCount > 0) await write(callsDocument(facts));
-  const hasUnnamedTests = tests.flat().length === 0 && hasTestFiles(plan);
-  return { callCount, testCount: ran.size, languages, facts, hasUnnamedTests };
-}
+/** Until some diagram of a gate has a path, its participants may match no code that runs. */
+const isMapped = (request: CallsRequest): boolean =>
+  'contracts' in request && request.contracts.some(({ lock }) => lock?.entry?.paths.length !== 0);
 
 const lockedTestsOf = (request: CallsRequest): string[] =>
   ('contracts' in request ? request.contracts : [])
     .flatMap(({ lock }) => lock?.entry?.paths ?? [])
     .flatMap(({ tests }) => tests);
-
-const idsOf = (tests: readonly TestRecord[]): Set<string> =>
-  new Set(tests.filter(({ isSetup }) => isSetup !== true).map(({ name, file }) => testId({ title: name, file })));
-
-const filesOf = ({ codes, gaps }: RecordIndex): string[] =>
-  [...codes.values(), ...gaps].flatMap(({ file }) => file ?? []);
-
-/** The gaps that concern a file or a process, and not one outermost call. */
-const wholeGaps = ({ gaps }: RecordIndex): CallsFacts['gaps'] =>
-  gaps
-    .filter(({ root }) => root === undefined)
-    .map(({ reason, file }) => ({ reason, ...(file !== undefined && { file }) }));
-
-async function isLargeDrawing({ folder, isForDrawing }: RecordingPlan, files: readonly string[]): Promise<boolean> {
-  if (isForDrawing !== true) return false;
-  const sizes = await Promise.all(files.map(async (name) => (await stat(join(folder, name))).size));
-  return sizes.reduce((sum, size) => sum + size, 0) > WHOLE_BYTES_MAX;
-}
-
-function hasTestFiles({ root, testPattern }: RecordingPlan): boolean {
-  const pattern = new RegExp(testPattern, 'u');
-  return sourceFiles(root, { hasTests: true }).some((file) => pattern.test(file));
-}

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { removalOf } from './history.ts';
-import { maskLiterals } from './record-file.ts';
+import { maskLiterals } from './call-kinds.ts';
 import { unitOf } from './source.ts';
 
 test.each([

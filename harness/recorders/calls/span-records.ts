@@ -16,6 +16,7 @@ export interface SpanCall extends Pick<Span, 'spanId' | 'parentSpanId' | 'startM
   /** For the outermost span of a trace. */
   readonly test?: Omit<TestRecord, 'kind' | 'id'> | undefined;
   readonly isOpen?: boolean;
+  readonly isCut?: boolean;
   /** Why calls are missing from this span's trace. */
   readonly gap?: string | undefined;
   /** Nothing used the call's result, which is a future or else lazy work. */
@@ -115,6 +116,7 @@ export function* recordsOf(spans: readonly SpanCall[]): Generator<CallsRecord> {
     if (span.dropped === 'future') yield { kind: 'await', call: id };
   }
   yield* gaps;
+  yield* calls.filter(({ span }) => span.isCut).map(({ id }) => ({ kind: 'cut', call: id }) as const);
 }
 
 /** Builds the call trees, parents first. */

@@ -72,8 +72,9 @@ async function textsOf(plan: object): Promise<string[]> {
   return calls.flatMap(({ code }) => code?.written ?? (code?.registration ? `at ${code.registration}` : []));
 }
 
-test('a broad recording has calls as written, handlers, and a repeat limit for each literal', async () => {
+test('a recording has calls as written, handlers, and a repeat limit for each literal', async () => {
   expect(await textsOf({ repeatsMax: 2 })).toEqual([
+    'wrap(…)',
     "bus.on('Rooms:assign', …)",
     "bus.call('Rooms:assign', guest.id, …)",
     "at bus.on('Rooms:assign', …)",

@@ -39,6 +39,8 @@ export interface RecordedCall {
   /** The functions that its code may have called unseen, and why the recorder could not follow the first. */
   readonly unfollowed?: readonly string[] | undefined;
   readonly unfollowedReason?: string | undefined;
+  /** A limit left out some calls inside it. Those of the functions that the recording was made for are all there. */
+  readonly isCut?: boolean | undefined;
   /** Only under `fuzz --calls`, for an asynchronous call: how late it was to return, which may be 0. */
   readonly delayMs?: number | undefined;
   /** On an outermost call: its test with its file, the files that the test replaces, and why calls below it are missing. */
@@ -46,6 +48,8 @@ export interface RecordedCall {
   readonly testFile?: string | undefined;
   readonly mocked?: readonly string[] | undefined;
   readonly gap?: string | undefined;
+  /** On an outermost call that stands for several equal ones: their tests. Use `testsOf`. */
+  readonly repeats?: string | undefined;
 }
 
 /** The calls that a recorder makes return late: the first `callsMax` of each test at these call sites. */
@@ -77,6 +81,8 @@ const ATTRIBUTES = {
   isUnsent: ['asdrawn.call.unsent', 'boolean'],
   unfollowed: ['asdrawn.call.unfollowed', 'list'],
   unfollowedReason: ['asdrawn.call.unfollowed.reason', 'string'],
+  isCut: ['asdrawn.call.cut', 'boolean'],
+  repeats: ['asdrawn.call.repeats', 'string'],
   delayMs: ['asdrawn.call.delay_ms', 'number'],
   test: ['test.case.name', 'string'],
   testFile: ['asdrawn.call.test.file', 'string'],
@@ -120,7 +126,7 @@ export function readCall(attributes: Attributes): RecordedCall | undefined {
 }
 
 /** The attributes for a recorded call. */
-export function writeCall(recorded: RecordedCall): Record<string, Attribute> {
+export function writeCall(recorded: Partial<RecordedCall>): Record<string, Attribute> {
   const fields = new Map<string, Attribute | readonly string[] | undefined>(Object.entries(recorded));
   const attributes: Record<string, Attribute> = {};
   for (const [field, [key]] of FIELDS) {

@@ -2,6 +2,7 @@ export type * from './span.ts';
 export { createResource } from './span.ts';
 export { MalformedSpans } from './formats/fields.ts';
 export type { DecodedSpans } from './formats/fields.ts';
+export { spansOfTree, treesDocument, type CallKind, type PackedTree } from './formats/call-trees.ts';
 export { callsDocument } from './formats/calls-facts.ts';
 export { decodeOtlpJson, isOtlpJson, lossDocument } from './formats/otlp-json.ts';
 export { encodeOtlpJson, otlpJsonEditor, withEditedTexts } from './formats/write-otlp-json.ts';

@@ -96,7 +96,7 @@ export interface CallsFacts {
   readonly unseenMocks?: boolean;
   /** All functions of `units` were recorded, whatever the diagrams name. */
   readonly isBroad?: boolean;
-  /** For a recording that may be older than its bindings: the names of all its calls. */
+  /** The names of all its calls. Recordings of releases up to 0.5.0 lack them. */
   readonly seen?: readonly string[];
   /** The tests that have the title of a test in the lock. */
   readonly tests?: readonly TestStatus[];

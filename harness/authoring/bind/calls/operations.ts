@@ -1,4 +1,5 @@
 /** Merges recorded calls into operations, and lists what happens inside each, over all tests. */
+import { testsOf } from '../../../traces/conventions/index.ts';
 import { callTreesOf, hasBody, hasFailed, wordsOfName, type CallNode } from '../../../checking/checker/index.ts';
 import { maskText } from '../../../base/secrets/index.ts';
 import type { CallsFacts, SourceUnit, Trace } from '../../../traces/trace/index.ts';
@@ -22,14 +23,14 @@ export interface Operation {
   isCalledFromOutside: boolean;
   /** The names of the tests that call it directly. */
   readonly tests: Set<string>;
-  /** Its calls, each with the call around it and the test that made it. */
+  /** Its calls, each with the call around it and the tests that made it. */
   readonly uses: Use[];
 }
 
 export interface Use {
   readonly node: CallNode;
   readonly outer: CallNode | undefined;
-  readonly test: string | undefined;
+  readonly tests: readonly string[];
 }
 
 /** A call inside one of an operation's calls. `path` has the places of the code that led to it. */
@@ -85,7 +86,7 @@ export class Operations {
       };
       operation.uses.push(use);
       if (hasBody(node)) operation.bodies.push(node);
-      if (node.call.test !== undefined) operation.tests.add(node.call.test);
+      for (const test of titlesOf(node)) operation.tests.add(test);
       operation.isCalledFromOutside ||= outer?.call.role !== 'function' || outer.call.file !== node.call.file;
       this.#byKey.set(hasBody(node) ? key : general, operation);
       if (!this.#byKey.has(general)) this.#byKey.set(general, operation);
@@ -167,8 +168,8 @@ export class Operations {
 
 /** A call and all the calls inside it, each before its children. */
 function usesIn(root: CallNode): Use[] {
-  const uses: Use[] = [{ node: root, outer: undefined, test: root.call.test }];
-  for (const { node: outer, test } of uses) for (const node of outer.children) uses.push({ node, outer, test });
+  const uses: Use[] = [{ node: root, outer: undefined, tests: titlesOf(root) }];
+  for (const { node: outer, tests } of uses) for (const node of outer.children) uses.push({ node, outer, tests });
   return uses;
 }
 
@@ -198,3 +199,5 @@ function shapeOf(node: CallNode, depth: number): string {
   const name = role === 'function' ? label + (keyOf(written) ?? '') : label.replace(/\d+/gu, '');
   return `${file} ${name} ${node.end?.event.status ?? hasFailed(node)}(${inner.join()})`;
 }
+
+const titlesOf = ({ call }: CallNode): string[] => testsOf(call).flatMap(({ title }) => title ?? []);

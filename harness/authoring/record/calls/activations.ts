@@ -1,6 +1,6 @@
 /** Follows a call through the participants of a diagram, as `check` will: other code is transparent. */
 import { hasBody } from '../../../checking/checker/index.ts';
-import type { Call } from './recorded.ts';
+import { isIncomplete, type Call } from './recorded.ts';
 import { NO_SITE } from './sites.ts';
 
 /** A participant handling one call. */
@@ -58,8 +58,10 @@ export function activationOf(call: Call, participant: string, isDrawn: (call: Ca
 }
 
 const newActivation = (call: Call, participant: string): Activation => ({
-  ...{ call, participant },
-  ...{ sent: [], isPartial: call.hasFailed || call.node.call.unfollowed !== undefined },
+  call,
+  participant,
+  sent: [],
+  isPartial: call.hasFailed || isIncomplete(call),
 });
 
 /** Notes the call, and returns the frame of the calls inside it. There is none for a recursion or a served request. */
@@ -114,7 +116,6 @@ function send(frame: Frame, call: Call, traits: Partial<Pick<Sending, 'inner' | 
   const { participant: from, activation, path, isOwnCode } = frame;
   const { participant: to, name, key } = call.callee;
   if (to === undefined || name === undefined) return;
-  const plain = { isRecursion: false, inner: undefined };
   if (activation !== undefined && call.hasFailed) activation.isPartial = true;
   activation?.sent.push({
     call,
@@ -123,8 +124,8 @@ function send(frame: Frame, call: Call, traits: Partial<Pick<Sending, 'inner' | 
     message: `${from} -> ${key}`,
     path,
     isDirect: isOwnCode,
-    ...plain,
-    ...traits,
+    isRecursion: traits.isRecursion === true,
+    inner: traits.inner,
   });
 }
 

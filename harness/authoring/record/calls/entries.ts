@@ -1,6 +1,7 @@
 /** Lists the entry points of a recording: its routes, and the functions that the tests call. */
 import { groupBy, groupsOf } from '../../../base/collections/index.ts';
 import { callsIn, hasBody, hasFailed } from '../../../checking/checker/index.ts';
+import { testsOf } from '../../../traces/conventions/index.ts';
 import { allCalls, distinct, type Call } from './recorded.ts';
 import { routesOf } from './routes.ts';
 
@@ -31,7 +32,7 @@ export class Entries {
   /** By the key of a callee: the calls that reached its code, and those of them that a test made. */
   readonly #calls: ReadonlyMap<string, readonly Call[]>;
   readonly #roots: ReadonlyMap<string, readonly Call[]>;
-  readonly #tests: ReadonlyMap<Call, string | undefined>;
+  readonly #tests = new Map<Call, readonly (string | undefined)[]>();
 
   constructor(roots: readonly Call[]) {
     const isNamed = ({ node, callee }: Call): boolean =>
@@ -39,7 +40,10 @@ export class Entries {
     const calls = allCalls(roots);
     this.#calls = groupBy(calls.filter(isNamed), ({ callee }) => callee.key);
     this.#roots = groupBy(roots.filter(isNamed), ({ callee }) => callee.key);
-    this.#tests = new Map(roots.flatMap((root) => callsIn(root).map((call) => [call, root.node.call.test] as const)));
+    for (const root of roots) {
+      const titles = testsOf(root.node.call).map(({ title }) => title);
+      for (const call of callsIn(root)) this.#tests.set(call, titles);
+    }
     const routes = this.#routes(calls.filter(({ node }) => node.call.role === 'request'));
     this.all = [...routes, ...[...this.#roots.keys()].flatMap((key) => this.ofFunction(key) ?? [])];
   }
@@ -88,11 +92,11 @@ export class Entries {
   }
 
   #textsOf(call: Call): (string | undefined)[] {
-    return [this.#tests.get(call), call.node.start.event.label];
+    return [...(this.#tests.get(call) ?? []), call.node.start.event.label];
   }
 
   #testCountOf(calls: readonly Call[]): number {
-    return new Set(calls.map((call) => this.#tests.get(call))).size;
+    return new Set([...new Set(calls.map((call) => this.#tests.get(call)))].flat()).size;
   }
 
   #routes(requests: readonly Call[]): Entry[] {

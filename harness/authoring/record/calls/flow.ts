@@ -8,7 +8,8 @@ import type { Entries, Entry } from './entries.ts';
 import { fragment, Layout, REPEATED, SOMETIMES, withoutLastOption, type Arrow, type Drawing } from './layout.ts';
 import { labelOf } from './naming.ts';
 import { passesOf } from './paths.ts';
-import { distinct, type Call } from './recorded.ts';
+import type { Call } from './recorded.ts';
+import { sampleOf } from './sample.ts';
 
 /** A way to draw a message that its layout alone does not give. */
 export type Change = 'with reply' | 'async' | 'optional' | 'repeating';
@@ -25,7 +26,7 @@ export interface Nesting {
 /** What has been worked out for one set of participants. */
 interface View {
   readonly activations: Map<string, Map<Call, Activation>>;
-  readonly courses: Map<Activation, number>;
+  readonly courses: Map<Activation | Sending, number>;
   readonly courseIds: Map<string, number>;
 }
 
@@ -76,7 +77,7 @@ export class Flow {
 
   #activationsOf(calls: readonly Call[], participant: string): Activation[] {
     const activations = getOrCompute(this.#view.activations, participant, () => new Map<Call, Activation>());
-    const all = distinct(calls).map((call) =>
+    const all = sampleOf(calls).map((call) =>
       getOrCompute(activations, call, () => activationOf(call, participant, this.#isDrawn)),
     );
     return groupsOf(all, this.#courseOf).map(([first]) => first);
@@ -87,15 +88,35 @@ export class Flow {
     getOrCompute(this.#view.courses, activation, () => {
       const calls = activation.sent
         .filter(({ call }) => call.weight > 0)
-        .map(({ message, path, inner }) => [message, path.map(({ site }) => site.key), inner && this.#courseOf(inner)]);
-      const { courseIds } = this.#view;
-      return getOrCompute(courseIds, [activation.isPartial, ...calls].join('\n'), () => courseIds.size);
+        .map((sending) => [this.#placeOf(sending), sending.inner && this.#courseOf(sending.inner)]);
+      return this.#numberOf([activation.isPartial, ...calls].join('\n'));
     });
+
+  /** The same, for the chosen messages alone. */
+  #chosenCourseOf({ isPartial, sent }: Activation, choice: Choice): string {
+    const calls = sent
+      .filter(({ message }) => choice.has(message))
+      .map((sending) => `${this.#placeOf(sending)}(${sending.inner && this.#chosenCourseOf(sending.inner, choice)})`);
+    return `${isPartial}${calls.join()}`;
+  }
+
+  /** Equal for the calls of one message through the same call sites. */
+  #placeOf(sending: Sending): number {
+    return getOrCompute(this.#view.courses, sending, () =>
+      this.#numberOf([sending.message, ...sending.path.map(({ site }) => site.key)].join()),
+    );
+  }
+
+  #numberOf(text: string): number {
+    const { courseIds } = this.#view;
+    return getOrCompute(courseIds, text, () => courseIds.size);
+  }
 
   #sequence(nesting: Nesting, choice: Choice): Drawing {
     const isChosen = (sending: Sending): boolean => choice.has(sending.message) && isDrawable(sending, nesting);
     const layout = new Layout((sendings) => this.#arrow(sendings, nesting, choice));
-    const drawing = layout.sequence(passesOf(nesting.activations, isChosen));
+    const different = groupsOf(nesting.activations, (one) => this.#chosenCourseOf(one, choice)).map(([one]) => one);
+    const drawing = layout.sequence(passesOf(different, isChosen));
     return choice.get('')?.has('optional') === true ? drawing : withoutLastOption(drawing);
   }
 

@@ -33,9 +33,14 @@ const SERIES_MAX = 3;
 /** The outermost calls of a recording. */
 export function describeCalls(roots: readonly CallNode[], namer: Namer, sites: SiteFinder): Call[] {
   const callOf = (node: CallNode, site: Site): Call => ({
-    ...{ node, site, callee: namer.calleeOf(node), hasFailed: hasFailed(node) },
+    node,
+    site,
+    callee: namer.calleeOf(node),
+    hasFailed: hasFailed(node),
     definition: hasBody(node) ? sites.functionOf(node.call) : undefined,
-    ...{ children: [], weight: 0, shape: 0 },
+    children: [],
+    weight: 0,
+    shape: 0,
   });
   const described = roots.map((node) => callOf(node, NO_SITE));
   const all = [...described];
@@ -166,6 +171,9 @@ function addShapes(calls: readonly Call[]): void {
     call.shape = getOrCompute(shapes, text, () => shapes.size);
   }
 }
+
+/** Whether the recorder may have missed a call inside this one. */
+export const isIncomplete = ({ node: { call } }: Call): boolean => call.isCut === true || call.unfollowed !== undefined;
 
 /** One call of each shape. */
 export const distinct = (calls: readonly Call[]): Call[] => groupsOf(calls, ({ shape }) => shape).map(([one]) => one);

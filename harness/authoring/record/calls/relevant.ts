@@ -4,7 +4,7 @@ import { callsIn, wantedCalls, type CallNode } from '../../../checking/checker/i
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { CallsFacts, Trace } from '../../../traces/trace/index.ts';
 import type { Entry } from './entries.ts';
-import { distinct, type Call } from './recorded.ts';
+import { distinct, isIncomplete, type Call } from './recorded.ts';
 
 /** A diagram that is to be checked. */
 export interface Draft {
@@ -90,7 +90,7 @@ const isNotable = ({ node, hasFailed }: Call): boolean =>
 function leadingTo(wanted: readonly Call[], all: readonly Call[]): Call[] {
   const kept = new Set(wanted);
   for (const call of all.toReversed())
-    if (call.node.call.unfollowed !== undefined || call.children.some((one) => kept.has(one))) kept.add(call);
+    if (isIncomplete(call) || call.children.some((one) => kept.has(one))) kept.add(call);
   return [...kept];
 }
 

@@ -22,6 +22,7 @@ import type { Callee } from './resolve/callees.ts';
 import { Resolution, type ResolvedCall } from './resolve/resolution.ts';
 import { StaleNames } from './resolve/stale-names.ts';
 import { RunFinder, type FoundRun } from './run-finder.ts';
+import type { TestGroup } from './test-group.ts';
 import { addDiagramFacts, addFact, addNote, addOrderNote, addStageResult } from './verdict/facts.ts';
 import { RunResults } from './verdict/run-results.ts';
 import { cutText, resolvedText } from './verdict/stages.ts';
@@ -46,6 +47,10 @@ interface Pass {
 /** Planted faults check one diagram against one source hundreds of times. */
 const resolutions = perContract(() => new WeakMap<CallsFacts, Resolution>());
 
+/** Whether an expression of the binding may read the name or the file of a test. */
+const readsTests = ({ messages, only }: Contract): boolean =>
+  /test\.(?:case|file)/u.test(JSON.stringify([messages.map(({ match }) => match.when), only]));
+
 /** Give it each outermost call with `runsIn` and `add`, again after `restart` if `endPass` asks for that, and then `finish`. */
 export class CallChecker {
   readonly resolution: Resolution;
@@ -53,6 +58,7 @@ export class CallChecker {
   readonly #options: CallCheckOptions;
   readonly #evidence = new Evidence();
   readonly #monitor: Monitor;
+  readonly #readsTests: boolean;
   readonly #tests: TestSelection;
   /** What the first stage has found, which is the same in every pass. */
   readonly #resolved = new ResultBuilder();
@@ -66,6 +72,7 @@ export class CallChecker {
     this.cutter = new Cutter(this.resolution);
     this.#options = options;
     this.#monitor = new Monitor(this.resolution, this.#evidence, options.engine);
+    this.#readsTests = readsTests(contract);
     this.#tests = new TestSelection(contract.tests);
     this.#pass = this.#newPass();
   }
@@ -75,15 +82,17 @@ export class CallChecker {
     return this.#hasFunctions || this.#pass.stale.violations(new Map()).length > 0;
   }
 
-  /** Checks the runs inside one outermost call. */
-  runsIn(root: CallNode): FoundRun[] {
+  /** Checks the runs inside one outermost call, which the tests of `group` made. */
+  runsIn(root: CallNode, group: TestGroup): FoundRun[] {
+    this.#evidence.group = group;
+    if (this.#readsTests) group.decide((test) => test);
     const { resolution, cutter } = this;
     const starts = this.#starts ?? this.#pass.candidates;
     return resolution.resolve(root).flatMap((tree) => {
       const calls = callsIn(tree);
       if (calls.some(({ callee }) => resolution.participants.isCertain(callee.owner ?? null)))
         addFact(this.#resolved, { kind: 'ran' });
-      if (cutter.entries.length === 0 || !this.#tests.selects(root.call.test)) return [];
+      if (cutter.entries.length === 0 || !group.decide(({ title }) => this.#tests.selects(title))) return [];
       for (const call of calls) this.#noteResolved(call);
       return new RunFinder({ resolution, cutter, monitor: this.#monitor, evidence: this.#evidence, starts }).runsIn(
         tree,
@@ -94,6 +103,7 @@ export class CallChecker {
   /** Adds a run to the result. `alternatives` are the runs of other diagrams that begin at the same call. */
   add(found: FoundRun, alternatives: readonly Description[] = []): void {
     const { checked, description, isWhole } = found;
+    const { group } = this.#evidence;
     const isElsewhere = found.isElsewhere || alternatives.some((other) => describesBetter(other, description));
     this.#hasFunctions ||= [...checked.taken.keys()].some(({ node }) => isFunctionCall(node));
     if (!this.#hasEntryStatus(checked)) return;
@@ -102,8 +112,9 @@ export class CallChecker {
       violation === undefined
         ? this.#pass.results
         : getOrCompute(this.#pass.doubtful, violation.arrow, () => this.#newResults());
-    addStageResult(results.builder, 'cut', cutText(this.resolution, checked.run));
+    addStageResult(results.builder, 'cut', cutText(this.resolution, checked.run), group.count);
     results.add(checked, {
+      group,
       isElsewhere,
       isWhole,
       isDrawnElsewhere: ({ start }) => alternatives.some(({ calls }) => calls.has(start)),

@@ -1,4 +1,5 @@
 /** Rebuilds the nesting of recorded calls from their events. */
+import { getOrCompute } from '../../../base/collections/index.ts';
 import { readCall, type RecordedCall } from '../../../traces/conventions/index.ts';
 import type { CodeSite, SourcedEvent, Trace } from '../../../traces/trace/index.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
@@ -20,8 +21,14 @@ export const isCallEvent = ({ event }: SourcedEvent): boolean => readCall(event.
 export const withoutCalls = ({ calls, ...trace }: Trace): Trace =>
   calls === undefined ? trace : { ...trace, events: trace.events.filter((one) => !isCallEvent(one)) };
 
+/** Drawing, binding and the search for remedies check one recording many times. */
+const treesByEvents = new WeakMap<readonly SourcedEvent[], readonly CallNode[]>();
+
 /** The outermost calls among these events. A call whose parent is missing counts as one, and says so in its `gap`. */
-export function callTreesOf(events: readonly SourcedEvent[]): CallNode[] {
+export const callTreesOf = (events: readonly SourcedEvent[]): readonly CallNode[] =>
+  getOrCompute(treesByEvents, events, () => nested(events));
+
+function nested(events: readonly SourcedEvent[]): CallNode[] {
   const nodes = new Map<string | undefined, CallNode>();
   const roots: CallNode[] = [];
   for (const sourced of events) {
@@ -65,7 +72,11 @@ export const hasBody = ({ call }: CallNode): boolean =>
   call.role === 'request' || (call.file !== undefined && call.isMock !== true);
 
 /** Whether the call threw, was rejected, or got an error status. */
-export const hasFailed = ({ end }: CallNode): boolean => end !== undefined && isUnsuccessful(end.event);
+export const hasFailed = ({ end }: CallNode): boolean =>
+  end !== undefined && !isPlainReturn(end) && isUnsuccessful(end.event);
+
+/** Most ends are such, and need no look at their attributes. */
+const isPlainReturn = ({ event }: SourcedEvent): boolean => event.span?.failed === false && event.status === undefined;
 
 /** The positions of a call's start and end among the recorded events. A call that never ended ends last. */
 export const startOf = ({ start }: CallNode): number => start.event.seq;

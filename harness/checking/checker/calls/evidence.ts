@@ -1,4 +1,5 @@
 /** What one test shows that decides how the calls of another test are read. */
+import { TestGroup } from './test-group.ts';
 
 /**
  * - `mocked`: a run had a mock in place of this function of a participant.
@@ -12,11 +13,15 @@ export type Observation = readonly [
   ...subject: readonly (string | number | undefined)[],
 ];
 
+type InTest = 'deferred' | 'resumed';
+
 /**
  * A set that only grows. Tests are read in any order, so an answer of `has` may be outdated by a later test. The
  * recording is then read again, and the verdict does not depend on the order of the tests.
  */
 export class Evidence {
+  /** The tests of the call tree that is being checked. */
+  group = new TestGroup([]);
   readonly #observed = new Set<string>();
   readonly #denied = new Set<string>();
 
@@ -28,6 +33,14 @@ export class Evidence {
     const key = observation.join('\n');
     if (!this.#observed.has(key)) this.#denied.add(key);
     return this.#observed.has(key);
+  }
+
+  addInTest(kind: InTest, message: number): void {
+    for (const { title } of this.group.tests) this.add(kind, title, message);
+  }
+
+  hasInTest(kind: InTest, message: number | undefined): boolean {
+    return this.group.decide(({ title }) => this.has(kind, title, message)) === true;
   }
 
   /** Ends a pass over the recording, and says whether one of its answers was outdated. */

@@ -12,3 +12,4 @@ export { namesFunction, wantedCalls } from './resolve/wanted.ts';
 export { timedRunOf, type TimedCall, type TimedRun } from './timings.ts';
 export { addFact } from './verdict/facts.ts';
 export { verdictOfResult } from './verdict/verdict.ts';
+export { forEachTestGroup, type TestGroup } from './test-group.ts';

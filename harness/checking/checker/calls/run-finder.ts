@@ -119,9 +119,9 @@ export class RunFinder {
   }
 
   #undrawnRuns(entry: Entry, place: Place): Run[] {
-    const { cutter, monitor, starts } = this.#stages;
+    const { cutter, monitor, starts, evidence } = this.#stages;
     if ('best' in starts) {
-      for (const run of cutter.undrawnRunsAt(place, entry)) starts.add(monitor.check(run));
+      for (const run of cutter.undrawnRunsAt(place, entry)) starts.add(monitor.check(run), evidence.group.count);
       return [];
     }
     const isChosen = starts.some((one) => one.entry === entry && one.name === startNameOf(place.call.node));

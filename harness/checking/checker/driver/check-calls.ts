@@ -3,7 +3,15 @@ import type { Contract, ContractMessage } from '../../../diagrams/contract/index
 import type { CallsFacts, SourcedEvent, Trace } from '../../../traces/trace/index.ts';
 import { removeMessages } from '../adaptation/scope/remove-messages.ts';
 import { groupBy } from '../../../base/collections/index.ts';
-import { addFact, CallChecker, callTreesOf, isCallEvent } from '../calls/index.ts';
+import {
+  addFact,
+  CallChecker,
+  callsIn,
+  callTreesOf,
+  forEachTestGroup,
+  type CallNode,
+  type TestGroup,
+} from '../calls/index.ts';
 import { handlingsOf, type Handling } from '../calls/index.ts';
 import { timedRunOf, verdictOfResult, type CallCheckOptions, type TimedRun } from '../calls/index.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
@@ -21,14 +29,12 @@ export class RecordingChecker {
   readonly #checkers: readonly CallChecker[];
   readonly #contracts: readonly Contract[];
   readonly #options: PartitionOptions;
-  readonly #engine: RunEngine;
   #callEvents = 0;
   #otherEvents = 0;
   #passes = 1;
 
   constructor(contracts: readonly Contract[], facts: CallsFacts, options: PartitionOptions, onRun?: OnRun) {
     const engine = new RunEngine(options);
-    this.#engine = engine;
     this.#checkers = contracts.map(
       (contract) => new CallChecker(contract, facts, { engine: engine.check, listsAll: options.listAll, onRun }),
     );
@@ -38,23 +44,28 @@ export class RecordingChecker {
 
   /** `events` must hold whole traces. */
   add(events: readonly SourcedEvent[]): void {
-    const calls = events.filter(isCallEvent);
-    this.#callEvents += calls.length;
-    this.#otherEvents += events.length - calls.length;
-    for (const root of callTreesOf(calls)) {
-      const runs = this.#checkers.flatMap((checker) => checker.runsIn(root).map((run) => ({ checker, run })));
-      // A diagram whose entry was only guessed excuses no run of another.
-      const certain = runs.filter(({ run }) => run.checked.run.rule === 'drawn entry');
-      const byEntry = groupBy(certain, ({ run }) => run.checked.run.first.node.start);
-      for (const { checker, run } of runs) {
-        const others = (byEntry.get(run.checked.run.first.node.start) ?? []).filter(
-          (other) => other.checker !== checker,
-        );
-        checker.add(
-          run,
-          others.map((other) => other.run.description),
-        );
-      }
+    this.#otherEvents += events.length;
+    for (const tree of callTreesOf(events)) {
+      const size = callsIn(tree).reduce((sum, { end }) => sum + (end === undefined ? 1 : 2), 0);
+      this.#otherEvents -= size;
+      forEachTestGroup(tree, (root, group) => {
+        this.#addTree(root, group);
+        this.#callEvents += size * group.count;
+      });
+    }
+  }
+
+  #addTree(root: CallNode, group: TestGroup): void {
+    const runs = this.#checkers.flatMap((checker) => checker.runsIn(root, group).map((run) => ({ checker, run })));
+    // A diagram whose entry was only guessed excuses no run of another.
+    const certain = runs.filter(({ run }) => run.checked.run.rule === 'drawn entry');
+    const byEntry = groupBy(certain, ({ run }) => run.checked.run.first.node.start);
+    for (const { checker, run } of runs) {
+      const others = (byEntry.get(run.checked.run.first.node.start) ?? []).filter((other) => other.checker !== checker);
+      checker.add(
+        run,
+        others.map((other) => other.run.description),
+      );
     }
   }
 
@@ -66,7 +77,6 @@ export class RecordingChecker {
     const outdated = this.#checkers.filter((checker) => checker.endPass());
     if (outdated.length === 0 || this.#passes === PASSES_MAX) return false;
     for (const checker of this.#checkers) checker.restart();
-    this.#engine.restart();
     this.#passes++;
     this.#callEvents = 0;
     this.#otherEvents = 0;

@@ -56,8 +56,10 @@ export function checkCalls(
   const checker = new RecordingChecker(contracts, calls, options);
   do checker.add(trace.events);
   while (checker.beginsAnotherPass());
-  const others = withoutCalls(trace);
-  const results = checker.finish(createBatchChecker(checker.otherContracts, options).check(others), trace.losses);
+  const { otherContracts } = checker;
+  const others =
+    otherContracts.length === 0 ? [] : createBatchChecker(otherContracts, options).check(withoutCalls(trace));
+  const results = checker.finish(others, trace.losses);
   return contracts.flatMap((contract, at) => (results[at] === undefined ? [] : verdictOfResult(contract, results[at])));
 }
 

@@ -1,47 +1,106 @@
 /** Lets the call checker use the engine that checks every trace, for one run at a time. */
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import { getOrCompute } from '../../../base/collections/index.ts';
+import type { AlignmentEdit, Excerpt, InstanceVerdict, QuotedEvent } from '../../verdict/index.ts';
 import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
+import { BoundedMap } from '../base/bounded-map.ts';
 import { inconclusive, type Engine } from '../calls/index.ts';
 import { uncorrelatedRetryableErrors } from '../correlation/ambiguous-retries.ts';
 import { checkInstances } from '../in-memory/check-instances.ts';
 import type { PartitionOptions } from '../in-memory/options.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import { NO_PARENTS } from '../slicing/key-propagation.ts';
+import { quote } from '../violations/excerpt.ts';
 
-/** The smallest fix is costly, so of the runs that took the same arrows, only the first few get one. */
+/** The result for a sequence of arrows, and the index of each event that it may quote. */
+interface Known {
+  readonly instance: InstanceVerdict | undefined;
+  readonly indexes: ReadonlyMap<string, number>;
+}
+
+const KNOWN_MAX = 2_000;
+
+/** Runs with equal steps are checked once. */
 export class RunEngine {
   readonly #options: PartitionOptions;
-  readonly #failures = new Map<Contract, Map<string, number>>();
+  readonly #known = new Map<Contract, BoundedMap<Known>>();
 
   constructor(options: PartitionOptions) {
     this.#options = options;
   }
 
-  readonly check: Engine = (contract, matched, { isComplete: complete, explains }) => {
-    const options = this.#options;
-    const { alignment = ALIGNMENT_BOUNDS } = options;
-    const facts = {
-      ...{ begun: true, complete, order: null, preconditions: new Map() },
-      eventAt: (index: number) => matched[index]?.sourced,
-      timelines: options.timelines === true,
-    };
-    const retried = uncorrelatedRetryableErrors(contract, []);
-    const input = { contract, matched, facts, parentIndex: NO_PARENTS, retried, aligned: undefined };
-    const counts = getOrCompute(this.#failures, contract, () => new Map<string, number>());
-    const shape = matched.map(({ messages }) => messages.join()).join(' ');
-    const count = counts.get(shape) ?? 0;
-    const isAligned = explains && count < alignment.instancesMax;
-    const { instances, reason } = checkInstances(
-      input,
-      isAligned ? options : { ...options, alignment: { ...alignment, instancesMax: 0 } },
+  readonly check: Engine = (contract, matched, { isComplete, explains }) => {
+    const { alignment = ALIGNMENT_BOUNDS } = this.#options;
+    const results = getOrCompute(this.#known, contract, () => new BoundedMap<Known>(KNOWN_MAX));
+    const steps = matched.map(stepOf).join('\n');
+    const checkWith = (instancesMax: number): Known =>
+      getOrCompute(results, `${instancesMax} ${isComplete}\n${steps}`, () => ({
+        instance: checkRun(contract, matched, {
+          ...this.#options,
+          complete: isComplete,
+          alignment: { ...alignment, instancesMax },
+        }),
+        indexes: new Map(matched.map(({ sourced }, at) => [keyOf(sourced.event), at])),
+      }));
+    const plain = checkWith(0);
+    const { instance, indexes } =
+      explains && plain.instance?.outcome === 'violates' ? checkWith(alignment.instancesMax) : plain;
+    return (
+      instance &&
+      withEvents(instance, (event) => {
+        const own = matched[indexes.get(keyOf(event)) ?? matched.length];
+        return own === undefined ? event : quote(own.sourced);
+      })
     );
-    const worst = instances.find(({ outcome }) => outcome !== 'conforms') ?? instances[0];
-    if (isAligned && worst?.outcome === 'violates') counts.set(shape, count + 1);
-    return reason === null ? worst : inconclusive(reason);
   };
+}
 
-  /** Forgets the runs so far. */
-  restart(): void {
-    this.#failures.clear();
-  }
+/** A step that was moved to its hand-off may share its position with the one before. */
+function stepOf(
+  { messages, wrongStatus, sourced: { event } }: MatchedEvent,
+  at: number,
+  all: readonly MatchedEvent[],
+): string {
+  const order = Math.sign(event.seq - (all[at - 1]?.sourced.event.seq ?? 0));
+  // A message may quote the label of a reply. That of a call may have an ID.
+  const end = event.kind === 'reply' ? event.label : '';
+  return `${messages.join()} ${wrongStatus.join()} ${order} ${event.kind} ${event.status} ${event.from} ${event.to} ${end}`;
+}
+
+const keyOf = ({ seq, time }: Pick<QuotedEvent, 'seq' | 'time'>): string => `${seq} ${time}`;
+
+function withEvents(instance: InstanceVerdict, replace: (event: QuotedEvent) => QuotedEvent): InstanceVerdict {
+  const rowOf = (row: Excerpt): Excerpt => ({ ...row, event: replace(row.event) });
+  const { alignment } = instance;
+  const editOf = (edit: AlignmentEdit): AlignmentEdit =>
+    edit.kind === 'missing'
+      ? { ...edit, before: edit.before && replace(edit.before) }
+      : { ...edit, event: replace(edit.event) };
+  return {
+    ...instance,
+    ...(alignment?.kind === 'found' && { alignment: { ...alignment, edits: alignment.edits.map(editOf) } }),
+    violations: instance.violations.map((one) => ({ ...one, event: one.event && replace(one.event) })),
+    excerpt: instance.excerpt.map(rowOf),
+    ...(instance.timeline && { timeline: instance.timeline.map(rowOf) }),
+  };
+}
+
+function checkRun(
+  contract: Contract,
+  matched: readonly MatchedEvent[],
+  options: PartitionOptions,
+): InstanceVerdict | undefined {
+  const facts = {
+    begun: true,
+    complete: options.complete === true,
+    order: null,
+    preconditions: new Map(),
+    eventAt: (index: number) => matched[index]?.sourced,
+    timelines: options.timelines === true,
+  };
+  const retried = uncorrelatedRetryableErrors(contract, []);
+  const input = { contract, matched, facts, parentIndex: NO_PARENTS, retried, aligned: undefined };
+  const { instances, reason } = checkInstances(input, options);
+  const worst = instances.find(({ outcome }) => outcome !== 'conforms') ?? instances[0];
+  return reason === null ? worst : inconclusive(reason);
 }

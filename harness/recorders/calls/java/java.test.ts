@@ -40,6 +40,7 @@ function project(files: Record<string, string> = SOURCES): RecordingPlan {
     functions: ['save'],
     objects: [],
     testPattern: TEST_PATTERN,
+    repeatsMax: 20,
     callsMax: 9,
   };
 }

@@ -40,10 +40,10 @@ export async function writeSettings(folder: string, plan: RecordingPlan, classes
     roles: [...classes].map(([name, { role }]) => [name, role]),
     functions: plan.functions.map((name) => [name, '']),
     objects: plan.objects.map((name) => [name, '']),
+    prose: [...classes].filter(([, { file }]) => plan.proseFiles?.includes(file)).map(([name]) => [name, '']),
     limits: Object.entries({
       callsMax: String(plan.callsMax),
-      repeatsMax: String(plan.repeatsMax ?? 0),
-      isForDrawing: String(plan.isForDrawing === true),
+      repeatsMax: String(plan.repeatsMax),
     }),
     export: Object.entries(EXPORT),
     instrumentation: Object.entries(INSTRUMENTATION),

@@ -24,6 +24,7 @@ export function createSpanReader(classes: JavaClasses, callsMax: number): (span:
       code: codes.get(key) ?? call.code ?? repositoryCodeOf(span, classes),
       error: own('error')?.split(/[.$]/).at(-1) ?? call.error,
       test: testOf(test, classes),
+      isCut: own('cut') !== undefined,
       isOpen: own('open') !== undefined,
       dropped: (['future', 'lazy'] as const).find((kind) => kind === own('dropped')),
       isHandOff: span.scope === 'asdrawn' && own('name') === undefined,

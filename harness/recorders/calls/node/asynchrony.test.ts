@@ -37,7 +37,7 @@ exports.run = async (db) => {
   await db.awaited();
   await passes(db);
   await Promise.all([1].map(() => db.gathered()));
-  const soon = db.soon(); await pause(); await soon;
+  const soon = db.soon(); await new Promise(setImmediate); await soon;
   const file = db.native(); await file;
   await new Promise((done) => db.handled().then(done));
   db.dropped();
@@ -65,7 +65,7 @@ test.each(['node a.test.js', 'jest --transform {}'])(
       plan: { functions: ['own', 'passes'] },
     });
     const unawaited = calls.filter(({ awaited = 0 }, at) => awaited > (calls[at + 1]?.start ?? calls[0]!.end!));
-    expect(calls).toHaveLength(15);
+    expect(calls).toHaveLength(16);
     expect(unawaited.map(({ code }) => code!.name)).toEqual(['dropped', 'caught', 'inLoop', 'own', 'late']);
   },
 );
@@ -125,7 +125,12 @@ describe('a call belongs to the code that asked for it', () => {
       app.start(log); const later = app.setUp(log); app.place(); later();`,
       'place',
     );
-    expect(trees(run)).toEqual(['start', 'setUp', 'place listened hooked', '<anonymous> returned']);
+    expect(trees(run)).toEqual([
+      'start on',
+      'setUp',
+      'place emit <anonymous> listened hook hooked',
+      '<anonymous> returned',
+    ]);
   });
 });
 
@@ -177,7 +182,7 @@ describe('with a callback, the reply is the callback', () => {
       'transaction subscribe',
     );
     expect(timeline(run)).toBe(
-      'run transaction inside /inside /transaction subscribe /subscribe /run <anonymous> later /later /<anonymous>',
+      'run transaction callback inside /inside /callback /transaction subscribe /subscribe /run <anonymous> later /later /<anonymous>',
     );
   });
 });
@@ -262,19 +267,28 @@ test('a mock is followed through a computed name, and is a gap if it is used as 
   ]);
 });
 
-test('an undrawn function is recorded 20 times after each drawn call, or always if it makes one', async () => {
-  const { calls } = await recorded(
-    `const math = { add() {} }, log = { write() {} }, outer = { around() { log.write(); } };
-    exports.run = () => {
-      for (let round = 0; round < 2; round++) { for (let i = 0; i < 500; i++) math.add(); log.write(); }
-      for (let i = 0; i < 50; i++) outer.around();
-    };`,
-    'app.run();',
-    'write',
-  );
-  const count = (name: string) => calls.filter(({ code }) => code!.name === name).length;
-  expect(['add', 'around', 'write'].map(count)).toEqual([40, 50, 52]);
-});
+test.each([
+  [[], 20],
+  [['src/app.js'], 40],
+])(
+  'with prose for %j, an undrawn function is recorded %i times, or always if it makes a drawn call',
+  async (proseFiles, adds) => {
+    const { calls } = await runProject({
+      files: {
+        'src/app.js': `const math = { add() {} }, log = { write() {} }, outer = { around() { log.write(); } };
+      exports.run = () => {
+        for (let round = 0; round < 2; round++) { for (let i = 0; i < 500; i++) math.add(); log.write(); }
+        for (let i = 0; i < 50; i++) outer.around();
+      };`,
+        'a.test.js': `require('./src/app.js').run();`,
+      },
+      command: 'node a.test.js',
+      plan: { functions: ['write'], proseFiles },
+    });
+    const count = (name: string) => calls.filter(({ code }) => code!.name === name).length;
+    expect(['add', 'around', 'write'].map(count)).toEqual([adds, 50, 52]);
+  },
+);
 
 test('a hot function is recorded again for the next call, and its helpers never stand in for it', async () => {
   const run = await runProject({
@@ -288,7 +302,7 @@ test('a hot function is recorded again for the next call, and its helpers never 
     command: 'node a.test.js',
     plan: { functions: ['run', 'write'], entries: ['run'] },
   });
-  expect(trees(run)).toEqual(Array(2).fill(`run ${'add '.repeat(6)}write`));
+  expect(trees(run)).toEqual(Array(2).fill(`run ${'add helper '.repeat(20)}write`));
 });
 
 test('an idle call site notices that its callee has become a mock', async () => {
@@ -300,20 +314,32 @@ test('an idle call site notices that its callee has become a mock', async () => 
   expect(trees(run).slice(-2)).toEqual(['run', 'run open']);
 });
 
-test('a broad recording stops at a utility, unless it reaches a library or a participant calls it', async () => {
-  const { calls } = await runProject({
+test('the calls outside a run are cut sooner, and do not count against those inside it', async () => {
+  const run = await runProject({
     files: {
-      'src/text.js': `const fs = require('fs');\nexports.pure = () => {};\nexports.reads = () => fs.existsSync('a');`,
-      'src/helper.js': `const text = require('./text.js');
-      exports.help = () => { for (let i = 0; i < 10; i++) { text.pure(); text.reads(); } };`,
-      'src/app.js': `const { help } = require('./helper.js');\nexports.run = () => help();`,
-      'a.test.js': `for (let i = 0; i < 60; i++) require('./src/app.js').run();`,
+      'src/app.js': `function pad() {}
+      function table() { for (let i = 0; i < 10; i++) pad(); }
+      function run() { table(); }
+      exports.main = () => { table(); run(); };`,
+      'a.test.js': `require('./src/app.js').main();`,
     },
     command: 'node a.test.js',
-    plan: { functions: ['run'], repeatsMax: 20, participants: ['src/app.js'], callsMax: 100 },
+    plan: { functions: ['run'], entries: ['run'], repeatsMax: 10 },
   });
-  const count = (name: string) => calls.filter(({ code }) => code!.name === name).length;
-  expect(['help', 'reads', 'pure'].map(count)).toEqual([60, 600, 501]);
+  expect(trees(run)).toEqual([`main table${' pad'.repeat(3)} run table${' pad'.repeat(10)}`]);
+});
+
+test.each([
+  ['', ''],
+  ['async', 'await'],
+])('a drawn call inside a %s call that is cut is still recorded', async (async, wait) => {
+  const run = await recorded(
+    `${async} function step(db, i) { ${wait} 0; if (i === 2500) db.save(); }
+    exports.run = ${async} (db) => { for (let i = 0; i < 3000; i++) ${wait} step(db, i); };`,
+    'app.run({ save() {} });',
+    'run save',
+  );
+  expect(trees(run)).toEqual([`run ${'step '.repeat(20)}save`]);
 });
 
 test('a caller that does not wait for an async helper or callback ends before their instant mock', async () => {
@@ -327,7 +353,7 @@ test('a caller that does not wait for an async helper or callback ends before th
     'each drops awaits returns',
   );
   expect(timeline(run)).toBe(
-    'each free /each /free drops free /drops /free awaits free /free /awaits returns free /free /returns',
+    'each free /each /free drops free free /drops /free /free awaits free free /free /free /awaits returns free free /free /free /returns',
   );
 });
 

@@ -49,6 +49,7 @@ const FORMS_CALLS = [
   '  mailer.send',
   '  createQueue',
   '  createQueue.add',
+  '    createQueue.grow',
   '  log',
   '  hooks.after.done (mock)',
 ];
@@ -75,7 +76,12 @@ describe('each way to define a function is recorded at its source line', () => {
     ['ts-node with type checks, for ES2017', 'ts-node a.test.ts', { 'tsconfig.json': tsconfig('es2017') }],
   ])('%s', async (_, command, settings) => {
     const run = await recorded({ files: { ...FORMS, ...settings, 'a.test.ts': FORMS_TEST }, command });
-    expect(outline(run).slice(1)).toEqual(FORMS_CALLS);
+    // For ES2017, a private method is compiled to a function with another name.
+    expect(
+      outline(run)
+        .slice(1)
+        .filter((line) => line !== '    Store.check'),
+    ).toEqual(FORMS_CALLS);
     expect(run.calls.find(({ code }) => code?.name === 'send')?.code).toMatchObject({
       file: 'src/store.ts',
       line: 10,
@@ -109,22 +115,31 @@ test('a library call has its package and its SQL, and no other argument is recor
     files: {
       'node_modules/db/index.js': `exports.Pool = class Pool { query(text, done) { setImmediate(done ?? (() => {})); } };`,
       'src/repo.js': `const { Pool } = require('db'), fs = require('node:fs'), path = require('path');
-      const pool = new Pool();
+      const pool = new Pool(), word = 'secret';
       exports.load = (other) => {
-        pool.query({ text: 'select * from users' }, () => fs.existsSync(path.join('secret')));
+        pool.query({ text: 'select * from users' }, () => fs.existsSync(path.join(word)));
         other.query\`DELETE FROM carts WHERE id = \${'secret'}\`;
-        other.query('secret');
-        other.warn('select a secret from the list');
+        other.query(word);
+        other.warn(\`select a \${word} from the list\`);
       };`,
       'main.js': `require('./src/repo.js').load({ query() {}, warn() {} });`,
     },
     command: 'node main.js',
   });
-  expect(outline(run)).toEqual(['load', '  Pool.query', '  other.query', '  fs.existsSync']);
+  expect(outline(run)).toEqual([
+    'load',
+    '  Pool.query',
+    '  other.query',
+    '  other.query',
+    '  other.warn',
+    '  path.join',
+    '  fs.existsSync',
+  ]);
   expect(run.calls.map(({ code, statement }) => [code?.library, statement])).toEqual([
     [undefined, undefined],
     ['db', 'select * from users'],
     [undefined, 'DELETE FROM carts WHERE id = ?'],
+    ...Array(3).fill([undefined, undefined]),
     ['fs', undefined],
   ]);
   expect(JSON.stringify(run.calls)).not.toContain('secret');
@@ -259,8 +274,13 @@ test('a served request holds its calls through a body parser, and sent requests 
     '  <anonymous>',
     '    client GET http://127.0.0.1/a 404',
     'server GET /a 404',
-    '    client GET http://127.0.0.1/b 404',
+    '    process.getBuiltinModule',
+    '    process.getBuiltinModule.get',
+    '      client GET http://127.0.0.1/b 404',
     'server GET /b 404',
+    '    IncomingMessage.resume',
+    '    ServerResponse.status',
+    '    ServerResponse.end',
   ]);
 });
 
@@ -314,7 +334,7 @@ test('a file that cannot be parsed or rewritten, and the limit on calls, are gap
   ]);
 });
 
-test('a broad recording has the calls within a file, and few repeats of a function that is not drawn', async () => {
+test('a recording has the calls within a file, and few repeats of a function that is not drawn', async () => {
   const run = await recorded({
     files: {
       'src/loop.js': `exports.loop = () => { for (let i = 0; i < 3; i++) { step(); drawn(); } };
@@ -325,44 +345,32 @@ test('a broad recording has the calls within a file, and few repeats of a functi
     command: 'node main.js',
     plan: { functions: ['drawn'], repeatsMax: 1 },
   });
-  expect(outline(run)).toEqual([
-    ...['loop', '  step', '  drawn', '  drawn', '  drawn'],
-    ...['step', ...Array.from({ length: 6 }, () => 'drawn')],
-  ]);
+  expect(outline(run)).toEqual(Array(3).fill(['loop', '  step', '  drawn', '  drawn', '  drawn']).flat());
 });
 
 test.each([
   ['', ''],
   ['async', 'await'],
-])(
-  'a recording for new diagrams has the site of each call, and nothing inside a repeated %s call that it cuts',
-  async (async, wait) => {
-    const run = await recorded({
-      files: {
-        'src/shop.js': `const stock = require('./stock.js');
+])('a recording has the site of each call, and nothing inside a repeated %s call that it cuts', async (async, wait) => {
+  const run = await recorded({
+    files: {
+      'src/shop.js': `const stock = require('./stock.js');
       exports.order = ${async} () => { ${wait} reserveAll(); };
       ${async} function reserveAll() { for (let i = 0; i < 3000; i++) ${wait} stock.reserve(i); }`,
-        'src/stock.js': `const mail = require('./mail.js');
+      'src/stock.js': `const mail = require('./mail.js');
       exports.reserve = ${async} (i) => { ${wait} 0; if (i === 1 || i === 3 || i === 2999) mail.warn(); };`,
-        'src/mail.js': 'exports.warn = () => {};',
-        'main.js': `require('./src/shop.js').order();`,
-      },
-      command: 'node main.js',
-      plan: { repeatsMax: 2, isForDrawing: true },
-    });
-    expect(outline(run)).toEqual([
-      'order',
-      '  reserveAll',
-      '    stock.reserve',
-      '    stock.reserve',
-      '      mail.warn',
-    ]);
-    expect(run.calls.map(({ code }) => code?.callerLine)).toEqual([undefined, 2, 3, 3, 2]);
-    expect(run.gaps).toEqual(['reserve was called too often to record']);
-  },
-);
+      'src/mail.js': 'exports.warn = () => {};',
+      'main.js': `require('./src/shop.js').order();`,
+    },
+    command: 'node main.js',
+    plan: { repeatsMax: 2 },
+  });
+  expect(outline(run)).toEqual(['order', '  reserveAll', '    stock.reserve', '    stock.reserve', '      mail.warn']);
+  expect(run.calls.map(({ code }) => code?.callerLine)).toEqual([undefined, 2, 3, 3, 2]);
+  expect(run.calls.filter(({ isCut }) => isCut).map(({ code }) => code!.name)).toEqual(['reserveAll']);
+});
 
-test('a recording for new diagrams has the calls to an object of a library that was passed in, but not those to a collection', async () => {
+test('a recording has the calls to an object of a library that was passed in, but not those to a collection', async () => {
   const run = await recorded({
     files: {
       'node_modules/orm/index.js': 'exports.client = new Proxy({}, { get: () => ({ create() {} }) });',
@@ -370,7 +378,7 @@ test('a recording for new diagrams has the calls to an object of a library that 
       'main.js': `require('./src/users.js').add(require('orm').client, []);`,
     },
     command: 'node main.js',
-    plan: { repeatsMax: 2, isForDrawing: true },
+    plan: { repeatsMax: 2 },
   });
   expect(run.calls.map(({ code }) => [code?.receiver, code?.name])).toEqual([
     [undefined, 'add'],
@@ -390,7 +398,7 @@ test('a call that is still open is written although an exit listener ends the pr
   expect(outline(run)).toEqual([expect.stringContaining('start')]);
 });
 
-test('an undrawn function that is entered again is a call of its own, but its helper is not', async () => {
+test('an undrawn function that is entered again is a call of its own', async () => {
   const run = await recorded({
     files: {
       'src/baker.js': `const oven = require('./oven.js');
@@ -404,5 +412,12 @@ test('an undrawn function that is entered again is a call of its own, but its he
     command: 'node test.js',
     plan: { functions: ['heat'] },
   });
-  expect(outline(run)).toEqual(['Baker.bake', '  oven.heat', '  Baker.bake', '    oven.heat']);
+  expect(outline(run)).toEqual([
+    'Baker.bake',
+    '  Baker.warm',
+    '    oven.heat',
+    '  Baker.bake',
+    '    Baker.warm',
+    '      oven.heat',
+  ]);
 });

@@ -47,9 +47,7 @@ export interface SiteInfo {
   readonly written?: string;
   /** The plan has its name, its alias or a word of its literals. */
   readonly isDrawn?: boolean;
-  /** It is recorded within a file too: for `record`, or because a literal tells it from other calls of its callee. */
-  readonly isDistinct?: boolean;
-  /** If false, the call is recorded only when its callee is a mock or it is given an SQL statement. */
+  /** If false, the call is recorded only when its callee is a method, a mock or the project's, or it is given an SQL statement. */
   readonly isWanted: boolean;
   readonly mayTakeSql: boolean;
   readonly use?: ResultUse | undefined;

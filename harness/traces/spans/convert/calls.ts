@@ -40,24 +40,42 @@ const describe = memoizeShared((recorded: SpanAttributes, name: string, service:
 
 /** The call and the reply of each span, in the order of their times. A call that never ended has no reply. */
 export function convertCalls(spans: readonly Span[], firstSeq: number): SourcedEvent[] {
-  const callees = new Map<string | undefined, string>();
+  const calls = new Map<string | undefined, SpanEvent['event']>();
   const events: SpanEvent[] = [];
   for (const span of spans.toSorted((one, other) => one.startMs - other.startMs)) {
     const { traceId, spanId, parentSpanId, source, line } = span;
-    const { attributes, label, callee: to, ...facts } = describe(span.attributes, span.name, span.resource.service);
-    const [id, from] = [`${traceId}-${spanId}`, callees.get(parentSpanId) ?? EXTERNAL_CALLER];
-    callees.set(spanId, to);
+    const facts = describe(span.attributes, span.name, span.resource.service);
+    const { attributes, label, callee: to } = facts;
+    const id = `${traceId}-${spanId}`;
+    const outer = calls.get(parentSpanId);
+    const from = outer?.to ?? EXTERNAL_CALLER;
     const event: SpanEvent['event'] = {
-      ...{ seq: 0, from, to, kind: 'call', label, id, traceId },
-      ...{ time: span.startMs, attributes, span: facts.facts },
+      seq: 0,
+      from,
+      to,
+      kind: 'call',
+      label,
+      id,
+      traceId,
+      time: span.startMs,
+      attributes,
+      span: facts.facts,
     };
-    if (parentSpanId !== undefined) event.parent = `${traceId}-${parentSpanId}`;
+    if (parentSpanId !== undefined) event.parent = outer?.id ?? `${traceId}-${parentSpanId}`;
+    calls.set(spanId, event);
     events.push({ event, source, line });
     if (readCall(attributes)?.isOpen === true) continue;
     const status = statusOf(attributes);
     const isFailed = span.status === 'error';
     const reply: SpanEvent['event'] = {
-      ...{ seq: 0, from: to, to: from, kind: 'reply', replyTo: id, traceId, time: span.endMs, attributes },
+      seq: 0,
+      from: to,
+      to: from,
+      kind: 'reply',
+      replyTo: id,
+      traceId,
+      time: span.endMs,
+      attributes,
       label: status?.label ?? (isFailed ? String(attributes['error.type'] ?? 'error') : 'OK'),
       span: (isFailed ? facts.failed : facts.succeeded) ?? facts.facts,
     };

@@ -2,7 +2,7 @@
 import type { CallsFacts, TestStatus } from '../../trace/index.ts';
 import { isObject, MalformedSpans, textOf, type JsonObject } from './fields.ts';
 
-const FIELD = 'asdrawnCalls';
+export const FIELD = 'asdrawnCalls';
 const VERSION = 1;
 
 /** An OTLP/JSON document without spans, which other tools ignore. */
@@ -46,6 +46,7 @@ export function readCallsFacts(document: JsonObject): CallsFacts | undefined {
       alias: textOf(alias),
     })),
     unseenMocks: facts['unseenMocks'] === true,
+    ...(facts['seen'] !== undefined && { seen: textsOf(facts['seen']) }),
     ...(facts['isBroad'] === true && { isBroad: true }),
     ...(facts['tests'] !== undefined && { tests: objectsOf(facts['tests']).flatMap(testStatusOf) }),
     ...(facts['failedTests'] !== undefined && { failedTests: textsOf(facts['failedTests']) }),
@@ -71,6 +72,7 @@ export function mergeCallsFacts(one: CallsFacts | undefined, other: CallsFacts):
     tests: [one, other].flatMap(({ tests = [] }) => tests),
     failedTests: [one, other].flatMap(({ failedTests = [] }) => failedTests),
     unseenMocks: one.unseenMocks === true || other.unseenMocks === true,
+    ...(one.seen && other.seen && { seen: [...one.seen, ...other.seen] }),
     ...(one.isBroad === true && other.isBroad === true && { isBroad: true }),
   };
 }

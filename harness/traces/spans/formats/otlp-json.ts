@@ -4,6 +4,7 @@
  */
 import { memoizeShared, sharedLike } from '../../conventions/index.ts';
 import type { Attribute } from '../../trace/index.ts';
+import { readTrees } from './call-trees.ts';
 import { readCallsFacts } from './calls-facts.ts';
 import { withException } from './exceptions.ts';
 import { isStatementKey, statementSpans, type StatementEvent } from './statement-events.ts';
@@ -72,11 +73,18 @@ export function decodeOtlpJson(document: unknown, { source, line }: SpanOrigin):
       }
     }
   }
-  const calls = readCallsFacts(document);
-  if (calls !== undefined) return { ...decoded, calls };
+  const recorded = recordedCallsIn(document, { source, line });
+  if (recorded !== undefined) return { ...decoded, ...recorded };
   const loss = document['status'] === 'PARTIAL' ? 'Tempo marked a trace as partial' : document[LOSS_FIELD];
   if (typeof loss === 'string') return { ...decoded, loss };
   return hasDroppedLinks ? { ...decoded, loss: DROPPED_LINKS } : decoded;
+}
+
+function recordedCallsIn(document: JsonObject, origin: SpanOrigin): Partial<DecodedSpans> | undefined {
+  const spans = readTrees(document, origin);
+  if (spans !== undefined) return { spans };
+  const calls = readCallsFacts(document);
+  return calls && { calls };
 }
 
 /** True for OTLP spans, and for logs, metrics and profiles, which the Collector may write to the same file. */

@@ -69,11 +69,11 @@ export class Cutter {
     return entries.flatMap((entry) => {
       if (evidence.has('mocked', owner, entry.within, name))
         return runOf(this.#resolution, { entry, rule: 'helper', root }, call);
-      if (depth > 0 || entry.within === undefined) return [];
+      if (depth > 0 || entry.within === undefined || !hasCallFor(call, entry)) return [];
       const jobs = this.#jobsOf({ entry, rule: 'job', root }, call).filter((run) => !isIdle(run, run.first));
       if (jobs.length === 0) return [];
-      evidence.add('resumed', root.call.test, entry.within);
-      return evidence.has('deferred', root.call.test, entry.within) ? jobs : [];
+      evidence.addInTest('resumed', entry.within);
+      return evidence.hasInTest('deferred', entry.within) ? jobs : [];
     });
   }
 
@@ -117,13 +117,19 @@ export class Cutter {
   }
 }
 
+/** Whether some call below this one fits an arrow inside the entry. */
+const hasCallFor = (call: ResolvedCall, { scope, within }: Entry): boolean =>
+  callsIn(call).some(({ matches }) =>
+    matches.some(({ arrow: { message } }) => message.index !== within && scope.has(message.index)),
+  );
+
 /** A call that only passes the drawn one on begins a run if it gets to the receiver. */
 const reachesReceiver = (run: Run): boolean =>
   run.first.matches.every(({ isRelay }) => !isRelay) || run.calls.length > 1 || hasEntered(run, run.entry.lifeline);
 
 /** Takes note of the helpers that a run mocks, and of its calls that may have put their work off. */
 export function observeRun(run: Run, evidence: Evidence): void {
-  const { entry, first, root } = run;
+  const { entry, first } = run;
   const layersOf = (call: Run['first'] | undefined): readonly (number | undefined)[] =>
     call === first ? [entry.within] : (call?.messages ?? []);
   for (const { resolved, from, sender } of run.undrawn.filter((one) =>
@@ -132,5 +138,5 @@ export function observeRun(run: Run, evidence: Evidence): void {
     for (const message of layersOf(sender)) evidence.add('mocked', from ?? undefined, message, resolved.callee.name);
   const handlers = new Set(run.calls.filter(({ isOptional }) => !isOptional).map(({ sender }) => sender));
   for (const call of run.calls.filter((one) => !handlers.has(one) && hasBody(one.node) && !hasFailed(one.node)))
-    for (const message of call.messages) evidence.add('deferred', root.call.test, message);
+    for (const message of call.messages) evidence.addInTest('deferred', message);
 }

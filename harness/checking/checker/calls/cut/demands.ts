@@ -50,9 +50,26 @@ export function demandsOf(resolution: Resolution, run: Run, evidence: Evidence):
     const arrow = resolution.arrows.get(message);
     const outer = parent === within || message === within ? 'required' : (demands.get(parent) ?? 'unobservable');
     const isInnerCall = arrow !== undefined && message !== within;
-    demands.set(message, isInnerCall ? demandOn({ resolution, evidence, run, arrow }, outer) : outer);
+    demands.set(message, isInnerCall ? withinLimit({ resolution, evidence, run, arrow }, outer) : outer);
   }
   return demands;
+}
+
+function withinLimit(situation: Situation, outer: Demand): Demand {
+  const demand = demandOn(situation, outer);
+  return demand === 'required' && mayBeCut(situation.resolution, situation.run, situation.arrow) ? 'optional' : demand;
+}
+
+/** Whether the limit on repeats may have left out a call of an arrow that the recording was not made for. */
+export function mayBeCut({ limitedArrows }: Resolution, run: Run, arrow: CallArrow): boolean {
+  if (!limitedArrows.has(arrow)) return false;
+  const senders = new Set<DrawnCall | undefined>(
+    arrow.parent === run.entry.within ? [run.first] : callsFor(run, arrow.parent),
+  );
+  const helpers = [...run.undrawn, ...run.calls].filter(
+    ({ sender, resolved }) => senders.has(sender) && resolved.callee.owner === arrow.message.from,
+  );
+  return [...senders, ...helpers].some((call) => call?.resolved.node.call.isCut === true);
 }
 
 function demandOn(situation: Situation, outer: Demand): Demand {
@@ -143,11 +160,7 @@ function isAfterTailCall({ run, arrow }: Situation): boolean {
 
 function isLeftToJob({ evidence, run, arrow: { parent } }: Situation): boolean {
   const senders = run.rule === 'job' ? [] : callsFor(run, parent);
-  return (
-    senders.length > 0 &&
-    senders.every((call) => isIdle(run, call)) &&
-    evidence.has('resumed', run.root.call.test, parent)
-  );
+  return senders.length > 0 && senders.every((call) => isIdle(run, call)) && evidence.hasInTest('resumed', parent);
 }
 
 /** Whether a call made none of the calls that are drawn inside it. */

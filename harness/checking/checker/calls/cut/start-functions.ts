@@ -39,7 +39,8 @@ export class StartFunctions {
     this.#resolution = resolution;
   }
 
-  add({ run: { entry, first, root }, kind, instance, taken }: CheckedRun): void {
+  /** Adds a run that happened `count` times. */
+  add({ run: { entry, first, root }, kind, instance, taken }: CheckedRun, count: number): void {
     const name = startNameOf(first.node);
     const functions = getOrCompute(this.#byEntry, entry, () => new Map<string, StartFunction>());
     const own = getOrCompute(functions, name, (): StartFunction => {
@@ -49,8 +50,8 @@ export class StartFunctions {
     for (const [call, message] of taken) if (call !== first) own.messages.add(message);
     // A test that leaves early says nothing about how well the function fits.
     if (kind === 'stops' && this.#resolution.policy.allowsOtherPaths) return;
-    own.runs++;
-    own.violating += Number(instance?.outcome === 'violates');
+    own.runs += count;
+    own.violating += count * Number(instance?.outcome === 'violates');
   }
 
   /**

@@ -17,7 +17,8 @@ export function runOf(resolution: Resolution, start: Start, call: ResolvedCall):
   const { first, calls, undrawn } = inner.size === 0 ? whole : walked(new Walk(resolution, start, call, inner));
   const nodes = [...calls, ...undrawn.map(({ resolved }) => resolved)].map(({ node }) => node);
   const failures = nodes.filter(hasFailed).sort((one, other) => endOf(one) - endOf(other));
-  return { ...start, first, calls, undrawn, failures, steps: stepsOf(resolution.contract, calls) };
+  const { entry, rule, root } = start;
+  return { entry, rule, root, first, calls, undrawn, failures, steps: stepsOf(resolution.contract, calls) };
 }
 
 function walked(walk: Walk): Walk {
@@ -122,7 +123,9 @@ class Walk {
     const { from, to } = matches[0].arrow.message;
     const isPart = from !== to && isPartOf(this.#latest.get(to), node);
     const call: DrawnCall = {
-      ...{ resolved, node, matches },
+      resolved,
+      node,
+      matches,
       messages: matches.map(({ arrow }) => arrow.message.index),
       isOptional: (isPart && !matches[0].arrow.isBound) || matches.some(mayBeUndrawn),
       sender: sender.call,
@@ -142,11 +145,12 @@ class Walk {
       enclosing: [...frame.enclosing, call],
       outer: frame,
       owner: callee.owner,
+      call,
     };
     if (from === to) return { ...inner, call: sender.call };
     if (call.separate === 'background') return { ...inner, call: undefined, isOtherCall: true };
     if (!isPart) this.#latest.set(to, call);
-    return { ...inner, call };
+    return inner;
   }
 
   #callbacksAt(node: CallNode): DrawnCall[] {

@@ -10,7 +10,8 @@ import type { ExtraCall } from '../monitor/binding-rules.ts';
 import { lastStartOf, messageOf, type CheckedRun } from '../monitor/checked-run.ts';
 import type { Resolution } from '../resolve/resolution.ts';
 
-type Path = Omit<TakenPath, 'place'>;
+/** The arrows of a run, with its test. */
+export type Path = Omit<TakenPath, 'place'>;
 
 /** The arrows of a run. A test that calls an inner layer does not make that call as its drawn sender would. */
 export function arrowsOfRun(

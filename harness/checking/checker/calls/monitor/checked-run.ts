@@ -23,8 +23,14 @@ export interface CheckedRun {
 
 /** A run without events. */
 export const emptyRun = (outcome: InstanceVerdict['outcome']): InstanceVerdict => ({
-  ...{ key: {}, run: 1, outcome, events: 0 },
-  ...{ violations: [], expected: [], excerpt: [], taken: {} },
+  key: {},
+  run: 1,
+  outcome,
+  events: 0,
+  violations: [],
+  expected: [],
+  excerpt: [],
+  taken: {},
 });
 
 /** The verdict of a run that could not be checked. */

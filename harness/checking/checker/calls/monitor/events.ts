@@ -125,15 +125,15 @@ export class ShownSteps {
     // A reply that is drawn past several layers comes from the participant that was called.
     const from = step.isEnd ? layers.get(arrow?.parent)?.message.to : arrow?.message.from;
     const recorded = (step.isEnd && !step.isHandOn ? node.end : undefined) ?? node.start;
-    const { label, status, time, traceId, attributes } = recorded.event;
-    const event: TraceEvent = {
+    const { label } = recorded.event;
+    const event: NewEvent = {
       seq: step.position,
       from: this.#labelOf(from) ?? recorded.event.from,
       to: this.#labelOf(arrow?.message.to) ?? recorded.event.to,
       kind: step.isEnd ? 'reply' : recorded.event.kind,
       label,
-      ...withoutUndefined({ status, time, traceId, attributes }),
     };
+    copyDetails(recorded.event, event);
     const { file, line, callerFile, callerLine } = node.call;
     const place = callerFile === undefined ? { source: file, line } : { source: callerFile, line: callerLine };
     const sourced = { event, source: place.source ?? recorded.source, line: place.line ?? recorded.line };
@@ -149,5 +149,11 @@ export class ShownSteps {
 const absentArrowsOf = ({ kind, arrow, expected, mustFollow }: Violation): (number | null)[] =>
   kind === 'missing' ? [arrow, ...expected] : [mustFollow];
 
-const withoutUndefined = (fields: Record<string, unknown>): Partial<TraceEvent> =>
-  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
+type NewEvent = { -readonly [Key in keyof TraceEvent]: TraceEvent[Key] };
+
+function copyDetails({ status, time, traceId, attributes }: TraceEvent, event: NewEvent): void {
+  if (status !== undefined) event.status = status;
+  if (time !== undefined) event.time = time;
+  if (traceId !== undefined) event.traceId = traceId;
+  if (attributes !== undefined) event.attributes = attributes;
+}

@@ -85,7 +85,8 @@ export class OrderChecker {
     const unplaced = shown.unplaced();
     const isUndecided = strict.isCut && verdict?.outcome === 'violates';
     return {
-      ...{ selected, taken },
+      selected,
+      taken,
       instance: isUndecided ? inconclusive(TOO_MANY_CHOICES) : this.#withRepetition(unplaced, explain(verdict)),
       unplaced,
       faults: () => explain(monitor(false))?.violations ?? [],

@@ -1,4 +1,6 @@
 /** Compares the names in a diagram with those in code, and finds the function that a label names. */
+import { getOrCompute } from '../../../../base/collections/index.ts';
+import { perContract } from '../../matching/per-contract.ts';
 import {
   namesRead,
   plainLabel,
@@ -56,8 +58,13 @@ const LAST_NAMES = /(?:([\w$]+)\.)?(?<![\p{L}\p{N}_$])([A-Za-z_$][\w$]*)$/u;
 export const textOfMessage = ({ drawn }: Contract, message: ContractMessage): string =>
   plainLabel(message.match.label ?? drawn[message.drawn]?.text ?? '');
 
+const namesByMessage = perContract(() => new WeakMap<ContractMessage, DrawnNames>());
+
 /** `repo.save(order) - store it` names `save`, and `a(x).b()` names `b`. A request or an SQL statement names nothing. */
-export function namesOf(contract: Contract, message: ContractMessage): DrawnNames {
+export const namesOf = (contract: Contract, message: ContractMessage): DrawnNames =>
+  getOrCompute(namesByMessage(contract), message, () => readNames(contract, message));
+
+function readNames(contract: Contract, message: ContractMessage): DrawnNames {
   const { match, pattern } = message;
   const text = (match.label ?? (match.words && pattern) ?? contract.drawn[message.drawn]?.text ?? '').trim();
   if (match.template !== undefined || SQL.test(plainLabel(text))) return { certain: [], possible: [] };

@@ -1,4 +1,5 @@
 /** Finds the code behind each participant of a diagram: by class, file, module, folder or object name. */
+import { getOrCompute } from '../../../../base/collections/index.ts';
 import type { Contract } from '../../../../diagrams/contract/index.ts';
 import { clientsOf, storeNamed, storesOf, type RecordedCall } from '../../../../traces/conventions/index.ts';
 import type { SourceUnit } from '../../../../traces/trace/index.ts';
@@ -18,6 +19,8 @@ interface Found {
 export class Participants {
   readonly #participants: readonly Participant[];
   readonly #found: readonly Found[];
+  readonly #classes = new Map<number | null, readonly string[]>();
+  readonly #owners = new Map<string, readonly number[]>();
 
   constructor(contract: Contract, units: readonly SourceUnit[]) {
     this.#participants = contract.lifelines.map((one, at) =>
@@ -50,9 +53,13 @@ export class Participants {
   }
 
   /** The classes in its files that are the participant. */
-  classesOf(lifeline: number | null): string[] {
-    return this.unitsOf(lifeline).flatMap(({ file, owners }) =>
-      owners.filter((one) => isClassName(one) && this.ownerOf({ role: 'function', file, owners: [one] }) === lifeline),
+  classesOf(lifeline: number | null): readonly string[] {
+    return getOrCompute(this.#classes, lifeline, () =>
+      this.unitsOf(lifeline).flatMap(({ file, owners }) =>
+        owners.filter(
+          (one) => isClassName(one) && this.ownerOf({ role: 'function', file, owners: [one] }) === lifeline,
+        ),
+      ),
     );
   }
 
@@ -109,6 +116,11 @@ export class Participants {
   /** The participant whose own code this is. A method belongs first to the class that defines it. */
   ownerOf({ file, owners = [], name }: RecordedCall): number | undefined {
     if (file === undefined) return undefined;
+    const key = `${file} ${owners.length === 0 ? `${name}()` : owners.join()}`;
+    return getOrCompute(this.#owners, key, () => this.#ownersOf(file, owners, name))[0];
+  }
+
+  #ownersOf(file: string, owners: readonly string[], name: string | undefined): number[] {
     const [defining = name ?? '', ...inherited] = owners;
     const fits = this.#participants.map((one, lifeline) => {
       const { limit = 0, records, units = [] } = this.#found[lifeline] ?? {};
@@ -117,7 +129,7 @@ export class Participants {
       const fit = Math.min(isOther ? FIT.none : fitOf(one, file, [defining]), fitOf(one, '', inherited) + 0.5);
       return Math.floor(fit) <= limit && records?.includes(file) !== true ? fit : FIT.none;
     });
-    return bestOf(fits)[0];
+    return bestOf(fits);
   }
 
   /**

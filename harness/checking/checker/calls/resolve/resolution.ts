@@ -1,5 +1,6 @@
 /** The first stage: ties each recorded call to the arrows that it is. No later stage compares names. */
 import type { Contract } from '../../../../diagrams/contract/index.ts';
+import type { RecordedCall } from '../../../../traces/conventions/index.ts';
 import type { CallsFacts } from '../../../../traces/trace/index.ts';
 import { getOrCompute } from '../../../../base/collections/index.ts';
 import { BoundedMap } from '../../base/bounded-map.ts';
@@ -55,11 +56,17 @@ export class Resolution implements Project {
   readonly participants: Participants;
   /** By message. */
   readonly arrows: ReadonlyMap<number | undefined, CallArrow>;
+  /** The arrows whose functions were recorded only up to the limit on repeats. */
+  readonly limitedArrows: ReadonlySet<CallArrow>;
   readonly #narrow: (root: CallNode) => readonly CallNode[];
   readonly #rules: readonly Rule[];
   readonly #senders: ReadonlySet<number | null>;
   readonly #only: ReturnType<typeof testOf>;
+  readonly #hasExpression: boolean;
   readonly #callees = new BoundedMap<Callee>(CALLEES_MAX);
+  readonly #decisions = new WeakMap<RecordedCall, Decision>();
+  readonly #hidden = new WeakMap<Callee, readonly CallArrow[]>();
+  readonly #variants = new WeakMap<Callee, Map<number, Callee>>();
   readonly #matches = new WeakMap<Callee, readonly Match[]>();
 
   constructor(compiled: Contract, recorded: CallsFacts, rules = RULES) {
@@ -72,7 +79,12 @@ export class Resolution implements Project {
     this.#only = testOf(this.contract.only);
     this.participants = new Participants(this.contract, facts.units);
     this.arrows = callArrowsOf({ contract: this.contract, participants: this.participants, facts });
+    const unlimited = new Set(recorded.functions.map(foldIdentifier));
+    this.limitedArrows = new Set(
+      [...this.arrows.values()].filter(({ names }) => names.some((name) => !unlimited.has(name))),
+    );
     const messages = [...this.arrows.values()].map(({ message }) => message);
+    this.#hasExpression = this.#only !== null || messages.some(({ match }) => match.when !== undefined);
     this.#senders = new Set(messages.map(({ from }) => from).filter((one) => !messages.some(({ to }) => to === one)));
   }
 
@@ -104,7 +116,10 @@ export class Resolution implements Project {
   /** In call order, since a call that an arrow names shows which participant an object is. */
   #resolveTree(root: CallNode): ResolvedCall {
     const objects = new Map<string, number>();
-    const resolved = (node: CallNode): ResolvedCall => ({ node, ...this.#onObject(node, objects), children: [] });
+    const resolved = (node: CallNode): ResolvedCall => {
+      const { callee, matches, guesses, hides, unfollowed, isInScope } = this.#onObject(node, objects);
+      return { node, callee, matches, guesses, hides, unfollowed, isInScope, children: [] };
+    };
     const top = resolved(root);
     const pending = root.children.toReversed().map((node) => ({ node, outer: top }));
     for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
@@ -117,17 +132,36 @@ export class Resolution implements Project {
 
   /** Once an arrow has named one call on an unknown object, its other calls go to the same participant. */
   #onObject(node: CallNode, objects: Map<string, number>): Decision {
-    const callee = this.calleeOf(node);
-    const plain = this.#decide(node, callee);
+    const plain = this.#plainDecision(node);
+    const { callee } = plain;
     const { callerFile, receiver } = node.call;
     if (callee.owner !== undefined || receiver === undefined) return plain;
     const object = `${callerFile} ${receiver.join('.')}`;
     const known = callee.standsFor.length === 0 ? objects.get(object) : undefined;
-    const own = known === undefined ? plain : this.#decide(node, { ...callee, standsFor: [known] });
+    const own = known === undefined ? plain : this.#decide(node, this.#standingFor(callee, known));
     const decision = own.matches.length + own.guesses.length > 0 ? { ...own, callee } : plain;
     const { from, to = null } = decision.matches.find(({ fit }) => fit === 'exact')?.arrow.message ?? {};
     if (to !== null && from !== to) objects.set(object, to);
     return decision;
+  }
+
+  /** Equal calls share their `RecordedCall`. Only an override or an expression looks beyond it. */
+  #plainDecision(node: CallNode): Decision {
+    const decide = (): Decision => this.#decide(node, this.calleeOf(node));
+    return this.#hasExpression || node.override !== undefined
+      ? decide()
+      : getOrCompute(this.#decisions, node.call, decide);
+  }
+
+  #standingFor(callee: Callee, lifeline: number): Callee {
+    const variants = getOrCompute(this.#variants, callee, () => new Map<number, Callee>());
+    return getOrCompute(variants, lifeline, () => ({ ...callee, standsFor: [lifeline] }));
+  }
+
+  #hiddenBy(node: CallNode, callee: Callee): readonly CallArrow[] {
+    return getOrCompute(this.#hidden, callee, () =>
+      [...this.arrows.values()].filter((arrow) => isHiddenByMock(this.#pairOf(arrow, node, callee))),
+    );
   }
 
   #decide(node: CallNode, callee: Callee): Decision {
@@ -140,10 +174,11 @@ export class Resolution implements Project {
     const arrows = [...this.arrows.values()];
     const unfollowed = node.call.unfollowed?.map(foldIdentifier) ?? [];
     return {
-      ...{ callee, matches, isInScope },
+      callee,
+      matches,
+      isInScope,
       guesses: matches.length === 0 ? own.map(({ arrow }) => arrow) : [],
-      hides:
-        node.call.isMock === true ? arrows.filter((arrow) => isHiddenByMock(this.#pairOf(arrow, node, callee))) : [],
+      hides: node.call.isMock === true ? this.#hiddenBy(node, callee) : [],
       unfollowed: arrows.filter(({ names }) => unfollowed.some((name) => names.includes(name))),
     };
   }

@@ -20,6 +20,8 @@ export interface WantedCalls {
   readonly holders: readonly string[];
   /** The names that stand before a drawn or bound function. */
   readonly qualifiers: readonly string[];
+  /** The participants' files of the diagrams in which some arrow names no function or route. */
+  readonly proseFiles: readonly string[];
   /** The functions in or around which runs begin, and `''` for requests. Undefined if an arrow's meaning is left to infer. */
   readonly entries: readonly string[] | undefined;
 }
@@ -48,7 +50,7 @@ export function wantedCalls(
     ofCalls(({ contract }, { message }) => namesOf(contract, message).possible).map(foldIdentifier),
   );
   const drawn = ofCalls(({ contract }, { message }) => namesOf(contract, message).certain);
-  const own = all(({ contract, participants }) => contract.lifelines.flatMap((_, at) => participants.unitsOf(at)));
+  const own = all(ownUnits);
   const declared = [
     ...all(({ contract }) => forbiddenFunctions(contract, source)),
     ...ofCalls(selectedFunctions),
@@ -69,9 +71,19 @@ export function wantedCalls(
       ]),
     ],
     qualifiers,
+    proseFiles: searches
+      .filter(hasOpenArrow)
+      .flatMap(ownUnits)
+      .map(({ file }) => file),
     entries: searches.every(isFullyNamed) ? ofCalls(entryNames) : undefined,
   };
 }
+
+const ownUnits = ({ contract, participants }: Search): SourceUnit[] =>
+  contract.lifelines.flatMap((_, at) => participants.unitsOf(at));
+
+const hasOpenArrow = (search: Search): boolean =>
+  callsOf(search.contract).some((call) => entryNames(search, call).length === 0);
 
 function qualifiedNames({ contract }: Search, { message }: Layer): string[] {
   const { qualifier, certain } = namesOf(contract, message);

@@ -20,8 +20,8 @@ export function addNote(builder: ResultBuilder, key: string, { isUnchecked = fal
 }
 
 /** Counts one result of a stage, for `--verbose`. */
-export function addStageResult(builder: ResultBuilder, stage: Stage, text: string): void {
-  builder.count('stages', `${stage} ${text}`, { stage, text });
+export function addStageResult(builder: ResultBuilder, stage: Stage, text: string, count = 1): void {
+  builder.count('stages', `${stage} ${text}`, { stage, text }, count);
 }
 
 /** Says of each arrow whether a test must reach it, and warns about what no run can check. */

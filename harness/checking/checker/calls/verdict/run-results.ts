@@ -1,19 +1,26 @@
 /** Collects the results of runs, in a form that can be merged with those of other recordings. */
+import { getOrCompute, groupsOf } from '../../../../base/collections/index.ts';
+import type { TestOfCall } from '../../../../traces/conventions/index.ts';
 import { testId } from '../../../../traces/trace/index.ts';
 import type { InstanceVerdict } from '../../../verdict/index.ts';
+import { BoundedMap } from '../../base/bounded-map.ts';
 import { ResultBuilder } from '../../results/result-builder.ts';
 import { definitionOf, isFunctionCall, type CallNode } from '../call-tree.ts';
+import { mayBeCut } from '../cut/demands.ts';
 import { layersOf } from '../diagram/layers.ts';
-import { arrowsOfRun, isAllowed, stepOf } from '../lock/paths.ts';
+import { arrowsOfRun, isAllowed, stepOf, type Path } from '../lock/paths.ts';
 import { extraCallsOf, forbiddenCall, unexpectedCall, type ExtraCall } from '../monitor/binding-rules.ts';
 import { emptyRun, type CheckedRun } from '../monitor/checked-run.ts';
 import { otherSendersOf } from '../monitor/explain.ts';
 import { withFindings, type FinishedRun } from '../monitor/findings.ts';
 import type { Resolution } from '../resolve/resolution.ts';
+import type { TestGroup } from '../test-group.ts';
 import { addFact, addNote, addStageResult } from './facts.ts';
 
 /** What the calls around a run, and the other diagrams of its entry point, say about it. */
 export interface Surroundings {
+  /** The tests that made it. */
+  readonly group: TestGroup;
   /** Another diagram describes it better. */
   readonly isElsewhere: boolean;
   readonly isDrawnElsewhere: (node: CallNode) => boolean;
@@ -23,6 +30,15 @@ export interface Surroundings {
 
 /** The name of the test in the lock if the command runs no test runner. */
 const NO_TEST = '(the command)';
+
+const LIMITED =
+  'the recording was made before some of these calls were drawn or bound, and may lack their repeats; record it again to check them in every run';
+
+/** Masking a title is slow, and each test has many runs. */
+const testIds = new BoundedMap<string>(50_000);
+
+const idOf = ({ title = NO_TEST, file }: TestOfCall): string =>
+  getOrCompute(testIds, `${file}#${title}`, () => testId({ title, file }));
 
 const KINDS = {
   follows: 'follows the diagram',
@@ -45,29 +61,32 @@ export class RunResults {
   }
 
   /** A run that takes another path is only listed among the paths. */
-  add(checked: CheckedRun, { isElsewhere, isDrawnElsewhere, isWhole }: Surroundings): void {
+  add(checked: CheckedRun, { group, isElsewhere, isDrawnElsewhere, isWhole }: Surroundings): void {
     const resolution = this.#resolution;
-    const { test } = checked.run.root.call;
-    const name = { key: test === undefined ? {} : { test }, run: (this.tests.get(test) ?? 0) + 1 };
     const extra = isElsewhere ? [] : extraCallsOf(checked).filter(({ node }) => !isDrawnElsewhere(node));
     const broken = forbiddenCall(resolution, checked.run) ?? unexpectedCall(resolution, extra);
-    if (broken !== undefined) this.#addInstance({ ...broken, ...name }, test);
     const finished = isElsewhere
       ? { ...checked, instance: undefined, prefix: undefined, warnings: [] }
       : withFindings(resolution, checked);
-    if (!isElsewhere) this.#addFacts(finished, isWhole);
-    addStageResult(
-      this.builder,
-      'monitor',
-      isElsewhere ? 'belongs to another diagram or branch' : KINDS[finished.kind],
-    );
-    this.#addPath(checked, finished, { name, extra, isElsewhere });
+    if (!isElsewhere) this.#addFacts(finished, isWhole, group);
+    const result = isElsewhere ? 'belongs to another diagram or branch' : KINDS[finished.kind];
+    addStageResult(this.builder, 'monitor', result, group.count);
+    const arrows = arrowsOfRun(resolution, checked);
+    const tests = group.tests.flatMap((test) => Array<TestOfCall>(test.count).fill(test));
+    const [first] = tests.map((test) => {
+      const name = this.#nextRunOf(test);
+      if (broken !== undefined) this.#addInstance({ ...broken, ...name }, test.title);
+      return this.#addPath(checked, finished, name, { test: idOf(test), kind: finished.kind, isElsewhere, ...arrows });
+    });
+    if (first !== undefined) this.#addExtraCalls(extra, first, tests.length);
   }
 
-  #addPath(checked: CheckedRun, finished: FinishedRun, { name, extra, isElsewhere }: PathDetails): void {
-    const { test, testFile } = checked.run.root.call;
-    const id = testId({ title: test ?? NO_TEST, file: testFile });
-    const path = { test: id, kind: finished.kind, isElsewhere, ...arrowsOfRun(this.#resolution, checked) };
+  #nextRunOf({ title }: TestOfCall): RunName {
+    return { key: title === undefined ? {} : { test: title }, run: (this.tests.get(title) ?? 0) + 1 };
+  }
+
+  /** Returns the instance that stands for the run in the lock's tables, if there is a lock. */
+  #addPath(checked: CheckedRun, finished: FinishedRun, name: RunName, path: Path): InstanceVerdict | undefined {
     const mayAccept = ['stops', 'skips'].includes(path.kind);
     const instance = finished.instance && {
       ...finished.instance,
@@ -75,8 +94,8 @@ export class RunResults {
       ...(mayAccept && { isAcceptable: true as const }),
     };
     const counts = instance !== undefined && !isAllowed(this.#resolution, checked, path);
-    if (counts) this.#addInstance(instance, test);
-    if (!this.#resolution.policy.allowsOtherPaths) return;
+    if (counts) this.#addInstance(instance, name.key['test']);
+    if (!this.#resolution.policy.allowsOtherPaths) return undefined;
     const place = placeOf(checked, name);
     const listed = counts && mayAccept ? { ...path, kind: 'differs' as const } : path;
     const prefix = finished.prefix && { ...finished.prefix, ...name };
@@ -86,13 +105,19 @@ export class RunResults {
       ...(!counts && { violation: instance, prefix }),
       ...(listed !== path && { ifAccepted: { kind: path.kind, violation: instance, prefix } }),
     });
-    this.#addExtraCalls(extra, instance?.outcome === 'conforms' ? instance : place);
+    return instance?.outcome === 'conforms' ? instance : place;
   }
 
-  #addExtraCalls(extra: readonly ExtraCall[], run: InstanceVerdict): void {
-    for (const call of extra) {
+  #addExtraCalls(extra: readonly ExtraCall[], run: InstanceVerdict, count: number): void {
+    for (const same of groupsOf(extra, ({ from, to, node }) => `${from} ${to} ${node.start.event.label}`)) {
+      const [call] = same;
       const step = stepOf(this.#resolution, call, run);
-      this.builder.count('undrawnCalls', [call.from, call.to, step.text, run.outcome].join(), step);
+      this.builder.count(
+        'undrawnCalls',
+        [call.from, call.to, step.text, run.outcome].join(),
+        step,
+        count * same.length,
+      );
     }
   }
 
@@ -102,7 +127,8 @@ export class RunResults {
     if (instance.outcome === 'conforms') for (const arrow of Object.keys(instance.taken)) this.held.add(Number(arrow));
   }
 
-  #addFacts(finished: FinishedRun, isWhole: boolean): void {
+  #addFacts(finished: FinishedRun, isWhole: boolean, group: TestGroup): void {
+    this.#addLimitNote(finished);
     const { run, instance, prefix, demands, warnings } = finished;
     const { builder } = this;
     for (const warning of warnings) addNote(builder, warning, { isUnchecked: true });
@@ -113,10 +139,19 @@ export class RunResults {
     if (run.entry.arrow !== undefined) addFact(builder, { kind: 'entered', arrow: run.entry.arrow.drawn.index });
     for (const { arrow, lifeline } of otherSendersOf(run))
       addFact(builder, { kind: 'other-sender', arrow, name: this.#resolution.labelOf(lifeline) });
-    if (instance === undefined && run.failures.length > 0)
-      addFact(builder, { kind: 'stopped', test: run.root.call.test ?? run.root.start.event.label });
+    if (instance === undefined) this.#addStops(finished, group);
     const shown = instance ?? (this.#resolution.policy.allowsOtherPaths ? prefix : undefined);
     if (shown !== undefined) this.#addTakenFacts(finished, isWhole ? Object.keys(shown.taken) : []);
+  }
+
+  #addStops({ run }: CheckedRun, { tests }: TestGroup): void {
+    for (const { title } of run.failures.length > 0 ? tests : [])
+      addFact(this.builder, { kind: 'stopped', test: title ?? run.root.start.event.label });
+  }
+
+  #addLimitNote({ run }: CheckedRun): void {
+    if ([...this.#resolution.limitedArrows].some((arrow) => mayBeCut(this.#resolution, run, arrow)))
+      addNote(this.builder, LIMITED, { isUnchecked: true });
   }
 
   #addTakenFacts({ run, taken }: CheckedRun, whole: readonly string[]): void {
@@ -137,14 +172,10 @@ const DEMAND_FACTS = new Map<string | undefined, 'mocked' | 'visible'>([
   ['required', 'visible'],
 ]);
 
-interface PathDetails {
-  readonly name: Pick<InstanceVerdict, 'key' | 'run'>;
-  readonly extra: readonly ExtraCall[];
-  readonly isElsewhere: boolean;
-}
+type RunName = Pick<InstanceVerdict, 'key' | 'run'>;
 
 /** An instance without events, which names the test and the function. */
-function placeOf({ run }: CheckedRun, name: PathDetails['name']): InstanceVerdict {
+function placeOf({ run }: CheckedRun, name: RunName): InstanceVerdict {
   const site = definitionOf(run.first.node);
   return { ...emptyRun('incomplete'), ...name, ...(site && { codeSites: [site] }) };
 }

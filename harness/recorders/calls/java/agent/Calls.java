@@ -13,10 +13,9 @@ public final class Calls {
   public static volatile int callsMax;
   public static volatile boolean hasTests;
   public static volatile Set<String> drawn;
-  /** For a broad recording, its limit of undrawn repeats in each trace. Otherwise 0, and the limit is for each stretch. */
+  /** `RecordingPlan` describes the limit on repeats. */
   public static volatile int repeatsMax;
-  public static volatile boolean isForDrawing;
-  private static final int STRETCH_REPEATS_MAX = 20;
+  public static volatile Set<String> proseClasses;
   /** Stands for the time between two events that a diagram may draw. */
   private static volatile Object stretch = new Object();
   private static final ThreadLocal<Calls> THREAD = ThreadLocal.withInitial(Calls::new);
@@ -119,14 +118,12 @@ public final class Calls {
     Frame caller = frame.caller;
     // A spy runs the method from Mockito's handler.
     if (caller != null && caller.code.role == Code.Role.LIBRARY && caller.name == null) caller = caller.caller;
-    boolean isInternal = !isForDrawing && caller != null && code.owner.equals(caller.participant) && isInsideCall();
-    boolean isWanted = code.isDrawn || (code.isWanted && !isInternal);
+    boolean isWanted = code.isDrawn || code.isWanted;
     boolean isCallee = leadsTo(caller, code.name) && (caller.body == null || caller.body == code);
     Frame call = isCallee ? caller : frame;
     if (call.name == null && !(isWanted && record(call, code.name))) return;
     frame.continueCall(call);
     call.body = code;
-    call.participant = frame.participant;
     call.actual = frame.type;
   }
 
@@ -146,6 +143,7 @@ public final class Calls {
     if (call.name == null && !(isWanted && record(call, isCallee ? caller.code.name : name))) return;
     frame.continueCall(call);
     call.isMock = true;
+    call.code.restarts = true;
     if (!isLambda) call.actual = frame.type;
   }
 
@@ -159,8 +157,11 @@ public final class Calls {
       return false;
     }
     frame.name = name;
-    frame.isSpare = !frame.isDrawn() && ((isForDrawing && frame.isInSpareCall()) || hasRepeatedEnough(frame.code, isOutermost));
-    if (frame.isSpare) return true;
+    frame.isSpare = !frame.isDrawn() && (frame.isInSpareCall() || hasRepeatedEnough(frame.code, isOutermost));
+    if (frame.isSpare) {
+      frame.markCut();
+      return true;
+    }
     if (isOutermost) endStretch();
     count++;
     frame.start();
@@ -169,11 +170,12 @@ public final class Calls {
 
   /** Mockito's handler is one `Code` for all mocks, so it is not counted. */
   private boolean hasRepeatedEnough(Code code, boolean isOutermost) {
-    if (code.role == Code.Role.LIBRARY || (isOutermost && repeatsMax == 0)) return false;
-    Object scope = repeatsMax == 0 ? stretch : isOutermost ? currentTest() : traceId;
+    if (code.role == Code.Role.LIBRARY) return false;
+    boolean restarts = code.restarts || proseClasses.contains(code.owner);
+    Object scope = restarts ? stretch : isOutermost ? currentTest() : traceId;
     code.repeats = scope.equals(code.scope) ? code.repeats + 1 : 1;
     code.scope = scope;
-    return code.repeats > (repeatsMax == 0 ? STRETCH_REPEATS_MAX : repeatsMax);
+    return code.repeats > repeatsMax;
   }
 
   private Frame push(int id, Class<?> type) {

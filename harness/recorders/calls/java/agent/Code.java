@@ -34,6 +34,8 @@ public final class Code {
   /** The stretch, trace or test in which it was last recorded, and how often. Races only blur the count. */
   Object scope;
   int repeats;
+  /** Its count restarts after each drawn call. */
+  boolean restarts;
 
   public Code(String name, String owner, Role role, int line) {
     this.name = name;

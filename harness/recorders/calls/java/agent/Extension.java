@@ -29,7 +29,7 @@ public final class Extension implements AutoConfigurationCustomizerProvider, Cla
   public void customize(AutoConfigurationCustomizer agent) {
     Calls.callsMax = Integer.parseInt(plan.read("limits").get("callsMax"));
     Calls.repeatsMax = Integer.parseInt(plan.read("limits").get("repeatsMax"));
-    Calls.isForDrawing = Boolean.parseBoolean(plan.read("limits").get("isForDrawing"));
+    Calls.proseClasses = plan.read("prose").keySet();
     Calls.drawn = plan.functions;
     Map<String, String> export = plan.read("export");
     export.put("otel.exporter.otlp.traces.endpoint", System.getProperty("asdrawn.endpoint") + "/v1/traces");

@@ -31,8 +31,7 @@ public final class Frame {
   final Frame caller;
   /** The declared type of a call site's receiver, or the class of a method's object. */
   final Class<?> type;
-  /** The nearest participant class on the stack, and the running test. */
-  String participant;
+  /** The running test. */
   String test;
   /** For a call site or Mockito's handler: the callee's name, and the method that the call led to. */
   String callee;
@@ -43,6 +42,8 @@ public final class Frame {
   boolean isMock;
   /** It is hot and undrawn, so it gets a span only if a drawn call needs it as its parent. */
   boolean isSpare;
+  /** A call inside it was left out. */
+  private boolean isCut;
   Span span;
   private Scope scope;
   private final Context entered = Context.current();
@@ -51,8 +52,6 @@ public final class Frame {
     this.code = code;
     this.caller = caller;
     this.type = type;
-    if (code.role == Code.Role.PARTICIPANT) participant = code.owner;
-    else if (code.role != Code.Role.TEST && caller != null) participant = caller.participant;
     if (code.isSite) callee = code.name;
     if (caller != null) test = caller.test;
   }
@@ -67,7 +66,7 @@ public final class Frame {
 
   void start() {
     boolean canOpenScope = canOpenScope();
-    if (isDrawn()) Calls.endStretch();
+    if (isDrawn()) noteDrawn();
     if (isDrawn() || isSpare) startSpareCaller();
     // A thread that joins a future may wake before the future runs our callback.
     if (PENDING.size() <= SWEPT_MAX) PENDING.forEach((frame, future) -> { if (future.isDone()) frame.endWith(future); });
@@ -87,6 +86,17 @@ public final class Frame {
   /** Makes the span of the call that led here current while this method runs, if that call could not. */
   void continueCall(Frame call) {
     if (call.span != null && call.scope == null) scope = call.span.makeCurrent();
+  }
+
+  private void noteDrawn() {
+    Calls.endStretch();
+    for (Frame frame = caller; frame != null; frame = frame.caller) frame.code.restarts = true;
+  }
+
+  /** Notes in the enclosing call that this one is left out. */
+  void markCut() {
+    Frame frame = enclosingCall();
+    if (frame != null) frame.isCut = true;
   }
 
   private void startSpareCaller() {
@@ -114,6 +124,7 @@ public final class Frame {
     set("dropped", code.dropped);
     if (code.isSite) set("site", code.owner + " " + code.line + " " + type.getName());
     if (body != null) set("body", body.owner + " " + body.line);
+    if (isCut) set("cut", "true");
     if (isMock) set("mock", "true");
   }
 

@@ -5,7 +5,7 @@ import type { FunctionInfo, SiteInfo } from '../rewritten.ts';
 import { endSettledCalls } from './library-promises.ts';
 import { drawnNames, plan } from './plan.ts';
 import { endEpoch, running } from './probe.ts';
-import { isRepeatedTooOften, isUtility, noteDrawnCall, noteUsage } from './repeats.ts';
+import { isRepeatedTooOften, noteDrawnCall } from './repeats.ts';
 import { currentTestId, isInTest } from './tests.ts';
 import { describeCallee } from './values.ts';
 import { flush, now, write } from './writer.ts';
@@ -47,8 +47,14 @@ export interface Call {
   lastSeen: number | undefined;
   /** For an outermost call, the number of calls below it. */
   descendants: number;
-  /** For `record`: the names and body IDs of the calls that it made too often. */
-  cut?: Set<string | undefined>;
+  /** A run may begin at it, or at a call around it. */
+  isInRun: boolean;
+  hasChildren: boolean;
+  hasDrawnCall: boolean;
+  /** It made calls that were left out. */
+  isCut: boolean;
+  /** The IDs of the bodies whose call sites were left out. */
+  cutBodies: Set<string | undefined> | undefined;
 }
 
 /** The work that is running was handed off by this call, at this time. */
@@ -56,6 +62,10 @@ export interface HandOff {
   readonly call: Call;
   readonly time: number;
 }
+
+/** A function that schedules itself nests without bound, and each step would otherwise look at all earlier ones. */
+const ENCLOSING_MAX = 128;
+const SKIPPED_ID = 0;
 
 const storage = new AsyncLocalStorage<Call | undefined>();
 const openCalls = new Set<Call>();
@@ -92,10 +102,11 @@ export function swapHandOff(next: HandOff | undefined): HandOff | undefined {
   return previous;
 }
 
-/** A call and the calls around it, the innermost first. */
+/** A call and the calls around it, the innermost first. Of a longer chain than `ENCLOSING_MAX`, the middle is left out. */
 export function enclosingCalls(innermost: Call | undefined): Call[] {
   const calls = [];
-  for (let call = innermost; call !== undefined; call = call.parent) calls.push(call);
+  for (let call = innermost; call !== undefined; call = calls.length < ENCLOSING_MAX ? call.parent : call.root)
+    calls.push(call);
   return calls;
 }
 
@@ -108,78 +119,96 @@ export const isDrawn = ({ site, body, http, statement }: CallDetails): boolean =
   drawnNames.has(body?.name ?? '');
 
 /** Starts a call. Returns undefined if it is repeated too often, or if its outermost call already has too many. */
-export function openCall(parent: Call | undefined, details: CallDetails): Call | undefined {
+export function openCall(context: Call | undefined, details: CallDetails): Call | undefined {
   endSettledCalls();
-  const root = parent?.root ?? parent;
-  const test = parent === undefined ? currentTestId() : parent.test;
-  const code = details.site ?? details.body;
-  if (plan.isForDrawing === true && isInSkippedCode(parent)) return undefined;
-  if (code === undefined || isDrawn(details)) noteDrawnCall(root, parent);
-  else if (isInSkippedCode(parent) || isCut(code, details, parent, test)) return undefined;
-  if (root !== undefined && ++root.descendants > plan.callsMax) {
-    if (root.descendants === plan.callsMax + 1)
-      write({
-        kind: 'gap',
-        root: root.id,
-        reason: `a call made more than ${plan.callsMax} others (raise --max-nested-calls)`,
-      });
+  const parent = recordedCallOf(context);
+  const hasName = isDrawn(details);
+  if (hasName) noteDrawnCall(parent);
+  else if (isCut(details, context)) {
+    if (parent !== undefined) reportCut(parent);
     return undefined;
   }
-  const handedOff = handOff?.call === parent ? handOff?.time : undefined;
-  const id = ++lastCallId;
-  const { skipped } = running;
-  const call = {
-    id,
-    parent,
-    root,
-    test,
-    handedOff,
-    details,
-    skipped,
-    start: now(),
-    lastSeen: undefined,
-    descendants: 0,
-  };
+  if (parent !== undefined && !hasRoom(parent.root ?? parent)) return undefined;
+  const call = newCall(++lastCallId, parent, details, running.skipped);
+  if (parent !== undefined) parent.hasChildren = true;
+  call.isInRun ||= hasName;
+  call.start = now();
   openCalls.add(call);
   return call;
 }
 
-const isInSkippedCode = (parent: Call | undefined): boolean => running.skipped > (parent?.skipped ?? 0);
+const testOf = (parent: Call | undefined): number | undefined => (parent === undefined ? currentTestId() : parent.test);
+
+const newCall = (id: number, parent: Call | undefined, details: CallDetails, skipped: number): Call => ({
+  id,
+  parent,
+  root: parent?.root ?? parent,
+  test: testOf(parent),
+  handedOff: handOff?.call === parent ? handOff?.time : undefined,
+  details,
+  skipped,
+  start: 0,
+  lastSeen: undefined,
+  descendants: 0,
+  isInRun: parent?.isInRun ?? plan.entries === undefined,
+  hasChildren: false,
+  hasDrawnCall: false,
+  isCut: false,
+  cutBodies: undefined,
+});
+
+/** Counts one more call below an outermost call, and reports the first that exceeds the limit. */
+function hasRoom(root: Call): boolean {
+  if (root.descendants++ === plan.callsMax) {
+    const reason = `a call made more than ${plan.callsMax} others (raise --max-nested-calls)`;
+    write({ kind: 'gap', root: root.id, reason });
+  }
+  return root.descendants <= plan.callsMax;
+}
+
+const isInSkippedCode = (context: Call | undefined): boolean => running.skipped > (context?.skipped ?? 0);
 
 /** Counts a call of undrawn code, and says whether to leave it out. */
-function isCut(
-  code: FunctionInfo | SiteInfo,
-  details: CallDetails,
-  parent: Call | undefined,
-  test: number | undefined,
-): boolean {
-  const root = parent?.root ?? parent;
-  if (plan.isForDrawing !== true) return isRepeatedTooOften(code, root, test) || isUtility(details, root);
+function isCut(details: CallDetails, context: Call | undefined): boolean {
+  const code = details.site ?? details.body;
+  if (code === undefined || isInSkippedCode(context)) return true;
   // A body would otherwise be recorded after its call site was left out.
-  if (code === details.body && parent?.cut?.has(details.bodyId) === true) return true;
-  if (!isRepeatedTooOften(code, root, test)) return false;
-  if (parent !== undefined) reportCut(parent, code.name, details.bodyId);
+  if (code === details.body && context?.cutBodies?.has(details.bodyId) === true) return true;
+  if (!isRepeatedTooOften(code, details, context, testOf(context))) return false;
+  noteCutSite(details, context);
   return true;
 }
 
-function reportCut(parent: Call, name: string, bodyId: string | undefined): void {
-  const cut = (parent.cut ??= new Set());
-  if (!cut.has(name)) write({ kind: 'gap', call: parent.id, name, reason: `${name} was called too often to record` });
-  cut.add(name).add(bodyId);
+function noteCutSite({ site, bodyId }: CallDetails, parent: Call | undefined): void {
+  if (site !== undefined && parent !== undefined) (parent.cutBodies ??= new Set()).add(bodyId);
+}
+
+/** Joins a body that starts to the call that its site has opened. The site may know a drawn function by another name. */
+export function enterBody(call: Call, body: FunctionInfo): void {
+  call.details.body = body;
+  if (!isDrawn(call.details)) return;
+  call.isInRun = true;
+  noteDrawnCall(call);
+}
+
+function reportCut(parent: Call): void {
+  if (!parent.isCut) write({ kind: 'cut', call: parent.id });
+  parent.isCut = true;
 }
 
 /** Stands for an asynchronous call that is left out. It is never written, and all code inside it counts as skipped. */
-export const skippedCall = (parent: Call | undefined): Call => ({
-  ...{ id: 0, parent, root: parent?.root ?? parent, test: parent?.test ?? currentTestId(), details: {}, skipped: -1 },
-  ...{ handedOff: undefined, start: 0, lastSeen: undefined, descendants: 0 },
-});
+export const skippedCall = (context: Call | undefined): Call =>
+  context?.id === SKIPPED_ID ? context : newCall(SKIPPED_ID, context, {}, -1);
+
+/** The innermost call of a context that is not left out. */
+export const recordedCallOf = (context: Call | undefined): Call | undefined =>
+  context?.id === SKIPPED_ID ? context.parent : context;
 
 export function endCall(call: Call, error?: string): void {
   endSettledCalls();
   if (!openCalls.delete(call)) return;
   lingering.delete(call);
   writeCall(call, now(), error);
-  noteUsage(call);
   extendCallers(call);
   // A test flushes when it ends. Other processes, such as a server that a test has started, may be killed at any time.
   if (isInTest() || openCalls.has(call.root ?? call)) return;

@@ -2,11 +2,22 @@
 import { types } from 'node:util';
 import type { FunctionInfo } from '../rewritten.ts';
 import { enterCallback, expectCallback, expectsCallbacks } from './callbacks.ts';
-import { currentCall, enclosingCalls, endCall, isOpen, openCall, skippedCall, swapHandOff, switchTo } from './calls.ts';
+import {
+  currentCall,
+  dropCall,
+  enclosingCalls,
+  endCall,
+  enterBody,
+  isOpen,
+  openCall,
+  skippedCall,
+  swapHandOff,
+  switchTo,
+} from './calls.ts';
 import type { Call, HandOff } from './calls.ts';
 import { awaitQuery } from './lazy.ts';
 import { askerOf, runsForCreator } from './owners.ts';
-import { drawnNames, isFullyNamed, plan } from './plan.ts';
+import { drawnNames } from './plan.ts';
 import { running, endEpoch, type Probe } from './probe.ts';
 import { newestPromise, soon } from './promises.ts';
 import { endWithResult } from './results.ts';
@@ -25,44 +36,62 @@ export function enter(probe: Probe<FunctionInfo>, self: unknown, outer: Frame | 
   const { id, info } = probe;
   const promise = info.promise === 'own' ? newestPromise() : undefined;
   const current = currentCall();
-  if (current !== undefined && leadsTo(current, id, info)) {
-    current.details.body = info;
-    if (classesOf(self).length > 0) current.details.classes = classesOf(self);
-    if (info.parameter === 'callback') expectCallback(current, argument);
-    return new Frame(current);
-  }
+  const site = current !== undefined && leadsTo(current, id, info) ? current : undefined;
+  if (site !== undefined && !callsValue(site, probe)) return enterFromSite(site, info, self, argument);
   const creator = outer?.owner;
-  const time = outer?.takeHandOff(id);
-  const hasWaited = time !== undefined && time !== latestTime();
-  const around = creator === undefined ? [] : enclosingCalls(current);
-  const error = info.parameter === 'error' ? { value: argument } : undefined;
-  const isReply = creator !== undefined && enterCallback(id, creator, around, error);
-  const isForCreator = isReply || (creator !== undefined && runsForCreator(info, creator, around));
-  const parent = isForCreator ? creator : enclosingCall(askerOf(id, current), info.file);
+  const { parent, handOff } = placeOf(probe, site?.parent ?? current, outer, argument);
+  if (site !== undefined) {
+    if (parent === site.parent) return enterFromSite(site, info, self, argument);
+    dropCall(site);
+  }
   const isPart = parent !== undefined && !drawnNames.has(info.name) && isHelper(info, parent);
-  const handOff = hasWaited && !isReply && creator !== undefined ? { call: creator, time } : undefined;
   const call = isPart ? undefined : openCall(parent, { body: info, bodyId: id, classes: classesOf(self) });
   if (call !== undefined && info.parameter === 'callback') expectCallback(call, argument);
   const isLeftOut = call === undefined && !isPart;
   const hasContext = parent !== current || handOff !== undefined;
   const owner = isLeftOut ? ownerOfLeftOut(info, parent, hasContext) : (call ?? parent);
   if (owner !== current || handOff !== undefined) return new Frame(owner, { call, promise, handOff });
-  const isSkipped = isLeftOut && hidesInnerCalls(info);
+  const isSkipped = isLeftOut && isSynchronous(info);
   const frame = new Frame(owner, undefined, Number(isSkipped));
   if (outer === undefined || (creator === current && !expectsCallbacks(creator))) probe.miss(frame);
   return frame.start();
 }
 
+function enterFromSite(call: Call, info: FunctionInfo, self: unknown, argument: unknown): Frame {
+  enterBody(call, info);
+  if (classesOf(self).length > 0) call.details.classes = classesOf(self);
+  if (info.parameter === 'callback') expectCallback(call, argument);
+  return new Frame(call);
+}
+
+/** Whether a site calls a function that it was given, as a queue does with `job()`. That may be another call's work. */
+const callsValue = ({ details: { site }, hasChildren }: Call, { info }: Probe<FunctionInfo>): boolean =>
+  site?.isWanted === false && site.name !== info.name && !hasChildren;
+
+/** The call that a body runs for, and when that call handed it off. */
+function placeOf(
+  { id, info }: Probe<FunctionInfo>,
+  context: Call | undefined,
+  outer: Frame | undefined,
+  argument: unknown,
+): { readonly parent: Call | undefined; readonly handOff?: HandOff | undefined } {
+  const creator = outer?.owner;
+  const caller = (): Call | undefined => enclosingCall(askerOf(id, context), info.file);
+  if (outer === undefined || creator === undefined) return { parent: caller() };
+  const time = outer.takeHandOff(id) ?? latestTime();
+  const handOff = time === latestTime() ? undefined : { call: creator, time };
+  const around = enclosingCalls(context);
+  const error = info.parameter === 'error' ? { value: argument } : undefined;
+  if (enterCallback(id, creator, around, error)) return { parent: creator };
+  return { parent: runsForCreator(info, creator, around) ? creator : caller(), handOff };
+}
+
 const isSynchronous = ({ promise, isGenerator }: FunctionInfo): boolean =>
   promise === undefined && isGenerator !== true;
 
-/** Whether a body that is left out counts in `running.skipped`. */
-const hidesInnerCalls = (info: FunctionInfo): boolean =>
-  (isFullyNamed || plan.isForDrawing === true) && isSynchronous(info);
-
-/** `running.skipped` covers only a body that runs at once in its caller's context. `record` hides the rest this way. */
+/** `running.skipped` covers only a body that runs at once in its caller's context. Any other gets a context of its own. */
 const ownerOfLeftOut = (info: FunctionInfo, parent: Call | undefined, hasContext: boolean): Call | undefined =>
-  plan.isForDrawing === true && (hasContext || !isSynchronous(info)) ? skippedCall(parent) : parent;
+  hasContext || !isSynchronous(info) ? skippedCall(parent) : parent;
 
 /**
  * The call that code in a file belongs to. A callback that the file has given to a library or a mock belongs to the
@@ -82,13 +111,12 @@ function leadsTo(call: Call, id: string, { name }: FunctionInfo): boolean {
 }
 
 function isHelper(info: FunctionInfo, parent: Call): boolean {
-  const { file, owners, isLocal, isDrawn, isListener } = info;
-  if (isListener === true && (isDrawn === true || plan.repeatsMax !== undefined)) return false;
-  if (plan.isForDrawing === true && isRouteHandler(info)) return false;
+  const { file, isLocal, isListener } = info;
+  if (isListener === true || isRouteHandler(info)) return false;
   const outer = parent.details.body;
   // A function that is entered again may start a run of its own, even if no arrow names it.
   if (outer === info) return false;
-  return outer?.file === file && (isLocal || (plan.repeatsMax === undefined && owners[0] === outer.owners[0]));
+  return outer?.file === file && isLocal;
 }
 
 /** A handler may run inside the `next()` of a middleware in its own file. */

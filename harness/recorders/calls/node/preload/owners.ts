@@ -1,6 +1,6 @@
 /** Finds the call that asked for some work. A queue or limiter may run it in the async context of another call. */
 import type { FunctionInfo, SiteInfo } from '../rewritten.ts';
-import { currentCall, enclosingCalls, isDrawn, isOpen, type Call } from './calls.ts';
+import { currentCall, enclosingCalls, isDrawn, isOpen, recordedCallOf, type Call } from './calls.ts';
 import { drawnNames } from './plan.ts';
 import { currentTestId } from './tests.ts';
 import { describeCallee } from './values.ts';
@@ -9,6 +9,8 @@ import { write } from './writer.ts';
 /** By the ID of a body: the open calls that have passed it on as a value, and for which it has not run yet. */
 const askers = new Map<string, Call[]>();
 const reported = new WeakMap<SiteInfo, Call>();
+
+const hasBody = ({ details }: Call): boolean => details.site === undefined || details.body !== undefined;
 
 const isServing = (calls: readonly Call[]): boolean => calls.some(({ details }) => details.http?.role === 'server');
 
@@ -23,7 +25,7 @@ export function runsForCreator(
   // A handler belongs to its request, and not to the call that has set up the server.
   if (isServing(outer) && !isServing(enclosingCalls(creator))) return false;
   if (isOpen(creator)) return true;
-  if (!drawnNames.has(name) && isLeftOver(outer[0], creator)) return true;
+  if (!drawnNames.has(name) && isLeftOver(outer.find(hasBody), creator)) return true;
   // A drawn call of another function may run the hooks that earlier calls have left.
   const isSameFunction = outer.some(({ details }) => details.body === creator.details.body);
   return isJob === true && (isSameFunction || !outer.some((call) => isOpen(call) && isDrawn(call.details)));
@@ -47,7 +49,7 @@ export function askerOf(id: string, current: Call | undefined): Call | undefined
 
 /** Takes note of a drawn function that is passed on as a value. Only the project's own functions report their start. */
 export function noteReference(site: SiteInfo, value: unknown): void {
-  const call = currentCall();
+  const call = recordedCallOf(currentCall());
   if (call === undefined || typeof value !== 'function') return;
   const { bodyId } = describeCallee(value);
   if (bodyId !== undefined) askers.set(bodyId, [...new Set(askers.get(bodyId)).add(call)].filter(isOpen));

@@ -7,6 +7,3 @@ export const planPath: string = process.env[PLAN_VARIABLE] ?? '';
 export const plan = JSON.parse(readFileSync(planPath, 'utf8')) as RecordingPlan;
 
 export const drawnNames: ReadonlySet<string> = new Set(plan.functions);
-
-/** Every arrow names a function or route. */
-export const isFullyNamed: boolean = plan.entries !== undefined;

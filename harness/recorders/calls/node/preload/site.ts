@@ -6,7 +6,7 @@ import { callBack, expectCallback } from './callbacks.ts';
 import { currentCall, dropCall, endCall, openCall, switchTo, type Call } from './calls.ts';
 import { enclosingCall } from './frame.ts';
 import { followChain, mayDropQuery } from './lazy.ts';
-import { drawnNames, plan } from './plan.ts';
+import { drawnNames } from './plan.ts';
 import type { Probe } from './probe.ts';
 import { endWithResult } from './results.ts';
 import { noteOwnPreparation, notePrepared, preparedOf, runSiteOf, statementOf } from './statements.ts';
@@ -15,6 +15,9 @@ import { classesOf, describeCallee, errorName, isBuiltIn, methodOf } from './val
 
 /** Stands for the receiver in an optional chain that has stopped. It has no methods, not even `toString`. */
 export const MISSING = Object.create(null) as object;
+
+/** A computed name, and the methods that only chain a library's promise. */
+const NOT_METHODS: ReadonlySet<string> = new Set(['', 'then', 'catch', 'finally']);
 
 const { apply, construct } = Reflect;
 const namedSites = new WeakMap<SiteInfo, Map<string, SiteInfo>>();
@@ -29,7 +32,7 @@ export function calleeFor(probe: Probe<SiteInfo>, self: unknown, callee: Callabl
     preparedOf(site, self) !== undefined ||
     (site.mayTakeSql && PREPARE_FUNCTION.test(site.name));
   const isPlain = isNative && isBuiltIn(self);
-  const isWanted = site.isWanted || isMock || addsToBody(probe, bodyId) || mayBeInjected(site, bodyId);
+  const isWanted = site.isWanted || isMock || bodyId !== undefined || isMethodCall(site);
   const isOfInterest = !isPlain && (isWanted || site.mayTakeSql || site.callback === 'calls');
   const mayIdle = isBindable && !isFollowed && (isPlain || !mayFollowChain(site));
   if (!isFollowed && (!isOfInterest || currentCall() === undefined)) {
@@ -73,13 +76,8 @@ export function calleeFor(probe: Probe<SiteInfo>, self: unknown, callee: Callabl
   };
 }
 
-/** Such a callee is recorded anyway. The site adds the line and the text of the call. */
-const addsToBody = ({ id, info }: Probe<SiteInfo>, bodyId: string | undefined): boolean =>
-  bodyId !== undefined && (info.isDistinct === true || !bodyId.startsWith(id.slice(0, id.indexOf('['))));
-
-/** `record` also needs a method of a library's object that no import leads to, as in `this.prisma.user.create()`. */
-const mayBeInjected = ({ name, receiver }: SiteInfo, bodyId: string | undefined): boolean =>
-  plan.isForDrawing === true && bodyId === undefined && name !== '' && receiver.length > 0;
+/** The object may be a library's, although no import leads to it, as in `this.prisma.user.create()`. */
+const isMethodCall = ({ name, receiver }: SiteInfo): boolean => !NOT_METHODS.has(name) && receiver.length > 0;
 
 /** Gives `a[key]()` the name under which the receiver has this mock, if a diagram has that name. */
 function namedSite(site: SiteInfo, self: unknown, callee: Callable): SiteInfo {

@@ -15,7 +15,7 @@ import { isFunction, type Path } from './naming.ts';
 import { replacesPromise } from './promises.ts';
 import { recordPromisified, recordReference, recordSite } from './sites.ts';
 import { sourceOf } from './source.ts';
-import { chainOf, childrenOf, isCall, nameOf } from './syntax.ts';
+import { chainOf, childrenOf, isCall } from './syntax.ts';
 import type { Unit } from './unit.ts';
 
 export interface RewriteRequest {
@@ -34,7 +34,6 @@ export function rewrite({ plan, code, path, key, wrapperLength }: RewriteRequest
   const file = projectFile(plan, source.path) ?? projectFile(plan, path) ?? path;
   const program = parseProgram(code, path);
   const top = wrapperLength === undefined ? program : (firstFunction(program)?.body ?? program);
-  const declarations = childrenOf(top).map((node) => ('declaration' in node ? node.declaration : node));
   const probes: (FunctionInfo | SiteInfo)[] = [];
   const unit: Unit = {
     plan,
@@ -42,9 +41,6 @@ export function rewrite({ plan, code, path, key, wrapperLength }: RewriteRequest
     file,
     isParticipant: plan.files.includes(file),
     editor: new Editor(code),
-    ownFunctions: new Set(
-      declarations.flatMap((node) => (node?.type === 'FunctionDeclaration' ? nameOf(node.id) : [])),
-    ),
     replacesPromise: replacesPromise(top),
     promisified: new Set(),
     addProbe: (info) => `${RUNTIME}.${key}[${probes.push(info) - 1}]`,

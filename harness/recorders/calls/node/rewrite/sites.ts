@@ -13,7 +13,7 @@ import { promisifiedIn, type Promisified } from './promises.ts';
 import { chainOf, childrenOf, contains, isCall, isMember, memberOf, nameOf, unwrap } from './syntax.ts';
 import type { Closer, Unit } from './unit.ts';
 import { callAround, isCallbackName, isListening, methodCallOn, takesError, useOf } from './usage.ts';
-import { argumentsOf, hasNameLiteral, writtenCall, writtenChain } from './written.ts';
+import { argumentsOf, writtenCall, writtenChain } from './written.ts';
 
 /** Names that the language or a module system gives a meaning. Some would lose it if they were called indirectly. */
 const RESERVED =
@@ -114,9 +114,6 @@ function describeSite(
     receiver.some((part) => plan.objects.some((object) => part.toLowerCase().replace(/[_$]/g, '').includes(object)));
   if (!isNamed && (isNew || !isParticipant)) return undefined;
   const mayTakeSql = QUERY_FUNCTION.test(name) || startsWithSql(node);
-  const isOwn = target.type === 'Identifier' && unit.ownFunctions.has(name) && !isParameter(path, name);
-  const isDistinct = plan.isForDrawing === true || (plan.repeatsMax !== undefined && hasNameLiteral(node));
-  if (isOwn && !isNamed && !mayTakeSql && !isDistinct) return undefined;
   const isImported = origin?.library !== undefined || plan.files.includes(origin?.module ?? '');
   return {
     name,
@@ -126,7 +123,6 @@ function describeSite(
     ...origin,
     written: text,
     isDrawn,
-    isDistinct,
     isWanted: isNamed || isImported,
     mayTakeSql,
     use: useOf(path),

@@ -12,8 +12,6 @@ export interface Unit {
   readonly file: string;
   readonly isParticipant: boolean;
   readonly editor: Editor;
-  /** The functions that it declares at its top. No test can replace them with a mock. */
-  readonly ownFunctions: ReadonlySet<string | undefined>;
   /** Its `Promise` is a library's. */
   readonly replacesPromise: boolean;
   /** The functions that a recorded site calls through `promisify`. */

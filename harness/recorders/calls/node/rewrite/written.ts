@@ -20,7 +20,7 @@ export const argumentsOf = (call: Node): readonly Node[] =>
   isCall(call) ? call.arguments : call.type === 'TaggedTemplateExpression' ? [call.quasi] : [];
 
 /** Whether a call has a string that may name an event, a route or the like. */
-export const hasNameLiteral = (call: Node): boolean =>
+const hasNameLiteral = (call: Node): boolean =>
   argumentsOf(call).some((argument) => wordsOfLiteral(literalOf(argument) ?? '').length > 0);
 
 const withoutThis = (names: readonly string[]): readonly string[] =>

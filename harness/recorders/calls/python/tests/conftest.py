@@ -20,6 +20,7 @@ class Recording:
     def __init__(self, folder, process):
         self.process = process
         self.calls, self.gaps = [], []
+        self.cut = []
         for path in folder.glob("*.ndjson"):
             self.read([json.loads(line) for line in path.read_text().splitlines()])
             path.unlink()
@@ -45,6 +46,7 @@ class Recording:
             call["parent"] = calls[call["parent"]] if "parent" in call else None
         for call, time in awaits.items():
             calls[call]["awaited"] = time
+        self.cut += [calls[one["call"]].get("name") for one in records if one["kind"] == "cut"]
         for gap in records:
             if gap["kind"] == "gap" and "call" in gap:
                 gap["call"] = calls[gap["call"]]["name"]
@@ -105,7 +107,7 @@ class Project:
             "objects": objects.split(),
             "testPattern": TEST_PATTERN,
             "callsMax": calls_max,
-            "repeatsMax": more.pop("repeats_max", None),
+            "repeatsMax": more.pop("repeats_max", 20),
             **more,
         }
         (self.folder / "plan.json").write_text(json.dumps(plan))

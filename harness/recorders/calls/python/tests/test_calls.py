@@ -1,7 +1,7 @@
 """Which calls are recorded, and with which fields."""
 
 
-def test_bodies_are_chosen_by_file_or_name_and_helpers_are_left_out(project):
+def test_bodies_are_chosen_by_file_or_name(project):
     project.write(
         app="""
         import other
@@ -13,7 +13,7 @@ def test_bodies_are_chosen_by_file_or_name_and_helpers_are_left_out(project):
         test_app="import app; app.run()",
     )
     recording = project.record(functions="drawn named")
-    assert recording.tree == "run(drawn drawn named)"
+    assert recording.tree == "run(helper(drawn) drawn named)"
     expected = {"file": "other.py", "line": 1, "callerFile": "app.py", "callerLine": 2, "module": "other.py"}
     assert expected.items() <= recording["named"].items()
 
@@ -154,7 +154,7 @@ def test_constructors_have_the_class_name_and_owners_cover_inheritance(project):
         test_app="import app; app.run(); app.Child()",
     )
     recording = project.record(files="app models")
-    assert recording.tree == "run(Plain Checked Child save) Child"
+    assert recording.tree == "run(Plain Checked Child(__init__) save) Child(__init__)"
     assert recording["save"]["owners"] == ["Base", "Child"]
     assert (recording["Plain"]["file"], recording["Plain"]["line"]) == ("models.py", 3)
 
@@ -214,7 +214,10 @@ def test_an_error_ends_its_call_wherever_it_is_caught(project):
         except KeyError: app.leave()
         """,
     )
-    expected = "run!KeyError(a~!KeyError b~ c~!KeyError d~!KeyError e~!KeyError g~ f~ h~!KeyError) leave"
+    expected = (
+        "run!KeyError(a~!KeyError b~ c~!KeyError attempt(action!KeyError(d~!KeyError))"
+        " e~!KeyError g~ f~ h~!KeyError) leave"
+    )
     assert project.record().tree == expected
 
 
@@ -315,7 +318,7 @@ def test_a_broad_recording_has_helpers_and_few_repeats(project):
     assert recording.tree == " ".join(["run(step drawn step drawn drawn)"] * 2)
 
 
-def test_an_undrawn_function_that_is_entered_again_is_a_call_of_its_own_but_its_helper_is_not(project):
+def test_an_undrawn_function_that_is_entered_again_is_a_call_of_its_own(project):
     project.write(
         app="""
         import oven
@@ -327,4 +330,4 @@ def test_an_undrawn_function_that_is_entered_again_is_a_call_of_its_own_but_its_
         oven="def heat(): pass",
         test_app="import app; app.bake(2)",
     )
-    assert project.record(files="app oven", functions="heat").tree == "bake(heat bake(heat))"
+    assert project.record(files="app oven", functions="heat").tree == "bake(warm(heat) bake(warm(heat)))"

@@ -20,9 +20,9 @@ def record(project, body, **plan):
     return project.record(files="app atlas", functions="run save", **plan)
 
 
-@pytest.mark.parametrize("repeats_max", [None, 20])
-def test_a_hot_function_stays_below_the_limit_and_is_recorded_again_in_the_next_run(project, repeats_max):
-    recording = record(project, "for n in range(50_000): atlas.distance(n)", repeats_max=repeats_max)
+@pytest.mark.parametrize("prose", [[], ["app.py", "atlas.py"]])
+def test_a_hot_function_stays_below_the_limit_and_is_recorded_again_in_the_next_run(project, prose):
+    recording = record(project, "for n in range(50_000): atlas.distance(n)", proseFiles=prose)
     assert recording.gaps == []
     assert [20 <= len(root["children"]) <= 40 for root in recording.roots] == [True, True]
 
@@ -42,10 +42,9 @@ def test_a_hot_loop_stops_entering_the_recorder(project):
     assert project.record(files="app atlas").tree.startswith("run(distance ")
 
 
-def test_an_undrawn_call_is_recorded_again_after_each_drawn_call(project):
-    recording = record(
-        project, "for _ in range(30): [atlas.distance(n) for n in range(2000)]; db.save()", calls_max=9999
-    )
+def test_with_prose_an_undrawn_call_is_recorded_again_after_each_drawn_call(project):
+    body = "for _ in range(30): [atlas.distance(n) for n in range(2000)]; db.save()"
+    recording = record(project, body, calls_max=9999, proseFiles=["app.py"])
     assert recording.tree.count("distance save~") == 60
     assert recording.tree.count("save~ distance") == 58
 
@@ -67,19 +66,7 @@ def test_with_known_entries_only_the_calls_in_and_around_a_run_are_recorded(proj
     assert recording.tree == "main(visit(plan(log~ save~)))"
 
 
-@pytest.mark.parametrize(
-    ("calls", "participants", "count"), [(1, ["app.py"], 700), (5, ["text.py"], 3500), (5, [], 501)]
-)
-def test_a_broad_recording_gives_up_on_a_utility(project, calls, participants, count):
-    project.write(
-        text="def pad(): pass\ndef table(n): [pad() for _ in range(n)]",
-        test_app=f"import text\nfor _ in range(700): text.table({calls})",
-    )
-    recording = project.record(files="text", functions="table", repeats_max=20, participants=participants)
-    assert recording.tree.count("pad") == count
-
-
-def test_a_drawing_has_the_site_of_each_call_and_nothing_inside_a_repeated_call_that_it_cuts(project):
+def test_a_recording_has_the_site_of_each_call_and_nothing_inside_a_repeated_call_that_it_cuts(project):
     project.write(
         app="""
         import stock
@@ -91,7 +78,7 @@ def test_a_drawing_has_the_site_of_each_call_and_nothing_inside_a_repeated_call_
         mail="def warn(): pass",
         test_app="import app\napp.order()",
     )
-    recording = project.record(files="app stock mail", repeats_max=2, isForDrawing=True)
+    recording = project.record(files="app stock mail", repeats_max=2)
     assert recording.tree == "order(reserve_all(reserve reserve(warn)))"
     assert [call.get("callerLine") for call in recording.calls] == [None, 2, 4, 4, 3]
-    assert recording.unfollowed == ["reserve_all reserve"]
+    assert recording.cut == ["reserve_all"]

@@ -7,12 +7,12 @@ from collections.abc import Callable
 from types import FrameType, TracebackType
 from typing import Any
 
-from .calls import Call, Code, current, enclosing_call, has_repeated_enough, has_room, skipped_call, turn_off_if_hot
+from .calls import Call, Code, current, enclosing_call, has_repeated_enough, has_room, turn_off_if_hot
 from .handoffs import awaited_functions, fulfil
 from .identity_cache import IdentityCache
 from .links import USES_PER_CHECK, Link, stretch
 from .patching import COROUTINE_FLAG, hide_frame
-from .plan import DELAY, FUNCTIONS, IS_FOR_DRAWING, REPEATS_MAX
+from .plan import DELAY, FUNCTIONS
 
 CONSTRUCTORS = ("__init__", "__post_init__")
 
@@ -73,18 +73,15 @@ class Body(Link):
                 parent.code = parent.code.with_body(code)
                 parent.instance = id(subject) if self.is_constructor else 0
                 return SiteBody(parent)
-            if (_is_helper(code, parent.code) and REPEATS_MAX is None) or (
-                self.is_constructor and parent.instance == id(subject)
-            ):
+            if self.is_constructor and _is_constructing(parent, subject):
+                parent.instance = id(subject)
                 return SKIPPED
-        if IS_FOR_DRAWING and _is_cut(code, parent):
-            return skipped_call(code, parent)
-        is_outside_runs = parent is not None and not (parent.is_in_run or code.is_entry)
-        is_spare = is_outside_runs or (not IS_FOR_DRAWING and has_repeated_enough(code, parent))
-        # A drawn call needs its sender as its parent.
-        if is_spare and not (parent and self.callees):
-            self.strip = self.strip or bool(parent and code.usage and code.usage.is_utility)
-            return SKIPPED
+        is_spare = _is_cut(code, parent)
+        if is_spare and parent:
+            # A drawn call needs its sender as its parent.
+            if parent.hides_undrawn and not self.callees:
+                return SKIPPED
+            parent.mark_cut()
         if parent and not is_spare and not has_room(parent):
             return SKIPPED
         call = Call(code, parent, is_spare)
@@ -96,9 +93,17 @@ class Body(Link):
         return call
 
 
+def _is_constructing(call: Call, subject: object) -> bool:
+    """Whether a call is the constructor of this object, or the site at which that calls the one of its base class."""
+    constructor = call.parent if call.code.name in CONSTRUCTORS and call.parent else call
+    return constructor.instance == id(subject)
+
+
 def _is_cut(code: Code, parent: Call | None) -> bool:
-    """Whether `record` leaves a body out: after its call site, for its own repeats, or inside a hot function."""
-    if parent is not None and code.name in parent.cut:
+    """Whether a body is left out: with its caller or its call site, for its own repeats, or inside a hot function."""
+    if code.is_drawn:
+        return False
+    if parent is not None and (parent.hides_undrawn or code.name in parent.cut):
         return True
     return has_repeated_enough(code, parent) or (bool(stretch.turned_off) and _is_in_hot_function(sys._getframe(3)))
 
@@ -106,11 +111,6 @@ def _is_cut(code: Code, parent: Call | None) -> bool:
 def _is_in_hot_function(caller: FrameType | None) -> bool:
     """Whether the caller's recording is turned off, so that this call would seem to come from the call around it."""
     return caller is not None and any(isinstance(one, Body) and one.strip for one in caller.f_code.co_consts)
-
-
-def _is_helper(code: Code, caller: Code) -> bool:
-    """A function that is entered again is no helper. It may start a run of its own, even if no arrow names it."""
-    return code.participant == caller.participant and not code.is_drawn and code.name != caller.name
 
 
 class SiteBody:

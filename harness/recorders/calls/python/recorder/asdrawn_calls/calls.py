@@ -10,14 +10,11 @@ from .current_test import Test, current_test
 from .handoffs import awaited_functions, fulfil, handoff, report_unfollowed
 from .links import Link, stretch
 from .output import LINES_MAX, next_id, output, to_json
-from .plan import CALLS_MAX, ENTRIES, FUNCTIONS, IS_FOR_DRAWING, REPEATS_MAX
-from .utilities import usage_of
+from .plan import CALLS_MAX, ENTRIES, FUNCTIONS, PROSE_FILES, REPEATS_MAX
 from .written import names_in
 
 current: ContextVar[Call | None] = ContextVar("asdrawn_call", default=None)
 open_calls: dict[int, Call] = {}
-# A prose arrow may mean any call, so an undrawn one is recorded this often between two drawn events.
-_UNDRAWN_REPEATS_MAX = 20
 # The name of a lambda.
 ANONYMOUS = "<anonymous>"
 
@@ -31,8 +28,10 @@ class Code:
         self.is_drawn = not FUNCTIONS.isdisjoint(names)
         self.is_entry = ENTRIES is None or not ENTRIES.isdisjoint(names)
         self.fields: dict[str, Any] = {"name": name, **fields}
-        self.participant = (fields.get("file"), *fields.get("owners", ())[:1])
-        self.usage = usage_of(name, fields.get("file"), fields.get("callerFile"))
+        # Whether its count restarts after each drawn call.
+        self.restarts: bool = fields.get("isMock") or fields.get("callerFile", fields.get("file")) in PROSE_FILES
+        # The code that counts its calls: for a call site with its body, that of the site alone.
+        self.counter = self
         # For a call site: the names of the bodies that are this same call, and the code once one of them has run.
         self.body_names: tuple[str, ...] = ()
         self.merged: dict[Code, Code] = {}
@@ -49,6 +48,7 @@ class Code:
         if body not in self.merged:
             name = self.name if body.name == ANONYMOUS else body.name
             self.merged[body] = self.replace(isMock=False, library=None, **{**body.fields, "name": name})
+            self.merged[body].counter = self
         return self.merged[body]
 
 
@@ -81,8 +81,10 @@ class Call:
     unsent_end = 0
     # The statement that this call prepares, and does not run.
     prepares: str | None = None
-    # For `record`: the names of the calls that it made too often.
+    # Whether only drawn calls are recorded inside it, whether calls were left out, and the names at their call sites.
+    hides_undrawn = is_cut = False
     cut: frozenset[str] = frozenset()
+    has_drawn_call = False
 
     def __init__(self, code: Code, parent: Call | None, is_spare: bool = False) -> None:
         self.id = next_id()
@@ -95,26 +97,42 @@ class Call:
         self.is_in_run: bool = code.is_entry or (parent is not None and parent.is_in_run)
         if parent is None:
             self.is_full = self.test is not None and self.test.isSetup
-        elif is_spare:
-            self.is_spare = True
-        else:
+        if is_spare or not self.is_in_run:
+            self.is_spare = is_spare
+            self.hides_undrawn = self.is_cut = True
+        if parent and not is_spare:
             if not parent.has_children:
                 parent.keep()
             if (work := handoff.get()).call is parent:
                 self.handed_off = work.time
         if not is_spare and (code.is_drawn or parent is None):
             stretch.end()
-            if awaited_functions and code.is_drawn:
-                fulfil(code.name, parent)
+            if code.is_drawn:
+                self.note_drawn()
         self.start = output.now()
         open_calls[self.id] = self
+
+    def note_drawn(self) -> None:
+        if awaited_functions:
+            fulfil(self.code.name, self.parent)
+        outer = self.parent
+        while outer and not outer.has_drawn_call:
+            outer.has_drawn_call = outer.code.counter.restarts = True
+            outer = outer.parent
+
+    def mark_cut(self) -> None:
+        """Notes that a call inside this one is left out."""
+        if self.has_ended and not self.is_cut:
+            output.write(kind="cut", call=self.id)
+        self.is_cut = True
 
     def keep(self) -> None:
         """Notes that another record refers to this call."""
         self.has_children = True
-        if self.is_spare and self.parent:
+        if self.is_spare:
             self.is_spare = False
-            self.parent.keep()
+            if self.parent:
+                self.parent.keep()
             if self.has_ended:
                 open_calls[self.id] = self
                 self.end()
@@ -143,6 +161,8 @@ class Call:
     def end(self, error: BaseException | None = None) -> None:
         self.has_ended = True
         self.frame = None
+        if stretch.turned_off:
+            self.is_cut = True
         if not self.is_spare and (self.code.is_drawn or self.parent is None):
             stretch.end()
         fields = f',"end":{output.now()}'
@@ -153,6 +173,8 @@ class Call:
     def write(self, fields: str = "") -> None:
         if open_calls.pop(self.id, None) is None or self.is_spare:
             return
+        if self.is_cut:
+            output.lines.append(f'{{"kind":"cut","call":{self.id}}}')
         if self.unsent_end:
             fields = f',"end":{self.unsent_end},"isUnsent":true'
         if self.has_yielded:
@@ -160,8 +182,6 @@ class Call:
         if self.handed_off:
             fields += f',"handedOff":{self.handed_off}'
         if self.parent:
-            if self.parent.code.usage and (self.statement or not self.code.fields.get("file")):
-                self.parent.code.usage.reaches_outside = True
             fields += f',"parent":{self.parent.id},"root":{self.root.id}'
         elif self.test:
             fields += f',"test":{output.ids.get(self.test) or output.define(self.test, "test", self.test._asdict())}'
@@ -205,30 +225,11 @@ def has_room(parent: Call) -> bool:
 
 
 def has_repeated_enough(code: Code, parent: Call | None) -> bool:
-    """Counts one more call of undrawn code. A broad recording has so much of it that it counts per outermost call."""
-    if code.is_drawn or (parent is None and REPEATS_MAX is None):
-        return False
-    if code.usage and parent and code.usage.is_utility:
-        return True
-    scope = current_test.get() if parent is None else stretch.number if REPEATS_MAX is None else parent.root.id
+    """Counts one more call of undrawn code, as `RecordingPlan.repeatsMax` describes."""
+    scope = stretch.number if code.restarts else parent.root if parent else current_test.get()
     code.repeats = code.repeats + 1 if code.scope == scope else 1
     code.scope = scope
-    if code.repeats > (REPEATS_MAX or _UNDRAWN_REPEATS_MAX):
-        if IS_FOR_DRAWING and parent and code.name not in parent.cut:
-            parent.cut |= {code.name}
-            reason = f"{code.name} was called too often to record"
-            output.write(kind="gap", call=parent.id, name=code.name, reason=reason)
-        return True
-    if code.usage and parent:
-        code.usage.count(parent.root.id)
-    return False
-
-
-def skipped_call(code: Code, parent: Call | None) -> Call:
-    """Returns a call that is never written, and below which nothing is recorded."""
-    call = Call(code, parent, is_spare=True)
-    call.is_spare = call.is_full = True
-    return call
+    return code.repeats > REPEATS_MAX
 
 
 def turn_off_if_hot(link: Link, is_needed: bool) -> None:
@@ -243,6 +244,8 @@ def turn_off_if_hot(link: Link, is_needed: bool) -> None:
     others = (other for other in list(open_calls.values()) if other.parent is None and other is not root)
     if (root is None or root.test == test) and not any(other.test == test for other in others):
         link.turn_off()
+        if call:
+            call.mark_cut()
 
 
 def write_open_calls() -> None:

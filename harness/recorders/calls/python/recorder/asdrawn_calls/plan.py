@@ -19,9 +19,8 @@ FILES: frozenset[str] = frozenset(_plan["files"])
 FUNCTIONS: frozenset[str] = frozenset(_plan["functions"])
 OBJECTS: tuple[str, ...] = tuple(_plan["objects"])
 CALLS_MAX: int = _plan["callsMax"]
-REPEATS_MAX: int | None = _plan.get("repeatsMax")
-IS_FOR_DRAWING: bool = _plan.get("isForDrawing", False)
-PARTICIPANTS: frozenset[str] | None = frozenset(_plan["participants"]) if "participants" in _plan else None
+REPEATS_MAX: int = _plan["repeatsMax"]
+PROSE_FILES: frozenset[str] = frozenset(_plan.get("proseFiles", ()))
 ENTRIES: frozenset[str] | None = frozenset(_plan["entries"]) if "entries" in _plan else None
 DELAY: dict[str, Any] = _plan.get("delay", {})
 

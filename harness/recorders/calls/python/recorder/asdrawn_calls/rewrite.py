@@ -11,7 +11,7 @@ from .bodies import CONSTRUCTORS
 from .callees import library_of
 from .calls import ANONYMOUS
 from .nodes import HIDDEN, body_start, changed, enclosed, entering, invoke, location_of, member, on_error, switched
-from .plan import DELAY, FILES, FUNCTIONS, REPEATS_MAX, is_named_call
+from .plan import DELAY, FILES, FUNCTIONS, is_named_call
 from .statements import is_statement
 from .syntax import Function, Source, call_location, name_chain, own_nodes, parameter_names
 from .written import literal_of, names_in, written_call
@@ -317,7 +317,7 @@ class Rewriter:
         names, origin = self.names_of(node.func)
         if (origin and _is_language(origin)) or not (_starts_with_literal(node) or _LISTENS.fullmatch(names[-1])):
             return
-        if _is_drawn(written := written_call(node)) or (self.file in FILES and REPEATS_MAX is not None):
+        if _is_drawn(written := written_call(node)) or self.file in FILES:
             self.registrations.update(dict.fromkeys(lambdas, written))
 
     def site(self, names: list[str], node: ast.expr, origin: str | None, is_passed_on: bool) -> int:

@@ -21,7 +21,7 @@ from .handoffs import expect
 from .identity_cache import IdentityCache
 from .links import USES_PER_CHECK, Link, stretch
 from .patching import hide_frame
-from .plan import ENTRIES, FILES, FUNCTIONS, IS_FOR_DRAWING, REPEATS_MAX, receiver_names
+from .plan import ENTRIES, FILES, FUNCTIONS, receiver_names
 from .statements import PREPARES, statement_of
 from .written import names_in
 
@@ -116,9 +116,11 @@ class Site(Link):
         if code.fields["isMock"] and not code.is_drawn:
             code = mocks.drawn_code(callee) or code
         statement = statement_of(self.name, callee, args)
-        if statement and REPEATS_MAX is None:
+        if statement:
             stretch.end()
-        if not (is_wanted or statement) or has_repeated_enough(code, parent) or not has_room(parent):
+        elif not is_wanted or _is_cut(code, parent):
+            return None
+        if not has_room(parent):
             return None
         prepares = bool(statement and PREPARES.match(self.name))
         # A library's `text()` must not stand in for the arrow of a statement that never runs.
@@ -170,10 +172,7 @@ class Site(Link):
             code.body_names = (name, self.name, "__call__" if cls and not callee.name else "")
         if type(target) is FunctionType and target.__name__ == "<lambda>":
             code.body_names += (ANONYMOUS,)
-        is_participant = module in FILES or (callee.file in FILES and callee.file != self.file)
-        # In a broad recording, a literal tells this call from others of the same function. `record` needs all.
-        is_distinct = REPEATS_MAX is not None and has_body and (IS_FOR_DRAWING or len(self.all_names) > 2)
-        return code, self.is_named or callee.is_mock or is_participant or is_distinct or library is not None
+        return code, self.is_named or callee.is_mock or has_body or module in FILES or library is not None
 
     def on_real_object(self, mock: Code, cls: type) -> Code:
         key = (id(mock), id(cls))
@@ -182,6 +181,19 @@ class Site(Link):
             self.callees.add(key, mock.replace(owners=class_names(cls), library=library), mock, cls)
         code: Code = self.callees[key]
         return code
+
+
+def _is_cut(code: Code, parent: Call) -> bool:
+    """Whether a call is left out: with its caller, or for its own repeats."""
+    if code.is_drawn:
+        return False
+    if parent.hides_undrawn:
+        return True
+    if not has_repeated_enough(code, parent):
+        return False
+    parent.mark_cut()
+    parent.cut |= {code.name}
+    return True
 
 
 def fail() -> None:
