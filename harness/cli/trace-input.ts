@@ -118,9 +118,10 @@ async function useContent(
   try {
     const errors = raw.failure === undefined ? [] : [raw.failure.error];
     const content = await openContent(raw, context);
-    return 'problem' in content
-      ? fail(content.problem)
-      : await use({ ...content, inputs: raw.inputs, files: raw.files, isOver: raw.isOver, errors });
+    if ('problem' in content) return fail(content.problem);
+    for (const { file, message } of content.source.summary().diagnostics.filter(({ code }) => code === 'TRC120'))
+      context.io.err(`${file}: ${message}\n`);
+    return await use({ ...content, inputs: raw.inputs, files: raw.files, isOver: raw.isOver, errors });
   } catch (error) {
     if (error instanceof UnreadableTrace) return fail(error.problem);
     throw error;

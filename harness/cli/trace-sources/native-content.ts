@@ -2,6 +2,8 @@ import { hasErrors, type Diagnostic, type Read } from '../../base/diagnostics/in
 import { contentOf, decompressed, headOf, type ByteInput } from '../../traces/spans/index.ts';
 import {
   createFindings,
+  HEAD_CHARS,
+  holdsPlainEvents,
   linearise,
   readTraceText,
   sourceOfTrace,
@@ -12,7 +14,7 @@ import {
 import { fileError, textOf, type Problem } from '../files.ts';
 import { formats } from './formats.ts';
 import { STREAM_BYTES_MIN } from './spool.ts';
-import { NATIVE_FIELD, unreadable } from './trace-files.ts';
+import { holdsEvents, unreadable } from './trace-files.ts';
 import type { TraceContent } from './types.ts';
 
 const HEAD_BYTES = 4096;
@@ -28,7 +30,7 @@ export class UnreadableTrace extends Error {
   }
 }
 
-/** Opens traces in the native format. One large input is streamed; several inputs are joined in memory. */
+/** Opens native or plain events. One large native input is streamed; several inputs are joined in memory. */
 export async function openNative(
   inputs: readonly ByteInput[],
   options: TraceReadOptions,
@@ -44,22 +46,23 @@ export async function openNative(
   let loading: Promise<Read<Trace>> | undefined;
   const load = (): Promise<Read<Trace>> => (loading ??= readAll());
   const [first] = inputs;
-  if (
-    first !== undefined &&
-    inputs.length === 1 &&
-    (await headOf(bytesOf(first), STREAM_BYTES_MIN)).length >= STREAM_BYTES_MIN
-  )
+  if (first !== undefined && inputs.length === 1 && (await isStreamed(first)))
     return { source: largeSource(first, load, earlier), sources, load, sample: () => sampleOf(first, options) };
   const { value, diagnostics } = await load();
   return { source: sourceOfTrace(value, first?.name ?? '', diagnostics), sources, load, sample: load };
 }
 
+async function isStreamed(input: ByteInput): Promise<boolean> {
+  const head = await headOf(bytesOf(input), STREAM_BYTES_MIN);
+  return head.length >= STREAM_BYTES_MIN && !holdsPlainEvents(head.toString('utf8', 0, HEAD_CHARS));
+}
+
 /** An error for each input that is not a span file and does not look like a native trace either. */
 export async function formatProblems(inputs: readonly ByteInput[]): Promise<readonly Diagnostic[]> {
-  const hint = `supported formats: ${formats.map(({ name }) => name).join(', ')} and native events, as JSON or for OTLP also as protobuf; to record spans, use -- COMMAND or the Collector's file exporter`;
+  const hint = `supported formats: ${formats.map(({ name }) => name).join(', ')} and events such as {"from":"A","to":"B","message":"hi"}, as JSON or for OTLP also as protobuf; to record spans, use -- COMMAND or the Collector's file exporter`;
   const problems: Diagnostic[] = [];
   for (const input of inputs) {
-    if (NATIVE_FIELD.test((await headOf(bytesOf(input), HEAD_BYTES)).toString('latin1', 0, HEAD_BYTES))) continue;
+    if (holdsEvents((await headOf(bytesOf(input), HEAD_BYTES)).toString('utf8', 0, HEAD_BYTES))) continue;
     const { value, diagnostics } = await sampleOf(input, { partial: true });
     if (value.events.length === 0 && hasErrors(diagnostics))
       problems.push(fileError('CLI406', input.name, 'this is not a known trace format', hint));

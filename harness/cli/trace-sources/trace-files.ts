@@ -3,6 +3,7 @@ import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { contentOf, headOf, holdsSpans, type ByteInput } from '../../traces/spans/index.ts';
+import { namesEventFields } from '../../traces/trace/index.ts';
 import { filesBelow, problem, reasonOf, warning, type Problem } from '../files.ts';
 import { hasTraceExtension } from './file-names.ts';
 import { formats } from './formats.ts';
@@ -80,7 +81,11 @@ async function openFolder(folder: string, files: readonly string[], strayLinks: 
 }
 
 /** Text that is typical of a native trace. */
-export const NATIVE_FIELD = /"(?:seq|from)"\s*:|"kind"\s*:\s*"(?:begin|end)"/;
+const NATIVE_FIELD = /"(?:seq|from)"\s*:|"kind"\s*:\s*"(?:begin|end)"/;
+
+/** Whether the start of a file looks like native or plain events. */
+export const holdsEvents = (head: string): boolean => NATIVE_FIELD.test(head) || namesEventFields(head);
+
 /** Verdicts and results quote events, and are often written next to the traces. */
 const OWN_OUTPUT = /"specs"\s*:/;
 
@@ -91,7 +96,7 @@ async function classify(input: ByteInput): Promise<'trace' | 'other-json' | 'oth
     if (hasTraceExtension(input.name)) return head.trim() === '' ? 'other' : 'trace';
     return (head.startsWith('\n') || head.startsWith('\0')) && (await holdsSpans(input)) ? 'trace' : 'other';
   }
-  if ((await holdsSpans(input, { formats })) || (NATIVE_FIELD.test(head) && !OWN_OUTPUT.test(head))) return 'trace';
+  if ((await holdsSpans(input, { formats })) || (holdsEvents(head) && !OWN_OUTPUT.test(head))) return 'trace';
   return head.includes(':') || /[\]}]\s*$/.test(head) || !hasTraceExtension(input.name) ? 'other-json' : 'trace';
 }
 

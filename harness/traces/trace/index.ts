@@ -2,6 +2,15 @@ export type * from './types.ts';
 export { CAPTURE_SOURCE, describeOmission } from './omissions.ts';
 export { createTraceReader, readTraceText } from './read-trace.ts';
 export type { TraceLimits, TraceReader, TraceReadOptions } from './read-trace.ts';
+export {
+  HEAD_CHARS,
+  holdsPlainEvents,
+  inferKinds,
+  namesEventFields,
+  recordedReplyTo,
+  type DrawnAs,
+} from './plain/index.ts';
+export { readPlainBytes } from './read-plain-bytes.ts';
 export { TOLERANCES } from './tolerances.ts';
 export type { TimeUnit } from './time-units.ts';
 export { fetchTrace, pollRecords, pollTrace } from './endpoint/index.ts';

@@ -7,12 +7,20 @@ const DECIMAL = /^\s*-?\d+(?:\.\d+)?(?:e[+-]?\d+)?\s*$/i;
 /** Attributes nested more deeply are left as they are, and validation refuses them. */
 const NESTING_MAX = 32;
 
+/** The words that clearly name a kind of event. */
+export const KIND_WORDS: ReadonlyMap<unknown, string> = new Map([
+  ...['call', 'request', 'req'].map((word) => [word, 'call'] as const),
+  ...['reply', 'response', 'resp', 'res', 'return'].map((word) => [word, 'reply'] as const),
+  ...['async', 'lost', 'self'].map((word) => [word, word] as const),
+]);
+
 /**
  * Converts a record as serializers and people write it into the form of the published schema, in place. A value with no
  * clear meaning is left for validation to report.
  */
 export function normalizeRecord(record: JsonObject, timeUnit: TimeUnit): void {
   for (const field of ['kind', 'point']) update(record, field, lowerCase);
+  update(record, 'kind', (word) => KIND_WORDS.get(word) ?? word);
   if (record['label'] === null || record['kind'] === 'reply') record['label'] ??= '';
   for (const [field, value] of Object.entries(record)) {
     const isOptional = field === 'seq' || hasMarkerKind(record) || (isField(field) && !REQUIRED_FIELDS.includes(field));
@@ -46,9 +54,12 @@ function normalizeTime(written: unknown, unit: TimeUnit): unknown {
 function normalizeAttributes(value: unknown): unknown {
   // PHP and Lua write an empty map as [].
   if (Array.isArray(value) && value.length === 0) return {};
-  if (!isObject(value) || isDeeperThan(value, NESTING_MAX)) return value;
+  if (!isObject(value) || isTooDeep(value)) return value;
   return Object.fromEntries(flatEntries(value, ''));
 }
+
+/** Whether a value has too many levels to be flattened. */
+export const isTooDeep = (value: unknown): boolean => isDeeperThan(value, NESTING_MAX);
 
 const isDeeperThan = (value: unknown, levels: number): boolean =>
   typeof value === 'object' &&
@@ -56,7 +67,7 @@ const isDeeperThan = (value: unknown, levels: number): boolean =>
   (levels === 0 || Object.values(value).some((inner) => isDeeperThan(inner, levels - 1)));
 
 /** A list becomes its JSON text, as OpenTelemetry specifies for formats with scalar attributes. */
-function flatEntries(object: JsonObject, prefix: string): readonly (readonly [string, unknown])[] {
+export function flatEntries(object: JsonObject, prefix: string): readonly (readonly [string, unknown])[] {
   return Object.entries(object).flatMap(([key, value]) => {
     if (value === null) return [];
     if (isObject(value)) return flatEntries(value, `${prefix}${key}.`);

@@ -103,8 +103,8 @@ describe('an invalid line is reported with its position', () => {
     },
     {
       name: 'another kind',
-      line: event({ kind: 'request' }),
-      expected: ['2:30 TRC104 kind must be one of call, reply, async, lost, self, not "request"'],
+      line: event({ kind: 'push' }),
+      expected: ['2:30 TRC104 kind must be one of call, reply, async, lost, self, not "push"'],
     },
     {
       name: 'an empty name',
@@ -188,7 +188,6 @@ describe('an invalid line is reported with its position', () => {
   });
 
   test.each([
-    [event({ kind: 'response' }), 'write "kind":"reply"'],
     ['{"time":NaN}', 'JSON has no such value: write null, or leave the field out'],
     ['{"seq":1,}', 'remove the trailing comma'],
     ['# run 1', 'remove comments and Markdown fences from the trace'],
@@ -206,7 +205,7 @@ describe('an invalid line is reported with its position', () => {
     ['{"kind":"start"}', 'did you mean {"kind":"begin"}?'],
     ['{"kind":"pong"}', `a marker is {"kind":"begin"} or {"kind":"end"}; an event is ${EXAMPLE}`],
   ])('the hint for %s says what to write', (line, hint) => {
-    expect(readTraceText(line, 't').diagnostics[0]?.hint).toBe(hint);
+    expect(readTraceText(`${CALL}\n${line}`, 't').diagnostics[0]?.hint).toBe(hint);
   });
 });
 

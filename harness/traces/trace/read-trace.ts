@@ -1,6 +1,7 @@
 import type { Read } from '../../base/diagnostics/index.ts';
-import { createFindings } from './findings.ts';
+import { createFindings, type Findings } from './findings.ts';
 import { linearise } from './linearise.ts';
+import { inferKinds, ONLY_EXCHANGES, splitByFormat, splitPlain, toNative } from './plain/index.ts';
 import { createRecordSplitter } from './records.ts';
 import { type RecordOptions, RecordTaker } from './take-records.ts';
 import type { SourcedEvent, Trace } from './types.ts';
@@ -28,7 +29,7 @@ export const EVENTS_MAX = 1_000_000;
 export const LINE_CHARS_MAX = 1_000_000;
 
 /**
- * Reads a native trace: one JSON event per line, pretty-printed objects, or one JSON array. `source` is the file name or URL
+ * Reads native or plain events: JSON lines, an array, or an object that holds the array. `source` is the file name or URL
  * to use in diagnostics and verdicts. If there are errors, the trace contains the events that could be read.
  */
 export function readTraceText(text: string, source: string, options: TraceReadOptions = {}): Read<Trace> {
@@ -47,12 +48,14 @@ export function createTraceReader(source: string, options: TraceReadOptions = {}
     { ...options, eventsMax, lineCharsMax },
     { take: (event, line) => void events.push({ event, source, line }) },
   );
-  const splitter = createRecordSplitter(lineCharsMax, taker.takePiece.bind(taker), 1);
+  const splitter = splitByFormat(createRecordSplitter(lineCharsMax, taker.takePiece.bind(taker), 1), (text) => {
+    for (const piece of toNative(splitPlain(text, findings), findings, options.timeUnit)) taker.takePiece(piece);
+  });
   return {
     push: splitter.push,
     end() {
       splitter.end();
-      const linear = linearise(events, findings);
+      const linear = withKinds(linearise(events, findings), findings);
       taker.tellEmpty();
       const { isBegun: begun, isEnded: ended, losses } = taker;
       return {
@@ -61,4 +64,12 @@ export function createTraceReader(source: string, options: TraceReadOptions = {}
       };
     },
   };
+}
+
+/** The kinds that can be inferred without a diagram, as `record` needs them. */
+function withKinds(events: readonly SourcedEvent[], findings: Findings): readonly SourcedEvent[] {
+  if (!events.some(({ event }) => event.isKindInferred)) return events;
+  const inferred = inferKinds(events);
+  if (inferred.every(({ event }) => event.status !== undefined && event.kind !== 'reply')) findings.add(ONLY_EXCHANGES);
+  return inferred;
 }

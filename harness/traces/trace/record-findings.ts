@@ -189,9 +189,6 @@ const missingReceivedSeq = (record: TraceRecord): Finding => ({
 
 const KINDS: readonly string[] = traceEventSchema.definitions.event.properties.kind.enum;
 const OTHER_WORDS = new Map([
-  ['request', 'call'],
-  ['response', 'reply'],
-  ['return', 'reply'],
   ['event', 'async'],
   ['message', 'async'],
   ['send', 'async'],

@@ -40,6 +40,8 @@ export interface TraceEvent {
   readonly causes?: readonly string[];
   readonly traceId?: string;
   readonly attributes?: Readonly<Record<string, Attribute>>;
+  /** The trace did not record `kind`, so the checker decides it again for each diagram. */
+  readonly isKindInferred?: true;
   /** Present on events that were converted from spans. It is not part of the trace file format. */
   readonly span?: SpanFacts;
 }

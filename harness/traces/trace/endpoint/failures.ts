@@ -10,8 +10,8 @@ export const badUrl = (shown: string): Finding => ({
 const STATUS_HINTS: ReadonlyMap<number, string> = new Map([
   [401, 'send credentials with --header, or put a user name and password in the URL'],
   [403, 'check that these credentials are allowed to read the trace'],
-  [404, 'check the URL: /trace is appended unless the path already ends in /trace'],
-  [406, 'the endpoint must be able to respond with application/x-ndjson'],
+  [404, 'pass the full URL of the route that returns the events'],
+  [406, 'the endpoint must be able to respond with application/json or application/x-ndjson'],
   [429, 'the endpoint limits requests; if it sends Retry-After, raise --timeout to wait longer'],
   [503, 'the system is not ready; if it sends Retry-After, raise --timeout to wait longer'],
 ]);
@@ -31,11 +31,14 @@ export const badStatus = (source: string, status: number): Finding =>
           STATUS_HINTS.get(status) ?? "check the system's logs; docs/reference/trace-format.md describes the endpoint",
       };
 
+/** Whether a finding is that of `badStatus` for a 404. */
+export const isNotFound = ({ hint }: { readonly hint?: string }): boolean => hint === STATUS_HINTS.get(404);
+
 /** The response contains something other than a trace. */
 export const notATrace = (source: string, content: string): Finding => ({
   code: 'TRC204',
   message: `GET ${source} returned ${content}`,
-  hint: 'check the URL; the endpoint must return application/x-ndjson in UTF-8',
+  hint: 'check the URL; the endpoint must return a JSON array of events, or JSON lines, in UTF-8',
 });
 
 /** One request took too long. */

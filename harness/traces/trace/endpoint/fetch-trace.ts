@@ -2,8 +2,8 @@ import type { Diagnostic, Read } from '../../../base/diagnostics/index.ts';
 import { toDiagnostic } from '../findings.ts';
 import { createTraceReader, EVENTS_MAX, type TraceReader } from '../read-trace.ts';
 import type { Trace } from '../types.ts';
-import { badUrl } from './failures.ts';
-import { fetchPage, type PageSink, resolveTarget, TIMEOUT_MS } from './http.ts';
+import { badUrl, isNotFound } from './failures.ts';
+import { fetchPage, type PageSink, resolveTargets, type Target, TIMEOUT_MS } from './http.ts';
 import { Poller } from './poller.ts';
 import { SYSTEM_CLOCK, withRetries } from './retry.ts';
 import type { FetchTraceOptions, PolledRecords, PollTraceOptions, RecordKeeper } from './types.ts';
@@ -11,23 +11,23 @@ import type { FetchTraceOptions, PolledRecords, PollTraceOptions, RecordKeeper }
 const NO_TRACE: Trace = { events: [], begun: false, ended: false };
 
 /**
- * Reads a trace with one GET request to `<endpoint>/trace`, or to the URL itself if its path ends in `/trace`.
+ * Reads a trace with one GET request to `<endpoint>/trace`, or to the URL itself if no trace is there.
  * Never throws: failures are returned as diagnostics.
  */
-export async function fetchTrace(endpoint: string, options: FetchTraceOptions = {}): Promise<Read<Trace>> {
-  const target = resolveTarget(endpoint);
-  if (target === null) return { value: NO_TRACE, diagnostics: [badEndpoint(endpoint)] };
-  const reader = createTraceReader(target.source, options);
-  const deadline = SYSTEM_CLOCK.now() + (options.timeoutMs ?? TIMEOUT_MS);
-  const { failure } = await withRetries(() => fetchPage(target, null, options, sinkOf(reader)), deadline, options);
-  return withFailures(reader.end(), failure === null ? [] : [toDiagnostic(target.source, failure)]);
+export function fetchTrace(endpoint: string, options: FetchTraceOptions = {}): Promise<Read<Trace>> {
+  return readTrace(endpoint, options, async (target, sink) => {
+    const deadline = SYSTEM_CLOCK.now() + (options.timeoutMs ?? TIMEOUT_MS);
+    const { failure } = await withRetries(() => fetchPage(target, null, options, sink), deadline, options);
+    return failure === null ? [] : [toDiagnostic(target.source, failure)];
+  });
 }
 
 /** Reads the trace of a running system page by page, until its end marker, a quiet period or the time limit. */
-export async function pollTrace(endpoint: string, options: PollTraceOptions = {}): Promise<Read<Trace>> {
-  const reader = createTraceReader(resolveTarget(endpoint)?.source ?? '', options);
-  const { diagnostics } = await pollRecords(endpoint, { keep: sinkOf(reader) }, { eventsMax: EVENTS_MAX, ...options });
-  return withFailures(reader.end(), diagnostics);
+export function pollTrace(endpoint: string, options: PollTraceOptions = {}): Promise<Read<Trace>> {
+  return readTrace(endpoint, options, async (target, keep) => {
+    const { diagnostics } = await new Poller(target, { keep }, { eventsMax: EVENTS_MAX, ...options }).run();
+    return diagnostics;
+  });
 }
 
 /** Like `pollTrace`, but passes each new record to `keeper` as one line, and has no default limit on events. */
@@ -36,11 +36,55 @@ export async function pollRecords(
   keeper: RecordKeeper,
   options: PollTraceOptions = {},
 ): Promise<PolledRecords> {
-  const target = resolveTarget(endpoint);
-  if (target !== null) return new Poller(target, keeper, options).run();
+  let hasRecords = false;
+  const keep: PageSink = (lines) => {
+    hasRecords = true;
+    return keeper.keep(lines);
+  };
+  const polled = await tryTargets(
+    endpoint,
+    (target) => new Poller(target, { keep }, options).run(),
+    () => hasRecords,
+  );
   const diagnostic = badEndpoint(endpoint);
-  return { source: diagnostic.file, ended: false, diagnostics: [diagnostic] };
+  return polled ?? { source: diagnostic.file, ended: false, diagnostics: [diagnostic] };
 }
+
+async function readTrace(
+  endpoint: string,
+  options: FetchTraceOptions,
+  download: (target: Target, sink: PageSink) => Promise<readonly Diagnostic[]>,
+): Promise<Read<Trace>> {
+  const readAt = async (target: Target): Promise<Read<Trace>> => {
+    const reader = createTraceReader(target.source, options);
+    const failures = await download(target, sinkOf(reader));
+    return withFailures(reader.end(), failures);
+  };
+  const read = await tryTargets(endpoint, readAt, ({ value }) => value.begun || value.events.length > 0);
+  return read ?? { value: NO_TRACE, diagnostics: [badEndpoint(endpoint)] };
+}
+
+/** Reads `<endpoint>/trace`, and then the URL as given if that had no trace. Undefined if the URL is not usable. */
+async function tryTargets<T extends Pick<PolledRecords, 'diagnostics'>>(
+  endpoint: string,
+  readAt: (target: Target) => Promise<T>,
+  hasTrace: (result: T) => boolean,
+): Promise<T | undefined> {
+  const [appended, given] = resolveTargets(endpoint);
+  if (appended === undefined) return undefined;
+  const first = await readAt(appended);
+  if (given === undefined || hasTrace(first) || !mayBeAt(given, first.diagnostics)) return first;
+  const second = await readAt(given);
+  if (hasTrace(second)) return second;
+  // With neither, the errors are those of the URL that the user probably meant.
+  return hasPath(given) && first.diagnostics.some(isNotFound) ? second : first;
+}
+
+const hasPath = ({ source }: Target): boolean => new URL(source).pathname !== '/';
+
+/** A route such as `/events/:id` may answer `/events/trace` in any way. The root of a server is tried only after a 404. */
+const mayBeAt = (given: Target, diagnostics: readonly Diagnostic[]): boolean =>
+  hasPath(given) ? diagnostics.every(({ code }) => /^TRC(?:1..|20[34])$/.test(code)) : diagnostics.some(isNotFound);
 
 const sinkOf =
   (reader: TraceReader): PageSink =>

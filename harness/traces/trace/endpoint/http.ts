@@ -26,17 +26,22 @@ export interface Target {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** Resolves the URL of an endpoint's trace. Returns null unless it is an http or https URL. */
-export function resolveTarget(endpoint: string): Target | null {
+/**
+ * The URLs at which an endpoint's trace may be, in the order to try them: with `/trace` appended, and as given. There are
+ * none unless it is an http or https URL.
+ */
+export function resolveTargets(endpoint: string): readonly Target[] {
   const url = URL.canParse(endpoint) ? new URL(endpoint) : null;
-  if (url === null || (url.protocol !== 'http:' && url.protocol !== 'https:')) return null;
-  if (!/\/trace\/?$/.test(url.pathname)) url.pathname = `${url.pathname.replace(/\/$/, '')}/trace`;
+  if (url === null || (url.protocol !== 'http:' && url.protocol !== 'https:')) return [];
   const credentials = `${percentDecoded(url.username)}:${percentDecoded(url.password)}`;
   const headers = credentials === ':' ? {} : { authorization: `Basic ${Buffer.from(credentials).toString('base64')}` };
   url.username = '';
   url.password = '';
   url.hash = '';
-  return { source: url.href, headers };
+  const given = { source: url.href, headers };
+  if (/\/trace\/?$/.test(url.pathname)) return [given];
+  url.pathname = `${url.pathname.replace(/\/$/, '')}/trace`;
+  return [{ source: url.href, headers }, given];
 }
 
 function percentDecoded(part: string): string {
@@ -126,7 +131,6 @@ async function readBody(
   sink: PageSink,
 ): Promise<Finding | null> {
   const type = response.headers['content-type']?.split(';')[0]?.trim().toLowerCase() ?? '';
-  if (!CONTENT_TYPE.test(type)) return notATrace(source, `${JSON.stringify(type)}, which is not a trace`);
   const decode = createStrictDecoder();
   const notUtf8 = notATrace(source, 'bytes that are not UTF-8');
   let bytes = 0;
@@ -138,11 +142,17 @@ async function readBody(
     if (text === null) return notUtf8;
     const start: string | undefined = hasStarted ? undefined : /[^\s\u001e].{0,4000}/.exec(text)?.[0];
     hasStarted ||= start !== undefined;
-    if (start !== undefined && !/^[{[]/.test(start))
-      return notATrace(source, `text that is not a trace: it begins with ${JSON.stringify(excerpt(start, headers))}`);
+    if (start !== undefined && !/^[{[]/.test(start)) return notJson({ source, headers }, type, start);
     if (!(await sink(text))) return null;
   }
   return decode() === null ? notUtf8 : null;
+}
+
+/** Only the body decides what is a trace, because many servers call any text HTML. Go writes an empty list as `null`. */
+function notJson({ source, headers }: Target, type: string, start: string): Finding | null {
+  if (start.trim() === 'null') return null;
+  if (!CONTENT_TYPE.test(type)) return notATrace(source, `${JSON.stringify(type)}, which is not a trace`);
+  return notATrace(source, `text that is not a trace: it begins with ${JSON.stringify(excerpt(start, headers))}`);
 }
 
 /** The start of a response, without the credentials that a server may echo. */

@@ -1,7 +1,8 @@
 import type { Findings } from '../findings.ts';
 import { type Marker, parseRecord } from '../parse-record.ts';
+import { splitByFormat, splitPlain } from '../plain/index.ts';
 import { LINE_CHARS_MAX } from '../read-trace.ts';
-import { createRecordSplitter, type Piece, type RecordSplitter } from '../records.ts';
+import { createRecordSplitter, type Piece, type TraceRecord } from '../records.ts';
 import { splitFinding } from '../record-findings.ts';
 import type { TraceEvent } from '../types.ts';
 
@@ -19,14 +20,24 @@ export class PageMerger {
   endMarker: string | null = null;
   #isAscending = true;
   #lines: string[] = [];
+  #plainLines: readonly string[] = [];
+  #ownEvents = 0;
   #lineCount = 0;
   #page = { number: 0, isReread: false };
   readonly #domains = new Map<string, SeenEvents>();
   readonly #markers = new Set<Marker['kind']>();
   readonly #findings: Findings;
+  /** The path of the endpoint. */
+  readonly #path: string;
 
-  constructor(findings: Findings) {
+  constructor(findings: Findings, path: string) {
+    this.#path = path;
     this.#findings = findings;
+  }
+
+  /** The number of events apart from our own polls and their replies. A system that records those is never quiet. */
+  get activity(): number {
+    return this.events - this.#ownEvents;
   }
 
   /** Whether domains count independently, so that one cursor cannot cover them all. */
@@ -40,10 +51,11 @@ export class PageMerger {
   }
 
   /** Starts a page and returns the splitter for its text. `isReread`: the page repeats the trace from its start. */
-  startPage(isReread: boolean): RecordSplitter {
+  startPage(isReread: boolean): ReturnType<typeof splitByFormat> {
     this.eventsOnPage = 0;
     this.#page = { number: this.#page.number + 1, isReread };
-    return createRecordSplitter(LINE_CHARS_MAX, this.#addPiece.bind(this), this.#lineCount + 1);
+    const native = createRecordSplitter(LINE_CHARS_MAX, this.#addPiece.bind(this), this.#lineCount + 1);
+    return splitByFormat(native, this.#addPlainPage.bind(this));
   }
 
   /** Removes and returns the lines that are new since the last call. */
@@ -53,13 +65,30 @@ export class PageMerger {
     return text;
   }
 
+  /** A page of plain events is the entire trace so far, so they are identified by their position. */
+  #addPlainPage(text: string): void {
+    const lines: string[] = [];
+    for (const piece of splitPlain(text, this.#findings)) {
+      if (piece.kind === 'record' && !isMarker(piece.record)) lines.push(lineOf(piece.record));
+      else this.#addPiece(piece);
+    }
+    const known = lines.slice(0, this.events);
+    this.hasConflict ||= known.some((line, at) => line !== this.#plainLines[at]);
+    const added = lines.slice(this.events);
+    const polls = added.filter((line) => line.includes(`${this.#path}"`));
+    if (polls.length === 1 && added.length <= 2) this.#ownEvents += added.length;
+    this.#plainLines = this.#plainLines.concat(added);
+    this.#lines = this.#lines.concat(added);
+    this.events += added.length;
+  }
+
   #addPiece(piece: Piece): void {
     if (piece.kind !== 'record') {
       this.#findings.add(splitFinding(piece, LINE_CHARS_MAX));
       return;
     }
     const parsed = parseRecord(piece.record, this.eventsOnPage + 1);
-    const line = `${piece.record.text.trim().replace(/[\r\n]+/gu, ' ')}\n`;
+    const line = lineOf(piece.record);
     if (parsed.kind === 'bad') parsed.findings.forEach(this.#findings.add);
     else if (
       parsed.kind === 'event' ? this.#addEvent(parsed.event, parsed.hasSeq) : this.#addMarker(parsed.marker, line)
@@ -100,6 +129,11 @@ export class PageMerger {
     return true;
   }
 }
+
+const lineOf = ({ text }: TraceRecord): string => `${text.trim().replace(/[\r\n]+/gu, ' ')}\n`;
+
+const isMarker = (record: TraceRecord): boolean =>
+  /"(?:begin|end|problem)"/.test(record.text) && parseRecord(record).kind === 'marker';
 
 /** FNV-1a hash of the fields that are fixed when a message is sent. A source may add the receipt later. */
 function fingerprintOf({ from, to, label, id = '' }: TraceEvent): number {

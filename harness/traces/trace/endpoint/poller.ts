@@ -30,7 +30,7 @@ export class Poller {
     this.#keeper = keeper;
     this.#options = options;
     this.#findings = createFindings(target.source);
-    this.#merger = new PageMerger(this.#findings);
+    this.#merger = new PageMerger(this.#findings, new URL(target.source).pathname);
     this.#clock = options.clock ?? SYSTEM_CLOCK;
     this.#lastGrowth = this.#clock.now();
     this.#deadline = this.#lastGrowth + (options.pollMs ?? POLL_MS);
@@ -56,24 +56,24 @@ export class Poller {
     const { intervalMs = INTERVAL_MS, pollMs = POLL_MS, signal } = this.#options;
     const merger = this.#merger;
     for (;;) {
-      const { cursor, events } = merger;
+      const { cursor, activity } = merger;
       const page = await this.#readPage(cursor);
       if (page.failure !== null || this.#mustStop()) return page.failure;
-      if (cursor !== null && this.#isSettled(events)) {
+      if (cursor !== null && this.#isSettled(activity)) {
         const failure = await this.#reread();
         if (failure !== null || this.#mustStop()) return failure;
       }
       if (merger.hasConflict) return unreliablePaging('the endpoint returned different events at the same position');
-      if (this.#isSettled(events)) return null;
-      const pauseMs = merger.events > events ? 0 : Math.max(intervalMs, page.retryAfterMs ?? 0);
+      if (this.#isSettled(activity)) return null;
+      const pauseMs = merger.activity > activity ? 0 : Math.max(intervalMs, page.retryAfterMs ?? 0);
       if (this.#clock.now() + pauseMs >= this.#deadline) return stillGrowing(pollMs);
       if (pauseMs > 0) await this.#clock.wait(pauseMs, signal);
     }
   }
 
-  #isSettled(eventsBefore: number): boolean {
+  #isSettled(activityBefore: number): boolean {
     const isQuiet = this.#clock.now() - this.#lastGrowth >= (this.#options.quietMs ?? QUIET_MS);
-    return this.#merger.endMarker !== null || (isQuiet && this.#merger.events === eventsBefore);
+    return this.#merger.endMarker !== null || (isQuiet && this.#merger.activity === activityBefore);
   }
 
   #mustStop(): boolean {
@@ -95,7 +95,7 @@ export class Poller {
   async #readPage(after: number | null): Promise<Page> {
     const merger = this.#merger;
     const { bytesMax = BYTES_MAX } = this.#options;
-    const eventsBefore = merger.events;
+    const activityBefore = merger.activity;
     const splitter = merger.startPage(after === null && merger.cursor !== null);
     const sink = async (text: string): Promise<boolean> => {
       splitter.push(text);
@@ -107,7 +107,7 @@ export class Poller {
     // If the download stopped early, the pending text is only part of a record.
     if (page.failure === null && !this.#mustStop()) splitter.end();
     await this.#keep(merger.drain());
-    if (merger.events > eventsBefore) this.#lastGrowth = this.#clock.now();
+    if (merger.activity > activityBefore) this.#lastGrowth = this.#clock.now();
     return this.#bytesKept > bytesMax ? { failure: tooBig(bytesMax), retryAfterMs: null } : page;
   }
 

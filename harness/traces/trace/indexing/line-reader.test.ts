@@ -2,6 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { byteSourceOf } from '../../../testing/stream-cases.ts';
 import { receivedDomainOf } from '../proven-order.ts';
+import { holdsPlainEvents } from '../plain/index.ts';
 import { readTraceText } from '../read-trace.ts';
 import type { SourcedEvent, TraceEvent } from '../types.ts';
 import { indexBytes } from './index.ts';
@@ -66,6 +67,7 @@ const textOf = (bytes: Uint8Array): string | null => {
 /** Expects the events and diagnostics of `readTraceText`. Returns whether the line reader handled the input itself. */
 async function expectSame(bytes: Uint8Array, piece: number): Promise<'same' | 'left'> {
   const text = textOf(bytes);
+  if (holdsPlainEvents(text ?? '')) return 'left';
   const { index, summary, hasOneEventPerLine } = await scanned(bytes, piece);
   if (text === null) expect(summary.diagnostics.map(({ code }) => code)).toContain('TRC602');
   else {

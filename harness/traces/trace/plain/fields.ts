@@ -1,0 +1,83 @@
+/** The names that people give to the fields of an event. They are compared ignoring case and punctuation. */
+import { flatEntries, isTooDeep, KIND_WORDS } from '../normalize-record.ts';
+import type { JsonObject } from '../validate-record.ts';
+
+/** A field that has a value. The name of a nested field has dots. */
+export interface Field {
+  readonly name: string;
+  readonly folded: string;
+  readonly value: string;
+}
+
+const oneOf = (names: string): RegExp => new RegExp(`^(?:${names.replaceAll(' ', '|')})$`);
+
+/** The names of a sender, and those of a receiver that go with them. */
+const ENDS = [
+  ['from frm', 'to'],
+  ['sender', 'receiver recipient'],
+  ['source src origin', 'target destination dest dst'],
+  ['caller', 'callee'],
+] as const;
+const SENDERS = ENDS.map(([sender]) => sender).join(' ');
+const RECEIVERS = ENDS.map(([, receiver]) => receiver).join(' ');
+const PAIRS = ENDS.map((pair) => pair.map(oneOf));
+const SUFFIXES = 'service svc name servicename component actor participant node';
+
+/** The names for each role, in tiers. A tier counts only if an event has no name of an earlier one. */
+const NAMES = {
+  sender: [SENDERS, `(?:${SENDERS})(?:${SUFFIXES})`, `(?:${SENDERS})id`, 'client producer', 'service actor component'],
+  receiver: [RECEIVERS, `(?:${RECEIVERS})(?:${SUFFIXES})`, `(?:${RECEIVERS})id`, 'server consumer'],
+  text: [
+    'label message msg text name action operation op event',
+    'methodpath',
+    '(?:message msg event operation)(?:name type text)',
+    'call command cmd method function rpc query request response reply what',
+    'description desc summary title topic subject type',
+    'result path url endpoint detail content',
+  ],
+  kind: ['kind type direction dir phase event (?:message msg event)(?:type kind)'],
+  time: ['(?:time timestamp ts t at when date datetime createdat sentat)(?:unix)?(?:ms millis us ns nanos?)?'],
+  position: ['seq sequence seqno seqnum sequencenumber'],
+  status: ['statuscode httpstatus httpstatuscode', 'status'],
+  'trace ID': ['traceid'],
+  ID: ['id eventid'],
+  parent: ['parent parentid'],
+  call: ['replyto inreplyto'],
+  method: ['method httpmethod verb'],
+  path: ['path httppath url uri', 'route endpoint'],
+};
+
+/** What a field says about its event. */
+export type Role = keyof typeof NAMES;
+
+/** The roles that make a record an event. */
+export const REQUIRED_ROLES = ['sender', 'receiver', 'text'] as const;
+
+const TIERS = new Map(Object.entries(NAMES).map(([role, tiers]) => [role, tiers.map(oneOf)]));
+
+/** Whether a field says that its event is a request, a response or another kind. */
+export const isKind = ({ folded, value }: Field): boolean =>
+  KIND_WORDS.has(value.toLowerCase()) && TIERS.get('kind')?.[0]?.test(folded) === true;
+
+/** The fields of a record. A method and a path also count as one field. */
+export function fieldsOf(record: JsonObject): readonly Field[] {
+  const fields = (isTooDeep(record) ? [] : flatEntries(record, ''))
+    .map(([name, value]) => ({ name, folded: name.toLowerCase().replace(/[-_.@ ]/g, ''), value: String(value).trim() }))
+    .filter(({ value }) => value !== '');
+  const [method] = candidatesFor('method', fields);
+  const [path] = candidatesFor('path', fields);
+  if (method === undefined || path === undefined) return fields;
+  const value = `${method.value.toUpperCase()} ${path.value}`;
+  return [...fields, { name: `${method.name} + ${path.name}`, folded: 'methodpath', value }];
+}
+
+/** The fields that may have a role. Beside `from` and `to`, a `source` without a `target` is not a sender. */
+export function candidatesFor(role: Role, fields: readonly Field[]): readonly Field[] {
+  const isPresent = (names: RegExp): boolean => fields.some(({ folded }) => names.test(folded));
+  const tier = TIERS.get(role)?.find(isPresent);
+  const found = fields.filter(({ folded }) => tier?.test(folded));
+  if (found.length < 2) return found;
+  const pairs = PAIRS.filter((pair) => pair.every(isPresent)).flat();
+  const paired = found.filter(({ folded }) => pairs.some((names) => names.test(folded)));
+  return paired.length > 0 ? paired : found;
+}
