@@ -40,7 +40,7 @@ export function compareJudges(testCase: JudgedCase): Compared {
   if (complete.outcome === 'vacuous' && isAllUnmatched(contract, plain))
     return { traits: ['no matching event'], difference: null };
   // The checker exceeded a limit, so there is no outcome to compare.
-  if (complete.outcome === 'inconclusive') return { traits: ['inconclusive'], difference: null };
+  if (complete.outcome === 'inconclusive') return { traits: [doubtOf(complete, 'inconclusive')], difference: null };
   const verdict = tryOracle(contract, plain);
   if (verdict === null) return { traits: ['oracle limit exceeded'], difference: null };
   const partial = check(contract, { events, begun: true, ended: false }, { complete: false, alignment: NO_ALIGNMENT });
@@ -60,7 +60,7 @@ export function compareJudges(testCase: JudgedCase): Compared {
   const isPartialInconclusive =
     partial.outcome !== 'violates' && partial.instances.some(({ outcome }) => outcome === 'inconclusive');
   if (isPartialInconclusive && complete.outcome === EXPECTED[oracleClass].complete)
-    return { traits: [...traits, 'inconclusive as a partial trace'], difference: null };
+    return { traits: [...traits, doubtOf(partial, 'inconclusive as a partial trace')], difference: null };
   // An uncorrelated event after all instances have finished is only a warning (checker/correlation/README.md).
   const agrees = (which: keyof Outcomes, { outcome, remarks }: SpecVerdict): boolean =>
     outcome === EXPECTED[oracleClass][which] ||
@@ -70,6 +70,10 @@ export function compareJudges(testCase: JudgedCase): Compared {
     return { traits: [...traits, 'unassigned event with a warning'], difference: null };
   return { traits, difference: `The oracle says ${expected}; the checker says ${actual}:\n${describeCase(testCase)}` };
 }
+
+/** The oracle knows only runs that follow each other. */
+const doubtOf = ({ instances }: SpecVerdict, otherwise: string): string =>
+  instances.some(({ reason }) => reason?.startsWith('runs overlap')) ? 'overlapping runs' : otherwise;
 
 const precedesItsCall = ({ replyTo }: TraceEvent, position: number, all: readonly TraceEvent[]): boolean =>
   replyTo !== undefined && all.findIndex(({ id }) => id === replyTo) > position;

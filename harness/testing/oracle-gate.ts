@@ -77,6 +77,7 @@ const SHARES_MAX: Readonly<Record<string, number>> = {
   'reply before its call': 0.025,
   'unassigned event with a warning': 0.001,
   inconclusive: 0.005,
+  'overlapping runs': 0.05,
   'unsupported by the oracle': 0.0005,
   'earlier reply in a loop': 0.007,
   'oracle limit exceeded': 0.01,

@@ -1,6 +1,7 @@
 /** Matches events to arrows as `check` does, without checking their order. */
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent, Trace } from '../../../traces/trace/index.ts';
+import { withDrawnKinds } from '../matching/drawn-kinds.ts';
 import { TraceMatcher, matcherOptions, type MatchResult } from '../matching/matcher.ts';
 import { planCheck } from './plan.ts';
 import { prepareEvents } from './prepare.ts';
@@ -29,7 +30,7 @@ const arrowsOf = (contract: Contract, messages: readonly number[]): number[] => 
 /** The match result of each event of the trace. Undefined for an event that is dropped before matching. */
 export function matchEvents(contract: Contract, trace: Trace): (MatchResult | undefined)[] {
   const plan = planCheck(contract, trace);
-  const { events } = plan.spans === null ? trace : prepareEvents(plan, trace.events);
+  const { events } = plan.spans === null ? withDrawnKinds(contract, trace) : prepareEvents(plan, trace.events);
   const traceMatcher = new TraceMatcher(plan.contract, matcherOptions({ ...trace, events }));
   const matches = new Map<SourcedEvent, MatchResult | undefined>();
   const prepared: readonly (SourcedEvent & { readonly original?: SourcedEvent })[] = events;

@@ -35,6 +35,8 @@ export interface Letter {
    * letter, not only those it needs. In a partial trace, future events may be receipt-only too.
    */
   readonly recheckMode?: 'some' | 'all';
+  /** In a recheck: the messages that cannot have been sent unobserved, because their sender records its sends. */
+  readonly recordedSends?: ReadonlySet<number>;
   /** A message that may have been sent before this letter, with its receipt-only event still to come. */
   readonly assumedSent?: number;
   /** The letter starts a new run if the current one is complete and could consume it only after an unobserved send. */

@@ -1,8 +1,10 @@
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import {
+  collectTrace,
   indexBatches,
   indexBytes,
   indexSource,
+  readPlainBytes,
   type ByteSource,
   type EventSource,
   type IndexedTrace,
@@ -14,6 +16,7 @@ import {
 } from '../../../traces/trace/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { isCallEvent, verdictOfResult } from '../calls/index.ts';
+import { lacksKinds } from '../matching/drawn-kinds.ts';
 import { projectionOf } from '../large-traces/partition/projection.ts';
 import type { PartitionResult } from '../results/partition-result.ts';
 import { restoreQuotes } from '../results/restore-quotes.ts';
@@ -54,13 +57,15 @@ export async function checkStream(
   source: EventSource | ByteSource,
   options: StreamOptions = {},
 ): Promise<StreamedCheck> {
-  if (!('read' in source))
-    return checkIndexed(contracts, await indexBytes(source, indexOptions(contracts, options)), options);
+  if (!('read' in source)) return checkBytes(contracts, source, options);
   if (source.bytes !== undefined)
     return checkIndexed(contracts, await indexSource(source, indexOptions(contracts, options)), options);
   if (source.summary().calls !== undefined) return checkRecording(contracts, source, options);
   const { head, batches } = await peek(source, options.batchEvents ?? BATCH_EVENTS);
   if (batches === null) return checkSmall(contracts, head, source.summary(), options);
+  // The kinds differ between diagrams, so one index cannot serve them all.
+  if (lacksKinds(head))
+    return checkSmall(contracts, (await collectTrace(source)).value.events, source.summary(), options);
   if (head[0]?.event.span === undefined)
     return checkIndexed(contracts, await indexBatches(source, batches, indexOptions(contracts, options)), options);
   const byTrace = source.isBatchedByTrace === true ? source : { ...source, read: () => asOneBatch(source.read()) };
@@ -71,6 +76,16 @@ export async function checkStream(
     resolve(options, source.summary()),
   );
   return conclude(contracts, results, source.summary());
+}
+
+async function checkBytes(
+  contracts: readonly Contract[],
+  source: ByteSource,
+  options: StreamOptions,
+): Promise<StreamedCheck> {
+  const indexed = await indexBytes(source, indexOptions(contracts, options));
+  const plain = hasErrors(indexed.summary) ? await readPlainBytes(source, options) : undefined;
+  return plain === undefined ? checkIndexed(contracts, indexed, options) : checkStream(contracts, plain, options);
 }
 
 /** Reads the source for its calls, usually once, and again if it also has other events. */

@@ -4,6 +4,7 @@ import type { SpecVerdict } from '../../verdict/index.ts';
 import { planCheck } from '../adaptation/plan.ts';
 import { prepareEvents, type Prepared } from '../adaptation/prepare.ts';
 import { verdictOfResult, withoutCalls } from '../calls/index.ts';
+import { withDrawnKinds } from '../matching/drawn-kinds.ts';
 import { TIMELINES_MAX, withoutTimeline } from '../results/result-builder.ts';
 import { assemble } from '../summary/assemble.ts';
 import { withExpressionErrors } from '../summary/expression-errors.ts';
@@ -64,7 +65,8 @@ export function checkCalls(
 }
 
 /** The results of a check, before they become a verdict. */
-export function findingsOf(contract: Contract, trace: Trace, options: CheckOptions): Findings {
+export function findingsOf(contract: Contract, recorded: Trace, options: CheckOptions): Findings {
+  const trace = withDrawnKinds(contract, recorded);
   const plan = planCheck(contract, trace);
   return findingsOfPrepared(prepareEvents(plan, trace.events, options.orderStatesMax), trace, options);
 }

@@ -20,6 +20,7 @@ import { downgradeToInconclusive } from '../violations/downgrade.ts';
 import { misdirectedEvents, type Misdirected } from '../violations/misdirected.ts';
 import { checkInstances, NO_INSTANCES, type CheckedInstances, type InstanceInput } from './check-instances.ts';
 import type { CheckOptions } from './options.ts';
+import { allowForOverlap, type RunCheck } from './overlapping-runs.ts';
 
 /** Facts about the trace around a partition. An absent one is derived from the partition, which is then the entire trace. */
 export interface Surroundings {
@@ -66,7 +67,19 @@ export function checkPartition(
       ),
     };
   }
+  found = { ...found, instances: allowForOverlap(found, runCheckOf(contract, surroundings, options)) };
   return { ...found, ...reviewFindings(prepared, found) };
+}
+
+/** Without a begin marker, a part that does not start like a run is inconclusive. The runs share the limit on alignments. */
+function runCheckOf(contract: Contract, { complete }: Surroundings, options: CheckOptions): RunCheck {
+  const aligned = { failed: 0, incomplete: 0, abandoned: 0 };
+  return (events) => {
+    const matching = matcherOptions({ begun: false, events });
+    const { instances } = findingsOf(contract, events, { begun: false, complete, matching, aligned }, options);
+    aligned.failed += instances.filter(violates).length;
+    return instances;
+  };
 }
 
 const nameOf = ({ key }: InstanceVerdict): string => JSON.stringify(key);

@@ -15,6 +15,7 @@ import type { Prepared } from '../adaptation/prepare.ts';
 import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { getOrCompute } from '../../../base/collections/index.ts';
+import { withDrawnKinds } from '../matching/drawn-kinds.ts';
 import { hasParents } from '../matching/matcher.ts';
 import { EventClasses } from './partition/event-classes.ts';
 import { projectionOf } from './partition/projection.ts';
@@ -141,7 +142,8 @@ export class ContractChecker {
     // Only then is it certain that a failing trace gets the whole budget of the search for its alignment.
     const isAligned = batch.traces.length === 1 && earlier.listedCount('violates') === 0;
     const { variants, router } = this.#cachesFor(batch, isAligned);
-    if (spans === null) builder.add(this.#checkEvents(batch, { earlier: builder }, batch, variants));
+    if (spans === null)
+      builder.add(this.#checkEvents(withDrawnKinds(contract, batch), { earlier: builder }, batch, variants));
     else {
       const routed = router.route(batch.traces, this.#reusableOutcomes(earlier, isAligned));
       const { prepared, repeats } = routed;

@@ -1,5 +1,6 @@
 /** Decides between the arrows that a reply without a status could match. */
 import { readStatusRule, type ContractMessage } from '../../../diagrams/contract/index.ts';
+import { acceptsAnyText } from './reply-texts.ts';
 import { canAgree } from './status.ts';
 
 /** One interpretation of a reply that has no status. */
@@ -30,10 +31,8 @@ export function preferLabelledReplies<R extends ReplyInterpretation>(
 }
 
 /** Whether the arrow requires nothing but a status. */
-export const requiresOnlyStatus = ({ kind, match }: ContractMessage): boolean =>
-  kind === 'reply' &&
-  match.status !== undefined &&
-  (match.label ?? match.words ?? match.template ?? match.when) === undefined;
+export const requiresOnlyStatus = (message: ContractMessage): boolean =>
+  message.match.status !== undefined && acceptsAnyText(message);
 
 /** Whether the label fails to name the arrow's status. `ok` may stand for `201`. */
 export function isOtherStatus(label: string, { match: { status } }: ContractMessage): boolean {

@@ -43,19 +43,41 @@ export function searchEarlierSends(
     Math.max(...check(variant).map(({ outcome }) => BY_RECHECK_PREFERENCE.indexOf(outcome)));
   const rank = withinLimits(() => rankOf(letters));
   if (typeof rank === 'string' || rank === 0) return letters;
-  const relaxed = letters.map((letter): Letter => ({ ...letter, recheckMode: isSmall ? 'all' : 'some' }));
   const violates = BY_RECHECK_PREFERENCE[rank] === 'violates';
-  const variants = [
-    relaxed,
-    ...(isSmall ? runStartVariants(relaxed) : []),
-    ...(isSmall && violates && !complete ? assumedSendVariants(relaxed, machine) : []),
-  ];
-  machine.deriver.allowSteps(STEPS_MAX);
-  const better = withinLimits(() => variants.find((variant) => rankOf(variant) < rank) ?? letters);
-  machine.deriver.allowSteps(Infinity);
+  const search = (recordedSends: ReadonlySet<number>): readonly Letter[] | string => {
+    const relaxed = letters.map((letter): Letter => ({
+      ...letter,
+      recordedSends,
+      recheckMode: isSmall ? 'all' : 'some',
+    }));
+    const variants = [
+      relaxed,
+      ...(isSmall ? runStartVariants(relaxed) : []),
+      ...(isSmall && violates && !complete ? assumedSendVariants(relaxed, machine) : []),
+    ];
+    machine.deriver.allowSteps(STEPS_MAX);
+    const found = withinLimits(() => variants.find((variant) => rankOf(variant) < rank) ?? letters);
+    machine.deriver.allowSteps(Infinity);
+    return found;
+  };
+  // Where not every send can be tried, participants are trusted to go on recording as they have so far.
+  const exhaustive = isSmall ? search(new Set()) : undefined;
+  const better = typeof exhaustive === 'object' ? exhaustive : search(recordedSendsOf(letters, machine));
   if (typeof better !== 'string') return better;
   if (violates) throw new LimitExceeded('too many possible send positions for receipt-only events');
   return letters;
+}
+
+/**
+ * The messages of the participants that recorded the send of each of their events. Had such a participant written before
+ * it replied, the write would be in the trace before the reply, however long the trace goes on.
+ */
+function recordedSendsOf(letters: readonly Letter[], { contract: { messages } }: Machine): ReadonlySet<number> {
+  const sendersOf = (some: readonly Letter[]): ReadonlySet<unknown> =>
+    new Set(some.flatMap(candidatesOf).map((message) => messages[message]?.from));
+  const seen = sendersOf(letters);
+  const unrecorded = sendersOf(letters.filter(isReceiptOnly));
+  return new Set(messages.filter(({ from }) => seen.has(from) && !unrecorded.has(from)).map(({ index }) => index));
 }
 
 /**
@@ -80,7 +102,9 @@ function assumedSendVariants(letters: readonly Letter[], { contract }: Machine):
     (message) => mayBeSentUnobserved(message) && !uncreated.some(({ lifeline }) => lifeline === message.from),
   );
   if (messages.length > LETTERS_MAX) return [];
-  return messages.map(({ index: assumedSent }) => letters.map((letter) => ({ ...letter, assumedSent })));
+  return messages
+    .filter(({ index }) => letters[0]?.recordedSends?.has(index) !== true)
+    .map(({ index: assumedSent }) => letters.map((letter) => ({ ...letter, assumedSent })));
 }
 
 /**
@@ -120,6 +144,7 @@ function stepAfterFewestSends(machine: Machine, term: Term, message: number, let
   const { contract, deriver, terms } = machine;
   const sends = contract.messages
     .filter((other) => mayBeSentUnobserved(other) && terms.sets.has(terms.alphabet(term), sendOf(other.index)))
+    .filter(({ index }) => letter.recordedSends?.has(index) !== true)
     .map(({ index }) => deriver.withUnobservedSend(index).send);
   const visited = new Set([term]);
   for (let frontier = [term]; frontier.length > 0 && visited.size <= SEND_STATES_MAX;) {

@@ -2,6 +2,7 @@ import { foldName, type Contract } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent, Trace } from '../../../traces/trace/index.ts';
 import { groupBy } from '../../../base/collections/index.ts';
 import { answers, type FailedCalls } from '../matching/error-replies.ts';
+import { withDrawnKinds } from '../matching/drawn-kinds.ts';
 import { matchEvents } from '../matching/match-events.ts';
 import { hasParents, matcherOptions, type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
 import { withLastAttempts } from '../retries/chains.ts';
@@ -84,9 +85,10 @@ const withoutCallIndex = ({
 
 function matchLog(
   contract: Contract,
-  { name, lifelines, trace: { events } }: NamedLog,
+  { name, lifelines, trace }: NamedLog,
   { options, firstIndex, dropped }: { options: MatcherOptions; firstIndex: number; dropped: Set<string> },
 ): MatchedLog {
+  const { events } = withDrawnKinds(contract, trace);
   const { matched, unmatched, unconnected, preconditions } = matchEvents(contract, events, options);
   const attempts = withLastAttempts(contract, matched.map(withoutCallIndex), events);
   const { inside, failed } = answers(contract, events, attempts);

@@ -13,6 +13,7 @@ import {
 } from '../matching/error-replies.ts';
 import type { Failure } from '../matching/handled-errors.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
+import { acceptsAnyText, proseOf } from '../matching/reply-texts.ts';
 import { httpStatusOf, isStatusChecked, readStatus } from '../matching/status.ts';
 import { arrowText, timesText } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
@@ -27,13 +28,16 @@ export function uncheckedStatusWarnings(findings: Findings): readonly string[] {
   const named = inside.filter(({ messages }) =>
     messages.some((one) => contract.messages[one]?.match.status !== undefined),
   );
+  // A plain event has only its text, so `ok` is all that it can say for a drawn `ok`.
+  const repeatsText = ({ messages, sourced: { event } }: MatchedEvent): boolean =>
+    event.isKindInferred === true && messages.some((one) => contract.messages[one]?.match.orMessage === event.label);
   const hasUncheckedStatus = ({ messages, sourced }: MatchedEvent): boolean =>
     !messages
       .flatMap((one) => contract.messages[one]?.match.status ?? [])
       .some((rule) => isStatusChecked(rule, sourced.event));
   const ofDiagram = remark(
     countAll(
-      named.filter(hasUncheckedStatus).map(({ sourced }) => sourced),
+      named.filter((one) => hasUncheckedStatus(one) && !repeatsText(one)).map(({ sourced }) => sourced),
       tally,
     ),
     'the diagram requires one',
@@ -101,7 +105,27 @@ export const proseReplyWarnings = (findings: Findings): readonly string[] => [
   ...acceptedErrorWarnings(findings),
   ...wrongBranchWarnings(findings),
   ...acceptedSuccessWarnings(findings),
+  ...presumedReplyWarnings(findings),
 ];
+
+/** Events that record no kind and no status, and count as a drawn reply only because of their direction. */
+function presumedReplyWarnings({ contract, inside }: Findings): string[] {
+  const examples = new Map<string, string>();
+  for (const {
+    messages,
+    sourced: { event },
+  } of inside) {
+    if (event.isKindInferred !== true || readStatus(event) !== undefined) continue;
+    const matched = messages.flatMap((index) => contract.messages[index] ?? []);
+    const arrows = matched.flatMap(({ drawn }) => contract.drawn[drawn] ?? []);
+    const isNamed = arrows.some(({ text }) => proseOf(event.label).startsWith(proseOf(text.replace(/[{(].*/su, ''))));
+    if (!isNamed && arrows.length > 0 && matched.every(acceptsAnyText))
+      examples.set(arrowText(contract, arrows[0]), event.label);
+  }
+  return [...examples].map(
+    ([arrow, label]) => `${JSON.stringify(label)} was taken as the reply ${arrow}, although its text differs`,
+  );
+}
 
 /** Matches labels that clearly describe an HTTP error: `user not found`, but not `user or not found`. */
 const SUGGESTS_HTTP_ERROR = /^(?!.*(?:\b(?:or|if)\b|[/|]))(?:.*\bnot found|conflict|payment required)[.!]?$/iu;
