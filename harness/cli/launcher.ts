@@ -52,8 +52,8 @@ function writeCache(script: Vm.Script): void {
   }
 }
 
-// A code cache is valid only under the flags with which it was saved.
-delayOptimization();
+// A code cache is valid only under the flags with which it was saved. On the matcher's thread they would affect the tests.
+if (process.getBuiltinModule('node:worker_threads').isMainThread) delayOptimization();
 const cachedData = readCache();
 const script = new Script(fs.readFileSync(bundle, 'latin1'), { filename: bundle, ...(cachedData && { cachedData }) });
 const isHelp = args.some((arg) => arg === '-h' || arg.startsWith('--help'));

@@ -1,11 +1,13 @@
 import { isatty } from 'node:tty';
 import { readFileSync, writeSync } from 'node:fs';
+import { isMainThread } from 'node:worker_threads';
 import { printable } from '../base/diagnostics/index.ts';
 import { maskText } from '../base/secrets/index.ts';
 import { calledAs } from './called-as.ts';
 import { startHeartbeat } from './heartbeat.ts';
 import { EXIT_AUTHOR_ERROR } from './io.ts';
 import { runProgram } from './program.ts';
+import { serveThread } from './serve-thread.ts';
 
 const EXIT_INTERNAL_ERROR = 70;
 
@@ -117,4 +119,5 @@ async function exitWith(code: number): Promise<never> {
 }
 
 // The bundle is a script, which has no top-level await.
-void run().then(exitWith);
+if (isMainThread) void run().then(exitWith);
+else serveThread(readVersion());

@@ -15,7 +15,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-const matcher = createMatcher([BUILT_CLI]);
+const matcher = createMatcher(BUILT_CLI);
 const events = (...labels: string[]) =>
   labels.map((label, seq) => ({ seq: seq + 1, from: 'A', to: 'B', kind: 'async', label }));
 
@@ -24,6 +24,21 @@ test('conforming events pass, and a missing one fails with the report', () => {
   const { pass, message } = matcher.call({}, events('two'), spec);
   expect(pass).toBe(false);
   expect(message()).toContain('flow.mmd:2');
+});
+
+test('plain events may be a list, an object that holds it, or JSON text', () => {
+  const list = ['one', 'two'].map((message) => ({ from: 'A', to: 'B', message }));
+  for (const received of [list, { data: { trace: list } }, JSON.stringify(list)])
+    expect(matcher.call({}, received, spec, { sure: true }).pass).toBe(true);
+  expect(matcher.call({}, list.toReversed(), spec).pass).toBe(false);
+});
+
+test('an assertion sees what changed in the diagram since the last one', () => {
+  const edited = join(folder, 'edited.mmd');
+  for (const label of ['one', 'other']) {
+    writeFileSync(edited, `sequenceDiagram\nA-)B: ${label}\n`);
+    expect(matcher.call({}, events('one'), edited).pass).toBe(label === 'one');
+  }
 });
 
 test('the verbose option prints the full report', () => {
@@ -35,10 +50,11 @@ test('an empty trace fails with and without .not', () => {
 });
 
 test('a check that cannot run throws, even with .not', () => {
-  expect(() => createMatcher([join(folder, 'missing.js')]).call({ isNot: true }, events('one'), spec)).toThrow(
+  expect(() => createMatcher(join(folder, 'missing.js')).call({ isNot: true }, events('one'), spec)).toThrow(
     'could not check',
   );
-  expect(() => matcher.call({}, events('one'), spec, { timeoutMs: 1 })).toThrow('Raise timeoutMs');
+  expect(() => matcher.call({}, events('one'), spec, { timeoutMs: 0 })).toThrow('Raise timeoutMs');
+  expect(matcher.call({}, events('one', 'two'), spec).pass).toBe(true);
   expect(() => matcher.call({}, events('one'), spec, { sure: true, ...{ shure: true } })).toThrow(
     'unknown option "shure"',
   );

@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { runOnThread } from './cli-thread.ts';
 import { traceText } from './trace-text.ts';
 
 /** Options of `toConformTo`. All but `timeoutMs` are flags of `asdrawn check`. */
@@ -43,16 +43,12 @@ const FLAGS = new Map([
   ['html', '--html'],
 ]);
 
-/**
- * Creates the matcher, given the Node arguments that start the CLI. Loading a spec is asynchronous, and an asynchronous
- * matcher passes silently when its `await` is forgotten. So the check runs in a child process, and the matcher waits for it.
- */
-export function createMatcher(cli: readonly string[]): Matcher {
+/** Creates the matcher, given the file of the CLI. */
+export function createMatcher(cli: string): Matcher {
   return function toConformTo(received, spec, { timeoutMs = 60_000, ...options } = {}) {
     if (typeof spec !== 'string' || spec === '')
       throw new TypeError("toConformTo: pass the path of a diagram, such as 'docs/flow.md'.");
     const args = [
-      ...cli,
       'check',
       spec.startsWith('-') ? `./${spec}` : spec,
       '--trace=-',
@@ -61,7 +57,8 @@ export function createMatcher(cli: readonly string[]): Matcher {
     ];
     const input = traceText(received);
     const isNot = this.isNot === true;
-    const { status, output } = input === '' ? { status: 4, output: NOTHING_RECEIVED } : run(args, input, timeoutMs);
+    const { status, output } =
+      input === '' ? { status: 4, output: NOTHING_RECEIVED } : run(cli, args, input, timeoutMs);
     // `.not` needs a violation: an empty or inconclusive trace fails both ways.
     return {
       pass: isNot ? status !== 1 : status === 0,
@@ -71,7 +68,7 @@ export function createMatcher(cli: readonly string[]): Matcher {
 }
 
 const NOTHING_RECEIVED =
-  'Received no spans or events. Start the SDK before the code under test, and await provider.forceFlush() before the assertion.';
+  'Received no spans or events. With OpenTelemetry, start the SDK before the code under test, and await provider.forceFlush() before the assertion.';
 
 function flagsOf(options: Omit<ConformOptions, 'timeoutMs'>): readonly string[] {
   return Object.entries<string | number | boolean | undefined>(options).flatMap(([name, value]) => {
@@ -84,29 +81,12 @@ function flagsOf(options: Omit<ConformOptions, 'timeoutMs'>): readonly string[] 
 }
 
 function run(
+  cli: string,
   args: readonly string[],
   input: string,
-  timeout: number,
+  timeoutMs: number,
 ): { readonly status: number; readonly output: string } {
-  // The child must not load the tests' instrumentation, or annotate a CI job for a failure that a test expects.
-  const env = { ...process.env, NODE_OPTIONS: '', GITHUB_ACTIONS: '', GITHUB_STEP_SUMMARY: '', NO_COLOR: '1' };
-  const child = spawnSync(process.execPath, args, {
-    input,
-    env,
-    timeout,
-    encoding: 'utf8',
-    maxBuffer: Infinity,
-    killSignal: 'SIGKILL',
-  });
-  const { status, stdout, stderr, error, signal } = child;
-  if (status === null) {
-    const isTimeout = error?.message.includes('ETIMEDOUT') === true;
-    throw new Error(
-      `toConformTo: the check ${isTimeout ? `took more than ${timeout} ms. Raise timeoutMs.` : `did not finish: ${error?.message ?? String(signal)}`}`,
-    );
-  }
-  // Node also exits with 1 if it cannot start the CLI, but then there is no report.
-  if (![0, 1, 3, 4].includes(status) || stdout === '')
-    throw new Error(`toConformTo could not check the trace\n\n${stderr}`);
+  const { status, stdout, stderr } = runOnThread(cli, { args, input }, timeoutMs);
+  if (![0, 1, 3, 4].includes(status)) throw new Error(`toConformTo could not check the trace\n\n${stderr}`);
   return { status, output: (stderr + stdout).replaceAll('(use --verbose)', '(use { verbose: true })') };
 }

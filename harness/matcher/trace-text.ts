@@ -5,18 +5,32 @@ const EXPECTED = 'toConformTo: expected an array of spans or events, an in-memor
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 
+/** Whether a value is parsed JSON with a list of objects, such as `{ data: { trace: […] } }`. */
+const holdsList = (value: unknown, depth = 3): boolean =>
+  Array.isArray(value)
+    ? value.some(isObject)
+    : depth > 0 && isData(value) && Object.values(value).some((inner) => holdsList(inner, depth - 1));
+
+const isData = (value: unknown): value is object =>
+  isObject(value) && Object.getPrototypeOf(Object.getPrototypeOf(value) ?? {}) === null;
+
 const jsonLines = (records: readonly unknown[]): string =>
   records.map((record) => `${JSON.stringify(record)}\n`).join('');
 
 /** Serializes the value under test in a format that `--trace` reads. Returns the empty string if it is empty. */
 export function traceText(received: unknown): string {
   if (Array.isArray(received)) return listText(received, true);
+  if (typeof received === 'string' && /^\s*[[{]/.test(received)) return received;
   if (!isObject(received))
     throw new TypeError(`${EXPECTED}, but received ${received === null ? 'null' : typeof received}.`);
+  return objectText(received);
+}
+
+function objectText(received: Readonly<Record<string, unknown>>): string {
   const read = received['getFinishedSpans'] ?? received['trace'];
   if (typeof read === 'function') return traceText(Reflect.apply(read, received, []));
   if (Array.isArray(received['events'])) return listText(received['events'], received['begun'] !== false);
-  if ('resourceSpans' in received) return jsonLines([received]);
+  if ('resourceSpans' in received || holdsList(received)) return jsonLines([received]);
   throw new TypeError('then' in received ? `${EXPECTED}, but received a promise. Await it first.` : `${EXPECTED}.`);
 }
 
@@ -27,7 +41,7 @@ function listText(items: readonly unknown[], isBegun: boolean): string {
   if (spans.length > 0)
     throw new TypeError('toConformTo: the array mixes spans with other values. Pass only spans, or only events.');
   if (items.every((item) => 'resourceSpans' in item)) return jsonLines(items);
-  const events = items.map((item) => (isObject(item['event']) ? item['event'] : item));
+  const events = items.map((item) => (isObject(item['event']) && 'from' in item['event'] ? item['event'] : item));
   // The trace format has no place for the clocks and aliases of converted spans, so the verdict could differ.
   if (events.some((event) => isObject(event['span']) && 'sender' in event['span']))
     throw new TypeError(
