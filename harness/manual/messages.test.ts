@@ -36,7 +36,7 @@ test.each(['harness', 'reference-impl'])('string literals in %s use standard ter
 });
 
 test('the schemas and bindings in specs use standard terms', () => {
-  // `npm test` does not judge the wording of a binding that a user has added or edited.
+  // `npm test` does not check the wording of a binding that a user has added or edited.
   const lines = filesIn('specs')
     .filter((file) => process.env['ASDRAWN_FULL'] === '1' || !file.endsWith('.yaml'))
     .filter((file) => /\.(schema\.json|yaml)$/.test(file))

@@ -9,6 +9,9 @@ export const SLOW_FILES = readFileSync(join(import.meta.dirname, 'slow-tests.txt
   .filter((line) => line !== '' && !line.startsWith('#'))
   .map((line) => join(import.meta.dirname, '../..', line));
 
+/** Jest would start this small file last, although it takes longest. */
+const DIAGRAMS = join(import.meta.dirname, '../../specs/diagrams.test.ts');
+
 /**
  * True for `npm test` without a path.
  * @param {import('@jest/types').Config.GlobalConfig} config
@@ -33,6 +36,7 @@ export default class Sequencer extends DefaultSequencer {
    */
   sort(tests) {
     const quick = super.sort(tests.filter(({ path }) => !SLOW_FILES.includes(path)));
+    quick.sort((a, b) => Number(b.path === DIAGRAMS) - Number(a.path === DIAGRAMS));
     const slow = SLOW_FILES.flatMap((file) => tests.filter(({ path }) => path === file));
     return this.#isQuick ? quick : [...slow, ...quick];
   }
