@@ -157,7 +157,11 @@ function drawStaleDiagram() {
 
 test('init makes no offer to draw a diagram anew if trying it would take long', async () => {
   drawStaleDiagram();
-  writeFileSync('test.mjs', `${FILES['test.mjs']}for (let left = 5100; left > 0; left--) await refund({});\n`);
+  writeFileSync(
+    'shop.mjs',
+    `${SHOP}export async function close() { for (let left = 5100; left > 0; left--) await refund({}); }\n`,
+  );
+  writeFileSync('test.mjs', `${FILES['test.mjs']}await (await import('./shop.mjs')).close();\n`);
   const { code, out } = await run('init --verbose -- node test.mjs');
   expect([code, out.includes('docs/buy.mmd'), out.includes('record --entry')]).toEqual([0, true, false]);
 }, 60_000);

@@ -22,10 +22,12 @@ test.each(names.map((name) => [isPython(name) ? 'Python' : 'Node', name]))(
     const cwd = mkdtempSync(join(scratch, 'project-'));
     cpSync(join(CASES, name), cwd, { recursive: true });
     const own = JSON.parse(readFileSync(join(cwd, 'case.json'), 'utf8')) as {
+      before?: string[];
       args: string[];
       exit: number | number[];
       says?: string;
     };
+    if (own.before !== undefined) spawnSync(process.execPath, [BUILT_CLI, ...own.before], { cwd });
     const { status, stdout, stderr } = spawnSync(process.execPath, [BUILT_CLI, ...own.args], { cwd, encoding: 'utf8' });
     expect(`exit ${status}\n${stdout}${stderr}`).toMatch(new RegExp(`^exit [${[own.exit].flat().join('')}]\n`));
     expect(stdout + stderr).toMatch(new RegExp(own.says ?? ''));
