@@ -1,7 +1,7 @@
 /** Updates the diagrams of a project one after the other, in memory. Several may share a document or a binding file. */
 import { EDIT, proposalOf, REMEDY_RULES, type Failure, type RemedyRule } from '../../authoring/remedies/index.ts';
 import { editLines, updateDiagram, type Refusal, type UpdateOptions } from '../../authoring/update/index.ts';
-import type { Remedy, SpecVerdict } from '../../checking/verdict/index.ts';
+import { isUncheckedCall, type Remedy, type SpecVerdict } from '../../checking/verdict/index.ts';
 import { failureOf } from '../remedies/failure.ts';
 import { tryRule, trySetAside, type TriedRemedy } from '../remedies/find.ts';
 import { partialRunWarnings } from '../remedies/other-tests.ts';
@@ -40,11 +40,19 @@ export async function planUpdates(start: CheckedProject, options: PlanOptions): 
     const project = planned.at(-1)?.project ?? start;
     const at = positionIn(project, spec.contract.spec);
     if (isExcused(project, at)) continue;
-    const failure = await failureOf(project, at, options);
-    const plan = failure === undefined ? { refusal: AFFECTED } : await planOne(project, failure, options.remedy);
+    const plan = isCurrent(project.run.specs[at]) ? {} : await planAt(project, at, options);
     planned.push({ spec, project, lines: [], writesLeft: [], ...plan });
   }
   return planned;
+}
+
+/** A locked diagram that passes, with every call checked and no new step, needs no search. */
+const isCurrent = (verdict: SpecVerdict | undefined): boolean =>
+  verdict?.paths?.newSteps.length === 0 && !fails(verdict) && !verdict.arrows.some(isUncheckedCall);
+
+async function planAt(project: CheckedProject, at: number, options: PlanOptions): Promise<Plan> {
+  const failure = await failureOf(project, at, options);
+  return failure === undefined ? { refusal: AFFECTED } : planOne(project, failure, options.remedy);
 }
 
 /** It has a waiver, or conforms only because the config gives its other runs to alternative diagrams. */
