@@ -37,7 +37,7 @@ ${script}`;
   return start(outfile);
 }
 
-test('init keeps its drawing and blames no test, although the tests ignore the signal', async () => {
+test('init keeps its page and blames no test, although the tests ignore the signal', async () => {
   writeFileSync(join(folder, 'till.mjs'), 'export class Till { async hold() {} async charge() {} }');
   writeFileSync(
     join(folder, 'shop.mjs'),

@@ -142,6 +142,17 @@ test("init shows the tests' output on request, and its end if they fail", () => 
   expect(noiseOf('init -- node test.mjs 1')).toEqual(Array.from({ length: 12 }, (_, at) => `noise ${889 + at}`));
 }, 60_000);
 
+test('a test that fails in both runs is reported once, and init promises no passing check', async () => {
+  const tests = `import { test } from 'node:test';
+import { buy } from './shop.mjs';
+test('buys', () => buy({}));
+test('breaks', () => buy(null));`;
+  writeFileSync('test.mjs', tests);
+  const { out, err } = await run('init -- node --test test.mjs');
+  expect(err.match(/Its output ends|CLI455/gu)).toEqual(['Its output ends', 'CLI455']);
+  expect(out).toContain('Once no test fails, check will return 0');
+}, 60_000);
+
 test('on a terminal, init writes only the chosen flows', async () => {
   expect(await run('init -- node test.mjs', 'none')).toMatchObject({ code: 2, err: expect.stringContaining('CLI504') });
   expect(existsSync('docs')).toBe(false);
@@ -154,17 +165,6 @@ function drawStaleDiagram() {
   const arrows = ['U->>shop: buy()', 'shop->>Till: repay()', 'shop->>Stock: release()', 'shop->>Till: charge()'];
   writeFileSync('docs/buy.mmd', ['sequenceDiagram', 'actor U', ...arrows, 'shop->>Stock: count()'].join('\n'));
 }
-
-test('init makes no offer to draw a diagram anew if trying it would take long', async () => {
-  drawStaleDiagram();
-  writeFileSync(
-    'shop.mjs',
-    `${SHOP}export async function close() { for (let left = 5100; left > 0; left--) await refund({}); }\n`,
-  );
-  writeFileSync('test.mjs', `${FILES['test.mjs']}await (await import('./shop.mjs')).close();\n`);
-  const { code, out } = await run('init --verbose -- node test.mjs');
-  expect([code, out.includes('docs/buy.mmd'), out.includes('record --entry')]).toEqual([0, true, false]);
-}, 60_000);
 
 test('init offers a command that draws a stale diagram anew', async () => {
   drawStaleDiagram();

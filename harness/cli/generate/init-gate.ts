@@ -56,7 +56,7 @@ export async function setUpGate(io: Io, checked: Checked, recorded: Recorded, op
   io.out(initTable(result.specs, trace, search.unreadable, options) + written.join(''));
   if (options.verbose === true) io.out(redrawOffers(io, result.specs, trace, options));
   const advice = isConfigKept ? adviceOnKeptConfig(search, result.specs) : adviceOnNewConfig(search, options);
-  for (const line of [...advice, ...closingLines(io, result)]) io.out(`${printable(line)}\n`);
+  for (const line of [...advice, ...closingLines(io, result, recorded)]) io.out(`${printable(line)}\n`);
   return exitCodeOf(search, isConfigKept);
 }
 
@@ -111,8 +111,9 @@ function adviceOnKeptConfig({ found, unreadable }: Search, specs: readonly Revie
 }
 
 /** The result and one command. `review` has the explanations and the remedies. */
-function closingLines(io: Io, { specs, exitCode }: Result): readonly string[] {
+function closingLines(io: Io, { specs, exitCode }: Result, { trace }: Recorded): readonly string[] {
   const review = `${io.command} review   (or, in a browser: ${io.command} review --page)`;
   const lines = nextSteps(specs, exitCode, { ifUnsettled: review, ifPassing: `${io.command} check` });
-  return [...lines.slice(0, 1), lines.find((line) => line.startsWith('next: ')) ?? `next: ${review}`];
+  const condition = trace.calls?.failedTests?.[0] === undefined ? '' : 'Once no test fails, ';
+  return [condition + (lines[0] ?? ''), lines.find((line) => line.startsWith('next: ')) ?? `next: ${review}`];
 }

@@ -10,12 +10,9 @@ import type { SampleOptions } from './sample-input.ts';
 
 /** The labels of a diagram that are tried as its entry point. */
 const TRIES_MAX = 3;
-/** An offer is tried first, which for a large recording takes longer than all the rest of `init`. */
-const EVENTS_MAX = 20_000;
 
 /** One offer for each diagram of function calls that does not pass, and in which fewer than half of the calls hold. */
 export function redrawOffers(io: Io, specs: readonly Reviewed[], trace: Trace, options: SampleOptions): string {
-  if (trace.events.length > EVENTS_MAX) return '';
   const offers = specs.flatMap(({ diagram, verdict }) => {
     const calls = verdict.arrows.filter(({ callStatus }) => callStatus !== undefined);
     const held = calls.filter(({ status }) => status === 'conforms');
