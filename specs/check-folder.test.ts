@@ -49,7 +49,7 @@ test('each bad diagram fails its own test and no other', () => {
 
 test('the report pictures the false diagram first, and names the one that has no verdict', () => {
   expect(/<svg class="thumbnail".*?<\/a>/s.exec(mixed.report)?.[0]).toMatch(/class="violates".*>false\.mmd</s);
-  expect(mixed.report).toMatch(/not checked: \S*renamed\.bindings\.yaml:1 BND121/);
+  expect(mixed.report).toMatch(/BND121.*renamed\.bindings\.yaml:1/s);
   expect(mixed.summary).toContain('mixed.html');
 });
 

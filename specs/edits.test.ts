@@ -7,6 +7,7 @@ import { loadSpecs } from '../harness/cli/specs.ts';
 import type { Scenario } from '../harness/control-plane/scenario-runner/index.ts';
 import type { Diagram } from '../harness/diagrams/diagram/index.ts';
 import { compileContract, readBinding, type Contract, type Trace } from '../harness/index.ts';
+import { caseCount } from '../harness/testing/index.ts';
 import { mutantsOf } from './testing/diagram-mutants.ts';
 import { withSpecsGate } from './testing/gate.ts';
 import { simulate } from './testing/simulation.ts';
@@ -94,7 +95,7 @@ describe.each(specs.map((spec) => [`${spec.diagram.file}: ${spec.diagram.name}`,
 
     test('fails after each edit of an arrow, except those that are listed as still true', () => {
       expect(survives(diagram)).toBe(true);
-      const survivors = mutantsOf(diagram).filter((mutant) => survives(mutant.diagram));
+      const survivors = mutantsOf(diagram, caseCount(1, Infinity)).filter((mutant) => survives(mutant.diagram));
       expect(survivors.map((mutant) => mutant.name)).toEqual(Object.keys(STILL_TRUE[name] ?? {}));
     });
 

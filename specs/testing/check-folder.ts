@@ -7,7 +7,6 @@ import { skippedDiagrams } from '../../harness/cli/gate/sure.ts';
 import { loadSpecs, type LoadedSpecs } from '../../harness/cli/specs.ts';
 import { conformanceCommand } from '../../harness/control-plane/cli/conformance-command.ts';
 import { specsText } from '../../harness/report/index.ts';
-import { captureIo } from '../../harness/testing/index.ts';
 import { withSpecsGate } from './gate.ts';
 
 /** The outcome of one `conformance` run. It has no verdict if the system could not be run. */
@@ -27,7 +26,9 @@ export async function runFolder(
   folder: string,
   options: { readonly system: string; readonly fuzz: number; readonly html: string },
 ): Promise<FolderRun> {
-  const io = { ...captureIo(), command: 'npm run -s asdrawn --' };
+  const output: string[] = [];
+  const print = (text: string): void => void output.push(text);
+  const io = { out: print, err: print, openStdin: () => [], isColour: false, command: 'npm run -s asdrawn --' };
   let verdict: RunVerdict | undefined;
   rmSync(options.html, { force: true });
   await conformanceCommand(io, [folder], {
@@ -35,7 +36,7 @@ export async function runFolder(
     policy: (verdicts) => ({ value: verdicts.map(withSpecsGate), diagnostics: [] }),
     onVerdict: (reported) => void (verdict = reported),
   });
-  return { verdict, summary: io.complained() + io.printed() };
+  return { verdict, summary: output.join('') };
 }
 
 /** A check for each diagram, one for each other file that cannot be read, and one for the run itself. */

@@ -1,7 +1,6 @@
 /** Small edits that change what a diagram claims. */
 import { findRequest } from '../../harness/diagrams/contract/index.ts';
-import type { Diagram, Item, Message } from '../../harness/diagrams/diagram/index.ts';
-import { caseCount } from '../../harness/testing/index.ts';
+import type { Diagram, Item, Message, Step } from '../../harness/diagrams/diagram/index.ts';
 
 /** An edited diagram. The name has the arrow's number, which unlike its line survives harmless edits. */
 export interface Mutant {
@@ -11,24 +10,23 @@ export interface Mutant {
 
 type Edit = readonly [name: string, diagram: Diagram];
 
-/** The mutants of every arrow or step. */
-export function mutantsOf(diagram: Diagram): Mutant[] {
+/** The mutants of every arrow or step. Each end of an arrow moves to at most `endsMax` other participants. */
+export function mutantsOf(diagram: Diagram, endsMax: number): Mutant[] {
   const edits = [
-    ...diagram.messages.map((_, at) => arrowEdits(diagram, at)),
-    ...diagram.steps.map((_, at) => stepEdits(diagram, at)),
+    ...diagram.messages.map((message, at) => arrowEdits(diagram, message, at, endsMax)),
+    ...diagram.steps.map((step, at) => stepEdits(diagram, step, at)),
   ];
   return edits.flatMap((own, at) => own.map(([name, edited]) => ({ name: `${at + 1} ${name}`, diagram: edited })));
 }
 
-function arrowEdits(diagram: Diagram, at: number): Edit[] {
+function arrowEdits(diagram: Diagram, message: Message, at: number, endsMax: number): Edit[] {
   const { messages, participants } = diagram;
-  const message = messages[at]!;
   const changed = (change: Partial<Message>): Diagram => ({
     ...diagram,
     messages: messages.with(at, { ...message, ...change }),
   });
   const others = participants.map(({ id }) => id).filter((id) => id !== message.from && id !== message.to);
-  const ends = others.map((_, offset) => others[(at + offset) % others.length]!).slice(0, caseCount(1, Infinity));
+  const ends = others.flatMap((_, offset) => others[(at + offset) % others.length] ?? []).slice(0, endsMax);
   return [
     ...ends.map((from): Edit => [`from ${from}`, changed({ from })]),
     ...ends.map((to): Edit => [`to ${to}`, changed({ to })]),
@@ -65,7 +63,7 @@ function doubled(diagram: Diagram, at: number): Diagram {
     mark.before > at ? { ...mark, before: mark.before + 1 } : mark;
   return {
     ...diagram,
-    messages: diagram.messages.toSpliced(at, 0, diagram.messages[at]!),
+    messages: diagram.messages.toSpliced(at, 0, ...diagram.messages.slice(at, at + 1)),
     items: renumbered(diagram.items),
     fragments: diagram.fragments.map((fragment) => ({
       ...fragment,
@@ -78,9 +76,8 @@ function doubled(diagram: Diagram, at: number): Diagram {
 
 const COMPONENT = /kubectl|API server|scheduler|kubelet|etcd|controller-manager|container runtime/g;
 
-function stepEdits(diagram: Diagram, at: number): Edit[] {
+function stepEdits(diagram: Diagram, step: Step, at: number): Edit[] {
   const { steps } = diagram;
-  const step = steps[at]!;
   const replaced = (count: number, ...texts: string[]): Diagram => ({
     ...diagram,
     steps: steps

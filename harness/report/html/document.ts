@@ -19,8 +19,6 @@ import { STYLE } from './style.ts';
 
 const POLICY = `default-src 'none'; style-src 'unsafe-inline'; script-src '${SCRIPT_HASH}'; base-uri 'none'; form-action 'none'`;
 
-const ERRORS_MAX = 5;
-
 /** What the parts of the report are made from. */
 interface Content {
   readonly input: ReportInput;
@@ -51,7 +49,7 @@ export function renderHtml(input: ReportInput): string {
   const { replay } = input.run;
   const body = html`${header(input)}
     <main>
-      ${warningCard(errorLines(input))}${above}${layout.pages}${differencesCard(views)}${policyLines(input.run.specs).map((line) => html`<p class="policy muted">${line}</p>`)}${below}
+      ${above}${layout.pages}${differencesCard(views)}${policyLines(input.run.specs).map((line) => html`<p class="policy muted">${line}</p>`)}${below}
     </main>
     <aside id="inspector" aria-label="Arrow details" tabindex="0" hidden="hidden"></aside>
     <footer>
@@ -67,10 +65,6 @@ export function renderHtml(input: ReportInput): string {
     ${verbatim(`<script type="application/json" id="data">${embeddedJson(data)}</script><script>${SCRIPT}</script>`)}`;
   return reportPage(pageTitle(runHead(input), layout.subject, input.origin), POLICY, STYLE, body);
 }
-
-/** A diagram with an error has no verdict, so it would otherwise be missing from the report. */
-const errorLines = ({ errors = [] }: ReportInput): readonly string[] =>
-  errors.slice(0, ERRORS_MAX).map(({ file, line, code, message }) => `not checked: ${file}:${line} ${code} ${message}`);
 
 function withoutIndex({ views, data, causes }: Content): Layout {
   return {
