@@ -127,9 +127,14 @@ async function saveAnswers(
   return { lines: [...given.map(({ echo }) => echo), ...written.lines, ''] };
 }
 
+const failedTestsLines = ({ calls }: View['project']['trace']): string[] =>
+  calls?.failedTests === undefined
+    ? []
+    : ['The command failed, so only the tests that passed are used. Once it succeeds:'];
+
 function footerOf(
   { io, command, kept }: Terminal,
-  { review, specs, all, loaded }: View,
+  { review, specs, all, loaded, project }: View,
   asked: readonly Question[],
   { listsAll, locked }: { readonly listsAll: boolean; readonly locked: readonly string[] },
 ): string[] {
@@ -144,6 +149,7 @@ function footerOf(
     ...review.warnings.map((one) => `warning: ${one}`),
     ...locked,
     ...(dueForRules({ specs, loaded }).length > 0 ? [`${RULES_DUE} ${command} --update-lock`] : []),
+    ...failedTestsLines(project.trace),
     ...nextSteps(specs, review.exitCode, {
       listsAll,
       ifPassing: `${io.command} ${specs.length < all.length ? 'review' : 'check'}`,

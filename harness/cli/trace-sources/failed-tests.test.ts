@@ -50,7 +50,7 @@ test.each([
     /^exit 0[^]*CLI455 .*1 that failed: "lend.test.cjs#lending > for a season"/,
   );
   expect(read('asdrawn.lock').match(/for a \w+/g)).toEqual(['for a day']);
-  expect(run('review')).toMatch(/^exit 0(?![^]*record again)/);
+  expect(run('review')).toMatch(/^exit 0(?![^]*record again)[^]*Once it succeeds:\ncheck will return 0/);
 });
 
 test('check runs the tests once, exits with 2, and gives the verdict of those that passed', () => {

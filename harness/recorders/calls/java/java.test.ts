@@ -5,6 +5,7 @@ import { afterAll, describe, expect, test } from '@jest/globals';
 import { createResource, type Span, type SpanAttributes } from '../../../traces/spans/span.ts';
 import { callTrees } from '../testing/call-trees.ts';
 import { TEST_PATTERN, type CallsRecord, type RecordingPlan } from '../protocol.ts';
+import { expectResults, readResults } from '../run-results.ts';
 import { findClasses } from './classes.ts';
 import { startJavaRecorder } from './index.ts';
 import { createRecording } from './recording.ts';
@@ -84,6 +85,16 @@ describe('classes', () => {
       }),
     ).toEqual({ B: 'SOURCE', C: 'TEST' });
   });
+});
+
+test('a test has failed unless its JVM says that it passed', async () => {
+  const plan = project();
+  const results = ['pays\tpassed', 'throws\tfailed', 'exits\tstarted'].map((one) => `test\tshop.CheckoutTest ${one}\n`);
+  writeFileSync(join(plan.folder, '1-1.jvm'), `${results.join('')}spans\t0\n`);
+  await expectResults(plan.folder);
+  await createRecording(plan, await findClasses(plan), plan.folder).finish();
+  const failed = ['exits', 'throws'].map((name) => `src/test/java/shop/CheckoutTest.java#CheckoutTest.${name}`);
+  expect(await readResults(plan.folder)).toEqual({ failed, passedCount: 1, losses: [] });
 });
 
 describe('settings', () => {

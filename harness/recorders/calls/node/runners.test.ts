@@ -60,7 +60,7 @@ describe.each([...RUNNER_SUITES])('$name', ({ command, files, failed, passedCoun
 
   test('reports the final result of each test, under the name that its calls have', async () => {
     const { results, calls } = await runProject(project());
-    // Vitest 1 has a nameless outermost suite, which is part of the names in existing locks.
+    // Vitest 1 has an outermost suite with an empty name, which is part of the names in existing locks.
     const named = results.failed.map((id) => id.replace('# > ', '#'));
     expect({ ...results, failed: named }).toEqual({ failed, passedCount, losses: [] });
     const callers = calls.map(({ test: own }) => testId({ title: own!.name, file: own!.file }));

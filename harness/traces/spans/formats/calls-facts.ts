@@ -70,7 +70,9 @@ export function mergeCallsFacts(one: CallsFacts | undefined, other: CallsFacts):
     mentions: [one, other].flatMap(({ mentions = [] }) => mentions),
     aliases: [one, other].flatMap(({ aliases = [] }) => aliases),
     tests: [one, other].flatMap(({ tests = [] }) => tests),
-    failedTests: [one, other].flatMap(({ failedTests = [] }) => failedTests),
+    ...((one.failedTests ?? other.failedTests) && {
+      failedTests: [one, other].flatMap(({ failedTests = [] }) => failedTests),
+    }),
     unseenMocks: one.unseenMocks === true || other.unseenMocks === true,
     ...(one.seen && other.seen && { seen: [...one.seen, ...other.seen] }),
     ...(one.isBroad === true && other.isBroad === true && { isBroad: true }),
