@@ -87,8 +87,7 @@ export async function startCalls({
   if (java !== undefined && 'problem' in java) return dispose().then(() => java);
   if (java !== undefined) recorders.push(java);
   const copier = createSpanCopier(plan, source.units);
-  // A search with delays needs the times of every call.
-  const form = isSaved === true || plan.delay !== undefined ? 'spans' : 'packed';
+  const form = formOf(plan, isSaved);
   const neededFiles = isChecked === true && isMapped(request) ? participants : undefined;
   return {
     plan,
@@ -114,6 +113,10 @@ export async function startCalls({
     dispose,
   };
 }
+
+/** A search with delays needs the times of every call. */
+const formOf = ({ delay }: RecordingPlan, isSaved = false): 'spans' | 'packed' =>
+  isSaved || delay !== undefined ? 'spans' : 'packed';
 
 /** Until some diagram of a gate has a path, its participants may match no code that runs. */
 const isMapped = (request: CallsRequest): boolean =>
