@@ -1,4 +1,4 @@
-/** Chooses the calls of a function that a drawing is made from. All calls are checked against it afterwards. */
+/** Chooses the calls of a function that a diagram is made from. All calls are checked against it afterwards. */
 import { getOrCompute } from '../../../base/collections/index.ts';
 import { callsIn } from '../../../checking/checker/index.ts';
 import { distinct, type Call } from './recorded.ts';

@@ -1,5 +1,4 @@
 /** Rebuilds the nesting of recorded calls from their events. */
-import { getOrCompute } from '../../../base/collections/index.ts';
 import { readCall, type RecordedCall } from '../../../traces/conventions/index.ts';
 import type { CodeSite, SourcedEvent, Trace } from '../../../traces/trace/index.ts';
 import { isUnsuccessful } from '../matching/outcome.ts';
@@ -21,12 +20,16 @@ export const isCallEvent = ({ event }: SourcedEvent): boolean => readCall(event.
 export const withoutCalls = ({ calls, ...trace }: Trace): Trace =>
   calls === undefined ? trace : { ...trace, events: trace.events.filter((one) => !isCallEvent(one)) };
 
-/** Drawing, binding and the search for remedies check one recording many times. */
-const treesByEvents = new WeakMap<readonly SourcedEvent[], readonly CallNode[]>();
+/** `record`, `bind` and the search for remedies check one recording many times. A library user may add events in between. */
+const treesByEvents = new WeakMap<readonly SourcedEvent[], { readonly count: number; readonly trees: CallNode[] }>();
 
 /** The outermost calls among these events. A call whose parent is missing counts as one, and says so in its `gap`. */
-export const callTreesOf = (events: readonly SourcedEvent[]): readonly CallNode[] =>
-  getOrCompute(treesByEvents, events, () => nested(events));
+export function callTreesOf(events: readonly SourcedEvent[]): readonly CallNode[] {
+  const known = treesByEvents.get(events);
+  const trees = known?.count === events.length ? known.trees : nested(events);
+  treesByEvents.set(events, { count: events.length, trees });
+  return trees;
+}
 
 function nested(events: readonly SourcedEvent[]): CallNode[] {
   const nodes = new Map<string | undefined, CallNode>();

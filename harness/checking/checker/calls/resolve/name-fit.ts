@@ -175,4 +175,8 @@ const hasAll = (words: readonly string[], wanted: readonly string[]): boolean =>
   wanted.every((word) => words.includes(word));
 
 const isSame = (one: readonly string[], other: readonly string[]): boolean =>
-  one.length > 0 && (one.join('') === other.join('') || (hasAll(one, other) && hasAll(other, one)));
+  one.length > 0 && (isSameText(one, other) || (hasAll(one, other) && hasAll(other, one)));
+
+/** Most names differ in their first letter, which is quicker to compare. */
+const isSameText = (one: readonly string[], other: readonly string[]): boolean =>
+  one[0]?.[0] === other[0]?.[0] && one.join('') === other.join('');
