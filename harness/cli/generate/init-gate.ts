@@ -114,6 +114,6 @@ function adviceOnKeptConfig({ found, unreadable }: Search, specs: readonly Revie
 function closingLines(io: Io, { specs, exitCode }: Result, { trace }: Recorded): readonly string[] {
   const review = `${io.command} review   (or, in a browser: ${io.command} review --page)`;
   const lines = nextSteps(specs, exitCode, { ifUnsettled: review, ifPassing: `${io.command} check` });
-  const condition = trace.calls?.failedTests?.[0] === undefined ? '' : 'Once no test fails, ';
+  const condition = trace.calls?.failedTests === undefined ? '' : 'Once no test fails, ';
   return [condition + (lines[0] ?? ''), lines.find((line) => line.startsWith('next: ')) ?? `next: ${review}`];
 }

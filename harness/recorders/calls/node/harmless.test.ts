@@ -204,3 +204,31 @@ require.extensions['.js'] = (module, file) => { console.log(require('node:path')
     command: 'node -r ./hook.cjs src/a.js',
   });
 });
+
+test.each(['Set.prototype.add', 'Set.prototype.delete', 'WeakMap.prototype.get', 'Map.prototype.set'])(
+  'if %s throws while a call is recorded, the program runs on and the loss is named',
+  async (method) => {
+    const { stdout, results } = await runProject({
+      files: {
+        'src/till.js': 'const tax = (n) => n + 1;\nexports.total = (n, prepare) => { prepare(); return tax(n); };',
+        'main.js': `const { total } = require('./src/till.js'), original = ${method};
+        const sum = total(1, () => { ${method} = () => { throw new Error('stubbed'); }; });
+        ${method} = original;
+        console.log(String(sum));`,
+      },
+      command: 'node main.js',
+    });
+    expect([stdout, results.losses]).toEqual(['2\n', [expect.stringMatching(/^a call could not be .*stubbed/u)]]);
+  },
+);
+
+test('a stack overflow reaches the program, and is no loss', async () => {
+  const { stdout, results } = await compared({
+    files: {
+      'src/deep.js': 'function down() { return down() + 1; }\nexports.down = down;',
+      'main.js': `try { require('./src/deep.js').down(); } catch (error) { console.log(error.name); }`,
+    },
+    command: 'node main.js',
+  });
+  expect([stdout, results.losses]).toEqual(['RangeError\n', []]);
+});

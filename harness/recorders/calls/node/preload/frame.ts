@@ -15,6 +15,7 @@ import {
   switchTo,
 } from './calls.ts';
 import type { Call, HandOff } from './calls.ts';
+import { attemptInCall } from './guard.ts';
 import { awaitQuery } from './lazy.ts';
 import { askerOf, runsForCreator } from './owners.ts';
 import { drawnNames } from './plan.ts';
@@ -215,7 +216,7 @@ export class Frame {
 
   exit(): void {
     if (this.#activity === undefined) running.skipped -= this.#skipped;
-    else this.#end(this.#activity);
+    else attemptInCall(this.#end.bind(this, this.#activity));
   }
 
   #end({ call, promise }: Activity): void {

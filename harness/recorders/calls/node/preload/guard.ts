@@ -2,19 +2,35 @@
 import { logRecord } from './run-log.ts';
 import { wrap } from './wrap.ts';
 
-const reported = new Set<string>();
+const reported: Record<string, boolean> = {};
 
 /** Runs a hook. If it throws, the result is undefined, and the verdict says that `subject` was not recorded. */
 export function attempt<T>(subject: string, hook: () => T): T | undefined {
   try {
     return hook();
   } catch (error) {
-    const [cause] = String(error).split('\n');
-    const reason = `${subject} could not be recorded, because of an error in asdrawn on Node ${process.version} (${cause})`;
-    if (!reported.has(subject)) logRecord({ kind: 'loss', reason });
-    reported.add(subject);
+    report(subject, error);
     return undefined;
   }
+}
+
+/** Runs a step of recording one call. A stack overflow is the program's own, and a test may expect it. */
+export function attemptInCall<T>(step: () => T): T | undefined {
+  try {
+    return step();
+  } catch (error) {
+    if ((error as Partial<Error> | undefined)?.message === 'Maximum call stack size exceeded') throw error;
+    report('a call', error);
+    return undefined;
+  }
+}
+
+function report(subject: string, error: unknown): void {
+  if (reported[subject] === true) return;
+  reported[subject] = true;
+  const [cause] = String(error).split('\n');
+  const reason = `${subject} could not be recorded, because of an error in asdrawn on Node ${process.version} (${cause})`;
+  logRecord({ kind: 'loss', reason });
 }
 
 /** Makes a listener that runs as an `attempt`. */

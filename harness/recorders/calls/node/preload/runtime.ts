@@ -2,7 +2,8 @@
 import vm from 'node:vm';
 import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
 import { RUNTIME, type FunctionInfo, type LoadedModule, type SiteInfo } from '../rewritten.ts';
-import { enter, type Frame } from './frame.ts';
+import { enter, Frame } from './frame.ts';
+import { attemptInCall } from './guard.ts';
 import { isUnserved, observeClients, serve, serveFetch } from './http.ts';
 import { noteReference } from './owners.ts';
 import { correctStacks, hasInsertions, restoreFunctionTexts, trackPositions } from './positions.ts';
@@ -85,6 +86,12 @@ function awaitedModule(key: string): unknown {
   return ownValue(modules, key);
 }
 
+const guardedEnter: typeof enter = (probe, self, outer, argument) =>
+  attemptInCall(() => enter(probe, self, outer, argument)) ?? new Frame(undefined);
+
+const guardedCallee: typeof calleeFor = (probe, self, callee) =>
+  attemptInCall(() => calleeFor(probe, self, callee)) ?? (self === undefined ? callee : callee.bind(self));
+
 /** The functions that rewritten code calls most are short, so that V8 inlines them. */
 function runtimeFor(realm: Realm): object {
   const { runtime } = realm;
@@ -94,7 +101,7 @@ function runtimeFor(realm: Realm): object {
     const site = probe.info;
     runtime.held = undefined;
     if (self === MISSING || (site.isOptional && (callee === undefined || callee === null))) return undefined;
-    if (typeof callee === 'function') return calleeFor(probe, self, callee as Callable);
+    if (typeof callee === 'function') return guardedCallee(probe, self, callee as Callable);
     return function fail(): never {
       const error = new realm.TypeError(`${site.text} is not a ${site.isNew ? 'constructor' : 'function'}`);
       realm.Error.captureStackTrace(error, fail);
@@ -123,7 +130,7 @@ function runtimeFor(realm: Realm): object {
     enter: (probe: Probe<FunctionInfo>, self: unknown, outer: Frame | undefined, argument: unknown): unknown =>
       probe.idleUntil >= running.epoch && (outer === undefined || outer.owner === (probe.last as Frame).owner)
         ? (probe.last as Frame).start()
-        : enter(probe, self, outer, argument),
+        : guardedEnter(probe, self, outer, argument),
     site(probe: Probe<SiteInfo>, self: unknown, callee: unknown): unknown {
       if (probe.last !== callee || probe.idleUntil < running.epoch) return checkedSite(probe, self, callee);
       runtime.held = undefined;

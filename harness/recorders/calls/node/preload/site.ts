@@ -5,6 +5,7 @@ import { BIND_METHOD, PREPARE_FUNCTION } from '../sql.ts';
 import { callBack, expectCallback } from './callbacks.ts';
 import { currentCall, dropCall, endCall, openCall, switchTo, type Call } from './calls.ts';
 import { enclosingCall } from './frame.ts';
+import { attemptInCall } from './guard.ts';
 import { followChain, mayDropQuery } from './lazy.ts';
 import { drawnNames } from './plan.ts';
 import type { Probe } from './probe.ts';
@@ -55,20 +56,25 @@ export function calleeFor(probe: Probe<SiteInfo>, self: unknown, callee: Callabl
     const own = prepared === undefined || pending !== undefined ? site : runSiteOf(site, prepared);
     const details = { site: own, classes: classesOf(site.isNew ? callee : receiver), isMock, bodyId, statement };
     const isCall = isRecorded && outer !== undefined && context === outer;
-    const call = isCall ? openCall(enclosingCall(outer, site.file), details) : undefined;
+    const call = isCall ? attemptInCall(() => openCall(enclosingCall(outer, site.file), details)) : undefined;
     if (call !== undefined && site.callback === 'passes') expectCallback(call, args.at(-1));
     if (call === undefined && mayIdle && site.callback !== 'calls') probe.miss(callee);
     const isSwitched = (call ?? context) !== outer;
     if (isSwitched) switchTo(call ?? context);
     try {
       const result: unknown = site.isNew ? construct(callee, args) : apply(callee, receiver, args);
-      noteOwnPreparation(details, result);
-      if (call !== undefined) returnFrom(call, result);
-      if (pending !== undefined) notePrepared(result, pending);
-      followChain(site, receiver, args, result);
+      attemptInCall(() => {
+        noteOwnPreparation(details, result);
+        if (call !== undefined) returnFrom(call, result);
+        if (pending !== undefined) notePrepared(result, pending);
+        followChain(site, receiver, args, result);
+      });
       return result;
     } catch (error) {
-      if (call !== undefined) endCall(call, errorName(error));
+      if (call !== undefined)
+        attemptInCall(() => {
+          endCall(call, errorName(error));
+        });
       throw error;
     } finally {
       if (isSwitched) switchTo(outer);

@@ -81,4 +81,5 @@ def test_a_recording_has_the_site_of_each_call_and_nothing_inside_a_repeated_cal
     recording = project.record(files="app stock mail", repeats_max=2)
     assert recording.tree == "order(reserve_all(reserve reserve(warn)))"
     assert [call.get("callerLine") for call in recording.calls] == [None, 2, 4, 4, 3]
-    assert recording.cut == ["reserve_all"]
+    # A call that ends while hot code is turned off is marked too.
+    assert recording.cut == ["reserve_all", "order"]

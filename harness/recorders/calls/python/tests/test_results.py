@@ -95,3 +95,19 @@ def test_an_error_in_any_hook_leaves_the_results_as_they_were(
     assert len(plain) >= 5
     assert recorded == plain
     assert any("injected" in record.get("reason", "") for record in records_of(project))
+
+
+def test_an_object_that_cannot_be_inspected_does_not_stop_the_program(project: Project) -> None:
+    project.write(
+        app="""
+        class Closed(type):
+            @property
+            def __mro__(cls): raise ValueError("closed")
+        class Till(metaclass=Closed):
+            def ring(self): return 1
+        def run(): return Till().ring()
+        """,
+        test_app="import app\nassert app.run() == 1",
+    )
+    project.record()
+    assert ["a call could not be recorded" in record["reason"] for record in records_of(project)] == [True]

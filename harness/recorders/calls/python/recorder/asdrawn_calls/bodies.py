@@ -13,6 +13,7 @@ from .identity_cache import IdentityCache
 from .links import USES_PER_CHECK, Link, stretch
 from .patching import COROUTINE_FLAG, hide_frame
 from .plan import DELAY, FUNCTIONS
+from .run_log import report_call_error
 
 CONSTRUCTORS = ("__init__", "__post_init__")
 
@@ -59,7 +60,11 @@ class Body(Link):
     def enter(self, subject: Any = None) -> Call | SiteBody | Skipped:
         """`subject` is the value of `self` or `cls`."""
         cls = None if subject is None else subject if issubclass(type(subject), type) else type(subject)
-        code = self.codes.get(id(cls)) or self.codes.add(id(cls), self.describe(cls), cls)
+        try:
+            code = self.codes.get(id(cls)) or self.codes.add(id(cls), self.describe(cls), cls)
+        except Exception as error:
+            report_call_error(error)
+            return SKIPPED
         parent = enclosing_call()
         self.uses += 1
         if self.uses >= USES_PER_CHECK:

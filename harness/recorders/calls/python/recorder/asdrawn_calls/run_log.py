@@ -21,9 +21,20 @@ def guarded(subject: str) -> Iterator[None]:
     try:
         yield
     except Exception as error:
-        if subject not in _reported:
-            _reported.add(subject)
-            _log(kind="loss", reason=f"{subject} could not be recorded, because of an error in asdrawn ({error!r})")
+        _report(subject, error)
+
+
+def report_call_error(error: Exception) -> None:
+    """Takes an error from recording one call. A stack overflow is the program's own, and a test may expect it."""
+    if isinstance(error, RecursionError):
+        raise error
+    _report("a call", error)
+
+
+def _report(subject: str, error: Exception) -> None:
+    if subject not in _reported:
+        _reported.add(subject)
+        _log(kind="loss", reason=f"{subject} could not be recorded, because of an error in asdrawn ({error!r})")
 
 
 def _log(**fields: str | None) -> None:

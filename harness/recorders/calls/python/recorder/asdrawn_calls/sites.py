@@ -22,6 +22,7 @@ from .identity_cache import IdentityCache
 from .links import USES_PER_CHECK, Link, stretch
 from .patching import hide_frame
 from .plan import ENTRIES, FILES, FUNCTIONS, receiver_names
+from .run_log import report_call_error
 from .statements import PREPARES, statement_of
 from .written import names_in
 
@@ -109,13 +110,17 @@ class Site(Link):
         parent = enclosing_call()
         if parent is None or parent.is_full or not (parent.is_in_run or self.is_entry):
             return None
-        code, is_wanted = self.code_of(callee, sys._getframe(2))
+        try:
+            code, is_wanted = self.code_of(callee, sys._getframe(2))
+            statement = statement_of(self.name, callee, args) if code else None
+        except Exception as error:
+            report_call_error(error)
+            return None
         if code is None:
             return None
         # A helper knows a drawn function only by the name of its own parameter.
         if code.fields["isMock"] and not code.is_drawn:
             code = mocks.drawn_code(callee) or code
-        statement = statement_of(self.name, callee, args)
         if statement:
             stretch.end()
         elif not is_wanted or _is_cut(code, parent):
