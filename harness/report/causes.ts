@@ -29,6 +29,7 @@ export interface Cause {
 }
 
 const LABEL_MAX = 80;
+const MISSING_SO_FAR = ', which is missing so far';
 
 /** Groups the failing instances of a spec: violations first, then by frequency. */
 export function causesOf(spec: SpecVerdict, { isOfScenario = false } = {}): readonly Cause[] {
@@ -41,11 +42,29 @@ export function causesOf(spec: SpecVerdict, { isOfScenario = false } = {}): read
       // Take the title from an instance in which the call was still open. Its wording, "before the call completed",
       // also fits the instances in which the call had not started.
       const example = instances.find(({ violations }) => pendingCall(spec, violations[0]) !== undefined) ?? first;
-      return { outcome: first.outcome, title: titleOf(spec, example, names), arrow, instances };
+      const title = titleOf(spec, example, names) + (lacksEarlierArrow(spec, instances) ? MISSING_SO_FAR : '');
+      return { outcome: first.outcome, title, arrow, instances };
     })
     .sort(
       (a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) || b.instances.length - a.instances.length,
     );
+}
+
+/** In an open trace, a message that was left out cannot be distinguished from one that is late. */
+function lacksEarlierArrow(spec: SpecVerdict, instances: Cause['instances']): boolean {
+  const [
+    {
+      violations: [first],
+      alignment,
+    },
+  ] = instances;
+  if (first?.kind !== 'out-of-order' || alignment?.kind !== 'found' || pendingCall(spec, first) !== undefined)
+    return false;
+  return (
+    alignment.edits.every(({ kind }) => kind === 'missing') &&
+    alignment.edits.some(({ arrow }) => arrow === first.mustFollow) &&
+    instances.every(({ taken }) => !(String(first.mustFollow) in taken))
+  );
 }
 
 /** `4 of 20 requests`. Messages that belong to no instance have no share. */
