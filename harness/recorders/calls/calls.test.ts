@@ -148,6 +148,15 @@ test('a stale name comes with the commit that renamed it, and update applies the
   expect((await run('check docs --calls -- node test.js')).status).toBe(0);
 });
 
+test('a private function of the same name does not hide a rename', async () => {
+  const stock = 'function _reserve() {}\nfunction reserve() { _reserve(); }\nmodule.exports = { reserve };\n';
+  const { cwd, write, run, read } = project({ ...SHOP, 'stock.js': stock });
+  for (const line of ['init', 'add .', 'commit -m first']) gitIn(cwd)(...line.split(' '));
+  for (const file of ['orders.js', 'stock.js']) write(file, read(file).replace(/\breserve/gu, 'hold'));
+  expect((await run('update docs --write --calls -- node test.js')).status).toBe(0);
+  expect(read('docs/order.mmd')).toBe(SHOP['docs/order.mmd'].replace('reserve', 'hold'));
+});
+
 test('with a lock, an uncommitted edit shows that a stale name existed, as its commit will', async () => {
   const { cwd, write, run } = project({
     ...SHOP,

@@ -36,10 +36,11 @@ export function planCalls(
   const present = [...identifiers].filter((name) => folded.has(foldIdentifier(name)));
   const found = new Set(present.map(foldIdentifier));
   const missing = isCut ? [] : drawn.filter((name) => !found.has(foldIdentifier(name)));
-  const absent = historyOf(
-    root,
-    missing.filter((name) => !mentioned.has(name)),
-    identifiers,
+  const twins = drawn.filter((name) => !identifiers.has(name) && present.some((one) => isTwin(one, name)));
+  const suspects = [...missing, ...twins].filter((name) => !mentioned.has(name));
+  // Another spelling counts as the drawn name. But `_save` does not stand in for a `save` that was renamed.
+  const absent = historyOf(root, suspects, identifiers).filter(
+    ({ name, renamedTo = name }) => missing.includes(name) || foldIdentifier(renamedTo) !== foldIdentifier(name),
   );
   const functions = [
     ...new Set([...present, ...missing, ...declared, ...absent.flatMap(({ renamedTo }) => renamedTo ?? [])]),
@@ -68,6 +69,9 @@ export function planCalls(
     participants: units.map(({ file }) => file),
   };
 }
+
+/** Whether two names differ only in their leading or trailing underscores. */
+const isTwin = (one: string, other: string): boolean => one.replace(/^_+|_+$/gu, '') === other.replace(/^_+|_+$/gu, '');
 
 /** Which files call each drawn function, and which of those files have the name of each class, file or variable. */
 function mentionsIn(

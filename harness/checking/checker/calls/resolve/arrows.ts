@@ -161,7 +161,10 @@ function namingOf({ participants, facts, message, label, recorded }: Subject): N
   const certain = phrase !== undefined && isPresent(phrase) ? [phrase] : label.certain;
   const absent = facts.absent.find(({ name }) => certain.includes(name));
   const written = certain.length > 0 ? certain : possible.filter(isPresent);
-  const names = [written, absent?.renamedTo ?? []].flat().map(foldIdentifier).filter(Boolean);
+  const names = written
+    .map((name) => (name === absent?.name ? (absent.renamedTo ?? name) : name))
+    .map(foldIdentifier)
+    .filter(Boolean);
   const listed = certain.length > 0 || label.isList === true ? written : [];
   return {
     ...{ names, absent, selects },
