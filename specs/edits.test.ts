@@ -7,14 +7,18 @@ import { loadSpecs } from '../harness/cli/specs.ts';
 import type { Scenario } from '../harness/control-plane/scenario-runner/index.ts';
 import type { Diagram } from '../harness/diagrams/diagram/index.ts';
 import { compileContract, readBinding, type Contract, type Trace } from '../harness/index.ts';
-import { caseCount } from '../harness/testing/index.ts';
+import { caseCount, isDeepRun } from '../harness/testing/index.ts';
 import { mutantsOf } from './testing/diagram-mutants.ts';
 import { withSpecsGate } from './testing/gate.ts';
 import { simulate } from './testing/simulation.ts';
 
-/** By diagram: the mutants that pass, each with the reason why it is still true. */
+/** By diagram: the mutants that pass, each with the reason why it is still true. Only a deep run tries every participant. */
 const STILL_TRUE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'specs/k8s-diagram-collection/diagrams.md: k8s-event-seq-complicate.md': {
+    ...(isDeepRun && {
+      '5 from ApiServer': 'the API server relays the event, and this is its second hop',
+      '5 to ApiServer': 'the API server relays the event, and this is its first hop',
+    }),
     '23 swapped':
       "the reply to the scheduler and etcd's event for the kubelet share no participant, so they have no order",
   },
