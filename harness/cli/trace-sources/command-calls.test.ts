@@ -3,7 +3,7 @@ import type { CallsSession, CallsSummary } from '../../recorders/calls/index.ts'
 import { callsDiagnostics } from './command-calls.ts';
 
 const languages: ReadonlySet<string> = new Set(['java', 'node']);
-const session = { plan: { files: ['Till.java'] }, languages } as unknown as CallsSession;
+const session = { participants: ['Till.java'], languages } as unknown as CallsSession;
 
 async function explanationOf(line: string, testCount: number): Promise<string> {
   const summary = { callCount: 0, testCount, languages, facts: { gaps: [] } } as unknown as CallsSummary;

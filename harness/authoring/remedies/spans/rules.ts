@@ -34,7 +34,7 @@ const LOOSER_KINDS: readonly Kind[] = [
   },
   {
     name: 'relax',
-    sentence: 'Takes back a status, a guard or a strict rule of the binding.',
+    sentence: 'Takes back a status, a guard or a strict rule, for this diagram.',
     moves: [allowStatuses, dropGuards, dropRules],
   },
 ];
