@@ -152,11 +152,13 @@ describe('a gate that init has set up', () => {
     expect(run('check').status).toBe(1);
   });
 
-  test('writes nothing if the tests fail', () => {
+  test('accepts the paths of the tests that pass, and keeps those of one that fails', () => {
     const { run, read, edit } = after('13');
     const lock = read('asdrawn.lock');
     edit('test/dispatch.test.js', (text) => text.replace("'too heavy'", "'light'"));
-    expect([run('check', '-u').status, read('asdrawn.lock')]).toEqual([2, lock]);
+    expect(run('check', '-u').status).toBe(2);
+    expect(read('asdrawn.lock')).toContain(lock.slice(lock.indexOf('- run: stops')));
+    expect(read('asdrawn.lock')).toMatch(/printLabel\(\)"\n +tests:\n.*sends a parcel abroad/u);
   });
 
   test('names a merge conflict, and repairs it without forgetting either side', () => {
