@@ -12,6 +12,7 @@ import { StartFunctions, type StartFunction } from './cut/start-functions.ts';
 import { TestSelection } from './cut/test-selection.ts';
 import { Evidence } from './evidence.ts';
 import { LockedTests } from './lock/locked-tests.ts';
+import { isOverLimit, mayLeaveOut, stressNote } from './lock/stress-tests.ts';
 import { describesBetter, type Description } from './monitor/alternatives.ts';
 import { unappliedRules } from './monitor/binding-rules.ts';
 import type { CheckedRun } from './monitor/checked-run.ts';
@@ -87,6 +88,7 @@ export class CallChecker {
     this.#evidence.group = group;
     if (this.#readsTests) group.decide((test) => test);
     const { resolution, cutter } = this;
+    if (this.#isStressTest(root, group)) return [];
     const starts = this.#starts ?? this.#pass.candidates;
     return resolution.resolve(root).flatMap((tree) => {
       const calls = callsIn(tree);
@@ -159,6 +161,15 @@ export class CallChecker {
     for (const test of this.#lockedTestStatuses()) builder.count('lockedTests', `${test.status} ${test.id}`, test);
     builder.addTotal('events', eventCount);
     return builder.build();
+  }
+
+  /** Its other calls are left out too, since they would put the test into the lock. */
+  #isStressTest(root: CallNode, group: TestGroup): boolean {
+    if (isOverLimit(root) && group.decide((test) => mayLeaveOut(this.resolution.policy, test)) === true) {
+      this.#evidence.addInTest('stress');
+      for (const test of group.tests) addNote(this.#resolved, stressNote(test), { isUnchecked: true });
+    }
+    return this.#evidence.hasInTest('stress');
   }
 
   #lockedTestStatuses(): TestStatus[] {

@@ -5,15 +5,16 @@ import { TestGroup } from './test-group.ts';
  * - `mocked`: a run had a mock in place of this function of a participant.
  * - `deferred`: in this test, a call returned without making the calls that are drawn inside it.
  * - `resumed`: in this test, another function of that participant made them.
+ * - `stress`: this test made more calls than can be recorded, and is left out.
  * - `succeeds`: a run took this branch although nothing had failed.
  * - `site`: in a conforming run, this line of code was this arrow of a function that is drawn twice.
  */
 export type Observation = readonly [
-  kind: 'mocked' | 'deferred' | 'resumed' | 'succeeds' | 'site',
+  kind: 'mocked' | 'stress' | 'deferred' | 'resumed' | 'succeeds' | 'site',
   ...subject: readonly (string | number | undefined)[],
 ];
 
-type InTest = 'deferred' | 'resumed';
+type InTest = 'deferred' | 'resumed' | 'stress';
 
 /**
  * A set that only grows. Tests are read in any order, so an answer of `has` may be outdated by a later test. The
@@ -35,11 +36,11 @@ export class Evidence {
     return this.#observed.has(key);
   }
 
-  addInTest(kind: InTest, message: number): void {
+  addInTest(kind: InTest, message?: number): void {
     for (const { title } of this.group.tests) this.add(kind, title, message);
   }
 
-  hasInTest(kind: InTest, message: number | undefined): boolean {
+  hasInTest(kind: InTest, message?: number): boolean {
     return this.group.decide(({ title }) => this.has(kind, title, message)) === true;
   }
 

@@ -54,6 +54,27 @@ test.each([
   expect(verdictOf(traceOf(`test a\n  Shop.buy\n    ${calls}`), { arrows }).outcome).toBe(outcome);
 });
 
+describe('a test that makes too many calls', () => {
+  const BUY = 'Shop.buy\n    Stock.hold\n    Till.charge';
+  const small = traceOf(`test a\n  ${BUY}\ntest b\n  ${BUY}`);
+  const stressed = traceOf(`test a\n  ${BUY}\ntest b\n  ${BUY}\n  Shop.buy huge\n    Stock.hold`);
+  const after = (locked: Trace, trace: Trace) => {
+    const diagram = readDocument(`sequenceDiagram\nactor U\n${ARROWS}\n`, 'd.mmd').value[0]!;
+    const { entry } = verdictOf(locked, { lock: true }).paths!;
+    return check(compileContract(diagram, [], { lock: { entry } }).value, trace);
+  };
+
+  test('is left out of a new gate, with a note', () => {
+    const verdict = after(stressed, stressed);
+    expect([verdict.outcome, verdict.paths!.entry.paths.flatMap(({ tests }) => tests)]).toEqual(['conforms', ['a']]);
+    expect(JSON.stringify(verdict)).toContain('is not checked, because it makes too many calls');
+  });
+
+  test('does not pass if the lock has it, or without a lock', () => {
+    expect([after(small, stressed).outcome, verdictOf(stressed).outcome]).toEqual(['inconclusive', 'inconclusive']);
+  });
+});
+
 /** Whether `later` is a job depends on the other trees of its test. */
 const TREES = [
   'Shop.buy\n    Stock.hold\n    Till.charge',
