@@ -70,7 +70,8 @@ test(
       expect(checked).toEqual(
         result(0, /hold +\d+ invariants, in the trace[^]*not checked: \d+ rules that need .*`conformance`/),
       );
-      expect(checked.out.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
+      // A declared difference takes a second line for what was sent.
+      expect(checked.out.trimEnd().split(/\n(?! +sent )/u).length).toBeLessThanOrEqual(20);
       // A streamed trace is checked without the requests of the API rules too.
       const served = (await (await fetch(`${cluster.traceUrl}/trace`)).text()) + `${' '.repeat(2 ** 16)}\n`.repeat(64);
       expect(served).toContain('asdrawn-probe-');
