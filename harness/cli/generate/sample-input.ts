@@ -9,7 +9,8 @@ import { printDiagnostics } from '../print-diagnostics.ts';
 import { withTrace } from '../trace-input.ts';
 import type { TraceOptions } from '../trace-sources/types.ts';
 
-const CALL_EVENTS_MAX = 2_000_000;
+/** The most events of distinct call trees that a command holds in memory, by default. */
+export const CALL_EVENTS_MAX = 2_000_000;
 
 /** The flags of the commands that learn from a sample trace. */
 export interface SampleOptions extends TraceOptions {

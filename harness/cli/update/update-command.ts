@@ -11,6 +11,7 @@ import { limitOptions } from '../commands/limit-options.ts';
 import { outputProblem, problem } from '../files.ts';
 import type { CheckFlags } from '../gate/check-flags.ts';
 import { projectOf } from '../gate/run-check.ts';
+import { CALL_EVENTS_MAX } from '../generate/sample-input.ts';
 import { hasLostEvents } from '../input/conclude.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, refuse, type Io } from '../io.ts';
@@ -97,7 +98,7 @@ async function loadSelection(
 
 async function updateFrom(run: Run, opened: OpenedTrace): Promise<number> {
   const { io, options, loaded } = run;
-  const { maxPartitionEvents = EVENTS_MAX } = options;
+  const { maxPartitionEvents = opened.source.summary().calls === undefined ? EVENTS_MAX : CALL_EVENTS_MAX } = options;
   const { value: trace, diagnostics } = await collectTrace(opened.source, maxPartitionEvents + 1);
   if (printDiagnostics(io, diagnostics, opened.sources)) return EXIT_AUTHOR_ERROR;
   const refusal =
