@@ -17,10 +17,10 @@ import { readTraceText, type Trace } from '../../traces/trace/index.ts';
 import { firstBinding } from './index.ts';
 
 /**
- * Measures inferred bindings against the handwritten ones in tests/spec-copies/. An arrow is right if both bindings match the same
+ * Measures inferred bindings against the handwritten ones in specs/. An arrow is right if both bindings match the same
  * events for it, within the handwritten binding's `only`. It is covered if the inferred binding matches at least those.
  */
-const SPECS = join(import.meta.dirname, '../../../tests/spec-copies');
+const SPECS = join(import.meta.dirname, '../../../specs');
 const TIMEOUT_MS = 60_000;
 
 function read(

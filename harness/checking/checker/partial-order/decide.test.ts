@@ -171,14 +171,22 @@ class Counters {
 
 const isAmbiguousMatch = (reason: string | undefined): boolean => /it has no "(replyTo|parent)"/u.test(reason ?? '');
 
+/** Only a trace with one clock is split into overlapping runs. This undoes that step, which follows the one under test. */
+const withoutOverlap = (verdict: SpecVerdict): SpecVerdict => ({
+  ...verdict,
+  instances: verdict.instances.map((one) =>
+    one.reason?.startsWith('runs overlap') ? { ...one, outcome: 'violates' } : one,
+  ),
+});
+
 /** Asserts that the verdict is the common outcome of all linearizations, or inconclusive if they differ. */
 function compare(contract: Contract, events: readonly SourcedEvent[], clocks: Clocks, counters: Counters): void {
   const orders = allOrders(events);
   fc.pre(orders !== null);
   const { begun, complete } = clocks;
-  const verdict = check(contract, { events, begun, ended: complete }, NO_ALIGNMENT);
+  const verdict = withoutOverlap(check(contract, { events, begun, ended: complete }, NO_ALIGNMENT));
   const each = orders.map((order) =>
-    outcomes(check(contract, { events: order, begun, ended: complete }, NO_ALIGNMENT)),
+    outcomes(withoutOverlap(check(contract, { events: order, begun, ended: complete }, NO_ALIGNMENT))),
   );
   for (const { key, outcome, reason } of verdict.instances) {
     const name = JSON.stringify(key);
