@@ -246,3 +246,11 @@ def test_a_statement_is_recorded_where_it_runs_and_not_where_it_is_prepared(proj
     assert not {"prepare", "text"} & {call["name"] for call in calls}
     statements = [(call["name"], call["statement"]) for call in calls if "statement" in call]
     assert statements == [("execute", "SELECT 1"), ("fetch", "INSERT INTO loans VALUES ($1)")]
+
+
+def test_a_fake_that_is_passed_on_keeps_its_signature(project):
+    project.write(
+        app="import inspect\ndef run(send): return str(inspect.signature(send))",
+        test_app="import app\ndef fake(to: str, n=1) -> int: pass\nprint(app.run(fake))",
+    )
+    assert project.record(functions="run send").process.stdout == "(to: str, n=1) -> int\n"

@@ -1,6 +1,6 @@
 """Records a mock or fake that other code calls for the project, as in `asyncio.to_thread(self.store.save)`."""
 
-from functools import partial, wraps
+from functools import WRAPPER_ASSIGNMENTS, partial, wraps
 from types import CodeType, FunctionType, MethodType
 from typing import Any
 
@@ -79,6 +79,9 @@ def _intercept(fake: FunctionType) -> None:
         return
     original = FunctionType(code, fake.__globals__, fake.__name__, fake.__defaults__, fake.__closure__)
     original.__kwdefaults__ = fake.__kwdefaults__
+    # `inspect` follows `__wrapped__` to this copy, for annotations too.
+    for name in WRAPPER_ASSIGNMENTS:
+        setattr(original, name, getattr(fake, name))
     # The new code needs as many free variables as the old one.
     cells = ", ".join(f"cell{index}" for index in range(len(code.co_freevars)))
     prefix, wait = ("async", "await") if code.co_flags & COROUTINE_FLAG else ("", "")
