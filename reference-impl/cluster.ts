@@ -1,14 +1,16 @@
+import type { Fault } from '../harness/control-plane/scenario-runner/index.ts';
 import type { RunningContainer, RunningSystem, StartOptions } from '../harness/control-plane/scenario-runner/types.ts';
 import { textAt } from './api/index.ts';
 import { createApiServer } from './apiserver/index.ts';
 import { ApiClient, type Component, type Environment, systemClock } from './client/index.ts';
+import { isContainerKill, KillingRuntime } from './container-kills.ts';
 import { ControllerManager, DeploymentController } from './controllers/index.ts';
 import { createEventWriter, EventExpiry, NamespaceController } from './housekeeping/index.ts';
 import { Kubelet } from './kubelet/index.ts';
 import { mutantsOf, refuseUnknownMutants } from './mutants.ts';
 import { podAddresses, runningContainers } from './nodes.ts';
 import { becameQuiet } from './quiescence.ts';
-import { type ContainerRuntime, type ImageRegistry, ProcessRuntime } from './runtime/index.ts';
+import type { ContainerRuntime, ImageRegistry } from './runtime/index.ts';
 import { Scheduler } from './scheduler/index.ts';
 import { createMemStore, prefixRange, type Store } from './store/index.ts';
 import { createRecorder, createTraceEndpoint, type Recorder } from './tracing/index.ts';
@@ -75,6 +77,7 @@ class RunningCluster implements Cluster {
   readonly #nextAddress = podAddresses();
   /** Addresses of the pods that were in the store at start-up. */
   readonly #usedAddresses = new Set<string | undefined>();
+  readonly #lifetimesMs: number[] = [];
   #isFinished = false;
   #stopped: Promise<void> | undefined;
 
@@ -114,6 +117,10 @@ class RunningCluster implements Cluster {
     await this.#each(component, (one) => {
       one.resume();
     });
+  }
+
+  inject(fault: Fault): void {
+    if (isContainerKill(fault)) this.#lifetimesMs.push(fault.ms);
   }
 
   async containerPids(): Promise<readonly number[]> {
@@ -227,7 +234,8 @@ class RunningCluster implements Cluster {
   async #startNode(environment: Environment, number: number): Promise<void> {
     const { images, mutants, restartBackoffMs, heartbeatMs } = this.#options;
     const runtime =
-      this.#options.createRuntime?.(`node-${number}`) ?? new ProcessRuntime(images === undefined ? {} : { images });
+      this.#options.createRuntime?.(`node-${number}`) ??
+      new KillingRuntime(images === undefined ? {} : { images }, this.#lifetimesMs);
     this.#runtimes.push(runtime);
     const kubelet = new Kubelet({
       environment,

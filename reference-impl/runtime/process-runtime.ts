@@ -160,6 +160,12 @@ export class ProcessRuntime implements ContainerRuntime {
     for (const container of this.#containers.values()) signalGroup(container, 'SIGKILL');
   }
 
+  /** Sends SIGKILL to one container, if it still runs. */
+  kill(id: string): void {
+    const container = this.#containers.get(id);
+    if (container !== undefined) signalGroup(container, 'SIGKILL');
+  }
+
   #find(id: string): Container {
     const container = this.#containers.get(id);
     if (container === undefined) throw new RuntimeError('no-such-container', `no container ${id}`);

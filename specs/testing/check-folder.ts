@@ -1,6 +1,6 @@
 /** Checks a control plane against every diagram in a folder, with a separate result for each. */
-import { rmSync } from 'node:fs';
-import { basename } from 'node:path';
+import { existsSync, rmSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { renderDiagnostic, type Diagnostic } from '../../harness/base/diagnostics/index.ts';
 import { gateOutcome, judgeRun, type RunVerdict } from '../../harness/checking/verdict/index.ts';
 import { skippedDiagrams } from '../../harness/cli/gate/sure.ts';
@@ -21,6 +21,9 @@ export interface FolderCheck {
   readonly failure: (run: FolderRun) => string;
 }
 
+/** A search of the package's `specs` leaves out `lifecycle` unless it is named. */
+const pathsOf = (folder: string): readonly string[] => [folder, join(folder, 'lifecycle')].filter(existsSync);
+
 /** Plays the conformance scenario and `fuzz` random ones, and writes the HTML report. */
 export async function runFolder(
   folder: string,
@@ -31,7 +34,7 @@ export async function runFolder(
   const io = { out: print, err: print, openStdin: () => [], isColour: false, command: 'npm run -s asdrawn --' };
   let verdict: RunVerdict | undefined;
   rmSync(options.html, { force: true });
-  await conformanceCommand(io, [folder], {
+  await conformanceCommand(io, pathsOf(folder), {
     ...options,
     policy: (verdicts) => ({ value: verdicts.map(withSpecsGate), diagnostics: [] }),
     onVerdict: (reported) => void (verdict = reported),
@@ -41,7 +44,7 @@ export async function runFolder(
 
 /** A check for each diagram, one for each other file that cannot be read, and one for the run itself. */
 export async function checksOfFolder(folder: string): Promise<readonly FolderCheck[]> {
-  const loaded = await loadSpecs([folder], {});
+  const loaded = await loadSpecs(pathsOf(folder), {});
   const diagrams = loaded.specs.map(({ diagram }, at): FolderCheck => ({
     name: nameOf(diagram),
     failure: (run) => diagramFailure(run, at, loaded),

@@ -5,6 +5,7 @@ import { fileTypeOf, type IncludeResolver, loadDocument, mentionsDiagram } from 
 import { exists, fileError, filesBelow, problem, readText, warning } from '../files.ts';
 import { createIncludeResolver } from './includes.ts';
 import { isOwnReport } from './protected-files.ts';
+import { isUnrequestedSpec } from './shipped-specs.ts';
 import { diagramsInOtherFiles } from './source-drawings.ts';
 
 /** Options for searching folders. */
@@ -99,7 +100,7 @@ async function documentsAt(
       : await filesBelow(path, maxFiles);
   if ('problem' in below) return { value: [], diagnostics: [below.problem] };
   if (!below.isFolder) return { value: below.files, diagnostics: [] };
-  const files = below.files.filter((file) => includesFile(file));
+  const files = below.files.filter((file) => includesFile(file) && !isUnrequestedSpec(file, path));
   const others = files.filter((file) => fileTypeOf(file) === null && !named.has(resolve(file)));
   const links = below.strayLinks.filter(
     (link) => includesFile(link) && (fileTypeOf(link) !== null || !/\.\w+$/.test(link)),

@@ -1,5 +1,5 @@
 import { existsSync, realpathSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const SCENARIO = join('specs', 'conformance.scenario.json');
@@ -12,6 +12,16 @@ export const shippedSpecs = (): string => dirname(shippedScenario());
 
 /** Whether the file is one of the Kubernetes diagrams in the package. Only those have invariants. */
 export const isShippedSpec = (file: string): boolean => isShipped(file, file.replace(/\.\w+$/, ''));
+
+/**
+ * Whether the file is in the package's `specs/lifecycle`, and was found by a search that began above it. Those diagrams
+ * belong to no conformance level, so a control plane is held to them only if their folder is named.
+ */
+export function isUnrequestedSpec(file: string, searched: string): boolean {
+  const folder = dirname(resolve(file));
+  if (basename(folder) !== 'lifecycle' || folder === resolve(searched)) return false;
+  return existsSync(shippedScenario()) && realpathSync(dirname(folder)) === realpathSync(shippedSpecs());
+}
 
 /** Each Kubernetes diagram has a binding for audit logs, whose name starts with `stem`. */
 const isShipped = (file: string, stem: string): boolean =>

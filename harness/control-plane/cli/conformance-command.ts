@@ -11,6 +11,7 @@ import {
 import { checksInLevel, LEVELS, skippedChecks, type Scenario, type SystemUnderTest } from '../scenario-runner/index.ts';
 import type { ScenarioView } from '../../report/index.ts';
 import { toNdjson } from '../../traces/trace/index.ts';
+import { withExercises, withLack } from './conformance/exercise.ts';
 import { decidesLevels, firstFailingLevel, levelLine, scenarioOfLevel, specsInLevel } from './conformance/levels.ts';
 import {
   checkDiagrams,
@@ -104,7 +105,8 @@ async function blockedOutput({ sources }: LoadedSpecs, options: ConformanceOptio
 
 async function playAndCheck(context: Context, scenario: Scenario, signal: AbortSignal): Promise<Result> {
   const { io, system, loaded, options } = context;
-  const run = await playScenario(system, scenario, options, signal);
+  const fixed = await playScenario(system, scenario, options, signal);
+  const run = 'played' in fixed ? await withExercises(context, fixed, signal) : fixed;
   if (!('played' in run)) return { failure: run, hasStarted: run.isDuringSteps === true };
   const verdict = await killable(() => judge(context, run));
   if (verdict.exitCode !== 0 || options.fuzz === undefined) return { run, verdict };
@@ -131,14 +133,14 @@ async function withLevels({ io, all, options }: Context, result: Result, signal:
 /** A generated scenario runs only after the fixed one has passed, and an unusable trace is reported without levels. */
 const needsLowerLevels = ({ isGenerated, played }: Run): boolean => !isGenerated && !hasErrors(played.diagnostics);
 
-function judge(
-  { io, loaded, options, replay }: Context,
-  { scenario, played, omissions, isGenerated }: Run,
-): RunVerdict {
+function judge({ io, loaded, options, replay }: Context, run: Run): RunVerdict {
+  const { scenario, played, omissions, isGenerated } = run;
   const { trace, stuck, diagnostics } = played;
   const checked = checkDiagrams(loaded, played, { timelines: options.html !== undefined });
   const verdicts = settleVerdicts(io, loaded, checked.verdicts, diagnostics);
-  const noted = verdicts.map((verdict) => withRunNotes(verdict, omissions, stuck));
+  const noted = verdicts
+    .map((verdict, at) => withLack(verdict, loaded.specs[at]?.contract, run))
+    .map((verdict) => withRunNotes(verdict, omissions, stuck));
   // A stuck system may only be slow, so its final state does not count as a violation. Events always do.
   const broken = played.broken.filter(({ events }) => stuck === null || events !== undefined);
   const skipped = checksInLevel(

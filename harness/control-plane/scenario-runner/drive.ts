@@ -182,7 +182,7 @@ async function perform(driver: Driver, step: Exclude<Step, WaitingStep>, history
     case 'wait':
       return wait(driver, step.ms);
     case 'fault':
-      return system.simulation?.inject(step);
+      return (system.simulation ?? system).inject?.(step);
     case 'request':
       throw new Error('a scenario with request steps is driven by driveRequests');
   }

@@ -16,7 +16,7 @@ import { checksInLevel, isInvariantInLevel, type Level } from './levels.ts';
 import { asError, TIMEOUTS, within, type Timeouts } from './timeouts.ts';
 import type { InvariantResults } from './recording.ts';
 import { brokenInTrace, hasRequests } from './requests/index.ts';
-import { needsSimulation, type Scenario } from './scenario.ts';
+import { canPlay, type Scenario } from './scenario.ts';
 import { watchUncaughtErrors } from './uncaught-errors.ts';
 import type { RunningSystem, SystemUnderTest } from './types.ts';
 import { fieldAt } from './field-at.ts';
@@ -45,6 +45,8 @@ export type Played =
       readonly hint: string;
       /** The system had started, so the steps may have caused the failure. */
       readonly isDuringSteps?: true;
+      /** The step that was rejected, counted from 0. */
+      readonly step?: number;
     };
 
 export interface PlayOptions {
@@ -63,7 +65,7 @@ export interface PlayOptions {
 
 /** Starts the system, plays the scenario, and fetches the trace from its endpoint. Always stops the system. */
 export async function play(system: SystemUnderTest, scenario: Scenario, options: PlayOptions = {}): Promise<Played> {
-  if (needsSimulation(scenario) && system.simulated !== true)
+  if (!canPlay(system, scenario))
     return {
       kind: 'failed',
       message: `"${scenario.name}" has faults, cordons, requests, latencies or delivery choices, which ${system.name} does not support`,
@@ -177,6 +179,7 @@ async function driveAndReadTrace(
         kind: 'failed',
         message: `step ${driven.step + 1} of "${scenario.name}": ${messageOf(driven)}`,
         hint: 'correct the scenario',
+        step: driven.step,
         isDuringSteps: true,
       };
     await within(timeouts.finishMs, 'finish()', () => running.finish(), signal);

@@ -3,7 +3,7 @@ import { CHANNELS, COMPONENTS, REQUEST_FAILURES, WRITE_CHANNELS, type Fault } fr
 import { fieldAt } from './field-at.ts';
 import { findInvalid, oneOfRule as oneOf, optional, type FieldRule, type FieldRules } from './field-rules.ts';
 import { hasRequests, requestRules, type RequestStep } from './requests/request-step.ts';
-import type { StartOptions } from './types.ts';
+import type { StartOptions, SystemUnderTest } from './types.ts';
 
 export type Kind = 'pod' | 'replicaset' | 'deployment';
 
@@ -333,8 +333,14 @@ const STEP_FORMS: Readonly<Record<Step['do'], StepForm>> = {
   request: { fields: (step) => requestRules(step, nameOf('an object')), flags: ['member', 'elsewhere'] },
 };
 
-/** Whether the scenario has faults, latencies or delivery choices, changes nodes or has `request` steps. Only a simulation supports those. */
-export function needsSimulation({ start: { latencyMs = {}, choices = [] }, steps }: Scenario): boolean {
+/** Whether the system supports every part of the scenario. */
+export function canPlay(system: SystemUnderTest, scenario: Scenario): boolean {
+  const steps = scenario.steps.filter((step) => step.do !== 'fault' || system.canInject?.(step) !== true);
+  return system.simulated === true || !needsSimulation({ ...scenario, steps });
+}
+
+/** Whether the scenario has faults, latencies or delivery choices, changes nodes or has `request` steps. */
+function needsSimulation({ start: { latencyMs = {}, choices = [] }, steps }: Scenario): boolean {
   return (
     Object.keys(latencyMs).length + choices.length > 0 ||
     hasRequests(steps) ||

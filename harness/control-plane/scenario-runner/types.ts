@@ -12,6 +12,8 @@ export interface SystemUnderTest {
   readonly external?: true;
   /** The system is a deterministic simulation: `start` returns `simulation`, and supports `latencyMs` and `choices`. */
   readonly simulated?: true;
+  /** Outside a simulation: whether the `inject` of the started system supports this fault. */
+  canInject?(fault: Fault): boolean;
   /** `signal` is aborted on interruption or timeout. A system that finishes starting afterwards is still stopped. */
   start(options: StartOptions, context?: { readonly signal: AbortSignal }): Promise<RunningSystem>;
 }
@@ -57,6 +59,8 @@ export interface RunningSystem {
     openProbeNamespace(): Promise<string | undefined>;
   };
   readonly simulation?: Simulation;
+  /** Schedules a fault that `canInject` accepts. */
+  inject?(fault: Fault): void;
   /** Replaces the global `fetch` for API requests, for example to add credentials. */
   fetch?(url: string, init: RequestInit): Promise<Response>;
   /** Replaces reading `traceUrl`. Called after `finish`. */

@@ -2,12 +2,16 @@ import {
   API_GOALS,
   CONDITIONS,
   desiredState,
+  exercisesFor,
   INVARIANTS,
   isInvariantInLevel,
   isStepInLevel,
+  lackOf,
   play,
   readScenario,
+  scenarioOfExercise,
   uncheckedParts,
+  type Exercise,
   type Fault,
   type Level,
   type Scenario,
@@ -99,6 +103,7 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
         theme === undefined ? plainScenario(space, seed) : clusterScenario(space, theme, [...ancestors, seed]);
       return hasAll ? scenario : withinLevel(scenario, level);
     },
+    exercise: (contract) => playable(exercisesFor(contract), system, { level, faults }),
     play: async (value) => {
       const scenario = prepare(value);
       // Outside a simulation, a rejected request more likely means a missing permission or feature than a bug.
@@ -130,6 +135,21 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
     },
     shrink: ({ scenario }, fails) => shrinkGreedily(prepare(scenario), fails),
     stop: () => Promise.resolve(),
+  };
+}
+
+function playable(
+  exercises: readonly Exercise[],
+  system: SystemUnderTest,
+  { level, faults }: { readonly level: Level; readonly faults: boolean },
+): { readonly scenarios: readonly Scenario[]; readonly lacks: readonly string[] } {
+  const lack = (one: Exercise): string | undefined =>
+    faults || one.steps.every((step) => step.do !== 'fault')
+      ? lackOf(one, system, level)
+      : `${one.operation}, which --no-faults leaves out`;
+  return {
+    scenarios: exercises.filter((one) => lack(one) === undefined).map(scenarioOfExercise),
+    lacks: exercises.flatMap((one) => lack(one) ?? []),
   };
 }
 

@@ -61,6 +61,11 @@ export class ExplorationCounter {
     return reached;
   }
 
+  /** The diagrams of which no run has had an instance. */
+  unexercised(): readonly Contract[] {
+    return this.#contracts.filter((_, index) => this.#specs[index]?.instances === 0);
+  }
+
   summarize(invariants: readonly string[] = []): Exploration {
     const conditions = [...this.#conditions.values()].filter(({ invariant }) => invariants.includes(invariant));
     const specs = this.#specs;

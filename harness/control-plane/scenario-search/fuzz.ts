@@ -1,4 +1,4 @@
-import { asError, isDiagramInLevel, type NotChecked } from '../scenario-runner/index.ts';
+import { asError, isDiagramInLevel, specName, type NotChecked } from '../scenario-runner/index.ts';
 import { worstOf, type Outcome } from '../../checking/verdict/index.ts';
 import { isCustomSystem } from './custom-target.ts';
 import { ExplorationCounter, goalsAmong } from './exploration.ts';
@@ -61,7 +61,7 @@ export async function fuzzWith(options: FuzzOptions, pool?: Executor): Promise<F
   let failure: FuzzFailure | undefined;
   try {
     for await (const { candidate, run } of runInOrder(
-      candidates(target, steering, options, isTimeUp),
+      candidates(target, steering, { ...options, last: exercises(target, counter, notChecked) }, isTimeUp),
       executor,
       isTimeUp,
     )) {
@@ -123,7 +123,7 @@ const DRAIN = Symbol('drain');
 function* candidates(
   target: Target,
   steering: Steering,
-  options: FuzzOptions,
+  options: FuzzOptions & { readonly last: Iterable<Candidate> },
   isTimeUp: () => boolean,
 ): Generator<Candidate | typeof DRAIN> {
   const { examples = [], seed = 1, signal } = options;
@@ -134,6 +134,24 @@ function* candidates(
     const { value } = all.next();
     if (value !== DRAIN) generated++;
     yield value;
+  }
+  yield DRAIN;
+  // A replay generates nothing.
+  if (count > 0) yield* options.last;
+}
+
+/** Scenarios for the diagrams that the search has not exercised. An operation that the system lacks goes to `notChecked`. */
+function* exercises(
+  target: Target,
+  counter: ExplorationCounter,
+  notChecked: Map<string, NotChecked>,
+): Generator<Candidate> {
+  if (target.exercise === undefined) return;
+  for (const contract of counter.unexercised().filter(({ spec }) => !notChecked.has(specName(spec)))) {
+    const { scenarios, lacks } = target.exercise(contract);
+    const name = `the flow of ${specName(contract.spec)}`;
+    if (lacks.length > 0) notChecked.set(name, { name, needs: lacks });
+    yield* scenarios.map((scenario) => ({ scenario }));
   }
 }
 

@@ -2,6 +2,7 @@
 import { hasErrors } from '../../../base/diagnostics/index.ts';
 import { checkTogether } from '../../../checking/checker/index.ts';
 import { judgeRun, type SpecVerdict } from '../../../checking/verdict/index.ts';
+import type { Contract } from '../../../diagrams/contract/index.ts';
 import { adaptScenario } from '../../kubernetes/index.ts';
 import {
   isStepInLevel,
@@ -9,6 +10,7 @@ import {
   play,
   readScenario,
   uncheckedParts,
+  type Exercise,
   type Level,
   type NotChecked,
   type Played,
@@ -47,6 +49,8 @@ export interface Run {
   readonly played: Extract<Played, { kind: 'played' }>;
   /** The parts of the scenario that the system could not perform. */
   readonly omissions: readonly string[];
+  /** For each operation that a diagram needs, why it could not be added to the scenario. */
+  readonly lacks?: ReadonlyMap<Exercise, string | undefined>;
   /** The scenario is one that `--fuzz` found to fail. Only its failures are known. */
   readonly isGenerated?: true;
 }
@@ -107,14 +111,18 @@ export function checkDiagrams(
   { specs }: LoadedSpecs,
   { trace, stuck, diagnostics }: Run['played'],
   { timelines = false } = {},
-): { readonly verdicts: readonly SpecVerdict[]; readonly notChecked: readonly NotChecked[] } {
+): {
+  readonly verdicts: readonly SpecVerdict[];
+  readonly notChecked: readonly NotChecked[];
+  readonly skipped: ReadonlySet<Contract>;
+} {
   const complete = stuck === null && trace.ended && !hasLostEvents(diagnostics);
   const contracts = specs.map(({ contract }) => contract);
   const { skipped, notChecked, unrecorded } = uncheckedParts(contracts, trace);
   // These attributes are listed with what they would check, so they need no note that suspects a typo.
   const knownMissing = notChecked.flatMap(({ needs }) => needs);
   const verdicts = checkTogether(contracts, trace, { complete, timelines, skipped, knownMissing });
-  return { verdicts: withAttributeCauses(verdicts, contracts, unrecorded), notChecked };
+  return { verdicts: withAttributeCauses(verdicts, contracts, unrecorded), notChecked, skipped };
 }
 
 /** Runs the level of `options` without any output. */

@@ -1,0 +1,50 @@
+/** Extends the scenario of a level for the diagrams that it does not exercise. */
+import { hasErrors } from '../../../base/diagnostics/index.ts';
+import type { SpecVerdict } from '../../../checking/verdict/index.ts';
+import type { LoadedSpecs } from '../../../cli/specs.ts';
+import type { Contract } from '../../../diagrams/contract/index.ts';
+import { exercisesFor, lackOf, type Exercise, type SystemUnderTest } from '../../scenario-runner/index.ts';
+import { checkDiagrams, playScenario, type Run, type RunOptions } from './run.ts';
+
+interface Context {
+  readonly system: SystemUnderTest;
+  readonly loaded: LoadedSpecs;
+  readonly options: RunOptions;
+}
+
+/**
+ * Plays the scenario again with the operations that its vacuous diagrams need. A run that exercises every diagram is
+ * returned as it is, and so is a run of the user's own scenario.
+ */
+export async function withExercises(context: Context, run: Run, signal: AbortSignal): ReturnType<typeof playScenario> {
+  const { system, options } = context;
+  const lacks = new Map(wantedExercises(context, run).map((one) => [one, lackOf(one, system, options.level)]));
+  // Each round but the last leaves out one operation that the API rejected.
+  for (;;) {
+    const added = [...lacks.keys()].filter((one) => lacks.get(one) === undefined);
+    if (added.length === 0) return { ...run, lacks };
+    const steps = [...run.scenario.steps, ...added.flatMap((one) => one.steps)];
+    const longer = await playScenario(system, { ...run.scenario, steps }, options, signal);
+    if ('played' in longer) return { ...longer, omissions: run.omissions, lacks };
+    const owners = [...run.scenario.steps.map(() => undefined), ...added.flatMap((one) => one.steps.map(() => one))];
+    const rejected = owners.find((_, index) => index === longer.step);
+    if (rejected === undefined) return longer;
+    lacks.set(rejected, `${rejected.operation}, which the system rejected at ${longer.message}`);
+  }
+}
+
+function wantedExercises({ loaded, options }: Context, { played }: Run): readonly Exercise[] {
+  if (options.scenario !== undefined || played.broken.length > 0 || hasErrors(played.diagnostics)) return [];
+  const { verdicts, skipped } = checkDiagrams(loaded, played);
+  return loaded.specs
+    .map(({ contract }) => contract)
+    .filter((contract, at) => verdicts[at]?.outcome === 'vacuous' && !skipped.has(contract))
+    .flatMap(exercisesFor);
+}
+
+/** Gives a vacuous diagram the operation that the system lacks as its reason. */
+export function withLack(verdict: SpecVerdict, contract: Contract | undefined, { lacks }: Run): SpecVerdict {
+  if (verdict.outcome !== 'vacuous' || contract === undefined) return verdict;
+  const lacking = exercisesFor(contract).flatMap((one) => lacks?.get(one) ?? []);
+  return lacking.length === 0 ? verdict : { ...verdict, reason: `this diagram needs ${lacking.join(', or ')}` };
+}

@@ -1,0 +1,117 @@
+/** The operations that can be played for a diagram which a run has not exercised. To add one, add a row. */
+import type { TraceEvent } from '../../traces/trace/index.ts';
+import type { Kind, Step } from './scenario.ts';
+
+/** One operation, on an object of its own. */
+export interface Exercise {
+  /** It completes "the diagram needs …". */
+  readonly operation: string;
+  readonly steps: readonly Step[];
+  /** Examples of the events that it causes. A diagram with an arrow for one of them gets these steps. */
+  readonly causes: readonly TraceEvent[];
+}
+
+type Attributes = NonNullable<TraceEvent['attributes']>;
+type Resource = keyof typeof OBJECTS;
+
+const DEPLOYMENT = { 'k8s.namespace.name': 'default', 'k8s.deployment.name': 'web' };
+const REPLICA_SET = { ...DEPLOYMENT, 'k8s.replicaset.name': 'web' };
+const POD = { ...REPLICA_SET, 'k8s.pod.name': 'web', 'k8s.resource': 'pods' };
+
+const OBJECTS = {
+  pods: { path: '/api/v1/namespaces/default/pods/web', attributes: POD },
+  replicasets: { path: '/apis/apps/v1/namespaces/default/replicasets/web', attributes: REPLICA_SET },
+  deployments: { path: '/apis/apps/v1/namespaces/default/deployments/web', attributes: DEPLOYMENT },
+  nodes: { path: '/api/v1/nodes/web', attributes: { 'k8s.node.name': 'web' } },
+} as const;
+
+function request(from: string, method: string, resource: Resource, more: Attributes = {}): TraceEvent {
+  const object = OBJECTS[resource];
+  const path = [object.path, more['k8s.subresource']].filter(Boolean).join('/');
+  const http = { 'http.request.method': method, 'url.path': path };
+  const attributes = { ...object.attributes, ...http, 'k8s.resource': resource, ...more };
+  return { seq: 1, from, to: 'ApiServer', kind: 'call', label: `${method} ${path}`, attributes };
+}
+
+function aboutPod(from: string, to: string, label: string, more: Attributes = {}): TraceEvent {
+  return { seq: 1, from, to, kind: 'async', label, attributes: { ...POD, ...more } };
+}
+
+const SETTLE: Step = { do: 'settle' };
+const SCALE = { 'k8s.subresource': 'scale' };
+const EXIT_ON_SIGKILL = 137;
+
+/** Creates the step's object, and performs the step once its pods run. */
+function onRunning(step: Extract<Step, { kind: Kind }>): readonly Step[] {
+  const { kind, name } = step;
+  return [{ do: 'create', kind, name, ...(kind !== 'pod' && { replicas: 2 }) }, SETTLE, step, SETTLE];
+}
+
+export const EXERCISES: readonly Exercise[] = [
+  {
+    operation: 'scaling a ReplicaSet down',
+    steps: onRunning({ do: 'scale', kind: 'replicaset', name: 'scaled-set', replicas: 1 }),
+    causes: [request('User', 'PATCH', 'replicasets', SCALE)],
+  },
+  {
+    operation: 'scaling a Deployment down',
+    steps: onRunning({ do: 'scale', kind: 'deployment', name: 'scaled', replicas: 1 }),
+    causes: [request('User', 'PATCH', 'deployments', SCALE), request('ReplicaSetController', 'DELETE', 'pods')],
+  },
+  {
+    operation: 'a rollout',
+    steps: onRunning({ do: 'rollout', kind: 'deployment', name: 'rolled-out' }),
+    causes: [request('User', 'PATCH', 'deployments')],
+  },
+  {
+    operation: 'deleting a pod',
+    steps: onRunning({ do: 'delete', kind: 'pod', name: 'deleted-pod' }),
+    causes: [request('User', 'DELETE', 'pods'), request('Kubelet', 'DELETE', 'pods')],
+  },
+  {
+    operation: 'evicting a pod',
+    steps: onRunning({ do: 'evict', kind: 'deployment', name: 'evicted' }),
+    causes: [request('User', 'DELETE', 'pods')],
+  },
+  {
+    operation: 'an eviction under node pressure',
+    steps: onRunning({ do: 'disrupt', kind: 'deployment', name: 'disrupted', by: 'node-pressure' }),
+    causes: [request('User', 'PATCH', 'pods', { 'k8s.subresource': 'status', 'k8s.pod.phase': 'Failed' })],
+  },
+  {
+    operation: "changing a pod's labels",
+    steps: onRunning({ do: 'relabel', kind: 'replicaset', name: 'relabelled' }),
+    causes: [request('User', 'PATCH', 'pods'), request('ReplicaSetController', 'PATCH', 'pods')],
+  },
+  {
+    operation: 'deleting a ReplicaSet',
+    steps: onRunning({ do: 'delete', kind: 'replicaset', name: 'deleted-set' }),
+    causes: [request('User', 'DELETE', 'replicasets'), request('GarbageCollector', 'DELETE', 'pods')],
+  },
+  {
+    operation: 'deleting a Deployment',
+    steps: onRunning({ do: 'delete', kind: 'deployment', name: 'deleted' }),
+    causes: [request('User', 'DELETE', 'deployments'), request('GarbageCollector', 'DELETE', 'replicasets')],
+  },
+  {
+    operation: 'a container that crashes',
+    steps: [
+      { do: 'fault', fault: 'container-exit', ms: 200, code: EXIT_ON_SIGKILL, skip: 0 },
+      { do: 'create', kind: 'deployment', name: 'crashed', replicas: 1 },
+      SETTLE,
+      { do: 'wait', ms: 300 },
+      SETTLE,
+    ],
+    causes: [aboutPod('Docker', 'Kubelet', 'ContainerDied', { 'process.exit.code': EXIT_ON_SIGKILL })],
+  },
+  {
+    operation: 'a pod that fits on no node',
+    steps: [{ do: 'create', kind: 'deployment', name: 'unschedulable', replicas: 1, unschedulable: true }, SETTLE],
+    causes: [aboutPod('Scheduler', 'Scheduler', 'FailedScheduling')],
+  },
+  {
+    operation: 'cordoning a node',
+    steps: [{ do: 'cordon', node: 0 }, SETTLE, { do: 'uncordon', node: 0 }, SETTLE],
+    causes: [request('User', 'PATCH', 'nodes')],
+  },
+];

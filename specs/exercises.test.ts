@@ -1,0 +1,84 @@
+// A diagram that the fixed scenario or a short search does not exercise gets the operation that starts its flow.
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import { runProgram } from '../harness/cli/index.ts';
+import { loadSpecs } from '../harness/cli/specs.ts';
+import { withExercises } from '../harness/control-plane/cli/conformance/exercise.ts';
+import { playScenario, type Run } from '../harness/control-plane/cli/conformance/run.ts';
+import { EXERCISES, PLAIN_START, type SystemUnderTest } from '../harness/control-plane/scenario-runner/index.ts';
+import { fuzz } from '../harness/control-plane/scenario-search/index.ts';
+import type { TraceEvent } from '../harness/index.ts';
+import { captureIo } from '../harness/testing/index.ts';
+import { system } from '../reference-impl/simulation/index.ts';
+import { simulate } from './testing/simulation.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+});
+
+function diagram(name: string, arrow: string, match: string): string {
+  writeFileSync(join(folder, `${name}.mmd`), `sequenceDiagram\n${arrow}: it\n`);
+  writeFileSync(join(folder, `${name}.bindings.yaml`), `messages:\n  it: ${match}\n`);
+  return join(folder, `${name}.mmd`);
+}
+
+const CRASH = diagram('crash', 'Docker-)Kubelet', '{ match: ContainerDied, when: process.exit.code == 137 }');
+const ROLLOUT = diagram('rollout', 'User->>ApiServer', 'PATCH /apis/apps/v1/namespaces/*/deployments/*');
+const SIMULATION = ['--system', resolve('reference-impl/simulation/index.ts')];
+
+async function cli(...args: string[]) {
+  const io = captureIo();
+  return { code: await runProgram(io, args, '0'), out: io.printed() + io.complained() };
+}
+
+test.each(EXERCISES)('$operation causes the events that its row lists', async ({ steps, causes }) => {
+  const outline = ({ from, to, label }: TraceEvent): string =>
+    `${from} ${to} ${label.replace(/(pods|replicasets|deployments|nodes)\/[^/]+/, '$1/NAME')}`;
+  const { events } = await simulate(steps);
+  expect(events.map(({ event }) => outline(event))).toEqual(expect.arrayContaining(causes.map(outline)));
+});
+
+test('conformance adds a rollout, and kills a real container', async () => {
+  const result = await cli('conformance', CRASH, ROLLOUT, '--system', 'reference-impl/system.ts');
+  expect(result).toEqual({ code: 0, out: expect.stringContaining('2 conform') });
+}, 60_000);
+
+test('conformance adds nothing above its level, or to a scenario of the user', async () => {
+  const low = await cli('conformance', ROLLOUT, ...SIMULATION, '--level', 'pod');
+  const own = await cli('conformance', ROLLOUT, ...SIMULATION, '--scenario', 'specs/pod.scenario.json');
+  expect(low).toEqual({ code: 4, out: expect.stringContaining('needs a rollout, which is above the level pod') });
+  expect(own.code).toBe(4);
+});
+
+test('an operation that the API rejects is named, and the others are still played', async () => {
+  const rejecting: SystemUnderTest = {
+    ...system,
+    start: async (start) => {
+      const running = await system.start(start);
+      const send = running.fetch!.bind(running);
+      running.fetch = async (url, init) =>
+        init.method === 'PATCH' ? new Response('{}', { status: 405 }) : send(url, init);
+      return running;
+    },
+  };
+  const options = { level: 'kubernetes' } as const;
+  const { signal } = new AbortController();
+  const loaded = await loadSpecs([ROLLOUT, CRASH], {});
+  const fixed = await playScenario(rejecting, { name: 'none', start: PLAIN_START, steps: [] }, options, signal);
+  const run = (await withExercises({ system: rejecting, loaded, options }, fixed as Run, signal)) as Run;
+  expect([...run.lacks!.values()]).toEqual([expect.stringMatching(/^a rollout, which .* PATCH .* 405/), undefined]);
+  expect(run.played.firedFaults).toHaveLength(1);
+});
+
+test('fuzz ends with the operations that its runs did not have, or names the one that it cannot perform', async () => {
+  const contracts = (await loadSpecs([ROLLOUT, CRASH], {})).specs.map(({ contract }) => contract);
+  expect(await fuzz({ contracts, system, runs: 1 })).toMatchObject({ outcome: 'conforms', explored: { runs: 3 } });
+  for (const limited of [{ system, faults: false }, { system: { name: 'real', start: system.start.bind(system) } }]) {
+    const { outcome, notChecked } = await fuzz({ contracts, runs: 1, ...limited });
+    expect(outcome).toBe('vacuous');
+    expect(notChecked!.at(-1)!.needs).toEqual([expect.stringMatching(/^a container that crashes, which/)]);
+  }
+});
