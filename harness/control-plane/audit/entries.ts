@@ -63,7 +63,7 @@ function toSpan(entry: unknown, origin: SpanOrigin): Span | string {
     startMs,
     endMs: Math.max(startMs, timeAt(entry, 'stageTimestamp')),
     status: 'unset',
-    attributes: merge(requestFields(entry), objectFields(entry), podFields(entry)),
+    attributes: merge(requestFields(entry), objectFields(entry), specFields(entry), podFields(entry)),
     links: [],
     resource: RESOURCE,
     scope: AUDIT_SCOPE,
@@ -104,6 +104,16 @@ function objectFields(entry: unknown): Fields {
     'k8s.replicas.desired': desiredReplicas(valueAt(entry, 'responseObject')),
     ...ownerFields(metadata),
     ...nameField(resource?.slice(0, -1), name),
+  };
+}
+
+function specFields(entry: unknown): Fields {
+  const object = valueAt(entry, 'responseObject');
+  const [container] = listAt(valueAt(object, 'spec', 'template') ?? object, 'spec', 'containers');
+  const isPaused = valueAt(object, 'spec', 'paused') === true;
+  return {
+    'container.image.name': textAt(container, 'image'),
+    'k8s.deployment.paused': textAt(object, 'kind') === 'Deployment' ? isPaused : undefined,
   };
 }
 
