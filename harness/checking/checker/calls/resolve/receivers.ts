@@ -29,14 +29,20 @@ function isOtherParticipant({ arrow, callee, participants }: Pair): boolean {
   return !callee.isInSubclass && receiversOf(callee).some((one) => isTrusted(one) && !isOwnHelper(one));
 }
 
-/** Whether the sender's own function was called, although the label spells out a call on the receiver. */
-export function isOwnWrapper({ arrow, callee, contract }: Pair): boolean {
+/** Whether the call stays in the sender's code. Such a function may wrap the drawn call, or may have lost it. */
+export function isSendersOwn(pair: Pair): boolean {
+  const { arrow, callee } = pair;
   const { from, to } = arrow.message;
-  const object = contract.lifelines.find((_, at) => at === to)?.label;
-  const isSpelledOut = !arrow.isBound && arrow.drawn.text.startsWith(`${object}.${arrow.drawnName}(`);
-  const isOnObject = holdersOf(callee.call).some((one) => one === object);
-  return isSpelledOut && from !== to && callee.owner === from && !isOnObject;
+  const isOnReceiver = holdersOf(callee.call).some((one) => one === receiverLabelOf(pair));
+  return !arrow.isBound && from !== to && callee.owner === from && !isOnReceiver;
 }
+
+/** Whether the sender's own function was called, although the label spells out a call on the receiver. */
+export const isOwnWrapper = (pair: Pair): boolean =>
+  isSendersOwn(pair) && pair.arrow.drawn.text.startsWith(`${receiverLabelOf(pair)}.${pair.arrow.drawnName}(`);
+
+const receiverLabelOf = ({ arrow, contract }: Pair): string | undefined =>
+  contract.lifelines.find((_, at) => at === arrow.message.to)?.label;
 
 /** A mock may be held in a variable of any name. A self-arrow may name a helper in any file, unless the participant has one. */
 function mayBeOwnCode({ arrow, callee: { call, isInSubclass }, participants }: Pair): boolean {

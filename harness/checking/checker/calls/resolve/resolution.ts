@@ -170,7 +170,7 @@ export class Resolution implements Project {
     // An override and its `super` call are one call, unless the diagram has an arrow for each.
     const shared = node.override && this.#fitting(node.override, this.calleeOf(node.override));
     const own = all.filter(({ arrow }) => !shared?.some((one) => one.arrow === arrow));
-    const matches = own.filter(({ arrow, fit }) => arrow.allowsGuess || !['guess', 'possible'].includes(fit));
+    const matches = own.filter(isAllowed);
     const arrows = [...this.arrows.values()];
     const unfollowed = node.call.unfollowed?.map(foldIdentifier) ?? [];
     return {
@@ -202,6 +202,9 @@ export class Resolution implements Project {
     return { contract, participants, facts, arrow, callee, event: node.start.event };
   }
 }
+
+const isAllowed = ({ arrow, fit }: Match): boolean =>
+  fit !== 'review' && (arrow.allowsGuess || !['guess', 'possible'].includes(fit));
 
 const isHiddenByMock = (pair: Pair): boolean => isMockOfCaller(pair) || isMockOfAdapter(pair);
 

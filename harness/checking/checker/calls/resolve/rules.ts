@@ -7,16 +7,17 @@ import type { CallArrow, Project } from './arrows.ts';
 import { receiversOf, type Callee } from './callees.ts';
 import { foldIdentifier, wordsOfName } from './names.ts';
 import { hasQualifier, isAlias, isOtherClass, isOtherClassMock, isOtherPart, isReceiver } from './receivers.ts';
-import { isOwnWrapper, isSimilarVariable, isVariableGone, mayBeReceiver } from './receivers.ts';
+import { isOwnWrapper, isSendersOwn, isSimilarVariable, isVariableGone, mayBeReceiver } from './receivers.ts';
 
 /**
  * - `exact`: the call is the arrow.
  * - `fallback`: it is the arrow unless another call in the same tree is an exact fit.
  * - `guess`: it has the arrow's name, but may well be another function.
+ * - `review`: like `guess`, but only a binding can make it the arrow.
  * - `possible`: it is one of the calls between the arrow's participants, and the order of the run chooses among them.
  * - `replacement`: like `possible`, for a function that is gone.
  */
-export type Fit = 'exact' | 'fallback' | 'guess' | 'possible' | 'replacement';
+export type Fit = 'exact' | 'fallback' | 'guess' | 'review' | 'possible' | 'replacement';
 
 /** An arrow and a call. */
 export interface Pair extends Project {
@@ -162,14 +163,15 @@ const LABEL_RULES: readonly Rule[] = [
     on: 'same name',
     sentence: "The function is another participant's, or it is undrawn code while the receiver's own code is known.",
     fit: 'no',
-    applies: (pair) => !mayBeReceiver(pair),
+    applies: (pair) => !mayBeReceiver(pair) || isOwnWrapper(pair),
   },
   {
     name: 'own-wrapper',
     on: 'same name',
-    sentence: "The label begins with the receiver's name, as in `store.save()`, and the function is the sender's own.",
-    fit: 'no',
-    applies: isOwnWrapper,
+    sentence:
+      "The function is the sender's own, and the receiver has no source file. It may no longer reach the receiver.",
+    fit: 'review',
+    applies: isSendersOwn,
   },
   {
     name: 'other-string',
