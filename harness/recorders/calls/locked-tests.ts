@@ -34,23 +34,28 @@ export const testSourceIn = (root: string): TestSource => ({
   },
 });
 
-/** What a recording says about its tests. `failed` is set if the command failed, and those tests count as not run. */
+/** What a recording says about its tests. `failed` is set if the command failed, and those tests count as not run, like the `skipped` ones. */
 export function factsOfTests(
   locked: readonly string[],
   ran: ReadonlySet<string>,
-  failed: ReadonlySet<string> | undefined,
+  { failed, skipped }: { readonly failed: ReadonlySet<string> | undefined; readonly skipped?: readonly string[] },
   source: TestSource,
 ): Pick<CallsFacts, 'tests' | 'failedTests'> {
-  const statuses = statusesOfTests(locked, new Set([...ran, ...(failed ?? [])]), source);
+  const skippedIds = new Set(skipped);
+  const statuses = statusesOfTests(locked, new Set([...ran, ...(failed ?? [])]), source).map((test): TestStatus =>
+    test.status === 'gone' && isWithin(test.id, skippedIds) ? { id: test.id, status: 'not-run' } : test,
+  );
   if (failed === undefined) return statuses.length > 0 ? { tests: statuses } : {};
-  // A test that fails may not get as far as to define its subtests.
-  const isLeftOut = ({ id, status }: TestStatus): boolean =>
-    status === 'not-run' || id.split(' > ').some((_, at, names) => failed.has(names.slice(0, at + 1).join(' > ')));
+  const isLeftOut = ({ id, status }: TestStatus): boolean => status === 'not-run' || isWithin(id, failed);
   const tests = statuses.map((test): TestStatus =>
     !ran.has(test.id) && isLeftOut(test) ? { id: test.id, status: 'not-run', mayHaveFailed: true } : test,
   );
   return { tests, failedTests: [...failed] };
 }
+
+/** A test that fails or is skipped may not get as far as to define its subtests. */
+const isWithin = (id: string, tests: ReadonlySet<string>): boolean =>
+  id.split(' > ').some((_, at, names) => tests.has(names.slice(0, at + 1).join(' > ')));
 
 /** The status of each test that has the title of a test in the lock. Both lists have test IDs. */
 export function statusesOfTests(locked: readonly string[], ran: ReadonlySet<string>, source: TestSource): TestStatus[] {

@@ -33,6 +33,7 @@ export interface ReadOptions {
   readonly facts: CallsFacts;
   readonly lockedTests: readonly string[];
   readonly failed: ReadonlySet<string> | undefined;
+  readonly skipped?: readonly string[];
   /** If given, a recording counts as empty unless it has a request, a drawn function or a call into these files. */
   readonly neededFiles?: readonly string[] | undefined;
   readonly form: keyof typeof FORMS;
@@ -72,7 +73,7 @@ export async function readRecording(plan: RecordingPlan, options: ReadOptions): 
   const facts = {
     ...withFiles(options.facts, files),
     seen: [...new Set(kinds.map(({ name }) => name))],
-    ...factsOfTests(options.lockedTests, ran, options.failed, testSourceIn(plan.root)),
+    ...factsOfTests(options.lockedTests, ran, options, testSourceIn(plan.root)),
   };
   if (callCount > 0) await options.write(callsDocument(facts));
   const languages = new Set(files.flatMap(({ process }) => process?.language ?? []));
@@ -96,10 +97,11 @@ function isNeeded(
 
 async function readFiles(plan: RecordingPlan, trees: DistinctTrees, options: ReadOptions): Promise<FileSummary[]> {
   const names = (await readdir(plan.folder)).filter((name) => name.endsWith('.ndjson')).sort();
+  const ignored = new Set([...(options.failed ?? []), ...(options.skipped ?? [])]);
   const files: FileSummary[] = [];
   for (const name of names) {
     const path = join(plan.folder, name);
-    const index = await indexRecords(path, plan, options.failed);
+    const index = await indexRecords(path, plan, ignored);
     const add = trees.adderFor(index);
     for await (const batch of treesIn(path, index)) {
       for (const calls of batch) add(calls);

@@ -13,7 +13,7 @@ import type {
   RecordingPlan,
   TestRecord,
 } from './protocol.ts';
-import { asSetupIfFailed } from './run-results.ts';
+import { asSetupIfIgnored } from './run-results.ts';
 
 /** What is missing inside a call. */
 type Marks = Pick<RecordedCall, 'gap' | 'isCut' | 'unfollowed' | 'unfollowedReason'>;
@@ -41,7 +41,7 @@ const isCallLine = (line: string): boolean => line.startsWith('{"kind":"call"') 
 export async function indexRecords(
   file: string,
   plan: RecordingPlan,
-  failed?: ReadonlySet<string>,
+  ignored?: ReadonlySet<string>,
 ): Promise<RecordIndex> {
   const index: RecordIndex = {
     process: undefined,
@@ -55,7 +55,7 @@ export async function indexRecords(
   for await (const lines of linesOf(file))
     for (const line of lines) {
       if (isCallLine(line)) countCall(index, line);
-      else addRecord(index, parseRecord(line), plan, failed);
+      else addRecord(index, parseRecord(line), plan, ignored);
     }
   return index;
 }
@@ -65,9 +65,9 @@ function countCall({ sizes }: RecordIndex, line: string): void {
   if (root > 0) sizes.set(root, (sizes.get(root) ?? 0) + 1);
 }
 
-function addRecord(index: RecordIndex, record: CallsRecord, plan: RecordingPlan, failed?: ReadonlySet<string>): void {
+function addRecord(index: RecordIndex, record: CallsRecord, plan: RecordingPlan, ignored?: ReadonlySet<string>): void {
   if (record.kind === 'process') index.process = record;
-  else if (record.kind === 'test') index.tests.set(record.id, asSetupIfFailed(record, failed));
+  else if (record.kind === 'test') index.tests.set(record.id, asSetupIfIgnored(record, ignored));
   else if (record.kind === 'await') index.awaits.set(record.call, record);
   else if (record.kind === 'cut') mark(index, record.call, { isCut: true });
   else if (record.kind === 'gap') addGap(index, record);

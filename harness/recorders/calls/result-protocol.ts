@@ -13,7 +13,8 @@ export type RunRecord = ResultRecord | LossRecord;
 
 /** The start or result of a test, which is named as in its `TestRecord`. A hook or a file that fails has one too. */
 export interface ResultRecord {
-  readonly kind: 'started' | 'passed' | 'failed' | 'skipped';
+  /** `ended`: it ran, but neither passed nor failed, as with an expected failure. */
+  readonly kind: 'started' | 'passed' | 'failed' | 'ended' | 'skipped';
   readonly name: string;
   readonly file?: string | undefined;
   /** Set by runners that report each attempt of a retried test. The highest one decides. */

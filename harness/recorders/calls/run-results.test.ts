@@ -37,9 +37,12 @@ test.each([
   expect(losses.join()).toMatch(expected);
 });
 
-test('a failed test and its subtests are not gone, but a deleted test is', () => {
-  const locked = ['passes', 'fails', 'fails > inner', 'deleted'].map((title) => `a.test.js#${title}`);
-  const source = { list: () => ['a.test.js'], read: () => "test('passes', f); test('fails', shared);" };
-  const { tests } = factsOfTests(locked, new Set(locked.slice(0, 1)), new Set(locked.slice(1, 2)), source);
-  expect(tests?.map(({ status }) => status)).toEqual(['ran', 'not-run', 'not-run', 'gone']);
-});
+test.each([{ failed: new Set(['a.test.js#fails']) }, { failed: undefined, skipped: ['a.test.js#fails'] }])(
+  'a failed or skipped test and its subtests are not gone, but a deleted test is (%#)',
+  (results) => {
+    const locked = ['passes', 'fails', 'fails > inner', 'deleted'].map((title) => `a.test.js#${title}`);
+    const source = { list: () => ['a.test.js'], read: () => "test('passes', f); test('fails', shared);" };
+    const { tests } = factsOfTests(locked, new Set(locked.slice(0, 1)), results, source);
+    expect(tests?.map(({ status }) => status)).toEqual(['ran', 'not-run', 'not-run', 'gone']);
+  },
+);

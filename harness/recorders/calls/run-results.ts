@@ -11,6 +11,8 @@ import { INTACT_FILE, RESULTS_SUFFIX, type ResultRecord, type RunRecord } from '
 export interface RunResults {
   /** The IDs of the tests that failed or never ended, sorted. */
   readonly failed: readonly string[];
+  /** Those that were skipped, before they started or midway. */
+  readonly skipped: readonly string[];
   readonly passedCount: number;
   /** Why the recording is incomplete. */
   readonly losses: readonly string[];
@@ -32,17 +34,19 @@ export async function readResults(folder: string): Promise<RunResults> {
 export function resultsOf(records: readonly RunRecord[]): RunResults {
   const results = records.filter((record) => record.kind !== 'loss');
   const tests = [...groupBy(results, idOf)].map(([id, own]) => ({ id, kind: finalResult(own) }));
-  const failed = tests.filter(({ kind }) => kind === 'failed').map(({ id }) => id);
+  const idsOf = (wanted: ResultRecord['kind']): string[] =>
+    tests.filter(({ kind }) => kind === wanted).map(({ id }) => id);
   return {
-    failed: failed.sort(),
-    passedCount: tests.filter(({ kind }) => kind === 'passed').length,
+    failed: idsOf('failed').sort(),
+    skipped: idsOf('skipped'),
+    passedCount: idsOf('passed').length,
     losses: [...new Set(records.filter((record) => record.kind === 'loss').map(({ reason }) => reason))],
   };
 }
 
-/** Turns a failed test into set-up code, whose calls are no runs. */
-export const asSetupIfFailed = (test: TestRecord, failed: ReadonlySet<string> | undefined): TestRecord =>
-  failed?.has(idOf(test)) === true ? { ...test, isSetup: true } : test;
+/** Turns a failed or skipped test into set-up code, whose calls are no runs. */
+export const asSetupIfIgnored = (test: TestRecord, ignored: ReadonlySet<string> | undefined): TestRecord =>
+  ignored?.has(idOf(test)) === true ? { ...test, isSetup: true } : test;
 
 const idOf = ({ name, file }: Pick<ResultRecord, 'name' | 'file'>): string => testId({ title: name, file });
 
@@ -50,7 +54,7 @@ function finalResult(records: readonly ResultRecord[]): ResultRecord['kind'] | u
   if (records.at(-1)?.kind === 'started') return 'failed';
   const last = records.reduce((most, { attempt = 0 }) => Math.max(most, attempt), 0);
   const kinds = records.filter(({ attempt = 0 }) => attempt === last).map(({ kind }) => kind);
-  return (['failed', 'passed'] as const).find((kind) => kinds.includes(kind));
+  return (['failed', 'passed', 'ended', 'skipped'] as const).find((kind) => kinds.includes(kind));
 }
 
 function parseRecord(line: string): RunRecord {

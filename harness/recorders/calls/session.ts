@@ -42,7 +42,7 @@ export interface CallsSession {
   readonly claim: (spans: readonly Span[]) => boolean;
   /** Ends the recording. Call it once, after the command has ended. */
   readonly stop: () => Promise<RunResults>;
-  /** After `stop`: passes the recording to `write` as OTLP/JSON documents, without the calls of the `failed` tests. */
+  /** After `stop`: passes the recording to `write` as OTLP/JSON documents, without the calls of skipped and `failed` tests. */
   readonly finish: (
     write: (document: unknown) => Promise<void>,
     onProgress?: (text: string) => void,
@@ -89,6 +89,7 @@ export async function startCalls({
   const copier = createSpanCopier(plan, source.units);
   const form = formOf(plan, isSaved);
   const neededFiles = isChecked === true && isMapped(request) ? participants : undefined;
+  let skipped: readonly string[] = [];
   return {
     plan,
     participants,
@@ -106,10 +107,21 @@ export async function startCalls({
     stop: async () => {
       await java?.finish();
       await copier.finish();
-      return readResults(folder);
+      const results = await readResults(folder);
+      skipped = results.skipped;
+      return results;
     },
     finish: (write, onProgress, failed) =>
-      readRecording(plan, { facts, lockedTests: lockedTestsOf(request), failed, form, neededFiles, write, onProgress }),
+      readRecording(plan, {
+        facts,
+        lockedTests: lockedTestsOf(request),
+        failed,
+        skipped,
+        form,
+        neededFiles,
+        write,
+        onProgress,
+      }),
     dispose,
   };
 }

@@ -94,7 +94,7 @@ const testsOf = (status: string, classes: JavaClasses): TestRecord[] =>
 const resultsOf = (status: string, classes: JavaClasses): ResultRecord[] =>
   [...status.matchAll(/^test\t(.+)\t(\w+)$/gmu)].flatMap(([, text, result]) => {
     const test = testOf(text, classes);
-    return test === undefined ? [] : { kind: result === 'passed' ? 'passed' : 'failed', ...test };
+    return test === undefined ? [] : { kind: result === 'passed' || result === 'skipped' ? result : 'failed', ...test };
   });
 
 /** A JVM that ran tests and lost spans has cut the recording short. Another one, such as a server, may be killed. */

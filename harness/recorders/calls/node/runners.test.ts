@@ -62,9 +62,13 @@ describe.each([...RUNNER_SUITES])('$name', ({ command, files, failed, passedCoun
     const { results, calls } = await runProject(project());
     // Vitest 1 has an outermost suite with an empty name, which is part of the names in existing locks.
     const named = results.failed.map((id) => id.replace('# > ', '#'));
-    expect({ ...results, failed: named }).toEqual({ failed, passedCount, losses: [] });
+    expect({ ...results, failed: named }).toMatchObject({ failed, passedCount, losses: [] });
     const callers = calls.map(({ test: own }) => testId({ title: own!.name, file: own!.file }));
     expect(callers).toEqual(expect.arrayContaining(results.failed.filter((id) => id.startsWith('till'))));
+    // Jest and AVA cannot skip a test that has started.
+    expect(callers.filter((id) => results.skipped.includes(id))).toEqual(
+      callers.filter((id) => id.endsWith('skips itself')),
+    );
     expect(calls[0]?.test?.isSetup).toBe(true);
   });
 
@@ -97,7 +101,7 @@ const nodeTest = (tests: string): Promise<ProjectRun> =>
 
 test('a test that kills its process has failed', async () => {
   const { results } = await nodeTest("test('a', ring); test('b', () => process.kill(process.pid, 'SIGKILL'));");
-  expect(results).toEqual({ failed: ['a.test.js#b'], passedCount: 1, losses: [] });
+  expect(results).toEqual({ failed: ['a.test.js#b'], skipped: [], passedCount: 1, losses: [] });
 });
 
 test('tests keep their names if a tracer subscribes to node:test', async () => {

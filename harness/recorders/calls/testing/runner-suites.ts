@@ -29,6 +29,8 @@ describe('till', () => {
 const BROKEN = "require('./missing.js');";
 const BROKEN_ID = 'broken.test.js#(outside its tests)';
 const LATE = "it('fails late', (done) => { step('late'); setTimeout(done, 1, new Error('no')); });";
+const skipsItself = (skip: string, parameter = ''): string =>
+  `it('skips itself', function (${parameter}) { step('midway'); ${skip}; });`;
 const idsOf = (prefix: string): string[] =>
   ['fails late', 'rejects', 'throws'].map((one) => `till.test.js#${prefix}${one}`);
 const FAILED = idsOf('till > ');
@@ -40,7 +42,7 @@ const SUITES: readonly RunnerSuite[] = [
     files: {
       'till.test.js': testFile(
         "const { describe, it, beforeEach } = require('node:test');",
-        `${LATE.replace('(done)', '(_, done)')} it.todo('is not ready', flaky);`,
+        `${LATE.replace('(done)', '(_, done)')} it.todo('is not ready', flaky); ${skipsItself('t.skip()', 't')}`,
       ),
       'broken.test.js': `require('node:test'); ${BROKEN}`,
     },
@@ -60,7 +62,7 @@ const SUITES: readonly RunnerSuite[] = [
   {
     name: 'Mocha',
     command: 'mocha --retries 1 till.test.js',
-    files: { 'till.test.js': testFile('', `${LATE} it('is flaky', flaky);`) },
+    files: { 'till.test.js': testFile('', `${LATE} it('is flaky', flaky); ${skipsItself('this.skip()')}`) },
     failed: FAILED,
     passedCount: 3,
   },
@@ -70,7 +72,7 @@ const SUITES: readonly RunnerSuite[] = [
     files: {
       'till.test.js': testFile(
         '',
-        "it('fails late', () => { step('late'); expect.soft(1).toBe(2); }); it('is flaky', flaky);",
+        `it('fails late', () => { step('late'); expect.soft(1).toBe(2); }); it('is flaky', flaky); ${skipsItself('t.skip()', 't')}`,
       ),
       'broken.test.js': BROKEN,
     },
@@ -97,6 +99,7 @@ const SUITES: readonly RunnerSuite[] = [
       'till.test.js': testFile(
         "const { test: it, expect } = require('@playwright/test'), { describe, beforeEach } = it;",
         `it('fails late', () => { step('late'); expect.soft(1).toBe(2); });
+        ${skipsItself('it.skip()')}
         describe('retried', () => { describe.configure({ retries: 1 }); it('is flaky', () => { attempts = it.info().retry; flaky(); }); });`,
       ),
     },

@@ -24,8 +24,11 @@ public final class Calls {
   /** The IDs of the spans that were current when a test began: a test runner's, or one whose scope was never closed. */
   private static final Set<String> AROUND_TESTS = ConcurrentHashMap.newKeySet();
 
-  /** The tests that began, including those that made no recorded call, each with `started`, `passed` or `failed`. */
+  /** The tests that began, including those that made no recorded call, each with `started`, `passed`, `skipped` or `failed`. */
   public static final Map<String, String> TESTS = new ConcurrentHashMap<>();
+
+  /** A parameterized test is skipped only if none of its rows ran to the end. */
+  private static final Set<String> COMPLETED = ConcurrentHashMap.newKeySet();
 
   /** The exceptions with which JUnit and TestNG skip a running test. */
   private static final String SKIP = ".*\\.(TestAborted|AssumptionViolated|Skip)Exception";
@@ -99,9 +102,11 @@ public final class Calls {
     if (frame.caller != null && frame.caller.test != null) return;
     if (frame.code.isLambda() && "started".equals(TESTS.get(frame.test))) return;
     if (frame.test == latestTest) latestTest = null;
-    boolean hasFailed = outcome instanceof Throwable && !frame.code.expectsError && !outcome.getClass().getName().matches(SKIP);
+    boolean isSkipped = outcome instanceof Throwable && outcome.getClass().getName().matches(SKIP);
+    boolean hasFailed = outcome instanceof Throwable && !frame.code.expectsError && !isSkipped;
+    if (!isSkipped) COMPLETED.add(frame.test);
     if (hasFailed) TESTS.put(frame.test, "failed");
-    else TESTS.replace(frame.test, "started", "passed");
+    else TESTS.replace(frame.test, "started", COMPLETED.contains(frame.test) ? "passed" : "skipped");
   }
 
   /** A test starts outside every call. The context stays as it is, since the project's own trace may need it. */

@@ -40,7 +40,14 @@ def test_each_test_has_its_result(project: Project, runner: str) -> None:
     project.record("-m", *runner.split(), status=1)
     assert names_of(project, "failed") == {"fails", "cleanup", "rows"}
     assert names_of(project, "passed") - names_of(project, "failed") == {"passes"}
-    assert names_of(project, "skipped") == {"skips", "known"}
+    assert names_of(project, "skipped") == {"skips"}
+    assert names_of(project, "ended") == {"known"}
+
+
+def test_a_skipped_subtest_does_not_skip_its_test(project: Project) -> None:
+    project.write(app=APP, test_app=CASES.replace("self.assertTrue(row)", "row or self.skipTest('no')"))
+    project.record("-m", "unittest", status=1)
+    assert names_of(project, "skipped") == {"skips"}
 
 
 def test_fixtures_and_files_fail_too(project: Project) -> None:
@@ -83,7 +90,7 @@ def inject_error(path: Path, pattern: str, seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", range(4))
-@pytest.mark.parametrize(("runner", "hooks"), [("unittest", "_(?!.*pytest)"), ("pytest", "_(?!unittest_(res|sub))")])
+@pytest.mark.parametrize(("runner", "hooks"), [("unittest", "_(?!.*pytest)"), ("pytest", "_(?!unittest_(res|s))")])
 def test_an_error_in_any_hook_leaves_the_results_as_they_were(
     project: Project, tmp_path_factory: pytest.TempPathFactory, runner: str, hooks: str, seed: int
 ) -> None:

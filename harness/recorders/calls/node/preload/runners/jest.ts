@@ -51,7 +51,7 @@ function handleEvent(event: JestEvent, state: JestState, path: string): void {
       return;
     }
     case 'teardown':
-      logResult(state.unhandledErrors.length > 0 ? 'failed' : 'skipped', { name: OUTSIDE_TESTS, path });
+      logResult(state.unhandledErrors.length > 0 ? 'failed' : 'ended', { name: OUTSIDE_TESTS, path });
       writeOpenCalls();
   }
 }

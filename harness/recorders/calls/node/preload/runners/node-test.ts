@@ -70,7 +70,8 @@ function isTest(task: NodeTest): boolean {
   return classesOf(task)[0] === 'Test' && task.parent !== null;
 }
 
-function resultOf({ skipped, isTodo, passed }: NodeTest): 'passed' | 'failed' | 'skipped' {
-  if (skipped || isTodo) return 'skipped';
+function resultOf({ skipped, isTodo, passed }: NodeTest): 'passed' | 'failed' | 'ended' | 'skipped' {
+  if (skipped) return 'skipped';
+  if (isTodo) return 'ended';
   return passed ? 'passed' : 'failed';
 }

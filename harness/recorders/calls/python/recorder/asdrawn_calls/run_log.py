@@ -11,7 +11,7 @@ _reported: set[str] = set()
 
 
 def log_result(kind: str, test: Test) -> None:
-    """`kind` is `started`, `passed`, `failed` or `skipped`."""
+    """`kind` is `started`, `passed`, `failed`, `ended` or `skipped`."""
     _log(kind=kind, name=test.name, file=test.file)
 
 

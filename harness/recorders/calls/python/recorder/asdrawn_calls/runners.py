@@ -23,8 +23,7 @@ UNITTEST_RESULTS = {
     "addFailure": "failed",
     "addError": "failed",
     "addUnexpectedSuccess": "failed",
-    "addSkip": "skipped",
-    "addExpectedFailure": "skipped",
+    "addExpectedFailure": "ended",
 }
 
 
@@ -97,7 +96,9 @@ def _pytest_result(test: Test, report: Any) -> None:
     is_call = report.when == "call"
     if is_call and not report.skipped:
         _note_run(test)
-    if report.failed or report.skipped or (is_call and report.passed):
+    if report.skipped and hasattr(report, "wasxfail"):
+        log_result("ended", test)
+    elif report.failed or report.skipped or (is_call and report.passed):
         log_result(report.outcome, test)
 
 
@@ -138,6 +139,11 @@ def _unittest_result(kind: str, _result: object, test: object, *_args: object, *
     yield
 
 
+def _unittest_skip(result: object, test: object, *_args: object, **_kwargs: object) -> Advice:
+    """A test goes on after a skipped subtest, and then reports no success."""
+    yield from _unittest_result("ended" if hasattr(test, "test_case") else "skipped", result, test)
+
+
 def _unittest_subtest(result: object, test: object, subtest: object, err: object) -> Advice:
     if err is not None:
         next(_unittest_result("failed", result, test))
@@ -165,6 +171,7 @@ def patch_unittest(module: Any) -> None:
     observe(UNITTEST, module.TestCase, "run", _unittest_case)
     observe(UNITTEST, module.TestCase, "_callTestMethod", _unittest_method)
     observe(UNITTEST, module.TestResult, "addSubTest", _unittest_subtest)
+    observe(UNITTEST, module.TestResult, "addSkip", _unittest_skip)
     for method, kind in UNITTEST_RESULTS.items():
         observe(UNITTEST, module.TestResult, method, partial(_unittest_result, kind))
 
