@@ -44,7 +44,12 @@ runs:
         fi
         folder="$(mktemp -d "$RUNNER_TEMP/asdrawn.XXXXXX")"
         case "${ASDRAWN_COMMAND:-check}" in
-          check) args=(check --github) ;;
+          check)
+            args=(check --github)
+            # A skipped test could hide a lost call. But a shard runs only some tests, and -u would forget the others.
+            own="$(sed '/^--$/,$d' <<<"$ASDRAWN_ARGS")"
+            grep -qxE -e '--save-result(=.*)?|--update-lock|-u' <<<"$own" || args+=(--all-tests)
+            ;;
           conformance) args=(conformance --github --save-trace "$folder/trace.ndjson") ;;
           # Each workflow run has its own seed, and keeps it when it is run again. The replay command names this folder.
           fuzz) folder="$PWD/reports/fuzz" args=(fuzz --seed "${GITHUB_RUN_ID:-1}") ;;

@@ -17,6 +17,15 @@ grep -qx 'exit-code=1' outputs
 grep -q '^::error file=.*my $flow.mmd,line=3,' log
 grep -q '"second" is missing' summary.md
 
+# A skipped test does not hide a deleted call, unless the job is a shard or says that it runs only some tests.
+cp -r "$root/harness/cli/gate/testdata/bookings" .
+sed -i.bak "s/test('books/test.skip('books/" bookings/stay.test.cjs
+sed -i.bak '/\.charge(/d' bookings/app.cjs
+for row in 3: 0:--save-result=shard.json 0:--no-all-tests; do
+  (cd bookings && ASDRAWN_ARGS="${row#*:}"$'\n--\nnode\n--test' bash -eo pipefail ../step.sh) >log 2>&1 || true
+  test "$(grep exit-code outputs | tail -1)" = "exit-code=${row%%:*}"
+done
+
 # A system without scenarios fails at once, which shows that the command and its seed arrive.
 echo 'export const system = {};' >system.mjs
 export ASDRAWN_ARGS=--system=system.mjs GITHUB_RUN_ID=19876543210

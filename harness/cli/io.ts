@@ -22,7 +22,7 @@ export interface Io {
   /** Receives the errors that are printed. */
   readonly onErrors?: (errors: readonly Diagnostic[]) => void;
   /** Called when the reports have been written. */
-  readonly onReported?: () => void;
+  readonly onReported?: (exitCode: number) => void;
 }
 
 /** The exit code for an invalid diagram, binding, trace or command line. See docs/reference/verdicts.md. */

@@ -33,7 +33,7 @@ const COMMANDS = {
 
 /** Runs one command line; returns the exit code (docs/reference/verdicts.md). */
 export async function runProgram(world: Io, args: readonly string[], version: string): Promise<number> {
-  const run = { errors: new Array<Diagnostic>(), lastText: '', isReported: false };
+  const run = { errors: new Array<Diagnostic>(), lastText: '', isReported: false, isErrorReported: false };
   // `listen` runs until it is stopped, so its warnings cannot wait for the verdict.
   const warnings = new WarningLog({ holds: VERDICT_COMMANDS.has(args[0] ?? '') && args[0] !== 'listen' });
   // Errors quote user text, which must not reach the terminal or a CI runner as commands.
@@ -50,7 +50,10 @@ export async function runProgram(world: Io, args: readonly string[], version: st
     ...io,
     warnings,
     onErrors: (errors) => (run.errors = run.errors.concat(errors)),
-    onReported: () => (run.isReported = true),
+    onReported: (exitCode) => {
+      run.isReported = true;
+      run.isErrorReported = exitCode === EXIT_AUTHOR_ERROR;
+    },
   };
   try {
     const code = await parseAndRun(observed, world.out, args, version);
@@ -59,8 +62,8 @@ export async function runProgram(world: Io, args: readonly string[], version: st
     if (warnings.isHolding) (await import('./print-diagnostics.ts')).printHeldWarnings(observed);
     const isUsageError = code === 'usage-error';
     // An interrupted command is an error too, but has the exit code of its signal.
-    const hasFailed = code === EXIT_AUTHOR_ERROR || (code !== 0 && run.errors.length > 0);
-    if (isUsageError || (hasFailed && !run.isReported && VERDICT_COMMANDS.has(args[0] ?? '')))
+    const hasFailed = code === EXIT_AUTHOR_ERROR || (code !== 0 && !run.isReported && run.errors.length > 0);
+    if (isUsageError || (hasFailed && !run.isErrorReported && VERDICT_COMMANDS.has(args[0] ?? '')))
       await (await import('./gate/failed-run.ts')).reportFailedRun(io, args, { ...run, lastText, isUsageError });
     return isUsageError ? EXIT_AUTHOR_ERROR : code;
   } finally {

@@ -141,7 +141,7 @@ export async function report(io: Io, verdict: ReportInput, options: ReportFiles)
     printHeldWarnings(io);
     io.out(render('json', input));
   } else printText(io, input, options);
-  io.onReported?.();
+  io.onReported?.(reportExitCode(input));
   return reportExitCode(input);
 }
 
@@ -192,7 +192,8 @@ async function writeReport(io: Io, name: keyof ReportPaths, path: string, input:
   return (await import('./gate/svg-folder.ts')).writeSvgFolder(path, input);
 }
 
-async function appendJobSummary(input: ReportInput): Promise<Problem | null> {
+/** Does nothing outside a GitHub job. */
+export async function appendJobSummary(input: ReportInput): Promise<Problem | null> {
   const file = jobSummaryFile();
   if (file === '') return null;
   return appendFile(file, `\n${render('markdown', input)}`).then(

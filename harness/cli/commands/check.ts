@@ -1,9 +1,10 @@
 import { Option, type Command } from 'commander';
 import { addResultOption } from '../live/result-option.ts';
 import { examples, type Run } from './definition.ts';
+import { keepFlags } from './kept-flags.ts';
 import { addLimitOptions } from './limit-options.ts';
 import { append } from './option-values.ts';
-import { addReportOptions, ALL_TESTS_HELP, SURE_HELP, UPDATE_LOCK_HELP } from './report-options.ts';
+import { addReportOptions, ALL_TESTS_HELP, SOME_TESTS_HELP, SURE_HELP, UPDATE_LOCK_HELP } from './report-options.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
 import { addTraceOptions } from './trace-options.ts';
 
@@ -33,6 +34,7 @@ export function addCheckCommand(program: Command, run: Run): void {
   command
     .option('-u, --update-lock', UPDATE_LOCK_HELP)
     .option('--all-tests', ALL_TESTS_HELP)
+    .option('--no-all-tests', SOME_TESTS_HELP)
     .option('--partial', 'the trace may continue: report missing messages as incomplete')
     .option('--finish', 'show the fewest messages that would complete an incomplete instance')
     .option('--sure', SURE_HELP)
@@ -50,4 +52,5 @@ export function addCheckCommand(program: Command, run: Run): void {
     )
     .addHelpText('after', EXIT_CODES)
     .action(run(async () => (await import('../gate/run-check.ts')).runCheck));
+  keepFlags(command);
 }

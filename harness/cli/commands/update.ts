@@ -1,7 +1,9 @@
 import type { Command } from 'commander';
 import { examples, type Run } from './definition.ts';
+import { keepFlags } from './kept-flags.ts';
 import { addLimitOptions } from './limit-options.ts';
-import { positiveCount } from './option-values.ts';
+import { percent, positiveCount } from './option-values.ts';
+import { SURE_HELP } from './report-options.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
 import { addTraceOptions } from './trace-options.ts';
 
@@ -22,6 +24,9 @@ export function addUpdateCommand(program: Command, run: Run): void {
     .option('--write', 'apply the diff')
     .option('--remedy <name>', 'apply this remedy, as "check" names it (default: the first that works)')
     .option('--partial', 'the trace may continue: refuse if a request has not finished')
+    .option('--all-tests', 'forget the tests in the lock that did not run')
+    .option('--sure', SURE_HELP)
+    .option('--min-coverage <percent>', 'fail if diagram coverage is below this percentage', percent)
     .option('--no-undrawn-writes', 'do not add the undrawn writes that "check" only lists')
     .option('--max-candidates <n>', 'edits to try for one diagram (default: 2000)', positiveCount);
   addConfigOptions(command);
@@ -35,4 +40,5 @@ export function addUpdateCommand(program: Command, run: Run): void {
     )
     .addHelpText('after', EXIT_CODES)
     .action(run(async () => (await import('../update/update-command.ts')).updateCommand));
+  keepFlags(command);
 }

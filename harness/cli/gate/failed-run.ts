@@ -1,12 +1,13 @@
-/** The reports of a run that fails or is interrupted before it has a verdict. */
+/** The reports of a run that fails or is interrupted before it has a verdict, or that fails after it. */
 import { stat } from 'node:fs/promises';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { judgeRun } from '../../checking/verdict/index.ts';
-import { renderBadge } from '../../report/index.ts';
+import { renderBadge, type ReportInput } from '../../report/index.ts';
 import { problem, writeText } from '../files.ts';
 import type { Io } from '../io.ts';
 import { findOrigin } from '../origin/find-origin.ts';
-import { render } from '../write-reports.ts';
+import { appendJobSummary, render, type ReportFiles } from '../write-reports.ts';
+import { repositoryPath } from './repository-path.ts';
 import { findConfig, loadConfig } from './load-config.ts';
 import {
   FILE_REPORTS,
@@ -24,10 +25,12 @@ export interface Failure {
   readonly lastText: string;
   /** The arguments could not be parsed, so the command never started. */
   readonly isUsageError: boolean;
+  /** A verdict was printed before the error, as when the lock cannot be written. */
+  readonly isReported: boolean;
 }
 
 /**
- * Removes stale reports, and writes the errors to JSON, JUnit, the badge and the result file if those were requested. It reads the raw
+ * Removes stale reports, and writes the errors to the requested ones, except HTML and SVG. It reads the raw
  * arguments, because the failure may be that they cannot be parsed.
  */
 export async function reportFailedRun(io: Io, args: readonly string[], failure: Failure): Promise<void> {
@@ -44,8 +47,7 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
   const usesConfig =
     name !== 'conformance' && !own.some((arg) => /^--(?:no-config|config-participants-only)$/.test(arg));
   const config = usesConfig ? findConfig(valuesOf('config')[0]) : undefined;
-  const configured =
-    config === undefined ? {} : (await loadConfig({ ...io, err: () => undefined }, config)).reportPaths;
+  const configured = await reportsOfConfig(io, config);
   await removeStaleReports(reportFiles(configured));
 
   const errors = failure.errors.length > 0 ? [...failure.errors] : [usageError(failure.lastText)];
@@ -60,15 +62,42 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
     diagrams: [],
     sources: new Map(),
     errors,
+    repositoryPath,
   };
   const pathOf = (report: keyof ReportPaths): string | undefined => valuesOf(report)[0] ?? configured[report];
-  await writeIfFree(pathOf('junit'), async (junit) => {
-    const origin = await findOrigin({ diagrams: [], outputs: [...outputs, ...reportFiles(configured), junit] });
-    return render('junit', { ...input, origin });
-  });
+  for (const report of ['junit', 'sarif', 'markdown'] as const)
+    await writeIfFree(pathOf(report), async (file) => {
+      const origin = await findOrigin({ diagrams: [], outputs: [...outputs, ...reportFiles(configured), file] });
+      return render(report, { ...input, origin });
+    });
   // Without a new badge, a site that is published by copying files would keep the green one.
   await writeIfFree(pathOf('badge'), () => renderBadge(input));
-  if (own.includes('--json')) io.out(render('json', input));
+  await printFailure(
+    io,
+    input,
+    { json: own.includes('--json'), github: own.includes('--github') || configured.github === true },
+    failure,
+  );
+}
+
+async function reportsOfConfig(io: Io, file: string | undefined): Promise<ReportFiles> {
+  if (file === undefined) return {};
+  const { loaded, reportPaths } = await loadConfig({ ...io, err: () => undefined }, file);
+  return loaded === null ? reportPaths : (await import('./merge-config.ts')).reportOptions(loaded);
+}
+
+/** With `--json`, standard output holds one document and nothing else. */
+async function printFailure(
+  io: Io,
+  input: ReportInput,
+  { json, github }: ReportFiles,
+  { isReported }: Failure,
+): Promise<void> {
+  if (json === true) io.out(isReported ? '' : render('json', input));
+  else if (github === true) {
+    io.out(render('github', input));
+    await appendJobSummary(input);
+  }
 }
 
 /** A path that cannot be written has been reported already, or will be by the next run. */

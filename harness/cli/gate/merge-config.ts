@@ -120,7 +120,8 @@ function captureOptions({ config: { calls, capture, proxy } }: LoadedConfig): Pa
   };
 }
 
-function reportOptions({ config: { reports = {} }, locate }: LoadedConfig): ReportFiles {
+/** The reports that the config asks for. */
+export function reportOptions({ config: { reports = {} }, locate }: LoadedConfig): ReportFiles {
   const options = { ...reports, github: reports.github === true && process.env['GITHUB_ACTIONS'] === 'true' };
   for (const name of FILE_REPORTS) if (options[name] !== undefined) options[name] = locate(options[name]);
   return options;

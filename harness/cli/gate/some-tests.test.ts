@@ -14,9 +14,13 @@ afterAll(() => {
 function bookings() {
   const cwd = mkdtempSync(join(scratch, 'project-'));
   cpSync(join(import.meta.dirname, 'testdata/bookings'), cwd, { recursive: true });
-  const run = (line: string) => {
+  const run = (line: string, CI = '') => {
     const args = [BUILT_CLI, ...line.split(' ')];
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+      cwd,
+      env: { ...process.env, CI },
+      encoding: 'utf8',
+    });
     return { status, said: stdout + stderr };
   };
   const read = (file: string) => readFileSync(join(cwd, file), 'utf8');
@@ -38,13 +42,39 @@ test('a filtered run passes, names what it left out, and migrates only the tests
   expect(read('asdrawn.lock')).toMatch(/- books a stay\n[^]*- stay.test.cjs#a voucher is not charged at \{time\}\n$/u);
 });
 
-test('a test that skips itself fails only a job that demands all tests, and a deleted test fails any', () => {
+test('a test that skips itself midway fails only a job that demands all tests, and a deleted test fails any', () => {
   const { run, edit } = bookings();
-  edit('stay.test.cjs', '() => new Bookings().book(2)', '(t) => t.skip()');
+  edit('stay.test.cjs', '() => new Bookings().book(2)', '(t) => { new Bookings().book(0); t.skip(); }');
   expect(run('check')).toEqual(result(0, /partial run/u));
   expect(run('check --all-tests')).toEqual(result(3, /1 test in the lock did not run[^]*next: run all tests/u));
   edit('stay.test.cjs', /.*books a stay.*/u, '');
   expect(run('check')).toEqual(result(1, /charge/u));
+});
+
+test('in CI, a skipped test does not hide a deleted call', () => {
+  const { run, edit } = bookings();
+  edit('stay.test.cjs', "test('books", "test.skip('books");
+  edit('app.cjs', /.*\.charge\(.*/u, '');
+  expect(run('check', 'true')).toEqual(result(3, /1 test in the lock did not run/u));
+});
+
+test('in CI, a shard may run some tests, but the shards together must run all', () => {
+  const { run, edit } = bookings();
+  edit('stay.test.cjs', "test('a voucher", "test.skip('a voucher");
+  expect(run('check --save-result out/1.json', 'true').status).toBe(0);
+  expect(run('merge out', 'true').status).toBe(3);
+  expect(run('merge out --no-all-tests', 'true').status).toBe(0);
+});
+
+test('a printed remedy keeps the flags of the check, which then passes', () => {
+  const { run, edit } = bookings();
+  edit('stay.test.cjs', "test('a voucher", "test.skip('a voucher");
+  edit('app.cjs', /.*\.charge\(.*/u, '$&\n$&');
+  const flags = '--all-tests --sure --min-coverage 50 --max-nested-calls 900 --calls';
+  const [, remedy = ''] = /asdrawn\S* (update .*)/u.exec(run(`check ${flags} --junit out.xml`).said) ?? [];
+  expect(remedy).toBe(`update --write ${flags}`);
+  expect(run(remedy)).toEqual(result(0, /charge/u));
+  expect(run(`check ${flags}`)).toEqual(result(0, /conforms/u));
 });
 
 test('a shard that reaches no participant is empty, and merge checks the whole and updates the lock', () => {

@@ -20,10 +20,15 @@ export function updateCommandOf(
 export const acceptCommandOf = (project: CheckedProject): string =>
   commandOf(project, 'check', flagsText({ diagram: project.options.diagram, 'update-lock': true }));
 
-function commandOf({ io, paths, options }: CheckedProject, name: string, flags: string): string {
+function commandOf({ io, paths, options, loaded }: CheckedProject, name: string, flags: string): string {
   const named = options.hasAllSpecs === true ? [] : paths.map(shellWord);
-  const source = options.isFromConfig === true ? '' : traceText(options);
-  return [io.command, name, ...named].join(' ') + flags + settingsText(options) + source;
+  const { gateFlags, sourceFlags, receiverFlags } = options;
+  const allTests = flagsText({ 'all-tests': loaded.specs.some(({ contract }) => contract.lock?.needsAllTests) });
+  const source = options.isFromConfig === true ? sourceFlags : traceText(options);
+  const runsCommand =
+    options.isFromConfig === true || (options.command !== undefined && options.saveTrace === undefined);
+  const kept = [flags, allTests, gateFlags, settingsText(options), runsCommand ? receiverFlags : '', source];
+  return [io.command, name, ...named].join(' ') + kept.join('');
 }
 
 /** Undefined if there is no other diagram. */

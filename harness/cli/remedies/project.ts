@@ -3,6 +3,7 @@ import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import { check, checkCalls, type PartitionOptions } from '../../checking/checker/index.ts';
 import { gateOutcome, type RunVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
+import type { KeptFlags } from '../commands/kept-flags.ts';
 import { limitOptions, type LimitFlags } from '../commands/limit-options.ts';
 import type { ScopeOptions } from '../gate/gone-diagrams.ts';
 import { settleVerdicts } from '../input/conclude.ts';
@@ -15,7 +16,12 @@ import { applyGate, type Gate } from '../write-reports.ts';
 export interface Project {
   readonly io: Io;
   readonly paths: readonly string[];
-  readonly options: SpecOptions & TraceOptions & Gate & LimitFlags & ScopeOptions & { readonly isFromConfig?: boolean };
+  readonly options: SpecOptions &
+    TraceOptions &
+    Gate &
+    LimitFlags &
+    KeptFlags &
+    ScopeOptions & { readonly isFromConfig?: boolean };
   readonly trace: Trace;
   /** What was wrong with the recording. */
   readonly diagnostics: readonly Diagnostic[];

@@ -68,10 +68,13 @@ export function findingsOf({ run, errors = [], scenario }: ReportInput): readonl
   };
   const gate = coverageGate(run);
   if (gate !== null) addForRun('coverage', 'diagram coverage is below the threshold', gate);
-  if (errors.length === 0 && run.specs.every((spec) => gateOutcome(spec) === null))
-    addForRun('vacuous', OUTCOME_MEANING.vacuous, 'no diagram was checked');
+  if (failsAsEmpty({ run, errors })) addForRun('vacuous', OUTCOME_MEANING.vacuous, 'no diagram was checked');
   return findings.sort((a, b) => Number(a.level === 'note') - Number(b.level === 'note'));
 }
+
+/** Whether the run fails because no diagram counts. A run of only some tests may pass without one. */
+export const failsAsEmpty = ({ run, errors = [] }: Pick<ReportInput, 'run' | 'errors'>): boolean =>
+  errors.length === 0 && run.exitCode !== 0 && run.specs.every((spec) => gateOutcome(spec) === null);
 
 const startOf = ({ spec, arrows }: SpecVerdict): Finding['location'] =>
   arrows[0] ?? { file: spec.file, line: 1, column: 1 };

@@ -1,5 +1,5 @@
 import { counted, firstOf } from '../../base/text/index.ts';
-import { gateOutcome, type InstanceVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
+import type { InstanceVerdict, SpecVerdict } from '../../checking/verdict/index.ts';
 import { alignmentWords, type AlignmentWords } from '../alignment-words.ts';
 import { causeLine, causesOf, type Cause } from '../causes.ts';
 import { shortened } from '../long-text.ts';
@@ -21,6 +21,7 @@ import {
 } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
 import { withUniqueNames } from '../unique-names.ts';
+import { failsAsEmpty } from './findings.ts';
 import { originProperties, timestampAttribute } from './junit-origin.ts';
 
 /** Limits on the causes that a failure describes, and on the example instances of each. */
@@ -78,7 +79,7 @@ export function renderJunit(input: ReportInput): string {
 function runSuites({ run, errors = [] }: ReportInput): readonly Suite[] {
   const gate = coverageGate(run);
   const coverage = gate === null ? passed(COVERAGE_NAME) : failure(COVERAGE_NAME, 'violates', gate);
-  const isEmpty = errors.length === 0 && run.specs.every((spec) => gateOutcome(spec) === null);
+  const isEmpty = failsAsEmpty({ run, errors });
   const errorCases = errors.map(({ file, line, code, message, hint }): Case => ({
     name: file,
     result: 'error',
