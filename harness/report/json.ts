@@ -12,7 +12,7 @@ const LISTED_IN_ALL_MAX = 10_000;
  */
 const LISTED_CHARACTERS_MAX = 50_000_000;
 
-const ONLY_FOR_TERMINAL = { backgroundRemarks: undefined, hasLostCalls: undefined, stages: undefined };
+const NOT_IN_JSON = { backgroundRemarks: undefined, hasLostCalls: undefined, stages: undefined, edited: undefined };
 
 /** The verdict as data: specs/verdict.schema.json. The same verdict always gives the same bytes. */
 export function renderJson({ run, errors = [] }: ReportInput): string {
@@ -29,7 +29,7 @@ function bounded(run: RunVerdict): RunVerdict {
   const room: Room = { instances: LISTED_IN_ALL_MAX, characters: LISTED_CHARACTERS_MAX };
   return {
     ...run,
-    specs: run.specs.map((spec) => ({ ...withWorst(spec, room), ...ONLY_FOR_TERMINAL })),
+    specs: run.specs.map((spec) => ({ ...withWorst(spec, room), ...NOT_IN_JSON })),
   };
 }
 

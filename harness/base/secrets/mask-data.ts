@@ -8,7 +8,7 @@ import { maskPayload, maskQuotedSql, maskSpanLabels } from './payloads.ts';
 const NAMED_VALUES = new Set(['attributes', 'key', 'headers']);
 /** Diagrams, and fields that reports and `merge` interpret. Only credentials are masked in them, never custom patterns or SQL. */
 const STRUCTURE = new Set([
-  ...['diagrams', 'arrows', 'coverage', 'spec', 'file', 'runId', 'traceId', 'id', 'replyTo'],
+  ...['diagram', 'diagrams', 'arrows', 'coverage', 'spec', 'file', 'runId', 'traceId', 'id', 'replyTo'],
   ...['kind', 'outcome', 'status', 'severity', 'code', 'order', 'protocol'],
 ]);
 

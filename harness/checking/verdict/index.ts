@@ -1,5 +1,5 @@
 export type * from './types.ts';
-export type { Remedy } from './remedy.ts';
+export type { EditedDiagram, Remedy } from './remedy.ts';
 export { codeSiteText } from './code-site-text.ts';
 export {
   exitCodeOf,

@@ -1,3 +1,5 @@
+import type { Diagram } from '../../diagrams/diagram/index.ts';
+
 /** A change to a diagram, its binding, the lock or the config that was tried, and after which the diagram no longer fails. */
 export interface Remedy {
   /** The rule that proposed it, as `update --remedy` names it. */
@@ -15,4 +17,11 @@ export interface Remedy {
   readonly diff: string;
   /** Applies it. */
   readonly command: string;
+}
+
+/** A diagram as a remedy would leave it. */
+export interface EditedDiagram {
+  readonly diagram: Diagram;
+  /** By message index: the code that made the call in a failing run, as in a `CodeSite`. */
+  readonly locations: readonly (string | undefined)[];
 }

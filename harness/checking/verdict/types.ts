@@ -1,6 +1,6 @@
 import type { Contract, DrawnArrow, LockEntry, Order } from '../../diagrams/contract/index.ts';
 import type { CodeSite, Attribute } from '../../traces/trace/index.ts';
-import type { Remedy } from './remedy.ts';
+import type { EditedDiagram, Remedy } from './remedy.ts';
 
 /**
  * The result of a check. `conforms`: the trace follows the diagram. `violates`: it does not. `incomplete`: required
@@ -295,6 +295,8 @@ export interface SpecVerdict {
   readonly partialRun?: PartialRun;
   /** From `asdrawn check`, for a diagram that fails: the changes that would make it pass, the most exact first. */
   readonly remedies?: readonly Remedy[];
+  /** After the first remedy that edits the diagram. Collected only for HTML and Markdown, and left out of JSON. */
+  readonly edited?: EditedDiagram | undefined;
   /** A limit ended the search for remedies. `asdrawn update` may find more. */
   readonly isRemedySearchCut?: true;
   /** With recorded calls: the paths of the tests. Left out of JSON. */

@@ -9,6 +9,7 @@ const COMMON_OPTIONS: Readonly<Record<string, string>> = {
   init: `--verbose ${SOURCES}`,
   review: '--answer --find --set-aside --all --page --update-lock --json --diagram',
   check: `--update-lock ${REPORTS} --github --diagram --sure --min-coverage --config --endpoint ${SOURCES}`,
+  update: `--write --remedy --partial --no-undrawn-writes --max-candidates --config --no-config --diagram --binding ${SOURCES} --save-trace`,
   conformance: `--system --target --kubeconfig --trace --endpoint --scenario --bindings --diagram ${REPORTS} --sure`,
   fuzz: `--calls --capture --runs --time --seed --replay --out --system --target --kubeconfig --jobs --diagram ${REPORTS}`,
   listen: `--listen --token-file --tls-cert --tls-key --quiet-period --sampled --save-result --config --diagram ${REPORTS} --sure`,

@@ -326,7 +326,7 @@ describe('a run that exits with 2', () => {
     config(more);
     process.env['GITHUB_STEP_SUMMARY'] = 'docs';
     expect((await run('check', ...args)).code).toBe(2);
-    expect(Object.values(REPORTS).filter(existsSync)).toEqual([REPORTS.junit]);
+    expect(Object.values(REPORTS).filter(existsSync)).toEqual([REPORTS.junit, REPORTS.sarif, REPORTS.markdown]);
     expect(read(REPORTS.junit)).toContain('tests="1" failures="0" errors="1"');
   });
 

@@ -3,12 +3,14 @@ import type { RunVerdict, SpecVerdict } from '../../checking/verdict/index.ts';
 import { collectTrace } from '../../traces/trace/index.ts';
 import { hasLostEvents } from '../input/conclude.ts';
 import type { OpenedTrace } from '../trace-input.ts';
+import type { ReportFiles } from '../write-reports.ts';
+import { editedDiagramOf } from './edited-diagram.ts';
 import { findRemedies, type FoundRemedies } from './find.ts';
 import { outlinesFor } from './outlines.ts';
 import { checkProject, fails, type CheckedProject } from './project.ts';
 
 /** A check's result, before its trace is read into memory. */
-type Checked = Omit<CheckedProject, 'trace' | 'diagnostics' | 'isOver' | 'errors'>;
+type Checked = Omit<CheckedProject, 'trace' | 'diagnostics' | 'isOver' | 'errors'> & { readonly options: ReportFiles };
 
 const EVENTS_MAX = { spans: 20_000, calls: 500_000 };
 const CANDIDATES_MAX = 200;
@@ -20,7 +22,7 @@ export async function withRemedies(checked: Checked, opened: OpenedTrace, elapse
   const { run } = checked;
   const isOutOfTime = timeLimit(Math.max(TIME_MIN_MS, elapsedMs));
   const eventsMax = EVENTS_MAX[opened.source.summary().calls === undefined ? 'spans' : 'calls'];
-  const cut = withFound(run, (verdict) => (fails(verdict) ? { tried: [], isCut: true } : undefined));
+  const cut = withFound(checked, (verdict) => (fails(verdict) ? { tried: [], isCut: true } : undefined));
   const { value: trace, diagnostics } = await collectTrace(opened.source, eventsMax + 1);
   if (trace.events.length > eventsMax) return cut;
   if (hasLostEvents(diagnostics)) return run;
@@ -32,15 +34,20 @@ export async function withRemedies(checked: Checked, opened: OpenedTrace, elapse
       : given;
   const outlines = await outlinesFor(project);
   const found = await findRemedies(project, { candidatesMax: CANDIDATES_MAX, isOutOfTime, outlines });
-  return withFound(run, (verdict, at) => (fails(verdict) ? found[at] : undefined));
+  return withFound(checked, (verdict, at) => (fails(verdict) ? found[at] : undefined));
 }
 
-function withFound(run: RunVerdict, find: (verdict: SpecVerdict, at: number) => FoundRemedies | undefined): RunVerdict {
+function withFound(
+  { run, options }: Checked,
+  find: (verdict: SpecVerdict, at: number) => FoundRemedies | undefined,
+): RunVerdict {
+  const drawsChanges = [options.html, options.markdown, options.github].some(Boolean);
   const specs = run.specs.map((verdict, at): SpecVerdict => {
     const found = find(verdict, at);
     if (found === undefined) return verdict;
     const remedies = found.tried.map(({ remedy }) => remedy);
-    return { ...verdict, remedies, ...(found.isCut && { isRemedySearchCut: true }) };
+    const edited = drawsChanges ? editedDiagramOf(verdict, found.tried) : undefined;
+    return { ...verdict, remedies, edited, ...(found.isCut && { isRemedySearchCut: true }) };
   });
   return { ...run, specs };
 }

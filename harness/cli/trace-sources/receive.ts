@@ -42,7 +42,7 @@ class Recording {
   refusedOrigin: string | undefined;
   capture: Capture | undefined;
   calls: CallsSession | undefined;
-  results: RunResults = { failed: [], passedCount: 0, losses: [] };
+  results: RunResults = { failed: [], skipped: [], passedCount: 0, losses: [] };
   /** Set if the command failed, and the tests that passed are used: the IDs of the others. */
   failedTests: ReadonlySet<string> | undefined;
   /** The recorded run is over. A second run still exports to the receiver, so that it reaches no real backend. */

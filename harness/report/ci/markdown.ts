@@ -11,7 +11,7 @@ import { diffLines, UPDATE_COMMAND, UPDATE_HINT, UPDATE_TITLE, updatesOf } from 
 import { UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
 import { failsGate, specViewsOf, type SpecView } from '../html/spec-view.ts';
 import { originText } from '../origin.ts';
-import { markedMermaid } from '../sequence/marked-mermaid.ts';
+import { changedMermaid, markedMermaid } from '../sequence/marked-mermaid.ts';
 import { findingsOf, type Finding } from './findings.ts';
 import { fitSections, type Section } from './size-limit.ts';
 
@@ -77,7 +77,7 @@ const blockList = (entries: readonly string[], entriesMax: number, noun: string)
 
 /** No line of the Mermaid starts with user text, so none can close the fence. */
 function pictureBlocks(view: SpecView): readonly string[] {
-  const mermaid = markedMermaid(view);
+  const mermaid = changedMermaid(view) ?? markedMermaid(view);
   if (mermaid === null) return [];
   const { glyph, word } = specHead(view.spec);
   const body =

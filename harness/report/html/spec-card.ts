@@ -20,6 +20,7 @@ import {
   OUTCOMES,
   specHead,
 } from '../summary.ts';
+import { changeSection } from './change-section.ts';
 import { capitalized, chips, outcomeText, section } from './elements.ts';
 import { actualDiagram, instanceDetails, INSTANCES_PER_PAGE, instanceTable, traceLink } from './instance-view.ts';
 import { unpackDetail, type PageData, type PageSpec } from './model.ts';
@@ -51,7 +52,7 @@ export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: P
         </div>
       </figure>
     </div>
-    ${legend(view)}
+    ${legend(view)}${changeSection(view)}
     <div data-slot="details">${instanceDetails(page, detail)}</div>
     ${instanceSection(view, page)}${specTables(view, marks)}${facts(view)}
   </section>`;

@@ -33,7 +33,7 @@ kbd { margin-left: 8px; padding: 1px 5px; border: 1px solid var(--strong-rule); 
 :focus-visible { outline: 2px solid var(--info); outline-offset: -2px; }
 .muted { color: var(--muted); } .end { margin-left: auto; }
 .tone { color: var(--tone); font-weight: 600; white-space: nowrap; }
-.ok { --tone: var(--ok); --soft: var(--ok-soft); }
+.ok, .card [data-mark=ok] { --tone: var(--ok); --soft: var(--ok-soft); }
 .bad, .card [data-mark=bad] { --tone: var(--bad); --soft: var(--bad-soft); }
 .warn, .card [data-mark=warn] { --tone: var(--warn); --soft: var(--warn-soft); }
 .void { --tone: var(--void); --soft: var(--void-soft); }
@@ -193,6 +193,8 @@ text { fill: var(--text); text-anchor: middle; }
 .badge rect { fill: none; } .badge text { fill: var(--status); font-size: 10px; font-weight: 600; }
 .violates .badge rect { fill: var(--bad); } .violates .badge text { fill: var(--on-strong); }
 text.mark { text-anchor: start; fill: var(--tone); font-size: 10px; font-weight: 700; letter-spacing: 0.04em; text-transform: uppercase; }
+.change { overflow-x: auto; } .js .change .arrow { cursor: auto; } .change .added .band { fill-opacity: 0.1; }
+.change .gutter, .added .label { fill: var(--tone); } .added .label { font-weight: 600; } .removed .label { text-decoration: line-through; stroke: none; }
 text.mark.right { text-anchor: end; }`;
 
 /** The style sheet of the HTML report. */

@@ -14,6 +14,7 @@ import { causeLine, type Cause } from '../causes.ts';
 import type { SpecView } from '../html/spec-view.ts';
 import { meaningOf, OUTCOME_GLYPH } from '../summary.ts';
 import { violationsByArrow } from './arrow-status.ts';
+import { CHANGE_GLYPHS, changedFlowOf, type ArrowChange } from './changed-flow.ts';
 import { checkedDiagramOf } from './checked-diagram.ts';
 import { portableDiagram, wrapped } from './portable-mermaid.ts';
 
@@ -27,6 +28,7 @@ interface Mark {
 
 const VIOLATED = { glyph: OUTCOME_GLYPH.violates, colour: 'rgba(248, 81, 73, 0.25)' };
 const UNDECIDED = { glyph: OUTCOME_GLYPH.inconclusive, colour: 'rgba(210, 153, 34, 0.25)' };
+const CHANGE_COLOURS = { added: 'rgba(63, 185, 80, 0.25)', removed: VIOLATED.colour, moved: UNDECIDED.colour };
 const CAUSES_MAX = 2;
 /** Mermaid does not widen a note over two neighbours to fit its text. */
 const NOTE_WIDTH = 200;
@@ -44,6 +46,20 @@ export function markedMermaid(view: SpecView): string | null {
   if ([...marks, general].every((mark) => mark === undefined)) return null;
   return printMermaid(withMarks(portableDiagram(diagram), marks, general), mermaidTextToRender);
 }
+
+/** A changed flow as Mermaid, with its added, removed and moved arrows marked. Null if no remedy changes an arrow. */
+export function changedMermaid(view: SpecView): string | null {
+  const flow = changedFlowOf(view);
+  if (flow === undefined) return null;
+  const marks = flow.changes.map((change) => change && changeMark(change));
+  return printMermaid(withMarks(portableDiagram(flow.diagram), marks, undefined), mermaidTextToRender);
+}
+
+const changeMark = ({ kind, words, location = '' }: ArrowChange): Mark => ({
+  glyph: CHANGE_GLYPHS[kind],
+  colour: CHANGE_COLOURS[kind],
+  lines: [`${words}\n${location}`.trim()],
+});
 
 function causeMark({ spec }: SpecView, causes: readonly Cause[] = [], arrow?: ArrowVerdict): Mark | undefined {
   if (causes.length === 0) return undefined;

@@ -21,13 +21,13 @@ import { textWidth } from './text-width.ts';
 
 /** A highlight on an arrow, with a few words that say what is wrong. */
 export interface Mark {
-  readonly tone: 'bad' | 'warn';
+  readonly tone: 'ok' | 'bad' | 'warn';
   readonly text: string;
 }
 
 /** The decoration of one message. */
 export interface RowStyle {
-  /** Attributes by which the page's script identifies the arrow. */
+  /** Attributes by which the page's script identifies the arrow. Without any, it cannot be clicked. */
   readonly attributes: Markup;
   /** The tooltip and accessible name. */
   readonly name: string;
@@ -208,8 +208,7 @@ function drawRow(row: Row, style: RowStyle | undefined, { left, width, gutter, b
     ${style.attributes}
     class="arrow ${style.status}"
     data-mark="${style.mark?.tone ?? ''}"
-    role="button"
-    tabindex="0"
+    ${style.attributes === NOTHING ? NOTHING : html`role="button" tabindex="0"`}
   >
     <title>${style.name}</title>
     <rect class="band" x="${left + 3}" y="${row.top}" width="${width - 6}" height="${row.bottom - row.top}" rx="4" />
