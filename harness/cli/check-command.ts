@@ -2,7 +2,7 @@ import { checkStream, type StreamedCheck } from '../checking/checker/index.ts';
 import type { LockedDiagram } from '../checking/config/index.ts';
 import type { Contract } from '../diagrams/contract/index.ts';
 import type { Trace } from '../traces/trace/index.ts';
-import { neverSeen, type RunVerdict } from '../checking/verdict/index.ts';
+import { neverSeen, type RunVerdict, type SpecVerdict } from '../checking/verdict/index.ts';
 import {
   eventsThatFit,
   hasRefusedPartition,
@@ -65,7 +65,8 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
       if (printDiagnostics(io, diagnostics, new Map([...sources, ...(await frameSources(opened.source, diagnostics))])))
         return EXIT_AUTHOR_ERROR;
       const explained = plane?.explain(checked.verdicts) ?? checked.verdicts;
-      const verdicts = settleVerdicts(io, loaded, noteSurvivors(explained, diagnostics), diagnostics);
+      const settled = settleVerdicts(io, loaded, noteSurvivors(explained, diagnostics), diagnostics);
+      const verdicts = await comparedWithEarlierRuns(loaded, options, settled);
       // The sample is only used to suggest bindings for arrows that never matched. No binding replaces an attribute.
       // A partition that was refused as too large must not be matched again for that.
       const lacksAttribute = explained.some((verdict, at) => verdict !== checked.verdicts[at]);
@@ -106,6 +107,18 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
       return hasSpecErrors ? EXIT_AUTHOR_ERROR : code;
     },
   );
+}
+
+/** Only a command that has just run is known to show the code as it is now. */
+async function comparedWithEarlierRuns(
+  { lock, sources }: LoadedSpecs,
+  { command }: CheckOptions,
+  verdicts: readonly SpecVerdict[],
+): Promise<readonly SpecVerdict[]> {
+  if (lock?.text === undefined || command === undefined) return verdicts;
+  const { withVaryingTests } = await import('./gate/varying-tests.ts');
+  const texts = [...sources].filter(([file]) => file !== lock.file);
+  return withVaryingTests(lock.file, [command, texts, verdicts.map(({ spec }) => spec)], verdicts);
 }
 
 /** A diagram of the lock that is gone is an error, unless the lock is being updated. */

@@ -85,8 +85,9 @@ function signatureOf(
   // Reasons quote line numbers and IDs, which differ between instances with the same problem.
   if (first === undefined || outcome !== 'violates')
     return JSON.stringify([outcome, expected[0], reason.replace(/\w+/g, (word) => (/\d/.test(word) ? '#' : word))]);
-  const { kind, arrow, mustFollow, event } = first;
+  const { kind, arrow, mustFollow, event, change } = first;
   return JSON.stringify([
+    change,
     kind,
     arrow,
     // Group by the call instead of its reply. Whether the call had not started or had not returned is often only
@@ -103,7 +104,7 @@ function titleOf(
   names: ArrowNames,
 ): string {
   if (first !== undefined && outcome === 'violates')
-    return partOrderTitle(spec, first, excerpt, names) ?? violationTitle(spec, first, names);
+    return first.change ?? partOrderTitle(spec, first, excerpt, names) ?? violationTitle(spec, first, names);
   const awaited = spec.arrows[expected[0] ?? -1];
   if (reason !== undefined || awaited === undefined) return reason ?? OUTCOME_MEANING[outcome];
   return `the trace ends before ${names.describeArrow(awaited)}`;

@@ -9,7 +9,7 @@ export { mergeResults, ResultBuilder } from './results/result-builder.ts';
 export { callsIn, callTreesOf, hasBody, hasFailed, isCallEvent, withoutCalls } from './calls/index.ts';
 export { drawnParents, type FittingCall, type Handling } from './calls/index.ts';
 export { drawnInside, foldIdentifier, namesFunction, Resolution, turnsOf } from './calls/index.ts';
-export { verdictOfResult, wantedCalls, wordsOfName } from './calls/index.ts';
+export { verdictOfResult, renamedTests, wantedCalls, wordsOfName } from './calls/index.ts';
 export type { CallArrow, CallNode, TimedCall, TimedRun } from './calls/index.ts';
 export { handlingsIn, timedRunsOf } from './driver/check-calls.ts';
 export { planCheck, planFitted, type CheckPlan } from './adaptation/plan.ts';

@@ -4,4 +4,6 @@ export type { ConfigFile } from './read-config.ts';
 export { CONFIG_FILE, CONFIG_SCHEMA } from './schema.ts';
 export type { Config } from './schema.ts';
 export { pathMatcher } from './path-matcher.ts';
-export { lockText, NEWER_LOCK, readLock, type LockedDiagram } from './lock-file.ts';
+export { NEWER_LOCK, readLock } from './lock-file.ts';
+export type { LockedDiagram } from './lock-layout.ts';
+export { lockText } from './lock-text.ts';

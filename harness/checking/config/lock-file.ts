@@ -1,39 +1,16 @@
-/** Reads and writes the text of `asdrawn.lock`. */
-import { Document, LineCounter, parseDocument } from 'yaml';
+/** Reads `asdrawn.lock`, in either version. */
+import { LineCounter, parseDocument, type Document } from 'yaml';
+import { groupsOf } from '../../base/collections/index.ts';
 import { explainPastedYaml, type Diagnostic, type Read } from '../../base/diagnostics/index.ts';
-import { PATH_KINDS, type LockedPath, type LockEntry } from '../../diagrams/contract/index.ts';
-
-/** The entry of one diagram. `file` is relative to the lock, with forward slashes. */
-export interface LockedDiagram extends LockEntry {
-  readonly file: string;
-  readonly name: string;
-}
+import { keyOfPath, PATH_KINDS, type LockedPath } from '../../diagrams/contract/index.ts';
+import { fieldsOf, isTexts, VERSION, type LockedDiagram } from './lock-layout.ts';
+import { readVersion2 } from './lock-version-2.ts';
 
 /** The code of the one error that rewriting the lock must not repair. */
 export const NEWER_LOCK = 'CFG110';
 
-const VERSION = 1;
-const HEADER = `# The paths that the tests take through each diagram. Commit this file.
-# "asdrawn check --update-lock" rewrites it, also after a merge conflict.
-`;
 const REPAIR = 'run "asdrawn check --update-lock", which rewrites it from the tests';
 const CONFLICT = /^<{7}.*\n([^]*?)(?:^\|{7}.*\n[^]*?)?^={7}\n([^]*?)^>{7}.*(?:\n|$)/gmu;
-
-/** The same diagrams give the same text on every machine. */
-export function lockText(diagrams: readonly LockedDiagram[]): string {
-  const keyOf = ({ file, name }: LockedDiagram): string => `${file}\0${name}`;
-  const sorted = diagrams
-    .toSorted((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1))
-    .map(({ file, name, paths, checked = [], undrawn }) => ({
-      file,
-      name,
-      paths,
-      ...(checked.length > 0 && { checked }),
-      ...(undrawn.length > 0 && { undrawn }),
-    }));
-  const document = new Document({ version: VERSION, diagrams: sorted }, { aliasDuplicateObjects: false });
-  return HEADER + document.toString({ lineWidth: 0, blockQuote: false });
-}
 
 /** With a merge conflict, the result has an error, and the entries of both sides. */
 export function readLock(source: string, file: string): Read<readonly LockedDiagram[]> {
@@ -54,26 +31,30 @@ function readWithoutConflict(text: string, file: string): Read<readonly LockedDi
 
 function readVersion(text: string, file: string): Read<readonly LockedDiagram[]> {
   const lineCounter = new LineCounter();
-  const document = parseDocument(text, { lineCounter, prettyErrors: false });
+  const document = parseDocument(text, { lineCounter, prettyErrors: false, uniqueKeys: /^version: 1$/mu.test(text) });
   const invalid = (offset: number, message: string): Diagnostic =>
     errorAt(file, lineCounter.linePos(offset).line, 'CFG109', `the lock file is damaged: ${message}`);
   const [error] = document.errors;
   if (error !== undefined) return { value: [], diagnostics: [invalid(error.pos[0], error.message)] };
-  const { version, diagrams } = fieldsOf(plainValueOf(document));
+  const { version, diagrams, tests } = fieldsOf(plainValueOf(document));
   if (typeof version === 'number' && version > VERSION) {
-    const message = `the lock file has version ${version}, but this release reads only version ${VERSION}`;
+    const message = `the lock file has version ${version}, but this release reads only versions up to ${VERSION}`;
     return { value: [], diagnostics: [errorAt(file, 1, NEWER_LOCK, message, 'upgrade asdrawn')] };
   }
-  if (version !== VERSION || !Array.isArray(diagrams))
-    return { value: [], diagnostics: [invalid(0, 'it needs "version: 1" and a list of "diagrams"')] };
-  const entries = diagrams.map(diagramOf);
-  const bad = entries.indexOf(undefined);
-  const [offset] = [fieldsOf(document.getIn(['diagrams', bad], true))['range']].flat();
-  const message = 'a diagram needs "file", "name" and "paths", and a path needs "run", "calls" and "tests"';
-  return {
-    value: merged(entries.filter((entry) => entry !== undefined)),
-    diagnostics: bad < 0 ? [] : [invalid(typeof offset === 'number' ? offset : 0, message)],
-  };
+  const isWhole = version === 1 || (version === VERSION && tests instanceof Object);
+  if (!isWhole || !Array.isArray(diagrams))
+    return { value: [], diagnostics: [invalid(0, 'it needs a "version", a list of "diagrams", and their "tests"')] };
+  const read = version === 1 ? { diagrams, dangling: [] } : readVersion2(document);
+  const entries = read.diagrams.map(diagramOf);
+  const offsetOf = (node: unknown): number => Number([fieldsOf(node)['range'] ?? 0].flat()[0]);
+  const message = 'a diagram needs "file", "name" and "paths", and a path needs its kind, its calls and its tests';
+  const diagnostics = [
+    ...entries.flatMap((entry, at) =>
+      entry ? [] : invalid(offsetOf(document.getIn(['diagrams', at], true)), message),
+    ),
+    ...read.dangling.map(({ id, node }) => invalid(offsetOf(node), `no diagram has the path "${id}"`)),
+  ];
+  return { value: merged(entries.filter((entry) => entry !== undefined)), diagnostics: diagnostics.slice(0, 1) };
 }
 
 /** Undefined if the document's aliases expand beyond the parser's limit. */
@@ -85,18 +66,16 @@ function plainValueOf(document: Document): unknown {
   }
 }
 
-const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => (typeof value === 'object' ? { ...value } : {});
-const isTexts = (value: unknown): value is readonly string[] =>
-  Array.isArray(value) && value.every((item) => typeof item === 'string');
-
 function diagramOf(value: unknown): LockedDiagram | undefined {
-  const { file, name, paths, checked = [], undrawn = [] } = fieldsOf(value);
+  const { file, name, paths, checked = [], undrawn = [], drawn, unchecked, varying, shared } = fieldsOf(value);
+  const lists = { checked, undrawn, drawn, unchecked, varying, shared };
   const isPath = (path: unknown): path is LockedPath => {
     const { run, calls, failed = [], tests } = fieldsOf(path);
     return PATH_KINDS.some((kind) => kind === run) && [calls, failed, tests].every(isTexts);
   };
   const isValid = typeof file === 'string' && typeof name === 'string' && Array.isArray(paths) && paths.every(isPath);
-  return isValid && isTexts(checked) && isTexts(undrawn) ? { file, name, paths, checked, undrawn } : undefined;
+  const hasLists = Object.values(lists).every((list = []) => isTexts(list));
+  return isValid && hasLists ? ({ file, name, paths, ...lists } as LockedDiagram) : undefined;
 }
 
 /** One entry for each diagram. A merge may leave two, with or without a conflict. */
@@ -104,11 +83,12 @@ function merged(diagrams: readonly LockedDiagram[]): LockedDiagram[] {
   const byName = new Map<string, LockedDiagram>();
   for (const one of diagrams) {
     const key = `${one.file}\0${one.name}`;
-    const { paths = [], checked = [], undrawn = [] } = byName.get(key) ?? {};
-    const distinct = new Map([...paths, ...one.paths].map((path) => [JSON.stringify(path), path]));
+    const { paths = [], checked = [], undrawn = [], varying = [] } = byName.get(key) ?? {};
+    const alike = groupsOf([...paths, ...one.paths], keyOfPath);
     byName.set(key, {
       ...one,
-      paths: [...distinct.values()],
+      paths: alike.map((same) => ({ ...same[0], tests: [...new Set(same.flatMap(({ tests }) => tests))] })),
+      varying: [...new Set(varying.concat(one.varying ?? []))],
       checked: [...checked, ...(one.checked ?? []).filter((call) => !checked.includes(call))],
       undrawn: [...new Set([...undrawn, ...one.undrawn])],
     });

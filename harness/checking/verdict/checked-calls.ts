@@ -75,4 +75,5 @@ export const mayBeAccepted = (
   runs: readonly InstanceVerdict[],
 ): boolean =>
   isAcceptable === true &&
+  violations[0]?.change === undefined &&
   runs.some(({ outcome, taken }) => outcome === 'conforms' && (violations[0]?.arrow ?? -1) in taken);

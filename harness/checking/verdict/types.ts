@@ -59,6 +59,8 @@ export interface QuotedEvent {
 
 /** One difference between the trace and the diagram. Arrow numbers are indexes into `SpecVerdict.arrows`. */
 export interface Violation {
+  /** For a difference from the lock: a short form of `text`. */
+  readonly change?: string;
   readonly kind: ViolationKind;
   /** The arrow that is wrong or missing; null where the event matches none. */
   readonly arrow: number | null;
@@ -325,6 +327,8 @@ export interface NewStep {
   readonly event: QuotedEvent;
   readonly location: string | undefined;
   readonly run: InstanceVerdict;
+  /** The write that it makes, named as in the lock. Its receiver need not be a participant yet. */
+  readonly write?: string;
 }
 
 /**

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import type { LockedDiagram } from '../../checking/config/index.ts';
-import { lockedName, type Contract } from '../../diagrams/contract/index.ts';
+import { followEdits, lockedName, type Contract } from '../../diagrams/contract/index.ts';
 import { readTestId, testId } from '../../traces/trace/index.ts';
 import { readText } from '../files.ts';
 import { findConfig } from './load-config.ts';
@@ -82,7 +82,7 @@ export function entriesFor(lock: Lock, contracts: readonly Contract[]): (LockedD
     if (exact[at] !== undefined || unclaimed.size === 0) return exact[at];
     const names = new Set(drawn.map(lockedName));
     const wasThisDiagram = (entry: LockedDiagram): boolean => {
-      const calls = entry.paths.flatMap((path) => path.calls);
+      const calls = followEdits(entry, drawn).entry.paths.flatMap((path) => path.calls);
       const mayBe = entry.file === addressIn(lock, spec).file || hasLostFile(lock, entry) || left.has(entry.file);
       const isDrawn = (name: string): boolean => names.has(name);
       return mayBe && calls.some(isDrawn) && (entry.name === spec.name || calls.every(isDrawn));

@@ -1,9 +1,21 @@
 /** Says what a new entry of the lock no longer checks. */
 import { groupBy } from '../../base/collections/index.ts';
-import { lockedCounts, type LockedPath, type LockEntry } from '../../diagrams/contract/index.ts';
+import { renamedTests } from '../../checking/checker/index.ts';
+import {
+  followEdits,
+  isWriteStep,
+  keyOfPath,
+  lockedCounts,
+  lockedName,
+  stepsOfPath,
+  type Contract,
+  type LockedPath,
+  type LockEntry,
+} from '../../diagrams/contract/index.ts';
 import { titleOfTest } from '../../traces/trace/index.ts';
 
 const LISTED_MAX = 5;
+const VARYING = 'held only to the diagram, because their paths varied between runs of the same code';
 
 /** One line for each change. Tests with the same change share a line. */
 export function lockChanges(before: LockEntry | undefined, after: LockEntry): string[] {
@@ -23,18 +35,64 @@ export function lockChanges(before: LockEntry | undefined, after: LockEntry): st
   const undrawn = after.undrawn.filter((call) => before?.undrawn.includes(call) === false);
   const unchecked = lostCalls(lockedCounts(before), lockedCounts(after)).map((call) => `no longer checked: ${call}`);
   return [
+    ...migration(before, after),
     ...unchecked.filter((change) => !changes.has(change)),
     ...[...changes].map(([change, tests]) => `${change} (${testsText([...new Set(tests)].map(titleOfTest))})`),
+    ...acceptedChanges(before, after),
     ...undrawn.map((call) => `left undrawn: ${call}`),
   ];
 }
 
-/** What a new entry no longer checks of the calls that are still `drawn`. Each completes "no longer checked:". */
-export function lockLosses(before: LockEntry | undefined, after: LockEntry, drawn: ReadonlySet<string>): string[] {
+function migration(before: LockEntry | undefined, after: LockEntry): string[] {
+  if (before?.paths[0] === undefined || before.drawn !== undefined) return [];
+  if (after.drawn === undefined) return ['keeps the rules of version 1 until all of its tests have run and passed'];
+  return [
+    'migrated to version 2, which release 0.5.0 and earlier cannot read',
+    'now stricter: a test may not take another branch, or add, drop or move an undrawn write, also under a new name',
+  ];
+}
+
+/** The tests that have other paths now, although they have lost nothing. */
+function acceptedChanges(before: LockEntry | undefined, after: LockEntry): string[] {
+  if (before?.drawn === undefined) return [];
+  const { varying = [] } = after;
+  const old = callsByTest(before);
+  const oldPaths = pathsByTest(before);
+  const newPaths = pathsByTest(after);
+  const changes = [...callsByTest(after)].flatMap(([test, calls]) => {
+    const known = old.get(test);
+    if (known === undefined || oldPaths.get(test) === newPaths.get(test) || varying.includes(test)) return [];
+    const gained = [...calls].filter(([call, count]) => count > (known.get(call) ?? 0)).map(([call]) => call);
+    const others = lostCalls(known, calls).length + gained.length === 0 ? ['another order or other paths'] : [];
+    return [...gained, ...others].map((change) => ({ change: `accepted: ${change}`, test }));
+  });
+  const marked = varying.filter((test) => before.varying?.includes(test) !== true);
+  const all = [...changes, ...marked.map((test) => ({ change: VARYING, test }))];
+  return [...groupBy(all, ({ change }) => change)].map(
+    ([change, own]) => `${change} (${testsText(own.map(({ test }) => titleOfTest(test)))})`,
+  );
+}
+
+/** By test: a text that is equal for equal sets of paths. */
+export function pathsByTest({ paths }: LockEntry, keyOf = keyOfPath): Map<string, string> {
+  const byTest = new Map<string, string>();
+  for (const path of paths) {
+    const key = keyOf(path);
+    for (const test of path.tests) byTest.set(test, [byTest.get(test), key].join());
+  }
+  return byTest;
+}
+
+/** What a new entry no longer checks of the calls that are still drawn. Each completes "no longer checked:". */
+export function lockLosses(locked: LockEntry | undefined, after: LockEntry, arrows: Contract['drawn'] = []): string[] {
+  const before = locked && followEdits(locked, arrows).entry;
+  const drawn = new Set(arrows.map(lockedName));
   const now = callsByTest(after);
+  // A new arrow may show a write that was undrawn.
+  const drawsMore = after.drawn?.some((name) => before?.drawn?.includes(name) === false) === true;
   const lost = [...callsByTest(before, renamings(before, now))].flatMap(([test, calls]) =>
     [...calls.keys()]
-      .filter((call) => drawn.has(call) && now.get(test)?.has(call) === false)
+      .filter((call) => (drawn.has(call) || (isWriteStep(call) && !drawsMore)) && now.get(test)?.has(call) === false)
       .map((call) => ({ call, test })),
   );
   const skipping = (entry?: LockEntry): string[] =>
@@ -52,8 +110,8 @@ export function lockLosses(before: LockEntry | undefined, after: LockEntry, draw
 /** A test that has moved, or that gets its file for the first time, is no change. */
 function renamings(before: LockEntry | undefined, now: ReadonlyMap<string, unknown>): (test: string) => string {
   const known = new Set(before?.paths.flatMap(({ tests }) => tests));
-  const added = new Map([...now.keys()].filter((test) => !known.has(test)).map((test) => [titleOfTest(test), test]));
-  return (test) => (now.has(test) ? test : (added.get(titleOfTest(test)) ?? test));
+  const renamed = new Map([...renamedTests(known, new Set(now.keys()))].map(([id, name]) => [name, id]));
+  return (test) => renamed.get(test) ?? test;
 }
 
 /** For each call, the number of arrows that have its name. */
@@ -61,8 +119,8 @@ type Counts = ReadonlyMap<string, number>;
 
 function callsByTest(entry: LockEntry | undefined, nameOf = (test: string): string => test): Map<string, Counts> {
   const byTest = new Map<string, Counts>();
-  for (const { calls, tests } of entry?.paths ?? [])
-    for (const test of tests.map(nameOf)) byTest.set(test, withCalls(byTest.get(test), calls));
+  for (const path of entry?.paths ?? [])
+    for (const test of path.tests.map(nameOf)) byTest.set(test, withCalls(byTest.get(test), stepsOfPath(path)));
   return byTest;
 }
 

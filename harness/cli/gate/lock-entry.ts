@@ -1,7 +1,7 @@
 /** Makes the lock's entry for a verdict, so that the lock alone says which calls must stay checked. */
 import { groupBy } from '../../base/collections/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
-import { lockedCounts, lockedName, type LockEntry } from '../../diagrams/contract/index.ts';
+import { keyOfPath, lockedCounts, lockedName, type LockEntry } from '../../diagrams/contract/index.ts';
 
 /** The entry of a diagram that no test runs. */
 const UNTESTED: LockEntry = { paths: [], undrawn: [] };
@@ -19,6 +19,19 @@ export function lockEntryOf({ outcome, paths, arrows, partialRun }: SpecVerdict)
   );
   const entry = { ...paths.entry, checked };
   return partialRun === undefined ? entry : withCheckedCalls(paths.entry, entry);
+}
+
+/** A path keeps its name in the file, also if all its tests change alike. Only its own line then differs. */
+export function withNamesOf(before: LockEntry | undefined, entry: LockEntry): LockEntry {
+  const old = new Map(before?.paths.map((path) => [keyOfPath(path), path]));
+  const kept = new Set(entry.paths.map(keyOfPath));
+  const gone = [...old].filter(([key]) => !kept.has(key)).map(([, path]) => path);
+  const byTests = groupBy(gone, ({ tests }) => tests.join());
+  const paths = entry.paths.map((path) => {
+    const former = old.get(keyOfPath(path)) ?? byTests.get(path.tests.join())?.shift();
+    return { ...path, id: former?.id };
+  });
+  return { ...entry, paths };
 }
 
 /** An existing entry, with the checked calls that it lacks of a new one. Its paths stay, so no change is accepted. */

@@ -3,13 +3,14 @@ import { printable } from '../../base/diagnostics/index.ts';
 import { lockText, type LockedDiagram } from '../../checking/config/index.ts';
 import { withCheckedArrows } from '../../checking/checker/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
-import type { Contract, LockEntry } from '../../diagrams/contract/index.ts';
+import { followEdits, type Contract, type LockEntry } from '../../diagrams/contract/index.ts';
 import { writeText, type Problem } from '../files.ts';
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
 import { addressIn, entriesFor, loadLock, type Lock, type LockOptions } from './load-lock.ts';
 import { lockChanges } from './lock-changes.ts';
-import { lockEntryOf, withCheckedCalls } from './lock-entry.ts';
+import { lockEntryOf, withCheckedCalls, withNamesOf } from './lock-entry.ts';
+import { allowMerging } from './lock-merging.ts';
 
 const NOT_UPDATED =
   'not updated, because it does not pass: the lock accepts no wrong order, no repeated call, and no missing call that no test makes';
@@ -45,9 +46,18 @@ export async function addToLock(
     return entry === undefined ? one : withCheckedCalls(one, entry);
   });
   const isSame = added.length === 0 && kept.every((one) => lock.diagrams.includes(one));
-  const failed = isSame ? null : await writeText(lock.file, lockText([...kept, ...added]));
+  const failed = isSame ? null : await save(io.out, lock, lockText([...kept, ...added]));
   if (failed === null) io.out(`${isSame ? 'kept, already exists' : 'written'}: ${printable(lock.file)}\n`);
   return failed;
+}
+
+/** Git is set up once, with the first lock of version 2. */
+async function save(print: Io['out'], { file, text: old = '' }: Lock, text: string): Promise<Problem | null> {
+  const failed = await writeText(file, text);
+  if (failed !== null || /^version: 2\b/mu.test(old)) return failed;
+  for (const written of await allowMerging(file))
+    print(`written: ${printable(written)}, so that git can merge the lock\n`);
+  return null;
 }
 
 type Locked = Pick<LoadedSpecs, 'specs'> & { readonly lock: Lock };
@@ -60,7 +70,7 @@ export async function updateLock(
   obsolete: readonly LockedDiagram[],
 ): Promise<Problem | null> {
   const { text, lines } = updatedLock({ specs, lock }, verdicts, obsolete);
-  const failed = text === undefined ? null : await writeText(lock.file, text);
+  const failed = text === undefined ? null : await save(print, lock, text);
   const hasCalls = verdicts.some(({ paths }) => paths !== undefined);
   const unchanged = `unchanged: ${lock.file}${hasCalls ? '' : ' (it holds only recorded function calls)'}`;
   const result = text === undefined ? unchanged : `written: ${lock.file}`;
@@ -84,10 +94,11 @@ export function updatedLock(
   const diagrams = contracts.flatMap((contract, at): LockedDiagram[] => {
     const [address, before, verdict] = [addressIn(lock, contract.spec), previous[at], verdicts[at]];
     const entry = verdict && acceptedEntry(withCheckedArrows(verdict, contract, false));
-    const changes = entry === undefined ? [NOT_UPDATED] : lockChanges(before, entry);
+    const followed = before && followEdits(before, contract.drawn).entry;
+    const changes = entry === undefined ? [NOT_UPDATED] : lockChanges(followed, entry);
     if (verdict?.paths !== undefined && changes.length > 0)
       lines.push(`${address.file}#${address.name}:`, ...changes.map((change) => `  ${change}`));
-    const kept = entry ?? before;
+    const kept = entry === undefined ? before : withNamesOf(followed, entry);
     return kept === undefined ? [] : [{ ...kept, ...address }];
   });
   const all = [...diagrams, ...unclaimed.filter((one) => !obsolete.includes(one))];

@@ -33,7 +33,7 @@ export async function tryOut(before: CheckedProject, failure: Failure, proposed:
   const at = positionIn(project, verdict.spec);
   const contract = project.loaded.specs[at]?.contract;
   const entry = needsLock ? contract?.lock?.entry : undefined;
-  const losses = entry && lockLosses(locked, entry, new Set(contract?.drawn.map(lockedName)));
+  const losses = entry && lockLosses(locked, entry, contract?.drawn);
   return {
     ...proposal,
     stopsChecking: [

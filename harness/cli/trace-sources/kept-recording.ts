@@ -99,7 +99,8 @@ function readManifest(root: string): Manifest | undefined {
   }
 }
 
-function hashSource(root: string): Manifest['files'] {
+/** The hash of each source and test file. */
+export function hashSource(root: string): Manifest['files'] {
   const hashOf = (file: string): string => {
     try {
       return createHash('sha256')

@@ -39,4 +39,6 @@ export { describesRefusal, mentionsError, mentionsSilence, suggestsError } from 
 export { cutScenarios, ownStartsOf, scenariosOf, storiesOf, type Story } from './arrows/scenarios.ts';
 export { ITS_CALL_IS, NEEDS_REVIEW, NOT_A_CALL } from './arrows/unsettled.ts';
 export type * from './lock-types.ts';
-export { lockedCalls, lockedCounts, lockedName, PATH_KINDS, rankOfPath } from './lock.ts';
+export { isWriteStep, keyOfPath, lockedName, partsOfCall, PATH_KINDS, rankOfPath, stepsOfPath } from './lock.ts';
+export { lockedCalls, lockedCounts } from './locked-calls.ts';
+export { followEdits } from './lock-edits.ts';

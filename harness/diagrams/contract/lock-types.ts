@@ -14,6 +14,12 @@ export type PathKind = 'follows' | 'stops' | 'skips' | 'differs';
 export interface LockedPath {
   readonly run: PathKind;
   readonly calls: readonly string[];
+  /** Its calls with its undrawn writes between them. Absent if it has no such writes. */
+  readonly steps?: readonly string[] | undefined;
+  /** The arrow inside which it begins, unless that is its first call. Empty if it begins at an undrawn function. */
+  readonly inside?: string | undefined;
+  /** Its name in the file. */
+  readonly id?: string | undefined;
   /** The calls that failed while the run went on. */
   readonly failed?: readonly string[];
   /** Each is `FILE#TITLE`, or only a title. */
@@ -30,6 +36,14 @@ export interface LockEntry {
   readonly checked?: readonly string[] | undefined;
   /** The calls between its participants that no arrow draws. */
   readonly undrawn: readonly string[];
+  /** The diagram's calls. An entry of version 1 lacks them, and knows no writes. */
+  readonly drawn?: readonly string[] | undefined;
+  /** The drawn calls that no run could have shown. */
+  readonly unchecked?: readonly string[] | undefined;
+  /** The tests whose paths varied between runs of the same code. */
+  readonly varying?: readonly string[] | undefined;
+  /** The tests with a run that another diagram describes better. */
+  readonly shared?: readonly string[] | undefined;
 }
 
 /** How recorded calls are compared with the lock. */

@@ -1,6 +1,6 @@
-/** Relates the entry of a lock file to the arrows of a diagram. */
-import type { LockEntry, PathKind } from './lock-types.ts';
-import type { Contract, DrawnArrow } from './types.ts';
+/** Names the arrows and the paths in a lock file. */
+import type { LockedPath, PathKind } from './lock-types.ts';
+import type { DrawnArrow } from './types.ts';
 
 /** From the closest to the diagram to the furthest. */
 export const PATH_KINDS: readonly PathKind[] = ['follows', 'stops', 'skips', 'differs'];
@@ -11,34 +11,18 @@ export const rankOfPath = (kind: PathKind): number => PATH_KINDS.indexOf(kind);
 export const lockedName = ({ from, to, text }: Pick<DrawnArrow, 'from' | 'to' | 'text'>): string =>
   `${from} -> ${to}: ${text.replace(/(?<=\w)\(.*\)/su, '()').replace(/\s+/gu, ' ')}`;
 
-const callsIn = (entry: LockEntry | undefined, kind: PathKind): string[] =>
-  entry?.paths.flatMap(({ run, calls }) => (run === kind ? calls : [])) ?? [];
+/** The sender, receiver and label in the name of an arrow. */
+export const partsOfCall = (name: string): string[] =>
+  /^(.*?) -> (.*?): (.*)$/su.exec(name)?.slice(1) ?? ['', '', name];
 
-/**
- * How many arrows of each name an entry says were checked. A run that stops early checks calls too, such as that of a
- * guard, but not in a diagram that no run follows.
- */
-export function lockedCounts(entry: LockEntry | undefined): Map<string, number> {
-  const followed = callsIn(entry, 'follows');
-  const ofPaths = followed.length === 0 ? [] : [...followed, ...callsIn(entry, 'stops')];
-  const listed = entry?.checked ?? [];
-  const countOf = (name: string): number => Math.max(1, listed.filter((one) => one === name).length);
-  return new Map([...ofPaths, ...listed].map((name) => [name, countOf(name)]));
-}
+/** Whether a step of a path is an undrawn write, such as `write events.publish()`, and not an arrow. */
+export const isWriteStep = (step: string): boolean => !step.includes(' -> ');
 
-/**
- * The calls that the lock says were checked, in the form of the binding's `checked`. A call that only runs which stop
- * early made is left out if they still make it in `current`, the entry for this recording.
- */
-export function lockedCalls(
-  { lock, drawn, messages }: Contract,
-  current?: LockEntry,
-): NonNullable<Contract['checked']> {
-  const certain = new Set([...callsIn(lock?.entry, 'follows'), ...(lock?.entry?.checked ?? [])]);
-  const stillMade = new Set(callsIn(current, 'stops').filter((name) => !certain.has(name)));
-  const present = drawn.filter(({ index }) => messages.some((message) => message.drawn === index));
-  return [...lockedCounts(lock?.entry)].flatMap(([name, count]) => {
-    const arrows = present.flatMap((arrow) => (lockedName(arrow) === name ? arrow.index : []));
-    return arrows.length === 0 || stillMade.has(name) ? [] : { arrows, count };
-  });
+/** The calls and the undrawn writes of a path. */
+export const stepsOfPath = ({ steps, calls }: LockedPath): readonly string[] => steps ?? calls;
+
+/** Equal for equal paths, whichever tests take them. */
+export function keyOfPath(path: LockedPath): string {
+  const { run, calls, failed = [], inside } = path;
+  return [rankOfPath(run), 1e6 - calls.length, ...stepsOfPath(path), '', ...failed, String(inside)].join('\n');
 }

@@ -86,6 +86,8 @@ export interface CodeRecord {
   /** Where the call was made, if a call site was recorded. */
   readonly callerFile?: string;
   readonly callerLine?: number;
+  /** The call site does nothing with the result. */
+  readonly isUnused?: boolean | undefined;
   /** The names before the function's at the call site, without `this` and `self`: `["prisma", "user"]`. */
   readonly receiver?: readonly string[];
   /** The call as written, and for a handler the call or decorator that registers it. The CLI masks their literals. */

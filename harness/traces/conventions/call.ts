@@ -24,6 +24,8 @@ export interface RecordedCall {
   readonly module?: string | undefined;
   readonly library?: string | undefined;
   readonly isMock?: boolean | undefined;
+  /** Its call site does nothing with its result. */
+  readonly isUnused?: boolean | undefined;
   /** The call had not ended when its process did. */
   readonly isOpen?: boolean | undefined;
   /** It ran a callback of its caller, whose calls are recorded beside it. */
@@ -73,6 +75,7 @@ const ATTRIBUTES = {
   module: ['asdrawn.call.module', 'string'],
   library: ['asdrawn.call.library', 'string'],
   isMock: ['asdrawn.call.mock', 'boolean'],
+  isUnused: ['asdrawn.call.unused', 'boolean'],
   isOpen: ['asdrawn.call.open', 'boolean'],
   ranCallback: ['asdrawn.call.callback', 'boolean'],
   queuedMs: ['asdrawn.call.queued_ms', 'number'],

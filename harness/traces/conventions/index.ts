@@ -1,4 +1,5 @@
 export type * from './convention.ts';
+export { effectOfCall, isDiagnostics, type CallEffect } from './call-effects.ts';
 export { testsOf, writeTests, type TestOfCall } from './call-tests.ts';
 export { call, CALL, readCall, writeCall, type CallDelay, type RecordedCall } from './call.ts';
 export { firstText, mergeAttributes } from './attributes.ts';

@@ -28,4 +28,4 @@ export type { Findings } from './findings.ts';
 export { linearise } from './linearise.ts';
 export * from './span-events/index.ts';
 export type { Block, FileOutline, FunctionOutline, Outlines, SiteOutline } from './outline.ts';
-export { readTestId, stableTitle, testId, titleOfTest, type TestName } from './test-ids.ts';
+export { ownTitleOf, readTestId, stableTitle, tableOfTest, testId, titleOfTest, type TestName } from './test-ids.ts';

@@ -37,5 +37,17 @@ export function readTestId(id: string): TestName {
   return { title, file };
 }
 
+/** A test's title without its file, its class and its suites. */
+export const ownTitleOf = (id: string): string => {
+  const { title, file = '' } = readTestId(id);
+  return title.replace(/\.(?:py|java)$/u.test(file) ? /^[^[(]*[:.]/u : /^.* > /su, '');
+};
+
+/** The position of a row in its table: `test_lend[loan2]`, `test_lend_2`, `lends, case 2`. */
+const ROW_NUMBER = /(?=\d)(?:(?<=\[.*[a-z_])\d+(?=[-\]])|(?<=\b(?:case|row) | #)\d+\b|(?<=_)\d+$)/giu;
+
+/** The name that the numbered rows of a table share. Any other test keeps its name. */
+export const tableOfTest = (id: string): string => id.replace(ROW_NUMBER, '#');
+
 /** A test as messages name it. */
 export const titleOfTest = (id: string): string => readTestId(id).title;

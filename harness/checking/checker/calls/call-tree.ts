@@ -11,6 +11,8 @@ export interface CallNode {
   readonly children: CallNode[];
   /** The override that made this call through `super`. */
   readonly override?: CallNode | undefined;
+  /** In a tree that was reduced to one diagram's calls: the call as it was recorded. */
+  readonly whole?: CallNode;
 }
 
 /** Whether `--calls` recorded the event. */

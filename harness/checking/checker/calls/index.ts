@@ -13,3 +13,4 @@ export { timedRunOf, type TimedCall, type TimedRun } from './timings.ts';
 export { addFact } from './verdict/facts.ts';
 export { verdictOfResult } from './verdict/verdict.ts';
 export { forEachTestGroup, type TestGroup } from './test-group.ts';
+export { renamedTests } from './lock/locked-tests.ts';

@@ -1,5 +1,5 @@
 /** Decides once what the tests are held to, from whether a diagram has a binding and a lock. */
-import type { Contract, LockEntry } from '../../../diagrams/contract/index.ts';
+import { followEdits, type Contract, type LockEntry } from '../../../diagrams/contract/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
 import { perContract } from '../matching/per-contract.ts';
 
@@ -12,6 +12,8 @@ export interface Policy {
   readonly guessesProse: boolean;
   /** The lock's entry for the diagram. It is absent while the first one is made. */
   readonly locked: LockEntry | undefined;
+  /** The entry's calls that fit no arrow, and may have been renamed. */
+  readonly unclear?: readonly string[] | undefined;
   /** The changes that a lock can accept are no violations, as with `check --update-lock`. */
   readonly acceptsChanges: boolean;
   /** A test of the lock that did not run prevents a pass, or is forgotten if changes are accepted. */
@@ -24,9 +26,10 @@ const NO_LOCK = { guessesProse: true, locked: undefined, acceptsChanges: false, 
  * A binding without a lock is the strictest. Nothing would remember which tests followed the diagram, and such a binding
  * was written to require it of all.
  */
-export const policyOf = perContract(({ lock, binding }: Contract): Policy => {
+export const policyOf = perContract(({ lock, binding, drawn }: Contract): Policy => {
   if (lock === undefined)
     return { ...NO_LOCK, name: binding === null ? 'diagram' : 'binding', allowsOtherPaths: binding === null };
   const { entry, acceptsChanges = false, needsAllTests = false } = lock;
-  return { name: 'lock', allowsOtherPaths: true, guessesProse: false, locked: entry, acceptsChanges, needsAllTests };
+  const { entry: locked, unclear } = entry === undefined ? {} : followEdits(entry, drawn);
+  return { name: 'lock', allowsOtherPaths: true, guessesProse: false, locked, unclear, acceptsChanges, needsAllTests };
 });

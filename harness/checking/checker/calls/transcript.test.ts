@@ -125,8 +125,8 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
 
 const printEntry = ({ paths, undrawn }: LockEntry): string[] => [
   ...paths.map(
-    ({ run, calls, failed = [], tests }) =>
-      `lock: ${run} [${calls.map((call) => call.split(': ')[1]! + (failed.includes(call) ? ' failed' : '')).join(', ')}] ${tests.join(', ')}`,
+    ({ run, calls, steps = calls, failed = [], tests }) =>
+      `lock: ${run} [${steps.map((call) => (call.split(': ')[1] ?? call) + (failed.includes(call) ? ' failed' : '')).join(', ')}] ${tests.join(', ')}`,
   ),
   ...undrawn.map((call) => `lock: undrawn ${call}`),
 ];

@@ -1,3 +1,4 @@
+import type { CodeSite } from '../../../traces/trace/index.ts';
 import type { SourcedEvent, TestStatus } from '../../../traces/trace/index.ts';
 import type { PathKind } from '../../../diagrams/contract/index.ts';
 import type { InstanceVerdict, NewStep, UndrawnWrite } from '../../verdict/index.ts';
@@ -60,6 +61,22 @@ export interface Items {
 /** The stages of the call checker that run before the last test. */
 export type Stage = 'resolve' | 'cut' | 'monitor';
 
+/** Where a call was made. It `isConcurrent` if other steps of its path began before it had ended. */
+export interface TakenSite {
+  readonly site: CodeSite | undefined;
+  readonly isConcurrent: boolean;
+}
+
+/** A write of a run, named as in the lock. */
+export interface TakenWrite extends TakenSite {
+  readonly name: string;
+  /** The last arrow of the diagram that was made before it, or -1. */
+  readonly after: number;
+  /** The arrow of the innermost drawn call that it is part of. With `isDrawn`, that arrow shows the write itself. */
+  readonly within: number;
+  readonly isDrawn: boolean;
+}
+
 /** The runs of one test that make the same drawn calls. Arrows are listed by index. */
 export interface TakenPath {
   /** The test's name for the lock. */
@@ -74,6 +91,11 @@ export interface TakenPath {
   readonly failed: readonly number[];
   /** The arrows that the run would have shown, had it made them. */
   readonly visible: readonly number[];
+  /** The arrow whose inside it is a run of, or null. The results of releases up to 0.5.0 lack this and the next two. */
+  readonly start?: number | null;
+  readonly writes?: readonly TakenWrite[];
+  /** For each of `calls`. */
+  readonly sites?: readonly TakenSite[];
   /** An instance without events, which names the test and the function. */
   readonly place: InstanceVerdict;
   /** For a run that leaves the diagram: the violation that it would be, and the part of it that follows the diagram. */

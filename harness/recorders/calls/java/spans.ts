@@ -46,7 +46,7 @@ const simpleNameOf = (type: string): string => type.replace(/\$\d.*/, '').replac
 function codeOf(fields: readonly (string | undefined)[], classes: JavaClasses): SpanCode | undefined {
   const [name, hierarchy = '', site = '', body = '', mock] = fields;
   if (name === undefined) return undefined;
-  const [caller = '', callerLine, receiver = ''] = site.split(' ');
+  const [caller = '', callerLine, receiver = '', unused] = site.split(' ');
   const [owner = '', line] = body.split(' ');
   const [file, callerFile, module] = [owner, caller, receiver].map((type) => fileOf(type, classes));
   const types = [owner, ...hierarchy.split(' ')].filter((type) => type !== '' && !HIDDEN_TYPE.test(type));
@@ -60,6 +60,7 @@ function codeOf(fields: readonly (string | undefined)[], classes: JavaClasses): 
     ...(callerFile !== undefined &&
       !isTest(caller) && {
         ...{ callerFile, callerLine: Number(callerLine), receiver: [simpleNameOf(receiver)] },
+        isUnused: unused === 'true',
         ...(module !== undefined && { module }),
       }),
     ...(file === undefined && foreign !== undefined && { library: foreign.replace(/\.[^.]*$/, '') }),

@@ -51,6 +51,7 @@ export interface SiteInfo {
   readonly isWanted: boolean;
   readonly mayTakeSql: boolean;
   readonly use?: ResultUse | undefined;
+  readonly isUnused?: boolean;
   /** The receiver is the result of another call. */
   readonly isOnResult?: boolean;
   /** In Node's callback style: its last argument is to get the reply, or its callee is such an argument. */

@@ -1,11 +1,12 @@
 /** The fourth stage: compares the paths of all tests with each other and with the lock, after the last test. */
 import { maskText } from '../../../../base/secrets/index.ts';
 import { lockedName, type Contract, type LockedPath } from '../../../../diagrams/contract/index.ts';
+import { effectOfName } from '../../../../traces/conventions/index.ts';
 import type { InstanceVerdict, PathReport } from '../../../verdict/index.ts';
-import { groupBy } from '../../../../base/collections/index.ts';
 import type { PartitionResult, TakenPath } from '../../results/partition-result.ts';
-import { nameArrow } from '../../violations/messages.ts';
 import { policyOf } from '../policy.ts';
+import { violationsOf } from './change-violations.ts';
+import { SuiteComparer } from './changed-tests.ts';
 import { entryOf } from './entry.ts';
 import { LockedTests } from './locked-tests.ts';
 import { lockedNames } from './paths.ts';
@@ -18,6 +19,8 @@ export interface Comparison extends PathReport {
   readonly newTests: readonly string[];
   readonly tests: LockedTests;
 }
+
+const NO_ENTRY = { paths: [], undrawn: [] };
 
 /** The violations that only the whole suite shows, and the entry that the lock would get. */
 export function compareWithLock(contract: Contract, { instances, tables }: PartitionResult): Comparison {
@@ -42,18 +45,25 @@ export function compareWithLock(contract: Contract, { instances, tables }: Parti
   // A test that did not run may take the arrow, or a way around it.
   const unexplained = new Set(tests.isPartial ? [] : lacking);
   const judged = paths.map((path): TakenPath => (unexplained.has(path) ? { ...path, kind: 'differs' } : path));
-  const entry = entryOf(contract, tests, { paths: judged, undrawn: undrawn.map(({ name }) => name), lacking });
-  const previous = policyOf(contract).locked;
+  const calls = undrawn.filter(({ step }) => step.write === undefined);
+  const entry = entryOf(contract, tests, { paths: judged, undrawn: calls.map(({ name }) => name), lacking });
+  const { locked } = policyOf(contract);
+  const changes = new SuiteComparer(contract, locked ?? NO_ENTRY, tests, judged).compare();
+  const writes = undrawn.filter(({ step: { write = '' } }) => changes.newWrites.has(write));
   const isNew = ({ name, step }: (typeof undrawn)[number]): boolean =>
-    previous?.undrawn.includes(name) === false && step.run.outcome === 'conforms';
+    locked?.undrawn.includes(name) === false && step.run.outcome === 'conforms' && effectOfName(step.text) !== 'read';
+  const newSteps = new Map([...calls.filter(isNew), ...writes].map(({ name, step }) => [name, step]));
   const otherPaths = judged.filter(({ kind, isElsewhere }) => (kind === 'stops' || kind === 'skips') && !isElsewhere);
   const listed = new Set(entry.paths.flatMap((path) => path.tests));
   return {
     entry,
     tests,
     earlyExits: otherPaths.flatMap(({ violation }) => violation?.violations.slice(0, 1) ?? []),
-    newSteps: undrawn.filter(isNew).map(({ step }) => step),
-    violations: [...[...unexplained].flatMap(({ violation }) => violation ?? []), ...lostCalls(suite, judged)],
+    newSteps: [...newSteps.values()],
+    violations: [
+      ...[...unexplained].flatMap(({ violation }) => violation ?? []),
+      ...violationsOf(contract, changes, made),
+    ],
     otherPaths,
     newTests: [...listed].filter((test) => tests.nameOf(test) === undefined),
   };
@@ -87,39 +97,4 @@ function lacksUnmadeArrow({ contract, tests: lockedTests, made, following }: Sui
     own.join('\n') === names &&
     (!isStillFollowed || tests.includes(lockedTests.nameOf(path.test) ?? path.test));
   return kind === 'skips' || (locked?.some(wasMore) ?? true);
-}
-
-/**
- * One violation for each test in the lock that makes fewer drawn calls than it did. A call counts only if the test still
- * enters its layer, and does not hide it behind a mock. A call that no test makes any more is never accepted.
- */
-function lostCalls({ contract, tests: lockedTests, made }: Suite, paths: readonly TakenPath[]): InstanceVerdict[] {
-  const { locked: entry, acceptsChanges } = policyOf(contract);
-  const locked = groupBy(
-    (entry?.paths ?? []).flatMap(({ calls, tests }) => tests.map((test) => ({ test, calls }))),
-    ({ test }) => test,
-  );
-  const most = (lists: readonly (readonly string[])[], name: string): number =>
-    Math.max(0, ...lists.map((names) => names.filter((one) => one === name).length));
-  const hasVerdict = ({ kind, isElsewhere }: TakenPath): boolean => kind === 'differs' && !isElsewhere;
-  const tests = [...groupBy(paths, ({ test }) => lockedTests.nameOf(test) ?? test)].filter(
-    ([, own]) => !own.some(hasVerdict),
-  );
-  return tests.flatMap(([test, own]) => {
-    const before = (locked.get(test) ?? []).map(({ calls }) => calls);
-    // In a lock without files, another path under this title may be that of a test which did not run.
-    if (before.length > 1 && lockedTests.notRun.has(test)) return [];
-    const now = own.map(({ calls }) => lockedNames(contract, calls));
-    const isLost = (arrow: number): boolean =>
-      !(acceptsChanges && made.has(arrow)) &&
-      lockedNames(contract, [arrow]).some((name) => most(now, name) < most(before, name));
-    const lostIn = ({ visible, calls }: TakenPath): number | undefined =>
-      visible.find((arrow) => !calls.includes(arrow) && isLost(arrow));
-    const path = own.find((one) => lostIn(one) !== undefined);
-    const arrow = path && lostIn(path);
-    if (path === undefined || arrow === undefined) return [];
-    const text = `${nameArrow(contract.drawn, arrow)} never happened, but the lock shows that this test made that call`;
-    const violation = { kind: 'missing', arrow, event: null, mustFollow: null, expected: [arrow], text } as const;
-    return { ...(path.violation ?? path.place), outcome: 'violates', violations: [violation], isAcceptable: true };
-  });
 }

@@ -1,10 +1,11 @@
 /** Makes the lock's entry for the paths that the tests took. */
-import { groupBy } from '../../../../base/collections/index.ts';
-import { rankOfPath, type Contract, type LockedPath, type LockEntry } from '../../../../diagrams/contract/index.ts';
+import { groupsOf } from '../../../../base/collections/index.ts';
+import { keyOfPath, type Contract, type LockedPath, type LockEntry } from '../../../../diagrams/contract/index.ts';
 import type { TakenPath } from '../../results/partition-result.ts';
+import { layersOf } from '../diagram/layers.ts';
 import { policyOf } from '../policy.ts';
 import type { LockedTests } from './locked-tests.ts';
-import { lockedNames } from './paths.ts';
+import { lockedNames, startOfPath, stepsOf } from './paths.ts';
 
 /** What a recording shows. `lacking` are the paths that leave out an arrow which no run takes. */
 interface Recorded {
@@ -13,42 +14,80 @@ interface Recorded {
   readonly lacking: readonly TakenPath[];
 }
 
+/** The arrows that a path may have, with the solid ones that the binding leaves out. */
+export function drawnCalls(contract: Contract): number[] {
+  const calls = [...layersOf(contract).values()].filter(({ kind }) => kind === 'call').map(({ drawn }) => drawn.index);
+  return contract.drawn
+    .filter(({ index, style }) => style !== 'dashed' || calls.includes(index))
+    .map(({ index }) => index);
+}
+
 /**
  * A run of another diagram is listed only if it skips a call of this one, so that this diagram also passes when it is
- * checked alone. After a partial run, the entry keeps what only the other tests could correct.
+ * checked alone. After a partial run, the entry keeps what only the other tests could correct, and so its version.
  */
-export function entryOf(contract: Contract, tests: LockedTests, { paths, undrawn, lacking }: Recorded): LockEntry {
+export function entryOf(contract: Contract, tests: LockedTests, recorded: Recorded): LockEntry {
+  const { paths, undrawn, lacking } = recorded;
+  const { locked = { paths: [], undrawn: [] } } = policyOf(contract);
   const listed = paths.filter(({ kind, isElsewhere }) => !isElsewhere || kind === 'skips');
-  const lockedPath = ({ kind, calls, failed, test }: TakenPath): LockedPath => ({
-    run: kind,
-    calls: lockedNames(contract, calls),
-    failed: lockedNames(contract, failed),
-    tests: [test],
-  });
-  if (!tests.isPartial) return sortedEntry(listed.map(lockedPath), undrawn);
   const nameOf = ({ test }: TakenPath): string => tests.nameOf(test) ?? test;
+  const { varying: marked = [], shared: known = [], checked, drawn, unchecked } = locked;
+  const varying = sorted([
+    ...marked.filter((name) => tests.notRun.has(name)),
+    ...paths.filter((path) => marked.includes(nameOf(path))).map(({ test }) => test),
+  ]);
+  const shared = sorted([
+    ...(tests.isPartial ? known : []),
+    ...paths.filter(({ isElsewhere }) => isElsewhere).map(({ test }) => test),
+  ]);
+  const arrows = arrowsOf(contract, paths);
+  const lockedPaths = (some: readonly TakenPath[]): LockedPath[] => some.map((path) => lockedPath(contract, path));
+  if (!tests.isPartial) {
+    const earlier = tests.pathsOf((name) => varying.includes(name));
+    const kept = earlier.filter(({ calls }) => calls.every((name) => arrows.drawn?.includes(name)));
+    return { ...arrows, paths: merged([...lockedPaths(listed), ...kept]), undrawn: sorted(undrawn), varying, shared };
+  }
   const undecided = new Set([...tests.notRun, ...lacking.map(nameOf)]);
   const decided = listed.filter((path) => !undecided.has(nameOf(path)));
   const replaced = new Set(decided.map(nameOf));
   // A test that ran may have no path only because of a missing test, such as the one that mocks its helper.
   const kept = tests.pathsOf((name) => tests.exists(name) && !replaced.has(name));
-  const { checked, undrawn: known = [] } = policyOf(contract).locked ?? {};
-  return { ...sortedEntry([...decided.map(lockedPath), ...kept], [...known, ...undrawn]), ...(checked && { checked }) };
+  // The other tests may make an arrow that was drawn since.
+  const unknown = arrows.drawn?.filter((name) => drawn?.includes(name) === false || unchecked?.includes(name));
+  return {
+    ...(drawn && { drawn: arrows.drawn, unchecked: sorted(unknown ?? []) }),
+    ...{ varying, shared, checked },
+    paths: merged([...lockedPaths(decided), ...kept]),
+    undrawn: sorted([...locked.undrawn, ...undrawn]),
+  };
 }
 
-function sortedEntry(paths: readonly LockedPath[], undrawn: readonly string[]): LockEntry {
-  const keyOf = ({ run, calls, failed = [] }: LockedPath): string =>
-    [rankOfPath(run), String(1e6 - calls.length), ...calls, '', ...failed].join('\n');
-  const groups = [...groupBy(paths, keyOf)].sort(([one], [other]) => (one < other ? -1 : 1));
+const sorted = (names: readonly string[]): string[] => [...new Set(names)].sort();
+
+/** The saved results of releases up to 0.5.0 know no writes, so they give an entry of version 1. */
+function arrowsOf(contract: Contract, paths: readonly TakenPath[]): Pick<LockEntry, 'drawn' | 'unchecked'> {
+  if (paths.some(({ writes }) => writes === undefined)) return {};
+  const shown = lockedNames(contract, [...new Set(paths.flatMap(({ calls, visible }) => [...calls, ...visible]))]);
+  const drawn = lockedNames(contract, drawnCalls(contract));
+  return { drawn, unchecked: sorted(drawn.filter((name) => !shown.includes(name))) };
+}
+
+function lockedPath(contract: Contract, path: TakenPath): LockedPath {
+  const calls = lockedNames(contract, path.calls);
+  const steps = stepsOf(contract, path).map(({ name }) => name);
+  const inside = startOfPath(contract, path);
   return {
-    paths: groups.flatMap(([, same]) =>
-      same.slice(0, 1).map(({ run, calls, failed = [] }): LockedPath => ({
-        run,
-        calls,
-        ...(failed.length > 0 && { failed }),
-        tests: [...new Set(same.flatMap(({ tests }) => tests))].sort(),
-      })),
-    ),
-    undrawn: [...new Set(undrawn)].sort(),
+    run: path.kind,
+    calls,
+    failed: lockedNames(contract, path.failed),
+    ...(steps.length > calls.length && { steps }),
+    ...(path.start !== path.calls[0] && { inside }),
+    tests: [path.test],
   };
+}
+
+function merged(paths: readonly LockedPath[]): LockedPath[] {
+  return groupsOf(paths, keyOfPath)
+    .map((same) => ({ ...same[0], tests: sorted(same.flatMap(({ tests }) => tests)) }))
+    .sort((one, other) => (keyOfPath(one) < keyOfPath(other) ? -1 : 1));
 }

@@ -1,12 +1,11 @@
 /** Describes the path that a run took, and decides whether the policy allows it. */
 import { lockedName, type Contract, type LockedPath, type LockEntry } from '../../../../diagrams/contract/index.ts';
 import { titleOfTest } from '../../../../traces/trace/index.ts';
-import type { InstanceVerdict, NewStep } from '../../../verdict/index.ts';
-import type { PartitionResult, TakenPath } from '../../results/partition-result.ts';
-import { quote } from '../../violations/excerpt.ts';
-import { callSiteOf, endOf, isFunctionCall } from '../call-tree.ts';
+import type { InstanceVerdict } from '../../../verdict/index.ts';
+import { perContract } from '../../matching/per-contract.ts';
+import type { PartitionResult, TakenPath, TakenSite } from '../../results/partition-result.ts';
+import { endOf } from '../call-tree.ts';
 import { layersOf } from '../diagram/layers.ts';
-import type { ExtraCall } from '../monitor/binding-rules.ts';
 import { lastStartOf, messageOf, type CheckedRun } from '../monitor/checked-run.ts';
 import type { Resolution } from '../resolve/resolution.ts';
 
@@ -17,7 +16,7 @@ export type Path = Omit<TakenPath, 'place'>;
 export function arrowsOfRun(
   { contract, arrows }: Resolution,
   checked: CheckedRun,
-): Pick<Path, 'calls' | 'failed' | 'visible'> {
+): Pick<Path, 'calls' | 'failed' | 'visible' | 'start'> {
   const { run, demands, undrawnFailures } = checked;
   const inner = run.entry.isFromOutside ? undefined : run.entry.within;
   const arrowsOf = (messages: readonly (number | undefined)[]): number[] => {
@@ -34,12 +33,15 @@ export function arrowsOfRun(
     calls: arrowsOf(made).filter((arrow) => !unmade.includes(arrow)),
     failed: arrowsOf(undrawnFailures.map((call) => messageOf(checked, call))),
     visible: arrowsOf(visible),
+    start: layersOf(contract).get(run.entry.within)?.drawn.index ?? null,
   };
 }
 
+const namesOf = perContract(({ drawn }) => drawn.map(lockedName));
+
 /** The names of some arrows in the lock. */
-export const lockedNames = ({ drawn }: Contract, arrows: readonly number[]): string[] =>
-  arrows.flatMap((index) => drawn[index] ?? []).map(lockedName);
+export const lockedNames = (contract: Contract, arrows: readonly number[]): string[] =>
+  arrows.flatMap((index) => namesOf(contract)[index] ?? []);
 
 /** Whether a run may leave the diagram as it does. */
 export function isAllowed({ contract, policy }: Resolution, checked: CheckedRun, path: Path): boolean {
@@ -89,10 +91,19 @@ function isAccepted(
   return entry.paths.some((one) => one.run === 'skips' && beginsAlike(one) && hasFailures(one));
 }
 
-/** An undrawn call under the name that the lock gives it, with the run that made it. */
-export function stepOf(resolution: Resolution, { node, from, to }: ExtraCall, run: InstanceVerdict): NewStep {
-  const { label } = node.start.event;
-  const text = isFunctionCall(node) ? `${label}()` : label.replace(/(?<=\/)[^/]*\d[^/]*/gu, '{id}');
-  const event = { ...quote(node.start), from: resolution.labelOf(from), to: resolution.labelOf(to) };
-  return { text, event, location: callSiteOf(node)?.location, run };
+/** A drawn call or a write of a path, named as in the lock. `arrow` is null for a write. */
+export interface Step extends Partial<TakenSite> {
+  readonly name: string;
+  readonly arrow: number | null;
 }
+
+/** Drawn calls are in the order of the diagram, which the monitor has checked. */
+export function stepsOf(contract: Contract, { calls, sites = [], writes = [] }: Path): Step[] {
+  const names = lockedNames(contract, calls);
+  const drawn = calls.map((arrow, at) => ({ ...sites[at], name: names[at] ?? '', arrow, after: arrow }));
+  const undrawn = writes.filter(({ isDrawn }) => !isDrawn).map((write) => ({ ...write, arrow: null }));
+  return [...drawn, ...undrawn].sort((one, other) => one.after - other.after);
+}
+
+/** The name of the arrow whose inside a path is a run of. Empty if it begins at an undrawn function. */
+export const startOfPath = (contract: Contract, { start }: Path): string => lockedNames(contract, [start ?? -1]).join();

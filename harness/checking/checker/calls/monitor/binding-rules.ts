@@ -1,13 +1,12 @@
 /** Applies the binding's `forbid` and `closed` to a run, and names the rules that recorded calls cannot decide. */
 import type { Contract, Forbidden } from '../../../../diagrams/contract/index.ts';
-import { effectOfName } from '../../../../traces/conventions/index.ts';
+import { effectOfCall, effectOfName } from '../../../../traces/conventions/index.ts';
 import type { TraceEvent } from '../../../../traces/trace/index.ts';
 import type { InstanceVerdict } from '../../../verdict/index.ts';
 import { EventMatcher } from '../../matching/pattern.ts';
 import { perContract } from '../../matching/per-contract.ts';
-import { isUndrawnWrite } from '../../summary/undrawn-writes.ts';
 import { forbiddenText } from '../../violations/messages.ts';
-import { isFunctionCall, type CallNode } from '../call-tree.ts';
+import type { CallNode } from '../call-tree.ts';
 import type { Entry } from '../cut/entries.ts';
 import type { Run } from '../cut/run.ts';
 import { receiversOf } from '../resolve/callees.ts';
@@ -103,11 +102,13 @@ export function extraCallsOf({ run, taken }: CheckedRun): ExtraCall[] {
   });
 }
 
+/** A call to a participant's own code is no effect, so only its verb tells. */
+const isWrite = ({ call, start: { event } }: CallNode): boolean =>
+  effectOfCall(call, event)?.isWrite ?? effectOfName(event.label) === 'write';
+
 /** The violation of the first of those calls that `closed` rules out. */
 export function unexpectedCall(resolution: Resolution, extra: readonly ExtraCall[]): InstanceVerdict | undefined {
   const { closed, closedToWrites = false } = resolution.contract;
-  const isWrite = (node: CallNode): boolean =>
-    isFunctionCall(node) ? effectOfName(node.start.event.label) === 'write' : isUndrawnWrite(node.start.event);
   const call = extra.find(({ node }) => closed || (closedToWrites && isWrite(node)));
   if (call === undefined) return undefined;
   const name = `${resolution.labelOf(call.from)} -> ${resolution.labelOf(call.to)}: ${call.node.start.event.label}`;

@@ -93,9 +93,10 @@ function narrowed(root: CallNode, isKept: Condition): CallNode[] {
   );
 }
 
-function copyOf({ node: { start, call, end, override }, handedOffMs }: Visit): Kept {
+function copyOf({ node, handedOffMs }: Visit): Kept {
+  const { start, call, end, override } = node;
   const own = handedOffMs === undefined ? call : { ...call, queuedMs: (start.event.time ?? 0) - handedOffMs };
-  return { start, call: own, end, children: [], override };
+  return { start, call: own, end, children: [], override, whole: node };
 }
 
 /** Passes the marks of a call to the one around it, and returns the hand-off for the calls inside it. */

@@ -89,7 +89,7 @@ function aboutLock(
     ...aboutLines(unlocked, (lines) => `${lines}: ${NEW_ARROWS}`),
     ...aboutTests(NOT_LOCKED, newTests.map(titleOfTest)),
   ];
-  return [...newSteps.map(newStepText), ...(conforms ? lacking : [])];
+  return [...newSteps.filter(({ write }) => write === undefined).map(newStepText), ...(conforms ? lacking : [])];
 }
 
 const aboutLines = (arrows: readonly ArrowVerdict[], textOf: (lines: string) => string): string[] =>

@@ -37,6 +37,7 @@ export const LEFT_TO_OTHER_TESTS = 'the tests that follow this diagram did not r
 /** The first rule that gives a reason decides the outcome. If none does, the diagram conforms. */
 const RULES: readonly (readonly [SpecVerdict['outcome'], (suite: Open) => string | undefined])[] = [
   ['incomplete', missingTests],
+  ['incomplete', unclearEdits],
   ['inconclusive', unappliedRules],
   ['inconclusive', unrecordedArrow],
   [
@@ -79,6 +80,12 @@ export function linesOf(arrows: readonly Pick<ArrowVerdict, 'line'>[]): string {
 function missingTests({ contract, comparison: { tests } }: Open): string | undefined {
   const { needsAllTests, acceptsChanges } = policyOf(contract);
   return needsAllTests && !acceptsChanges && tests.isPartial ? notRunText(tests) : undefined;
+}
+
+function unclearEdits({ contract }: Open): string | undefined {
+  const { unclear = [], acceptsChanges } = policyOf(contract);
+  if (acceptsChanges || unclear.length === 0) return undefined;
+  return `the lock has "${unclear.join('", "')}", which the diagram has renamed or removed; "check --update-lock" accepts the edit`;
 }
 
 function leftToOtherTests(suite: Open): string | undefined {

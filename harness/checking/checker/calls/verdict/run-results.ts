@@ -8,7 +8,9 @@ import { ResultBuilder } from '../../results/result-builder.ts';
 import { definitionOf, isFunctionCall, type CallNode } from '../call-tree.ts';
 import { mayBeCut } from '../cut/demands.ts';
 import { layersOf } from '../diagram/layers.ts';
-import { arrowsOfRun, isAllowed, stepOf, type Path } from '../lock/paths.ts';
+import { stepOf, stepToWrite } from '../lock/new-steps.ts';
+import { arrowsOfRun, isAllowed, type Path } from '../lock/paths.ts';
+import { detailsOf, type FoundWrite } from '../lock/writes.ts';
 import { extraCallsOf, forbiddenCall, unexpectedCall, type ExtraCall } from '../monitor/binding-rules.ts';
 import { emptyRun, type CheckedRun } from '../monitor/checked-run.ts';
 import { otherSendersOf } from '../monitor/explain.ts';
@@ -71,14 +73,29 @@ export class RunResults {
     if (!isElsewhere) this.#addFacts(finished, isWhole, group);
     const result = isElsewhere ? 'belongs to another diagram or branch' : KINDS[finished.kind];
     addStageResult(this.builder, 'monitor', result, group.count);
-    const arrows = arrowsOfRun(resolution, checked);
+    const made = arrowsOfRun(resolution, checked);
+    const { writes, sites } = detailsOf(resolution.contract, checked);
+    const arrows = {
+      ...made,
+      writes: writes.map(({ write }) => write),
+      sites: made.calls.map((arrow) => sites.get(arrow) ?? { site: undefined, isConcurrent: false }),
+    };
     const tests = group.tests.flatMap((test) => Array<TestOfCall>(test.count).fill(test));
     const [first] = tests.map((test) => {
       const name = this.#nextRunOf(test);
       if (broken !== undefined) this.#addInstance({ ...broken, ...name }, test.title);
       return this.#addPath(checked, finished, name, { test: idOf(test), kind: finished.kind, isElsewhere, ...arrows });
     });
-    if (first !== undefined) this.#addExtraCalls(extra, first, tests.length);
+    if (first === undefined) return;
+    this.#addExtraCalls(extra, first, tests.length);
+    if (first.outcome === 'conforms') this.#addWrites(checked, writes, first);
+  }
+
+  #addWrites({ run }: CheckedRun, writes: readonly FoundWrite[], instance: InstanceVerdict): void {
+    for (const found of writes.filter(({ write }) => !write.isDrawn)) {
+      const step = stepToWrite(this.#resolution, run, found, instance);
+      if (step !== undefined) this.builder.count('undrawnCalls', `${step.write} ${step.text}`, step);
+    }
   }
 
   #nextRunOf({ title }: TestOfCall): RunName {
@@ -99,7 +116,7 @@ export class RunResults {
     const place = placeOf(checked, name);
     const listed = counts && mayAccept ? { ...path, kind: 'differs' as const } : path;
     const prefix = finished.prefix && { ...finished.prefix, ...name };
-    this.builder.count('paths', JSON.stringify(listed), {
+    this.builder.count('paths', JSON.stringify({ ...listed, sites: undefined }), {
       ...listed,
       place,
       ...(!counts && { violation: instance, prefix }),

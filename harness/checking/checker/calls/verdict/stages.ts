@@ -63,6 +63,6 @@ export function lockLines({ name, locked }: Policy, { entry, newTests, violation
   if (name !== 'lock') return [`there is no lock; the policy is "${name}"`];
   return [
     `the tests take ${counted(entry.paths.length, 'path')}, and the lock has ${locked?.paths.length ?? 0}`,
-    `${counted(newTests.length, 'test')} not in the lock, ${counted(violations.length, 'lost call')}`,
+    `${counted(newTests.length, 'test')} not in the lock, ${counted(violations.length, 'changed test')}`,
   ];
 }

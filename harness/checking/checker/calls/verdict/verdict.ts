@@ -26,7 +26,7 @@ export function verdictOfResult(compiled: Contract, merged: PartitionResult): Sp
   const result = policyOf(contract).acceptsChanges ? withAcceptedPaths(merged) : merged;
   const comparison = compareWithLock(contract, result);
   const verdictWith = (instances: readonly InstanceVerdict[]): SpecVerdict =>
-    verdictOfRuns(contract, { ...result, instances: [...result.instances, ...instances] }, comparison);
+    verdictOfRuns(contract, { ...result, instances: withRuns(result.instances, instances) }, comparison);
   const verdict = verdictWith(comparison.violations);
   // A run that stops early cannot make a diagram pass, but it does check the calls of the guard that stopped it.
   const unseen = verdict.arrows.filter(({ events }) => events === 0);
@@ -36,6 +36,22 @@ export function verdictOfResult(compiled: Contract, merged: PartitionResult): Sp
   const fuller =
     ['conforms', 'violates'].includes(verdict.outcome) && stopped.length > 0 ? verdictWith(stopped) : verdict;
   return fuller.outcome === verdict.outcome ? fuller : verdict;
+}
+
+/** A run that follows the diagram and differs from the lock is one run, which violates. */
+function withRuns(runs: readonly InstanceVerdict[], added: readonly InstanceVerdict[]): InstanceVerdict[] {
+  const nameOf = ({ key, run }: InstanceVerdict): string => `${run} ${key['test']}`;
+  const changed = new Map(
+    added.filter(({ violations }) => violations[0]?.change !== undefined).map((one) => [nameOf(one), one]),
+  );
+  const left = new Set(added);
+  const merged = runs.map((run) => {
+    const change = run.outcome === 'conforms' ? changed.get(nameOf(run)) : undefined;
+    return change !== undefined && left.delete(change)
+      ? { ...run, ...change, events: run.events, taken: run.taken }
+      : run;
+  });
+  return [...merged, ...left];
 }
 
 function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: Comparison): SpecVerdict {

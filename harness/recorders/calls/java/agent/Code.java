@@ -29,6 +29,8 @@ public final class Code {
   public boolean expectsError;
   /** For a call site whose result nothing uses: `future`, or `lazy` if the work then never starts. */
   public String dropped;
+  /** A call site whose callee returns nothing, or whose result is discarded. */
+  public boolean isUnused;
   /** For a lambda or method reference: the drawn methods that it leads to, with commas between them. */
   public String callees;
   /** The stretch, trace or test in which it was last recorded, and how often. Races only blur the count. */

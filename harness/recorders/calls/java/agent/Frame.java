@@ -122,7 +122,7 @@ public final class Frame {
     set("name", name);
     set("types", HIERARCHY.get(actual == null ? type : actual));
     set("dropped", code.dropped);
-    if (code.isSite) set("site", code.owner + " " + code.line + " " + type.getName());
+    if (code.isSite) set("site", code.owner + " " + code.line + " " + type.getName() + " " + code.isUnused);
     if (body != null) set("body", body.owner + " " + body.line);
     if (isCut) set("cut", "true");
     if (isMock) set("mock", "true");

@@ -74,6 +74,7 @@ final class Rewriter implements Opcodes {
     Code site = new Code(name, type.name, role, line);
     site.isSite = true;
     site.isWanted = role != Role.TEST && (isWanted || target == Role.LIBRARY);
+    site.isUnused = callee.desc.endsWith(")V") || callee.getNext().getOpcode() == POP;
     if (role != Role.TEST && isDropped(method, callee.getNext()))
       site.dropped = returnsFuture(callee.desc) ? "future" : callee.desc.matches(".*\\)Lreactor/core/publisher/(Mono|Flux);") ? "lazy" : null;
     AbstractInsnNode enter = call("enterSite", "(Ljava/lang/Class;I)V");

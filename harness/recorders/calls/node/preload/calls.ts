@@ -297,7 +297,7 @@ function codeIdOf(details: CallDetails): number | undefined {
     name: body !== undefined && drawnNames.has(body.name) ? body.name : info.name,
     ...(body && { file: body.file, line: body.line }),
     ...(owners.length > 0 && { owners }),
-    ...(site && { callerFile: site.file, callerLine: site.line }),
+    ...(site && { callerFile: site.file, callerLine: site.line, isUnused: site.isUnused }),
     ...(site?.written !== undefined && { written: site.written }),
     ...(body?.registration !== undefined && { registration: body.registration }),
     ...(site && site.receiver.length > 0 && { receiver: site.receiver }),

@@ -12,7 +12,7 @@ import { closest, isFunction, type Path } from './naming.ts';
 import { promisifiedIn, type Promisified } from './promises.ts';
 import { chainOf, childrenOf, contains, isCall, isMember, memberOf, nameOf, unwrap } from './syntax.ts';
 import type { Closer, Unit } from './unit.ts';
-import { callAround, isCallbackName, isListening, methodCallOn, takesError, useOf } from './usage.ts';
+import { callAround, isCallbackName, isListening, isUnused, methodCallOn, takesError, useOf } from './usage.ts';
 import { argumentsOf, writtenCall, writtenChain } from './written.ts';
 
 /** Names that the language or a module system gives a meaning. Some would lose it if they were called indirectly. */
@@ -126,6 +126,7 @@ function describeSite(
     isWanted: isNamed || isImported,
     mayTakeSql,
     use: useOf(path),
+    isUnused: isUnused(path),
     isOnResult: isMember(target) && isCall(unwrap(target.object)),
     callback: isCallbackName(target) ? 'calls' : passesCallback(node) && !isListening(name) ? 'passes' : undefined,
     isNew,

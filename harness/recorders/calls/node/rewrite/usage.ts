@@ -55,6 +55,13 @@ export function useOf(path: Path): ResultUse | undefined {
   return isOnlyRead === true ? 'dropped' : undefined;
 }
 
+/** Whether an expression is a statement of its own, awaited or not. A compiler may have turned `await` into `yield`. */
+export function isUnused({ node, parent }: Path): boolean {
+  if (parent === undefined) return false;
+  const isPassedOn = passesOn(parent.node, node) || /^(?:Await|Yield|Unary)Expression$/.test(parent.node.type);
+  return isPassedOn ? isUnused(parent) : parent.node.type === 'ExpressionStatement';
+}
+
 /** Whether an expression may have the value of this part. */
 const passesOn = (outer: Node, part: Node): boolean =>
   isTransparent(outer) ||

@@ -270,7 +270,7 @@ class Rewriter:
         names, origin = self.names_of(node)
         if names[-1] not in FUNCTIONS and name not in self.source.functions:
             return rewritten
-        return invoke(self.site(names, node, origin, True), "passed", [rewritten], location_of(node))
+        return invoke(self.site(names, node, origin, ast.Call), "passed", [rewritten], location_of(node))
 
     def visit_statement(self, node: ast.Expr | ast.Assign, _place: object) -> Any:
         """Reports a new task that is discarded, or assigned to a local variable."""
@@ -294,8 +294,7 @@ class Rewriter:
         inner = self.visit_fields(node)
         if scope is None or described is None:
             return inner if awaiting is None else awaiting if inner is node else changed(awaiting, value=inner)
-        is_passed_on = place[0] in (ast.Call, ast.keyword, ast.Return, ast.Yield)
-        site, at = self.site(described[0], node, described[1], is_passed_on), location_of(call_location(node))
+        site, at = self.site(described[0], node, described[1], place[0]), location_of(call_location(node))
         begin = invoke(site, "wrap" if scope.is_in_lambda else "begin", [inner.func, *inner.args], location_of(node))
         begin.keywords = inner.keywords
         call: ast.expr = ast.Call(begin, [], [], **at)
@@ -320,14 +319,15 @@ class Rewriter:
         if _is_drawn(written := written_call(node)) or self.file in FILES:
             self.registrations.update(dict.fromkeys(lambdas, written))
 
-    def site(self, names: list[str], node: ast.expr, origin: str | None, is_passed_on: bool) -> int:
-        """`node` is a call, or a function that is passed on."""
+    def site(self, names: list[str], node: ast.expr, origin: str | None, outer: type) -> int:
+        """`node` is a call, or a function that is passed on. `outer` is the type of its parent."""
         call = node if isinstance(node, ast.Call) else None
         written = written_call(call) if call else None
         if names[-1] in FUNCTIONS or _is_drawn(written):
             self.callees.append(names[-1] if names[-1] in FUNCTIONS else "")
         is_named = is_named_call(names) or bool(call and self.mentions_drawn(call, origin))
-        facts = {"is_passed_on": is_passed_on, "is_named": is_named, "written": written}
+        is_passed_on = outer in (ast.Call, ast.keyword, ast.Return, ast.Yield)
+        facts = {"is_passed_on": is_passed_on, "is_unused": outer is ast.Expr, "is_named": is_named, "written": written}
         return self.link("site", names, self.file, (call.func if call else node).end_lineno, origin, facts)
 
     def mentions_drawn(self, call: ast.Call, origin: str | None) -> bool:

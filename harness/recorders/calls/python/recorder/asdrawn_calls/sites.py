@@ -42,6 +42,7 @@ class Site(Link):
         super().__init__()
         self.names, self.file, self.line, self.origin = names, file, line, origin
         self.is_passed_on, self.is_named, self.written = facts["is_passed_on"], facts["is_named"], facts["written"]
+        self.is_unused = facts["is_unused"]
         self.name = names[-1]
         self.all_names = [self.name, *names_in(self.written)]
         self.is_entry = ENTRIES is not None and not ENTRIES.isdisjoint(self.all_names)
@@ -171,6 +172,7 @@ class Site(Link):
             module=module,
             library=library,
             isMock=callee.is_mock,
+            isUnused=self.is_unused,
         )
         # Unless the callee is known to be another function, a spy or a decorator may lead to the body.
         if has_body or callee.name != name or type(target) is not FunctionType:
