@@ -4,13 +4,13 @@ import { lockChanges } from './lock-changes.ts';
 
 const [BUY, SAVE, MAIL] = ['User -> Shop: buy()', 'Shop -> Store: save()', 'Shop -> Mailer: send()'];
 const path = (run: LockedPath['run'], name: string, ...calls: string[]): LockedPath => ({ run, calls, tests: [name] });
-const entry = (paths: LockedPath[], checked: string[] = []): LockEntry => ({ paths, checked, undrawn: [] });
+const entry = (paths: LockedPath[], checked: string[] = []): LockEntry => ({ paths, checked, undrawn: [], drawn: [] });
 
 test('the loss of one of two equal calls is reported', () => {
   const twice = entry([path('follows', 'sells', BUY, SAVE, SAVE)], [SAVE, SAVE]);
   const once = entry([path('follows', 'sells', BUY, SAVE)]);
   expect(lockChanges(twice, once)).toEqual([`no longer checked: ${SAVE}, 1 of 2 times ("sells")`]);
-  expect(lockChanges(once, twice)).toEqual([]);
+  expect(lockChanges(once, twice)).toEqual(['accepted: Shop -> Store: save() ("sells")']);
 });
 
 test('the loss of a checked call that no path lists is reported', () => {

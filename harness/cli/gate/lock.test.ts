@@ -154,18 +154,18 @@ describe('a gate that init has set up', () => {
 
   test('accepts the paths of the tests that pass, and keeps those of one that fails', () => {
     const { run, read, edit } = after('13');
-    const lock = read('asdrawn.lock');
+    const [failing] = /refuses a heavy parcel: .*/u.exec(read('asdrawn.lock'))!;
     edit('test/dispatch.test.js', (text) => text.replace("'too heavy'", "'light'"));
     expect(run('check', '-u').status).toBe(2);
-    expect(read('asdrawn.lock')).toContain(lock.slice(lock.indexOf('- run: stops')));
-    expect(read('asdrawn.lock')).toMatch(/printLabel\(\)"\n +tests:\n.*sends a parcel abroad/u);
+    expect(read('asdrawn.lock')).toContain(failing);
+    expect(read('asdrawn.lock')).toMatch(/(\w+): \{stops: .*printLabel\(\)\][^]*sends a parcel abroad: \1/u);
   });
 
   test('names a merge conflict, and repairs it without forgetting either side', () => {
     const { run, read, edit } = after();
     const lock = read('asdrawn.lock');
-    const line = '          - test/dispatch.test.js#counter > sends a small parcel\n';
-    const conflict = `<<<<<<< HEAD\n${line}||||||| base\n=======\n          - sends a letter\n>>>>>>> letters\n`;
+    const [line, path] = / +counter > sends a small parcel: (.*)\n/u.exec(lock)!;
+    const conflict = `<<<<<<< HEAD\n${line}||||||| base\n=======\n    sends a letter: ${path}\n>>>>>>> letters\n`;
     edit('asdrawn.lock', (text) => text.replace(line, conflict).replaceAll('\n', '\r\n'));
     expect(run('check')).toMatchObject({
       status: 2,
@@ -179,8 +179,8 @@ describe('a gate that init has set up', () => {
   });
 
   test.each([
-    ['version: 1', 'version: 2', /:1:1 CFG110/u],
-    ['run: stops', 'run: halts', /:5:1 CFG109/u],
+    ['version: 2', 'version: 3', /:1:1 CFG110/u],
+    ['stops:', 'halts:', /:5:1 CFG109/u],
     ['tests:', 'tests: [', /CFG109/u],
   ])('refuses a lock in which "%s" became "%s"', (from, to, error) => {
     const { run, edit } = after();
@@ -190,8 +190,8 @@ describe('a gate that init has set up', () => {
 
   test('never rewrites the lock of a later release', () => {
     const { run, read, edit } = after();
-    edit('asdrawn.lock', (text) => text.replace('version: 1', 'version: 2'));
-    expect([run('check', '-u').status, read('asdrawn.lock').includes('version: 2')]).toEqual([2, true]);
+    edit('asdrawn.lock', (text) => text.replace('version: 2', 'version: 3'));
+    expect([run('check', '-u').status, read('asdrawn.lock').includes('version: 3')]).toEqual([2, true]);
   });
 
   test('keeps protecting a diagram that has a new heading and a new file', () => {

@@ -39,7 +39,9 @@ test('a filtered run passes, names what it left out, and migrates only the tests
   expect(run('check -u -- node --test --test-name-pattern=voucher')).toEqual(
     result(0, /partial run: 1 test in the lock did not run \("books a stay"\), so lines .*8.* not checked/u),
   );
-  expect(read('asdrawn.lock')).toMatch(/- books a stay\n[^]*- stay.test.cjs#a voucher is not charged at \{time\}\n$/u);
+  expect(read('asdrawn.lock')).toMatch(
+    /\(no file\):\s+books a stay.*\s+stay.test.cjs:\s+a voucher is not charged at \{time\}: \w+\n$/u,
+  );
 });
 
 test('a test that skips itself midway fails only a job that demands all tests, and a deleted test fails any', () => {
@@ -84,7 +86,9 @@ test('a shard that reaches no participant is empty, and merge checks the whole a
   expect(run('merge out')).toEqual(result(3, /incomplete/u));
   expect(run('check --save-result out/2.json -- node --test stay.test.cjs').status).toBe(1);
   expect(run('merge out -u --all-tests')).toEqual(result(0, /accepted for any test/u));
-  expect(read('asdrawn.lock')).toMatch(/stay.test.cjs#books a stay\n {6}- run: skips/u);
+  expect(read('asdrawn.lock')).toMatch(
+    /(\w+): \{skips[^]*stay.test.cjs:\s+a voucher is not charged: \1\s+books a stay/u,
+  );
 });
 
 test('a locked diagram that has left the checked folder is an error until it is forgotten', () => {

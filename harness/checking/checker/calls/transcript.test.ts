@@ -18,6 +18,7 @@ import { checkCalls, wantedCalls } from '../index.ts';
  * - `also`: a second diagram, which later checks print below the first.
  * - `bind`: the binding for the current diagram.
  * - `lock` and `accept`: like `check`, and they keep and print the lock, as `init` and `check --update-lock` do.
+ *   `version=1` keeps only what that version has.
  * - `check`: checks the calls of testing/call-shorthand.ts. `absent=NAME` is missing from the source (`renamed=NEW` in git), `broken=FILE` could
  *   not be recorded, `killed` loses a process, `arrows` lists the arrows that were not checked, and `stages` prints the result of each
  *   stage. `ran=A,B` and `not-run=A,B` are tests of the lock without calls, and `all-tests` demands them. The tests are also checked in reverse order, which must give the same outcome.
@@ -111,6 +112,7 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
           ? { paths: [], undrawn: [] }
           : verdict.paths?.entry,
     );
+    entries = entries.map((entry) => (args.get('version') === '1' ? asVersion1(entry!) : entry));
     return verdicts
       .flatMap((verdict, at) => [
         print(verdict, args.has('arrows')),
@@ -121,6 +123,11 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
       ])
       .join('\n');
   };
+});
+
+const asVersion1 = ({ paths, undrawn }: LockEntry): LockEntry => ({
+  paths: paths.map((path) => ({ ...path, steps: undefined, inside: undefined })),
+  undrawn,
 });
 
 const printEntry = ({ paths, undrawn }: LockEntry): string[] => [

@@ -34,7 +34,9 @@ export function verdictOfResult(compiled: Contract, merged: PartitionResult): Sp
     .flatMap(({ prefix }) => prefix ?? [])
     .filter(({ taken }) => unseen.some(({ index }) => index in taken));
   const fuller =
-    ['conforms', 'violates'].includes(verdict.outcome) && stopped.length > 0 ? verdictWith(stopped) : verdict;
+    ['conforms', 'violates'].includes(verdict.outcome) && stopped.length > 0
+      ? verdictWith([...comparison.violations, ...stopped])
+      : verdict;
   return fuller.outcome === verdict.outcome ? fuller : verdict;
 }
 
