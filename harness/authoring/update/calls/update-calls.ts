@@ -55,7 +55,7 @@ export function updateFromCalls(subject: Subject, start: Draft, recorded: Trace,
   const results = [described, removed, ...givenUp.filter(({ end }) => faultsOf(end.verdict).length === 0)];
   const steps = results.flatMap((result) => result.steps);
   const { draft, verdict } = (results.at(-1) ?? removed).end;
-  const writesLeft = (verdict.paths?.newSteps ?? []).map(({ text }) => text);
+  const writesLeft = [...new Set(verdict.paths?.newSteps.map(({ text }) => text))];
   const refusal = refusalOf(verdict);
   if (steps.length === 0) return refusal === undefined ? { kind: 'current', writesLeft } : { kind: 'refused', refusal };
   return { kind: 'edited', texts: draft.texts, edits: steps.map(supportOf), writesLeft, remaining: refusal?.reason };

@@ -1,7 +1,7 @@
 import type { CodeSite } from '../../../traces/trace/index.ts';
 import type { SourcedEvent, TestStatus } from '../../../traces/trace/index.ts';
 import type { PathKind } from '../../../diagrams/contract/index.ts';
-import type { InstanceVerdict, NewStep, UndrawnWrite } from '../../verdict/index.ts';
+import type { InstanceVerdict, QuotedEvent, NewStep, UndrawnWrite } from '../../verdict/index.ts';
 import type { Counted } from '../summary/counted.ts';
 import type { LatencyCounts } from './latency-histogram.ts';
 
@@ -75,6 +75,7 @@ export interface TakenWrite extends TakenSite {
   /** The arrow of the innermost drawn call that it is part of. With `isDrawn`, that arrow shows the write itself. */
   readonly within: number;
   readonly isDrawn: boolean;
+  readonly event: QuotedEvent;
 }
 
 /** The runs of one test that make the same drawn calls. Arrows are listed by index. */

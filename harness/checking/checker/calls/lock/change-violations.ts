@@ -28,7 +28,8 @@ export function violationsOf(contract: Contract, suite: SuiteChanges, made: Read
           ? writeViolation(difference, test, suite.newWrites.has(step.name))
           : callViolation(contract, step.arrow, kind, test);
       const run = violation.expected.length > 0 ? (path.violation ?? path.place) : path.place;
-      return { ...run, ...(step.site && { codeSites: [step.site] }), ...violating(violation) };
+      const excerpt = step.event === undefined ? run.excerpt : [{ event: step.event, arrow: null, violating: true }];
+      return { ...run, excerpt, ...(step.site && { codeSites: [step.site] }), ...violating(violation) };
     },
   );
   return [...changed, ...(acceptsChanges ? [] : departures(contract, suite, made))];

@@ -52,14 +52,14 @@ export function compareWithLock(contract: Contract, { instances, tables }: Parti
   const writes = undrawn.filter(({ step: { write = '' } }) => changes.newWrites.has(write));
   const isNew = ({ name, step }: (typeof undrawn)[number]): boolean =>
     locked?.undrawn.includes(name) === false && step.run.outcome === 'conforms' && effectOfName(step.text) !== 'read';
-  const newSteps = new Map([...calls.filter(isNew), ...writes].map(({ name, step }) => [name, step]));
+  const others = calls.filter((call) => isNew(call) && writes.every(({ name }) => name !== call.name));
   const otherPaths = judged.filter(({ kind, isElsewhere }) => (kind === 'stops' || kind === 'skips') && !isElsewhere);
   const listed = new Set(entry.paths.flatMap((path) => path.tests));
   return {
     entry,
     tests,
     earlyExits: otherPaths.flatMap(({ violation }) => violation?.violations.slice(0, 1) ?? []),
-    newSteps: [...newSteps.values()],
+    newSteps: [...others, ...writes].map(({ step }) => step),
     violations: [
       ...[...unexplained].flatMap(({ violation }) => violation ?? []),
       ...violationsOf(contract, changes, made),

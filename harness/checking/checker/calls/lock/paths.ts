@@ -3,7 +3,7 @@ import { lockedName, type Contract, type LockedPath, type LockEntry } from '../.
 import { titleOfTest } from '../../../../traces/trace/index.ts';
 import type { InstanceVerdict } from '../../../verdict/index.ts';
 import { perContract } from '../../matching/per-contract.ts';
-import type { PartitionResult, TakenPath, TakenSite } from '../../results/partition-result.ts';
+import type { PartitionResult, TakenPath, TakenWrite } from '../../results/partition-result.ts';
 import { endOf } from '../call-tree.ts';
 import { layersOf } from '../diagram/layers.ts';
 import { lastStartOf, messageOf, type CheckedRun } from '../monitor/checked-run.ts';
@@ -92,7 +92,7 @@ function isAccepted(
 }
 
 /** A drawn call or a write of a path, named as in the lock. `arrow` is null for a write. */
-export interface Step extends Partial<TakenSite> {
+export interface Step extends Partial<TakenWrite> {
   readonly name: string;
   readonly arrow: number | null;
 }

@@ -4,6 +4,7 @@ import { maskText } from '../../../../base/secrets/index.ts';
 import type { Contract } from '../../../../diagrams/contract/index.ts';
 import { effectOfCall, isDiagnostics } from '../../../../traces/conventions/index.ts';
 import type { TakenSite, TakenWrite } from '../../results/partition-result.ts';
+import { quote } from '../../violations/excerpt.ts';
 import { callSiteOf, callsIn, endOf, hasBody, isFunctionCall, startOf, type CallNode } from '../call-tree.ts';
 import { recursionsOf } from '../cut/run.ts';
 import { layersOf } from '../diagram/layers.ts';
@@ -130,8 +131,11 @@ function writeAt(place: Place, after: number): FoundWrite {
   const inner = path.slice(path.findLastIndex(({ arrow }, at) => arrow !== undefined || at === 0));
   const [around = place] = inner;
   const isDrawn = around === place || !hasBody(around.node);
+  const { start, call } = place.node;
+  const { callerFile: source = start.source, callerLine: line = start.line } = call;
+  const event = { ...quote({ ...start, source, line }), attributes: {} };
   return {
-    write: { name: maskText(nameOf(place.node)), after, within: around.arrow ?? -1, isDrawn, ...siteOf(place) },
+    write: { name: maskText(nameOf(place.node)), after, within: around.arrow ?? -1, isDrawn, event, ...siteOf(place) },
     chain: inner.map(({ node }) => node),
   };
 }

@@ -94,7 +94,8 @@ export class RunResults {
   #addWrites({ run }: CheckedRun, writes: readonly FoundWrite[], instance: InstanceVerdict): void {
     for (const found of writes.filter(({ write }) => !write.isDrawn)) {
       const step = stepToWrite(this.#resolution, run, found, instance);
-      if (step !== undefined) this.builder.count('undrawnCalls', `${step.write} ${step.text}`, step);
+      if (step !== undefined)
+        this.builder.count('undrawnCalls', `${step.write} ${step.text} ${found.write.after}`, step);
     }
   }
 
@@ -116,7 +117,7 @@ export class RunResults {
     const place = placeOf(checked, name);
     const listed = counts && mayAccept ? { ...path, kind: 'differs' as const } : path;
     const prefix = finished.prefix && { ...finished.prefix, ...name };
-    this.builder.count('paths', JSON.stringify({ ...listed, sites: undefined }), {
+    this.builder.count('paths', keyOf(listed), {
       ...listed,
       place,
       ...(!counts && { violation: instance, prefix }),
@@ -183,6 +184,10 @@ export class RunResults {
     for (const arrow of whole) addFact(builder, { kind: 'whole', arrow: Number(arrow) });
   }
 }
+
+/** Equal for the runs of one test that take the same path, wherever their calls were made. */
+const keyOf = ({ writes = [], ...path }: Path): string =>
+  JSON.stringify({ ...path, sites: undefined, writes: writes.map(({ name, after, within }) => [name, after, within]) });
 
 const DEMAND_FACTS = new Map<string | undefined, 'mocked' | 'visible'>([
   ['mocked', 'mocked'],
