@@ -8,13 +8,22 @@ import { readCalls, unitsIn } from '../testing/call-shorthand.ts';
 
 const PAGE = readFileSync('docs/reference/lock.md', 'utf8');
 const CONTRACT = compileContract(readDocument(PAGE, 'lock.md').value[0]!, []).value;
-const FUNCTIONS = ['Stock.hold', 'Stock.count', 'Till.charge', 'Mailer.send'];
-const DRAWN = 'hold, charge, send';
+const FUNCTIONS = [
+  'Stock.hold',
+  'Stock.count',
+  'Till.charge',
+  'Mailer.send',
+  'Stock.wrap',
+  '~bus.emit',
+  '~carts.delete',
+];
+const DRAWN = 'hold, charge, send, emit';
 
 /** The calls of each test, by the word in the column "Test". The lock has the first two. */
 const SUITES: Record<string, (calls: string) => string[]> = {
   new: (calls) => [DRAWN, DRAWN, calls],
   locked: (calls) => [DRAWN, calls],
+  renamed: (calls) => [DRAWN, '', calls],
   both: (calls) => [calls, calls],
 };
 
@@ -30,7 +39,9 @@ function shorthandOf(call: string): string {
 }
 
 function verdictOf(suite: readonly string[], lock: NonNullable<Contract['lock']>) {
-  const outline = suite.flatMap((calls, at) => [`test t${at}`, '  Shop.buy', ...calls.split(', ').map(shorthandOf)]);
+  const outline = suite.flatMap((calls, at) =>
+    calls === '' ? [] : [`test t${at}`, '  Shop.buy', ...calls.split(', ').map(shorthandOf)],
+  );
   const contract = { ...CONTRACT, lock };
   const { units, drawn, declared } = wantedCalls([contract], unitsIn(`Shop.buy ${FUNCTIONS.join(' ')}`));
   const facts = { units, functions: [...drawn, ...declared], absent: [], gaps: [] };

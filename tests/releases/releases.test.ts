@@ -4,9 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
+import { readLock } from '../../harness/checking/config/index.ts';
 import * as library from '../../harness/index.ts';
 import { BUILT_CLI } from '../../harness/testing/built-cli.ts';
 import { captureIo } from '../../harness/testing/index.ts';
+import { stableTitle, titleOfTest } from '../../harness/traces/trace/index.ts';
 import { openDurableStore } from '../../reference-impl/store/index.ts';
 import { startCluster } from '../../reference-impl/cluster.ts';
 import { PLAIN_START } from '../../harness/control-plane/scenario-runner/index.ts';
@@ -130,4 +132,24 @@ test("the programs of all releases compile against today's types", () => {
   const tsc = join(ROOT, 'node_modules/typescript-native/bin/tsc');
   const { status, stdout } = spawnSync(process.execPath, [tsc, '-p', scratch], { encoding: 'utf8' });
   expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
+});
+
+const locks = releases
+  .flatMap(({ name }) => ['calls-gate', 'suite-gate'].map((gate) => join(name, '.project', gate)))
+  .concat('../../harness/cli/gate/testdata/bookings')
+  .filter((folder) => existsSync(join(import.meta.dirname, folder, 'asdrawn.lock')));
+
+test.each(locks)('the lock of %s is migrated with all its paths', (folder) => {
+  const cwd = mkdtempSync(join(scratch, 'gate-'));
+  cpSync(join(import.meta.dirname, folder), cwd, { recursive: true });
+  const read = () => readLock(readFileSync(join(cwd, 'asdrawn.lock'), 'utf8'), 'asdrawn.lock').value[0]!;
+  const pathsIn = ({ paths }: ReturnType<typeof read>) =>
+    paths.flatMap(({ run, calls, tests }) =>
+      tests.map((id) => `${run} ${calls.join()} ${stableTitle(titleOfTest(id))}`),
+    );
+  const before = read();
+  const { status, stdout } = spawnSync(process.execPath, [BUILT_CLI, 'check', '-u'], { cwd, encoding: 'utf8' });
+  expect([status, stdout]).toEqual([0, expect.stringMatching(/migrated to version 2.*\n +now stricter/u)]);
+  expect(read().drawn).toEqual(expect.arrayContaining([...before.paths[0]!.calls]));
+  expect(pathsIn(read()).sort()).toEqual(pathsIn(before).sort());
 });

@@ -33,7 +33,11 @@ function isOtherParticipant({ arrow, callee, participants }: Pair): boolean {
 export function isSendersOwn(pair: Pair): boolean {
   const { arrow, callee } = pair;
   const { from, to } = arrow.message;
-  const isOnReceiver = holdersOf(callee.call).some((one) => one === receiverLabelOf(pair));
+  // An object literal in the sender's file is another object.
+  const { receiver, owners } = callee.call;
+  const isOnReceiver =
+    (receiver !== undefined && owners === undefined) ||
+    holdersOf(callee.call).some((one) => one.toLowerCase() === receiverLabelOf(pair)?.toLowerCase());
   return !arrow.isBound && from !== to && callee.owner === from && !isOnReceiver;
 }
 
