@@ -217,7 +217,7 @@ module.exports = {
     mayOnlyUse('exchanges', 'conventions', 'spans', 'trace'),
     mayOnlyUse('spans', 'conventions', 'exchanges', 'trace', 'diagnostics'),
     mayOnlyUse('receiver', 'spans'),
-    mayOnlyUse('config', 'contract', 'verdict', 'diagnostics'),
+    mayOnlyUse('config', 'contract', 'trace', 'verdict', 'diagnostics'),
     mayOnlyUse('audit', 'spans', 'trace', 'diagnostics'),
     mayOnlyUse('kubernetes', 'audit', 'spans', 'trace', 'scenario-runner', 'diagnostics'),
     mayOnlyUse('live', 'spans', 'checker', 'contract', 'diagram', 'trace', 'verdict'),
