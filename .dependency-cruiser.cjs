@@ -88,6 +88,7 @@ const CHECKER_LAYERS = [
   'monitor',
   'runs',
   'correlation',
+  'objects',
   'summary',
   'adaptation',
   'results',

@@ -13,6 +13,7 @@ import {
 import { outputProblem } from './files.ts';
 import { goneDiagrams, goneErrors, type ScopeOptions } from './gate/gone-diagrams.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
+import { specsForTrace } from './input/control-plane-trace.ts';
 import { traceReadOptions } from './input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from './specs.ts';
@@ -36,19 +37,19 @@ export interface CheckOptions extends SpecOptions, TraceOptions, ReportFiles, Ga
 /** `asdrawn check`: checks a trace, writes the reports and returns the exit code. */
 export async function checkCommand(io: Io, paths: readonly string[], options: CheckOptions): Promise<number> {
   const startMs = performance.now();
-  const { loaded, gone } = await loadLockedSpecs(io, paths, options);
-  const hasSpecErrors = printDiagnostics(io, loaded.diagnostics, loaded.sources);
-  if (hasSpecErrors && loaded.specs.length === 0) return EXIT_AUTHOR_ERROR;
+  const { loaded: drawn, gone } = await loadLockedSpecs(io, paths, options);
+  const hasSpecErrors = printDiagnostics(io, drawn.diagnostics, drawn.sources);
+  if (hasSpecErrors && drawn.specs.length === 0) return EXIT_AUTHOR_ERROR;
   const isBlocked = async (...request: Parameters<typeof outputProblem>): Promise<boolean> => {
     const blocked = await outputProblem(...request);
-    return blocked !== null && printDiagnostics(io, [blocked.problem], loaded.sources);
+    return blocked !== null && printDiagnostics(io, [blocked.problem], drawn.sources);
   };
   const reports = [...reportFiles(options), options.saveResult];
   // Checked before the user's command runs, which may take long.
-  if (await isBlocked(reports, loaded.sources.keys())) return EXIT_AUTHOR_ERROR;
-  const taken = [...loaded.sources.keys(), ...reports.flatMap((file) => file ?? [])];
+  if (await isBlocked(reports, drawn.sources.keys())) return EXIT_AUTHOR_ERROR;
+  const taken = [...drawn.sources.keys(), ...reports.flatMap((file) => file ?? [])];
   if (await isBlocked([options.saveTrace], taken, { replaces: 'trace' })) return EXIT_AUTHOR_ERROR;
-  const contracts = loaded.specs.map(({ contract }) => contract);
+  const contracts = drawn.specs.map(({ contract }) => contract);
   const readOptions = { ...traceReadOptions(options, contracts), ...limitOptions(options) };
   const keepsRecording = options.configParticipantsOnly !== true;
   const mayBeEmpty = options.saveResult === undefined ? 'if-partial' : 'always';
@@ -57,7 +58,14 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
     { ...options, readOptions, callsRequest: { contracts }, keepsRecording, mayBeEmpty },
     async (whole) => {
       if (await isBlocked(reports, whole.files)) return EXIT_AUTHOR_ERROR;
-      const plane = await checkInvariants(io, contracts, whole, options);
+      const loaded = await specsForTrace(drawn, async () => (await whole.sample()).value, options);
+      const isRead = loaded.specs.some(({ contract }) => contract.flow !== undefined);
+      const plane = await checkInvariants(
+        io,
+        loaded.specs.map(({ contract }) => contract),
+        whole,
+        options,
+      );
       const opened = plane?.opened ?? whole;
       const checked = await checkOpened(io, loaded, opened, options);
       const { diagnostics } = checked.summary;
@@ -89,8 +97,8 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
         verdicts,
         sources,
         errors,
-        // The shipped diagrams are not the user's to edit.
-        addRemedies: plane === undefined ? addRemedies : undefined,
+        // The shipped diagrams are not the user's to edit, and remedies cannot write in the vocabulary's words.
+        addRemedies: plane === undefined && !isRead ? addRemedies : undefined,
         addInvariants: plane?.addInvariants,
         ...(needsSample && { example }),
       };

@@ -19,7 +19,7 @@ export async function explainCommand(io: Io, paths: readonly string[], flags: Ex
   if (settings === null) return EXIT_AUTHOR_ERROR;
   const needsSource = flags.json === true && !hasTraceSource(flags);
   const options = needsSource ? { ...(await configuredSource(io, flags)), ...settings } : settings;
-  const loaded = await loadSpecs(paths, options);
+  const loaded = await loadSpecs(paths, { ...options, vocabulary: !hasTraceSource(options) });
   const { specs, diagnostics, sources } = loaded;
   if (hasTraceSource(options)) {
     if (printDiagnostics(io, diagnostics, sources)) return EXIT_AUTHOR_ERROR;

@@ -9,6 +9,7 @@ import { CALL_STATUS_WORDS } from '../report/index.ts';
 import { paragraph, strengthLine } from './generate/binding-summary.ts';
 import { shouldRecordCalls, withSample, type SampleOptions } from './generate/sample-input.ts';
 import type { Io } from './io.ts';
+import { specsForTrace } from './input/control-plane-trace.ts';
 import type { LoadedSpecs } from './specs.ts';
 
 /** Prints the explanation of each spec. The exit code does not depend on whether the sample conforms. */
@@ -20,9 +21,10 @@ export async function explainWithSample(
   const contracts = loaded.specs.map(({ contract }) => contract);
   const calls = options.calls ?? (await shouldRecordCalls(contracts, options)) === 'yes';
   const recording = { ...options, ...(calls && { calls }), callsRequest: { contracts } };
-  return withSample(io, recording, loaded.sources.keys(), (trace) => {
+  return withSample(io, recording, loaded.sources.keys(), async (trace) => {
+    const read = await specsForTrace(loaded, () => Promise.resolve(trace), options);
     const ofCalls = checkCalls(contracts, trace, { timelines: true });
-    const all = loaded.specs.map(({ diagram, contract }, at) => ({
+    const all = read.specs.map(({ diagram, contract }, at) => ({
       diagram,
       ...explainSample(diagram, contract, trace, ofCalls?.[at]),
     }));
@@ -50,7 +52,7 @@ export async function explainWithSample(
           ) + strengthLine([one]),
         );
       }
-    return Promise.resolve(0);
+    return 0;
   });
 }
 

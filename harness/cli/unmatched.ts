@@ -33,6 +33,8 @@ export function suggestBindings(
       const unseen = new Set(verdict === undefined ? [] : neverSeen(verdict).map((arrow) => arrow.index));
       return unseen.size === 0 ? [] : [{ ...spec, index, unseen, conforms: verdict?.outcome === 'conforms' }];
     })
+    // An arrow that the vocabulary read needs no guess.
+    .filter(({ contract }) => contract.flow === undefined)
     .sort((a, b) => Number(a.conforms) - Number(b.conforms));
   const limit = isLargeRun(specs) ? SPECS_IN_SUMMARY_MAX : SPECS_MAX;
   // Suggestions for a diagram with a binding count the events, so they need all of them.

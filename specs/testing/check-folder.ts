@@ -44,7 +44,7 @@ export async function runFolder(
 
 /** A check for each diagram, one for each other file that cannot be read, and one for the run itself. */
 export async function checksOfFolder(folder: string): Promise<readonly FolderCheck[]> {
-  const loaded = await loadSpecs(pathsOf(folder), {});
+  const loaded = await loadSpecs(pathsOf(folder), { vocabulary: true });
   const diagrams = loaded.specs.map(({ diagram }, at): FolderCheck => ({
     name: nameOf(diagram),
     failure: (run) => diagramFailure(run, at, loaded),

@@ -30,6 +30,7 @@ import {
   type SampleCheck,
   type Verified,
 } from './verify.ts';
+import { usesVocabulary, vocabularyBinding } from './vocabulary.ts';
 import { comment, scalar } from './yaml-text.ts';
 
 /** Options for `firstBinding`. */
@@ -106,6 +107,10 @@ export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTex
       open,
       unseen: [],
     };
+  }
+  if (usesVocabulary(diagram, sample.trace)) {
+    const read = vocabularyBinding(diagram, sample.trace);
+    return { text: fileOf(diagram, options, notesOn(summarize(read)), read.lines), ...summarize(read) };
   }
   const ofCalls = callsBindingFor(diagram, sample, options);
   if (ofCalls !== undefined) return ofCalls.guessed;

@@ -7,6 +7,7 @@ import type { Trace, TraceEvent } from '../../traces/trace/index.ts';
 import type { BindingText } from './first-binding.ts';
 import { arrowsOf, isConditional, type Arrow } from './align/arrows.ts';
 import { arrowsReached, compileLines, verify } from './verify.ts';
+import { usesVocabulary } from './vocabulary.ts';
 import { comment } from './yaml-text.ts';
 
 /** A diagram or one of its scenarios, with its binding. */
@@ -17,7 +18,7 @@ export interface Bound {
 
 /** Binds a diagram as a whole, or each of its scenarios if the sample shows that they run independently. */
 export function bindScenarios(diagram: Diagram, trace: Trace, bind: (part: Diagram) => BindingText): readonly Bound[] {
-  const stories = storiesOf(diagram);
+  const stories = storiesToBind(diagram, trace);
   const bindWhole = (): Bound => ({ diagram, binding: bind(diagram) });
   const known = new Map<string, BindingText>();
   const bindParts = (some: readonly Story[]): Bound[] =>
@@ -117,3 +118,7 @@ function areIndependent(earlier: readonly TraceEvent[][], later: readonly TraceE
   const isLinked = share((event) => valuesOf(event, undefined).map(({ text }) => text));
   return isLinked ? isMarked && isAhead : isAhead || (isMarked && earlier.length !== later.length);
 }
+
+/** The vocabulary reads a diagram as one flow. */
+const storiesToBind = (diagram: Diagram, trace: Trace): readonly Story[] =>
+  usesVocabulary(diagram, trace) ? [] : storiesOf(diagram);

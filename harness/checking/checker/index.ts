@@ -41,3 +41,4 @@ export {
   type RecordedCall,
 } from './retries/recorded-calls.ts';
 export { isSameCall, requestKeyOf } from './retries/same-call.ts';
+export { isOfControlPlane } from './objects/history.ts';

@@ -50,7 +50,11 @@ const TEXT_MAX = 60;
 
 /** `asdrawn validate`: names what a trace lacks for each diagram. Returns the exit code. */
 export async function validateCommand(io: Io, paths: readonly string[], options: ValidateOptions): Promise<number> {
-  const loaded = await loadSpecs(paths.length > 0 ? paths : [shippedSpecs()], { ...options, bindsShippedCopies: true });
+  const loaded = await loadSpecs(paths.length > 0 ? paths : [shippedSpecs()], {
+    ...options,
+    bindsShippedCopies: true,
+    vocabulary: true,
+  });
   if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   const { level = 'kubernetes' } = options;
   const contracts = specsInLevel(loaded, level).specs.map(({ contract }) => contract);

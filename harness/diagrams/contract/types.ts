@@ -5,6 +5,7 @@
 
 import type { Diagram, FragmentKind } from '../diagram/index.ts';
 import type { LockState } from './lock-types.ts';
+import type { ArrowReading, Flow } from './vocabulary/types.ts';
 
 /** The ordering mode, which decides which messages must occur in diagram order. See docs/reference/semantics.md. */
 export type Order = 'strict' | 'lifeline' | 'causal';
@@ -426,6 +427,10 @@ export interface Contract {
   readonly drawn: readonly DrawnArrow[];
   /** The arrows that have a binding entry. */
   readonly bound?: readonly number[];
+  /** The arrows that the Kubernetes vocabulary read. */
+  readonly readings?: readonly ArrowReading[];
+  /** Set if runs follow Kubernetes objects instead of `key`. */
+  readonly flow?: Flow;
   /** The diagram's fragments, if it has any. */
   readonly fragments?: readonly DrawnFragment[];
   readonly messages: readonly ContractMessage[];

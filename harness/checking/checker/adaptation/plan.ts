@@ -89,6 +89,7 @@ export function planFitted(original: Contract, trace: PlannedTrace): CheckPlan {
   const unobservable = new Map([
     ...(spans === null ? [] : unobservableInSpans(arrowIndexOf(read), spans)),
     ...declaredUnobservable(index, trace.unobservable),
+    ...unrecordedWatches(original, trace),
   ]);
   const observable = removeMessages(read, unobservable);
   const solidReplies = spans === null ? new Map<number, number>() : findSolidReplies(observable, spans);
@@ -113,6 +114,14 @@ export function planFitted(original: Contract, trace: PlannedTrace): CheckPlan {
     gaps: spans?.gaps.get(undefined),
     losses,
   };
+}
+
+/** A trace that cannot show the container runtime is an audit log, which has no watch events either. */
+function unrecordedWatches({ flow }: Contract, { unobservable = [] }: PlannedTrace): [number, Unobservable][] {
+  if (flow === undefined || !unobservable.some(({ participant }) => participant === 'Docker')) return [];
+  return [...flow.steps.entries()]
+    .filter(([, { action = '' }]) => /^(watch|report change|message|pull image)$|container/.test(action))
+    .map(([message]) => [message, { reason: 'an audit log has only the requests to the API server' }]);
 }
 
 /**

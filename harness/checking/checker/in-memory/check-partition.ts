@@ -1,4 +1,4 @@
-import type { Contract } from '../../../diagrams/contract/index.ts';
+import type { Contract, Flow } from '../../../diagrams/contract/index.ts';
 import type { SourcedEvent } from '../../../traces/trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import type { Prepared } from '../adaptation/prepare.ts';
@@ -11,6 +11,7 @@ import { answers } from '../matching/error-replies.ts';
 import { matchEvents } from '../matching/match-events.ts';
 import { matcherOptions, type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
 import { requiresNesting } from '../matching/nested-calls.ts';
+import { checkFlow } from '../objects/check-flow.ts';
 import { orderOfTrace, traceOrder } from '../partial-order/decide.ts';
 import { parentIndexOf } from '../slicing/key-propagation.ts';
 import { crossInstanceCauses } from '../summary/cross-instance.ts';
@@ -47,6 +48,10 @@ export function checkPartition(
     events,
   } = prepared;
   const { matching = matcherOptions({ begun: surroundings.begun, events }) } = surroundings;
+  if (contract.flow !== undefined) {
+    const followed = flowFindings(contract.flow, prepared, { ...surroundings, matching }, options);
+    return { ...followed, ...reviewFindings(prepared, followed) };
+  }
   let found = findingsOf(contract, events, { ...surroundings, matching }, options);
   const { unanswered, ...awaiting } = matching;
   if (
@@ -69,6 +74,38 @@ export function checkPartition(
   }
   found = { ...found, instances: allowForOverlap(found, runCheckOf(contract, surroundings, options)) };
   return { ...found, ...reviewFindings(prepared, found) };
+}
+
+/** A diagram of one flow leaves out most of a control plane's events, so only `closed` reports them. */
+function flowFindings(
+  flow: Flow,
+  { plan: { contract }, events }: Prepared,
+  { begun, complete, matching }: Surroundings & { readonly matching: MatcherOptions },
+  { timelines = false }: CheckOptions,
+): PartitionFindings {
+  const { matched, unmatched, preconditions } = matchEvents(contract, events, matching);
+  const eventAt = (index: number): SourcedEvent | undefined => events[index];
+  const facts = {
+    begun,
+    complete,
+    timelines,
+    eventAt,
+    order: null,
+    preconditions: new Map(),
+    latest: latestTimes(events),
+  };
+  const { instances, inside } = checkFlow(flow, { contract, events, matched, facts });
+  const undrawn = withoutImplicitReplies(contract, unmatched, { events, inside: matched });
+  return {
+    ...NO_INSTANCES,
+    ...answers(contract, [], []),
+    contract,
+    trace: { events, begun, ended: complete },
+    inside,
+    unmatched: [],
+    standing: preconditions,
+    instances: [...instances, ...notDrawn(contract, undrawn, inside, instances)],
+  };
 }
 
 /** Without a begin marker, a part that does not start like a run is inconclusive. The runs share the limit on alignments. */

@@ -26,6 +26,8 @@ export function checkIndex(checker: PartitionChecker, cache: VariantCache): Part
   };
 
   const separate = newSweep();
+  // The history of an object includes events that match no arrow, so the trace is one partition.
+  if (input.plan.contract.flow !== undefined) return separate.resultOfWhole();
   const isDependent = dependencyDetector();
   if (
     !firsts.some((first, done) => isDependent(separate.add(eventsOf(first, done)))) ||

@@ -87,6 +87,14 @@ export class Sweep {
     return this.#builder.build();
   }
 
+  /** Checks the entire index as one partition, without a shortcut. */
+  resultOfWhole(): PartitionResult {
+    const { partitions, eventsMax } = this.#checker;
+    if (partitions.index.size > eventsMax) this.#builder.addReason(partitionLimitReason(eventsMax));
+    else this.#check(Array.from({ length: partitions.index.size }, (_, event) => event));
+    return this.result();
+  }
+
   #listed(outcome: 'conforms' | 'violates' | 'incomplete'): number {
     return this.#builder.listedCount(outcome) + this.#checker.input.earlier.listedCount(outcome);
   }

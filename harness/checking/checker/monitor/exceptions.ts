@@ -46,7 +46,11 @@ export function checkWithExceptions(machine: Machine, slice: Slice, facts: Trace
 }
 
 /** One note for each exception that was applied, so that a pass never hides it. */
-export function exceptionNotes({ exceptions = [] }: Contract, instances: readonly InstanceVerdict[]): string[] {
+export function exceptionNotes({ exceptions = [], flow }: Contract, instances: readonly InstanceVerdict[]): string[] {
+  if (flow !== undefined)
+    return [...new Set(instances.flatMap(({ reason }) => reason?.match(/exception "[^"]*"/g) ?? []))].map(
+      (text) => `some runs conform under the ${text}`,
+    );
   return exceptions
     .map(describeException)
     .filter((text) => instances.some(({ reason }) => reason?.includes(text) === true))
@@ -172,7 +176,7 @@ function findFailedCalls(contract: Contract, events: readonly MatchedEvent[]): R
 }
 
 /** The compiled contract in which these messages and their replies are optional, or the limit that compiling exceeded. */
-function withOptionalMessages(machine: Machine, messages: readonly number[]): Machine | string {
+export function withOptionalMessages(machine: Machine, messages: readonly number[]): Machine | string {
   if (messages.length === 0) return machine;
   const { contract, originals } = machine;
   const isListed = (message: number): boolean => messages.includes(originals?.get(message) ?? message);

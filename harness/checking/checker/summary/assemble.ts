@@ -1,4 +1,4 @@
-import type { Contract } from '../../../diagrams/contract/index.ts';
+import { NEEDS_REVIEW, type Contract } from '../../../diagrams/contract/index.ts';
 import type { Trace } from '../../../traces/trace/index.ts';
 import {
   countCalls,
@@ -22,7 +22,7 @@ import { relaysOf } from './relay-hops.ts';
 import { isUndrawnWrite, listUndrawnWrites, undrawnWriteOf } from './undrawn-writes.ts';
 import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
-import { hasUnsettledEntry, unsettledNotes } from './unsettled.ts';
+import { hasUnsettledEntry, unreadNotes, unsettledNotes } from './unsettled.ts';
 import { neverSeenNotes, warningsOf, uncheckedIn } from './warnings.ts';
 
 interface AssembleOptions {
@@ -62,10 +62,14 @@ export function assemble(
       : { causes: [], others: [] };
   const why = reason ?? (isVacuous ? vacuousReason(trace, unseen.causes) : undefined);
   const notes = uncheckedIn(findings);
-  const advice = unsettled.map((note) => `${note}; run "asdrawn review"`);
+  const advice = unreadNotes(contract) ?? unsettled.map((note) => `${note}; run "asdrawn review"`);
   const neverSeen = hints ? neverSeenNotes(findings, arrows) : [];
   // The statuses of the arrows say the same, and the reason of a vacuous verdict repeats its likeliest cause.
-  const background = [...(outcome === 'vacuous' ? unseen.causes.slice(0, 1) : []), ...advice, ...neverSeen];
+  const background = [
+    ...(outcome === 'vacuous' ? unseen.causes.slice(0, 1) : []),
+    ...advice.filter((note) => note.startsWith(NEEDS_REVIEW)),
+    ...neverSeen,
+  ];
   const { counted = [] } = findings;
   const mistakes = [...contradictionNotes(contract, arrows), ...suspectedTypos(findings, arrows)];
   const uncheckedNotes = [...notes.status, ...notes.prose, ...notes.unsure, ...notes.gaps, ...advice];

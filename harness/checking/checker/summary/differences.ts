@@ -24,6 +24,8 @@ type Comparison = Map<'as-drawn' | 'other' | 'other-or-elsewhere' | 'relayed', T
 
 function compareEvents({ contract, inside }: Findings): ReadonlyMap<number | undefined, Comparison> {
   const compared = new Map<number | undefined, Comparison>(contract.bound?.map((arrow) => [arrow, new Map()]));
+  // The vocabulary reads a path itself, and accepts one that is abbreviated.
+  for (const { drawn } of contract.readings ?? []) compared.delete(drawn);
   for (const matched of inside)
     for (const message of matched.messages) {
       const comparison = compared.get(contract.messages[message]?.drawn);

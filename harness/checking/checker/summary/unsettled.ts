@@ -19,3 +19,12 @@ export function hasUnsettledEntry(contract: Contract): boolean {
   const first = firstRequestOf(contract)?.drawn ?? Infinity;
   return unsettledIn(contract).some(({ index, from, to }) => index < first && (from !== to || first === Infinity));
 }
+
+/** One note for each label that the vocabulary lacks. Undefined if there is none. */
+export function unreadNotes(contract: Contract): readonly string[] | undefined {
+  const { readings = [] } = contract;
+  const notes = unsettledIn(contract).flatMap(({ index, line }) =>
+    readings.filter(({ drawn }) => drawn === index).map(({ text }) => `line ${line} is ${text}`),
+  );
+  return notes.length === 0 ? undefined : notes;
+}

@@ -10,7 +10,10 @@ export function withShippedSpecs<T extends BindingOptions & TargetOptions>(
   paths: readonly string[],
   options: T,
 ): { readonly paths: readonly string[]; readonly options: T } {
-  if (paths.length > 0) return { paths, options: { ...options, bindsShippedCopies: true } };
+  if (paths.length > 0) return { paths, options: { ...options, bindsShippedCopies: true, vocabulary: true } };
   const usesAuditLog = options.kubeconfig !== undefined && options.trace !== undefined && options.binding === undefined;
-  return { paths: [shippedSpecs()], options: usesAuditLog ? { bindings: 'audit', ...options } : options };
+  return {
+    paths: [shippedSpecs()],
+    options: { ...(usesAuditLog && { bindings: 'audit' }), ...options, vocabulary: true },
+  };
 }

@@ -397,6 +397,10 @@ export const BINDING_SCHEMA = {
       additionalProperties: { $ref: '#/definitions/eventPattern' },
       description: 'Maps a name of your choice to a message that must never occur.',
     },
+    vocabulary: {
+      enum: ['kubernetes'],
+      description: 'Reads the participants and arrows that have no entry with the vocabulary, and adds its exceptions.',
+    },
     runs: {
       enum: ['sequential', 'once'],
       default: 'sequential',

@@ -5,6 +5,7 @@ import type { Order } from '../types.ts';
 export interface BindingContent {
   readonly diagram?: string;
   readonly scenario?: string;
+  readonly vocabulary?: 'kubernetes';
   readonly checked?: readonly string[];
   readonly order?: Order;
   readonly only?: string;

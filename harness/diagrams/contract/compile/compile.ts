@@ -14,6 +14,10 @@ import { eventPattern } from '../patterns/event-pattern.ts';
 import { quoted } from '../patterns/names.ts';
 import type { Contract, Order } from '../types.ts';
 import { NEEDS_REVIEW, NOT_A_CALL } from '../arrows/unsettled.ts';
+import { readingsOf } from '../vocabulary/entries.ts';
+import { sharedExceptions } from '../vocabulary/exceptions.ts';
+import { withFlow } from '../vocabulary/flow.ts';
+import { needsVocabulary } from '../vocabulary/recognize.ts';
 import { boundDrawn } from './arrow-plans.ts';
 import { withBranchConditions } from './branch-replies.ts';
 import { termOf } from './contract-term.ts';
@@ -29,7 +33,7 @@ import { connectionsOf } from './participants.ts';
 import { inlinedReferences, unresolvedReferences } from './references.ts';
 import { checkedArrows, forbiddenEvents, standingMessages, switches, timingsOf } from './rules.ts';
 import { hasRecordedNames, sharedPlaceholders } from './shared-placeholders.ts';
-import { sourcesOf } from './sources.ts';
+import { sourcesOf, type Sources } from './sources.ts';
 
 /** Options for `compileContract`. */
 export interface CompileOptions {
@@ -41,6 +45,8 @@ export interface CompileOptions {
   readonly participants?: BindingContent['participants'];
   /** Defaults for the rules that the binding does not set. */
   readonly rules?: Pick<BindingContent, 'errors' | 'unawaited' | 'retry' | 'retryOn' | 'closed'>;
+  /** The trace is a control plane's, so a diagram of Kubernetes without a binding is read with the vocabulary. */
+  readonly vocabulary?: boolean;
   /** What the lock file says about the diagram. */
   readonly lock?: Contract['lock'] | undefined;
 }
@@ -76,11 +82,32 @@ function withProjectRules(content: BindingContent, rules: CompileOptions['rules'
   return { ...rules, ...content, ...(staysClosed ? { closed: true } : {}) };
 }
 
+const defaultContent = (diagram: Diagram, { vocabulary }: CompileOptions): BindingContent =>
+  vocabulary === true && needsVocabulary(diagram) ? { vocabulary: 'kubernetes' } : {};
+
 function compile(diagram: Diagram, binding: Binding | null, options: CompileOptions, findings: Findings): Contract {
-  const said = withProjectRules(binding?.content ?? {}, options.rules);
+  const said = withProjectRules(binding?.content ?? defaultContent(diagram, options), options.rules);
   const content = options.errata === false ? withoutErrata(said) : said;
   const sources = sourcesOf(diagram, content, options, findings);
-  const { drawing, choices, steps, lifelines, parameters, plans } = sources;
+  const contract = compileSources(sources, binding, options);
+  return content.vocabulary === undefined ? contract : withVocabularyRules(contract, sources, options);
+}
+
+/** Adds the vocabulary's exceptions and, unless the binding says what an instance is, its runs. */
+function withVocabularyRules(own: Contract, sources: Sources, { errata }: CompileOptions): Contract {
+  const { meanings, plans, content } = sources;
+  const { exceptions = [] } = own;
+  const messages = own.messages.filter(({ entry }) => entry === undefined);
+  const contract = {
+    ...own,
+    ...listed('readings', readingsOf(meanings)),
+    ...listed('exceptions', errata === false ? [] : [...sharedExceptions(messages, sources), ...exceptions]),
+  };
+  return content.instance === undefined && meanings.length > 0 ? withFlow(contract, meanings, plans) : contract;
+}
+
+function compileSources(sources: Sources, binding: Binding | null, options: CompileOptions): Contract {
+  const { diagram, content, findings, drawing, choices, steps, lifelines, parameters, plans } = sources;
   const drafts = draftMessages(sources);
   const instance = instanceKey(binding, parameters, findings);
   const messages = withKeys(drafts, instance.key.at(-1), sources);

@@ -12,6 +12,7 @@ import type { Findings } from '../findings.ts';
 import { overtakenArrows } from '../ordering/overtaking.ts';
 import { Parameters } from '../patterns/placeholders.ts';
 import type { Lifeline, Order } from '../types.ts';
+import { withVocabulary, type Interpreted } from '../vocabulary/entries.ts';
 import { planArrows, type ArrowPlan } from './arrow-plans.ts';
 import { chooseFragments } from './fragment-choices.ts';
 import { traceParticipants } from './participants.ts';
@@ -30,6 +31,7 @@ export interface Sources {
   /** Empty unless the diagram is a list of steps. */
   readonly steps: readonly ShownStep[];
   readonly lifelines: readonly Lifeline[];
+  readonly meanings: Interpreted['meanings'];
   readonly parameters: Parameters;
   readonly pairing: Pairing;
   readonly plans: readonly ArrowPlan[];
@@ -46,9 +48,16 @@ export function sourcesOf(
   options: Pick<BindingContent, 'order'> & { readonly participants?: BindingContent['participants'] },
   findings: Findings,
 ): Sources {
-  const { bound, ...shown } = show(diagram, content, findings);
-  const lifelines = traceParticipants(shown.drawing.lifelines, content, options.participants, findings);
-  const drawing = withLayersMerged(shown.drawing, bound, lifelines);
+  const { bound: entries, ...shown } = show(diagram, content, findings);
+  const named = traceParticipants(shown.drawing.lifelines, content, options.participants, findings);
+  const own = {
+    drawing: withLayersMerged(shown.drawing, entries, named),
+    lifelines: named,
+    bound: entries,
+    meanings: [],
+  };
+  const isRead = content.vocabulary !== undefined && diagram.dialect !== 'steps';
+  const { drawing, lifelines, bound, meanings } = isRead ? withVocabulary(own, content) : own;
   const pairing = pairReplies(diagram, drawing, shown.choices.optional, findings);
   return {
     ...shown,
@@ -58,6 +67,7 @@ export function sourcesOf(
     order: options.order ?? content.order ?? 'lifeline',
     drawing,
     lifelines,
+    meanings,
     parameters: new Parameters(declaredParameters(content)),
     pairing,
     plans: planArrows(drawing, bound, pairing, content, findings),

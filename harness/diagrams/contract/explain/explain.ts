@@ -17,6 +17,7 @@ import type {
 import { clean, lineName, lineNames, lineOf, messagesIn, nodesOf, placeName } from '../walk-term.ts';
 import { conditionText, guardLines, lastAttemptLines, retryLoopLines, untiedText } from './explain-branches.ts';
 import { exceptionLines } from './explain-exceptions.ts';
+import { flowLines, readingLines } from './explain-vocabulary.ts';
 import { repetitions, structuredLines } from './explain-structure.ts';
 import {
   guessedPlaceholders,
@@ -31,7 +32,8 @@ export function explainContract(contract: Contract): string {
   const { spec, binding } = contract;
   const sections: readonly (readonly [string, readonly string[]])[] = [
     ['participants', contract.lifelines.map(participantLine)],
-    ['instance', instanceLines(contract)],
+    ['instance', flowLines(contract) ?? instanceLines(contract)],
+    ['read with the Kubernetes vocabulary', readingLines(contract)],
     ['messages', drawnLines(contract)],
     ['placeholders', placeholderLines(contract)],
     ['order', orderLines(contract)],

@@ -2,6 +2,7 @@ import { compileExpression, namesRead, type Contract } from '../../../../diagram
 import type { Projection } from '../../../../traces/trace/index.ts';
 import { MATCHED_ATTRIBUTES } from '../../matching/content.ts';
 import { frameAttributes } from '../../matching/frames.ts';
+import { HISTORY_ATTRIBUTES } from '../../objects/history.ts';
 
 const EVENT_FIELDS: readonly string[] = ['seq', 'from', 'to', 'kind', 'label', 'status', 'time'];
 
@@ -18,7 +19,8 @@ export const relayLinksOf = ({ messages }: Contract): readonly string[] => [
 export function projectionOf(contracts: readonly Contract[]): Projection {
   const { identifiers, prefixes, ...read } = attributesRead(contracts);
   const frames = contracts.flatMap(({ messages }) => messages.flatMap(({ match }) => match.frame ?? []));
-  const matched = new Set([...MATCHED_ATTRIBUTES, ...frames.flatMap(frameAttributes), ...read.matched]);
+  const followed = contracts.some(({ flow }) => flow !== undefined) ? HISTORY_ATTRIBUTES : [];
+  const matched = new Set([...MATCHED_ATTRIBUTES, ...followed, ...frames.flatMap(frameAttributes), ...read.matched]);
   return {
     isMatched: (attribute) => matched.has(attribute) || prefixes.some((prefix) => attribute.startsWith(prefix)),
     identifiers: [...identifiers],

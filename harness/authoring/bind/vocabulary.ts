@@ -1,0 +1,24 @@
+import { isOfControlPlane } from '../../checking/checker/index.ts';
+import { compileContract, NEEDS_REVIEW, needsVocabulary } from '../../diagrams/contract/index.ts';
+import type { Diagram } from '../../diagrams/diagram/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
+import { verify, type Inferred } from './verify.ts';
+import { comment } from './yaml-text.ts';
+
+/** Whether the vocabulary says what the diagram means, so that nothing is inferred from the sample. */
+export const usesVocabulary = (diagram: Diagram, trace: Trace): boolean =>
+  needsVocabulary(diagram) && isOfControlPlane(trace);
+
+/** The binding that names the vocabulary, with each arrow's reading as a comment. */
+export function vocabularyBinding(diagram: Diagram, trace: Trace): Inferred {
+  const contract = compileContract(diagram, [], { vocabulary: true }).value;
+  const { drawn, notes, readings = [] } = contract;
+  const lines = [
+    'vocabulary: kubernetes',
+    comment('An entry under `messages` replaces one of these readings:'),
+    ...readings.map((reading) => comment(`  ${drawn[reading.drawn]?.text}: ${reading.text}`)),
+  ];
+  const unread = new Set(notes.filter(({ reason }) => reason === NEEDS_REVIEW).map((note) => note.drawn));
+  const open = drawn.filter(({ index }) => unread.has(index)).map(({ line }) => line);
+  return { ...verify(contract, trace), lines, open, orderOnly: [] };
+}

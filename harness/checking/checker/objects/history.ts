@@ -1,0 +1,205 @@
+/** Reads from a control plane's trace which objects each event is about, and what it changed. */
+import { getOrCompute } from '../../../base/collections/index.ts';
+import { foldName, type Change } from '../../../diagrams/contract/index.ts';
+import type { Attribute, SourcedEvent, Trace, TraceEvent } from '../../../traces/trace/index.ts';
+import { statusOf } from '../matching/status.ts';
+
+/** Each kind owns objects of the next. */
+export const KINDS = ['deployment', 'replicaset', 'pod'] as const;
+
+/** The names of an object and its owners. */
+export type Names = Readonly<Partial<Record<(typeof KINDS)[number], string>>>;
+
+/** The time from an outside change of a family at rest until the next such change. */
+export interface Episode {
+  /** Why its flows may end early. */
+  excuse?: string;
+  /** The ReplicaSets whose pods were written. */
+  readonly active: Set<string | undefined>;
+}
+
+/** What is known about a request or message that succeeded. */
+export interface Fact {
+  /** Identifies the topmost owner. It and its dependents are a family. */
+  readonly family: string;
+  readonly names: Names;
+  readonly episode: Episode;
+  readonly change: Change | undefined;
+  /** The store's revision that it wrote or delivers. */
+  readonly revision: Attribute | undefined;
+}
+
+const ATTRIBUTES = {
+  namespace: 'k8s.namespace.name',
+  deployment: 'k8s.deployment.name',
+  replicaset: 'k8s.replicaset.name',
+  pod: 'k8s.pod.name',
+  uid: 'k8s.pod.uid',
+  desired: 'k8s.replicas.desired',
+  image: 'container.image.name',
+  paused: 'k8s.deployment.paused',
+  phase: 'k8s.pod.phase',
+  ready: 'k8s.pod.ready',
+  grace: 'k8s.deletion.grace_seconds',
+  dryRun: 'k8s.dry_run',
+  revision: 'etcd.revision',
+} as const;
+
+/** The attributes that the history reads. */
+export const HISTORY_ATTRIBUTES: readonly string[] = Object.values(ATTRIBUTES);
+
+type Values = Readonly<Partial<Record<keyof typeof ATTRIBUTES, Attribute>>>;
+
+/** An event with the values of its reply and of the write that it caused. */
+interface Exchange {
+  readonly values: Values;
+  /** `sender>receiver label`, and then the label of the write. */
+  readonly text: string;
+}
+
+type PodState = 'starting' | 'running' | 'stopping' | 'ended' | 'gone';
+
+interface Pod {
+  readonly state: PodState;
+  readonly values: Values;
+  readonly since: Episode;
+}
+
+interface Family {
+  episode: Episode;
+  readonly specs: Map<string, Values>;
+  readonly pods: Map<string, Pod>;
+}
+
+const WRITE = /^\w+>apiserver (POST|PUT|PATCH|DELETE) /;
+const CRASH = /^\w+>kubelet (ContainerDied|FoundExited)/;
+
+const OBJECT_REQUEST = /^[A-Z]+ \/(?:api|apis\/apps)\/v1\/(?:namespaces|pods|nodes)\b/;
+
+/** Whether the trace has the events of docs/kubernetes/implementers.md, as an audit log does. */
+export const isOfControlPlane = ({ events }: Trace): boolean =>
+  events.some(
+    ({ event }) => event.span === undefined && foldName(event.to) === 'apiserver' && OBJECT_REQUEST.test(event.label),
+  );
+
+const histories = new WeakMap<readonly SourcedEvent[], readonly (Fact | undefined)[]>();
+
+/** By event index. A reply, a failed call and an event without an object have no fact. */
+export function historyOf(events: readonly SourcedEvent[]): readonly (Fact | undefined)[] {
+  const families = new Map<string, Family>();
+  const history =
+    histories.get(events) ?? exchangesOf(events.map(({ event }) => event)).map((one) => one && record(one, families));
+  histories.set(events, history);
+  return history;
+}
+
+function exchangesOf(events: readonly TraceEvent[]): readonly (Exchange | undefined)[] {
+  const replies = new Map(events.filter(({ replyTo }) => replyTo !== undefined).map((one) => [one.replyTo, one]));
+  const succeeded = (event: TraceEvent): boolean =>
+    !['reply', 'lost'].includes(event.kind) && (statusOf(replies.get(event.id) ?? event) ?? 0) < 400;
+  const stored = events.filter((one) => /^(PUT|DELETE) \/registry\//.test(one.label) && succeeded(one));
+  const writes = new Map(stored.filter(({ parent }) => parent !== undefined).map((one) => [one.parent, one]));
+  return events.map((event) => {
+    if (!succeeded(event)) return undefined;
+    const write = writes.get(event.id);
+    const values = valuesOf([replies.get(write?.id), write, event, replies.get(event.id)]);
+    return { values, text: [`${foldName(event.from)}>${foldName(event.to)}`, event.label, write?.label].join(' ') };
+  });
+}
+
+function valuesOf(events: readonly (TraceEvent | undefined)[]): Values {
+  const read = (attribute: string): Attribute | undefined =>
+    events.map((event) => event?.attributes?.[attribute]).find((value) => value !== undefined);
+  const entries = Object.entries(ATTRIBUTES).map(([name, attribute]) => [name, read(attribute)] as const);
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
+}
+
+function record(exchange: Exchange, families: Map<string, Family>): Fact | undefined {
+  const { values, text } = exchange;
+  const kinds = KINDS.filter((kind) => kind in values);
+  const keys = kinds.map((kind) => [values.namespace, kind, values[kind]].join('/'));
+  const [root] = keys;
+  if (root === undefined || values.dryRun === true) return undefined;
+  const family = getOrCompute(families, root, (): Family => ({
+    episode: { active: new Set() },
+    specs: new Map(),
+    pods: new Map(),
+  }));
+  const names: Names = Object.fromEntries(kinds.map((kind) => [kind, String(values[kind])]));
+  const pod = family.pods.get(String(names.pod));
+  const isCrash = CRASH.test(text) && isLive(pod, values);
+  if (isCrash || isFromOutside(text)) disturb(family, family.specs.get(root));
+  // Nothing that a diagram draws is left to do for a pod that had ended before.
+  const isLeftOver = pod?.state === 'ended' && pod.since !== family.episode;
+  const change = names.pod === undefined ? recordSpec(exchange, family, keys) : recordPod(exchange, family, isCrash);
+  return isLeftOver ? undefined : { family: root, names, episode: family.episode, change, revision: values.revision };
+}
+
+/** The container of a deleted pod may exit after its name was used again. */
+const isLive = (pod: Pod | undefined, { uid }: Values): boolean =>
+  pod !== undefined && ['starting', 'running'].includes(pod.state) && (uid === undefined || uid === pod.values.uid);
+
+/** A user's request, or the adoption or release of a pod, which moves it to another family. */
+const isFromOutside = (text: string): boolean =>
+  WRITE.test(text) && /^user>|^replicasetcontroller>\w+ PATCH \S+\/pods\//.test(text);
+
+function disturb(family: Family, spec: Values = {}): void {
+  if (isAtRest(family, spec)) family.episode = { active: new Set() };
+  else family.episode.excuse = 'another change overlapped it';
+  if (spec.paused === true) family.episode.excuse = 'the Deployment was paused';
+}
+
+/** Whether exactly the desired pods run. */
+function isAtRest({ pods }: Family, spec: Values): boolean {
+  const present = [...pods.values()].filter(({ state }) => !['ended', 'gone'].includes(state));
+  const isCurrent = ({ image = spec.image }: Values): boolean => image === (spec.image ?? image);
+  return (
+    present.length === (spec.desired ?? present.length) &&
+    present.every(({ state, values }) => state === 'running' && isCurrent(values))
+  );
+}
+
+function recordSpec(
+  { text, values }: Exchange,
+  { specs, episode }: Family,
+  keys: readonly string[],
+): Change | undefined {
+  if (!WRITE.test(text) || text.includes('/status ')) return undefined;
+  const key = String(keys.at(-1));
+  const before = specs.get(key) ?? {};
+  const after = text.includes(' DELETE ') ? { desired: 0 } : { ...before, ...values };
+  specs.set(key, after);
+  if (text.startsWith('user>') && isIdle(before, after)) episode.excuse = 'the workload needed no pod';
+  return changeBetween(before, after);
+}
+
+const isIdle = ({ desired = 0 }: Values, after: Values): boolean =>
+  after.paused === true || (desired === 0 && after.desired === 0);
+
+function changeBetween(before: Values, after: Values): Change | undefined {
+  if (Number(after.desired) > Number(before.desired)) return 'scale-up';
+  if (Number(after.desired) < Number(before.desired)) return 'scale-down';
+  return (before.image ?? after.image) === after.image ? undefined : 'image';
+}
+
+/** The state that an event gives a pod. The first row that fits applies. */
+const POD_STATES: readonly (readonly [PodState, (exchange: Exchange, before: PodState | undefined) => boolean])[] = [
+  ['starting', ({ text }) => / POST \S+\/pods /.test(text)],
+  ['gone', ({ text }, before) => before === 'gone' || /DELETE \/registry|^kubelet>\w+ DELETE /.test(text)],
+  ['gone', ({ text, values }) => text.includes(' DELETE ') && values.grace === 0],
+  ['stopping', ({ text }, before) => before === 'stopping' || / DELETE |\/eviction /.test(text)],
+  ['ended', ({ values }, before) => before === 'ended' || ['Failed', 'Succeeded'].includes(String(values.phase))],
+  ['running', ({ values }) => values.phase === 'Running' && values.ready !== false],
+  ['running', ({ text, values }, before) => before === 'running' && values.phase === undefined && !CRASH.test(text)],
+];
+
+function recordPod(exchange: Exchange, { pods, episode }: Family, isCrash: boolean): Change | undefined {
+  const { text, values } = exchange;
+  if (!isCrash && !WRITE.test(text)) return undefined;
+  const before = pods.get(String(values.pod));
+  const state = POD_STATES.find(([, fits]) => fits(exchange, before?.state))?.[0] ?? 'starting';
+  if (before?.state !== 'ended') episode.active.add(String(values.replicaset));
+  if (state !== before?.state)
+    pods.set(String(values.pod), { state, values: { ...before?.values, ...values }, since: episode });
+  return isCrash ? 'crash' : undefined;
+}

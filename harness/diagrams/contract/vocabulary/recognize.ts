@@ -1,0 +1,23 @@
+import type { Diagram } from '../../diagram/index.ts';
+import { drawingOf } from '../arrows/drawing.ts';
+import { foldName } from '../patterns/names.ts';
+import { findRequest } from '../patterns/request-line.ts';
+import { componentOf, wordsOf } from './names.ts';
+
+const KUBERNETES_WORD = /\b(kube\w*|k8s|etcd|pods?|replicasets?|deployments?)\b/;
+const TRACED_LABEL = /^$|\b(PullImage|[A-Z][a-z]+Container|ContainerDied)\b|^watch [A-Z]+ \S+\//;
+
+/** Whether the diagram describes Kubernetes in its own words. One that has the trace's names and labels is matched as drawn. */
+export function needsVocabulary(diagram: Diagram): boolean {
+  const { lifelines, arrows } = drawingOf(diagram);
+  const texts = [...lifelines.map(({ label }) => label), ...arrows.map(({ text }) => text)];
+  if (!texts.some((text) => KUBERNETES_WORD.test(wordsOf(text)))) return false;
+  const known = lifelines.filter((one) => componentOf(one).role !== 'other');
+  const hasTracedNames = known.every((one) =>
+    one.traced.some(({ name }) => foldName(name) === foldName(componentOf(one).traced[0]?.name ?? '')),
+  );
+  const hasTracedLabels = arrows.every(({ line, text }) => line === 'dashed' || isTraced(text));
+  return known.length > 1 && !(hasTracedNames && hasTracedLabels);
+}
+
+const isTraced = (text: string): boolean => TRACED_LABEL.test(text) || findRequest(text) !== null;

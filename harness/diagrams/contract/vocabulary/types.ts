@@ -1,0 +1,68 @@
+/** The kinds of object that a run follows. Each owns objects of the next. */
+export type Resource = 'deployments' | 'replicasets' | 'pods';
+
+/** What an event does to its object. Only the object's earlier events can show this. */
+export type Change = 'scale-up' | 'scale-down' | 'image' | 'crash';
+
+/** What an arrow can mean. `actions.ts` has the events of each. */
+export type Action =
+  | 'create'
+  | 'update'
+  | 'scale'
+  | 'set image'
+  | 'delete'
+  | 'evict'
+  | 'bind'
+  | 'update status'
+  | 'get'
+  | 'list'
+  | 'open watch'
+  | 'watch'
+  | 'persist'
+  | 'remove'
+  | 'load'
+  | 'report change'
+  | 'pull image'
+  | 'create container'
+  | 'start container'
+  | 'run container'
+  | 'stop container'
+  | 'remove container'
+  | 'container exits'
+  | 'message';
+
+/** How a run finds the event of one message among those that match it. */
+export interface FlowStep {
+  /** Absent for a reply, and for an arrow with its own binding entry. */
+  readonly action?: Action | undefined;
+  readonly resource?: Resource | 'nodes' | undefined;
+  readonly change?: Change | undefined;
+  /** A run follows two sets of objects: those that it found, and those that are created or scaled up. */
+  readonly objects: 'old' | 'new';
+  /** The message is about another object than the earlier ones were. */
+  readonly isOfAnother?: boolean;
+  /** The message of the request that this one stores or delivers. */
+  readonly cause?: number | undefined;
+  /** It comes from outside the control plane, so a run may end before it. */
+  readonly isInput?: boolean;
+  /** It is about no single object, and may have happened at any time. */
+  readonly isStanding?: boolean;
+  /** A correct run may lack it. */
+  readonly isOptional?: boolean;
+}
+
+/** The rules by which a diagram's runs follow objects. See docs/kubernetes/vocabulary.md. */
+export interface Flow {
+  /** By message index. */
+  readonly steps: readonly FlowStep[];
+  /** The message that starts a run. Absent if no arrow is about an object. */
+  readonly start: number | undefined;
+  /** Each pod has its own run. Otherwise the diagram draws several pods, and the first ones are followed. */
+  readonly isForEachPod: boolean;
+}
+
+/** How the vocabulary read an arrow, in words. */
+export interface ArrowReading {
+  readonly drawn: number;
+  readonly text: string;
+}
