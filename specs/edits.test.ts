@@ -10,6 +10,7 @@ import { compileContract, readBinding, type Contract, type Trace } from '../harn
 import { caseCount, isDeepRun } from '../harness/testing/index.ts';
 import { mutantsOf } from './testing/diagram-mutants.ts';
 import { withSpecsGate } from './testing/gate.ts';
+import { simulateLifecycle } from './testing/lifecycle.ts';
 import { simulate } from './testing/simulation.ts';
 
 /** By diagram: the mutants that pass, each with the reason why it is still true. Only a deep run tries every participant. */
@@ -61,8 +62,9 @@ const HARMLESS: Partial<Record<Diagram['dialect'], Readonly<Record<string, TextE
   },
 };
 
-const { specs, sources } = await loadSpecs(['specs'], {});
+const { specs, sources } = await loadSpecs(['specs', 'specs/lifecycle'], { vocabulary: true });
 let traces: readonly Trace[];
+let lifecycle: Trace;
 
 beforeAll(async () => {
   const short = await simulate([
@@ -74,11 +76,15 @@ beforeAll(async () => {
   ]);
   const { steps } = JSON.parse(readFileSync('specs/conformance.scenario.json', 'utf8')) as Scenario;
   traces = [short, await simulate(steps)];
+  lifecycle = await simulateLifecycle();
 });
 
 const NO_ALIGNMENT = { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 };
-const passesOn = (trace: Trace, contract: Contract): boolean =>
-  withSpecsGate(check(contract, trace, { alignment: NO_ALIGNMENT })).outcome === 'conforms';
+function passesOn(trace: Trace, contract: Contract): boolean {
+  const { outcome, arrows } = withSpecsGate(check(contract, trace, { alignment: NO_ALIGNMENT }));
+  // The vocabulary does not check an arrow that it cannot read, and says so. That is no full pass.
+  return outcome === 'conforms' && (contract.flow === undefined || arrows.every(({ status }) => status === 'conforms'));
+}
 
 describe.each(specs.map((spec) => [`${spec.diagram.file}: ${spec.diagram.name}`, spec] as const))(
   '%s',
@@ -87,13 +93,13 @@ describe.each(specs.map((spec) => [`${spec.diagram.file}: ${spec.diagram.name}`,
     let usable: readonly Trace[];
     beforeAll(() => {
       // Most mutants already fail on the short trace, which saves time. It may not exercise a new diagram.
-      usable = traces.slice(passesOn(traces[0]!, contract) ? 0 : 1);
+      usable = contract.flow === undefined ? traces.slice(passesOn(traces[0]!, contract) ? 0 : 1) : [lifecycle];
     });
     const passes = (edited: Contract): boolean => usable.every((trace) => passesOn(trace, edited));
     const { file } = diagram;
     const bindings = binding === null ? [] : readBinding(sources.get(binding)!, binding).value;
     const survives = (edited: Diagram): boolean => {
-      const { value, diagnostics } = compileContract(edited, bindings);
+      const { value, diagnostics } = compileContract(edited, bindings, { vocabulary: true });
       return !hasErrors(diagnostics) && passes(value);
     };
 
@@ -116,7 +122,7 @@ describe.each(specs.map((spec) => [`${spec.diagram.file}: ${spec.diagram.name}`,
       const editedTexts = new Map([[file, edit(original)]]);
       const position = specs.filter((one) => one.diagram.file === file).findIndex((one) => one.diagram === diagram);
       const load = async (options: Parameters<typeof loadSpecs>[1]): Promise<Contract> => {
-        const loaded = await loadSpecs([file], options);
+        const loaded = await loadSpecs([file], { ...options, vocabulary: true });
         expect(loaded.diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
         return loaded.specs[position]!.contract;
       };

@@ -10,13 +10,13 @@ import { paragraph, strengthLine } from './generate/binding-summary.ts';
 import { shouldRecordCalls, withSample, type SampleOptions } from './generate/sample-input.ts';
 import type { Io } from './io.ts';
 import { specsForTrace } from './input/control-plane-trace.ts';
-import type { LoadedSpecs } from './specs.ts';
+import type { LoadedSpecs, SpecOptions } from './specs.ts';
 
 /** Prints the explanation of each spec. The exit code does not depend on whether the sample conforms. */
 export async function explainWithSample(
   io: Io,
   loaded: LoadedSpecs,
-  options: SampleOptions & { readonly json?: boolean },
+  options: SampleOptions & SpecOptions & { readonly json?: boolean },
 ): Promise<number> {
   const contracts = loaded.specs.map(({ contract }) => contract);
   const calls = options.calls ?? (await shouldRecordCalls(contracts, options)) === 'yes';

@@ -1,5 +1,6 @@
 # A ReplicaSet that a user creates, and its pods.
 diagram: k8s-event-seq-complicate.md
+vocabulary: kubernetes
 only: has(k8s.replicaset.name) && !has(k8s.deployment.name)
 instance: [replicaset, pod]
 parameters:
@@ -81,50 +82,7 @@ messages:
     drawn: update pod status with container id and status PATCH /api/v1/namespaces/default/pods/my-pod-xxx/status
     match: PATCH /api/v1/namespaces/*/pods/{pod}/status
     when: k8s.pod.phase == "Running"
-exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/fuzzing.md
-  the pod was deleted before it ran:
-    after:
-      - "ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"
-      - "ApiServer -> Etcd: has(k8s.deletion.started)"
-      - http.request.method == "DELETE" && status == 200 && has(k8s.pod.name)
-    stop: true
-    fail: [404, 409]
-  a request failed before it took effect:
-    after: [status == 429 || status == 500]
-    fail: [429, 500]
-  no node had room for the pod:
-    after: ["Scheduler -> Scheduler: FailedScheduling"]
-    stop: true
-    repeat: ["Scheduler -> ApiServer: Get"]
-  the scheduler found the pod by listing, after a restart or an expired watch:
-    after: ["Scheduler -> Scheduler: FoundByList"]
-    omit: [Etcd -> Scheduler]
-    repeat: ["Scheduler -> ApiServer: Get"]
-  the scheduler lost a reply, or its request failed:
-    after: ["Scheduler -> Scheduler: ConnectionFailed", "ApiServer --> Scheduler: status == 429 || status == 500"]
-    repeat: ["Scheduler -> ApiServer: Get"]
-  the kubelet found the pod by listing, after a restart or an expired watch:
-    after: ["Kubelet -> Kubelet: FoundByList"]
-    omit: [Etcd -> Kubelet]
-    repeat: ["Kubelet -> ApiServer: Get", create container, update pod status]
-  the kubelet lost a reply:
-    after: ["Kubelet -> Kubelet: ConnectionFailed"]
-    repeat: ["Kubelet -> ApiServer: Get", update pod status]
-  the kubelet could not read the pod:
-    after: ['ApiServer --> Kubelet: http.request.method == "GET" && (status == 429 || status == 500)']
-    repeat: ["Kubelet -> ApiServer: Get"]
-  the runtime failed:
-    after: ["Docker --> Kubelet: status == 500"]
-    repeat: [create container, update pod status]
-  the container exited and was restarted:
-    after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
-    repeat: [create container, start container, update pod status, update pod status]
-  another client ended the pod, or marked it as Unknown:
-    after: # the kubelet reports the pod again for each version with that phase
-      - "User -> ApiServer: PATCH /api/v1/namespaces/*/pods/{pod}/status"
-      - 'ApiServer -x Kubelet: k8s.pod.phase == "Unknown"'
-    stop: true
-    repeat: [update pod status]
+exceptions: # besides those of the vocabulary
   the controller synced after listing or after a failed sync:
     after:
       - match: "ControllerManager -> ControllerManager: FoundByList"
@@ -167,86 +125,9 @@ exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/
 ---
 # A deployment that a user creates; the diagram leaves out its ReplicaSet and the controllers.
 diagram: k8s-events-seq-simple.md
+vocabulary: kubernetes
 only: has(k8s.deployment.name)
 instance: [deployment, pod]
 parameters:
   deployment: k8s.deployment.name
   pod: k8s.pod.name
-messages:
-  create deployment: POST /apis/apps/v1/namespaces/*/deployments
-  write: # appears three times; the API server repeats an update after a conflict
-    - { match: "PUT /registry/deployments/*/{deployment}", or: "PUT /registry/apps/deployments/*/{deployment}" }
-    - { match: "PUT /registry/pods/*/{pod}", retry: 9 }
-    - { match: "PUT /registry/pods/*/{pod}", retry: 9 }
-  watcher - API Server(new pod):
-    drawn: watcher - API Server(new pod)
-    match: k8s.resource == "pods" && k8s.watch.type == "ADDED"
-  bind pod:
-    match: POST /api/v1/namespaces/*/pods/{pod}/binding
-    or: PATCH /api/v1/namespaces/*/pods/{pod}/status # as the ReplicaSet's diagram draws it
-    when: has(k8s.node.name) || !has(k8s.pod.phase) || label.endsWith("/binding") # not a report that no node has room
-  watcher - API Server(bound pod):
-    drawn: watcher - API Server(bound pod)
-    match: k8s.resource == "pods" && k8s.watch.type == "ADDED"
-  docker run: # one arrow, two calls
-    drawn: docker run
-    fold: [CreateContainer, StartContainer]
-    or: as drawn
-  update pod status:
-    match: PATCH /api/v1/namespaces/*/pods/{pod}/status
-    when: k8s.pod.phase == "Running"
-exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/fuzzing.md
-  the pod was deleted before it ran:
-    after:
-      - "ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"
-      - "ApiServer -> Etcd: has(k8s.deletion.started)"
-      - http.request.method == "DELETE" && status == 200 && has(k8s.pod.name)
-    stop: true
-    fail: [404, 409]
-  a request failed before it took effect:
-    after: [status == 429 || status == 500]
-    fail: [429, 500]
-  no node had room for the pod:
-    after: ["Scheduler -> Scheduler: FailedScheduling"]
-    stop: true
-  the container was created and started by one call, as drawn:
-    after: ["Kubelet -> Docker: docker run"]
-    omit: [CreateContainer]
-  the deployment never needed a pod:
-    after:
-      - "ApiServer -> Etcd: DELETE /registry/deployments/*/{deployment}"
-      - match: "ApiServer -> Etcd: PUT /registry/deployments/*/{deployment}"
-        when: k8s.replicas.desired == 0 || has(k8s.deployment.paused) && k8s.deployment.paused
-      - match: "ApiServer -> Etcd: PUT /registry/apps/deployments/*/{deployment}"
-        when: "!has(k8s.replicas.desired) || k8s.replicas.desired == 0"
-    stop: true
-  the deployment may never have needed a pod:
-    after:
-      - match: "ApiServer -> Etcd: PUT /registry/deployments/*/{deployment}"
-        when: "!has(k8s.replicas.desired)"
-    stop: true
-  the name of the deployment was used again:
-    after: ["ApiServer -> Etcd: DELETE /registry/deployments/*/{deployment}"]
-    repeat: [create deployment]
-  the scheduler found the pod by listing, after a restart or an expired watch:
-    after: ["Scheduler -> Scheduler: FoundByList"]
-    omit: [watcher - API Server(new pod)]
-  the kubelet found the pod by listing, after a restart or an expired watch:
-    after: ["Kubelet -> Kubelet: FoundByList"]
-    omit: [watcher - API Server(bound pod)]
-    repeat: [CreateContainer, update pod status] # it may replace a container that was never started, but no other
-  the runtime failed:
-    after: ["Docker --> Kubelet: status == 500"]
-    repeat: [CreateContainer, update pod status]
-  the kubelet lost a reply:
-    after: ["Kubelet -> Kubelet: ConnectionFailed"]
-    repeat: [update pod status]
-  the container exited and was restarted:
-    after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
-    repeat: [docker run, update pod status, update pod status]
-  another client ended the pod, or marked it as Unknown:
-    after: # the kubelet reports the pod again for each version with that phase
-      - "User -> ApiServer: PATCH /api/v1/namespaces/*/pods/{pod}/status"
-      - 'ApiServer -x Kubelet: k8s.pod.phase == "Unknown"'
-    stop: true
-    repeat: [update pod status]

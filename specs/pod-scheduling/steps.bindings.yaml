@@ -1,4 +1,5 @@
 # How a pod gets scheduled, in twelve steps. Each step lists the messages that correspond to it.
+vocabulary: kubernetes
 only: has(k8s.deployment.name)
 instance: [deployment, pod]
 parameters:
@@ -72,57 +73,3 @@ steps: # `inside` selects the write that the server makes while handling that re
           match: PUT /registry/pods/*/{pod}
           inside: "Kubelet -> ApiServer: PATCH"
           retry: 9
-exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/fuzzing.md
-  the pod was deleted before it ran:
-    after:
-      - "ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"
-      - "ApiServer -> Etcd: has(k8s.deletion.started)"
-      - http.request.method == "DELETE" && status == 200 && has(k8s.pod.name)
-    stop: true
-  a request failed before it took effect:
-    after: [status == 429 || status == 500]
-    fail: [429, 500]
-  no node had room for the pod:
-    after: ["Scheduler -> Scheduler: FailedScheduling"]
-    stop: true
-  the deployment never needed a pod:
-    after:
-      - "ApiServer -> Etcd: DELETE /registry/deployments/*/{deployment}"
-      - match: "ApiServer -> Etcd: PUT /registry/deployments/*/{deployment}"
-        when: k8s.replicas.desired == 0 || has(k8s.deployment.paused) && k8s.deployment.paused
-      - match: "ApiServer -> Etcd: PUT /registry/apps/deployments/*/{deployment}"
-        when: "!has(k8s.replicas.desired) || k8s.replicas.desired == 0"
-    stop: true
-  the deployment may never have needed a pod:
-    after:
-      - match: "ApiServer -> Etcd: PUT /registry/deployments/*/{deployment}"
-        when: "!has(k8s.replicas.desired)"
-    stop: true
-  the name of the deployment was used again:
-    after: ["ApiServer -> Etcd: DELETE /registry/deployments/*/{deployment}"]
-    repeat: [User -> ApiServer, ApiServer -> DeploymentController]
-  the scheduler found the pod by listing, after a restart or an expired watch:
-    after: ["Scheduler -> Scheduler: FoundByList"]
-    omit: [ApiServer -> Scheduler]
-  the kubelet found the pod by listing, after a restart or an expired watch:
-    after: ["Kubelet -> Kubelet: FoundByList"]
-    omit: [ApiServer -> Kubelet]
-    repeat: [Kubelet -> Docker, "Kubelet -> ApiServer: PATCH"]
-  the kubelet lost a reply:
-    after: ["Kubelet -> Kubelet: ConnectionFailed"]
-    repeat: ["Kubelet -> ApiServer: PATCH"]
-  the runtime failed:
-    after: ["Docker --> Kubelet: status == 500"]
-    repeat: [Kubelet -> Docker, "Kubelet -> ApiServer: PATCH"]
-  the container exited and was restarted:
-    after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
-    repeat: [CreateContainer, "Kubelet -> ApiServer: PATCH", "Kubelet -> ApiServer: PATCH"]
-  the controller found the deployment by listing, after a restart or an expired watch:
-    after: ["DeploymentController -> DeploymentController: FoundByList"]
-    omit: [ApiServer -> DeploymentController]
-  another client ended the pod, or marked it as Unknown:
-    after: # the kubelet reports the pod again for each version with that phase
-      - "User -> ApiServer: PATCH /api/v1/namespaces/*/pods/{pod}/status"
-      - 'ApiServer -x Kubelet: k8s.pod.phase == "Unknown"'
-    stop: true
-    repeat: ["Kubelet -> ApiServer: PATCH"]

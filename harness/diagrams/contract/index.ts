@@ -42,7 +42,6 @@ export type * from './lock-types.ts';
 export { isWriteStep, keyOfPath, lockedName, partsOfCall, PATH_KINDS, rankOfPath, stepsOfPath } from './lock.ts';
 export { lockedCalls, lockedCounts } from './locked-calls.ts';
 export { followEdits } from './lock-edits.ts';
-export { lockedCalls, lockedCounts, lockedName, PATH_KINDS, rankOfPath } from './lock.ts';
 export type * from './vocabulary/types.ts';
 export { needsVocabulary } from './vocabulary/recognize.ts';
 export { mustPrecede } from './ordering/order.ts';

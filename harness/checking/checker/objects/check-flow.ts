@@ -75,7 +75,7 @@ function searchOf(
   const byFamily = byMessage.map((own) => groupBy(own, ({ fact }) => fact?.family));
   const replies = groupBy(
     all.filter(isReply),
-    ({ matched }) => matched.call ?? matched.answers?.at(-1) ?? matched.closes,
+    ({ matched }) => matched.sourced.event.replyTo ?? matched.answers?.at(-1) ?? matched.closes,
   );
   const triggers = groupBy(
     all.filter(({ matched }) => matched.rules !== undefined),
@@ -83,7 +83,9 @@ function searchOf(
   );
   const unordered = new Set([...contract.unordered, ...parallelPairs(contract)].map((pair) => pair.join()));
   const repliesTo = (call: Candidate | undefined): readonly Candidate[] =>
-    (call && replies.get(call.matched.index)) ?? [];
+    call === undefined
+      ? []
+      : [call.matched.sourced.event.id, call.matched.index].flatMap((id) => replies.get(id) ?? []);
   return {
     contract,
     flow,

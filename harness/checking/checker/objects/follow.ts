@@ -80,6 +80,20 @@ function followMessage(message: number, run: FlowRun, search: Search): readonly 
   const step = flow.steps[message] ?? { objects: 'old' };
   if (run.stop !== undefined) return [excuse(run, message, run.stop)];
   if (message === flow.start) return [choose(run, message, run.first, step)];
+  return (flow.isForEachPod ? forEachNewPod(step, run) : [run]).flatMap((one) => advance(message, step, one, search));
+}
+
+/** If the creation of pods is not drawn, each still gets a run. Otherwise a pod without any drawn event would pass. */
+function forEachNewPod({ action, resource, objects, isStanding }: FlowStep, run: FlowRun): readonly FlowRun[] {
+  const { pod, replicaset } = run.objects.new;
+  if (pod !== undefined || resource !== 'pods' || objects !== 'new' || action === 'create' || isStanding === true)
+    return [run];
+  const pods = run.episode.createdPods.filter((names) => [undefined, names.replicaset].includes(replicaset));
+  return pods.length === 0 ? [run] : pods.map((names) => ({ ...run, objects: { ...run.objects, new: names } }));
+}
+
+function advance(message: number, step: FlowStep, run: FlowRun, search: Search): readonly FlowRun[] {
+  const { flow } = search;
   const own = search.candidatesOf(message, run).filter((one) => isOwn(one, step, run));
   const inOrder = own.filter((one) => isInOrder(message, one, run, search));
   if (inOrder.length > 0) return representatives(inOrder, step, flow).map((one) => choose(run, message, one, step));
@@ -112,7 +126,7 @@ function isOwn(candidate: Candidate, step: FlowStep, run: FlowRun): boolean {
   const known = knownObjects(step, run);
   const mayJoin = fact.episode === run.episode || step.isInput === true;
   const fits = (kind: keyof Names): boolean => (known[kind] === undefined ? mayJoin : known[kind] === fact.names[kind]);
-  const isInTime = fact.episode === run.episode || matched.index > run.first.matched.index;
+  const isInTime = mayJoin || (step.changesPod !== true && matched.index > run.first.matched.index);
   return isInTime && KINDS.filter((kind) => kind in fact.names).every(fits) && hasCause(fact, step, run);
 }
 
@@ -162,12 +176,17 @@ const excuse = (run: FlowRun, message: number, reason: string): FlowRun => ({
 function withoutMessage(message: number, step: FlowStep, run: FlowRun, search: Search): FlowRun | undefined {
   const origin = search.contract.messages[message]?.replyOf ?? step.cause;
   const stopped = (stop: string): FlowRun => ({ ...excuse(run, message, stop), stop });
-  if (step.isInput === true && step.isStanding !== true) return stopped('');
+  if (step.isInput === true) return stopped('');
   if (step.isOptional === true || [...run.excused.keys()].some((one) => one === origin))
     return excuse(run, message, '');
   const exceptions = search.exceptionsOf(run);
-  const omission = exceptions.find(({ omit }) => omit.includes(message));
-  if (omission !== undefined) return excuse(run, message, omission.reason);
+  const omission = exceptions.find(({ omit }) => omit.includes(message))?.reason ?? reuseOf(step, run);
+  if (omission !== undefined) return excuse(run, message, omission);
   const reason = run.episode.excuse ?? exceptions.find(({ stop }) => stop)?.reason;
   return reason === undefined ? undefined : stopped(reason);
 }
+
+const reuseOf = ({ action, resource }: FlowStep, { episode }: FlowRun): string | undefined =>
+  action === 'create' && resource === 'replicasets' && episode.isRollback === true
+    ? 'an earlier ReplicaSet was used again'
+    : undefined;

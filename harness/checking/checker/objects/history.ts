@@ -14,6 +14,9 @@ export type Names = Readonly<Partial<Record<(typeof KINDS)[number], string>>>;
 export interface Episode {
   /** Why its flows may end early. */
   excuse?: string;
+  /** The workload returned to the image of an existing ReplicaSet. */
+  isRollback?: boolean;
+  readonly createdPods: Names[];
   /** The ReplicaSets whose pods were written. */
   readonly active: Set<string | undefined>;
 }
@@ -72,6 +75,10 @@ interface Family {
 }
 
 const WRITE = /^\w+>apiserver (POST|PUT|PATCH|DELETE) /;
+const POD_CREATION = / POST \S+\/pods /;
+/** A final deletion that only updates the object, or an update that removes it. */
+const FINALIZER = /(DELETE \/apis\/|^kubelet>\w+ DELETE )\S+ PUT |(PUT|PATCH) \S+ DELETE /;
+const HELD = 'a finalizer delayed a deletion';
 const CRASH = /^\w+>kubelet (ContainerDied|FoundExited)/;
 
 const OBJECT_REQUEST = /^[A-Z]+ \/(?:api|apis\/apps)\/v1\/(?:namespaces|pods|nodes)\b/;
@@ -114,21 +121,24 @@ function valuesOf(events: readonly (TraceEvent | undefined)[]): Values {
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }
 
+const namesIn = (values: Values): Names =>
+  Object.fromEntries(KINDS.filter((kind) => kind in values).map((kind) => [kind, String(values[kind])]));
+
 function record(exchange: Exchange, families: Map<string, Family>): Fact | undefined {
   const { values, text } = exchange;
-  const kinds = KINDS.filter((kind) => kind in values);
-  const keys = kinds.map((kind) => [values.namespace, kind, values[kind]].join('/'));
+  const names = namesIn(values);
+  const keys = Object.entries(names).map((name) => [values.namespace, ...name].join('/'));
   const [root] = keys;
   if (root === undefined || values.dryRun === true) return undefined;
   const family = getOrCompute(families, root, (): Family => ({
-    episode: { active: new Set() },
+    episode: newEpisode(),
     specs: new Map(),
     pods: new Map(),
   }));
-  const names: Names = Object.fromEntries(kinds.map((kind) => [kind, String(values[kind])]));
   const pod = family.pods.get(String(names.pod));
   const isCrash = CRASH.test(text) && isLive(pod, values);
   if (isCrash || isFromOutside(text)) disturb(family, family.specs.get(root));
+  if (FINALIZER.test(text)) family.episode.excuse = HELD;
   // Nothing that a diagram draws is left to do for a pod that had ended before.
   const isLeftOver = pod?.state === 'ended' && pod.since !== family.episode;
   const change = names.pod === undefined ? recordSpec(exchange, family, keys) : recordPod(exchange, family, isCrash);
@@ -143,8 +153,12 @@ const isLive = (pod: Pod | undefined, { uid }: Values): boolean =>
 const isFromOutside = (text: string): boolean =>
   WRITE.test(text) && /^user>|^replicasetcontroller>\w+ PATCH \S+\/pods\//.test(text);
 
+const newEpisode = (): Episode => ({ createdPods: [], active: new Set() });
+
 function disturb(family: Family, spec: Values = {}): void {
-  if (isAtRest(family, spec)) family.episode = { active: new Set() };
+  // Nothing shows when the last finalizer is gone.
+  if (family.episode.excuse === HELD) return;
+  if (isAtRest(family, spec)) family.episode = newEpisode();
   else family.episode.excuse = 'another change overlapped it';
   if (spec.paused === true) family.episode.excuse = 'the Deployment was paused';
 }
@@ -168,9 +182,11 @@ function recordSpec(
   const key = String(keys.at(-1));
   const before = specs.get(key) ?? {};
   const after = text.includes(' DELETE ') ? { desired: 0 } : { ...before, ...values };
+  const change = changeBetween(before, after);
+  if (change === 'image') episode.isRollback = [...specs.values()].some(({ image }) => image === after.image);
   specs.set(key, after);
   if (text.startsWith('user>') && isIdle(before, after)) episode.excuse = 'the workload needed no pod';
-  return changeBetween(before, after);
+  return change;
 }
 
 const isIdle = ({ desired = 0 }: Values, after: Values): boolean =>
@@ -184,7 +200,7 @@ function changeBetween(before: Values, after: Values): Change | undefined {
 
 /** The state that an event gives a pod. The first row that fits applies. */
 const POD_STATES: readonly (readonly [PodState, (exchange: Exchange, before: PodState | undefined) => boolean])[] = [
-  ['starting', ({ text }) => / POST \S+\/pods /.test(text)],
+  ['starting', ({ text }) => POD_CREATION.test(text)],
   ['gone', ({ text }, before) => before === 'gone' || /DELETE \/registry|^kubelet>\w+ DELETE /.test(text)],
   ['gone', ({ text, values }) => text.includes(' DELETE ') && values.grace === 0],
   ['stopping', ({ text }, before) => before === 'stopping' || / DELETE |\/eviction /.test(text)],
@@ -198,6 +214,7 @@ function recordPod(exchange: Exchange, { pods, episode }: Family, isCrash: boole
   if (!isCrash && !WRITE.test(text)) return undefined;
   const before = pods.get(String(values.pod));
   const state = POD_STATES.find(([, fits]) => fits(exchange, before?.state))?.[0] ?? 'starting';
+  if (POD_CREATION.test(text)) episode.createdPods.push(namesIn(values));
   if (before?.state !== 'ended') episode.active.add(String(values.replicaset));
   if (state !== before?.state)
     pods.set(String(values.pod), { state, values: { ...before?.values, ...values }, since: episode });

@@ -37,7 +37,7 @@ export const ACTIONS: Readonly<Record<Action, ActionRow>> = {
   get: { kind: 'read', entry: { match: 'GET OBJECTS/NAME' } },
   list: { kind: 'standing', entry: { match: 'GET /.../RESOURCE' } },
   'open watch': { kind: 'standing', entry: { match: 'GET /.../RESOURCE?watch' } },
-  watch: { kind: 'event', entry: { match: 'k8s.resource == "RESOURCE"' } },
+  watch: { kind: 'event', entry: { when: 'k8s.resource == "RESOURCE"' } },
   persist: {
     kind: 'store',
     entry: { match: 'PUT /registry/RESOURCE/*/NAME', or: 'PUT /registry/apps/RESOURCE/*/NAME', retry: WRITE_RETRIES },

@@ -42,9 +42,7 @@ export function withVocabulary(own: Interpreted, content: BindingContent): Inter
 
 /** In a diagram without the API server, an arrow to a controller is a request about its objects. */
 function componentsOf(lifelines: readonly Lifeline[]): readonly Component[] {
-  const components = lifelines.map((one) =>
-    componentOf(one.isMapped === true ? { ...one, id: one.label, label: one.traced[0]?.name ?? '' } : one),
-  );
+  const components = lifelines.map(componentOf);
   if (components.some(({ role }) => role === 'api')) return components;
   return components.map((one) => (one.role === 'controller' ? asWorkload(one) : one));
 }
@@ -91,7 +89,8 @@ function entryOf(meaning: Meaning, { parameters = {} }: BindingContent): Message
       .replace('RESOURCE', noun)
       .replace('NAME', Object.hasOwn(parameters, kind) ? `{${kind}}` : '*');
   const { match, or, ...rest } = ACTIONS[action].entry;
-  const when = conditionsOf(meaning).join(' && ');
+  const when = fill([rest.when, ...conditionsOf(meaning)].filter(Boolean).join(' && '));
+  if (action === 'watch') return { match: when };
   // A pod has no API group, and its status is always patched.
   const hasSecondForm = or !== undefined && !/apps\/pods|^PUT .*pods.*status$/.test(fill(or));
   return {

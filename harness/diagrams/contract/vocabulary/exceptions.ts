@@ -2,8 +2,8 @@
 import type { EventBinding } from '../binding/binding.ts';
 import type { Sources } from '../compile/sources.ts';
 import { eventPattern } from '../patterns/event-pattern.ts';
-import { foldName } from '../patterns/names.ts';
 import type { ContractException, ContractMessage } from '../types.ts';
+import { usualNameOf } from './names.ts';
 
 /** An exception whose arrows are patterns over `sender>receiver pattern`. It applies to a diagram that has `needs`. */
 interface Row {
@@ -141,10 +141,19 @@ const OF_FLOWS: Readonly<Record<string, Row>> = {
     after: ['ControllerManager -> ControllerManager: FoundByList'],
     omit: [CONTROLLER_WATCH],
   },
+  'the container had exited while its kubelet was down': {
+    needs: / StopContainer/,
+    after: ['Kubelet -> Kubelet: FoundExited'],
+    omit: [/ StopContainer/],
+  },
   'the pod was removed at once, by force or because it had ended': {
-    needs: /kubelet|PUT \/registry\/pods/,
-    after: ['User -> ApiServer: k8s.deletion.grace_seconds == 0', `Kubelet -> ApiServer: ${HAS_ENDED}`],
-    omit: [/kubelet/, /PUT \/registry\/pods/],
+    needs: /kubelet|\/registry\/pods/,
+    after: [
+      'User -> ApiServer: k8s.deletion.grace_seconds == 0',
+      'Kubelet -> Docker: k8s.deletion.grace_seconds == 0',
+      `Kubelet -> ApiServer: ${HAS_ENDED}`,
+    ],
+    omit: [/kubelet/, /\/registry\/pods/],
   },
 };
 
@@ -176,7 +185,11 @@ export function sharedExceptions(messages: readonly ContractMessage[], sources: 
 }
 
 function describe({ kind, from, to, pattern, drawn, match }: ContractMessage, { lifelines, drawing }: Sources): string {
-  const nameAt = (end: number | null): string => foldName(lifelines.find((_, at) => at === end)?.traced[0]?.name ?? '');
+  const nameAt = (end: number | null): string =>
+    lifelines
+      .filter((_, at) => at === end)
+      .map(usualNameOf)
+      .join();
   const parts = [`${nameAt(from)}>${nameAt(to)}`, pattern ?? drawing.drawn[drawn]?.text, match.or?.label, match.when];
   return kind === 'reply' ? '' : parts.join(' ');
 }

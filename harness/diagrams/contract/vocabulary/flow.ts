@@ -57,11 +57,17 @@ function stepOf(meaning: Meaning, above: readonly Meaning[], steps: readonly Flo
     resource: noun === 'other' || action === undefined ? undefined : noun,
     objects: objectsOf(meaning, above, steps),
     isOfAnother: action === 'create' || isRepeat(meaning, above),
-    isInput: from.role === 'user' || change === 'crash',
+    isInput: (from.role === 'user' && kindOf(meaning) !== 'standing') || change === 'crash',
     isStanding: kindOf(meaning) === 'standing',
+    changesPod: changesPod(meaning),
     isOptional: OPTIONAL.some((applies) => applies(meaning, above)),
   };
 }
+
+const changesPod = (one: Meaning): boolean =>
+  one.noun === 'pods' &&
+  one.cause === undefined &&
+  (has([one], 'persist') || ['write', 'runtime'].includes(String(kindOf(one))));
 
 const isLike = (one: Meaning, other: Meaning): boolean =>
   (['action', 'noun', 'change', 'phase', 'route'] as const).every((field) => one[field] === other[field]);
@@ -70,7 +76,8 @@ const isLike = (one: Meaning, other: Meaning): boolean =>
 const isRepeat = (meaning: Meaning, all: readonly Meaning[]): boolean =>
   has([meaning], 'create', 'delete', 'bind') && all.slice(0, meaning.arrow.index).some((one) => isLike(one, meaning));
 
-const isCause = (one: Meaning): boolean => one.from.role === 'user' || kindOf(one) === 'write';
+const isCause = (one: Meaning): boolean =>
+  one.from.role === 'user' || one.change === 'crash' || kindOf(one) === 'write';
 
 /** The arrows that a correct run may lack. One that no run has is reported as not reached. */
 const OPTIONAL: readonly ((meaning: Meaning, above: readonly Meaning[]) => boolean)[] = [
@@ -81,6 +88,8 @@ const OPTIONAL: readonly ((meaning: Meaning, above: readonly Meaning[]) => boole
   (meaning, above) =>
     meaning.cause === undefined &&
     above.some((one) => isLike(one, meaning) && (one !== above.at(-1) || !isCopy(one, meaning))),
+  // A rollout creates its ReplicaSet with the first pods, and may need no more.
+  ({ change }, above) => change === 'scale-up' && has(above, 'set image'),
   // Only some kubelets report the status of a container that has ended.
   (meaning, above) =>
     meaning.action === 'update status' &&

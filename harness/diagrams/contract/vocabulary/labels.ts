@@ -103,19 +103,24 @@ function callOf(label: Label, above: readonly Label[]): Label | undefined {
   const call = above.findLast((one) => isBetween(one) && !isRivalReply(one));
   if (from === to || call?.arrow.from !== to || !canReply(label, call)) return undefined;
   const since = above.slice(call.arrow.index + 1);
-  return since.every(({ action, arrow }) => action === undefined || arrow.from === from) ? call : undefined;
+  return since.every(({ action, arrow }) => [undefined, 'report change'].includes(action) || arrow.from === from)
+    ? call
+    : undefined;
 }
 
 function canReply(label: Label, call: Label): boolean {
-  if (call.call !== undefined || kindOf(call) === 'event') return false;
+  if (call.call !== undefined || kindOf(call) === 'event' || isLaterResult(label, call)) return false;
   if (label.action === 'container exits') return call.action === 'stop container';
-  if (kindOf(label) === 'event') return !EVENT_WORDS.test(label.words) && (isDashed(label) || hasReplyWords(label));
-  return label.action === undefined && (isDashed(label) || hasReplyWords(label));
+  if (kindOf(label) === 'event') return !EVENT_WORDS.test(label.words) && looksLikeReply(label);
+  return label.action === undefined && looksLikeReply(label);
 }
 
-const isDashed = ({ arrow }: Label): boolean => arrow.line === 'dashed';
+/** The reply to a request comes long before its pods run. */
+const isLaterResult = ({ words }: Label, call: Label): boolean =>
+  kindOf(call) === 'write' && call.action !== 'update status' && /\b(ready|running|healthy|completed?)\b/.test(words);
 
-const hasReplyWords = ({ words }: Label): boolean =>
+const looksLikeReply = ({ arrow, words }: Label): boolean =>
+  arrow.line === 'dashed' ||
   /^$|\b(ok|ack\w*|confirm\w*|success\w*|done|returns?|response|[2-5]\d\d|id|running|list|\w{3,}ed)\b/.test(words);
 
 const NEAREST_COUNT = 3;

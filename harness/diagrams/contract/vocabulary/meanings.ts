@@ -113,7 +113,7 @@ const phaseRow = ({ words }: Label): (typeof PHASES)[number] | undefined => PHAS
 
 /** A status without a phase is `Running` if the container was just started. */
 function reported(label: Label, { above }: Context): Partial<Meaning> {
-  const noun = label.noun ?? label.from.watches;
+  const noun = label.noun ?? (/status (to )?running/.test(label.words) ? 'pods' : label.from.watches);
   if (noun !== 'pods') return { noun: noun ?? above.find(({ action }) => action !== undefined)?.noun };
   const latest = above.filter((one) => kindOf(one) === 'runtime' || one.action === 'container exits').slice(-1);
   const isStarted = has(latest, 'create container', 'start container', 'run container');
@@ -133,7 +133,10 @@ function stored(label: Label, { above }: Context): Partial<Meaning> {
 function watched(label: Label, context: Context): Partial<Meaning> {
   const isReversed = ['api', 'etcd'].includes(label.to.role);
   const watcher = isReversed ? label.from : label.to;
-  const { cause, noun = watcher.watches } = causedBy(watcher.watches === 'pods' ? 'pods' : label.noun, context.above);
+  const { cause, noun = watcher.watches } = causedBy(
+    [label.from.watches, watcher.watches].includes('pods') ? 'pods' : label.noun,
+    context.above,
+  );
   if (isReversed && opensWatch(label, context)) return { action: 'open watch', noun };
   const isOnNode = ['kubelet', 'node'].includes(watcher.role);
   return { isReversed, noun, ...deliveryOf({ ...label, noun }, cause, isOnNode) };
@@ -164,5 +167,5 @@ function eventWithoutRequest(label: Label, causes: readonly Meaning[]): Partial<
   if (has(causes, 'bind')) return { cause: causes[0] };
   return anyOf('change|update|modified|status|ready').test(label.words) && causes.length === 0
     ? {}
-    : { watchType: 'ADDED' };
+    : { watchType: 'ADDED', cause: causes[0] };
 }

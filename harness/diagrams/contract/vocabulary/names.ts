@@ -1,4 +1,5 @@
 /** The usual names of Kubernetes components and resources. */
+import { foldName } from '../patterns/names.ts';
 import { plainLabel } from '../patterns/spellings.ts';
 import type { Lifeline, Selector } from '../types.ts';
 import type { Resource } from './types.ts';
@@ -36,7 +37,8 @@ const OF_PODS = { watches: 'pods', manages: 'pods' } as const;
 
 /** Controllers share the informers of the controller manager, which therefore receives their watch events. */
 const REPLICASET_CONTROLLER: Component = {
-  ...component('controller', 'ReplicaSetController', 'ControllerManager'),
+  role: 'controller',
+  traced: [{ name: 'ReplicaSetController' }, { name: 'ControllerManager', when: 'k8s.resource != "deployments"' }],
   watches: 'replicasets',
   manages: 'pods',
 };
@@ -77,12 +79,17 @@ const COMPONENTS: readonly (readonly [RegExp, Component])[] = [
   [/\b(nodes?|workers?)\b/, { ...component('node', 'Kubelet', 'ApiServer'), ...OF_PODS }],
 ];
 
-/** The component that a participant's label names, or else its ID. An actor of any name is the user. */
-export function componentOf({ id, label, isActor }: Lifeline): Component {
-  const rows = [label, id].map(wordsOf).flatMap((name) => COMPONENTS.filter(([pattern]) => pattern.test(name)));
+/** The component that a participant's label names, or else its ID or traced name. An actor of any name is the user. */
+export function componentOf({ label, traced, isActor }: Lifeline): Component {
+  const rows = [label, ...traced.map(({ name }) => name)]
+    .map(wordsOf)
+    .flatMap((name) => COMPONENTS.filter(([pattern]) => pattern.test(name)));
   const named = rows[0]?.[1] ?? (isActor === true ? component('user', 'User') : OTHER);
   return { ...named, age: ageIn(wordsOf(label)) };
 }
+
+/** The participant's name in docs/kubernetes/implementers.md, folded. Empty if it has none. */
+export const usualNameOf = (lifeline: Lifeline): string => foldName(componentOf(lifeline).traced[0]?.name ?? '');
 
 const AGES = [
   ['old', /\b(old|previous|v1)\b/],

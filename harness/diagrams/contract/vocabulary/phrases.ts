@@ -76,6 +76,7 @@ export const PHRASES: readonly Phrase[] = [
   phrase(FROM_KUBELET, 'status|evict', 'update status'),
   phrase(FROM_KUBELET, `${DELETE}|stopped`, 'delete'),
   phrase(FROM_KUBELET, `${STATE}|report|update|patch|created|container creating`, 'update status'),
+  phrase(route('pod>(controller|workload)'), '(?<!not )ready|running|healthy', 'watch', 'Pod is ready'),
   phrase(REQUEST, 'evict', 'evict', 'evict Pod'),
   phrase(REQUEST, `^(\\w+ )?(${DELETE})|deletion timestamp`, 'delete', 'delete Pod'),
   phrase(REQUEST, `^(kubectl |http )?(${CREATE})`, 'create', 'create Pod'),
@@ -94,14 +95,17 @@ export const PHRASES: readonly Phrase[] = [
   ),
   phrase(REQUEST, DELETE, 'delete'),
   phrase(REQUEST, 'update|patch|put|edit|modify|annotate', 'update', 'update Deployment'),
-  phrase(REQUEST, `${CREATE}|apply|applie|^deploy(?!m)|kubectl run|^new|replacement|manifest|ya?ml`, 'create'),
+  phrase(REQUEST, `${CREATE}|apply|applie|^deploy(?!m)|kubectl run|^new|ensure|replacement|manifest|ya?ml`, 'create'),
 
   phrase(route('api>etcd'), 'deletion timestamp|terminating|mark|status', 'persist'),
   phrase(TO_STORE, '^(\\w+ )?(delete|remove|purge)(?!ion)', 'remove', 'remove Pod'),
   phrase(TO_STORE, `^(${READ}|list|range|load)`, 'load', 'read Pod'),
-  phrase(TO_STORE, `${WRITE}|${CREATE}|${BIND}`, 'persist', 'persist Pod'),
+  phrase(TO_STORE, `${WRITE}|${CREATE}|${BIND}|replicas|desired state`, 'persist', 'persist Pod'),
   phrase(route('etcd>api'), `${WATCH}|event|change`, 'report change', 'watch event'),
-  { route: route(`api>${WATCHER}`), words: anyOf('exec|attach|port forward|proxy') },
+  {
+    route: route(`api>${WATCHER}`),
+    words: anyOf('exec|attach|port forward|proxy|^(persist|store|save|write|set|remove)|[2-5]0\\d'),
+  },
   phrase(
     route(`(api|etcd)>${WATCHER}`),
     `${WATCH}|${BIND}|${DELETE}|${STATE}|inform|event|change|added|modified|new|desired|replicas|spec|trigger|reconcile|pod|replicaset|deployment`,

@@ -2,7 +2,7 @@ import type { Diagram } from '../../diagram/index.ts';
 import { drawingOf } from '../arrows/drawing.ts';
 import { foldName } from '../patterns/names.ts';
 import { findRequest } from '../patterns/request-line.ts';
-import { componentOf, wordsOf } from './names.ts';
+import { componentOf, usualNameOf, wordsOf } from './names.ts';
 
 const KUBERNETES_WORD = /\b(kube\w*|k8s|etcd|pods?|replicasets?|deployments?)\b/;
 const TRACED_LABEL = /^$|\b(PullImage|[A-Z][a-z]+Container|ContainerDied)\b|^watch [A-Z]+ \S+\//;
@@ -13,9 +13,7 @@ export function needsVocabulary(diagram: Diagram): boolean {
   const texts = [...lifelines.map(({ label }) => label), ...arrows.map(({ text }) => text)];
   if (!texts.some((text) => KUBERNETES_WORD.test(wordsOf(text)))) return false;
   const known = lifelines.filter((one) => componentOf(one).role !== 'other');
-  const hasTracedNames = known.every((one) =>
-    one.traced.some(({ name }) => foldName(name) === foldName(componentOf(one).traced[0]?.name ?? '')),
-  );
+  const hasTracedNames = known.every((one) => one.traced.some(({ name }) => foldName(name) === usualNameOf(one)));
   const hasTracedLabels = arrows.every(({ line, text }) => line === 'dashed' || isTraced(text));
   return known.length > 1 && !(hasTracedNames && hasTracedLabels);
 }

@@ -47,6 +47,8 @@ export interface FlowStep {
   readonly isInput?: boolean;
   /** It is about no single object, and may have happened at any time. */
   readonly isStanding?: boolean;
+  /** It changes a pod, so it cannot come after the pods have settled. */
+  readonly changesPod?: boolean;
   /** A correct run may lack it. */
   readonly isOptional?: boolean;
 }
