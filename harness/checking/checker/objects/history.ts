@@ -185,7 +185,7 @@ function recordSpec(
   const change = changeBetween(before, after);
   if (change === 'image') episode.isRollback = [...specs.values()].some(({ image }) => image === after.image);
   specs.set(key, after);
-  if (text.startsWith('user>') && isIdle(before, after)) episode.excuse = 'the workload needed no pod';
+  if (text.startsWith('user>') && isIdle(before, after)) episode.excuse ??= 'the workload needed no pod';
   return change;
 }
 
@@ -214,9 +214,14 @@ function recordPod(exchange: Exchange, { pods, episode }: Family, isCrash: boole
   if (!isCrash && !WRITE.test(text)) return undefined;
   const before = pods.get(String(values.pod));
   const state = POD_STATES.find(([, fits]) => fits(exchange, before?.state))?.[0] ?? 'starting';
-  if (POD_CREATION.test(text)) episode.createdPods.push(namesIn(values));
-  if (before?.state !== 'ended') episode.active.add(String(values.replicaset));
+  addToEpisode(episode, exchange, before?.state);
   if (state !== before?.state)
     pods.set(String(values.pod), { state, values: { ...before?.values, ...values }, since: episode });
   return isCrash ? 'crash' : undefined;
+}
+
+function addToEpisode(episode: Episode, { text, values }: Exchange, before: PodState | undefined): void {
+  if (POD_CREATION.test(text)) episode.createdPods.push(namesIn(values));
+  if (before !== 'ended') episode.active.add(String(values.replicaset));
+  if (before === 'starting' && text.includes(' DELETE ')) episode.excuse ??= 'a pod was deleted before it ran';
 }
