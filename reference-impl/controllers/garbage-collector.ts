@@ -93,6 +93,7 @@ export class GarbageCollector extends QueuedComponent {
   }
 
   async #collect(of: ResourceOf<KubernetesObject>, object: KubernetesObject): Promise<void> {
+    if (object.kind === 'Pod' && this.#mutants.has('collection-skips-pods')) return;
     const owners = ownersOf(object).slice(0, this.#mutants.has('first-owner-decides') ? 1 : undefined);
     for (const owner of owners) if (await this.#exists(object, owner)) return;
     try {

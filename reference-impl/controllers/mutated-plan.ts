@@ -7,7 +7,7 @@ export function mutatedPlan(
   { current, old }: Generations,
   mutants: ReadonlySet<string> = new Set(),
 ): readonly Scaling[] {
-  if (mutants.has('paused-does-not-scale') && deployment.spec.paused === true) return [];
+  if (deployment.spec.paused === true && ignoresPausedScaling([current, ...old], mutants)) return [];
   const seemsComplete = deployment.spec.paused === true && current?.spec.replicas === deployment.spec.replicas;
   if (mutants.has('pause-drops-old-pods') && seemsComplete)
     return old.flatMap((replicaSet) => ((replicaSet.spec.replicas ?? 0) > 0 ? { replicaSet, replicas: 0 } : []));
@@ -18,8 +18,23 @@ export function mutatedPlan(
       old: mutants.has('recreate-ignores-terminating') ? old.map(withoutTerminating) : old,
     },
   );
-  if (!mutants.has('unhealthy-old-blocks-rollout')) return scalings;
-  return scalings.filter(({ replicaSet }) => replicaSet === current || (replicaSet.status?.availableReplicas ?? 0) > 0);
+  return scalings.filter((scaling) => !isDropped(scaling, current, mutants));
+}
+
+function isDropped(
+  { replicaSet, replicas }: Scaling,
+  current: ReplicaSet | undefined,
+  mutants: ReadonlySet<string>,
+): boolean {
+  const { spec, status } = replicaSet;
+  if (replicaSet === current) return mutants.has('deployment-never-shrinks') && replicas < (spec.replicas ?? 0);
+  const isUnhealthy = (status?.availableReplicas ?? 0) === 0;
+  return mutants.has('old-revision-kept') || (isUnhealthy && mutants.has('unhealthy-old-blocks-rollout'));
+}
+
+function ignoresPausedScaling(all: readonly (ReplicaSet | undefined)[], mutants: ReadonlySet<string>): boolean {
+  const isRollingOut = all.filter((one) => (one?.spec.replicas ?? 0) > 0).length > 1;
+  return mutants.has('paused-does-not-scale') || (isRollingOut && mutants.has('paused-rollout-does-not-scale'));
 }
 
 /** `outdated`, with the mutant that picks from the wrong end of the history. */

@@ -216,6 +216,21 @@ function createStep({ replicas, settings }: Operation, kind: Kind, name: string)
   };
 }
 
+/** Scales a deployment up, to zero and back: at rest, in a rollout that cannot finish, and paused in either or before one. */
+function scalingInEachState(name: string, replicas: number, { replicasMax }: ScenarioSpace): readonly Step[] {
+  const deployment = { kind: 'deployment', name } as const;
+  const pause: Step = { do: 'pause-rollout', ...deployment };
+  const resume: Step = { do: 'resume-rollout', ...deployment };
+  const rollout: Step = { do: 'rollout', ...deployment };
+  const block: Step = { ...rollout, unschedulable: true };
+  // A change of one or two replicas may be within the surge of a rollout.
+  const counts = [Math.min(replicasMax, replicas + 3), 0, replicas];
+  const scaling = counts.map((count): Step => ({ do: 'scale', ...deployment, replicas: count }));
+  return [[pause], [rollout], [resume], [block], [rollout, block, pause]]
+    .flatMap((entering) => [...entering, ...scaling])
+    .flatMap((step): Step[] => [{ do: 'settle' }, step]);
+}
+
 /** Where in its scenario an operation is. */
 interface Position {
   readonly index: number;
@@ -311,6 +326,8 @@ function changeSteps(
         { do: 'scale', kind, name, replicas: Math.min(space.replicasMax, replicas + 3) },
         { do: 'settle' },
       ];
+    case 'scale-in-each-state':
+      return scalingInEachState(name, replicas, space);
     case 'pause-bad-rollout':
       if (kind !== 'deployment') return undefined;
       return [

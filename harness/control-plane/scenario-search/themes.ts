@@ -37,6 +37,7 @@ export type Verb =
   | 'new-revisions' // completes two rollouts
   | 'pause-rollout' // pauses a deployment, and changes it
   | 'pause-bad-rollout' // pauses a rollout that cannot finish
+  | 'scale-in-each-state' // scales a deployment that is at rest, rolling out or paused
   | 'undo' // takes back an earlier cordon, pause or bad rollout
   | 'replace' // deletes an object, and creates another of the same name
   | 'replace-twice' // does that again before the first successor has its pods
@@ -154,6 +155,17 @@ const endedPods = (strategy: Settings): Theme => ({
   settings: all(fc.constant(strategy), sometimes(fc.constant({ revisionHistoryLimit: 0 }))),
   replicas: between(1, 2),
   operationsMax: 5,
+  needsSimulation: true,
+});
+
+const scalingInEachState = (strategy: Settings): Theme => ({
+  kinds: ['deployment'],
+  verbs: ['scale-in-each-state'],
+  faults: mostly(faultsOf('deployment-controller')),
+  settings: fc.constant(strategy),
+  replicas: fc.constant(1),
+  nodesMax: 2,
+  operationsMax: 2,
   needsSimulation: true,
 });
 
@@ -299,6 +311,8 @@ export const THEMES = {
     replicas: between(1, 3),
     needsSimulation: true,
   },
+  'scaling with rolling updates': scalingInEachState({}),
+  'scaling with Recreate rollouts': scalingInEachState({ strategy: 'Recreate' }),
 } as const satisfies Record<string, Theme>;
 
 /** The only theme below the level `kubernetes`: it varies replica counts and timings. */

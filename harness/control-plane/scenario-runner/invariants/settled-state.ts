@@ -124,11 +124,10 @@ function wrongReplicas(workload: Workload, snapshot: Snapshot, steps: readonly S
   const waiting = pods.filter((pod) => hasNoRoom(pod, snapshot)).length;
   // A rollout cannot finish while its new pods fit no node. Old pods that fit no node must not block it.
   const template = templateOf(snapshot.objects.deployment.find((one) => nameOf(one) === name));
-  const isBlocked = pods.some((pod) => hasNoRoom(pod, snapshot) && (workload.isPaused || templateOf(pod) === template));
+  const isBlocked = pods.some((pod) => hasNoRoom(pod, snapshot) && templateOf(pod) === template);
   if (kind === 'pod' && all.some(isDone)) return [];
-  if (kind === 'deployment' && isBlocked)
-    return workload.isPaused ? [] : wrongBlockedRollout(workload, pods, template, snapshot);
   if (workload.isPaused) return wrongPausedReplicas(workload, pods, snapshot);
+  if (kind === 'deployment' && isBlocked) return wrongBlockedRollout(workload, pods, template, snapshot);
   const running = pods.filter((pod) => isRunning(pod) && imageOf(pod) === snapshot.images[image]).length;
   if (pods.length === replicas && running + (kind === 'deployment' ? 0 : waiting) === replicas) return [];
   const counts = `${kind} ${name}: ${replicas} desired, ${pods.length} existing, ${running} running the current image`;
@@ -191,11 +190,16 @@ function removedByPause(steps: readonly Step[], { objects, earlierPods = [] }: S
 function wrongPausedReplicas(
   { name, replicas, created }: Workload,
   pods: readonly unknown[],
-  { objects }: Snapshot,
+  snapshot: Snapshot,
 ): string[] {
   const running = pods.filter(isRunning).length;
-  const isInRange = running >= replicas && running <= replicas + limitsOf(created, replicas).surge;
-  if ((isInRange && running === pods.length) || !objects.replicaset.some((one) => appOf(one) === name)) return [];
+  const waiting = pods.filter((pod) => hasNoRoom(pod, snapshot)).length;
+  const isInRange = pods.length >= replicas && pods.length <= replicas + limitsOf(created, replicas).surge;
+  if (
+    (isInRange && running + waiting === pods.length) ||
+    !snapshot.objects.replicaset.some((one) => appOf(one) === name)
+  )
+    return [];
   return [`deployment ${name} is paused: ${replicas} desired, ${pods.length} existing, ${running} running`];
 }
 
