@@ -1,7 +1,7 @@
 import type { Fault } from '../harness/control-plane/scenario-runner/index.ts';
 import type { RunningContainer, RunningSystem, StartOptions } from '../harness/control-plane/scenario-runner/types.ts';
 import { textAt } from './api/index.ts';
-import { createApiServer } from './apiserver/index.ts';
+import { type ApiServer, createApiServer } from './apiserver/index.ts';
 import { ApiClient, type Component, type Environment, systemClock } from './client/index.ts';
 import { isContainerKill, KillingRuntime } from './container-kills.ts';
 import { ControllerManager, DeploymentController } from './controllers/index.ts';
@@ -16,6 +16,8 @@ import { createMemStore, prefixRange, type Store } from './store/index.ts';
 import { createRecorder, createTraceEndpoint, type Recorder } from './tracing/index.ts';
 
 export interface ClusterOptions extends StartOptions {
+  /** Follow the ReplicaSet diagram to the letter, also where Kubernetes does not. */
+  readonly isAsDrawn?: boolean;
   /** The API's port. The default, 0, picks a free one. The trace is served on another port. */
   readonly port?: number;
   readonly tracePort?: number;
@@ -90,11 +92,13 @@ class RunningCluster implements Cluster {
 
   async start(): Promise<void> {
     await this.#readStoredState();
-    await this.#startServers();
+    await this.#refuseOtherKeys();
+    const { watchStore } = await this.#startServers();
     const environment = await this.#startHousekeeping({
       apiUrl: this.apiUrl,
       recorder: this.#recorder,
       clock: systemClock,
+      ...(this.#options.isAsDrawn === true && { asDrawn: { watchStore } }),
       mutants: new Set(this.#options.mutants),
       report: (component, problem) => {
         if (this.#stopped === undefined) this.#options.report?.(component, problem);
@@ -172,7 +176,7 @@ class RunningCluster implements Cluster {
     }
   }
 
-  async #startServers(): Promise<void> {
+  async #startServers(): Promise<ApiServer> {
     const { dispatch, replyDelaysMs, watchDelaysMs, mutants, port, tracePort, bodyBytesMax } = this.#options;
     const recorder = this.#recorder;
     const store = this.#store;
@@ -180,6 +184,7 @@ class RunningCluster implements Cluster {
       store,
       recorder,
       dispatch,
+      isAsDrawn: this.#options.isAsDrawn === true,
       replyDelaysMs,
       watchDelaysMs,
       mutants: mutantsOf('apiserver', mutants),
@@ -192,6 +197,17 @@ class RunningCluster implements Cluster {
     this.#open.push(() => trace.close());
     this.apiUrl = api.url;
     this.traceUrl = trace.url;
+    return server;
+  }
+
+  /** Workloads under the keys of the other mode would seem deleted, and the garbage collector would delete their pods. */
+  async #refuseOtherKeys(): Promise<void> {
+    const { isAsDrawn = false } = this.#options;
+    for (const prefix of isAsDrawn ? ['replicasets', 'deployments'] : ['apps']) {
+      const { kvs } = await this.#store.range({ ...prefixRange(`/registry/${prefix}/`), limit: 1 });
+      const mode = `${isAsDrawn ? 'without' : 'with'} --as-drawn`;
+      if (kvs.length > 0) throw new Error(`the store holds workloads of a cluster ${mode}\nhint: start it ${mode}`);
+    }
   }
 
   /** A durable store may hold the nodes and pods of an earlier run. */

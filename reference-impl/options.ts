@@ -18,6 +18,7 @@ Starts the reference control plane on loopback.
   --docker-socket PATH      socket of the Docker Engine; required with --runtime docker
   --pull missing|never      whether Docker pulls images that it does not have (default: missing)
   --free                    let watch events overtake the reply to the write, as Kubernetes does
+  --as-drawn                follow the ReplicaSet diagram to the letter, where Kubernetes does not
   --mutant NAME             enable a planted bug; can be repeated
   --event-ttl SECONDS       how long "kubectl events" shows an event (default: 3600)
   --max-queued-events N     events that may wait to be written (default: ${QUEUED_EVENTS_MAX})
@@ -40,6 +41,7 @@ const FLAGS = {
   'docker-socket': { type: 'string' },
   pull: { type: 'string', default: 'missing' },
   free: { type: 'boolean', default: false },
+  'as-drawn': { type: 'boolean', default: false },
   mutant: { type: 'string', multiple: true },
   'event-ttl': { type: 'string', default: '3600' },
   'max-queued-events': { type: 'string', default: String(QUEUED_EVENTS_MAX) },
@@ -69,6 +71,7 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
       port: integer('port', 0, 65_535),
       tracePort: integer('trace-port', 0, 65_535),
       dispatch: values.free ? 'free' : 'respond-first',
+      isAsDrawn: values['as-drawn'],
       mutants: values.mutant ?? [],
       replyDelaysMs: [],
       watchDelaysMs: [],

@@ -5,7 +5,7 @@ import type { Json, JsonObject, ObjectAttributes } from '../api/index.ts';
 import { API_SERVER, participantOf, REPLY_ID_HEADER, REQUEST_ID_HEADER } from '../tracing/index.ts';
 import type { Message, Recorder } from '../tracing/index.ts';
 import type { Delays } from './delays.ts';
-import { keyOf } from './keys.ts';
+import type { KeyOf } from './keys.ts';
 import type { OpenRequest } from './write-gate.ts';
 
 /** The server's side of one request and its reply. It records both in the trace. */
@@ -136,7 +136,7 @@ export class Exchange {
 }
 
 /** The store key of the object that a path names. */
-export function keyOfPath(path: string): string | undefined {
+export function keyOfPath(path: string, keyOf: KeyOf): string | undefined {
   const parsed = parseObjectPath(path);
   const resource = parsed === undefined ? undefined : resourceNamed(parsed.resource);
   if (parsed?.name === undefined || resource === undefined) return undefined;

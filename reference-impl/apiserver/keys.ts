@@ -11,7 +11,20 @@ export function keyOf(resource: Resource, namespace?: string, name?: string): st
   return `${collection}${scope}${name ?? ''}`;
 }
 
+/** The same with the API group, as the ReplicaSet diagram draws it: `/registry/apps/replicasets/…`. */
+export function groupedKeyOf(resource: Resource, namespace?: string, name?: string): string {
+  const key = keyOf(resource, namespace, name);
+  return resource.group === '' ? key : key.replace(ROOT, `${ROOT}${resource.group}/`);
+}
+
+export type KeyOf = typeof keyOf;
+
 /** The resource that a key belongs to. */
 export function resourceOfKey(key: string): Resource | undefined {
-  return resourceNamed(key.slice(ROOT.length).split('/', 1)[0] ?? '');
+  return resourceNamed(
+    key
+      .slice(ROOT.length)
+      .replace(/^apps\//, '')
+      .split('/', 1)[0] ?? '',
+  );
 }

@@ -1,6 +1,5 @@
 import type { JsonObject, List, Resource } from '../api/index.ts';
 import { StoreError } from '../store/index.ts';
-import { keyOf } from './keys.ts';
 import { selectionOf } from './selection.ts';
 import type { Query } from './selection.ts';
 import { badRequest, expired, failure } from './status-error.ts';
@@ -17,7 +16,7 @@ export async function listObjects(
 ): Promise<List<JsonObject>> {
   const selects = selectionOf(query);
   const limit = query.count('limit') ?? 0;
-  const prefix = keyOf(resource, namespace);
+  const prefix = store.keyOf(resource, namespace);
   const page = pageOf(query, prefix);
   const { kvs, revision: newest } = await read(store, prefix, page);
   if (page.notBefore > newest) throw tooNew(page.notBefore, newest);

@@ -1,6 +1,5 @@
 import { equalJson, textAt } from '../api/index.ts';
 import type { Json, JsonObject, Resource } from '../api/index.ts';
-import { keyOf } from './keys.ts';
 import type { MutantName } from './mutants.ts';
 import { alreadyExists, notFound, staleUpdate } from './status-error.ts';
 import { isReadyToGo, newObject, subjectOf, typedBody, updatedObject } from './strategies.ts';
@@ -185,7 +184,7 @@ export class Registry {
   }
 
   #key({ resource, namespace, name }: Target): string {
-    return keyOf(resource, namespace, name);
+    return this.#store.keyOf(resource, namespace, name);
   }
 
   #generate(prefix: string): string {

@@ -85,7 +85,7 @@ function receive(request: Request, response: Reply, next: NextFunction): void {
 
 function recordArrival(request: Request, { locals }: Reply, next: NextFunction): void {
   const { backend, exchange } = locals;
-  const key = keyOfPath(request.path);
+  const key = keyOfPath(request.path, backend.services.store.keyOf);
   locals.body = tryParseBody(request.body);
   exchange.arrived(locals.body, key === undefined ? undefined : backend.services.cache.get(key)?.object);
   withCause(exchange.callId, () => {

@@ -3,7 +3,7 @@ import type { RequestListener, Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Request, Response } from 'express';
 import { resourceNamed } from '../api/index.ts';
-import { type Clock, systemClock } from '../client/index.ts';
+import { type Clock, type StoreWatch, systemClock } from '../client/index.ts';
 import type { Store } from '../store/index.ts';
 import { withCause } from '../tracing/index.ts';
 import type { Recorder } from '../tracing/index.ts';
@@ -11,10 +11,12 @@ import { Delays } from './delays.ts';
 import { Exchange } from './exchange.ts';
 import type { Services } from './handlers.ts';
 import { closeServer, HOST_SOURCES } from './host.ts';
+import { groupedKeyOf, keyOf } from './keys.ts';
 import { selectMutants } from './mutants.ts';
 import { Registry } from './registry.ts';
 import type { Sources } from './registry.ts';
 import { requestListener } from './routes.ts';
+import { watchStore } from './store-watch.ts';
 import { TracedStore } from './traced-store.ts';
 import { WatchCache } from './watch-cache.ts';
 import { WriteGate } from './write-gate.ts';
@@ -27,6 +29,8 @@ export interface ApiServerOptions {
    * immediately.
    */
   readonly dispatch?: 'respond-first' | 'free';
+  /** As the ReplicaSet diagram draws it: keys have the API group, and a patch of a pod's status can bind it. */
+  readonly isAsDrawn?: boolean;
   /** Delays before each reply or watch line is sent. Each list repeats. */
   readonly replyDelaysMs?: readonly number[];
   readonly watchDelaysMs?: readonly number[];
@@ -44,6 +48,8 @@ export interface ApiServerOptions {
 
 export interface ApiServer {
   readonly app: RequestListener;
+  /** With `isAsDrawn`: opens a watch on the store itself. The server decides only when a change may be delivered. */
+  readonly watchStore: StoreWatch;
   /** Starts listening. The default port, 0, picks a free one. */
   listen(port?: number, host?: string): Promise<{ readonly url: string; close(): Promise<void> }>;
   /** Stops following the store and ends all watches. The store stays open. */
@@ -57,6 +63,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
   const server = new Assembly(options);
   return {
     app: server.app,
+    watchStore: (request) => watchStore({ ...options, released: (revision) => server.released(revision) }, request),
     listen: (port = 0, host = '127.0.0.1') => server.listen(port, host),
     close: () => server.close(),
   };
@@ -77,9 +84,14 @@ class Assembly {
     this.#gate = new WriteGate(() => {
       this.#cache.release();
     });
-    const { recorder, clock = systemClock } = options;
+    const { recorder, clock = systemClock, isAsDrawn = false } = options;
     const mutants = selectMutants(options.mutants ?? []);
-    const store = new TracedStore(options.store, recorder, (key) => this.#cache.get(key)?.object);
+    const store = new TracedStore(
+      options.store,
+      recorder,
+      (key) => this.#cache.get(key)?.object,
+      isAsDrawn ? groupedKeyOf : keyOf,
+    );
     const registry = new Registry(store, this.#cache, options.sources ?? HOST_SOURCES, mutants);
     const delays = new Delays(options.watchDelaysMs ?? [], clock);
     this.#services = {
@@ -89,6 +101,7 @@ class Assembly {
       recorder,
       delays,
       mutants,
+      bindsByStatus: isAsDrawn,
       open: new Set(),
       logSourceOf: options.logSourceOf,
     };
@@ -113,6 +126,10 @@ class Assembly {
       server.once('error', reject).listen(port, host, resolve);
     });
     return { url: urlOf(server), close: () => this.#stopListening(server) };
+  }
+
+  released(revision: number): Promise<void> {
+    return this.#cache.released(revision);
   }
 
   async close(): Promise<void> {

@@ -4,7 +4,7 @@ import { prefixRange, StoreError } from '../store/index.ts';
 import type { KeyValue, Operation, RangeResponse, Store, StoreEvent, TxnResponse, Watcher } from '../store/index.ts';
 import { API_SERVER, currentCause, mergeAttributes, STORE, withCause } from '../tracing/index.ts';
 import type { Attributes, Recorder } from '../tracing/index.ts';
-import { resourceOfKey, ROOT } from './keys.ts';
+import { resourceOfKey, ROOT, type KeyOf } from './keys.ts';
 import { decode } from './stored-object.ts';
 
 /** A change that the store reported. */
@@ -27,6 +27,8 @@ const WRITES_MAX = 1000;
 
 /** The API server's connection to the store. It records every call, reply and notification. */
 export class TracedStore {
+  /** Where this store keeps each object. */
+  readonly keyOf: KeyOf;
   readonly #store: Store;
   readonly #recorder: Recorder;
   /** Looks up a key's cached object, for the attributes of a call. */
@@ -34,7 +36,8 @@ export class TracedStore {
   /** Call event IDs by the key and revision that they wrote. A pending write has revision 0. */
   readonly #writes = new Map<string, string>();
 
-  constructor(store: Store, recorder: Recorder, known: (key: string) => JsonObject | undefined) {
+  constructor(store: Store, recorder: Recorder, known: (key: string) => JsonObject | undefined, keyOf: KeyOf) {
+    this.keyOf = keyOf;
     this.#store = store;
     this.#recorder = recorder;
     this.#known = known;

@@ -6,7 +6,6 @@ import { WATCH_HEADER } from '../tracing/index.ts';
 import type { Recorder } from '../tracing/index.ts';
 import type { Delays } from './delays.ts';
 import type { Exchange } from './exchange.ts';
-import { keyOf } from './keys.ts';
 import type { MutantName } from './mutants.ts';
 import { selectionOf } from './selection.ts';
 import type { Query, Selection } from './selection.ts';
@@ -100,10 +99,10 @@ async function sendPresent(
   selects: Selection,
 ): Promise<number> {
   const { resource, namespace, name, query, exchange } = request;
-  const { kvs, revision } = await tools.store.list(keyOf(resource, namespace));
+  const { kvs, revision } = await tools.store.list(tools.store.keyOf(resource, namespace));
   for (const kv of kvs) {
     const { object, modRevision } = decode(kv);
-    if ((name !== undefined && kv.key !== keyOf(resource, namespace, name)) || !selects(object)) continue;
+    if ((name !== undefined && kv.key !== tools.store.keyOf(resource, namespace, name)) || !selects(object)) continue;
     stream.send({ event: watchEvent('ADDED', object), revision: modRevision, cause: exchange.callId });
   }
   if (query.flag('sendInitialEvents')) {
@@ -115,7 +114,7 @@ async function sendPresent(
 /** Whether changes right after a revision were compacted away. */
 async function isForgotten(tools: WatchTools, { resource, namespace }: WatchRequest, after: number): Promise<boolean> {
   if (after >= tools.cache.revision) return false;
-  return !(await tools.store.remembers(keyOf(resource, namespace), after + 1));
+  return !(await tools.store.remembers(tools.store.keyOf(resource, namespace), after + 1));
 }
 
 function selectionFor(tools: WatchTools, { query, exchange, resource }: WatchRequest): Selection {
@@ -133,7 +132,7 @@ function eventsOf(
   selects: Selection,
 ): readonly WatchEvent<JsonObject>[] {
   const { resource, namespace, name } = request;
-  const key = keyOf(resource, namespace, name);
+  const key = tools.store.keyOf(resource, namespace, name);
   if (name === undefined ? !change.key.startsWith(key) : change.key !== key) return [];
   const { before, after, revision } = change;
   const was = before !== undefined && selects(before);

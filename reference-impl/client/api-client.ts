@@ -25,7 +25,7 @@ import {
   withCause,
 } from '../tracing/index.ts';
 import { ApiError } from './api-error.ts';
-import type { Environment } from './environment.ts';
+import type { Environment, StoreWatchRequest } from './environment.ts';
 import { httpTransport, type Transport, type WireResponse } from './http-exchange.ts';
 import { type Location, locate, PODS, type ResourceOf } from './resources.ts';
 
@@ -81,6 +81,7 @@ export class ApiClient {
   #attributes: Attributes;
   readonly #recorder: Environment['recorder'];
   readonly #transport: Transport;
+  readonly #asDrawn: Environment['asDrawn'];
   readonly #agent = new Agent({ keepAlive: true, keepAliveMsecs: 1000 });
   readonly #stop = new AbortController();
 
@@ -89,6 +90,7 @@ export class ApiClient {
     this.#baseUrl = environment.apiUrl;
     this.#recorder = environment.recorder;
     this.#transport = environment.transport ?? httpTransport;
+    this.#asDrawn = environment.asDrawn;
     this.#userAgent = options.userAgent;
     this.#attributes = options.attributes ?? {};
     // Every pending request adds a listener, so a high count is not a leak.
@@ -139,6 +141,11 @@ export class ApiClient {
 
   /** Assigns a pod to a node. */
   async bind(pod: Pod, node: string): Promise<void> {
+    if (this.#asDrawn !== undefined) {
+      const bound = { ...pod, spec: { ...pod.spec, nodeName: node } };
+      await this.patch(PODS, bound, { spec: { nodeName: node } }, { type: 'merge', subresource: 'status' });
+      return;
+    }
     const { namespace, name, uid } = pod.metadata;
     const binding: Binding = {
       apiVersion: 'v1',
@@ -159,6 +166,15 @@ export class ApiClient {
 
   /** Resolves when the server ends the stream; rejects when it breaks or is aborted. */
   async watch<T extends KubernetesObject>(of: ResourceOf<T>, options: WatchOptions<T>): Promise<void> {
+    if (this.#asDrawn !== undefined)
+      return this.#asDrawn.watchStore({
+        participant: this.participant,
+        resource: of.row,
+        queryString: queryString(options.query),
+        signal: options.signal,
+        // The resource decides the type; the API server has validated what it stored.
+        onEvent: options.onEvent as StoreWatchRequest['onEvent'],
+      });
     const query = { ...options.query, watch: 'true', timeoutSeconds: String(WATCH_SECONDS) };
     const path = locate(of, {});
     const response = await this.#send({ method: 'GET', path, query, watch: true }, options.signal);

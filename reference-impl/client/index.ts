@@ -3,7 +3,7 @@ export type { ApiClientOptions, PatchType, Query, WatchOptions } from './api-cli
 export { ApiError, isRefused } from './api-error.ts';
 export { backoffMs, pause, systemClock, timestamp } from './clock.ts';
 export type { Clock, Timer } from './clock.ts';
-export type { Component, Environment } from './environment.ts';
+export type { Component, Environment, StoreWatch, StoreWatchRequest } from './environment.ts';
 export { Informer } from './informer.ts';
 export type { Change, InformerOptions } from './informer.ts';
 export {

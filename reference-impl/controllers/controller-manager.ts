@@ -1,4 +1,4 @@
-import { ApiClient, type Component, type Environment } from '../client/index.ts';
+import { ApiClient, type Component, type Environment, pause, REPLICA_SETS, type StoreWatch } from '../client/index.ts';
 import { GarbageCollector } from './garbage-collector.ts';
 import { ReplicaSetController } from './replica-set-controller.ts';
 import { type SharedInformers, sharedInformers } from './shared-informers.ts';
@@ -11,7 +11,10 @@ export class ControllerManager implements Component {
   readonly #informers: SharedInformers;
 
   constructor(environment: Environment, mutants: ReadonlySet<string>) {
-    this.#client = new ApiClient(environment, { userAgent: 'controller-manager' });
+    this.#client = new ApiClient(
+      takingTurns(environment, () => this.replicaSets.isBusy()),
+      { userAgent: 'controller-manager' },
+    );
     this.#informers = sharedInformers(environment, this.#client);
     this.replicaSets = new ReplicaSetController({ environment, informers: this.#informers, mutants });
     this.garbage = new GarbageCollector(environment, this.#informers, mutants);
@@ -43,4 +46,18 @@ export class ControllerManager implements Component {
     await Promise.all([...watches, this.replicaSets.stop(), this.garbage.stop()]);
     this.#client.stop();
   }
+}
+
+/** The ReplicaSet diagram draws a loop that handles one change before it hears of the next. */
+function takingTurns(environment: Environment, isBusy: () => boolean): Environment {
+  const { asDrawn, clock } = environment;
+  if (asDrawn === undefined) return environment;
+  const watchStore: StoreWatch = (request) => {
+    const { resource, signal } = request;
+    const ready = async (): Promise<void> => {
+      while (resource === REPLICA_SETS.row && isBusy() && !signal.aborted) await pause(clock, 1, signal);
+    };
+    return asDrawn.watchStore({ ...request, ready });
+  };
+  return { ...environment, asDrawn: { watchStore } };
 }
