@@ -73,7 +73,7 @@ test.each([...new Set([...sample(mutants), ...sharedCause])])(
 );
 
 describe('a native trace', () => {
-  const steps = Array.from({ length: 200 }, (_, index) => `step ${index}`);
+  const steps = Array.from({ length: isDeepRun ? 200 : 60 }, (_, index) => `step ${index}`);
   const diagram = (labels: readonly string[]): string =>
     ['sequenceDiagram', ...labels.map((label) => `  A-)B: ${label}`), ''].join('\n');
   const trace = (name: string, labels: readonly string[]): string => {
@@ -82,11 +82,11 @@ describe('a native trace', () => {
     return file(name, lines.join(''));
   };
   const long = file('long.mmd', diagram(steps));
-  const skipped = trace('skipped.ndjson', steps.toSpliced(100, 1));
+  const skipped = trace('skipped.ndjson', steps.toSpliced(30, 1));
 
   test('a long diagram shows only the lines around the arrow, and the command that updates it', async () => {
     const output = await checkBriefly(long, '--trace', skipped);
-    expect(output).toMatch(/> 102 \| A-\)B: step 100 +← missing/);
+    expect(output).toMatch(/> 32 \| A-\)B: step 30 +← missing/);
     expect(output).toContain(`asdrawn update ${long} --write --trace ${skipped}\n`);
   });
 

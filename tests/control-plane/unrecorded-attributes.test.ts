@@ -52,6 +52,7 @@ const failures = (trace: Trace) =>
     contracts.map((contract) => check(contract, trace)),
     contracts,
     uncheckedParts(contracts, trace).unrecorded,
+    trace,
   ).filter(({ outcome }) => outcome !== 'conforms');
 
 async function checked(trace: Trace) {
@@ -74,6 +75,41 @@ test.each([
   expect(found).not.toEqual([]);
   for (const verdict of found)
     expect(verdict).toMatchObject({ outcome: 'inconclusive', reason: expect.stringContaining(`attribute ${name},`) });
+});
+
+/** The correct trace, with some fields replaced in the events that match. */
+const edited = (pattern: RegExp, fields: object): Trace => ({
+  ...correct,
+  events: correct.events.map((sourced) => {
+    const { from, label } = sourced.event;
+    return pattern.test(`${from} ${label}`) ? { ...sourced, event: { ...sourced.event, ...fields } } : sourced;
+  }),
+});
+
+test.each([
+  [/^ApiServer PUT .*replicasets/, { parent: undefined }, 'has no `parent`'],
+  [/^ApiServer PUT/, { parent: undefined }, 'has no `parent`'],
+  [/^ApiServer PUT/, { parent: 'unknown' }, "has a `parent` that is no event's `id`"],
+  [/^ReplicaSetController GET/, { parent: undefined }, 'has no `parent`'],
+  [/./, { replyTo: undefined }, 'has no `replyTo`'],
+  [/./, { status: undefined }, 'lacks the field status'],
+])('if the events %s have %p, the reason is "%s"', (pattern, fields, reason) => {
+  const found = failures(edited(pattern, fields));
+  expect(found).not.toEqual([]);
+  for (const verdict of found)
+    expect([verdict.outcome, verdict.reason]).toEqual(['inconclusive', expect.stringContaining(reason)]);
+});
+
+test('a missing write, and a bug at another arrow of a trace without parents, still fail', () => {
+  const unwritten = dropped(({ label }) => label.startsWith('PUT /registry/pods/default/bare'), correct);
+  const unstarted = dropped(({ label }) => label === 'StartContainer', edited(/./, { parent: undefined }));
+  for (const trace of [unwritten, unstarted])
+    expect(failures(trace).map(({ reason, outcome }) => reason ?? outcome)[0]).toBe('violates');
+});
+
+test('a missing field is not said to occur instead of itself', () => {
+  const { remarks } = check({ ...contracts[1]!, isBindingShipped: true }, edited(/./, { status: undefined }));
+  expect(remarks.join()).toMatch(/`status` .* does not occur in this trace; record it as a field/);
 });
 
 test('a system that sends no watch events does not merely lack their attributes', () => {

@@ -1,5 +1,6 @@
 export type * from './types.ts';
 export {
+  canPlay,
   DISRUPTIONS,
   PLAIN_START,
   ignoredKeys,
@@ -17,8 +18,6 @@ export * from './requests/index.ts';
 export { probeApi } from './api-probe.ts';
 export { checkRecording, EVERY_ATTRIBUTE, hasScenarioEvents, type InvariantResults } from './recording.ts';
 export { drive } from './drive.ts';
-export { EXERCISES, type Exercise } from './exercise-table.ts';
-export { exercisesFor, lackOf, scenarioOfExercise } from './exercises.ts';
 export { importSystem, loadSystem } from './load.ts';
 export { asError, TimeoutError } from './timeouts.ts';
 export { play, skippedChecks, type Played, type PlayOptions, type Stall } from './play.ts';

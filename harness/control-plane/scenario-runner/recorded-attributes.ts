@@ -34,6 +34,7 @@ const isOfOwnReplicaSet = ({ attributes = {} }: TraceEvent): boolean =>
 
 /** The attributes that the shipped diagrams read. A system that never sends the events does not lack their attribute. */
 const ATTRIBUTES: Readonly<Record<string, AttributeRow>> = {
+  status: { on: 'every reply, beside `label` and not under `attributes`', isCarrier: ({ kind }) => kind === 'reply' },
   'k8s.pod.name': { ...nameOn('pods', 'pod'), on: 'every event about a pod' },
   'k8s.replicaset.name': nameOn('replicasets', 'ReplicaSet'),
   'k8s.deployment.name': nameOn('deployments', 'Deployment'),
@@ -79,7 +80,7 @@ export class AttributeSurvey {
     for (const [name, { isCarrier }] of open)
       for (const event of events)
         if (isCarrier(event, byId.get(event.parent ?? '')))
-          this.#evidence.expect(name, event.attributes?.[name] !== undefined);
+          this.#evidence.expect(name, (name === 'status' ? event.status : event.attributes?.[name]) !== undefined);
     return this;
   }
 
@@ -97,7 +98,7 @@ export function attributeCause(contract: Contract, unrecorded: readonly string[]
   const lacking = unrecorded.filter((name) => needed.includes(name));
   if (lacking.length === 0) return undefined;
   const causes = lacking.map((name) => `${name}, which belongs on ${ATTRIBUTES[name]?.on ?? 'its events'}`);
-  return `the trace lacks the attribute ${causes.join('; and ')}`;
+  return `the trace lacks the ${lacking[0] === 'status' ? 'field' : 'attribute'} ${causes.join('; and ')}`;
 }
 
 function attributesNeededBy(contract: Contract, unrecorded: readonly string[]): readonly string[] {

@@ -2,16 +2,12 @@ import {
   API_GOALS,
   CONDITIONS,
   desiredState,
-  exercisesFor,
   INVARIANTS,
   isInvariantInLevel,
   isStepInLevel,
-  lackOf,
   play,
   readScenario,
-  scenarioOfExercise,
   uncheckedParts,
-  type Exercise,
   type Fault,
   type Level,
   type Scenario,
@@ -19,6 +15,8 @@ import {
   type SystemUnderTest,
 } from '../scenario-runner/index.ts';
 import { clusterScenario, plainScenario } from './cluster-scenarios.ts';
+import type { Exercise } from './exercise-table.ts';
+import { exercisesFor, lackOf, scenarioOfExercise } from './exercises.ts';
 import { requestScenario, SWEEPS } from './request-scenarios.ts';
 import { simplerScenarios, sizeOf } from './simplify.ts';
 import { FuzzError } from '../../base/diagnostics/index.ts';

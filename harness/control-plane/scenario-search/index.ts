@@ -6,3 +6,6 @@ export { simplerScenarios, sizeOf } from './simplify.ts';
 export { assertSystem } from './validate.ts';
 export type { Target } from './target.ts';
 export { FuzzError } from '../../base/diagnostics/index.ts';
+export { EXERCISES, type Exercise } from './exercise-table.ts';
+export { exercisesFor, lackOf } from './exercises.ts';
+export { linkCause } from './recorded-links.ts';

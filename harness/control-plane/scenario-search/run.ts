@@ -6,6 +6,7 @@ import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { clusterTarget } from './cluster-target.ts';
 import { customTarget, isCustomSystem } from './custom-target.ts';
 import { FuzzError } from '../../base/diagnostics/index.ts';
+import { linkCause } from './recorded-links.ts';
 import type { Target } from './target.ts';
 import type { FuzzFinding, FuzzOptions, FuzzRun } from './types.ts';
 
@@ -29,7 +30,7 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
     reached,
     covered,
     skipped,
-    unrecorded = [],
+    unrecorded,
     samples,
   } = await target.play(input);
   const error = diagnostics.find(({ severity }) => severity === 'error');
@@ -42,10 +43,7 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
       alignment: NO_ALIGNMENT,
     }),
   );
-  for (const contract of contracts.filter((_, at) => verdicts[at]?.outcome === 'violates')) {
-    const cause = attributeCause(contract, unrecorded);
-    if (cause !== undefined) throw new FuzzError(`${specName(contract.spec)} cannot be checked: ${cause}`, RECORD_IT);
-  }
+  if (unrecorded !== undefined) rejectUnrecorded(contracts, verdicts, unrecorded, trace);
   const invariants = broken.map(({ invariant, message, events }): FuzzFinding => ({
     kind: 'invariant',
     name: invariant,
@@ -65,6 +63,21 @@ export async function runScenario(target: Target, contracts: readonly Contract[]
     ...(reached && { reached }),
     ...(covered && { covered }),
   };
+}
+
+/** Ends the search of a control plane if a violation comes from something that its trace lacks. */
+function rejectUnrecorded(
+  contracts: readonly Contract[],
+  verdicts: readonly SpecVerdict[],
+  unrecorded: readonly string[],
+  trace: Trace,
+): void {
+  for (const [at, contract] of contracts.entries()) {
+    const verdict = verdicts[at];
+    if (verdict?.outcome !== 'violates') continue;
+    const cause = attributeCause(contract, unrecorded) ?? linkCause(contract, verdict, trace);
+    if (cause !== undefined) throw new FuzzError(`${specName(contract.spec)} cannot be checked: ${cause}`, RECORD_IT);
+  }
 }
 
 /** The same run with full explanations in its verdicts. */
@@ -100,7 +113,7 @@ function allFindings(verdicts: readonly SpecVerdict[], invariants: readonly Fuzz
     .map(({ finding }) => finding);
 }
 
-const RECORD_IT = 'record the attribute; docs/kubernetes/implementers.md lists the attributes and their values';
+const RECORD_IT = 'record it; docs/kubernetes/implementers.md lists the fields and attributes of each event';
 const NO_TIME = Number.MAX_SAFE_INTEGER;
 
 const firstViolationSeq = ({ instances }: SpecVerdict): number =>

@@ -169,6 +169,8 @@ function attributeWarnings(
     if (!missing.has(name) || knownMissing.includes(name)) return [];
     const near = suggestAttribute(name, events);
     const absence = `\`${name}\` (${firstOf([...places], PLACES_MAX, ', and')}) does not occur in this trace`;
+    // Only a field of the event can be missing and still be the nearest name.
+    if (near === name) return [`${absence}; record it as a field of the event, beside \`label\``];
     const isTypo = near !== undefined && isTypoOf(name, near);
     // Only the trace can have the typo. Otherwise the attribute is optional, or the events that carry it are missing.
     if (contract.isBindingShipped) return isTypo ? [`${absence}, which has ${near} instead`] : [];

@@ -3,7 +3,8 @@ import { hasErrors } from '../../../base/diagnostics/index.ts';
 import type { SpecVerdict } from '../../../checking/verdict/index.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
 import type { Contract } from '../../../diagrams/contract/index.ts';
-import { exercisesFor, lackOf, type Exercise, type SystemUnderTest } from '../../scenario-runner/index.ts';
+import type { SystemUnderTest } from '../../scenario-runner/index.ts';
+import { exercisesFor, lackOf, type Exercise } from '../../scenario-search/index.ts';
 import { checkDiagrams, playScenario, type Run, type RunOptions } from './run.ts';
 
 interface Context {

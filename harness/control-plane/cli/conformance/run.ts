@@ -10,13 +10,13 @@ import {
   play,
   readScenario,
   uncheckedParts,
-  type Exercise,
   type Level,
   type NotChecked,
   type Played,
   type Scenario,
   type SystemUnderTest,
 } from '../../scenario-runner/index.ts';
+import type { Exercise } from '../../scenario-search/index.ts';
 import { readText, type Problem } from '../../../cli/files.ts';
 import { warnOfIgnoredKeys } from '../ignored-keys.ts';
 import { hasLostEvents } from '../../../cli/input/conclude.ts';
@@ -122,7 +122,7 @@ export function checkDiagrams(
   // These attributes are listed with what they would check, so they need no note that suspects a typo.
   const knownMissing = notChecked.flatMap(({ needs }) => needs);
   const verdicts = checkTogether(contracts, trace, { complete, timelines, skipped, knownMissing });
-  return { verdicts: withAttributeCauses(verdicts, contracts, unrecorded), notChecked, skipped };
+  return { verdicts: withAttributeCauses(verdicts, contracts, unrecorded, trace), notChecked, skipped };
 }
 
 /** Runs the level of `options` without any output. */

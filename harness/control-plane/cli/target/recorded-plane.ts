@@ -6,7 +6,13 @@ import type { Contract } from '../../../diagrams/contract/index.ts';
 import { checkRecording, EVERY_ATTRIBUTE, hasScenarioEvents, namespaceOf } from '../../scenario-runner/index.ts';
 import type { ReportInput } from '../../../report/index.ts';
 import { PROBE_NAMESPACE } from '../../audit/index.ts';
-import { indexSource, type EventSource, type IndexedTrace, type SourcedEvent } from '../../../traces/trace/index.ts';
+import {
+  indexSource,
+  type EventSource,
+  type IndexedTrace,
+  type SourcedEvent,
+  type Trace,
+} from '../../../traces/trace/index.ts';
 import { hasLostEvents } from '../../../cli/input/conclude.ts';
 import { heldInvariants, withInvariants } from '../scenario-view.ts';
 import type { OpenedTrace, TraceOptions } from '../../../cli/trace-input.ts';
@@ -28,7 +34,8 @@ export async function recordedPlane(
   contracts: readonly Contract[],
   options: StreamOptions & { readonly endpoint: TraceOptions['endpoint'] },
 ): Promise<RecordedPlane | undefined> {
-  if (options.endpoint === undefined && !hasScenarioEvents((await opened.sample()).value)) return undefined;
+  const { value: sample } = await opened.sample();
+  if (options.endpoint === undefined && !hasScenarioEvents(sample)) return undefined;
   const indexed = await indexSource(opened.source, indexOptionsFor(EVERY_ATTRIBUTE, options));
   const { index, summary } = indexed;
   // The check of the diagrams reads the trace again, and reports its errors.
@@ -41,18 +48,19 @@ export async function recordedPlane(
     onProgress: (done) => options.onProgress?.({ phase: 'checking', spec: 'invariants', done, total: index.size }),
   });
   const source = results.namespaces.some(isProbe) ? withoutProbes(opened.source, indexed) : opened.source;
-  return { opened: { ...opened, source }, ...conclusionsOf(results, contracts) };
+  return { opened: { ...opened, source }, ...conclusionsOf(results, contracts, sample) };
 }
 
 /** These functions must not refer to the index, so that it is freed before the diagrams are checked. */
 function conclusionsOf(
   results: ReturnType<typeof checkRecording>,
   contracts: readonly Contract[],
+  sample: Trace,
 ): Omit<RecordedPlane, 'opened'> {
   const quoted = { events: results.quoted, begun: true, ended: true };
   const scenario = { note: 'not in the trace', warnings: [], settings: [], steps: [], ...heldInvariants(results) };
   return {
-    explain: (verdicts) => withAttributeCauses(verdicts, contracts, results.unrecorded),
+    explain: (verdicts) => withAttributeCauses(verdicts, contracts, results.unrecorded, sample),
     addInvariants: (run) => ({ run: withInvariants(run, results, quoted), scenario }),
   };
 }

@@ -2,7 +2,7 @@ import { expect, jest, test } from '@jest/globals';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
 import { awaitRunTrace } from './run-trace.ts';
 
-const SCOPE = { namespace: 'run', startMarker: 'start-1', endMarker: 'end-1' };
+const SCOPE = { namespace: 'run', startMarker: 'start-1', endMarker: 'end-1', objectNames: ['bare-1'] };
 const get = (namespace: string, name: string) => ({
   id: name,
   label: `GET /api/v1/namespaces/${namespace}/pods/${name}`,
@@ -58,6 +58,9 @@ test('a log that stops in the middle of the run has a loss', async () => {
 test.each([
   ['none', { from: 'User', label: 'create Pod' }, '"create Pod" lacks the attribute k8s.namespace.name'],
   ['none', { label: 'write', attributes: { 'k8s.pod.name': 'p' } }, '"write" lacks the attribute k8s.namespace.name'],
+  ['none', { label: 'store', attributes: { name: 'bare-1' } }, '"store" lacks the attribute k8s.namespace.name'],
+  ['none', { label: 'schedule default/bare-1' }, 'its label has no path with that namespace'],
+  ['none', { from: 'client', label: 'CreatePod' }, '"CreatePod" lacks'],
   ['a fixed one', get('default', 'start-1'), 'has the namespace default'],
 ])('events whose namespace is %s are reported after the first read', async (_, event, message) => {
   // A second read would find the whole run.
@@ -88,6 +91,12 @@ test.each([
   const { diagnostics } = await awaitRunTrace(SCOPE, { readTrace, quietMs: 0 }, new AbortController().signal);
   clock.mockRestore();
   expect([nowMs, diagnostics]).toMatchObject([endMs, [{ message: expect.stringContaining(message) }]]);
+});
+
+test('if no event has any namespace when the wait ends, the hint is about labels and not about waiting', async () => {
+  const [{ hint } = {}] = (await awaited([[{ label: 'step' }]], 0)).diagnostics;
+  expect(hint).toContain('label each request');
+  expect(hint).not.toContain('--max-wait');
 });
 
 test('a long wait says once what it is for', async () => {

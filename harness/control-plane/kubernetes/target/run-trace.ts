@@ -9,6 +9,8 @@ export interface RunScope {
   readonly namespace: string;
   readonly startMarker: string;
   readonly endMarker: string;
+  /** They show that an event belongs to the run, whatever its label and attributes are. */
+  readonly objectNames: readonly string[];
 }
 
 export interface TraceWaitOptions {
@@ -27,6 +29,9 @@ const WAIT_MAX_MS = 60_000;
 /** After this long beyond the quiet period, the wait is reported. */
 const SILENT_MS = 3000;
 const NAMESPACE = 'k8s.namespace.name';
+const LABEL_IT =
+  `label each request with its method and path, and set ${NAMESPACE} on every event about an object to the namespace ` +
+  'in that path; docs/kubernetes/implementers.md lists the labels and attributes';
 
 /** Polls until the trace holds the entire run. If time runs out first, the result has a loss and cannot pass. */
 export async function awaitRunTrace(
@@ -68,11 +73,12 @@ function reportOnce({ onWait }: TraceWaitOptions, after: number): (message: stri
 }
 
 function timeout(trace: Trace, own: readonly SourcedEvent[], losses: readonly string[], waitMaxMs: number): Diagnostic {
+  const isUnlabelled = trace.events.length > 0 && trace.events.every((one) => namespaceOf(one) === undefined);
   return {
     code: 'KUB208',
     severity: own.length === 0 ? 'error' : 'warning',
     message: `the trace is incomplete after ${waitMaxMs / 1000} s: ${losses.join('; ')}`,
-    hint: 'check that the trace comes from this target, or raise --max-wait',
+    hint: `check that the trace comes from this target${isUnlabelled ? `; ${LABEL_IT}` : ', or raise --max-wait'}`,
     file: trace.events[0]?.source ?? '<trace>',
     line: 1,
     column: 1,
@@ -86,15 +92,18 @@ function namespaceProblem(events: readonly SourcedEvent[], scope: RunScope, wait
   const hasNone = namespaces.size === 1 && namespaces.has(undefined);
   // Labels with `default` may be from an earlier run at a lower level, so this run's events get some time to arrive.
   const isUnrecorded = hasNone || (waitedMs >= SILENT_MS && events.every(isWrittenForDefault));
-  const witness = events.find(isUnrecorded ? isAboutObject : mentions(scope.startMarker));
+  const witness = events.find(isUnrecorded ? showsRun(scope) : mentions(scope.startMarker));
   if (witness === undefined) return undefined;
   const found = isUnrecorded ? undefined : namespaceOf(witness);
-  const lack = found === undefined ? `lacks the attribute ${NAMESPACE}` : `has the namespace ${found}`;
+  const lack =
+    found === undefined
+      ? `lacks the attribute ${NAMESPACE}, and its label has no path with that namespace`
+      : `has the namespace ${found}`;
   return {
     code: 'KUB208',
     severity: 'error',
     message: `no event is in this run's namespace ${scope.namespace}: "${witness.event.label}" ${lack}`,
-    hint: `set ${NAMESPACE} on every event about an object to the namespace in the request's path`,
+    hint: LABEL_IT,
     file: witness.source,
     line: witness.line,
     column: 1,
@@ -108,8 +117,18 @@ const isWrittenForDefault = (sourced: SourcedEvent): boolean =>
 /** A trace that has only the watches of the start-up may still get the run, with its namespace. */
 function isAboutObject({ event: { from, label, attributes = {} } }: SourcedEvent): boolean {
   const isNamed = ['pod', 'replicaset', 'deployment'].some((kind) => `k8s.${kind}.name` in attributes);
-  return isNamed || (/^user$/i.test(from) && /pod|replica ?set|deployment/i.test(label));
+  return (
+    isNamed || (/pod|replica ?set|deployment/i.test(label) && (/^user$/i.test(from) || /create|post/i.test(label)))
+  );
 }
+
+/** An event shows that the run has reached the trace if it is about an object, or has the name of one anywhere. */
+const showsRun =
+  ({ objectNames }: RunScope) =>
+  (sourced: SourcedEvent): boolean => {
+    const words = JSON.stringify([sourced.event.label, sourced.event.attributes]).split(/[^\w-]+/);
+    return isAboutObject(sourced) || objectNames.some((name) => words.includes(name));
+  };
 
 /** Names another namespace that has objects, because the system may record that one for every request. */
 function noEventIn({ namespace }: RunScope, events: readonly SourcedEvent[]): string {

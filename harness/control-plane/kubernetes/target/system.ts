@@ -54,7 +54,7 @@ async function start(options: TargetSystemOptions): Promise<RunningSystem> {
       !hasWritten
         ? { value: { events: [], begun: true, ended: true }, diagnostics: [] }
         : awaitRunTrace(
-            { namespace, startMarker, endMarker: await workspace.mark('end') },
+            { namespace, startMarker, endMarker: await workspace.mark('end'), objectNames: workspace.objectNames() },
             { ...options, readTrace },
             signal,
           ),

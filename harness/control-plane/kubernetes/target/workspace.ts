@@ -92,6 +92,12 @@ export class Workspace {
     return response;
   }
 
+  /** The names of the objects that the run has created in its namespace. */
+  objectNames(): readonly string[] {
+    const paths = [...this.#created.keys()].filter((path) => path.includes(`/${this.namespace}/`));
+    return paths.map((path) => path.slice(path.lastIndexOf('/') + 1));
+  }
+
   /** Reads a pod that does not exist, and returns its name. The request marks this moment in the trace. */
   async mark(moment: 'start' | 'end'): Promise<string> {
     const name = `asdrawn-${moment}-${this.#runId}`;

@@ -2,9 +2,14 @@
 import { compare } from '../../checking/checker/index.ts';
 import type { Contract, ContractMessage } from '../../diagrams/contract/index.ts';
 import { EXERCISES, type Exercise } from './exercise-table.ts';
-import { isStepInLevel, type Level } from './levels.ts';
-import { canPlay, PLAIN_START, type Scenario } from './scenario.ts';
-import type { SystemUnderTest } from './types.ts';
+import {
+  canPlay,
+  isStepInLevel,
+  PLAIN_START,
+  type Level,
+  type Scenario,
+  type SystemUnderTest,
+} from '../scenario-runner/index.ts';
 
 /** The operations that cause the diagram's first arrow or, if none does, the first arrow that any of them causes. */
 export function exercisesFor(contract: Contract): readonly Exercise[] {
