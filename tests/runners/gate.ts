@@ -7,12 +7,15 @@ const TESTS = ['stay', 'cancel', 'sum'];
 const WHOLE = /2 diagrams: 2 conform/;
 
 const ADVICE = 'the advice for an empty recording works';
+const SKIP = 'a test that skips itself midway did not run';
 
 type Step = (project: Project, runner: Runner) => Promise<void>;
 
 /** The claims and their steps, in order. Each step needs the ones before it. */
-export const stepsFor = ({ advice }: Runner): readonly (readonly [string, Step])[] =>
-  Object.entries(STEPS).filter(([claim]) => claim !== ADVICE || advice !== undefined);
+export const stepsFor = ({ advice, skip }: Runner): readonly (readonly [string, Step])[] =>
+  Object.entries(STEPS).filter(
+    ([claim]) => (claim !== ADVICE || advice !== undefined) && (claim !== SKIP || skip !== undefined),
+  );
 
 const STEPS: Readonly<Record<string, Step>> = {
   async 'a whole run with a warm cache is checked'(project, runner) {
@@ -43,6 +46,14 @@ const STEPS: Readonly<Record<string, Step>> = {
     await project.expect(advice.command);
     await project.expect(`asdrawn check -- ${advice.command}`, 2, new RegExp(`CLI450[^]*hint: .* ${advice.flags}`));
     await project.expect(`asdrawn check --all-tests -- ${advice.command} ${advice.flags}`, 0, WHOLE);
+  },
+
+  async [SKIP](project, { skip }) {
+    assert(skip);
+    const [file, from, to] = skip;
+    project.edit(file, from, to);
+    await project.expect('asdrawn check --all-tests', 3, /1 test in the lock did not run/);
+    project.edit(file, to, from);
   },
 
   async 'a lost call fails, although the cache has a passing result'(project, runner) {

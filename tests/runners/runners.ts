@@ -13,6 +13,8 @@ export interface Runner {
   readonly only: (test: string) => string;
   /** Default: one shard for each test. */
   readonly shards?: readonly string[];
+  /** An edit after which the test `stay` takes another path, and then skips itself. */
+  readonly skip?: readonly [file: string, from: string, to: string];
   /** A command that records nothing, and the flags that the hint must name and that repair it. */
   readonly advice?: { readonly command: string; readonly flags: string };
 }
@@ -50,6 +52,7 @@ export const RUNNERS: Readonly<Record<string, Runner>> = {
     tools: ['python'],
     layers: ['python'],
     source: 'bookings.py',
+    skip: ['test_stay.py', 'book(2)', 'book(0); __import__("pytest").skip()'],
     whole: 'pytest -n 2',
     only: (test) => `pytest -n 2 -k test_${test}`,
   },
@@ -57,6 +60,7 @@ export const RUNNERS: Readonly<Record<string, Runner>> = {
     tools: ['maven'],
     layers: ['java', 'maven'],
     source: JAVA_SOURCE,
+    skip: ['src/test/java/hotel/StayTest.java', 'book(2)', 'book(0); org.junit.jupiter.api.Assumptions.abort()'],
     whole: 'mvn package',
     replayed: /Skipping plugin execution \(cached\): surefire:test/,
     only: (test) => `mvn package -Dtest=${classOf(test)}`,

@@ -97,3 +97,13 @@ test('an invalid pattern is an error at its line', async () => {
   writeFileSync('asdrawn.config.yaml', "version: 1\nmask:\n  values: [a, '(b']");
   expect(await run(...CHECK)).toMatchObject({ code: 2, all: expect.stringContaining('yaml:3:15 CFG103') });
 });
+
+test('the secrets of the config are masked in an arrow that a remedy adds', async () => {
+  writeFileSync('asdrawn.config.yaml', 'version: 1\nmask: { values: [FAKE] }\n');
+  writeFileSync('spec.mmd', 'sequenceDiagram\n  A->>B: second\n');
+  writeFileSync('spec.bindings.yaml', 'closed: true\n');
+  writeFileSync('trace.ndjson', readFileSync('trace.ndjson', 'utf8').replace('first', 'card FAKE'));
+  const { all } = await run('check', 'spec.mmd', '--trace', 'trace.ndjson', ...OUTPUTS);
+  expect(all).toContain('+ added');
+  expect(all.match(/.{0,40}FAKE/g)).toBeNull();
+});
