@@ -1,3 +1,5 @@
+/** @jest-config-loader-options {"transpileOnly": true, "compilerOptions": {"module": "CommonJS", "moduleResolution": "Bundler"}} */
+// `npm run types` checks this file. Checking it at each start of Jest would take seconds.
 import type { Config } from 'jest';
 
 const config: Config = {

@@ -3,14 +3,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@jest/globals';
-import { captureIo } from '../testing/index.ts';
+import { verdictIo } from '../testing/index.ts';
 import { runProgram } from './index.ts';
 
 const FOLDER = join(import.meta.dirname, 'testdata/badges');
 const BINDING = ['--binding', join(FOLDER, 'hand-written.yaml')];
 
 async function check(spec: string, recording: string, flags: readonly string[] = []): Promise<string> {
-  const io = captureIo();
+  const io = verdictIo();
   const args = ['check', join(FOLDER, spec), '--trace', join(FOLDER, `${recording}.jsonl.gz`), ...flags];
   const code = await runProgram(io, args, '0.0.0');
   return `exit ${code}\n${io.printed()}${io.complained()}`.replaceAll(/ \((?:[^()]*\.mmd:|line )\d+\)/gu, '');

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { testCases } from '../testing/cases.ts';
-import { captureIo } from '../testing/index.ts';
+import { captureIo, verdictIo } from '../testing/index.ts';
 import type { RunVerdict } from '../checking/verdict/index.ts';
 import { runProgram } from './index.ts';
 
@@ -33,7 +33,7 @@ describe.each(readdirSync(RECORDINGS).filter((name) => !name.endsWith('.md')))('
   });
 
   test.each(recordings)('%s gets its correct result, and the correct runs conform', async (file) => {
-    const io = captureIo();
+    const io = verdictIo();
     const exit = await runProgram(io, ['check', diagram, '--binding', binding, '--trace', path(file), '--json'], '0');
     expect(exit).toBe(file.startsWith('good') ? 0 : 1);
     const { instances } = (JSON.parse(io.printed()) as RunVerdict).specs[0]!;

@@ -18,6 +18,8 @@ export interface Io {
   readonly ask?: ((question: string) => Promise<string>) | undefined;
   /** The prefix of suggested commands: `npx asdrawn`, or `npm run -s asdrawn --` in a checkout. */
   readonly command: string;
+  /** A failing check does not search for remedies, which can take many times as long as its verdict. */
+  readonly skipsRemedies?: boolean;
   readonly warnings?: WarningLog;
   /** Receives the errors that are printed. */
   readonly onErrors?: (errors: readonly Diagnostic[]) => void;

@@ -2,13 +2,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { captureIo } from '../testing/index.ts';
+import { captureIo, isDeepRun } from '../testing/index.ts';
 import { runProgram } from './index.ts';
 
 let folder = '';
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
-  const drawing = `sequenceDiagram\nA->>B: last\nA->>B: ${'long '.repeat(200_000)}\n`;
+  // The time grows with the number of words.
+  const word = `${'long'.repeat(isDeepRun ? 1 : 25)} `;
+  const drawing = `sequenceDiagram\nA->>B: last\nA->>B: ${''.padEnd(1_000_000, word)}\n`;
   writeFileSync(join(folder, 'long.mmd'), drawing);
   writeFileSync(join(folder, 'short.mmd'), 'sequenceDiagram\nA->>B: last\n');
   writeFileSync(join(folder, 't.ndjson'), '{"seq":1,"from":"A","to":"B","kind":"async","label":"last"}\n');

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { captureIo } from '../testing/index.ts';
+import { verdictIo } from '../testing/index.ts';
 import type { RunVerdict } from '../checking/verdict/index.ts';
 import { runProgram } from './index.ts';
 
@@ -25,11 +25,11 @@ describe.each(['tickets', 'rentals', 'claims', 'lending'])('%s', (system) => {
 
   beforeAll(async () => {
     const { spec } = rows.find((row) => row.spec.startsWith('prose'))!;
-    await runProgram(captureIo(), ['bind', path(spec), '--trace', path('good.jsonl.gz'), '--out', binding], '0');
+    await runProgram(verdictIo(), ['bind', path(spec), '--trace', path('good.jsonl.gz'), '--out', binding], '0');
   });
 
   test.each(rows)('$spec with $trace exits with $exit', async ({ spec, trace, exit, lines }) => {
-    const io = captureIo();
+    const io = verdictIo();
     const bound = spec.startsWith('prose') ? ['--binding', binding] : [];
     expect(await runProgram(io, ['check', path(spec), '--trace', path(trace), '--json', ...bound], '0')).toBe(exit);
     const { instances, arrows } = (JSON.parse(io.printed()) as RunVerdict).specs[0]!;

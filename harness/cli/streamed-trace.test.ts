@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { captureIo } from '../testing/index.ts';
+import { verdictIo } from '../testing/index.ts';
 import { runProgram } from './program.ts';
 import { textOf } from './files.ts';
 import { Spool, STREAM_BYTES_MIN } from './trace-sources/spool.ts';
@@ -51,7 +51,7 @@ const LARGE = Math.ceil(STREAM_BYTES_MIN / 1_000);
 
 async function checked(text: string, ...flags: readonly string[]): Promise<{ code: number; out: string; err: string }> {
   writeFileSync(file('trace.ndjson'), text);
-  const io = captureIo();
+  const io = verdictIo();
   const code = await runProgram(io, ['check', file('shop.mmd'), '--trace', file('trace.ndjson'), ...flags], '0');
   return { code, out: io.printed(), err: io.complained() };
 }
@@ -126,7 +126,7 @@ describe('standard input', () => {
   }
 
   test('that is long is checked like a file', async () => {
-    const io = { ...captureIo(), openStdin: () => parts(ordersTrace(LARGE, [9])) };
+    const io = { ...verdictIo(), openStdin: () => parts(ordersTrace(LARGE, [9])) };
     expect(await runProgram(io, ['check', file('shop.mmd'), '--trace', '-'], '0')).toBe(1);
     expect(io.printed()).toContain('<stdin>:');
     expect(io.printed()).toContain('order=o9');
@@ -153,7 +153,7 @@ describe('standard input', () => {
   });
 
   test('that is short needs no temporary file', async () => {
-    const io = { ...captureIo(), openStdin: () => parts(ordersTrace(2, [])), temporaryFolder: file('nowhere') };
+    const io = { ...verdictIo(), openStdin: () => parts(ordersTrace(2, [])), temporaryFolder: file('nowhere') };
     expect(await runProgram(io, ['check', file('shop.mmd'), '--trace', '-'], '0')).toBe(0);
   });
 });
@@ -190,7 +190,7 @@ describe('an endpoint', () => {
     temporaryFolder = file('tmp'),
   ): Promise<{ code: number; out: string; err: string }> {
     mkdirSync(file('tmp'), { recursive: true });
-    const io = { ...captureIo(), temporaryFolder };
+    const io = { ...verdictIo(), temporaryFolder };
     const code = await runProgram(io, ['check', file('shop.mmd'), '--endpoint', endpoint], '0');
     expect(readdirSync(file('tmp'))).toEqual([]);
     return { code, out: io.printed(), err: io.complained() };

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { startReceiver } from '../recorders/receiver/index.ts';
 import { canReadZstd } from '../traces/spans/index.ts';
-import { captureIo } from '../testing/index.ts';
+import { verdictIo } from '../testing/index.ts';
 import {
   recordedSpans,
   recordingPath,
@@ -28,7 +28,7 @@ function write(name: string, content: string | Buffer): string {
 }
 
 async function check(...args: string[]) {
-  const io = captureIo();
+  const io = verdictIo();
   return { code: await runProgram(io, ['check', ...args], '0'), out: io.printed(), err: io.complained() };
 }
 
@@ -60,7 +60,7 @@ describe('--trace', () => {
   });
 
   test('reads spans from standard input', async () => {
-    expect(await runProgram(captureIo(toZipkinJson(spans)), ['check', spec, '--trace', '-'], '0')).toBe(0);
+    expect(await runProgram(verdictIo(toZipkinJson(spans)), ['check', spec, '--trace', '-'], '0')).toBe(0);
   });
 
   test('reads native traces that are gzipped or split over files', async () => {

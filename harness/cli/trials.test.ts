@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { captureIo } from '../testing/index.ts';
+import { verdictIo } from '../testing/index.ts';
 import type { RunVerdict } from '../checking/verdict/index.ts';
 import { runProgram } from './index.ts';
 
@@ -23,14 +23,14 @@ test.each(diagrams)(
   async (system, spec) => {
     const path = (file: string): string => join(TRIALS, system, file);
     const binding = join(scratch, `${system}-${spec}.yaml`);
-    await runProgram(captureIo(), ['bind', path(spec), '--trace', path('good.jsonl.gz'), '--out', binding], '0');
+    await runProgram(verdictIo(), ['bind', path(spec), '--trace', path('good.jsonl.gz'), '--out', binding], '0');
     const rows = readFileSync(path('expected.tsv'), 'utf8')
       .split('\n')
       .map((row) => row.split('\t'))
       .filter(([name]) => name === spec);
     const located: boolean[] = [];
     for (const [, trace = '', exit, lines = ''] of rows) {
-      const io = captureIo();
+      const io = verdictIo();
       const code = await runProgram(
         io,
         ['check', path(spec), '--binding', binding, '--trace', path(trace), '--json'],

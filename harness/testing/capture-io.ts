@@ -1,4 +1,5 @@
 import type { Io } from '../cli/index.ts';
+import { isDeepRun } from './case-count.ts';
 
 /** An `Io` for tests, with fixed standard input. `printed` returns standard output, and `complained` standard error. */
 export function captureIo(stdin = ''): Io & { readonly printed: () => string; readonly complained: () => string } {
@@ -14,3 +15,6 @@ export function captureIo(stdin = ''): Io & { readonly printed: () => string; re
     complained: () => complained.join(''),
   };
 }
+
+/** Like `captureIo`, for a test that reads no remedy. Only a deep run searches for them. */
+export const verdictIo: typeof captureIo = (stdin) => ({ ...captureIo(stdin), skipsRemedies: !isDeepRun });

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import type { Review, ReviewedArrow } from '../authoring/review/index.ts';
 import { runProgram } from '../cli/index.ts';
-import { captureIo } from './capture-io.ts';
+import { verdictIo } from './capture-io.ts';
 
 const ROUNDS_MAX = 4;
 const MEANINGS = join(import.meta.dirname, '../cli/review/testdata/meanings.json');
@@ -73,7 +73,7 @@ async function gateHere(diagram: string): Promise<FirstGate> {
 }
 
 async function run(...args: string[]): Promise<{ code: number; out: string; err: string }> {
-  const io = captureIo();
+  const io = verdictIo();
   return { code: await runProgram(io, args, '0.0.0'), out: io.printed(), err: io.complained() };
 }
 

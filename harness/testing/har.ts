@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from '@jest/globals';
 import { runProgram } from '../cli/index.ts';
-import { captureIo } from './capture-io.ts';
+import { captureIo, verdictIo } from './capture-io.ts';
 
 const EPOCH_MS = Date.UTC(2026, 0, 1);
 
@@ -62,8 +62,15 @@ export const har = (entries: readonly unknown[], creator = 'test'): string =>
   JSON.stringify({ log: { version: '1.2', creator: { name: creator }, entries } }, null, 1);
 
 /** Runs the command line in this process. */
-export async function run(...args: string[]): Promise<{ code: number; output: string }> {
-  const io = captureIo();
+export const run = (...args: string[]): ReturnType<typeof runWith> => runWith(captureIo(), args);
+
+/** The same with `verdictIo`. */
+export const runForVerdict: typeof run = (...args) => runWith(verdictIo(), args);
+
+async function runWith(
+  io: ReturnType<typeof captureIo>,
+  args: readonly string[],
+): Promise<{ code: number; output: string }> {
   const code = await runProgram(io, args, '0.0.0');
   return { code, output: io.printed() + io.complained() };
 }

@@ -1,6 +1,6 @@
 export { arbitraryCase, describeCase, type CaseLimits, type JudgedCase } from './arbitrary-contract.ts';
 export { GATE_CASES, gateFaults } from './oracle-gate.ts';
-export { captureIo } from './capture-io.ts';
+export { captureIo, verdictIo } from './capture-io.ts';
 export { datadriven, type Stanza } from './datadriven.ts';
 export { fewestEdits, hasKnownEdits, type Showing } from './fewest-edits.ts';
 export { judgedCase, seedOf } from './judged-case.ts';

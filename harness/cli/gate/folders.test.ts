@@ -1,10 +1,10 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { BUILT_CLI } from '../../testing/built-cli.ts';
+import { runCli } from '../../testing/warm-cli.ts';
 import { ignoredPathsIn } from '../input/git-ignored.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-folders-'));
@@ -22,8 +22,8 @@ function bookings() {
       stdio: 'ignore',
     });
   const run = (folder: string, line: string) => {
-    const args = [BUILT_CLI, ...line.split(' ')];
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: at(folder), encoding: 'utf8' });
+    const args = line.split(' ');
+    const { status, stdout, stderr } = runCli(args, { cwd: at(folder) });
     return { status, said: stdout + stderr };
   };
   return { at, git, run };

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { Ajv } from 'ajv';
 import { fromMarkdown } from 'mdast-util-from-markdown';
-import { captureIo } from '../../testing/index.ts';
+import { verdictIo } from '../../testing/index.ts';
 import type { RunVerdict } from '../../checking/verdict/index.ts';
 import { runProgram } from '../index.ts';
 
@@ -49,7 +49,7 @@ function config(more: object = {}): void {
 }
 
 async function run(...args: string[]) {
-  const io = captureIo();
+  const io = verdictIo();
   const code = await runProgram(io, args, '0');
   return { code, out: io.printed(), all: io.printed() + io.complained() };
 }

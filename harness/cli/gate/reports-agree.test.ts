@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { captureIo } from '../../testing/index.ts';
+import { verdictIo } from '../../testing/index.ts';
 import { runProgram } from '../program.ts';
 
 const home = process.cwd();
@@ -67,7 +67,7 @@ for (const [name, exitCode, line, prepare] of ROWS)
     cpSync(join(import.meta.dirname, 'testdata/bookings'), '.', { recursive: true });
     for (const [file, text] of Object.entries(FILES)) writeFileSync(file, text);
     prepare?.();
-    const io = captureIo();
+    const io = verdictIo();
     const args = `check --github --junit junit --sarif sarif --markdown markdown ${line}`.split(' ');
     expect(await runProgram(io, args, '0')).toBe(exitCode);
     const sarif = readFileSync('sarif', 'utf8');

@@ -1,9 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { BUILT_CLI } from '../../testing/built-cli.ts';
+import { runCli } from '../../testing/warm-cli.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-some-tests-'));
 afterAll(() => {
@@ -15,11 +14,10 @@ function bookings() {
   const cwd = mkdtempSync(join(scratch, 'project-'));
   cpSync(join(import.meta.dirname, 'testdata/bookings'), cwd, { recursive: true });
   const run = (line: string, CI = '') => {
-    const args = [BUILT_CLI, ...line.split(' ')];
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+    const args = line.split(' ');
+    const { status, stdout, stderr } = runCli(args, {
       cwd,
       env: { ...process.env, CI },
-      encoding: 'utf8',
     });
     return { status, said: stdout + stderr };
   };

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { captureIo } from '../../testing/index.ts';
+import { verdictIo } from '../../testing/index.ts';
 import type { RunVerdict } from '../../checking/verdict/index.ts';
 import { runProgram } from '../index.ts';
 import { configText } from './init-config.ts';
@@ -13,7 +13,7 @@ const GOOD = data('shop', 'good.jsonl.gz');
 const read = (file: string) => readFileSync(file, 'utf8');
 
 async function run(...args: string[]) {
-  const io = captureIo();
+  const io = verdictIo();
   return { code: await runProgram(io, args, '0.0.0'), out: io.printed(), err: io.complained() };
 }
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { askMermaid } from '../../diagrams/dialects/mermaid/testing/mermaid.ts';
-import { captureIo } from '../../testing/index.ts';
+import { verdictIo } from '../../testing/index.ts';
 import { runProgram } from '../index.ts';
 
 const data = (system: string, file = '') => join(import.meta.dirname, '../../traces/spans/testdata', system, file);
@@ -11,7 +11,7 @@ const GOOD = data('shop', 'good.jsonl.gz');
 const read = (file: string) => readFileSync(file, 'utf8');
 
 async function run(...args: string[]) {
-  const io = captureIo();
+  const io = verdictIo();
   return { code: await runProgram(io, args, '0.0.0'), out: io.printed(), err: io.complained() };
 }
 

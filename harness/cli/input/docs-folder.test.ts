@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, 
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { captureIo } from '../../testing/capture-io.ts';
+import { verdictIo } from '../../testing/capture-io.ts';
 import { runProgram } from '../index.ts';
 
 const page = (body: string, info = 'mermaid') => `\`\`\`${info}\nsequenceDiagram\n${body}\n\`\`\`\n`;
@@ -27,7 +27,7 @@ function write(files: Record<string, string>, below = '') {
 
 /** `./` stands for the test's folder. */
 async function run(command: string): Promise<string> {
-  const io = captureIo();
+  const io = verdictIo();
   const args = (command.startsWith('merge') ? command : `${command} --trace ./t.ndjson`)
     .split(' ')
     .map((arg) => (arg.startsWith('./') ? join(folder, arg) : arg));

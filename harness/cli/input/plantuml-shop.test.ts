@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from '@jest/globals';
-import { captureIo } from '../../testing/capture-io.ts';
+import { verdictIo } from '../../testing/capture-io.ts';
 import type { RunVerdict } from '../../checking/verdict/index.ts';
 import { runProgram } from '../index.ts';
 
@@ -11,7 +11,7 @@ const PLANTUML = fileURLToPath(new URL('testdata/shop.puml', import.meta.url));
 test.each(readdirSync(SHOP).filter((name) => name.endsWith('.gz')))(
   'the shop diagram gets the same verdict in PlantUML as in Mermaid on %s',
   async (trace) => {
-    const io = captureIo();
+    const io = verdictIo();
     const code = await runProgram(
       io,
       ['check', `${SHOP}technical.mmd`, PLANTUML, '--trace', SHOP + trace, '--json'],

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
 import type { Span } from '../../traces/spans/index.ts';
-import { captureIo } from '../../testing/index.ts';
+import { verdictIo } from '../../testing/index.ts';
 import { recordedSpans, recordingPath, toOtlpJson } from '../../testing/otlp.ts';
 import type { RunVerdict } from '../../checking/verdict/index.ts';
 import { runProgram } from '../program.ts';
@@ -28,7 +28,7 @@ function write(name: string, text: string): string {
 }
 
 async function run(...args: string[]) {
-  const io = captureIo();
+  const io = verdictIo();
   return { code: await runProgram(io, args, '0'), out: io.printed(), err: io.complained() };
 }
 
@@ -45,7 +45,7 @@ const asProcess: Launch = (args, print) => {
 };
 
 const inProcess: Launch = (args, print) => ({
-  exited: runProgram({ ...captureIo(), out: print, err: print }, args, '0'),
+  exited: runProgram({ ...verdictIo(), out: print, err: print }, args, '0'),
   // Calls the listener's own handler, which was added last.
   terminate: () => process.listeners('SIGTERM').at(-1)?.('SIGTERM'),
 });

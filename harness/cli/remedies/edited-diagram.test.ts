@@ -1,9 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { BUILT_CLI } from '../../testing/built-cli.ts';
+import { runCli } from '../../testing/warm-cli.ts';
 import { mermaidBlocks } from '../../testing/report-inputs.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'asdrawn-edited-'));
@@ -22,7 +21,7 @@ test.each([
   writeFileSync(join(cwd, 'app.cjs'), read('app.cjs').replace(from, to));
   writeFileSync(join(cwd, 'stay.test.cjs'), read('stay.test.cjs').replace(/.*voucher.*/u, ''));
   const args = 'check --json --markdown out.md --html out.html -- node stay.test.cjs'.split(' ');
-  const { status, stdout } = spawnSync(process.execPath, [BUILT_CLI, ...args], { cwd, encoding: 'utf8' });
+  const { status, stdout } = runCli(args, { cwd });
   expect([status, stdout.includes('"edited"')]).toEqual([1, false]);
   const pictures = mermaidBlocks(read('out.md')).map((text) =>
     text.replace(/<br ?\/?>/gu, ' ').replace(/#(\d+);/gu, (_, code: string) => String.fromCodePoint(Number(code))),

@@ -20,6 +20,7 @@ const TIME_MIN_MS = 3_000;
 /** `elapsedMs` is the time that the check has taken, with the command that it ran. */
 export async function withRemedies(checked: Checked, opened: OpenedTrace, elapsedMs: number): Promise<RunVerdict> {
   const { run } = checked;
+  if (checked.io.skipsRemedies === true) return run;
   const isOutOfTime = timeLimit(Math.max(TIME_MIN_MS, elapsedMs));
   const eventsMax = EVENTS_MAX[opened.source.summary().calls === undefined ? 'spans' : 'calls'];
   const cut = withFound(checked, (verdict) => (fails(verdict) ? { tried: [], isCut: true } : undefined));

@@ -1,4 +1,4 @@
-import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,6 +7,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/gl
 import type { Browser, Page } from 'playwright-core';
 import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/browser.ts';
 import { BUILT_CLI } from '../../testing/built-cli.ts';
+import { runCli } from '../../testing/warm-cli.ts';
 
 const FILES = {
   'package.json': '{ "type": "module" }\n',
@@ -84,7 +85,7 @@ suite('from init to a gate, through the review page (needs Chromium on PATH or i
   let review: ChildProcess;
 
   function run(...args: string[]) {
-    const { status, stdout, stderr } = spawnSync(process.execPath, [BUILT_CLI, ...args], { cwd, encoding: 'utf8' });
+    const { status, stdout, stderr } = runCli(args, { cwd });
     return { status, said: stdout + stderr };
   }
   const read = (file: string) => readFileSync(join(cwd, file), 'utf8');

@@ -1,10 +1,9 @@
-import { spawnSync } from 'node:child_process';
 import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Review } from '../../authoring/review/index.ts';
-import { BUILT_CLI } from '../../testing/built-cli.ts';
+import { runCli } from '../../testing/warm-cli.ts';
 
 const FILES = {
   'flow.mmd': `sequenceDiagram
@@ -47,8 +46,8 @@ let initSaid = '';
 function at(cwd: string) {
   const run = (args: string | readonly string[], env = {}) => {
     const words = typeof args === 'string' ? args.split(' ') : args;
-    const options = { cwd, encoding: 'utf8', env: { ...process.env, ...env } } as const;
-    const { status, stdout, stderr } = spawnSync(process.execPath, [BUILT_CLI, ...words], options);
+    const options = { cwd, env: { ...process.env, ...env } };
+    const { status, stdout, stderr } = runCli(words, options);
     return { status, stdout, said: stdout + stderr };
   };
   const append = (file: string, text: string) => {

@@ -1,9 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { BUILT_CLI } from '../../testing/built-cli.ts';
+import { runCli } from '../../testing/warm-cli.ts';
 
 const GATE = join(import.meta.dirname, '../../recorders/calls/testdata/cases/newest-node-test');
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-red-'));
@@ -27,8 +26,8 @@ function gate(without: readonly string[] = []) {
       writeFileSync(join(cwd, file), read(file).replace(from, to));
     },
     run: (line: string, script?: string): string => {
-      const args = [BUILT_CLI, ...line.split(' '), ...(script === undefined ? [] : ['--', 'sh', '-c', script])];
-      const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
+      const args = [...line.split(' '), ...(script === undefined ? [] : ['--', 'sh', '-c', script])];
+      const { status, stdout, stderr } = runCli(args, { cwd });
       return `exit ${status}\n${stdout}${stderr}`;
     },
   };

@@ -1,9 +1,9 @@
-import { execFile, execFileSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
-import { BUILT_CLI } from '../../testing/built-cli.ts';
+import { runCli } from '../../testing/warm-cli.ts';
 import type { RunVerdict } from '../../checking/verdict/index.ts';
 
 const DATA = join(import.meta.dirname, 'testdata');
@@ -21,12 +21,7 @@ function project(files: Record<string, string>, base?: string) {
   };
   for (const [file, text] of Object.entries(files)) write(file, text);
   const run = (line: string, BUG = '') =>
-    new Promise<{ status: number; stdout: string; stderr: string }>((resolve) => {
-      const options = { cwd, env: { ...process.env, BUG } };
-      execFile(process.execPath, [BUILT_CLI, ...line.split(' ')], options, (error, stdout, stderr) => {
-        resolve({ status: Number(error?.code ?? 0), stdout, stderr });
-      });
-    });
+    Promise.resolve(runCli(line.split(' '), { cwd, env: { ...process.env, BUG } }));
   const check = async (line: string, bug?: string) =>
     JSON.parse((await run(`check --json ${line}`, bug)).stdout) as RunVerdict;
   return { cwd, write, run, check, read: (file: string) => readFileSync(join(cwd, file), 'utf8') };

@@ -1,9 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { BUILT_CLI } from '../../testing/built-cli.ts';
+import { runCli } from '../../testing/warm-cli.ts';
 
 const CASES = join(import.meta.dirname, 'testdata/cases');
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-cases-'));
@@ -27,8 +26,8 @@ test.each(names.map((name) => [isPython(name) ? 'Python' : 'Node', name]))(
       exit: number | number[];
       says?: string;
     };
-    if (own.before !== undefined) spawnSync(process.execPath, [BUILT_CLI, ...own.before], { cwd });
-    const { status, stdout, stderr } = spawnSync(process.execPath, [BUILT_CLI, ...own.args], { cwd, encoding: 'utf8' });
+    if (own.before !== undefined) runCli(own.before, { cwd });
+    const { status, stdout, stderr } = runCli(own.args, { cwd });
     expect(`exit ${status}\n${stdout}${stderr}`).toMatch(new RegExp(`^exit [${[own.exit].flat().join('')}]\n`));
     expect(stdout + stderr).toMatch(new RegExp(own.says ?? ''));
   },

@@ -1,10 +1,9 @@
-import { execFile } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import type { FaultReport } from '../../fuzzing/faults/index.ts';
-import { BUILT_CLI } from '../../testing/built-cli.ts';
+import { runCli } from '../../testing/warm-cli.ts';
 
 const TIMEOUT_MS = 120_000;
 const scratch = mkdtempSync(join(tmpdir(), 'asdrawn-delays-test-'));
@@ -17,12 +16,7 @@ function project(files: Record<string, string>, base?: string) {
   if (base !== undefined) cpSync(join(import.meta.dirname, 'testdata', base), cwd, { recursive: true });
   for (const [file, text] of Object.entries(files)) writeFileSync(join(cwd, file), text);
   const run = (line: string, BUG = '') =>
-    new Promise<{ status: number; stdout: string; stderr: string }>((resolve) => {
-      const options = { cwd, env: { ...process.env, BUG } };
-      execFile(process.execPath, [BUILT_CLI, ...line.split(' ')], options, (error, stdout, stderr) => {
-        resolve({ status: Number(error?.code ?? 0), stdout, stderr });
-      });
-    });
+    Promise.resolve(runCli(line.split(' '), { cwd, env: { ...process.env, BUG } }));
   const fuzz = async (line: string, bug?: string) =>
     JSON.parse((await run(`fuzz --json ${line}`, bug)).stdout) as FaultReport;
   return { run, fuzz, read: (file: string) => readFileSync(join(cwd, file), 'utf8') };

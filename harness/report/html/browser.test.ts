@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/gl
 import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { runProgram } from '../../cli/index.ts';
 import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/browser.ts';
-import { captureIo } from '../../testing/index.ts';
+import { captureIo, verdictIo } from '../../testing/index.ts';
 
 const SHOP = 'harness/traces/spans/testdata/shop';
 
@@ -22,7 +22,9 @@ suite('the HTML report in a browser (needs Chromium on PATH or in CHROMIUM_PATH)
   async function report(name: string, ...args: string[]): Promise<string> {
     const file = join(folder, `${name}.html`);
     const flags = ['--html', file, '--trace-url', 'http://localhost:16686/trace/{traceId}'];
-    expect(await runProgram(captureIo(), ['check', ...args, ...flags], '0')).toBe(1);
+    // Most tests open this report, so it also has the remedies and the changed flow.
+    const io = name === 'bug-reply-before-write' ? captureIo() : verdictIo();
+    expect(await runProgram(io, ['check', ...args, ...flags], '0')).toBe(1);
     return pathToFileURL(file).href;
   }
   const shopReport = (name: string) => report(name, `${SHOP}/technical.mmd`, '--trace', `${SHOP}/${name}.jsonl.gz`);

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/gl
 import type { Browser, Page } from 'playwright-core';
 import { runProgram } from '../../cli/index.ts';
 import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/browser.ts';
-import { captureIo } from '../../testing/index.ts';
+import { verdictIo } from '../../testing/index.ts';
 
 const HOSTILE = `<img src=x onerror=console.log(1)> "é" #1 & 100%`;
 const TITLES = ['Browse', 'Pay', HOSTILE, 'Ship'];
@@ -36,7 +36,7 @@ suite('the index of the HTML report (needs Chromium on PATH or in CHROMIUM_PATH)
     const [docs, trace, file] = [join(folder, 'flows.md'), join(folder, 't.ndjson'), join(folder, `${name}.html`)];
     writeFileSync(docs, diagrams.join('\n'));
     writeFileSync(trace, events.map((event, seq) => JSON.stringify({ seq, ...event })).join('\n'));
-    expect(await runProgram(captureIo(), ['check', docs, '--trace', trace, '--html', file], '0')).toBe(1);
+    expect(await runProgram(verdictIo(), ['check', docs, '--trace', trace, '--html', file], '0')).toBe(1);
     return pathToFileURL(file).href;
   }
 

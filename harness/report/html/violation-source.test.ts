@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { runProgram } from '../../cli/index.ts';
 import { axeViolations, CHROMIUM, launchBrowser } from '../../testing/browser.ts';
-import { captureIo } from '../../testing/index.ts';
+import { verdictIo } from '../../testing/index.ts';
 
 const SERVICE = 'src/ticket-service.js';
 const HOSTILE = `</script></pre><img src=x onerror=console.log(1)> token = 'ghp_${'a1B2'.repeat(9)}'`;
@@ -22,7 +22,7 @@ suite('the code of a violation in the HTML report (needs Chromium on PATH or in 
 
   async function check(...args: string[]): Promise<void> {
     const file = join(folder, `${++reports}.html`);
-    expect(await runProgram(captureIo(), ['check', 'docs', '--html', file, ...args], '0')).toBe(1);
+    expect(await runProgram(verdictIo(), ['check', 'docs', '--html', file, ...args], '0')).toBe(1);
     await page.goto(pathToFileURL(file).href);
   }
   const code = (): Promise<string> => page.getByRole('group', { name: 'Lines of code' }).innerText();

@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from '@jest/globals';
 import { readSpans } from '../spans/index.ts';
 import { testCases } from '../../testing/cases.ts';
-import { entry, har, run, scratchFiles } from '../../testing/har.ts';
+import { entry, har, runForVerdict as run, scratchFiles } from '../../testing/har.ts';
 
 const file = scratchFiles();
 const BROWSERS = join(import.meta.dirname, 'testdata/browsers');
