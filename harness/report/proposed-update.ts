@@ -3,8 +3,12 @@ import { printable } from '../base/diagnostics/index.ts';
 import { shortened } from './long-text.ts';
 import type { ProposedUpdate, ReportInput } from './types.ts';
 
-export const UPDATE_TITLE = 'If the diagram is out of date';
-export const UPDATE_HINT = 'With this edit the diagram passes. To apply it, run';
+/** A remedy without a diff changes only the lock. */
+export const wordingOf = ({ diff }: ProposedUpdate): { readonly title: string; readonly hint: string } =>
+  diff === ''
+    ? { title: 'If the change is intended', hint: 'To keep the diagram and update only the lock, run' }
+    : { title: 'If the diagram is out of date', hint: 'With this edit the diagram passes. To apply it, run' };
+
 export const UPDATE_COMMAND = 'asdrawn update --write';
 
 const LINES_MAX = 200;

@@ -14,12 +14,17 @@ const read = (file: string): string => readFileSync(join(cwd, file), 'utf8');
 
 test.each([
   ['+ added app.cjs:15', 'enter()', /.*\.enter\(.*\n/u, '$&$&'],
+  ['+ added app.cjs:15', 'delete()', /.*\.enter\(.*\n/u, '$&globalThis.ledger.delete();\n'],
   ['− removed app.cjs:11', 'hold()', /.*\.hold\(.*\n/u, ''],
   ['⇅ moved up app.cjs:12', 'enter()', /(.*\.hold\(.*\n.*\n)(.*\n)/u, '$2$1'],
 ])('the summary and the report draw "%s" at %s, and JSON has no picture', (mark, label, from, to) => {
   cpSync(join(import.meta.dirname, '../gate/testdata/bookings'), cwd, { recursive: true });
+  writeFileSync(
+    join(cwd, 'stay.test.cjs'),
+    read('stay.test.cjs').replace(/.*voucher.*/u, 'globalThis.ledger = { delete: test.mock.fn() };'),
+  );
+  expect(runCli(['check', '-u'], { cwd }).status).toBe(0);
   writeFileSync(join(cwd, 'app.cjs'), read('app.cjs').replace(from, to));
-  writeFileSync(join(cwd, 'stay.test.cjs'), read('stay.test.cjs').replace(/.*voucher.*/u, ''));
   const args = 'check --json --markdown out.md --html out.html -- node stay.test.cjs'.split(' ');
   const { status, stdout } = runCli(args, { cwd });
   expect([status, stdout.includes('"edited"')]).toEqual([1, false]);

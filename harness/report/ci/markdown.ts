@@ -7,7 +7,7 @@ import { coverageProviso, uncheckedLines } from '../call-statuses.ts';
 import { headlineShare, shareText } from '../checked-share.ts';
 import { instanceCounts, instanceTotal, resultLine, specHead, specNames } from '../summary.ts';
 import type { ProposedUpdate, ReportInput } from '../types.ts';
-import { diffLines, UPDATE_COMMAND, UPDATE_HINT, UPDATE_TITLE, updatesOf } from '../proposed-update.ts';
+import { diffLines, UPDATE_COMMAND, updatesOf, wordingOf } from '../proposed-update.ts';
 import { UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
 import { failsGate, specViewsOf, type SpecView } from '../html/spec-view.ts';
 import { originText } from '../origin.ts';
@@ -115,13 +115,14 @@ function writeItems(spec: SpecVerdict, name: string): string[] {
 }
 
 function updateBlock(update: ProposedUpdate, name: string): string {
+  const { title, hint } = wordingOf(update);
   const lines = diffLines(update);
   const fence = '`'.repeat(Math.max(2, ...(lines.join().match(/`+/g) ?? []).map((run) => run.length)) + 1);
   const notes = update.notes.map((note) => `${note.startsWith(' ') ? '  ' : ''}- ${code(note.trim())}`);
   return [
-    `#### ${UPDATE_TITLE}: ${code(name)}`,
+    `#### ${title}: ${code(name)}`,
     '',
-    `${UPDATE_HINT} ${code(update.command ?? UPDATE_COMMAND)}.`,
+    `${hint} ${code(update.command ?? UPDATE_COMMAND)}.`,
     '',
     ...notes,
     ...(lines.length === 0 ? [] : ['', `${fence}diff`, ...lines, fence]),

@@ -1,5 +1,5 @@
 import { html, NOTHING, type Markup } from '../markup.ts';
-import { diffLines, UPDATE_COMMAND, UPDATE_HINT, UPDATE_TITLE } from '../proposed-update.ts';
+import { diffLines, UPDATE_COMMAND, wordingOf } from '../proposed-update.ts';
 import type { ProposedUpdate } from '../types.ts';
 import { cell, row, section, table } from './elements.ts';
 
@@ -7,12 +7,13 @@ const toneOf = (line: string): string => (/^\+(?!\+\+ )/.test(line) ? 'ok' : /^-
 
 /** The diff that `asdrawn update` would apply, below the evidence for each change. */
 export function updateSection(update: ProposedUpdate, position: number): Markup {
+  const { title, hint } = wordingOf(update);
   const notes = update.notes.map((note) =>
     row(cell(html`<span class="${note.startsWith(' ') ? 'tone warn' : ''}">${note.trim()}</span>`, 'long')),
   );
   const lines = diffLines(update).map((line) => html`<span class="${toneOf(line)}"> ${line}</span>`);
   return section(
-    { title: UPDATE_TITLE, note: `${UPDATE_HINT} ${update.command ?? UPDATE_COMMAND}`, isOpen: position === 0 },
+    { title, note: `${hint} ${update.command ?? UPDATE_COMMAND}`, isOpen: position === 0 },
     html`${table(['Change'], notes)}
     ${lines.length === 0 ? NOTHING : html`<pre class="source" tabindex="0">${lines}</pre>`}`,
   );
