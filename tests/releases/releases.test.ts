@@ -6,8 +6,8 @@ import { afterAll, afterEach, beforeEach, describe, expect, test } from '@jest/g
 import { runProgram } from '../../harness/cli/index.ts';
 import { readLock } from '../../harness/checking/config/index.ts';
 import * as library from '../../harness/index.ts';
-import { BUILT_CLI } from '../../harness/testing/built-cli.ts';
-import { captureIo } from '../../harness/testing/index.ts';
+import { runCli } from '../../harness/testing/warm-cli.ts';
+import { captureIo, verdictIo } from '../../harness/testing/index.ts';
 import { stableTitle, titleOfTest } from '../../harness/traces/trace/index.ts';
 import { openDurableStore } from '../../reference-impl/store/index.ts';
 import { startCluster } from '../../reference-impl/cluster.ts';
@@ -41,11 +41,9 @@ const releases = readdirSync(import.meta.dirname)
     return { name, project, programs, ...stored };
   });
 
-async function cli(args: string[]) {
+async function cli(args: string[], io = captureIo()) {
   // Recorders need the built preloads.
-  if (args.includes('--') || args.some((arg) => arg.startsWith('calls-gate/')))
-    return spawnSync(process.execPath, [BUILT_CLI, ...args], { encoding: 'utf8' });
-  const io = captureIo();
+  if (args.includes('--') || args.some((arg) => arg.startsWith('calls-gate/'))) return runCli(args);
   return { status: await runProgram(io, args, '0'), stdout: io.printed(), stderr: io.complained() };
 }
 
@@ -76,7 +74,11 @@ describe.each(releases)('release $name', ({ project, programs, runs, interface: 
   test.each(Object.entries(runs))(
     '%s has the same exit code, outcomes and fields',
     async (name, { line, exitCode }) => {
-      const { status, stdout, stderr } = await cli(line.split(' ').map((word) => word.replace('$ROOT', ROOT)));
+      const io = readFileSync(`verdicts/${name}.json`, 'utf8').includes('"remedies"') ? captureIo() : verdictIo();
+      const { status, stdout, stderr } = await cli(
+        line.split(' ').map((word) => word.replace('$ROOT', ROOT)),
+        io,
+      );
       expect({ status, stderr }).toMatchObject({ status: exitCode });
       const [old, now] = [readJson(`verdicts/${name}.json`), JSON.parse(stdout) as unknown];
       expect(outcomesOf(now)).toEqual(outcomesOf(old));
@@ -148,7 +150,7 @@ test.each(locks)('the lock of %s is migrated with all its paths', (folder) => {
       tests.map((id) => `${run} ${calls.join()} ${stableTitle(titleOfTest(id))}`),
     );
   const before = read();
-  const { status, stdout } = spawnSync(process.execPath, [BUILT_CLI, 'check', '-u'], { cwd, encoding: 'utf8' });
+  const { status, stdout } = runCli(['check', '-u'], { cwd });
   expect([status, stdout]).toEqual([0, expect.stringMatching(/migrated to version 2.*\n +now stricter/u)]);
   expect(read().drawn).toEqual(expect.arrayContaining([...before.paths[0]!.calls]));
   expect(pathsIn(read()).sort()).toEqual(pathsIn(before).sort());

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { RunVerdict } from '../../checking/verdict/index.ts';
-import { BUILT_CLI } from '../../testing/built-cli.ts';
+import { runCli } from '../../testing/warm-cli.ts';
 import { isDeepRun } from '../../testing/case-count.ts';
 
 const HISTORY = join(import.meta.dirname, 'testdata/parcel-history');
@@ -18,7 +18,7 @@ function copyOf(folder: string) {
   const cwd = mkdtempSync(join(scratch, 'project-'));
   cpSync(folder, cwd, { recursive: true });
   const run = (...args: string[]) => {
-    const { status, stdout, stderr } = spawnSync(process.execPath, [BUILT_CLI, ...args], { cwd, encoding: 'utf8' });
+    const { status, stdout, stderr } = runCli(args, { cwd });
     return { status, stdout, said: stdout + stderr };
   };
   const read = (file: string) => readFileSync(join(cwd, file), 'utf8');

@@ -1,9 +1,9 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from '@jest/globals';
-import { BUILT_CLI } from '../../testing/built-cli.ts';
+import { runCli } from '../../testing/warm-cli.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'asdrawn-team-test-'));
 const read = (file: string) => readFileSync(join(cwd, file), 'utf8');
@@ -14,8 +14,8 @@ const git = (...args: string[]) =>
   });
 
 function run(args: string, CHANGE = '') {
-  const options = { cwd, encoding: 'utf8', env: { ...process.env, CHANGE } } as const;
-  const { status, stdout } = spawnSync(process.execPath, [BUILT_CLI, ...args.split(' ')], options);
+  const options = { cwd, env: { ...process.env, CHANGE } } as const;
+  const { status, stdout } = runCli(args.split(' '), options);
   return { status, stdout };
 }
 
