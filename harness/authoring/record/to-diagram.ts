@@ -27,7 +27,7 @@ export interface Operand<Arrow = DrawnArrow> {
 
 export type DrawnBlock<Arrow = DrawnArrow> =
   | Arrow
-  | { readonly kind: 'alt' | 'opt' | 'par' | 'loop'; readonly operands: readonly Operand<Arrow>[] };
+  | { readonly kind: 'alt' | 'opt' | 'par' | 'loop' | 'break'; readonly operands: readonly Operand<Arrow>[] };
 
 /** Arrows and fragments, from top to bottom. */
 export type Drawing<Arrow = DrawnArrow> = readonly DrawnBlock<Arrow>[];

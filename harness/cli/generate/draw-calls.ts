@@ -7,7 +7,7 @@ import {
   type RecordCallsOptions,
 } from '../../authoring/record/index.ts';
 import { FILE_FUNCTIONS, readCall } from '../../traces/conventions/index.ts';
-import type { Outlines, Trace } from '../../traces/trace/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
 import type { Io } from '../io.ts';
 import { shellWord } from '../shell-word.ts';
 import { withProgress } from '../streaming/progress-line.ts';
@@ -28,12 +28,12 @@ export const drawingRequest = (entry?: string): NonNullable<SampleOptions['calls
 
 /** The source is read only for a command that has just run, since a saved trace may be of other code. */
 export async function drawCalls(io: Io, trace: Trace, options: Options): Promise<CallsRecording> {
-  const outlines = options.command === undefined ? undefined : await outlinesOf(trace, projectFolder(options));
+  const source = options.command === undefined ? {} : await sourceOf(trace, projectFolder(options));
   return withProgress(io, (onProgress) =>
     Promise.resolve(
       recordCalls(trace, {
         ...options,
-        outlines,
+        ...source,
         onEntry: (name) => {
           onProgress(`making the diagram of ${name}`);
         },
@@ -42,13 +42,15 @@ export async function drawCalls(io: Io, trace: Trace, options: Options): Promise
   );
 }
 
-async function outlinesOf({ events }: Trace, root: string): Promise<Outlines> {
+async function sourceOf({ events }: Trace, root: string): Promise<Pick<Options, 'outlines' | 'routeWords'>> {
   const files = new Set<string>();
   for (const { event } of events) {
     const { file, callerFile } = readCall(event.attributes ?? {}) ?? {};
     for (const one of [file, callerFile]) if (one !== undefined) files.add(one);
   }
-  return (await import('../../recorders/calls/index.ts')).readOutlines(root, files);
+  const { readOutlines } = await import('../../recorders/calls/index.ts');
+  const { routeWordsIn } = await import('./route-words.ts');
+  return { outlines: await readOutlines(root, files), routeWords: await routeWordsIn(root) };
 }
 
 /** What a diagram shows, and what it folds away. */

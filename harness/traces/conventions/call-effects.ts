@@ -112,10 +112,10 @@ function methodEffect({ call, method }: Subject): CallEffect {
   const path = receiver.filter((one, at) => at === 0 || !words.PREPARATION.test(words.spaced(one)));
   const target = path.slice(-2).join('.') || library;
   const byVerb = [effectOfName(name), effectOfCacheCommand(name)].find((effect) => effect !== 'unknown');
-  const isWrite = byVerb === undefined ? words.CHANGE.test(method) || isCommand(call) : byVerb === 'write';
+  const isWrite = byVerb === undefined ? words.CHANGE.test(method) || isCommand(call, method) : byVerb === 'write';
   return { target, operation: `${name}()`, isWrite };
 }
 
 /** A bare `next()` or `done()` only hands control back to its test. */
-const isCommand = ({ isUnused, receiver, module, library }: RecordedCall): boolean =>
-  isUnused === true && (receiver ?? module ?? library) !== undefined;
+const isCommand = ({ isUnused, receiver, module, library }: RecordedCall, method: string): boolean =>
+  isUnused === true && !words.INSPECTION.test(method) && (receiver ?? module ?? library) !== undefined;

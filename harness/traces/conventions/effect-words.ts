@@ -21,7 +21,7 @@ export const REPLY = exactly('res resp reply (?:http_servlet_|server_)?response 
 export const PREPARATION = exactly(`(?:and_|or_)?where(?:_.*)? filter(?:_by)? exclude eq neq in is [gl]te? limit offset
   skip take (?:\\w+_)?join(?:_and_select)? (?:add_)?(?:order_by|group_by|select|columns?) set_parameters? with_.*
   (?:create|set)_.*(?:query|builder|runner|client|transport|connection|pool|engine|stream|results?) get_instance
-  on once off .*_listeners? connect disconnect close end dispose begin refresh populate expunge raise_for_status`);
+  on once off .*_listeners? connect disconnect close end dispose begin transaction refresh populate expunge raise_for_status`);
 
 export const FILE_LIBRARY = exactly('(?:node_)?fs(?:_promises|_extra)? os io pathlib shutil tempfile aiofiles');
 export const FILE_CHANGE = beginningWith(`write\\w* append output create_write unlink rm\\w* remove\\w* mk\\w+ makedirs
@@ -31,10 +31,13 @@ export const PROCESS_START = beginningWith('exec\\w* spawn fork run call check p
 
 export const STORE = endingIn('repo repositor(?:y|ie) store storage dao');
 export const CLIENT = endingIn(`model collection ^objects query query_set session conn connection tr?x transaction
-  entity_manager cache queue bus emitter publisher producer channel broker socket ^io$ mail mailer smtp transporter
+  entity_manager cache queue bus signal emitter publisher producer channel broker socket ^io$ mail mailer smtp transporter
   client gateway bucket (?:jdbc|kafka|rabbit|jms|rest)_template axios httpx ^requests stripe boto3 celery`);
 /** These reach something outside on any object. */
 export const SENDING = beginningWith('emit publish enqueue commit save persist send_e?mail apply_async');
+
+/** These throw or wait, so their result is often unused. */
+export const INSPECTION = beginningWith('authenticate authori[sz]e verify assert require load wait');
 
 /** Verbs that `effectOfName` leaves open, because they say less of a remote procedure than of a client. */
 export const CHANGE = beginningWith(`commit rollback persist mark record dispatch broadcast produce invalidate evict

@@ -27,5 +27,5 @@ export { createFindings } from './findings.ts';
 export type { Findings } from './findings.ts';
 export { linearise } from './linearise.ts';
 export * from './span-events/index.ts';
-export type { Block, FileOutline, FunctionOutline, Outlines, SiteOutline } from './outline.ts';
+export type { Block, ExitOutline, FileOutline, FunctionOutline, Outlines, SiteOutline } from './outline.ts';
 export { ownTitleOf, readTestId, stableTitle, tableOfTest, testId, titleOfTest, type TestName } from './test-ids.ts';

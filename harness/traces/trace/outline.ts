@@ -5,6 +5,15 @@ export interface FileOutline {
   readonly functions: readonly FunctionOutline[];
   /** In the order in which straight-line code makes them, so a call comes after its receiver and its arguments. */
   readonly sites: readonly SiteOutline[];
+  readonly exits: readonly ExitOutline[];
+}
+
+/** A statement that leaves a function or a loop, or the end of a function, which returns. */
+export interface ExitOutline {
+  readonly kind: 'return' | 'throw' | 'break' | 'continue';
+  /** The number of call sites before it. */
+  readonly sitesBefore: number;
+  readonly blocks: readonly Block[];
 }
 
 /** A function, method, constructor or lambda. */
@@ -64,11 +73,14 @@ export interface Block {
   readonly label: string;
   /**
    * It is an `else` that the source does not spell out: the statements after an `if` or a `catch` whose every arm ends
-   * with `return`, `throw`, `break` or `continue`. It has the `id` of that statement, and is its last operand.
+   * with `return`, `throw`, `break` or `continue`. It has the `id` of that statement, and is its last operand. After
+   * an `if` that only some paths leave, it has an `id` of its own.
    */
   readonly isImplicit?: true;
   /** For an implicit `else`: every other arm throws, so only a run that fails leaves it out. */
   readonly followsThrow?: true;
+  /** For an arm that never gets to the code below its statement: how it leaves. */
+  readonly ends?: ExitOutline['kind'] | undefined;
   /** For a `branch`: how many arms the statement has, counting an `else` that it lacks. */
   readonly arms?: number;
 }

@@ -1,6 +1,7 @@
-/** Follows a call through the participants of a diagram, as `check` will: other code is transparent. */
+/** Follows a call through the participants. The sender of an arrow is the participant whose own code makes the call. */
 import { hasBody } from '../../../checking/checker/index.ts';
-import { isIncomplete, type Call } from './recorded.ts';
+import { isCatch, type Exit } from './exits.ts';
+import { isCalledBack, isIncomplete, type Call } from './recorded.ts';
 import { NO_SITE } from './sites.ts';
 
 /** A participant handling one call. */
@@ -12,7 +13,7 @@ export interface Activation {
   isPartial: boolean;
 }
 
-/** A call that can be drawn. */
+/** A call that can be drawn, or an exit. */
 export interface Sending {
   readonly call: Call;
   readonly from: string;
@@ -21,20 +22,19 @@ export interface Sending {
   readonly message: string;
   /** The calls that lead from the activation to this one, which is the last. */
   readonly path: readonly Call[];
-  /** The sender's own code made it, and not undrawn code on its behalf. */
-  readonly isDirect: boolean;
   /** It calls a function that is already running, whose inside is a run of its own. */
-  readonly isRecursion: boolean;
-  readonly inner: Activation | undefined;
+  readonly isRecursion?: boolean;
+  readonly inner?: Activation | undefined;
+  /** For an exit: the outermost call, which it ends. */
+  readonly ended?: Call;
 }
 
 /** The code that is executing. */
 interface Frame {
-  readonly participant: string;
-  /** Undefined in a call to a participant that cannot be drawn. */
-  readonly activation: Activation | undefined;
+  readonly activation: Activation;
   readonly path: readonly Call[];
-  readonly isOwnCode: boolean;
+  /** The file of the participant's function that is running. Undefined while a middleware or a hook runs. */
+  readonly file: string | undefined;
   /** The frame of the caller, with the path to this call. */
   readonly outer: Frame | undefined;
 }
@@ -42,19 +42,30 @@ interface Frame {
 /** Deeper calls are not followed. */
 const PATH_MAX = 60;
 
-/** The activation of `participant` by a call. `isDrawn` says which other participants the diagram has. */
-export function activationOf(call: Call, participant: string, isDrawn: (call: Call) => boolean): Activation {
+/** The activation of `participant` by a call, with the first of the `exits` that a participant's own code took. */
+export function activationOf(call: Call, participant: string, exits: readonly Exit[]): Activation {
   const activation = newActivation(call, participant);
-  const first = { participant, activation, path: [], isOwnCode: true, outer: undefined };
+  const first = { activation, path: [], file: call.node.call.file, outer: undefined };
+  const frames = new Map<Call, Frame>([[call, first]]);
   const pending: { call: Call; frame: Frame }[] = call.children
     .toReversed()
     .map((one) => ({ call: one, frame: first }));
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    const frame = enter(next.call, next.frame, isDrawn);
+    const frame = enter(next.call, next.frame);
     if (frame === undefined || frame.path.length > PATH_MAX) continue;
+    if (frame.file !== undefined) frames.set(next.call, frame);
     for (const child of next.call.children.toReversed()) pending.push({ call: child, frame });
   }
+  const [exit] = exits.flatMap((one) => [frames.get(one.owner) ?? []].flat().map((frame) => ({ ...one, frame })));
+  if (exit !== undefined) addExit(exit, exit.frame, call);
   return activation;
+}
+
+function addExit({ owner, site }: Exit, { activation, path }: Frame, ended: Call): void {
+  const { node, callee } = owner;
+  const start = { ...node.start, event: { ...node.start.event, seq: Number.MAX_SAFE_INTEGER } };
+  const call = { ...owner, site, node: { ...node, start }, callee: { ...callee, key: site.key } };
+  activation.sent.push({ call, from: activation.participant, to: '', message: site.key, path: [...path, call], ended });
 }
 
 const newActivation = (call: Call, participant: string): Activation => ({
@@ -65,23 +76,48 @@ const newActivation = (call: Call, participant: string): Activation => ({
 });
 
 /** Notes the call, and returns the frame of the calls inside it. There is none for a recursion or a served request. */
-function enter(call: Call, frame: Frame, isDrawn: (call: Call) => boolean): Frame | undefined {
-  const { participant, key, kind } = call.callee;
-  if (call.node.call.role === 'request') return undefined;
-  const frames = framesOf(frame);
+function enter(call: Call, inner: Frame): Frame | undefined {
+  const { role, file, callerFile } = call.node.call;
+  if (role === 'request') return undefined;
+  const frames = framesOf(inner);
+  if (isCalledBack(call)) return calledBack(call, inner, frames);
+  // Constructors and getters may not be recorded, so their calls would seem to be their caller's.
+  const frame = callerFile === undefined ? inner : frames.find((one) => one.file === callerFile);
+  if (frame?.file === undefined)
+    return hasBody(call.node) ? calledBack(call, inner, frames) : { ...inner, file: undefined };
   const here = { ...frame, path: [...frame.path, call] };
-  if (frames.some(({ activation }) => activation?.call.callee.key === key) && kind === 'code') {
-    // Without a site, it is the proxy or the override around the function that runs.
-    if (call.site.key === '' && frame.path.length === 0) return frame;
-    if (participant === frame.participant) send(here, call, { isRecursion: true });
+  return call.callee.kind === 'code' ? inCode({ ...here, file }, call, frame) : inLibrary(here, call);
+}
+
+/** A callback continues the activation that passed it on. Any other code that a framework calls is left out. */
+function calledBack(call: Call, frame: Frame, frames: readonly Frame[]): Frame {
+  const { callee, node } = call;
+  const { file } = node.call;
+  const isClosureOf = (one: Frame): boolean => callee.name === undefined && one.file === file;
+  const active = frames.find((one) => one.activation.participant === callee.participant || isClosureOf(one));
+  if (active === undefined) return { ...frame, file: undefined };
+  // It is the function behind a proxy or an override.
+  if (active.activation.call.callee.key === callee.key) return { ...active, file };
+  return {
+    ...active,
+    file,
+    path: [...active.path, active === frame && frame.file !== undefined ? call : { ...call, site: NO_SITE }],
+  };
+}
+
+function inCode(here: Frame, call: Call, caller: Frame): Frame | undefined {
+  const { participant = '', key } = call.callee;
+  const frames = framesOf(caller);
+  const active = frames.find(({ activation }) => activation.participant === participant);
+  if (frames.some(({ activation }) => activation.call.callee.key === key)) {
+    if (active === caller) send(here, call, { isRecursion: true });
     return undefined;
   }
-  const active = frames.find((one) => one.participant === participant);
-  if (active === frame) return inOwnCode(here, call);
-  // A callback continues the activation that passed it on, wherever the callee's code calls it.
-  if (active !== undefined) return { ...active, path: [...active.path, { ...call, site: NO_SITE }], isOwnCode: true };
-  if (participant === undefined || !isDrawn(call)) return inUndrawnCode(here, call);
-  return kind === 'code' ? inParticipant(here, call, participant) : inLibrary(here, call);
+  if (active === caller || isPrivateHelper(call)) return inOwnCode(here, call);
+  if (active !== undefined) return calledBack(call, caller, frames);
+  const inner = newActivation(call, participant);
+  send(here, call, { inner: hasBody(call.node) ? inner : undefined });
+  return { activation: inner, path: [], file: here.file, outer: { ...here, file: caller.file } };
 }
 
 /** A library may call the project's code back. The statements that an ORM sends are part of its call. */
@@ -91,42 +127,21 @@ function inLibrary(frame: Frame, call: Call): Frame {
 }
 
 function inOwnCode(frame: Frame, call: Call): Frame {
-  send(frame, call);
-  return { ...inUndrawnCode(frame, call), isOwnCode: true };
-}
-
-function inUndrawnCode(frame: Frame, call: Call): Frame {
-  const { callee, node } = call;
-  const isCode = callee.kind === 'code';
-  if (isCode && !hasBody(node) && frame.activation !== undefined) frame.activation.isPartial = true;
-  return { ...frame, isOwnCode: frame.isOwnCode && (!isCode || isPrivateHelper(call)) };
+  if (call.callee.participant === frame.activation.participant) send(frame, call);
+  if (!hasBody(call.node)) frame.activation.isPartial = true;
+  return frame;
 }
 
 /** A private function beside a class does that class's work, so it does not make its module a participant. */
-export const isPrivateHelper = ({ node: { call } }: Call): boolean =>
+const isPrivateHelper = ({ node: { call } }: Call): boolean =>
   call.name?.startsWith('_') === true && call.owners === undefined && call.file === (call.callerFile ?? call.file);
 
-function inParticipant(outer: Frame, call: Call, participant: string): Frame {
-  const inner = hasBody(call.node) ? newActivation(call, participant) : undefined;
-  send(outer, call, { inner });
-  return { participant, activation: inner, path: [], isOwnCode: true, outer };
-}
-
-function send(frame: Frame, call: Call, traits: Partial<Pick<Sending, 'inner' | 'isRecursion'>> = {}): void {
-  const { participant: from, activation, path, isOwnCode } = frame;
+function send({ activation, path }: Frame, call: Call, traits: Pick<Sending, 'inner' | 'isRecursion'> = {}): void {
+  const { participant: from } = activation;
   const { participant: to, name, key } = call.callee;
-  if (to === undefined || name === undefined) return;
-  if (activation !== undefined && call.hasFailed) activation.isPartial = true;
-  activation?.sent.push({
-    call,
-    from,
-    to,
-    message: `${from} -> ${key}`,
-    path,
-    isDirect: isOwnCode,
-    isRecursion: traits.isRecursion === true,
-    inner: traits.inner,
-  });
+  if (call.hasFailed || call.site.blocks.some(isCatch)) activation.isPartial = true;
+  if (to !== undefined && name !== undefined)
+    activation.sent.push({ call, from, to, message: `${from} -> ${key}`, path, ...traits });
 }
 
 function framesOf(innermost: Frame): Frame[] {

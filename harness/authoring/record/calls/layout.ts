@@ -1,54 +1,43 @@
 /** Lays out the calls of one function: in the fragments of the source, and in those that only the runs show. */
 import { groupsOf } from '../../../base/collections/index.ts';
 import type { Block } from '../../../traces/trace/index.ts';
-import type * as Drawn from '../to-diagram.ts';
 import type { Sending } from './activations.ts';
+import {
+  closed,
+  fragment,
+  joined,
+  operandOf,
+  option,
+  OTHERWISE,
+  REPEATED,
+  SOMETIMES,
+  withJoinedGuards,
+} from './fragments.ts';
+import type { Drawing, Operand } from './fragments.ts';
 import { iterationsOf, partOf, runOrder, sourceOrder, stretchesOf, type Part, type Stretch } from './order.ts';
 import { descended, type Item, type Pass } from './paths.ts';
 
-/** An arrow, with the `Sending.message` that it is or answers. The entry's is empty. */
-export interface Arrow extends Drawn.DrawnArrow {
-  readonly message: string;
-  /** It goes to the project's own code. */
-  readonly isToCode: boolean;
-}
-
-export type Drawing = Drawn.Drawing<Arrow>;
-type DrawnBlock = Drawn.DrawnBlock<Arrow>;
-type Operand = Drawn.Operand<Arrow>;
-
-/** The labels of the fragments that the source does not explain. */
-export const SOMETIMES = 'in some cases';
-export const REPEATED = 'repeated';
-
-const OTHERWISE = 'otherwise';
-const LABEL_MAX = 110;
-
-/** A fragment with one operand. */
-export const fragment = (kind: 'opt' | 'loop', guard: string, blocks: Drawing): DrawnBlock => ({
-  kind,
-  operands: [{ guard, blocks }],
-});
-
 /** A function may stop early, so an `opt` around its last calls says nothing unless the source gives its condition. */
 export function withoutLastOption(drawing: Drawing): Drawing {
-  const last = drawing.at(-1);
-  const [only] = last?.kind === 'opt' ? last.operands : [];
+  const only = operandOf('opt', drawing.at(-1));
   return only?.guard === SOMETIMES ? [...drawing.slice(0, -1), ...withoutLastOption(only.blocks)] : drawing;
 }
 
 /** Draws sequences of calls. `arrowOf` draws the calls of one site, with everything inside them. */
 export class Layout<Sent = Sending> {
   readonly #arrowOf: (sendings: readonly Sent[]) => Drawing;
+  readonly #catchesErrors: boolean;
 
-  constructor(arrowOf: (sendings: readonly Sent[]) => Drawing) {
+  /** Unless the flow `catchesErrors`, a branch that throws ends it. */
+  constructor(arrowOf: (sendings: readonly Sent[]) => Drawing, catchesErrors = false) {
+    this.#catchesErrors = catchesErrors;
     this.#arrowOf = arrowOf;
   }
 
   /** In a loop of the source, a pass has all iterations, so only the source gives the order. */
   sequence(passes: readonly Pass<Sent>[], isInLoop = false): Drawing {
     if (isInLoop) return this.#withOptions(sourceOrder(passes).map(single), passes, true);
-    return this.#withOptions(stretchesOf(runOrder(passes), passes), passes, false);
+    return withJoinedGuards(this.#withOptions(stretchesOf(runOrder(passes), passes), passes, false));
   }
 
   /** A stretch that some passes lack, for no reason in the source, opens an `opt` or an `alt`. */
@@ -82,8 +71,8 @@ export class Layout<Sent = Sending> {
 
   #part({ block, isArrow }: Part, passes: readonly Pass<Sent>[], isInLoop: boolean): Drawing {
     if (isArrow) return this.#arrowOf(passes.flatMap(({ items }) => items.map(({ sending }) => sending)));
-    if (block === undefined) return this.sequence(passes.flatMap(passesOfCalls));
-    if (block.kind === 'loop') return [fragment('loop', block.label, this.sequence(inside(passes), true))];
+    if (block === undefined) return closed(this.sequence(passes.flatMap(passesOfCalls)));
+    if (block.kind === 'loop') return [fragment('loop', block.label, closed(this.sequence(inside(passes), true)))];
     return block.kind === 'parallel' ? this.#parallel(passes, isInLoop) : this.#choice(passes, isInLoop);
   }
 
@@ -99,20 +88,52 @@ export class Layout<Sent = Sending> {
 
   /** The code after a guard is drawn as a branch only if a run that did not fail leaves through that guard. */
   #choice(passes: readonly Pass<Sent>[], isInLoop: boolean): Drawing {
-    const arms = armsOf(passes);
-    const operands = arms.map(({ block, passes: own }): Operand => ({
-      guard: block.label,
-      blocks: this.sequence(arms.length > 1 ? inside(own) : insideGuard(own), isInLoop),
-    }));
-    const isSkipped = isInLoop || passes.some(lacksAll);
-    const [only, second] = operands;
-    if (only === undefined) return [];
-    if (second === undefined) return arms[0]?.block.isImplicit && !isSkipped ? only.blocks : [option(only)];
-    const isComplete = arms.length === arms[0]?.block.arms || !isSkipped;
-    if (isComplete && operands.every(({ blocks }) => messagesOf(blocks) === messagesOf(only.blocks)))
-      return only.blocks;
-    return [{ kind: 'alt', operands: isComplete ? operands : [...operands, { guard: OTHERWISE, blocks: [] }] }];
+    const operands = armsOf(passes).map(({ block, passes: own }, _, arms): Operand => {
+      const reaching = own.filter(({ items }, at) => items.length > 0 || passes[at]?.items.length === 0);
+      const others = arms.map((arm) => arm.block.label);
+      return {
+        guard:
+          block.label === OTHERWISE && block.ends !== undefined && arms.length === block.arms
+            ? `unless ${joined(others, 'or')}`
+            : block.label,
+        source: block,
+        blocks: this.sequence(insideArm(block, reaching, arms.length > 1), isInLoop),
+      };
+    });
+    const ending = operands.filter((one) => this.#isBreak(one, isInLoop));
+    const others = operands.filter((one) => !ending.includes(one));
+    const isComplete = operands.length === operands[0]?.source?.arms;
+    const isSkipped = !isComplete && (isInLoop || passes.some(lacksAll));
+    return [
+      ...ending.map(({ guard, blocks }) => fragment('break', guard, blocks)),
+      ...choiceOf(others, isComplete, isSkipped),
+    ];
   }
+
+  #isBreak({ source, blocks }: Operand, isInLoop: boolean): boolean {
+    const { ends = 'continue', isImplicit = false } = source ?? {};
+    const last = blocks.at(-1);
+    if (last?.kind === 'reply' && last.isExit === true) return !isImplicit;
+    return isInLoop ? ends !== 'continue' : ends === 'throw' && !this.#catchesErrors;
+  }
+}
+
+/** The branches that go on. With `isComplete`, the statement has no others. With `isSkipped`, some run takes none. */
+function choiceOf(operands: readonly Operand[], isComplete: boolean, isSkipped: boolean): Drawing {
+  const [only, second] = operands;
+  if (only === undefined) return [];
+  const { isImplicit = false, followsThrow = false } = only.source ?? {};
+  if (second === undefined)
+    return isComplete || followsThrow || (isImplicit && !isSkipped) ? only.blocks : [option(only)];
+  const isAlike = ({ blocks, source }: Operand): boolean =>
+    messagesOf(blocks) === messagesOf(only.blocks) && source?.ends === only.source?.ends;
+  const blocks: Drawing = operands.every(isAlike) ? only.blocks : [{ kind: 'alt', operands }];
+  return isSkipped ? [fragment('opt', anyOf(operands), blocks)] : blocks;
+}
+
+function anyOf(operands: readonly Operand[]): string {
+  const guards = operands.map(({ guard }) => guard);
+  return guards.includes(OTHERWISE) ? SOMETIMES : joined(guards, 'or');
 }
 
 const single = (part: Part): Stretch => ({ kind: 'single', parts: [part] });
@@ -154,12 +175,16 @@ const restricted = <Sent>(passes: readonly Pass<Sent>[], parts: readonly Part[])
 const inside = <Sent>(passes: readonly Pass<Sent>[]): Pass<Sent>[] =>
   passes.filter(({ items }) => items.length > 0).map((pass) => ({ ...pass, items: descended(pass.items) }));
 
-/** If one guard follows another, a pass that lacks what they guard may have left through either. */
-function insideGuard<Sent>(passes: readonly Pass<Sent>[]): Pass<Sent>[] {
+/**
+ * A pass that lacks what follows a guard has left through it, or through the next one. But it has passed a guard that
+ * throws, or whose own branch is drawn.
+ */
+function insideArm<Sent>(block: Block, passes: readonly Pass<Sent>[], hasOtherArm: boolean): Pass<Sent>[] {
   const items = passes.flatMap((pass) => pass.items);
-  const isGuarded = ({ levels: [outer, inner] }: Item<Sent>): boolean =>
-    [outer, inner].every((level) => level?.block?.isImplicit) && inner?.key === items[0]?.levels[1]?.key;
-  return items.every(isGuarded) ? passes.map((pass) => ({ ...pass, items: descended(pass.items) })) : inside(passes);
+  const isGuarded = ({ levels: [, inner] }: Item<Sent>): boolean =>
+    inner?.block?.isImplicit === true && inner.key === items[0]?.levels[1]?.key;
+  const isPassed = block.isImplicit === true && (hasOtherArm || block.followsThrow === true || items.every(isGuarded));
+  return isPassed ? passes.map((pass) => ({ ...pass, items: descended(pass.items) })) : inside(passes);
 }
 
 /** Each call of an undrawn function is a pass through its code. */
@@ -182,19 +207,13 @@ function armsOf<Sent>(passes: readonly Pass<Sent>[]): { readonly block: Block; r
     .sort((one, other) => one.block.operand - other.block.operand);
 }
 
-/** An `opt` that holds nothing but another one is drawn as one, with both conditions. */
-function option({ guard, blocks }: Operand): DrawnBlock {
-  const [only] = blocks;
-  const [inner] = blocks.length === 1 && only?.kind === 'opt' ? only.operands : [];
-  if (inner === undefined) return fragment('opt', guard, blocks);
-  const known = [...new Set([guard, inner.guard])].filter((one) => one !== SOMETIMES && one !== OTHERWISE);
-  const parts = known.map((one) => (/ (?:\|\||or) /u.test(one) && known.length > 1 ? `(${one})` : one));
-  const and = known.some((one) => /&&|\|\||!|===/u.test(one.replaceAll('!=', ''))) ? ' && ' : ' and ';
-  const shown = parts.join(and).length > LABEL_MAX ? [parts[0]?.replace(/ (?:&&|and) …$/u, ''), '…'] : parts;
-  return fragment('opt', shown.join(and) || SOMETIMES, inner.blocks);
-}
-
-function concurrently(block: DrawnBlock): DrawnBlock {
+function concurrently(block: Drawing[number]): Drawing[number] {
   if (block.kind !== 'loop') return block;
-  return { ...block, operands: block.operands.map((one) => ({ ...one, guard: `${one.guard}, in parallel` })) };
+  return {
+    ...block,
+    operands: block.operands.map((one) => ({
+      ...one,
+      guard: one.guard.replace(/(?:, in parallel)?$/u, ', in parallel'),
+    })),
+  };
 }

@@ -18,8 +18,6 @@ export interface Callee {
   readonly participant: string | undefined;
   /** The arrow's label without its arguments. Undefined if no label could name the call. */
   readonly name: string | undefined;
-  /** The name has the model or the resource that the call is about. */
-  readonly hasModel: boolean;
   /** Equal for all calls of one function or operation. `check` may not tell their arguments apart. */
   readonly key: string;
 }
@@ -33,8 +31,6 @@ export const STORE_NAMES: Readonly<Record<Store, string>> = {
   filesystem: 'File system',
 };
 const SOURCE_FOLDER = /^(?:src|source|lib|dist|build|out|app|\.)?$/u;
-/** `user.create`, `User.objects.get` and `select(User)`, but not the column in `User.name.in_`. */
-const MODEL = /\(.+\)$|^[^.]+\.[^.]+$|^\w+\.(?:objects|query)\./u;
 /** The client that an ORM passes to the callback of a transaction, as in `tx.user.create()`. */
 const TRANSACTION_MODEL = /^tr?x\.\w+$/u;
 const ARGUMENTS_MAX = 28;
@@ -49,6 +45,8 @@ export class Namer {
   readonly #requests: ReadonlyMap<CallNode, string>;
   /** The names that each file calls. */
   readonly #called: ReadonlySet<string>;
+  /** The methods that are called on several objects outside the project. */
+  readonly #shared: ReadonlySet<string | undefined>;
   readonly #callees = new Map<string, Callee>();
   readonly #byStem: ReadonlyMap<string, readonly SourceUnit[]>;
 
@@ -62,6 +60,12 @@ export class Namer {
     this.#real = new Map([...foreign, ...real].map(({ call }) => [siteOf(call), call]));
     this.#requests = requests;
     this.#called = new Set(nodes.map(({ call }) => `${call.callerFile} ${call.name}`));
+    const methods = groupBy(
+      nodes.filter(({ call }) => call.file === undefined),
+      ({ call }) => call.name,
+    );
+    const objectsOf = (same: readonly CallNode[]): number => new Set(same.map(({ call }) => call.receiver?.[0])).size;
+    this.#shared = new Set([...methods].filter(([, same]) => objectsOf(same) > 1).map(([name]) => name));
     const files = new Set(real.map(({ call }) => call.file));
     const used = facts.units.filter(({ file }) => files.has(file));
     this.#byStem = groupBy(used, ({ file }) => wordsOfName(moduleOf(file)).join());
@@ -74,16 +78,23 @@ export class Namer {
     const key = [label, start.event.to, file, line, owners, module, library, isMock, written, siteOf(call)].join('\n');
     return getOrCompute(this.#callees, key, () => {
       const receiver = this.#receiverOf(node);
-      const name = start.event.span?.protocol === 'other' ? functionName(this.#withoutChain(call), receiver) : label;
-      const compared = name?.replace(/\(.*\)$/u, '') ?? `${file}:${line} ${label}`;
-      return { ...receiver, name, hasModel: MODEL.test(name ?? ''), key: `${receiver.participant} ${compared}` };
+      const name =
+        start.event.span?.protocol === 'other'
+          ? functionName(call, this.#pathOf(this.#realOf(call) ?? call, receiver), receiver)
+          : label;
+      const compared = name?.replace(/\([^(]*\)$/u, '') ?? `${file}:${line} ${label}`;
+      return { ...receiver, name, key: `${receiver.participant} ${compared}` };
     });
   }
 
-  /** In `knex('users').where().first()`, the names before `first` are calls, and no model. */
-  #withoutChain(call: RecordedCall): RecordedCall {
-    const { receiver = [], callerFile } = call;
-    return { ...call, receiver: receiver.filter((name, at) => at === 0 || !this.#called.has(`${callerFile} ${name}`)) };
+  /** In `knex('users').where().first()`, the names before `first` are calls. The label shows the last of them. */
+  #pathOf({ name, receiver = [], callerFile }: RecordedCall, { kind, participant }: Receiver): string[] {
+    const names = receiver.map((one, at) => (at > 0 && this.#called.has(`${callerFile} ${one}`) ? `${one}()` : one));
+    // A library has several objects, as in `session.clear()`, and several objects may have one method.
+    const isShared = kind === 'library' ? receiver[0] !== participant : kind === 'object' && this.#shared.has(name);
+    if (isShared && names.length === 1) return names;
+    const model = receiver.findIndex(isClass);
+    return model >= 0 && receiver[model] !== participant ? names.slice(model).slice(-3) : names.slice(1).slice(-2);
   }
 
   #receiverOf({ call, start: { event } }: CallNode): Receiver {
@@ -202,15 +213,14 @@ function serverName(host: string): string {
 
 /** A call outside the project keeps its model or resource, and a quoted name such as that of an event. */
 function functionName(
-  { name = '', receiver = [], written = '' }: RecordedCall,
+  { name = '', written = '' }: RecordedCall,
+  path: readonly string[],
   { kind, participant }: Receiver,
 ): string | undefined {
   if (!/^[A-Za-z_$][\w$]*$/u.test(name) || /^__\w+__$/u.test(name)) return undefined;
   if (kind === 'code' || participant === STORE_NAMES.filesystem) return name;
-  const model = receiver.findIndex(isClass);
-  const path = receiver.slice(kind === 'outside' && model >= 0 ? model : 1);
   const [quoted = ''] = /(?<=^[^(]*\()(?:'[\w.:/-]{1,48}'|[A-Z]\w*[a-z]\w*(?=[,)]))/u.exec(written) ?? [];
-  return [...path.slice(-2), name].join('.') + (quoted === '' ? '' : `(${quoted})`);
+  return [...path, name].join('.') + (quoted === '' ? '' : `(${quoted})`);
 }
 
 /** The label of an arrow. It shows the arguments if they are a few plain names. */
@@ -221,4 +231,12 @@ export function labelOf({ name = '' }: Callee, { call, start }: CallNode): strin
   const text = names.join(', ');
   const isPlain = names.every((one) => /^[A-Za-z_$][\w$.]*$/u.test(one)) && !text.includes(MASK);
   return `${name}(${isPlain && text.length <= ARGUMENTS_MAX ? text : ''})`;
+}
+
+/** The label with the arguments as they are written or, for a statement or request, with the variable that gets its result. */
+export function fullLabelOf(callee: Callee, node: CallNode, result: string | undefined): string {
+  const label = labelOf(callee, node);
+  if (!label.endsWith(')')) return result === undefined ? label : `${label} (${result})`;
+  const [list = '()'] = /\([^()]{1,60}\)$/u.exec(node.call.written ?? '') ?? [];
+  return list.includes(MASK) || list === '(…)' ? label : label.replace(/\(\)$/u, () => list);
 }

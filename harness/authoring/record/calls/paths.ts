@@ -1,5 +1,6 @@
 /** Describes the place of each drawn call as a path through blocks and undrawn calls. Equal paths are one arrow. */
-import { groupBy, groupsOf } from '../../../base/collections/index.ts';
+import { groupBy } from '../../../base/collections/index.ts';
+import { hasBody } from '../../../checking/checker/index.ts';
 import type { Block } from '../../../traces/trace/index.ts';
 import type { Activation, Sending } from './activations.ts';
 import type { Call } from './recorded.ts';
@@ -33,7 +34,8 @@ export function passesOf(activations: readonly Activation[], isChosen: (sending:
   );
   const targets = targetsOf(lists.flat());
   const items = lists.map((list) => list.map((sending) => ({ sending, levels: levelsOf(sending, targets) })));
-  return withSharedHelpers(items).map((own, at) => ({ items: own, isPartial: activations[at]?.isPartial === true }));
+  const hasExit = (own: readonly Item[]): boolean => own.some(({ sending }) => sending.ended !== undefined);
+  return items.map((own, at) => ({ items: own, isPartial: activations[at]?.isPartial === true || hasExit(own) }));
 }
 
 type Targets = ReadonlyMap<string, readonly string[]>;
@@ -47,7 +49,7 @@ function targetsOf(sendings: readonly Sending[]): Targets {
 
 function levelsOf({ path, call }: Sending, targets: Targets): Item['levels'] {
   const levels = withoutRecursion(path).flatMap((hop): Level[] => [
-    ...hop.site.blocks.filter(isDrawn).map((block) => ({ key: `${block.kind} ${block.id}`, call: hop, block })),
+    ...hop.site.blocks.map((block) => ({ key: `${block.kind} ${block.id}`, call: hop, block })),
     ...dispatchOf(hop, targets.get(hop.site.key) ?? []),
     { key: `${hop.site.key} ${hop.callee.key}`, call: hop },
   ]);
@@ -55,14 +57,11 @@ function levelsOf({ path, call }: Sending, targets: Targets): Item['levels'] {
   return [levels[0] ?? arrow, ...levels.slice(1), arrow];
 }
 
-/** A run that throws has stopped, so the code after such a guard is the main path. */
-const isDrawn = ({ followsThrow }: Block): boolean => followsThrow !== true;
-
 /** A helper that calls itself, as a retry does, is taken as called again from its first site. */
 function withoutRecursion(path: readonly Call[]): Call[] {
   const hops: Call[] = [];
   for (const hop of path) {
-    const first = hop.callee.kind === 'code' ? hops.findIndex(({ callee }) => callee.key === hop.callee.key) : -1;
+    const first = hasBody(hop.node) ? hops.findIndex(({ callee }) => callee.key === hop.callee.key) : -1;
     const [outer] = first < 0 ? [] : hops.splice(first);
     hops.push(outer === undefined ? hop : { ...hop, site: outer.site });
   }
@@ -77,35 +76,6 @@ function dispatchOf(call: Call, targets: readonly string[]): Level[] {
   const label = isOneReceiver ? name : participant;
   const block: Block = { kind: 'branch', id: -1, operand: targets.indexOf(key), label, arms: targets.length };
   return [{ key: `dispatch ${call.site.key}`, call, block }];
-}
-
-/** If several branches lead to the same call site, and no pass takes two of them, the site is drawn once, below them. */
-function withSharedHelpers(lists: readonly (readonly Item[])[]): Item[][] {
-  const all = lists.flatMap((items, pass) => items.map((item) => ({ item, pass, path: keysOf(item).join('\n') })));
-  const merged = new Map<Item, Item>();
-  for (const same of groupsOf(all, ({ item }) => keysOf(item).at(-2))) {
-    const variants = groupsOf(same, ({ path }) => path).map(([{ item }]) => item);
-    const isExclusive = groupsOf(same, ({ pass }) => pass).every((own) =>
-      own.every(({ path }) => path === own[0].path),
-    );
-    if (variants.length < 2 || !isExclusive) continue;
-    const head = sharedLength(variants.map(keysOf));
-    const tail = sharedLength(variants.map((item) => keysOf(item).slice(head).reverse()));
-    for (const { item } of same) merged.set(item, shortened(item, head, tail));
-  }
-  return lists.map((items) => items.map((item) => merged.get(item) ?? item));
-}
-
-const keysOf = ({ levels }: Item): string[] => levels.map(({ key, block }) => `${key} ${block?.operand ?? ''}`);
-
-function sharedLength([first = [], ...others]: readonly (readonly string[])[]): number {
-  const differs = first.findIndex((key, at) => others.some((keys) => keys[at] !== key));
-  return differs < 0 ? first.length : differs;
-}
-
-function shortened(item: Item, head: number, tail: number): Item {
-  const [first = item.levels[0], ...rest] = [...item.levels.slice(0, head), ...item.levels.slice(-tail)];
-  return { ...item, levels: [first, ...rest] };
 }
 
 /** The items one level further in. */

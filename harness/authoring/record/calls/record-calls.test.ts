@@ -70,5 +70,6 @@ datadriven(join(import.meta.dirname, 'testdata'), () => async ({ command, input,
     ),
   );
   const { trace, ...source } = await READERS[command]!(input);
-  return print(recordCalls(trace, { ...source, ...limits, entry: args.get('entry') }));
+  const routeWords = args.has('routeWords') ? new Set([args.get('routeWords')!]) : undefined;
+  return print(recordCalls(trace, { ...source, ...limits, routeWords, entry: args.get('entry') }));
 });

@@ -5,9 +5,9 @@ import type { CallsFacts, Outlines, Trace } from '../../../traces/trace/index.ts
 import { sampleCheckOf } from '../../bind/index.ts';
 import { fileNamesOf } from '../entry-points.ts';
 import type { RecordedDiagram, Recording, RecordOptions } from '../record.ts';
-import { Entries, type Entry } from './entries.ts';
+import { Entries, keysOf, type Entry } from './entries.ts';
 import { Namer } from './naming.ts';
-import { isAlike, rank, staysInside, type Ranked } from './ranking.ts';
+import { bestFirst, gainOf, rank, staysInside, type Ranked } from './ranking.ts';
 import { describeCalls } from './recorded.ts';
 import { Runs } from './relevant.ts';
 import { routesOf, type Exchange } from './routes.ts';
@@ -20,6 +20,8 @@ import { confirmed, drawVerified, type TraceFor, type Verified } from './verifie
 export interface RecordCallsOptions extends RecordOptions {
   /** The source of the recorded files. Without it, the runs alone decide. */
   readonly outlines?: Outlines | undefined;
+  /** The words in the paths and strings of the project's source. A route without them is a test's. */
+  readonly routeWords?: ReadonlySet<string> | undefined;
   /** The most participants of one diagram, besides its caller. Default: 7. */
   readonly maxParticipants?: number | undefined;
   /** For each diagram of `maxDiagrams`: the events that may be checked before no further entry point is begun. */
@@ -53,6 +55,8 @@ export interface CallsRecording extends Recording {
 }
 
 const DEFAULTS = { maxDiagrams: 5, maxCalls: 25, maxParticipants: 7, checkedEventsMax: 60_000 };
+/** A flow that adds less of its worth is a near-copy of the earlier ones. */
+const NEW_SHARE_MIN = 0.25;
 const TOO_LARGE = 'the recording is large, so no further entry point is drawn; use --entry, or raise --max-diagrams';
 const NO_FACTS: CallsFacts = { units: [], functions: [], absent: [], gaps: [] };
 
@@ -71,15 +75,17 @@ interface Drawn extends Verified {
 export function recordCalls(trace: Trace, options: RecordCallsOptions): CallsRecording {
   const { entry: wanted, maxDiagrams = DEFAULTS.maxDiagrams, checkedEventsMax = DEFAULTS.checkedEventsMax } = options;
   const eventsMax = checkedEventsMax * Math.max(maxDiagrams, DEFAULTS.maxDiagrams);
-  const recorded = { ...read(trace, options.outlines ?? new Map()), eventsMax };
+  const recorded = { ...read(trace, options), eventsMax };
   const { entries, runs } = recorded;
-  const ranked = rank(wanted === undefined ? entries.all : entries.select(wanted), entries);
+  const ranked = rank(wanted === undefined ? entries.own : entries.select(wanted), entries);
   const chosen: Ranked[] = [];
   const reached = new Set<string | undefined>();
   const drawn: Drawn[] = [];
   const notes: string[] = [];
-  for (const one of outermostFirst(ranked, entries)) {
-    if (chosen.length === maxDiagrams || isDrawn(one.entry, drawn) || addsLittle(one, chosen, reached)) continue;
+  const shown = new Set<string>();
+  for (const one of outermostFirst(ranked, entries, shown)) {
+    if (chosen.length === maxDiagrams) break;
+    if (isDrawn(one.entry, drawn) || addsLittle(one, shown, reached)) continue;
     if (runs.eventCount > eventsMax) {
       notes.push(TOO_LARGE);
       break;
@@ -92,10 +98,13 @@ export function recordCalls(trace: Trace, options: RecordCallsOptions): CallsRec
       continue;
     }
     chosen.push(one);
-    for (const key of entries.reachedFrom(one.entry)) reached.add(key);
+    entries.reachedFrom(one.entry).forEach((key) => reached.add(key));
+    one.contents.forEach((_, key) => shown.add(key));
   }
   const names = fileNamesOf(drawn.map(({ flow }) => flow.entry));
-  const others = ranked.map(({ entry }) => entry).filter((entry) => !isDrawn(entry, drawn));
+  const others = bestFirst(ranked, shown)
+    .map(({ entry }) => entry)
+    .filter((entry) => !isDrawn(entry, drawn));
   return {
     diagrams: drawn.map((one) => diagramOf(one, names.get(one.flow.entry) ?? '', entries)),
     others: others.map(({ name, testCount }) => ({ entry: name, tests: testCount })),
@@ -103,13 +112,17 @@ export function recordCalls(trace: Trace, options: RecordCallsOptions): CallsRec
   };
 }
 
-function read({ events, calls: facts = NO_FACTS }: Trace, outlines: Outlines): Omit<Recorded, 'eventsMax'> {
+function read(
+  { events, calls: facts = NO_FACTS }: Trace,
+  { outlines = new Map(), routeWords }: RecordCallsOptions,
+): Omit<Recorded, 'eventsMax'> {
   const trees = callTreesOf(events);
   const nodes = trees.flatMap(callsIn);
   const namer = new Namer(nodes, facts, routesOf(nodes.flatMap(requestsSentBy)));
   const calls = nodes.map(({ call }) => call);
-  const roots = describeCalls(trees, namer, new SiteFinder(outlines, calls));
-  return { entries: new Entries(roots), runs: new Runs(roots, facts) };
+  const sites = new SiteFinder(outlines, calls);
+  const roots = describeCalls(trees, namer, sites);
+  return { entries: new Entries(roots, sites, routeWords), runs: new Runs(roots, facts) };
 }
 
 const requestsSentBy = ({ call, children }: CallNode): Exchange[] =>
@@ -120,13 +133,24 @@ const requestsSentBy = ({ call, children }: CallNode): Exchange[] =>
 const isDrawn = ({ name }: Entry, drawn: readonly Drawn[]): boolean =>
   drawn.some(({ flow }) => flow.entry.name === name);
 
-/** A route goes before the functions that it calls, although they have more tests. */
-function outermostFirst(ranked: readonly Ranked[], entries: Entries): Ranked[] {
+/** A route goes before the functions that it calls, although they have more tests. `shown` grows meanwhile. */
+function* outermostFirst(ranked: readonly Ranked[], entries: Entries, shown: ReadonlySet<string>): Generator<Ranked> {
   const routes = ranked.filter(({ entry }) => entry.kind === 'route');
   const served = new Set<string | undefined>(routes.flatMap(({ entry }) => [...entries.reachedFrom(entry)]));
-  const isServed = ({ entry }: Ranked): boolean => served.has(functionOf(entry));
-  return [...ranked.filter((one) => !isServed(one)), ...ranked.filter(isServed)];
+  const isServed = ({ entry }: Ranked): boolean => isAmong(entry, served);
+  for (let left of [ranked.filter((one) => !isServed(one)), ranked.filter(isServed)])
+    while (left.length > 0) {
+      left = bestFirst(left, shown);
+      yield* left.splice(0, 1);
+    }
 }
+
+const isAmong = ({ kind, calls }: Entry, keys: ReadonlySet<string | undefined>): boolean =>
+  kind === 'function' &&
+  calls
+    .slice(0, 1)
+    .flatMap(keysOf)
+    .some((key) => keys.has(key));
 
 const functionOf = ({ kind, calls }: Entry): string | undefined =>
   kind === 'function' ? calls[0]?.callee.key : undefined;
@@ -136,11 +160,12 @@ const isInternal = ({ label, receiver, calls: [call] }: Entry): boolean =>
   /^_/u.test(label) || call?.definition?.isProperty === true || (/^\p{Lu}/u.test(label) && label === `${receiver}()`);
 
 /** A function that a better entry point calls is a part of that flow. `reached` has the keys of those functions. */
-function addsLittle(ranked: Ranked, chosen: readonly Ranked[], reached: ReadonlySet<string | undefined>): boolean {
-  const { entry, callees } = ranked;
-  const isSmall = callees.size < (entry.kind === 'route' ? 1 : 2) || isInternal(entry);
-  const isMinor = isSmall && chosen.length > 0;
-  return isMinor || reached.has(functionOf(entry)) || chosen.some((other) => isAlike(ranked, other));
+function addsLittle(ranked: Ranked, shown: ReadonlySet<string>, reached: ReadonlySet<string | undefined>): boolean {
+  const { entry } = ranked;
+  const isSmall =
+    gainOf(ranked, shown) < Math.max(entry.kind === 'route' ? 1 : 2, NEW_SHARE_MIN * gainOf(ranked, new Set())) ||
+    isInternal(entry);
+  return (isSmall && shown.size > 0) || isAmong(entry, reached);
 }
 
 /** One diagram, or an overview and those of its large steps that are not among the `earlier` diagrams. */
@@ -219,5 +244,5 @@ function headingOf({ kind, label, receiver }: Entry): string {
 
 function rejectionNote({ flow, options: { rejected }, candidates }: Drawn): string[] {
   const { size } = new Set(candidates.map(({ message }) => message).filter((message) => rejected.has(message)));
-  return size === 0 ? [] : [`${flow.entry.name}: left out ${counted(size, 'call')} that the runs make in no fixed way`];
+  return size === 0 ? [] : [`${flow.entry.name}: left out ${counted(size, 'call')} that could not be checked as drawn`];
 }

@@ -2,7 +2,8 @@
 import type { CallNode } from '../../../checking/checker/index.ts';
 import type { Block, Outlines } from '../../../traces/trace/index.ts';
 import type { DrawnBlock } from '../to-diagram.ts';
-import { Layout, REPEATED, SOMETIMES, type Arrow } from './layout.ts';
+import { REPEATED, SOMETIMES, type Arrow } from './fragments.ts';
+import { Layout } from './layout.ts';
 import type { Item } from './paths.ts';
 import { SiteFinder } from './sites.ts';
 
@@ -39,7 +40,7 @@ export function layOut<Part extends Visit>(
       guard: guard === SOMETIMES || guard === REPEATED ? undefined : guard,
       blocks: blocks.flatMap(laid),
     }));
-    return [{ kind: block.kind, operands }];
+    return [{ kind: block.kind === 'break' ? 'opt' : block.kind, operands }];
   };
   return layout
     .sequence(passes.map(({ visits, isPartial }) => ({ items: visits.map(itemOf), isPartial })))

@@ -26,6 +26,7 @@ export class SiteFinder {
   readonly #outlines: Outlines;
   readonly #found = new Map<string, readonly Site[]>();
   readonly #functions = new Map<string, FunctionOutline | undefined>();
+  readonly #catching = new Map<FunctionOutline | undefined, boolean>();
   readonly #byName = new Map<FileOutline, Map<string, { outline: SiteOutline; position: number }[]>>();
 
   /** The files and names of the calls that were recorded with their line. */
@@ -33,7 +34,12 @@ export class SiteFinder {
 
   constructor(outlines: Outlines, calls: readonly RecordedCall[]) {
     this.#outlines = outlines;
-    this.#placed = new Set(calls.map(({ callerFile, name }) => `${callerFile} ${name}`));
+    this.#placed = new Set(
+      [...new Set(calls)].flatMap(({ callerFile, name, callerLine }) => [
+        `${callerFile} ${name}`,
+        `${callerFile} ${name} ${callerLine}`,
+      ]),
+    );
   }
 
   /** The site of each call that one call made. */
@@ -64,20 +70,30 @@ export class SiteFinder {
     });
   }
 
-  /** Whether the function that the call entered writes to a log. */
-  logsIn(call: RecordedCall): boolean {
-    const { line = 0, endLine = 0 } = this.functionOf(call) ?? {};
-    const own = this.#outlines.get(call.file ?? '')?.sites.filter((one) => line <= one.line && one.endLine <= endLine);
-    return own?.some((one) => hasMessageOnly(one) || LOG_METHOD.test(one.name)) === true;
-  }
-
   /** Whether the file that the call entered was read, and calls no function of such a name. */
   lacksCall({ file = '' }: RecordedCall, name: RegExp): boolean {
     return this.#outlines.get(file)?.sites.some((one) => name.test(one.name)) === false;
   }
 
-  hasSource({ file = '' }: RecordedCall): boolean {
-    return this.#outlines.has(file);
+  /** Whether the function that the call entered has a `catch`. */
+  catchesIn(call: RecordedCall): boolean {
+    const own = this.functionOf(call);
+    return getOrCompute(this.#catching, own, () => {
+      const { functions = [], sites = [], exits = [] } = this.sourceOf(call) ?? {};
+      const isOwn = ({ kind, id }: Block): boolean => kind === 'function' && functions[id] === own;
+      return [...sites, ...exits].some(
+        ({ blocks }) => blocks.some(isOwn) && blocks.some(({ kind }) => kind === 'catch'),
+      );
+    });
+  }
+
+  sourceOf({ file = '' }: RecordedCall): FileOutline | undefined {
+    return this.#outlines.get(file);
+  }
+
+  /** Whether some test has a call of this name from this file, or from this line of it. */
+  isRecorded(file: string | undefined, name: string, line?: number): boolean {
+    return this.#placed.has([file, name, line ?? []].flat().join(' '));
   }
 
   #find(call: RecordedCall, caller: RecordedCall): Site[] {
@@ -123,9 +139,8 @@ interface Indexed {
   readonly position: number;
 }
 
-const POSITIONS_MAX = 1e6;
+export const POSITIONS_MAX = 1e6;
 const ARGUMENTS_MAX = 10;
-const LOG_METHOD = /^(?:log|trace|debug|info|warn|warning|error|exception|critical)$/u;
 
 /** It is given a sentence, and nothing waits for it or uses its result. */
 export const hasMessageOnly = (site: SiteOutline | undefined): boolean => site?.use === 'discarded' && site.hasMessage;
@@ -158,7 +173,7 @@ const siteAtLine = ({ callerFile, callerLine }: RecordedCall): Site =>
   callerLine === undefined ? NO_SITE : { ...NO_SITE, key: `${callerFile}:${callerLine}`, position: callerLine };
 
 /** If the caller is not one of the functions around the site, only the innermost function's blocks are known to apply. */
-function blocksInside({ blocks }: SiteOutline, caller: number | undefined): Block[] {
+export function blocksInside({ blocks }: Pick<SiteOutline, 'blocks'>, caller: number | undefined): Block[] {
   const own = blocks.findIndex(({ kind, id }) => kind === 'function' && id === caller);
   const start = own < 0 ? blocks.findLastIndex(({ kind }) => kind === 'function') : own;
   return blocks.slice(start + 1).filter(({ kind }) => kind !== 'function');

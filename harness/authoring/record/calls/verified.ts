@@ -7,10 +7,10 @@ import { readDocument } from '../../../diagrams/dialects/index.ts';
 import type { Trace } from '../../../traces/trace/index.ts';
 import { drawnArrows, toDiagram } from '../to-diagram.ts';
 import { titleOf, type Entries, type Entry } from './entries.ts';
-import type { Change } from './flow.ts';
-import type { Arrow } from './layout.ts';
+import { replyKeyOf, type Change } from './flow.ts';
+import type { Arrow } from './fragments.ts';
 import type { Draft } from './relevant.ts';
-import { replyKeyOf, select, type Selection, type SelectOptions } from './selection.ts';
+import { select, type Selection, type SelectOptions } from './selection.ts';
 
 /** Gives the trace that a diagram is checked against, or nothing if the limit for checking has been reached. */
 export type TraceFor = (draft: Draft) => Trace | undefined;
@@ -28,6 +28,8 @@ export interface Verified extends Selection {
 interface Fault {
   readonly arrow: Arrow;
   readonly change?: Change | undefined;
+  /** Only this call site of the message is at fault. */
+  readonly site?: string | undefined;
 }
 
 const ROUNDS_MAX = 12;
@@ -47,7 +49,7 @@ export function drawVerified(
     const selection = select(entry, entries, current);
     const drawing = selection.flow.drawing(selection.choice);
     const text = printMermaid(toDiagram(drawing, titleOf(entry)));
-    const arrows = drawnArrows(drawing);
+    const arrows = drawnArrows<Arrow>(drawing);
     const verdict = verdictOn({ ...selection, text, arrows }, traceFor);
     if (verdict === undefined) break;
     const faults = faultsOf(verdict, arrows);
@@ -76,9 +78,10 @@ const oneForEachMessage = (faults: readonly Fault[]): Fault[] => [
 function simplified(options: SelectOptions, faults: readonly Fault[]): SelectOptions {
   const rejected = new Set(options.rejected);
   const changes = new Map(options.changes);
-  for (const { arrow, change } of oneForEachMessage(faults)) {
+  for (const { arrow, change, site } of oneForEachMessage(faults)) {
     const own = changes.get(arrow.message) ?? new Set<Change>();
-    if (arrow.kind === 'reply' || change === undefined || own.has(change)) rejected.add(keyOf(arrow));
+    if (site !== undefined) rejected.add(site);
+    else if (arrow.kind === 'reply' || change === undefined || own.has(change)) rejected.add(keyOf(arrow));
     else changes.set(arrow.message, new Set([...own, change]));
   }
   return { ...options, rejected, changes };
@@ -105,23 +108,41 @@ function verdictOn(
   return bare.outcome === 'violates' ? bare : gated;
 }
 
-const CHANGES: Partial<Record<Violation['kind'], Change>> = { missing: 'optional', repeated: 'repeating' };
+/** A call that seems to repeat is also made by other code, so it gets no loop. */
+function changeFor({ kind, isUnawaited }: Violation, { text }: Arrow): Change | undefined {
+  if (isUnawaited === true) return 'async';
+  if (text.includes(').')) return 'name only';
+  return kind === 'missing' ? 'optional' : undefined;
+}
 
 /** The first violation of each run. If there is none, the calls that were not checked, or else that no run gets to the end. */
 function faultsOf({ outcome, instances, arrows: verdicts }: SpecVerdict, arrows: readonly Arrow[]): Fault[] {
   const violated = instances.flatMap(({ violations: [first] }): Fault[] => {
     const arrow = first && arrows[blamedArrow(first, arrows)];
-    return arrow ? [{ arrow, change: first.isUnawaited === true ? 'async' : CHANGES[first.kind] }] : [];
+    return arrow ? [{ arrow, change: changeFor(first, arrow) }] : [];
   });
   if (violated.length > 0) return violated;
-  const unchecked = verdicts.filter(({ callStatus = 'checked' }) => callStatus !== 'checked');
-  const inner = unchecked.filter(({ callStatus }) => outcome === 'conforms' || callStatus !== 'not-reached');
-  if (inner.length > 0) return inner.flatMap(({ index }) => arrows.slice(index, index + 1).map((arrow) => ({ arrow })));
+  const unchecked = verdicts.filter(
+    ({ callStatus = 'checked', reason = '' }) => callStatus !== 'checked' && !reason.startsWith('waits for'),
+  );
+
+  const checked = new Set(
+    arrows.filter((_, at) => verdicts[at]?.callStatus === 'checked').map(({ message }) => message),
+  );
+  const inner = unchecked.filter(({ callStatus }) => checked.has('') || callStatus !== 'not-reached');
+  const faultAt = (arrow: Arrow): Fault => ({
+    arrow,
+    site: checked.has(arrow.message) ? arrow.site : undefined,
+    change: /^[\w$()]+\.|^\w+ .* \(/u.test(arrow.text) ? 'name only' : undefined,
+  });
+  if (inner.length > 0) return inner.flatMap(({ index }) => arrows[index] ?? []).map(faultAt);
   return outcome === 'conforms' ? [] : arrows.slice(0, 1).map((arrow) => ({ arrow, change: 'optional' }));
 }
 
 /** The entry cannot be left out, and a reply can be at the least cost. */
 function blamedArrow({ arrow, mustFollow, expected }: Violation, arrows: readonly Arrow[]): number {
-  const involved = [arrow, mustFollow, ...expected].flatMap((one) => (one === null || one === 0 ? [] : one));
+  const involved = [arrow, mustFollow, ...expected.filter((one) => arrows[one]?.isExit !== true)].flatMap((one) =>
+    one === null || one === 0 ? [] : one,
+  );
   return involved.slice(0, 2).find((one) => arrows[one]?.kind === 'reply') ?? involved[0] ?? 0;
 }

@@ -1,5 +1,5 @@
 /** Collects an outline while a reader walks a syntax tree. The rules that all languages share are here. */
-import type { Block, FileOutline, FunctionOutline, SiteOutline } from '../../../traces/trace/index.ts';
+import type { Block, ExitOutline, FileOutline, FunctionOutline, SiteOutline } from '../../../traces/trace/index.ts';
 import { conditionLabel, oppositeLabel, OTHERWISE, type Operators } from './labels.ts';
 
 const NO_ERROR = 'on success';
@@ -25,7 +25,8 @@ export class OutlineBuilder {
   readonly #sites: SiteOutline[] = [];
   #blocks: readonly Block[] = [];
   #idCount = 0;
-  #jumpCount = 0;
+  readonly #exits: ExitOutline[] = [];
+  readonly #endings = new Map<Block, Block['ends']>();
 
   constructor(operators: Operators) {
     this.#operators = operators;
@@ -36,12 +37,17 @@ export class OutlineBuilder {
     const renumbered = new Map<Block, Block>();
     const renumber = (block: Block): Block => {
       if (block.kind === 'function') return block;
-      const result = renumbered.get(block) ?? { ...block, id: block.id + this.#functions.length };
+      const result = renumbered.get(block) ?? {
+        ...block,
+        id: block.id + this.#functions.length,
+        ends: this.#endings.get(block),
+      };
       renumbered.set(block, result);
       return result;
     };
     const sites = this.#sites.map((site) => ({ ...site, blocks: site.blocks.map(renumber) }));
-    return { functions: this.#functions, sites };
+    const exits = this.#exits.map((exit) => ({ ...exit, blocks: exit.blocks.map(renumber) }));
+    return { functions: this.#functions, sites, exits };
   }
 
   newId(): number {
@@ -58,15 +64,21 @@ export class OutlineBuilder {
     if (site !== undefined && resultName !== undefined) this.#sites.push({ ...site, resultName });
   }
 
-  /** Notes a `return`, `break` or `continue`. */
-  jump(): true {
-    this.#jumpCount++;
+  /** The `return` of a callback of `forEach` only ends an iteration. */
+  exit(written: ExitOutline['kind']): true {
+    const blocks = this.#blocks;
+    const isIteration = blocks[blocks.findLastIndex(({ kind }) => kind === 'function') - 1]?.kind === 'loop';
+    const kind = written === 'return' && isIteration ? 'continue' : written;
+    this.#exits.push({ kind, sitesBefore: this.#sites.length, blocks });
     return true;
   }
 
   addFunction(outline: FunctionOutline, visit: () => unknown): void {
     const id = this.#functions.push(outline) - 1;
-    this.within({ kind: 'function', id, operand: 0, label: outline.name }, visit);
+    this.within({ kind: 'function', id, operand: 0, label: outline.name }, () => {
+      this.scope(visit);
+      this.exit('return');
+    });
   }
 
   /** Opens a block, which lasts until the end of the enclosing `scope` or `within`. */
@@ -113,7 +125,13 @@ export class OutlineBuilder {
   /** Adds the arms of a `switch` or `match`, and says whether it always exits. */
   cases(arms: readonly Arm[], hasDefault: boolean): boolean {
     const common = { kind: 'branch', id: this.newId(), arms: arms.length + (hasDefault ? 0 : 1) } as const;
-    return this.#visitArms(common, arms) && hasDefault;
+    const start = this.#exits.length;
+    const allExit = this.#visitArms(common, arms);
+    // A `break` only ends its case.
+    const breaks = this.#exitsSince(start).filter(({ kind }) => kind === 'break');
+    for (const exit of breaks) this.#exits.splice(this.#exits.indexOf(exit), 1);
+    for (const block of breaks.flatMap(({ blocks }) => blocks)) this.#endings.delete(block);
+    return allExit && hasDefault && breaks.length === 0;
   }
 
   /**
@@ -130,26 +148,57 @@ export class OutlineBuilder {
     const label = clauses.length === 1 && opposite !== undefined ? opposite : OTHERWISE;
     const arms = clauses.map(({ condition, visit }) => ({ label: conditionLabel(condition, this.#operators), visit }));
     const common = { kind: 'branch', id: this.newId(), arms: arms.length + 1 } as const;
-    if (visitElse !== undefined) return this.#visitArms(common, [...arms, { label, visit: visitElse }]);
-    const jumpCount = this.#jumpCount;
-    if (this.#visitArms(common, arms))
-      this.enter({ ...common, operand: arms.length, label, ...this.#implicit(jumpCount) });
-    return false;
+    const start = this.#exits.length;
+    const allExit = this.#visitArms(common, visitElse === undefined ? arms : [...arms, { label, visit: visitElse }]);
+    if (!allExit) this.#enterRest(start);
+    else if (visitElse === undefined) this.enter({ ...common, operand: arms.length, label, ...this.#implicit(start) });
+    return allExit && visitElse !== undefined;
+  }
+
+  /** The code below a statement runs unless one of the conditions of its nested exits holds. */
+  #enterRest(start: number): void {
+    const { and, or } = this.#operators;
+    const conditions = this.#exitsSince(start)
+      .filter(({ kind }) => kind !== 'throw')
+      .map(({ blocks }) =>
+        blocks.slice(this.#blocks.length).map(({ label }) => (label.includes(or) ? `(${label})` : label)),
+      );
+    if (conditions.length === 0) return;
+    const text = conditions.map((labels) => labels.join(` ${and.trim()} `)).join(` ${or.trim()} `);
+    this.enter({ ...this.optionalBlock(`unless ${conditionLabel(text, this.#operators)}`), isImplicit: true });
+  }
+
+  /** The exits that leave the current block, and not only a function or loop inside it. */
+  #exitsSince(start: number): ExitOutline[] {
+    return this.#exits.slice(start).filter(({ kind, blocks }) => {
+      const ended = kind === 'return' || kind === 'throw' ? ['function'] : ['function', 'loop'];
+      return blocks.slice(this.#blocks.length).every((block) => !ended.includes(block.kind));
+    });
   }
 
   /** Adds the handlers of a `try`. Returns the block of the code that runs only without an error. */
   handlers(arms: readonly Arm[]): { readonly success: Block; readonly allExit: boolean } {
     const common = { kind: 'catch', id: this.newId() } as const;
-    const jumpCount = this.#jumpCount;
+    const start = this.#exits.length;
     const allExit = this.#visitArms(common, arms);
-    return { success: { ...common, operand: arms.length, label: NO_ERROR, ...this.#implicit(jumpCount) }, allExit };
+    return { success: { ...common, operand: arms.length, label: NO_ERROR, ...this.#implicit(start) }, allExit };
   }
 
-  #implicit(jumpsBefore: number): Pick<Block, 'isImplicit' | 'followsThrow'> {
-    return { isImplicit: true, ...(this.#jumpCount === jumpsBefore && { followsThrow: true }) };
+  #implicit(start: number): Pick<Block, 'isImplicit' | 'followsThrow'> {
+    return {
+      isImplicit: true,
+      ...(this.#exitsSince(start).every(({ kind }) => kind === 'throw') && { followsThrow: true }),
+    };
   }
 
   #visitArms(common: Omit<Block, 'operand' | 'label'>, arms: readonly Arm[]): boolean {
-    return arms.map(({ label, visit }, operand) => this.within({ ...common, operand, label }, visit)).every(Boolean);
+    const results = arms.map(({ label, visit }, operand) => {
+      const block = { ...common, operand, label };
+      const start = this.#exits.length;
+      if (!this.within(block, visit)) return false;
+      this.#endings.set(block, this.#exitsSince(start).find(({ kind }) => kind !== 'throw')?.kind ?? 'throw');
+      return true;
+    });
+    return results.every(Boolean);
   }
 }

@@ -1,6 +1,6 @@
 /** Outlines Java. The recorder takes a lambda as a part of its method, and so does the outline. */
 import { getOrCompute } from '../../../base/collections/index.ts';
-import type { Block, FileOutline } from '../../../traces/trace/index.ts';
+import type { Block, ExitOutline, FileOutline } from '../../../traces/trace/index.ts';
 import { OutlineBuilder, type Arm, type Clause, type Use } from './builder.ts';
 import { describeMethod } from './java-methods.ts';
 import { casesOf, Cursor, shapeOf, splitAt, tokensOf, type Token } from './java-syntax.ts';
@@ -41,11 +41,11 @@ class Reader {
     ['do', (cursor) => this.#do(cursor)],
     ['try', (cursor) => this.#try(cursor)],
     ['switch', (cursor) => this.#switch(cursor.inside('('), cursor.inside('{'), 'discarded')],
-    ['throw', (cursor) => this.#exit(cursor, 'thrown')],
-    ['return', (cursor) => this.#exit(cursor, 'value')],
-    ['yield', (cursor) => this.#exit(cursor, 'value')],
-    ['break', (cursor) => this.#exit(cursor, 'value')],
-    ['continue', (cursor) => this.#exit(cursor, 'value')],
+    ['throw', (cursor) => this.#exit(cursor, 'throw')],
+    ['return', (cursor) => this.#exit(cursor, 'return')],
+    ['yield', (cursor) => this.#exit(cursor, 'break')],
+    ['break', (cursor) => this.#exit(cursor, 'break')],
+    ['continue', (cursor) => this.#exit(cursor, 'continue')],
   ]);
 
   constructor(text: string) {
@@ -84,12 +84,12 @@ class Reader {
     return false;
   }
 
-  #exit(cursor: Cursor, use: Use): Visit {
+  #exit(cursor: Cursor, kind: ExitOutline['kind']): Visit {
     const value = cursor.until(';');
     cursor.accept(';');
     return () => {
-      this.#expression(value, use);
-      return use === 'thrown' || this.builder.jump();
+      this.#expression(value, kind === 'throw' ? 'thrown' : 'value');
+      return this.builder.exit(kind);
     };
   }
 

@@ -51,10 +51,10 @@ class Reader {
     BlockStatement: (node) => this.#sequence(node.body),
     ExpressionStatement: (node) => this.visit(node.expression, 'discarded'),
     ReturnStatement: ({ argument }) =>
-      isRejection(argument) ? this.#exit(argument, 'thrown') : this.#exit(argument, 'value') && this.builder.jump(),
+      isRejection(argument) ? this.#exit(argument, 'thrown') : this.#exit(argument, 'value'),
     ThrowStatement: (node) => this.#exit(node.argument, 'thrown'),
-    BreakStatement: () => this.builder.jump(),
-    ContinueStatement: () => this.builder.jump(),
+    BreakStatement: () => this.builder.exit('break'),
+    ContinueStatement: () => this.builder.exit('continue'),
     AwaitExpression: (node) => this.visit(node.argument, 'awaited'),
     UnaryExpression: (node) => this.visit(node.argument, node.operator === 'void' ? 'discarded' : 'value'),
     SequenceExpression: ({ expressions }, use) =>
@@ -119,7 +119,7 @@ class Reader {
 
   #exit(argument: t.Node | null | undefined, use: Use): boolean {
     this.visit(argument, use);
-    return true;
+    return this.builder.exit(use === 'thrown' ? 'throw' : 'return');
   }
 
   #declarator({ id, init }: t.VariableDeclarator): false {

@@ -14,13 +14,14 @@ const READERS: Record<string, (text: string, file: string) => FileOutline | unde
   java: outlineJava,
 };
 
-function printBlock({ kind, id, operand, label, arms, isImplicit, followsThrow }: Block): string {
+function printBlock({ kind, id, operand, label, arms, isImplicit, followsThrow, ends }: Block): string {
   if (kind === 'function') return `${label}()`;
   const words = [
     kind,
     `${id}.${operand}${arms === undefined ? '' : `/${arms}`}`,
     isImplicit && 'implicit',
     followsThrow && 'after throw',
+    ends && `${ends}s`,
     label,
   ];
   return `[${words.filter(Boolean).join(' ')}]`;

@@ -35,10 +35,10 @@ class Reader {
     ExpressionStatement: (node) => this.#visitAll(node.children, 'discarded'),
     ParenthesizedExpression: (node, use) => this.#visitAll(node.children, use),
     AwaitExpression: (node) => this.#visitAll(node.children, 'awaited'),
-    ReturnStatement: (node) => this.#exit(node, 'value') && this.builder.jump(),
+    ReturnStatement: (node) => this.#exit(node, 'value'),
     RaiseStatement: (node) => this.#exit(node, 'thrown'),
-    BreakStatement: () => this.builder.jump(),
-    ContinueStatement: () => this.builder.jump(),
+    BreakStatement: () => this.builder.exit('break'),
+    ContinueStatement: () => this.builder.exit('continue'),
     AssignStatement: (node) => this.#assignment(node),
     AssertStatement: (node) => this.#assertion(node),
     IfStatement: (node) => this.#if(node),
@@ -74,7 +74,7 @@ class Reader {
 
   #exit(node: Node, use: Use): boolean {
     this.#visitAll(node.children, use);
-    return true;
+    return this.builder.exit(use === 'thrown' ? 'throw' : 'return');
   }
 
   #assignment({ children }: Node): false {

@@ -18,6 +18,8 @@ _SQL = re.compile(
 # SQLAlchemy's `text`, a driver's `prepare`, and a class such as psycopg's `SQL` or Cassandra's `SimpleStatement`.
 PREPARES = re.compile(r"text$|mogrify$|_*prepare|[A-Z]")
 _RUNS = re.compile(r"exec|fetch|run|query|cursor|scalar|stream")
+# A regular expression only looks at a statement.
+_PATTERN_METHOD: Any = type(_RUNS.match)
 
 _prepared = IdentityCache()
 
@@ -28,6 +30,8 @@ def is_statement(text: str) -> bool:
 
 def statement_of(name: str, callee: Any, args: tuple[Any, ...]) -> str | None:
     """Returns the statement in a call's first argument, or the prepared statement that the call runs."""
+    if type(callee) is _PATTERN_METHOD and type(callee.__self__) is re.Pattern:
+        return None
     text = args[0] if args else None
     if type(text).__name__ == "TextClause":
         text = attributes(text).get("text")
