@@ -2,7 +2,7 @@
 import { hasBody } from '../../../checking/checker/index.ts';
 import { isCatch, type Exit } from './exits.ts';
 import { isCalledBack, isIncomplete, type Call } from './recorded.ts';
-import { NO_SITE } from './sites.ts';
+import { NO_SITE, type Site } from './sites.ts';
 
 /** A participant handling one call. */
 export interface Activation {
@@ -35,6 +35,8 @@ interface Frame {
   readonly path: readonly Call[];
   /** The file of the participant's function that is running. Undefined while a middleware or a hook runs. */
   readonly file: string | undefined;
+  /** While other code runs: its place among the participant's calls. */
+  readonly site?: Site | undefined;
   /** The frame of the caller, with the path to this call. */
   readonly outer: Frame | undefined;
 }
@@ -95,14 +97,11 @@ function calledBack(call: Call, frame: Frame, frames: readonly Frame[]): Frame {
   const { file } = node.call;
   const isClosureOf = (one: Frame): boolean => callee.name === undefined && one.file === file;
   const active = frames.find((one) => one.activation.participant === callee.participant || isClosureOf(one));
-  if (active === undefined) return { ...frame, file: undefined };
+  if (active === undefined) return { ...frame, file: undefined, site: frame.site ?? call.site };
   // It is the function behind a proxy or an override.
   if (active.activation.call.callee.key === callee.key) return { ...active, file };
-  return {
-    ...active,
-    file,
-    path: [...active.path, active === frame && frame.file !== undefined ? call : { ...call, site: NO_SITE }],
-  };
+  const site = active === frame ? (frame.site ?? call.site) : NO_SITE;
+  return { ...active, file, site: undefined, path: [...active.path, { ...call, site }] };
 }
 
 function inCode(here: Frame, call: Call, caller: Frame): Frame | undefined {
