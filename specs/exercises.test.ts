@@ -82,3 +82,22 @@ test('fuzz ends with the operations that its runs did not have, or names the one
     expect(notChecked!.at(-1)!.needs).toEqual([expect.stringMatching(/^a container that crashes, which/)]);
   }
 });
+
+test('a crash in the middle of a diagram is played too', async () => {
+  const file = join(folder, 'later.mmd');
+  const start = 'Kubelet->>Docker: start the container\n';
+  writeFileSync(
+    file,
+    `sequenceDiagram\nScheduler->>ApiServer: bind the Pod\n${start}Docker-)Kubelet: the container crashes\n`,
+  );
+  expect(await cli('conformance', file, ...SIMULATION)).toEqual({
+    code: 0,
+    out: expect.stringContaining('3 of 3 arrows'),
+  });
+});
+
+test('the lifecycle diagrams are checked only if their folder is named', async () => {
+  const count = async (...paths: string[]) =>
+    (await loadSpecs(paths, {})).diagrams.filter(({ file }) => file.includes('lifecycle')).length;
+  expect([await count('specs'), await count('specs', 'specs/lifecycle/')]).toEqual([0, 5]);
+});

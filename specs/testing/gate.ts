@@ -1,8 +1,10 @@
 /** What `npm test` demands of a diagram in this folder, beyond `asdrawn conformance`. */
 import { neverSeen, onlyIfSure, type SpecVerdict } from '../../harness/checking/verdict/index.ts';
-import { isShippedSpec } from '../../harness/cli/input/shipped-specs.ts';
+import { isShippedSpec, isUnrequestedSpec, shippedSpecs } from '../../harness/cli/input/shipped-specs.ts';
 
 const EXERCISE = 'correct the diagram or its binding, or add a step to specs/conformance.scenario.json';
+
+const isOfPackage = (file: string): boolean => isShippedSpec(file) || isUnrequestedSpec(file, shippedSpecs());
 
 /** The verdict, which no longer passes if the diagram is not exercised or its binding hides an edit. */
 export function withSpecsGate(original: SpecVerdict): SpecVerdict {
@@ -16,7 +18,7 @@ export function withSpecsGate(original: SpecVerdict): SpecVerdict {
   if (outcome !== 'conforms') return verdict;
   const reason = contradiction(verdict) ?? unseenArrow(verdict);
   if (reason !== undefined) return { ...verdict, outcome: 'inconclusive', reason };
-  return isShippedSpec(spec.file) ? onlyIfSure(verdict) : verdict;
+  return isOfPackage(spec.file) ? onlyIfSure(verdict) : verdict;
 }
 
 function contradiction({ arrows }: SpecVerdict): string | undefined {
@@ -26,6 +28,6 @@ function contradiction({ arrows }: SpecVerdict): string | undefined {
 
 /** The scenario takes every branch of the package's diagrams, so a false arrow cannot hide in one. */
 function unseenArrow(verdict: SpecVerdict): string | undefined {
-  const [arrow] = isShippedSpec(verdict.spec.file) ? neverSeen(verdict) : [];
+  const [arrow] = isOfPackage(verdict.spec.file) ? neverSeen(verdict) : [];
   return arrow && `nothing exercises "${arrow.text}" (${arrow.file}:${arrow.line}); ${EXERCISE}`;
 }

@@ -101,7 +101,7 @@ export function clusterTarget(system: SystemUnderTest, options: FuzzOptions): Ta
         theme === undefined ? plainScenario(space, seed) : clusterScenario(space, theme, [...ancestors, seed]);
       return hasAll ? scenario : withinLevel(scenario, level);
     },
-    exercise: (contract) => playable(exercisesFor(contract), system, { level, faults }),
+    exercise: (contract, reached) => playable(exercisesFor(contract, reached), system, { level, faults }),
     play: async (value) => {
       const scenario = prepare(value);
       // Outside a simulation, a rejected request more likely means a missing permission or feature than a bug.

@@ -1,4 +1,5 @@
 /** The operations that can be played for a diagram which a run has not exercised. To add one, add a row. */
+import type { Contract } from '../../diagrams/contract/index.ts';
 import type { TraceEvent } from '../../traces/trace/index.ts';
 import type { Kind, Step } from '../scenario-runner/index.ts';
 
@@ -6,6 +7,8 @@ import type { Kind, Step } from '../scenario-runner/index.ts';
 export interface Exercise {
   /** It completes "the diagram needs …". */
   readonly operation: string;
+  /** What it does to its object, as the vocabulary says it. The requests of scaling and of a rollout can look alike. */
+  readonly change?: NonNullable<Contract['flow']>['steps'][number]['change'];
   readonly steps: readonly Step[];
   /** Examples of the events that it causes. A diagram with an arrow for one of them gets these steps. */
   readonly causes: readonly TraceEvent[];
@@ -38,6 +41,7 @@ function aboutPod(from: string, to: string, label: string, more: Attributes = {}
 }
 
 const SETTLE: Step = { do: 'settle' };
+const ROLLOUT = { do: 'rollout', kind: 'deployment', name: 'rolled-out' } as const;
 const SCALE = { 'k8s.subresource': 'scale' };
 const EXIT_ON_SIGKILL = 137;
 
@@ -49,18 +53,38 @@ function onRunning(step: Extract<Step, { kind: Kind }>): readonly Step[] {
 
 export const EXERCISES: readonly Exercise[] = [
   {
+    operation: 'scaling a ReplicaSet up',
+    change: 'scale-up',
+    steps: onRunning({ do: 'scale', kind: 'replicaset', name: 'grown-set', replicas: 3 }),
+    causes: [request('User', 'PATCH', 'replicasets', SCALE)],
+  },
+  {
+    operation: 'scaling a Deployment up',
+    change: 'scale-up',
+    steps: onRunning({ do: 'scale', kind: 'deployment', name: 'grown', replicas: 3 }),
+    causes: [request('User', 'PATCH', 'deployments', SCALE), request('DeploymentController', 'PATCH', 'replicasets')],
+  },
+  {
     operation: 'scaling a ReplicaSet down',
+    change: 'scale-down',
     steps: onRunning({ do: 'scale', kind: 'replicaset', name: 'scaled-set', replicas: 1 }),
     causes: [request('User', 'PATCH', 'replicasets', SCALE)],
   },
   {
     operation: 'scaling a Deployment down',
+    change: 'scale-down',
     steps: onRunning({ do: 'scale', kind: 'deployment', name: 'scaled', replicas: 1 }),
-    causes: [request('User', 'PATCH', 'deployments', SCALE), request('ReplicaSetController', 'DELETE', 'pods')],
+    causes: [
+      request('User', 'PATCH', 'deployments', SCALE),
+      request('DeploymentController', 'PATCH', 'replicasets'),
+      request('ReplicaSetController', 'DELETE', 'pods'),
+    ],
   },
   {
     operation: 'a rollout',
-    steps: onRunning({ do: 'rollout', kind: 'deployment', name: 'rolled-out' }),
+    change: 'image',
+    // The second one returns to an earlier revision.
+    steps: [...onRunning(ROLLOUT), ROLLOUT, SETTLE],
     causes: [request('User', 'PATCH', 'deployments')],
   },
   {
@@ -95,6 +119,7 @@ export const EXERCISES: readonly Exercise[] = [
   },
   {
     operation: 'a container that crashes',
+    change: 'crash',
     steps: [
       { do: 'fault', fault: 'container-exit', ms: 200, code: EXIT_ON_SIGKILL, skip: 0 },
       { do: 'create', kind: 'deployment', name: 'crashed', replicas: 1 },

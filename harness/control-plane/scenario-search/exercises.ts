@@ -1,5 +1,6 @@
 /** Chooses the operations that start a diagram's flow, and says why a system cannot perform one. */
 import { compare } from '../../checking/checker/index.ts';
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Contract, ContractMessage } from '../../diagrams/contract/index.ts';
 import { EXERCISES, type Exercise } from './exercise-table.ts';
 import {
@@ -11,11 +12,26 @@ import {
   type SystemUnderTest,
 } from '../scenario-runner/index.ts';
 
-/** The operations that cause the diagram's first arrow or, if none does, the first arrow that any of them causes. */
-export function exercisesFor(contract: Contract): readonly Exercise[] {
-  const causing = (message: ContractMessage): readonly Exercise[] =>
-    EXERCISES.filter(({ causes }) => causes.some((event) => compare(contract, message, event).length === 0));
-  return contract.messages.map(causing).find((exercises) => exercises.length > 0) ?? [];
+/**
+ * The operations that a diagram still needs, given the arrows that runs have reached. With none, they are those for the
+ * first arrow that any operation causes. A request of the user or a crash further down needs its operation too.
+ */
+export function exercisesFor(contract: Contract, reached: readonly number[] = []): readonly Exercise[] {
+  const { messages, flow } = contract;
+  const starts = reached.length > 0 ? [] : messages.filter((one) => causing(contract, one).length > 0).slice(0, 1);
+  const inputs = messages.filter(({ index, drawn }) => flow?.steps[index]?.isInput && !reached.includes(drawn));
+  return [...new Set([...starts, ...inputs].flatMap((one) => causing(contract, one)))];
+}
+
+/** The indexes of the arrows that a run has reached. */
+export const reachedArrows = ({ arrows }: SpecVerdict): readonly number[] =>
+  arrows.filter(({ instances }) => instances > 0).map(({ index }) => index);
+
+function causing(contract: Contract, message: ContractMessage): readonly Exercise[] {
+  const wanted = contract.flow?.steps[message.index]?.change;
+  return EXERCISES.filter(({ change }) => wanted === undefined || change === wanted).filter(({ causes }) =>
+    causes.some((event) => compare(contract, message, event).length === 0),
+  );
 }
 
 /** The exercise as a scenario of its own. */

@@ -1,6 +1,7 @@
 import type { Contract } from '../../diagrams/contract/index.ts';
 import { specName, type ApiGoal, type Condition } from '../scenario-runner/index.ts';
 import type { ChoiceCoverage, SpecVerdict } from '../../checking/verdict/index.ts';
+import { reachedArrows } from './exercises.ts';
 import type { Exploration, FuzzRun, Sample, SpecExploration } from './types.ts';
 
 /** Random strings and keys would grow the summary without limit. Further names and values are counted as OTHER. */
@@ -10,6 +11,8 @@ const OTHER = '(other)';
 
 /** Adds up what the runs of a search covered, in bounded memory. */
 export class ExplorationCounter {
+  /** For each diagram, the indexes of the arrows that some run has reached. */
+  readonly arrows = new Map<Contract, readonly number[]>();
   readonly #contracts: readonly Contract[];
   readonly #ranges = new Map<string, { min: number; max: number }>();
   readonly #counts = new Map<string, Map<string, number>>();
@@ -44,6 +47,7 @@ export class ExplorationCounter {
     this.#specs = this.#specs.map((total, index) => {
       const [contract, verdict] = [this.#contracts[index], verdicts[index]];
       if (contract === undefined || verdict === undefined) throw new Error('a run has one verdict for each contract');
+      this.arrows.set(contract, [...new Set([...(this.arrows.get(contract) ?? []), ...reachedArrows(verdict)])]);
       const undecided = inconclusiveReasons(verdict);
       if (undecided[0] !== undefined)
         this.#firstInconclusive ??= { reason: `${total.name}: ${undecided[0]}`, scenario };
@@ -59,11 +63,6 @@ export class ExplorationCounter {
       };
     });
     return reached;
-  }
-
-  /** The diagrams of which no run has had an instance. */
-  unexercised(): readonly Contract[] {
-    return this.#contracts.filter((_, index) => this.#specs[index]?.instances === 0);
   }
 
   summarize(invariants: readonly string[] = []): Exploration {

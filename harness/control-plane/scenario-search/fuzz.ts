@@ -147,8 +147,8 @@ function* exercises(
   notChecked: Map<string, NotChecked>,
 ): Generator<Candidate> {
   if (target.exercise === undefined) return;
-  for (const contract of counter.unexercised().filter(({ spec }) => !notChecked.has(specName(spec)))) {
-    const { scenarios, lacks } = target.exercise(contract);
+  for (const [contract, reached] of [...counter.arrows].filter(([{ spec }]) => !notChecked.has(specName(spec)))) {
+    const { scenarios, lacks } = target.exercise(contract, reached);
     const name = `the flow of ${specName(contract.spec)}`;
     if (lacks.length > 0) notChecked.set(name, { name, needs: lacks });
     yield* scenarios.map((scenario) => ({ scenario }));

@@ -36,7 +36,10 @@ export interface Target {
   /** With `ancestors`, the result is a variation of the scenario that they generated. */
   generate(seed: number, theme?: string, ancestors?: readonly number[]): unknown;
   /** The scenarios that start a diagram's flow, and the operations that would but that this run cannot perform. */
-  exercise?(contract: Contract): { readonly scenarios: readonly unknown[]; readonly lacks: readonly string[] };
+  exercise?(
+    contract: Contract,
+    reached: readonly number[],
+  ): { readonly scenarios: readonly unknown[]; readonly lacks: readonly string[] };
   /** Throws `FuzzError` if the scenario cannot be played. */
   play(scenario: unknown): Promise<Observation>;
   /** Tries simpler scenarios. The last one for which `fails` is true is the result. */

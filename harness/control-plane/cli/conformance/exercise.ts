@@ -1,10 +1,10 @@
 /** Extends the scenario of a level for the diagrams that it does not exercise. */
 import { hasErrors } from '../../../base/diagnostics/index.ts';
-import type { SpecVerdict } from '../../../checking/verdict/index.ts';
+import { withUncheckedNotes, type SpecVerdict } from '../../../checking/verdict/index.ts';
 import type { LoadedSpecs } from '../../../cli/specs.ts';
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import type { SystemUnderTest } from '../../scenario-runner/index.ts';
-import { exercisesFor, lackOf, type Exercise } from '../../scenario-search/index.ts';
+import { exercisesFor, lackOf, reachedArrows, type Exercise } from '../../scenario-search/index.ts';
 import { checkDiagrams, playScenario, type Run, type RunOptions } from './run.ts';
 
 interface Context {
@@ -14,7 +14,7 @@ interface Context {
 }
 
 /**
- * Plays the scenario again with the operations that its vacuous diagrams need. A run that exercises every diagram is
+ * Plays the scenario again with the operations that its diagrams still need. A run that exercises every diagram is
  * returned as it is, and so is a run of the user's own scenario.
  */
 export async function withExercises(context: Context, run: Run, signal: AbortSignal): ReturnType<typeof playScenario> {
@@ -37,15 +37,18 @@ export async function withExercises(context: Context, run: Run, signal: AbortSig
 function wantedExercises({ loaded, options }: Context, { played }: Run): readonly Exercise[] {
   if (options.scenario !== undefined || played.broken.length > 0 || hasErrors(played.diagnostics)) return [];
   const { verdicts, skipped } = checkDiagrams(loaded, played);
-  return loaded.specs
-    .map(({ contract }) => contract)
-    .filter((contract, at) => verdicts[at]?.outcome === 'vacuous' && !skipped.has(contract))
-    .flatMap(exercisesFor);
+  return loaded.specs.flatMap(({ contract }, at) => (skipped.has(contract) ? [] : neededBy(contract, verdicts[at])));
 }
 
-/** Gives a vacuous diagram the operation that the system lacks as its reason. */
+function neededBy(contract: Contract | undefined, verdict: SpecVerdict | undefined): readonly Exercise[] {
+  if (contract === undefined || verdict === undefined) return [];
+  return ['vacuous', 'conforms'].includes(verdict.outcome) ? exercisesFor(contract, reachedArrows(verdict)) : [];
+}
+
+/** Says which operation the diagram needs and the system lacks. */
 export function withLack(verdict: SpecVerdict, contract: Contract | undefined, { lacks }: Run): SpecVerdict {
-  if (verdict.outcome !== 'vacuous' || contract === undefined) return verdict;
-  const lacking = exercisesFor(contract).flatMap((one) => lacks?.get(one) ?? []);
-  return lacking.length === 0 ? verdict : { ...verdict, reason: `this diagram needs ${lacking.join(', or ')}` };
+  const lacking = neededBy(contract, verdict).flatMap((one) => lacks?.get(one) ?? []);
+  if (lacking.length === 0) return verdict;
+  const reason = `this diagram needs ${lacking.join(', or ')}`;
+  return verdict.outcome === 'vacuous' ? { ...verdict, reason } : withUncheckedNotes(verdict, [reason]);
 }

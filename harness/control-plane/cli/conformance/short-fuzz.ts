@@ -55,7 +55,10 @@ export async function shortFuzz(
   try {
     const { failure, explored, outcome } = await withShrinkLimit(limitMs, search, fuzz).finally(progress.end);
     if (failure !== undefined) return runOf(failure);
-    if (outcome !== 'inconclusive') return { summary: summaryOf(explored), scenarios, reached };
+    // Any further run is the exercise of a diagram, and is not random.
+    const { runs } = options;
+    if (outcome !== 'inconclusive')
+      return { summary: summaryOf({ ...explored, runs }), scenarios: scenarios.slice(0, runs), reached };
     const message = `a generated scenario could not be decided: ${explored.firstInconclusive?.reason ?? ''}`;
     return { message, hint: `run fuzz --level ${level}, which reports the scenario` };
   } catch (error) {
