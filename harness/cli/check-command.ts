@@ -36,7 +36,6 @@ export interface CheckOptions extends SpecOptions, TraceOptions, ReportFiles, Ga
 
 /** `asdrawn check`: checks a trace, writes the reports and returns the exit code. */
 export async function checkCommand(io: Io, paths: readonly string[], options: CheckOptions): Promise<number> {
-  const startMs = performance.now();
   const { loaded: drawn, gone } = await loadLockedSpecs(io, paths, options);
   const hasSpecErrors = printDiagnostics(io, drawn.diagnostics, drawn.sources);
   if (hasSpecErrors && drawn.specs.length === 0) return EXIT_AUTHOR_ERROR;
@@ -91,7 +90,7 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
       }
       const addRemedies = async (run: RunVerdict): Promise<RunVerdict> => {
         const { withRemedies } = await import('./remedies/for-check.ts');
-        return withRemedies({ io, paths, options, loaded, verdicts, run }, opened, performance.now() - startMs);
+        return withRemedies({ io, paths, options, loaded, verdicts, run }, opened);
       };
       const conclusion = {
         verdicts,

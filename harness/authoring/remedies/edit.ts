@@ -5,10 +5,11 @@ import type { Proposal, RemedyRule } from './types.ts';
 /** The proposal of an update, if it has edits. */
 export function proposalOf(update: Update): Proposal | undefined {
   if (update.kind !== 'edited') return undefined;
-  const { texts, edits } = update;
+  const { texts, edits, lock } = update;
   return {
     texts,
-    steps: edits.map(({ summary }) => summary),
+    lock,
+    steps: [...new Set(edits.map(({ summary }) => summary))],
     stopsChecking: [...new Set(edits.flatMap(({ stopsChecking }) => stopsChecking))],
     warnings: [...new Set(edits.flatMap(({ warnings }) => warnings))],
   };
@@ -18,5 +19,7 @@ export const EDIT: RemedyRule = {
   name: 'edit',
   sentence: 'Makes the smallest edit after which the diagram describes the runs.',
   propose: ({ subject, draft, trace, verdict, options }) =>
-    verdict.outcome === 'violates' ? proposalOf(updateDiagram(subject, draft.texts, trace, options)) : undefined,
+    verdict.outcome === 'violates' || verdict.paths !== undefined
+      ? proposalOf(updateDiagram(subject, draft.texts, trace, options))
+      : undefined,
 };

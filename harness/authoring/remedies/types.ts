@@ -28,7 +28,7 @@ export interface Proposal {
    * An entry in the lock is always brought up to date. `add`: the diagram gets one if it has none. `replace`: it gets a
    * new one, which may have fewer calls.
    */
-  readonly lock?: 'add' | 'replace';
+  readonly lock?: 'add' | 'replace' | undefined;
 }
 
 /** One way to make a diagram pass. docs/reference/remedies.md lists them. */

@@ -7,10 +7,9 @@ import { Lines, type Spliced } from './text/lines.ts';
 import { deleteEntry, documentAt, renameKey, setValue } from './text/yaml-edits.ts';
 
 /** The next version. Null if the edit changes nothing, or if its result has an error. */
-export function applyEdit(subject: Subject, draft: Draft, { splices, rebind }: Edit): Draft | null {
+export function applyEdit(subject: Subject, draft: Draft, { splices, rebind, rebindAfter }: Edit): Draft | null {
   const { document, binding: original } = draft.texts;
-  const changed = rebind?.(original ?? '') ?? '';
-  const binding = changed === '' ? original : changed;
+  const binding = changedBy(rebind, original);
   if (splices.length === 0) return binding === original ? null : compile(subject, draft, { document, binding });
   const spliced = new Lines(document).splice(splices);
   const parsed = spliced.text === document ? null : parse(subject, spliced.text);
@@ -27,7 +26,13 @@ export function applyEdit(subject: Subject, draft: Draft, { splices, rebind }: E
     const after = isSubject ? parsed.diagram : (parsed.diagrams[at] ?? old);
     text = follow(text, documentAt(binding ?? '', own.at.line), own, [isSubject ? draft.diagram : old, after, spliced]);
   }
-  return compile(subject, parsed, { document: spliced.text, binding: text });
+  return compile(subject, parsed, { document: spliced.text, binding: changedBy(rebindAfter, text) });
+}
+
+/** A diagram without a binding gets one only if the change writes something. */
+function changedBy(change: Edit['rebind'], binding: string | null): string | null {
+  const changed = change?.(binding ?? '') ?? '';
+  return changed === '' ? binding : changed;
 }
 
 type Change = readonly [before: Diagram, after: Diagram, spliced: Spliced];

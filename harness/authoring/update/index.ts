@@ -3,6 +3,7 @@ export { draftOf, type Draft, type Subject, type Texts } from './draft.ts';
 export { withRecordedNames } from './recorded-names.ts';
 export type { Refusal } from './refusals.ts';
 export type { Labeller } from './requests.ts';
+export { StepLimit, stepsToCheck } from './step-limit.ts';
 export { editLines, updateDiagram, type UpdateOptions } from './update.ts';
 export type { Update } from './update-types.ts';
 export { deleteEntry, documentAt, entryAt, setValue } from './text/yaml-edits.ts';

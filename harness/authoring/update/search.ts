@@ -6,6 +6,7 @@ import type { Draft, Subject } from './draft.ts';
 import { sharedContext, type Context, type Edit } from './edits/edit.ts';
 import type { Tiers } from './edits/tiers.ts';
 import { gainsOf, measure, variantsOf, type Measurement, type MeasureOptions, type Request } from './requests.ts';
+import type { StepLimit } from './step-limit.ts';
 import { Lines } from './text/lines.ts';
 
 /** A version of the diagram, checked against the entire trace. */
@@ -29,15 +30,17 @@ export interface Search extends MeasureOptions {
   readonly trace: Trace;
   readonly tiers: Tiers;
   readonly budget: { checks: number };
-  readonly isOutOfTime?: (() => boolean) | undefined;
+  readonly limit: StepLimit;
 }
 
 /** Whether the search may check another candidate. */
-export const hasBudget = ({ budget, isOutOfTime }: Search): boolean => budget.checks > 0 && isOutOfTime?.() !== true;
+export const hasBudget = ({ budget, limit }: Pick<Search, 'budget' | 'limit'>): boolean =>
+  budget.checks > 0 && !limit.isReached();
 
 /** Checks a version of the diagram, at the cost of the budget. */
 export function measureCandidate(search: Search, { contract }: Draft, trace: Trace): Measurement {
   search.budget.checks -= 1;
+  search.limit.count(contract, trace);
   return measure(contract, trace, search);
 }
 

@@ -23,8 +23,8 @@ export type Update =
       readonly kind: 'edited';
       readonly texts: Texts;
       readonly edits: readonly SupportedEdit[];
-      /** With recorded calls: the first difference that is left, if the trace does not conform yet. */
-      readonly remaining?: string | undefined;
+      /** With recorded calls: the diagram keeps calls that no test makes any more, so it needs a new entry in the lock. */
+      readonly lock?: 'replace' | undefined;
       readonly writesLeft: readonly string[];
     }
   | { readonly kind: 'refused'; readonly refusal: Refusal };

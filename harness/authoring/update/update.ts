@@ -2,7 +2,6 @@ import { check as checkTrace, withoutCalls, type CheckOptions } from '../../chec
 import type { Contract } from '../../diagrams/contract/index.ts';
 import type { Outlines, Trace } from '../../traces/trace/index.ts';
 import { updateFromCalls } from './calls/update-calls.ts';
-import type { CallOptions } from './calls/state.ts';
 import { draftOf, type Subject, type Texts } from './draft.ts';
 import { isEditable } from './edits/labels.ts';
 import { RETRY_TIERS, tiersFor } from './edits/tiers.ts';
@@ -10,6 +9,7 @@ import { lossesOf } from './losses.ts';
 import { refuseSize, refuseTrace, refuseViolation, type Refusal } from './refusals.ts';
 import { measure, recordedError, type Labeller } from './requests.ts';
 import { addedLines, hasBudget, improve, type Progress, type Search, type State } from './search.ts';
+import { StepLimit } from './step-limit.ts';
 import { Lines } from './text/lines.ts';
 import type { SupportedEdit, Update } from './update-types.ts';
 import { addWrites } from './writes.ts';
@@ -24,8 +24,8 @@ export interface UpdateOptions {
   readonly writes?: boolean | undefined;
   /** How many versions of the diagram may be checked. Default: 2,000. */
   readonly candidatesMax?: number | undefined;
-  /** Asked before each of those checks. Default: no limit. */
-  readonly isOutOfTime?: (() => boolean) | undefined;
+  /** Shared with other searches. Default: none. */
+  readonly limit?: StepLimit | undefined;
   /** With recorded calls: the source, whose conditions label new fragments. */
   readonly outlines?: Outlines | undefined;
 }
@@ -36,17 +36,24 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
     check = {},
     writes = true,
     candidatesMax = CANDIDATES_MAX,
-    isOutOfTime,
+    limit = new StepLimit(Infinity),
     labelOf = (_: unknown, listed: string): string => listed,
   } = options;
   const draft = draftOf(subject, texts);
   if (draft === null) throw new Error('The caller has compiled these texts.');
+  const budget = { checks: candidatesMax };
   if (trace.calls !== undefined)
     return checkTrace(draft.contract, trace, check).isOfCalls === true
-      ? updateFromCalls(subject, draft, trace, callOptionsOf(options))
+      ? updateFromCalls(subject, draft, trace, {
+          alternatives: [],
+          ...options,
+          check,
+          budget,
+          limit,
+          facts: trace.calls,
+        })
       : updateDiagram(subject, texts, withoutCalls(trace), options);
-  const budget = { checks: candidatesMax };
-  const search: Search = { subject, trace, check, budget, isOutOfTime, labelOf, tiers: tiersFor(draft) };
+  const search: Search = { subject, trace, check, budget, limit, labelOf, tiers: tiersFor(draft) };
   const start: State = { ...measure(draft.contract, trace, search), draft };
   const refusal = refuseTrace(start, trace);
   if (refusal !== null) return { kind: 'refused', refusal };
@@ -72,17 +79,6 @@ export function updateDiagram(subject: Subject, texts: Texts, trace: Trace, opti
     supportOf(steps[at - 1]?.state ?? start, step, lineWarningsOf(steps[at - 1]?.state ?? start, steps.slice(at))),
   );
   return { kind: 'edited', texts: last.state.draft.texts, edits, writesLeft: added.left };
-}
-
-function callOptionsOf({
-  check = {},
-  alternatives = [],
-  outlines,
-  candidatesMax = CANDIDATES_MAX,
-  isOutOfTime,
-}: UpdateOptions): CallOptions {
-  let checks = 0;
-  return { check, alternatives, outlines, hasBudget: () => checks++ < candidatesMax && isOutOfTime?.() !== true };
 }
 
 const CANDIDATES_MAX = 2_000;

@@ -2,14 +2,12 @@
 import { printable } from '../../base/diagnostics/index.ts';
 import { recordCalls } from '../../authoring/record/index.ts';
 import type { Reviewed } from '../../authoring/review/index.ts';
+import { foldIdentifier } from '../../checking/checker/index.ts';
 import type { ArrowVerdict } from '../../checking/verdict/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import type { Io } from '../io.ts';
 import { entryCommand } from './draw-calls.ts';
 import type { SampleOptions } from './sample-input.ts';
-
-/** The labels of a diagram that are tried as its entry point. */
-const TRIES_MAX = 3;
 
 /** One offer for each diagram of function calls that does not pass, and in which fewer than half of the calls hold. */
 export function redrawOffers(io: Io, specs: readonly Reviewed[], trace: Trace, options: SampleOptions): string {
@@ -28,12 +26,19 @@ export function redrawOffers(io: Io, specs: readonly Reviewed[], trace: Trace, o
   return offers.map((line) => `${printable(line)}\n`).join('');
 }
 
-/** The first route or function of the diagram that this recording can draw. */
+/** The first route or function of the diagram, if this recording can draw it. A later one would be another flow. */
 function drawableEntry(calls: readonly ArrowVerdict[], trace: Trace): string | undefined {
-  const names = calls.flatMap(({ text }) => /^[A-Z]+ \/[\w/.-]*|[\w$]+(?=\()/u.exec(text) ?? []);
-  for (const entry of names.slice(0, TRIES_MAX)) {
-    const [diagram] = recordCalls(trace, { entry, maxDiagrams: 1 }).diagrams;
-    if (diagram !== undefined) return diagram.entry;
-  }
-  return undefined;
+  const [first] = calls.flatMap(({ text, to }) => {
+    const [name] = /^[A-Z]+ \/[^\s?]*|[\w$]+(?=\()/u.exec(text) ?? [];
+    return name === undefined ? [] : { name, to };
+  });
+  if (first === undefined) return undefined;
+  const { name, to } = first;
+  const isOwn = ({ entry }: { readonly entry: string }): boolean =>
+    name.includes('/')
+      ? withoutParameters(entry) === withoutParameters(name)
+      : foldIdentifier(entry).includes(foldIdentifier(to));
+  return recordCalls(trace, { entry: name, maxDiagrams: 1 }).diagrams.find(isOwn)?.entry;
 }
+
+const withoutParameters = (route: string): string => route.replace(/(?<=\/)[:{<][^/]*/gu, '*');

@@ -22,13 +22,16 @@ export interface FoundRemedies {
   readonly isCut: boolean;
 }
 
+/** `isOutOfTime` is the name that `review` still has for `limit`. */
+type SearchOptions = UpdateOptions & { readonly isOutOfTime?: UpdateOptions['limit'] };
+
 /** The values of `update --remedy`. */
 export const REMEDY_NAMES: readonly string[] = [...REMEDY_RULES, SET_ASIDE].map(({ name }) => name);
 
 /** In the order of the project's diagrams. One that passes has no entry. */
 export async function findRemedies(
   project: CheckedProject,
-  options: UpdateOptions = {},
+  options: SearchOptions = {},
 ): Promise<(FoundRemedies | undefined)[]> {
   const found: (FoundRemedies | undefined)[] = [];
   for (const [at, verdict] of project.run.specs.entries())
@@ -42,21 +45,23 @@ export async function findRemedies(
 }
 
 /** The remedies of the diagram at this position. */
-export async function remediesOf(project: CheckedProject, at: number, options: UpdateOptions): Promise<FoundRemedies> {
-  const { isOutOfTime = (): boolean => false } = options;
-  const failure = isOutOfTime() ? undefined : await failureOf(project, at, options);
-  if (failure === undefined) return { tried: [], isCut: isOutOfTime() };
+export async function remediesOf(project: CheckedProject, at: number, given: SearchOptions): Promise<FoundRemedies> {
+  const options = { limit: given.isOutOfTime, ...given };
+  const isCut = (): boolean => options.limit?.isReached() === true;
+  const failure = isCut() ? undefined : await failureOf(project, at, options);
+  if (failure === undefined) return { tried: [], isCut: isCut() };
   const tried: TriedRemedy[] = [];
   for (const rule of REMEDY_RULES) {
-    const one = isOutOfTime() ? undefined : await tryRule(project, failure, rule);
+    const one = isCut() ? undefined : await tryRule(project, failure, rule);
     if (one === undefined || tried.some((other) => isSame(one, other))) continue;
     const command = updateCommandOf(project, failure.verdict.spec, rule.name, tried.length === 0);
     tried.push({ ...one, remedy: { ...one.remedy, command } });
   }
-  if (isOutOfTime()) return { tried, isCut: true };
+  if (isCut()) return { tried, isCut: true };
   // A gate that has held is not given up while a diagram can be repaired.
   const mayBeSetAside = tried.length === 0 || neverHeld(failure);
-  const last = mayBeSetAside ? await trySetAside(project, failure.verdict) : undefined;
+  const why = tried.length === 0 ? ', because no true edit is known' : '';
+  const last = mayBeSetAside ? await trySetAside(project, failure.verdict, why) : undefined;
   return { tried: last === undefined ? tried : [...tried, last], isCut: false };
 }
 
@@ -78,9 +83,15 @@ export async function tryRule(
 }
 
 /** Undefined if the diagram cannot be set aside. */
-export async function trySetAside(project: CheckedProject, verdict: SpecVerdict): Promise<TriedRemedy | undefined> {
+export async function trySetAside(
+  project: CheckedProject,
+  verdict: SpecVerdict,
+  why = '',
+): Promise<TriedRemedy | undefined> {
   const trial = await setAside(project, verdict.spec);
-  return trial && describe(project, verdict, SET_ASIDE.name, trial);
+  return (
+    trial && describe(project, verdict, SET_ASIDE.name, { ...trial, steps: trial.steps.map((step) => step + why) })
+  );
 }
 
 async function describe(

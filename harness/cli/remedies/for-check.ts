@@ -1,4 +1,5 @@
 /** Adds remedies to the result of a failing `check`, within limits that `update` does not have. */
+import { StepLimit, stepsToCheck } from '../../authoring/update/index.ts';
 import type { RunVerdict, SpecVerdict } from '../../checking/verdict/index.ts';
 import { collectTrace } from '../../traces/trace/index.ts';
 import { hasLostEvents } from '../input/conclude.ts';
@@ -14,14 +15,14 @@ type Checked = Omit<CheckedProject, 'trace' | 'diagnostics' | 'isOver' | 'errors
 
 const EVENTS_MAX = { spans: 20_000, calls: 500_000 };
 const CANDIDATES_MAX = 200;
-/** The search may use this much processor time, or as long as the check took, if that is more. */
-const TIME_MIN_MS = 3_000;
+/** The search may take this many steps, or as many as this many checks of the project, if that is more. */
+const STEPS_MIN = 2_000_000;
+const CHECKS_MAX = 20;
 
-/** `elapsedMs` is the time that the check has taken, with the command that it ran. */
-export async function withRemedies(checked: Checked, opened: OpenedTrace, elapsedMs: number): Promise<RunVerdict> {
+/** The result of the check, with the remedies of each diagram that fails. */
+export async function withRemedies(checked: Checked, opened: OpenedTrace): Promise<RunVerdict> {
   const { run } = checked;
   if (checked.io.skipsRemedies === true) return run;
-  const isOutOfTime = timeLimit(Math.max(TIME_MIN_MS, elapsedMs));
   const eventsMax = EVENTS_MAX[opened.source.summary().calls === undefined ? 'spans' : 'calls'];
   const cut = withFound(checked, (verdict) => (fails(verdict) ? { tried: [], isCut: true } : undefined));
   const { value: trace, diagnostics } = await collectTrace(opened.source, eventsMax + 1);
@@ -34,7 +35,7 @@ export async function withRemedies(checked: Checked, opened: OpenedTrace, elapse
       ? await checkProject({ ...given, options: { ...checked.options, updateLock: false } })
       : given;
   const outlines = await outlinesFor(project);
-  const found = await findRemedies(project, { candidatesMax: CANDIDATES_MAX, isOutOfTime, outlines });
+  const found = await findRemedies(project, { candidatesMax: CANDIDATES_MAX, limit: stepLimitOf(project), outlines });
   return withFound(checked, (verdict, at) => (fails(verdict) ? found[at] : undefined));
 }
 
@@ -53,11 +54,11 @@ function withFound(
   return { ...run, specs };
 }
 
-/** Counts processor time, so that a busy machine finds the same remedies. */
-export function timeLimit(limitMs: number): () => boolean {
-  const start = process.cpuUsage();
-  return () => {
-    const { user, system } = process.cpuUsage(start);
-    return (user + system) / 1000 > limitMs;
-  };
+/** One limit for the searches of all diagrams. */
+export function stepLimitOf({ loaded, trace }: CheckedProject): StepLimit {
+  const steps = loaded.specs.reduce((sum, { contract }) => sum + stepsToCheck(contract, trace), 0);
+  return new StepLimit(Math.max(STEPS_MIN, CHECKS_MAX * steps));
 }
+
+/** The steps that take about this long. Only `review` still states its limit in this way. */
+export const timeLimit = (limitMs: number): StepLimit => new StepLimit(limitMs * 700);

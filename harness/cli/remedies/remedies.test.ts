@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { StepLimit } from '../../authoring/update/index.ts';
 import { REMEDY_RULES } from '../../authoring/remedies/index.ts';
 import type { RunVerdict } from '../../checking/verdict/index.ts';
 import { readCalls, unitsIn } from '../../testing/call-shorthand.ts';
@@ -152,9 +153,9 @@ test('a partial run does not say that no test reaches the call of another test',
   expect(await reasonIn([])).toBe('no test reaches it');
 });
 
-test('a search that is out of time says so, and offers nothing that it has not tried', async () => {
+test('a search that is out of steps says so, and offers nothing that it has not tried', async () => {
   await gate();
-  expect(await findRemedies(await checkCalls(SMALL), { isOutOfTime: () => true })).toEqual([
+  expect(await findRemedies(await checkCalls(SMALL), { limit: new StepLimit(0) })).toEqual([
     { tried: [], isCut: true },
   ]);
 });

@@ -7,6 +7,7 @@ import { lockedName, type LockEntry } from '../../diagrams/contract/index.ts';
 import { lockLosses } from '../gate/lock-changes.ts';
 import { updatedLock } from '../gate/write-lock.ts';
 import type { LoadedSpecs } from '../specs.ts';
+import { alsoAccepted } from './also-accepted.ts';
 import { dropsCallOfOtherTest, partialRunWarnings } from './other-tests.ts';
 import { checkProject, fails, positionIn, withTexts, type CheckedProject, type Project } from './project.ts';
 
@@ -36,6 +37,7 @@ export async function tryOut(before: CheckedProject, failure: Failure, proposed:
   const losses = entry && lockLosses(locked, entry, contract?.drawn);
   return {
     ...proposal,
+    steps: [...proposal.steps, ...alsoAccepted(locked, contract)],
     stopsChecking: [
       ...proposal.stopsChecking,
       ...uncheckedBy(proposal, verdict, project.run.specs[at]),

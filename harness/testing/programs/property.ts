@@ -11,7 +11,7 @@ import type { ProjectRecorder } from './recorder.ts';
 import { CHANGES, type Fault, type Language } from './scope.ts';
 
 /** The rules that `init` writes into a new binding. */
-const GATE_RULES = 'unawaited: violate\nerrors: violate\n';
+export const GATE_RULES = 'unawaited: violate\nerrors: violate\n';
 
 /** A program in one language, and the faults to plant in it. */
 export interface Trial {

@@ -37,6 +37,16 @@ export function writeFiles(root: string, files: Files): void {
   }
 }
 
+/** The outlines of the source files among these. */
+export async function outlinesOf(files: Files): Promise<Outlines> {
+  const outlines = new Map<string, FileOutline>();
+  for (const [file, source] of Object.entries(files)) {
+    const outline = await outlineOf(file, source);
+    if (outline !== undefined) outlines.set(file, outline);
+  }
+  return outlines;
+}
+
 /** Runs one project at a time: in a worker thread for Node, and in a fork of one long-lived process for Python. */
 export class ProjectRecorder {
   readonly #scratch = realpathSync(mkdtempSync(join(tmpdir(), 'asdrawn-programs-')));
@@ -50,16 +60,16 @@ export class ProjectRecorder {
   /** Returns what `record --calls` would draw from. */
   async recordAll(files: Files, language: Language): Promise<{ readonly trace: Trace; readonly outlines: Outlines }> {
     const { trace } = await this.#record(files, language, { functions: FILE_FUNCTIONS });
-    const outlines = new Map<string, FileOutline>();
-    for (const [file, source] of Object.entries(files)) {
-      const outline = await outlineOf(file, source);
-      if (outline !== undefined) outlines.set(file, outline);
-    }
-    return { trace, outlines };
+    return { trace, outlines: await outlinesOf(files) };
+  }
+
+  /** An empty folder, which `dispose` removes. */
+  newFolder(): string {
+    return mkdtempSync(join(this.#scratch, 'project-'));
   }
 
   async #record(files: Files, language: Language, request: CallsRequest): Promise<Recording> {
-    const root = mkdtempSync(join(this.#scratch, 'project-'));
+    const root = this.newFolder();
     writeFiles(root, files);
     const session = await startCalls({ request, root, temporaryFolder: this.#scratch, callsMax: undefined });
     if ('problem' in session) throw new Error(session.problem.message);

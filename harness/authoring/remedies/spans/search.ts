@@ -59,6 +59,7 @@ function startOf(failure: Failure): { readonly trace: Trace; readonly start: Sta
 
 function stateOf({ options }: Failure, draft: Draft, trace: Trace): State {
   const { contract } = draft;
+  options.limit?.count(contract, trace);
   const measured = measure(contract, trace, { check: options.check ?? {}, labelOf: (_, listed) => listed });
   const { outcome, arrows } = measured.verdict;
   // An undecided run counts as one that has every arrow wrong.
@@ -91,7 +92,7 @@ function nextStep(failure: Failure, situation: Situation, before: State, moves: 
   const tried = new Set<string | null>();
   for (const move of moves)
     for (const change of move(situation)) {
-      if (failure.options.isOutOfTime?.() === true) return undefined;
+      if (failure.options.limit?.isReached() === true) return undefined;
       const draft = applyEdit(failure.subject, before.draft, { ...change, stopsChecking: '', splices: [] });
       if (draft === null || tried.has(draft.texts.binding)) continue;
       tried.add(draft.texts.binding);

@@ -76,7 +76,7 @@ export const unchecked: CallProposer = (state) => {
       arrow,
       replaceFields(state.draft, arrow, { unobservable: 'the code does not do this as it is drawn' }),
       (name) => ({
-        summary: `declare ${name} unobservable, because no diagram of it fits all runs`,
+        summary: `declare ${name} unobservable, because no true edit is known`,
         stopsChecking: name,
       }),
     ),

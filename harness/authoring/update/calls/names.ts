@@ -1,6 +1,6 @@
 /** Edits for calls that the code no longer makes under their drawn name: a new name, a replacement or a removal. */
 import { drawnInside } from '../../../checking/checker/index.ts';
-import type { ArrowVerdict, SpecVerdict } from '../../../checking/verdict/index.ts';
+import type { ArrowVerdict } from '../../../checking/verdict/index.ts';
 import { lockedName } from '../../../diagrams/contract/index.ts';
 import { removalOf } from '../edits/arrows.ts';
 import type { Edit } from '../edits/edit.ts';
@@ -8,18 +8,8 @@ import { fieldsOf, replaceFields, setFields } from '../edits/entries.ts';
 import { isEditable } from '../edits/labels.ts';
 import { Lines } from '../text/lines.ts';
 import { withLabel } from '../text/syntax.ts';
-import { contextOf, faultsOf, type CallProposer, type CallState } from './state.ts';
-
-/** By arrow: the name of the call that the code makes in place of a stale one. */
-function replacementsIn({ instances }: SpecVerdict): Map<number | null, string> {
-  const stale = instances.flatMap(({ events, violations }) => (events === 0 ? violations.slice(0, 1) : []));
-  return new Map(
-    stale.flatMap(({ arrow, event }) => {
-      const name = event?.attributes?.['code.function.name'];
-      return typeof name === 'string' && /^[\w$]+$/u.test(name) ? [[arrow, name] as const] : [];
-    }),
-  );
-}
+import { lostCalls, replacementsIn } from './lost-calls.ts';
+import { contextOf, type CallProposer, type CallState } from './state.ts';
 
 const wordOf = (name: string): RegExp => new RegExp(`(?<![\\w$])${name.replace(/\W/gu, '\\$&')}(?=\\(|$)`, 'u');
 
@@ -39,9 +29,24 @@ export const renames: CallProposer = (state) => {
       match === undefined && isEditable(state)
         ? relabelling(state, index, rename)
         : { splices: [], rebind: setFields(draft, index, { match: rename(named) }) };
-    return [{ summary: `rename ${stale} to ${name}`, arrows: [index], ...change }];
+    const splices = [...change.splices, ...renamedInGuards(state, stale, name)];
+    return [{ summary: `rename ${stale} to ${name}`, arrows: [index], ...change, splices }];
   });
 };
+
+/** A condition may call the function too. */
+function renamedInGuards(state: CallState, stale: string, name: string): Edit['splices'] {
+  const { texts, diagram } = state.draft;
+  const lines = new Lines(texts.document);
+  return (isEditable(state) ? diagram.fragments : [])
+    .flatMap(({ operands }) => operands)
+    .filter(({ at, guard }) => at.file === undefined && guard.includes(`${stale}(`))
+    .map(({ at: { line } }) => ({
+      at: line,
+      remove: 1,
+      insert: [{ text: lines.at(line).replace(wordOf(stale), () => name), origin: line }],
+    }));
+}
 
 function relabelling({ draft }: CallState, arrow: number, change: (label: string) => string): Pick<Edit, 'splices'> {
   const { line = 0, file } = draft.contract.drawn[arrow] ?? {};
@@ -49,15 +54,6 @@ function relabelling({ draft }: CallState, arrow: number, change: (label: string
   return {
     splices: file === draft.contract.spec.file ? [{ at: line, remove: 1, insert: [{ text, origin: line }] }] : [],
   };
-}
-
-/** The calls that a run or the source lacks, and that no test makes. */
-export function lostCalls({ verdict }: CallState): ArrowVerdict[] {
-  const missing = new Set(faultsOf(verdict).flatMap(({ kind, arrow }) => (kind === 'missing' ? [arrow] : [])));
-  const replaced = replacementsIn(verdict);
-  return verdict.arrows.filter(
-    ({ index, style, events }) => missing.has(index) && !replaced.has(index) && style !== 'dashed' && events === 0,
-  );
 }
 
 /** The last lost call between two participants becomes a new call between them. */

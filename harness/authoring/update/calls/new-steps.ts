@@ -1,17 +1,75 @@
-/** Draws the calls that neither the diagram nor the lock has. */
+/** Draws the calls that neither the diagram nor the lock has, in the branches and loops that the source gives them. */
+import type { NewStep } from '../../../checking/verdict/index.ts';
+import { lockedName } from '../../../diagrams/contract/index.ts';
+import type { Block } from '../../../traces/trace/index.ts';
 import { deviationOf } from '../deviation.ts';
-import { addArrows, addOptionalArrows } from '../edits/arrows.ts';
-import type { Context } from '../edits/edit.ts';
+import { enclosed, indented, slotsOf, statementOf, type Slot } from '../edits/arrows.ts';
+import type { Context, Edit } from '../edits/edit.ts';
 import { isEditable } from '../edits/labels.ts';
-import { contextOf, type CallProposer } from './state.ts';
+import { arrowsIn } from '../text/outline.ts';
+import { escaped } from '../text/syntax.ts';
+import { conditionOf, isCondition, isLoop, repetitionOf, sharedBy, without } from './source.ts';
+import { contextOf, type CallProposer, type CallState } from './state.ts';
 
-export const newSteps: CallProposer = (state) => {
+export const newSteps: CallProposer = (state, start) => {
+  const added = addedCalls(start);
   const steps = isEditable(state) ? (state.verdict.paths?.newSteps ?? []) : [];
-  const contexts = steps.map(({ run, event, text }): Context => {
-    const { from, to } = event;
-    const undrawn = { from, to, kind: 'call', label: text, event, isWrite: false, isWanted: true } as const;
-    const deviation = deviationOf({ runs: [run], undrawn: [undrawn] });
-    return { ...contextOf(state), ...deviation, all: [deviation] };
-  });
-  return [...contexts.flatMap(addArrows), ...contexts.flatMap(addOptionalArrows)];
+  return steps
+    .filter((step) => step.write !== undefined || added.includes(nameOf(step)))
+    .flatMap((step) => insertionsOf(state, step));
 };
+
+const nameOf = ({ event, text }: NewStep): string => lockedName({ ...event, text });
+
+/** An undrawn call that replaces one between the same participants stays undrawn, as after a rename. */
+function addedCalls({ verdict: { paths }, contract }: CallState): string[] {
+  if (paths === undefined) return [];
+  const gone = (contract.lock?.entry?.undrawn ?? []).filter((name) => !paths.entry.undrawn.includes(name));
+  return paths.newSteps
+    .filter((step) => !gone.some((name) => name.startsWith(nameOf({ ...step, text: '' }))))
+    .map(nameOf);
+}
+
+function insertionsOf(state: CallState, { run, event, text }: NewStep): Edit[] {
+  const { from, to } = event;
+  const undrawn = { from, to, kind: 'call', label: text, event, isWrite: false, isWanted: true } as const;
+  const deviation = deviationOf({ runs: [run], undrawn: [undrawn] });
+  const context: Context = { ...contextOf(state), ...deviation, all: [deviation] };
+  const step = { role: 'extra', arrow: null, event, undrawn } as const;
+  const { blocksAt } = state.options.source;
+  const blocksOf = (arrows: readonly (number | null)[]): (readonly Block[])[] =>
+    deviation.steps
+      .filter((one) => one.event.kind !== 'reply' && arrows.includes(one.arrow))
+      .map((one) => blocksAt(one.event.seq));
+  const own = blocksAt(event.seq);
+  // The best branch of the diagram is the innermost whose blocks are all around the new call.
+  const fitOf = ({ branch }: Slot): number => {
+    const around = sharedBy(blocksOf(arrowsIn(branch.nodes)));
+    return without(around, own).length === 0 ? around.length : -1;
+  };
+  const slots = slotsOf(context, [step]).sort((one, other) => fitOf(other) - fitOf(one));
+  return framesOf(own, blocksOf(arrowsIn(context.outline.top.nodes)).flat()).flatMap((heads) => {
+    const lines = heads.reduceRight((inner, head) => enclosed(context, head, inner), [statementOf(context, step)]);
+    const places = heads.toReversed().map((head) => (head.startsWith('opt') ? ' in an opt' : ' in a loop'));
+    return slots.map(({ at, prefix, arrow }) => ({
+      summary: `add "${escaped(text)}"${places.join('')}`,
+      arrows: [arrow],
+      splices: [{ at, remove: 0, insert: indented(prefix, lines) }],
+    }));
+  });
+}
+
+/** The fragments to try around a call. The code after a guard needs one only if some run goes on without the call. */
+function framesOf(blocks: readonly Block[], drawn: readonly Block[]): string[][] {
+  const own = without(blocks, drawn);
+  const innermost = conditionOf(blocks.filter(isCondition).slice(-1)) || 'sometimes';
+  return [headsOf(own.filter(({ isImplicit }) => isImplicit !== true)), headsOf(own), [`opt ${innermost}`]];
+}
+
+/** The first lines of the fragments for these blocks, the outermost first. */
+function headsOf(blocks: readonly Block[]): string[] {
+  const at = blocks.findLastIndex(isLoop);
+  const outer = at < 0 ? [] : [...headsOf(blocks.slice(0, at)), `loop ${repetitionOf(blocks)}`];
+  const condition = conditionOf(blocks.slice(at + 1));
+  return condition === '' ? outer : [...outer, `opt ${condition}`];
+}

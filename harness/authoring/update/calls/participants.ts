@@ -1,29 +1,31 @@
 /** The edit for a call that another participant now makes or receives. */
 import { drawnParents } from '../../../checking/checker/index.ts';
 import type { ArrowVerdict, SpecVerdict } from '../../../checking/verdict/index.ts';
-import { readCall } from '../../../traces/conventions/index.ts';
 import { isEditable } from '../edits/labels.ts';
 import { labelIn, newArrowOf, withLabel } from '../text/syntax.ts';
-import { lostCalls } from './names.ts';
+import { lostCalls } from './lost-calls.ts';
+import { classOf } from './renamed-classes.ts';
 import { contextOf, type CallEdit, type CallProposer, type CallState } from './state.ts';
 
-/** If the recording still has a call of a lost arrow's name, each other participant is tried at each end. */
+/** If the recording still has a call of a lost arrow's name, each other participant is tried at each end, and then its class. */
 export const otherParticipants: CallProposer = (state) => {
   const lost = isEditable(state) ? lostCalls(state) : [];
-  const names = new Set(
-    lost.length === 0 ? [] : state.trace.events.map(({ event }) => readCall(event.attributes ?? {})?.name),
-  );
   // The code of a participant is known if it received a call. Any call could be taken for one to or from the others.
   const { arrows } = state.verdict;
   const receiving = state.draft.diagram.messages.filter(
     ({ line }, at) => line !== 'dashed' && (arrows[at]?.events ?? 0) > 0,
   );
   const ids = [...new Set(receiving.flatMap(({ to }) => to ?? []))];
-  return lost
-    .filter(({ text }) => names.has(/([\w$]+)\(/u.exec(text)?.[1]))
-    .flatMap((arrow) =>
-      (['to', 'from'] as const).flatMap((end) => ids.flatMap((id) => withEnd(state, arrow, end, id))),
-    );
+  return lost.flatMap((arrow) => {
+    const [, name = ''] = /([\w$]+)\(/u.exec(arrow.text) ?? [];
+    const calls = state.options.source.calls.map(({ call }) => call).filter((call) => call.name === name);
+    if (calls.length === 0) return [];
+    const classes = new Set(calls.filter(({ file }) => file !== undefined).map(classOf));
+    return [
+      ...(['to', 'from'] as const).flatMap((end) => ids.flatMap((id) => withEnd(state, arrow, end, id))),
+      ...[...classes].flatMap((id) => withEnd(state, arrow, 'to', id)),
+    ];
+  });
 };
 
 /** The reply changes with its call. */

@@ -20,6 +20,8 @@ export interface Walk extends Omit<Handling, 'calls'> {
 export interface UnitVisit extends Visit {
   readonly unit: Unit;
   readonly caller: CallNode;
+  /** All calls of its walk. */
+  readonly beside: readonly Placed[];
 }
 
 export interface Pass {
@@ -99,28 +101,35 @@ function visitsOf(calls: readonly Placed[], range: readonly Unit[], caller: Call
     const position = range.findIndex((one) => one.calls.includes(arrow));
     const unit = range[position];
     if (unit === undefined || (isFragment(unit) && visits.at(-1)?.unit === unit)) continue;
-    visits.push({ key: String(position), position, node, unit, caller });
+    visits.push({ key: String(position), position, node, unit, caller, beside: calls });
   }
   return visits;
 }
 
 /** The most copies of an arrow. */
-const COPIES_MAX = 3;
+const COPIES_MAX = 4;
+
+/** Whether one place in the code repeats a call a varying number of times. Without the source, that shows a loop. */
+export function hasVaryingCount(passes: readonly Pass[], key: string): boolean {
+  const groups = passes
+    .filter(({ isPartial }) => !isPartial)
+    .map(({ visits }) => visits.filter((visit) => visit.key === key).map(({ node }) => node.call.callerLine))
+    .filter(({ length }) => length > 0);
+  return (
+    new Set(groups.map(({ length }) => length)).size > 1 && groups.some((lines) => new Set(lines).size < lines.length)
+  );
+}
 
 /**
  * The passes in which each repetition of a unit is a part of its own, and so gets its own arrow. Undefined if nothing
- * repeats, or if one place in the code repeats a call a varying number of times, which is a loop.
+ * repeats, or if a loop repeats it.
  */
-export function withCopies(passes: readonly Pass[]): Pass[] | undefined {
-  const groups = passes.flatMap(({ visits, isPartial }) => (isPartial ? [] : groupsOf(visits, ({ key }) => key)));
-  const repeated = groups.filter(({ length }) => length > 1);
-  const isFixed = (same: readonly UnitVisit[]): boolean =>
-    groups.every((other) => other[0].key !== same[0]?.key || other.length === same.length);
-  const hasOwnSites = (same: readonly UnitVisit[]): boolean =>
-    new Set(same.map(({ node }) => node.call.callerLine)).size === same.length;
-  const mayBeCopied = (same: readonly UnitVisit[]): boolean =>
-    same.length <= COPIES_MAX && (isFixed(same) || hasOwnSites(same));
-  if (repeated.length === 0 || !repeated.every(mayBeCopied)) return undefined;
+export function withCopies(passes: readonly Pass[], isLooped: (visit: UnitVisit) => boolean): Pass[] | undefined {
+  const repeated = passes
+    .flatMap(({ visits }) => groupsOf(visits, ({ key }) => key))
+    .filter(({ length }) => length > 1);
+  if (repeated.length === 0 || repeated.some((same) => same.length > COPIES_MAX || same.every(isLooped)))
+    return undefined;
   return passes.map((pass) => ({
     ...pass,
     visits: pass.visits.map((visit, at) => {

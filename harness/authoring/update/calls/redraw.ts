@@ -5,9 +5,19 @@ import type { Context, Edit } from '../edits/edit.ts';
 import { isEditable } from '../edits/labels.ts';
 import type { Node } from '../text/outline.ts';
 import { callAt } from './awaits.ts';
-import { passesOf, walksInside, walksOf, withCopies, type Pass, type Walk } from './passes.ts';
+import {
+  hasVaryingCount,
+  passesOf,
+  walksInside,
+  walksOf,
+  withCopies,
+  type Pass,
+  type UnitVisit,
+  type Walk,
+} from './passes.ts';
 import { rewriteOf, visitsIn, withoutNeedlessOptions, type Block, type Stretch } from './rewrite.ts';
 import { siblingsOf } from './siblings.ts';
+import { isLoop } from './source.ts';
 import { contextOf, distinctFaults, type CallProposer, type CallState } from './state.ts';
 import { unitsOf, type OwnerOf, type Unit } from './units.ts';
 
@@ -52,8 +62,10 @@ function* editsAround(layer: Layer, node: Node): Generator<Edit> {
       const nodes = whole.flatMap((unit) => unit.nodes);
       const flat = nodes.flatMap((one) => (one === dissolved ? one.branches.flatMap((branch) => branch.nodes) : one));
       const stretch: Stretch = { nodes, dissolved, range: unitsOf(flat, ownerOf) };
-      for (const layout of layoutsOf(passesOf(walks, stretch.range)).filter((one) => isJustified(one, layer.blamed)))
-        yield* rewriteOf(context, stretch, layout, state.options.outlines);
+      for (const layout of layoutsOf(layer, stretch, passesOf(walks, stretch.range)).filter((one) =>
+        isJustified(one, layer.blamed),
+      ))
+        yield* rewriteOf(context, stretch, layout, state.options.source);
     }
 }
 
@@ -75,22 +87,51 @@ function rangesAround(units: readonly Unit[], node: Node, entry: number | undefi
     .sort((a, b) => a.length - b.length);
 }
 
-/** The most exact first: concurrent calls, then a copy of each repeated arrow, then a loop. */
-function layoutsOf(passes: readonly Pass[]): Block[][] {
-  const plain = layOut(withCopies(passes) ?? passes);
-  return [...concurrently(passes), plain, layOut(passes)].map((layout) => layout.flatMap(withoutNeedlessOptions));
+/**
+ * The most exact first: concurrent calls, a copy of each repeated arrow, only another order, and then new fragments.
+ * Where the source was read, it decides what is a loop.
+ */
+function layoutsOf(layer: Layer, stretch: Stretch, passes: readonly Pass[]): Block[][] {
+  const hasSource = layer.state.options.source.outlines.size > 0;
+  const isLooped = (visit: UnitVisit): boolean =>
+    hasSource ? isInUndrawnLoop(layer, stretch, visit) : hasVaryingCount(passes, visit.key);
+  const copies = withCopies(passes, isLooped);
+  const plain = layOut(copies ?? passes.map((pass) => ({ ...pass, isPartial: true })));
+  return [...concurrently(copies ?? passes), plain, layOut(passes)]
+    .filter((layout) => !hasSource || layout.flatMap(visitsInLoops).every(isLooped))
+    .map((layout) => layout.flatMap(withoutNeedlessOptions));
+}
+
+function visitsInLoops(block: Block): UnitVisit[] {
+  if ('part' in block) return [];
+  return block.kind === 'loop'
+    ? visitsIn([block])
+    : block.operands.flatMap(({ blocks }) => blocks.flatMap(visitsInLoops));
+}
+
+/** Whether the sender's source has more loops around a call than the diagram has. */
+function isInUndrawnLoop(
+  { context, state }: Layer,
+  { dissolved }: Stretch,
+  { unit, caller, node }: UnitVisit,
+): boolean {
+  const [call = -1] = unit.calls;
+  const { parent = -1 } = drawnParents(state.contract).get(call) ?? {};
+  const loops = context.outline.pathOf(call).filter(({ kind, arrows }) => kind === 'loop' && !arrows.includes(parent));
+  const drawn = loops.filter((loop) => loop !== dissolved);
+  return state.options.source.blocksBetween(caller, node).filter(isLoop).length > drawn.length;
 }
 
 /** A `par` of all units, if each of them overlaps with another in some run, and all are awaited. */
 function concurrently(passes: readonly Pass[]): Block[][] {
   const overlapping = passes.flatMap(({ visits }) =>
-    visits.filter((one) => visits.some((other) => other.unit !== one.unit && overlap(one.node, other.node))),
+    visits.filter((one) => visits.some((other) => other.key !== one.key && overlap(one.node, other.node))),
   );
-  const parts = [...new Map(overlapping.map((visit) => [visit.unit, visit])).values()].sort(
+  const parts = [...new Map(overlapping.map((visit) => [visit.key, visit])).values()].sort(
     (a, b) => a.position - b.position,
   );
   const isWhole = passes.every(({ visits }) =>
-    visits.every(({ unit, node }) => node.call.isUnawaited !== true && parts.some((one) => one.unit === unit)),
+    visits.every(({ key, node }) => node.call.isUnawaited !== true && parts.some((one) => one.key === key)),
   );
   const operands = parts.map((part) => ({ guard: '', blocks: [{ part }] }));
   return parts.length > 1 && isWhole ? [[{ kind: 'par', operands }]] : [];

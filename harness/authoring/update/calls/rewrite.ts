@@ -1,13 +1,12 @@
 /** Turns a new layout of some units into an edit of their lines. */
 import { groupsOf } from '../../../base/collections/index.ts';
-import type { Outlines } from '../../../traces/trace/index.ts';
-import { blocksAround, type Laid } from '../../record/index.ts';
+import type { Laid } from '../../record/index.ts';
 import { indented, indentStep } from '../edits/arrows.ts';
 import { nameArrows, type Context, type Edit } from '../edits/edit.ts';
 import type { Line } from '../text/lines.ts';
 import { arrowsIn, extentOf, type Node } from '../text/outline.ts';
-import { escaped } from '../text/syntax.ts';
 import type { UnitVisit } from './passes.ts';
+import { conditionOf, isCondition, repetitionOf, seqOf, sharedBy, without, type Source } from './source.ts';
 import { isSkippable, type Unit } from './units.ts';
 
 export type Block = Laid<UnitVisit>;
@@ -25,11 +24,11 @@ export const visitsIn = (blocks: readonly Block[]): UnitVisit[] =>
   blocks.flatMap((block) => ('part' in block ? block.part : block.operands.flatMap((one) => visitsIn(one.blocks))));
 
 /** Empty if the layout is the author's, or if the lines cannot be edited. */
-export function rewriteOf(context: Context, stretch: Stretch, blocks: readonly Block[], outlines?: Outlines): Edit[] {
+export function rewriteOf(context: Context, stretch: Stretch, blocks: readonly Block[], source: Source): Edit[] {
   const extent = extentOf(stretch.nodes);
   const steps = stepsOf(context, stretch, blocks);
   if (extent === null || steps.length === 0 || stretch.range.some(({ nodes }) => extentOf(nodes) === null)) return [];
-  const insert = indented(extent.prefix, new Writer(context, stretch, blocks, outlines).lines());
+  const insert = indented(extent.prefix, new Writer(context, stretch, blocks, source).lines());
   const splices = [{ at: extent.first, remove: extent.last - extent.first + 1, insert }];
   return [{ summary: steps.join(', '), arrows: arrowsIn(stretch.nodes), splices }];
 }
@@ -45,7 +44,7 @@ export function withoutNeedlessOptions(block: Block): Block[] {
   return isNeedless ? inside : [{ ...block, operands }];
 }
 
-const TIMES = ['', '', 'twice', 'three times'];
+const TIMES = ['', '', 'twice', 'three times', 'four times'];
 
 function stepsOf(context: Context, { range, dissolved }: Stretch, blocks: readonly Block[]): string[] {
   const name = (visits: readonly UnitVisit[]): string =>
@@ -86,14 +85,14 @@ class Writer {
   readonly #context: Context;
   readonly #stretch: Stretch;
   readonly #blocks: readonly Block[];
-  readonly #outlines: Outlines | undefined;
+  readonly #source: Source;
   readonly #written = new Set<Unit>();
 
-  constructor(context: Context, stretch: Stretch, blocks: readonly Block[], outlines: Outlines | undefined) {
+  constructor(context: Context, stretch: Stretch, blocks: readonly Block[], source: Source) {
     this.#context = context;
     this.#stretch = stretch;
     this.#blocks = blocks;
-    this.#outlines = outlines;
+    this.#source = source;
   }
 
   /** A unit that no run visits stays below the one that was above it. */
@@ -137,9 +136,7 @@ class Writer {
       ({ nodes }) => isAlike && arrowsIn(nodes).some((one) => first.unit.calls.includes(one)),
     );
     if (own !== undefined) return this.#context.lines.at(own.line).replace(/^[\s>]*\w+\s*/u, '');
-    const around = this.#outlines === undefined ? [] : blocksAround(this.#outlines, first.node, first.caller);
-    const source = around.findLast((one) => (one.kind === 'loop') === (kind === 'loop') && one.kind !== 'parallel');
-    return source === undefined ? (guard ?? DEFAULT_GUARDS[kind]) : escapedGuard(source.label);
+    return guardInSource(this.#source, kind, visitsIn(blocks)) || (guard ?? DEFAULT_GUARDS[kind]);
   }
 
   /** A unit takes along the prose above it. A copy has only the arrows. */
@@ -168,9 +165,15 @@ class Writer {
   }
 }
 
-/** Comparisons are common in conditions, and harmless with spaces around them. */
-const escapedGuard = (label: string): string =>
-  label
-    .split(/( (?:[<>]=?|&&) )/u)
-    .map((part, at) => (at % 2 === 0 ? escaped(part) : part))
-    .join('');
+/** The loop around these calls, or the conditions that their neighbors lack, or else their innermost one. May be empty. */
+function guardInSource(source: Source, kind: Fragment['kind'], visits: readonly UnitVisit[]): string {
+  const around = sharedBy(visits.map(({ caller, node }) => source.blocksBetween(caller, node)));
+  if (kind === 'loop') return repetitionOf(around);
+  const inside = visits.flatMap(({ unit }) => unit.calls);
+  const neighbors = visits.flatMap(({ beside }) => beside).filter(({ arrow }) => !inside.includes(arrow));
+  const own = without(
+    around,
+    neighbors.flatMap(({ node }) => source.blocksAt(seqOf(node))),
+  );
+  return conditionOf(own) || conditionOf(around.filter(isCondition).slice(-1));
+}

@@ -4,7 +4,8 @@ import { lockedName } from '../../../diagrams/contract/index.ts';
 import { applyEdit } from '../apply.ts';
 import type { Subject } from '../draft.ts';
 import type { Edit } from '../edits/edit.ts';
-import { faultsOf, stateOf, type CallProposer, type CallState, type LockView } from './state.ts';
+import { hasBudget } from '../search.ts';
+import { faultsOf, stateOf, type CallEdit, type CallProposer, type CallState, type LockView } from './state.ts';
 
 /** Some kinds of edit, and how to compare them. */
 export interface Stage {
@@ -27,8 +28,7 @@ const STEPS_MAX = 40;
 export function stepsOf(subject: Subject, stage: Stage, start: CallState): Step[] {
   const steps: Step[] = [];
   while (steps.length < STEPS_MAX) {
-    const earlier = [start, ...steps.map(({ after }) => after)];
-    const step = nextStep(subject, stage, earlier);
+    const step = nextStep(subject, stage, start, steps);
     if (step === undefined) break;
     steps.push(step);
   }
@@ -36,13 +36,13 @@ export function stepsOf(subject: Subject, stage: Stage, start: CallState): Step[
 }
 
 /** Of the first kind that helps: the first edit after which fewer runs fail, or else the first that is progress. */
-function nextStep(subject: Subject, stage: Stage, earlier: readonly CallState[]): Step | undefined {
-  const before = earlier.at(-1);
+function nextStep(subject: Subject, stage: Stage, start: CallState, steps: readonly Step[]): Step | undefined {
+  const earlier = [start, ...steps.map(({ after }) => after)];
+  const before = earlier.at(-1) ?? start;
   const seen = new Set(earlier.map(({ draft }) => JSON.stringify(draft.texts)));
-  if (before === undefined) return undefined;
   for (const propose of stage.proposers) {
     let progress: Step | undefined;
-    for (const step of checked({ subject, stage, seen }, before, propose)) {
+    for (const step of checked({ subject, stage, seen }, before, propose(before, start))) {
       if (isBetter(step)) return step;
       if (stage.isProgress(step)) progress ??= step;
     }
@@ -54,13 +54,15 @@ function nextStep(subject: Subject, stage: Stage, earlier: readonly CallState[])
 function* checked(
   { subject, stage, seen }: { readonly subject: Subject; readonly stage: Stage; readonly seen: Set<string> },
   before: CallState,
-  propose: CallProposer,
+  edits: Iterable<CallEdit>,
 ): Generator<Step> {
-  for (const edit of propose(before)) {
+  for (const edit of edits) {
     const draft = applyEdit(subject, before.draft, edit);
     const key = JSON.stringify(draft?.texts);
     if (draft === null || seen.has(key)) continue;
-    if (!before.options.hasBudget()) return;
+    if (!hasBudget(before.options)) return;
+    before.options.budget.checks -= 1;
+    before.options.limit.count(draft.contract, before.trace);
     seen.add(key);
     const after = stateOf(draft, before.trace, before.options, stage.view);
     if (edit.isConfirmed?.(after.verdict) !== false) yield { edit, before, after };
@@ -75,12 +77,18 @@ const unseenCount = ({ arrows }: SpecVerdict): number => arrows.filter(({ status
 
 /** A new arrow may not take its calls from one that is already drawn. */
 const drawsNewStep = (old: SpecVerdict, now: SpecVerdict): boolean =>
-  newStepCount(now) < newStepCount(old) && now.outcome === old.outcome && unseenCount(now) <= unseenCount(old);
+  newStepCount(now) < newStepCount(old) && unseenCount(now) <= unseenCount(old);
 
 /** No edit may succeed by making the runs that followed the diagram stop early. */
 function isBetter({ before: { verdict: old }, after: { verdict: now } }: Step): boolean {
   const gain = faultsOf(old).length - faultsOf(now).length;
   return (gain > 0 || (gain === 0 && drawsNewStep(old, now))) && followerCount(now) >= followerCount(old);
+}
+
+/** Whether more arrows are seen, or fewer runs fail. */
+export function restores({ before: { verdict: old }, after: { verdict: now } }: Step): boolean {
+  const seenCount = ({ arrows }: SpecVerdict): number => arrows.filter(({ events }) => events > 0).length;
+  return seenCount(now) > seenCount(old) || faultsOf(now).length < faultsOf(old).length;
 }
 
 /** Whether the faults at the edit's arrows are gone, although their runs now fail further on. */

@@ -2,19 +2,21 @@
 import { ALIGNMENT_BOUNDS, checkCalls, withCheckedArrows, type CheckOptions } from '../../../checking/checker/index.ts';
 import type { SpecVerdict, Violation } from '../../../checking/verdict/index.ts';
 import type { Contract } from '../../../diagrams/contract/index.ts';
-import type { Outlines, Trace } from '../../../traces/trace/index.ts';
+import type { CallsFacts, Trace } from '../../../traces/trace/index.ts';
 import { deviationOf } from '../deviation.ts';
 import type { Draft } from '../draft.ts';
 import { sharedContext, type Context, type Edit } from '../edits/edit.ts';
 import { withRecordedNames } from '../recorded-names.ts';
+import type { Search } from '../search.ts';
+import { withoutAcceptedSkips } from './accepted-skips.ts';
+import type { Source } from './source.ts';
 
 /** The options of the check, the diagrams that may describe some of the runs instead, and the source. */
-export interface CallOptions {
+export interface CallOptions extends Pick<Search, 'budget' | 'limit'> {
   readonly check: CheckOptions;
   readonly alternatives: readonly Contract[];
-  readonly outlines: Outlines | undefined;
-  /** Whether another candidate may be checked. */
-  readonly hasBudget: () => boolean;
+  readonly facts: CallsFacts;
+  readonly source: Source;
 }
 
 /** `contract` is the draft's, with the lock as this stage of the search sees it. */
@@ -31,8 +33,8 @@ export interface CallEdit extends Edit {
   readonly isConfirmed?: (after: SpecVerdict) => boolean;
 }
 
-/** Proposes edits of one kind, the smallest first. */
-export type CallProposer = (state: CallState) => Iterable<CallEdit>;
+/** Proposes edits of one kind, the smallest first. `start` is the state before the first edit of the stage. */
+export type CallProposer = (state: CallState, start: CallState) => Iterable<CallEdit>;
 
 /** How a stage of the search reads the lock. */
 export type LockView = (contract: Contract) => Contract;
@@ -48,6 +50,9 @@ export const withoutTests: LockView = (contract) => {
 export const acceptingChanges: LockView = (contract) =>
   contract.lock?.entry === undefined ? contract : { ...contract, lock: { ...contract.lock, acceptsChanges: true } };
 
+/** What fails with this view would also fail with a new entry in the lock. */
+export const withNewEntry: LockView = (contract) => ({ ...contract, lock: { acceptsChanges: true } });
+
 /** The edits read the runs and their violations. Aligning each run would only cost time. */
 const OPTIONS = { timelines: true, alignment: { ...ALIGNMENT_BOUNDS, instancesMax: 0 } };
 
@@ -57,7 +62,8 @@ export function stateOf(draft: Draft, recorded: Trace, options: CallOptions, vie
   const trace = withRecordedNames(recorded, contract);
   const [plain] = checkCalls([contract, ...options.alternatives], trace, { ...options.check, ...OPTIONS }) ?? [];
   if (plain === undefined) throw new Error('The caller has found recorded calls in this trace.');
-  return { draft, contract, trace, options, verdict: withCheckedArrows(plain, contract, false) };
+  const verdict = withoutAcceptedSkips(withCheckedArrows(plain, contract, false), draft.contract);
+  return { draft, contract, trace, options, verdict };
 }
 
 /** The first violation of each run that has one. */

@@ -19,22 +19,23 @@ import { callsBeforeReplies } from './timing.ts';
 import { moveWarnings, removalWarnings } from './warnings.ts';
 
 /** A place for new lines: before the 1-based line `at`, next to `arrow`. */
-interface Slot {
+export interface Slot {
   readonly at: number;
   readonly prefix: string;
   readonly arrow: number;
+  readonly branch: Branch;
 }
 
-const after = ({ extent }: Node, arrow: number): Slot[] =>
-  extent === null ? [] : [{ at: extent.last + 1, prefix: extent.prefix, arrow }];
-const before = ({ extent }: Node, arrow: number): Slot[] =>
-  extent === null || arrow === 0 ? [] : [{ at: extent.first, prefix: extent.prefix, arrow }];
+const after = ({ extent, parent: branch }: Node, arrow: number): Slot[] =>
+  extent === null ? [] : [{ at: extent.last + 1, prefix: extent.prefix, arrow, branch }];
+const before = ({ extent, parent: branch }: Node, arrow: number): Slot[] =>
+  extent === null || arrow === 0 ? [] : [{ at: extent.first, prefix: extent.prefix, arrow, branch }];
 
 /**
  * The places where a block of new steps could be inserted: between the last drawn step of its sender before it, and the
  * first after it.
  */
-function slotsOf(context: Context, block: readonly Step[]): Slot[] {
+export function slotsOf(context: Context, block: readonly Step[]): Slot[] {
   const { steps, outline } = context;
   const [first] = block;
   if (first === undefined) return [];
@@ -105,6 +106,13 @@ export function statementOf(context: Context, step: Step): Line {
 export const indented = (prefix: string, lines: readonly Line[]): Line[] =>
   lines.map((line) => ({ ...line, text: line.text === '' ? prefix.trimEnd() : prefix + line.text }));
 
+/** Puts statements in a fragment whose first line is `head`. */
+export const enclosed = (context: Context, head: string, lines: readonly Line[]): Line[] => [
+  { text: head },
+  ...indented(indentStep(context), lines),
+  { text: 'end' },
+];
+
 /** One level of indentation, as the diagram's fragments use it, or else as its arrows do. */
 export function indentStep({ outline, draft, lines }: Context): string {
   const steps = outline.top.nodes.flatMap(({ extent, branches }) => {
@@ -133,9 +141,7 @@ const insertions =
       .filter((block) => isWorthDrawing(context, block))
       .flatMap((block) => {
         const lines = block.map((step) => statementOf(context, step));
-        const body = isOptional
-          ? [{ text: 'opt sometimes' }, ...indented(indentStep(context), lines), { text: 'end' }]
-          : lines;
+        const body = isOptional ? enclosed(context, 'opt sometimes', lines) : lines;
         const requests = block.filter(({ event }) => event.kind !== 'reply');
         const named = nameLabels((requests.length > 0 ? requests : block).map((step) => labelOf(context, step)));
         return slotsOf(context, block).map(({ at, prefix, arrow }) => ({

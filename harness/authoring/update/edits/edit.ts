@@ -19,6 +19,8 @@ export interface Edit {
   readonly splices: readonly Splice[];
   /** Changes the binding's text, before its keys are adjusted to the splices. */
   readonly rebind?: (text: string) => string;
+  /** The same, for entries that are valid only after the splices. */
+  readonly rebindAfter?: (text: string) => string;
   /** What its labels or binding entries no longer require. `lossesOf` finds what its arrows and fragments do not. */
   readonly stopsChecking?: string;
   /** It draws a server's failure, or an error in place of the drawn status. */
