@@ -106,7 +106,7 @@ function refusal(scope: Scope): Fragment {
   };
 }
 
-const attempt = (body: Fragment, handler: Fragment, arrows: Fragment['arrows']): Fragment => ({
+export const attempt = (body: Fragment, handler: Fragment, arrows: Fragment['arrows']): Fragment => ({
   node: ['try {', body.node, '} catch {', handler.node, '}'],
   python: ['try:', body.python, 'except ValueError:', handler.python],
   arrows,

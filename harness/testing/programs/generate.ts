@@ -1,6 +1,8 @@
 /** Generates a small program and its true diagram from a seed. */
 import { Random } from '../random.ts';
 import * as flow from './control-flow.ts';
+import * as exits from './exits.ts';
+import * as frameworks from './frameworks.ts';
 import * as handOffs from './hand-offs.ts';
 import * as runs from './runs.ts';
 import { join, Scope, type Draft, type Fault, type Fragment, type Lines } from './scope.ts';
@@ -43,6 +45,12 @@ const TABLE = {
   generator: { build: turns.generator },
   transaction: { build: turns.transaction },
   listener: { build: turns.listener },
+  routerMiddleware: { build: frameworks.routerMiddleware },
+  nestedReturn: { build: exits.nestedReturn },
+  databaseHook: { build: frameworks.databaseHook },
+  databaseTransaction: { build: frameworks.databaseTransaction },
+  event: { build: frameworks.event },
+  nestedThrow: { build: exits.nestedThrow },
 } as const satisfies Record<string, Construct>;
 
 export type ConstructName = keyof typeof TABLE;
@@ -53,6 +61,18 @@ export const CONSTRUCT_NAMES: readonly ConstructName[] = Object.keys(TABLE).filt
 const CONSTRUCTS: Readonly<Record<ConstructName, Construct>> = TABLE;
 /** Seeds choose from a fixed list, so that a seed keeps its program. `--constructs` combines the later ones. */
 const SEEDED = CONSTRUCT_NAMES.slice(0, CONSTRUCT_NAMES.indexOf('lazyQuery') + 1);
+/** The constructs that decide what a drawing must show, and those that a seed combines with them. */
+export const APPLICATION_CONSTRUCTS = CONSTRUCT_NAMES.slice(CONSTRUCT_NAMES.indexOf('routerMiddleware'));
+const COMPANIONS: readonly ConstructName[] = [
+  'opt',
+  'alt',
+  'loop',
+  'par',
+  'helper',
+  'middleware',
+  'transaction',
+  'listener',
+];
 const CONSTRUCTS_PER_PROGRAM = 3;
 const VERBS = [
   'weigh',
@@ -75,10 +95,15 @@ export interface Recipe {
   readonly seed: number;
   readonly constructs: readonly ConstructName[];
   readonly fault?: Fault;
+  /** Each method that calls no other makes a write. */
+  readonly hasWrites?: boolean;
 }
 
 /** A program whose entry is `Desk.handle`, in all languages. */
-export interface Program extends Pick<Draft, 'classes' | 'flags' | 'sequences' | 'beforeEntry' | 'afterEntry'> {
+export interface Program extends Pick<
+  Draft,
+  'classes' | 'flags' | 'sequences' | 'beforeEntry' | 'afterEntry' | 'writes' | 'exits'
+> {
   readonly arrows: Lines;
 }
 
@@ -94,12 +119,19 @@ export function constructsOf(seed: number): ConstructName[] {
   return chosen;
 }
 
+/** A program with writes. Any three seeds in a row have all constructs of an application. */
+export function recipeWithWrites(seed: number): Recipe {
+  const first = (2 * seed) % APPLICATION_CONSTRUCTS.length;
+  const companion = new Random(~seed).of(COMPANIONS) ?? 'opt';
+  return { seed, constructs: [...APPLICATION_CONSTRUCTS.slice(first, first + 2), companion], hasWrites: true };
+}
+
 /** The entry makes a few plain calls, with the constructs between them or one layer down. */
-export function generate({ seed, constructs, fault }: Recipe): Program {
-  const draft = emptyDraft(seed, fault);
+export function generate(recipe: Recipe): Program {
+  const draft = emptyDraft(recipe);
   const desk = new Scope(draft, 'Desk');
   const sequence = desk.sequence();
-  const middle = constructs.map((name) => place(CONSTRUCTS[name], desk));
+  const middle = recipe.constructs.map((name) => place(CONSTRUCTS[name], desk));
   middle.splice(draft.random.below(middle.length + 1), 0, sequence);
   const body = join(flow.nestedCall(desk), ...middle, desk.call());
   desk.method('Desk', 'handle', body);
@@ -112,7 +144,7 @@ function place({ build, isEntryOnly }: Construct, desk: Scope): Fragment {
   return desk.call((inner) => join(inner.call(), build(inner)));
 }
 
-const emptyDraft = (seed: number, fault: Fault | undefined): Draft => ({
+const emptyDraft = ({ seed, fault, hasWrites = false }: Recipe): Draft => ({
   random: new Random(seed),
   fault,
   unusedNames: VERBS.flatMap((verb) => NOUNS.map((noun) => verb + noun)),
@@ -123,4 +155,8 @@ const emptyDraft = (seed: number, fault: Fault | undefined): Draft => ({
   afterEntry: [],
   lastArrows: [],
   hasEntryArrow: true,
+  hasWrites,
+  writes: [],
+  writeCount: 0,
+  exits: [],
 });

@@ -1,11 +1,12 @@
 /** Searches seeds for programs that break the property, or shows one program. README.md has the options. */
 import { parseArgs } from 'node:util';
-import { CONSTRUCT_NAMES, constructsOf, generate, isConstructName, type Recipe } from './generate.ts';
+import { CONSTRUCT_NAMES, constructsOf, generate, isConstructName, recipeWithWrites, type Recipe } from './generate.ts';
 import { outlineOf } from './outline.ts';
 import { filesOf } from './project.ts';
 import { allFaults, contractOf, faultOf, problemsOf, withDrawing } from './property.ts';
 import { ProjectRecorder, writeFiles } from './recorder.ts';
-import { CHANGES, type Fault } from './scope.ts';
+import { CHANGES, REMEDIED_CHANGES, type Fault } from './scope.ts';
+import { untruthsOf } from './truth.ts';
 
 const { values } = parseArgs({
   options: {
@@ -15,36 +16,41 @@ const { values } = parseArgs({
     fault: { type: 'string' },
     'all-faults': { type: 'boolean', default: false },
     draw: { type: 'boolean', default: false },
+    truth: { type: 'boolean', default: false },
     show: { type: 'boolean', default: false },
     out: { type: 'string' },
   },
 });
 const language = values.python ? 'python' : 'node';
+const changes = values.truth ? REMEDIED_CHANGES : CHANGES;
+const findProblems = values.truth ? untruthsOf : problemsOf;
 
 function recipesOf(seed: number): Recipe[] {
-  if (values.constructs === undefined) return [{ seed, constructs: constructsOf(seed) }];
-  if (values.constructs === 'each') return CONSTRUCT_NAMES.map((name) => ({ seed, constructs: [name] }));
+  if (values.constructs === undefined)
+    return [values.truth ? recipeWithWrites(seed) : { seed, constructs: constructsOf(seed) }];
+  if (values.constructs === 'each')
+    return CONSTRUCT_NAMES.map((name) => ({ seed, constructs: [name], hasWrites: values.truth }));
   const names = values.constructs.split(',');
   if (!names.every(isConstructName)) throw new Error(`--constructs takes "each" or ${CONSTRUCT_NAMES.join(',')}`);
-  return [{ seed, constructs: names }];
+  return [{ seed, constructs: names, hasWrites: values.truth }];
 }
 
 function parseFault(text: string): Fault {
   const [name, sequence = '0'] = text.split(':');
-  const change = CHANGES.find((one) => one === name);
-  if (change === undefined) throw new Error(`--fault takes CHANGE:SEQUENCE, with one of ${CHANGES.join(', ')}`);
+  const change = changes.find((one) => one === name);
+  if (change === undefined) throw new Error(`--fault takes CHANGE:SEQUENCE, with one of ${changes.join(', ')}`);
   return { change, sequence: Number(sequence) };
 }
 
 function faultsOf(recipe: Recipe): Fault[] {
   if (values.fault !== undefined) return [parseFault(values.fault)];
-  return values['all-faults'] ? allFaults(recipe) : [faultOf(recipe)];
+  return values['all-faults'] ? allFaults(recipe, changes) : [faultOf(recipe, changes)];
 }
 
 async function show(recipe: Recipe, recorder: ProjectRecorder): Promise<void> {
   const changed = values.fault === undefined ? recipe : { ...recipe, fault: parseFault(values.fault) };
   const written = filesOf(generate(changed), language);
-  const files = values.draw ? await withDrawing(written, language, recorder) : written;
+  const files = values.draw || values.truth ? await withDrawing(written, language, recorder) : written;
   if (values.out !== undefined) writeFiles(values.out, files);
   if (!values.show) return;
   for (const [file, text] of Object.entries(files)) console.log(`==> ${file}\n${text}`);
@@ -59,7 +65,7 @@ let failedCount = 0;
 try {
   for (const recipe of recipes) {
     await show(recipe, recorder);
-    const problems = await problemsOf({ recipe, language, faults: faultsOf(recipe), isDrawn: values.draw }, recorder);
+    const problems = await findProblems({ recipe, language, faults: faultsOf(recipe), isDrawn: values.draw }, recorder);
     if (problems.length === 0) continue;
     failedCount++;
     console.log([`--seeds ${recipe.seed} --constructs ${recipe.constructs.join()}`, ...problems].join('\n  '));

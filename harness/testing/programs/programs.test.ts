@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { caseCount, isDeepRun } from '../case-count.ts';
-import { CONSTRUCT_NAMES, constructsOf, generate, type Recipe } from './generate.ts';
+import { APPLICATION_CONSTRUCTS, CONSTRUCT_NAMES, constructsOf, generate, type Recipe } from './generate.ts';
 import { DIAGRAM_FILE, filesOf } from './project.ts';
 import { allFaults, faultOf, problemsOf } from './property.ts';
 import { ProjectRecorder } from './recorder.ts';
@@ -49,8 +49,11 @@ test.each(['node', 'python'] as const)('a fault changes the %s code, but not the
   }
 });
 
-// A worker's jobs are not inside the entry, so they get a diagram of their own.
-const direct = cases.filter(([, { constructs }]) => !constructs.some((name) => name.startsWith('queued')));
+// A worker's jobs are not inside the entry, so they get a diagram of their own. truth.test.ts draws applications.
+const direct = cases.filter(
+  ([, { constructs }]) =>
+    !constructs.some((name) => name.startsWith('queued') || APPLICATION_CONSTRUCTS.includes(name)),
+);
 
 describe('The diagram that record --calls draws passes in full, and a changed call fails at its arrow', () => {
   const languages: Language[] = canRunPython ? ['node', 'python'] : ['node'];

@@ -1,5 +1,6 @@
 /** Writes a generated program as the files of a project: its source, its tests and its diagram. */
 import type { Program } from './generate.ts';
+import { LIBRARY_FILES, LIBRARY_IMPORT, libraryOf } from './library.ts';
 import { NOTHING, type Code, type Language, type Lines } from './scope.ts';
 
 /** The text of each file, by its path. */
@@ -31,10 +32,22 @@ export function filesOf(program: Program, language: Language): Files {
   const heading = ['# Handle a parcel', '', '```mermaid', 'sequenceDiagram'];
   const arrows = inStyleOf(language, textOf([program.arrows]));
   const code = language === 'node' ? nodeFiles(program) : pythonFiles(program);
-  return { ...code, [DIAGRAM_FILE]: textOf(heading) + arrows + textOf(['```']) };
+  return { ...code, ...libraryFiles(program, language), [DIAGRAM_FILE]: textOf(heading) + arrows + textOf(['```']) };
 }
 
-function textOf(lines: Lines, indent = ''): string {
+function libraryFiles({ writes }: Program, language: Language): Files {
+  const manifest = { 'node_modules/relay/package.json': '{ "name": "relay", "type": "module", "main": "index.js" }\n' };
+  const files = {
+    ...(language === 'node' && manifest),
+    [LIBRARY_FILES[language]]: textOf(libraryOf(writes)[language]),
+  };
+  return writes.length === 0 ? {} : files;
+}
+
+const withLibrary = (lines: Lines, language: Language): Lines =>
+  /\b(?:db|bus|router)\./u.test(textOf(lines)) ? [...LIBRARY_IMPORT[language], ...lines] : lines;
+
+export function textOf(lines: Lines, indent = ''): string {
   return lines.map((line) => (typeof line === 'string' ? `${indent}${line}\n` : textOf(line, `${indent}  `))).join('');
 }
 
@@ -54,7 +67,7 @@ function nodeFiles(program: Program): Files {
     const imports = usedIn(textOf(lines), classes)
       .filter((name) => name !== self)
       .map((name) => nodeImport(name, folder));
-    return textOf([...imports, ...lines]);
+    return textOf([...imports, ...withLibrary(lines, 'node')]);
   };
   const sources = [...program.classes]
     .filter(([name]) => name !== 'Shelf')
@@ -100,7 +113,7 @@ function pythonFiles(program: Program): Files {
   return { 'depot/__init__.py': '', ...Object.fromEntries(sources), 'test_desk.py': pythonText(pythonTests(program)) };
 }
 
-const pythonText = (lines: Lines): string => inStyleOf('python', textOf(lines));
+const pythonText = (lines: Lines): string => inStyleOf('python', textOf(withLibrary(lines, 'python')));
 const pythonImport = (name: string): string => `from depot.${name.toLowerCase()} import ${name}`;
 
 function pythonTests(program: Program): Lines {

@@ -22,15 +22,17 @@ export interface Trial {
   readonly isDrawn?: boolean;
 }
 
+type Changes = readonly Fault['change'][];
+
 /** Every change to every sequence of a program. */
-export const allFaults = (recipe: Recipe): Fault[] =>
-  generate(recipe).sequences.flatMap((_, sequence) => CHANGES.map((change) => ({ change, sequence })));
+export const allFaults = (recipe: Recipe, changes: Changes = CHANGES): Fault[] =>
+  generate(recipe).sequences.flatMap((_, sequence) => changes.map((change) => ({ change, sequence })));
 
 /** One fault, which the seed chooses. The first seeds put it in the last construct that has a sequence. */
-export function faultOf(recipe: Recipe): Fault {
+export function faultOf(recipe: Recipe, changes: Changes = CHANGES): Fault {
   const { length } = generate(recipe).sequences;
-  const sequence = length - 1 - (Math.floor(recipe.seed / CHANGES.length) % length);
-  return { change: CHANGES[recipe.seed % CHANGES.length] ?? 'drop', sequence };
+  const sequence = length - 1 - (Math.floor(recipe.seed / changes.length) % length);
+  return { change: changes[recipe.seed % changes.length] ?? 'drop', sequence };
 }
 
 /** The contract of a project's diagram. */

@@ -18,7 +18,7 @@ def run_project(root: str, plan: str) -> str:
     recorder = sys.argv[1]
     os.chdir(root)
     os.environ["ASDRAWN_CALLS"] = plan
-    sys.path[:1] = [root, recorder]
+    sys.path[:1] = [root, os.path.join(root, "site-packages"), recorder]
     runpy.run_path(os.path.join(recorder, "sitecustomize.py"), run_name="sitecustomize")
     report = io.StringIO()
     result = unittest.TextTestRunner(report).run(unittest.TestLoader().loadTestsFromName("test_desk"))

@@ -28,9 +28,12 @@ export interface Call extends Fragment {
 /** Changes to code that the diagram rules out. `skip` drops a call in half of the tests. */
 export const CHANGES = ['drop', 'double', 'swap', 'skip'] as const;
 
+/** `hide` puts a call behind a condition that no test meets. Only a remedy, which reads the source, tells it from `drop`. */
+export const REMEDIED_CHANGES = [...CHANGES, 'hide'] as const;
+
 /** A change to one of a program's sequences, which are numbered from 0. */
 export interface Fault {
-  readonly change: (typeof CHANGES)[number];
+  readonly change: (typeof REMEDIED_CHANGES)[number];
   readonly sequence: number;
 }
 
@@ -38,6 +41,13 @@ export interface Fault {
 export interface Flag {
   readonly name: string;
   readonly setup: Code;
+}
+
+/** A method of `sender` returns or throws after its call of `last`, and so does not make the `skipped` calls. */
+export interface Exit {
+  readonly sender: string;
+  readonly last: string;
+  readonly skipped: readonly string[];
 }
 
 /** Everything that the scopes of one program collect. */
@@ -56,6 +66,11 @@ export interface Draft {
   /** Arrows that follow those of the entry. */
   readonly lastArrows: Lines[];
   hasEntryArrow: boolean;
+  readonly hasWrites: boolean;
+  /** The names of the writes that the entry can reach, and the number of all writes. */
+  readonly writes: string[];
+  writeCount: number;
+  readonly exits: Exit[];
 }
 
 export const NOTHING: Fragment = { node: [], python: [], arrows: [] };
@@ -68,6 +83,9 @@ export const join = (...parts: readonly Fragment[]): Fragment => ({
   python: parts.flatMap(({ python }) => python),
   arrows: parts.flatMap(({ arrows }) => arrows),
 });
+
+/** The body of a method that calls no other. */
+const leaf = (scope: Scope): Fragment => (scope.draft.hasWrites ? scope.write() : NOTHING);
 
 /** Builds the statements of one method of the class `self`. Each method takes the test's input, `o`. */
 export class Scope {
@@ -125,7 +143,7 @@ export class Scope {
   }
 
   /** A call of a method of another class, whose body `build` makes. Half of all calls have a drawn reply. */
-  call(build: (inner: Scope) => Fragment = () => NOTHING, hasReply = this.draft.random.oneIn(2)): Call {
+  call(build: (inner: Scope) => Fragment = leaf, hasReply = this.draft.random.oneIn(2)): Call {
     const to = this.receiver();
     const name = this.name();
     const body = build(this.inside(to));
@@ -141,11 +159,20 @@ export class Scope {
     };
   }
 
+  /** A write to an object of the library. */
+  write(target = 'db', name = `saveRow${++this.draft.writeCount}`): Fragment {
+    this.draft.writes.push(name);
+    const statement = `await ${target}.${name}(o)`;
+    return { node: [`${statement};`], python: [statement], arrows: [`${this.self}->>${target}: ${name}()`] };
+  }
+
   /** Three calls in a row. The program's fault, if it is in this sequence, changes the code but not the arrows. */
   sequence(): Fragment {
+    const firstWrite = this.draft.writes.length;
     const [first, second, last] = [this.call(), this.call(), this.call()];
     const { fault, sequences } = this.draft;
     const isChanged = fault?.sequence === sequences.length;
+    if (isChanged && fault.change === 'drop') this.draft.writes.splice(firstWrite, 1);
     sequences.push([first.name, second.name]);
     const calls = isChanged ? changed(first, second, fault.change) : [first, second];
     return { ...join(...calls, last), arrows: join(first, second, last).arrows };
@@ -153,10 +180,16 @@ export class Scope {
 }
 
 function changed(first: Fragment, second: Fragment, change: Fault['change']): Fragment[] {
-  const sometimes = {
-    node: ['if (o.count > 1) {', first.node, '}'],
-    python: ['if o.count > 1:', first.python],
+  const above = (count: number): Fragment => ({
+    node: [`if (o.count > ${count}) {`, first.node, '}'],
+    python: [`if o.count > ${count}:`, first.python],
     arrows: [],
-  };
-  return { drop: [second], double: [first, first, second], swap: [second, first], skip: [sometimes, second] }[change];
+  });
+  return {
+    drop: [second],
+    double: [first, first, second],
+    swap: [second, first],
+    skip: [above(1), second],
+    hide: [above(9), second],
+  }[change];
 }
