@@ -92,14 +92,15 @@ function enter(call: Call, inner: Frame): Frame | undefined {
 }
 
 /** A callback continues the activation that passed it on. Any other code that a framework calls is left out. */
-function calledBack(call: Call, frame: Frame, frames: readonly Frame[]): Frame {
+function calledBack(call: Call, frame: Frame, frames: readonly Frame[]): Frame | undefined {
   const { callee, node } = call;
   const { file } = node.call;
   const isClosureOf = (one: Frame): boolean => callee.name === undefined && one.file === file;
   const active = frames.find((one) => one.activation.participant === callee.participant || isClosureOf(one));
   if (active === undefined) return { ...frame, file: undefined, site: frame.site ?? call.site };
-  // It is the function behind a proxy or an override.
-  if (active.activation.call.callee.key === callee.key) return { ...active, file };
+  // It is the function behind a proxy or an override, or else a new run.
+  if (active.activation.call.callee.key === callee.key)
+    return active.path.length === 0 ? { ...active, file } : undefined;
   const site = active === frame ? (frame.site ?? call.site) : NO_SITE;
   return { ...active, file, site: undefined, path: [...active.path, { ...call, site }] };
 }
