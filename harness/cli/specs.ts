@@ -8,6 +8,7 @@ import {
   scenariosOf,
 } from '../diagrams/contract/index.ts';
 import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
+import { withFormerName } from '../base/text/index.ts';
 import type { Diagram } from '../diagrams/diagram/index.ts';
 import { fileError, problem } from './files.ts';
 import { entriesFor, loadLock, withSearched, type Lock, type LockOptions } from './gate/load-lock.ts';
@@ -171,7 +172,8 @@ async function select(
   return { all, wanted, excluded, passedOver, diagnostics, texts: found.sources, sources, bindingFiles };
 }
 
-const isSelected = ({ name }: Diagram, { diagram }: SpecOptions): boolean => diagram === undefined || name === diagram;
+const isSelected = ({ name }: Diagram, { diagram }: SpecOptions): boolean =>
+  diagram === undefined || withFormerName(name).includes(diagram);
 const namesScenario = ({ name }: Diagram, { diagram = '' }: SpecOptions): boolean => diagram.startsWith(`${name} > `);
 
 /** PlantUML that needs a URL or the full preprocessor, and a reply that belongs to different calls on different paths. */

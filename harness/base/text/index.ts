@@ -20,3 +20,9 @@ export const someAndMore = (texts: readonly string[], max: number): string =>
 /** A text of at most `max` characters, which ends with an ellipsis if it was cut. */
 export const ellipsized = (text: string, max: number): string =>
   text.length > max ? `${text.slice(0, max - 1)}…` : text;
+
+/** A diagram's name, and the one that users may have stored: releases up to 0.5 dropped the underscores of a heading. */
+export const withFormerName = (name: string): string[] => [
+  name,
+  name.replace(/^.*?(?= > |$)/u, (heading) => heading.replaceAll('_', '')),
+];

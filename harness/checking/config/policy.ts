@@ -1,3 +1,4 @@
+import { withFormerName } from '../../base/text/index.ts';
 import { foldName, type Lifeline } from '../../diagrams/contract/index.ts';
 import type { Diagnostic, Read } from '../../base/diagnostics/index.ts';
 import type { SpecVerdict } from '../verdict/index.ts';
@@ -26,7 +27,9 @@ export function applyPolicy(
   const diagrams = verdicts.map(({ spec }) => ({ file: relativePath(spec.file), name: spec.name }));
   const select = (reference: string, path: ConfigPath): readonly number[] => {
     const matches = referenceMatcher(reference);
-    const found = diagrams.flatMap((diagram, index) => (matches(diagram) ? [index] : []));
+    const found = diagrams.flatMap(({ file, name }, index) =>
+      withFormerName(name).some((one) => matches({ file, name: one })) ? [index] : [],
+    );
     if (found.length > 0 || isSubset) return found;
     const known = diagrams.slice(0, LISTED_MAX).map(({ file, name }) => `"${file}#${name}"`);
     const hint = `correct or remove the entry; the diagrams include ${known.join(', ')}`;

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import { withFormerName } from '../../base/text/index.ts';
 import type { LockedDiagram } from '../../checking/config/index.ts';
 import { followEdits, lockedName, type Contract } from '../../diagrams/contract/index.ts';
 import { readTestId, testId } from '../../traces/trace/index.ts';
@@ -75,7 +76,9 @@ export function entriesFor(lock: Lock, contracts: readonly Contract[]): (LockedD
   const left = new Set(lock.searched);
   const exact = contracts.map(({ spec }) => {
     const { file, name } = addressIn(lock, spec);
-    return lock.diagrams.find((one) => one.file === file && one.name === name);
+    return withFormerName(name).flatMap((own) =>
+      lock.diagrams.filter((one) => one.file === file && one.name === own),
+    )[0];
   });
   const unclaimed = new Set(lock.diagrams.filter((one) => !exact.includes(one)));
   return contracts.map(({ spec, drawn }, at) => {

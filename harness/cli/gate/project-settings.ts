@@ -1,4 +1,5 @@
 /** The settings of the config file that change what a diagram requires. */
+import { withFormerName } from '../../base/text/index.ts';
 import type { Config } from '../../checking/config/index.ts';
 import type { CompileOptions } from '../../diagrams/contract/index.ts';
 import type { Diagram } from '../../diagrams/diagram/index.ts';
@@ -22,7 +23,8 @@ export function diagramFilter(
   { diagram }: SpecOptions,
 ): (one: Pick<Diagram, 'file' | 'name'>) => boolean {
   const excluded = [config.exclude ?? []].flat().map((entry) => relativePath(folder, locate(entry)));
-  return ({ file, name }) => name === diagram || !excluded.includes(relativePath(folder, `${file}#${name}`));
+  return ({ file, name }) =>
+    name === diagram || !withFormerName(name).some((one) => excluded.includes(relativePath(folder, `${file}#${one}`)));
 }
 
 /** Adds these settings, and `calls` if asked, to the options of a command that uses no other part of the config. Returns null after printing errors. */

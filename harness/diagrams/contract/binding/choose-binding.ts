@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../../base/diagnostics/index.ts';
+import { withFormerName } from '../../../base/text/index.ts';
 import type { Diagram } from '../../diagram/index.ts';
 import { Findings } from '../findings.ts';
 import { foldLabel, quoted, suggest } from '../patterns/names.ts';
@@ -21,7 +22,7 @@ export function checkBindings(diagrams: readonly Diagram[], bindings: readonly B
 export function isCalled(diagram: Diagram, wanted: string): boolean {
   const { name, title, alias } = diagram.scenario?.whole ?? diagram;
   const folded = foldLabel(wanted);
-  return [name, name.replace(/\.\w+$/u, ''), title, alias].some(
+  return [...withFormerName(name), name.replace(/\.\w+$/u, ''), title, alias].some(
     (one) => one !== undefined && foldLabel(one) === folded,
   );
 }

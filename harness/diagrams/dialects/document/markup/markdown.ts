@@ -120,7 +120,7 @@ function headingText({ children }: Heading): string {
   const text = children.map((child) => ('value' in child ? child.value : '')).join('');
   return text
     .replace(/!?\[([^[\]]*)\]\([^()]*\)/g, '$1')
-    .replace(/[`*_]{1,3}(?=\S)|(?<=\S)[`*_]{1,3}(?=\s|$)/g, '')
+    .replace(/(?<=[\p{L}\p{N}])(_+)(?=[\p{L}\p{N}])|[`*_]{1,3}(?=\S)|(?<=\S)[`*_]{1,3}(?=\s|$)/gu, '$1')
     .replace(/\s+/g, ' ')
     .trim();
 }
