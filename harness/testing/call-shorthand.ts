@@ -5,7 +5,7 @@
  * - `Class.method`: the project's code, in the file `src/Class.js`. `Class<Base.method` has a base class.
  * - `~variable.method`: a mock. `~Class#method`: a mock that imitates a class. `@library.method`: a library's function.
  *   `?module.method`: a built-in one.
- * - `POST /path 201`: a served request. `> POST http://host/path 200`: a sent one. `sql SELECT …`: a query.
+ * - `POST /path 201`: a served request, with its route after the status if that is known. `> POST http://host/path 200`: a sent one. `sql SELECT …`: a query.
  * - `file/Class.method`: a class in `src/file.js`.
  *
  * After a function, `as TEXT` gives the call as written, and `on TEXT` its registration. A call may end in `!Error` (it throws), `&` (it ends after everything else), `^` (a framework makes it) or `cut` (its
@@ -159,11 +159,16 @@ function describe(text: string): { readonly call: RecordedCall; readonly attribu
     return {
       call: { ...describe(callee).call, ...(form === 'as' ? { written: source, receiver } : { registration: source }) },
     };
-  const [, sent, method, url = '', status] = /^(> )?([A-Z]+) (\S+) (\d+)$/u.exec(text) ?? [];
+  const [, sent, method, url = '', status, route = ''] = /^(> )?([A-Z]+) (\S+) (\d+)(?: (\S+))?$/u.exec(text) ?? [];
   if (method !== undefined)
     return {
       call: { role: sent === undefined ? 'request' : 'outgoing' },
-      attributes: { 'http.request.method': method, 'url.full': url, 'http.response.status_code': Number(status) },
+      attributes: {
+        'http.request.method': method,
+        'url.full': url,
+        'http.response.status_code': Number(status),
+        ...(route && { 'http.route': route }),
+      },
     };
   if (text.startsWith('sql '))
     return { call: { role: 'function', name: 'query', library: 'pg' }, attributes: { 'db.query.text': text.slice(4) } };

@@ -20,7 +20,14 @@ export { isRetryLabel } from './patterns/branch-labels.ts';
 export { childrenOf, flatItems, holdsConcurrent, mapChildren, messagesIn, nodesOf, placeName } from './walk-term.ts';
 export { printWords, readWords, wordsMatcher } from './patterns/label-words.ts';
 export { foldLabel, foldName, mistypedFrom } from './patterns/names.ts';
-export { decoded, hasRedactedValue, matchQuery, matchTemplate, printTemplate } from './patterns/template.ts';
+export {
+  decoded,
+  hasRedactedValue,
+  matchQuery,
+  matchTemplate,
+  printTemplate,
+  segmentsOf,
+} from './patterns/template.ts';
 export { printStatusRule, readStatusRule } from './patterns/status-rule.ts';
 export { readLoopLabel } from './patterns/loop-label.ts';
 export { readPattern } from './patterns/pattern.ts';

@@ -3,6 +3,7 @@ import { getOrCompute } from '../../base/collections/index.ts';
 import { maskText } from '../../base/secrets/index.ts';
 import { writeCall } from '../../traces/conventions/index.ts';
 import type { CallKind, SpanAttributes } from '../../traces/spans/index.ts';
+import { declaredRoute } from './declared-route.ts';
 import type { CallRecord } from './protocol.ts';
 import type { RecordIndex } from './record-file.ts';
 
@@ -57,9 +58,18 @@ function operationAttributes({ http, statement, error }: CallRecord): SpanAttrib
   return {
     ...(error !== undefined && { 'error.type': error }),
     ...(statement !== undefined && { 'db.query.text': maskLiterals(statement) }),
-    ...(http && { 'http.request.method': http.method }),
-    ...(http && { [http.role === 'server' ? 'http.target' : 'url.full']: maskText(http.url) }),
-    ...(http?.status !== undefined && { 'http.response.status_code': http.status }),
+    ...(http && requestAttributes(http)),
+  };
+}
+
+function requestAttributes(http: NonNullable<CallRecord['http']>): SpanAttributes {
+  const url = maskText(http.url);
+  const route = declaredRoute(http.route, url);
+  return {
+    'http.request.method': http.method,
+    [http.role === 'server' ? 'http.target' : 'url.full']: url,
+    ...(route !== undefined && { 'http.route': route }),
+    ...(http.status !== undefined && { 'http.response.status_code': http.status }),
   };
 }
 

@@ -150,6 +150,8 @@ export interface CallRecord {
     readonly method: string;
     readonly url: string;
     readonly status?: number;
+    /** The pattern that the framework matched, in its own syntax. It may lack the prefix of a mounted router. */
+    readonly route?: string | undefined;
   };
   /** The SQL text that the call was given. The CLI masks its literals. */
   readonly statement?: string;

@@ -71,7 +71,8 @@ function requestOf(span: Span): CallRecord['http'] {
   if (method === undefined || (role !== 'server' && role !== 'client')) return undefined;
   const path = [textOf(span, 'url.path', 'http.target') ?? '/', textOf(span, 'url.query') ?? []].flat().join('?');
   const status = Number(textOf(span, 'http.response.status_code', 'http.status_code'));
-  return { role, method, url: textOf(span, 'url.full', 'http.url') ?? path, ...(status > 0 && { status }) };
+  const route = textOf(span, 'http.route');
+  return { role, method, route, url: textOf(span, 'url.full', 'http.url') ?? path, ...(status > 0 && { status }) };
 }
 
 /** Writes a record file. */

@@ -1,4 +1,4 @@
-/** Finds the route of each HTTP request, although a recording has only its path. */
+/** Finds the route of each HTTP request: the one that the framework matched, or else a guess from the paths. */
 import { groupsOf } from '../../../base/collections/index.ts';
 import type { CallNode } from '../../../checking/checker/index.ts';
 import type { TraceEvent } from '../../../traces/trace/index.ts';
@@ -16,32 +16,43 @@ export interface Exchange {
 interface Path extends Exchange {
   readonly method: string;
   readonly segments: readonly string[];
+  /** The segments of the recorded route, where they are known. */
+  readonly declared: readonly (string | undefined)[];
 }
 
 const ID = '{id}';
 
 /**
- * The label of each request, such as `GET /rooms/{id}`. A segment is a parameter if it looks like an ID, if the
- * registration says so, or if it varies among the requests of one piece of code.
+ * The label of each request, such as `GET /rooms/{id}`. Where no route was recorded, a segment is a parameter if it
+ * looks like an ID, if the registration says so, or if it varies among the requests of one piece of code.
  */
 export function routesOf(exchanges: readonly Exchange[]): Map<CallNode, string> {
   const shapes = labelShapes(exchanges.map(({ node }) => plainEventOf(node)));
   const paths = exchanges.map((exchange, at): Path => {
     const shape = shapes[at] ?? { method: null, tokens: [] };
     const [method = '', path = ''] = printShape(shape, () => ID).split(' ');
-    return { ...exchange, method, segments: withRegistration(path.split('/'), exchange.registration) };
+    const declared = declaredSegments(exchange.node);
+    const guessed = withRegistration(path.split('/'), exchange.registration);
+    return { ...exchange, method, declared, segments: guessed.map((segment, index) => declared[index] ?? segment) };
   });
-  const families = groupsOf(paths, ({ code, method, segments }) => [code ?? segments, method, segments.length].join());
+  const families = groupsOf(paths, ({ code, method, segments, declared }) =>
+    [code ?? segments, method, segments.length, declared].join(),
+  );
   const varying = new Set(families.flatMap(varyingPrefixes));
-  const labelOf = ({ method, segments }: Path): string => `${method} ${generalized(segments, varying)}`;
-  const known = [...new Set(paths.filter(({ code }) => code !== undefined).map(labelOf))].sort();
+  const labelOf = (path: Path): string => `${path.method} ${generalized(path, varying)}`;
+  const known = [...new Set(paths.filter(isRouted).map(labelOf))].sort();
   return new Map(
-    paths.map((path) => [
-      path.node,
-      (path.code === undefined ? routeAmong(known, labelOf(path)) : undefined) ?? labelOf(path),
-    ]),
+    paths.map((path) => [path.node, (isRouted(path) ? undefined : routeAmong(known, labelOf(path))) ?? labelOf(path)]),
   );
 }
+
+const isRouted = ({ code, declared }: Path): boolean => code !== undefined || declared.some(Boolean);
+
+/** A label's path ends at a space, so spaces are escaped. */
+const declaredSegments = ({ start: { event } }: CallNode): Path['declared'] =>
+  String(event.attributes?.['http.route'] ?? '')
+    .split('/')
+    .map((segment) => (segment === '*' ? undefined : segment.replaceAll(' ', '%20')));
 
 /** A request that was refused may not have reached its handler. Literal segments sort before parameters. */
 function routeAmong(routes: readonly string[], label: string): string | undefined {
@@ -76,11 +87,11 @@ function varyingPrefixes(family: readonly [Path, ...Path[]]): string[] {
   return positions.includes(1) ? [] : positions.map((at) => [...general.slice(0, at), segments.length].join('/'));
 }
 
-function generalized(segments: readonly string[], varying: ReadonlySet<string>): string {
+function generalized({ segments, declared }: Path, varying: ReadonlySet<string>): string {
   const general: string[] = [];
-  for (const segment of segments) {
+  for (const [at, segment] of segments.entries()) {
     const isParameter = !segment.startsWith('{') && varying.has([...general, segments.length].join('/'));
-    general.push(isParameter ? ID : segment);
+    general.push(declared[at] ?? (isParameter ? ID : segment));
   }
   // Placeholders of one name must have one value.
   let count = 0;

@@ -22,7 +22,7 @@ const EXPORT = {
 /** Other instrumentation would slow the start, and may change the messages and log entries that tests compare. */
 const INSTRUMENTATIONS = [
   ...['executors', 'reactor', 'jdbc', 'r2dbc', 'spring-data'],
-  ...['servlet', 'tomcat', 'jetty', 'undertow', 'netty', 'java-http-server'],
+  ...['servlet', 'tomcat', 'jetty', 'undertow', 'netty', 'java-http-server', 'spring-webmvc'],
   ...['http-url-connection', 'java-http-client', 'apache-httpclient', 'okhttp', 'jetty-httpclient', 'reactor-netty'],
 ];
 

@@ -282,6 +282,7 @@ test('a served request holds its calls through a body parser, and sent requests 
     '    ServerResponse.status',
     '    ServerResponse.end',
   ]);
+  expect(run.calls.flatMap(({ http }) => http?.route ?? [])).toEqual(['/orders']);
 });
 
 test('children and threads with their own environment are recorded, also if they are killed', async () => {

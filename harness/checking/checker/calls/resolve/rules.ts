@@ -8,6 +8,7 @@ import { receiversOf, type Callee } from './callees.ts';
 import { foldIdentifier, wordsOfName } from './names.ts';
 import { hasQualifier, isAlias, isOtherClass, isOtherClassMock, isOtherPart, isReceiver } from './receivers.ts';
 import { isOwnWrapper, isSendersOwn, isSimilarVariable, isVariableGone, mayBeReceiver } from './receivers.ts';
+import { isOtherRoute } from './routes.ts';
 
 /**
  * - `exact`: the call is the arrow.
@@ -127,7 +128,10 @@ const LABEL_RULES: readonly Rule[] = [
     on: 'request',
     sentence: 'The process served or sent a request with the drawn method and path.',
     fit: 'exact',
-    applies: ({ arrow, callee, event }) => callee.call.role !== 'function' && arrow.hasLabel(event),
+    applies: (pair) =>
+      pair.callee.call.role !== 'function' &&
+      pair.arrow.hasLabel(pair.event) &&
+      !isOtherRoute(pair, pair.arrow, pair.event),
   },
   {
     name: 'drawn-class',

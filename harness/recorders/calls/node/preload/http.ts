@@ -12,6 +12,7 @@ import { flush } from './writer.ts';
 
 const sentCalls = new WeakMap<object, Call>();
 const servedRequests = new WeakSet<object>();
+const routeReaders = new WeakMap<object, () => unknown>();
 
 export function observeServers(): void {
   // The HTTP, HTTPS and HTTP/2 servers all inherit this method.
@@ -65,14 +66,26 @@ export function serve(request: IncomingMessage, response: ServerResponse, handle
   // Body parsers go on in the request's events, which would otherwise have the context of the connection.
   wrap(request, 'emit', (emit, self, args) => within(innermostIn(call), () => emit.apply(self, args)));
   wrap(response, 'end', (end, self, args) => {
-    answer(call, response.statusCode);
+    answer(call, response.statusCode, routeOf(request));
     flush();
     return end.apply(self, args);
   });
   response.once('close', () => {
-    answer(call, response.headersSent ? response.statusCode : undefined);
+    answer(call, response.headersSent ? response.statusCode : undefined, routeOf(request));
   });
   return within(call, handle);
+}
+
+/** Says where a framework keeps the pattern that it matched for this request. */
+export function readRouteWith(request: unknown, read: () => unknown): void {
+  // A test may pass a fake context without a request.
+  routeReaders.set(Object(request) as object, read);
+}
+
+/** Express keeps its route on the request. A path may also be a list or a regular expression. */
+function routeOf(request: IncomingMessage & { route?: { path?: unknown } }): string | undefined {
+  const route = routeReaders.get(request)?.() ?? request.route?.path;
+  return typeof route === 'string' ? route : undefined;
 }
 
 /** An injected request has no connection. Its events keep the context of their reader, as they do if it is not recorded. */
@@ -113,8 +126,8 @@ function send(request: object, method: string, url: string): Call | undefined {
   return call;
 }
 
-function answer(call: Call | undefined, status: number | undefined): void {
+function answer(call: Call | undefined, status: number | undefined, route?: string): void {
   if (call?.details.http === undefined) return;
-  if (status !== undefined) call.details.http = { ...call.details.http, status };
+  if (status !== undefined) call.details.http = { ...call.details.http, status, route };
   endCall(call);
 }

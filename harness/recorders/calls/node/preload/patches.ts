@@ -82,6 +82,16 @@ const PATCHES: readonly Patch[] = [
     replacement: `$&${RUNTIME}.serve(req, res, () => ${RUNTIME}_request($1))} function ${RUNTIME}_request($1) {`,
   },
   {
+    path: /\/fastify\/lib\/route\.js$/,
+    text: /function routeHandler ?\(req, res, params, context\b[^)]*\) \{/,
+    replacement: `$&${RUNTIME}.readRouteWith(req, () => context.config?.url);`,
+  },
+  {
+    path: /\/koa\/lib\/application\.js$/,
+    text: /handleRequest ?\(ctx, fnMiddleware\) \{/,
+    replacement: `$&${RUNTIME}.readRouteWith(ctx.req, () => ctx._matchedRoute);`,
+  },
+  {
     path: /\/hono\/dist\/(?:cjs\/)?hono-base\.js$/,
     text: /fetch = \(request, \.\.\.rest\) => \{/,
     replacement: `$&if (${RUNTIME}.isUnserved(request)) return ${RUNTIME}.serveFetch(request, () => this.fetch(request, ...rest));`,

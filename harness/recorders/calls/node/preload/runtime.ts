@@ -4,7 +4,7 @@ import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
 import { RUNTIME, type FunctionInfo, type LoadedModule, type SiteInfo } from '../rewritten.ts';
 import { enter, Frame } from './frame.ts';
 import { attemptInCall } from './guard.ts';
-import { isUnserved, observeClients, serve, serveFetch } from './http.ts';
+import { isUnserved, observeClients, readRouteWith, serve, serveFetch } from './http.ts';
 import { noteReference } from './owners.ts';
 import { correctStacks, hasInsertions, restoreFunctionTexts, trackPositions } from './positions.ts';
 import { NODE_TEST_IMPORT } from './prepare.ts';
@@ -112,6 +112,7 @@ function runtimeFor(realm: Realm): object {
     runners,
     serve,
     serveFetch,
+    readRouteWith,
     isUnserved,
     missing: MISSING,
     /** A call's receiver, while its method is read. */

@@ -1,6 +1,7 @@
 """Served and sent HTTP requests."""
 
 import re
+from typing import Any
 
 
 def test_flask_and_a_bare_wsgi_server(project):
@@ -88,3 +89,22 @@ def test_a_middleware_passes_on_what_its_test_expects(project):
         """,
     )
     assert project.record().tree == "[server GET /](layer(inner~)) [server GET /](layer(inner~))"
+
+
+def test_a_served_request_has_the_pattern_that_its_framework_matched(project: Any) -> None:
+    project.write(
+        app="def view(room): return room",
+        test_app="""
+        import app, flask, django.conf, django.http, django.test, django.urls
+        from starlette import applications, responses, routing, testclient
+        site = flask.Flask("site"); site.get("/rooms/<room>")(app.view)
+        route = routing.Route("/rooms/{room}", lambda request: responses.Response())
+        urlpatterns = [django.urls.path("rooms/<slug:room>", lambda request, room: django.http.HttpResponse())]
+        django.conf.settings.configure(ROOT_URLCONF=__name__, SECRET_KEY="x"); django.setup()
+        starlette = testclient.TestClient(applications.Starlette(routes=[route]))
+        for client in site.test_client(), starlette, django.test.Client():
+            client.get("/rooms/blue"); client.get("/none")
+        """,
+    )
+    routes = [call["http"].get("route") for call in project.record().roots]
+    assert routes == ["/rooms/<room>", None, "/rooms/{room}", None, "rooms/<slug:room>", None]

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from contextlib import nullcontext
+from collections.abc import Callable, Mapping
+from contextlib import nullcontext, suppress
 from typing import Any
 from weakref import WeakKeyDictionary
 
@@ -17,10 +17,15 @@ class Request(Call):
         super().__init__(REQUEST, parent)
         self.outer, self.request = current.get(), self
         self.http: dict[str, object] = {"role": role, "method": str(method).upper(), "url": str(url)}
+        self.read_route: Callable[[], object] = lambda: None
 
     def set_status(self, status: object) -> None:
         if isinstance(status, int):
             self.http["status"] = int(status)
+        # The reader fails if no route matched, or under another framework.
+        with suppress(Exception):
+            if isinstance(route := self.read_route(), str):
+                self.http["route"] = route
 
 
 class Responder:
@@ -75,6 +80,7 @@ def serve_wsgi(environ: object, start_response: object) -> Any:
     if isinstance(environ, dict) and "REQUEST_METHOD" in environ:
         path = f"{environ.get('SCRIPT_NAME', '')}{environ.get('PATH_INFO', '')}"
         if request := _serve(environ["REQUEST_METHOD"], path, environ.get("QUERY_STRING")):
+            request.read_route = lambda: environ["werkzeug.request"].url_rule.rule
             return StartResponse(request, start_response)
     return nullcontext(start_response)
 
@@ -84,8 +90,14 @@ def serve_asgi(scope: object, send: object) -> Any:
     if isinstance(scope, dict) and scope.get("type") == "http" and "method" in scope and "path" in scope:
         query = scope.get("query_string")
         if request := _serve(scope["method"], scope["path"], isinstance(query, bytes) and query.decode("latin-1")):
+            request.read_route = lambda: _starlette_route(scope["route"])
             return Send(request, send)
     return nullcontext(send)
+
+
+def _starlette_route(route: Any) -> object:
+    """A mount has no endpoint, and its path is only a prefix."""
+    return route.endpoint and route.path
 
 
 def _exchange(request: Request | None, status_attribute: str) -> Advice:
@@ -105,7 +117,10 @@ def patch_django(module: Any) -> None:
     """Django's test clients bypass WSGI and ASGI."""
 
     def respond(_handler: object, request: Any) -> Advice:
-        return _exchange(_serve(request.method, request.path, request.META.get("QUERY_STRING")), "status_code")
+        own = _serve(request.method, request.path, request.META.get("QUERY_STRING"))
+        if isinstance(served := own or getattr(enclosing_call(), "request", None), Request):
+            served.read_route = lambda: request.resolver_match.route
+        return _exchange(own, "status_code")
 
     around(module.BaseHandler, "get_response", respond)
     around(module.BaseHandler, "get_response_async", respond)
