@@ -43,7 +43,12 @@ function contentsOf(candidate: Candidate): [string, number][] {
   const { role, message, sending } = candidate;
   const { callee, site } = sending.call;
   if (sending.from === sending.to || role === ROLE.helper) return [[callee.key, WORTH.helper]];
-  if (role === ROLE.write) return [callee.key, message, site.key].map((key) => [key, WORTH.write / 3]);
+  if (role === ROLE.write)
+    return [
+      [callee.key, WORTH.write / 4],
+      [message, WORTH.write / 4],
+      [site.key, WORTH.write / 2],
+    ];
   return [[callee.key, hasEffect(candidate) ? WORTH.read : WORTH.call]];
 }
 

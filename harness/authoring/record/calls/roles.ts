@@ -64,8 +64,14 @@ export function ownEffectOf({ node, site, callee }: Subject): number {
   const effect = effectOfCall(node.call, node.start.event);
   if (effect === undefined || callee.kind === 'none') return ROLE.none;
   if (effect.isWrite) return ROLE.write;
+  if (isLookup(node)) return ROLE.none;
   return isSent(node) || site.outline?.use === 'awaited' || isQuery(node, site) ? ROLE.read : ROLE.none;
 }
+
+/** It reads a setting, or an item of a library's own kind of dictionary. */
+const isLookup = ({ call: { receiver = [], owners = [] } }: CallNode): boolean =>
+  /^_?(?:config\w*|env)$/iu.test(receiver.at(-1) ?? '') ||
+  owners.some((one) => /Mapping$|^ColumnCollection$/u.test(one));
 
 function isQuery(node: CallNode, { outline }: Site): boolean {
   const { name = '', isMock, receiver, library, written = '' } = node.call;
