@@ -1,7 +1,8 @@
 /** Follows a call through the participants. The sender of an arrow is the participant whose own code makes the call. */
 import { hasBody } from '../../../checking/checker/index.ts';
-import { isCatch, type Exit } from './exits.ts';
+import { endOf, isCatch, type Exit } from './exits.ts';
 import { isCalledBack, isIncomplete, type Call } from './recorded.ts';
+import { ROLE } from './roles.ts';
 import { NO_SITE, type Site } from './sites.ts';
 
 /** A participant handling one call. */
@@ -25,18 +26,24 @@ export interface Sending {
   /** It calls a function that is already running, whose inside is a run of its own. */
   readonly isRecursion?: boolean;
   readonly inner?: Activation | undefined;
+  /** A listener that its library does not wait for. */
+  readonly isDetached?: boolean;
   /** For an exit: the outermost call, which it ends. */
   readonly ended?: Call;
 }
 
 /** The code that is executing. */
 interface Frame {
+  readonly participant: string;
+  /** Its own, except in a callback that is drawn inside the function that runs it. */
   readonly activation: Activation;
   readonly path: readonly Call[];
   /** The file of the participant's function that is running. Undefined while a middleware or a hook runs. */
   readonly file: string | undefined;
   /** While other code runs: its place among the participant's calls. */
   readonly site?: Site | undefined;
+  /** In a call to a library: the library's own part, which is to call hooks and listeners. */
+  readonly library?: Activation | undefined;
   /** The frame of the caller, with the path to this call. */
   readonly outer: Frame | undefined;
 }
@@ -47,7 +54,7 @@ const PATH_MAX = 60;
 /** The activation of `participant` by a call, with the first of the `exits` that a participant's own code took. */
 export function activationOf(call: Call, participant: string, exits: readonly Exit[]): Activation {
   const activation = newActivation(call, participant);
-  const first = { activation, path: [], file: call.node.call.file, outer: undefined };
+  const first = { participant, activation, path: [], file: call.node.call.file, outer: undefined };
   const frames = new Map<Call, Frame>([[call, first]]);
   const pending: { call: Call; frame: Frame }[] = call.children
     .toReversed()
@@ -91,13 +98,13 @@ function enter(call: Call, inner: Frame): Frame | undefined {
   return call.callee.kind === 'code' ? inCode({ ...here, file }, call, frame) : inLibrary(here, call);
 }
 
-/** A callback continues the activation that passed it on. Any other code that a framework calls is left out. */
+/** A callback continues the activation that passed it on. */
 function calledBack(call: Call, frame: Frame, frames: readonly Frame[]): Frame | undefined {
   const { callee, node } = call;
   const { file } = node.call;
   const isClosureOf = (one: Frame): boolean => callee.name === undefined && one.file === file;
-  const active = frames.find((one) => one.activation.participant === callee.participant || isClosureOf(one));
-  if (active === undefined) return { ...frame, file: undefined, site: frame.site ?? call.site };
+  const active = frames.find((one) => one.participant === callee.participant || isClosureOf(one));
+  if (active === undefined) return inHook(frame, call);
   // It is the function behind a proxy or an override, or else a new run.
   if (active.activation.call.callee.key === callee.key)
     return active.path.length === 0 ? { ...active, file } : undefined;
@@ -105,29 +112,54 @@ function calledBack(call: Call, frame: Frame, frames: readonly Frame[]): Frame |
   return { ...active, file, site: undefined, path: [...active.path, { ...call, site }] };
 }
 
+/** A hook or listener that writes is drawn as called by its library. Any other code that a framework calls is left out. */
+function inHook(frame: Frame, call: Call): Frame {
+  const { library, path } = frame;
+  const { participant = '' } = call.callee;
+  if (library === undefined || library.call !== path.at(-1) || call.role !== ROLE.write)
+    return { ...frame, library: undefined, file: undefined, site: frame.site ?? call.site };
+  const inner = newActivation(call, participant);
+  send({ ...frame, participant: library.participant, activation: library, path: [call] }, call, {
+    inner,
+    isDetached: endOf(call) > endOf(library.call),
+  });
+  return { participant, activation: inner, path: [], file: call.node.call.file, outer: frame };
+}
+
 function inCode(here: Frame, call: Call, caller: Frame): Frame | undefined {
   const { participant = '', key } = call.callee;
   const frames = framesOf(caller);
-  const active = frames.find(({ activation }) => activation.participant === participant);
+  const active = frames.find((one) => one.participant === participant);
   if (frames.some(({ activation }) => activation.call.callee.key === key)) {
     if (active === caller) send(here, call, { isRecursion: true });
     return undefined;
   }
   if (active === caller || isPrivateHelper(call)) return inOwnCode(here, call);
-  if (active !== undefined) return calledBack(call, caller, frames);
+  if (active !== undefined)
+    return isFollowedByWrite(call, caller) ? { ...here, participant, outer: caller } : calledBack(call, caller, frames);
   const inner = newActivation(call, participant);
   send(here, call, { inner: hasBody(call.node) ? inner : undefined });
-  return { activation: inner, path: [], file: here.file, outer: { ...here, file: caller.file } };
+  return { participant, activation: inner, path: [], file: here.file, outer: { ...here, file: caller.file } };
+}
+
+/** A transaction commits after its callback. */
+function isFollowedByWrite(callback: Call, { path, activation }: Frame): boolean {
+  const { children } = path.at(-1) ?? activation.call;
+  return children
+    .slice(children.indexOf(callback))
+    .some(({ effect, site }) => effect === ROLE.write && site !== callback.site);
 }
 
 /** A library may call the project's code back. The statements that an ORM sends are part of its call. */
 function inLibrary(frame: Frame, call: Call): Frame {
-  if (frame.path.at(-2)?.callee.participant !== call.callee.participant) send(frame, call);
-  return frame;
+  const { participant = '' } = call.callee;
+  const library = call.children.some(isCalledBack) ? newActivation(call, participant) : undefined;
+  if (frame.path.at(-2)?.callee.participant !== participant) send(frame, call, { inner: library });
+  return { ...frame, library };
 }
 
 function inOwnCode(frame: Frame, call: Call): Frame {
-  if (call.callee.participant === frame.activation.participant) send(frame, call);
+  if (call.callee.participant === frame.participant) send(frame, call);
   if (!hasBody(call.node)) frame.activation.isPartial = true;
   return frame;
 }
@@ -136,8 +168,11 @@ function inOwnCode(frame: Frame, call: Call): Frame {
 const isPrivateHelper = ({ node: { call } }: Call): boolean =>
   call.name?.startsWith('_') === true && call.owners === undefined && call.file === (call.callerFile ?? call.file);
 
-function send({ activation, path }: Frame, call: Call, traits: Pick<Sending, 'inner' | 'isRecursion'> = {}): void {
-  const { participant: from } = activation;
+function send(
+  { participant: from, activation, path }: Frame,
+  call: Call,
+  traits: Pick<Sending, 'inner' | 'isRecursion' | 'isDetached'> = {},
+): void {
   const { participant: to, name, key } = call.callee;
   if (call.hasFailed || call.site.blocks.some(isCatch)) activation.isPartial = true;
   if (to !== undefined && name !== undefined)

@@ -11,7 +11,7 @@ export interface Exit {
   readonly site: Site;
 }
 
-const endOf = ({ node }: Call): number => node.end?.event.seq ?? Infinity;
+export const endOf = ({ node }: Call): number => node.end?.event.seq ?? Infinity;
 const isWritten = ({ isImplicit, kind }: Block): boolean => isImplicit !== true && kind !== 'function';
 export const isCatch = (block: Block): boolean => block.kind === 'catch' && isWritten(block);
 /** A `break` would end only such a fragment. */

@@ -245,8 +245,8 @@ function withDistinctLabels(drawing: Drawing): Drawing {
 }
 
 /** A call back to a participant that is waiting is a part of that participant's work, and no arrow. */
-export const isDrawable = ({ from, to }: Sending, { participants }: Nesting): boolean =>
-  from === to || !participants.includes(to);
+export const isDrawable = ({ from, to, call }: Sending, { participants }: Nesting): boolean =>
+  from === to || call.callee.kind !== 'code' || !participants.includes(to);
 
 /** `check` would take the sender's function of the same name for the call, and then miss that the call is dropped. */
 function hasWrapper({ from, to, call, path }: Sending): boolean {
@@ -255,8 +255,8 @@ function hasWrapper({ from, to, call, path }: Sending): boolean {
 }
 
 /** A callback may be queued and still wait for its own calls. */
-const isDetached = ({ call: { node, site } }: Sending): boolean =>
-  site.outline?.use !== 'awaited' && (node.call.isUnawaited === true || node.call.queuedMs !== undefined);
+const isDetached = ({ call: { node, site }, isDetached: isKnown }: Sending): boolean =>
+  isKnown ?? (site.outline?.use !== 'awaited' && (node.call.isUnawaited === true || node.call.queuedMs !== undefined));
 
 const replyTo = ({ kind, from, to, ...rest }: Arrow, text = ''): Arrow[] =>
   text === '' || kind === 'async' || from === to ? [] : [{ ...rest, kind: 'reply', from: to, to: from, text }];

@@ -47,6 +47,7 @@ export class Namer {
   readonly #called: ReadonlySet<string>;
   /** The methods that are called on several objects outside the project. */
   readonly #shared: ReadonlySet<string | undefined>;
+  readonly #storeLibraries: ReadonlySet<string | undefined>;
   readonly #callees = new Map<string, Callee>();
   readonly #byStem: ReadonlyMap<string, readonly SourceUnit[]>;
 
@@ -58,6 +59,9 @@ export class Namer {
     this.#classes = new Set([...facts.units.flatMap(({ owners }) => owners.filter(isClass)), ...this.#bases.keys()]);
     const foreign = nodes.filter(({ call }) => call.library !== undefined && call.isMock !== true);
     this.#real = new Map([...foreign, ...real].map(({ call }) => [siteOf(call), call]));
+    this.#storeLibraries = new Set(
+      [...this.#real.values()].filter((call) => storesOf(call).length > 0).map(({ library }) => library),
+    );
     this.#requests = requests;
     this.#called = new Set(nodes.map(({ call }) => `${call.callerFile} ${call.name}`));
     const methods = groupBy(
@@ -168,12 +172,18 @@ export class Namer {
     const { name = '', library, module, receiver = [] } = call;
     const [store] = storesOf({ library, receiver: receiver.length > 0 ? receiver : [name] });
     if (store !== undefined) return { kind: 'outside', participant: STORE_NAMES[store] };
-    if (library !== undefined) return { kind: 'library', participant: importedName(call, library) };
+    if (library !== undefined) return { kind: 'library', participant: this.#libraryName(call, library) };
     const participant = module === undefined ? undefined : (receiver.find(isClass) ?? this.#moduleName(module));
     if (participant !== undefined) return { kind: call.isMock === true ? 'library' : 'object', participant };
     return receiver.length > 0
       ? { kind: 'object', participant: receiver[0] }
       : { kind: 'none', participant: undefined };
+  }
+
+  /** Java imports a class, and other languages a package. The name of a store's package would stand for that store too. */
+  #libraryName({ callerFile = '', owners = [], receiver = [] }: RecordedCall, library: string): string {
+    if (callerFile.endsWith('.java')) return owners[0] ?? library;
+    return this.#storeLibraries.has(library) ? (receiver[0] ?? library) : library;
   }
 
   /** A file has the name that it is imported by, or that of the class which is named after it. */
@@ -192,10 +202,6 @@ export class Namer {
 }
 
 const isClass = (name: string): boolean => /^\p{Lu}.*\p{Ll}|^\p{Lu}+$/u.test(name);
-
-/** Java imports a class, and other languages a package. */
-const importedName = ({ callerFile = '', owners = [] }: RecordedCall, library: string): string =>
-  callerFile.endsWith('.java') ? (owners[0] ?? library) : library;
 
 const siteOf = ({ callerFile, callerLine, name }: RecordedCall): string => [callerFile, callerLine, name].join(' ');
 

@@ -216,7 +216,9 @@ function confirm(drawn: Drawn, entries: Entries, traceFor: TraceFor): Drawn | un
 function diagramOf(drawn: Drawn, name: string, entries: Entries): CallsDiagram {
   const { flow, text, arrows, verdict, stepOf } = drawn;
   const { name: entry, calls, testCount: tests } = flow.entry;
-  const folded = leftOutOf(drawn).map(({ sending: { to, call } }) => `${to}.${call.callee.name}`);
+  const folded = leftOutOf(drawn).map(
+    ({ sending: { to, call } }) => `${to}.${call.callee.name?.replace(`${to}.`, '')}`,
+  );
   return {
     ...{ name, text, entry, tests, stepOf },
     heading: headingOf(flow.entry),

@@ -43,6 +43,7 @@ export function select(entry: Entry, entries: Entries, options: SelectOptions): 
   const candidates = candidatesOf(flow, options);
   const isAllowed = ({ message }: Candidate): boolean => !rejected.has(message) && only?.has(message) !== false;
   let choice = entryChoice(flow, options);
+  let current: readonly number[] = [];
   let misses = 0;
   for (const candidate of candidates.filter((one) => [...one.around, one].every(isAllowed))) {
     const larger: Choice = new Map([
@@ -50,8 +51,11 @@ export function select(entry: Entry, entries: Entries, options: SelectOptions): 
       ...[...candidate.around, candidate].map(({ message }) => entryOf(message, changes)),
     ]);
     if (larger.size === choice.size || misses > MISSES_MAX) continue;
-    if (choice.size === 1 || fits(flow.drawing(larger), candidate, options)) choice = larger;
-    else misses++;
+    const sizes = sizesOf(flow.drawing(larger), options);
+    if (choice.size === 1 || fits(sizes, current, candidate)) {
+      choice = larger;
+      current = sizes;
+    } else misses++;
   }
   return { flow, choice: withReplies(flow, choice, options), candidates };
 }
@@ -62,18 +66,22 @@ function entryChoice({ entry }: Flow, { rejected, changes }: SelectOptions): Cho
   return new Map([['', new Set([...reply, ...(changes.get('') ?? [])])]]);
 }
 
-/** Deep fragments are as hard to read as many arrows. */
-function fits(drawing: Drawing, { role, around }: Candidate, { arrowsMax, participantsMax }: Limits): boolean {
-  if (role === ROLE.write && around.length === 0) return true;
-  const arrows = drawnArrows(drawing);
-  const participants = new Set(arrows.filter(({ kind }) => kind !== 'reply').map(({ to }) => to));
+/** The calls, the participants and the depth of fragments, as shares of their limits. */
+function sizesOf(drawing: Drawing, { arrowsMax, participantsMax }: Limits): number[] {
+  const calls = drawnArrows(drawing).filter(({ kind }) => kind !== 'reply');
   const nestingMax = Math.max(NESTING_MAX, arrowsMax / ARROWS_PER_LEVEL);
-  const shares = [
-    arrows.length / arrowsMax,
+  const participants = new Set(calls.map(({ to }) => to));
+  return [
+    calls.length / arrowsMax,
     participants.size / participantsMax,
     Math.max(...depthsOf(drawing, 1)) / nestingMax,
   ];
-  return Math.max(...shares) <= (role === ROLE.write ? WRITE_FACTOR : 1);
+}
+
+/** A size that the writes have taken beyond its limit may stay so. */
+function fits(sizes: readonly number[], before: readonly number[], { role, around }: Candidate): boolean {
+  const writeLimit = around.length === 0 ? Infinity : WRITE_FACTOR;
+  return sizes.every((size, at) => size <= Math.max(before[at] ?? 0, role === ROLE.write ? writeLimit : 1));
 }
 
 /** How deeply each fragment is nested. */
