@@ -66,8 +66,30 @@ export function activationOf(call: Call, participant: string, exits: readonly Ex
     for (const child of next.call.children.toReversed()) pending.push({ call: child, frame });
   }
   const [exit] = exits.flatMap((one) => [frames.get(one.owner) ?? []].flat().map((frame) => ({ ...one, frame })));
-  if (exit !== undefined) addExit(exit, exit.frame, call);
+  const moved = [...new Set([...frames.values()].map((frame) => frame.activation))].flatMap(moveLateWrites);
+  // The flow does not end at an exit if such a write follows it.
+  if (exit !== undefined && moved.length === 0) addExit(exit, exit.frame, call);
   return activation;
+}
+
+/** A context manager commits after the block of its `with`, so that write is drawn among the calls of its caller. */
+function moveLateWrites({ call: own, sent }: Activation): Sending[] {
+  const generators = sent.filter(({ call }) => call.node.call.ranCallback === true);
+  const moved = generators.flatMap(({ call, path, inner }) => {
+    const { children } = path.at(-2) ?? own;
+    const resumed = children[children.indexOf(call) + 1]?.node.start.event.seq ?? Infinity;
+    const late =
+      inner?.sent.filter((one) => one.call.role === ROLE.write && one.call.node.start.event.seq > resumed) ?? [];
+    for (const one of late) inner?.sent.splice(inner.sent.indexOf(one), 1);
+    const end = {
+      ...call,
+      node: { ...call.node },
+      site: { ...call.site, key: `end of ${call.site.key}`, position: Infinity },
+    };
+    return late.map((one) => ({ ...one, path: [...path.slice(0, -1), end, ...one.path] }));
+  });
+  sent.push(...moved);
+  return moved;
 }
 
 function addExit({ owner, site }: Exit, { activation, path }: Frame, ended: Call): void {
