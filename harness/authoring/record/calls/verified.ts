@@ -121,7 +121,9 @@ function faultsOf({ outcome, instances, arrows: verdicts }: SpecVerdict, arrows:
     const arrow = first && arrows[blamedArrow(first, arrows)];
     return arrow ? [{ arrow, change: changeFor(first, arrow) }] : [];
   });
-  if (violated.length > 0) return violated;
+  // A call may only seem to be missing, because of one that has to go.
+  const certain = violated.filter(({ change }) => change !== 'optional');
+  if (violated.length > 0) return certain.length > 0 ? certain : violated;
   const unchecked = verdicts.filter(
     ({ callStatus = 'checked', reason = '' }) => callStatus !== 'checked' && !reason.startsWith('waits for'),
   );
