@@ -6,7 +6,7 @@ import { unsettledArrows, type ArrowVerdict, type SpecVerdict } from '../../chec
 import type { Cause } from '../causes.ts';
 import { likelyCauseOf } from '../likely-cause.ts';
 import type { TextContext } from './context.ts';
-import { remedyLines } from './remedy-lines.ts';
+import { noRemedyLines, remedyLines } from './remedy-lines.ts';
 
 const LINES_MAX = 8;
 
@@ -28,7 +28,7 @@ const hintsFor = ({ isOfCalls }: SpecVerdict): readonly (readonly [string, strin
 export const nextStep: typeof adviceFor = (spec, causes, context) =>
   context.options.hasOwnNextStep === true
     ? []
-    : [...adviceFor(spec, causes, context), ...remedyLines(spec, context.options)];
+    : [...adviceFor(spec, causes, context), ...remedyLines(spec, context.options), ...noRemedyLines(spec)];
 
 function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: TextContext): readonly string[] {
   const commands = options.commandsFor?.(spec) ?? {};

@@ -3,6 +3,7 @@ import { printable } from '../../base/diagnostics/index.ts';
 import type { Remedy, SpecVerdict } from '../../checking/verdict/index.ts';
 
 const LISTED_MAX = 2;
+const NONE = 'no true edit is known: fix the code, or edit the diagram by hand';
 const CUT = 'no remedy was found within the limits of a check; "update" searches further';
 
 /** Without `--verbose`, long lists are shortened. `update` prints them whole before it writes. */
@@ -15,11 +16,18 @@ export function remedyLines(
   return (isRemedySearchCut === true && outcome === 'violates' && remedies.length === 0 ? [CUT] : lines).map(printable);
 }
 
+/** Says so if a complete search found no remedy for a violated diagram of calls. */
+export const noRemedyLines = ({ remedies, isRemedySearchCut, isOfCalls, outcome }: SpecVerdict): string[] =>
+  isOfCalls === true && outcome === 'violates' && remedies?.length === 0 && isRemedySearchCut !== true ? [NONE] : [];
+
 function linesOf({ steps, stopsChecking, command }: Remedy, head: string, listedMax: number): string[] {
   const listed = (items: readonly string[]): string =>
     items.slice(0, listedMax).join('; ') + (items.length > listedMax ? `; and ${items.length - listedMax} more` : '');
+  // What the lock accepts along with an edit is never left out.
+  const accepted = steps.slice(listedMax).filter((step) => step.startsWith('accept '));
+  const edits = listed(steps.filter((step) => !accepted.includes(step)));
   return [
-    `${head}: ${listed(steps)}`,
+    `${head}: ${[edits, ...accepted].join('; ')}`,
     ...(stopsChecking.length === 0 ? [] : [`  no longer checked: ${listed(stopsChecking)}`]),
     `  ${command}`,
   ];
