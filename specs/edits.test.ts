@@ -105,7 +105,9 @@ describe.each(specs.map((spec) => [`${spec.diagram.file}: ${spec.diagram.name}`,
 
     test('fails after each edit of an arrow, except those that are listed as still true', () => {
       expect(survives(diagram)).toBe(true);
-      const survivors = mutantsOf(diagram, caseCount(1, Infinity)).filter((mutant) => survives(mutant.diagram));
+      const survivors = mutantsOf(diagram, contract.flow === undefined ? caseCount(1, Infinity) : Infinity).filter(
+        (mutant) => survives(mutant.diagram),
+      );
       expect(survivors.map((mutant) => mutant.name)).toEqual(Object.keys(STILL_TRUE[name] ?? {}));
     });
 

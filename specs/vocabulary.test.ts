@@ -148,6 +148,24 @@ const TRUE: Readonly<Record<string, readonly [arrows: string, ...unchecked: stri
     'Run preStop hook',
     'SIGKILL',
   ],
+  'a server-side apply, without etcd': [
+    `participant R as CRI-O and CNI
+    kubectl->>API: PATCH the Deployment, with 2 replicas
+    API->>API: admit and persist
+    DeploymentController->>API: add a ReplicaSet
+    Kubelet->>R: pull
+    Kubelet->>Application: start
+    API-->>kubectl: all ready`,
+    'all ready',
+  ],
+  'a loop, and then its last iteration': [
+    `User->>API: set image
+    loop until done
+    DeploymentController->>API: resize RS v2
+    DeploymentController->>API: resize RS v1
+    end
+    DeploymentController->>API: set replicas to 0 at last`,
+  ],
   'a crash that only some pods have': [
     `Kubelet->>Container: start
     Container->>Container: process crashes
@@ -165,6 +183,7 @@ test.each([
   ['User->>API: create Pod', 'Scheduler->>etcd', 'write the binding'],
   ['User->>API: create Deployment', 'Scheduler->>Kubelet', 'assign the Pod'],
   ['User->>API: create Deployment', 'DeploymentController->>API', 'create Pods'],
+  ['User->>API: kubectl scale --replicas=3', 'DeploymentController->>API', 'create ReplicaSet'],
   ['User->>API: create Pod', 'etcd->>Scheduler', 'notify'],
   ['User->>API: create Pod', 'API-->>User', '202 Accepted'],
   ['User->>API: create Pod', 'Scheduler->>API', 'bind (PATCH /api/v1/pods/web)'],

@@ -10,6 +10,7 @@ const STEPS: readonly Step[] = [
   { do: 'create', ...WEB, replicas: 2 },
   { do: 'scale', ...WEB, replicas: 3 },
   { do: 'rollout', ...WEB },
+  { do: 'scale', ...WEB, replicas: 2 },
   { do: 'scale', ...WEB, replicas: 1 },
   { do: 'rollout', ...WEB },
   { do: 'fault', fault: 'container-exit', ms: 5000, skip: 0 },

@@ -144,7 +144,9 @@ function monitor(contract: Contract, { excused }: FlowRun, slice: Slice, facts: 
     .filter(Boolean)
     .map((text) => `exception "${text}"`)
     .join(', ');
-  return checkInstance(machine, slice, { ...facts, begun: true }).map((verdict) =>
-    verdict.outcome === 'conforms' && reason !== '' ? { ...verdict, reason } : verdict,
-  );
+  // After an event out of order, the monitor may see the rest as a further run.
+  const verdicts = checkInstance(machine, slice, { ...facts, begun: true });
+  return [...verdicts.filter(({ outcome }) => outcome !== 'conforms'), ...verdicts]
+    .slice(0, 1)
+    .map((verdict) => (verdict.outcome === 'conforms' && reason !== '' ? { ...verdict, reason } : verdict));
 }

@@ -12,7 +12,8 @@ export function withCallStatuses(contract: Contract, arrows: readonly ArrowVerdi
   // A dashed arrow that answers no call may need review, and must stay in the count when it has been answered.
   const sends = new Set(contract.messages.flatMap(({ kind, drawn }) => (kind === 'reply' ? [] : drawn)));
   const dashed = arrows.filter(({ index, style }) => style === 'dashed' && sends.has(index) && bound.has(index));
-  const calls = new Set([...callsAmong(contract, arrows), ...dashed]);
+  const read = arrows.filter(({ index }) => contract.readings?.some(({ drawn }) => drawn === index));
+  const calls = new Set([...callsAmong(contract, arrows), ...dashed, ...read]);
   const isComment = ({ index, from, to }: ArrowVerdict): boolean =>
     !bound.has(index) && (from === to || !own.has(from) || !own.has(to));
   return arrows.map((arrow) => {

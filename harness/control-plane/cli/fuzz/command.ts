@@ -22,7 +22,7 @@ import { removeStaleReports, reportFiles } from '../../../cli/gate/report-files.
 import { writeOutput } from '../../../cli/gate/write-output.ts';
 import { findOrigin } from '../../../cli/origin/find-origin.ts';
 import { failedInvariant, maskedJson } from '../scenario-view.ts';
-import { loadSpecs, type LoadedSpecs } from '../../../cli/specs.ts';
+import { type LoadedSpecs } from '../../../cli/specs.ts';
 import { targetFiles } from '../target/options.ts';
 import { printDiagnostics } from '../../../cli/print-diagnostics.ts';
 import { describeLevels, isInLevel } from './levels.ts';
@@ -30,7 +30,7 @@ import { WorkerPool } from './pool.ts';
 import { createFuzzProgress } from './progress.ts';
 import { formatJson, toFuzzError, writeOrThrow } from '../../../cli/fuzz/output-files.ts';
 import { readSavedFailures, readScenarioFile, saveFailure } from './saved-failures.ts';
-import { replayCommand, specsOfLevel, toFuzzOptions, type Invocation } from './setup.ts';
+import { replayCommand, loadAllSpecs, specsOfLevel, toFuzzOptions, type Invocation } from './setup.ts';
 import { failureHtml, failureReport, summaryHtml, summaryJunit } from './summary-files.ts';
 import { briefPassText } from './brief-pass.ts';
 import { summaryText, type FailureSummary, type Summary } from './summary.ts';
@@ -47,7 +47,7 @@ interface Context {
 export async function fuzzCommand(io: Io, invocation: Invocation): Promise<number> {
   const { options } = invocation;
   await removeStaleReports([options.html, options.junit].filter((file) => file !== undefined));
-  const all = await loadSpecs(invocation.paths, options);
+  const all = await withCleanStdout(invocation, () => loadAllSpecs(invocation));
   const loaded = specsOfLevel(all, options);
   if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
   try {

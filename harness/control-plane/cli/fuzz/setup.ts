@@ -33,7 +33,16 @@ export const specsOfLevel = (all: LoadedSpecs, { level = 'kubernetes' }: FuzzCom
 
 /** Loads the specs that the command line names, up to its level. */
 export const loadFuzzSpecs = async ({ paths, options }: Invocation): Promise<LoadedSpecs> =>
-  specsOfLevel(await loadSpecs(paths, options), options);
+  specsOfLevel(await loadAllSpecs({ paths, options }), options);
+
+/** Loads the specs of every level. A custom system has its own labels, so the vocabulary does not apply to it. */
+export async function loadAllSpecs({ paths, options }: Invocation): Promise<LoadedSpecs> {
+  const loaded = await loadSpecs(paths, options);
+  if (options.system === undefined || loaded.specs.every(({ contract }) => contract.flow === undefined)) return loaded;
+  const imported = await importSystem(options.system);
+  const isCustom = typeof imported !== 'string' && isCustomSystem(imported.system);
+  return isCustom ? loadSpecs(paths, { ...options, vocabulary: false }) : loaded;
+}
 
 /** Loads the system and translates the flags to library options. Throws `FuzzError`. */
 export async function toFuzzOptions(io: Io, { specs }: LoadedSpecs, options: FuzzCommandOptions): Promise<FuzzOptions> {

@@ -33,7 +33,7 @@ export function explainContract(contract: Contract): string {
   const sections: readonly (readonly [string, readonly string[]])[] = [
     ['participants', contract.lifelines.map(participantLine)],
     ['instance', flowLines(contract) ?? instanceLines(contract)],
-    ['read with the Kubernetes vocabulary', readingLines(contract)],
+    ['read with the Kubernetes vocabulary, for the trace of a control plane', readingLines(contract)],
     ['messages', drawnLines(contract)],
     ['placeholders', placeholderLines(contract)],
     ['order', orderLines(contract)],

@@ -111,9 +111,13 @@ function callOf(label: Label, above: readonly Label[]): Label | undefined {
 function canReply(label: Label, call: Label): boolean {
   if (call.call !== undefined || kindOf(call) === 'event' || isLaterResult(label, call)) return false;
   if (label.action === 'container exits') return call.action === 'stop container';
-  if (kindOf(label) === 'event') return !EVENT_WORDS.test(label.words) && looksLikeReply(label);
+  if (kindOf(label) === 'event') return !isNews(label, call) && looksLikeReply(label);
   return label.action === undefined && looksLikeReply(label);
 }
+
+/** An arrow back to a watcher is an event if it says so, is one-way, or is about another resource than the request. */
+const isNews = ({ words, arrow, noun }: Label, call: Label): boolean =>
+  EVENT_WORDS.test(words) || arrow.isOneWay || new Set([noun, call.noun].filter(Boolean)).size > 1;
 
 /** The reply to a request comes long before its pods run. */
 const isLaterResult = ({ words }: Label, call: Label): boolean =>

@@ -1,7 +1,7 @@
 /** Completes each label from the arrows around it: `write` stores the request above it, and a watch delivers it. */
 import { kindOf, type Label } from './labels.ts';
 import type { Noun } from './names.ts';
-import { anyOf, DELETION_WORDS, PHASES } from './phrases.ts';
+import { anyOf, DELETION_WORDS, INTERNAL, PHASES } from './phrases.ts';
 import type { Action, Change } from './types.ts';
 
 /** An arrow with everything that its events must have. */
@@ -30,7 +30,8 @@ const RULES: Partial<Record<Action, Rule>> = {
   'set image': () => ({ noun: 'deployments', change: 'image' }),
   evict: () => ({ noun: 'pods' }),
   'update status': reported,
-  persist: stored,
+  persist: (label, context) =>
+    isDrawnTwice(label, context) ? { action: undefined, reason: INTERNAL } : stored(label, context),
   remove: (label, { above }) => ({ noun: label.noun ?? lastWrite(above)?.noun }),
   load: (label, { above }) => ({ noun: label.noun ?? above.at(-1)?.noun }),
   'report change': (label, { above }) => causedBy(label.noun, above),
@@ -70,8 +71,8 @@ function impliedNoun({ from, to }: Label, { below }: Context): Noun {
   return named ?? (from.role === 'user' && below.some(isOfController) ? 'deployments' : 'pods');
 }
 
-const DOWN = anyOf('down|decrease|reduce|fewer|scale in|old|zero|(to|replicas) 0$');
-const UP = anyOf('up|increase|more|scale out|new');
+const DOWN = anyOf('down|decrease|reduce|fewer|scale in|old|replicaset v1|zero|(to|replicas) 0');
+const UP = anyOf('up|increase|more|scale out|new|replicaset v2');
 
 /** The direction that an arrow states, in words or as two counts such as `3 → 2`. */
 function directionOf({ words, arrow, to }: Label): Change | undefined {
@@ -98,14 +99,21 @@ function applied(label: Label, context: Context): Partial<Meaning> {
   const noun = label.noun ?? impliedNoun(label, context);
   if (label.from.role !== 'user' || noun !== 'deployments' || /\b(create|post)/.test(label.words)) return {};
   const effects = new Set(effectsIn(context.below));
-  const addsReplicaSet = context.below.some((one) => one.action === 'create' && one.noun === 'replicasets');
   if (effects.size < 2 && label.action === 'create') return {};
-  if (effects.size === 2 || addsReplicaSet) return { action: 'set image', change: 'image' };
+  if (effects.size === 2 || addsReplicaSet(context.below)) return { action: 'set image', change: 'image' };
   return effects.size === 0 ? {} : { action: 'scale', change: [...effects][0] };
 }
 
+const addsReplicaSet = (below: readonly Label[]): boolean =>
+  below.some(({ action, noun }) => action === 'create' && noun === 'replicasets');
+
+/** Server-side apply is a PATCH even if it creates the object, and may mention the replicas. */
+const SERVER_SIDE_APPLY = /^patch (?!.*scale)/;
+
 function scaled(label: Label, { below }: Context): Partial<Meaning> {
   const isOfDeployment = label.from.role === 'user' && ![label.noun, label.to.watches].includes('replicasets');
+  if (isOfDeployment && SERVER_SIDE_APPLY.test(label.words) && addsReplicaSet(below))
+    return { action: 'create', noun: 'deployments' };
   return { noun: isOfDeployment ? 'deployments' : 'replicasets', change: directionOf(label) ?? effectsIn(below)[0] };
 }
 
@@ -120,6 +128,10 @@ function reported(label: Label, { above }: Context): Partial<Meaning> {
   const [, phase] = phaseRow(label) ?? [null, isStarted ? 'Running' : undefined];
   return { noun, phase };
 }
+
+/** A self-arrow stands for the write only in a diagram without etcd. */
+const isDrawnTwice = ({ route }: Label, { above, below }: Context): boolean =>
+  route === 'api>self' && [...above, ...below].some(({ to }) => to.role === 'etcd');
 
 /** Only a pod is marked for deletion. A workload is removed at once. */
 function stored(label: Label, { above }: Context): Partial<Meaning> {

@@ -44,7 +44,10 @@ const REPLICASET_CONTROLLER: Component = {
 };
 const DEPLOYMENT_CONTROLLER: Component = {
   role: 'controller',
-  traced: [{ name: 'DeploymentController' }, { name: 'ControllerManager', when: 'k8s.resource == "pods"' }],
+  traced: [
+    { name: 'DeploymentController' },
+    { name: 'ControllerManager', when: 'k8s.resource == "pods" && has(k8s.watch.type)' },
+  ],
   watches: 'deployments',
   manages: 'replicasets',
 };
@@ -62,8 +65,8 @@ const COMPONENTS: readonly (readonly [RegExp, Component])[] = [
   [/\betcd\b|^(data ?|cluster |state )?store$/, component('etcd', 'Etcd')],
   [/\bsched(uler)?\b/, { ...component('scheduler', 'Scheduler'), ...OF_PODS }],
   [/\bkubelets?\b/, { ...component('kubelet', 'Kubelet'), ...OF_PODS }],
+  [/\b(runtime|containerd|dockerd?|cri|crio)\b(?! (hub|registry))/, component('runtime', 'Docker')],
   [/\b(registry|hub|cni|csi|proxy|webhooks?|admission|cloud|services?|informer|queue|init|sidecar|pause)\b/, OTHER],
-  [/\b(runtime|containerd|dockerd?|cri|crio)\b/, component('runtime', 'Docker')],
   [/\b(garbage collect\w+|gc)\b/, component('controller', 'GarbageCollector', 'ControllerManager')],
   [
     /\b(controller (manager|mgr)|kcm)\b|^(kube |k8s )?controllers?$|\bdeployment\b.*\breplicaset controllers?/,
@@ -75,7 +78,7 @@ const COMPONENTS: readonly (readonly [RegExp, Component])[] = [
   [/\b(kubectl|user|you|dev|developer|client|admin|administrator|engineer|cli|helm|ci)\b/, component('user', 'User')],
   [/\breplicasets?\b/, asWorkload(REPLICASET_CONTROLLER)],
   [/\bdeployments?\b/, asWorkload(DEPLOYMENT_CONTROLLER)],
-  [/\b(pods?|containers?)\b/, { ...component('pod', 'Docker', 'ApiServer'), ...OF_PODS }],
+  [/\b(pods?|containers?|app|application|process)\b/, { ...component('pod', 'Docker', 'ApiServer'), ...OF_PODS }],
   [/\b(nodes?|workers?)\b/, { ...component('node', 'Kubelet', 'ApiServer'), ...OF_PODS }],
 ];
 

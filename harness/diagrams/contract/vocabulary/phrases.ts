@@ -26,7 +26,7 @@ const TO_WORKLOAD = route('(user|controller|workload)>(api|workload)');
 const FROM_KUBELET = route('(kubelet|node)>api');
 const TO_STORE = route(`(user|api|${WATCHER})>etcd`);
 const TO_RUNTIME = route('(kubelet|node)>(runtime|pod|self)', `(user|api|${PEER})>runtime`);
-const ANY_ROUTE = /./;
+const BETWEEN_TWO = /(?<!self)$/;
 const ANY_WORDS = /^/;
 
 const CREATE = 'create|recreate|post|submit|spawn|add|launch';
@@ -41,6 +41,9 @@ const STATE = 'status|running|ready|pending|failed|succeeded|healthy|started|ava
 export const EVENT_WORDS = anyOf(`${WATCH}|event|added|modified`);
 export const DELETION_WORDS = anyOf(`${DELETE}|evict|gone`);
 
+/** Why most self-arrows are not checked. */
+export const INTERNAL = 'it is a step inside one component';
+
 const unchecked = (on: RegExp, words: RegExp, reason: string): Phrase => ({ route: on, words, reason });
 const phrase = (on: RegExp, words: string, action: Action, example?: string): Phrase => ({
   route: on,
@@ -54,8 +57,8 @@ export const PHRASES: readonly Phrase[] = [
   unchecked(/other/, ANY_WORDS, 'a control plane does not record this participant'),
   unchecked(route('user>user'), ANY_WORDS, "it happens on the user's machine"),
   // A denial, and a choice between two operations, have no single reading.
-  { route: /(?<!self)$/, words: /^(no|not|never|do(es)? not|don t|cannot|skips?)\b|\bcreates? (or |and )?deletes?\b/ },
-  unchecked(ANY_ROUTE, anyOf('heartbeat|drain|cordon|taint'), 'the flows of nodes are not followed'),
+  { route: BETWEEN_TWO, words: /^(no|not|never|do(es)? not|don t|cannot|skips?)\b|\bcreates? (or |and )?deletes?\b/ },
+  unchecked(BETWEEN_TWO, anyOf('heartbeat|drain|cordon|taint'), 'the flows of nodes are not followed'),
 
   phrase(route(`${WATCHER}>(api|etcd)`), `^(list (and )?)?(${WATCH}|poll|monitor)|watch`, 'watch', 'watch Pods'),
   phrase(
@@ -101,6 +104,8 @@ export const PHRASES: readonly Phrase[] = [
   phrase(TO_STORE, '^(\\w+ )?(delete|remove|purge)(?!ion)', 'remove', 'remove Pod'),
   phrase(TO_STORE, `^(${READ}|list|range|load)`, 'load', 'read Pod'),
   phrase(TO_STORE, `${WRITE}|${CREATE}|${BIND}|replicas|desired state`, 'persist', 'persist Pod'),
+  phrase(route('api>self'), 'store|persist|save|etcd', 'persist'),
+  unchecked(route('(api|workload)>user'), anyOf(`${STATE}|done|success`), 'the user learns this by polling'),
   phrase(route('etcd>api'), `${WATCH}|event|change`, 'report change', 'watch event'),
   {
     route: route(`api>${WATCHER}`),
@@ -122,7 +127,7 @@ export const PHRASES: readonly Phrase[] = [
   unchecked(
     route('kubelet>self', 'node>self'),
     /^(?!(pull|create|start|restart|run|stop|kill)s? .*(image|container|pod))/,
-    'it is a step inside one component',
+    INTERNAL,
   ),
   phrase(TO_RUNTIME, 'pull|download', 'pull image', 'pull image'),
   phrase(TO_RUNTIME, 'create', 'create container', 'create container'),
@@ -130,7 +135,7 @@ export const PHRASES: readonly Phrase[] = [
   phrase(TO_RUNTIME, 'run(?!n)|launch|restart|recreate|spawn', 'run container', 'run container'),
   phrase(TO_RUNTIME, 'stop|kill|sigterm|terminate|shut ?down', 'stop container', 'stop container'),
   phrase(TO_RUNTIME, 'remove|delete|rm|clean ?up', 'remove container', 'remove container'),
-  unchecked(/>self$|^(runtime|pod)>(runtime|pod)$/, ANY_WORDS, 'it is a step inside one component'),
+  unchecked(/>self$|^(runtime|pod)>(runtime|pod)$/, ANY_WORDS, INTERNAL),
 
   // Components talk only to the API server, so such an arrow is false.
   phrase(route(`${PEER}>${PEER}`), `${CREATE}|${DELETE}|${BIND}|${WATCH}|scale|start|run|delegate|trigger`, 'message'),

@@ -5,10 +5,15 @@ import { findRequest } from '../patterns/request-line.ts';
 import { componentOf, usualNameOf, wordsOf } from './names.ts';
 
 const KUBERNETES_WORD = /\b(kube\w*|k8s|etcd|pods?|replicasets?|deployments?)\b/;
-const TRACED_LABEL = /^$|\b(PullImage|[A-Z][a-z]+Container|ContainerDied)\b|^watch [A-Z]+ \S+\//;
+const TRACED_LABEL =
+  /^$|^(Failed|Found|Sync|Connection|List|Container)[A-Z]\w+$|\b(PullImage|[A-Z][a-z]+Container|ContainerDied)\b|^watch [A-Z]+ \S+\//;
+
+/** Each arrow is compared with all others. A longer diagram was generated, and its binding can still name the vocabulary. */
+const ARROWS_MAX = 500;
 
 /** Whether the diagram describes Kubernetes in its own words. One that has the trace's names and labels is matched as drawn. */
 export function needsVocabulary(diagram: Diagram): boolean {
+  if (diagram.messages.length > ARROWS_MAX) return false;
   const { lifelines, arrows } = drawingOf(diagram);
   const texts = [...lifelines.map(({ label }) => label), ...arrows.map(({ text }) => text)];
   if (!texts.some((text) => KUBERNETES_WORD.test(wordsOf(text)))) return false;
