@@ -13,6 +13,12 @@ import { withSpecsGate } from './testing/gate.ts';
 import { simulateLifecycle } from './testing/lifecycle.ts';
 import { simulate } from './testing/simulation.ts';
 
+const WATCHES_PODS = 'that component also gets the watch event';
+const IS_STORED = 'the API server does store that the pod is terminating';
+const IS_REMOVED = "the kubelet does remove the pod's container";
+const IS_WRITTEN_EARLIER = 'the Deployment was also stored before this request';
+const BRANCHES_INTERLEAVE = 'the arrows change branches, and this trace has both new orders';
+
 /** By diagram: the mutants that pass, each with the reason why it is still true. Only a deep run tries every participant. */
 const STILL_TRUE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'specs/k8s-diagram-collection/diagrams.md: k8s-event-seq-complicate.md': {
@@ -22,6 +28,31 @@ const STILL_TRUE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     }),
     '23 swapped':
       "the reply to the scheduler and etcd's event for the kubelet share no participant, so they have no order",
+  },
+  'specs/lifecycle/cascading-deletion.mmd: cascading-deletion.mmd': {
+    '6 to etcd': IS_STORED,
+    '6 to GC': WATCHES_PODS,
+    '8 to Runtime': IS_REMOVED,
+  },
+  'specs/lifecycle/eviction.mmd: eviction.mmd': {
+    '3 to RC': WATCHES_PODS,
+    '3 to Scheduler': WATCHES_PODS,
+    '5 to Runtime': IS_REMOVED,
+    '5 swapped': BRANCHES_INTERLEAVE,
+  },
+  'specs/lifecycle/rolling-update.mmd: rolling-update.mmd': {
+    '1 swapped': IS_WRITTEN_EARLIER,
+    '7 swapped': BRANCHES_INTERLEAVE,
+    '9 from Kubelet': 'the kubelet sends the final deletion',
+    '9 from User': 'the scenario later evicts a pod of that ReplicaSet',
+  },
+  'specs/lifecycle/scale-down.mmd: scale-down.mmd': {
+    '1 doubled': 'the scenario scales down twice',
+    '1 swapped': IS_WRITTEN_EARLIER,
+    '6 to etcd': IS_STORED,
+    '6 to DC': WATCHES_PODS,
+    '6 to RC': WATCHES_PODS,
+    '8 to Runtime': IS_REMOVED,
   },
 };
 

@@ -77,6 +77,9 @@ function replyEntry(
     : undefined;
 }
 
+/** A pod has no API group, and its status is always patched. Only a scheduler's patch can be a binding. */
+const NO_SECOND_FORM = /apps\/pods| PUT .*pods.*status$|^(?!scheduler)\w+ PATCH /;
+
 function entryOf(meaning: Meaning, { parameters = {} }: BindingContent): MessageDetails {
   const { action, parts = [], noun = 'pods', reason = NEEDS_REVIEW } = meaning;
   if (action === undefined) return { unobservable: reason };
@@ -91,8 +94,7 @@ function entryOf(meaning: Meaning, { parameters = {} }: BindingContent): Message
   const { match, or, ...rest } = ACTIONS[action].entry;
   const when = fill([rest.when, ...conditionsOf(meaning)].filter(Boolean).join(' && '));
   if (action === 'watch') return { match: when };
-  // A pod has no API group, and its status is always patched.
-  const hasSecondForm = or !== undefined && !/apps\/pods|^PUT .*pods.*status$/.test(fill(or));
+  const hasSecondForm = or !== undefined && !NO_SECOND_FORM.test(`${meaning.from.role} ${fill(or)}`);
   return {
     ...rest,
     ...(match && { match: fill(match) }),

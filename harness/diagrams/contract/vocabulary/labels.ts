@@ -110,14 +110,15 @@ function callOf(label: Label, above: readonly Label[]): Label | undefined {
 
 function canReply(label: Label, call: Label): boolean {
   if (call.call !== undefined || kindOf(call) === 'event' || isLaterResult(label, call)) return false;
+  if (label.arrow.isOneWay && label.arrow.line === 'solid') return false;
   if (label.action === 'container exits') return call.action === 'stop container';
   if (kindOf(label) === 'event') return !isNews(label, call) && looksLikeReply(label);
   return label.action === undefined && looksLikeReply(label);
 }
 
-/** An arrow back to a watcher is an event if it says so, is one-way, or is about another resource than the request. */
-const isNews = ({ words, arrow, noun }: Label, call: Label): boolean =>
-  EVENT_WORDS.test(words) || arrow.isOneWay || new Set([noun, call.noun].filter(Boolean)).size > 1;
+/** An arrow back to a watcher is an event if it says so, or is about another resource than the request. */
+const isNews = ({ words, noun }: Label, call: Label): boolean =>
+  EVENT_WORDS.test(words) || new Set([noun, call.noun].filter(Boolean)).size > 1;
 
 /** The reply to a request comes long before its pods run. */
 const isLaterResult = ({ words }: Label, call: Label): boolean =>
