@@ -223,6 +223,20 @@ test('a run that another change interrupts may end early, and the verdict says s
   expect(verdict.remarks).toContain('some runs conform under the exception "another change overlapped it"');
 });
 
+test('the status after a restart is required, but need not repeat the phase', () => {
+  const restart = 'Runtime->>Kubelet: exits\nKubelet->>Runtime: restart\nKubelet->>API: status Running';
+  const isStatus = ({ event }: Trace['events'][number]): boolean => event.label.endsWith('/status');
+  const withoutPhase = trace.events.map((one) => {
+    const attributes = Object.entries(one.event.attributes ?? {}).filter(([name]) => name !== 'k8s.pod.phase');
+    return isStatus(one) ? { ...one, event: { ...one.event, attributes: Object.fromEntries(attributes) } } : one;
+  });
+  expect(uncheckedIn(verdictOf(restart, { ...trace, events: withoutPhase }))).toEqual([]);
+  const crash = trace.events.findIndex(({ event }) => event.attributes?.['process.exit.code'] === 1);
+  const deletion = trace.events.findLastIndex(({ event }) => event.from === 'User' && event.label.startsWith('DELETE'));
+  const events = trace.events.slice(0, deletion).filter((one, at) => at < crash || !isStatus(one));
+  expect(firstViolated(verdictOf(restart, { ...trace, events }))).toBe('status Running');
+});
+
 test('an unknown label is not checked and gets the nearest phrases, until the binding has an entry', () => {
   const arrows = 'User->>API: create Pod\nKubelet->>Runtime: grab image';
   const unread = verdictOf(arrows);

@@ -38,6 +38,7 @@ const ATTRIBUTES = {
   replicaset: 'k8s.replicaset.name',
   pod: 'k8s.pod.name',
   uid: 'k8s.pod.uid',
+  node: 'k8s.node.name',
   desired: 'k8s.replicas.desired',
   image: 'container.image.name',
   paused: 'k8s.deployment.paused',
@@ -60,7 +61,7 @@ interface Exchange {
   readonly text: string;
 }
 
-type PodState = 'starting' | 'running' | 'stopping' | 'ended' | 'gone';
+type PodState = 'starting' | 'running' | 'crashed' | 'stopping' | 'ended' | 'gone';
 
 interface Pod {
   readonly state: PodState;
@@ -79,6 +80,7 @@ const POD_CREATION = / POST \S+\/pods /;
 /** A final deletion that only updates the object, or an update that removes it. */
 const FINALIZER = /(DELETE \/apis\/|^kubelet>\w+ DELETE )\S+ PUT |(PUT|PATCH) \S+ DELETE /;
 const HELD = 'a finalizer delayed a deletion';
+const START = / (StartContainer|docker run) /;
 const CRASH = /^\w+>kubelet (ContainerDied|FoundExited)/;
 
 const OBJECT_REQUEST = /^[A-Z]+ \/(?:api|apis\/apps)\/v1\/(?:namespaces|pods|nodes)\b/;
@@ -135,6 +137,7 @@ function record(exchange: Exchange, families: Map<string, Family>): Fact | undef
     specs: new Map(),
     pods: new Map(),
   }));
+  noteAdoption(keys, families);
   const pod = family.pods.get(String(names.pod));
   const isCrash = CRASH.test(text) && isLive(pod, values);
   if (isCrash || isFromOutside(text)) disturb(family, family.specs.get(root));
@@ -147,11 +150,18 @@ function record(exchange: Exchange, families: Map<string, Family>): Fact | undef
 
 /** The container of a deleted pod may exit after its name was used again. */
 const isLive = (pod: Pod | undefined, { uid }: Values): boolean =>
-  pod !== undefined && ['starting', 'running'].includes(pod.state) && (uid === undefined || uid === pod.values.uid);
+  pod !== undefined &&
+  ['starting', 'running', 'crashed'].includes(pod.state) &&
+  (uid === undefined || uid === pod.values.uid);
 
 /** A user's request, or the adoption or release of a pod, which moves it to another family. */
 const isFromOutside = (text: string): boolean =>
   WRITE.test(text) && /^user>|^replicasetcontroller>\w+ PATCH \S+\/pods\//.test(text);
+
+/** The later events of an adopted object are in its owner's family. */
+function noteAdoption([, ...owned]: readonly string[], families: ReadonlyMap<string, Family>): void {
+  for (const { episode } of owned.flatMap((key) => families.get(key) ?? [])) episode.excuse ??= 'its owner changed';
+}
 
 const newEpisode = (): Episode => ({ createdPods: [], active: new Set() });
 
@@ -164,11 +174,14 @@ function disturb(family: Family, spec: Values = {}): void {
 }
 
 /** Whether exactly the desired pods run. */
-function isAtRest({ pods }: Family, spec: Values): boolean {
+function isAtRest({ pods, specs }: Family, spec: Values): boolean {
   const present = [...pods.values()].filter(({ state }) => !['ended', 'gone'].includes(state));
   const isCurrent = ({ image = spec.image }: Values): boolean => image === (spec.image ?? image);
+  const owners = [...specs.values()].filter(({ replicaset }) =>
+    present.some(({ values }) => values.replicaset === replicaset),
+  );
   return (
-    present.length === (spec.desired ?? present.length) &&
+    [spec, ...owners].every(({ desired = present.length }) => desired === present.length) &&
     present.every(({ state, values }) => state === 'running' && isCurrent(values))
   );
 }
@@ -205,13 +218,16 @@ const POD_STATES: readonly (readonly [PodState, (exchange: Exchange, before: Pod
   ['gone', ({ text, values }) => text.includes(' DELETE ') && values.grace === 0],
   ['stopping', ({ text }, before) => before === 'stopping' || / DELETE |\/eviction /.test(text)],
   ['ended', ({ values }, before) => before === 'ended' || ['Failed', 'Succeeded'].includes(String(values.phase))],
+  // A status that was under way at the crash still says that the pod runs.
+  ['starting', ({ text }) => START.test(text)],
+  ['crashed', ({ text }, before) => before === 'crashed' || CRASH.test(text)],
   ['running', ({ values }) => values.phase === 'Running' && values.ready !== false],
-  ['running', ({ text, values }, before) => before === 'running' && values.phase === undefined && !CRASH.test(text)],
+  ['running', ({ values }, before) => before === 'running' && values.phase === undefined],
 ];
 
 function recordPod(exchange: Exchange, { pods, episode }: Family, isCrash: boolean): Change | undefined {
   const { text, values } = exchange;
-  if (!isCrash && !WRITE.test(text)) return undefined;
+  if (!isCrash && ![WRITE, START].some((pattern) => pattern.test(text))) return undefined;
   const before = pods.get(String(values.pod));
   const state = POD_STATES.find(([, fits]) => fits(exchange, before?.state))?.[0] ?? 'starting';
   addToEpisode(episode, exchange, before?.state);
@@ -222,6 +238,7 @@ function recordPod(exchange: Exchange, { pods, episode }: Family, isCrash: boole
 
 function addToEpisode(episode: Episode, { text, values }: Exchange, before: PodState | undefined): void {
   if (POD_CREATION.test(text)) episode.createdPods.push(namesIn(values));
+  if (POD_CREATION.test(text) && values.node !== undefined) episode.excuse ??= 'a pod was created on its node';
   if (before !== 'ended') episode.active.add(String(values.replicaset));
   if (before === 'starting' && text.includes(' DELETE ')) episode.excuse ??= 'a pod was deleted before it ran';
 }

@@ -4,7 +4,7 @@ import { pairsOf } from '../ordering/order.ts';
 import type { Contract, ContractMessage, Node } from '../types.ts';
 import { mapChildren } from '../walk-term.ts';
 import { kindOf } from './labels.ts';
-import { has, type Meaning } from './meanings.ts';
+import { has, lastOnNode, type Meaning } from './meanings.ts';
 import { anyOf } from './phrases.ts';
 import type { Action, FlowStep } from './types.ts';
 
@@ -94,7 +94,7 @@ const OPTIONAL: readonly ((meaning: Meaning, above: readonly Meaning[]) => boole
   (meaning, above) =>
     meaning.action === 'update status' &&
     meaning.phase !== 'Running' &&
-    has(above, 'stop container', 'container exits'),
+    has(lastOnNode(above), 'stop container', 'remove container', 'container exits'),
   // The arrow may depend on a request or a failure that is not checked.
   (_, above) => above.some(isUnknownCause),
   // Whether a pod is replaced depends on why it went away, which this diagram does not draw.

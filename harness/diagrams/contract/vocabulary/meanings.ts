@@ -123,11 +123,18 @@ const phaseRow = ({ words }: Label): (typeof PHASES)[number] | undefined => PHAS
 function reported(label: Label, { above }: Context): Partial<Meaning> {
   const noun = label.noun ?? (/status (to )?running/.test(label.words) ? 'pods' : label.from.watches);
   if (noun !== 'pods') return { noun: noun ?? above.find(({ action }) => action !== undefined)?.noun };
-  const latest = above.filter((one) => kindOf(one) === 'runtime' || one.action === 'container exits').slice(-1);
-  const isStarted = has(latest, 'create container', 'start container', 'run container');
+  const isStarted = has(lastOnNode(above), 'create container', 'start container', 'run container');
   const [, phase] = phaseRow(label) ?? [null, isStarted ? 'Running' : undefined];
-  return { noun, phase };
+  return { noun, phase: isStarted && isRestart(above) ? undefined : phase };
 }
+
+/** The latest arrow about the container, if there is one. */
+export const lastOnNode = (above: readonly Meaning[]): readonly Meaning[] =>
+  above.filter((one) => kindOf(one) === 'runtime' || one.action === 'container exits').slice(-1);
+
+/** A pod stays `Running` while its container restarts, so the patch of its status has no phase. */
+const isRestart = (above: readonly Meaning[]): boolean =>
+  above.findLast((one) => has([one], 'create', 'container exits'))?.change === 'crash';
 
 /** A self-arrow stands for the write only in a diagram without etcd. */
 const isDrawnTwice = ({ route }: Label, { above, below }: Context): boolean =>
