@@ -11,8 +11,7 @@ import { join } from 'node:path';
 export default function buildCli() {
   // No test uses the network. Node would read these certificates at each of some thousand starts.
   delete process.env.NODE_EXTRA_CA_CERTS;
-  // `check` demands all tests in CI. Our tests must have the same results there, and stay out of the job's summary.
-  delete process.env.CI;
+  // Our tests must stay out of a job's summary.
   delete process.env.GITHUB_STEP_SUMMARY;
   // specs/diagrams.test.ts leaves the conformance summary here, for the teardown.
   process.env.ASDRAWN_SUMMARY_FILE = join(tmpdir(), `asdrawn-summary-${randomUUID()}.txt`);

@@ -4,7 +4,7 @@ import { addReceiverOptions } from '../trace-sources/receiver-options.ts';
 import { examples, type Run } from './definition.ts';
 import { addLimitOptions } from './limit-options.ts';
 import { duration, positiveCount } from './option-values.ts';
-import { addReportOptions, ALL_TESTS_HELP, SOME_TESTS_HELP, SURE_HELP, UPDATE_LOCK_HELP } from './report-options.ts';
+import { addReportOptions, ALL_TESTS_HELP, SURE_HELP, UPDATE_LOCK_HELP } from './report-options.ts';
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
 
 const PAGES = `
@@ -48,8 +48,7 @@ export function addMergeCommand(program: Command, run: Run): void {
     .argument('<result...>', 'files written by --save-result, or folders of them')
     .option('--shards <n>', 'fail unless there are exactly this many results', positiveCount)
     .option('-u, --update-lock', UPDATE_LOCK_HELP)
-    .option('--all-tests', ALL_TESTS_HELP)
-    .option('--no-all-tests', SOME_TESTS_HELP);
+    .option('--all-tests', ALL_TESTS_HELP);
   addVerdictOptions(command)
     .addHelpText(
       'after',

@@ -5,7 +5,7 @@ import { once, percent } from './option-values.ts';
 export const SURE_HELP = 'report inconclusive if a note says that something was not checked';
 export const UPDATE_LOCK_HELP = 'accept the paths that the tests take now, in asdrawn.lock';
 export const ALL_TESTS_HELP = 'fail if a test in the lock did not run; with -u, forget that test';
-export const SOME_TESTS_HELP = 'let a run of only some tests pass, even in CI';
+export const SOME_TESTS_HELP = 'undo --all-tests, which the action adds';
 
 /** Adds the options for reports and the coverage threshold. Earlier reports are removed before the command runs. */
 export function addReportOptions(command: Command): Command {

@@ -1,14 +1,13 @@
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { shippedSpecs } from '../input/shipped-specs.ts';
 import type { CheckFlags } from './check-flags.ts';
-import { ciDefaults } from './ci-defaults.ts';
 import { findConfig, loadConfig } from './load-config.ts';
 import { compileOptionsOf } from './project-settings.ts';
 import { removeStaleReports, reportFiles } from './report-files.ts';
 
 /** Runs `asdrawn check` with the settings of the config file, if there is one. */
 export async function runCheck(io: Io, named: readonly string[], flags: CheckFlags): Promise<number> {
-  const project = await projectOf(io, named, { ...ciDefaults(flags), ...flags }, removeStaleReports);
+  const project = await projectOf(io, named, { ...flags }, removeStaleReports);
   return project === null ? EXIT_AUTHOR_ERROR : dispatch(io, project.paths, project.options);
 }
 

@@ -13,12 +13,9 @@ afterAll(() => {
 function bookings() {
   const cwd = mkdtempSync(join(scratch, 'project-'));
   cpSync(join(import.meta.dirname, 'testdata/bookings'), cwd, { recursive: true });
-  const run = (line: string, CI = '') => {
+  const run = (line: string) => {
     const args = line.split(' ');
-    const { status, stdout, stderr } = runCli(args, {
-      cwd,
-      env: { ...process.env, CI },
-    });
+    const { status, stdout, stderr } = runCli(args, { cwd });
     return { status, said: stdout + stderr };
   };
   const read = (file: string) => readFileSync(join(cwd, file), 'utf8');
@@ -51,19 +48,19 @@ test('a test that skips itself midway fails only a job that demands all tests, a
   expect(run('check')).toEqual(result(1, /charge/u));
 });
 
-test('in CI, a skipped test does not hide a deleted call', () => {
+test('with --all-tests, a skipped test does not hide a deleted call', () => {
   const { run, edit } = bookings();
   edit('stay.test.cjs', "test('books", "test.skip('books");
   edit('app.cjs', /.*\.charge\(.*/u, '');
-  expect(run('check', 'true')).toEqual(result(3, /1 test in the lock did not run/u));
+  expect(run('check --all-tests')).toEqual(result(3, /1 test in the lock did not run/u));
 });
 
-test('in CI, a shard may run some tests, but the shards together must run all', () => {
+test('a shard may run some tests, but the shards together must run all', () => {
   const { run, edit } = bookings();
   edit('stay.test.cjs', "test('a voucher", "test.skip('a voucher");
-  expect(run('check --save-result out/1.json', 'true').status).toBe(0);
-  expect(run('merge out', 'true').status).toBe(3);
-  expect(run('merge out --no-all-tests', 'true').status).toBe(0);
+  expect(run('check --save-result out/1.json').status).toBe(0);
+  expect(run('merge out --all-tests').status).toBe(3);
+  expect(run('merge out').status).toBe(0);
 });
 
 test('a printed remedy keeps the flags of the check, which then passes', () => {

@@ -4,7 +4,6 @@ import { countsOfShards, countsText, verdictsOfShards, type Shard } from '../../
 import { isLeftToOtherTests, judgeRun, type SpecVerdict } from '../../checking/verdict/index.ts';
 import type { CheckOptions } from '../check-command.ts';
 import { fileError, filesBelow, outputProblem, problem, type Problem } from '../files.ts';
-import { ciDefaults } from '../gate/ci-defaults.ts';
 import { loadLock, type LockOptions } from '../gate/load-lock.ts';
 import { removeStaleReports } from '../gate/report-files.ts';
 import { projectOf } from '../gate/run-check.ts';
@@ -29,8 +28,7 @@ export interface MergeOptions extends CheckOptions {
 
 /** `asdrawn merge RESULT...`: combines saved results into one verdict, writes the reports and returns the exit code. */
 export async function mergeCommand(io: Io, paths: readonly string[], flags: MergeOptions): Promise<number> {
-  const options = (await projectOf(io, paths, { ...ciDefaults(flags), ...flags, logs: [] }, removeStaleReports))
-    ?.options;
+  const options = (await projectOf(io, paths, { ...flags, logs: [] }, removeStaleReports))?.options;
   if (options === undefined) return EXIT_AUTHOR_ERROR;
   const { value: shards, diagnostics: problems } = await readShards(paths);
   const blocked = await outputProblem(
