@@ -109,13 +109,23 @@ function lateness(marks: readonly string[]): number {
   return marks.includes('&') ? 1_000_000 : 0;
 }
 
-/** Reads the facts about the source from `classes=A,B<Base`, `mentions=word:File:File,word` and `aliases=variable:File:alias`. */
-export function sourceFactsOf(args: ReadonlyMap<string, string>): Pick<CallsFacts, 'classes' | 'mentions' | 'aliases'> {
+/**
+ * Reads the facts about the source from `classes=A,B<Base`, `mentions=word:File:File,word`, `aliases=variable:File:alias`
+ * and `collections=File:variable:method`.
+ */
+export function sourceFactsOf(
+  args: ReadonlyMap<string, string>,
+): Pick<CallsFacts, 'classes' | 'mentions' | 'aliases' | 'collectionCalls'> {
   const listOf = (key: string, separator: string): string[][] =>
     (args.get(key)?.split(',') ?? []).map((item) => item.split(separator));
   return {
     classes: listOf('classes', '<').map(([name = '', ...bases]) => ({ name, bases })),
     mentions: listOf('mentions', ':').map(([name = '', ...files]) => ({ name, files: files.map(fileOf) })),
+    collectionCalls: listOf('collections', ':').map(([stem = '', variable = '', name = '']) => ({
+      file: fileOf(stem),
+      variable,
+      name,
+    })),
     aliases: listOf('aliases', ':').map(([name = '', stem = '', alias = '']) => ({ name, file: fileOf(stem), alias })),
   };
 }

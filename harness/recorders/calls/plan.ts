@@ -4,6 +4,7 @@ import type { Contract } from '../../diagrams/contract/index.ts';
 import type { CallDelay } from '../../traces/conventions/index.ts';
 import type { CallsFacts, SourceUnit } from '../../traces/trace/index.ts';
 import { aliasesIn } from './aliases.ts';
+import { collectionCallsIn } from './collection-calls.ts';
 import { historyOf } from './history.ts';
 import type { RecordingPlan } from './protocol.ts';
 import { FILES_MAX, languageOf, textOfFile, wordsOfFile, type ProjectSource } from './source.ts';
@@ -54,7 +55,20 @@ export function planCalls(
     root,
     mentions.filter(({ name }) => qualifiers.some((one) => one === name)),
   );
-  const facts = { units: recorded, functions, absent, gaps, classes, mentions, aliases, isBroad: true };
+  const collectionCalls = units
+    .filter((unit) => drawn.some((name) => callers?.get(name)?.includes(unit)))
+    .flatMap(({ file }) => collectionCallsIn(file, textOfFile(root, file), drawn));
+  const facts = {
+    units: recorded,
+    functions,
+    absent,
+    gaps,
+    classes,
+    mentions,
+    aliases,
+    collectionCalls,
+    isBroad: true,
+  };
   return {
     files: recorded.map(({ file }) => file),
     functions,

@@ -7,6 +7,7 @@ import type { Span } from '../../traces/spans/index.ts';
 import { startJavaRecorder } from './java/index.ts';
 import { nodeRecorder } from './node/index.ts';
 import { createSpanCopier } from './own-spans.ts';
+import { withParsedFunctions } from './parsed-functions.ts';
 import { planCalls, type CallsRequest } from './plan.ts';
 import { PLAN_VARIABLE, TEST_PATTERN, type Recorder, type RecordingPlan } from './protocol.ts';
 import { pythonRecorder } from './python/index.ts';
@@ -70,7 +71,7 @@ export async function startCalls({
   err,
 }: CallsOptions): Promise<CallsSession | { readonly problem: Diagnostic }> {
   const root = await realpath(given);
-  const source = readSource(root);
+  const source = await withParsedFunctions(root, readSource(root), 'contracts' in request ? request.contracts : []);
   const { facts, participants, ...wanted } = planCalls(request, root, source);
   const kinds = new Set(participants.map(languageOf));
   if (wanted.delay !== undefined && kinds.size > 0 && !kinds.has('node') && !kinds.has('python'))

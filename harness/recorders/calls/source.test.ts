@@ -1,6 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { removalOf } from './history.ts';
 import { maskLiterals } from './call-kinds.ts';
+import { collectionCallsIn } from './collection-calls.ts';
+import { parsedUnit } from './parsed-functions.ts';
 import { unitOf } from './source.ts';
 
 test.each([
@@ -50,4 +52,24 @@ test('a name was renamed only if one other name took its place', () => {
   expect(removalOf('load', patch('a.py', '-PROMPT = "first load the file"'))).toBeUndefined();
   expect(removalOf('load', patch('a.js', '-const load = async (path) => {'))).toEqual({});
   expect(removalOf('load', patch('tests/test_a.py', '-def load(path):'))).toBeUndefined();
+});
+
+test.each([
+  ['a.py', 'LIMIT = (\n  1\n)\ndef report():\n    line = (\n        1\n    )\n    send(\n        line)\n', ['report']],
+  [
+    'a.js',
+    'function sum(rows) {\n  const line = (\n    1);\n  const ids = rows.map((row) => row.id);\n  send(ids,\n    line);\n}',
+    ['sum'],
+  ],
+  ['a.js', 'class Cart { add() {} }\nexports.show = wrap(async () => {\n});', ['Cart', 'show', 'add']],
+  ['A.java', 'interface Loans {\n  Loan find(long id);\n}', ['Loans', 'find']],
+  ['a.js', 'function broken( {', ['broken']],
+])('a parsed %s has its functions, and no variables or calls: %j', async (file, text, functions) => {
+  expect((await parsedUnit(unitOf(file, text), text)).functions).toEqual(functions);
+});
+
+test('a call is on a collection only if its file assigns one to the variable', () => {
+  const text =
+    'near: Map<string, Row> = new Map();\nfar = new Redis();\nthis.near.get(1); this.far.get(1); near.clear();';
+  expect(collectionCallsIn('a.ts', text, ['get'])).toEqual([{ file: 'a.ts', variable: 'near', name: 'get' }]);
 });

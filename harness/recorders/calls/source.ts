@@ -1,4 +1,4 @@
-/** Lists a project's source files and the names that they declare. Patterns are enough for that, in any language. */
+/** Lists a project's source files and the names that they declare. It uses patterns, which `parsed-functions.ts` corrects. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import type { CallsFacts, SourceUnit } from '../../traces/trace/index.ts';
@@ -57,6 +57,7 @@ const FUNCTION = pattern(
     String.raw`(?<![\w$])${NAME}(?:: *[\w.<>]+)? *[=:] *(?:[\w.]+\( *)?(?:async\b|function\b|\([^()\n]*\)[^=;\n]*=>|\w+ *=>|\(\r?$)`,
   ].join('|'),
 );
+const PYTHON_FUNCTION = pattern(String.raw`^[ \t]*(?:async +)?def +${NAME}`);
 const CALLED = /(?<![\w$])[A-Za-z_$][\w$]*(?=(?:\?\.|<[^<>()\n]{0,99}>)?\()/gu;
 const IMPORT = String.raw`\bimport\b(?<imported>[^'"\n({#/]*(?:[({][^'")}]*)?)|(?:\bfrom |\brequire\()['"].*?['"]`;
 const STRING = String.raw`"{3}[^]*?"{3}|'{3}[^]*?'{3}|(?<quote>['"\x60])(?<literal>(?:\\.|[^\\\n]){0,400}?)\k<quote>`;
@@ -114,7 +115,7 @@ export function unitOf(file: string, source: string): SourceUnit {
   return {
     file,
     owners: [...new Set([...classes, ...namesOf(TOP_LEVEL)])],
-    functions: [...new Set([...classes, ...namesOf(FUNCTION)])],
+    functions: [...new Set([...classes, ...namesOf(languageOf(file) === 'python' ? PYTHON_FUNCTION : FUNCTION)])],
   };
 }
 

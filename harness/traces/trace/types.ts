@@ -94,6 +94,8 @@ export interface CallsFacts {
   readonly mentions?: readonly { readonly name: string; readonly files: readonly string[] }[];
   /** The other names that a variable of a binding has in a file, such as the parameter of a helper. */
   readonly aliases?: readonly { readonly name: string; readonly file: string; readonly alias: string }[];
+  /** The calls of drawn names that the participants' source makes on built-in collections. */
+  readonly collectionCalls?: readonly CollectionCall[];
   /** Calls to mocks may be missing, although their callers were recorded. */
   readonly unseenMocks?: boolean;
   /** All functions of `units` were recorded, whatever the diagrams name. */
@@ -104,6 +106,13 @@ export interface CallsFacts {
   readonly tests?: readonly TestStatus[];
   /** The IDs of the tests whose calls were left out, because they failed. */
   readonly failedTests?: readonly string[];
+}
+
+/** A call such as `cache.get()` on a map, list or set, which is never recorded. */
+export interface CollectionCall {
+  readonly file: string;
+  readonly variable: string;
+  readonly name: string;
 }
 
 /** Whether a test ran, is still in its file but did not run, or is no longer in that file. `id` is its name in the lock. */

@@ -22,6 +22,7 @@ import { observeSites, type Engine } from './monitor/order.ts';
 import type { Callee } from './resolve/callees.ts';
 import { Resolution, type ResolvedCall } from './resolve/resolution.ts';
 import { StaleNames } from './resolve/stale-names.ts';
+import { routesNear } from './resolve/stale-routes.ts';
 import { RunFinder, type FoundRun } from './run-finder.ts';
 import type { TestGroup } from './test-group.ts';
 import { addDiagramFacts, addFact, addNote, addOrderNote, addStageResult } from './verdict/facts.ts';
@@ -200,7 +201,9 @@ export class CallChecker {
     const reason = `${NEEDS_REVIEW}: only a guess ties it to a recorded call`;
     for (const { drawn } of call.guesses.filter(({ isLocked }) => !isLocked))
       addFact(this.#resolved, { kind: 'unsettled', arrow: drawn.index, reason });
-    if (call.matches.length === 0 || this.#seen.has(call.callee)) return;
+    for (const near of routesNear(this.resolution, call)) addFact(this.#resolved, { kind: 'near-route', ...near });
+    // All requests have one callee.
+    if (call.matches.length === 0 || (this.#seen.has(call.callee) && call.node.call.role !== 'request')) return;
     this.#seen.add(call.callee);
     for (const match of call.matches) {
       addStageResult(this.#resolved, 'resolve', resolvedText(call, match));

@@ -137,7 +137,7 @@ export type LayerFact =
       readonly arrow: number;
     }
   | {
-      readonly kind: 'unobservable' | 'doubtful' | 'uncalled' | 'unsettled' | 'rebound';
+      readonly kind: 'unobservable' | 'doubtful' | 'uncalled' | 'near-route' | 'unsettled' | 'rebound';
       readonly arrow: number;
       readonly reason: string;
     }

@@ -39,6 +39,11 @@ export function readCallsFacts(document: JsonObject): CallsFacts | undefined {
       ...(typeof file === 'string' && { file }),
     })),
     classes: objectsOf(facts['classes']).map(({ name, bases }) => ({ name: textOf(name), bases: textsOf(bases) })),
+    collectionCalls: objectsOf(facts['collectionCalls']).map(({ file, variable, name }) => ({
+      file: textOf(file),
+      variable: textOf(variable),
+      name: textOf(name),
+    })),
     mentions: objectsOf(facts['mentions']).map(({ name, files }) => ({ name: textOf(name), files: textsOf(files) })),
     aliases: objectsOf(facts['aliases']).map(({ name, file, alias }) => ({
       name: textOf(name),
@@ -67,6 +72,7 @@ export function mergeCallsFacts(one: CallsFacts | undefined, other: CallsFacts):
     absent: [...one.absent, ...other.absent],
     gaps: [...one.gaps, ...other.gaps],
     classes: [one, other].flatMap(({ classes = [] }) => classes),
+    collectionCalls: [one, other].flatMap(({ collectionCalls = [] }) => collectionCalls),
     mentions: [one, other].flatMap(({ mentions = [] }) => mentions),
     aliases: [one, other].flatMap(({ aliases = [] }) => aliases),
     tests: [one, other].flatMap(({ tests = [] }) => tests),

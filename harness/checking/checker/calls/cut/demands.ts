@@ -28,6 +28,7 @@ interface Situation {
 const RULES: readonly (readonly [Hidden | 'required', (situation: Situation) => boolean])[] = [
   ['unobservable', ({ arrow }) => arrow.unsettled !== undefined || ['stale', 'unrecorded'].includes(arrow.kind)],
   ['unobservable', ({ resolution, arrow }) => resolution.gapOf(arrow) !== undefined],
+  ['unobservable', ({ arrow }) => arrow.collection !== undefined],
   ['unobservable', isOnlyGuessed],
   ['unobservable', isSenderNotEntered],
   ['mocked', isReceiverMockedUnseen],

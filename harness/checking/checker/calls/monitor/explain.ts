@@ -140,7 +140,27 @@ function withReplacements(noticed: Noticed): Violation | undefined {
     ({ messages, isOptional }) => !isOptional && messages.includes(layer.message.index),
   );
   const text = isElsewhere ? violation.text.replace(' never happened', ' did not happen here') : violation.text;
-  return { ...violation, text: text + (otherSenderText(noticed, layer) ?? replacementsText(noticed, layer)) };
+  return {
+    ...violation,
+    text:
+      text + equalArrowsText(noticed, layer) + (otherSenderText(noticed, layer) ?? replacementsText(noticed, layer)),
+  };
+}
+
+/** If one line of code makes the calls of several equal arrows, only another call between them shows which is missing. */
+function equalArrowsText({ contract, taken }: Noticed, { message, parent }: Layer): string {
+  const layers = layersOf(contract);
+  const above = [...taken]
+    .filter(([, one]) => one < message.index && layers.get(one)?.parent === parent)
+    .sort(([, one], [, other]) => one - other);
+  const equal = above
+    .slice(above.findLastIndex(([call]) => call.messages.length === 1) + 1)
+    .filter(([call]) => call.messages.includes(message.index) && !call.isOptional);
+  const alike = equal.filter(([call]) => equal.some(([other]) => other !== call && isSameSite(call.node, other.node)));
+  const lines = [...new Set(alike.map(([, one]) => layers.get(one)?.drawn.line))];
+  return lines.length < 2
+    ? ''
+    : `; the same code makes the calls of lines ${lines.join(', ')}, so the missing call may be one of those`;
 }
 
 function otherSenderText({ contract, run }: Noticed, { message, drawn }: Layer): string | undefined {

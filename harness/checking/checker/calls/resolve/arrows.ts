@@ -65,6 +65,8 @@ export interface CallArrow extends Pick<Layer, 'message' | 'drawn' | 'parent'>, 
   readonly callbacks: readonly string[];
   /** The first word of the label that says whether it reads or writes. */
   readonly verb: string;
+  /** The variable of a built-in collection on which the sender's source may make this call unseen. */
+  readonly collection: string | undefined;
   /** The label or the binding lets the call repeat, or the label names several functions. */
   readonly mayRepeat: boolean;
   readonly hasLabel: (event: TraceEvent) => boolean;
@@ -127,9 +129,21 @@ function arrowOf(subject: Subject): CallArrow {
     callbacks: identifiers.filter((name) => facts.functions.includes(name)),
     verb: comment.split(' ').find((word) => effectOfVerb(word) !== 'unknown') ?? '',
     mayRepeat: naming.isList || isRepeatedByBinding(contract, message.index) || REPEATS.test(comment),
+    collection: collectionOf(subject, naming),
     hasLabel: labelTestOf(message.match),
     meetsCondition: testOf(message.match.when) ?? (() => true),
   };
+}
+
+/** A call that the lock has seen was not made on a collection. */
+function collectionOf(
+  { participants, facts, message: { from, to }, isLocked }: Subject,
+  { drawnName }: Naming,
+): string | undefined {
+  if (isLocked || participants.isCertain(to)) return undefined;
+  return facts.collectionCalls
+    ?.filter(({ file }) => participants.unitsOf(from).some((unit) => unit.file === file))
+    .find(({ name, variable }) => name === drawnName && participants.isCalled(to, variable))?.variable;
 }
 
 const isLacking = ({ absent, isDeclared }: Naming, adapters: readonly SourceUnit[]): boolean =>
@@ -165,13 +179,12 @@ function namingOf({ participants, facts, message, label, recorded }: Subject): N
     .map((name) => (name === absent?.name ? (absent.renamedTo ?? name) : name))
     .map(foldIdentifier)
     .filter(Boolean);
-  const listed = certain.length > 0 || label.isList === true ? written : [];
   return {
     ...{ names, absent, selects },
     drawnName: certain[0] ?? '',
     isDeclared: selects ? units.flatMap(functionsOf).some(selects) : names.some((name) => declared.has(name)),
-    parts: label.isList === true ? listed.filter((name) => own.has(foldIdentifier(name))) : [],
-    isList: new Set(listed).size > 1,
+    parts: label.isList === true ? written.filter((name) => own.has(foldIdentifier(name))) : [],
+    isList: new Set(names).size > 1,
   };
 }
 

@@ -29,6 +29,9 @@ export const wordsOfName = (name: string): string[] =>
 /** Whether a name is spelled as a class. */
 export const isClassName = (name: string): boolean => /^\p{Lu}/u.test(name);
 
+/** Whether a drawn name means its receiver's constructor, which is recorded under the name of its class. */
+export const isConstructorName = (name: string): boolean => ['__init__', 'constructor'].includes(name);
+
 /** The functions that an arrow may mean. */
 export interface DrawnNames {
   /** Names that are written as calls, or that the binding gives. The source must have them. */
@@ -93,7 +96,8 @@ function namesInLabel(label: string): DrawnNames {
   }
   const phrase = another === undefined && whole.includes(' ') && words.at(-1)?.isCall === true ? whole : undefined;
   return {
-    certain: calls.flatMap(([, , name]) => name ?? []),
+    // The underscores of `__init__` were read as emphasis.
+    certain: calls.flatMap(([, , name]) => (label.includes(`__${name}__(`) ? `__${name}__` : (name ?? []))),
     possible: phrase === undefined ? [] : [phrase],
     phrase,
     isAmidProse:
@@ -116,7 +120,7 @@ const isPlain = ({ text, isCode }: Clause[number]): boolean =>
 /** Whether a label has only such words, and offers no choice between them. */
 const isConjunction = (label: string, words: Clause, kind: 'isCall' | 'isCode'): boolean =>
   !/[/|]/u.test(label.replace(/<br\s*\/>/giu, '')) &&
-  words.every((word) => word[kind] || /^(?:and|then)$/u.test(word.text));
+  words.every((word) => word[kind] || /^(?:and|then|concurrently|in|parallel)$/u.test(word.text));
 
 function selectorOf({ match: { words, when }, pattern }: ContractMessage): DrawnNames['selects'] {
   if (pattern !== undefined && words?.length === 1) {

@@ -14,9 +14,30 @@ interface Pair extends Project {
 export const isReceiver = ({ arrow, callee }: Pair): boolean =>
   receiversOf(callee).some((one) => one === arrow.message.to);
 
+/** Like `isReceiver`, for a call with the drawn name. `Locker.objects.get()` goes to Locker, whatever code runs it. */
+export function isOnReceiver(pair: Pair): boolean {
+  const { owner, call } = pair.callee;
+  const classes = pair.participants.classesOf(pair.arrow.message.to);
+  return isReceiver(pair) || (owner === undefined && classes.some((one) => call.receiver?.slice(0, -1).includes(one)));
+}
+
+/** Whether only a guess gives the callee to another participant, or its variable has the receiver's name. */
+export function hasUncertainReceiver({ arrow, callee, participants }: Pair): boolean {
+  const { from, to } = arrow.message;
+  if (arrow.isBound || from === to || receiversOf(callee).some((one) => participants.isCertain(one))) return false;
+  return callee.owner !== undefined || participants.isCalled(to, callee.call.receiver?.at(-1) ?? '');
+}
+
+/** Whether the label has `Locker.objects`, and the call is on `Parcel.objects`. */
+export function isOtherModel({ arrow, callee: { call } }: Pair): boolean {
+  const [, model, manager] = /^(\p{Lu}\w*)\.(objects|query)\./u.exec(arrow.drawn.text) ?? [];
+  const [own = '', part = ''] = call.receiver ?? [];
+  return !arrow.isBound && part === manager && isClassName(own) && own !== model;
+}
+
 /** Whether nothing says that the callee is something else than the receiver. */
 export function mayBeReceiver(pair: Pair): boolean {
-  if (isReceiver(pair)) return true;
+  if (isOnReceiver(pair)) return true;
   if (isOtherParticipant(pair)) return false;
   return !pair.participants.isCertain(pair.arrow.message.to) || mayBeOwnCode(pair);
 }
@@ -35,10 +56,10 @@ export function isSendersOwn(pair: Pair): boolean {
   const { from, to } = arrow.message;
   // An object literal in the sender's file is another object.
   const { receiver, owners } = callee.call;
-  const isOnReceiver =
+  const isOtherObject =
     (receiver !== undefined && owners === undefined) ||
     holdersOf(callee.call).some((one) => one.toLowerCase() === receiverLabelOf(pair)?.toLowerCase());
-  return !arrow.isBound && from !== to && callee.owner === from && !isOnReceiver;
+  return !arrow.isBound && from !== to && callee.owner === from && !isOtherObject;
 }
 
 /** Whether the sender's own function was called, although the label spells out a call on the receiver. */

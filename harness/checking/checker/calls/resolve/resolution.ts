@@ -140,8 +140,8 @@ export class Resolution implements Project {
     const known = callee.standsFor.length === 0 ? objects.get(object) : undefined;
     const own = known === undefined ? plain : this.#decide(node, this.#standingFor(callee, known));
     const decision = own.matches.length + own.guesses.length > 0 ? { ...own, callee } : plain;
-    const { from, to = null } = decision.matches.find(({ fit }) => fit === 'exact')?.arrow.message ?? {};
-    if (to !== null && from !== to) objects.set(object, to);
+    const to = onlyReceiverOf(decision.matches);
+    if (to !== null) objects.set(object, to);
     return decision;
   }
 
@@ -201,6 +201,14 @@ export class Resolution implements Project {
     const { contract, participants, facts } = this;
     return { contract, participants, facts, arrow, callee, event: node.start.event };
   }
+}
+
+/** If equal arrows go to several participants, the call does not show which of them its object is. */
+function onlyReceiverOf(matches: readonly Match[]): number | null {
+  const messages = matches.filter(({ fit }) => fit === 'exact').map(({ arrow }) => arrow.message);
+  const { from, to = null } = messages[0] ?? {};
+  const isShared = messages.some((other) => other.from === from && other.to !== to);
+  return from === to || isShared ? null : to;
 }
 
 const isAllowed = ({ arrow, fit }: Match): boolean =>

@@ -5,8 +5,9 @@ import type { TraceEvent } from '../../../../traces/trace/index.ts';
 import { policyOf } from '../policy.ts';
 import type { CallArrow, Project } from './arrows.ts';
 import { receiversOf, type Callee } from './callees.ts';
-import { foldIdentifier, wordsOfName } from './names.ts';
+import { foldIdentifier, isConstructorName, wordsOfName } from './names.ts';
 import { hasQualifier, isAlias, isOtherClass, isOtherClassMock, isOtherPart, isReceiver } from './receivers.ts';
+import { hasUncertainReceiver, isOnReceiver, isOtherModel } from './receivers.ts';
 import { isOwnWrapper, isSendersOwn, isSimilarVariable, isVariableGone, mayBeReceiver } from './receivers.ts';
 import { isOtherRoute } from './routes.ts';
 
@@ -43,7 +44,7 @@ const BINDING_RULES: readonly Rule[] = [
     on: 'same name',
     sentence: '`order.create` is not `prisma.user.create`: another part of a library or mock is another object.',
     fit: 'no',
-    applies: isOtherPart,
+    applies: (pair) => isOtherPart(pair) || isOtherModel(pair),
   },
   {
     name: 'bound-call',
@@ -167,15 +168,15 @@ const LABEL_RULES: readonly Rule[] = [
     on: 'same name',
     sentence: "The function is another participant's, or it is undrawn code while the receiver's own code is known.",
     fit: 'no',
-    applies: (pair) => !mayBeReceiver(pair) || isOwnWrapper(pair),
+    applies: (pair) => !(mayBeReceiver(pair) || hasUncertainReceiver(pair)) || isOwnWrapper(pair),
   },
   {
-    name: 'own-wrapper',
+    name: 'uncertain-receiver',
     on: 'same name',
     sentence:
-      "The function is the sender's own, and the receiver has no source file. It may no longer reach the receiver.",
+      "The receiver is uncertain: the sender's own function, guessed code, or other code in a variable of that name.",
     fit: 'review',
-    applies: isSendersOwn,
+    applies: (pair) => isSendersOwn(pair) || !mayBeReceiver(pair),
   },
   {
     name: 'other-string',
@@ -190,7 +191,7 @@ const LABEL_RULES: readonly Rule[] = [
     on: 'same name',
     sentence: "The function is the receiver's own or an inherited one, or a mock or library stands for the receiver.",
     fit: 'exact',
-    applies: isReceiver,
+    applies: isOnReceiver,
   },
   {
     name: 'common-name',
@@ -299,8 +300,11 @@ export function isRelay(pair: Pair): boolean {
 }
 
 /** A function has its own name, and the alias that it is called by. An expression is tested as the arrow's condition. */
-function hasName({ selects, names, message }: CallArrow, { call, name, written }: Callee): boolean {
+function hasName({ selects, names, drawnName, message }: CallArrow, callee: Callee): boolean {
+  const { call, name, written } = callee;
   if (selects !== undefined) return message.match.words === undefined || selects(call);
+  if (isConstructorName(drawnName) && call.owners?.some((one) => one === call.name) === true)
+    return receiversOf(callee).some((one) => one === message.to);
   return names.includes(name) || names.includes(foldIdentifier(written?.name ?? ''));
 }
 

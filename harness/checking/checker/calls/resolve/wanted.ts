@@ -3,7 +3,16 @@ import { wordsMatcher, type Contract, type ContractMessage } from '../../../../d
 import type { SourceUnit } from '../../../../traces/trace/index.ts';
 import { callsOf, ownCallsOf, type Layer } from '../diagram/layers.ts';
 import { contractForCalls } from '../diagram/marks.ts';
-import { foldIdentifier, forbiddenName, functionsOf, namesOf, stemOf, textOfMessage, wordsOfName } from './names.ts';
+import {
+  foldIdentifier,
+  forbiddenName,
+  functionsOf,
+  isConstructorName,
+  namesOf,
+  stemOf,
+  textOfMessage,
+  wordsOfName,
+} from './names.ts';
 import { Participants } from './participants.ts';
 
 /** The code that the diagrams name. */
@@ -55,6 +64,7 @@ export function wantedCalls(
     ...all(({ contract }) => forbiddenFunctions(contract, source)),
     ...ofCalls(selectedFunctions),
     ...ofCalls(similarFunctions),
+    ...ofCalls(constructedClasses),
     ...source.flatMap(({ functions }) => functions).filter((name) => possible.has(foldIdentifier(name))),
   ];
   const qualifiers = ofCalls(({ contract }, { message }) => [namesOf(contract, message).qualifier ?? []].flat());
@@ -75,7 +85,7 @@ export function wantedCalls(
       .filter(hasOpenArrow)
       .flatMap(ownUnits)
       .map(({ file }) => file),
-    entries: searches.every(isFullyNamed) ? ofCalls(entryNames) : undefined,
+    entries: searches.every(isFullyNamed) ? [...ofCalls(entryNames), ...ofCalls(constructedClasses)] : undefined,
   };
 }
 
@@ -84,6 +94,9 @@ const ownUnits = ({ contract, participants }: Search): SourceUnit[] =>
 
 const hasOpenArrow = (search: Search): boolean =>
   callsOf(search.contract).some((call) => entryNames(search, call).length === 0);
+
+const constructedClasses = ({ contract, participants }: Search, { message }: Layer): readonly string[] =>
+  namesOf(contract, message).certain.some(isConstructorName) ? participants.classesOf(message.to) : [];
 
 function qualifiedNames({ contract }: Search, { message }: Layer): string[] {
   const { qualifier, certain } = namesOf(contract, message);

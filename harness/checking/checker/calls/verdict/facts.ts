@@ -90,6 +90,8 @@ function whyUnseen(resolution: Resolution, call: CallArrow): { kind: 'doubtful' 
   const unrecorded = `the calls were recorded for another version of this diagram or binding, without ${call.drawnName}; record them again`;
   const doubt = resolution.gapOf(call) ?? (call.kind === 'unrecorded' ? unrecorded : undefined);
   if (doubt !== undefined) return [{ kind: 'doubtful', reason: doubt }];
+  const builtIn = `it may be ${call.collection}.${call.drawnName}(), and calls on built-in collections are not recorded`;
+  if (call.collection !== undefined) return [{ kind: 'unobservable', reason: builtIn }];
   return isObservable(resolution, call) ? [] : [{ kind: 'unobservable', reason: unobservableText(resolution, call) }];
 }
 

@@ -12,7 +12,7 @@ import { layersOf } from '../diagram/layers.ts';
 import type { Comparison } from '../lock/compare.ts';
 import { policyOf } from '../policy.ts';
 import { notRunText } from './partial-run.ts';
-import { isPlainlyUnreached, type Facts } from './statuses.ts';
+import { isPlainlyUnreached, staleRouteText, type Facts } from './statuses.ts';
 
 /** What is known after the last test. */
 export interface Suite {
@@ -123,6 +123,8 @@ function unfinishedRuns({ contract, facts, isVacuous, comparison }: Open): strin
 
 function nothingChecked({ facts, arrows, isVacuous }: Open): string | undefined {
   if (!isVacuous) return undefined;
+  const stale = arrows.find((arrow) => staleRouteText(facts, arrow) !== undefined);
+  if (stale !== undefined) return `line ${stale.line} is ${staleRouteText(facts, stale)}`;
   const made = arrows.filter(({ index }) => facts.isMade(index) || facts.has('entered', index));
   if (made.length > 0) return `tests reach ${linesOf(made)}, but no run follows this diagram to its end`;
   const called = arrows.filter(({ index }) => facts.has('called', index));

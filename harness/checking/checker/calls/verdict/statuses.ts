@@ -43,6 +43,12 @@ const reasonOf =
   (facts, { index }) =>
     facts.of(kind, index)[0]?.reason;
 
+/** Why a route is probably stale, if no test requests it. The order of the tests does not choose the example. */
+export function staleRouteText(facts: Facts, { index }: ArrowVerdict): string | undefined {
+  const reasons = facts.of('near-route', index).map(({ reason }) => reason);
+  return facts.has('called', index) ? undefined : reasons.sort()[0];
+}
+
 const textIf =
   (text: string, applies: (facts: Facts, arrow: number) => boolean): Reason['textOf'] =>
   (facts, { index }) =>
@@ -65,6 +71,7 @@ export const LAYERED = 'checked only layer by layer, by tests that begin inside 
 const REASONS: readonly Reason[] = [
   { callStatus: 'needs-review', status: 'unobservable', textOf: reasonOf('unsettled') },
   { callStatus: 'not-recorded', status: 'unseen', textOf: reasonOf('doubtful') },
+  { callStatus: 'not-reached', status: 'unseen', textOf: staleRouteText },
   { callStatus: 'not-recorded', status: 'unobservable', textOf: reasonOf('unobservable') },
   {
     callStatus: 'other-sender',
