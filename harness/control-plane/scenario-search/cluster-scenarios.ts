@@ -329,12 +329,11 @@ function changeSteps(
     case 'scale-in-each-state':
       return scalingInEachState(name, replicas, space);
     case 'pause-bad-rollout':
-      if (kind !== 'deployment') return undefined;
       return [
         { do: 'settle' },
-        { do: 'rollout', kind, name, unschedulable: true },
+        { do: 'rollout', kind: 'deployment', name, unschedulable: true },
         { do: 'settle' },
-        { do: 'pause-rollout', kind, name },
+        { do: 'pause-rollout', kind: 'deployment', name },
         { do: 'settle' },
       ];
     case 'relabel':

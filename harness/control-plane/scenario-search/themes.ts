@@ -163,7 +163,7 @@ const scalingInEachState = (strategy: Settings): Theme => ({
   verbs: ['scale-in-each-state'],
   faults: mostly(faultsOf('deployment-controller')),
   settings: fc.constant(strategy),
-  replicas: fc.constant(1),
+  replicas: fc.constant(2),
   nodesMax: 2,
   operationsMax: 2,
   needsSimulation: true,
