@@ -7,7 +7,7 @@ import { removeStaleReports, reportFiles } from './report-files.ts';
 
 /** Runs `asdrawn check` with the settings of the config file, if there is one. */
 export async function runCheck(io: Io, named: readonly string[], flags: CheckFlags): Promise<number> {
-  const project = await projectOf(io, named, { ...flags }, removeStaleReports);
+  const project = await projectOf(io, named, flags, removeStaleReports);
   return project === null ? EXIT_AUTHOR_ERROR : dispatch(io, project.paths, project.options);
 }
 
