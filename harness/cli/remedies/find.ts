@@ -22,16 +22,13 @@ export interface FoundRemedies {
   readonly isCut: boolean;
 }
 
-/** `isOutOfTime` is the name that `review` still has for `limit`. */
-type SearchOptions = UpdateOptions & { readonly isOutOfTime?: UpdateOptions['limit'] };
-
 /** The values of `update --remedy`. */
 export const REMEDY_NAMES: readonly string[] = [...REMEDY_RULES, SET_ASIDE].map(({ name }) => name);
 
 /** In the order of the project's diagrams. One that passes has no entry. */
 export async function findRemedies(
   project: CheckedProject,
-  options: SearchOptions = {},
+  options: UpdateOptions = {},
 ): Promise<(FoundRemedies | undefined)[]> {
   const found: (FoundRemedies | undefined)[] = [];
   for (const [at, verdict] of project.run.specs.entries())
@@ -45,8 +42,7 @@ export async function findRemedies(
 }
 
 /** The remedies of the diagram at this position. */
-export async function remediesOf(project: CheckedProject, at: number, given: SearchOptions): Promise<FoundRemedies> {
-  const options = { limit: given.isOutOfTime, ...given };
+export async function remediesOf(project: CheckedProject, at: number, options: UpdateOptions): Promise<FoundRemedies> {
   const isCut = (): boolean => options.limit?.isReached() === true;
   const failure = isCut() ? undefined : await failureOf(project, at, options);
   if (failure === undefined) return { tried: [], isCut: isCut() };

@@ -59,6 +59,3 @@ export function stepLimitOf({ loaded, trace }: CheckedProject): StepLimit {
   const steps = loaded.specs.reduce((sum, { contract }) => sum + stepsToCheck(contract, trace), 0);
   return new StepLimit(Math.max(STEPS_MIN, CHECKS_MAX * steps));
 }
-
-/** The steps that take about this long. Only `review` still states its limit in this way. */
-export const timeLimit = (limitMs: number): StepLimit => new StepLimit(limitMs * 700);

@@ -6,14 +6,11 @@ import type { Offered } from '../../report/index.ts';
 import { hasLostEvents } from '../input/conclude.ts';
 import { failureOf } from '../remedies/failure.ts';
 import { findRemedies, remediesOf, tryRule, trySetAside, type TriedRemedy } from '../remedies/find.ts';
-import { timeLimit } from '../remedies/for-check.ts';
+import { stepLimitOf } from '../remedies/for-check.ts';
 import { outlinesFor } from '../remedies/outlines.ts';
 import { checkProject, fails, positionIn, type CheckedProject, type Project } from '../remedies/project.ts';
 import { SET_ASIDE } from '../remedies/set-aside.ts';
 import type { Refusal } from './answered.ts';
-
-/** Processor time for all diagrams of a terminal, and for one diagram of the page. `check` searches for as long as its tests ran. */
-const SEARCH_MS = 15_000;
 
 /** A diagram that only lacks answers needs no remedy yet. */
 export const needsRemedy = (verdict: SpecVerdict): boolean =>
@@ -27,7 +24,7 @@ const checked = (project: Project): Promise<CheckedProject> =>
 export async function withRemedies(project: Project, specs: readonly Reviewed[]): Promise<readonly Reviewed[]> {
   if (!specs.some(({ verdict }) => needsRemedy(verdict)) || hasLostEvents(project.diagnostics)) return specs;
   const start = await checked(project);
-  const found = await findRemedies(start, { isOutOfTime: timeLimit(SEARCH_MS), outlines: await outlinesFor(start) });
+  const found = await findRemedies(start, { limit: stepLimitOf(start), outlines: await outlinesFor(start) });
   return specs.map((spec) => {
     const { tried, isCut } = found[positionIn(start, spec.verdict.spec)] ?? {};
     const remedies = tried?.map(({ remedy }) => remedy);
@@ -45,10 +42,10 @@ export async function offeredFor(project: Project, { spec }: SpecVerdict): Promi
   const at = positionIn(start, spec);
   const verdict = start.run.specs[at];
   if (verdict === undefined || !fails(verdict)) return { remedies: [], note: 'This diagram does not fail the check.' };
-  const options = { isOutOfTime: timeLimit(SEARCH_MS), outlines: await outlinesFor(start) };
+  const options = { limit: stepLimitOf(start), outlines: await outlinesFor(start) };
   const { tried, isCut } = await remediesOf(start, at, options);
   const remedies = tried.map(({ remedy }) => remedy);
-  if (isCut) return { remedies, note: 'The search reached its time limit, which "asdrawn update" does not have.' };
+  if (isCut) return { remedies, note: 'The search reached its limit, which "asdrawn update" does not have.' };
   return tried.length > 0
     ? { remedies }
     : {

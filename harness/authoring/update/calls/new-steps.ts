@@ -4,7 +4,7 @@ import { lockedName } from '../../../diagrams/contract/index.ts';
 import type { Block } from '../../../traces/trace/index.ts';
 import { deviationOf } from '../deviation.ts';
 import { enclosed, indented, slotsOf, statementOf, type Slot } from '../edits/arrows.ts';
-import type { Context, Edit } from '../edits/edit.ts';
+import { callOf, type Context, type Edit } from '../edits/edit.ts';
 import { isEditable } from '../edits/labels.ts';
 import { arrowsIn } from '../text/outline.ts';
 import { escaped } from '../text/syntax.ts';
@@ -21,12 +21,14 @@ export const newSteps: CallProposer = (state, start) => {
 
 const nameOf = ({ event, text }: NewStep): string => lockedName({ ...event, text });
 
-/** An undrawn call that replaces one between the same participants stays undrawn, as after a rename. */
+/** An undrawn call that replaces one with the same participants or label stays undrawn, as after a rename. */
 function addedCalls({ verdict: { paths }, contract }: CallState): string[] {
   if (paths === undefined) return [];
   const gone = (contract.lock?.entry?.undrawn ?? []).filter((name) => !paths.entry.undrawn.includes(name));
   return paths.newSteps
-    .filter((step) => !gone.some((name) => name.startsWith(nameOf({ ...step, text: '' }))))
+    .filter(
+      (step) => !gone.some((name) => name.startsWith(nameOf({ ...step, text: '' })) || name.endsWith(`: ${step.text}`)),
+    )
     .map(nameOf);
 }
 
@@ -47,7 +49,12 @@ function insertionsOf(state: CallState, { run, event, text }: NewStep): Edit[] {
     const around = sharedBy(blocksOf(arrowsIn(branch.nodes)));
     return without(around, own).length === 0 ? around.length : -1;
   };
-  const slots = slotsOf(context, [step]).sort((one, other) => fitOf(other) - fitOf(one));
+  // Branches that the run did not take may lie between its neighbors. It goes beside the one behind the same guards.
+  const distanceOf = ({ arrow }: Slot): number =>
+    without(own, blocksOf([callOf(context, arrow) ?? arrow]).flat()).length;
+  const slots = slotsOf(context, [step]).sort(
+    (one, other) => fitOf(other) - fitOf(one) || distanceOf(one) - distanceOf(other),
+  );
   return framesOf(own, blocksOf(arrowsIn(context.outline.top.nodes)).flat()).flatMap((heads) => {
     const lines = heads.reduceRight((inner, head) => enclosed(context, head, inner), [statementOf(context, step)]);
     const places = heads.toReversed().map((head) => (head.startsWith('opt') ? ' in an opt' : ' in a loop'));

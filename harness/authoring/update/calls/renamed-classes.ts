@@ -4,7 +4,7 @@ import { callsIn, callTreesOf, foldIdentifier, Resolution, type CallArrow } from
 import type { SpecVerdict } from '../../../checking/verdict/index.ts';
 import { lockedName, type Lifeline, type LockEntry } from '../../../diagrams/contract/index.ts';
 import { testsOf, type RecordedCall } from '../../../traces/conventions/index.ts';
-import { ownTitleOf, testId } from '../../../traces/trace/index.ts';
+import { ownTitleOf, testId, type SourceUnit } from '../../../traces/trace/index.ts';
 import { setInBinding } from '../edits/entries.ts';
 import { isEditable } from '../edits/labels.ts';
 import { Lines, type Splice } from '../text/lines.ts';
@@ -18,7 +18,7 @@ export const renamedClasses: CallProposer = (state) => {
   const { arrows, participants } = new Resolution(contract, options.facts);
   return contract.lifelines.flatMap((lifeline, at) => {
     const arrow = [...arrows.values()].find(({ message, isLocked }) => message.to === at && isLocked);
-    if (arrow === undefined || participants.isCertain(at)) return [];
+    if (arrow === undefined || participants.unitsOf(at).some((unit) => isCodeOf(lifeline, unit))) return [];
     const locked = testsThrough(contract.lock?.entry, lockedName(arrow.drawn));
     const isConfirmed = ({ arrows: now, paths }: SpecVerdict): boolean =>
       likeness(locked, testsThrough(paths?.entry, now.map(lockedName)[arrow.drawn.index])) > LIKENESS_MIN;
@@ -27,6 +27,10 @@ export const renamedClasses: CallProposer = (state) => {
       .map((call) => ({ ...renaming(state, lifeline, call), arrows: [arrow.drawn.index], isConfirmed }));
   });
 };
+
+/** Code with only a similar name does not show that the participant's own is still there. */
+const isCodeOf = ({ label, isMapped }: Lifeline, unit: SourceUnit): boolean =>
+  isMapped === true || [stemOf(unit), ...unit.owners].some((name) => foldIdentifier(name) === foldIdentifier(label));
 
 const LIKENESS_MIN = 0.5;
 
@@ -54,7 +58,7 @@ function successorsOf({ trace }: CallState, { names }: CallArrow, locked: Readon
     .map(({ call }) => call);
 }
 
-const stemOf = ({ file = '' }: RecordedCall): string => file.replace(/^.*\/|\.\w+$/gu, '');
+const stemOf = ({ file = '' }: Pick<RecordedCall, 'file'>): string => file.replace(/^.*\/|\.\w+$/gu, '');
 
 /** The class or module that a call entered, as a participant's ID. */
 export const classOf = (call: RecordedCall): string => (call.owners?.[0] ?? stemOf(call)).replace(/\W+/gu, '_');
