@@ -27,7 +27,7 @@ export function redrawOffers(io: Io, specs: readonly Reviewed[], trace: Trace, o
 }
 
 /** The first route or function of the diagram, if this recording can draw it. A later one would be another flow. */
-function drawableEntry(calls: readonly ArrowVerdict[], trace: Trace): string | undefined {
+export function drawableEntry(calls: readonly Pick<ArrowVerdict, 'text' | 'to'>[], trace: Trace): string | undefined {
   const [first] = calls.flatMap(({ text, to }) => {
     const [name] = /^[A-Z]+ \/[^\s?]*|[\w$]+(?=\()/u.exec(text) ?? [];
     return name === undefined ? [] : { name, to };

@@ -24,7 +24,8 @@ export const renamedClasses: CallProposer = (state) => {
       likeness(locked, testsThrough(paths?.entry, now.map(lockedName)[arrow.drawn.index])) > LIKENESS_MIN;
     return successorsOf(state, arrow, locked)
       .filter((call) => participants.ownerOf(call) === undefined)
-      .map((call) => ({ ...renaming(state, lifeline, call), arrows: [arrow.drawn.index], isConfirmed }));
+      .flatMap((call) => labelsFor(call).map((name) => renaming(state, lifeline, call, name)))
+      .map((edit) => ({ ...edit, arrows: [arrow.drawn.index], isConfirmed }));
   });
 };
 
@@ -63,14 +64,25 @@ const stemOf = ({ file = '' }: Pick<RecordedCall, 'file'>): string => file.repla
 /** The class or module that a call entered, as a participant's ID. */
 export const classOf = (call: RecordedCall): string => (call.owners?.[0] ?? stemOf(call)).replace(/\W+/gu, '_');
 
+/** A name such as Create is a keyword of the diagram, and then needs its module in front. */
+const labelsFor = (call: RecordedCall): string[] => [
+  classOf(call),
+  `${stemOf(call)}_${classOf(call)}`.replace(/\W+/gu, '_'),
+];
+
 /** A label in prose, or in text art, stays. The binding names the code if the label does not identify it. */
-function renaming(state: CallState, { id, label }: Lifeline, call: RecordedCall): Omit<CallEdit, 'arrows'> {
+function renaming(
+  state: CallState,
+  { id, label }: Lifeline,
+  call: RecordedCall,
+  name: string,
+): Omit<CallEdit, 'arrows'> {
   const { draft, options } = state;
-  const name = classOf(call);
+  const owner = classOf(call);
   const isFree = draft.contract.lifelines.every((one) => ![one.id, one.label].includes(name));
   const isRenamed = isEditable(state) && isFree && /^\w+$/u.test(label);
-  const { length } = options.facts.units.filter(({ owners }) => owners.includes(name));
-  const code = [call.file, name][length] ?? `${stemOf(call)}.${name}`;
+  const { length } = options.facts.units.filter(({ owners }) => owners.includes(owner));
+  const code = [call.file, owner][length] ?? `${stemOf(call)}.${owner}`;
   const rebind = (text: string): string => {
     const document = draft.binding === null ? -1 : documentAt(text, draft.binding.at.line);
     const rest = [id, label].reduce((left, key) => deleteEntry(left, [document, 'participants', key]), text);
