@@ -47,10 +47,10 @@ function placed({ calls, kind }: Handling, arrows: readonly number[]): Placed[] 
   return result;
 }
 
-/** The arrow after the previous one, else that one again, else the nearest below, else the nearest above. */
+/** The arrow after the previous one, else that one again, else the monitor's choice, else the nearest below, else the nearest above. */
 function nearest(call: FittingCall, previous: number | undefined, arrows: readonly number[]): number | undefined {
   const below = arrows.filter((arrow) => previous === undefined || arrow > previous);
-  const choices = [below[0], previous, ...below, ...arrows.toReversed()];
+  const choices = [below[0], previous, call.taken, ...below, ...arrows.toReversed()];
   return choices.find((arrow) => arrow !== undefined && call.arrows.includes(arrow));
 }
 

@@ -1,7 +1,8 @@
 /** Redraws the smallest stretch of a diagram that holds a difference, from the runs and with the author's own lines. */
 import { drawnParents, handlingsIn } from '../../../checking/checker/index.ts';
+import type { SpecVerdict } from '../../../checking/verdict/index.ts';
 import { layOut } from '../../record/index.ts';
-import type { Context, Edit } from '../edits/edit.ts';
+import type { Context } from '../edits/edit.ts';
 import { isEditable } from '../edits/labels.ts';
 import type { Node } from '../text/outline.ts';
 import { callAt } from './awaits.ts';
@@ -18,7 +19,7 @@ import {
 import { rewriteOf, visitsIn, withoutNeedlessOptions, type Block, type Stretch } from './rewrite.ts';
 import { siblingsOf } from './siblings.ts';
 import { isLoop } from './source.ts';
-import { contextOf, distinctFaults, type CallProposer, type CallState } from './state.ts';
+import { contextOf, distinctFaults, type CallEdit, type CallProposer, type CallState } from './state.ts';
 import { unitsOf, type OwnerOf, type Unit } from './units.ts';
 
 /** The calls that one participant makes while it handles one drawn call. */
@@ -49,14 +50,17 @@ export const redrawings: CallProposer = function* (state) {
 };
 
 /** A fragment is first moved as a whole. It is dissolved only if the runs show all of its calls. */
-function* editsAround(layer: Layer, node: Node): Generator<Edit> {
+function* editsAround(layer: Layer, node: Node): Generator<CallEdit> {
   const { context, state, ownerOf } = layer;
   const walks = walksInside(layer.walks, node.parent);
   const isSeen = (arrow: number): boolean => walks.some(({ calls }) => calls.some((one) => one.arrow === arrow));
   // The first arrow is the entry, unless the sender's undrawn function makes it like any other call.
   const entry = isSeen(0) ? undefined : 0;
   const ranges = rangesAround(unitsOf(node.parent.nodes, ownerOf), node, entry);
-  const mayDissolve = node.kind !== null && node.arrows.flatMap((arrow) => ownerOf(arrow) ?? []).every(isSeen);
+  // A redrawing may not give the calls of one arrow to another.
+  const isConfirmed = (after: SpecVerdict): boolean => unmadeCount(after) <= unmadeCount(state.verdict);
+  const mayDissolve =
+    node.kind !== null && !isExit(node, ownerOf) && node.arrows.flatMap((arrow) => ownerOf(arrow) ?? []).every(isSeen);
   for (const dissolved of mayDissolve ? [undefined, node] : [undefined])
     for (const whole of ranges) {
       const nodes = whole.flatMap((unit) => unit.nodes);
@@ -65,9 +69,16 @@ function* editsAround(layer: Layer, node: Node): Generator<Edit> {
       for (const layout of layoutsOf(layer, stretch, passesOf(walks, stretch.range)).filter((one) =>
         isJustified(one, layer.blamed),
       ))
-        yield* rewriteOf(context, stretch, layout, state.options.source);
+        yield* rewriteOf(context, stretch, layout, state.options.source).map((edit) => ({ ...edit, isConfirmed }));
     }
 }
+
+const unmadeCount = ({ arrows }: SpecVerdict): number =>
+  arrows.filter(({ style, events }) => style !== 'dashed' && events === 0).length;
+
+/** Without its frame, a branch that ends the call would lead on to the calls below it. */
+const isExit = ({ kind, arrows }: Node, ownerOf: OwnerOf): boolean =>
+  kind === 'break' || arrows.some((arrow) => ownerOf(arrow) === undefined);
 
 /** A new fragment must hold a call that has a violation. The runs may differ elsewhere for reasons that the lock accepts. */
 const isJustified = (layout: readonly Block[], blamed: readonly number[]): boolean =>
