@@ -44,6 +44,10 @@ export async function drawPage(io: Io, paths: readonly string[], options: InitOp
       const failed = await writeText(page, pageOf(chosen));
       if (failed !== null) return fail(io, failed);
       io.out(`written: ${printable(page)}\n`);
+      for (const { entry, missingWrites } of chosen.filter((one) => one.missingWrites.length > 0))
+        io.err(
+          `note: ${printable(`${entry} lacks writes that could not be checked as drawn: ${missingWrites.join(', ')}`)}\n`,
+        );
       return 0;
     },
   );

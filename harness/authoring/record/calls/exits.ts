@@ -58,7 +58,9 @@ function exitSiteOf(owner: Call, isFailure: boolean, sites: SiteFinder): Site | 
   const passed = source.sites.findIndex((one) => one === last?.site.outline) + 1;
   const course = { owner, source, scope, last, passed, blocks: last?.site.outline?.blocks ?? [] };
   const possible = possibleExits(course, sites);
-  const exit = owner.hasFailed ? thrownAt(course, possible) : returnedAt(course, possible, isFailure);
+  const exit = owner.hasFailed
+    ? (thrownAt(course, possible) ?? emptyResultAt(course))
+    : returnedAt(course, possible, isFailure);
   return exit && siteOf(course, exit);
 }
 
@@ -104,6 +106,22 @@ function thrownAt(
   const throws = possible.filter(({ kind }) => kind === 'throw');
   const named = throws.find(({ sitesBefore }) => source.sites[sitesBefore - 1]?.name === errorOf(owner));
   return named ?? throws.find((exit) => exit.blocks.filter(isWritten).every((block) => blocks.includes(block)));
+}
+
+/** Java's `find().orElseThrow()` is a guard without a branch. */
+function emptyResultAt({ source, last, passed, blocks }: Course): Place | undefined {
+  const { name, line } = last?.site.outline ?? {};
+  const at = source.sites.findIndex((site) => site.name === 'orElseThrow' && site.line === line);
+  if (at < 0 || last?.hasFailed === true) return undefined;
+  const guard: Block = {
+    kind: 'branch',
+    id: -1 - passed,
+    operand: 0,
+    label: `${name}() finds nothing`,
+    arms: 2,
+    ends: 'throw',
+  };
+  return { sitesBefore: at + 1, blocks: [...blocks, guard] };
 }
 
 /** A handler may send its error in a branch and then run to its end. */

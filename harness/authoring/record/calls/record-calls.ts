@@ -5,11 +5,13 @@ import type { CallsFacts, Outlines, Trace } from '../../../traces/trace/index.ts
 import { sampleCheckOf } from '../../bind/index.ts';
 import { fileNamesOf } from '../entry-points.ts';
 import type { RecordedDiagram, Recording, RecordOptions } from '../record.ts';
+import type { Candidate } from './candidates.ts';
 import { Entries, keysOf, type Entry } from './entries.ts';
 import { Namer } from './naming.ts';
 import { bestFirst, gainOf, rank, staysInside, type Ranked } from './ranking.ts';
 import { describeCalls } from './recorded.ts';
 import { Runs } from './relevant.ts';
+import { ROLE } from './roles.ts';
 import { routesOf, type Exchange } from './routes.ts';
 import type { Limits } from './selection.ts';
 import { SiteFinder } from './sites.ts';
@@ -43,6 +45,8 @@ export interface CallsDiagram extends RecordedDiagram {
   readonly stepOf?: string | undefined;
   /** The calls that matter and were folded into their callers, the most important first. */
   readonly folded: readonly string[];
+  /** The writes that are left out, because they could not be checked as drawn. */
+  readonly missingWrites: readonly string[];
   /** The diagram without what a later recording contradicts or cannot check. Undefined if too little is left. */
   readonly confirmedBy: (later: Trace) => CallsDiagram | undefined;
 }
@@ -216,22 +220,26 @@ function confirm(drawn: Drawn, entries: Entries, traceFor: TraceFor): Drawn | un
 function diagramOf(drawn: Drawn, name: string, entries: Entries): CallsDiagram {
   const { flow, text, arrows, verdict, stepOf } = drawn;
   const { name: entry, calls, testCount: tests } = flow.entry;
-  const folded = leftOutOf(drawn).map(
-    ({ sending: { to, call } }) => `${to}.${call.callee.name?.replace(`${to}.`, '')}`,
-  );
+  const leftOut = leftOutOf(drawn);
+  const missing = leftOut.filter(({ role, message }) => role === ROLE.write && drawn.options.rejected.has(message));
   return {
     ...{ name, text, entry, tests, stepOf },
     heading: headingOf(flow.entry),
     calls: arrows.filter(({ kind }) => kind !== 'reply').length,
     requests: calls.length,
     sample: sampleCheckOf(verdict),
-    folded: [...new Set(folded)],
+    folded: namesOf(leftOut),
+    missingWrites: namesOf(missing),
     confirmedBy: (later) => {
       const rest = confirm(drawn, entries, () => later);
       return rest && diagramOf(rest, name, entries);
     },
   };
 }
+
+const namesOf = (candidates: readonly Candidate[]): string[] => [
+  ...new Set(candidates.map(({ sending: { to, call } }) => `${to}.${call.callee.name?.replace(`${to}.`, '')}`)),
+];
 
 /** One word, such as `create`, needs its receiver. */
 function headingOf({ kind, label, receiver }: Entry): string {

@@ -72,6 +72,16 @@ export function callsIn<Call extends { readonly children: readonly Call[] }>(roo
   return nodes;
 }
 
+/** Makes a test of a call and all calls inside it. Runs may be nested thousands deep, so it keeps its answers. */
+export function anyInside(holds: (node: CallNode) => boolean): (root: CallNode) => boolean {
+  const answers = new WeakMap<CallNode, boolean>();
+  return (root) => {
+    for (const node of answers.has(root) ? [] : callsIn(root).reverse())
+      answers.set(node, holds(node) || node.children.some((child) => answers.get(child)));
+    return answers.get(root) === true;
+  };
+}
+
 /** Whether the recording shows what the callee did. It does not for a mock or a library. */
 export const hasBody = ({ call }: CallNode): boolean =>
   call.role === 'request' || (call.file !== undefined && call.isMock !== true);

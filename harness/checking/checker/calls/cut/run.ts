@@ -35,13 +35,15 @@ export interface DrawnCall {
   /** The messages of those arrows. */
   readonly messages: readonly number[];
   /** It may also be an undrawn call, because only its participants fit or because its arrow may repeat. */
-  readonly isOptional: boolean;
+  isOptional: boolean;
   /** The drawn call that its sender was handling. */
   readonly sender: DrawnCall | undefined;
   /** The drawn calls whose continuation made it, as `next()` or a callback does. The innermost is first. */
   readonly continues: readonly DrawnCall[];
   /** Set if its inside is a run of its own. */
   readonly separate?: 'recursion' | 'background' | undefined;
+  /** Other code made it for a request, outside the functions of the request's receiver. */
+  readonly isOfMiddleware?: boolean;
   /** It has called its continuation. */
   hasHandedOn?: true;
 }

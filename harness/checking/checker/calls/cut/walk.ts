@@ -15,6 +15,7 @@ export function runOf(resolution: Resolution, start: Start, call: ResolvedCall):
   const whole = walked(new Walk(resolution, start, call, new Set()));
   const inner = innerCallsOf(whole);
   const { first, calls, undrawn } = inner.size === 0 ? whole : walked(new Walk(resolution, start, call, inner));
+  excuseMiddleware(first, calls);
   const nodes = [...calls, ...undrawn.map(({ resolved }) => resolved)].map(({ node }) => node);
   const failures = nodes.filter(hasFailed).sort((one, other) => endOf(one) - endOf(other));
   const { entry, rule, root } = start;
@@ -35,6 +36,17 @@ function innerCallsOf({ calls, wrapped }: Walk): Set<ResolvedCall> {
   const isMadeDirectly = ({ sender, messages }: DrawnCall): boolean =>
     calls.some((one) => !wrapped.has(one) && one.sender === sender && one.messages.join() === messages.join());
   return new Set([...wrapped].filter(isMadeDirectly).map(({ resolved }) => resolved));
+}
+
+/** A middleware may commit or query as its handler does. Its call need not be that arrow, also if the handler fails first. */
+function excuseMiddleware(first: DrawnCall, calls: readonly DrawnCall[]): void {
+  const own = calls.filter(
+    ({ sender, isOfMiddleware, node }) => sender === first && !isOfMiddleware && node.call.callerFile !== undefined,
+  );
+  const excuses = (call: DrawnCall, other: DrawnCall): boolean =>
+    hasFailed(first.node) || other.messages.some((one) => call.messages.includes(one));
+  for (const call of calls.filter(({ isOfMiddleware }) => isOfMiddleware))
+    call.isOptional ||= own.some((other) => excuses(call, other));
 }
 
 /** A call's sender, and the arrows of that sender which it fits. */
@@ -95,6 +107,11 @@ class Walk {
     return repeated === undefined ? this.#undrawnFrame(call, frame) : undefined;
   }
 
+  #isMiddleware({ call: { callerFile } }: CallNode, frame: Frame): boolean {
+    const isOutside = frame === this.firstFrame && frame.file === undefined && callerFile !== undefined;
+    return isOutside && this.#resolution.participants.isCertain(frame.lifeline);
+  }
+
   #sent(
     call: ResolvedCall,
     frame: Frame,
@@ -129,6 +146,7 @@ class Walk {
       messages: matches.map(({ arrow }) => arrow.message.index),
       isOptional: (isPart && !matches[0].arrow.isBound) || matches.some(mayBeUndrawn),
       sender: sender.call,
+      isOfMiddleware: this.#isMiddleware(node, frame),
       continues: [...this.#callbacksAt(node), ...handOn(frame, sender)],
       separate: this.#separationOf(node, sent, isRecursion),
       ...(isGenerator(node) && { hasHandedOn: true }),

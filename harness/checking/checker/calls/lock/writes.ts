@@ -5,7 +5,7 @@ import type { Contract } from '../../../../diagrams/contract/index.ts';
 import { effectOfCall, isDiagnostics } from '../../../../traces/conventions/index.ts';
 import type { TakenSite, TakenWrite } from '../../results/partition-result.ts';
 import { quote } from '../../violations/excerpt.ts';
-import { callSiteOf, callsIn, endOf, hasBody, isFunctionCall, startOf, type CallNode } from '../call-tree.ts';
+import { anyInside, callSiteOf, endOf, hasBody, isFunctionCall, startOf, type CallNode } from '../call-tree.ts';
 import { recursionsOf } from '../cut/run.ts';
 import { layersOf } from '../diagram/layers.ts';
 import { messageOf, type CheckedRun } from '../monitor/checked-run.ts';
@@ -34,7 +34,7 @@ interface Place {
 }
 
 const isWrite = ({ call, start }: CallNode): boolean => effectOfCall(call, start.event)?.isWrite === true;
-const writing = new WeakMap<CallNode, boolean>();
+const hasWrite = anyInside(isWrite);
 
 /** The order is that of the call tree, which timing does not change. A loop makes each of its writes once. */
 export function detailsOf(contract: Contract, checked: CheckedRun): Details {
@@ -45,7 +45,7 @@ export function detailsOf(contract: Contract, checked: CheckedRun): Details {
     outer: undefined,
     arrow: layersOf(contract).get(messageOf(checked, call))?.drawn.index,
   }));
-  const hasWrites = getOrCompute(writing, root, () => callsIn(root).some(isWrite));
+  const hasWrites = hasWrite(root);
   const places = hasWrites ? leadingToSteps(placesIn(root, drawn, checked)) : drawn;
   const sites = new Map<number, TakenSite>();
   const writes = new Map<string, FoundWrite>();
@@ -94,11 +94,11 @@ function leadingToSteps(places: readonly Place[]): Place[] {
 
 function markOuter(place: Place): void {
   const { node, outer, arrow } = place;
-  const hasWrite = place.hasWriteInside ?? isWrite(node);
-  if (hasWrite || arrow !== undefined) place.hasStep = true;
+  const writes = place.hasWriteInside ?? isWrite(node);
+  if (writes || arrow !== undefined) place.hasStep = true;
   if (outer === undefined) return;
   if (place.hasStep) outer.hasStep = true;
-  if (hasWrite) outer.hasWriteInside = true;
+  if (writes) outer.hasWriteInside = true;
 }
 
 /** From the run's first call down to this one. */

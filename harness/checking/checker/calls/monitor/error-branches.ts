@@ -1,7 +1,7 @@
 /** Finds the failures that a diagram draws as a branch, as `alt PaymentError` does below a call. */
 import { errorBranches, type Contract, type DrawnOperand } from '../../../../diagrams/contract/index.ts';
 import { perContract } from '../../matching/per-contract.ts';
-import { callsIn, endOf, hasFailed, startOf, type CallNode } from '../call-tree.ts';
+import { anyInside, endOf, hasFailed, startOf, type CallNode } from '../call-tree.ts';
 import type { DrawnCall, Run, Step } from '../cut/run.ts';
 import { layersOf } from '../diagram/layers.ts';
 import { repliesOf } from '../diagram/replies.ts';
@@ -56,13 +56,15 @@ const branchesOf = perContract((contract): Branch[] => {
   return all.sort((one, other) => one.messages.length - other.messages.length);
 });
 
+const hasFailureInside = anyInside(hasFailed);
+
 /** Takes note of the branches that a run took although nothing had failed. */
 export function observeBranches(
   contract: Contract,
   { run, kind, instance, prefix }: CheckedRun,
   evidence: Evidence,
 ): void {
-  if (callsIn(run.first.node).some(hasFailed)) return;
+  if (hasFailureInside(run.first.node)) return;
   const { taken = {} } = (kind === 'follows' ? instance : prefix) ?? {};
   const own = new Set(contract.messages.filter(({ drawn }) => drawn in taken).map(({ index }) => index));
   for (const { operand, messages } of branchesOf(contract))

@@ -2,7 +2,6 @@
 import type { PathKind } from '../../../../diagrams/contract/index.ts';
 import type { InstanceVerdict, Violation } from '../../../verdict/index.ts';
 import { nameArrow } from '../../violations/messages.ts';
-import { callsIn } from '../call-tree.ts';
 import { callsFor, type DrawnCall } from '../cut/run.ts';
 import { ancestorsOf } from '../diagram/layers.ts';
 import { repliesOf } from '../diagram/replies.ts';
@@ -124,7 +123,7 @@ function withoutUnfollowed({ contract }: Resolution, { run }: CheckedRun, instan
   const reasonFor = ({ kind, arrow }: Violation): string | undefined => {
     const index = contract.messages.find(({ drawn }) => drawn === arrow)?.index;
     const unseen = [index, ...ancestorsOf(contract, index).filter((one) => callsFor(run, one).length === 0)];
-    const gaps = kind === 'missing' ? callsIn(run.first.resolved) : [];
+    const gaps = kind === 'missing' ? [...run.calls, ...run.undrawn].map(({ resolved }) => resolved) : [];
     return gaps.find(({ unfollowed }) => unfollowed.some(({ message }) => unseen.includes(message.index)))?.node.call
       .unfollowedReason;
   };

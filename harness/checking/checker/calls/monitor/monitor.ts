@@ -16,6 +16,9 @@ import { drawnFailuresIn, errorRepliesIn } from './error-branches.ts';
 import { loosened, OrderChecker, type Attempt, type Engine, type Ordered } from './order.ts';
 import { retriesIn } from './retries.ts';
 
+/** The statuses with which authentication, validation and rate limits answer in a handler's place. */
+const REFUSALS = [401, 403, 422, 429];
+
 /** Checks the runs of one diagram. */
 export class Monitor {
   readonly #resolution: Resolution;
@@ -31,7 +34,8 @@ export class Monitor {
   check(run: Run): CheckedRun {
     const attempt = this.#attemptAt(run);
     const checked = withinLimits(() => this.#withFailures(attempt));
-    if (typeof checked !== 'string') return checked;
+    if (typeof checked !== 'string')
+      return this.#isRefused(checked) ? { ...checked, kind: 'stops', instance: undefined } : checked;
     return {
       run,
       demands: attempt.demands,
@@ -40,6 +44,13 @@ export class Monitor {
       taken: new Map(),
       undrawnFailures: [],
     };
+  }
+
+  /** A middleware that refuses a request may have made a call that is drawn for the handler. That skips nothing. */
+  #isRefused({ run, kind }: CheckedRun): boolean {
+    const [, ...calls] = run.calls;
+    const isOnlyMiddleware = calls.length > 0 && calls.every(({ isOfMiddleware }) => isOfMiddleware);
+    return kind === 'skips' && isOnlyMiddleware && REFUSALS.includes(run.first.node.end?.event.status ?? 0);
   }
 
   #attemptAt(run: Run, errorReplies: readonly number[] = []): Attempt {
