@@ -397,13 +397,21 @@ const PLAIN_REPLY = /^(?:ok|ack|success|2\d\d(?: [a-z -]+)?)?$/i;
 export const unmatchedTraffic = ({ unmatched }: SpecVerdict): SpecVerdict['unmatched'] =>
   unmatched.filter(({ label }) => !PLAIN_REPLY.test(label.trim()));
 
+/** ` (3 of 3 calls checked)` for the diagrams of recorded calls that conform in full. */
+function fullCount({ specs }: RunVerdict): string {
+  const { length } = specs
+    .filter((spec) => spec.isOfCalls === true && specHead(spec).word === 'conforms')
+    .flatMap(({ arrows }) => arrows.filter(({ callStatus }) => callStatus === 'checked'));
+  return length === 0 ? '' : ` (${callCountText({ checked: length, drawn: length })})`;
+}
+
 /** One sentence about the whole run. */
 export function runSentence(run: RunVerdict): string {
   if (run.specs.length === 0) return 'no diagram was checked';
   const words = run.specs.map((spec) => specHead(spec).word);
   const parts = [...OUTCOMES, ...[IN_PART, ...Object.values(WAIVER_HEADS)].map(({ word }) => word)].flatMap((word) => {
     const count = words.filter((other) => other === word).length;
-    const checked = word === IN_PART.word ? checkedCount(...run.specs) : '';
+    const checked = { [IN_PART.word]: checkedCount(...run.specs), conforms: fullCount(run) }[word] ?? '';
     return count === 0 ? [] : [counted(count, word, PLURALS[word] ?? word) + checked];
   });
   return `${counted(run.specs.length, 'diagram')}: ${parts.join(', ')}`;

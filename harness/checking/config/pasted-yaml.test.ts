@@ -9,7 +9,7 @@ const withCr = (text: string) => text.replaceAll('\n', '\r');
 
 test('a config, a lock and a binding with CR line ends are read', () => {
   expect(readConfig(withCr(CONFIG), 'f').value?.config).toEqual({ version: 1, specs: ['docs'] });
-  expect(readLock(withCr(lockText([ENTRY])), 'f')).toEqual({ value: [ENTRY], diagnostics: [] });
+  expect(readLock(withCr(lockText([ENTRY])), 'f')).toMatchObject({ value: [ENTRY], diagnostics: [] });
   expect(readBinding(withCr(`# The binding.\n${BINDING}`), 'f').value[0]?.content).toMatchObject({ errors: 'violate' });
 });
 

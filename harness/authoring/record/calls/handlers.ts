@@ -56,7 +56,7 @@ function calledFor(requests: readonly Call[]): Called[] {
   ).map(([first]) => first);
 }
 
-/** A middleware passes the request on through a library or a nameless function. A closure belongs to the code around it. */
+/** A middleware passes the request on through a library or an anonymous function. A closure belongs to the code around it. */
 function calledIn(request: Call): Called[] {
   const end = request.node.end?.event.seq ?? Infinity;
   const found = [{ call: request, depth: 0 }];

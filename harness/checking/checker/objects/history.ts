@@ -218,7 +218,7 @@ const POD_STATES: readonly (readonly [PodState, (exchange: Exchange, before: Pod
   ['gone', ({ text, values }) => text.includes(' DELETE ') && values.grace === 0],
   ['stopping', ({ text }, before) => before === 'stopping' || / DELETE |\/eviction /.test(text)],
   ['ended', ({ values }, before) => before === 'ended' || ['Failed', 'Succeeded'].includes(String(values.phase))],
-  // A status that was under way at the crash still says that the pod runs.
+  // A status that was in progress at the crash still says that the pod runs.
   ['starting', ({ text }) => START.test(text)],
   ['crashed', ({ text }, before) => before === 'crashed' || CRASH.test(text)],
   ['running', ({ values }) => values.phase === 'Running' && values.ready !== false],

@@ -94,7 +94,7 @@ test('a test has failed unless its JVM says that it passed', async () => {
   await expectResults(plan.folder);
   await createRecording(plan, await findClasses(plan), plan.folder).finish();
   const failed = ['exits', 'throws'].map((name) => `src/test/java/shop/CheckoutTest.java#CheckoutTest.${name}`);
-  expect(await readResults(plan.folder)).toEqual({ failed, passedCount: 1, losses: [] });
+  expect(await readResults(plan.folder)).toEqual({ failed, passedCount: 1, losses: [], skipped: [] });
 });
 
 describe('settings', () => {
