@@ -145,7 +145,9 @@ function record(exchange: Exchange, families: Map<string, Family>): Fact | undef
   // Nothing that a diagram draws is left to do for a pod that had ended before.
   const isLeftOver = pod?.state === 'ended' && pod.since !== family.episode;
   const change = names.pod === undefined ? recordSpec(exchange, family, keys) : recordPod(exchange, family, isCrash);
-  return isLeftOver ? undefined : { family: root, names, episode: family.episode, change, revision: values.revision };
+  return isLeftOver
+    ? undefined
+    : { family: root, names, episode: episodeOf(family, names), change, revision: values.revision };
 }
 
 /** The container of a deleted pod may exit after its name was used again. */
@@ -161,6 +163,12 @@ const isFromOutside = (text: string): boolean =>
 /** The later events of an adopted object are in its owner's family. */
 function noteAdoption([, ...owned]: readonly string[], families: ReadonlyMap<string, Family>): void {
   for (const { episode } of owned.flatMap((key) => families.get(key) ?? [])) episode.excuse ??= 'its owner changed';
+}
+
+/** The kubelet may clean up after a removed pod when the next episode has begun. */
+function episodeOf({ pods, episode }: Family, names: Names): Episode {
+  const pod = pods.get(String(names.pod));
+  return pod?.state === 'gone' ? pod.since : episode;
 }
 
 const newEpisode = (): Episode => ({ createdPods: [], active: new Set() });
@@ -240,5 +248,6 @@ function addToEpisode(episode: Episode, { text, values }: Exchange, before: PodS
   if (POD_CREATION.test(text)) episode.createdPods.push(namesIn(values));
   if (POD_CREATION.test(text) && values.node !== undefined) episode.excuse ??= 'a pod was created on its node';
   if (before !== 'ended') episode.active.add(String(values.replicaset));
-  if (before === 'starting' && text.includes(' DELETE ')) episode.excuse ??= 'a pod was deleted before it ran';
+  if ([undefined, 'starting'].includes(before) && text.includes(' DELETE '))
+    episode.excuse ??= 'a pod was deleted before it ran';
 }
