@@ -25,6 +25,7 @@ test.each([
   ['@subprocess.Popen', 'write processes Popen()'],
   ['?orderRepo.createQueryBuilder', 'none'],
   ['?query.andWhere unused', 'none'],
+  ['~Cart.updateOne.catch unused', 'none'],
   ['?Bill.query.filter.delete', 'write Bill.query delete()'],
   ['MemoryRepository.delete', 'write MemoryRepository delete()'],
   ['Cart.add unused', 'none'],

@@ -21,7 +21,7 @@ export const REPLY = exactly('res resp reply (?:http_servlet_|server_)?response 
 export const PREPARATION = exactly(`(?:and_|or_)?where(?:_.*)? filter(?:_by)? exclude eq neq in is [gl]te? limit offset
   skip take (?:\\w+_)?join(?:_and_select)? (?:add_)?(?:order_by|group_by|select|columns?) set_parameters? with_.*
   (?:create|set)_.*(?:query|builder|runner|client|transport|connection|pool|engine|stream|results?) get_instance
-  on once off .*_listeners? connect disconnect close end dispose begin transaction refresh populate expunge raise_for_status`);
+  then catch finally session lean sort on once off .*_listeners? connect disconnect close end dispose begin transaction refresh populate expunge raise_for_status`);
 
 export const FILE_LIBRARY = exactly('(?:node_)?fs(?:_promises|_extra)? os io pathlib shutil tempfile aiofiles');
 export const FILE_CHANGE = beginningWith(`write\\w* append output create_write unlink rm\\w* remove\\w* mk\\w+ makedirs

@@ -163,6 +163,8 @@ function refusalOf(verdict: SpecVerdict): Refusal | undefined {
       hint: 'no true edit is known; fix the code, or edit the diagram or its binding by hand',
     };
   }
-  const hint = 'add a test that reaches these arrows; an arrow is never removed because the tests do not reach it';
+  const hint = reason.startsWith(NEEDS_REVIEW)
+    ? '"review" asks which call each of these arrows means'
+    : 'add a test that reaches these arrows; an arrow is never removed because the tests do not reach it';
   return { kind: outcome === 'vacuous' ? 'no-match' : 'incomplete', reason, hint };
 }

@@ -104,11 +104,12 @@ export const isFunctionCall = ({ start }: CallNode): boolean => start.event.span
 export const callSiteOf = (node: CallNode): CodeSite | undefined =>
   siteAt(node, node.call.callerFile, node.call.callerLine) ?? definitionOf(node);
 
-/** Where a call's function is defined. For a request, that is the first function inside it. */
+/** Where a call's function is defined. For a request, that is the last function that makes a call, as middleware comes first. */
 export function definitionOf(node: CallNode): CodeSite | undefined {
   const { call, children } = node;
-  const [first] = call.role === 'request' ? children : [];
-  return siteAt(node, call.file, call.line) ?? (first && definitionOf(first));
+  const functions = call.role === 'request' ? children.filter(hasBody) : [];
+  const handler = functions.findLast((one) => one.children.length > 0) ?? functions.at(-1);
+  return siteAt(node, call.file, call.line) ?? (handler && definitionOf(handler));
 }
 
 function siteAt({ start }: CallNode, file: string | undefined, line: number | undefined): CodeSite | undefined {
