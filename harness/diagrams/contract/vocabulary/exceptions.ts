@@ -150,6 +150,7 @@ const OF_FLOWS: Readonly<Record<string, Row>> = {
     needs: /kubelet|\/registry\/pods/,
     after: [
       'User -> ApiServer: k8s.deletion.grace_seconds == 0',
+      'User -> ApiServer: DELETE /api/v1/namespaces/*/pods/*?gracePeriodSeconds=0',
       'Kubelet -> Docker: k8s.deletion.grace_seconds == 0',
       `Kubelet -> ApiServer: ${HAS_ENDED}`,
     ],
