@@ -132,7 +132,7 @@ module.exports = {
     rule(
       'use-the-entry-point',
       'Import another module through its index.ts.',
-      { path: MODULE, pathNot: ['^harness/testing/hibou/', CONTROL_PLANE_CLI] },
+      { path: MODULE, pathNot: ['^harness/testing/hibou/', '^harness/testing/programs/gate[.]ts$', CONTROL_PLANE_CLI] },
       {
         path: '^harness/[^/]+/',
         pathNot: [

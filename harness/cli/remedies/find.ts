@@ -54,11 +54,18 @@ export async function remediesOf(project: CheckedProject, at: number, options: U
     tried.push({ ...one, remedy: { ...one.remedy, command } });
   }
   if (isCut()) return { tried, isCut: true };
-  // A gate that has held is not given up while a diagram can be repaired.
-  const mayBeSetAside = tried.length === 0 || neverHeld(failure);
-  const why = tried.length === 0 ? ', because no true edit is known' : '';
-  const last = mayBeSetAside ? await trySetAside(project, failure.verdict, why) : undefined;
+  const last = await lastResort(project, failure, tried);
   return { tried: last === undefined ? tried : [...tried, last], isCut: false };
+}
+
+/** A gate that has held is not given up while a diagram can be repaired. */
+async function lastResort(
+  project: CheckedProject,
+  failure: Failure,
+  tried: readonly TriedRemedy[],
+): Promise<TriedRemedy | undefined> {
+  if (tried.length === 0) return trySetAside(project, failure.verdict, ', because no true edit is known');
+  return neverHeld(failure) ? trySetAside(project, failure.verdict) : undefined;
 }
 
 const isSame = (one: TriedRemedy, other: TriedRemedy): boolean => one.remedy.diff === other.remedy.diff;

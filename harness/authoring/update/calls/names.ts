@@ -1,5 +1,5 @@
 /** Edits for calls that the code no longer makes under their drawn name: a new name, a replacement or a removal. */
-import { drawnInside } from '../../../checking/checker/index.ts';
+import { drawnInside, Resolution } from '../../../checking/checker/index.ts';
 import type { ArrowVerdict } from '../../../checking/verdict/index.ts';
 import { lockedName } from '../../../diagrams/contract/index.ts';
 import { removalOf } from '../edits/arrows.ts';
@@ -9,30 +9,57 @@ import { isEditable } from '../edits/labels.ts';
 import { Lines } from '../text/lines.ts';
 import { withLabel } from '../text/syntax.ts';
 import { lostCalls, replacementsIn } from './lost-calls.ts';
-import { contextOf, type CallProposer, type CallState } from './state.ts';
+import { hasSameTests } from './renamed-classes.ts';
+import { contextOf, type CallEdit, type CallProposer, type CallState } from './state.ts';
 
 const wordOf = (name: string): RegExp => new RegExp(`(?<![\\w$])${name.replace(/\W/gu, '\\$&')}(?=\\(|$)`, 'u');
 
 /** A label that names a function gets the new name. Otherwise the binding does, and the label stays. */
 export const renames: CallProposer = (state) => {
-  const { draft, verdict, trace } = state;
+  const { draft, verdict, options } = state;
   const replacements = replacementsIn(verdict);
-  return draft.contract.drawn.flatMap(({ index, text }): Edit[] => {
+  return draft.contract.drawn.flatMap((arrow): CallEdit[] => {
+    const { index, text } = arrow;
     const { match } = fieldsOf(draft, index);
     const named = typeof match === 'string' ? match : text;
-    const absent = trace.calls?.absent.find(({ name }) => wordOf(name).test(named));
-    const stale = absent?.name ?? trace.calls?.functions.findLast((one) => wordOf(one).test(named));
-    const name = absent?.renamedTo ?? replacements.get(index);
-    if (stale === undefined || name === undefined) return [];
-    const rename = (label: string): string => label.replace(wordOf(stale), () => name);
-    const change =
-      match === undefined && isEditable(state)
-        ? relabelling(state, index, rename)
-        : { splices: [], rebind: setFields(draft, index, { match: rename(named) }) };
-    const splices = [...change.splices, ...renamedInGuards(state, stale, name)];
-    return [{ summary: `rename ${stale} to ${name}`, arrows: [index], ...change, splices }];
+    const absent = options.facts.absent.find(({ name }) => wordOf(name).test(named));
+    const stale = absent?.name ?? options.facts.functions.findLast((one) => wordOf(one).test(named));
+    if (stale === undefined) return [];
+    const renameTo = (name: string): Edit => {
+      const rename = (label: string): string => label.replace(wordOf(stale), () => name);
+      const change =
+        match === undefined && isEditable(state)
+          ? relabelling(state, index, rename)
+          : { splices: [], rebind: setFields(draft, index, { match: rename(named) }) };
+      const splices = [...change.splices, ...renamedInGuards(state, stale, name)];
+      return { summary: `rename ${stale} to ${name}`, arrows: [index], ...change, splices };
+    };
+    const known = absent?.renamedTo ?? replacements.get(index);
+    if (known !== undefined) return [renameTo(known)];
+    const guesses = absent === undefined ? [] : unknownNames(state, index);
+    return guesses.map((name) => ({ ...renameTo(name), isConfirmed: hasSameTests(state, arrow) }));
   });
 };
+
+/** The functions that a locked arrow's sender calls on its receiver, and that neither the diagram nor the lock has. */
+function unknownNames({ contract, options }: CallState, index: number): string[] {
+  const { arrows, participants } = new Resolution(contract, options.facts);
+  const arrow = [...arrows.values()].find(({ drawn, isLocked }) => drawn.index === index && isLocked);
+  if (arrow === undefined) return [];
+  const known = [contract.drawn.map(lockedName), contract.lock?.entry?.undrawn].join();
+  const names = options.source.calls
+    .filter(({ call }) => participants.ownerOf(call) === arrow.message.from)
+    .flatMap(({ children }) => children)
+    .filter(({ call }) => participants.ownerOf(call) === arrow.message.to)
+    .flatMap(({ call }) => call.name ?? []);
+  return [...new Set(names)].filter((name) => !wordOf(name).test(known));
+}
+
+/** Whether an arrow fails whose function is gone. It stands for any call then, also for those of other flows. */
+export const hasStaleName = ({ verdict, options }: CallState): boolean =>
+  verdict.arrows.some(
+    ({ text, status }) => status === 'violates' && options.facts.absent.some(({ name }) => wordOf(name).test(text)),
+  );
 
 /** A condition may call the function too. */
 function renamedInGuards(state: CallState, stale: string, name: string): Edit['splices'] {

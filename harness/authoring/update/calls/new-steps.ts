@@ -8,12 +8,13 @@ import { callOf, type Context, type Edit } from '../edits/edit.ts';
 import { isEditable } from '../edits/labels.ts';
 import { arrowsIn } from '../text/outline.ts';
 import { escaped } from '../text/syntax.ts';
+import { hasStaleName } from './names.ts';
 import { conditionOf, isCondition, isLoop, repetitionOf, sharedBy, without } from './source.ts';
 import { contextOf, type CallProposer, type CallState } from './state.ts';
 
 export const newSteps: CallProposer = (state, start) => {
   const added = addedCalls(start);
-  const steps = isEditable(state) ? (state.verdict.paths?.newSteps ?? []) : [];
+  const steps = isEditable(state) && !hasStaleName(state) ? (state.verdict.paths?.newSteps ?? []) : [];
   return steps
     .filter((step) => step.write !== undefined || added.includes(nameOf(step)))
     .flatMap((step) => insertionsOf(state, step));
@@ -52,9 +53,9 @@ function insertionsOf(state: CallState, { run, event, text }: NewStep): Edit[] {
   // Branches that the run did not take may lie between its neighbors. It goes beside the one behind the same guards.
   const distanceOf = ({ arrow }: Slot): number =>
     without(own, blocksOf([callOf(context, arrow) ?? arrow]).flat()).length;
-  const slots = slotsOf(context, [step]).sort(
-    (one, other) => fitOf(other) - fitOf(one) || distanceOf(one) - distanceOf(other),
-  );
+  const slots = slotsOf(context, [step])
+    .filter((slot) => slot.branch.owner === null || fitOf(slot) >= 0)
+    .sort((one, other) => fitOf(other) - fitOf(one) || distanceOf(one) - distanceOf(other));
   return framesOf(own, blocksOf(arrowsIn(context.outline.top.nodes)).flat()).flatMap((heads) => {
     const lines = heads.reduceRight((inner, head) => enclosed(context, head, inner), [statementOf(context, step)]);
     const places = heads.toReversed().map((head) => (head.startsWith('opt') ? ' in an opt' : ' in a loop'));

@@ -20,8 +20,7 @@ export const renamedClasses: CallProposer = (state) => {
     const arrow = [...arrows.values()].find(({ message, isLocked }) => message.to === at && isLocked);
     if (arrow === undefined || participants.unitsOf(at).some((unit) => isCodeOf(lifeline, unit))) return [];
     const locked = testsThrough(contract.lock?.entry, lockedName(arrow.drawn));
-    const isConfirmed = ({ arrows: now, paths }: SpecVerdict): boolean =>
-      likeness(locked, testsThrough(paths?.entry, now.map(lockedName)[arrow.drawn.index])) > LIKENESS_MIN;
+    const isConfirmed = hasSameTests(state, arrow.drawn);
     return successorsOf(state, arrow, locked)
       .filter((call) => participants.ownerOf(call) === undefined)
       .flatMap((call) => labelsFor(call).map((name) => renaming(state, lifeline, call, name)))
@@ -34,6 +33,13 @@ const isCodeOf = ({ label, isMapped }: Lifeline, unit: SourceUnit): boolean =>
   isMapped === true || [stemOf(unit), ...unit.owners].some((name) => foldIdentifier(name) === foldIdentifier(label));
 
 const LIKENESS_MIN = 0.5;
+
+/** Returns the test of whether an edited arrow is taken by mostly the tests that the lock has for it. */
+export function hasSameTests({ draft }: CallState, arrow: CallArrow['drawn']): (after: SpecVerdict) => boolean {
+  const locked = testsThrough(draft.contract.lock?.entry, lockedName(arrow));
+  return ({ arrows, paths }) =>
+    likeness(locked, testsThrough(paths?.entry, arrows.map(lockedName)[arrow.index])) > LIKENESS_MIN;
+}
 
 const testsThrough = (entry: LockEntry | undefined, call = ''): Set<string> =>
   new Set(entry?.paths.filter(({ calls }) => calls.includes(call)).flatMap(({ tests }) => tests.map(ownTitleOf)));

@@ -32,8 +32,8 @@ import {
 
 const LOST_CALLS = [otherParticipants, replacements, removals];
 
-/** Finds the participants again, without which no run may belong to the diagram. */
-const FIND: Stage = { view: (contract) => contract, proposers: [renamedClasses], isProgress: restores };
+/** Finds renamed code again. A stale name may fit no run, or the runs of other flows. */
+const FIND: Stage = { view: (contract) => contract, proposers: [renamedClasses, renames], isProgress: restores };
 
 /** Describes what the runs do. The edits are tried in this order. */
 const DESCRIBE: Stage = {
