@@ -61,7 +61,7 @@ export const CONSTRUCT_NAMES: readonly ConstructName[] = Object.keys(TABLE).filt
 const CONSTRUCTS: Readonly<Record<ConstructName, Construct>> = TABLE;
 /** Seeds choose from a fixed list, so that a seed keeps its program. `--constructs` combines the later ones. */
 const SEEDED = CONSTRUCT_NAMES.slice(0, CONSTRUCT_NAMES.indexOf('lazyQuery') + 1);
-/** The constructs that decide what a drawing must show, and those that a seed combines with them. */
+/** The constructs that decide what a recorded diagram must show, and those that a seed combines with them. */
 export const APPLICATION_CONSTRUCTS = CONSTRUCT_NAMES.slice(CONSTRUCT_NAMES.indexOf('routerMiddleware'));
 const COMPANIONS: readonly ConstructName[] = [
   'opt',

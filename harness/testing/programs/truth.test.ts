@@ -19,7 +19,7 @@ const canRunPython =
 const SEEDS = isDeepRun ? Array.from({ length: 6 }, (_, at) => at + 1) : [1, 2, 4, 6];
 
 // Each name is the command line that shows the program: `npm run programs -- --show NAME`.
-describe('a drawing is true of its program, also after a remedy', () => {
+describe('a recorded diagram is true of its program, also after a remedy', () => {
   for (const seed of SEEDS) {
     const language = canRunPython && seed > 3 && seed % 4 !== 3 ? 'python' : 'node';
     test(`--truth --seeds ${seed}${language === 'python' ? ' --python' : ''}`, async () => {

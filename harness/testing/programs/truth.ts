@@ -9,16 +9,16 @@ import type { ProjectRecorder } from './recorder.ts';
 /** No fault adds a loop, or a fragment that the source does not explain. */
 const INVENTED = /^\s*loop |sometimes/gmu;
 
-/** Returns one sentence for each way in which the property fails. A remedy is not blamed for a fault of the drawing. */
+/** Returns one sentence for each way in which the property fails. A remedy is not blamed for a fault of the recorded diagram. */
 export async function untruthsOf({ recipe, language, faults }: Trial, recorder: ProjectRecorder): Promise<string[]> {
   const program = generate(recipe);
   const files = await withDrawing(filesOf(program, language), language, recorder);
   if (files[DIAGRAM_FILE]?.includes('sequenceDiagram') !== true) return ['nothing is drawn'];
   const gate = new Gate(recorder, language);
   const { run } = await gate.init(files);
-  const drawing = gate.read(DIAGRAM_FILE);
-  const known = falsehoodsOf(drawing, program);
-  const problems = [...known, ...whyNotPassed(run.outcome)].map((problem) => `the drawing: ${problem}`);
+  const recorded = gate.read(DIAGRAM_FILE);
+  const known = falsehoodsOf(recorded, program);
+  const problems = [...known, ...whyNotPassed(run.outcome)].map((problem) => `the recorded diagram: ${problem}`);
   for (const fault of faults) {
     const changed = generate({ ...recipe, fault });
     const code = filesOf(changed, language);
@@ -27,8 +27,8 @@ export async function untruthsOf({ recipe, language, faults }: Trial, recorder: 
     const edited = gate.read(DIAGRAM_FILE);
     const found = [
       ...falsehoodsOf(edited, changed).filter((one) => !known.includes(one)),
-      ...(edited === drawing ? ['the diagram is unchanged'] : []),
-      ...(edited.match(INVENTED)?.length === drawing.match(INVENTED)?.length ? [] : ['a fragment is invented']),
+      ...(edited === recorded ? ['the diagram is unchanged'] : []),
+      ...(edited.match(INVENTED)?.length === recorded.match(INVENTED)?.length ? [] : ['a fragment is invented']),
       ...whyNotPassed((await gate.check(code)).run.outcome),
     ];
     problems.push(...found.map((problem) => `${fault.change}:${fault.sequence}, after ${step}: ${problem}`));

@@ -1,6 +1,7 @@
 /** Draws the calls that neither the diagram nor the lock has, in the branches and loops that the source gives them. */
 import type { NewStep } from '../../../checking/verdict/index.ts';
 import { lockedName } from '../../../diagrams/contract/index.ts';
+import { effectOfName } from '../../../traces/conventions/index.ts';
 import type { Block } from '../../../traces/trace/index.ts';
 import { deviationOf } from '../deviation.ts';
 import { enclosed, indented, slotsOf, statementOf, type Slot } from '../edits/arrows.ts';
@@ -22,10 +23,12 @@ export const newSteps: CallProposer = (state, start) => {
 
 const nameOf = ({ event, text }: NewStep): string => lockedName({ ...event, text });
 
-/** An undrawn call that replaces one with the same participants or label stays undrawn, as after a rename. */
+/** An undrawn call that replaces one with the same participants or label stays undrawn, as after a rename. No new step replaces a read. */
 function addedCalls({ verdict: { paths }, contract }: CallState): string[] {
   if (paths === undefined) return [];
-  const gone = (contract.lock?.entry?.undrawn ?? []).filter((name) => !paths.entry.undrawn.includes(name));
+  const gone = (contract.lock?.entry?.undrawn ?? [])
+    .filter((name) => !paths.entry.undrawn.includes(name))
+    .filter((name) => effectOfName(name.replace(/^.*?: /u, '')) !== 'read');
   return paths.newSteps
     .filter(
       (step) => !gone.some((name) => name.startsWith(nameOf({ ...step, text: '' })) || name.endsWith(`: ${step.text}`)),

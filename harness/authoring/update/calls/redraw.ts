@@ -103,9 +103,15 @@ function rangesAround(units: readonly Unit[], node: Node, entry: number | undefi
  * Where the source was read, it decides what is a loop.
  */
 function layoutsOf(layer: Layer, stretch: Stretch, passes: readonly Pass[]): Block[][] {
-  const hasSource = layer.state.options.source.outlines.size > 0;
+  const { source } = layer.state.options;
+  const hasSource = source.outlines.size > 0;
+  const isIterated = ({ key }: UnitVisit): boolean =>
+    passes.some(({ visits }) => source.areIterations(visits.filter((one) => one.key === key).map(({ node }) => node)));
   const isLooped = (visit: UnitVisit): boolean =>
-    hasSource ? isInUndrawnLoop(layer, stretch, visit) : hasVaryingCount(passes, visit.key);
+    hasSource
+      ? isInUndrawnLoop(layer, stretch, visit) ||
+        (isIterated(visit) && source.blocksBetween(visit.caller, visit.node).some(isLoop))
+      : hasVaryingCount(passes, visit.key) || isIterated(visit);
   const copies = withCopies(passes, isLooped);
   const plain = layOut(copies ?? passes.map((pass) => ({ ...pass, isPartial: true })));
   return [...concurrently(copies ?? passes), plain, layOut(passes)]

@@ -30,6 +30,14 @@ export class Source {
     ]);
   };
 
+  /** Whether one line of one call made all of these several calls, one after the other. */
+  areIterations(nodes: readonly CallNode[]): boolean {
+    const lines = new Set(nodes.map(({ call }) => call.callerLine));
+    const callers = new Set(nodes.map((node) => this.#places.get(seqOf(node))?.caller));
+    const isSerial = nodes.slice(1).every((node, at) => (nodes[at]?.end?.event.seq ?? Infinity) < seqOf(node));
+    return nodes.length > 1 && isSerial && !lines.has(undefined) && lines.size === 1 && callers.size === 1;
+  }
+
   /** The blocks between a call and one that it led to, also through undrawn helpers. */
   blocksBetween(caller: CallNode, node: CallNode): readonly Block[] {
     return this.blocksAt(seqOf(node)).slice(this.blocksAt(seqOf(caller)).length);
