@@ -2,6 +2,7 @@
 import { handlingsIn } from '../../../checking/checker/index.ts';
 import type { SpecVerdict } from '../../../checking/verdict/index.ts';
 import { lockedCounts, lockedName } from '../../../diagrams/contract/index.ts';
+import { NEEDS_REVIEW } from '../../../diagrams/contract/index.ts';
 import type { Outlines, Trace } from '../../../traces/trace/index.ts';
 import type { Draft, Subject } from '../draft.ts';
 import { nameLabels } from '../edits/edit.ts';
