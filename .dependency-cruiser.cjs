@@ -37,7 +37,7 @@ const mayOnlyUse = (r, ...allowed) =>
   );
 
 /** The call recorder asks the checker which functions the diagrams name, so that both read a label in the same way. */
-const PLANS_CALLS = '^harness/recorders/calls/(plan|fits)[.]ts$';
+const PLANS_CALLS = '^harness/recorders/calls/(plan|fits|parsed-functions)[.]ts$';
 const stageRules = STAGE_NAMES.slice(0, STAGE_NAMES.indexOf('cli')).map((stage, index) =>
   rule(
     `stage-${stage}`,
