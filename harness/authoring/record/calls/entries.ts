@@ -4,6 +4,7 @@ import { callsIn, hasBody, hasFailed } from '../../../checking/checker/index.ts'
 import { testsOf } from '../../../traces/conventions/index.ts';
 import { exitsOf, type Exit } from './exits.ts';
 import { handlersOf } from './handlers.ts';
+import { EXAMPLE } from './naming.ts';
 import { allCalls, distinct, isCalledBack, type Call } from './recorded.ts';
 import { routesOf } from './routes.ts';
 import type { SiteFinder } from './sites.ts';
@@ -22,8 +23,6 @@ export interface Entry {
 
 /** `POST /orders` or `Orders.place()`. */
 export const titleOf = ({ kind, name }: Entry): string => (kind === 'route' ? name : `${name}()`);
-
-const EXAMPLE = /^(?:docs?\/)?(?:examples?|demos?|samples?|benchmarks?)\//u;
 
 /** Finds the entry points among the calls of one recording. */
 export class Entries {

@@ -30,6 +30,8 @@ export const STORE_NAMES: Readonly<Record<Store, string>> = {
   cache: 'Cache',
   filesystem: 'File system',
 };
+/** The files that use a project, and are no part of it. */
+export const EXAMPLE = /^(?:docs?\/)?(?:examples?|demos?|samples?|benchmarks?)\//u;
 const SOURCE_FOLDER = /^(?:src|source|lib|dist|build|out|app|\.)?$/u;
 /** The client that an ORM passes to the callback of a transaction, as in `tx.user.create()`. */
 const TRANSACTION_MODEL = /^tr?x\.\w+$/u;
@@ -53,7 +55,7 @@ export class Namer {
 
   /** `requests` has the label of each request that the tests' process sent. */
   constructor(nodes: readonly CallNode[], facts: CallsFacts, requests: ReadonlyMap<CallNode, string>) {
-    const real = nodes.filter(({ call }) => call.file !== undefined && call.isMock !== true);
+    const real = nodes.filter(({ call }) => call.file !== undefined && call.isMock !== true && !callsExample(call));
     this.#units = facts.units;
     this.#bases = new Map(facts.classes?.map(({ name, bases }) => [name, bases]));
     this.#classes = new Set([...facts.units.flatMap(({ owners }) => owners.filter(isClass)), ...this.#bases.keys()]);
@@ -102,7 +104,8 @@ export class Namer {
   }
 
   #receiverOf({ call, start: { event } }: CallNode): Receiver {
-    if (call.role === 'request' || event.span?.isHousekeeping === true) return { kind: 'none', participant: undefined };
+    if (call.role === 'request' || callsExample(call) || event.span?.isHousekeeping === true)
+      return { kind: 'none', participant: undefined };
     if (call.role === 'outgoing') return { kind: 'outside', participant: serverName(event.to) };
     if (event.span?.protocol === 'database') return { kind: 'outside', participant: STORE_NAMES.database };
     if (call.file === undefined && TRANSACTION_MODEL.test(call.receiver?.join('.') ?? ''))
@@ -200,6 +203,9 @@ export class Namer {
     return own?.find((one) => wordsOfName(one).join() === words) ?? qualified;
   }
 }
+
+const callsExample = ({ file = '', callerFile = file }: RecordedCall): boolean =>
+  EXAMPLE.test(file) && !EXAMPLE.test(callerFile);
 
 const isClass = (name: string): boolean => /^\p{Lu}.*\p{Ll}|^\p{Lu}+$/u.test(name);
 

@@ -7,7 +7,7 @@ import { readDocument } from '../../../diagrams/dialects/index.ts';
 import type { Trace } from '../../../traces/trace/index.ts';
 import { drawnArrows, toDiagram } from '../to-diagram.ts';
 import { titleOf, type Entries, type Entry } from './entries.ts';
-import { replyKeyOf, type Change } from './flow.ts';
+import { replyKeyOf, type Change, type Choice } from './flow.ts';
 import type { Arrow } from './fragments.ts';
 import type { Draft } from './relevant.ts';
 import { select, type Selection, type SelectOptions } from './selection.ts';
@@ -32,7 +32,7 @@ interface Fault {
   readonly site?: string | undefined;
 }
 
-const ROUNDS_MAX = 12;
+const ROUNDS_MAX = 16;
 const WITHOUT_FIXES = { alignment: { ...ALIGNMENT_BOUNDS, instancesMax: 0 } };
 /** The strictest rule that `init` may add. */
 const BINDING = 'unawaited: violate';
@@ -84,8 +84,17 @@ function simplified(options: SelectOptions, faults: readonly Fault[]): SelectOpt
     else if (arrow.kind === 'reply' || change === undefined || own.has(change)) rejected.add(keyOf(arrow));
     else changes.set(arrow.message, new Set([...own, change]));
   }
-  return { ...options, rejected, changes };
+  return { ...options, rejected, changes: rejected.size > options.rejected.size ? withoutOptions(changes) : changes };
 }
+
+/** A call may have seemed optional only because of one that is now left out. */
+const withoutOptions = (changes: Choice): Choice =>
+  new Map(
+    [...changes].map(([message, own]) => [
+      message,
+      new Set([...own].filter((one) => one !== 'optional' || message === '')),
+    ]),
+  );
 
 function verdictOn(
   { flow, text, arrows }: Pick<Verified, 'flow' | 'text' | 'arrows'>,
