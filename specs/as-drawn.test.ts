@@ -7,7 +7,7 @@ import { check } from '../harness/index.ts';
 import { system } from '../reference-impl/as-drawn.ts';
 import { startCluster } from '../reference-impl/cluster.ts';
 import { createMemStore } from '../reference-impl/store/index.ts';
-import { simulate } from './testing/simulation.ts';
+import { system as likeKubernetes } from '../reference-impl/system.ts';
 
 const options = { diagram: 'k8s-event-seq-complicate.md', errata: false };
 const { contract } = (await loadSpecs(['tests/spec-copies/k8s-diagram-collection'], options)).specs[0]!;
@@ -25,9 +25,10 @@ test('as drawn, the reference sends all 33 arrows with no declared difference', 
 }, 60_000);
 
 test('by default, it needs the declared differences', async () => {
-  const trace = await simulate([{ do: 'create', kind: 'replicaset', name: 'shop' }, { do: 'settle' }]);
-  expect(check(contract, trace).outcome).toBe('violates');
-});
+  const played = await play(likeKubernetes, scenario, { level: 'replicaset' });
+  if (played.kind === 'failed') throw new Error(played.message);
+  expect(check(contract, played.trace).outcome).toBe('violates');
+}, 60_000);
 
 test.each([
   [true, '/registry/replicasets/default/shop', 'without'],

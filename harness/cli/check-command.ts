@@ -58,7 +58,6 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
     async (whole) => {
       if (await isBlocked(reports, whole.files)) return EXIT_AUTHOR_ERROR;
       const loaded = await specsForTrace(drawn, async () => (await whole.sample()).value, options);
-      const isRead = loaded.specs.some(({ contract }) => contract.flow !== undefined);
       const plane = await checkInvariants(
         io,
         loaded.specs.map(({ contract }) => contract),
@@ -96,8 +95,7 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
         verdicts,
         sources,
         errors,
-        // The shipped diagrams are not the user's to edit, and remedies cannot write in the vocabulary's words.
-        addRemedies: plane === undefined && !isRead ? addRemedies : undefined,
+        addRemedies: hasRemedies(loaded, plane) ? addRemedies : undefined,
         addInvariants: plane?.addInvariants,
         ...(needsSample && { example }),
       };
@@ -115,6 +113,10 @@ export async function checkCommand(io: Io, paths: readonly string[], options: Ch
     },
   );
 }
+
+/** The shipped diagrams are not the user's to edit, and remedies cannot write in the vocabulary's words. */
+const hasRemedies = ({ specs }: LoadedSpecs, plane: RecordedPlane | undefined): boolean =>
+  plane === undefined && specs.every(({ contract }) => contract.flow === undefined);
 
 /** Only a command that has just run is known to show the code as it is now. */
 async function comparedWithEarlierRuns(

@@ -76,9 +76,9 @@ test('a bug in a test that passes is still found, and update draws it', () => {
 test.each(['check -u', 'check -u --all-tests'])('%s adds a new test, and keeps the paths of a failed one', (line) => {
   const { run, edit, read } = redGate();
   edit('lend.test.cjs', "test('for a day'", "test('for a week', () => new Counter().lend(7));\n$&");
-  const before = read('asdrawn.lock');
   expect(run(line)).toMatch(/^exit 2/);
-  expect(read('asdrawn.lock')).toBe(`${before}          - lend.test.cjs#lending > for a week\n`);
+  expect(read('asdrawn.lock').match(/\w+(?=\(\))/g)).toEqual(['lend', 'reserve', 'collect', 'enter']);
+  expect(read('asdrawn.lock')).toMatch(/for a day: (\w+)\n.*for a season: \1\n.*for a week: \1\n/);
 });
 
 test('the calls in a child process of a failed test are left out too', () => {

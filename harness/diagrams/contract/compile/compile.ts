@@ -106,6 +106,17 @@ function withVocabularyRules(own: Contract, sources: Sources, { errata }: Compil
   return content.instance === undefined && meanings.length > 0 ? withFlow(contract, meanings, plans) : contract;
 }
 
+function warnOfNoMessages({ diagram, plans, findings }: Sources): void {
+  const isWaiting = plans.some(({ omitted }) => omitted?.reason === NEEDS_REVIEW);
+  if (findings.diagnostics.length === 0 && !isWaiting)
+    findings.inDrawing(beginningOf(diagram), {
+      code: 'CON107',
+      severity: 'warning',
+      message: `${quoted(diagram.name)} has no messages to check`,
+      hint: 'add an observable arrow, or the verdict will always be vacuous',
+    });
+}
+
 function compileSources(sources: Sources, binding: Binding | null, options: CompileOptions): Contract {
   const { diagram, content, findings, drawing, choices, steps, lifelines, parameters, plans } = sources;
   const drafts = draftMessages(sources);
@@ -117,14 +128,7 @@ function compileSources(sources: Sources, binding: Binding | null, options: Comp
   const { term } = decisions;
   const unordered = [...unorderedArrows(sources), ...backgroundPolls(diagram, drawing.arrows)];
   const drawnOrder = new DrawnOrder(sources, unordered);
-  const isWaiting = plans.some(({ omitted }) => omitted?.reason === NEEDS_REVIEW);
-  if (messages.length === 0 && findings.diagnostics.length === 0 && !isWaiting)
-    findings.inDrawing(beginningOf(diagram), {
-      code: 'CON107',
-      severity: 'warning',
-      message: `${quoted(diagram.name)} has no messages to check`,
-      hint: 'add an observable arrow, or the verdict will always be vacuous',
-    });
+  if (messages.length === 0) warnOfNoMessages(sources);
   return {
     v: 1,
     spec: { name: diagram.name, file: diagram.file, dialect: diagram.dialect },

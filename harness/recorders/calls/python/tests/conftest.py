@@ -76,7 +76,8 @@ class Recording:
 
 
 def outline(call):
-    text = call.get("name") or "[{}]".format(" ".join(str(value) for key, value in call["http"].items() if key != "route"))
+    request = (str(value) for key, value in call.get("http", {}).items() if key != "route")
+    text = call.get("name") or "[{}]".format(" ".join(request))
     text += "~" * call.get("isMock", False) + (f"!{call['error']}" if "error" in call else "")
     text += "?" if call.get("isUnsent") else "" if "end" in call else "..."
     return text + (f"({' '.join(map(outline, call['children']))})" if call["children"] else "")
