@@ -25,7 +25,7 @@ const { resolve: resolveModule } = createRequire(import.meta.url);
  */
 const PRELUDE = `
 npx() { test "$1" = asdrawn && node "$CLI" "\${@:2}"; }
-tsx() { test "$1" = harness/cli/main.ts && node "$CLI" "\${@:2}"; }
+tsx() { [[ $1 = harness/*main.ts ]] && node "$CLI" "\${@:2}"; }
 npm() {
   test "$1" = install && return
   test "$1" = run && eval "$(node -p "require('./package.json').scripts['$2']") \${*:4}"

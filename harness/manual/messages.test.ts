@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parse } from '@babel/parser';
+import type { Node } from '@babel/types';
 import { expect, test } from '@jest/globals';
-import { parseSync } from '@swc/core';
 import { NONSTANDARD } from './vocabulary.ts';
 
 const filesIn = (folder: string) =>
@@ -14,14 +15,16 @@ const isNonstandard = (text: string) => text.includes(' ') && text.replace(/["`]
 
 function stringsIn(node: unknown): string[] {
   if (typeof node !== 'object' || node === null) return [];
-  const { type, value, raw } = node as { type?: string; value: string; raw: string };
-  if (type === 'StringLiteral') return [value];
-  return type === 'TemplateElement' ? [raw] : Object.values(node).flatMap(stringsIn);
+  const literal = node as Node;
+  if (literal.type === 'StringLiteral') return [literal.value];
+  return literal.type === 'TemplateElement' ? [literal.value.raw] : Object.values(node).flatMap(stringsIn);
 }
 
 /** Parses only sources that have one of the words somewhere. */
 const nonstandardStrings = (source: string) =>
-  source.search(NONSTANDARD) < 0 ? [] : stringsIn(parseSync(source, { syntax: 'typescript' })).filter(isNonstandard);
+  source.search(NONSTANDARD) < 0
+    ? []
+    : stringsIn(parse(source, { sourceType: 'module', plugins: ['typescript'] }).program).filter(isNonstandard);
 
 test('the scan finds words in strings and templates, but not in comments, names or paths', () => {
   const source = "import './drawing.ts';/* 'a drawing' */ f('no drawing', `${told} was judged`, `${remarks} notes`);";
