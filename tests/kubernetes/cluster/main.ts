@@ -55,7 +55,7 @@ function argumentsOf(command: string, kubeconfig: string, flags: readonly string
 
 /** A separate process, so that checking does not hold up the kubelets in this one. */
 function runAsdrawn(args: readonly string[], signal: AbortSignal): Promise<number> {
-  const child = spawn(process.execPath, ['--import', 'tsx', 'harness/cli/main.ts', ...args], { stdio: 'inherit' });
+  const child = spawn(process.execPath, ['--import', 'tsx', 'harness/main.ts', ...args], { stdio: 'inherit' });
   signal.addEventListener('abort', () => child.kill());
   return new Promise((resolve, reject) => {
     child.once('error', reject).once('exit', (code) => {
