@@ -19,6 +19,8 @@ interface Found {
 export class Participants {
   readonly #participants: readonly Participant[];
   readonly #found: readonly Found[];
+  /** The participants whose files declare the function of every call that is drawn to them. */
+  readonly #declaring: ReadonlySet<number | null>;
   readonly #classes = new Map<number | null, readonly string[]>();
   readonly #owners = new Map<string, readonly number[]>();
 
@@ -45,6 +47,7 @@ export class Participants {
       const records = code.filter((_, at) => own[at] !== free[at]).map(({ file }) => file);
       return { limit, records, units: code.filter((_, at) => (own[at] ?? FIT.none) <= limit) };
     });
+    this.#declaring = new Set([...this.#found.keys()].filter((at) => declaresAll(contract, at, this.unitsOf(at))));
   }
 
   /** The source files of a participant. A concept, such as a database, has none. */
@@ -72,10 +75,15 @@ export class Participants {
     return this.unitsOf(lifeline).length > 0;
   }
 
-  /** Whether the code that was found is certainly the participant. `db.js` may only connect to the drawn Database. */
+  /**
+   * Whether the code that was found is certainly the participant. `db.js` may only connect to the drawn Database, but a
+   * DiskStorage that declares the drawn functions is the project's own.
+   */
   isCertain(lifeline: number | null): boolean {
     if (!this.isFound(lifeline) || (this.#found[lifeline ?? -1]?.limit ?? FIT.none) > FIT.implementation) return false;
-    return this.isMapped(lifeline) || !this.#namesOf(lifeline).some(({ words }) => words.every(isStoreWord));
+    const storeNames = this.#namesOf(lifeline).filter(({ words }) => words.every(isStoreWord));
+    const isOwnClass = ({ words }: Name): boolean => words.length > 1 && this.#declaring.has(lifeline);
+    return this.isMapped(lifeline) || storeNames.every(isOwnClass);
   }
 
   /** Whether the participant is probably the code that was found: certainly, or as the only file with a similar name. */
@@ -179,6 +187,13 @@ const boundCodeOf = (contract: Contract, lifeline: number, units: readonly Sourc
       (stemOf(file) === qualifier && functions.includes(certain[0] ?? ''));
     return strings.length === 0 && units.some(isHome) ? qualifier : [];
   });
+
+function declaresAll(contract: Contract, lifeline: number, units: readonly SourceUnit[]): boolean {
+  const declared = new Set(units.flatMap(({ functions }) => functions));
+  return contract.messages
+    .filter(({ to, kind }) => to === lifeline && kind !== 'reply')
+    .every((message) => namesOf(contract, message).certain.some((name) => declared.has(name)));
+}
 
 const isStoreWord = (word: string): boolean =>
   storeNamed(word) !== undefined || /^(?:storage|queue|broker)$/u.test(word);
