@@ -1,6 +1,6 @@
 import { counted } from '../../base/text/index.ts';
 import { foldName } from '../../diagrams/contract/index.ts';
-import type { Diagram, Fragment, Item, Message, Participant } from '../../diagrams/diagram/index.ts';
+import type { Diagram, Fragment, Item, Message, Note, Participant } from '../../diagrams/diagram/index.ts';
 import { EXTERNAL_CALLER } from '../../traces/trace/index.ts';
 import { isFragment, requestsIn, type ArrowBlock, type FragmentBlock, type Sequence } from './blocks.ts';
 import { UNKNOWN_CALLER } from './discover.ts';
@@ -16,8 +16,13 @@ const ACTORS: ReadonlyMap<string, string> = new Map([
 const at = { line: 1, column: 1 };
 const HEADS = { call: 'arrow', reply: 'arrow', self: 'arrow', async: 'open', lost: 'cross' } as const;
 
+/** An arrow or fragment may have notes above it. */
+export interface Noted {
+  readonly notes?: readonly string[] | undefined;
+}
+
 /** An arrow between named participants. */
-export type DrawnArrow = Pick<ArrowBlock, 'kind' | 'from' | 'to' | 'text'>;
+export type DrawnArrow = Pick<ArrowBlock, 'kind' | 'from' | 'to' | 'text'> & Noted;
 
 /** A labelled part of a fragment. */
 export interface Operand<Arrow = DrawnArrow> {
@@ -27,7 +32,7 @@ export interface Operand<Arrow = DrawnArrow> {
 
 export type DrawnBlock<Arrow = DrawnArrow> =
   | Arrow
-  | { readonly kind: 'alt' | 'opt' | 'par' | 'loop' | 'break'; readonly operands: readonly Operand<Arrow>[] };
+  | (Noted & { readonly kind: 'alt' | 'opt' | 'par' | 'loop' | 'break'; readonly operands: readonly Operand<Arrow>[] });
 
 /** Arrows and fragments, from top to bottom. */
 export type Drawing<Arrow = DrawnArrow> = readonly DrawnBlock<Arrow>[];
@@ -69,10 +74,34 @@ export function toDiagram(blocks: Drawing, title: string): Diagram {
     messages,
     fragments,
     items,
-    notes: [],
+    notes: notesOf(blocks, idOf),
     activations: [],
     steps: [],
   };
+}
+
+/** Each note stands beside the sender of the next arrow. */
+function notesOf(drawing: Drawing, idOf: (name: string) => string): Note[] {
+  const senders = drawnArrows(drawing).map(({ from }) => idOf(from));
+  const notes: Note[] = [];
+  let before = 0;
+  let borders = 0;
+  const visit = (block: DrawnBlock): void => {
+    const participants = senders.slice(before, before + 1);
+    block.notes?.forEach((text) => notes.push({ text, placement: 'right', participants, at, before, borders }));
+    if (!('operands' in block)) {
+      before += 1;
+      borders = 0;
+      return;
+    }
+    for (const { blocks } of block.operands) {
+      borders += 1;
+      blocks.forEach(visit);
+    }
+    borders += 1;
+  };
+  drawing.forEach(visit);
+  return notes;
 }
 
 /** Words that Mermaid does not accept as a participant's ID. */

@@ -6,14 +6,17 @@ import {
   closed,
   fragment,
   joined,
+  messagesOf,
+  onlyIf,
   operandOf,
   option,
   OTHERWISE,
   REPEATED,
   SOMETIMES,
   withJoinedGuards,
+  withLoopExits,
 } from './fragments.ts';
-import type { Drawing, Operand } from './fragments.ts';
+import type { Drawing, Fragment, Operand } from './fragments.ts';
 import { iterationsOf, partOf, runOrder, sourceOrder, stretchesOf, type Part, type Stretch } from './order.ts';
 import { descended, type Item, type Pass } from './paths.ts';
 
@@ -37,7 +40,7 @@ export class Layout<Sent = Sending> {
   /** In a loop of the source, a pass has all iterations, so only the source gives the order. */
   sequence(passes: readonly Pass<Sent>[], isInLoop = false): Drawing {
     if (isInLoop) return this.#withOptions(sourceOrder(passes).map(single), passes, true);
-    return withJoinedGuards(this.#withOptions(stretchesOf(runOrder(passes), passes), passes, false));
+    return withLoopExits(withJoinedGuards(this.#withOptions(stretchesOf(runOrder(passes), passes), passes, false)));
   }
 
   /** A stretch that some passes lack, for no reason in the source, opens an `opt` or an `alt`. */
@@ -105,7 +108,10 @@ export class Layout<Sent = Sending> {
     const isComplete = operands.length === operands[0]?.source?.arms;
     const isSkipped = !isComplete && (isInLoop || passes.some(lacksAll));
     return [
-      ...ending.map(({ guard, blocks }) => fragment('break', guard, blocks)),
+      ...ending.map(({ guard, blocks, source }): Fragment => ({
+        kind: 'break',
+        operands: [{ guard, blocks, throwsInLoop: isInLoop && this.#endsFlow(source) }],
+      })),
       ...choiceOf(others, isComplete, isSkipped),
     ];
   }
@@ -114,7 +120,11 @@ export class Layout<Sent = Sending> {
     const { ends = 'continue', isImplicit = false } = source ?? {};
     const last = blocks.at(-1);
     if (last?.kind === 'reply' && last.isExit === true) return !isImplicit;
-    return isInLoop ? ends !== 'continue' : ends === 'throw' && !this.#catchesErrors;
+    return isInLoop ? ends !== 'continue' : this.#endsFlow(source);
+  }
+
+  #endsFlow(source: Block | undefined): boolean {
+    return source?.ends === 'throw' && !this.#catchesErrors;
   }
 }
 
@@ -122,13 +132,18 @@ export class Layout<Sent = Sending> {
 function choiceOf(operands: readonly Operand[], isComplete: boolean, isSkipped: boolean): Drawing {
   const [only, second] = operands;
   if (only === undefined) return [];
-  const { isImplicit = false, followsThrow = false } = only.source ?? {};
-  if (second === undefined)
-    return isComplete || followsThrow || (isImplicit && !isSkipped) ? only.blocks : [option(only)];
+  if (second === undefined) return isComplete ? only.blocks : onlyBranch(only, isSkipped);
   const isAlike = ({ blocks, source }: Operand): boolean =>
     messagesOf(blocks) === messagesOf(only.blocks) && source?.ends === only.source?.ends;
   const blocks: Drawing = operands.every(isAlike) ? only.blocks : [{ kind: 'alt', operands }];
   return isSkipped ? [fragment('opt', anyOf(operands), blocks)] : blocks;
+}
+
+/** The code below a guard is required, unless a run returns at that guard. */
+function onlyBranch(operand: Operand, isSkipped: boolean): Drawing {
+  const { source, guard, blocks } = operand;
+  if (source?.isImplicit !== true || (isSkipped && source.followsThrow !== true)) return [option(operand)];
+  return source.kind === 'catch' ? blocks : onlyIf(guard, blocks);
 }
 
 function anyOf(operands: readonly Operand[]): string {
@@ -156,9 +171,6 @@ function alternatives(blocks: Drawing, instead: Drawing): Drawing {
   const rest = [...different, ...(last ? [{ ...last, guard: OTHERWISE }] : [])];
   return [{ kind: 'alt', operands: [{ guard: SOMETIMES, blocks }, ...rest] }];
 }
-
-/** `check` cannot tell branches apart that differ only in their labels. */
-const messagesOf = (blocks: Drawing): string => JSON.stringify(blocks, ['kind', 'message', 'operands', 'blocks']);
 
 const lacksAll = ({ items, isPartial }: Pass<unknown>): boolean => items.length === 0 && !isPartial;
 

@@ -19,6 +19,12 @@ export interface Clause {
   readonly visit: () => boolean;
 }
 
+/** The conditions of an exit inside these blocks. A loop is one only if the exit has no other inside it. */
+function conditionsOf(blocks: readonly Block[]): string[] {
+  const labels = blocks.filter(({ kind }) => kind !== 'loop').map(({ label }) => label);
+  return blocks.at(-1)?.kind === 'loop' ? [...labels, 'the loop returns'] : labels;
+}
+
 export class OutlineBuilder {
   readonly #operators: Operators;
   readonly #functions: FunctionOutline[] = [];
@@ -114,7 +120,14 @@ export class OutlineBuilder {
   }
 
   loop(label: string, visit: () => unknown): void {
-    this.within(this.loopBlock(label), visit);
+    this.loopStatement(() => this.within(this.loopBlock(label), visit));
+  }
+
+  /** Walks a loop. A `return` inside it also ends the code below it. */
+  loopStatement(visit: () => unknown): void {
+    const start = this.#exits.length;
+    this.scope(visit);
+    this.#enterRest(start);
   }
 
   parallel(visits: readonly (() => unknown)[], label = ''): void {
@@ -161,7 +174,7 @@ export class OutlineBuilder {
     const conditions = this.#exitsSince(start)
       .filter(({ kind }) => kind !== 'throw')
       .map(({ blocks }) =>
-        blocks.slice(this.#blocks.length).map(({ label }) => (label.includes(or) ? `(${label})` : label)),
+        conditionsOf(blocks.slice(this.#blocks.length)).map((label) => (label.includes(or) ? `(${label})` : label)),
       );
     if (conditions.length === 0) return;
     const text = conditions.map((labels) => labels.join(` ${and.trim()} `)).join(` ${or.trim()} `);

@@ -210,7 +210,7 @@ class Reader {
   #loop(node: Node): false {
     const [loop = [], otherwise = []] = splitAt(node.children, 'else');
     const head = loop.slice(loop.findIndex(({ type }) => type === 'for' || type === 'while') + 1, -1);
-    this.builder.scope(() => {
+    this.builder.loopStatement(() => {
       if (node.type === 'ForStatement') this.#enterFor(head);
       else this.#enterWhile(head);
       this.visit(loop.at(-1));
