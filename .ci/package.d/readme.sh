@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The README's three ways in work as they are written, and the first two give a gate that catches a bug.
+# The README's three ways in work as they are written, and the two with `init` give a gate that catches a bug.
 set -eu
 example=../node_modules/asdrawn/docs/examples/calls-node
 
@@ -13,17 +13,17 @@ catches_bug() {
 }
 
 cp -r "$example" drawn
-script=$(block 1)
+script=$(block 2)
 (cd drawn && bash -c "$script" && catches_bug)
 
 cp -r "$example" undrawn
 rm -r undrawn/docs
-script=$(block 2)
+script=$(block 3)
 (cd undrawn && bash -c "$script" && catches_bug)
 
 # Only the port differs from the README, because another program may have that one.
 port=$(node -e "const s = require('net').createServer().listen(0, '127.0.0.1', () => { console.log(s.address().port + ''); s.close(); })")
-script=$(block 3)
+script=$(block 1)
 # The script gets a process group of its own, so that the control plane can be stopped with it.
 set -m
 (cd .. && PYTHONDONTWRITEBYTECODE=1 bash -c "${script//8001/$port}") &

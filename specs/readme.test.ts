@@ -1,0 +1,24 @@
+// Gives the README's diagram the test that `npm test` would give it in this folder.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import { checksOfFolder, runFolder } from './testing/check-folder.ts';
+
+const [diagram = '', output = ''] = readFileSync('README.md', 'utf8').match(/(?<=```text\n)[^`]+(?=\n```)/g) ?? [];
+const folder = mkdtempSync(join(tmpdir(), 'asdrawn-readme-'));
+
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+});
+
+test("the README's diagram fails as shown, and passes with its last two lines swapped", async () => {
+  writeFileSync(join(folder, 'start-pod.mmd'), diagram);
+  writeFileSync(join(folder, 'swapped.mmd'), diagram.replace(/(.+)\n(.+)$/, '$2\n$1'));
+  const run = await runFolder(folder, { system: 'reference-impl/system.ts', fuzz: 1, html: join(folder, '.html') });
+  const [shown, ...others] = (await checksOfFolder(folder)).map(({ failure }) => failure(run));
+
+  expect(output).toContain('out of order');
+  for (const line of output.split('\n')) expect(shown).toContain(line);
+  expect(others).toEqual(['', '']);
+}, 120_000);
