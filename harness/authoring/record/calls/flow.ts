@@ -3,9 +3,10 @@ import { getOrCompute, groupsOf } from '../../../base/collections/index.ts';
 import { EXTERNAL_CALLER } from '../../../traces/trace/index.ts';
 import { CALLER, drawnArrows } from '../to-diagram.ts';
 import { activationOf, type Activation, type Sending } from './activations.ts';
+import { closed, withLastReply } from './endings.ts';
 import type { Entries, Entry } from './entries.ts';
 import { errorOf } from './exits.ts';
-import { closed, fragment, joined, withLastReply, type Arrow, type Drawing } from './fragments.ts';
+import { fragment, joined, type Arrow, type Drawing } from './fragments.ts';
 import { Layout, withoutLastOption } from './layout.ts';
 import { fullLabelOf, labelOf } from './naming.ts';
 import { passesOf } from './paths.ts';
@@ -197,6 +198,9 @@ function resultOf({ to, call }: Sending, inside: Drawing, isWanted: boolean): st
 }
 
 const siteOf = ({ message, call }: Sending): string => `${message} at ${call.site.key}`;
+
+/** Whether a rejected key is this message, or one of its call sites. */
+export const isKeyOf = (message: string, key: string): boolean => key === message || key.startsWith(`${message} at `);
 
 /** The conditions of the early returns above a call. Without any, an error may have passed it by. */
 function guardsOf({ path }: Sending, { activations }: Nesting): string {

@@ -1,4 +1,4 @@
-/** Builds the fragments of a diagram, so that no path goes on after a branch that ends. */
+/** Builds the fragments of a diagram, and their labels. */
 import type { Block } from '../../../traces/trace/index.ts';
 import type { DrawnArrow, Noted } from '../to-diagram.ts';
 
@@ -80,82 +80,4 @@ export function joined(guards: readonly string[], word: 'and' | 'or'): string {
   const operator = known.some((one) => /&&|\|\||!(?!= )|===/u.test(one)) ? { and: '&&', or: '||' }[word] : word;
   const text = parts.join(` ${operator} `);
   return text.length > LABEL_MAX ? `${parts[0]?.replace(/ \S+ …$/u, '')} ${operator} …` : text || SOMETIMES;
-}
-
-const isChoice = (block: Drawing[number]): block is Fragment => block.kind === 'alt' || block.kind === 'opt';
-
-const hasEnding = (block: Drawing[number]): block is Fragment =>
-  isChoice(block) && block.operands.some(({ source, blocks }) => source?.ends !== undefined || blocks.some(hasEnding));
-
-/** Completes the body of a function or a loop: what follows a branch that leaves it moves into the other branches. */
-export function closed(drawing: Drawing): Drawing {
-  const choice = drawing.find(hasEnding);
-  if (choice === undefined) return drawing;
-  const at = drawing.indexOf(choice);
-  const rest = drawing.slice(at + 1).flatMap((block, position) => {
-    const own = position === 0 ? operandOf('opt', block) : undefined;
-    return own?.source?.isImplicit === true && own.source.operand === 0 ? own.blocks : [block];
-  });
-  const otherwise: Operand[] = choice.kind === 'opt' && rest.length > 0 ? [{ guard: OTHERWISE, blocks: [] }] : [];
-  const operands = [...choice.operands, ...otherwise].map(({ guard, blocks, source }) => ({
-    guard,
-    blocks: closed(source?.ends === undefined ? [...blocks, ...rest] : blocks),
-  }));
-  return [...drawing.slice(0, at), ...withoutTwins({ ...choice, kind: operands.length > 1 ? 'alt' : 'opt', operands })];
-}
-
-/** `check` cannot tell branches apart that differ only in their labels. */
-export const messagesOf = (blocks: Drawing): string =>
-  JSON.stringify(blocks, ['kind', 'message', 'operands', 'blocks']);
-
-/** Branches that all make the same calls are drawn once, under each of their conditions. */
-function withoutTwins(choice: Fragment): Drawing {
-  const options = choice.operands.map(option);
-  const operands = options.flatMap((one) => one.operands);
-  const [first, second] = operands;
-  if (first === undefined || second === undefined) return [choice];
-  if (options.some((one) => messagesOf([one]) !== messagesOf([fragment('opt', '', first.blocks)]))) return [choice];
-  if (operands.every((one) => choice.operands.includes(one))) return first.blocks;
-  const guards = operands.map(({ guard }) => guard);
-  return [{ ...choice, ...fragment('opt', joined(guards, 'or'), first.blocks) }];
-}
-
-/** A `break` ends only its loop. If it stands for a `throw`, a note says so above what follows the loop. */
-export function withLoopExits(drawing: Drawing): Drawing {
-  return drawing.flatMap((block, at) => {
-    const guards = throwsIn(drawing.slice(Math.max(0, at - 1), at).filter(({ kind }) => kind !== 'break'));
-    return guards.length > 0 ? onlyIf(`unless ${joined(guards, 'or')}`, [block]) : block;
-  });
-}
-
-const throwsIn = (drawing: Drawing): string[] =>
-  drawing
-    .flatMap((block) => ('operands' in block ? block.operands : []))
-    .flatMap(({ guard, blocks, throwsInLoop }) => (throwsInLoop ? guard : throwsIn(blocks)));
-
-/** Guards in a row that only give the same reply are one `break`. */
-export function withJoinedGuards(drawing: Drawing): Drawing {
-  const replyOf = (block: Drawing[number] | undefined): string | undefined => {
-    const [first] = operandOf('break', block)?.blocks ?? [];
-    return first?.kind === 'reply' ? first.text : undefined;
-  };
-  const blocks: Drawing[number][] = [];
-  for (const block of drawing) {
-    const last = blocks.at(-1);
-    const isSame = replyOf(block) !== undefined && replyOf(block) === replyOf(last) && block.notes === undefined;
-    const [one, other] = isSame ? [blocks.pop(), block].map((each) => operandOf('break', each)) : [];
-    blocks.push(
-      one && other ? { ...last, ...fragment('break', joined([one.guard, other.guard], 'or'), one.blocks) } : block,
-    );
-  }
-  return blocks;
-}
-
-/** A last `break` with calls is usually the main path, so it reads better as a branch beside the other reply. */
-export function withLastReply(drawing: Drawing, reply: Drawing): Drawing {
-  const last = operandOf('break', drawing.at(-1));
-  if (last === undefined || last.blocks.length === 1) return [...drawing, ...reply];
-  const choice: Fragment =
-    reply.length === 0 ? option(last) : { kind: 'alt', operands: [last, { guard: OTHERWISE, blocks: reply }] };
-  return [...drawing.slice(0, -1), { ...drawing.at(-1), ...choice }];
 }

@@ -2,20 +2,8 @@
 import { groupsOf } from '../../../base/collections/index.ts';
 import type { Block } from '../../../traces/trace/index.ts';
 import type { Sending } from './activations.ts';
-import {
-  closed,
-  fragment,
-  joined,
-  messagesOf,
-  onlyIf,
-  operandOf,
-  option,
-  OTHERWISE,
-  REPEATED,
-  SOMETIMES,
-  withJoinedGuards,
-  withLoopExits,
-} from './fragments.ts';
+import { closed, messagesOf, withJoinedGuards, withLoopExits } from './endings.ts';
+import { fragment, joined, onlyIf, operandOf, option, OTHERWISE, REPEATED, SOMETIMES } from './fragments.ts';
 import type { Drawing, Fragment, Operand } from './fragments.ts';
 import { iterationsOf, partOf, runOrder, sourceOrder, stretchesOf, type Part, type Stretch } from './order.ts';
 import { descended, type Item, type Pass } from './paths.ts';

@@ -3,7 +3,7 @@ import { getOrCompute, groupBy } from '../../../base/collections/index.ts';
 import { MASK } from '../../../base/secrets/index.ts';
 import { wordsOfName, type CallNode } from '../../../checking/checker/index.ts';
 import { storesOf, type RecordedCall, type Store } from '../../../traces/conventions/index.ts';
-import type { CallsFacts, SourceUnit } from '../../../traces/trace/index.ts';
+import type { CallsFacts, SourceUnit, TraceEvent } from '../../../traces/trace/index.ts';
 
 /** What a call goes to. */
 export interface Callee {
@@ -104,7 +104,7 @@ export class Namer {
   }
 
   #receiverOf({ call, start: { event } }: CallNode): Receiver {
-    if (call.role === 'request' || callsExample(call) || event.span?.isHousekeeping === true)
+    if (call.role === 'request' || callsExample(call) || isUpkeep(event))
       return { kind: 'none', participant: undefined };
     if (call.role === 'outgoing') return { kind: 'outside', participant: serverName(event.to) };
     if (event.span?.protocol === 'database') return { kind: 'outside', participant: STORE_NAMES.database };
@@ -203,6 +203,10 @@ export class Namer {
     return own?.find((one) => wordsOfName(one).join() === words) ?? qualified;
   }
 }
+
+/** A transaction's statements matter to a reader, unlike those that only set up a connection. */
+const isUpkeep = ({ span, label }: TraceEvent): boolean =>
+  span?.isHousekeeping === true && !['BEGIN', 'COMMIT', 'ROLLBACK'].includes(label);
 
 const callsExample = ({ file = '', callerFile = file }: RecordedCall): boolean =>
   EXAMPLE.test(file) && !EXAMPLE.test(callerFile);

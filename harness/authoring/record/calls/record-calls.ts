@@ -7,6 +7,7 @@ import { fileNamesOf } from '../entry-points.ts';
 import type { RecordedDiagram, Recording, RecordOptions } from '../record.ts';
 import type { Candidate } from './candidates.ts';
 import { Entries, keysOf, type Entry } from './entries.ts';
+import { isKeyOf } from './flow.ts';
 import { Namer } from './naming.ts';
 import { bestFirst, gainOf, rank, staysInside, type Ranked } from './ranking.ts';
 import { describeCalls } from './recorded.ts';
@@ -221,7 +222,7 @@ function diagramOf(drawn: Drawn, name: string, entries: Entries): CallsDiagram {
   const { flow, text, arrows, verdict, stepOf } = drawn;
   const { name: entry, calls, testCount: tests } = flow.entry;
   const leftOut = leftOutOf(drawn);
-  const missing = leftOut.filter(({ role, message }) => role === ROLE.write && drawn.options.rejected.has(message));
+  const missing = rejectedOf(drawn).filter(({ role }) => role === ROLE.write);
   return {
     ...{ name, text, entry, tests, stepOf },
     heading: headingOf(flow.entry),
@@ -252,7 +253,12 @@ function headingOf({ kind, label, receiver }: Entry): string {
   return kind === 'route' ? label : text.replace(/^./u, (first) => first.toUpperCase());
 }
 
-function rejectionNote({ flow, options: { rejected }, candidates }: Drawn): string[] {
-  const { size } = new Set(candidates.map(({ message }) => message).filter((message) => rejected.has(message)));
+/** The messages that are left out, at one of their call sites or at all. */
+const rejectedOf = ({ options: { rejected }, candidates }: Drawn): Candidate[] =>
+  candidates.filter(({ message }) => [...rejected].some((key) => isKeyOf(message, key)));
+
+function rejectionNote(drawn: Drawn): string[] {
+  const { flow } = drawn;
+  const { size } = new Set(rejectedOf(drawn).map(({ message }) => message));
   return size === 0 ? [] : [`${flow.entry.name}: left out ${counted(size, 'call')} that could not be checked as drawn`];
 }
