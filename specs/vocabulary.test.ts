@@ -248,6 +248,12 @@ test('an unknown label is not checked and gets the nearest phrases, until the bi
   expect(firstViolated(bound('PushImage'))).toBe('grab image');
 });
 
+test('a known resource does not make an unknown verb pass', () => {
+  const verdict = verdictOf('User->>API Server: create Pod\nAPI Server->>Scheduler: frobnicate Pod');
+  expect([verdict.calls, uncheckedIn(verdict)]).toEqual([{ checked: 1, drawn: 2 }, ['frobnicate Pod']]);
+  expect(verdict.remarks.join()).toContain('line 3 is not in the vocabulary');
+});
+
 test('a binding that does not name the vocabulary, and a diagram with traced labels, are matched as drawn', () => {
   expect(verdictOf(CREATION, trace, 'order: causal').outcome).toBe('vacuous');
   expect(contractOf('sequenceDiagram\nKubelet->>Docker: PullImage\n').flow).toBeUndefined();

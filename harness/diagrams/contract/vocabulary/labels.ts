@@ -7,6 +7,7 @@ import { ACTIONS, REQUESTS, type ActionRow } from './actions.ts';
 import { nounIn, OTHER, wordsOf, type Component, type Noun } from './names.ts';
 import { EVENT_WORDS, PHRASES, UNRECORDED_WORK } from './phrases.ts';
 import type { Action } from './types.ts';
+import { hasOnlyUnknownVerbs } from './verbs.ts';
 
 /** An arrow with what its label says. Without an action, a call or a reason, it needs review. */
 export interface Label {
@@ -45,7 +46,7 @@ export function readLabels(
     const route = `${from.role}>${arrow.from === arrow.to ? 'self' : to.role}`;
     const words = wordsOf(arrow.text);
     const plain = { arrow, from, to, route, words, noun: nounIn(words), isBound: bound.has(arrow.index) };
-    const label = plain.isBound ? plain : withinScope(lookUp(plain, labels.at(-1)));
+    const label = plain.isBound ? plain : lookUp(plain, labels.at(-1));
     const call = callOf(label, labels);
     labels.push(call === undefined ? label : { ...plain, call });
   }
@@ -54,10 +55,15 @@ export function readLabels(
 
 function lookUp(label: Label, previous: Label | undefined): Label {
   const request = findRequest(label.arrow.text);
-  if (request !== null) return byRequest(label, request);
-  if (label.route !== 'user>api' || previous?.route !== 'user>user') return byPhrase(label);
-  // What the user tells kubectl also describes the request that kubectl sends.
-  return byPhrase({ ...label, words: `${label.words} ${previous.words}`, noun: label.noun ?? previous.noun });
+  if (request !== null) return withinScope(byRequest(label, request));
+  const read = withinScope(byPhrase(withCommand(label, previous)));
+  return hasOnlyUnknownVerbs(label.arrow.text, label.route) ? { ...read, action: undefined } : read;
+}
+
+/** What the user tells kubectl also describes the request that kubectl sends. */
+function withCommand(label: Label, previous: Label | undefined): Label {
+  if (label.route !== 'user>api' || previous?.route !== 'user>user') return label;
+  return { ...label, words: `${label.words} ${previous.words}`, noun: label.noun ?? previous.noun };
 }
 
 /** A method and a path take precedence over the prose around them. The path may be abbreviated. */

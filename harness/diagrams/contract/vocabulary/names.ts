@@ -102,7 +102,7 @@ const AGES = [
 const ageIn = (words: string): Component['age'] => AGES.find(([, pattern]) => pattern.test(words))?.[0];
 
 /** The phrases are patterns with gaps, whose cost grows faster than the label. */
-const LABEL_LENGTH_MAX = 300;
+export const LABEL_LENGTH_MAX = 300;
 
 /** A name or label as lower-case words with one space between them: `createRS()` is `create replicaset`. */
 export const wordsOf = (text: string): string =>

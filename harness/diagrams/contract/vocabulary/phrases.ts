@@ -35,11 +35,12 @@ const WRITE = 'write|written|persist|store|save|put|txn|commit|record|update|pat
 const WATCH = 'watch|watcher|notify|notifie|notification|informer|detect|see|observe|notice|subscribe|listen';
 const READ = 'get|read|fetch|query|querie|retrieve|describe|check|look ?up';
 const BIND = 'bind|bound|assign|place|schedule|node ?name';
-const STATE = 'status|running|ready|pending|failed|succeeded|healthy|started|available|complete|crash loop';
+/** The words that describe the state of an object. */
+export const STATE = 'status|running|ready|pending|failed|succeeded|healthy|started|available|complete|crash loop';
 
 /** Words of a watch event, which a reply does not have. */
 export const EVENT_WORDS = anyOf(`${WATCH}|event|added|modified`);
-export const DELETION_WORDS = anyOf(`${DELETE}|evict|gone`);
+export const DELETION_WORDS = anyOf(`${DELETE}|evict|gone|^stop|sigterm`);
 
 /** Why most self-arrows are not checked. */
 export const INTERNAL = 'it is a step inside one component';
@@ -52,7 +53,10 @@ const phrase = (on: RegExp, words: string, action: Action, example?: string): Ph
   ...(example !== undefined && { example }),
 });
 
-/** The first row that fits an arrow applies. Only an arrow to the runtime can stand for several. */
+/**
+ * The first row that fits an arrow applies. Only an arrow to the runtime can stand for several. A match must begin at a
+ * word of its phrase, because `verbs.ts` takes that word as known.
+ */
 export const PHRASES: readonly Phrase[] = [
   unchecked(/other/, ANY_WORDS, 'a control plane does not record this participant'),
   unchecked(route('user>user'), ANY_WORDS, "it happens on the user's machine"),
@@ -81,7 +85,7 @@ export const PHRASES: readonly Phrase[] = [
   phrase(FROM_KUBELET, `${STATE}|report|update|patch|created|container creating`, 'update status'),
   phrase(route('pod>(controller|workload)'), '(?<!not )ready|running|healthy', 'watch', 'Pod is ready'),
   phrase(REQUEST, 'evict', 'evict', 'evict Pod'),
-  phrase(REQUEST, `^(\\w+ )?(${DELETE})|deletion timestamp`, 'delete', 'delete Pod'),
+  phrase(REQUEST, `(?<=^(\\w+ )?)(${DELETE})|deletion timestamp`, 'delete', 'delete Pod'),
   phrase(REQUEST, `^(kubectl |http )?(${CREATE})`, 'create', 'create Pod'),
   phrase(TO_API, `status|^(report|mark).* (${STATE})`, 'update status', 'update status'),
   phrase(
@@ -92,7 +96,7 @@ export const PHRASES: readonly Phrase[] = [
   ),
   phrase(
     TO_WORKLOAD,
-    'scale|resize|increase|decrease|reduce|^(?!.*\\b(apply|create)).*replicas',
+    'scale|resize|increase|decrease|reduce|(?<=^(?!.*\\b(apply|create)).*)replicas',
     'scale',
     'scale down',
   ),
@@ -101,7 +105,7 @@ export const PHRASES: readonly Phrase[] = [
   phrase(REQUEST, `${CREATE}|apply|applie|^deploy(?!m)|kubectl run|^new|ensure|replacement|manifest|ya?ml`, 'create'),
 
   phrase(route('api>etcd'), 'deletion timestamp|terminating|mark|status', 'persist'),
-  phrase(TO_STORE, '^(\\w+ )?(delete|remove|purge)(?!ion)', 'remove', 'remove Pod'),
+  phrase(TO_STORE, '(?<=^(\\w+ )?)(delete|remove|purge)(?!ion)', 'remove', 'remove Pod'),
   phrase(TO_STORE, `^(${READ}|list|range|load)`, 'load', 'read Pod'),
   phrase(TO_STORE, `${WRITE}|${CREATE}|${BIND}|replicas|desired state`, 'persist', 'persist Pod'),
   phrase(route('api>self'), 'store|persist|save|etcd', 'persist'),
@@ -117,6 +121,9 @@ export const PHRASES: readonly Phrase[] = [
     'watch',
     'watch event',
   ),
+  // An order from the API server is the event on which its receiver acts.
+  phrase(route('(api|etcd)>(kubelet|node)'), '(create|start|run|launch|deploy|stop|sigterm|evict)s? .*pod', 'watch'),
+  phrase(route('(api|etcd)>(controller|workload)'), '(create|scale)s? .*(pod|replicaset|deployment)', 'watch'),
 
   phrase(
     route('(runtime|pod)>(kubelet|node|self)'),
