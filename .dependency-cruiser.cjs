@@ -47,17 +47,14 @@ const stageRules = STAGE_NAMES.slice(0, STAGE_NAMES.indexOf('cli')).map((stage, 
   ),
 );
 
-/** The only general files that use the control plane's code, and what each adds from it. */
+/** The only general files that use the control plane's code: the entry points of the library, the CLI and its tests. */
 const CONTROL_PLANE_USERS = {
   '^harness/index[.]ts$': '(audit|scenario-runner|scenario-search)/index',
-  '^harness/cli/program[.]ts$': 'cli/commands/(conformance|validate)',
-  '^harness/cli/commands/fuzz[.]ts$': 'cli/(fuzz/(command|setup|worker)|target/(default-specs|options))',
-  '^harness/cli/check-command[.]ts$': 'cli/target/recorded-plane',
-  '^harness/cli/trace-sources/formats[.]ts$': 'audit/index',
+  '^harness/(main|testing/(capture-io|warm-cli-server))[.]ts$': 'cli/index',
 };
 const CONTROL_PLANE_CLI = folder('control-plane/cli');
 const STAY_GENERAL =
-  'General code must work without the control plane. Move the shared code out of harness/control-plane.';
+  'General code must work without the control plane. Move the shared code out of harness/control-plane, or use `io.controlPlane`.';
 const controlPlaneRules = [
   rule(
     'general-code-is-general',
@@ -132,7 +129,7 @@ module.exports = {
     rule(
       'use-the-entry-point',
       'Import another module through its index.ts.',
-      { path: MODULE, pathNot: ['^harness/testing/hibou/', '^harness/testing/programs/gate[.]ts$', CONTROL_PLANE_CLI] },
+      { path: MODULE, pathNot: ['^harness/testing/hibou/', '^harness/testing/(programs/gate|project-of-trace)[.]ts$', CONTROL_PLANE_CLI] },
       {
         path: '^harness/[^/]+/',
         pathNot: [
@@ -140,8 +137,6 @@ module.exports = {
           `${MODULE}index[.]ts$`,
           '^harness/testing/',
           ORACLE,
-          // The rules of CONTROL_PLANE_USERS say who may import these files.
-          CONTROL_PLANE_CLI,
           '^harness/diagrams/dialects/lazy[.]ts$',
           // The span model: spans reads HAR files through exchanges, which therefore cannot use its entry point.
           '^harness/traces/spans/span[.]ts$',
@@ -166,6 +161,12 @@ module.exports = {
       'Dialects share the diagram, not code.',
       { path: '^harness/diagrams/dialects/(mermaid|ascii|steps|plantuml)/' },
       { path: '^harness/diagrams/dialects/[^/]+/', pathNot: '^harness/diagrams/dialects/$1/' },
+    ),
+    rule(
+      'flags-end-at-the-settings',
+      'Only a command and its first step see all flags. Take the settings of one step instead.',
+      { pathNot: [TEST, '-command[.]ts$', '^harness/cli/(steps/settings|gate/merge-config|review/named-diagram)[.]ts$'] },
+      { path: '^harness/cli/steps/flags[.]ts$' },
     ),
     ...stageRules,
     ...controlPlaneRules,

@@ -1,1 +1,5 @@
-import './cli/main.ts';
+/** The entry point of the CLI. */
+import { start } from './cli/process.ts';
+import { controlPlane } from './control-plane/cli/index.ts';
+
+start(controlPlane);

@@ -7,12 +7,10 @@ import {
   bindScenarios,
   completeBinding,
   judgeTogether,
-  type Judged,
   mergeBindings,
-  sampleOf,
   type Bound,
   type Completed,
-  type Sample,
+  type Judged,
 } from '../authoring/bind/index.ts';
 import { bindingFileOf, findBindingFile } from './binding-file.ts';
 import { exists, outputProblem, problem, readText, type Problem } from './files.ts';
@@ -20,7 +18,14 @@ import { lockEntryOf } from './gate/lock-entry.ts';
 import { addToLock, type NewEntry } from './gate/write-lock.ts';
 import { writeWithBackup } from './generate/backup.ts';
 import { bindingSummary, strengthLine, type Measured } from './generate/binding-summary.ts';
-import { emptySample, fail, withSample, type SampleOptions } from './generate/sample-input.ts';
+import {
+  checkableSampleOf,
+  emptySample,
+  fail,
+  withSample,
+  type CheckableSample,
+  type SampleOptions,
+} from './generate/sample-input.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from './io.ts';
 import { flagsText, shellWord } from './shell-word.ts';
 import { readDiagrams } from './specs.ts';
@@ -74,17 +79,17 @@ export async function bindCommand(io: Io, spec: string, options: BindOptions, pr
     async (trace, { files: traceFiles }) => {
       if (trace.events.length === 0 && options.trace === undefined)
         return fail(io, emptySample([...outputs.values()].join(', ')));
-      const sample = sampleOf(trace, options.sampleEvents);
+      const sample = checkableSampleOf(trace, options.sampleEvents);
       const written: Completed[] = [];
       const entries: NewEntry[] = [];
       const drafts = await draftBindings(io, wanted, sample, options);
-      const judged = judgeTogether(drafts, sample.withCalls ?? sample.trace);
+      const judged = judgeTogether(drafts, sample.checked);
       for (const [file, out] of outputs) {
         const own = wanted.filter((diagram) => diagram.file === file);
         const count = all.filter((diagram) => diagram.file === file).length;
         const bound = drafts.flatMap((draft, at) =>
           draft.diagram.file === file
-            ? completeBinding(draft, sample.withCalls ?? sample.trace, {
+            ? completeBinding(draft, sample.checked, {
                 isOneOfSeveral: count > 1,
                 ofCalls: judged[at]?.verdict,
                 writesLock: out !== '-',
@@ -132,7 +137,12 @@ const measured = ({ diagram, measure }: Completed): Measured => ({ diagram, stre
 
 const usualFileOf = async (file: string): Promise<string> => (await findBindingFile(file)) ?? bindingFileOf(file);
 
-function draftBindings(io: Io, diagrams: readonly Diagram[], sample: Sample, options: BindOptions): Promise<Bound[]> {
+function draftBindings(
+  io: Io,
+  diagrams: readonly Diagram[],
+  sample: CheckableSample,
+  options: BindOptions,
+): Promise<Bound[]> {
   return withProgress(io, (show) =>
     Promise.resolve(
       diagrams.flatMap((diagram) => {
@@ -140,7 +150,7 @@ function draftBindings(io: Io, diagrams: readonly Diagram[], sample: Sample, opt
         const onCheck = (): void => {
           show(`binding ${diagram.name.slice(-50)}: ${counted(++checks, 'candidate')} checked`);
         };
-        return bindScenarios(diagram, sample.withCalls ?? sample.trace, (part) =>
+        return bindScenarios(diagram, sample.checked, (part) =>
           bindingFor(part, sample, { ...options, onCheck, isOneOfSeveral: false }),
         );
       }),

@@ -91,7 +91,7 @@ const common = { bundle: true, platform: 'node', target: 'node20', logLevel: 'wa
 
 await build({
   ...common,
-  entryPoints: ['harness/cli/main.ts'],
+  entryPoints: ['harness/main.ts'],
   outfile: 'dist/cli.cjs',
   format: 'cjs',
   minifyWhitespace: true,

@@ -1,51 +1,53 @@
 import { checkLogs, problemOfLogs } from '../checking/checker/index.ts';
 import type { Diagnostic, Read } from '../base/diagnostics/index.ts';
 import { readTraceText, type Trace, type TraceReadOptions } from '../traces/trace/index.ts';
-import { conclude, reportFiles } from './write-reports.ts';
+import { reportFiles } from './write-reports.ts';
 import { outputProblem, readText } from './files.ts';
-import type { CheckFlags } from './gate/check-flags.ts';
 import { hasLostEvents, settleVerdicts } from './input/conclude.ts';
 import { traceReadOptions } from './input/trace-flags.ts';
 import { EXIT_AUTHOR_ERROR, refuse, type Io } from './io.ts';
-import { loadSpecs, type LoadedSpecs } from './specs.ts';
+import type { LoadedSpecs } from './specs.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
+import { contractsOf, loadDiagrams } from './steps/diagrams.ts';
+import { writeReports } from './steps/output.ts';
+import type { Settings } from './steps/settings.ts';
+import { applyGate } from './steps/verdict.ts';
+import { stopOnProblem } from './stop.ts';
+
+interface LogFlags {
+  readonly logs: readonly string[];
+  readonly cut?: boolean;
+}
 
 /** `asdrawn check SPEC… --logs A=FILE --logs B=FILE [--cut]`: checks logs that share no clock. */
-export async function checkLogsCommand(io: Io, paths: readonly string[], options: CheckFlags): Promise<number> {
-  const named = namesOf(options);
+export async function checkLogsCommand(io: Io, settings: Settings, flags: LogFlags): Promise<number> {
+  const named = namesOf(flags, settings);
   if (typeof named === 'string') return refuse(io, `asdrawn check: ${named}`);
-  const loaded = await loadSpecs(paths, options);
-  const contracts = loaded.specs.map(({ contract }) => contract);
+  const loaded = await loadDiagrams(settings.diagrams);
+  const contracts = contractsOf(loaded);
   const sources = new Map(loaded.sources);
-  const read = await readLogs(named, traceReadOptions(options, contracts), sources);
+  const read = await readLogs(named, traceReadOptions(settings.recording, contracts), sources);
   const hasNoSpec = printDiagnostics(io, loaded.diagnostics, sources) && contracts.length === 0;
   if (printDiagnostics(io, read.diagnostics, sources) || hasNoSpec) return EXIT_AUTHOR_ERROR;
-  const blocked = await outputProblem(reportFiles(options), sources.keys());
-  if (blocked !== null) return printDiagnostics(io, [blocked.problem], sources) ? EXIT_AUTHOR_ERROR : 0;
+  stopOnProblem(io, await outputProblem(reportFiles(settings.output), sources.keys()), sources);
   const unfit = problemOf(loaded, [...named.keys()]);
   if (unfit !== null) return refuse(io, `asdrawn check: ${unfit}`);
-  const cut = options.cut === true || hasLostEvents(read.diagnostics);
+  const cut = flags.cut === true || hasLostEvents(read.diagnostics);
   const checked = contracts.map((contract) => checkLogs(contract, read.value, { cut }));
   const verdicts = settleVerdicts(io, loaded, checked, read.diagnostics);
-  return conclude(io, loaded, { verdicts, sources }, options);
+  return writeReports(io, applyGate(loaded, verdicts, settings.verdict), { sources }, settings);
 }
 
 /** The diagnostic for a trace without events. An empty log is valid here, and only gets a note in the verdict. */
 const SAW_NOTHING = 'TRC111';
 
-function namesOf({
-  logs,
-  trace,
-  endpoint,
-  command,
-  partial,
-  finish,
-}: CheckFlags): ReadonlyMap<string, string> | string {
+function namesOf({ logs }: LogFlags, { recording, verdict }: Settings): ReadonlyMap<string, string> | string {
+  const { trace, endpoint, command, partial } = recording;
   if (logs.length === 0) return '--cut requires --logs\nhint: add --logs PARTICIPANT=FILE';
   if ((trace ?? endpoint ?? command) !== undefined)
     return '--logs cannot be combined with another trace source\nhint: use only one of --logs, --trace, --endpoint and -- COMMAND';
   if (partial === true) return '--partial cannot be used with --logs\nhint: use --cut if the logs may be truncated';
-  if (finish === true)
+  if (verdict.finish === true)
     return '--finish cannot be used with --logs\nhint: remove --finish; the report lists the known missing messages of each log';
   const named = new Map<string, string>();
   for (const text of logs) {

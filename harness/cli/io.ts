@@ -1,4 +1,6 @@
+import type { Command, Option } from 'commander';
 import type { Diagnostic } from '../base/diagnostics/index.ts';
+import type { PlaneTraces } from './plane-traces.ts';
 import type { WarningLog } from './warning-log.ts';
 
 /** A command's input and output. Tests replace it to run commands in-process. */
@@ -20,12 +22,35 @@ export interface Io {
   readonly command: string;
   /** A failing check does not search for remedies, which can take many times as long as its verdict. */
   readonly skipsRemedies?: boolean;
+  readonly controlPlane: ControlPlane;
   readonly warnings?: WarningLog;
   /** Receives the errors that are printed. */
   readonly onErrors?: (errors: readonly Diagnostic[]) => void;
   /** Called when the reports have been written. */
   readonly onReported?: (exitCode: number) => void;
 }
+
+/**
+ * The implementation of a command. It gets the command's arguments, its options, and then standard output without secret
+ * masking, for the user's own document, which must stay intact. It returns the exit code.
+ */
+type Implementation = (io: Io, ...rest: never[]) => Promise<number>;
+
+/** Makes the action of a command. `load` imports the implementation, and is called only if the command runs. */
+export type Run = (load: () => Promise<Implementation>) => (this: Command) => Promise<void>;
+
+/** What the control plane adds to the CLI. `harness/main.ts` registers it, so that this folder need not import it. */
+export interface ControlPlane extends PlaneTraces {
+  readonly addCommands: (program: Command, run: Run) => void;
+  /** The options of `fuzz` that select a control plane. */
+  readonly addTargetOptions: (command: Command) => Command;
+  readonly levelOption: () => Option;
+  /** Runs `fuzz` without `-- COMMAND`. `options` are those that the command declared. */
+  readonly fuzz: (io: Io, paths: readonly string[], options: object) => Promise<number>;
+}
+
+/** Thrown after an error in the user's input has been printed. The command ends with `EXIT_AUTHOR_ERROR`. */
+export class Stopped extends Error {}
 
 /** The exit code for an invalid diagram, binding, trace or command line. See docs/reference/verdicts.md. */
 export const EXIT_AUTHOR_ERROR = 2;

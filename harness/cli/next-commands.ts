@@ -2,20 +2,37 @@ import { storiesOf } from '../diagrams/contract/index.ts';
 import type { Diagram } from '../diagrams/diagram/index.ts';
 import type { TextOptions } from '../report/index.ts';
 import type { SpecVerdict } from '../checking/verdict/index.ts';
-import type { Io } from './io.ts';
+import type { KeptFlags } from './commands/kept-flags.ts';
 import { flagsText, shellWord } from './shell-word.ts';
 import type { LoadedSpecs, SpecOptions } from './specs.ts';
 import { traceArguments, type TraceOptions } from './trace-input.ts';
 
+/** The parts of a suggested command that repeat this one. */
+export interface Rerun extends KeptFlags {
+  /** The words that start asdrawn. */
+  readonly program: string;
+  /** The default config names the diagrams and the trace, so a suggested command need not. */
+  readonly isFromConfig: boolean;
+  readonly source: SourceText;
+}
+
+/** The arguments that select a recording. */
+interface SourceText {
+  readonly given: string;
+  /** Has a placeholder for standard input, which cannot be read again. */
+  readonly repeatable: string;
+  /** The flags that say how to read it, each after a space. */
+  readonly readFlags: string;
+  readonly runsCommand: boolean;
+}
+
 /** The commands that a report offers for a diagram. They select the same diagram, binding and trace as this run. */
 export function nextCommands(
-  io: Io,
   specs: readonly SpecVerdict[],
-  { loaded, sources }: { readonly loaded: LoadedSpecs; readonly sources: ReadonlyMap<string, string> },
-  options: SpecOptions & TraceOptions & { readonly isFromConfig?: boolean },
+  loaded: LoadedSpecs,
+  options: SpecOptions,
+  { program, isFromConfig, source: { repeatable: source } }: Rerun,
 ): NonNullable<TextOptions['commandsFor']> {
-  const source = sourceText(options);
-  const { isFromConfig = false } = options;
   return (verdict) => {
     const { file, name } = verdict.spec;
     const { diagram, contract } =
@@ -24,16 +41,16 @@ export function nextCommands(
     const hasHeld = contract?.lock?.entry?.paths.some(({ run }) => run === 'follows') === true;
     // `bind` writes this comment.
     const isUnproven =
-      !hasHeld && /^# With this binding, the sample violates/mu.test(sources.get(verdict.binding ?? '') ?? '');
+      !hasHeld && /^# With this binding, the sample violates/mu.test(loaded.sources.get(verdict.binding ?? '') ?? '');
     const sharesFile = specs.filter(({ spec }) => spec.file === file).length > 1;
     const selection =
       shellWord(file) + flagsText({ diagram: sharesFile ? name : options.diagram }) + settingsText(options);
     return {
-      bind: `${io.command} bind ${shellWord(file)} ${source}`,
-      explain: `${io.command} explain ${selection}`,
-      settle: `${io.command} review${isFromConfig ? '' : ` ${shellWord(file)} ${source}`}`,
+      bind: `${program} bind ${shellWord(file)} ${source}`,
+      explain: `${program} explain ${selection}`,
+      settle: `${program} review${isFromConfig ? '' : ` ${shellWord(file)} ${source}`}`,
       stories,
-      ...(isUnproven && { review: `${io.command} explain ${selection} ${source}` }),
+      ...(isUnproven && { review: `${program} explain ${selection} ${source}` }),
     };
   };
 }
@@ -42,13 +59,16 @@ export function nextCommands(
 export const settingsText = ({ binding, bindings, order, errata, config }: SpecOptions): string =>
   flagsText({ binding, bindings, order, 'no-errata': errata === false, 'no-config': config === false, config });
 
-/** The flags that read the same trace again, each after a space. */
-export const traceText = (options: TraceOptions): string =>
-  `${flagsText({ 'time-unit': options.timeUnit, partial: options.partial })} ${sourceText(options)}`;
-
-/** Standard input cannot be read again. */
-const sourceText = (options: TraceOptions): string =>
-  [options.trace].flat().includes('-') ? '--trace FILE' : traceArguments(options);
+/** The arguments that read the same trace again. */
+export function sourceTextOf(options: TraceOptions): SourceText {
+  const given = traceArguments(options);
+  return {
+    given,
+    repeatable: [options.trace].flat().includes('-') ? '--trace FILE' : given,
+    readFlags: flagsText({ 'time-unit': options.timeUnit, partial: options.partial }),
+    runsCommand: options.command !== undefined && options.saveTrace === undefined,
+  };
+}
 
 /** The first arrow of each story, if those arrows occur, but never in one run. */
 function suspectedStories(diagram: Diagram, { arrows, instances, outcome, isOfCalls }: SpecVerdict): readonly number[] {

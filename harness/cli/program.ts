@@ -3,7 +3,6 @@ import { printableLines, withoutWorkflowCommands, type Diagnostic } from '../bas
 import { maskOutput, setCustomSecrets } from '../base/secrets/index.ts';
 import { addBindCommand } from './commands/bind.ts';
 import { addCheckCommand } from './commands/check.ts';
-import { addConformanceCommand } from '../control-plane/cli/commands/conformance.ts';
 import { addConvertCommand } from './commands/convert.ts';
 import { addDiffCommand } from './commands/diff.ts';
 import { addExplainCommand } from './commands/explain.ts';
@@ -15,11 +14,10 @@ import { addRecordCommand } from './commands/record.ts';
 import { addReviewCommand } from './commands/review.ts';
 import { addUpdateCommand } from './commands/update.ts';
 import { shortenHelp } from './commands/short-help.ts';
-import { addValidateCommand } from '../control-plane/cli/commands/validate.ts';
 import { examples, type Run } from './commands/definition.ts';
 import { VERDICT_COMMANDS } from './gate/report-files.ts';
 import { Interrupted } from './interrupt.ts';
-import { CLEAR_LINE, EXIT_AUTHOR_ERROR, type Io } from './io.ts';
+import { CLEAR_LINE, EXIT_AUTHOR_ERROR, Stopped, type Io } from './io.ts';
 import { WarningLog } from './warning-log.ts';
 
 /** The commands under their headings, in the order of `--help`. Each imports its implementation only when it runs. */
@@ -28,7 +26,6 @@ const COMMANDS = {
   'Write diagrams and bindings from a trace:': [addUpdateCommand, addRecordCommand, addBindCommand],
   'Inspect diagrams:': [addExplainCommand, addParseCommand, addConvertCommand, addDiffCommand],
   'Check more runs:': [addFuzzCommand, addListenCommand, addMergeCommand],
-  'Test a control plane:': [addConformanceCommand, addValidateCommand],
 };
 
 /** Runs one command line; returns the exit code (docs/reference/verdicts.md). */
@@ -90,6 +87,7 @@ async function parseAndRun(
     await createProgram(io, run, version).parseAsync(words, { from: 'user' });
     return code;
   } catch (error) {
+    if (error instanceof Stopped) return EXIT_AUTHOR_ERROR;
     if (error instanceof Interrupted) return reportInterruption(io, error);
     if (!(error instanceof CommanderError)) throw error;
     // Commander also throws after --help and --version, which are not errors.
@@ -120,8 +118,9 @@ function createProgram(io: Io, run: Run, version: string): Command {
     .addHelpText('after', examples('init -- npm test', 'review', 'check'));
   for (const [heading, commands] of Object.entries(COMMANDS)) {
     program.commandsGroup(heading);
-    for (const addCommand of commands) addCommand(program, run);
+    for (const addCommand of commands) addCommand(program, run, io.controlPlane);
   }
+  io.controlPlane.addCommands(program.commandsGroup('Test a control plane:'), run);
   program.commandsGroup('Help:').helpCommand('help [command]', 'display the options of a command');
   for (const command of program.commands) shortenHelp(command);
   return program;

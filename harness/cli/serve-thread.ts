@@ -1,5 +1,6 @@
 /** Runs command lines for the test matcher, which starts the CLI as a worker thread. */
 import { workerData, type MessagePort } from 'node:worker_threads';
+import type { ControlPlane } from './io.ts';
 import { runProgram } from './program.ts';
 
 /** A command line, with its standard input and environment. */
@@ -17,10 +18,10 @@ interface ThreadResult {
 }
 
 /** Answers each request, and wakes the thread that waits for it. */
-export function serveThread(version: string): void {
+export function serveThread(version: string, controlPlane: ControlPlane): void {
   const { port, signal } = workerData as { readonly port: MessagePort; readonly signal: Int32Array };
   port.on('message', (request: ThreadRequest) => {
-    void run(request, version).then((result) => {
+    void run(request, version, controlPlane).then((result) => {
       port.postMessage(result);
       Atomics.store(signal, 0, 1);
       Atomics.notify(signal, 0);
@@ -28,7 +29,11 @@ export function serveThread(version: string): void {
   });
 }
 
-async function run({ args, input, env }: ThreadRequest, version: string): Promise<ThreadResult> {
+async function run(
+  { args, input, env }: ThreadRequest,
+  version: string,
+  controlPlane: ControlPlane,
+): Promise<ThreadResult> {
   process.env = env;
   const output = { stdout: '', stderr: '' };
   const io = {
@@ -36,6 +41,7 @@ async function run({ args, input, env }: ThreadRequest, version: string): Promis
     err: (text: string) => (output.stderr += text),
     openStdin: () => [Buffer.from(input)],
     command: 'npx asdrawn',
+    controlPlane,
     isColour: false,
   };
   const status = await runProgram(io, args, version);

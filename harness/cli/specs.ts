@@ -45,7 +45,7 @@ export interface LoadedSpecs {
   readonly passedOver: readonly string[];
   /** The text of each file that a diagnostic or report may quote. */
   readonly sources: ReadonlyMap<string, string>;
-  readonly lock?: Lock;
+  readonly lock?: Lock | undefined;
   /** All diagrams of the documents that were read, whether or not they were selected. */
   readonly documented?: readonly Diagram[];
 }

@@ -2,7 +2,7 @@
 import { hasErrors, type Diagnostic } from '../base/diagnostics/index.ts';
 import { pollRecords } from '../traces/trace/index.ts';
 import { endpointOptions } from './input/trace-flags.ts';
-import { EXIT_AUTHOR_ERROR, refuse, type Io } from './io.ts';
+import { EXIT_AUTHOR_ERROR, refuse, Stopped, type Io } from './io.ts';
 import { shellWord } from './shell-word.ts';
 import { printDiagnostics } from './print-diagnostics.ts';
 import { testCommand } from './test-command.ts';
@@ -123,6 +123,8 @@ async function useContent(
       context.io.err(`${file}: ${message}\n`);
     return await use({ ...content, inputs: raw.inputs, files: raw.files, isOver: raw.isOver, errors });
   } catch (error) {
+    // The failure of the command is still to be reported.
+    if (error instanceof Stopped) return EXIT_AUTHOR_ERROR;
     if (error instanceof UnreadableTrace) return fail(error.problem);
     throw error;
   }

@@ -6,10 +6,9 @@ import { bindAdvice, unmatchedText, withFewRepeats } from '../authoring/bind/ind
 import type { Trace } from '../traces/trace/index.ts';
 import { neverSeen, type RunVerdict } from '../checking/verdict/index.ts';
 import { bindingFileOf } from './binding-file.ts';
-import type { Io } from './io.ts';
+import type { Rerun } from './next-commands.ts';
 import { shellWord } from './shell-word.ts';
 import type { LoadedSpec, LoadedSpecs, SpecOptions } from './specs.ts';
-import { traceArguments, type TraceOptions } from './trace-input.ts';
 
 /**
  * Suggestions are made for at most this many specs. Each searches the trace, which would dominate the check of a large
@@ -21,10 +20,10 @@ const BRIEF_LINES_MAX = 3;
 
 /** Lists each spec's unmatched arrows, with candidate events and suggested binding entries. */
 export function suggestBindings(
-  io: Io,
   { specs, sources }: LoadedSpecs,
   { run, trace }: { readonly run: RunVerdict; readonly trace: Trace },
-  options: TraceOptions & SpecOptions,
+  options: SpecOptions,
+  { program, source }: Rerun,
 ): readonly Suggestion[] {
   const names = specNames(run.specs);
   const unmatched = specs
@@ -42,7 +41,7 @@ export function suggestBindings(
   const suggestions = unmatched.slice(0, limit).flatMap(({ diagram, contract, index, unseen, conforms }) => {
     if (contract.binding === null && matchesAllRequests(contract, unbound)) return [];
     const file = contract.spec.file;
-    const command = `${io.command} bind ${shellWord(file)} ${traceArguments(options)}`;
+    const command = `${program} bind ${shellWord(file)} ${source.given}`;
     const text = unmatchedText(diagram, contract, contract.binding === null ? unbound : trace, {
       unseen,
       ...(names[index] === undefined ? {} : { name: names[index] }),
@@ -57,7 +56,7 @@ export function suggestBindings(
   });
   if (unmatched[limit]?.conforms !== false) return suggestions;
   const lines = [
-    `Only ${limit} diagrams were searched for binding suggestions. For the rest, run ${io.command} init or bind.`,
+    `Only ${limit} diagrams were searched for binding suggestions. For the rest, run ${program} init or bind.`,
   ];
   return [...suggestions, { lines, brief: lines }];
 }

@@ -1,4 +1,5 @@
 import type { Io } from '../cli/index.ts';
+import { controlPlane } from '../control-plane/cli/index.ts';
 import { isDeepRun } from './case-count.ts';
 
 /** An `Io` for tests, with fixed standard input. `printed` returns standard output, and `complained` standard error. */
@@ -9,6 +10,7 @@ export function captureIo(stdin = ''): Io & { readonly printed: () => string; re
     out: (text) => void printed.push(text),
     err: (text) => void complained.push(text),
     openStdin: () => [Buffer.from(stdin)],
+    controlPlane,
     isColour: false,
     command: 'asdrawn',
     printed: () => printed.join(''),

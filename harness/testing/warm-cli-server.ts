@@ -4,6 +4,7 @@ import { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { delayOptimization } from '../base/v8/index.ts';
 import { runProgram, type Io } from '../cli/index.ts';
+import { controlPlane } from '../control-plane/cli/index.ts';
 import type { CliRequest } from './warm-cli.ts';
 
 const REQUESTS = 3;
@@ -12,6 +13,7 @@ const EXIT_CODES = 4;
 const io: Io = {
   out: (text) => process.stdout.write(text),
   err: (text) => process.stderr.write(text),
+  controlPlane,
   openStdin: () => [],
   isColour: false,
   command: 'npx asdrawn',

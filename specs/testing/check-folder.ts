@@ -6,6 +6,7 @@ import { gateOutcome, judgeRun, type RunVerdict } from '../../harness/checking/v
 import { skippedDiagrams } from '../../harness/cli/gate/sure.ts';
 import { loadSpecs, type LoadedSpecs } from '../../harness/cli/specs.ts';
 import { conformanceCommand } from '../../harness/control-plane/cli/conformance-command.ts';
+import { controlPlane } from '../../harness/control-plane/cli/index.ts';
 import { specsText } from '../../harness/report/index.ts';
 import { withSpecsGate } from './gate.ts';
 
@@ -31,7 +32,14 @@ export async function runFolder(
 ): Promise<FolderRun> {
   const output: string[] = [];
   const print = (text: string): void => void output.push(text);
-  const io = { out: print, err: print, openStdin: () => [], isColour: false, command: 'npm run -s asdrawn --' };
+  const io = {
+    out: print,
+    err: print,
+    controlPlane,
+    openStdin: () => [],
+    isColour: false,
+    command: 'npm run -s asdrawn --',
+  };
   let verdict: RunVerdict | undefined;
   rmSync(options.html, { force: true });
   await conformanceCommand(io, pathsOf(folder), {

@@ -48,3 +48,11 @@ export const withFields = <Base extends object, Fields extends object>(
   base: Base,
   fields: Fields,
 ): Omit<Base, keyof Fields> & Fields => Object.assign({}, base, fields);
+
+/** An object with those of these keys that `source` has. */
+export const pick = <Source extends object, Key extends keyof Source>(
+  source: Source,
+  keys: readonly Key[],
+): Pick<Source, Key> =>
+  // A key that is left out is optional in `Source` too.
+  Object.fromEntries(keys.filter((key) => key in source).map((key) => [key, source[key]])) as Pick<Source, Key>;

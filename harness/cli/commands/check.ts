@@ -51,6 +51,6 @@ export function addCheckCommand(program: Command, run: Run): void {
       ),
     )
     .addHelpText('after', EXIT_CODES)
-    .action(run(async () => (await import('../gate/run-check.ts')).runCheck));
+    .action(run(async () => (await import('../check-command.ts')).checkCommand));
   keepFlags(command);
 }

@@ -1,8 +1,7 @@
 import { Option, type Command } from 'commander';
 import type { FaultOptions } from '../fuzz/faults/options.ts';
-import type { FuzzCommandOptions } from '../../control-plane/cli/fuzz/setup.ts';
-import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
-import { addTargetOptions, levelOption } from '../../control-plane/cli/target/options.ts';
+import type { SearchOptions } from '../fuzz/options.ts';
+import { EXIT_AUTHOR_ERROR, type ControlPlane, type Io } from '../io.ts';
 import { addCaptureOptions } from '../trace-sources/capture-options.ts';
 import { addReceiverOptions } from '../trace-sources/receiver-options.ts';
 import { examples, type Run } from './definition.ts';
@@ -10,8 +9,8 @@ import { append, count, duration, integerBetween, once, percent, positiveCount }
 import { addConfigOptions, addSpecOptions, SPECS_HELP } from './spec-options.ts';
 import { rewriteArguments } from './trace-options.ts';
 
-/** Adds `asdrawn fuzz`, and the hidden command that its worker processes run. */
-export function addFuzzCommand(program: Command, run: Run): void {
+/** Adds `asdrawn fuzz`. */
+export function addFuzzCommand(program: Command, run: Run, { addTargetOptions, levelOption }: ControlPlane): void {
   const command = program
     .command('fuzz')
     .description('search for a delay, failure or scenario that violates a diagram')
@@ -67,12 +66,9 @@ export function addFuzzCommand(program: Command, run: Run): void {
       rejectOtherMode(command, command.opts<FuzzFlags>().command);
     })
     .action(run(() => Promise.resolve(runFuzz)));
-  program
-    .command('fuzz-worker', { hidden: true })
-    .action(run(async () => (await import('../../control-plane/cli/fuzz/worker.ts')).workerCommand));
 }
 
-type FuzzFlags = FuzzCommandOptions & Partial<FaultOptions>;
+type FuzzFlags = SearchOptions & Partial<FaultOptions>;
 
 async function runFuzz(io: Io, paths: readonly string[], flags: FuzzFlags): Promise<number> {
   const { withProjectSettings } = await import('../gate/project-settings.ts');
@@ -84,9 +80,7 @@ async function runFuzz(io: Io, paths: readonly string[], flags: FuzzFlags): Prom
     const { faultsCommand } = await import('../fuzz/faults/command.ts');
     return faultsCommand(io, paths, { ...options, command: options.command });
   }
-  const { fuzzCommand } = await import('../../control-plane/cli/fuzz/command.ts');
-  const { withShippedSpecs } = await import('../../control-plane/cli/target/default-specs.ts');
-  return fuzzCommand(io, withShippedSpecs(paths, options));
+  return io.controlPlane.fuzz(io, paths, options);
 }
 
 /** The options that only `-- COMMAND` takes, and those that it does not take, by attribute name. */

@@ -58,7 +58,8 @@ const LIMITS = {
 /** The values of the limit flags. */
 export type LimitFlags = Readonly<Partial<Record<keyof typeof LIMITS, number>>>;
 
-const NAMES = Object.keys(LIMITS) as readonly (keyof LimitFlags)[];
+/** The keys of `LimitFlags`. */
+export const LIMIT_NAMES = Object.keys(LIMITS) as readonly (keyof LimitFlags)[];
 
 /** Adds the flags that raise the checker's limits. */
 export function addLimitOptions(command: Command): void {
@@ -68,7 +69,9 @@ export function addLimitOptions(command: Command): void {
 
 /** The checker options for the limit flags that were given. */
 export const limitOptions = (flags: LimitFlags): Omit<StreamOptions, 'complete'> =>
-  Object.fromEntries(NAMES.flatMap((name) => (flags[name] === undefined ? [] : [[LIMITS[name].option, flags[name]]])));
+  Object.fromEntries(
+    LIMIT_NAMES.flatMap((name) => (flags[name] === undefined ? [] : [[LIMITS[name].option, flags[name]]])),
+  );
 
 /** The default of `--max-events`, at about 100 bytes per event. An error with a hint is better than running out of memory. */
 export const eventsThatFit = (): number =>

@@ -1,22 +1,25 @@
 import { existsSync, statSync } from 'node:fs';
 import picomatch from 'picomatch';
+import { pick } from '../../base/collections/index.ts';
 import { applyPolicy, pathMatcher } from '../../checking/config/index.ts';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
+import type { Flags } from '../steps/flags.ts';
+import type { Gate } from '../steps/verdict.ts';
 import { shellCommand } from '../trace-sources/process-group.ts';
-import type { Gate, ReportFiles } from '../write-reports.ts';
+import type { TraceOptions } from '../trace-sources/types.ts';
+import type { ReportFiles } from '../write-reports.ts';
 import { projectFolder, type LoadedConfig } from './load-config.ts';
 import { compileOptionsOf, diagramFilter } from './project-settings.ts';
 import { FILE_REPORTS } from './report-files.ts';
 import { relativePath } from './repository-path.ts';
-import type { CheckFlags } from './check-flags.ts';
 
 /** Combines a config with the command line, which takes precedence. */
 export function mergeConfig(
   loaded: LoadedConfig,
   named: readonly string[],
-  flags: CheckFlags,
-): { readonly paths: readonly string[]; readonly options: CheckFlags } {
-  const { minCoverage, sure, partial, alternatives = [] } = loaded.config;
+  flags: Flags,
+): { readonly paths: readonly string[]; readonly options: Flags } {
+  const { alternatives = [] } = loaded.config;
   const { paths, includesFile, unmatchedGlobs } = selectSpecs(loaded, named);
   const policy: Gate['policy'] = (verdicts, hasErrors, lifelines) => {
     const { value, diagnostics } = applyPolicy(verdicts, loaded, {
@@ -26,7 +29,7 @@ export function mergeConfig(
     });
     return { value, diagnostics: [...unmatchedGlobs(), ...diagnostics] };
   };
-  const hasLogs = flags.logs.length > 0;
+  const hasLogs = (flags.logs ?? []).length > 0;
   // --listen receives the spans of the configured command, but replaces a configured trace or endpoint.
   const isListening = flags.listen !== undefined && loaded.config.command === undefined;
   const hasSource = hasLogs || isListening || (flags.trace ?? flags.endpoint ?? flags.command) !== undefined;
@@ -35,11 +38,10 @@ export function mergeConfig(
     ...source,
     ...((flags.command ?? source.command) === undefined ? {} : captureOptions(loaded)),
     ...reportOptions(loaded),
-    ...(minCoverage === undefined ? {} : { minCoverage }),
-    ...(sure === undefined ? {} : { sure }),
-    ...(partial === undefined || hasLogs ? {} : { partial }),
+    ...pick(loaded.config, ['minCoverage', 'sure']),
+    ...(!hasLogs && pick(loaded.config, ['partial'])),
     ...compileOptionsOf(loaded.config),
-    ...(alternatives.length === 0 ? {} : { listAll: true }),
+    listAll: alternatives.length > 0,
     isFromConfig: named.length === 0 && !hasSource && typeof flags.config !== 'string',
     hasAllSpecs: named.length === 0,
     includesFile,
@@ -93,15 +95,15 @@ function selectSpecs({ config, folder, locate, errorAt }: LoadedConfig, named: r
 }
 
 /** The options that repeat the config's trace source. */
-export const sourceOptionsOf = (loaded: LoadedConfig, flags: Pick<CheckFlags, 'config'>): Partial<CheckFlags> => ({
+export const sourceOptionsOf = (loaded: LoadedConfig, flags: Pick<Flags, 'config'>): TraceOptions => ({
   ...traceSource(loaded, flags),
   ...(loaded.config.command === undefined ? {} : captureOptions(loaded)),
 });
 
 function traceSource(
   { config: { trace, endpoint, command }, locate }: LoadedConfig,
-  flags: Pick<CheckFlags, 'config'>,
-): Partial<CheckFlags> {
+  flags: Pick<Flags, 'config'>,
+): TraceOptions {
   if (trace !== undefined) return { trace: [trace].flat().map(locate) };
   if (endpoint !== undefined) return { endpoint };
   if (command === undefined) return {};
@@ -111,11 +113,10 @@ function traceSource(
   };
 }
 
-function captureOptions({ config: { calls, capture, proxy } }: LoadedConfig): Partial<CheckFlags> {
-  const targets = Object.entries(proxy ?? {}).map(([variable, url]) => ({ variable, url }));
+function captureOptions({ config }: LoadedConfig): TraceOptions {
+  const targets = Object.entries(config.proxy ?? {}).map(([variable, url]) => ({ variable, url }));
   return {
-    ...(calls === undefined ? {} : { calls }),
-    ...(capture === undefined ? {} : { capture }),
+    ...pick(config, ['calls', 'capture']),
     ...(targets.length === 0 ? {} : { proxy: targets }),
   };
 }

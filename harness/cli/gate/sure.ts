@@ -23,7 +23,7 @@ const UNFOLLOWED_INCLUDE = 'DOC302';
 export function applySure(
   verdicts: readonly SpecVerdict[],
   loaded: Specs,
-  { sure, diagram }: { readonly sure?: boolean; readonly diagram?: string },
+  { sure, diagram }: { readonly sure?: boolean; readonly diagram?: string | undefined },
 ): readonly SpecVerdict[] {
   if (sure !== true) return verdicts;
   const [first, ...others] = diagram === undefined ? skippedDiagrams(loaded) : [];

@@ -2,11 +2,13 @@ import { hasErrors } from '../../base/diagnostics/index.ts';
 import { counted } from '../../base/text/index.ts';
 import { withoutCalls } from '../../checking/checker/index.ts';
 import { CONFIG_FILE } from '../../checking/config/index.ts';
-import type { Trace } from '../../traces/trace/index.ts';
 import { exists, problem } from '../files.ts';
 import { projectFolder } from '../gate/load-config.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
+import { kindOf } from '../steps/recording-kind.ts';
+import { withRecording, type Recorded } from '../steps/recording.ts';
+import { stopOnErrors } from '../stop.ts';
 import { testCommand } from '../test-command.ts';
 import { hasTraceSource } from '../trace-input.ts';
 import { paragraph } from './binding-summary.ts';
@@ -16,7 +18,7 @@ import { setUpGate } from './init-gate.ts';
 import { selectionOf } from './init-names.ts';
 import { withoutRepeats, withQuietTests, type InitOptions } from './init-output.ts';
 import { searchProject, type Search } from './init-search.ts';
-import { emptySample, fail, shouldRecordCalls, withSample } from './sample-input.ts';
+import { emptySample, fail, readSample, shouldRecordCalls } from './sample-input.ts';
 
 /** The error that only says that a folder has no diagram. */
 const NO_DIAGRAM = 'CLI105';
@@ -37,7 +39,7 @@ export async function initCommand(plainIo: Io, args: readonly string[], flags: I
       problem('CLI123', options.saveTrace, 'this file already exists', 'init overwrites nothing: name a new file'),
     );
   const { paths, unnamed, errors } = await selectionOf(args);
-  if (printDiagnostics(io, errors, new Map())) return EXIT_AUTHOR_ERROR;
+  stopOnErrors(io, errors);
   const search = await searchProject(paths, unnamed);
   if (!(await needsDrawing(search, options))) return setUp(io, search, options);
   const page = await drawPage(io, paths, options);
@@ -61,28 +63,26 @@ async function setUp(io: Io, search: Search, options: InitOptions, page?: Page):
   const diagrams = counted(found.length + unreadable.length, 'diagram');
   const recorder = choice === 'yes' ? '; recording function calls (--calls)' : '';
   if (page === undefined) io.out(`found ${diagrams}${recorder}\n`);
-  const recording = {
-    ...options,
-    ...(choice !== 'no' && { calls: true }),
-    callsRequest: { contracts },
-    keepsRecording: true,
-  };
-  return withSample(io, recording, loaded.sources.keys(), async (recorded, { diagnostics }) => {
-    const trace = traceToCheck(io, recorded, choice);
+  const source = { ...options, ...(choice !== 'no' && { calls: true }), isSample: true, keepsRecording: true };
+  return withRecording(io, loaded, source, async (recording) => {
+    const recorded = partToCheck(io, await readSample(io, recording, options.sampleEvents), choice);
+    const { trace } = recorded;
     if (trace.events.length === 0) return fail(io, emptySample(CONFIG_FILE));
     io.onActivity?.(`checking ${diagrams}`);
     const checked =
       page === undefined ? { search, asDrawn: checkAsDrawn(found, trace) } : await revisePage(io, page, search, trace);
-    return 'problem' in checked ? fail(io, checked) : setUpGate(io, checked, { trace, diagnostics }, options);
+    return 'problem' in checked ? fail(io, checked) : setUpGate(io, checked, recorded, options);
   });
 }
 
-function traceToCheck(io: Io, recorded: Trace, choice: CallsChoice): Trace {
-  if (recorded.calls === undefined && choice === 'yes')
-    io.out('No function calls were recorded, so the spans of the command are checked instead.\n');
-  if (recorded.calls === undefined || choice !== 'without-spans') return recorded;
-  const spans = withoutCalls(recorded);
-  if (spans.events.length > 0) return spans;
+function partToCheck(io: Io, recorded: Recorded, choice: CallsChoice): Recorded {
+  if (!recorded.kind.recorder.calls) {
+    if (choice === 'yes') io.out('No function calls were recorded, so the spans of the command are checked instead.\n');
+    return recorded;
+  }
+  if (choice !== 'without-spans') return recorded;
+  const trace = withoutCalls(recorded.trace);
+  if (trace.events.length > 0) return { ...recorded, trace, kind: kindOf(trace) };
   io.out('The command sent no spans, so its function calls are checked instead (--calls).\n');
   return recorded;
 }

@@ -1,16 +1,18 @@
 /** The last step of `init`: makes a gate from the diagrams and their recording, and says what `check` will return. */
-import { sampleOf } from '../../authoring/bind/index.ts';
 import type { Reviewed } from '../../authoring/review/index.ts';
 import { hasErrors, printable } from '../../base/diagnostics/index.ts';
 import { someAndMore } from '../../base/text/index.ts';
 import { CONFIG_FILE } from '../../checking/config/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
 import { hasContent } from '../files.ts';
-import { projectOf } from '../gate/run-check.ts';
+import { adjustedVerdicts } from '../input/conclude.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
-import { judgeRecording, judgeVerdicts, type Recorded } from '../review/judge.ts';
+import { reviewedOf, type ReviewedResult } from '../review/judge.ts';
 import { nextSteps } from '../review/next-steps.ts';
-import { loadSpecs } from '../specs.ts';
+import { loadDiagrams } from '../steps/diagrams.ts';
+import type { Recorded } from '../steps/recording.ts';
+import { readSettings, withDefaultPaths } from '../steps/settings.ts';
+import { applyGate, checkRecorded, type Result } from '../steps/verdict.ts';
 import type { AsDrawn } from './init-as-drawn.ts';
 import { sourceSetting } from './init-config.ts';
 import { writeGate } from './init-files.ts';
@@ -21,7 +23,7 @@ import { redrawOffers } from './init-redraw.ts';
 import { sharedRules } from './init-rules.ts';
 import type { Search } from './init-search.ts';
 import { initTable } from './init-table.ts';
-import { fail } from './sample-input.ts';
+import { checkableSampleOf, fail } from './sample-input.ts';
 
 const LISTED_MAX = 3;
 
@@ -31,28 +33,26 @@ export interface Checked {
   readonly asDrawn: AsDrawn;
 }
 
-type Result = ReturnType<typeof judgeRecording>;
-
 /** Returns the exit code of `init`. */
 export async function setUpGate(io: Io, checked: Checked, recorded: Recorded, options: InitOptions): Promise<number> {
   const { search, asDrawn } = checked;
-  const input = sampleOf(recorded.trace, options.sampleEvents);
-  const trace = input.withCalls ?? input.trace;
+  const input = checkableSampleOf(recorded.trace, options.sampleEvents);
+  const trace = input.checked;
   const isConfigKept = await hasContent(CONFIG_FILE);
   const planned = await plansFor(search.found, input, asDrawn);
   const plans = isConfigKept ? planned.map(withoutSecondSetUp) : planned;
-  const rules = isConfigKept ? { ...(await projectOf(io, [], { logs: [] }))?.options.rules } : sharedRules(plans);
+  const rules = isConfigKept ? { ...(await readSettings(io, [], {})).diagrams.rules } : sharedRules(plans);
   const written: string[] = [];
   const failed = await writeGate(
     { ...io, out: (text) => void written.push(text) },
-    { search, plans, rules, source: { ...options, calls: trace.calls !== undefined } },
+    { search, plans, rules, source: { ...options, ...recorded.kind.recorder } },
   );
-  const known = isConfigKept ? [] : finalVerdicts(checked);
-  const result = failed === null ? await judgeGate(io, search, { ...recorded, trace }, known) : null;
-  if (result === null) {
+  if (failed !== null) {
     io.out(written.join(''));
-    return failed === null ? EXIT_AUTHOR_ERROR : fail(io, failed);
+    return fail(io, failed);
   }
+  const known = isConfigKept ? [] : finalVerdicts(checked);
+  const result = reviewedOf(await checkGate(io, search, { ...recorded, trace, isOver: trace.ended }, known));
   io.out(initTable(result.specs, trace, search.unreadable, options) + written.join(''));
   if (options.verbose === true) io.out(redrawOffers(io, result.specs, trace, options));
   const advice = isConfigKept ? adviceOnKeptConfig(search, result.specs) : adviceOnNewConfig(search, options);
@@ -71,23 +71,16 @@ const exitCodeOf = ({ others, unreadable }: Search, isConfigKept: boolean): numb
 const finalVerdicts = ({ search, asDrawn }: Checked): readonly SpecVerdict[] =>
   search.loaded.lock?.text === undefined ? [...asDrawn.verdicts.values()] : [];
 
-/** Reads the files that were written, so the result is that of `check`. Null after printing the config's errors. */
-async function judgeGate(
-  io: Io,
-  search: Search,
-  recorded: Recorded,
-  known: readonly SpecVerdict[],
-): Promise<Result | null> {
-  const project = await projectOf(io, [], { logs: [] });
-  if (project === null) return null;
-  const paths = [project.paths, search.paths].find(({ length }) => length > 0) ?? ['.'];
-  const loaded = await loadSpecs(paths, project.options);
+/** Reads the files that were written, so the result is that of `check`. */
+async function checkGate(io: Io, search: Search, recorded: Recorded, known: readonly SpecVerdict[]): Promise<Result> {
+  const settings = withDefaultPaths(await readSettings(io, [], {}), search.loaded.settings.paths);
+  const loaded = await loadDiagrams(settings.diagrams);
   const verdicts = loaded.specs.flatMap(
     ({ diagram }) => known.find(({ spec }) => addressOf(spec) === addressOf(diagram)) ?? [],
   );
   return verdicts.length === loaded.specs.length
-    ? judgeVerdicts(io, loaded, { ...recorded, verdicts }, project.options)
-    : judgeRecording(io, loaded, recorded, project.options);
+    ? applyGate(loaded, adjustedVerdicts(loaded, verdicts, recorded.diagnostics), settings.verdict)
+    : checkRecorded(loaded, recorded, { ...settings.verdict, timelines: true });
 }
 
 const adviceOnNewConfig = ({ unreadable }: Search, options: InitOptions): readonly string[] =>
@@ -111,7 +104,7 @@ function adviceOnKeptConfig({ found, unreadable }: Search, specs: readonly Revie
 }
 
 /** The result and one command. `review` has the explanations and the remedies. */
-function closingLines(io: Io, { specs, exitCode }: Result, { trace }: Recorded): readonly string[] {
+function closingLines(io: Io, { specs, exitCode }: ReviewedResult, { trace }: Recorded): readonly string[] {
   const review = `${io.command} review   (or, in a browser: ${io.command} review --page)`;
   const lines = nextSteps(specs, exitCode, { ifUnsettled: review, ifPassing: `${io.command} check` });
   const condition = trace.calls?.failedTests === undefined ? '' : 'Once no test fails, ';

@@ -13,10 +13,9 @@ import {
   judgeTogether,
   knownBindingFor,
   sampleCheckOf,
-  type Bound,
   verify,
   type BindingText,
-  type Sample,
+  type Bound,
   type SampleCheck,
 } from '../../authoring/bind/index.ts';
 import { findBindingFile } from '../binding-file.ts';
@@ -25,6 +24,7 @@ import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
 import type { AsDrawn } from './init-as-drawn.ts';
 import { configPath } from './init-config.ts';
 import { rulesText, type Planned } from './init-rules.ts';
+import type { CheckableSample } from './sample-input.ts';
 
 export interface Found extends LoadedSpec {
   /** The diagram as the config names it: `FILE` or `FILE#NAME`. */
@@ -51,8 +51,12 @@ interface Draft {
 }
 
 /** The plan for each diagram, or for each of its scenarios. */
-export async function plansFor(specs: readonly Found[], input: Sample, asDrawn: AsDrawn): Promise<readonly Plan[]> {
-  const trace = input.withCalls ?? input.trace;
+export async function plansFor(
+  specs: readonly Found[],
+  input: CheckableSample,
+  asDrawn: AsDrawn,
+): Promise<readonly Plan[]> {
+  const trace = input.checked;
   const drafts = (await Promise.all(specs.map((spec) => draftsFor(spec, input, asDrawn)))).flat();
   // A run may belong to any diagram of its entry point, so one new binding can change every verdict.
   const judged =
@@ -70,14 +74,14 @@ export async function plansFor(specs: readonly Found[], input: Sample, asDrawn: 
   });
 }
 
-async function draftsFor(spec: Found, input: Sample, asDrawn: AsDrawn): Promise<readonly Draft[]> {
+async function draftsFor(spec: Found, input: CheckableSample, asDrawn: AsDrawn): Promise<readonly Draft[]> {
   const existing = await findBindingFile(spec.diagram.file);
   if (existing !== null && (await hasContent(existing))) return [{ spec }];
   const held = asDrawn.verdicts.get(spec.diagram);
   if (held !== undefined)
     return [{ spec, part: { diagram: spec.diagram, binding: bindingOfRules(held, asDrawn) }, isNeeded: true }];
   const knownOf = new Map<BindingText, Bindings['known']>();
-  const parts = bindScenarios(spec.diagram, input.withCalls ?? input.trace, (diagram) => {
+  const parts = bindScenarios(spec.diagram, input.checked, (diagram) => {
     const { guessed, known } = bindingsFor(diagram, input, storiesOf(spec.diagram).length > 0);
     knownOf.set(guessed, known);
     return guessed;
@@ -109,13 +113,13 @@ interface Bindings {
   readonly known?: () => BindingText;
 }
 
-function bindingsFor(diagram: Diagram, input: Sample, hasStories: boolean): Bindings {
+function bindingsFor(diagram: Diagram, input: CheckableSample, hasStories: boolean): Bindings {
   // `completeBinding` names the diagram.
   const options = { isOneOfSeveral: false };
   const ofCalls = callsBindingFor(diagram, input, options);
   if (ofCalls !== undefined) return ofCalls;
   const known = knownBindingFor(diagram, input, options);
-  if (known === null) return { guessed: emptyBinding(diagram, input.withCalls ?? input.trace) };
+  if (known === null) return { guessed: emptyBinding(diagram, input.checked) };
   // Only the guesses can tell whether stories in prose run independently.
   const isUndecided = hasStories && known.text.includes(`: ${NEEDS_REVIEW}`);
   return { guessed: isUndecided ? bindingFor(diagram, input, options) : known, known: () => known };

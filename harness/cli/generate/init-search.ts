@@ -2,7 +2,7 @@
 import { fileTypeOf } from '../../diagrams/dialects/lazy.ts';
 import { findSpecs } from '../input/find-specs.ts';
 import { ignoredPathsIn } from '../input/git-ignored.ts';
-import { loadSpecs, type LoadedSpecs } from '../specs.ts';
+import { loadDiagrams, type Diagrams } from '../steps/diagrams.ts';
 import { configPath } from './init-config.ts';
 import { addressOf } from './init-names.ts';
 import { withAddress, type Found } from './init-plan.ts';
@@ -12,7 +12,7 @@ import { findUnreadable } from './init-unreadable.ts';
 export interface Search extends ReturnType<typeof findUnreadable> {
   /** The paths that the user named, if any. */
   readonly paths: readonly string[];
-  readonly loaded: LoadedSpecs;
+  readonly loaded: Diagrams;
   readonly found: readonly Found[];
   /** The outermost ignored paths that contain a diagram, since `check` would find those. */
   readonly ignored: readonly string[];
@@ -29,7 +29,8 @@ export async function searchProject(paths: readonly string[], unnamed: readonly 
     if (path !== undefined && fileTypeOf(file) !== null) skipped.set(file, configPath(path));
     return path === undefined;
   };
-  const loaded = await loadSpecs(searched, {
+  const loaded = await loadDiagrams({
+    paths: searched,
     config: false,
     includesFile,
     includesDiagram: (diagram) => !unnamed.includes(addressOf(diagram)),

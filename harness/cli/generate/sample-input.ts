@@ -1,50 +1,57 @@
-import type { Diagnostic } from '../../base/diagnostics/index.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
-import { firstEvents, SAMPLE_EVENTS } from '../../authoring/bind/index.ts';
-import { collectTrace, type Trace } from '../../traces/trace/index.ts';
-import { outputProblem, problem, type Problem } from '../files.ts';
+import { firstEvents, sampleOf, type Sample } from '../../authoring/bind/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
+import { problem, type Problem } from '../files.ts';
 import { projectFolder } from '../gate/load-config.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
-import { withTrace } from '../trace-input.ts';
+import { openRecording, readRecording, type Recorded, type Recording } from '../steps/recording.ts';
+import { stopOnErrors } from '../stop.ts';
 import type { TraceOptions } from '../trace-sources/types.ts';
-
-/** The most events of distinct call trees that a command holds in memory, by default. */
-export const CALL_EVENTS_MAX = 2_000_000;
 
 /** The flags of the commands that learn from a sample trace. */
 export interface SampleOptions extends TraceOptions {
   readonly sampleEvents?: number;
 }
 
-/** The files that a sample came from, its warnings, and whether its command failed. */
-export interface SampleOrigin {
-  readonly files: readonly string[];
-  readonly diagnostics: readonly Diagnostic[];
-  readonly hasFailed: boolean;
-}
-
-/** Reads the start of a trace and passes it to `use`. */
-export async function withSample(
+/** Passes the start of a trace to `use`, with the files that it came from. */
+export function withSample(
   io: Io,
   options: SampleOptions,
   specs: Iterable<string>,
-  use: (trace: Trace, origin: SampleOrigin) => Promise<number>,
+  use: (trace: Trace, origin: Pick<Recording, 'files'>) => Promise<number>,
 ): Promise<number> {
-  const refused = await outputProblem([options.saveTrace], specs, { replaces: 'trace' });
-  if (refused !== null) return fail(io, refused);
-  return withTrace(io, { ...options, isSample: true }, async ({ source, sources, files, isOver, errors }) => {
-    // A binding lists tests by name, so it needs all of them.
-    const { sampleEvents = source.summary().calls === undefined ? SAMPLE_EVENTS : CALL_EVENTS_MAX } = options;
-    const { value, diagnostics } = await collectTrace(source, sampleEvents + 1);
-    if (printDiagnostics(io, diagnostics, sources)) return EXIT_AUTHOR_ERROR;
-    const isTruncated = value.events.length > sampleEvents;
-    if (isTruncated)
-      io.err(`note: using the first ${sampleEvents} events of the trace; raise --sample-events to use more\n`);
-    const ended = isTruncated ? source.isBatchedByTrace === true : isOver;
-    const origin = { files: [files, options.saveTrace ?? []].flat(), diagnostics, hasFailed: errors.length > 0 };
-    return use(firstEvents({ ...value, ended }, sampleEvents), origin);
+  return openRecording(io, [...specs], { ...options, isSample: true }, async (recording) => {
+    const { trace } = await readSample(io, recording, options.sampleEvents);
+    return use(trace, { files: recording.files.concat(options.saveTrace ?? []) });
   });
+}
+
+/** Reads the start of a recording into memory. Stops at an error in it. */
+export async function readSample(
+  io: Io,
+  recording: Recording,
+  eventsMax = recording.kind.eventsMax.sample,
+): Promise<Recorded> {
+  const recorded = await readRecording(recording, eventsMax);
+  stopOnErrors(io, recorded.diagnostics, recording.sources);
+  const isTruncated = recorded.trace.events.length > eventsMax;
+  if (isTruncated)
+    io.err(`note: using the first ${eventsMax} events of the trace; raise --sample-events to use more\n`);
+  const ended = isTruncated ? recording.source.isBatchedByTrace === true : recording.isOver;
+  const trace = firstEvents({ ...recorded.trace, ended }, eventsMax);
+  return { ...recorded, trace, isOver: trace.ended };
+}
+
+/** A sample, with the trace that new bindings are checked against. That has all function calls, if there are any. */
+export interface CheckableSample extends Sample {
+  readonly checked: Trace;
+}
+
+/** Like `sampleOf`, with that trace. */
+export function checkableSampleOf(trace: Trace, eventsMax: number | undefined): CheckableSample {
+  const sample = sampleOf(trace, eventsMax);
+  return { ...sample, checked: sample.withCalls ?? sample.trace };
 }
 
 /** Prints an error and returns the exit code for it. */

@@ -25,6 +25,15 @@ export function settleVerdicts(
 ): readonly SpecVerdict[] {
   if (loaded.passedOver.length > 0)
     io.err(`skipped numbered lists without a binding: ${someAndMore(loaded.passedOver, LISTED_FILES_MAX)}\n`);
+  return adjustedVerdicts(loaded, verdicts, traceDiagnostics);
+}
+
+/** Like `settleVerdicts`, but prints nothing. */
+export function adjustedVerdicts(
+  loaded: LoadedSpecs,
+  verdicts: readonly SpecVerdict[],
+  traceDiagnostics: readonly Diagnostic[],
+): readonly SpecVerdict[] {
   const loss = traceDiagnostics.find(({ code }) => LOSS_CODES.has(code));
   const untestedBeside = (diagram: Diagram | undefined): string[] => {
     const whole = diagram?.scenario?.whole;

@@ -1,41 +1,39 @@
 import { countsText } from '../../checking/live/index.ts';
 import { outputProblem } from '../files.ts';
 import { removeStaleReports } from '../gate/report-files.ts';
-import { projectOf } from '../gate/run-check.ts';
 import { interruptible } from '../interrupt.ts';
-import { EXIT_AUTHOR_ERROR, refuse, type Io } from '../io.ts';
-import { loadSpecs } from '../specs.ts';
-import { printDiagnostics } from '../print-diagnostics.ts';
-import { conclude, reportFiles } from '../write-reports.ts';
+import { refuse, type Io } from '../io.ts';
+import { loadDiagrams } from '../steps/diagrams.ts';
+import type { Flags } from '../steps/flags.ts';
+import { outputFiles, writeReports } from '../steps/output.ts';
+import { readSettings } from '../steps/settings.ts';
+import { applyGate } from '../steps/verdict.ts';
+import { stopOnErrors, stopOnProblem } from '../stop.ts';
 import { Listener, type ListenOptions } from './listener.ts';
 
 /** `asdrawn listen`: checks OTLP traffic until a signal arrives, then writes the reports and returns the exit code. */
-export async function listenCommand(io: Io, named: readonly string[], flags: ListenOptions): Promise<number> {
-  const project = await projectOf(io, named, { ...flags, logs: [] }, removeStaleReports);
-  if (project === null) return EXIT_AUTHOR_ERROR;
-  const { paths } = project;
-  const options = { ...project.options, ...flags };
-  if (paths.length === 0)
+export async function listenCommand(io: Io, named: readonly string[], flags: Flags & ListenOptions): Promise<number> {
+  const settings = await readSettings(io, named, flags, removeStaleReports);
+  const options = { ...settings.verdict, ...settings.output, ...flags };
+  if (settings.diagrams.paths.length === 0)
     return refuse(
       io,
       'asdrawn listen: no diagrams were given\nhint: name a file or folder, or list "specs" in asdrawn.config.yaml',
     );
-  const loaded = await loadSpecs(paths, options);
+  const loaded = await loadDiagrams(settings.diagrams);
   const { sources } = loaded;
   // A listener runs for a long time, so every error that can be found now stops it from starting.
-  if (printDiagnostics(io, loaded.diagnostics, sources)) return EXIT_AUTHOR_ERROR;
+  stopOnErrors(io, loaded.diagnostics, sources);
   const listener = new Listener(io, loaded, options);
-  if (printDiagnostics(io, options.policy?.(listener.verdicts(), false).diagnostics ?? [], sources))
-    return EXIT_AUTHOR_ERROR;
+  stopOnErrors(io, options.policy?.(listener.verdicts(), false).diagnostics ?? [], sources);
   const inputs = [...sources.keys(), options.tokenFile, options.tlsCert, options.tlsKey].filter(
     (file) => file !== undefined,
   );
-  const failed =
-    (await outputProblem([...reportFiles(options), options.saveResult], inputs)) ??
-    (await interruptible(({ signal }) => listener.run(signal)));
-  if (failed !== null && printDiagnostics(io, [failed.problem], sources)) return EXIT_AUTHOR_ERROR;
+  stopOnProblem(io, await outputProblem(outputFiles(settings.output), inputs), sources);
+  stopOnProblem(io, await interruptible(({ signal }) => listener.run(signal)), sources);
 
   io.err(`${countsText(listener.live.counts)}\n`);
   const errors = await listener.result.finish();
-  return conclude(io, loaded, { verdicts: listener.verdicts(), sources, errors }, { ...options, partial: true });
+  const result = applyGate(loaded, listener.verdicts(), { ...settings.verdict, partial: true });
+  return writeReports(io, result, { errors }, settings);
 }

@@ -5,22 +5,24 @@ import { GroupChecker, LiveChecker, verdictsOfShards, type Shard } from '../../c
 import { LOOPBACK, type Page, type Receiver } from '../../recorders/receiver/index.ts';
 import { judgeRun, onlyIfSure, type SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Origin } from '../../report/index.ts';
-import type { CheckOptions } from '../check-command.ts';
 import { limitOptions } from '../commands/limit-options.ts';
 import type { Problem } from '../files.ts';
-import { settleVerdicts } from '../input/conclude.ts';
+import { adjustedVerdicts } from '../input/conclude.ts';
 import type { Io } from '../io.ts';
 import { findOrigin, reportDate } from '../origin/find-origin.ts';
 import type { LoadedSpecs } from '../specs.ts';
+import type { OutputSettings } from '../steps/output.ts';
+import type { VerdictSettings } from '../steps/verdict.ts';
 import { withLimitedHeapGrowth } from '../streaming/heap-growth.ts';
 import { openReceiver } from '../trace-sources/open-receiver.ts';
+import type { ReceiverFlags } from '../trace-sources/types.ts';
 import { render, reportFiles } from '../write-reports.ts';
 import { ListenerResult } from './listener-result.ts';
 import { LiveLog } from './live-log.ts';
 import { Metrics } from './metrics.ts';
 
 /** The options of `asdrawn listen`. Durations are in milliseconds. */
-export interface ListenOptions extends CheckOptions {
+export interface ListenOptions extends ReceiverFlags, VerdictSettings, OutputSettings {
   readonly quietPeriod: number;
   readonly latePeriod: number;
   readonly maxTraceAge: number;
@@ -108,7 +110,7 @@ export class Listener {
 
   verdicts(): readonly SpecVerdict[] {
     const verdicts = verdictsOfShards(this.#contracts, [this.#shard()]);
-    return settleVerdicts(this.#io, { ...this.#loaded, passedOver: [] }, verdicts, []);
+    return adjustedVerdicts(this.#loaded, verdicts, []);
   }
 
   #shard(): Shard {

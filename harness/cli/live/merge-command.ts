@@ -2,17 +2,19 @@ import type { Diagnostic, Read } from '../../base/diagnostics/index.ts';
 import { counted } from '../../base/text/index.ts';
 import { countsOfShards, countsText, verdictsOfShards, type Shard } from '../../checking/live/index.ts';
 import { isLeftToOtherTests, judgeRun, type SpecVerdict } from '../../checking/verdict/index.ts';
-import type { CheckOptions } from '../check-command.ts';
 import { fileError, filesBelow, outputProblem, problem, type Problem } from '../files.ts';
 import { loadLock, type LockOptions } from '../gate/load-lock.ts';
 import { removeStaleReports } from '../gate/report-files.ts';
-import { projectOf } from '../gate/run-check.ts';
-import { updateLock } from '../gate/write-lock.ts';
 import { settleVerdicts } from '../input/conclude.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
-import { conclude, reportFiles } from '../write-reports.ts';
+import type { Flags } from '../steps/flags.ts';
+import { writeLock, writeReports } from '../steps/output.ts';
+import { readSettings } from '../steps/settings.ts';
+import { applyGate } from '../steps/verdict.ts';
+import { stopOnErrors } from '../stop.ts';
+import { reportFiles } from '../write-reports.ts';
 import { alignResults } from './align-results.ts';
 import { readResult, runIdsOf, type SavedResult } from './result-file.ts';
 import { NOT_STARTED, withoutStartMark } from './save-result.ts';
@@ -21,22 +23,20 @@ type NamedResult = SavedResult & { readonly file: string };
 type ShardOptions = Parameters<typeof verdictsOfShards>[2];
 
 /** The options of `asdrawn merge`. */
-export interface MergeOptions extends CheckOptions {
+export interface MergeOptions extends Flags {
   /** The expected number of result files. */
   readonly shards?: number;
 }
 
 /** `asdrawn merge RESULT...`: combines saved results into one verdict, writes the reports and returns the exit code. */
 export async function mergeCommand(io: Io, paths: readonly string[], flags: MergeOptions): Promise<number> {
-  const options = (await projectOf(io, paths, { ...flags, logs: [] }, removeStaleReports))?.options;
-  if (options === undefined) return EXIT_AUTHOR_ERROR;
+  const settings = await readSettings(io, paths, flags, removeStaleReports);
   const { value: shards, diagnostics: problems } = await readShards(paths);
   const blocked = await outputProblem(
-    reportFiles(options),
+    reportFiles(settings.output),
     shards.map(({ file }) => file),
   );
-  if (printDiagnostics(io, blocked === null ? problems : [...problems, blocked.problem], new Map()))
-    return EXIT_AUTHOR_ERROR;
+  stopOnErrors(io, problems.concat(blocked?.problem ?? []));
   const absences = [...shards.flatMap(failureToStart), ...wrongCount(paths, shards.length, flags.shards)];
   const first = shards.find(hasSpecs);
   if (first === undefined) {
@@ -44,9 +44,9 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Merg
     return EXIT_AUTHOR_ERROR;
   }
 
-  const lock = options.updateLock === true ? await loadLock(options) : undefined;
-  if (printDiagnostics(io, lock?.diagnostics ?? [], new Map())) return EXIT_AUTHOR_ERROR;
-  const specs = first.specs.map((spec) => withLockOptions(spec, options));
+  const lock = flags.updateLock === true ? await loadLock(settings.diagrams) : undefined;
+  stopOnErrors(io, lock?.diagnostics ?? []);
+  const specs = first.specs.map((spec) => withLockOptions(spec, settings.diagrams));
   const carried = shards.flatMap((shard) => withoutStartMark(shard).diagnostics);
   const diagnostics = [...new Map(carried.map((one) => [JSON.stringify(one), one])).values(), ...absences];
   const loaded: LoadedSpecs = {
@@ -55,23 +55,25 @@ export async function mergeCommand(io: Io, paths: readonly string[], flags: Merg
     diagnostics,
     passedOver: [],
     sources: new Map(first.sources),
+    lock,
   };
   printDiagnostics(io, diagnostics, loaded.sources);
   const counts = countsOfShards(shards);
   io.err(`merged ${counted(shards.length, 'result')}\n${counts === undefined ? '' : `${countsText(counts)}\n`}`);
   const unfinished = shards.filter(({ unfinishedRuns = 0 }) => unfinishedRuns > 0).map(unfinishedError);
   const losses = [...absences, ...unfinished].map(({ file, message }) => `${file}: ${message}`);
-  const merged = verdictsOfAll(specs, shards.filter(hasSpecs), { ...options, losses });
+  const merged = verdictsOfAll(specs, shards.filter(hasSpecs), { ...settings.verdict, losses });
   const verdicts = settleVerdicts(io, loaded, merged, diagnostics);
   // An unfinished result normally makes the verdicts fail. If the run would still pass, as when every diagram is
   // expected to fail, report it as an error instead.
-  const errors = judgeRun(options.policy?.(verdicts, false).value ?? verdicts).exitCode === 0 ? unfinished : [];
+  const errors =
+    judgeRun(settings.verdict.policy?.(verdicts, false).value ?? verdicts).exitCode === 0 ? unfinished : [];
   printDiagnostics(io, errors, new Map());
-  const code = await conclude(io, loaded, { verdicts, sources: loaded.sources, errors }, options);
+  const result = applyGate(loaded, verdicts, settings.verdict);
+  const code = await writeReports(io, result, { errors }, settings);
   // The calls of a shard that failed may be incomplete.
-  if (lock === undefined || code === EXIT_AUTHOR_ERROR) return code;
-  const failed = await updateLock(options.json === true ? io.err : io.out, { specs, lock }, verdicts, []);
-  return failed !== null && printDiagnostics(io, [failed.problem], loaded.sources) ? EXIT_AUTHOR_ERROR : code;
+  if (code !== EXIT_AUTHOR_ERROR) await writeLock(io, result, [], settings.output);
+  return code;
 }
 
 /** The shards have the lock's entries, and the options of `merge` say what the whole is held to. */

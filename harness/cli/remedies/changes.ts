@@ -14,8 +14,8 @@ export interface FileChange {
 /** The changes that lead from one version to a later one. */
 export async function changesBetween(start: CheckedProject, end: Project): Promise<FileChange[]> {
   const changes: FileChange[] = [];
-  for (const [file, after] of end.options.editedTexts ?? []) {
-    const before = start.options.editedTexts?.get(file) ?? start.loaded.sources.get(file) ?? (await savedText(file));
+  for (const [file, after] of end.diagrams.editedTexts ?? []) {
+    const before = start.diagrams.editedTexts?.get(file) ?? start.loaded.sources.get(file) ?? (await savedText(file));
     if ((before ?? '') !== after) changes.push({ file, before, after });
   }
   return changes;

@@ -1,7 +1,7 @@
 /** The commands that apply remedies. They load the same diagrams and recording as the check that tried them. */
 import { EDIT } from '../../authoring/remedies/index.ts';
 import type { SpecVerdict } from '../../checking/verdict/index.ts';
-import { settingsText, traceText } from '../next-commands.ts';
+import { settingsText } from '../next-commands.ts';
 import { flagsText, shellWord } from '../shell-word.ts';
 import type { CheckedProject } from './project.ts';
 
@@ -18,21 +18,20 @@ export function updateCommandOf(
 
 /** Accepts the paths of all diagrams. */
 export const acceptCommandOf = (project: CheckedProject): string =>
-  commandOf(project, 'check', flagsText({ diagram: project.options.diagram, 'update-lock': true }));
+  commandOf(project, 'check', flagsText({ diagram: project.diagrams.diagram, 'update-lock': true }));
 
-function commandOf({ io, paths, options, loaded }: CheckedProject, name: string, flags: string): string {
-  const named = options.hasAllSpecs === true ? [] : paths.map(shellWord);
-  const { gateFlags, sourceFlags, receiverFlags } = options;
+function commandOf({ diagrams, rerun, loaded }: CheckedProject, name: string, flags: string): string {
+  const named = diagrams.hasAllSpecs === true ? [] : diagrams.paths.map(shellWord);
+  const { program, isFromConfig, gateFlags, sourceFlags, receiverFlags } = rerun;
   const allTests = flagsText({ 'all-tests': loaded.specs.some(({ contract }) => contract.lock?.needsAllTests) });
-  const source = options.isFromConfig === true ? sourceFlags : traceText(options);
-  const runsCommand =
-    options.isFromConfig === true || (options.command !== undefined && options.saveTrace === undefined);
-  const kept = [flags, allTests, gateFlags, settingsText(options), runsCommand ? receiverFlags : '', source];
-  return [io.command, name, ...named].join(' ') + kept.join('');
+  const source = isFromConfig ? sourceFlags : `${rerun.source.readFlags} ${rerun.source.repeatable}`;
+  const runsCommand = isFromConfig || rerun.source.runsCommand;
+  const kept = [flags, allTests, gateFlags, settingsText(diagrams), runsCommand ? receiverFlags : '', source];
+  return [program, name, ...named].join(' ') + kept.join('');
 }
 
 /** Undefined if there is no other diagram. */
-function selectorOf({ run, options }: CheckedProject, { file, name }: SpecVerdict['spec']): string | undefined {
-  if (run.specs.length === 1) return options.diagram;
+function selectorOf({ run, diagrams }: CheckedProject, { file, name }: SpecVerdict['spec']): string | undefined {
+  if (run.specs.length === 1) return diagrams.diagram;
   return run.specs.filter(({ spec }) => spec.name === name).length > 1 ? `${file}#${name}` : name;
 }

@@ -39,7 +39,10 @@ export async function failureOf(
   };
 }
 
-async function subjectOf({ diagram, contract }: LoadedSpec, { options, loaded }: CheckedProject): Promise<Subject> {
+async function subjectOf(
+  { diagram, contract }: LoadedSpec,
+  { diagrams: options, loaded }: CheckedProject,
+): Promise<Subject> {
   const { file, name, scenario } = diagram;
   const variant = options.bindings === undefined ? null : await findBindingFile(file, options.bindings);
   const bindingFile =
@@ -66,7 +69,7 @@ function ownRequests(trace: Trace, plain: SpecVerdict | undefined, gated: SpecVe
 /** Each candidate is checked with these, so they are left out where they make no difference. */
 function alternativesOf(project: CheckedProject, contract: Contract, together: SpecVerdict | undefined): Contract[] {
   const others = project.loaded.specs.map((spec) => spec.contract).filter((other) => other !== contract);
-  if (project.trace.calls === undefined || others.length === 0) return [];
+  if (!project.kind.sharesRuns || others.length === 0) return [];
   const runsIn = (verdict: SpecVerdict | undefined): string => JSON.stringify([verdict?.counts, verdict?.paths?.entry]);
   return runsIn(together) === runsIn(check(contract, project.trace, checkOptionsOf(project))) ? [] : others;
 }

@@ -5,8 +5,8 @@ import { projectFolder } from '../gate/load-config.ts';
 import type { Project } from './project.ts';
 
 /** The source is read only for a command that has just run, since a saved trace may be of other code. */
-export async function outlinesFor({ options, trace }: Project): Promise<Outlines | undefined> {
-  if (options.command === undefined || trace.calls === undefined) return undefined;
+export async function outlinesFor({ diagrams, trace, kind, isOfCommand }: Project): Promise<Outlines | undefined> {
+  if (!isOfCommand || !kind.hasCallSites) return undefined;
   const files = new Set(trace.events.flatMap(({ event }) => readCall(event.attributes ?? {})?.file ?? []));
-  return (await import('../../recorders/calls/index.ts')).readOutlines(projectFolder(options), files);
+  return (await import('../../recorders/calls/index.ts')).readOutlines(projectFolder(diagrams), files);
 }

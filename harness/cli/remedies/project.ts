@@ -1,68 +1,51 @@
 /** Checks a project against a recording in memory, as `check` would, with edits that are not saved yet. */
-import type { Diagnostic } from '../../base/diagnostics/index.ts';
-import { check, checkCalls, type PartitionOptions } from '../../checking/checker/index.ts';
-import { gateOutcome, type RunVerdict, type SpecVerdict } from '../../checking/verdict/index.ts';
-import type { Trace } from '../../traces/trace/index.ts';
-import type { KeptFlags } from '../commands/kept-flags.ts';
-import { limitOptions, type LimitFlags } from '../commands/limit-options.ts';
-import type { ScopeOptions } from '../gate/gone-diagrams.ts';
-import { settleVerdicts } from '../input/conclude.ts';
-import type { Io } from '../io.ts';
-import { loadSpecs, type LoadedSpecs, type SpecOptions } from '../specs.ts';
-import type { TraceOptions } from '../trace-input.ts';
-import { applyGate, type Gate } from '../write-reports.ts';
+import { pick } from '../../base/collections/index.ts';
+import type { PartitionOptions } from '../../checking/checker/index.ts';
+import { gateOutcome, type SpecVerdict } from '../../checking/verdict/index.ts';
+import type { Rerun } from '../next-commands.ts';
+import { loadDiagrams, type DiagramSettings } from '../steps/diagrams.ts';
+import type { Recorded } from '../steps/recording.ts';
+import type { Settings } from '../steps/settings.ts';
+import { checkerOptions, checkRecorded, GATE_KEYS, type Result, type VerdictSettings } from '../steps/verdict.ts';
 
-/** The diagrams, settings and recording of one check. `options.editedTexts` has the unsaved edits. */
-export interface Project {
-  readonly io: Io;
-  readonly paths: readonly string[];
-  readonly options: SpecOptions &
-    TraceOptions &
-    Gate &
-    LimitFlags &
-    KeptFlags &
-    ScopeOptions & { readonly isFromConfig?: boolean };
-  readonly trace: Trace;
-  /** What was wrong with the recording. */
-  readonly diagnostics: readonly Diagnostic[];
-  /** No further event can follow. */
-  readonly isOver: boolean;
+/** A recording, and what is needed to check it again. `diagrams.editedTexts` has the unsaved edits. */
+export interface Project extends Recorded {
+  readonly diagrams: DiagramSettings;
+  readonly gate: VerdictSettings;
+  readonly rerun: Rerun;
+  /** The recording is of the project's test command, and not a saved trace, which may be of other code. */
+  readonly isOfCommand: boolean;
 }
 
-/** A project with its result. `verdicts` and `run.specs` are in the order of `loaded.specs`. */
-export interface CheckedProject extends Project {
-  readonly loaded: LoadedSpecs;
-  /** Before the config's rules and the lists of checked arrows. */
-  readonly verdicts: readonly SpecVerdict[];
-  readonly run: RunVerdict;
-  readonly errors: readonly Diagnostic[];
-}
+/** A project with its result. */
+export interface CheckedProject extends Project, Result {}
+
+/** The project of a recording. Its checks leave out the details that only a report shows. */
+export const projectOf = (recorded: Recorded, { diagrams, verdict, rerun, recording }: Settings): Project => ({
+  ...recorded,
+  diagrams,
+  gate: pick(verdict, GATE_KEYS),
+  rerun,
+  isOfCommand: recording.command !== undefined,
+});
 
 /** The checker's options for a project. */
-export const checkOptionsOf = ({ options, isOver }: Project): PartitionOptions => ({
-  ...limitOptions(options),
-  complete: isOver && options.partial !== true,
-  listAll: options.listAll === true,
-});
+export const checkOptionsOf = (project: Project): PartitionOptions => checkerOptions(project, project.gate);
 
 /** Loads the project's files, and checks the recording against them. */
 export async function checkProject(project: Project): Promise<CheckedProject> {
-  const { io, paths, options, trace, diagnostics } = project;
-  const loaded = await loadSpecs(paths, options);
-  const contracts = loaded.specs.map(({ contract }) => contract);
-  const limits = checkOptionsOf(project);
-  const plain = checkCalls(contracts, trace, limits) ?? contracts.map((contract) => check(contract, trace, limits));
-  const verdicts = settleVerdicts(io, { ...loaded, passedOver: [] }, plain, diagnostics);
-  const gated = applyGate(loaded, verdicts, options);
-  const errors = [...loaded.diagnostics, ...gated.diagnostics].filter(({ severity }) => severity === 'error');
-  return { ...project, loaded, verdicts, run: gated.value, errors };
+  return { ...project, ...checkRecorded(await loadDiagrams(project.diagrams), project, project.gate) };
 }
 
-/** The project with new texts for some files. */
-export const withTexts = (project: Project, texts: Iterable<readonly [file: string, text: string]>): Project => ({
+/** The project with other settings for its diagrams. */
+export const withDiagrams = (project: Project, changes: Partial<DiagramSettings>): Project => ({
   ...project,
-  options: { ...project.options, editedTexts: new Map([...(project.options.editedTexts ?? []), ...texts]) },
+  diagrams: { ...project.diagrams, ...changes },
 });
+
+/** The project with new texts for some files. */
+export const withTexts = (project: Project, texts: Iterable<readonly [file: string, text: string]>): Project =>
+  withDiagrams(project, { editedTexts: new Map([...(project.diagrams.editedTexts ?? []), ...texts]) });
 
 /** Whether a diagram fails the gate. */
 export const fails = (verdict: SpecVerdict): boolean => (gateOutcome(verdict) ?? 'conforms') !== 'conforms';

@@ -7,6 +7,7 @@ import { REMEDY_RULES } from '../../authoring/remedies/index.ts';
 import type { RunVerdict } from '../../checking/verdict/index.ts';
 import { readCalls, unitsIn } from '../../testing/call-shorthand.ts';
 import { captureIo, readShorthand } from '../../testing/index.ts';
+import { projectOfTrace } from '../../testing/project-of-trace.ts';
 import { updateLock } from '../gate/write-lock.ts';
 import { runProgram } from '../index.ts';
 import { writeChanges } from '../update/write-changes.ts';
@@ -112,7 +113,7 @@ async function checkCalls(calls: string, updateLock = false, notRun: string[] = 
   const facts = { units: unitsIn(HEAVY), functions: ['handle', 'weigh', 'charge'], absent: [], gaps: [], tests };
   const options = { config: path('config.yaml'), updateLock };
   const trace = readCalls(calls, facts);
-  return checkProject({ io: captureIo(), paths: [path('desk.mmd')], options, trace, diagnostics: [], isOver: true });
+  return checkProject(projectOfTrace(trace, [path('desk.mmd')], options));
 }
 
 async function gate() {

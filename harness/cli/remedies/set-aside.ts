@@ -7,7 +7,7 @@ import type { Diagram } from '../../diagrams/diagram/index.ts';
 import { readText } from '../files.ts';
 import { findConfig } from '../gate/load-config.ts';
 import { relativePath } from '../gate/repository-path.ts';
-import { checkProject, positionIn, withTexts, type CheckedProject } from './project.ts';
+import { checkProject, positionIn, withDiagrams, withTexts, type CheckedProject } from './project.ts';
 import { harms, type Trial } from './try-out.ts';
 
 /** It changes the config, which the pure rules do not see. `update` applies it only by name. */
@@ -18,17 +18,16 @@ export const SET_ASIDE = {
 
 /** Undefined without a config file. It fails if no other diagram is left, since a gate must check something. */
 export async function setAside(before: CheckedProject, spec: SpecVerdict['spec']): Promise<Trial | undefined> {
-  const file = findConfig(before.options.config);
-  const text = file === undefined ? undefined : (before.options.editedTexts?.get(file) ?? (await readText(file)));
+  const file = findConfig(before.diagrams.config);
+  const text = file === undefined ? undefined : (before.diagrams.editedTexts?.get(file) ?? (await readText(file)));
   if (file === undefined || typeof text !== 'string') return undefined;
   const entry = `${relativePath(dirname(file), spec.file)}#${spec.name}`;
   const edited = withExcluded(text, file, entry);
   const excluded = [readConfig(edited, file).value?.config.exclude ?? []].flat();
   if (!excluded.includes(entry)) return undefined;
-  const { options, ...rest } = withTexts(before, [[file, edited]]);
   const includesDiagram = (one: Pick<Diagram, 'file' | 'name'>): boolean =>
-    (one.file !== spec.file || one.name !== spec.name) && options.includesDiagram?.(one) !== false;
-  const project = await checkProject({ ...rest, options: { ...options, includesDiagram } });
+    (one.file !== spec.file || one.name !== spec.name) && before.diagrams.includesDiagram?.(one) !== false;
+  const project = await checkProject(withDiagrams(withTexts(before, [[file, edited]]), { includesDiagram }));
   const isGone = positionIn(project, spec) < 0 && project.run.specs.length > 0;
   return {
     steps: [`set "${spec.name}" aside`],

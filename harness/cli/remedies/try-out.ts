@@ -7,9 +7,18 @@ import { lockedName, type LockEntry } from '../../diagrams/contract/index.ts';
 import { lockLosses } from '../gate/lock-changes.ts';
 import { updatedLock } from '../gate/write-lock.ts';
 import type { LoadedSpecs } from '../specs.ts';
+import { errorsOf } from '../steps/verdict.ts';
 import { alsoAccepted } from './also-accepted.ts';
 import { dropsCallOfOtherTest, partialRunWarnings } from './other-tests.ts';
-import { checkProject, fails, positionIn, withTexts, type CheckedProject, type Project } from './project.ts';
+import {
+  checkProject,
+  fails,
+  positionIn,
+  withDiagrams,
+  withTexts,
+  type CheckedProject,
+  type Project,
+} from './project.ts';
 
 /** The project after a proposal. */
 export interface Trial extends Omit<Proposal, 'texts' | 'lock'> {
@@ -72,7 +81,7 @@ function withoutEntry(project: Project, { lock }: LoadedSpecs, entry: LockEntry 
 
 /** Rewrites the entry of one diagram, as `check --update-lock` would. */
 async function withUpdatedLock(project: Project, spec: SpecVerdict['spec']): Promise<Project> {
-  const accepting = await checkProject({ ...project, options: { ...project.options, updateLock: true } });
+  const accepting = await checkProject(withDiagrams(project, { updateLock: true }));
   const { specs, lock } = accepting.loaded;
   if (lock === undefined) return project;
   const own = positionIn(accepting, spec);
@@ -88,7 +97,7 @@ export function harms(before: CheckedProject, after: CheckedProject): boolean {
     return earlier !== undefined && !fails(earlier);
   };
   return (
-    after.errors.length > before.errors.length ||
+    errorsOf(after).length > errorsOf(before).length ||
     (isUncovered(after.run) && !isUncovered(before.run)) ||
     after.run.specs.some((verdict) => fails(verdict) && passed(verdict))
   );

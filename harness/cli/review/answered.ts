@@ -1,12 +1,12 @@
 /** Puts answers into the bindings, in memory. A binding is read anew each time, so edits by hand are kept. */
-import { hasPendingRules, withPendingRules, type Sample } from '../../authoring/bind/index.ts';
-import { bindingKeyOf, participantsOfAnswer, withAnswers } from '../../authoring/review/index.ts';
-import type { Answer, Reviewed, ReviewedArrow } from '../../authoring/review/index.ts';
+import { hasPendingRules, withPendingRules } from '../../authoring/bind/index.ts';
+import { bindingKeyOf, withAnswers } from '../../authoring/review/index.ts';
+import type { Answer } from '../../authoring/review/index.ts';
 import { groupBy } from '../../base/collections/index.ts';
 import { unsettledArrows } from '../../checking/verdict/index.ts';
 import { exists, readText } from '../files.ts';
 import { withTexts, type Project } from '../remedies/project.ts';
-import type { View } from './views.ts';
+import type { View, Views } from './views.ts';
 
 /** Why choices cannot be checked or saved, in a sentence for the user. */
 export interface Refusal {
@@ -14,7 +14,11 @@ export interface Refusal {
 }
 
 /** Any arrow can be answered, also one that `view` does not list because only another answer makes it a call. */
-export async function answered(view: View, answers: readonly Answer[], sample: Sample): Promise<Project | Refusal> {
+export async function answered(
+  view: View,
+  answers: readonly Answer[],
+  { sample, evidence }: Views,
+): Promise<Project | Refusal> {
   let { project } = view;
   const byDiagram = groupBy(answers, ({ diagram }) => diagram);
   for (const at of new Set([...byDiagram.keys(), ...dueForRules(view)])) {
@@ -25,9 +29,9 @@ export async function answered(view: View, answers: readonly Answer[], sample: S
       return { error: 'there is no such arrow; reload the page' };
     const { diagram } = spec;
     const keyed = own
-      .flatMap((one) => [...forItsReply(spec, one, arrows), completed(spec, one, sample)])
+      .flatMap((one) => evidence.of(spec).complete(spec, one, arrows))
       .map((one) => ({ ...one, key: bindingKeyOf(diagram, one.arrow) }));
-    const text = project.options.editedTexts?.get(binding) ?? ((await exists(binding)) ? await readText(binding) : '');
+    const text = project.diagrams.editedTexts?.get(binding) ?? ((await exists(binding)) ? await readText(binding) : '');
     const isOneOfSeveral = (view.loaded.documented ?? []).filter(({ file }) => file === diagram.file).length > 1;
     const edited = typeof text === 'string' ? withAnswers(text, diagram, isOneOfSeveral, keyed) : null;
     if (edited === null) return { error: `${binding} cannot be read as YAML; fix it first` };
@@ -42,18 +46,3 @@ export const dueForRules = ({ specs, loaded }: Pick<View, 'specs' | 'loaded'>): 
     const isDone = verdict.outcome === 'conforms' && unsettledArrows(verdict).length === 0;
     return isDone && hasPendingRules(diagram, loaded.sources.get(contract.binding ?? '') ?? '') ? at : [];
   });
-
-/** With spans, an answer that was searched for or typed may need entries under `participants`, as a candidate does. */
-function completed(spec: Reviewed, answer: Answer, sample: Sample): Answer {
-  const isOfSpans = spec.verdict.isOfCalls !== true && spec.diagram.dialect !== 'steps';
-  const needsNames = isOfSpans && answer.participants === undefined;
-  return needsNames ? { ...answer, participants: participantsOfAnswer(spec, sample, answer) } : answer;
-}
-
-/** With spans, the reply to a call that is unobservable or absent must be declared so too. */
-function forItsReply({ diagram, verdict }: Reviewed, answer: Answer, calls: readonly ReviewedArrow[]): Answer[] {
-  if (verdict.isOfCalls === true || !/^\{\s*(?:unobservable|absent): /u.test(answer.value)) return [];
-  const { from, to } = diagram.messages[answer.arrow] ?? {};
-  const arrow = diagram.messages.findIndex((one, at) => at > answer.arrow && one.from === to && one.to === from);
-  return arrow < 0 || calls.some(({ index }) => index === arrow) ? [] : [{ ...answer, arrow }];
-}

@@ -1,15 +1,15 @@
 /** The commands that a terminal review prints. They select the same diagrams and recording as the one that ran. */
 import { bindingLine, type Review } from '../../authoring/review/index.ts';
 import { NOT_A_CALL } from '../../diagrams/contract/index.ts';
-import type { CheckFlags } from '../gate/check-flags.ts';
 import type { SampleOptions } from '../generate/sample-input.ts';
 import type { Io } from '../io.ts';
 import { flagsText, shellWord } from '../shell-word.ts';
+import type { SpecOptions } from '../specs.ts';
 import { traceArguments } from '../trace-input.ts';
 import { PLACEHOLDER } from './given-answers.ts';
 import { addressOf, questionsOf, type Question } from './questions.ts';
 
-type Flags = Pick<CheckFlags, 'config' | 'diagram'> & SampleOptions;
+type Flags = Pick<SpecOptions, 'diagram'> & SampleOptions;
 
 /** `review` with these diagrams. A test command is not repeated, since its recording is kept. */
 export function reviewCommandLine(io: Io, named: readonly string[], flags: Flags): string {

@@ -1,55 +1,28 @@
-/** Checks a recording as `check` would, and describes each diagram's result in its words. */
+/** Describes each diagram's result in the words of `check`. */
 import { counted } from '../../base/text/index.ts';
 import { sampleCheckOf } from '../../authoring/bind/index.ts';
 import type { Reviewed } from '../../authoring/review/index.ts';
-import { check, checkCalls } from '../../checking/checker/index.ts';
 import { strengthOf } from '../../checking/strength/index.ts';
 import { callCountOf, type SpecVerdict } from '../../checking/verdict/index.ts';
-import { hasErrors, type Diagnostic } from '../../base/diagnostics/index.ts';
 import { maskText } from '../../base/secrets/index.ts';
 import { callCountText, uncheckedLines } from '../../report/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { strengthText } from '../generate/binding-summary.ts';
-import { settleVerdicts } from '../input/conclude.ts';
-import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
-import type { LoadedSpecs } from '../specs.ts';
-import { applyGate, type Gate } from '../write-reports.ts';
-
-/** A recording in memory, with what was wrong with it. */
-export interface Recorded {
-  readonly trace: Trace;
-  readonly diagnostics: readonly Diagnostic[];
-}
+import { EXIT_AUTHOR_ERROR } from '../io.ts';
+import { errorsOf, type Result } from '../steps/verdict.ts';
 
 /** Each diagram with its verdict, and the exit code of `check`. */
-export function judgeRecording(
-  io: Io,
-  loaded: LoadedSpecs,
-  { trace, diagnostics }: Recorded,
-  gate: Gate,
-): { readonly specs: readonly Reviewed[]; readonly exitCode: number } {
-  const contracts = loaded.specs.map(({ contract }) => contract);
-  const options = {
-    timelines: true,
-    listAll: gate.listAll === true,
-    ...(gate.partial === true && { complete: false }),
-  };
-  const plain = checkCalls(contracts, trace, options) ?? contracts.map((contract) => check(contract, trace, options));
-  return judgeVerdicts(io, loaded, { verdicts: plain, diagnostics }, gate);
+export interface ReviewedResult {
+  readonly specs: readonly Reviewed[];
+  readonly exitCode: number;
 }
 
-/** Like `judgeRecording`, for diagrams that have been checked already. */
-export function judgeVerdicts(
-  io: Io,
-  loaded: LoadedSpecs,
-  { verdicts: plain, diagnostics }: Pick<Recorded, 'diagnostics'> & { readonly verdicts: readonly SpecVerdict[] },
-  gate: Gate,
-): ReturnType<typeof judgeRecording> {
-  const verdicts = settleVerdicts(io, { ...loaded, passedOver: [] }, plain, diagnostics);
-  const { value: run, diagnostics: own } = applyGate(loaded, verdicts, gate);
+/** Pairs the diagrams of a result with their verdicts. */
+export function reviewedOf(result: Result): ReviewedResult {
+  const { loaded, run } = result;
   return {
     specs: loaded.specs.flatMap((spec, at) => (run.specs[at] === undefined ? [] : { ...spec, verdict: run.specs[at] })),
-    exitCode: hasErrors([...loaded.diagnostics, ...own]) ? EXIT_AUTHOR_ERROR : run.exitCode,
+    exitCode: errorsOf(result).length > 0 ? EXIT_AUTHOR_ERROR : run.exitCode,
   };
 }
 

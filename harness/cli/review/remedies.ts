@@ -8,7 +8,14 @@ import { failureOf } from '../remedies/failure.ts';
 import { findRemedies, remediesOf, tryRule, trySetAside, type TriedRemedy } from '../remedies/find.ts';
 import { stepLimitOf } from '../remedies/for-check.ts';
 import { outlinesFor } from '../remedies/outlines.ts';
-import { checkProject, fails, positionIn, type CheckedProject, type Project } from '../remedies/project.ts';
+import {
+  checkProject,
+  fails,
+  positionIn,
+  withDiagrams,
+  type CheckedProject,
+  type Project,
+} from '../remedies/project.ts';
 import { SET_ASIDE } from '../remedies/set-aside.ts';
 import type { Refusal } from './answered.ts';
 
@@ -18,7 +25,7 @@ export const needsRemedy = (verdict: SpecVerdict): boolean =>
 
 /** A remedy is for the next check, which accepts no changes. */
 const checked = (project: Project): Promise<CheckedProject> =>
-  checkProject({ ...project, options: { ...project.options, updateLock: false } });
+  checkProject(withDiagrams(project, { updateLock: false }));
 
 /** The diagrams, each with the remedies in its verdict. */
 export async function withRemedies(project: Project, specs: readonly Reviewed[]): Promise<readonly Reviewed[]> {
@@ -58,7 +65,7 @@ export async function offeredFor(project: Project, { spec }: SpecVerdict): Promi
 export async function remedied(project: Project, { spec }: SpecVerdict, rule: string): Promise<Project | Refusal> {
   const tried = await tryNamed(await checked(project), spec, rule);
   if (tried !== undefined)
-    return { ...project, options: { ...tried.project.options, updateLock: project.options.updateLock === true } };
+    return withDiagrams(project, { ...tried.project.diagrams, updateLock: project.diagrams.updateLock === true });
   return {
     error:
       rule === SET_ASIDE.name

@@ -3,23 +3,38 @@ import { counted } from '../../base/text/index.ts';
 import { readCall } from '../../traces/conventions/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { problem, reasonOf } from '../files.ts';
-import type { CheckFlags } from '../gate/check-flags.ts';
 import { projectFolder } from '../gate/load-config.ts';
-import { fail, shouldRecordCalls, withSample, type SampleOptions } from '../generate/sample-input.ts';
+import { fail, readSample, shouldRecordCalls } from '../generate/sample-input.ts';
 import { interruptible } from '../interrupt.ts';
-import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
-import { printDiagnostics } from '../print-diagnostics.ts';
+import type { Io } from '../io.ts';
+import { sourceTextOf, type Rerun } from '../next-commands.ts';
+import { projectOf } from '../remedies/project.ts';
+import { contractsOf, type Diagrams } from '../steps/diagrams.ts';
+import type { Flags } from '../steps/flags.ts';
+import { withRecording, type RecordingSettings } from '../steps/recording.ts';
+import type { Settings } from '../steps/settings.ts';
+import { stopOnErrors, stopOnProblem } from '../stop.ts';
 import { testCommand } from '../test-command.ts';
 import { hasTraceSource } from '../trace-input.ts';
 import { isCurrent, keptRecording, type KeptRecording } from '../trace-sources/kept-recording.ts';
 import { reviewCommandLine } from './how-to-answer.ts';
-import { loadSelected, type Selected } from './named-diagram.ts';
+import { loadSelected } from './named-diagram.ts';
 import { Session } from './session.ts';
 import { reviewInTerminal, type TerminalOptions } from './terminal.ts';
 
-export interface ReviewOptions extends Omit<CheckFlags, 'logs'>, SampleOptions, TerminalOptions {
+export interface ReviewOptions extends Flags, TerminalOptions {
   readonly page?: boolean;
   readonly port?: number;
+}
+
+/** Where the recording of a review comes from, and what follows from that. */
+interface Source {
+  readonly recording: RecordingSettings;
+  readonly rerun: Rerun;
+  readonly kept?: KeptRecording;
+  readonly warnings: readonly string[];
+  readonly isCurrent: boolean;
+  readonly prepare: (trace: Trace) => Trace;
 }
 
 const LISTED_MAX = 3;
@@ -31,59 +46,56 @@ export async function reviewCommand(
   flags: ReviewOptions,
   print: Io['out'],
 ): Promise<number> {
-  const selected = await loadSelected(io, named, { ...flags, logs: [] });
-  if (selected === null) return EXIT_AUTHOR_ERROR;
-  const { paths, options, loaded, selects } = selected;
-  let printed = '';
-  const hasErrors = printDiagnostics(
-    { ...io, err: (text) => void (printed += text) },
-    loaded.diagnostics,
-    loaded.sources,
-  );
-  io.err(printed);
-  if (hasErrors) return EXIT_AUTHOR_ERROR;
-  const isGiven = hasTraceSource(flags) || (options.trace ?? options.endpoint) !== undefined;
-  const kept = isGiven ? undefined : keptRecording(projectFolder(options));
-  if (kept === undefined && !hasTraceSource(options))
-    return fail(
-      io,
-      problem(
-        'CLI510',
-        paths[0] ?? '.',
-        'there is no recording to review',
-        `run: ${io.command} init -- ${testCommand()}`,
-      ),
-    );
-  const source = kept === undefined ? await newRecording(selected) : keptSource(kept, flags);
-  return withSample(io, source, loaded.sources.keys(), async (trace, { diagnostics, hasFailed }) => {
-    const warnings = kept === undefined ? [] : warningsAbout(io, kept);
-    const project = {
-      io,
-      paths,
-      // A remedy's command needs a source.
-      options: kept === undefined || hasTraceSource(options) ? options : { ...options, trace: kept.file },
-      trace: kept === undefined ? trace : withSeenNames(trace),
-      diagnostics,
-      isOver: trace.ended,
-    };
-    const isFresh = !hasFailed && (kept === undefined || isCurrent(kept));
+  const { settings, loaded, selects } = await loadSelected(io, named, flags);
+  let linesUsed = 0;
+  const err = (text: string): void => {
+    linesUsed += text.split('\n').length - 1;
+    io.err(text);
+  };
+  stopOnErrors({ ...io, err }, loaded.diagnostics, loaded.sources);
+  const source = keptSource(io, settings, flags) ?? (await newSource(io, settings, loaded));
+  const { kept, warnings, rerun } = source;
+  return withRecording(io, loaded, { ...source.recording, isSample: true }, async (recording) => {
+    const recorded = await readSample(io, recording, flags.sampleEvents);
+    const project = projectOf({ ...recorded, trace: source.prepare(recorded.trace) }, { ...settings, rerun });
+    const isFresh = source.isCurrent && recording.errors.length === 0;
     const session = new Session({ project, loaded, selects, warnings, isCurrent: isFresh });
     if (flags.page === true) return serve(io, session, flags.port, print);
     const command = reviewCommandLine(io, named, flags);
-    return reviewInTerminal({ io, print, kept, command, linesUsed: printed.split('\n').length - 1 }, session, flags);
+    return reviewInTerminal({ io, print, kept, command, linesUsed }, session, flags);
   });
 }
 
-async function newRecording({ options, loaded }: Selected): Promise<SampleOptions> {
-  const contracts = loaded.specs.map(({ contract }) => contract);
-  const calls = options.calls ?? (await shouldRecordCalls(contracts, options)) === 'yes';
-  return { ...options, ...(calls && { calls }), callsRequest: { contracts }, keepsRecording: true };
+/** The last recording stands in for the config's command, but not for a source on the command line. */
+function keptSource(io: Io, { recording, rerun }: Settings, given: RecordingSettings): Source | undefined {
+  const isGiven = hasTraceSource(given) || (recording.trace ?? recording.endpoint) !== undefined;
+  const kept = isGiven ? undefined : keptRecording(projectFolder(recording));
+  if (kept === undefined) return undefined;
+  return {
+    recording: { trace: kept.file },
+    // A remedy's command needs a source.
+    rerun: hasTraceSource(recording) ? rerun : { ...rerun, source: sourceTextOf({ ...recording, trace: kept.file }) },
+    kept,
+    warnings: warningsAbout(io, kept),
+    isCurrent: isCurrent(kept),
+    prepare: withSeenNames,
+  };
 }
 
-const keptSource = ({ file }: KeptRecording, { sampleEvents }: SampleOptions): SampleOptions => ({
-  trace: file,
-  ...(sampleEvents !== undefined && { sampleEvents }),
-});
+async function newSource(io: Io, { recording, rerun }: Settings, diagrams: Diagrams): Promise<Source> {
+  if (!hasTraceSource(recording)) {
+    const hint = `run: ${io.command} init -- ${testCommand()}`;
+    stopOnProblem(io, problem('CLI510', diagrams.settings.paths[0] ?? '.', 'there is no recording to review', hint));
+  }
+  const calls = recording.calls ?? (await shouldRecordCalls(contractsOf(diagrams), recording)) === 'yes';
+  return {
+    recording: { ...recording, calls, keepsRecording: true },
+    rerun,
+    warnings: [],
+    isCurrent: true,
+    prepare: (trace) => trace,
+  };
+}
 
 function withSeenNames(trace: Trace): Trace {
   const seen = new Set(trace.events.flatMap(({ event }) => readCall(event.attributes ?? {})?.name ?? []));

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { readCalls, unitsIn } from '../../testing/call-shorthand.ts';
+import { projectOfTrace } from '../../testing/project-of-trace.ts';
 import { readSpans, traceOfSpans } from '../../traces/spans/index.ts';
 import type { Trace } from '../../traces/trace/index.ts';
 import { loadSpecs } from '../specs.ts';
@@ -19,8 +20,7 @@ async function sessionOf(arrows: readonly string[], binding: string, trace: Trac
   writeFileSync(join(folder, 'flow.mmd'), ['sequenceDiagram', ...arrows].join('\n'));
   writeFileSync(join(folder, 'flow.bindings.yaml'), binding);
   const options = { config: false } as const;
-  const io = { out: () => undefined, err: () => undefined, openStdin: () => [], isColour: false, command: 'asdrawn' };
-  const project = { io, paths, options, trace, diagnostics: [], isOver: true };
+  const project = projectOfTrace(trace, paths, options);
   const loaded = await loadSpecs(paths, options);
   const session = new Session({ project, loaded, selects: () => true, warnings: [], isCurrent: true });
   return { session, binding: () => readFileSync(join(folder, 'flow.bindings.yaml'), 'utf8') };

@@ -5,14 +5,15 @@ import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { Choices, Offered, PageSources, ReviewView, Round } from '../../report/index.ts';
 import { exists, readText } from '../files.ts';
 import type { FileChange } from '../remedies/changes.ts';
-import type { Project } from '../remedies/project.ts';
+import { withDiagrams, type Project } from '../remedies/project.ts';
 import { projectFolder } from '../gate/load-config.ts';
-import { loadSpecs, type LoadedSpecs } from '../specs.ts';
+import type { LoadedSpecs } from '../specs.ts';
 import { writeChanges } from '../update/write-changes.ts';
 import { answered, type Refusal } from './answered.ts';
 import { writeLock, type Saved } from './lock.ts';
 import { offeredFor, remedied } from './remedies.ts';
 import { sourceReader } from '../input/source-lines.ts';
+import { loadDiagrams } from '../steps/diagrams.ts';
 import { Views, type View } from './views.ts';
 
 export interface ReviewInput {
@@ -58,7 +59,7 @@ export class Session {
     if ('error' in view) return view;
     const offers = new Map<number, Promise<Offered>>();
     const remediesOf = (at: number): Promise<Offered> => getOrCompute(offers, at, () => this.#offered(view, at));
-    const root = projectFolder(view.project.options);
+    const root = projectFolder(view.project.diagrams);
     return { ...view, sources: { search: this.search, remediesOf, excerptsAt: sourceReader(root) } };
   };
 
@@ -87,7 +88,7 @@ export class Session {
     this.#afterRounds.clear();
     this.#saved = {
       ...view,
-      project: { ...view.project, options: { ...view.project.options, editedTexts: undefined } },
+      project: withDiagrams(view.project, { editedTexts: undefined }),
     };
     return { lines: changes.map(({ file }) => `written: ${file}`) };
   }
@@ -96,7 +97,7 @@ export class Session {
   async lock(): Promise<Saved> {
     const locked = await writeLock(this.#saved, this.isCurrent);
     const { project } = this.#saved;
-    const view = await this.#load({ ...project, options: { ...project.options, updateLock: false } });
+    const view = await this.#load(withDiagrams(project, { updateLock: false }));
     if (!('error' in view)) this.#saved = view;
     return locked;
   }
@@ -116,7 +117,7 @@ export class Session {
   }
 
   async #withAnswers(view: View, answers: readonly Answer[]): Promise<View | Refusal> {
-    const project = await answered(view, answers, this.#views.sample);
+    const project = await answered(view, answers, this.#views);
     return 'error' in project ? project : this.#load(project);
   }
 
@@ -128,7 +129,7 @@ export class Session {
   }
 
   async #load(project: Project): Promise<View | Refusal> {
-    const loaded = await loadSpecs(project.paths, project.options);
+    const loaded = await loadDiagrams(project.diagrams);
     const error = loaded.diagnostics.find(({ severity }) => severity === 'error');
     return error === undefined
       ? this.#views.of(project, loaded)
@@ -141,9 +142,9 @@ export class Session {
   }
 }
 
-async function changesOf({ options }: Project): Promise<FileChange[]> {
+async function changesOf({ diagrams }: Project): Promise<FileChange[]> {
   const changes: FileChange[] = [];
-  for (const [file, after] of options.editedTexts ?? []) {
+  for (const [file, after] of diagrams.editedTexts ?? []) {
     const text = (await exists(file)) ? await readText(file) : null;
     if (text !== after) changes.push({ file, before: typeof text === 'string' ? text : null, after });
   }

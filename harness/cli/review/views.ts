@@ -1,7 +1,6 @@
 /** Reviews one version of a project: checks its recording, and finds the candidates of its arrows. */
 import { sampleOf, type Sample } from '../../authoring/bind/index.ts';
-import { recordedCalls, recordedSpans, reviewArrows } from '../../authoring/review/index.ts';
-import { suggestForCalls, suggestForSpans } from '../../authoring/review/index.ts';
+import { reviewArrows } from '../../authoring/review/index.ts';
 import type { DiagramReview, Reviewed, Suggestions, TestedOperation } from '../../authoring/review/index.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
 import { maskData } from '../../base/secrets/index.ts';
@@ -12,7 +11,9 @@ import type { Trace } from '../../traces/trace/index.ts';
 import { bindingFileOf } from '../binding-file.ts';
 import type { Project } from '../remedies/project.ts';
 import type { LoadedSpecs } from '../specs.ts';
-import { detailsOf, judgeRecording, strengthOfSpec } from './judge.ts';
+import { checkRecorded } from '../steps/verdict.ts';
+import { evidenceIn, type EvidenceTable } from './evidence.ts';
+import { detailsOf, reviewedOf, strengthOfSpec } from './judge.ts';
 
 /** A review with its origin. `specs` has the diagrams that it shows, and `all` every one of `loaded`. */
 export interface View extends ReviewView {
@@ -25,6 +26,7 @@ export interface View extends ReviewView {
 /** The views of one recording. */
 export class Views {
   readonly sample: Sample;
+  readonly evidence: EvidenceTable;
   readonly #trace: Trace;
   readonly #warnings: readonly string[];
   readonly #selects: (diagram: Diagram) => boolean;
@@ -33,6 +35,7 @@ export class Views {
 
   constructor(trace: Trace, warnings: readonly string[], selects: (diagram: Diagram) => boolean) {
     this.sample = sampleOf(trace);
+    this.evidence = evidenceIn(this.sample);
     this.#trace = trace;
     this.#warnings = warnings;
     this.#selects = selects;
@@ -40,7 +43,7 @@ export class Views {
 
   of(project: Project, read: LoadedSpecs): View {
     const loaded = withLocks(read);
-    const { specs: all, exitCode } = judgeRecording(project.io, loaded, project, project.options);
+    const { specs: all, exitCode } = reviewedOf(checkRecorded(loaded, project, { ...project.gate, timelines: true }));
     const specs = all.filter(({ diagram }) => this.#selects(diagram));
     const diagrams = specs.map((spec) => this.#reviewOf(spec, project));
     return { review: { v: 1, exitCode, warnings: this.#warnings, diagrams }, specs, all, loaded, project };
@@ -48,15 +51,11 @@ export class Views {
 
   /** Every recorded operation that an arrow of these diagrams may mean. */
   operationsFor(specs: readonly Reviewed[]): readonly TestedOperation[] {
-    const { calls } = this.#trace;
-    const ofCalls = specs.filter(({ verdict }) => verdict.isOfCalls === true);
-    return maskData([
-      ...(calls !== undefined && ofCalls.length > 0 ? recordedCalls({ ...this.#trace, calls }) : []),
-      ...(ofCalls.length < specs.length ? recordedSpans(this.sample) : []),
-    ]);
+    const used = new Set(specs.map(this.evidence.of));
+    return maskData(this.evidence.all.filter((one) => used.has(one)).flatMap((one) => one.operations()));
   }
 
-  #reviewOf(spec: Reviewed, { options }: Project): DiagramReview {
+  #reviewOf(spec: Reviewed, { diagrams }: Project): DiagramReview {
     const { diagram, contract, verdict } = spec;
     const costly = getOrCompute(this.#costly, JSON.stringify({ ...contract, lock: undefined }), () => ({
       suggestions: masked(this.#suggest(spec)),
@@ -65,7 +64,7 @@ export class Views {
     return {
       file: diagram.file,
       name: diagram.name,
-      binding: options.binding ?? verdict.binding ?? bindingFileOf(diagram.file),
+      binding: diagrams.binding ?? verdict.binding ?? bindingFileOf(diagram.file),
       result: specHead(verdict).word,
       details: detailsOf(spec),
       calls: callCountOf(verdict.arrows),
@@ -76,12 +75,7 @@ export class Views {
   }
 
   #suggest(spec: Reviewed): Suggestions {
-    const { diagram, contract, verdict } = spec;
-    const { calls } = this.#trace;
-    if (diagram.dialect === 'steps') return { arrows: new Map(), paths: [] };
-    return calls !== undefined && verdict.isOfCalls === true
-      ? suggestForCalls(spec, { ...this.#trace, calls })
-      : suggestForSpans(diagram, contract, this.sample);
+    return spec.diagram.dialect === 'steps' ? { arrows: new Map(), paths: [] } : this.evidence.of(spec).suggest(spec);
   }
 }
 

@@ -1,9 +1,17 @@
 import type { Diagnostic, Read } from '../../base/diagnostics/index.ts';
-import { canReadZstd, headOf, holdsSpans, isZstd, openSpanSource, type ByteInput } from '../../traces/spans/index.ts';
+import {
+  canReadZstd,
+  headOf,
+  holdsSpans,
+  isZstd,
+  openSpanSource,
+  type ByteInput,
+  type SpanFormat,
+} from '../../traces/spans/index.ts';
 import { collectTrace, type EventSource, type Trace } from '../../traces/trace/index.ts';
 import { fileError, problem, type Problem } from '../files.ts';
 import { traceReadOptions } from '../input/trace-flags.ts';
-import { formats } from './formats.ts';
+import { formatsOf } from './formats.ts';
 import { formatProblems, openNative } from './native-content.ts';
 import { temporaryFileProblem } from './spool.ts';
 import { unreadable } from './trace-files.ts';
@@ -18,9 +26,10 @@ export async function openContent(
   { inputs, diagnostics }: RawTrace,
   context: OpenContext,
 ): Promise<TraceContent | Problem> {
+  const formats = await formatsOf(context.io);
   const found: Record<InputKind, ByteInput[]> = { spans: [], native: [], empty: [] };
   for (const input of inputs) {
-    const kind = await kindOf(input);
+    const kind = await kindOf(input, formats);
     if (typeof kind !== 'string') return kind;
     found[kind].push(input);
   }
@@ -30,10 +39,10 @@ export async function openContent(
     return openNative(
       native === undefined ? inputs : found.native,
       options.readOptions ?? traceReadOptions(options, []),
-      [...diagnostics, ...(await formatProblems(found.native))],
+      [...diagnostics, ...(await formatProblems(found.native, formats))],
     );
-  if (native === undefined) return openSpans(found.spans, diagnostics, context);
-  const [unknown] = await formatProblems(found.native);
+  if (native === undefined) return openSpans(found.spans, diagnostics, formats, context);
+  const [unknown] = await formatProblems(found.native, formats);
   if (unknown !== undefined) return { problem: unknown };
   return problem(
     'CLI403',
@@ -45,7 +54,7 @@ export async function openContent(
 
 type InputKind = 'spans' | 'native' | 'empty';
 
-async function kindOf(input: ByteInput): Promise<InputKind | Problem> {
+async function kindOf(input: ByteInput, formats: readonly SpanFormat[]): Promise<InputKind | Problem> {
   try {
     const head = (await headOf(input.read(), 8)).subarray(0, 8);
     if (head.length === 0) return 'empty';
@@ -65,6 +74,7 @@ async function kindOf(input: ByteInput): Promise<InputKind | Problem> {
 async function openSpans(
   inputs: readonly ByteInput[],
   earlier: readonly Diagnostic[],
+  formats: readonly SpanFormat[],
   { io: { temporaryFolder }, options, own }: OpenContext,
 ): Promise<TraceContent | Problem> {
   const { partial, maxSpans, maxBatchMb } = options;

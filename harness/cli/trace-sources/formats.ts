@@ -1,5 +1,8 @@
-import { auditLogFormat } from '../../control-plane/audit/index.ts';
 import { spanFormats, type SpanFormat } from '../../traces/spans/index.ts';
+import type { Io } from '../io.ts';
 
 /** The formats that `--trace` recognizes by content. Anything else is read as native or plain events. */
-export const formats: readonly SpanFormat[] = [...spanFormats, auditLogFormat];
+export const formatsOf = async ({ controlPlane }: Io): Promise<readonly SpanFormat[]> => [
+  ...spanFormats,
+  ...(await controlPlane.formats()),
+];

@@ -1,5 +1,5 @@
 import { hasErrors, type Diagnostic, type Read } from '../../base/diagnostics/index.ts';
-import { contentOf, decompressed, headOf, type ByteInput } from '../../traces/spans/index.ts';
+import { contentOf, decompressed, headOf, type ByteInput, type SpanFormat } from '../../traces/spans/index.ts';
 import {
   createFindings,
   HEAD_CHARS,
@@ -12,7 +12,6 @@ import {
   type TraceReadOptions,
 } from '../../traces/trace/index.ts';
 import { fileError, textOf, type Problem } from '../files.ts';
-import { formats } from './formats.ts';
 import { STREAM_BYTES_MIN } from './spool.ts';
 import { holdsEvents, unreadable } from './trace-files.ts';
 import type { TraceContent } from './types.ts';
@@ -58,7 +57,10 @@ async function isStreamed(input: ByteInput): Promise<boolean> {
 }
 
 /** An error for each input that is not a span file and does not look like a native trace either. */
-export async function formatProblems(inputs: readonly ByteInput[]): Promise<readonly Diagnostic[]> {
+export async function formatProblems(
+  inputs: readonly ByteInput[],
+  formats: readonly SpanFormat[],
+): Promise<readonly Diagnostic[]> {
   const hint = `supported formats: ${formats.map(({ name }) => name).join(', ')} and events such as {"from":"A","to":"B","message":"hi"}, as JSON or for OTLP also as protobuf; to record spans, use -- COMMAND or the Collector's file exporter`;
   const problems: Diagnostic[] = [];
   for (const input of inputs) {

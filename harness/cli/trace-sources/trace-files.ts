@@ -2,11 +2,11 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Diagnostic } from '../../base/diagnostics/index.ts';
-import { contentOf, headOf, holdsSpans, type ByteInput } from '../../traces/spans/index.ts';
+import { contentOf, headOf, holdsSpans, type ByteInput, type SpanFormat } from '../../traces/spans/index.ts';
 import { namesEventFields } from '../../traces/trace/index.ts';
 import { filesBelow, problem, reasonOf, warning, type Problem } from '../files.ts';
 import { hasTraceExtension } from './file-names.ts';
-import { formats } from './formats.ts';
+import { formatsOf } from './formats.ts';
 import { CHUNK_BYTES, Spool } from './spool.ts';
 import { rawTraceOf, type OpenContext, type RawTrace } from './types.ts';
 
@@ -37,7 +37,7 @@ async function openPath(path: string, context: OpenContext): Promise<RawTrace> {
   const found = await filesBelow(path);
   if ('problem' in found) return rawTraceOf(found);
   try {
-    if (found.isFolder) return await openFolder(path, found.files, found.strayLinks);
+    if (found.isFolder) return await openFolder(path, found.files, found.strayLinks, await formatsOf(context.io));
     // A pipe, such as <(kubectl logs ...), can be read only once.
     return rawTraceOf(
       (await stat(path)).isFile() ? await fileInput(path) : await spoolStream(createReadStream(path), path, context),
@@ -56,7 +56,12 @@ async function fileInput(name: string): Promise<ByteInput> {
   };
 }
 
-async function openFolder(folder: string, files: readonly string[], strayLinks: readonly string[]): Promise<RawTrace> {
+async function openFolder(
+  folder: string,
+  files: readonly string[],
+  strayLinks: readonly string[],
+  formats: readonly SpanFormat[],
+): Promise<RawTrace> {
   const inputs: ByteInput[] = [];
   const diagnostics = strayLinks
     .filter(hasTraceExtension)
@@ -64,7 +69,7 @@ async function openFolder(folder: string, files: readonly string[], strayLinks: 
   for (const file of files) {
     const input = await fileInput(file);
     // A file that cannot be read is kept, so that reading it reports the error.
-    const kind = await classify(input).catch(() => 'trace');
+    const kind = await classify(input, formats).catch(() => 'trace');
     if (kind === 'trace') inputs.push(input);
     else if (kind === 'other-json') diagnostics.push(skipped(file, 'the content is not in a known trace format'));
   }
@@ -89,15 +94,17 @@ export const holdsEvents = (head: string): boolean => NATIVE_FIELD.test(head) ||
 /** Verdicts and results quote events, and are often written next to the traces. */
 const OWN_OUTPUT = /"specs"\s*:/;
 
-async function classify(input: ByteInput): Promise<'trace' | 'other-json' | 'other'> {
+async function classify(input: ByteInput, formats: readonly SpanFormat[]): Promise<'trace' | 'other-json' | 'other'> {
   const head = (await headOf(contentOf(input), HEAD_BYTES)).toString('latin1', 0, HEAD_BYTES);
-  if (!/^\s*[[{]/.test(head)) {
-    // A damaged trace file must be an error. Skipping it could hide violations.
-    if (hasTraceExtension(input.name)) return head.trim() === '' ? 'other' : 'trace';
-    return (head.startsWith('\n') || head.startsWith('\0')) && (await holdsSpans(input)) ? 'trace' : 'other';
-  }
+  if (!/^\s*[[{]/.test(head)) return (await isBinaryOrDamagedTrace(input, head)) ? 'trace' : 'other';
   if ((await holdsSpans(input, { formats })) || (holdsEvents(head) && !OWN_OUTPUT.test(head))) return 'trace';
   return head.includes(':') || /[\]}]\s*$/.test(head) || !hasTraceExtension(input.name) ? 'other-json' : 'trace';
+}
+
+/** A damaged trace file must be an error. Skipping it could hide violations. */
+async function isBinaryOrDamagedTrace(input: ByteInput, head: string): Promise<boolean> {
+  if (hasTraceExtension(input.name)) return head.trim() !== '';
+  return (head.startsWith('\n') || head.startsWith('\0')) && holdsSpans(input);
 }
 
 const skipped = (file: string, reason: string): Diagnostic =>

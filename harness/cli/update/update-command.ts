@@ -5,41 +5,41 @@ import {
   withoutWorkflowCommands,
   type Diagnostic,
 } from '../../base/diagnostics/index.ts';
-import { collectTrace } from '../../traces/trace/index.ts';
 import type { Refusal } from '../../authoring/update/index.ts';
-import { limitOptions } from '../commands/limit-options.ts';
-import { outputProblem, problem } from '../files.ts';
-import type { CheckFlags } from '../gate/check-flags.ts';
-import { projectOf } from '../gate/run-check.ts';
-import { CALL_EVENTS_MAX } from '../generate/sample-input.ts';
+import { problem } from '../files.ts';
 import { hasLostEvents } from '../input/conclude.ts';
-import { traceReadOptions } from '../input/trace-flags.ts';
-import { EXIT_AUTHOR_ERROR, refuse, type Io } from '../io.ts';
+import { refuse, type Io } from '../io.ts';
 import { changesBetween, diffOf, withoutLock, type FileChange } from '../remedies/changes.ts';
 import { REMEDY_NAMES } from '../remedies/find.ts';
 import { outlinesFor } from '../remedies/outlines.ts';
-import { checkProject, type CheckedProject } from '../remedies/project.ts';
-import { loadSpecs, type LoadedSpec, type LoadedSpecs } from '../specs.ts';
+import { checkProject, projectOf, type CheckedProject } from '../remedies/project.ts';
+import type { LoadedSpec } from '../specs.ts';
 import { printDiagnostics } from '../print-diagnostics.ts';
-import { withTrace, type OpenedTrace } from '../trace-input.ts';
+import { loadDiagrams, type Diagrams, type DiagramSettings } from '../steps/diagrams.ts';
+import type { Flags } from '../steps/flags.ts';
+import { readRecording, withRecording, type Recorded, type Recording } from '../steps/recording.ts';
+import { readSettings } from '../steps/settings.ts';
+import { stopOnErrors, stopOnProblem } from '../stop.ts';
 import { planUpdates, type PlannedUpdate } from './plan.ts';
 import { withByteOrderMark, writeChanges } from './write-changes.ts';
 
 /** The options of `asdrawn update`. */
-export interface UpdateFlags extends Omit<CheckFlags, 'logs'> {
+export interface UpdateFlags extends Flags {
   readonly write?: boolean;
   readonly remedy?: string;
   readonly undrawnWrites?: boolean;
   readonly maxCandidates?: number;
 }
 
-interface Run {
+interface Output {
   readonly io: Io;
   /** The diff quotes the user's own document, and must apply to it. */
   readonly unmaskedOut: Io['out'];
-  readonly paths: readonly string[];
-  readonly loaded: LoadedSpecs;
-  readonly options: UpdateFlags;
+  readonly write: boolean;
+}
+
+interface Selection {
+  readonly diagrams: Diagrams;
   /** The diagrams to edit. */
   readonly selects: (spec: LoadedSpec) => boolean;
 }
@@ -53,8 +53,6 @@ const REFUSALS: Readonly<Record<Refusal['kind'], readonly [string, number]>> = {
   'other-flow': ['CLI604', 4],
 };
 
-const EVENTS_MAX = 1_000_000;
-
 /** `asdrawn update`: prints or writes the edits that make the diagrams describe a trace. Returns the exit code. */
 export async function updateCommand(
   io: Io,
@@ -67,67 +65,54 @@ export async function updateCommand(
       io,
       `asdrawn update: there is no remedy "${printable(flags.remedy)}"\nhint: choose one of: ${REMEDY_NAMES.join(', ')}`,
     );
-  const project = await projectOf(io, named, { ...flags, logs: [] });
-  if (project === null) return EXIT_AUTHOR_ERROR;
-  const { paths } = project;
-  if (paths.length === 0)
+  const settings = await readSettings(io, named, flags);
+  if (settings.diagrams.paths.length === 0)
     return refuse(io, "asdrawn update: missing required argument 'diagram'\nhint: name a file or folder with diagrams");
-  const { loaded, options, selects } = await loadSelection(paths, project.options);
-  if (printDiagnostics(io, loaded.diagnostics, loaded.sources)) return EXIT_AUTHOR_ERROR;
-  const blocked = await outputProblem([options.saveTrace], loaded.sources.keys(), { replaces: 'trace' });
-  if (blocked !== null && printDiagnostics(io, [blocked.problem], loaded.sources)) return EXIT_AUTHOR_ERROR;
-  const contracts = loaded.specs.map(({ contract }) => contract);
-  const readOptions = { ...traceReadOptions(options, contracts), ...limitOptions(options) };
-  const run = { io, unmaskedOut, paths, loaded, selects, options };
-  return withTrace(io, { ...options, readOptions, callsRequest: { contracts } }, (opened) => updateFrom(run, opened));
+  const { diagrams, selects } = await loadSelection(settings.diagrams);
+  stopOnErrors(io, diagrams.diagnostics, diagrams.sources);
+  return withRecording(io, diagrams, settings.recording, async (recording) => {
+    const { maxPartitionEvents = recording.kind.eventsMax.update } = flags;
+    const recorded = await readRecording(recording, maxPartitionEvents);
+    stopOnErrors(io, recorded.diagnostics, recording.sources);
+    const refusal = refuseLarge(recorded, maxPartitionEvents) ?? refuseIncomplete(recording, recorded.diagnostics);
+    if (refusal !== null) {
+      printDiagnostics(io, [errorOf(refusal, diagrams.specs[0]?.diagram.file ?? '', 'nothing was updated')], new Map());
+      return REFUSALS[refusal.kind][1];
+    }
+    const verdict = { ...settings.verdict, diagram: diagrams.settings.diagram };
+    const start = await checkProject(projectOf(recorded, { ...settings, diagrams: diagrams.settings, verdict }));
+    const planned = await planUpdates(start, {
+      selects,
+      remedy: flags.remedy,
+      writes: flags.undrawnWrites,
+      candidatesMax: flags.maxCandidates,
+      outlines: await outlinesFor(start),
+    });
+    return conclude({ io, unmaskedOut, write: flags.write === true }, start, planned);
+  });
 }
 
 /** With `--diagram`, the other diagrams are loaded too, because they may describe some of the runs. */
-async function loadSelection(
-  paths: readonly string[],
-  options: UpdateFlags,
-): Promise<Pick<Run, 'loaded' | 'options' | 'selects'>> {
-  const { diagram: wanted, ...unselected } = options;
+async function loadSelection(settings: DiagramSettings): Promise<Selection> {
+  const { diagram: wanted, ...unselected } = settings;
   const selects = ({ diagram: { file, name } }: LoadedSpec): boolean =>
     wanted === undefined || [name, `${file}#${name}`].some((one) => `${one} > `.startsWith(`${wanted} > `));
-  const all = await loadSpecs(paths, unselected);
+  const all = await loadDiagrams(unselected);
   if (wanted === undefined || (!hasErrors(all.diagnostics) && all.specs.some(selects)))
-    return { loaded: all, options: unselected, selects };
-  return { loaded: await loadSpecs(paths, options), options, selects: () => true };
+    return { diagrams: all, selects };
+  return { diagrams: await loadDiagrams(settings), selects: () => true };
 }
 
-async function updateFrom(run: Run, opened: OpenedTrace): Promise<number> {
-  const { io, options, loaded } = run;
-  const { maxPartitionEvents = opened.source.summary().calls === undefined ? EVENTS_MAX : CALL_EVENTS_MAX } = options;
-  const { value: trace, diagnostics } = await collectTrace(opened.source, maxPartitionEvents + 1);
-  if (printDiagnostics(io, diagnostics, opened.sources)) return EXIT_AUTHOR_ERROR;
-  const refusal =
-    trace.events.length > maxPartitionEvents
-      ? ({
-          kind: 'limit',
-          reason: `the trace has more than ${maxPartitionEvents} events`,
-          hint: 'use a shorter trace, or raise --max-partition-events',
-        } as const)
-      : refuseIncomplete(opened, diagnostics);
-  if (refusal !== null) {
-    printDiagnostics(io, [errorOf(refusal, loaded.specs[0]?.diagram.file ?? '', 'nothing was updated')], new Map());
-    return REFUSALS[refusal.kind][1];
-  }
-  const start = await checkProject({ io, paths: run.paths, options, trace, diagnostics, isOver: opened.isOver });
-  const planned = await planUpdates(start, {
-    selects: run.selects,
-    remedy: options.remedy,
-    writes: options.undrawnWrites,
-    candidatesMax: options.maxCandidates,
-    outlines: await outlinesFor(start),
-  });
-  return conclude(run, start, planned);
+function refuseLarge({ trace }: Recorded, eventsMax: number): Refusal | null {
+  if (trace.events.length <= eventsMax) return null;
+  const hint = 'use a shorter trace, or raise --max-partition-events';
+  return { kind: 'limit', reason: `the trace has more than ${eventsMax} events`, hint };
 }
 
 /**
  * Refuses to update from an incomplete trace, since the edit would remove arrows that are correct.
  */
-function refuseIncomplete({ errors }: OpenedTrace, diagnostics: readonly Diagnostic[]): Refusal | null {
+function refuseIncomplete({ errors }: Recording, diagnostics: readonly Diagnostic[]): Refusal | null {
   const loss = diagnostics.find((one) => hasLostEvents([one]));
   if (loss === undefined) return null;
   if (errors.length > 0)
@@ -139,30 +124,27 @@ function refuseIncomplete({ errors }: OpenedTrace, diagnostics: readonly Diagnos
   return { kind: 'incomplete', reason: `the trace is incomplete: ${loss.message}`, hint: 'record the trace again' };
 }
 
-async function conclude(run: Run, start: CheckedProject, planned: readonly PlannedUpdate[]): Promise<number> {
-  const { io, options, loaded } = run;
+async function conclude(output: Output, start: CheckedProject, planned: readonly PlannedUpdate[]): Promise<number> {
+  const { io, unmaskedOut } = output;
   const changes = await changesBetween(start, planned.at(-1)?.project ?? start);
-  for (const change of withoutLock(changes, start)) run.unmaskedOut(await printableDiff(change));
+  for (const change of withoutLock(changes, start)) unmaskedOut(await printableDiff(change));
   for (const one of planned) io.err(summaryOf(one));
   const errors = planned.flatMap(({ spec: { diagram }, refusal, lines }) => {
     const line = diagram.messages.find(({ at }) => at.file === undefined)?.at.line;
     const subject = `"${diagram.name}" ${lines.length === 0 ? 'was not updated' : 'still does not pass'}`;
     return refusal === undefined ? [] : errorOf({ line, ...refusal }, diagram.file, subject);
   });
-  printDiagnostics(io, errors, loaded.sources);
+  printDiagnostics(io, errors, start.loaded.sources);
   if (planned.length === 0) io.err('Nothing to update: every diagram is unexercised or expected to fail.\n');
-  if (changes.length > 0 && !(await apply(io, changes, options))) return EXIT_AUTHOR_ERROR;
+  if (changes.length > 0) await apply(output, changes);
   const codes = planned.flatMap(({ refusal }) => (refusal === undefined ? [] : REFUSALS[refusal.kind][1]));
   return codes.length === 0 ? 0 : Math.min(...codes);
 }
 
-/** False after printing why the files cannot be written. */
-async function apply(io: Io, changes: readonly FileChange[], { write }: UpdateFlags): Promise<boolean> {
-  const failed = write === true ? await writeChanges(changes) : null;
-  if (failed !== null) return !printDiagnostics(io, [failed.problem], new Map());
+async function apply({ io, write }: Output, changes: readonly FileChange[]): Promise<void> {
+  if (write) stopOnProblem(io, await writeChanges(changes));
   const files = changes.map(({ file }) => printable(file)).join(', ');
-  io.err(write === true ? `Wrote ${files}.\n` : `To change ${files}, run the command again with --write.\n`);
-  return true;
+  io.err(write ? `Wrote ${files}.\n` : `To change ${files}, run the command again with --write.\n`);
 }
 
 async function printableDiff(change: FileChange): Promise<string> {

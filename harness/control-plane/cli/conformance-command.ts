@@ -38,7 +38,8 @@ import { targetFiles, targetFlags } from './target/options.ts';
 import { judgementFlags } from '../../cli/judgement-flags.ts';
 import { withShippedSpecs } from './target/default-specs.ts';
 import { printDiagnostics } from '../../cli/print-diagnostics.ts';
-import { report, reportFiles, type Gate, type ReportFiles } from '../../cli/write-reports.ts';
+import type { Gate } from '../../cli/steps/verdict.ts';
+import { report, reportFiles, type ReportFiles } from '../../cli/write-reports.ts';
 
 export interface ConformanceOptions extends SpecOptions, RunOptions, ReportFiles, Gate {
   readonly saveTrace?: string;

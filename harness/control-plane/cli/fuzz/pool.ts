@@ -57,7 +57,7 @@ export class WorkerPool implements Executor {
 
   #spawn(number: number): void {
     const isSource = import.meta.url.endsWith('.ts');
-    const entry = isSource ? fileURLToPath(new URL('../../../cli/main.ts', import.meta.url)) : (process.argv[1] ?? '');
+    const entry = isSource ? fileURLToPath(new URL('../../../main.ts', import.meta.url)) : (process.argv[1] ?? '');
     const worker = fork(entry, ['fuzz-worker'], {
       ...(isSource && { execArgv: ['--import', 'tsx'] }),
       env: { ...process.env, ASDRAWN_JOB: String(number) },

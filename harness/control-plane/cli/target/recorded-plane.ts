@@ -1,10 +1,8 @@
 /** Lets `check` run the invariants when it checks the trace of a control plane against the shipped diagrams. */
 import { hasErrors } from '../../../base/diagnostics/index.ts';
 import { indexOptionsFor, PARTITION_EVENTS_MAX, type StreamOptions } from '../../../checking/checker/index.ts';
-import type { RunVerdict, SpecVerdict } from '../../../checking/verdict/index.ts';
 import type { Contract } from '../../../diagrams/contract/index.ts';
 import { checkRecording, EVERY_ATTRIBUTE, hasScenarioEvents, namespaceOf } from '../../scenario-runner/index.ts';
-import type { ReportInput } from '../../../report/index.ts';
 import { PROBE_NAMESPACE } from '../../audit/index.ts';
 import {
   indexSource,
@@ -14,29 +12,20 @@ import {
   type Trace,
 } from '../../../traces/trace/index.ts';
 import { hasLostEvents } from '../../../cli/input/conclude.ts';
+import type { PlaneTrace, RecordedPlane } from '../../../cli/plane-traces.ts';
 import { heldInvariants, withInvariants } from '../scenario-view.ts';
-import type { OpenedTrace, TraceOptions } from '../../../cli/trace-input.ts';
 import { withAttributeCauses } from './unrecorded-attributes.ts';
 
 const BATCH_EVENTS = 1000;
 
-/** The trace to check against the diagrams, and functions that complete their verdicts. */
-export interface RecordedPlane {
-  readonly opened: OpenedTrace;
-  /** Names the cause for each diagram that fails for lack of an attribute. */
-  readonly explain: (verdicts: readonly SpecVerdict[]) => readonly SpecVerdict[];
-  readonly addInvariants: (run: RunVerdict) => Pick<ReportInput, 'run' | 'scenario'>;
-}
-
 /** Checks the invariants. Undefined for a file that `conformance` or `fuzz` did not produce: it may be an excerpt. */
 export async function recordedPlane(
-  opened: OpenedTrace,
+  { source: whole, sample, isFromEndpoint }: PlaneTrace,
   contracts: readonly Contract[],
-  options: StreamOptions & { readonly endpoint: TraceOptions['endpoint'] },
+  options: StreamOptions,
 ): Promise<RecordedPlane | undefined> {
-  const { value: sample } = await opened.sample();
-  if (options.endpoint === undefined && !hasScenarioEvents(sample)) return undefined;
-  const indexed = await indexSource(opened.source, indexOptionsFor(EVERY_ATTRIBUTE, options));
+  if (!isFromEndpoint && !hasScenarioEvents(sample)) return undefined;
+  const indexed = await indexSource(whole, indexOptionsFor(EVERY_ATTRIBUTE, options));
   const { index, summary } = indexed;
   // The check of the diagrams reads the trace again, and reports its errors.
   if (hasErrors(summary.diagnostics)) return undefined;
@@ -47,8 +36,8 @@ export async function recordedPlane(
     partitionEventsMax: options.partitionEventsMax ?? PARTITION_EVENTS_MAX,
     onProgress: (done) => options.onProgress?.({ phase: 'checking', spec: 'invariants', done, total: index.size }),
   });
-  const source = results.namespaces.some(isProbe) ? withoutProbes(opened.source, indexed) : opened.source;
-  return { opened: { ...opened, source }, ...conclusionsOf(results, contracts, sample) };
+  const source = results.namespaces.some(isProbe) ? withoutProbes(whole, indexed) : whole;
+  return { source, ...conclusionsOf(results, contracts, sample) };
 }
 
 /** These functions must not refer to the index, so that it is freed before the diagrams are checked. */
@@ -56,7 +45,7 @@ function conclusionsOf(
   results: ReturnType<typeof checkRecording>,
   contracts: readonly Contract[],
   sample: Trace,
-): Omit<RecordedPlane, 'opened'> {
+): Omit<RecordedPlane, 'source'> {
   const quoted = { events: results.quoted, begun: true, ended: true };
   const scenario = { note: 'not in the trace', warnings: [], settings: [], steps: [], ...heldInvariants(results) };
   return {

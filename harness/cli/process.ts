@@ -1,3 +1,4 @@
+/** Connects the CLI to this process: its streams, its uncaught errors and its exit code. */
 import { isatty } from 'node:tty';
 import { readFileSync, writeSync } from 'node:fs';
 import { isMainThread } from 'node:worker_threads';
@@ -5,7 +6,7 @@ import { printable } from '../base/diagnostics/index.ts';
 import { maskText } from '../base/secrets/index.ts';
 import { calledAs } from './called-as.ts';
 import { startHeartbeat } from './heartbeat.ts';
-import { EXIT_AUTHOR_ERROR } from './io.ts';
+import { EXIT_AUTHOR_ERROR, type ControlPlane } from './io.ts';
 import { runProgram } from './program.ts';
 import { serveThread } from './serve-thread.ts';
 
@@ -78,12 +79,13 @@ async function ask(question: string): Promise<string> {
   return first.done === true ? '' : first.value;
 }
 
-async function run(): Promise<number> {
+async function run(controlPlane: ControlPlane): Promise<number> {
   try {
     return await runProgram(
       {
         out: (chunk) => process.stdout.write(chunk),
         err: (chunk) => process.stderr.write(chunk),
+        controlPlane,
         openStdin: () => process.stdin,
         command: calledAs(import.meta.url),
         isErrorTerminal: process.stderr.isTTY,
@@ -118,6 +120,9 @@ async function exitWith(code: number): Promise<never> {
   process.exit(outputError === undefined ? code : EXIT_AUTHOR_ERROR);
 }
 
-// The bundle is a script, which has no top-level await.
-if (isMainThread) void run().then(exitWith);
-else serveThread(readVersion());
+/** Runs the command line of this process and exits, or serves the test matcher in a worker thread. */
+export function start(controlPlane: ControlPlane): void {
+  // The bundle is a script, which has no top-level await.
+  if (isMainThread) void run(controlPlane).then(exitWith);
+  else serveThread(readVersion(), controlPlane);
+}

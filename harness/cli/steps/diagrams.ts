@@ -1,0 +1,22 @@
+/** Step 2: finds the diagrams, and compiles each with its binding and its entry in the lock. */
+import type { Contract } from '../../diagrams/contract/index.ts';
+import type { ScopeOptions } from '../gate/gone-diagrams.ts';
+import { loadSpecs, type LoadedSpecs, type SpecOptions } from '../specs.ts';
+
+/** Which diagrams to load, and how to compile them. */
+export interface DiagramSettings extends SpecOptions, ScopeOptions {
+  readonly paths: readonly string[];
+}
+
+/** Compiled diagrams, with the settings that load them again after an edit. */
+export interface Diagrams extends LoadedSpecs {
+  readonly settings: DiagramSettings;
+}
+
+/** Prints nothing, since each command has its own rule for a diagram with errors. */
+export async function loadDiagrams(settings: DiagramSettings): Promise<Diagrams> {
+  return { ...(await loadSpecs(settings.paths, settings)), settings };
+}
+
+/** The contract of each diagram that compiled. */
+export const contractsOf = ({ specs }: Pick<LoadedSpecs, 'specs'>): Contract[] => specs.map(({ contract }) => contract);

@@ -1,0 +1,106 @@
+/** Step 5 for the commands whose output is a verdict: writes the reports, and then the lock. */
+import type { Diagnostic, Read } from '../../base/diagnostics/index.ts';
+import type { LockedDiagram } from '../../checking/config/index.ts';
+import { neverSeen, type RunVerdict } from '../../checking/verdict/index.ts';
+import type { Suggestion } from '../../report/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
+import { projectFolder } from '../gate/load-config.ts';
+import { reportFiles } from '../gate/report-files.ts';
+import { sourceReader } from '../input/source-lines.ts';
+import type { Io } from '../io.ts';
+import { nextCommands, type Rerun } from '../next-commands.ts';
+import type { RecordedPlane } from '../plane-traces.ts';
+import { printDiagnostics } from '../print-diagnostics.ts';
+import type { SpecOptions } from '../specs.ts';
+import { stopOnProblem } from '../stop.ts';
+import { report, type ReportFiles } from '../write-reports.ts';
+import { errorsOf, type Result } from './verdict.ts';
+
+/** What to print and write. */
+export interface OutputSettings extends ReportFiles {
+  /** The file to write for `asdrawn merge`. */
+  readonly saveResult?: string;
+}
+
+/** A report suggests commands, which must select the same diagrams and recording. */
+interface ReportSettings {
+  readonly output: OutputSettings;
+  readonly diagrams: SpecOptions;
+  readonly rerun: Rerun;
+}
+
+/** What a report may show besides the result. */
+export interface ReportDetails {
+  /** The texts of the trace files. */
+  readonly sources?: ReadonlyMap<string, string>;
+  /** The trace or a sample of it, from which binding entries are suggested. */
+  readonly example?: () => Promise<Read<Trace>>;
+  /** The result with remedies for the diagrams that fail. */
+  readonly remedied?: () => Promise<RunVerdict>;
+  /** For the trace of a control plane. */
+  readonly addInvariants?: RecordedPlane['addInvariants'] | undefined;
+  /** Errors other than those in the diagrams, already printed. They make the exit code 2. */
+  readonly errors?: readonly Diagnostic[];
+}
+
+/** The files that these settings ask for. */
+export const outputFiles = (output: OutputSettings): string[] => reportFiles(output).concat(output.saveResult ?? []);
+
+/** Writes the reports, prints the verdict and returns the exit code. */
+export async function writeReports(
+  io: Io,
+  result: Result,
+  details: ReportDetails,
+  settings: ReportSettings,
+): Promise<number> {
+  const { loaded, run } = result;
+  const sources = new Map([...loaded.sources, ...(details.sources ?? [])]);
+  printDiagnostics(io, result.ruleDiagnostics, sources);
+  const errors = errorsOf(result, details.errors);
+  // Advice would be based on input that has errors.
+  const { example, remedied } = errors.length === 0 ? details : {};
+  const text = {
+    isGate: settings.rerun.isFromConfig,
+    commandsFor: nextCommands(run.specs, loaded, settings.diagrams, settings.rerun),
+    suggestions: await suggestionsFor(result, example, settings),
+  };
+  const input = {
+    run: (await remedied?.()) ?? run,
+    diagrams: loaded.specs.map(({ diagram }) => diagram),
+    sources,
+    errors,
+    text,
+    excerptsAt: sourceReader(projectFolder(settings.diagrams)),
+    ...details.addInvariants?.(run),
+  };
+  return report(io, input, settings.output);
+}
+
+/** Accepts the paths of a result, and forgets the diagrams that are `gone`. Stops if the lock cannot be written. */
+export async function writeLock(
+  io: Io,
+  { loaded: { specs, lock, sources }, verdicts }: Result,
+  gone: readonly LockedDiagram[],
+  { json }: OutputSettings,
+): Promise<void> {
+  if (lock === undefined) return;
+  const { updateLock } = await import('../gate/write-lock.ts');
+  stopOnProblem(io, await updateLock(json === true ? io.err : io.out, { specs, lock }, verdicts, gone), sources);
+}
+
+async function suggestionsFor(
+  { loaded, run }: Result,
+  example: ReportDetails['example'],
+  { output, diagrams, rerun }: ReportSettings,
+): Promise<readonly Suggestion[]> {
+  if (example === undefined || output.json === true || run.specs.every((spec) => neverSeen(spec).length === 0))
+    return [];
+  const { suggestBindings } = await import('../unmatched.ts');
+  const isEnforced = (_: unknown, index: number): boolean => run.specs[index]?.waiver === undefined;
+  return suggestBindings(
+    { ...loaded, specs: loaded.specs.filter(isEnforced) },
+    { run: { ...run, specs: run.specs.filter(isEnforced) }, trace: (await example()).value },
+    diagrams,
+    rerun,
+  );
+}

@@ -1,0 +1,102 @@
+/** Step 4 for `check`, which reads the recording batch by batch, so that its size does not matter. */
+import type { EventSource } from '../../traces/trace/index.ts';
+import { checkStream, type StreamedCheck, type StreamOptions } from '../../checking/checker/index.ts';
+import type { SpecVerdict } from '../../checking/verdict/index.ts';
+import type { Contract } from '../../diagrams/contract/index.ts';
+import { eventsThatFit, hasRefusedPartition } from '../commands/limit-options.ts';
+import { hasLostEvents, settleVerdicts } from '../input/conclude.ts';
+import { specsForTrace } from '../input/control-plane-trace.ts';
+import { isShippedSpec } from '../input/shipped-specs.ts';
+import type { Io } from '../io.ts';
+import type { RecordedPlane } from '../plane-traces.ts';
+import type { LoadedSpecs } from '../specs.ts';
+import { stopOnErrors } from '../stop.ts';
+import { frameSources } from '../streaming/code-frames.ts';
+import { withLimitedHeapGrowth } from '../streaming/heap-growth.ts';
+import { withProgress } from '../streaming/progress-line.ts';
+import { noteSurvivors } from '../trace-sources/survivors.ts';
+import { contractsOf, type Diagrams } from './diagrams.ts';
+import type { Recording } from './recording.ts';
+import { applyGate, checkerOptions, type Result, type VerdictSettings } from './verdict.ts';
+
+/** The result of `check`, with what its reports need besides. */
+export interface StreamedResult extends Result {
+  readonly streamed: StreamedCheck;
+  /** Present if the invariants of a control plane were checked too. */
+  readonly plane: RecordedPlane | undefined;
+  /** A binding might help an arrow that never matched. */
+  readonly mayNeedBinding: boolean;
+}
+
+/** Stops at an error in the recording. */
+export async function checkRecording(
+  io: Io,
+  diagrams: Diagrams,
+  recording: Recording,
+  settings: VerdictSettings,
+): Promise<StreamedResult> {
+  const loaded = await specsForTrace(diagrams, async () => (await recording.sample()).value, diagrams.settings);
+  const contracts = contractsOf(loaded);
+  const options = { eventsMax: eventsThatFit(), ...recording.readOptions, ...checkerOptions(recording, settings) };
+  const plane = await checkInvariants(io, contracts, recording, options);
+  const { source } = plane ?? recording;
+  const streamed = await checkSource(io, contracts, source, options);
+  const { diagnostics } = streamed.summary;
+  const frames = await frameSources(source, diagnostics);
+  stopOnErrors(io, diagnostics, new Map([...loaded.sources, ...recording.sources, ...frames]));
+  const explained = plane?.explain(streamed.verdicts) ?? streamed.verdicts;
+  const settled = settleVerdicts(io, loaded, noteSurvivors(explained, diagnostics), diagnostics);
+  const verdicts = await comparedWithEarlierRuns(loaded, recording, settled);
+  // No binding replaces an attribute. A partition that was refused as too large must not be matched again.
+  const lacksAttribute = explained.some((verdict, at) => verdict !== streamed.verdicts[at]);
+  const mayNeedBinding = recording.kind.suggestsBindings && !lacksAttribute && !verdicts.some(hasRefusedPartition);
+  // The test matcher checks the spans of one test.
+  const gate = { ...settings, ...(diagrams.settings.configParticipantsOnly === true && { partial: true }) };
+  return { ...applyGate(loaded, verdicts, gate), streamed, plane, mayNeedBinding };
+}
+
+/** Undefined unless the trace is a control plane's, and is checked against the shipped diagrams. */
+async function checkInvariants(
+  io: Io,
+  contracts: readonly Contract[],
+  { source, sample, isFromEndpoint }: Recording,
+  options: StreamOptions,
+): Promise<RecordedPlane | undefined> {
+  if (!contracts.some(({ spec }) => isShippedSpec(spec.file))) return undefined;
+  const trace = { source, sample: (await sample()).value, isFromEndpoint };
+  return withProgress(io, (onProgress) =>
+    io.controlPlane.checkInvariants(trace, contracts, { ...options, onProgress }),
+  );
+}
+
+function checkSource(
+  io: Io,
+  contracts: readonly Contract[],
+  source: EventSource,
+  options: StreamOptions,
+): Promise<StreamedCheck> {
+  return withProgress(io, (onProgress) =>
+    withLimitedHeapGrowth((onEvents) =>
+      checkStream(contracts, source, {
+        ...options,
+        complete: ({ diagnostics }) => options.complete === true && !hasLostEvents(diagnostics),
+        onProgress: (progress) => {
+          // Events from spans become garbage batch by batch. A native trace keeps its index.
+          if (progress.phase === 'reading' && 'isBatchedByTrace' in source) onEvents(progress.events);
+          onProgress(progress);
+        },
+      }),
+    ),
+  );
+}
+
+async function comparedWithEarlierRuns(
+  { lock, sources }: LoadedSpecs,
+  { command }: Recording,
+  verdicts: readonly SpecVerdict[],
+): Promise<readonly SpecVerdict[]> {
+  if (lock?.text === undefined || command === undefined) return verdicts;
+  const { withVaryingTests } = await import('../gate/varying-tests.ts');
+  const texts = [...sources].filter(([file]) => file !== lock.file);
+  return withVaryingTests(lock.file, [command, texts, verdicts.map(({ spec }) => spec)], verdicts);
+}
