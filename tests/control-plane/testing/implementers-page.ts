@@ -31,12 +31,30 @@ function table(headings: readonly string[], rows: readonly (readonly string[])[]
 export const generatedSections = (contracts: readonly Contract[]): Readonly<Record<string, string>> => ({
   ...Object.fromEntries(
     LEVELS.map((level) => {
-      const own = contracts.filter(({ spec }) => LEVELS.find((one) => isDiagramInLevel(spec, one)) === level);
-      return [level, own.map(diagramSection).join('\n\n')];
+      const known = level === 'deployment' ? ofLevel(contracts, 'pod').flatMap(rowsOf) : [];
+      return [
+        level,
+        ofLevel(contracts, level)
+          .map((contract) => diagramSection(contract, known))
+          .join('\n\n'),
+      ];
     }),
   ),
   exceptions: exceptionTable(contracts),
 });
+
+const ofLevel = (contracts: readonly Contract[], level: string): readonly Contract[] =>
+  contracts.filter(({ spec }) => LEVELS.find((one) => isDiagramInLevel(spec, one)) === level);
+
+type Row = readonly string[];
+
+function rowsOf(contract: Contract): readonly Row[] {
+  const events = requiredEvents(contract);
+  return events.filter(({ message }) => message.kind !== 'reply').map((event) => eventRow(event, events));
+}
+
+/** The participants, label and attributes of a row, which do not depend on its diagram's lines. */
+const eventOf = (row: Row): string => row.slice(1, 4).join();
 
 /** The diagrams spell some names differently, which the checker ignores. */
 const withUsualNames = (text: string): string =>
@@ -46,15 +64,15 @@ function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): (readonly 
   return [...new Set(items.map(keyOf))].map((key) => [key, items.filter((item) => keyOf(item) === key)]);
 }
 
-function diagramSection(contract: Contract): string {
+/** Leaves out the events of the `known` rows. */
+function diagramSection(contract: Contract, known: readonly Row[]): string {
   const { spec, guards = [] } = contract;
-  const events = requiredEvents(contract);
   const title = spec.file.endsWith(spec.name) ? spec.file : `${spec.file}: ${spec.name}`;
   return [
     `### [${title}](${relative('docs/kubernetes', `specs/${spec.file}`)})`,
     table(
       ['Line', 'From → to', 'Label', 'Attributes', 'Parent', 'Reply'],
-      events.filter(({ message }) => message.kind !== 'reply').map((event) => eventRow(event, events)),
+      rowsOf(contract).filter((row) => !known.map(eventOf).includes(eventOf(row))),
     ),
     ...guards.map(
       ({ text, when }) =>
