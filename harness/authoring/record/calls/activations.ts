@@ -153,7 +153,8 @@ function inCode(here: Frame, call: Call, caller: Frame): Frame | undefined {
   const frames = framesOf(caller);
   const active = frames.find((one) => one.participant === participant);
   if (frames.some(({ activation }) => activation.call.callee.key === key)) {
-    if (active === caller) send(here, call, { isRecursion: true });
+    // Without a body, it is a call of `super` in a library.
+    if (active === caller && hasBody(call.node)) send(here, call, { isRecursion: true });
     return undefined;
   }
   if (active === caller || isPrivateHelper(call)) return inOwnCode(here, call);

@@ -1,6 +1,7 @@
 /** Adds to each recorded call what a diagram needs: its participant, its place in the source and its role. */
 import { getOrCompute, groupsOf } from '../../../base/collections/index.ts';
 import { callsIn, hasBody, hasFailed, type CallNode } from '../../../checking/checker/index.ts';
+import type { Block } from '../../../traces/trace/index.ts';
 import type { Namer } from './naming.ts';
 import { ormLoadsIn } from './orm-loads.ts';
 import { NO_SITE, type Site, type SiteFinder } from './sites.ts';
@@ -40,8 +41,10 @@ export function describeCalls(roots: readonly CallNode[], namer: Namer, sites: S
       node.call,
       node.children.map(({ call }) => call),
     );
-    for (const [at, child] of node.children.entries()) children.push(callOf(child, placed[at] ?? NO_SITE));
-    for (const child of children) all.push(child);
+    for (const child of withUnorderedHooks(node.children.map((one, at) => callOf(one, placed[at] ?? NO_SITE)))) {
+      children.push(child);
+      all.push(child);
+    }
   }
   const loads = new Set(all.flatMap(({ node }) => ormLoadsIn(node, sites)));
   addRoles(all.filter(({ node }) => !loads.has(node)).reverse());
@@ -57,6 +60,22 @@ export function describeCalls(roots: readonly CallNode[], namer: Namer, sites: S
 /** Whether a framework or a library called the project's code: a handler, a middleware, a hook or a callback. */
 export const isCalledBack = ({ node, site, callee }: Call): boolean =>
   callee.kind === 'code' && hasBody(node) && site.key === '';
+
+/**
+ * A Java framework finds the methods that prepare a handler's arguments by reflection, whose order varies between runs.
+ */
+function withUnorderedHooks(siblings: readonly Call[]): readonly Call[] {
+  const handler = siblings.findIndex(({ definition }) => definition?.isHandler === true);
+  const file = siblings[handler]?.node.call.file;
+  if (file?.endsWith('.java') !== true) return siblings;
+  return siblings.map((call, at) => {
+    const { file: own, line = 0 } = call.node.call;
+    const block: Block = { kind: 'parallel', id: -1, operand: line, label: 'in any order' };
+    return at < handler && own === file && isCalledBack(call)
+      ? { ...call, site: { ...NO_SITE, blocks: [block] } }
+      : call;
+  });
+}
 
 /** `calls` has each call after those inside it. */
 function addRoles(calls: readonly Call[]): void {
