@@ -22,7 +22,7 @@
  */
 import { writeCall, type RecordedCall } from '../traces/conventions/index.ts';
 import { createResource, traceOfSpans, type Span, type SpanAttributes } from '../traces/spans/index.ts';
-import { readTestId, type CallsFacts, type SourceUnit, type Trace } from '../traces/trace/index.ts';
+import { readTestId, type CallsFacts, type Outlines, type SourceUnit, type Trace } from '../traces/trace/index.ts';
 
 interface Line {
   readonly text: string;
@@ -34,6 +34,10 @@ const fileOf = (owner: string): string => `src/${owner}.js`;
 const MARK =
   /^(?:!\w+|&|\^|cut|limited|huge|dropped|unsent|unused|late|queued|callback|(?:awaited|loses|at|from|line|until)=\w+)$/u;
 const LATE_MS = 1000;
+
+/** The source of a recording, in which no call site is left untested. */
+export const emptyOutlines = ({ calls }: Trace): Outlines =>
+  new Map(calls?.units.map(({ file }) => [file, { functions: [], sites: [], exits: [] }]));
 
 /** The source files that declare each `Class.method` of a text. */
 export function unitsIn(text: string): SourceUnit[] {

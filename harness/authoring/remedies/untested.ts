@@ -1,6 +1,7 @@
 /** The remedy for calls that no test reaches, as after their only test was deleted. */
 import { check } from '../../checking/checker/index.ts';
 import type { ArrowVerdict } from '../../checking/verdict/index.ts';
+import { lockedCounts, lockedName } from '../../diagrams/contract/index.ts';
 import { chain, deleteEntry, documentAt, draftOf, nameLabels, replaceFields } from '../update/index.ts';
 import type { Failure, Proposal, RemedyRule } from './types.ts';
 
@@ -19,7 +20,7 @@ export const UNTESTED: RemedyRule = {
 };
 
 function proposalOf(
-  { draft }: Failure,
+  { draft, verdict }: Failure,
   unreached: readonly ArrowVerdict[],
   declared: readonly ArrowVerdict[],
 ): Proposal {
@@ -30,11 +31,15 @@ function proposalOf(
   const edited = declare(texts.binding ?? '');
   // The lock replaces this list.
   const text = binding === null ? edited : deleteEntry(edited, [documentAt(edited, binding.at.line), 'checked']);
-  const names = nameLabels(unreached.map((arrow) => arrow.text));
+  // A locked statement counts as unobservable once the recording has no statement at all.
+  const locked = lockedCounts(draft.contract.lock?.entry);
+  const unobserved = verdict.arrows.filter((arrow) => arrow.status === 'unobservable' && locked.has(lockedName(arrow)));
+  const lost = [...unreached, ...unobserved];
+  const names = nameLabels(lost.map((arrow) => arrow.text));
   return {
     texts: { ...texts, binding: text === '' ? texts.binding : text },
     steps: [declared.length === 0 ? `no longer require a test for ${names}` : `declare ${names} unobservable`],
-    arrows: unreached.map(({ index }) => index),
+    arrows: lost.map(({ index }) => index),
     stopsChecking: [names],
     lock: 'replace',
   };

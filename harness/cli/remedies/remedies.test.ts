@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { StepLimit } from '../../authoring/update/index.ts';
 import { REMEDY_RULES } from '../../authoring/remedies/index.ts';
 import type { RunVerdict } from '../../checking/verdict/index.ts';
-import { readCalls, unitsIn } from '../../testing/call-shorthand.ts';
+import { emptyOutlines, readCalls, unitsIn } from '../../testing/call-shorthand.ts';
 import { captureIo, readShorthand } from '../../testing/index.ts';
 import { projectOfTrace } from '../../testing/project-of-trace.ts';
 import { updateLock } from '../gate/write-lock.ts';
@@ -143,7 +143,8 @@ test('a partial run gives up no call that another test makes, and a whole run do
   expect(partial!.tried.map(({ remedy: { rule, warnings } }) => [rule, warnings])).toEqual([
     ['accept', ['not tried on 1 test that did not run']],
   ]);
-  const [whole] = await findRemedies(await checkCalls(changed));
+  const project = await checkCalls(changed);
+  const [whole] = await findRemedies(project, { outlines: emptyOutlines(project.trace) });
   expect(whole!.tried[0]!.remedy).toMatchObject({ steps: ['remove "weigh()"'], warnings: [] });
 });
 

@@ -12,8 +12,8 @@ afterAll(() => recorder.dispose());
 
 const TESTS = `import test from 'node:test';
 import { Desk } from './src/app.js';
-test('two nights', (t) => new Desk().handle({ nights: [1, 2], price: 9 }, { publish: t.mock.fn() }));
-test('a voucher', (t) => new Desk().handle({ nights: [1], price: 0 }, { publish: t.mock.fn() }));
+test('two nights', (t) => new Desk().handle({ nights: [1, 2], price: 9 }, { publish: t.mock.fn(), query: t.mock.fn() }));
+test('a voucher', (t) => new Desk().handle({ nights: [1], price: 0 }, { publish: t.mock.fn(), query: t.mock.fn() }));
 `;
 
 const PARTS = `class Rooms {

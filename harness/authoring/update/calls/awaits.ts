@@ -15,13 +15,16 @@ export const asyncArrows: CallProposer = (state) => {
     const message = state.draft.diagram.messages[arrow];
     const { line, prefix = '' } = context.outline.pathOf(arrow)[0]?.extent ?? {};
     if (message === undefined || line === undefined || arrow === 0) return [];
-    const replies = [...parents].flatMap(([one, { isCall, parent }]) => (!isCall && parent === arrow ? one : []));
     const statement = context.syntax.asAsync(context.syntax.copy(message));
     const own = { at: line, remove: 1, insert: [{ text: prefix + statement, origin: line }] };
-    const splices = [own, ...removalOf(context, replies).flatMap((edit) => edit.splices)];
+    const splices = [own, ...removalOf(context, repliesTo(parents, arrow)).flatMap((edit) => edit.splices)];
     return [{ summary: `draw "${message.text}" as asynchronous`, arrows: [arrow], splices }];
   });
 };
+
+/** The drawn replies to a call. */
+export const repliesTo = (parents: ReturnType<typeof drawnParents>, call: number): number[] =>
+  [...parents.keys()].filter((arrow) => arrow !== call && callAt(parents, arrow) === call);
 
 /** The call that an arrow is, or replies to. */
 export function callAt(parents: ReturnType<typeof drawnParents>, arrow: number | null): number | undefined {

@@ -74,7 +74,7 @@ export const unchecked: CallProposer = (state) => {
     declaration(
       state,
       arrow,
-      replaceFields(state.draft, arrow, { unobservable: 'the code does not do this as it is drawn' }),
+      replaceFields(state.draft, arrow, { unobservable: 'the tests do not show this as it is drawn' }),
       (name) => ({
         summary: `declare ${name} unobservable, because no true edit is known`,
         stopsChecking: name,

@@ -1,7 +1,7 @@
 /** Sorts the drawn calls that no test makes into those that the source has lost, and those that it still has. */
 import { drawnParents, foldIdentifier, Resolution, type CallArrow } from '../../../checking/checker/index.ts';
 import type { ArrowVerdict, SpecVerdict } from '../../../checking/verdict/index.ts';
-import type { RecordedCall } from '../../../traces/conventions/index.ts';
+import { effectOfName, type RecordedCall } from '../../../traces/conventions/index.ts';
 import type { Block, FileOutline, FunctionOutline, SiteOutline } from '../../../traces/trace/index.ts';
 import { without } from './source.ts';
 import { faultsOf, type CallState } from './state.ts';
@@ -26,9 +26,23 @@ export function unmadeCalls({ verdict }: CallState): ArrowVerdict[] {
   );
 }
 
-/** The unmade calls that their senders' source no longer has. Only these may be removed or replaced. */
-export const lostCalls = (state: CallState): ArrowVerdict[] =>
-  unmadeCalls(state).filter(({ index }) => !isUntested(state, index));
+/** The unmade calls that their senders' source is known to lack. Only these may be removed or replaced. */
+export function lostCalls(state: CallState): ArrowVerdict[] {
+  const resolution = new Resolution(state.contract, state.options.facts);
+  const arrows = [...resolution.arrows.values()];
+  return unmadeCalls(state)
+    .filter(({ index }) => !isUntested(state, index))
+    .filter(({ index }) => arrows.some((one) => one.drawn.index === index && isSearchable(state, resolution, one)));
+}
+
+/** Whether a call site of the arrow would have been found. Without the source, an untested call looks like a lost one. */
+function isSearchable(state: CallState, resolution: Resolution, arrow: CallArrow): boolean {
+  if (arrow.kind === 'stale') return true;
+  if (outlinesOfSender(state, resolution, arrow).length === 0) return false;
+  // Any read or write in an untested branch may send a statement or request, as `orders.save()` does.
+  const maySend = ({ name, blocks }: Site): boolean => blocks.length > 0 && effectOfName(name) !== 'unknown';
+  return arrow.names.length > 0 || !untestedSites(state, resolution, arrow).some(maySend);
+}
 
 /** Whether the source still has an unmade call, or one that it is drawn inside. */
 export function isUntested(state: CallState, arrow: number): boolean {
@@ -47,24 +61,38 @@ export function untestedBlocks(state: CallState, index: number): readonly Block[
   // Each site accounts for one arrow.
   const keyOf = ({ parent, names }: CallArrow): string => [parent, names].join();
   const alike = unmade.filter((one) => keyOf(one) === keyOf(arrow));
-  const sites = untestedSites(state, resolution, arrow);
-  return sites.length < alike.length ? undefined : sites[alike.indexOf(arrow)];
+  const names = arrow.names.length > 0 ? arrow.names : CLIENT_METHODS;
+  const sites = untestedSites(state, resolution, arrow).filter(({ name }) => names.includes(foldIdentifier(name)));
+  return sites.length < alike.length ? undefined : sites[alike.indexOf(arrow)]?.blocks;
 }
 
-function untestedSites({ options: { source } }: CallState, resolution: Resolution, arrow: CallArrow): Block[][] {
-  const calls = [...new Set(source.calls.map(({ call }) => call))];
-  const names = arrow.names.length > 0 ? arrow.names : CLIENT_METHODS;
-  const own = resolution.participants.unitsOf(arrow.message.from).map(({ file }) => file);
-  const files = [...source.outlines].filter(([file]) => own.length === 0 || own.includes(file));
-  return files.flatMap(([file, outline]) => {
+/** A call site, with only the blocks that no test enters. */
+type Site = Pick<SiteOutline, 'name' | 'blocks'>;
+
+/** All outlines, if the sender's files are not known. */
+function outlinesOfSender(
+  { options }: CallState,
+  { participants }: Resolution,
+  { message }: CallArrow,
+): [string, FileOutline][] {
+  const own = participants.unitsOf(message.from).map(({ file }) => file);
+  return [...options.source.outlines].filter(([file]) => own.length === 0 || own.includes(file));
+}
+
+function untestedSites(state: CallState, resolution: Resolution, arrow: CallArrow): Site[] {
+  const calls = [...new Set(state.options.source.calls.map(({ call }) => call))];
+  return outlinesOfSender(state, resolution, arrow).flatMap(([file, outline]) => {
     const entered = calls.filter((call) => call.file === file);
     const sites = sitesFrom(outline, handlersIn(outline, entered, resolution.arrows.get(arrow.parent)?.names));
     const made = calls.filter(({ callerFile = file }) => callerFile === file);
     const tested = sites.filter((site) => made.some((call) => isMadeAt(site, call)));
     const testedBlocks = tested.flatMap(({ blocks }) => blocks);
     return sites
-      .filter((site) => names.includes(foldIdentifier(site.name)) && !tested.includes(site))
-      .map((site) => without([...blocksAroundHelper(outline, sites, site), ...site.blocks], testedBlocks));
+      .filter((site) => !tested.includes(site))
+      .map((site) => ({
+        name: site.name,
+        blocks: without([...blocksAroundHelper(outline, sites, site), ...site.blocks], testedBlocks),
+      }));
   });
 }
 

@@ -5,11 +5,10 @@ import { lockedName } from '../../../diagrams/contract/index.ts';
 import { removalOf } from '../edits/arrows.ts';
 import type { Edit } from '../edits/edit.ts';
 import { fieldsOf, replaceFields, setFields } from '../edits/entries.ts';
-import { isEditable } from '../edits/labels.ts';
+import { isEditable, relabel } from '../edits/labels.ts';
 import { Lines } from '../text/lines.ts';
-import { withLabel } from '../text/syntax.ts';
 import { lostCalls, replacementsIn } from './lost-calls.ts';
-import { hasSameTests } from './renamed-classes.ts';
+import { hasSameTests, keepsSomeTest } from './renamed-classes.ts';
 import { contextOf, type CallEdit, type CallProposer, type CallState } from './state.ts';
 
 const wordOf = (name: string): RegExp => new RegExp(`(?<![\\w$])${name.replace(/\W/gu, '\\$&')}(?=\\(|$)`, 'u');
@@ -29,13 +28,14 @@ export const renames: CallProposer = (state) => {
       const rename = (label: string): string => label.replace(wordOf(stale), () => name);
       const change =
         match === undefined && isEditable(state)
-          ? relabelling(state, index, rename)
+          ? { splices: relabel(contextOf(state), index, rename) }
           : { splices: [], rebind: setFields(draft, index, { match: rename(named) }) };
       const splices = [...change.splices, ...renamedInGuards(state, stale, name)];
       return { summary: `rename ${stale} to ${name}`, arrows: [index], ...change, splices };
     };
-    const known = absent?.renamedTo ?? replacements.get(index);
-    if (known !== undefined) return [renameTo(known)];
+    if (absent?.renamedTo !== undefined) return [renameTo(absent.renamedTo)];
+    const known = replacements.get(index);
+    if (known !== undefined) return [{ ...renameTo(known), isConfirmed: keepsSomeTest(state, arrow, [stale, known]) }];
     const guesses = absent === undefined ? [] : unknownNames(state, index);
     return guesses.map((name) => ({ ...renameTo(name), isConfirmed: hasSameTests(state, arrow) }));
   });
@@ -75,14 +75,6 @@ function renamedInGuards(state: CallState, stale: string, name: string): Edit['s
     }));
 }
 
-function relabelling({ draft }: CallState, arrow: number, change: (label: string) => string): Pick<Edit, 'splices'> {
-  const { line = 0, file } = draft.contract.drawn[arrow] ?? {};
-  const text = withLabel(new Lines(draft.texts.document).at(line), change);
-  return {
-    splices: file === draft.contract.spec.file ? [{ at: line, remove: 1, insert: [{ text, origin: line }] }] : [],
-  };
-}
-
 /** The last lost call between two participants becomes a new call between them. */
 export const replacements: CallProposer = (state) => {
   const { arrows, paths } = state.verdict;
@@ -98,7 +90,7 @@ export const replacements: CallProposer = (state) => {
         summary: `replace "${text}" with "${label}"`,
         stopsChecking: `"${text}"`,
         arrows: [index],
-        ...relabelling(state, index, () => label),
+        splices: relabel(contextOf(state), index, () => label),
       }));
   });
 };

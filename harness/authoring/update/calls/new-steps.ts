@@ -10,7 +10,7 @@ import { isEditable } from '../edits/labels.ts';
 import { arrowsIn } from '../text/outline.ts';
 import { escaped } from '../text/syntax.ts';
 import { hasStaleName } from './names.ts';
-import { conditionOf, isCondition, isLoop, repetitionOf, sharedBy, without } from './source.ts';
+import { conditionOf, describeHeads, headsOf, isCondition, sharedBy, without } from './source.ts';
 import { contextOf, type CallProposer, type CallState } from './state.ts';
 
 export const newSteps: CallProposer = (state, start) => {
@@ -61,9 +61,8 @@ function insertionsOf(state: CallState, { run, event, text }: NewStep): Edit[] {
     .sort((one, other) => fitOf(other) - fitOf(one) || distanceOf(one) - distanceOf(other));
   return framesOf(own, blocksOf(arrowsIn(context.outline.top.nodes)).flat()).flatMap((heads) => {
     const lines = heads.reduceRight((inner, head) => enclosed(context, head, inner), [statementOf(context, step)]);
-    const places = heads.toReversed().map((head) => (head.startsWith('opt') ? ' in an opt' : ' in a loop'));
     return slots.map(({ at, prefix, arrow }) => ({
-      summary: `add "${escaped(text)}"${places.join('')}`,
+      summary: `add "${escaped(text)}"${describeHeads(heads)}`,
       arrows: [arrow],
       splices: [{ at, remove: 0, insert: indented(prefix, lines) }],
     }));
@@ -75,12 +74,4 @@ function framesOf(blocks: readonly Block[], drawn: readonly Block[]): string[][]
   const own = without(blocks, drawn);
   const innermost = conditionOf(blocks.filter(isCondition).slice(-1)) || 'sometimes';
   return [headsOf(own.filter(({ isImplicit }) => isImplicit !== true)), headsOf(own), [`opt ${innermost}`]];
-}
-
-/** The first lines of the fragments for these blocks, the outermost first. */
-function headsOf(blocks: readonly Block[]): string[] {
-  const at = blocks.findLastIndex(isLoop);
-  const outer = at < 0 ? [] : [...headsOf(blocks.slice(0, at)), `loop ${repetitionOf(blocks)}`];
-  const condition = conditionOf(blocks.slice(at + 1));
-  return condition === '' ? outer : [...outer, `opt ${condition}`];
 }

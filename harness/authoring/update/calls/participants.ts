@@ -1,8 +1,8 @@
 /** The edit for a call that another participant now makes or receives. */
 import { drawnParents } from '../../../checking/checker/index.ts';
 import type { ArrowVerdict, SpecVerdict } from '../../../checking/verdict/index.ts';
-import { isEditable } from '../edits/labels.ts';
-import { labelIn, newArrowOf, withLabel } from '../text/syntax.ts';
+import { isEditable, withEnds } from '../edits/labels.ts';
+import { repliesTo } from './awaits.ts';
 import { lostCalls } from './lost-calls.ts';
 import { classOf } from './renamed-classes.ts';
 import { contextOf, type CallEdit, type CallProposer, type CallState } from './state.ts';
@@ -30,22 +30,14 @@ export const otherParticipants: CallProposer = (state) => {
 
 /** The reply changes with its call. */
 function withEnd(state: CallState, { index, text }: ArrowVerdict, end: 'from' | 'to', id: string): CallEdit[] {
-  const { outline, syntax } = contextOf(state);
-  const { messages } = state.draft.diagram;
-  const old = messages[index]?.[end];
-  const replies = [...drawnParents(state.contract)].flatMap(([one, { isCall, parent }]) =>
-    !isCall && parent === index ? one : [],
-  );
-  const splices = [index, ...replies].flatMap((arrow) => {
-    const message = messages[arrow];
-    const { line, prefix = '' } = outline.pathOf(arrow)[0]?.extent ?? {};
-    if (message === undefined || line === undefined) return [];
-    const own = arrow === index ? end : OPPOSITE[end];
-    const statement = withLabel(syntax.arrow({ ...newArrowOf(message), [own]: id }), () =>
-      labelIn(syntax.copy(message)),
-    );
-    return { at: line, remove: 1, insert: [{ text: prefix + statement, origin: line }] };
-  });
+  const context = contextOf(state);
+  const old = state.draft.diagram.messages[index]?.[end];
+  const splices = [
+    ...withEnds(context, index, { [end]: id }),
+    ...repliesTo(drawnParents(state.contract), index).flatMap((reply) =>
+      withEnds(context, reply, { [OPPOSITE[end]]: id }),
+    ),
+  ];
   const isConfirmed = ({ arrows }: SpecVerdict): boolean => (arrows[index]?.events ?? 0) > 0;
   const summary = `change the ${end === 'to' ? 'receiver' : 'sender'} of "${text}" to ${id}`;
   return id === old ? [] : [{ summary, arrows: [index], splices, isConfirmed }];

@@ -57,25 +57,30 @@ function nearest(call: FittingCall, previous: number | undefined, arrows: readon
 const withoutRetries = (calls: readonly Placed[]): Placed[] =>
   calls.filter(({ arrow, node }, at) => !hasFailed(node) || calls[at + 1]?.arrow !== arrow);
 
+/** Whether the loop around a branch explains why a call directly repeats. */
+export type IterationTest = (caller: CallNode, previous: Placed, call: Placed) => boolean;
+
 /** The parts of these walks inside a branch. Each iteration of a loop is a walk of its own. */
-export function walksInside(walks: readonly Walk[], { nodes, owner }: Branch): Walk[] {
+export function walksInside(walks: readonly Walk[], { nodes, owner }: Branch, isNext: IterationTest): Walk[] {
   const arrows = new Set(nodes.flatMap((node) => node.arrows));
   const isInLoop = (node: Branch['owner']): boolean =>
     node !== null && (node.kind === 'loop' || isInLoop(node.parent.owner));
   return walks.flatMap((walk) => {
     const calls = walk.calls.filter(({ arrow }) => arrows.has(arrow));
-    return (isInLoop(owner) ? iterationsOf(calls) : [calls]).flatMap((own) =>
+    return (isInLoop(owner) ? iterationsOf({ ...walk, calls }, isNext) : [calls]).flatMap((own) =>
       own.length === 0 ? [] : { ...walk, calls: own },
     );
   });
 }
 
-/** An iteration ends before a call that it has already made, unless that call directly repeats. */
-function iterationsOf(calls: readonly Placed[]): Placed[][] {
+/** An iteration ends before a call that it has already made. For a call that directly repeats, `isNext` decides. */
+function iterationsOf({ caller, calls }: Walk, isNext: IterationTest): Placed[][] {
   const iterations: Placed[][] = [[]];
   for (const call of calls) {
     const open = iterations.at(-1) ?? [];
-    const isOver = open.at(-1)?.arrow !== call.arrow && open.some(({ arrow }) => arrow === call.arrow);
+    const previous = open.at(-1);
+    const isOver =
+      previous?.arrow === call.arrow ? isNext(caller, previous, call) : open.some(({ arrow }) => arrow === call.arrow);
     if (isOver) iterations.push([call]);
     else open.push(call);
   }

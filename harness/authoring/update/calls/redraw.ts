@@ -6,19 +6,20 @@ import type { Context } from '../edits/edit.ts';
 import { isEditable } from '../edits/labels.ts';
 import type { Node } from '../text/outline.ts';
 import { callAt } from './awaits.ts';
+import { drawnLoops, sourceLoopCount } from './loops.ts';
 import {
   hasVaryingCount,
   passesOf,
   walksInside,
   walksOf,
   withCopies,
+  type IterationTest,
   type Pass,
   type UnitVisit,
   type Walk,
 } from './passes.ts';
-import { rewriteOf, visitsIn, withoutNeedlessOptions, type Block, type Stretch } from './rewrite.ts';
+import { guardInSource, rewriteOf, visitsIn, withoutNeedlessOptions, type Block, type Stretch } from './rewrite.ts';
 import { siblingsOf } from './siblings.ts';
-import { isLoop } from './source.ts';
 import { contextOf, distinctFaults, type CallEdit, type CallProposer, type CallState } from './state.ts';
 import { unitsOf, type OwnerOf, type Unit } from './units.ts';
 
@@ -28,7 +29,7 @@ interface Layer {
   readonly state: CallState;
   readonly ownerOf: OwnerOf;
   readonly walks: readonly Walk[];
-  /** The calls that have a violation, in any layer. */
+  /** The calls that have a violation, in any layer, and the others in their loops. */
   readonly blamed: readonly number[];
 }
 
@@ -42,9 +43,11 @@ export const redrawings: CallProposer = function* (state) {
   if (calls.length === 0) return;
   const handlings = handlingsIn(state.contract, state.options.alternatives, state.trace);
   const context = contextOf(state);
+  // In a loop, one call that is missing looks like another that repeats.
+  const blamed = calls.flatMap((call) => drawnLoops(state, context.outline, call)[0]?.arrows ?? call);
   for (const call of new Set(calls))
     for (const { calls: siblings, ownerOf } of siblingsOf(parents, context.outline, call)) {
-      const layer = { context, state, ownerOf, walks: walksOf(handlings, siblings), blamed: calls };
+      const layer = { context, state, ownerOf, walks: walksOf(handlings, siblings), blamed };
       for (const node of context.outline.pathOf(call)) yield* editsAround(layer, node);
     }
 };
@@ -52,7 +55,7 @@ export const redrawings: CallProposer = function* (state) {
 /** A fragment is first moved as a whole. It is dissolved only if the runs show all of its calls. */
 function* editsAround(layer: Layer, node: Node): Generator<CallEdit> {
   const { context, state, ownerOf } = layer;
-  const walks = walksInside(layer.walks, node.parent);
+  const walks = walksInside(layer.walks, node.parent, iterationTest(layer, node));
   const isSeen = (arrow: number): boolean => walks.some(({ calls }) => calls.some((one) => one.arrow === arrow));
   // The first arrow is the entry, unless the sender's undrawn function makes it like any other call.
   const entry = isSeen(0) ? undefined : 0;
@@ -71,6 +74,17 @@ function* editsAround(layer: Layer, node: Node): Generator<CallEdit> {
       ))
         yield* rewriteOf(context, stretch, layout, state.options.source).map((edit) => ({ ...edit, isConfirmed }));
     }
+}
+
+/** A line that runs again begins an iteration, unless a loop further inside repeats it, in the diagram or in the source. */
+function iterationTest({ state, context: { outline } }: Layer, { parent }: Node): IterationTest {
+  return (caller, previous, { arrow, node }) => {
+    const loops = drawnLoops(state, outline, arrow);
+    const path = outline.pathOf(arrow);
+    const outer = path.slice(path.findIndex((one) => one.parent === parent) + 1).filter((one) => loops.includes(one));
+    const needed = Math.max(1, loops.length, sourceLoopCount(state, caller, node));
+    return outer.length === needed && state.options.source.areIterations(previous.node, node);
+  };
 }
 
 const unmadeCount = ({ arrows }: SpecVerdict): number =>
@@ -106,17 +120,32 @@ function layoutsOf(layer: Layer, stretch: Stretch, passes: readonly Pass[]): Blo
   const { source } = layer.state.options;
   const hasSource = source.outlines.size > 0;
   const isIterated = ({ key }: UnitVisit): boolean =>
-    passes.some(({ visits }) => source.areIterations(visits.filter((one) => one.key === key).map(({ node }) => node)));
+    passes.some(({ visits }) => {
+      const [first, ...later] = visits.filter((one) => one.key === key);
+      return first !== undefined && later.some(({ node }) => source.areIterations(first.node, node));
+    });
   const isLooped = (visit: UnitVisit): boolean =>
-    hasSource
-      ? isInUndrawnLoop(layer, stretch, visit) ||
-        (isIterated(visit) && source.blocksBetween(visit.caller, visit.node).some(isLoop))
-      : hasVaryingCount(passes, visit.key) || isIterated(visit);
-  const copies = withCopies(passes, isLooped);
+    hasSource ? isInUndrawnLoop(layer, stretch, visit) : hasVaryingCount(passes, visit.key) || isIterated(visit);
+  // A copy claims a second call site.
+  const copies = withCopies(
+    passes,
+    (visit) => isLooped(visit) || (isIterated(visit) && sourceLoopCount(layer.state, visit.caller, visit.node) > 0),
+  );
   const plain = layOut(copies ?? passes.map((pass) => ({ ...pass, isPartial: true })));
   return [...concurrently(copies ?? passes), plain, layOut(passes)]
     .filter((layout) => !hasSource || layout.flatMap(visitsInLoops).every(isLooped))
-    .map((layout) => layout.flatMap(withoutNeedlessOptions));
+    .map((layout) => layout.flatMap(withoutNeedlessOptions).flatMap((block) => withEmptyLoop(layer, stretch, block)));
+}
+
+/** Calls that are left out only because their loop is empty get that loop, and no `opt`. */
+function withEmptyLoop(layer: Layer, stretch: Stretch, block: Block): readonly Block[] {
+  if ('part' in block || block.kind !== 'opt') return [block];
+  const visits = visitsIn([block]);
+  const hasCondition = guardInSource(layer.state.options.source, 'opt', visits) !== '';
+  if (hasCondition || !visits.every((visit) => isInUndrawnLoop(layer, stretch, visit))) return [block];
+  return visitsInLoops(block).length > 0
+    ? block.operands.flatMap(({ blocks }) => blocks)
+    : [{ ...block, kind: 'loop' }];
 }
 
 function visitsInLoops(block: Block): UnitVisit[] {
@@ -133,10 +162,8 @@ function isInUndrawnLoop(
   { unit, caller, node }: UnitVisit,
 ): boolean {
   const [call = -1] = unit.calls;
-  const { parent = -1 } = drawnParents(state.contract).get(call) ?? {};
-  const loops = context.outline.pathOf(call).filter(({ kind, arrows }) => kind === 'loop' && !arrows.includes(parent));
-  const drawn = loops.filter((loop) => loop !== dissolved);
-  return state.options.source.blocksBetween(caller, node).filter(isLoop).length > drawn.length;
+  const drawn = drawnLoops(state, context.outline, call).filter((loop) => loop !== dissolved);
+  return sourceLoopCount(state, caller, node) > drawn.length;
 }
 
 /** A `par` of all units, if each of them overlaps with another in some run, and all are awaited. */

@@ -41,6 +41,20 @@ export function hasSameTests({ draft }: CallState, arrow: CallArrow['drawn']): (
     likeness(locked, testsThrough(paths?.entry, arrows.map(lockedName)[arrow.index])) > LIKENESS_MIN;
 }
 
+/** Returns the test of whether a renamed arrow keeps one of its locked tests, whose titles may have the new name too. */
+export function keepsSomeTest(
+  { draft }: CallState,
+  arrow: CallArrow['drawn'],
+  [old, name]: readonly [string, string],
+): (after: SpecVerdict) => boolean {
+  const locked = [...testsThrough(draft.contract.lock?.entry, lockedName(arrow))];
+  const titles = locked.flatMap((title) => [title, title.replaceAll(old, () => name)]);
+  return ({ arrows, paths }) => {
+    const tests = testsThrough(paths?.entry, arrows.map(lockedName)[arrow.index]);
+    return titles.length === 0 || titles.some((title) => tests.has(title));
+  };
+}
+
 const testsThrough = (entry: LockEntry | undefined, call = ''): Set<string> =>
   new Set(entry?.paths.filter(({ calls }) => calls.includes(call)).flatMap(({ tests }) => tests.map(ownTitleOf)));
 

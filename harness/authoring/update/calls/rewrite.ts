@@ -166,7 +166,7 @@ class Writer {
 }
 
 /** The loop around these calls, or the conditions that their neighbors lack, or else their innermost one. May be empty. */
-function guardInSource(source: Source, kind: Fragment['kind'], visits: readonly UnitVisit[]): string {
+export function guardInSource(source: Source, kind: Fragment['kind'], visits: readonly UnitVisit[]): string {
   const around = sharedBy(visits.map(({ caller, node }) => source.blocksBetween(caller, node)));
   if (kind === 'loop') return repetitionOf(around);
   const inside = visits.flatMap(({ unit }) => unit.calls);

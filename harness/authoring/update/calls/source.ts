@@ -30,12 +30,16 @@ export class Source {
     ]);
   };
 
-  /** Whether one line of one call made all of these several calls, one after the other. */
-  areIterations(nodes: readonly CallNode[]): boolean {
-    const lines = new Set(nodes.map(({ call }) => call.callerLine));
-    const callers = new Set(nodes.map((node) => this.#places.get(seqOf(node))?.caller));
-    const isSerial = nodes.slice(1).every((node, at) => (nodes[at]?.end?.event.seq ?? Infinity) < seqOf(node));
-    return nodes.length > 1 && isSerial && !lines.has(undefined) && lines.size === 1 && callers.size === 1;
+  /** Whether the same lines of code made two calls, one after the other. */
+  areIterations(first: CallNode, second: CallNode): boolean {
+    return (first.end?.event.seq ?? Infinity) < seqOf(second) && this.#haveSameSite(first, second);
+  }
+
+  /** Also compares the lines that called any helpers, up to the caller that both calls share. */
+  #haveSameSite(one: CallNode | undefined, other: CallNode | undefined): boolean {
+    if (one === other) return one !== undefined;
+    if (one?.call.callerLine === undefined || one.call.callerLine !== other?.call.callerLine) return false;
+    return this.#haveSameSite(this.#places.get(seqOf(one))?.caller, this.#places.get(seqOf(other))?.caller);
   }
 
   /** The blocks between a call and one that it led to, also through undrawn helpers. */
@@ -81,6 +85,18 @@ export function repetitionOf(blocks: readonly Block[]): string {
       .join('') + suffix
   );
 }
+
+/** The first lines of the fragments for these blocks, the outermost first. */
+export function headsOf(blocks: readonly Block[]): string[] {
+  const at = blocks.findLastIndex(isLoop);
+  const outer = at < 0 ? [] : [...headsOf(blocks.slice(0, at)), `loop ${repetitionOf(blocks)}`];
+  const condition = conditionOf(blocks.slice(at + 1));
+  return condition === '' ? outer : [...outer, `opt ${condition}`];
+}
+
+/** For a summary, such as ` in an opt in a loop`. */
+export const describeHeads = (heads: readonly string[]): string =>
+  heads.reduce((outer, head) => (head.startsWith('opt') ? ' in an opt' : ' in a loop') + outer, '');
 
 /** Comparisons are common in conditions, and harmless with spaces around them. */
 const guardOf = ({ label }: Block): string =>

@@ -27,5 +27,5 @@ export function unitsOf(nodes: readonly Node[], ownerOf: OwnerOf): Unit[] {
 export const isFragment = ({ nodes: [first] }: Unit): boolean => first?.kind !== null;
 
 /** Whether a run may already leave it out. */
-export const isSkippable = ({ nodes: [first] }: Unit): boolean =>
+export const isSkippable = ({ nodes: [first] }: Pick<Unit, 'nodes'>): boolean =>
   ['opt', 'alt', 'loop', 'break'].includes(first?.kind ?? '');

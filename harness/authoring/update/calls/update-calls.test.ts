@@ -1,10 +1,11 @@
 // `gate` takes a diagram, any `== messages` of its binding, `== calls` and the calls that follow it, and keeps the lock. Each `update` gives changed calls.
+// With `source`, the source was read and has no further call sites. `gone=NAME` is a function that it has lost.
 import { join } from 'node:path';
 import { expect } from '@jest/globals';
 import { checkCalls, wantedCalls, withCheckedArrows } from '../../../checking/checker/index.ts';
 import type { Contract, LockEntry } from '../../../diagrams/contract/index.ts';
 import { readDocument } from '../../../diagrams/dialects/index.ts';
-import { readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
+import { emptyOutlines, readCalls, unitsIn } from '../../../testing/call-shorthand.ts';
 import { datadriven } from '../../../testing/index.ts';
 import { draftOf, editLines, unifiedDiff, updateDiagram, type Texts } from '../index.ts';
 
@@ -13,6 +14,7 @@ const BINDING = 'unawaited: violate\nerrors: violate\nmessages:\n';
 
 datadriven(join(import.meta.dirname, 'testdata'), () => {
   let [file, document, original, binding] = ['', '', '', ''];
+  let gone: string[] = [];
   let entry: LockEntry | undefined;
   const subjectWith = (lock: Contract['lock']) => ({
     file,
@@ -21,8 +23,10 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
     compileOptions: { lock },
   });
   const traceOf = (contract: Contract, calls: string) => {
-    const { units, drawn, declared } = wantedCalls([contract], unitsIn(`${original} ${calls}`));
-    return readCalls(calls, { units, functions: [...drawn, ...declared], absent: [], gaps: [] });
+    const absent = gone.filter((name) => !calls.includes(name)).map((name) => ({ name, isEdited: true }));
+    const source = absent.length > 0 ? calls : `${original} ${calls}`;
+    const { units, drawn, declared } = wantedCalls([contract], unitsIn(source));
+    return readCalls(calls, { units, functions: [...drawn, ...declared], absent, gaps: [] });
   };
   const check = (texts: Texts, calls: string, lock: Contract['lock']) => {
     const { contract } = draftOf(subjectWith(lock), texts)!;
@@ -30,6 +34,7 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
   };
 
   return ({ command, input, args }) => {
+    gone = args.get('gone')?.split(',') ?? [];
     if (command === 'gate') {
       [document = '', original = ''] = input.split('== calls\n');
       file = args.get('file') ?? 'flow.mmd';
@@ -41,7 +46,8 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
     }
     const texts = { document, binding };
     const subject = subjectWith({ entry });
-    const update = updateDiagram(subject, texts, traceOf(draftOf(subject, texts)!.contract, input));
+    const trace = traceOf(draftOf(subject, texts)!.contract, input);
+    const update = updateDiagram(subject, texts, trace, args.has('source') ? { outlines: emptyOutlines(trace) } : {});
     if (update.kind !== 'edited') return update.kind === 'refused' ? `refused: ${update.refusal.reason}` : update.kind;
     const accepted = check(update.texts, input, { entry, acceptsChanges: true });
     const lock = { entry: accepted.paths?.entry };

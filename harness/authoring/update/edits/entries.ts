@@ -63,10 +63,7 @@ export const setFields =
     const entry = entryOf(draft, arrow);
     const merged = { ...asFields(entry?.value), ...fields };
     const value = Object.keys(merged).join() === 'match' ? merged.match : merged;
-    if (entry === undefined) return setInBinding(draft, text, ['messages', addressOf(draft, arrow)], value);
-    if (entry.isShared)
-      return setInBinding(draft, text, ['messages', `line ${draft.contract.drawn[arrow]?.line}`], value);
-    if (typeof entry.value === 'string') return setInBinding(draft, text, entry.keys, value);
+    if (typeof entry?.value !== 'object' || entry.isShared) return replaceFields(draft, arrow, value ?? merged)(text);
     return Object.entries(fields).reduce(
       (next, [name, one]) => setInBinding(draft, next, [...entry.keys, name], one),
       text,
@@ -75,7 +72,7 @@ export const setFields =
 
 /** Returns the change that replaces an arrow's entry. `unobservable` needs this, since it allows no pattern beside it. */
 export const replaceFields =
-  (draft: Draft, arrow: number, fields: Fields) =>
+  (draft: Draft, arrow: number, fields: Fields | string) =>
   (text: string): string => {
     const { keys = ['messages', addressOf(draft, arrow)], isShared = false } = entryOf(draft, arrow) ?? {};
     return setInBinding(

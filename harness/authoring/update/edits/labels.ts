@@ -199,10 +199,11 @@ export const changeParticipant: Proposer = (context) =>
       }));
   });
 
-function withEnds(
+/** Gives an arrow another sender or receiver. Empty if its line cannot be edited. */
+export function withEnds(
   { draft, outline, lines, syntax }: Context,
   arrow: number,
-  ends: Pick<NewArrow, 'from' | 'to'>,
+  ends: Partial<Pick<NewArrow, 'from' | 'to'>>,
 ): Splice[] {
   const [extent = null, message] = [outline.pathOf(arrow)[0]?.extent, draft.diagram.messages[arrow]];
   if (extent === null || message === undefined) return [];

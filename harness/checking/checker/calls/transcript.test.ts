@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 import { compileContract, readBinding, type LockEntry } from '../../../diagrams/contract/index.ts';
 import { readDocument } from '../../../diagrams/dialects/index.ts';
 import { firstBinding } from '../../../authoring/bind/index.ts';
-import { readCalls, sourceFactsOf, unitsIn } from '../../../testing/call-shorthand.ts';
+import { emptyOutlines, readCalls, sourceFactsOf, unitsIn } from '../../../testing/call-shorthand.ts';
 import { datadriven } from '../../../testing/index.ts';
 import { updateDiagram } from '../../../authoring/update/index.ts';
 import type { SpecVerdict } from '../../verdict/index.ts';
@@ -84,7 +84,10 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
         bindingFile: 'b.yaml',
         compileOptions: { lock: contracts[0]!.lock },
       };
-      const update = updateDiagram(subject, { document, binding: null }, trace, { alternatives: contracts.slice(1) });
+      const update = updateDiagram(subject, { document, binding: null }, trace, {
+        alternatives: contracts.slice(1),
+        outlines: emptyOutlines(trace),
+      });
       if (update.kind !== 'edited')
         return update.kind === 'refused' ? `refused: ${update.refusal.reason}` : update.kind;
       return [...update.edits.map(({ summary }) => summary), update.texts.document.trimEnd()].join('\n');
