@@ -6,6 +6,7 @@ import { removalOf } from '../edits/arrows.ts';
 import type { Edit } from '../edits/edit.ts';
 import { fieldsOf, replaceFields, setFields } from '../edits/entries.ts';
 import { isEditable, relabel } from '../edits/labels.ts';
+import { isGuardNote } from '../text/guard-notes.ts';
 import { Lines } from '../text/lines.ts';
 import { lostCalls, replacementsIn } from './lost-calls.ts';
 import { hasSameTests, keepsSomeTest } from './renamed-classes.ts';
@@ -65,9 +66,10 @@ export const hasStaleName = ({ verdict, options }: CallState): boolean =>
 function renamedInGuards(state: CallState, stale: string, name: string): Edit['splices'] {
   const { texts, diagram } = state.draft;
   const lines = new Lines(texts.document);
-  return (isEditable(state) ? diagram.fragments : [])
-    .flatMap(({ operands }) => operands)
-    .filter(({ at, guard }) => at.file === undefined && guard.includes(`${stale}(`))
+  const notes = diagram.notes.filter(({ at }) => isGuardNote(lines.at(at.line)));
+  const guards = [...diagram.fragments.flatMap(({ operands }) => operands), ...notes];
+  return (isEditable(state) ? guards : [])
+    .filter(({ at }) => at.file === undefined && lines.at(at.line).includes(`${stale}(`))
     .map(({ at: { line } }) => ({
       at: line,
       remove: 1,

@@ -1,5 +1,6 @@
 /** Edits that add, remove or move arrows. */
 import { arrowsOf, blocksOf, involves, type Step } from '../deviation.ts';
+import { orphanedGuardNotes } from '../text/guard-notes.ts';
 import type { Line, Splice } from '../text/lines.ts';
 import { arrowsIn, extentOf, type Branch, type Extent, type Node, type Range } from '../text/outline.ts';
 import { headerLine } from '../text/prose.ts';
@@ -180,12 +181,17 @@ export function removalOf(context: Context, arrows: readonly number[]): Edit[] {
   const own = nodes.flatMap(({ extent, kind, branches }) =>
     extent === null ? [] : [extent.line, ...(kind === null ? [] : [...branches.map(({ line }) => line), extent.last])],
   );
-  const lines = new Set([...own, ...activationsOf(context, nodes), ...emptiedOperands(ranges)]);
+  const lines = new Set([
+    ...own,
+    ...activationsOf(context, nodes),
+    ...emptiedOperands(ranges),
+    ...orphanedGuardNotes(context.lines, nodes),
+  ]);
   const splices = [...lines].map((at) => ({ at, remove: 1, insert: [] }));
   const warnings = removalWarnings(
     context,
     ranges.flatMap((range) => extentOf(range) ?? []),
-  );
+  ).filter(({ line }) => !lines.has(line));
   return [{ summary: `remove ${nameArrows(context, arrows)}`, arrows, splices, warnings }];
 }
 
