@@ -1,4 +1,4 @@
-/** Warnings about the comments, notes and sections that an edit affects. No edit deletes or rewords them. */
+/** Warnings about the comments, notes and sections that an edit affects. Edits change only the notes of guards. */
 import type { Extent } from '../text/outline.ts';
 import type { Prose } from '../text/prose.ts';
 import type { Context, LineWarning } from './edit.ts';
