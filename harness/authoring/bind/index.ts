@@ -27,7 +27,9 @@ export { firstEvents, SAMPLE_EVENTS, sampleOf, withFewRepeats, type Sample } fro
 export type { CallNode, CallTree } from './align/call-tree.ts';
 export { patternOf } from './align/entries.ts';
 export { isLasting } from './align/binding-lines.ts';
-export { OWN_TRACE } from './align/repairs.ts';
+export { callsInOtherTraces, OWN_TRACE } from './other-traces.ts';
+export { improve } from './search/improve.ts';
+export { retryRulesFor } from './rules/retries.ts';
 export { joiningNamesOf } from './flows/sample-runs.ts';
 export { participantsOfNode, rankCandidates, type Ranked } from './align/ranking.ts';
 export { isHealthCheck } from './align/scoring.ts';

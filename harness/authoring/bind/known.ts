@@ -5,10 +5,10 @@ import { NEEDS_REVIEW, type Contract, type ContractMessage } from '../../diagram
 import type { Diagram } from '../../diagrams/diagram/index.ts';
 import type { TraceEvent } from '../../traces/trace/index.ts';
 import { isFrontTier } from './align/name-similarity.ts';
-import { OWN_TRACE } from './align/repairs.ts';
 import { SAME_PROCESS } from './align/unobservable.ts';
 import { hasOnlyApiPrefix, isTechnical } from './contradictions.ts';
 import { addressOf, entryKey, uniqueName } from './entry-lines.ts';
+import { OWN_TRACE } from './other-traces.ts';
 import { printDocument } from './rules/bound-patterns.ts';
 import type { Sample } from './sample.ts';
 import { compileLines, conformingShare, verify, type Guess, type Inferred } from './verify.ts';

@@ -169,7 +169,13 @@ export function inputsOf({ diagram, sample, searchWidth, accepted }: Task): {
 
 function bestRepair(task: Task, problem: MappingProblem, draft: Draft): Tried | undefined {
   const checksMax = Math.ceil(task.searchWidth / WIDTH_PER_CHECK);
-  return repaired(draft, { problem, checksMax, accepted: task.accepted, judge: (one) => judged(task, problem, one) });
+  return repaired(draft, {
+    problem,
+    trace: task.sample.trace,
+    checksMax,
+    accepted: task.accepted,
+    judge: (one) => judged(task, problem, one),
+  });
 }
 
 /** Checks the sample with a draft. It is better if more runs conform, then with fewer violations, then if it is stronger. */

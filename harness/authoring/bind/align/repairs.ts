@@ -3,9 +3,11 @@
  * difference, such as a missing call, a doubled write or a name that is gone.
  */
 import { isFromBrowser } from '../../../checking/checker/index.ts';
+import type { Trace } from '../../../traces/trace/index.ts';
 import { isTechnical } from '../contradictions.ts';
 import { isOpen } from '../entry-lines.ts';
 import { itemOf } from '../flows/run-scoring.ts';
+import { callsInOtherTraces, OWN_TRACE } from '../other-traces.ts';
 import { racesIn } from '../races.ts';
 import { review } from '../rules/rule.ts';
 import { improve, type Judged } from '../search/improve.ts';
@@ -26,6 +28,7 @@ export interface Tried extends Inferred, Judged {
 /** What `repaired` needs besides the draft. */
 export interface Repairing {
   readonly problem: MappingProblem;
+  readonly trace: Trace;
   readonly judge: (draft: Draft) => Tried | undefined;
   readonly checksMax: number;
   /** The result without a binding, if the sample conforms so. */
@@ -182,25 +185,16 @@ function dropInternalSteps(tried: Tried, { problem }: Repairing): readonly Draft
   return changing(tried, steps, (entry) => unchecked(entry, reason, 'skipping this step is not caught'));
 }
 
-/** The reason for an arrow whose events nothing assigns to a run. */
-export const OWN_TRACE = 'recorded in a trace of its own';
-
-/**
- * Marks the work that a service does in traces of its own, after the first trace has reached it, as unobservable. Nothing
- * assigns that work to a run. This happens when a consumer drops the trace context.
- */
-function dropOtherTraces({ draft }: Tried): readonly Draft[] {
-  const start = draft.entries.find(({ choice }) => choice.kind === 'message')?.choice.seen?.entry;
-  if (draft.key.kind !== 'traceId') return [];
-  const reached = draft.entries.flatMap(({ choice }) =>
-    choice.kind === 'message' && choice.seen.entry === start ? [choice.node.to] : [],
+/** Marks the calls that nothing assigns to a run as unobservable, with their replies and the calls that they lead to. */
+function dropOtherTraces({ draft, contract }: Tried, { trace }: Repairing): readonly Draft[] {
+  const calls = draft.key.kind === 'traceId' ? callsInOtherTraces(contract, trace) : [];
+  const roots = draft.entries
+    .filter(({ arrow }) => calls.includes(arrow.drawn.index))
+    .flatMap(({ choice }) => choice.seen?.entry ?? []);
+  const doubt = 'no fault at this arrow is caught; propagate the trace context to check it';
+  const entries = draft.entries.map((entry) =>
+    roots.some((root) => root === entry.choice.seen?.entry) ? unchecked(entry, OWN_TRACE, doubt) : entry,
   );
-  const entries = draft.entries.map((entry) => {
-    const root = entry.choice.seen?.entry;
-    if (root === undefined || root === start || !reached.includes(root.from)) return entry;
-    const doubt = 'no fault at this arrow is caught; propagate the trace context to check it';
-    return unchecked(entry, OWN_TRACE, doubt);
-  });
   return withEntries(draft, entries);
 }
 

@@ -1,5 +1,5 @@
 /** Adds the rules that a sample supports to an inferred binding. Each must also hold for correct runs that the sample lacks. */
-import { check, isUnsuccessful } from '../../../checking/checker/index.ts';
+import { check } from '../../../checking/checker/index.ts';
 import {
   isRetryLabel,
   suggestsError,
@@ -16,6 +16,7 @@ import { comment, scalar, section } from '../yaml-text.ts';
 import { withBranchGuards, withBranchStatuses } from './branch-statuses.ts';
 import { withJoins } from './joins.ts';
 import { withLabelDetails } from './label-details.ts';
+import { retryRulesFor } from './retries.ts';
 import { review, type Observed, type Rule } from './rule.ts';
 import { withSharedValues } from './shared-values.ts';
 
@@ -62,12 +63,6 @@ export function withStrictRules(diagram: Diagram, inferred: Inferred, sample: Sa
   return best;
 }
 
-/** Another run may need more attempts than the sample did, so the limit is never below three. */
-const RETRY_RULES = [3, 10].flatMap((count) => {
-  const retry = `retry: ${count} ${review('the sample retries a failed call')}`;
-  return [[retry], [retry, 'retryOn: [409, 429, 500, 502, 503, 504]']];
-});
-
 function withRetries(
   inferred: Inferred,
   { trace }: Sample,
@@ -75,7 +70,11 @@ function withRetries(
 ): Inferred {
   const failures = ({ sample }: Inferred): number => sample.instances - sample.conforming;
   let best = inferred;
-  for (const rule of trace.events.some(({ event }) => isUnsuccessful(event)) ? RETRY_RULES : []) {
+  for (const { retry, ...lists } of retryRulesFor(trace)) {
+    const rule = [
+      `retry: ${retry} ${review('the sample retries a failed call')}`,
+      ...Object.entries(lists).map(([key, list]) => `${key}: [${list.join(', ')}]`),
+    ];
     const found = failures(best) === 0 ? null : attempt([...inferred.lines, ...rule]);
     if (found !== null && found.sample.conforming > 0 && failures(found) < failures(best)) best = found;
   }

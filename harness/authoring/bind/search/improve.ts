@@ -1,4 +1,4 @@
-/** Improves a binding by small edits, and checks the sample after each. */
+/** Improves a binding by small edits, and checks the trace after each. `bind` and the remedies for spans share this search. */
 
 /** A binding that the sample was checked with. */
 export interface Judged {
@@ -18,12 +18,14 @@ export interface Improvement<Draft, Result extends Judged> {
   readonly editsOf: (result: Result) => Iterable<Draft>;
   /** The most drafts to check. */
   readonly checksMax: number;
+  /** Which of the edits that help to take. Default: the best. */
+  readonly takes?: 'best' | 'first';
 }
 
-/** Makes the best edit until none helps. `isCut`: the search stopped at `checksMax`. */
+/** Makes one edit after another until none helps. `isCut`: the search stopped at `checksMax`. */
 export function improve<Draft, Result extends Judged>(
   start: Result,
-  { judge, editsOf, checksMax }: Improvement<Draft, Result>,
+  { judge, editsOf, checksMax, takes = 'best' }: Improvement<Draft, Result>,
 ): { readonly best: Result; readonly isCut: boolean } {
   let [best, checks] = [start, 0];
   for (let edited: Result | undefined; edited !== best;) {
@@ -31,7 +33,9 @@ export function improve<Draft, Result extends Judged>(
     for (const draft of editsOf(edited)) {
       if (++checks > checksMax) return { best, isCut: true };
       const result = judge(draft);
-      if (result !== undefined && isBetter(result, best)) best = result;
+      if (result === undefined || !isBetter(result, best)) continue;
+      best = result;
+      if (takes === 'first') break;
     }
   }
   return { best, isCut: false };

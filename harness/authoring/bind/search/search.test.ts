@@ -40,6 +40,12 @@ describe('improving a binding', () => {
     expect(improve(start, { ...search, checksMax: 100 })).toMatchObject({ best: { draft: 6 }, isCut: false });
   });
 
+  test('can take the first edit that helps, without checking the others', () => {
+    const twoEdits = { judge, editsOf: ({ draft }: { draft: number }) => (draft === 0 ? [2, 6] : []), checksMax: 9 };
+    expect(improve(start, { ...twoEdits, takes: 'first' }).best.draft).toBe(2);
+    expect(improve(start, twoEdits).best.draft).toBe(6);
+  });
+
   test('returns the best binding so far at its bound, and says so', () => {
     expect(improve(start, { ...search, checksMax: 3 })).toMatchObject({ best: { draft: 3 }, isCut: true });
   });

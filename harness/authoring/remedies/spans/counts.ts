@@ -1,6 +1,6 @@
 /** The changes that let a call repeat, or be left out. */
-import { isUnsuccessful } from '../../../checking/checker/index.ts';
 import { lostArrows } from '../../../checking/verdict/index.ts';
+import { retryRulesFor } from '../../bind/index.ts';
 import {
   arrowsOf,
   callOf,
@@ -13,10 +13,6 @@ import {
 } from '../../update/index.ts';
 import { deleting, labelsOf, unlisting, type Change, type Move, type Situation } from './change.ts';
 
-/** Another run may need more attempts than the recording did. */
-const RETRY_LIMITS = [3, 10];
-const RETRY_ON = [409, 429, 500, 502, 503, 504];
-
 const callsAmong = (situation: Situation, arrows: readonly number[]): number[] =>
   [...new Set(arrows)].filter((arrow) => callOf(situation, arrow) === undefined);
 
@@ -24,21 +20,16 @@ const extraCalls = (situation: Situation): number[] =>
   callsAmong(situation, arrowsOf(situation.runs.flatMap(({ steps }) => steps.filter(({ role }) => role === 'extra'))));
 
 /** A call may be repeated after it failed. */
-export const allowRetries: Move = (situation) => {
-  const { draft, trace } = situation;
-  if (!trace.events.some(({ event }) => isUnsuccessful(event))) return [];
-  return extraCalls(situation).flatMap((arrow) =>
-    RETRY_LIMITS.flatMap((retry) => {
-      const label = labelsOf(situation, [arrow]);
-      return [{ retry }, { retry, retryOn: RETRY_ON }].map((fields) => ({
-        summary: `let ${label} be retried up to ${retry} times after an error`,
-        arrows: [],
-        rebind: setFields(draft, arrow, fields),
-        stopsChecking: [`that ${label} succeeds at the first attempt`],
-      }));
-    }),
-  );
-};
+export const allowRetries: Move = (situation) =>
+  extraCalls(situation).flatMap((arrow) => {
+    const label = labelsOf(situation, [arrow]);
+    return retryRulesFor(situation.trace).map((fields) => ({
+      summary: `let ${label} be retried up to ${fields.retry} times after an error`,
+      arrows: [],
+      rebind: setFields(situation.draft, arrow, fields),
+      stopsChecking: [`that ${label} succeeds at the first attempt`],
+    }));
+  });
 
 /** A call may occur more than once. */
 export const allowRepeats: Move = (situation) =>

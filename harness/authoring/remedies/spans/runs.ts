@@ -1,8 +1,7 @@
 /** The changes that say how requests form a run. */
-import { arrowsOfEvents } from '../../../checking/checker/index.ts';
-import { joiningNamesOf, OWN_TRACE, sampleOf } from '../../bind/index.ts';
+import { callsInOtherTraces, joiningNamesOf, OWN_TRACE, sampleOf } from '../../bind/index.ts';
 import { chain, replaceFields, setInBinding, withReplies } from '../../update/index.ts';
-import { deleting, labelsOf, unlisting, type Change, type Move, type Situation } from './change.ts';
+import { deleting, labelsOf, unlisting, type Change, type Move } from './change.ts';
 
 /** Each value is tried alone too, up to this many. */
 const NAMES_MAX = 6;
@@ -42,7 +41,7 @@ export const separateTraces: Move = ({ draft }) => {
 /** A service makes some calls in traces of their own, as a consumer does that drops the trace context. */
 export const dropOtherTraces: Move = (situation) => {
   const { draft } = situation;
-  const calls = callsInOtherTraces(situation);
+  const calls = callsInOtherTraces(draft.contract, situation.trace);
   if (calls.length === 0) return [];
   const labels = labelsOf(situation, calls);
   const unobservable = calls.map((arrow) => replaceFields(draft, arrow, { unobservable: OWN_TRACE }));
@@ -57,24 +56,3 @@ export const dropOtherTraces: Move = (situation) => {
     ...separateTraces(situation).map(({ rebind }) => ({ ...change, rebind: chain([change.rebind, rebind]) })),
   ];
 };
-
-/**
- * The calls that never occur in a trace of the first call, although such a trace reaches their sender. HTTP exchanges
- * have no trace context, and the later requests of the first sender are a flow.
- */
-function callsInOtherTraces({ draft: { contract }, trace }: Situation): number[] {
-  if (trace.events.some(({ event }) => event.span === undefined || event.span.isExchange === true)) return [];
-  const arrows = arrowsOfEvents(contract, trace);
-  const traceIdsOf = (arrow: number): (string | undefined)[] =>
-    trace.events.flatMap(({ event }, at) => (arrows[at]?.includes(arrow) === true ? [event.traceId] : []));
-  const calls = contract.messages
-    .filter(({ kind }) => kind !== 'reply')
-    .map((message) => ({ ...message, traceIds: traceIdsOf(message.drawn) }))
-    .filter(({ traceIds }) => traceIds.length > 0);
-  const entered = new Set(calls[0]?.traceIds);
-  const linked = calls.filter(({ traceIds }) => traceIds.some((traceId) => entered.has(traceId)));
-  const others = calls.filter(
-    (call) => !linked.includes(call) && call.from !== calls[0]?.from && linked.some(({ to }) => to === call.from),
-  );
-  return [...new Set(others.map(({ drawn }) => drawn))];
-}

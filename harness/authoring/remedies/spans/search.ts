@@ -2,6 +2,7 @@
 import { withoutCalls } from '../../../checking/checker/index.ts';
 import { lostArrows } from '../../../checking/verdict/index.ts';
 import type { Trace } from '../../../traces/trace/index.ts';
+import { improve } from '../../bind/index.ts';
 import { applyEdit, deviationOf, measure, sharedContext, variantsOf } from '../../update/index.ts';
 import type { Context, Draft, Measurement } from '../../update/index.ts';
 import type { Failure, Proposal } from '../types.ts';
@@ -16,6 +17,9 @@ interface State extends Measurement {
   readonly draft: Draft;
   /** The number of differences, undecided runs and lost arrows. */
   readonly cost: number;
+  readonly merit: readonly [number];
+  /** The changes that led to it. */
+  readonly steps: readonly Step[];
 }
 
 /** The changes that make the diagram pass, each with the move that proposed it. */
@@ -28,14 +32,16 @@ export interface Found {
 export function searchBinding(failure: Failure, moves: readonly Move[]): Found | undefined {
   if (failure.verdict.isOfCalls === true || failure.draft.diagram.dialect === 'steps') return undefined;
   const { trace, start } = startOf(failure);
-  const steps: Step[] = [];
-  let state = start;
-  while (state.cost > 0 && steps.length < CHANGES_MAX) {
-    const step = nextStep(failure, situationOf(state, trace), state, moves);
-    if (step === undefined) return undefined;
-    steps.push(step);
-    state = step.state;
-  }
+  const { best: state } = improve(start, {
+    takes: 'first',
+    checksMax: Infinity,
+    editsOf: (before) => stepsFrom(failure, before, trace, moves),
+    judge(step: Step) {
+      const after = { ...stateOf(failure, step.draft, trace), steps: [...step.before.steps, step] };
+      return keepsOtherArrows(step.before, after, step.change) ? after : undefined;
+    },
+  });
+  const { steps } = state;
   if (state.cost > 0 || steps.length === 0) return undefined;
   const changes = steps.map(({ change }) => change);
   const proposal = {
@@ -68,7 +74,7 @@ function stateOf({ options }: Failure, draft: Draft, trace: Trace): State {
   );
   const differences = distances.reduce((sum, distance) => sum + distance, Number(outcome !== 'conforms'));
   const cost = outcome === 'vacuous' ? Infinity : differences + lostArrows(contract, arrows).length;
-  return { ...measured, draft, cost };
+  return { ...measured, draft, cost, merit: [-cost], steps: [] };
 }
 
 function situationOf(state: State, trace: Trace): Situation {
@@ -85,21 +91,23 @@ function situationOf(state: State, trace: Trace): Situation {
 interface Step {
   readonly move: Move;
   readonly change: Change;
-  readonly state: State;
+  readonly before: State;
+  readonly draft: Draft;
 }
 
-function nextStep(failure: Failure, situation: Situation, before: State, moves: readonly Move[]): Step | undefined {
+/** The distinct, valid bindings that one change gives. */
+function* stepsFrom(failure: Failure, before: State, trace: Trace, moves: readonly Move[]): Generator<Step> {
+  if (before.cost === 0 || before.steps.length === CHANGES_MAX) return;
+  const situation = situationOf(before, trace);
   const tried = new Set<string | null>();
   for (const move of moves)
     for (const change of move(situation)) {
-      if (failure.options.limit?.isReached() === true) return undefined;
+      if (failure.options.limit?.isReached() === true) return;
       const draft = applyEdit(failure.subject, before.draft, { ...change, stopsChecking: '', splices: [] });
       if (draft === null || tried.has(draft.texts.binding)) continue;
       tried.add(draft.texts.binding);
-      const state = stateOf(failure, draft, situation.trace);
-      if (state.cost < before.cost && keepsOtherArrows(before, state, change)) return { move, change, state };
+      yield { move, change, before, draft };
     }
-  return undefined;
 }
 
 /** A change may not succeed by leaving unchecked an arrow that it does not name. */
