@@ -10,7 +10,7 @@ import { loadSpecs } from '../../cli/specs.ts';
 import { planUpdates } from '../../cli/update/plan.ts';
 import { writeChanges } from '../../cli/update/write-changes.ts';
 import type { Outlines } from '../../traces/trace/index.ts';
-import { captureIo } from '../capture-io.ts';
+import { projectOfTrace } from '../project-of-trace.ts';
 import { DIAGRAM_FILE, type Files } from './project.ts';
 import { GATE_RULES } from './property.ts';
 import { outlinesOf, writeFiles, type ProjectRecorder } from './recorder.ts';
@@ -68,7 +68,7 @@ export class Gate {
     const [spec] = (await loadSpecs(paths, options)).specs;
     if (spec === undefined) throw new Error('The gate has a diagram.');
     const { trace } = await this.#recorder.record(code, this.#language, spec.contract);
-    const checked = await checkProject({ io: captureIo(), paths, options, trace, diagnostics: [], isOver: true });
+    const checked = await checkProject(projectOfTrace(trace, paths, options));
     return { ...checked, outlines: await outlinesOf(code) };
   }
 }
