@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { runProgram } from '../../harness/cli/index.ts';
 import { readLock } from '../../harness/checking/config/index.ts';
@@ -13,6 +13,7 @@ import { openDurableStore } from '../../reference-impl/store/index.ts';
 import { startCluster } from '../../reference-impl/cluster.ts';
 import { PLAIN_START } from '../../harness/control-plane/scenario-runner/index.ts';
 import { interfaceOf, type Interface } from './interface.ts';
+import { typeProgram } from './type-program.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const ENTRY = JSON.stringify(join(ROOT, 'harness/index.ts'));
@@ -118,7 +119,10 @@ describe.each(releases)('release $name', ({ project, programs, runs, interface: 
     });
 });
 
-test("the programs of all releases compile against today's types", () => {
+test("the programs of all releases compile against today's types, which have lost no field", () => {
+  const types = readJson(join(import.meta.dirname, 'types.json')) as Record<string, string>;
+  // The planted field shows that a loss would be noticed.
+  writeFileSync(join(scratch, 'types.mts'), typeProgram(ROOT, { ...types, 'library.check 1 events': 'event|planted' }));
   const config = {
     extends: join(ROOT, 'tsconfig.json'),
     compilerOptions: {
@@ -128,12 +132,12 @@ test("the programs of all releases compile against today's types", () => {
       typeRoots: [join(ROOT, 'node_modules/@types')],
     },
     include: [],
-    files: releases.flatMap(({ programs }) => programs),
+    files: ['types.mts', ...releases.flatMap(({ programs }) => programs)],
   };
   writeFileSync(join(scratch, 'tsconfig.json'), JSON.stringify(config));
   const tsc = join(ROOT, 'node_modules/typescript-native/bin/tsc');
-  const { status, stdout } = spawnSync(process.execPath, [tsc, '-p', scratch], { encoding: 'utf8' });
-  expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
+  const { stdout } = spawnSync(process.execPath, [tsc, '-p', scratch], { encoding: 'utf8' });
+  expect(stdout.trim().split('\n')).toEqual([expect.stringMatching(/"planted".*lost from library.check 1 events/)]);
 });
 
 const locks = releases
@@ -141,10 +145,21 @@ const locks = releases
   .concat('../../harness/cli/gate/testdata/bookings')
   .filter((folder) => existsSync(join(import.meta.dirname, folder, 'asdrawn.lock')));
 
-test.each(locks)('the lock of %s is migrated with all its paths', (folder) => {
+const lockIn = (folder: string) => readFileSync(resolve(import.meta.dirname, folder, 'asdrawn.lock'), 'utf8');
+const isVersion1 = (folder: string) => /^version: 1$/m.test(lockIn(folder));
+
+for (const folder of locks.filter((one) => !isVersion1(one)))
+  test(`the lock of ${folder} is not rewritten`, () => {
+    const cwd = mkdtempSync(join(scratch, 'gate-'));
+    cpSync(join(import.meta.dirname, folder), cwd, { recursive: true });
+    expect(runCli(['check', '-u'], { cwd })).toMatchObject({ status: 0 });
+    expect(lockIn(cwd)).toBe(lockIn(folder));
+  });
+
+test.each(locks.filter(isVersion1))('the lock of %s is migrated with all its paths', (folder) => {
   const cwd = mkdtempSync(join(scratch, 'gate-'));
   cpSync(join(import.meta.dirname, folder), cwd, { recursive: true });
-  const read = () => readLock(readFileSync(join(cwd, 'asdrawn.lock'), 'utf8'), 'asdrawn.lock').value[0]!;
+  const read = () => readLock(lockIn(cwd), 'asdrawn.lock').value[0]!;
   const pathsIn = ({ paths }: ReturnType<typeof read>) =>
     paths.flatMap(({ run, calls, tests }) =>
       tests.map((id) => `${run} ${calls.join()} ${stableTitle(titleOfTest(id))}`),
