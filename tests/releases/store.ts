@@ -139,6 +139,9 @@ function storeSuiteGate(): void {
   keep('suite-gate-double', 1, line('double'));
   // Only the lock knows that this test used to make the last call.
   keep('suite-gate-early', 1, line('early'));
+  // From version 2, it also knows the writes that are not drawn.
+  if (!fs.readFileSync('suite-gate/asdrawn.lock', 'utf8').includes('\nversion: 1\n'))
+    keep('suite-gate-silent', 1, line('silent'));
   drop('suite-gate/reports', 'suite-gate/.asdrawn');
 }
 

@@ -11,6 +11,7 @@ export class Dispatcher {
     await this.printer.printLabel(parcel);
     if (bug === 'early') return 'done';
     await this.manifest.append(parcel);
+    if (bug !== 'silent') this.bus.emit('dispatched', parcel);
     return 'done';
   }
 }

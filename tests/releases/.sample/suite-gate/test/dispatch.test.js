@@ -1,4 +1,5 @@
 import assert from 'node:assert';
+import { EventEmitter } from 'node:events';
 import { describe, it, mock } from 'node:test';
 import { Dispatcher } from '../src/dispatcher.js';
 import { Manifest } from '../src/manifest.js';
@@ -7,7 +8,7 @@ import { Scale } from '../src/scale.js';
 import { Till } from '../src/till.js';
 
 const make = (till = new Till()) =>
-  new Dispatcher({ scale: new Scale(), till, printer: new Printer(), manifest: new Manifest() });
+  new Dispatcher({ scale: new Scale(), till, printer: new Printer(), manifest: new Manifest(), bus: new EventEmitter() });
 
 describe('counter', () => {
   it('sends a small parcel', async () => {
