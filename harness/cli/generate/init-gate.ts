@@ -9,7 +9,7 @@ import { adjustedVerdicts } from '../input/conclude.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../io.ts';
 import { reviewedOf, type ReviewedResult } from '../review/judge.ts';
 import { nextSteps } from '../review/next-steps.ts';
-import { loadDiagrams } from '../steps/diagrams.ts';
+import { diagramsFor, loadDiagrams } from '../steps/diagrams.ts';
 import type { Recorded } from '../steps/recording.ts';
 import { readSettings, withDefaultPaths } from '../steps/settings.ts';
 import { applyGate, checkRecorded, type Result } from '../steps/verdict.ts';
@@ -74,7 +74,7 @@ const finalVerdicts = ({ search, asDrawn }: Checked): readonly SpecVerdict[] =>
 /** Reads the files that were written, so the result is that of `check`. */
 async function checkGate(io: Io, search: Search, recorded: Recorded, known: readonly SpecVerdict[]): Promise<Result> {
   const settings = withDefaultPaths(await readSettings(io, [], {}), search.loaded.settings.paths);
-  const loaded = await loadDiagrams(settings.diagrams);
+  const loaded = await diagramsFor(recorded.trace, await loadDiagrams(settings.diagrams));
   const verdicts = loaded.specs.flatMap(
     ({ diagram }) => known.find(({ spec }) => addressOf(spec) === addressOf(diagram)) ?? [],
   );

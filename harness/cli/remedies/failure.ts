@@ -8,10 +8,11 @@ import type { Trace } from '../../traces/trace/index.ts';
 import { bindingFileOf, findBindingFile } from '../binding-file.ts';
 import { createIncludeResolver } from '../input/includes.ts';
 import type { LoadedSpec } from '../specs.ts';
+import { hasImpliedVocabulary } from '../steps/diagrams.ts';
 import { labellerOf } from './labeller.ts';
 import { checkOptionsOf, type CheckedProject } from './project.ts';
 
-/** Undefined if the diagram's texts do not compile on their own. */
+/** Undefined if the diagram's texts do not compile to its contract on their own. */
 export async function failureOf(
   project: CheckedProject,
   at: number,
@@ -20,7 +21,7 @@ export async function failureOf(
   const { specs, sources } = project.loaded;
   const spec = specs[at];
   const verdict = project.run.specs[at];
-  if (spec === undefined || verdict === undefined) return undefined;
+  if (spec === undefined || verdict === undefined || hasImpliedVocabulary(spec.contract)) return undefined;
   const subject = await subjectOf(spec, project);
   const texts = { document: sources.get(subject.file) ?? '', binding: sources.get(subject.bindingFile) ?? null };
   const draft = draftOf(subject, texts);

@@ -3,7 +3,7 @@ import { pick } from '../../base/collections/index.ts';
 import type { PartitionOptions } from '../../checking/checker/index.ts';
 import { gateOutcome, type SpecVerdict } from '../../checking/verdict/index.ts';
 import type { Rerun } from '../next-commands.ts';
-import { loadDiagrams, type DiagramSettings } from '../steps/diagrams.ts';
+import { diagramsFor, loadDiagrams, type DiagramSettings } from '../steps/diagrams.ts';
 import type { Recorded } from '../steps/recording.ts';
 import type { Settings } from '../steps/settings.ts';
 import { checkerOptions, checkRecorded, GATE_KEYS, type Result, type VerdictSettings } from '../steps/verdict.ts';
@@ -34,7 +34,8 @@ export const checkOptionsOf = (project: Project): PartitionOptions => checkerOpt
 
 /** Loads the project's files, and checks the recording against them. */
 export async function checkProject(project: Project): Promise<CheckedProject> {
-  return { ...project, ...checkRecorded(await loadDiagrams(project.diagrams), project, project.gate) };
+  const loaded = await diagramsFor(project.trace, await loadDiagrams(project.diagrams));
+  return { ...project, ...checkRecorded(loaded, project, project.gate) };
 }
 
 /** The project with other settings for its diagrams. */

@@ -1,11 +1,12 @@
 /** Puts answers into the bindings, in memory. A binding is read anew each time, so edits by hand are kept. */
 import { hasPendingRules, withPendingRules } from '../../authoring/bind/index.ts';
-import { bindingKeyOf, withAnswers } from '../../authoring/review/index.ts';
+import { bindingKeyOf, withAnswers, type Reviewed } from '../../authoring/review/index.ts';
 import type { Answer } from '../../authoring/review/index.ts';
 import { groupBy } from '../../base/collections/index.ts';
 import { unsettledArrows } from '../../checking/verdict/index.ts';
 import { exists, readText } from '../files.ts';
 import { withTexts, type Project } from '../remedies/project.ts';
+import { hasImpliedVocabulary } from '../steps/diagrams.ts';
 import type { View, Views } from './views.ts';
 
 /** Why choices cannot be checked or saved, in a sentence for the user. */
@@ -33,11 +34,19 @@ export async function answered(
       .map((one) => ({ ...one, key: bindingKeyOf(diagram, one.arrow) }));
     const text = project.diagrams.editedTexts?.get(binding) ?? ((await exists(binding)) ? await readText(binding) : '');
     const isOneOfSeveral = (view.loaded.documented ?? []).filter(({ file }) => file === diagram.file).length > 1;
-    const edited = typeof text === 'string' ? withAnswers(text, diagram, isOneOfSeveral, keyed) : null;
+    const edited =
+      typeof text === 'string' ? withAnswers(withVocabulary(text, spec), diagram, isOneOfSeveral, keyed) : null;
     if (edited === null) return { error: `${binding} cannot be read as YAML; fix it first` };
     project = withTexts(project, [[binding, withPendingRules(diagram, edited, sample)]]);
   }
   return project;
+}
+
+/** A diagram with a binding has the vocabulary only if the binding names it. */
+function withVocabulary(text: string, { diagram, contract }: Reviewed): string {
+  if (!hasImpliedVocabulary(contract)) return text;
+  const own = `diagram: ${JSON.stringify(diagram.name)}\nvocabulary: kubernetes\n`;
+  return [text.trimEnd(), own].filter(Boolean).join('\n---\n');
 }
 
 /** The indexes of the diagrams that were answered in an editor, and whose bindings still wait for their strict rules. */

@@ -9,7 +9,7 @@ import { interruptible } from '../interrupt.ts';
 import type { Io } from '../io.ts';
 import { sourceTextOf, type Rerun } from '../next-commands.ts';
 import { projectOf } from '../remedies/project.ts';
-import { contractsOf, type Diagrams } from '../steps/diagrams.ts';
+import { contractsOf, diagramsFor, type Diagrams } from '../steps/diagrams.ts';
 import type { Flags } from '../steps/flags.ts';
 import { withRecording, type RecordingSettings } from '../steps/recording.ts';
 import type { Settings } from '../steps/settings.ts';
@@ -59,7 +59,8 @@ export async function reviewCommand(
     const recorded = await readSample(io, recording, flags.sampleEvents);
     const project = projectOf({ ...recorded, trace: source.prepare(recorded.trace) }, { ...settings, rerun });
     const isFresh = source.isCurrent && recording.errors.length === 0;
-    const session = new Session({ project, loaded, selects, warnings, isCurrent: isFresh });
+    const read = await diagramsFor(project.trace, loaded);
+    const session = new Session({ project, loaded: read, selects, warnings, isCurrent: isFresh });
     if (flags.page === true) return serve(io, session, flags.port, print);
     const command = reviewCommandLine(io, named, flags);
     return reviewInTerminal({ io, print, kept, command, linesUsed }, session, flags);

@@ -13,7 +13,7 @@ import { answered, type Refusal } from './answered.ts';
 import { writeLock, type Saved } from './lock.ts';
 import { offeredFor, remedied } from './remedies.ts';
 import { sourceReader } from '../input/source-lines.ts';
-import { loadDiagrams } from '../steps/diagrams.ts';
+import { diagramsFor, loadDiagrams } from '../steps/diagrams.ts';
 import { Views, type View } from './views.ts';
 
 export interface ReviewInput {
@@ -129,7 +129,7 @@ export class Session {
   }
 
   async #load(project: Project): Promise<View | Refusal> {
-    const loaded = await loadDiagrams(project.diagrams);
+    const loaded = await diagramsFor(project.trace, await loadDiagrams(project.diagrams));
     const error = loaded.diagnostics.find(({ severity }) => severity === 'error');
     return error === undefined
       ? this.#views.of(project, loaded)

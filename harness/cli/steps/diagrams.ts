@@ -1,6 +1,8 @@
 /** Step 2: finds the diagrams, and compiles each with its binding and its entry in the lock. */
 import type { Contract } from '../../diagrams/contract/index.ts';
+import type { Trace } from '../../traces/trace/index.ts';
 import type { ScopeOptions } from '../gate/gone-diagrams.ts';
+import { specsForTrace } from '../input/control-plane-trace.ts';
 import { loadSpecs, type LoadedSpecs, type SpecOptions } from '../specs.ts';
 
 /** Which diagrams to load, and how to compile them. */
@@ -17,6 +19,13 @@ export interface Diagrams extends LoadedSpecs {
 export async function loadDiagrams(settings: DiagramSettings): Promise<Diagrams> {
   return { ...(await loadSpecs(settings.paths, settings)), settings };
 }
+
+/** The diagrams as they are read for a trace in memory: with the vocabulary, if it is a control plane's. */
+export const diagramsFor = (trace: Trace, diagrams: Diagrams): Promise<LoadedSpecs> =>
+  specsForTrace(diagrams, () => Promise.resolve(trace), diagrams.settings);
+
+/** Whether only the trace gave a diagram the vocabulary. Its files alone compile to another contract. */
+export const hasImpliedVocabulary = ({ binding, flow }: Contract): boolean => binding === null && flow !== undefined;
 
 /** The contract of each diagram that compiled. */
 export const contractsOf = ({ specs }: Pick<LoadedSpecs, 'specs'>): Contract[] => specs.map(({ contract }) => contract);

@@ -9,6 +9,7 @@ import { fails, positionIn, type CheckedProject } from '../remedies/project.ts';
 import { SET_ASIDE } from '../remedies/set-aside.ts';
 import { tryOut } from '../remedies/try-out.ts';
 import type { LoadedSpec } from '../specs.ts';
+import { hasImpliedVocabulary } from '../steps/diagrams.ts';
 
 /** What `update` does about one diagram. With both `lines` and a `refusal`, it was edited and still does not pass. */
 export interface PlannedUpdate {
@@ -40,7 +41,7 @@ export async function planUpdates(start: CheckedProject, options: PlanOptions): 
     const project = planned.at(-1)?.project ?? start;
     const at = positionIn(project, spec.contract.spec);
     if (isExcused(project, at)) continue;
-    const plan = isCurrent(project.run.specs[at]) ? {} : await planAt(project, at, options);
+    const plan = isCurrent(project.run.specs[at]) ? {} : await planAt(project, spec, at, options);
     planned.push({ spec, project, lines: [], writesLeft: [], ...plan });
   }
   return planned;
@@ -50,9 +51,28 @@ export async function planUpdates(start: CheckedProject, options: PlanOptions): 
 const isCurrent = (verdict: SpecVerdict | undefined): boolean =>
   verdict?.paths?.newSteps.length === 0 && !fails(verdict) && !verdict.arrows.some(isUncheckedCall);
 
-async function planAt(project: CheckedProject, at: number, options: PlanOptions): Promise<Plan> {
+async function planAt(
+  project: CheckedProject,
+  { contract }: LoadedSpec,
+  at: number,
+  options: PlanOptions,
+): Promise<Plan> {
+  const verdict = project.run.specs[at];
+  if (verdict !== undefined && hasImpliedVocabulary(contract)) return planWithoutEdit(project, verdict, options.remedy);
   const failure = await failureOf(project, at, options);
   return failure === undefined ? { refusal: AFFECTED } : planOne(project, failure, options.remedy);
+}
+
+/** No edit is written in the vocabulary's words, so such a diagram can only be set aside. */
+async function planWithoutEdit(
+  project: CheckedProject,
+  verdict: SpecVerdict,
+  remedy: string | undefined,
+): Promise<Plan> {
+  if (!fails(verdict)) return {};
+  const tried = remedy === SET_ASIDE.name ? await trySetAside(project, verdict) : undefined;
+  const hint = 'it is read with the Kubernetes vocabulary, so edit it by hand';
+  return tried === undefined ? { refusal: { ...remainsOf(verdict), hint } } : planOf(tried);
 }
 
 /** It has a waiver, or conforms only because the config gives its other runs to alternative diagrams. */

@@ -131,7 +131,7 @@ async function conclude(output: Output, start: CheckedProject, planned: readonly
   for (const one of planned) io.err(summaryOf(one));
   const errors = planned.flatMap(({ spec: { diagram }, refusal, lines }) => {
     const line = diagram.messages.find(({ at }) => at.file === undefined)?.at.line;
-    const subject = `"${diagram.name}" ${lines.length === 0 ? 'was not updated' : 'still does not pass'}`;
+    const subject = `"${diagram.name}" ${lines.length === 0 ? 'was not updated' : 'still fails the check'}`;
     return refusal === undefined ? [] : errorOf({ line, ...refusal }, diagram.file, subject);
   });
   printDiagnostics(io, errors, start.loaded.sources);
