@@ -309,8 +309,8 @@ module.exports = {
     ),
     rule(
       'tests-are-leaves',
-      'Nothing imports a test, and only tests and the scripts of `test:clients`, `test:stacks` and `test:runners` import harness/testing.',
-      { pathNot: [TEST, '^harness/testing/', '^tests/clients/main\\.ts$', '^tests/(stacks|runners)/'] },
+      'Nothing imports a test, and only tests, our own gate and the scripts of `test:clients`, `test:stacks` and `test:runners` import harness/testing.',
+      { pathNot: [TEST, '^harness/testing/', '^tests/clients/main\\.ts$', '^tests/(stacks|runners|own-gate)/'] },
       { path: [TEST, '^harness/testing/'] },
     ),
   ],
