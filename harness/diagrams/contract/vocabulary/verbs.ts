@@ -3,7 +3,7 @@ import { plainLabel } from '../patterns/spellings.ts';
 import { LABEL_LENGTH_MAX, wordsOf } from './names.ts';
 import { anyOf, PHRASES, STATE } from './phrases.ts';
 
-/** Remarks in brackets, paths, file names, assigned values, and names or counts with a digit. */
+/** Text in brackets, paths, file names, assigned values, and names or counts with a digit. */
 const DETAILS = /(?<=\S\s*)[([][^)\]]*|\/\S+|\S+\.ya?ml|=\s*\S+|[\w-]*\d[\w-]*/g;
 const CLAUSE_END = /[,;:&+→\n]|\\n| - |\b(?:and|then)\b/i;
 /** `wordsOf` drops these letters, and would hide a verb of another language. */

@@ -8,7 +8,13 @@ import { Scale } from '../src/scale.js';
 import { Till } from '../src/till.js';
 
 const make = (till = new Till()) =>
-  new Dispatcher({ scale: new Scale(), till, printer: new Printer(), manifest: new Manifest(), bus: new EventEmitter() });
+  new Dispatcher({
+    scale: new Scale(),
+    till,
+    printer: new Printer(),
+    manifest: new Manifest(),
+    bus: new EventEmitter(),
+  });
 
 describe('counter', () => {
   it('sends a small parcel', async () => {
