@@ -1,4 +1,6 @@
 /** Decides which arrows a run must show, and which it cannot because of a mock, another run or an unknown participant. */
+import { lockedName } from '../../../../diagrams/contract/index.ts';
+import { testId } from '../../../../traces/trace/index.ts';
 import { hasBody, isFunctionCall, startOf } from '../call-tree.ts';
 import { layersOf } from '../diagram/layers.ts';
 import type { Evidence } from '../evidence.ts';
@@ -104,9 +106,20 @@ const isCalled = ({ run, arrow }: Situation): boolean => callsFor(run, arrow.mes
 
 function isOnlyGuessed(situation: Situation): boolean {
   const { run, arrow } = situation;
-  return (
-    !arrow.isLocked && !isCalled(situation) && run.undrawn.some(({ resolved }) => resolved.guesses.includes(arrow))
-  );
+  const hasGuess = !isCalled(situation) && run.undrawn.some(({ resolved }) => resolved.guesses.includes(arrow));
+  return hasGuess && (!arrow.isLocked || wasLockedWithout(situation));
+}
+
+/** Whether the lock has this test without the arrow. A new test is compared with all tests. */
+function wasLockedWithout({ resolution, evidence, arrow }: Situation): boolean {
+  const paths = resolution.policy.locked?.paths ?? [];
+  const isWithout = evidence.group.decide(({ title = '', file }) => {
+    const own = paths.filter(({ tests }) => tests.includes(testId({ title, file })));
+    return (own.length > 0 ? own : paths).some(
+      ({ run, calls }) => run === 'follows' && !calls.includes(lockedName(arrow.drawn)),
+    );
+  });
+  return isWithout === true;
 }
 
 /** The arrow that leads to the sender is `not a call`, and the sender's code did not run. */

@@ -43,6 +43,14 @@ function withOwnModule(call: RecordedCall, participants: Participants): Recorded
   return isBare && participants.declares(callerFile, name) ? { ...call, module: callerFile } : call;
 }
 
+/** A mock in `ordersRepo` is the OrdersRepositoryImpl that declares its function, and not the `orderRepo` behind that. */
+function standIns(call: RecordedCall, participants: Participants, peers: readonly string[]): number[] {
+  const byName = participants.standsFor(call, peers);
+  const isConcept = byName.length > 0 && !byName.some((one) => participants.isFound(one));
+  const declaring = call.isMock === true && isConcept ? participants.declaringFor(call) : [];
+  return declaring.length > 0 ? declaring : byName;
+}
+
 /** Nothing stands for the `senders`, which receive no call: a variable called `client` is not the drawn Client. */
 export function calleeOf(
   { call, start }: CallNode,
@@ -53,7 +61,7 @@ export function calleeOf(
   const owner = participants.ownerOf(call);
   const peers = start.event.span?.receiver.aliases ?? [];
   const placed = withOwnModule(call, participants);
-  const standsFor = owner === undefined ? participants.standsFor(placed, peers).filter((one) => !senders.has(one)) : [];
+  const standsFor = owner === undefined ? standIns(placed, participants, peers).filter((one) => !senders.has(one)) : [];
   const declares = (lifeline: number): boolean =>
     participants.unitsOf(lifeline).some(({ functions }) => functions.includes(name));
   return {

@@ -121,6 +121,15 @@ export class Participants {
     return this.#namesOf(lifeline).some(({ words }) => objectFit(words, wordsOfName(variable), true) < FIT.none);
   }
 
+  /** The participants that resemble a call's variable, and declare its function in another file than the caller's. */
+  declaringFor({ name, receiver, callerFile }: RecordedCall): number[] {
+    const declares = ({ file, functions }: SourceUnit): boolean =>
+      file !== callerFile && functions.some((one) => one === name);
+    return [...this.#found.keys()].filter(
+      (one) => this.unitsOf(one).some(declares) && this.isCalled(one, receiver?.at(-1) ?? ''),
+    );
+  }
+
   /** The participant whose own code this is. A method belongs first to the class that defines it. */
   ownerOf({ file, owners = [], name }: RecordedCall): number | undefined {
     if (file === undefined) return undefined;
