@@ -4,7 +4,7 @@ import type { Bound } from '../arrows/bound-arrows.ts';
 import type { Arrow } from '../arrows/drawing.ts';
 import { findRequest, type RequestLine } from '../patterns/request-line.ts';
 import { ACTIONS, REQUESTS, type ActionRow } from './actions.ts';
-import { nounIn, OTHER, wordsOf, type Component, type Noun } from './names.ts';
+import { nounIn, nounOfLabel, OTHER, wordsOf, type Component, type Noun } from './names.ts';
 import { EVENT_WORDS, PHRASES, UNRECORDED_WORK } from './phrases.ts';
 import type { Action } from './types.ts';
 import { hasOnlyUnknownVerbs } from './verbs.ts';
@@ -45,7 +45,7 @@ export function readLabels(
     const to = at(arrow.to);
     const route = `${from.role}>${arrow.from === arrow.to ? 'self' : to.role}`;
     const words = wordsOf(arrow.text);
-    const plain = { arrow, from, to, route, words, noun: nounIn(words), isBound: bound.has(arrow.index) };
+    const plain = { arrow, from, to, route, words, noun: nounOfLabel(arrow.text), isBound: bound.has(arrow.index) };
     const label = plain.isBound ? plain : lookUp(plain, labels.at(-1));
     const call = callOf(label, labels);
     labels.push(call === undefined ? label : { ...plain, call });

@@ -128,6 +128,18 @@ const NOUNS: readonly (readonly [Noun, RegExp])[] = [
   ],
 ];
 
+/** The object of `create NetworkPolicy` is spelled as a kind of resource. */
+const KIND = /^(?:[Cc]reate|[Dd]elete)s? (?:(?:an?|the|[Nn]ew) )*([A-Z][a-z]\w*)$/;
+/** The kinds that runs follow, and the words that can stand for any of them. */
+const FOLLOWED_KIND =
+  /^(?:pod(?:spec|sandbox)?|deploy(?:ment)?|replica(?:set)?|container|sandbox|binding|eviction|node|request|event|object|resource|record|entry|manifest|replacement|app|application)s?$/i;
+
+/** The resource of a label. A kind that the vocabulary lacks is not taken for a pod. */
+export function nounOfLabel(text: string): Noun | undefined {
+  const kind = KIND.exec(plainLabel(text.slice(0, LABEL_LENGTH_MAX)))?.[1];
+  return kind === undefined || FOLLOWED_KIND.test(kind) ? nounIn(wordsOf(text)) : 'other';
+}
+
 /** The first resource that these words name. */
 export function nounIn(words: string): Noun | undefined {
   const named = NOUNS.filter(([, pattern]) => pattern.test(words));
