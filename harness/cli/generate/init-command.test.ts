@@ -71,6 +71,14 @@ describe('a project with a technical, a prose and an unexercised diagram', () =>
     expect(read('docs/prose.bindings.yaml')).toBe('# mine\n{}\n');
   });
 
+  test('gets no binding while its config has an error', async () => {
+    writeFileSync('asdrawn.config.yaml', 'specs: [\n');
+    const { code, err } = await run('init', '--trace', GOOD);
+    expect([code, existsSync('docs/technical.bindings.yaml')]).toEqual([2, false]);
+    expect(err).toContain('asdrawn.config.yaml:');
+    expect(read('asdrawn.config.yaml')).toBe('specs: [\n');
+  });
+
   test('gets a gate that passes, and fails on a bug', async () => {
     expect((await run('init', '--trace', GOOD)).code).toBe(0);
     expect(parse(read('asdrawn.config.yaml'))).toMatchObject({
