@@ -37,6 +37,8 @@ function codeOf(body: string, renaming = ':'): Files {
     'package.json': '{ "type": "module" }',
     'src/app.js': `import { rooms, till, ledger } from './parts.js';\nexport class Desk {\n  async handle(stay, bus) {\n${body}\n  }\n}\n`,
     'src/parts.js': PARTS,
+    'src/prices.js':
+      'export function roundPrice(n) {\n  return n | 0;\n}\nexport function addTax(n) {\n  return n * 2;\n}\n',
     'src/web.js': 'export class Page {\n  handle() {}\n}\n',
     [NODE_TEST_FILE]: TESTS,
   };

@@ -26,13 +26,28 @@ export function unmadeCalls({ verdict }: CallState): ArrowVerdict[] {
   );
 }
 
-/** The unmade calls that their senders' source is known to lack. Only these may be removed or replaced. */
+/** The unmade calls that their senders' source is known to lack. */
 export function lostCalls(state: CallState): ArrowVerdict[] {
   const resolution = new Resolution(state.contract, state.options.facts);
   const arrows = [...resolution.arrows.values()];
   return unmadeCalls(state)
     .filter(({ index }) => !isUntested(state, index))
     .filter(({ index }) => arrows.some((one) => one.drawn.index === index && isSearchable(state, resolution, one)));
+}
+
+/**
+ * The lost calls that may be removed or replaced. One that no test ever made may be drawn for undrawn code, such as an
+ * adapter that the tests mock, so it stays while any file calls that name.
+ */
+export function removableCalls(state: CallState): ArrowVerdict[] {
+  const { facts } = state.options;
+  const called = new Set(
+    facts.mentions?.filter(({ files }) => files.length > 0).map(({ name }) => foldIdentifier(name)),
+  );
+  const kept = [...new Resolution(state.draft.contract, facts).arrows.values()]
+    .filter(({ isLocked, names }) => !isLocked && names.some((name) => called.has(name)))
+    .map(({ drawn }) => drawn.index);
+  return lostCalls(state).filter(({ index }) => !kept.includes(index));
 }
 
 /** Whether a call site of the arrow would have been found. Without the source, an untested call looks like a lost one. */

@@ -8,7 +8,7 @@ import { fieldsOf, replaceFields, setFields } from '../edits/entries.ts';
 import { isEditable, relabel } from '../edits/labels.ts';
 import { isGuardNote } from '../text/guard-notes.ts';
 import { Lines } from '../text/lines.ts';
-import { lostCalls, replacementsIn } from './lost-calls.ts';
+import { removableCalls, replacementsIn } from './lost-calls.ts';
 import { hasSameTests, keepsSomeTest } from './renamed-classes.ts';
 import { contextOf, type CallEdit, type CallProposer, type CallState } from './state.ts';
 
@@ -84,7 +84,7 @@ export const replacements: CallProposer = (state) => {
   const added = (paths?.entry.undrawn ?? []).filter((name) => known?.includes(name) === false);
   const isLast = ({ index, from, to }: ArrowVerdict): boolean =>
     !arrows.some((one) => one.index !== index && one.events === 0 && one.from === from && one.to === to);
-  return (isEditable(state) ? lostCalls(state) : []).filter(isLast).flatMap(({ index, from, to, text }) => {
+  return (isEditable(state) ? removableCalls(state) : []).filter(isLast).flatMap(({ index, from, to, text }) => {
     const ends = lockedName({ from, to, text: '' });
     return added
       .flatMap((name) => (name.startsWith(ends) ? name.slice(ends.length) : []))
@@ -99,7 +99,7 @@ export const replacements: CallProposer = (state) => {
 
 /** Removes a lost call with its reply, and with the calls inside it unless some test still makes them. */
 export const removals: CallProposer = (state) =>
-  lostCalls(state).flatMap(({ index, text }): Edit[] => {
+  removableCalls(state).flatMap(({ index, text }): Edit[] => {
     if (!isEditable(state)) {
       const rebind = replaceFields(state.draft, index, { absent: 'the code no longer makes this call' });
       return [

@@ -111,6 +111,15 @@ function visitsOf(calls: readonly Placed[], range: readonly Unit[], caller: Call
   return visits;
 }
 
+/** Whether a call outside a range comes between two calls of one of its arrows. Drawn together, they would be out of order. */
+export function isInterrupted({ calls }: Walk, range: readonly Unit[]): boolean {
+  const own = range.flatMap((unit) => unit.calls);
+  const made = calls.map(({ arrow }) => arrow);
+  return own.some((arrow) =>
+    made.slice(made.indexOf(arrow), made.lastIndexOf(arrow)).some((one) => !own.includes(one)),
+  );
+}
+
 /** The most copies of an arrow. */
 const COPIES_MAX = 4;
 

@@ -9,6 +9,7 @@ import { callAt } from './awaits.ts';
 import { drawnLoops, sourceLoopCount } from './loops.ts';
 import {
   hasVaryingCount,
+  isInterrupted,
   passesOf,
   walksInside,
   walksOf,
@@ -65,7 +66,7 @@ function* editsAround(layer: Layer, node: Node): Generator<CallEdit> {
   const mayDissolve =
     node.kind !== null && !isExit(node, ownerOf) && node.arrows.flatMap((arrow) => ownerOf(arrow) ?? []).every(isSeen);
   for (const dissolved of mayDissolve ? [undefined, node] : [undefined])
-    for (const whole of ranges) {
+    for (const whole of ranges.filter((range) => !walks.some((walk) => isInterrupted(walk, range)))) {
       const nodes = whole.flatMap((unit) => unit.nodes);
       const flat = nodes.flatMap((one) => (one === dissolved ? one.branches.flatMap((branch) => branch.nodes) : one));
       const stretch: Stretch = { nodes, dissolved, range: unitsOf(flat, ownerOf) };
@@ -126,6 +127,8 @@ function layoutsOf(layer: Layer, stretch: Stretch, passes: readonly Pass[]): Blo
     });
   const isLooped = (visit: UnitVisit): boolean =>
     hasSource ? isInUndrawnLoop(layer, stretch, visit) : hasVaryingCount(passes, visit.key) || isIterated(visit);
+  const allVisitsOf = ({ unit }: UnitVisit): UnitVisit[] =>
+    passes.flatMap(({ visits }) => visits.filter((one) => one.unit === unit));
   // A copy claims a second call site.
   const copies = withCopies(
     passes,
@@ -133,7 +136,7 @@ function layoutsOf(layer: Layer, stretch: Stretch, passes: readonly Pass[]): Blo
   );
   const plain = layOut(copies ?? passes.map((pass) => ({ ...pass, isPartial: true })));
   return [...concurrently(copies ?? passes), plain, layOut(passes)]
-    .filter((layout) => !hasSource || layout.flatMap(visitsInLoops).every(isLooped))
+    .filter((layout) => !hasSource || layout.flatMap(visitsInLoops).flatMap(allVisitsOf).every(isLooped))
     .map((layout) => layout.flatMap(withoutNeedlessOptions).flatMap((block) => withEmptyLoop(layer, stretch, block)));
 }
 

@@ -1,5 +1,6 @@
 // `gate` takes a diagram, any `== messages` of its binding, `== calls` and the calls that follow it, and keeps the lock. Each `update` gives changed calls.
-// With `source`, the source was read and has no further call sites. `gone=NAME` is a function that it has lost.
+// With `source`, the source was read and has no further call sites. `gone=NAME` is a function that it has lost, and
+// `elsewhere=NAME` one that an undrawn file calls.
 import { join } from 'node:path';
 import { expect } from '@jest/globals';
 import { checkCalls, wantedCalls, withCheckedArrows } from '../../../checking/checker/index.ts';
@@ -15,6 +16,7 @@ const BINDING = 'unawaited: violate\nerrors: violate\nmessages:\n';
 datadriven(join(import.meta.dirname, 'testdata'), () => {
   let [file, document, original, binding] = ['', '', '', ''];
   let gone: string[] = [];
+  let elsewhere: string[] = [];
   let entry: LockEntry | undefined;
   const subjectWith = (lock: Contract['lock']) => ({
     file,
@@ -26,7 +28,8 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
     const absent = gone.filter((name) => !calls.includes(name)).map((name) => ({ name, isEdited: true }));
     const source = absent.length > 0 ? calls : `${original} ${calls}`;
     const { units, drawn, declared } = wantedCalls([contract], unitsIn(source));
-    return readCalls(calls, { units, functions: [...drawn, ...declared], absent, gaps: [] });
+    const mentions = elsewhere.map((name) => ({ name, files: ['src/adapter.js'] }));
+    return readCalls(calls, { units, functions: [...drawn, ...declared], absent, mentions, gaps: [] });
   };
   const check = (texts: Texts, calls: string, lock: Contract['lock']) => {
     const { contract } = draftOf(subjectWith(lock), texts)!;
@@ -34,6 +37,7 @@ datadriven(join(import.meta.dirname, 'testdata'), () => {
   };
 
   return ({ command, input, args }) => {
+    elsewhere = args.get('elsewhere')?.split(',') ?? [];
     gone = args.get('gone')?.split(',') ?? [];
     if (command === 'gate') {
       [document = '', original = ''] = input.split('== calls\n');

@@ -24,7 +24,9 @@ export function isOnReceiver(pair: Pair): boolean {
 /** Whether only a guess gives the callee to another participant, or its variable has the receiver's name. */
 export function hasUncertainReceiver({ arrow, callee, participants }: Pair): boolean {
   const { from, to } = arrow.message;
-  if (arrow.isBound || from === to || receiversOf(callee).some((one) => participants.isCertain(one))) return false;
+  // People draw an imported plain function as a self-call.
+  if (from === to) return !arrow.isBound && (callee.call.receiver ?? callee.call.owners) === undefined;
+  if (arrow.isBound || receiversOf(callee).some((one) => participants.isCertain(one))) return false;
   return callee.owner !== undefined || participants.isCalled(to, callee.call.receiver?.at(-1) ?? '');
 }
 
