@@ -2,6 +2,7 @@
 import { lockedName, type WrittenCall } from '../../../../diagrams/contract/index.ts';
 import { areOpposed, effectOfName, effectOfVerb } from '../../../../traces/conventions/index.ts';
 import type { TraceEvent } from '../../../../traces/trace/index.ts';
+import { layersInside } from '../diagram/layers.ts';
 import { policyOf } from '../policy.ts';
 import type { CallArrow, Project } from './arrows.ts';
 import { receiversOf, type Callee } from './callees.ts';
@@ -184,7 +185,7 @@ const LABEL_RULES: readonly Rule[] = [
     sentence:
       "The label has other quoted strings than the call, which may be examples: `emit('paid')` for `emit('sent')`.",
     fit: 'guess',
-    applies: ({ arrow, callee: { written } }) => !hasArguments(arrow, written) && Boolean(written?.strings.length),
+    applies: mayHaveOtherString,
   },
   {
     name: 'receiver',
@@ -315,6 +316,14 @@ const isBoundCall = (arrow: CallArrow): boolean => arrow.isBound && showsArgumen
 const hasArguments = ({ strings, callbacks }: CallArrow, written: WrittenCall | undefined): boolean =>
   strings.every((one) => written?.strings.includes(one)) &&
   callbacks.every((one) => written?.identifiers.includes(one));
+
+/** The arguments of a test's own call are not recorded. It counts only as the start of what is drawn inside it. */
+function mayHaveOtherString({ arrow, callee: { written, call }, participants, contract }: Pair): boolean {
+  const { from, index } = arrow.message;
+  if (hasArguments(arrow, written)) return false;
+  if (written !== undefined) return written.strings.length > 0;
+  return call.callerFile === undefined && participants.isCertain(from) && layersInside(contract, index).length === 0;
+}
 
 const isSelectedByObject = ({ arrow, callee }: Pair): boolean =>
   arrow.selects?.({ role: 'function', name: callee.call.name }) === false;
