@@ -77,6 +77,8 @@ function stepsOf(context: Context, { range, dissolved }: Stretch, blocks: readon
   ];
 }
 
+/** A call without quoted arguments, which select the calls that fit it. */
+const PLAIN_CALL = /([\w$]+)\([^()'"]*\)/u;
 const ARTICLES = { opt: 'an opt', alt: 'an alt', loop: 'a loop', par: 'a par' } as const;
 const DEFAULT_GUARDS = { opt: 'sometimes', alt: 'sometimes', loop: 'at least once', par: '' } as const;
 
@@ -114,7 +116,7 @@ class Writer {
   }
 
   #block(block: Block): Line[] {
-    if ('part' in block) return this.#unit(block.part.unit);
+    if ('part' in block) return this.#visit(block.part);
     const separator = block.kind === 'par' ? this.#context.syntax.and : 'else';
     const operands = block.operands.flatMap((operand, at) => [
       { text: `${at === 0 ? block.kind : separator} ${this.#guard(block, operand)}`.trimEnd() },
@@ -124,6 +126,15 @@ class Writer {
       ),
     ]);
     return [...operands, { text: 'end' }];
+  }
+
+  /** The author's arguments describe one call. A copy for a call that is written differently has none. */
+  #visit({ unit, node: { call } }: UnitVisit): Line[] {
+    const first = visitsIn(this.#blocks).find((one) => one.unit === unit);
+    const lines = this.#unit(unit);
+    if (first?.node.call.written === call.written) return lines;
+    const withoutArguments = (whole: string, name: string): string => (name === call.name ? `${name}()` : whole);
+    return lines.map((line) => ({ ...line, text: line.text.replace(PLAIN_CALL, withoutArguments) }));
   }
 
   /** The author's label of the same calls, else the source's condition. */
