@@ -32,7 +32,7 @@ export async function findRemedies(
 ): Promise<(FoundRemedies | undefined)[]> {
   const found: (FoundRemedies | undefined)[] = [];
   for (const [at, verdict] of project.run.specs.entries())
-    found.push(fails(verdict) ? await remediesOf(project, at, options) : undefined);
+    found.push(fails(verdict) ? await remediesOf({ ...project, limit: options.limit }, at, options) : undefined);
   const isAccept = ({ remedy }: TriedRemedy): boolean => remedy.rule === ACCEPT.name;
   if (!found.every((one) => one?.tried.some(isAccept) ?? true)) return found;
   // `check --update-lock` fails as long as any diagram does, so it is the command only if it settles all of them.

@@ -1,4 +1,5 @@
 /** Checks a project against a recording in memory, as `check` would, with edits that are not saved yet. */
+import type { StepLimit } from '../../authoring/update/index.ts';
 import { pick } from '../../base/collections/index.ts';
 import type { PartitionOptions } from '../../checking/checker/index.ts';
 import { gateOutcome, type SpecVerdict } from '../../checking/verdict/index.ts';
@@ -15,6 +16,8 @@ export interface Project extends Recorded {
   readonly rerun: Rerun;
   /** The recording is of the project's test command, and not a saved trace, which may be of other code. */
   readonly isOfCommand: boolean;
+  /** The limit of a search, which each check of the project counts against. */
+  readonly limit?: StepLimit | undefined;
 }
 
 /** A project with its result. */
@@ -35,6 +38,7 @@ export const checkOptionsOf = (project: Project): PartitionOptions => checkerOpt
 /** Loads the project's files, and checks the recording against them. */
 export async function checkProject(project: Project): Promise<CheckedProject> {
   const loaded = await diagramsFor(project.trace, await loadDiagrams(project.diagrams));
+  for (const { contract } of loaded.specs) project.limit?.count(contract, project.trace);
   return { ...project, ...checkRecorded(loaded, project, project.gate) };
 }
 

@@ -161,3 +161,10 @@ test('a search that is out of steps says so, and offers nothing that it has not 
     { tried: [], isCut: true },
   ]);
 });
+
+test('the check that confirms a remedy counts against the limit of its search', async () => {
+  await gate();
+  const limit = new StepLimit(1);
+  await checkProject({ ...(await checkCalls(SMALL)), limit });
+  expect(limit.isReached()).toBe(true);
+});
