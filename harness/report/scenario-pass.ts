@@ -2,6 +2,7 @@
 import { groupBy } from '../base/collections/index.ts';
 import { counted, someAndMore } from '../base/text/index.ts';
 import type { RunVerdict, SpecVerdict } from '../checking/verdict/index.ts';
+import { NEEDS_REVIEW } from '../diagrams/contract/index.ts';
 import { checkedShare, shareText } from './checked-share.ts';
 import { notCheckedLines } from './scenario-causes.ts';
 import { instanceTotal } from './summary.ts';
@@ -18,16 +19,25 @@ export function checkedText(spec: SpecVerdict): string {
   return [`${shareText(checkedShare(spec))} checked`, `the flow ran ${runs}`, hiddenText(spec) ?? []].flat().join('; ');
 }
 
-/** Names the arrows that the trace cannot show. A single one also gets its reason. */
+/** Names the arrows whose labels were not understood, and those that the trace cannot show. */
 export function hiddenText({ arrows }: SpecVerdict): string | undefined {
-  const hidden = arrows.filter(({ status }) => status === 'unobservable');
+  const unchecked = arrows.filter(({ status }) => status === 'unobservable');
+  const unread = unchecked.filter(({ reason }) => reason === NEEDS_REVIEW);
+  const hidden = unchecked.filter((arrow) => !unread.includes(arrow));
+  return (
+    [...namedAfter('could not read', unread), ...namedAfter('the trace cannot show', hidden)].join('; ') || undefined
+  );
+}
+
+/** A single arrow also gets its reason. */
+function namedAfter(words: string, hidden: SpecVerdict['arrows']): string[] {
   const [first, second] = hidden;
-  if (first === undefined) return undefined;
+  if (first === undefined) return [];
   const isStep = first.style === 'step';
   const numbers = hidden.map(({ index, line }) => String(isStep ? index + 1 : line));
   const reason = first.reason === undefined ? '' : ` (${first.reason})`;
   const which = second === undefined ? ` ${numbers.join()}${reason}` : `s ${someAndMore(numbers, HIDDEN_MAX)}`;
-  return `the trace cannot show ${isStep ? 'step' : 'line'}${which}`;
+  return [`${words} ${isStep ? 'step' : 'line'}${which}`];
 }
 
 /** `27 invariants, in the scenario "scale down" (4 steps); 3 more were not put to the test (try --fuzz 20)`. */

@@ -119,3 +119,16 @@ test('a pass names the step that the trace cannot show, and does not count an un
   expect(text).toContain('1 of 2 steps checked; the flow ran once; the trace cannot show step 1 (it is local)');
   expect(text).toMatch(/hold +2 invariants, .*; 1 more was not put to the test \(try --fuzz 20\)/);
 });
+
+test('a pass blames an unknown label on the vocabulary, and names its diagram', () => {
+  const { run } = inputFor(['first', 'second']);
+  const [spec] = run.specs;
+  const unread = { ...spec!.arrows[1]!, status: 'unobservable', reason: 'needs review' } as const;
+  const specs = [
+    { ...spec!, arrows: [spec!.arrows[0]!, unread], unchecked: 1, remarks: ['line 3 is not in the vocabulary'] },
+  ];
+  const text = render('text', { ...inputFor([]), run: judgeRun(specs), scenario: scenarioView(SCENARIO, 'test') });
+  expect(text).toContain('could not read line 3');
+  expect(text).toContain('line 3 of d.mmd is not in the vocabulary');
+  expect(text).not.toContain('the trace cannot show');
+});

@@ -12,7 +12,12 @@ export function passLines(specs: readonly SpecVerdict[], paint: Paint): readonly
   const names = shortSpecNames(specs).map(printable);
   const columns = Math.min(40, Math.max(0, ...names.map(displayWidth)));
   // A diagram's notes are shown only if something was not checked, and once for all diagrams that share them.
-  const notes = new Set(specs.flatMap(({ unchecked = 0, remarks }) => (unchecked > 0 ? remarks : [])));
+  const partlyChecked = specs.filter(({ unchecked = 0 }) => unchecked > 0);
+  const notes = new Set(
+    partlyChecked.flatMap(({ spec, remarks }) =>
+      remarks.map((one) => one.replace(/^line \d+/u, (line) => `${line} of ${spec.name}`)),
+    ),
+  );
   const rows = specs.flatMap((spec, index) => {
     const { glyph, word, tone } = specHead(spec);
     const row = `${paint(tone, `${glyph} ${word.padEnd(12)}`)} ${padded(names[index] ?? '', columns)}   ${checkedText(spec)}`;
