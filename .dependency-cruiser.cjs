@@ -129,7 +129,14 @@ module.exports = {
     rule(
       'use-the-entry-point',
       'Import another module through its index.ts.',
-      { path: MODULE, pathNot: ['^harness/testing/hibou/', '^harness/testing/(programs/gate|project-of-trace)[.]ts$', CONTROL_PLANE_CLI] },
+      {
+        path: MODULE,
+        pathNot: [
+          '^harness/testing/hibou/',
+          '^harness/testing/(programs/gate|project-of-trace)[.]ts$',
+          CONTROL_PLANE_CLI,
+        ],
+      },
       {
         path: '^harness/[^/]+/',
         pathNot: [
@@ -165,7 +172,9 @@ module.exports = {
     rule(
       'flags-end-at-the-settings',
       'Only a command and its first step see all flags. Take the settings of one step instead.',
-      { pathNot: [TEST, '-command[.]ts$', '^harness/cli/(steps/settings|gate/merge-config|review/named-diagram)[.]ts$'] },
+      {
+        pathNot: [TEST, '-command[.]ts$', '^harness/cli/(steps/settings|gate/merge-config|review/named-diagram)[.]ts$'],
+      },
       { path: '^harness/cli/steps/flags[.]ts$' },
     ),
     ...stageRules,
