@@ -2,12 +2,13 @@
 import { groupBy } from '../base/collections/index.ts';
 import { counted, someAndMore } from '../base/text/index.ts';
 import type { RunVerdict, SpecVerdict } from '../checking/verdict/index.ts';
-import { NEEDS_REVIEW } from '../diagrams/contract/index.ts';
 import { checkedShare, shareText } from './checked-share.ts';
 import { notCheckedLines } from './scenario-causes.ts';
 import { instanceTotal } from './summary.ts';
 import type { ScenarioView } from './types.ts';
 
+/** The reason that a verdict gives for a label without a reading. */
+const NEEDS_REVIEW = 'needs review';
 const EXAMPLES_MAX = 2;
 const HIDDEN_MAX = 5;
 const ATTRIBUTE = /\b(?:k8s|container)(?:\.\w+)+/g;
