@@ -110,16 +110,24 @@ function isOnlyGuessed(situation: Situation): boolean {
   return hasGuess && (!arrow.isLocked || wasLockedWithout(situation));
 }
 
-/** Whether the lock has this test without the arrow. A new test is compared with all tests. */
-function wasLockedWithout({ resolution, evidence, arrow }: Situation): boolean {
+/** Whether the lock has this test without the arrow. A new test is compared with the paths that have its calls. */
+function wasLockedWithout({ resolution, evidence, run, arrow }: Situation): boolean {
   const paths = resolution.policy.locked?.paths ?? [];
+  const alike = paths.filter(({ calls }) => hasCallsOf(run, calls));
   const isWithout = evidence.group.decide(({ title = '', file }) => {
     const own = paths.filter(({ tests }) => tests.includes(testId({ title, file })));
-    return (own.length > 0 ? own : paths).some(
-      ({ run, calls }) => run === 'follows' && !calls.includes(lockedName(arrow.drawn)),
+    return (own.length > 0 ? own : alike).some(
+      (path) => path.run === 'follows' && !path.calls.includes(lockedName(arrow.drawn)),
     );
   });
   return isWithout === true;
+}
+
+/** Whether these locked names include every drawn call that the run certainly made. */
+function hasCallsOf(run: Run, names: readonly string[]): boolean {
+  return run.calls
+    .filter(({ isOptional, matches }) => !isOptional && matches.length > 0)
+    .every(({ matches }) => matches.some(({ arrow }) => names.includes(lockedName(arrow.drawn))));
 }
 
 /** The arrow that leads to the sender is `not a call`, and the sender's code did not run. */
