@@ -1,14 +1,12 @@
 /** The wording of a scenario that passed, for a reader who knows Kubernetes but not the terms of bindings and verdicts. */
 import { groupBy } from '../base/collections/index.ts';
 import { counted, someAndMore } from '../base/text/index.ts';
-import type { RunVerdict, SpecVerdict } from '../checking/verdict/index.ts';
+import { hasUnreadLabel, type RunVerdict, type SpecVerdict } from '../checking/verdict/index.ts';
 import { checkedShare, shareText } from './checked-share.ts';
 import { notCheckedLines } from './scenario-causes.ts';
 import { instanceTotal } from './summary.ts';
 import type { ScenarioView } from './types.ts';
 
-/** The reason that a verdict gives for a label without a reading. */
-const NEEDS_REVIEW = 'needs review';
 const EXAMPLES_MAX = 2;
 const HIDDEN_MAX = 5;
 const ATTRIBUTE = /\b(?:k8s|container)(?:\.\w+)+/g;
@@ -23,7 +21,7 @@ export function checkedText(spec: SpecVerdict): string {
 /** Names the arrows whose labels were not understood, and those that the trace cannot show. */
 export function hiddenText({ arrows }: SpecVerdict): string | undefined {
   const unchecked = arrows.filter(({ status }) => status === 'unobservable');
-  const unread = unchecked.filter(({ reason }) => reason === NEEDS_REVIEW);
+  const unread = unchecked.filter(hasUnreadLabel);
   const hidden = unchecked.filter((arrow) => !unread.includes(arrow));
   return (
     [...namedAfter('could not read', unread), ...namedAfter('the trace cannot show', hidden)].join('; ') || undefined

@@ -1,5 +1,5 @@
 /** How much of a diagram a verdict rests on. */
-import { ITS_CALL_IS, NOT_A_CALL } from '../../diagrams/contract/arrows/unsettled.ts';
+import { ITS_CALL_IS, NEEDS_REVIEW, NOT_A_CALL } from '../../diagrams/contract/arrows/unsettled.ts';
 import type { Contract } from '../../diagrams/contract/index.ts';
 import type { ArrowVerdict, CallStatus, InstanceVerdict, SpecVerdict } from './types.ts';
 
@@ -18,6 +18,9 @@ export function callsAmong({ messages }: Contract, arrows: readonly ArrowVerdict
 /** The arrows that are not checked until somebody says what they mean. */
 export const unsettledArrows = ({ arrows }: Pick<SpecVerdict, 'arrows'>): readonly ArrowVerdict[] =>
   arrows.filter(({ callStatus, waitsFor }) => callStatus === 'needs-review' && waitsFor === undefined);
+
+/** Whether an arrow was not checked because its label was not understood. */
+export const hasUnreadLabel = ({ reason }: ArrowVerdict): boolean => reason === NEEDS_REVIEW;
 
 /** Whether an arrow is a drawn call that was not checked. */
 export const isUncheckedCall = <Arrow extends { readonly callStatus?: CallStatus | undefined }>(

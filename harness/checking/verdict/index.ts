@@ -23,6 +23,7 @@ export {
   callCountOf,
   callsAmong,
   countCalls,
+  hasUnreadLabel,
   isUncheckedCall,
   lostArrows,
   mayBeAccepted,
