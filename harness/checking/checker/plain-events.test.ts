@@ -141,6 +141,17 @@ describe('overlapping runs', () => {
     expect(instances[0]?.reason).toContain(advice);
   });
 
+  test('of one key do not excuse the fault of another key', () => {
+    const overlap = 'AB PUT /t/a/o/1, AB PUT /t/a/o/1, BC PUT /s/a/1, BC PUT /s/a/1';
+    const outcomeWith = (last: string): string =>
+      verdictOf(
+        'A-)B: PUT /t/{tenantId}/o/{orderId}; B-)C: PUT /s/{tenantId}/{orderId}',
+        `${overlap}, AB PUT /t/b/o/3, ${last}`,
+      ).outcome;
+    expect(outcomeWith('BC PUT /s/a/3')).toBe('violates');
+    expect(outcomeWith('BC PUT /s/b/3')).toBe('inconclusive');
+  });
+
   test('that no split fits are reported at the fault', () => {
     const { instances } = verdictOf(SAVE, 'AB post, AB post, BA 201, BC save, BC save, CB saved, CB saved, BA 201');
     expect(instances.flatMap(({ violations }) => violations)[0]).toMatchObject({ kind: 'out-of-order', arrow: 3 });

@@ -31,8 +31,28 @@ const FIELDS_TRIED_MAX = 8;
 
 /** Returns the instances, with the violations that overlapping runs can explain made inconclusive. */
 export function allowForOverlap(found: Findings, check: RunCheck): readonly InstanceVerdict[] {
+  if (!found.instances.some(dependsOnSplit) || !isUncorrelated(found)) return found.instances;
+  return partsByKey(found).flatMap((part) => splitInstances(part, check));
+}
+
+/** If every event has its key, runs can be confused only with runs of the same key. */
+function partsByKey(found: Findings): readonly Findings[] {
+  const { contract, inside, instances, trace } = found;
+  const byKey = groupBy(inside, ({ values }) => JSON.stringify(contract.key.map((name) => values.get(name))));
+  const haveKeys = inside.every(({ values }) => contract.key.every((name) => values.has(name)));
+  if (byKey.size < 2 || !haveKeys || trace.events.some(({ event }) => isUnpaired(event))) return [found];
+  const runsByKey = groupBy(instances, ({ key }) => JSON.stringify(contract.key.map((name) => key[name])));
+  return [...runsByKey].map(([key, runs]) => {
+    const own = (byKey.get(key) ?? []).map((one, index) => ({ ...one, index }));
+    return { ...found, instances: runs, inside: own, trace: { ...trace, events: own.map(({ sourced }) => sourced) } };
+  });
+}
+
+const isUnpaired = (event: TraceEvent): boolean => event.kind === 'reply' && recordedReplyTo(event) === undefined;
+
+function splitInstances(found: Findings, check: RunCheck): readonly InstanceVerdict[] {
   const { contract, instances, trace } = found;
-  if (!instances.some(dependsOnSplit) || !isUncorrelated(found)) return instances;
+  if (!instances.some(dependsOnSplit)) return instances;
   const groups = linkedGroups(trace.events);
   const split = withinLimits(() => splitRuns(cachedMachine(contract, 'split'), stepsOf(found, groups), trace.ended));
   if (typeof split !== 'object') return instances;
@@ -109,7 +129,6 @@ function linkedGroups(events: readonly SourcedEvent[]): readonly number[] {
 function stepsOf({ contract, trace: { events }, inside }: Findings, groups: readonly number[]): readonly SplitStep[] {
   const matcher = new TraceMatcher(contract, { hasParents: false });
   const matched = new Map(inside.map((one) => [one.index, one]));
-  const isUnpaired = (event: TraceEvent): boolean => event.kind === 'reply' && recordedReplyTo(event) === undefined;
   const rematched = events.flatMap((sourced, index): readonly MatchedEvent[] => {
     const known = matched.get(index) ?? { index, sourced, messages: [], wrongStatus: [], values: new Map() };
     const others = isUnpaired(sourced.event) ? matcher.candidates(sourced.event) : [];
