@@ -14,6 +14,7 @@ import { simulateLifecycle } from './testing/lifecycle.ts';
 import { simulate } from './testing/simulation.ts';
 
 const WATCHES_PODS = 'that component also gets the watch event';
+const IS_SECOND_HOP = 'the API server relays the event, and this is its second hop';
 const IS_STORED = 'the API server does store that the pod is terminating';
 const IS_REMOVED = "the kubelet does remove the pod's container";
 const IS_WRITTEN_EARLIER = 'the Deployment was also stored before this request';
@@ -23,11 +24,14 @@ const BRANCHES_INTERLEAVE = 'the arrows change branches, and this trace has both
 const STILL_TRUE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'specs/k8s-diagram-collection/diagrams.md: k8s-event-seq-complicate.md': {
     ...(isDeepRun && {
-      '5 from ApiServer': 'the API server relays the event, and this is its second hop',
+      '5 from ApiServer': IS_SECOND_HOP,
       '5 to ApiServer': 'the API server relays the event, and this is its first hop',
+      '17 from ApiServer': IS_SECOND_HOP,
+      '17 to ControllerManager': WATCHES_PODS,
     }),
     '23 swapped':
       "the reply to the scheduler and etcd's event for the kubelet share no participant, so they have no order",
+    ...(isDeepRun && { '24 from ApiServer': IS_SECOND_HOP }),
   },
   'specs/lifecycle/cascading-deletion.mmd: cascading-deletion.mmd': {
     '6 to etcd': IS_STORED,

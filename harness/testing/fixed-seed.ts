@@ -6,3 +6,6 @@ import fc from 'fast-check';
  */
 const wanted = process.env['FC_SEED'] ?? '20261130';
 if (wanted !== 'random') fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: Number(wanted) });
+
+// The runner does not print an error's cause, which is the assertion that failed.
+fc.configureGlobal({ ...fc.readConfigureGlobal(), includeErrorInReport: true });

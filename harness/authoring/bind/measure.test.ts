@@ -14,7 +14,8 @@ import { readDocument } from '../../diagrams/dialects/index.ts';
 import { loadSystem, play, readScenario } from '../../control-plane/scenario-runner/index.ts';
 import { isDeepRun } from '../../testing/case-count.ts';
 import { readTraceText, type Trace } from '../../traces/trace/index.ts';
-import { firstBinding } from './index.ts';
+import { firstBinding, guessFor } from './first-binding.ts';
+import { sampleOf } from './sample.ts';
 
 /**
  * Measures inferred bindings against the handwritten ones in specs/. An arrow is right if both bindings match the same
@@ -40,8 +41,14 @@ interface Measure {
   readonly wrong: readonly string[];
 }
 
-function measure(diagram: Diagram, byHand: Contract, trace: Trace): Measure {
-  const text = firstBinding(diagram, trace, { isOneOfSeveral: false }).text;
+/** For a control plane, `firstBinding` names the vocabulary. Other systems depend on the search. */
+const BINDERS = {
+  bind: (diagram: Diagram, trace: Trace): string => firstBinding(diagram, trace).text,
+  'the search': (diagram: Diagram, trace: Trace): string => guessFor(diagram, sampleOf(trace)).best.lines.join('\n'),
+};
+
+function measure(diagram: Diagram, byHand: Contract, trace: Trace, bind = BINDERS.bind): Measure {
+  const text = bind(diagram, trace);
   const guessed = compileContract(diagram, readBinding(text, 'first.bindings.yaml').value).value;
   const scope = byHand.only === undefined ? null : compileExpression(byHand.only);
   const isInScope = trace.events.map(({ event }) => scope === null || 'error' in scope || scope.test(event));
@@ -87,19 +94,26 @@ describe('arrows that a first binding gets right without help', () => {
   }, TIMEOUT_MS);
 
   const cases = [
-    ['000', 'create-pod/diagram.txt', 0, 11],
+    ['000', 'bind', 'create-pod/diagram.txt', 0, 11],
     // "Delete Pod object" and its reply count as wrong: an erratum maps that DELETE to a PUT as well, which is never inferred.
-    ['001 complicate', 'k8s-diagram-collection/diagrams.md', 0, 23],
-    ['001 simple', 'k8s-diagram-collection/diagrams.md', 1, 11],
+    ['001 complicate', 'the search', 'k8s-diagram-collection/diagrams.md', 0, 23],
+    // The vocabulary takes a label at its word, also where the handwritten binding has an erratum.
+    ['001 complicate', 'bind', 'k8s-diagram-collection/diagrams.md', 0, 19],
+    ['001 simple', 'bind', 'k8s-diagram-collection/diagrams.md', 1, 11],
   ] as const;
-  // Only deep runs include the other two cases, which take most of a minute.
+  // Only deep runs include the other cases, which take most of a minute.
   const selected = cases.filter(([name]) => isDeepRun || name === '000');
 
-  test.each(selected)('%s, against the reference system', (name, file, position, rightMin) => {
+  test.each(selected)('%s by %s, against the reference system', (name, binder, file, position, rightMin) => {
     const { diagrams, bindings } = read(file, file.replace(/\.[^.]*$/u, '.bindings.yaml'));
     const diagram = diagrams[position];
     if (diagram === undefined) throw new Error(`${file} has no diagram ${position}`);
-    const { arrows, right, covered, wrong } = measure(diagram, compileContract(diagram, bindings).value, reference);
+    const { arrows, right, covered, wrong } = measure(
+      diagram,
+      compileContract(diagram, bindings).value,
+      reference,
+      BINDERS[binder],
+    );
     process.stdout.write(
       `${name}: ${right} of ${arrows} arrows right, ${covered} covered; not right: ${wrong.join('; ')}\n`,
     );

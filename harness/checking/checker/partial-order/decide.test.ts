@@ -316,9 +316,9 @@ describe('with order-dependent rules, the verdict on a partial order', () => {
         fc.pre(orders !== null);
         const { begun, complete } = clocks;
         const each = orders.map((order) =>
-          outcomes(check(contract, { events: order, begun, ended: complete }, NO_ALIGNMENT)),
+          outcomes(withoutOverlap(check(contract, { events: order, begun, ended: complete }, NO_ALIGNMENT))),
         );
-        const verdict = check(contract, { events, begun, ended: complete }, NO_ALIGNMENT);
+        const verdict = withoutOverlap(check(contract, { events, begun, ended: complete }, NO_ALIGNMENT));
         for (const [key, outcome] of outcomes(verdict)) {
           const all = [...new Set(each.map((one) => one.get(key) ?? 'vacuous'))];
           counters.add(outcome);
