@@ -118,5 +118,9 @@ function fail(stream: ServerHttp2Stream, kind: keyof typeof STATUSES, message: s
   // The round trip through UTF-8 replaces lone surrogates, which encodeURI refuses.
   const status = { 'grpc-status': STATUSES[kind], 'grpc-message': encodeURI(Buffer.from(message).toString()) };
   stream.respond({ ...RESPONSE_HEADERS, ...status }, { endStream: true });
-  stream.resume().close();
+  stream.resume();
+  // Node 26 drops headers that are still queued when their stream is reset.
+  setImmediate(() => {
+    stream.close();
+  });
 }
