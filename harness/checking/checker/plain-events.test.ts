@@ -115,6 +115,10 @@ describe('overlapping runs', () => {
     [PARALLEL, 'AB post, BC load, BC count, CB row, CB total, BA 201'],
     [SAVE, RUN],
     [
+      'A->>B: PUT /notes/{id}; B->>C: PUT /rows/{id}; C-->>B: saved; B-->>A: 201',
+      'AB PUT /notes/$, BC PUT /rows/$, CB saved, BA 201',
+    ],
+    [
       'A->>B: post; loop; B->>C: save; C-->>B: saved; end; B-->>A: 201; opt; B-)D: mail; end',
       'AB post, BC save, CB saved, BC save, CB saved, BA 201, BD mail',
     ],

@@ -40,7 +40,7 @@ function partsByKey(found: Findings): readonly Findings[] {
   const { contract, inside, instances, trace } = found;
   const byKey = groupBy(inside, ({ values }) => JSON.stringify(contract.key.map((name) => values.get(name))));
   const haveKeys = inside.every(({ values }) => contract.key.every((name) => values.has(name)));
-  if (byKey.size < 2 || !haveKeys || trace.events.some(({ event }) => isUnpaired(event))) return [found];
+  if (byKey.size < 2 || !haveKeys || hasLooseReply(found)) return [found];
   const runsByKey = groupBy(instances, ({ key }) => JSON.stringify(contract.key.map((name) => key[name])));
   return [...runsByKey].map(([key, runs]) => {
     const own = (byKey.get(key) ?? []).map((one, index) => ({ ...one, index }));
@@ -49,6 +49,12 @@ function partsByKey(found: Findings): readonly Findings[] {
 }
 
 const isUnpaired = (event: TraceEvent): boolean => event.kind === 'reply' && recordedReplyTo(event) === undefined;
+
+/** Whether an unmatched reply might answer a call of any key. */
+function hasLooseReply({ inside, trace }: Findings): boolean {
+  const matched = new Set(inside.map(({ index }) => index));
+  return trace.events.some(({ event }, index) => isUnpaired(event) && !matched.has(index));
+}
 
 function splitInstances(found: Findings, check: RunCheck): readonly InstanceVerdict[] {
   const { contract, instances, trace } = found;
@@ -59,8 +65,7 @@ function splitInstances(found: Findings, check: RunCheck): readonly InstanceVerd
   const checkBy = (runOf: (event: TraceEvent, index: number) => unknown): readonly InstanceVerdict[] =>
     [...groupBy([...trace.events.entries()], ([index, { event }]) => runOf(event, index))]
       .filter(([run]) => run !== undefined)
-      .flatMap(([, entries]) => check(withDrawnKinds(contract, { events: entries.map(([, one]) => one) }).events))
-      .map((verdict, at) => ({ ...verdict, run: at + 1 }));
+      .flatMap(([, entries]) => check(withDrawnKinds(contract, { events: entries.map(([, one]) => one) }).events));
   const runCount = new Set(split.runs.values()).size;
   const trials = separatingFields(found, runCount).map((name) => ({
     name,
@@ -73,8 +78,14 @@ function splitInstances(found: Findings, check: RunCheck): readonly InstanceVerd
   if (result !== 'fails') return instances.map((one) => undecided(one, `${REASONS[result]}; ${adviceOf(trial)}`));
   // The violation is certain. Separate runs usually show it better than "the first message was repeated".
   const separate = trial?.verdicts ?? checkBy((_, index) => split.runs.get(groups[index] ?? index));
-  return areRuns(separate, runCount) && isClearer(separate, instances) ? separate : instances;
+  return areRuns(separate, runCount) && isClearer(separate, instances) ? numbered(separate) : instances;
 }
+
+/** The runs of each key count from 1. */
+const numbered = (verdicts: readonly InstanceVerdict[]): readonly InstanceVerdict[] =>
+  [...groupBy(verdicts, ({ key }) => JSON.stringify(key)).values()].flatMap((runs) =>
+    runs.map((verdict, at) => ({ ...verdict, run: at + 1 })),
+  );
 
 /** A field such as `level` may have as many values as there are runs by chance. Its parts are then no runs. */
 const areRuns = (verdicts: readonly InstanceVerdict[], count: number): boolean =>
