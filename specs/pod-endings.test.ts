@@ -66,6 +66,24 @@ test('a kubelet may report a pod again for each version that is Unknown', async 
   );
 });
 
+test("a released pod that is reported again is not taken for a user's pod, which is still checked", async () => {
+  const shop = { kind: 'replicaset', name: 'shop' } as const;
+  const steps: Step[] = [
+    { do: 'fault', fault: 'container-exit', ms: 1_453, skip: 0 },
+    { do: 'create', ...shop, replicas: 1 },
+    SETTLE,
+    { do: 'relabel', ...shop },
+    SETTLE,
+    { do: 'fault', fault: 'restart', component: 'kubelet', skip: 0 },
+    { do: 'create', kind: 'pod', name: 'own' },
+    SETTLE,
+  ];
+  expect(await failedProperties(contracts, scenarioOf(steps), [])).toEqual([]);
+  expect(await failedProperties(contracts, scenarioOf(steps), ['reply-before-write'])).toContain(
+    'create-pod/diagram.txt',
+  );
+});
+
 test('an unknown disruption is an error', () => {
   const text = JSON.stringify({ name: 'test', steps: [{ do: 'disrupt', ...FRONT, by: 'fire' }] });
   expect(readScenario(text)).toMatch(/^steps\[0\]: by: expected one of node-pressure, /);
