@@ -32,10 +32,10 @@ const gateFiles = () =>
     readFileSync(file, 'utf8'),
   ]);
 
-/** The verdict without its times and IDs, and the files after `check -u`. */
+/** The verdict without times, IDs and run numbers, which follow the order of the trees, and the files after `check -u`. */
 async function resultOf(source: string) {
   const { specs } = JSON.parse(await run(`check -u --json ${source}`.trim()), (key, value: unknown) =>
-    ['time', 'traceId', 'attributes'].includes(key) ? undefined : value,
+    ['time', 'traceId', 'attributes', 'run'].includes(key) ? undefined : value,
   ) as { specs: { instances: unknown[] }[] };
   const sorted = specs.map((spec) => ({ ...spec, instances: spec.instances.map((one) => JSON.stringify(one)).sort() }));
   return { specs: sorted, files: gateFiles() };
