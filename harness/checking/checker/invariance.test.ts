@@ -62,7 +62,9 @@ const hasExplicitReplies = (events: readonly SourcedEvent[]): boolean =>
 
 /** Runs are split by trace order, so reordering could change the verdict of a trace with several runs. */
 const runsOnce = (contract: Contract, events: readonly SourcedEvent[]): boolean =>
-  check(contract, { events, begun: true, ended: true }).instances.every(({ run }) => run === 1);
+  check(contract, { events, begun: true, ended: true }).instances.every(
+    ({ run, reason = '' }) => run === 1 && !reason.startsWith('runs overlap'),
+  );
 
 test(`a reordering that keeps each participant's order does not change the outcome (${CASES} cases, seed ${SEED})`, () => {
   let [moved, violating] = [0, 0];

@@ -1,7 +1,7 @@
 /** Splits the events of overlapping runs, when nothing in them says which run they belong to. */
 import { FAIL, type Term } from '../algebra/terms.ts';
 import { sendOf } from '../algebra/occurrence.ts';
-import { occurrencesOf, stepTerm, type End, type Machine } from '../automaton/step.ts';
+import { baseOf, occurrencesOf, stepTerm, type End, type Machine } from '../automaton/step.ts';
 
 /** An event, or one of its ends. */
 export interface SplitStep {
@@ -103,7 +103,9 @@ class SplitSearch {
   /** A run opens with a request of the first sender. If that is in a loop, the loop's label says whether it may overlap. */
   readonly #opensRun = (message: number): boolean => {
     const { contract, recurring } = this.#machine;
-    return !recurring.has(message) && contract.messages[message]?.from === contract.messages[0]?.from;
+    return (
+      !recurring.has(baseOf(this.#machine, message)) && contract.messages[message]?.from === contract.messages[0]?.from
+    );
   };
 
   #fail(): void {
