@@ -13,6 +13,8 @@ export default function buildCli() {
   delete process.env.NODE_EXTRA_CA_CERTS;
   // Our tests must stay out of a job's summary.
   delete process.env.GITHUB_STEP_SUMMARY;
+  // Reports show the time. With one date for the whole run, a test can compare the reports of two commands.
+  process.env.SOURCE_DATE_EPOCH ??= String(Math.floor(Date.now() / 1000));
   // specs/diagrams.test.ts leaves the conformance summary here, for the teardown.
   process.env.ASDRAWN_SUMMARY_FILE = join(tmpdir(), `asdrawn-summary-${randomUUID()}.txt`);
   execFileSync(process.execPath, ['harness/cli/bundle.mjs'], { cwd: join(import.meta.dirname, '../..') });
