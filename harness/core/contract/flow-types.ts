@@ -67,8 +67,16 @@ export interface Flow {
   readonly start: number | undefined;
   /** Each pod has its own run. Otherwise the diagram draws several pods, and the first ones are followed. */
   readonly isForEachPod: boolean;
+  /** The replica counts that the first arrow names, as in `replicas=3` or `scale from 3 to 5`. */
+  readonly replicas?: ReplicaCounts | undefined;
   /** The loops, by fragment index, whose count is not checked because each iteration is a run of its own. */
   readonly uncounted?: readonly number[];
+}
+
+/** The desired number of replicas after a request, and before it. */
+export interface ReplicaCounts {
+  readonly desired: number;
+  readonly before?: number | undefined;
 }
 
 /** How the vocabulary read an arrow, in words. */
