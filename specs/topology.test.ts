@@ -33,7 +33,7 @@ test(`${FILE}: every connection has a message`, () => {
 // Mermaid's parser is asynchronous and slow to load, so the vocabulary has its result as a module.
 test(`${FILE}: the vocabulary has these routes (after an edit, run REWRITE=1 npm test -- topology)`, () => {
   const source = [
-    `/** Generated from ${FILE} by specs/topology.test.ts. The pairs of traced names, folded and sorted, that exchange messages. */`,
+    `/** Generated from ${FILE} by specs/topology.test.ts. The traced names that exchange messages. */`,
     'export const CONNECTIONS: readonly string[] = [',
     ...drawn.map((route) => `  '${route}',`),
     '];\n',

@@ -1,4 +1,4 @@
-/** Generated from specs/topology.mmd by specs/topology.test.ts. The pairs of traced names, folded and sorted, that exchange messages. */
+/** Generated from specs/topology.mmd by specs/topology.test.ts. The traced names that exchange messages. */
 export const CONNECTIONS: readonly string[] = [
   'apiserver - controllermanager',
   'apiserver - deploymentcontroller',
@@ -8,6 +8,7 @@ export const CONNECTIONS: readonly string[] = [
   'apiserver - replicasetcontroller',
   'apiserver - scheduler',
   'apiserver - user',
+  'controllermanager - garbagecollector',
   'controllermanager - replicasetcontroller',
   'docker - kubelet',
 ];
