@@ -19,6 +19,7 @@ const ADVICE = {
     text: 'no run follows the diagram here, so update it or, if it is right, fix the code',
     command: 'update',
   },
+  flow: { text: 'correct the diagram, unless this control plane is meant to work as it is drawn' },
   names: {
     text: 'the trace may have this message under another name; if so, say which it is, or else fix the code',
     command: 'settle',
@@ -37,6 +38,7 @@ const ADVICE = {
 export function likelyCauseOf(spec: SpecVerdict, { arrow, instances: [first] }: Cause, isUnproven: boolean): Advice {
   const { events, violations } = first;
   const kind = violations[0]?.kind;
+  if (spec.isOfObjects === true) return ADVICE.flow;
   if (RULE_KINDS.has(kind)) return ADVICE.rule;
   const holds = spec.instances.some(({ outcome, taken }) => outcome === 'conforms' && (arrow?.index ?? -1) in taken);
   if (mayBeAccepted(first, spec.instances)) return ADVICE.path;

@@ -62,7 +62,7 @@ const TRUE: Readonly<Record<string, readonly [arrows: string, ...unchecked: stri
     kube-apiserver-->>ControllerManager: New Deployment
     ControllerManager->>kube-apiserver: Create ReplicaSet
     kube-apiserver->>etcd: Store ReplicaSet
-    ControllerManager->>kube-apiserver: Create 3 pods
+    ControllerManager->>kube-apiserver: Create 2 pods
     kube-apiserver->>etcd: Store Pods (Pending)
     loop for each pod
     Scheduler->>kube-apiserver: Watch for Pods with no node

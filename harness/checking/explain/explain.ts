@@ -262,7 +262,9 @@ function orderLines(contract: Contract): string[] {
   const ordered = [...new Set((contract.ordered ?? []).map(pairText))];
   return [
     ORDERS[contract.order],
-    ...bridged.map((pair) => `${pair}, implied by an unobservable message`),
+    ...bridged.map(
+      (pair) => `${pair}, ${contract.flow ? 'as steps in the life of one pod' : 'implied by an unobservable message'}`,
+    ),
     ...ordered.map((pair) => `${pair}, required by the binding`),
     ...overtakingLines(contract),
   ];

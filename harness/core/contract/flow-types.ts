@@ -57,7 +57,16 @@ export interface FlowStep {
   readonly changesPod?: boolean;
   /** A correct run may lack it. */
   readonly isOptional?: boolean;
+  /** To how many objects it happens: `times` in all, or for each pod that the change concerns. */
+  readonly count?: { readonly times: number; readonly isPerReplica: boolean; readonly isExact: boolean } | undefined;
+  /** The desired count that it gives its workload. */
+  readonly desired?: number | undefined;
+  /** What the label of its branch says about the pods of the workload. */
+  readonly guard?: Balance | undefined;
 }
+
+/** The pods of a workload, compared with its desired count. */
+export type Balance = 'too few' | 'too many' | 'as desired';
 
 /** The rules by which a diagram's runs follow objects. See docs/kubernetes/vocabulary.md. */
 export interface Flow {
@@ -67,10 +76,12 @@ export interface Flow {
   readonly start: number | undefined;
   /** Each pod has its own run. Otherwise the diagram draws several pods, and the first ones are followed. */
   readonly isForEachPod: boolean;
-  /** The replica counts that the first arrow names, as in `replicas=3` or `scale from 3 to 5`. */
+  /** The replica counts that the diagram is about, as in `replicas=3` or `scale from 3 to 5`. */
   readonly replicas?: ReplicaCounts | undefined;
   /** The loops, by fragment index, whose count is not checked because each iteration is a run of its own. */
   readonly uncounted?: readonly number[];
+  /** The lines of the guards on replicas that are not checked. */
+  readonly unguarded?: readonly number[];
 }
 
 /** The desired number of replicas after a request, and before it. */

@@ -64,9 +64,15 @@ export function onlyIfSure(verdict: SpecVerdict): SpecVerdict {
     const { waiver, ...rest } = verdict;
     return { ...rest, outcome: 'inconclusive', ...(waiver && { reason: waiver.reason }) };
   }
-  if (outcome !== 'conforms' || unchecked === 0) return verdict;
   const notes = unchecked === 1 ? 'the note' : `the ${unchecked} notes`;
-  return { ...verdict, outcome: 'inconclusive', reason: `something was not checked (see ${notes})` };
+  const reason = unchecked === 0 ? untakenBranch(verdict) : `something was not checked (see ${notes})`;
+  return outcome === 'conforms' && reason !== undefined ? { ...verdict, outcome: 'inconclusive', reason } : verdict;
+}
+
+/** A false arrow of a Kubernetes diagram could hide in a branch that no run takes. */
+function untakenBranch({ arrows, isOfObjects }: SpecVerdict): string | undefined {
+  const arrow = isOfObjects && arrows.find(({ status }) => status === 'unseen');
+  return arrow && `no run takes "${arrow.text}" (${arrow.file}:${arrow.line})`;
 }
 
 /** Whether the run's coverage is below its threshold. A run of only some tests is not held to it. */

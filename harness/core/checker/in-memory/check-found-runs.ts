@@ -1,18 +1,19 @@
 /** Checks a trace whose source says which events form a run. */
 import { groupsOf } from '../../base/collections/index.ts';
-import { placeName, type Contract } from '../../contract/index.ts';
+import type { Contract } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
 import { violates } from '../correlation/trial.ts';
 import { answers } from '../matching/error-replies.ts';
 import { matchEvents } from '../matching/match-events.ts';
 import { type MatchedEvent, type MatcherOptions } from '../matching/matcher.ts';
+import { checkAmounts, withFalseClaims, type ClaimResult } from '../monitor/amounts.ts';
 import type { SourceRun } from '../monitor/source-run.ts';
 import { latestTimes } from '../monitor/time-limits.ts';
-import type { Counted } from '../summary/counted.ts';
 import type { Findings } from '../summary/findings.ts';
 import { notDrawn, withoutImplicitReplies } from '../summary/unmatched.ts';
 import { checkRun, type MonitoredRun, type RunSurroundings } from './check-run.ts';
+import { arrowsWithoutRoute, uncheckedClaims, withWhatHappened } from './object-findings.ts';
 import type { CheckOptions } from './options.ts';
 import type { RunInput } from '../../source.ts';
 
@@ -49,8 +50,16 @@ export function checkFoundRuns(input: RunsInput, options: CheckOptions): Finding
     standing: preconditions,
     reason: null,
     isSingleTrace: true,
-    counted: runs.length === 0 ? [] : uncountedLoops(contract),
-    instances: [...instances, ...notDrawn(contract, undrawn, inside, instances)],
+    counted: uncheckedClaims(
+      contract,
+      instances,
+      checked.flatMap(({ claims }) => claims),
+    ),
+    instances: [
+      ...arrowsWithoutRoute(contract, events),
+      ...instances,
+      ...notDrawn(contract, undrawn, inside, instances),
+    ],
   };
 }
 
@@ -60,13 +69,18 @@ function checkAll(
   runs: readonly SourceRun[],
   surroundings: RunSurroundings,
   options: CheckOptions,
-): readonly MonitoredRun[] {
+): readonly (MonitoredRun & { readonly claims: readonly ClaimResult[] })[] {
   const { alignment = ALIGNMENT_BOUNDS } = options;
   let instancesMax = alignment.instancesMax;
   return runs.map((run) => {
-    const checked = checkRun(contract, run, surroundings, { ...options, alignment: { ...alignment, instancesMax } });
-    if (checked.verdict !== undefined && violates(checked.verdict)) instancesMax = Math.max(0, instancesMax - 1);
-    return checked;
+    const { verdict, events } = checkRun(contract, run, surroundings, {
+      ...options,
+      alignment: { ...alignment, instancesMax },
+    });
+    if (verdict === undefined) return { verdict, events, claims: [] };
+    if (violates(verdict)) instancesMax = Math.max(0, instancesMax - 1);
+    const claims = checkAmounts(contract, run, verdict);
+    return { verdict: withFalseClaims(contract, withWhatHappened(contract, run, verdict), claims), events, claims };
   });
 }
 
@@ -91,10 +105,3 @@ function numbered(verdicts: readonly InstanceVerdict[]): InstanceVerdict[] {
     return { ...verdict, run };
   });
 }
-
-const uncountedLoops = (contract: Contract): Counted[] =>
-  (contract.flow?.uncounted ?? []).map((loop) => ({
-    key: `the count of the loop at ${placeName(contract, contract.fragments?.[loop])} was not checked, because each pod or request in it has its own run`,
-    isUnchecked: true,
-    count: 1,
-  }));

@@ -1,4 +1,5 @@
 /** The one type in which a source hands a run to the monitor. */
+import type { ContractMessage } from '../../contract/index.ts';
 import type { MatchedEvent, Values } from '../matching/matcher.ts';
 
 /** One pass through a diagram, as a source found it. The source says what belongs to it, but not whether that is right. */
@@ -9,6 +10,10 @@ export interface SourceRun {
   readonly events: readonly RunEvent[];
   /** By message. An excuse allows an arrow to be absent. It never allows one to be out of order. */
   readonly excuses: ReadonlyMap<number, Excuse>;
+  /** By message, for those that name a number of objects or have a guard on one. */
+  readonly amounts?: ReadonlyMap<number, Amounts>;
+  /** Says what the system did in place of a message that is missing. */
+  readonly insteadOf?: (message: ContractMessage) => string | undefined;
   /** No more events will come, so a required message without an event is missing. */
   readonly isComplete: boolean;
 }
@@ -37,4 +42,16 @@ export interface Excuse {
   readonly reason: string;
   /** The excuse holds only if this message is absent too: a call that did happen still needs its reply. */
   readonly unless?: number;
+}
+
+/** The numbers behind one message, over all runs of the same change. Each is absent if the trace cannot tell. */
+export interface Amounts {
+  /** The objects that the message happened to. */
+  readonly objects?: readonly string[];
+  /** The number of pods that the change concerns. */
+  readonly size?: number | undefined;
+  /** The desired counts that its events wrote. */
+  readonly desired?: readonly number[];
+  /** How many pods were missing. Negative if there were too many. */
+  readonly shortfall?: number | undefined;
 }

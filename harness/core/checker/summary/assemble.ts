@@ -94,6 +94,7 @@ export function assemble(
     ...(left === 0 ? {} : { unlisted: left }),
     key: contract.key,
     ...listGroups(contract),
+    ...(contract.flow && { isOfObjects: true }),
     counts: { events, taken, outside: events - inside },
     unmatched: hints ? traffic(findings) : [],
     ...(hints && !isVacuous && listUndrawnWrites(tally?.undrawnWrites ?? undrawnWrites(findings))),

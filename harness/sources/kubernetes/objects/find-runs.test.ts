@@ -126,13 +126,16 @@ describe('--sure', () => {
     expect(outcomesOf('create, get, bind', 'create bind')).toEqual(['conforms', 'inconclusive']);
   });
 
-  test('passes if it is in a branch that no run took, or below a break that was taken', () => {
-    expect(outcomesOf('create, opt cold cache, pull, end, start', LIFE)).toEqual(['conforms', 'conforms']);
-    expect(outcomesOf('create, break enough, bind, end, start', 'create bind')).toEqual(['conforms', 'conforms']);
+  test('fails if it is in a branch that no run took, or below a break that was taken', () => {
+    expect(outcomesOf('create, opt cold cache, pull, end, start', LIFE)).toEqual(['conforms', 'inconclusive']);
+    expect(outcomesOf('create, break enough, bind, end, start', 'create bind')).toEqual(['conforms', 'inconclusive']);
   });
 
-  test('fails for a count of pods, which is not checked', () => {
-    expect(outcomesOf('deploy, loop 3 times, replica, end', 'deploy: replica:a')).toEqual(['conforms', 'inconclusive']);
+  test('fails for a range of pods, which is not checked', () => {
+    expect(outcomesOf('deploy, loop up to 3 times, replica, end', 'deploy: replica:a')).toEqual([
+      'conforms',
+      'inconclusive',
+    ]);
     expect(outcomesOf('deploy, loop each, replica, end', 'deploy: replica:a')).toEqual(['conforms', 'conforms']);
   });
 });

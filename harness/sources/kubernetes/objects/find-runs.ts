@@ -5,10 +5,12 @@ import type { MatchedEvent } from '../../../core/checker/matching/matcher.ts';
 import { withoutLateTriggers } from '../../../core/checker/matching/triggers.ts';
 import type { RunInput } from '../../../core/source.ts';
 import type { SourceRun } from '../../../core/checker/monitor/source-run.ts';
+import { amountsOf } from './amounts.ts';
+import { insteadOf } from './instead.ts';
 import { excusesOf } from './excuses.ts';
 import { historyOf, KINDS, type Episode } from './history.ts';
 import { eventsOfRun, type OtherEvents } from './run-events.ts';
-import { originOf, runsStartingAt, type ObjectEvent, type RunObjects } from './run-objects.ts';
+import { originOf, runsStartingAt, type EventsOf, type ObjectEvent, type RunObjects } from './run-objects.ts';
 
 /** Starts a run at each event of the first arrow, and gives it the events of its objects. */
 export function findObjectRuns(flow: Flow, { contract, events, matched, isComplete }: RunInput): readonly SourceRun[] {
@@ -29,11 +31,19 @@ export function findObjectRuns(flow: Flow, { contract, events, matched, isComple
   for (const first of startsAmong(byMessage.find((_, message) => message === flow.start))) {
     // The restart in "start, crash, start" does not begin a run of its own.
     if (claimed.has(first.matched.index)) continue;
-    for (const objects of runsStartingAt(first, flow, (message) => byFamily[message]?.get(first.fact.family) ?? [])) {
+    const eventsOf: EventsOf = (message) => byFamily[message]?.get(first.fact.family) ?? [];
+    for (const objects of runsStartingAt(first, flow, eventsOf)) {
       const run = { ...objects, exceptions: exceptionsOf(contract, flow, objects, triggers) };
       const own = eventsOfRun(contract, flow, run, others);
       for (const { index, doubt } of own) if (doubt === undefined) claimed.add(index);
-      runs.push({ key: keyOf(run), events: own, excuses: excusesOf(contract, flow, run), isComplete });
+      runs.push({
+        key: keyOf(run),
+        events: own,
+        excuses: excusesOf(contract, flow, run),
+        amounts: amountsOf(flow, run, eventsOf),
+        insteadOf: (message) => insteadOf(contract, message, first.fact, { events, history }),
+        isComplete,
+      });
     }
   }
   return runs;
@@ -48,12 +58,13 @@ function candidatesOf(
   { steps }: Flow,
   { message, all, others }: { readonly message: number; readonly all: readonly ObjectEvent[]; others: OtherEvents },
 ): readonly ObjectEvent[] {
-  const { change, isStanding } = steps[message] ?? {};
+  const { action, change, isStanding } = steps[message] ?? {};
   const replies = messages.filter(({ replyOf, match }) => replyOf === message && match.status !== undefined);
   const isDrawnFailure = (call: MatchedEvent): boolean =>
     replies.some(({ index }) => others.repliesTo(call, index).some((reply) => reply.messages.includes(index)));
   return (isStanding === true ? [] : all)
     .filter(({ matched, fact }) => matches(matched, message) && (change ?? fact.change) === fact.change)
+    .filter(({ fact }) => action !== 'scale' || fact.change !== 'image')
     .filter(({ matched, fact }) => !fact.isFailed || matched.sourced.event.kind === 'lost' || isDrawnFailure(matched));
 }
 

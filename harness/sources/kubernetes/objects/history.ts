@@ -22,6 +22,8 @@ export interface Episode {
   readonly setbacks: Set<string>;
   /** The workload returned to the image of an existing ReplicaSet. */
   isRollback?: boolean;
+  /** The desired count of the workload before and after the user's request. */
+  replicas?: { readonly before: number; readonly desired: number; readonly isDeletion: boolean } | undefined;
   readonly createdPods: Names[];
   /** The pods that got a final phase before any deletion. A kubelet also reports one during every graceful deletion. */
   readonly endedPods: Set<string | undefined>;
@@ -45,6 +47,10 @@ export interface Fact {
   readonly change: Change | undefined;
   /** The store's revision that it wrote or delivers. */
   readonly revision: Attribute | undefined;
+  /** The desired count that it writes. */
+  readonly desired: number | undefined;
+  /** How many pods its sender found missing. Negative if there were too many. */
+  readonly shortfall: number | undefined;
 }
 
 const ATTRIBUTES = {
@@ -56,6 +62,7 @@ const ATTRIBUTES = {
   node: 'k8s.node.name',
   container: 'container.name',
   desired: 'k8s.replicas.desired',
+  current: 'k8s.replicas.current',
   image: 'container.image.name',
   paused: 'k8s.deployment.paused',
   phase: 'k8s.pod.phase',
@@ -182,8 +189,13 @@ function record(exchange: Exchange, families: Map<string, Family>): Fact | undef
     mayBeRetry,
     change,
     revision,
+    desired: numberOf(values.desired),
+    shortfall: numberOf(Number(values.desired) - Number(values.current)),
   };
 }
+
+const numberOf = (value: Attribute | undefined): number | undefined =>
+  Number.isFinite(Number(value)) ? Number(value) : undefined;
 
 /** Updates the family's state, and returns what the event changed. */
 function applyTo(family: Family, exchange: Exchange, keys: readonly string[]): Change | undefined {
@@ -266,8 +278,15 @@ function recordSpec(
   const change = changeBetween(before, after);
   if (change === 'image') episode.isRollback = [...specs.values()].some(({ image }) => image === after.image);
   specs.set(key, after);
-  if (text.startsWith('user>') && isIdle(before, after)) episode.excuse ??= 'the workload needed no pod';
+  if (text.startsWith('user>')) recordRequest(episode, before, { ...after, isDeletion: text.includes(' DELETE ') });
   return change;
+}
+
+function recordRequest(episode: Episode, before: Values, after: Values & { readonly isDeletion: boolean }): void {
+  if (isIdle(before, after)) episode.excuse ??= 'the workload needed no pod';
+  const desired = numberOf(after.desired);
+  episode.replicas =
+    desired === undefined ? undefined : { before: Number(before.desired ?? 0), desired, isDeletion: after.isDeletion };
 }
 
 const isIdle = ({ desired = 0 }: Values, after: Values): boolean =>

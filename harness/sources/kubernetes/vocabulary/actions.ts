@@ -55,6 +55,10 @@ export const ACTIONS: Readonly<Record<Action, ActionRow>> = {
   message: { kind: 'event', entry: { match: 'kind != "reply" && from != to' } },
 };
 
+/** The kind of a label's action, if it has one. */
+export const kindOf = ({ action }: { readonly action?: Action | undefined }): ActionRow['kind'] | undefined =>
+  action && ACTIONS[action].kind;
+
 /** The action of a request, by its method and the part of its path after the resource. The first row that fits applies. */
 export const REQUESTS: readonly (readonly [RegExp, Action])[] = [
   [/^WATCH |^GET .*\bwatch\b/, 'watch'],

@@ -4,14 +4,15 @@ import type { Arrow } from '../../../core/contract/arrows/drawing.ts';
 import { NEEDS_REVIEW } from '../../../core/contract/arrows/unsettled.ts';
 import type { BindingContent, MessageDetails } from '../../../core/contract/binding/binding.ts';
 import type { Interpreted } from '../../../core/contract/compile/sources.ts';
-import { foldName, quoted } from '../../../core/contract/patterns/names.ts';
+import { describesError } from '../../../core/contract/patterns/error-words.ts';
+import { readStatusRule } from '../../../core/contract/patterns/status-rule.ts';
+import { foldName } from '../../../core/contract/patterns/names.ts';
 import { findRequest } from '../../../core/contract/patterns/request-line.ts';
 import type { Lifeline } from '../../../core/contract/types.ts';
-import { ACTIONS } from './actions.ts';
-import { kindOf, nearestPhrases, readLabels } from './labels.ts';
+import { ACTIONS, kindOf } from './actions.ts';
+import { readLabels } from './labels.ts';
 import { meaningsOf, type Meaning } from './meanings.ts';
 import { asWorkload, componentOf, OTHER, type Component } from './names.ts';
-import type { ArrowReading } from '../../../core/contract/flow-types.ts';
 
 /** Adds the vocabulary's participants and entries. A binding with `instance` keeps the requests and names as drawn. */
 export function withVocabulary(
@@ -26,7 +27,9 @@ export function withVocabulary(
   const bound = new Map(own.bound);
   for (const meaning of meanings.filter(({ isBound }) => !isBound)) {
     const details = meaning.call === undefined ? entryOf(meaning, content) : replyEntry(meaning, bound);
-    if (details !== undefined) bound.set(meaning.arrow.index, { details, path: ['vocabulary'] });
+    const nesting = isOutsideCalls(meaning, meanings) && { inside: false };
+    if (details !== undefined)
+      bound.set(meaning.arrow.index, { details: { ...details, ...nesting }, path: ['vocabulary'] });
   }
   return {
     bound,
@@ -35,6 +38,12 @@ export function withVocabulary(
     lifelines: own.lifelines.map((lifeline, at) => traced(lifeline, components[at] ?? OTHER, isKeyed)),
   };
 }
+
+/** A write belongs to its own request, and not to an earlier one whose reply is drawn further down. */
+const isOutsideCalls = (meaning: Meaning, all: readonly Meaning[]): boolean =>
+  kindOf(meaning) === 'store' &&
+  meaning.cause !== undefined &&
+  !all.some(({ call }) => call?.arrow === meaning.cause?.arrow);
 
 /** In a diagram without the API server, an arrow to a controller is a request about its objects. */
 function componentsOf(lifelines: readonly Lifeline[]): readonly Component[] {
@@ -63,18 +72,20 @@ function arrowOf(meaning: Meaning, all: readonly Meaning[]): Arrow {
   };
 }
 
-/** A reply without a label stands for a success. */
+/** A reply without a label stands for a success, and one such as `rejected` for any error. */
 function replyEntry(
-  { words, call }: Meaning,
+  { words, text, call }: Meaning,
   bound: ReadonlyMap<number | undefined, Bound>,
 ): MessageDetails | undefined {
-  return words === '' && omissionOf(bound.get(call?.arrow.index)?.details ?? {}) === null
-    ? { status: 'OK' }
-    : undefined;
+  if (omissionOf(bound.get(call?.arrow.index)?.details ?? {}) !== null) return undefined;
+  if (words === '') return { status: 'OK' };
+  return describesError(words) && readStatusRule(text) === undefined ? { status: 'error' } : undefined;
 }
 
 /** A pod has no API group, and its status is always patched. Only a scheduler's patch can be a binding. */
 const NO_SECOND_FORM = /apps\/pods| PUT .*pods.*status$|^(?!scheduler)\w+ PATCH /;
+
+const PREFIXES: Readonly<Partial<Record<string, string>>> = { pods: '/api/v1/namespaces/*', other: '/...' };
 
 function entryOf(meaning: Meaning, { parameters = {}, instance }: BindingContent): MessageDetails {
   const { action, parts = [], noun = 'pods', reason = NEEDS_REVIEW } = meaning;
@@ -84,8 +95,8 @@ function entryOf(meaning: Meaning, { parameters = {}, instance }: BindingContent
   const kind = noun.slice(0, -1);
   const fill = (pattern: string): string =>
     pattern
-      .replace('OBJECTS', `${noun === 'pods' ? '/api' : '/apis/apps'}/v1/namespaces/*/RESOURCE`)
-      .replace('RESOURCE', noun)
+      .replace('OBJECTS', `${PREFIXES[noun] ?? '/apis/apps/v1/namespaces/*'}/RESOURCE`)
+      .replace('RESOURCE', meaning.foreignKind ?? noun)
       .replace('NAME', Object.hasOwn(parameters, kind) ? `{${kind}}` : '*');
   const { match, or, ...rest } = ACTIONS[action].entry;
   const when = fill([rest.when, ...conditionsOf(meaning)].filter(Boolean).join(' && '));
@@ -100,26 +111,11 @@ function entryOf(meaning: Meaning, { parameters = {}, instance }: BindingContent
   };
 }
 
-const conditionsOf = ({ watchType, phase, isTerminating }: Meaning): string[] =>
+const conditionsOf = ({ action, watchType, phase, isTerminating }: Meaning): string[] =>
   [
     watchType && `k8s.watch.type == "${watchType}"`,
-    phase && `k8s.pod.phase == "${phase}"`,
+    // A write need not record the phase.
+    phase &&
+      (action === 'persist' ? `(!has(k8s.pod.phase) || k8s.pod.phase == "${phase}")` : `k8s.pod.phase == "${phase}"`),
     isTerminating && 'has(k8s.deletion.started)',
   ].filter((condition) => condition !== undefined);
-
-/** Says how each arrow was read, for `explain` and for the notes of a verdict. */
-export const readingsOf = (meanings: readonly Meaning[]): ArrowReading[] =>
-  meanings
-    .filter(({ isBound, call }) => !isBound && call === undefined)
-    .map((meaning) => ({ drawn: meaning.arrow.drawn, text: readingText(meaning) }));
-
-function readingText(meaning: Meaning): string {
-  const { action, parts, noun, change, phase, watchType, cause, reason } = meaning;
-  if (reason !== undefined) return `not checked: ${reason}`;
-  if (action === undefined) {
-    const nearest = nearestPhrases(meaning).map(quoted).join(', ');
-    return `not in the vocabulary; ${nearest === '' ? 'it has no phrase between these participants' : `nearest phrases: ${nearest}`}`;
-  }
-  const details = [noun, change, phase, watchType, cause && `the change of line ${cause.arrow.at.line}`];
-  return parts?.join(', ') ?? `${action} (${details.filter(Boolean).join(', ')})`;
-}

@@ -1,11 +1,12 @@
 /** Decides which objects each message of a diagram is about, and which messages race. */
 import type { ArrowPlan } from '../../../core/contract/compile/arrow-plans.ts';
 import { enclosingOperands, type PlacedOperand } from '../../../core/contract/drawn-operands.ts';
-import { pairsOf } from '../../../core/contract/ordering/order.ts';
-import type { Contract, ContractMessage, Node } from '../../../core/contract/types.ts';
-import { mapChildren, messagesIn, nodesOf } from '../../../core/contract/walk-term.ts';
-import { kindOf } from './labels.ts';
-import { has, lastOnNode, type Meaning } from './meanings.ts';
+import type { Contract, ContractMessage } from '../../../core/contract/types.ts';
+import { kindOf } from './actions.ts';
+import { claimsOf, replicasOfDiagram } from './amounts.ts';
+import { withLoopsOfRun, uncheckedGuards } from './fragments.ts';
+import { has, isLike, lastOnNode, type Meaning } from './meanings.ts';
+import { chains, races } from './orders.ts';
 import { PHASES } from './phrases.ts';
 import type { Action, FlowStep } from '../../../core/contract/flow-types.ts';
 
@@ -25,10 +26,11 @@ export function withFlow(contract: Contract, meanings: readonly Meaning[], plans
   );
   const inputOf = (drawn: number): Meaning | undefined =>
     inputs.findLast(({ arrow }) => arrow.drawn < drawn && isWithin(around(drawn), around(arrow.drawn)));
-  const steps = contract.messages.flatMap(({ drawn }) =>
-    [byArrow[drawn] ?? []].flat().map((step) => ({ ...step, input: messageOf(inputOf(drawn)) })),
-  );
   const first = start && meanings[start.drawn];
+  const claims = meanings.map((one) => claimsOf(one, { first, all: meanings, operands: around(one.arrow.drawn) }));
+  const steps = contract.messages.flatMap(({ drawn }) =>
+    [byArrow[drawn] ?? []].flat().map((step) => ({ ...step, ...claims[drawn], input: messageOf(inputOf(drawn)) })),
+  );
   // The pod of the first arrow is known, so only the other pods can be several.
   const known = first?.noun === 'pods' ? byArrow[first.arrow.index]?.objects : undefined;
   const isOfOtherPod = ({ resource, objects }: FlowStep): boolean => resource === 'pods' && objects !== known;
@@ -36,27 +38,28 @@ export function withFlow(contract: Contract, meanings: readonly Meaning[], plans
   const ofOtherRuns = [...steps.entries()]
     .filter(([message, step]) => message === start?.index || step.isInput === true || isOfOtherPod(step))
     .map(([message]) => message);
-  const loops = loopsOverRuns(contract.term, ofOtherRuns);
+  const { term, uncounted } = withLoopsOfRun(contract, steps, ofOtherRuns);
   return {
     ...contract,
     key: [],
     instance: 'key',
     runs: 'once',
-    bridged: [],
-    term: withoutCounts(contract.term, loops),
+    bridged: chains(contract.messages, steps),
+    term,
     messages: contract.messages.map((one) => (one === start ? withOwner(one, meanings) : one)),
     unordered: [...contract.unordered, ...races(contract.messages, steps)],
     flow: {
       steps,
       start: start?.index,
       isForEachPod: isOnePod && !meanings.some((one) => isRepeat(one, meanings)),
-      uncounted: loops.filter(({ min, max }) => min > 1 || max !== null).flatMap(({ fragment }) => fragment ?? []),
+      replicas: first && replicasOfDiagram(first, meanings),
+      uncounted,
+      unguarded: uncheckedGuards(contract, steps),
     },
   };
 }
 
 type Around = (arrow: number) => readonly PlacedOperand[];
-type Loop = Node & { readonly kind: 'loop' };
 
 /** Whether an arrow is in every branch that another arrow is in. A `rect` or a loop is no branch. */
 const isWithin = (own: readonly PlacedOperand[], other: readonly PlacedOperand[]): boolean =>
@@ -65,21 +68,6 @@ const isWithin = (own: readonly PlacedOperand[], other: readonly PlacedOperand[]
   );
 
 const BRANCHES: readonly string[] = ['alt', 'opt', 'break', 'par', 'critical'];
-
-/** The loops whose iterations are about other pods or further requests. A run sees only its own. */
-const loopsOverRuns = (term: Node, messages: readonly number[]): readonly Loop[] =>
-  nodesOf(term)
-    .filter((node) => node.kind === 'loop')
-    .filter(
-      (loop) => (loop.each ?? loop.parallel) !== undefined || messagesIn(loop).some((one) => messages.includes(one)),
-    );
-
-function withoutCounts(node: Node, loops: readonly Loop[]): Node {
-  const loop = loops.find((one) => one === node);
-  if (loop === undefined) return mapChildren(node, (child) => withoutCounts(child, loops));
-  const { body, min, fragment } = loop;
-  return { kind: 'loop', body: withoutCounts(body, loops), min: Math.min(min, 1), max: null, fragment, keyed: false };
-}
 
 function stepOf(meaning: Meaning, all: readonly Meaning[], steps: readonly FlowStep[], around: Around): FlowStep {
   const { action, noun, change, call, from, arrow } = meaning;
@@ -115,9 +103,6 @@ const changesPod = (one: Meaning): boolean =>
   one.cause === undefined &&
   (has([one], 'persist') || ['write', 'runtime'].includes(String(kindOf(one))));
 
-const isLike = (one: Meaning, other: Meaning): boolean =>
-  (['action', 'noun', 'change', 'phase', 'route'] as const).every((field) => one[field] === other[field]);
-
 /** Whether the arrow does to a further object what an earlier arrow did. */
 const isRepeat = (meaning: Meaning, all: readonly Meaning[]): boolean =>
   has([meaning], 'create', 'delete', 'bind') &&
@@ -151,6 +136,8 @@ const OPTIONAL: readonly ((meaning: Meaning, above: readonly Meaning[]) => boole
     meaning.phase !== 'Running' &&
     has(lastOnNode(above), 'stop container', 'remove container', 'container exits'),
   isReaction,
+  // An arrow on no route is reported once, and not by every run.
+  ({ action }) => action === 'message',
 ];
 
 /** A copy directly below, or a copy of a runtime call while the container has not been stopped. */
@@ -202,36 +189,25 @@ function objectsOf(meaning: Meaning, above: readonly Meaning[], steps: readonly 
   return steps.find((_, at) => at === last?.arrow.index)?.objects ?? 'old';
 }
 
-/** A diagram in which an owner acts says nothing about objects that have no such owner. */
+/** A diagram in which an owner acts says nothing about objects that have no such owner, unless its first arrow says so. */
 function withOwner(start: ContractMessage, meanings: readonly Meaning[]): ContractMessage {
-  const first = meanings[start.drawn];
-  if (first?.noun === 'deployments' || (first?.action === 'create' && first.from.role === 'user')) return start;
+  const condition = ownerCondition(meanings[start.drawn], meanings);
+  if (condition === undefined) return start;
+  const { when = 'true' } = start.match;
+  return { ...start, match: { ...start.match, when: `${condition} && (${when})`.replace(' && (true)', '') } };
+}
+
+const BARE = /\b(stand ?alone|bare|naked|unmanaged|unowned|ownerless|(without|no) (an? )?(owner|controller))/;
+
+function ownerCondition(first: Meaning | undefined, meanings: readonly Meaning[]): string | undefined {
+  if (first?.noun === 'deployments' || (first?.action === 'create' && first.from.role === 'user')) return undefined;
+  if (BARE.test(String(first?.words))) return '!has(k8s.replicaset.name) && !has(k8s.deployment.name)';
   const read = meanings.filter(({ action }) => action !== undefined);
   const owner = OWNERS.find(([, acts]) => read.some(acts))?.[0];
-  if (owner === undefined) return start;
-  const { when = 'true' } = start.match;
-  return { ...start, match: { ...start.match, when: `has(k8s.${owner}.name) && (${when})`.replace(' && (true)', '') } };
+  return owner && `has(k8s.${owner}.name)`;
 }
 
 const OWNERS: readonly (readonly [string, (meaning: Meaning) => boolean])[] = [
   ['deployment', ({ noun, from }) => [noun, from.watches].includes('deployments')],
   ['replicaset', ({ noun, route }) => noun === 'replicasets' || /^(controller|workload)>/.test(route)],
 ];
-
-/** The API server sends a change to its watchers and to the writer in any order. */
-function races(messages: readonly ContractMessage[], steps: readonly FlowStep[]): Contract['unordered'] {
-  const indexes = messages.map(({ index }) => index);
-  const isWatch = (index: number): boolean => steps[index]?.action === 'watch';
-  const isNews = (index: number): boolean => isWatch(index) || messages[index]?.kind === 'reply';
-  const isFanOut = ([one, other]: readonly (ContractMessage | undefined)[]): boolean =>
-    one?.from === other?.from && one?.to !== other?.to;
-  return pairsOf(indexes, indexes)
-    .filter(([one, other]) => one < other)
-    .filter(
-      (pair) =>
-        pair.some((index) => steps[index]?.isStanding === true) ||
-        (pair.some((index) => steps[index]?.action === 'report change') &&
-          pair.some((index) => messages[index]?.kind === 'reply')) ||
-        (pair.some(isWatch) && pair.every(isNews) && isFanOut(pair.map((index) => messages[index]))),
-    );
-}

@@ -1,7 +1,9 @@
 /** Completes each label from the arrows around it: `write` stores the request above it, and a watch delivers it. */
-import { kindOf, type Label } from './labels.ts';
+import { kindOf } from './actions.ts';
+import type { Label } from './labels.ts';
 import type { Noun } from './names.ts';
-import { anyOf, DELETION_WORDS, INTERNAL, PHASES } from './phrases.ts';
+import { anyOf, DELETION_WORDS, PHASES } from './phrases.ts';
+import { INTERNAL } from './routes.ts';
 import type { Action, Change } from '../../../core/contract/flow-types.ts';
 
 /** An arrow with everything that its events must have. */
@@ -54,6 +56,10 @@ export function meaningsOf(labels: readonly Label[]): readonly Meaning[] {
 export const has = (labels: readonly Label[], ...actions: readonly Action[]): boolean =>
   labels.some(({ action }) => actions.some((one) => one === action));
 
+/** Whether two arrows say the same, perhaps about different objects. */
+export const isLike = (one: Meaning, other: Meaning): boolean =>
+  (['action', 'noun', 'change', 'phase', 'route'] as const).every((field) => one[field] === other[field]);
+
 const lastWrite = (above: readonly Meaning[], noun?: Noun): Meaning | undefined =>
   above.findLast((one) => kindOf(one) === 'write' && (noun ?? one.noun) === one.noun);
 
@@ -75,8 +81,8 @@ const DOWN = anyOf('down|decrease|reduce|fewer|scale in|old|replicaset v1|zero|(
 const UP = anyOf('up|increase|more|scale out|new|replicaset v2');
 
 /** The direction that an arrow states, in words or as two counts such as `3 → 2`. */
-function directionOf({ words, arrow, to }: Label): Change | undefined {
-  const [, before, after] = /\b(\d+) ?(?:→|-+>|=>|to) ?(\d+)/.exec(arrow.text) ?? [];
+function directionOf({ words, text: label, to }: Label): Change | undefined {
+  const [, before, after] = /\b(\d+) ?(?:→|-+>|=>|to) ?(\d+)/.exec(label) ?? [];
   if (before !== undefined) return Number(after) < Number(before) ? 'scale-down' : 'scale-up';
   const text = `${to.age ?? ''} ${words}`;
   if (DOWN.test(text)) return 'scale-down';
@@ -114,10 +120,16 @@ function scaled(label: Label, { below }: Context): Partial<Meaning> {
   const isOfDeployment = label.from.role === 'user' && ![label.noun, label.to.watches].includes('replicasets');
   if (isOfDeployment && SERVER_SIDE_APPLY.test(label.words) && addsReplicaSet(below))
     return { action: 'create', noun: 'deployments' };
-  return { noun: isOfDeployment ? 'deployments' : 'replicasets', change: directionOf(label) ?? effectsIn(below)[0] };
+  const [effect, ...others] = new Set(effectsIn(below));
+  // A user's request above both a creation and a deletion may be either kind of scaling.
+  const implied = label.from.role === 'user' && others.length > 0 ? undefined : effect;
+  return { noun: isOfDeployment ? 'deployments' : 'replicasets', change: directionOf(label) ?? implied };
 }
 
 const phaseRow = ({ words }: Label): (typeof PHASES)[number] | undefined => PHASES.find(([named]) => named.test(words));
+
+const statedPhase = (label: Label, noun: Noun | undefined): string | undefined =>
+  noun === 'pods' && !DELETION_WORDS.test(label.words) ? phaseRow(label)?.[1] : undefined;
 
 /** A status without a phase is `Running` if the container was just started. */
 function reported(label: Label, { above }: Context): Partial<Meaning> {
@@ -142,24 +154,28 @@ const isDrawnTwice = ({ route }: Label, { above, below }: Context): boolean =>
 
 /** Only a pod is marked for deletion. A workload is removed at once. */
 function stored(label: Label, { above }: Context): Partial<Meaning> {
+  const request = above.findLast(({ to, call }) => to.role === 'api' && call === undefined);
+  if (label.noun === undefined && request?.noun === 'other') return { action: undefined, reason: request.reason };
   const { cause, noun } = causedBy(label.noun, above);
   if (cause === undefined || above.some((one) => one.cause === cause && kindOf(one) === 'store'))
     return { noun, phase: phaseRow(label)?.[1], ...(DELETION_WORDS.test(label.words) && { isTerminating: true }) };
   const isFinal = cause.action === 'delete' && (noun !== 'pods' || cause.from.role === 'kubelet');
-  return { cause, noun, action: isFinal ? 'remove' : 'persist' };
+  return { cause, noun, action: isFinal ? 'remove' : 'persist', phase: statedPhase(label, noun) };
 }
 
 function watched(label: Label, context: Context): Partial<Meaning> {
   const isReversed = ['api', 'etcd'].includes(label.to.role);
   const watcher = isReversed ? label.from : label.to;
-  const { cause, noun = watcher.watches } = causedBy(
-    [label.from.watches, watcher.watches].includes('pods') ? 'pods' : label.noun,
-    context.above,
-  );
+  // `new Deployment` is no event for a scheduler, but `new Deployment with pending Pods` is.
+  const isOfPods = [label.from.watches, watcher.watches].includes('pods') && !namesOnlyWorkload(label);
+  const { cause, noun = watcher.watches } = causedBy(isOfPods ? 'pods' : label.noun, context.above);
   if (isReversed && opensWatch(label, context)) return { action: 'open watch', noun };
   const isOnNode = ['kubelet', 'node'].includes(watcher.role);
   return { isReversed, noun, ...deliveryOf({ ...label, noun }, cause, isOnNode) };
 }
+
+const namesOnlyWorkload = ({ noun, words }: Label): boolean =>
+  noun !== undefined && !/\b(pod|container|binding)/.test(words);
 
 /** A watch is the request itself if its event is drawn too, or if it is drawn above the start of the flow. */
 function opensWatch({ arrow }: Label, { above, below }: Context): boolean {

@@ -3,8 +3,12 @@ import { foldName } from '../../../core/contract/patterns/names.ts';
 import { plainLabel } from '../../../core/contract/patterns/spellings.ts';
 import type { Lifeline, Selector } from '../../../core/contract/types.ts';
 import type { Resource } from '../../../core/contract/flow-types.ts';
+import { inEnglish } from './languages.ts';
 
-/** A `workload`, `pod` or `node` is an object that is drawn as a participant. Requests to it go to the API server. */
+/**
+ * A `workload`, `pod` or `node` is an object that is drawn as a participant. Requests to it go to the API server. An
+ * `other` is a real component that is not traced.
+ */
 export type Role =
   | 'user'
   | 'api'
@@ -16,7 +20,8 @@ export type Role =
   | 'workload'
   | 'pod'
   | 'node'
-  | 'other';
+  | 'other'
+  | 'unknown';
 
 /** What a participant stands for. `watches` and `manages` are the resources of its arrows that name none. */
 export interface Component {
@@ -75,19 +80,32 @@ const COMPONENTS: readonly (readonly [RegExp, Component])[] = [
   [/\b(replicaset|replication) (controller|ctrl)/, REPLICASET_CONTROLLER],
   [/\bdeploy(ment)? (controller|ctrl)/, DEPLOYMENT_CONTROLLER],
   [/\b(controller|ctrl|autoscaler|manager)\b/, OTHER],
-  [/\b(kubectl|user|you|dev|developer|client|admin|administrator|engineer|cli|helm|ci)\b/, component('user', 'User')],
+  [
+    /\b(hpa|vpa|(core)?dns|ingress|load balancer|lb|endpoints?|iptables|ipvs|network|storage|volumes?|pvc?|metrics)\b/,
+    OTHER,
+  ],
+  [/\b(c ?advisor|pleg|runc|shim|oci|kernel|auth[nz]?|authen\w+|authori\w+|rbac|cache|reflector|git|github)\b/, OTHER],
+  [/\b((stateful|daemon) ?set|(cron ?)?job|config ?map|secret)s?\b/, OTHER],
+  [
+    /\b(kubectl|user|you|dev|developer|client|admin|administrator|engineer|operator|ops|sre|cli|helm|ci)\b/,
+    component('user', 'User'),
+  ],
   [/\breplicasets?\b/, asWorkload(REPLICASET_CONTROLLER)],
   [/\bdeployments?\b/, asWorkload(DEPLOYMENT_CONTROLLER)],
   [/\b(pods?|containers?|app|application|process)\b/, { ...component('pod', 'Docker', 'ApiServer'), ...OF_PODS }],
   [/\b(nodes?|workers?)\b/, { ...component('node', 'Kubelet', 'ApiServer'), ...OF_PODS }],
 ];
 
+/** The first words of a name that is written as one, such as `kubeapiserver`. */
+const JOINED =
+  /\bkube(?=api|sched|controller|proxy)|(deployment|replicaset|container)(?=controller|runtime)|controller(?=manager)|garbage(?=coll)/g;
+
 /** The component that a participant's label names, or else its ID or traced name. An actor of any name is the user. */
 export function componentOf({ label, traced, isActor }: Lifeline): Component {
   const rows = [label, ...traced.map(({ name }) => name)]
-    .map(wordsOf)
+    .map((name) => wordsOf(name).replace(JOINED, '$& ').replace(/ +/g, ' ').trim())
     .flatMap((name) => COMPONENTS.filter(([pattern]) => pattern.test(name)));
-  const named = rows[0]?.[1] ?? (isActor === true ? component('user', 'User') : OTHER);
+  const named = rows[0]?.[1] ?? (isActor === true ? component('user', 'User') : component('unknown'));
   return { ...named, age: ageIn(wordsOf(label)) };
 }
 
@@ -106,7 +124,7 @@ export const LABEL_LENGTH_MAX = 300;
 
 /** A name or label as lower-case words with one space between them: `createRS()` is `create replicaset`. */
 export const wordsOf = (text: string): string =>
-  plainLabel(text.slice(0, LABEL_LENGTH_MAX))
+  inEnglish(plainLabel(text.slice(0, LABEL_LENGTH_MAX)))
     .replaceAll('\\n', ' ')
     .replace(/([a-z])([A-Z])|([A-Z])([A-Z][a-z]{2})|([a-z]{2})(\d)/g, '$1$3$5 $2$4$6')
     .toLowerCase()
@@ -118,13 +136,13 @@ export const wordsOf = (text: string): string =>
 export type Noun = Resource | 'nodes' | 'other';
 
 const NOUNS: readonly (readonly [Noun, RegExp])[] = [
-  ['deployments', /\bdeployments?\b|\bdeploy ya?ml|(?<=kubectl \w+ )deploy\b/],
-  ['replicasets', /\breplicasets?\b/],
+  ['deployments', /\bdeployments?\b(?! (s )?(pod|replicaset))|\bdeploy ya?ml|(?<=kubectl \w+ )deploy\b/],
+  ['replicasets', /\breplicasets?\b(?! (s )?pod)/],
   ['pods', /\b(pods?|podspecs?|containers?|bindings?|kubectl run)\b/],
   ['nodes', /(?<!\b(to|on|for|no|without) (\w+ )?)\bnodes?\b(?! (name|assign|bind|select))/],
   [
     'other',
-    /\b(service|svc|endpoint|ingress|secret|config ?map|volume|pvc?|(cron)?job|(stateful|daemon) ?set|lease|hpa|crd?|custom resource|pdb|quota|metric|log|token|certificate)s?\b|(?<=(create|delete) )namespace|(?<=(create|record|emit|post) )events?\b/,
+    /\b(service|svc|endpoint|ingress|secret|config ?map|volume|pvc?|(cron)?job|(stateful|daemon) ?set|lease|hpa|crd?|custom resource|pdb|quota|heartbeat|metric|log|token|certificate)s?\b|(?<=(create|delete) )namespace|(?<=(create|record|emit|post) (an? )?)events?\b/,
   ],
 ];
 
@@ -138,6 +156,18 @@ const FOLLOWED_KIND =
 export function nounOfLabel(text: string): Noun | undefined {
   const kind = KIND.exec(plainLabel(text.slice(0, LABEL_LENGTH_MAX)))?.[1];
   return kind === undefined || FOLLOWED_KIND.test(kind) ? nounIn(wordsOf(text)) : 'other';
+}
+
+/** The kinds that any component may write, beside its own work. */
+const HOUSEKEEPING = /^(event|lease|heartbeat|metric|log|token|certificate|volume|pvc?|persistentvolume)/;
+
+/** The plural of the kind that a label names, as in a path. Undefined if every component may write that kind. */
+export function foreignKindOf(text: string): string | undefined {
+  const [named] = NOUNS.filter(([noun]) => noun === 'other').flatMap(
+    ([, pattern]) => pattern.exec(wordsOf(text)) ?? [],
+  );
+  const kind = foldName(KIND.exec(plainLabel(text))?.[1] ?? named ?? '');
+  return kind === '' || HOUSEKEEPING.test(kind) ? undefined : kind.replace(/s?$/, 's');
 }
 
 /** The first resource that these words name. */

@@ -1,10 +1,11 @@
 /** Reads a diagram in the words of Kubernetes, and adds the exceptions and runs that go with them. */
 import type { Sources, Vocabulary } from '../../../core/contract/compile/sources.ts';
 import type { Contract } from '../../../core/contract/types.ts';
-import { readingsOf, withVocabulary } from './entries.ts';
+import { withVocabulary } from './entries.ts';
 import { sharedExceptions } from './exceptions.ts';
 import { withFlow } from './flow.ts';
 import type { Meaning } from './meanings.ts';
+import { readingsOf } from './readings.ts';
 
 /** A list of steps has no arrows to read, and gets only the exceptions. */
 export const readKubernetes: Vocabulary['read'] = (own, content, { dialect }) => {
@@ -16,7 +17,7 @@ export const readKubernetes: Vocabulary['read'] = (own, content, { dialect }) =>
 function withRules(own: Contract, sources: Sources, meanings: readonly Meaning[]): Contract {
   const messages = own.messages.filter(({ entry }) => entry === undefined);
   const exceptions = [...sharedExceptions(messages, sources), ...(own.exceptions ?? [])];
-  const readings = readingsOf(meanings);
+  const readings = readingsOf(meanings, own.drawn);
   const contract = { ...own, ...(readings.length > 0 && { readings }), ...(exceptions.length > 0 && { exceptions }) };
   const hasOwnRuns = sources.content.instance !== undefined || meanings.length === 0;
   return hasOwnRuns ? contract : withFlow(contract, meanings, sources.plans);

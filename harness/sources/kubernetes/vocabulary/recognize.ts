@@ -2,7 +2,7 @@ import type { Diagram } from '../../../core/diagram/index.ts';
 import { drawingOf } from '../../../core/contract/arrows/drawing.ts';
 import { foldName } from '../../../core/contract/patterns/names.ts';
 import { findRequest } from '../../../core/contract/patterns/request-line.ts';
-import { componentOf, usualNameOf, wordsOf } from './names.ts';
+import { usualNameOf, wordsOf } from './names.ts';
 
 const KUBERNETES_WORD = /\b(kube\w*|k8s|etcd|pods?|replicasets?|deployments?)\b/;
 const TRACED_LABEL =
@@ -17,7 +17,7 @@ export function isInKubernetesWords(diagram: Diagram): boolean {
   const { lifelines, arrows } = drawingOf(diagram);
   const texts = [...lifelines.map(({ label }) => label), ...arrows.map(({ text }) => text)];
   if (!texts.some((text) => KUBERNETES_WORD.test(wordsOf(text)))) return false;
-  const known = lifelines.filter((one) => componentOf(one).role !== 'other');
+  const known = lifelines.filter((one) => usualNameOf(one) !== '');
   const hasTracedNames = known.every((one) => one.traced.some(({ name }) => foldName(name) === usualNameOf(one)));
   const hasTracedLabels = arrows.every(({ line, text }) => line === 'dashed' || isTraced(text));
   return known.length > 1 && !(hasTracedNames && hasTracedLabels);

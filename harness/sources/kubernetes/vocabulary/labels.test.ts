@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { readDocument } from '../../../notations/index.ts';
 import { compileContract } from '../../index.ts';
 import { explainContract } from '../../../checking/explain/index.ts';
-import { PHRASES } from './phrases.ts';
+import { ROUTES } from './routes.ts';
 
 test.each([
   ['kubectl->>kube-apiserver: kubectl create deploy web --image=web:v2', 'create (deployments)'],
@@ -38,7 +38,7 @@ test.each([
   ['API->>Scheduler', 'Pod: explode', 'Pod: my-app-1', 'watch'],
   ['API->>Scheduler', 'start Pod', 'Pod needs scheduling', 'watch'],
   ['API->>Scheduler', 're-encrypt Pod', 're-schedule Pod', 'watch'],
-  ['API->>Scheduler', '删除 Pod', 'Pod ✅', 'watch'],
+  ['API->>Scheduler', '拒绝 Pod', 'Pod ✅', 'watch'],
   ['API->>Kubelet', 'hide the assigned Pod', 'start the assigned Pod', 'watch'],
   ['API->>Kubelet', 'Pod is not deleted', 'Pod is deleted', 'watch'],
   ['Scheduler->>API', 'cancel the watch', 'open a watch', 'watch'],
@@ -58,6 +58,6 @@ test.each([
 
 test('the manual lists every phrase that is offered', () => {
   const manual = readFileSync('docs/kubernetes/vocabulary.md', 'utf8');
-  const examples = PHRASES.flatMap(({ example }) => example ?? []);
+  const examples = [...ROUTES.values()].flatMap((route) => route.examples);
   expect(examples.filter((example) => !manual.includes(`\`${example}\``))).toEqual([]);
 });

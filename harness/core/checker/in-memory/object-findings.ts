@@ -1,0 +1,70 @@
+/** What a verdict on Kubernetes objects has besides the order of each run: numbers, routes, and what happened instead. */
+import { placeName, type Contract, type ContractMessage } from '../../contract/index.ts';
+import type { SourcedEvent } from '../../trace/index.ts';
+import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
+import { compare } from '../matching/compare.ts';
+import type { ClaimResult } from '../monitor/amounts.ts';
+import type { SourceRun } from '../monitor/source-run.ts';
+import type { Counted } from '../summary/counted.ts';
+import { nameArrow } from '../violations/messages.ts';
+
+/** Adds to each missing message what the system did in its place. */
+export function withWhatHappened({ messages }: Contract, run: SourceRun, verdict: InstanceVerdict): InstanceVerdict {
+  const explained = (violation: Violation): Violation => {
+    const message = messages.find(({ drawn }) => drawn === violation.arrow);
+    const instead = violation.kind === 'missing' && message !== undefined ? run.insteadOf?.(message) : undefined;
+    return instead === undefined ? violation : { ...violation, text: `${violation.text}; ${instead}` };
+  };
+  return { ...verdict, violations: verdict.violations.map(explained) };
+}
+
+/** An arrow between components that never talk is false, whichever branch or operation it is drawn in. */
+export function arrowsWithoutRoute(contract: Contract, events: readonly SourcedEvent[]): InstanceVerdict[] {
+  const { flow, messages, drawn } = contract;
+  const violationsOf = (message: ContractMessage): Violation[] => {
+    const compared = events
+      .filter(({ event }) => event.from !== event.to)
+      .map(({ event }) => ({ from: event.from, differs: compare(contract, message, event).join() }));
+    if (compared.some(({ differs }) => differs === '')) return [];
+    const senders = new Set(compared.filter(({ differs }) => differs === 'sender').map(({ from }) => from));
+    const { from, to } = drawn[message.drawn] ?? {};
+    const instead = senders.size === 0 ? '' : `; ${to} hears only from ${[...senders].join(', ')}`;
+    const text = `${nameArrow(drawn, message.drawn)} cannot happen: ${from} and ${to} exchange no messages${instead}`;
+    return [{ kind: 'no-such-connection', arrow: message.drawn, event: null, mustFollow: null, expected: [], text }];
+  };
+  const violations = messages
+    .filter(({ index, match }) => flow?.steps[index]?.action === 'message' && match.when !== 'false')
+    .flatMap(violationsOf);
+  const none = { key: {}, run: 1, events: 0, expected: [], excerpt: [], taken: {} };
+  return violations.length === 0 ? [] : [{ ...none, outcome: 'violates', reason: 'topology', violations }];
+}
+
+/** The notes on what no run has checked. `--sure` counts them. */
+export function uncheckedClaims(
+  contract: Contract,
+  instances: readonly InstanceVerdict[],
+  claims: readonly ClaimResult[],
+): Counted[] {
+  const { flow, fragments = [], drawn, messages } = contract;
+  const taken = new Set(instances.flatMap((instance) => Object.keys(instance.taken)));
+  const unknown = new Set(claims.map(({ arrow }) => arrow));
+  for (const { arrow, result } of claims) if (result !== 'unknown') unknown.delete(arrow);
+  const notes = [
+    ...(flow?.uncounted ?? []).map(
+      (loop) =>
+        `the count of the loop at ${placeName(contract, fragments[loop])} was not checked, because each pod or request in it has its own run`,
+    ),
+    ...(flow?.unguarded ?? []).map(
+      (line) =>
+        `the guard in line ${line} was not checked; write "too few Pods" or "too many Pods" above the arrow that creates or deletes one`,
+    ),
+    ...[...unknown].map(
+      (arrow) =>
+        `the number of replicas in ${placeName(contract, drawn[arrow])} was not checked; that takes an undisturbed run with the count that the first arrow names`,
+    ),
+    ...(new Set(messages.map((one) => one.drawn)).size < 2 && taken.size > 0
+      ? ['nothing was checked beyond the arrow that starts a run']
+      : []),
+  ];
+  return instances.length === 0 ? [] : notes.map((key) => ({ key, isUnchecked: true, count: 1 }));
+}

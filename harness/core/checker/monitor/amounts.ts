@@ -1,0 +1,73 @@
+/** Compares what a diagram says about replicas with the numbers of a run. */
+import { counted } from '../../base/text/index.ts';
+import type { Balance, Contract, FlowStep } from '../../contract/index.ts';
+import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
+import { nameArrow } from '../violations/messages.ts';
+import type { Amounts, SourceRun } from './source-run.ts';
+
+/** One claim of an arrow in one run. It is `unknown` if the run lacks the number. */
+export interface ClaimResult {
+  readonly arrow: number;
+  readonly result: 'holds' | 'unknown' | Pick<Violation, 'kind' | 'text'>;
+}
+
+type Result = ClaimResult['result'] | undefined;
+
+/** The claims of the arrows that the run has taken. */
+export function checkAmounts({ flow, messages }: Contract, run: SourceRun, { taken }: InstanceVerdict): ClaimResult[] {
+  return [...(run.amounts ?? [])].flatMap(([message, amounts]) => {
+    const [step, arrow = -1] = [flow?.steps[message], messages[message]?.drawn];
+    if (step === undefined || !(arrow in taken)) return [];
+    const results = [checkGuard(step, amounts), checkCount(step, amounts, run), checkDesired(step, amounts, run)];
+    return results.filter((result) => result !== undefined).map((result) => ({ arrow, result }));
+  });
+}
+
+/** The verdict with a violation for each claim that is false. */
+export function withFalseClaims(
+  { drawn }: Contract,
+  verdict: InstanceVerdict,
+  claims: readonly ClaimResult[],
+): InstanceVerdict {
+  const violations = claims.flatMap(({ arrow, result }): Violation[] => {
+    if (typeof result === 'string') return [];
+    const text = `${nameArrow(drawn, arrow)} ${result.text}`;
+    return [
+      {
+        kind: result.kind,
+        arrow,
+        event: null,
+        mustFollow: null,
+        expected: [],
+        change: text.replace(/ \(\S+:\d+\)/u, ''),
+        text,
+      },
+    ];
+  });
+  if (violations.length === 0) return verdict;
+  return { ...verdict, outcome: 'violates', violations: [...verdict.violations, ...violations] };
+}
+
+function checkGuard({ guard }: FlowStep, { shortfall }: Amounts): Result {
+  if (guard === undefined || shortfall === undefined) return guard && 'unknown';
+  const actual: Balance = shortfall > 0 ? 'too few' : 'too many';
+  const text = `happened when the pods were ${actual}, but its branch is for pods that are ${guard}`;
+  return actual === guard ? 'holds' : { kind: 'wrong-branch', text };
+}
+
+function checkCount({ count }: FlowStep, { objects, size }: Amounts, { isComplete }: SourceRun): Result {
+  if (count === undefined) return undefined;
+  const factor = count.isPerReplica ? size : 1;
+  if (objects === undefined || factor === undefined) return 'unknown';
+  const needed = count.times * factor;
+  const text = `happened to ${counted(objects.length, 'object')}, not to ${needed}`;
+  if (objects.length < needed) return isComplete ? { kind: 'missing', text } : 'unknown';
+  return objects.length > needed && count.isExact ? { kind: 'repeated', text } : 'holds';
+}
+
+function checkDesired(step: FlowStep, { desired = [] }: Amounts, { isComplete }: SourceRun): Result {
+  if (step.desired === undefined) return undefined;
+  if (desired.includes(step.desired)) return 'holds';
+  const text = `set the replicas to ${[...new Set(desired)].join(' and ')}, not to ${step.desired}`;
+  return desired.length > 0 && isComplete ? { kind: 'wrong-value', text } : 'unknown';
+}

@@ -1,0 +1,201 @@
+// Each false diagram of Kubernetes fails at its false arrow, and the true one beside it passes with everything checked.
+import { beforeAll, expect, test } from '@jest/globals';
+import { check } from '../../harness/checking/driver/index.ts';
+import { onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
+import { compileContract, readBinding, readDocument, type Contract, type Trace } from '../../harness/index.ts';
+import { simulateLifecycle } from './testing/lifecycle.ts';
+
+let trace: Trace;
+beforeAll(async () => {
+  trace = await simulateLifecycle();
+});
+
+function contractOf(arrows: string, binding = ''): Contract {
+  const [diagram] = readDocument(`sequenceDiagram\n${arrows.replaceAll(' | ', '\n')}\n`, 'flow.mmd').value;
+  const bindings = binding === '' ? [] : readBinding(binding, 'flow.bindings.yaml').value;
+  const { value, diagnostics } = compileContract(diagram!, bindings, { vocabulary: true });
+  expect(diagnostics).toEqual([]);
+  return value;
+}
+
+const sureVerdictOf = (arrows: string, binding = ''): SpecVerdict =>
+  onlyIfSure(check(contractOf(arrows, binding), trace));
+
+const violationsOf = ({ instances }: SpecVerdict): string[] =>
+  instances.flatMap(({ violations }) => violations.slice(0, 1).map(({ text }) => text));
+
+const POD = 'User->>API: create Pod';
+const WEB = 'User->>API: create Deployment';
+const BIND = 'Scheduler->>API: bind Pod';
+const START = 'Kubelet->>Runtime: start container';
+const RS = 'ReplicaSetController->>API';
+const DC = 'DeploymentController->>API';
+const SCALE = 'User->>API: scale the Deployment';
+const DELETE = 'User->>API: delete Pod';
+const STOP = 'Kubelet->>Runtime: stop container';
+
+/** The false diagram, what its violation says, and the true diagram. */
+const PAIRS: Readonly<Record<string, readonly [string, RegExp, string]>> = {
+  'a route that does not exist': [
+    `${POD} | ${BIND} | Scheduler->>Kubelet: here you are`,
+    /"here you are".*Kubelet hears only from ApiServer/,
+    `${POD} | ${BIND} | API->>Kubelet: Pod assigned`,
+  ],
+  'such a route in a branch': [
+    `${POD} | opt in a hurry | Scheduler->>Kubelet: go | end | ${START}`,
+    /"go".*Scheduler and Kubelet exchange no messages/,
+    `${POD} | opt in a hurry | ${BIND} | end | ${START}`,
+  ],
+  'such a route as the first arrow': [
+    `User->>Scheduler: create Pod | ${BIND}`,
+    /"create Pod".*exchange no/,
+    `${POD} | ${BIND}`,
+  ],
+  'an untraced component that starts the container': [
+    `${POD} | ${BIND} | kubeproxy->>Runtime: start container`,
+    /"start container".*sent by Kubelet/,
+    `${POD} | ${BIND} | API->>kubeproxy: new endpoint | ${START}`,
+  ],
+  'another sender': [`${WEB} | ${DC}: create Pod`, /sent by ReplicaSetController/, `${WEB} | ${RS}: create Pod`],
+  'another kind': [
+    `${WEB} | ${DC}: create StatefulSet`,
+    /"create StatefulSet".*POST replicasets/,
+    `${WEB} | ${DC}: create ReplicaSet | ${DC}: record an Event`,
+  ],
+  'an event of another kind': [
+    `${WEB} | API->>Scheduler: new Deployment`,
+    /"new Deployment"/,
+    `${WEB} | API->>Scheduler: the Deployment's Pods are pending`,
+  ],
+  'a stored phase': [
+    `${POD} | API->>etcd: store Pod (Running)`,
+    /"store Pod/,
+    `${POD} | API->>etcd: store Pod (Pending)`,
+  ],
+  'a refusal in words': [`${POD} | API-->>User: denied`, /"denied"/, `${POD} | API-->>User: stored, no errors`],
+  'a late reply': [
+    `${POD} | ${BIND} | API->>etcd: write | API-->>User: Pod created`,
+    /"Pod created"/,
+    `${POD} | API-->>User: Pod created | ${BIND} | API->>etcd: write`,
+  ],
+  'a reply below the start of the container': [
+    `${POD} | ${START} | API-->>User: 201, Pod running`,
+    /"201, Pod running"/,
+    `${POD} | ${START} | API-->>User: Pod running`,
+  ],
+  'a number of pods': [
+    `${WEB} | ${RS}: create three Pods`,
+    /to 2 objects, not to 3/,
+    `${WEB} | ${RS}: create two Pods`,
+  ],
+  'too small a number': [
+    `${WEB} | ${RS}: create a single Pod`,
+    /not to 1/,
+    `${WEB} | ${DC}: create a single ReplicaSet | ${RS}: create one Pod per replica`,
+  ],
+  'the count of a loop': [
+    `${WEB} | loop 3 times | ${RS}: create Pod | end`,
+    /not to 3/,
+    `${WEB} | loop 2 times | ${RS}: create Pod | ${BIND} | end`,
+  ],
+  'a ReplicaSet for each replica': [
+    `${WEB} | loop for each replica | ${DC}: create ReplicaSet | end`,
+    /to 1 object, not to 2/,
+    `${WEB} | loop for each replica | ${RS}: create Pod | end`,
+  ],
+  'a loop over pods that happens to none': [
+    `${WEB} | loop for each pod | ${DC}: bind Pod | end`,
+    /"bind Pod"/,
+    `${WEB} | loop for each pod | ${BIND} | end`,
+  ],
+  'all pods, where scaling adds one': [
+    `${SCALE} from 2 to 3 | ${RS}: create 3 Pods`,
+    /to 1 object, not to 3/,
+    `${SCALE} from 2 to 3 | ${RS}: create 1 Pod`,
+  ],
+  'another desired count': [
+    `${WEB} (replicas=2) | ${DC}: create ReplicaSet (replicas=1)`,
+    /set the replicas to 2, not to 1/,
+    `${WEB} (replicas=2) | ${DC}: create ReplicaSet with 2 replicas`,
+  ],
+  'swapped guards': [
+    `${SCALE} | alt current > desired | ${RS}: create Pod | else current < desired | ${RS}: delete Pod | end`,
+    /when the pods were too (few|many)/,
+    `${SCALE} | alt desired > current | ${RS}: create Pod | else too many Pods | ${RS}: delete Pod | end`,
+  ],
+  'an arrow above its cause': [
+    `${POD} | ${START} | ${BIND}`,
+    /"bind Pod".*"start container"/,
+    `${POD} | ${BIND} | ${START}`,
+  ],
+  'a stop above its cause': [
+    `${SCALE} down | ${STOP} | ${RS}: delete Pod`,
+    /"delete Pod".*"stop container"/,
+    `${SCALE} down | ${RS}: delete Pod | ${STOP}`,
+  ],
+  'a bare pod that is replaced': [
+    `User->>API: delete a bare Pod | ${RS}: create Pod`,
+    /"create Pod".*takes no part/,
+    `${DELETE} | ${RS}: create Pod`,
+  ],
+  Chinese: [
+    '用户->>API服务器: 请求创建Pod | 调度器->>API服务器: 创建 Pod',
+    /创建 Pod.*sent by User/,
+    '用户->>API服务器: 请求创建Pod | API服务器->>etcd: 存储Pod数据 | 调度器->>API服务器: 将 Pod 绑定到节点 | kubelet->>容器运行时: 拉取镜像并启动容器',
+  ],
+  Japanese: [
+    `${POD} | Kubelet->>Runtime: コンテナを起動 | Kubelet->>Runtime: イメージをプル`,
+    /イメージをプル/,
+    `User->>API: Deployment を作成する | ${RS}: Pod を 2 つ作成 | API->>Scheduler: Pod の作成を通知 | Kubelet->>API: ステータスを Running に更新`,
+  ],
+  Korean: [
+    `${POD} | Kubelet->>API: 파드를 노드에 할당`,
+    /sent by Scheduler/,
+    `사용자->>API 서버: 파드 생성 요청 | 스케줄러->>API 서버: 파드를 노드에 할당 | Kubelet->>Runtime: 컨테이너 시작`,
+  ],
+};
+
+test.each(Object.entries(PAIRS))('%s violates', (_, [wrong, says]) => {
+  const verdict = sureVerdictOf(wrong);
+  expect([verdict.outcome, violationsOf(verdict)[0]]).toEqual(['violates', expect.stringMatching(says)]);
+});
+
+test.each(Object.entries(PAIRS))('%s has a true sibling, which passes', (_, [, , right]) => {
+  const verdict = sureVerdictOf(right);
+  expect([verdict.outcome, violationsOf(verdict), verdict.unchecked && verdict.remarks]).toEqual([
+    'conforms',
+    [],
+    undefined,
+  ]);
+});
+
+test.each([
+  ['an unknown participant', `${POD} | ${BIND} | API->>Reaper: new Pod`, /"Reaper" is no known component/],
+  ['two readings', `${WEB} | ${RS}: create Pod and bind it | ${BIND}`, /line 3 is not in the vocabulary/],
+  ['a denial', `${POD} | ${BIND} | Kubelet->>Runtime: コンテナを起動しない`, /line 4 is not in the vocabulary/],
+  ['only a first arrow', `${POD} | API->>kube-proxy: new Pod`, /nothing was checked beyond/],
+  ['a branch that no run takes', `${POD} | ${BIND} | opt slow | ${STOP} | end`, /no run takes "stop container"/],
+  ['a guard that is not read', `${WEB} | opt replicas > 7 | ${RS}: create Pod | end`, /guard in line 3/],
+  ['a count that no run has', `${WEB} (replicas=4) | ${RS}: create 9 Pods`, /number of replicas in line 3/],
+])('%s conforms, but not with --sure', (_, arrows, says) => {
+  const { outcome, reason, remarks } = sureVerdictOf(arrows);
+  expect(check(contractOf(arrows), trace).outcome).toBe('conforms');
+  expect([outcome, [reason, ...remarks].join('\n')]).toEqual(['inconclusive', expect.stringMatching(says)]);
+});
+
+test('the binding that an unread arrow is offered declares the gap', () => {
+  const arrows = `${POD} | ${BIND} | Kubelet->>Runtime: grab "it": now`;
+  const [, binding] = /bind it with (.*)/.exec(sureVerdictOf(arrows).remarks.join('\n'))!;
+  expect(sureVerdictOf(arrows, binding).outcome).toBe('conforms');
+});
+
+test.each([
+  [`${WEB} with 3 replicas`, { desired: 3 }],
+  [`${WEB} | ${DC}: create ReplicaSet (replicas: 4)`, { desired: 4 }],
+  [`User->>API: kubectl scale deploy/web-2 --replicas=5 | ${RS}: create 2 more Pods`, { desired: 5, before: 3 }],
+  [`${SCALE} 3 → 1`, { desired: 1, before: 3 }],
+  [`${WEB} | ${RS}: create 2 Pods`, undefined],
+  [`User->>API: set image nginx:1.19 to 1.20 | ${DC}: scale the old ReplicaSet to 0`, undefined],
+])('"%s" is about the replicas %j', (arrows, replicas) => {
+  expect(contractOf(`${arrows} | ${BIND}`).flow?.replicas).toEqual(replicas);
+});
