@@ -1,5 +1,5 @@
 /** Says whether the code, the diagram or the binding is the likeliest cause of a violation. */
-import { mayBeAccepted, type SpecVerdict, type ViolationKind } from '../core/verdict/index.ts';
+import { mayBeAccepted, type ArrowVerdict, type SpecVerdict, type ViolationKind } from '../core/verdict/index.ts';
 import type { Cause } from './causes.ts';
 import { unmatchedTraffic } from './summary.ts';
 
@@ -44,10 +44,13 @@ export function likelyCauseOf(spec: SpecVerdict, { arrow, instances: [first] }: 
   if (mayBeAccepted(first, spec.instances)) return ADVICE.path;
   if (isUnproven && events > 0 && !holds) return ADVICE.guess;
   if (spec.binding !== null || arrow === undefined || holds) return ADVICE.code;
-  const isUnmatched = arrow.events === 0 && spec.isOfCalls !== true && arrow.style !== 'dashed';
-  const isSeen = (name: string): boolean =>
-    spec.arrows.some((one) => one.events > 0 && [one.from, one.to].includes(name));
-  const hasOthers = unmatchedTraffic(spec).some(({ from, to }) => from === arrow.from && to === arrow.to);
-  if (isUnmatched && (kind === 'wrong-participant' || hasOthers || !isSeen(arrow.to))) return ADVICE.names;
+  if (mayHaveOtherName(spec, arrow, kind)) return ADVICE.names;
   return arrow.violations < Math.max(arrow.instances, 2) && events > 0 ? ADVICE.code : ADVICE.diagram;
+}
+
+function mayHaveOtherName(spec: SpecVerdict, arrow: ArrowVerdict, kind: ViolationKind | undefined): boolean {
+  const isUnmatched = arrow.events === 0 && spec.isOfCalls !== true && arrow.style !== 'dashed';
+  const isSeen = spec.arrows.some((one) => one.events > 0 && [one.from, one.to].includes(arrow.to));
+  const hasOthers = unmatchedTraffic(spec).some(({ from, to }) => from === arrow.from && to === arrow.to);
+  return isUnmatched && (kind === 'wrong-participant' || hasOthers || !isSeen);
 }

@@ -94,7 +94,7 @@ export function assemble(
     ...(left === 0 ? {} : { unlisted: left }),
     key: contract.key,
     ...listGroups(contract),
-    ...(contract.flow && { isOfObjects: true }),
+    ...kindOfRuns(contract),
     counts: { events, taken, outside: events - inside },
     unmatched: hints ? traffic(findings) : [],
     ...(hints && !isVacuous && listUndrawnWrites(tally?.undrawnWrites ?? undrawnWrites(findings))),
@@ -111,6 +111,8 @@ export function assemble(
     ...(!isVacuous && countCalls(arrows)),
   };
 }
+
+const kindOfRuns = ({ flow }: Contract): Pick<SpecVerdict, 'isOfObjects'> => (flow ? { isOfObjects: true } : {});
 
 /** Separate logs have their own note on the participants that they cannot show. */
 const excusedNotes = (

@@ -27,12 +27,16 @@ export function withFlow(contract: Contract, meanings: readonly Meaning[], plans
   const inputOf = (drawn: number): Meaning | undefined =>
     inputs.findLast(({ arrow }) => arrow.drawn < drawn && isWithin(around(drawn), around(arrow.drawn)));
   const first = start && meanings[start.drawn];
-  const claims = meanings.map((one) => claimsOf(one, { first, all: meanings, operands: around(one.arrow.drawn) }));
+  // The pod of the first arrow is known, so only the other pods can be several.
+  const known = first?.noun === 'pods' ? byArrow[first.arrow.index]?.objects : undefined;
+  const claims = meanings.map((one, at) => {
+    const isOfKnownPod = one !== first && one.noun === 'pods' && byArrow[at]?.objects === known;
+    const operands = around(one.arrow.drawn).filter(({ fragment }) => !(isOfKnownPod && fragment.kind === 'loop'));
+    return claimsOf(one, { first, all: meanings, operands });
+  });
   const steps = contract.messages.flatMap(({ drawn }) =>
     [byArrow[drawn] ?? []].flat().map((step) => ({ ...step, ...claims[drawn], input: messageOf(inputOf(drawn)) })),
   );
-  // The pod of the first arrow is known, so only the other pods can be several.
-  const known = first?.noun === 'pods' ? byArrow[first.arrow.index]?.objects : undefined;
   const isOfOtherPod = ({ resource, objects }: FlowStep): boolean => resource === 'pods' && objects !== known;
   const isOnePod = new Set(steps.filter(isOfOtherPod).map(({ objects }) => objects)).size < 2;
   const ofOtherRuns = [...steps.entries()]

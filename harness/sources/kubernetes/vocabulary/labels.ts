@@ -7,7 +7,7 @@ import { kindOf, REQUESTS } from './actions.ts';
 import { foreignKindOf, nounIn, nounOfLabel, OTHER, wordsOf, type Component, type Noun } from './names.ts';
 import { UNRECORDED_WORK } from './phrases.ts';
 import { callOf } from './replies.ts';
-import { routeOf, type Reading, type Route } from './routes.ts';
+import { routeOf, UNREAD, type Reading, type Route } from './routes.ts';
 import { clausesOf, hasVerb, splitRemarks, topicsIn, type Clause } from './verbs.ts';
 
 /** An arrow with what its label says. Without an action, a call or a reason, it is unread. */
@@ -99,8 +99,6 @@ function byWords(label: Label, route: Route): Label {
   if (parts.length > 0) return withActions(label, parts);
   return { ...label, ...(readings?.[0] ?? unrecordedWork(label, ignored) ?? route.otherwise) };
 }
-
-const UNREAD: Reading = {};
 
 /** What the clauses of a text mean on this route. Empty if the text says nothing, so that its remarks may. */
 function readingsOf(text: string, { words }: Label, route: Route, ignored: RegExp): readonly Reading[] {

@@ -29,6 +29,9 @@ export const INTERNAL = 'it is a step inside one component';
 const route = (messages: Messages, ...examples: string[]): Route => ({ messages, examples });
 const outside = (reason: string, messages: Messages = {}): Route => ({ messages, otherwise: { reason }, examples: [] });
 
+/** A label that has no reading. */
+export const UNREAD: Reading = {};
+
 const OF_NODES = { reason: 'the flows of nodes are not followed' };
 const INSPECTION = { reason: 'it only inspects the cluster' };
 const POLLED = { reason: 'the user learns this by polling' };
@@ -134,6 +137,8 @@ const EVENTS: Messages = {
   bind: 'watch',
   scale: 'watch',
   report: 'watch',
+  'update command': UNREAD,
+  'delete command': UNREAD,
   'create object': 'watch',
   'create event': 'watch',
   'is object': 'watch',

@@ -36,6 +36,7 @@ export type Verb = keyof typeof VERBS | 'is';
 
 /** The words that select one meaning of a verb, as `replicas` does in `set replicas`. */
 const TOPICS = {
+  command: /^(set|remove)\b/,
   status: anyOf(`${STATE}|phase|container creating`),
   replicas: anyOf('replicas|replica count'),
   image: anyOf('image|template|version'),
