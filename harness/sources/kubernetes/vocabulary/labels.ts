@@ -4,34 +4,12 @@ import type { Arrow } from '../../../core/contract/arrows/drawing.ts';
 import type { Action } from '../../../core/contract/flow-types.ts';
 import { findRequest, type RequestLine } from '../../../core/contract/patterns/request-line.ts';
 import { kindOf, REQUESTS } from './actions.ts';
-import { foreignKindOf, nounIn, nounOfLabel, OTHER, wordsOf, type Component, type Noun } from './names.ts';
+import { foreignKindOf, nounIn, nounOfLabel, OTHER, wordsOf, type Component } from './names.ts';
+import type { Label } from './label-types.ts';
 import { UNRECORDED_WORK } from './phrases.ts';
 import { callOf } from './replies.ts';
 import { routeOf, UNREAD, type Reading, type Route } from './routes.ts';
 import { clausesOf, hasVerb, splitRemarks, topicsIn, type Clause } from './verbs.ts';
-
-/** An arrow with what its label says. Without an action, a call or a reason, it is unread. */
-export interface Label {
-  readonly arrow: Arrow;
-  readonly from: Component;
-  readonly to: Component;
-  readonly route: string;
-  /** The label. For kubectl's request, the user's command follows in brackets. */
-  readonly text: string;
-  readonly words: string;
-  readonly noun: Noun | undefined;
-  /** The plural of a kind that no run follows, if the sender's requests for it would be in the trace. */
-  readonly foreignKind?: string | undefined;
-  readonly action?: Action | undefined;
-  /** All the actions of an arrow to the runtime, in the order of the label. */
-  readonly parts?: readonly Action[];
-  /** For a reply, its call. */
-  readonly call?: Label;
-  /** Why no trace can show it. */
-  readonly reason?: string | undefined;
-  /** The diagram's own binding has an entry for it. */
-  readonly isBound: boolean;
-}
 
 /** Reads the arrows from top to bottom. */
 export function readLabels(

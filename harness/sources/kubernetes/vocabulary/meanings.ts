@@ -1,6 +1,6 @@
 /** Completes each label from the arrows around it: `write` stores the request above it, and a watch delivers it. */
 import { kindOf } from './actions.ts';
-import type { Label } from './labels.ts';
+import type { Label } from './label-types.ts';
 import type { Noun } from './names.ts';
 import { anyOf, DELETION_WORDS, PHASES } from './phrases.ts';
 import { INTERNAL } from './routes.ts';

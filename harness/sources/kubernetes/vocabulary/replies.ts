@@ -1,7 +1,7 @@
 /** Decides which arrows are replies, and to which call. */
 import { describesError } from '../../../core/contract/patterns/error-words.ts';
 import { kindOf } from './actions.ts';
-import type { Label } from './labels.ts';
+import type { Label } from './label-types.ts';
 import { EVENT_WORDS } from './phrases.ts';
 
 /** The call that an arrow replies to: the latest arrow between the two, however far above it is. */

@@ -1,0 +1,26 @@
+import type { Arrow } from '../../../core/contract/arrows/drawing.ts';
+import type { Action } from '../../../core/contract/flow-types.ts';
+import type { Component, Noun } from './names.ts';
+
+/** An arrow with what its label says. Without an action, a call or a reason, it is unread. */
+export interface Label {
+  readonly arrow: Arrow;
+  readonly from: Component;
+  readonly to: Component;
+  readonly route: string;
+  /** The label. For kubectl's request, the user's command follows in brackets. */
+  readonly text: string;
+  readonly words: string;
+  readonly noun: Noun | undefined;
+  /** The plural of a kind that no run follows, if the sender's requests for it would be in the trace. */
+  readonly foreignKind?: string | undefined;
+  readonly action?: Action | undefined;
+  /** All the actions of an arrow to the runtime, in the order of the label. */
+  readonly parts?: readonly Action[];
+  /** For a reply, its call. */
+  readonly call?: Label;
+  /** Why no trace can show it. */
+  readonly reason?: string | undefined;
+  /** The diagram's own binding has an entry for it. */
+  readonly isBound: boolean;
+}
