@@ -66,7 +66,7 @@ export const asWorkload = (controller: Component): Component => ({
 
 /** The first row that fits a name applies. */
 const COMPONENTS: readonly (readonly [RegExp, Component])[] = [
-  [/\b(api ?server|apisrv)\b|^(kube |k8s |kubernetes )?api$/, component('api', 'ApiServer')],
+  [/\b(api ?server|apisrv)\b|^(kube |k8s |kubernetes )?(eviction )?api$/, component('api', 'ApiServer')],
   [/\betcd\b|^(data ?|cluster |state )?store$/, component('etcd', 'Etcd')],
   [/\bsched(uler)?\b/, { ...component('scheduler', 'Scheduler'), ...OF_PODS }],
   [/\bkubelets?\b/, { ...component('kubelet', 'Kubelet'), ...OF_PODS }],
