@@ -1,19 +1,33 @@
 // Checks the reference control plane against every diagram in this folder. `npm run test:specs` runs only this file.
-import { writeFileSync } from 'node:fs';
-import { beforeAll, test } from '@jest/globals';
-import { checksOfFolder, runFolder, type FolderRun } from '../tests/specs/testing/check-folder.ts';
+import { appendFileSync } from 'node:fs';
+import { beforeAll, expect, test } from '@jest/globals';
+import { checkFolder, loadFolder, type FolderResult } from '../tests/specs/testing/check-folder.ts';
+import { runOverHttp } from '../tests/specs/testing/http-run.ts';
 
-let run: FolderRun;
+const { ASDRAWN_SPECS = 'specs', ASDRAWN_SCHEDULES = '3', ASDRAWN_SUMMARY_FILE } = process.env;
+const folder = await loadFolder(ASDRAWN_SPECS);
+let result: FolderResult;
+
+/** harness/testing/global-teardown.mjs prints the text below Jest's totals. */
+function addToSummary(text: string): void {
+  appendFileSync(ASDRAWN_SUMMARY_FILE!, text);
+}
 
 beforeAll(async () => {
-  run = await runFolder('specs', { system: 'reference-impl/system.ts', fuzz: 5, html: 'reports/index.html' });
-  // harness/testing/global-teardown.mjs prints it below Jest's totals.
-  writeFileSync(process.env['ASDRAWN_SUMMARY_FILE']!, run.summary);
-}, 300_000);
+  result = await checkFolder(folder, { html: 'reports/index.html', randomCount: Number(ASDRAWN_SCHEDULES) });
+  addToSummary(result.summary);
+}, 3_600_000);
 
-for (const { name, failure } of await checksOfFolder('specs'))
-  test(name, () => {
-    const text = failure(run);
+for (const [name, title] of folder.titles)
+  test(title, () => {
+    const text = result.failures.get(name) ?? 'this diagram has no verdict';
     // The text marks the line of the diagram. A stack trace would point at this file instead.
     if (text !== '') throw Object.assign(new Error(text), { stack: text });
   });
+
+test('over real HTTP, the conformance scenario ends, and the invariants hold', async () => {
+  const passing = new Map([...folder.diagrams].filter(([name]) => result.failures.get(name) === ''));
+  const { problems, warnings } = await runOverHttp(passing);
+  addToSummary(warnings.join(''));
+  expect(problems).toEqual([]);
+}, 300_000);

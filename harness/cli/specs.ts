@@ -43,6 +43,8 @@ export interface LoadedSpecs {
   readonly refused?: ReadonlyMap<Diagram, readonly Diagnostic[]>;
   /** Files with a numbered list but no binding, which are treated as prose. */
   readonly passedOver: readonly string[];
+  /** For each copy of a document in the package that has no binding of its own: the package's binding that it uses. */
+  readonly borrowed?: ReadonlyMap<string, string>;
   /** The text of each file that a diagnostic or report may quote. */
   readonly sources: ReadonlyMap<string, string>;
   readonly lock?: Lock | undefined;
@@ -99,6 +101,7 @@ export async function loadSpecs(paths: readonly string[], options: SpecOptions):
     diagrams: wanted.map(({ value }) => value),
     diagnostics: unique(withoutPrivateText([...diagnostics, ...compiled.flatMap((read) => read.diagnostics)])),
     passedOver,
+    borrowed: bindingFiles.borrowed,
     sources,
   };
 }

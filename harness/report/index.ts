@@ -2,6 +2,8 @@ export type {
   ProposedUpdate,
   Reporter,
   ReportInput,
+  RunGrid,
+  RunResult,
   ScenarioView,
   SourceExcerpt,
   SourcePlace,

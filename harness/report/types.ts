@@ -12,6 +12,8 @@ export interface ReportInput {
   readonly sources: ReadonlyMap<string, string>;
   /** In the order of `run.specs`: an edit for the HTML and Markdown reports to show. Default: the verdict's remedies. */
   readonly updates?: readonly (ProposedUpdate | null)[];
+  /** In the order of `run.specs`: the runs that each verdict sums up, for the HTML report. */
+  readonly grids?: readonly RunGrid[];
   /** The scenario that produced the trace. With it, the text and HTML reports start with the cause of a failure. */
   readonly scenario?: ScenarioView;
   /** The project, commit and date, for the reports that are kept as files. Text and JSON never show them. */
@@ -125,6 +127,22 @@ export interface ScenarioView {
   readonly levels?: string | undefined;
   /** Only a fault has an `effect`. */
   readonly steps: readonly { readonly text: string; readonly effect?: string }[];
+}
+
+/** What one run says about a diagram. */
+export type RunResult = 'holds' | 'fails' | 'not reached';
+
+/** The runs of one diagram, by operation, replica count and schedule. */
+export interface RunGrid {
+  /** Where the diagram holds, such as `holds for 2 replicas, fails for 1`. */
+  readonly summary: string;
+  /** Lines to show as they are, such as a command. */
+  readonly notes: readonly string[];
+  readonly rows: readonly {
+    readonly operation: string;
+    readonly replicas: string;
+    readonly cells: readonly { readonly schedule: string; readonly result: RunResult }[];
+  }[];
 }
 
 /** The result of many runs, or of one run in which no diagram failed. */

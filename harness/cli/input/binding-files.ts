@@ -26,6 +26,8 @@ const NO_BINDINGS: BindingsRead = { file: null, value: [], diagnostics: [] };
 
 /** Finds and reads the binding file of each spec, and adds its text to `sources`. */
 export class BindingFiles {
+  /** The binding of its original, for each copy that has none of its own. */
+  readonly borrowed = new Map<string, string>();
   readonly #options: BindingOptions;
   readonly #sources: Map<string, string>;
   readonly #byFile = new Map<string, BindingsRead>();
@@ -41,7 +43,10 @@ export class BindingFiles {
   async of(spec: string, original?: string): Promise<BindingsRead> {
     this.#specs.add(spec);
     const own = await this.#beside(spec);
-    return own.file === null && original !== undefined ? this.#beside(original) : own;
+    if (own.file !== null || original === undefined) return own;
+    const lent = await this.#beside(original);
+    if (lent.file !== null) this.borrowed.set(spec, lent.file);
+    return lent;
   }
 
   async #beside(spec: string): Promise<BindingsRead> {

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
+import { printable, type Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { someAndMore } from '../../core/base/text/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import { specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
@@ -25,6 +25,8 @@ export function settleVerdicts(
 ): readonly SpecVerdict[] {
   if (loaded.passedOver.length > 0)
     io.err(`skipped numbered lists without a binding: ${someAndMore(loaded.passedOver, LISTED_FILES_MAX)}\n`);
+  for (const [copy, binding] of loaded.borrowed ?? [])
+    io.err(`${printable(copy)} is a copy of a diagram in the package, so it is checked with ${binding}\n`);
   return adjustedVerdicts(loaded, verdicts, traceDiagnostics);
 }
 

@@ -45,8 +45,6 @@ export interface ConformanceOptions extends SpecOptions, RunOptions, ReportFiles
   readonly saveTrace?: string;
   /** The number of generated scenarios to play after the fixed one. */
   readonly fuzz?: number;
-  /** Receives the verdict that is reported. */
-  readonly onVerdict?: (verdict: RunVerdict) => void;
 }
 
 interface Context {
@@ -150,7 +148,7 @@ function judge({ io, loaded, options, replay }: Context, run: Run): RunVerdict {
   );
   // Only a simulation can tell that it is idle, so `settles` is no part of a run on any other system.
   const notChecked = [...skipped.filter(({ name }) => name !== 'settles'), ...checked.notChecked];
-  const gated = isGenerated ? noted.map(excuseUnexercised) : (options.policy?.(noted, false).value ?? noted);
+  const gated = isGenerated ? noted.map(excuseUnexercised) : noted;
   const judged = judgeRun(applySure(gated, loaded, options), replay, options.minCoverage);
   return {
     ...withInvariants(judged, { broken, notChecked }, trace),
@@ -186,7 +184,6 @@ async function publish(context: Context, result: Result): Promise<number> {
   };
   const diagrams = loaded.specs.map(({ diagram }) => diagram);
   const errors = loaded.diagnostics.filter(({ severity }) => severity === 'error');
-  options.onVerdict?.(verdict);
   const code = await report(io, { run: verdict, errors, diagrams, sources: loaded.sources, scenario: view }, options);
   if (code !== 0) for (const hint of hintsFor(context, played, verdict)) io.err(`hint: ${printable(hint)}\n`);
   return code;

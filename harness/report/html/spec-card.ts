@@ -24,6 +24,7 @@ import { changeSection } from './change-section.ts';
 import { capitalized, chips, outcomeText, section } from './elements.ts';
 import { actualDiagram, instanceDetails, INSTANCES_PER_PAGE, instanceTable, traceLink } from './instance-view.ts';
 import { unpackDetail, type PageData, type PageSpec } from './model.ts';
+import { runGrid } from './run-grid.ts';
 import { violationLines } from './source-lines.ts';
 import { ARROW_TONES, specTables } from './spec-tables.ts';
 import type { SpecView } from './spec-view.ts';
@@ -52,7 +53,7 @@ export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: P
         </div>
       </figure>
     </div>
-    ${legend(view)}${changeSection(view)}
+    ${legend(view)}${runGrid(view.grid)}${changeSection(view)}
     <div data-slot="details">${instanceDetails(page, detail)}</div>
     ${instanceSection(view, page)}${specTables(view, marks)}${facts(view)}
   </section>`;

@@ -15,7 +15,7 @@ import {
   specNames,
 } from '../summary.ts';
 import { updatesOf } from '../proposed-update.ts';
-import type { ProposedUpdate, ReportInput, SourceReader } from '../types.ts';
+import type { ProposedUpdate, ReportInput, RunGrid, SourceReader } from '../types.ts';
 import { withUniqueNames } from '../unique-names.ts';
 
 const ADDRESS_LENGTH_MAX = 500;
@@ -35,6 +35,7 @@ export interface SpecView {
   readonly lines: readonly string[];
   readonly excerptsAt: SourceReader | undefined;
   readonly updates: readonly ProposedUpdate[];
+  readonly grid: RunGrid | undefined;
   /** The trace comes from a scenario. Its diagrams describe only a part of what the system does. */
   readonly isOfScenario: boolean;
   readonly causes: readonly Cause[];
@@ -66,6 +67,7 @@ export function specViewsOf(input: ReportInput): readonly SpecView[] {
       lines: linesOf(spec.spec.file),
       excerptsAt: input.excerptsAt,
       updates: updatesOf(input, index),
+      grid: input.grids?.[index],
       isOfScenario,
       causes: causesOf(spec, { isOfScenario }),
       messages: messagesOf(spec, diagrams[index]?.messages ?? []),

@@ -79,6 +79,7 @@ section details { border-top: 1px solid var(--rule); }
 summary { padding: 8px 16px; font-weight: 600; } summary .muted { margin-left: 6px; font-weight: 400; }
 details p { padding: 8px 16px; } .notes { padding: 0 16px 12px 34px; overflow-wrap: anywhere; }
 .scroll { overflow: auto; } .instances .scroll { max-height: 340px; }
+.run { display: inline-block; width: 20px; margin: 1px; border-radius: 3px; background: var(--soft); text-align: center; } .run-notes { margin: 0; padding: 8px 16px; white-space: pre-wrap; overflow-wrap: anywhere; }
 table { width: 100%; border-collapse: collapse; font-size: 13px; }
 th, td { padding: 4px 16px; border-top: 1px solid var(--rule); text-align: left; }
 th { background: var(--inset); color: var(--muted); font-weight: 500; white-space: nowrap; }

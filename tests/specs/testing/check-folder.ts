@@ -1,83 +1,130 @@
-/** Checks a control plane against every diagram in a folder, with a separate result for each. */
-import { existsSync, rmSync } from 'node:fs';
-import { basename, join } from 'node:path';
+/** Checks the reference control plane against every diagram in a folder, with a separate result for each. */
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { renderDiagnostic, type Diagnostic } from '../../../harness/core/base/diagnostics/index.ts';
-import { gateOutcome, judgeRun, type RunVerdict } from '../../../harness/core/verdict/index.ts';
+import { counted } from '../../../harness/core/base/text/index.ts';
+import { NEEDS_REVIEW, type Contract } from '../../../harness/core/contract/index.ts';
+import { judgeRun } from '../../../harness/core/verdict/index.ts';
 import { skippedDiagrams } from '../../../harness/cli/gate/sure.ts';
-import { loadSpecs, type LoadedSpecs } from '../../../harness/cli/specs.ts';
-import { conformanceCommand } from '../../../harness/control-plane/cli/conformance-command.ts';
-import { controlPlane } from '../../../harness/control-plane/cli/index.ts';
-import { specsText } from '../../../harness/report/index.ts';
-import { withSpecsGate } from './gate.ts';
+import { defaultScenario } from '../../../harness/cli/input/shipped-specs.ts';
+import { shellWord } from '../../../harness/cli/shell-word.ts';
+import { loadSpecs, type LoadedSpec, type LoadedSpecs } from '../../../harness/cli/specs.ts';
+import { report } from '../../../harness/cli/write-reports.ts';
+import { heldInvariants, scenarioView, withInvariants } from '../../../harness/control-plane/cli/scenario-view.ts';
+import { readScenario, type Scenario } from '../../../harness/control-plane/scenario-runner/index.ts';
+import { withUniqueNames } from '../../../harness/report/unique-names.ts';
+import { checkDiagram, replayCommand, saveScenario, type Context, type DiagramResult } from './check-diagram.ts';
+import { problemsOf, Simulator, type Run } from './simulator.ts';
 
-/** The outcome of one `conformance` run. It has no verdict if the system could not be run. */
-export interface FolderRun {
-  readonly verdict: RunVerdict | undefined;
+/** The diagrams of a folder, and their tests. */
+export interface Folder {
+  readonly paths: readonly string[];
+  readonly loaded: LoadedSpecs;
+  /** By the name of their test. */
+  readonly diagrams: ReadonlyMap<string, LoadedSpec>;
+  /** The title of each test, by its name. */
+  readonly titles: ReadonlyMap<string, string>;
+}
+
+export interface FolderResult {
+  /** By the name of the test. Empty for one that passes. */
+  readonly failures: ReadonlyMap<string, string>;
   readonly summary: string;
 }
 
-/** One test. `failure` returns the empty string if it passes. */
-export interface FolderCheck {
-  readonly name: string;
-  readonly failure: (run: FolderRun) => string;
+export interface FolderOptions {
+  /** The report. The scenarios of failures are saved beside it. */
+  readonly html: string;
+  /** The number of random schedules for each operation and replica count. */
+  readonly randomCount: number;
 }
 
-/** A search of the package's `specs` leaves out `lifecycle` unless it is named. */
-const pathsOf = (folder: string): readonly string[] => [folder, join(folder, 'lifecycle')].filter(existsSync);
+const INVARIANTS_TEST = 'the simulated runs end, and the invariants hold';
 
-/** Plays the conformance scenario and `fuzz` random ones, and writes the HTML report. */
-export async function runFolder(
-  folder: string,
-  options: { readonly system: string; readonly fuzz: number; readonly html: string },
-): Promise<FolderRun> {
-  const output: string[] = [];
-  const print = (text: string): void => void output.push(text);
-  const io = {
-    out: print,
-    err: print,
-    controlPlane,
-    openStdin: () => [],
-    isColour: false,
-    command: 'npm run -s asdrawn --',
-  };
-  let verdict: RunVerdict | undefined;
-  rmSync(options.html, { force: true });
-  await conformanceCommand(io, pathsOf(folder), {
-    ...options,
-    policy: (verdicts) => ({ value: verdicts.map(withSpecsGate), diagnostics: [] }),
-    onVerdict: (reported) => void (verdict = reported),
-  });
-  return { verdict, summary: output.join('') };
+/** Names a test for each diagram, one for each other file that cannot be read, and one for the runs themselves. */
+export async function loadFolder(folder: string): Promise<Folder> {
+  // A search of the package's `specs` leaves out `lifecycle` unless it is named.
+  const paths = [folder, ...[join(folder, 'lifecycle')].filter(existsSync)];
+  const loaded = await loadSpecs(paths, { vocabulary: true, bindsShippedCopies: true });
+  const named = withUniqueNames(loaded.specs.map((spec) => ({ name: nameOf(spec.diagram), spec })));
+  const titles = new Map([
+    ...named.map(({ name, spec }) => [name, `${name} (${factsOf(spec.contract, loaded).join(', ')})`] as const),
+    ...[...unreadable(loaded).keys(), INVARIANTS_TEST].map((name) => [name, name] as const),
+  ]);
+  return { paths, loaded, titles, diagrams: new Map(named.map(({ name, spec }) => [name, spec])) };
 }
 
-/** A check for each diagram, one for each other file that cannot be read, and one for the run itself. */
-export async function checksOfFolder(folder: string): Promise<readonly FolderCheck[]> {
-  const loaded = await loadSpecs(pathsOf(folder), { vocabulary: true });
-  const diagrams = loaded.specs.map(({ diagram }, at): FolderCheck => ({
-    name: nameOf(diagram),
-    failure: (run) => diagramFailure(run, at, loaded),
-  }));
-  return [
-    ...diagrams,
-    ...unreadable(loaded),
-    { name: 'the scenarios end, and the invariants hold', failure: runFailure },
-  ];
+/** Plays each diagram's operations on the simulation, and writes the HTML report. */
+export async function checkFolder(folder: Folder, { html, randomCount }: FolderOptions): Promise<FolderResult> {
+  const { loaded, diagrams, paths } = folder;
+  const scenarioFolder = join(dirname(html), 'failed-scenarios');
+  for (const stale of [html, scenarioFolder]) rmSync(stale, { force: true, recursive: true });
+  const context = { loaded, scenarioFolder, randomCount, simulator: new Simulator(), general: generalScenario() };
+  const general = await context.simulator.run(context.general);
+  const results = new Map<string, DiagramResult>();
+  for (const [name, spec] of diagrams) results.set(name, await checkDiagram(name, spec, context));
+  const failures = new Map([...results].map(([name, { failure }]) => [name, failure]));
+  for (const [name, text] of unreadable(loaded)) failures.set(name, text + (failures.get(name) ?? ''));
+  const runs = await context.simulator.runs();
+  const broken = runs.find(({ played }) => problemsOf(played).length > 0);
+  failures.set(INVARIANTS_TEST, broken === undefined ? '' : runFailure(broken, paths, context));
+  return { failures, summary: await writeReport(loaded, [...results.values()], { runs, shown: broken ?? general }, html) };
+}
+
+/** The conformance scenario. */
+export function generalScenario(): Scenario {
+  const scenario = readScenario(readFileSync(defaultScenario(), 'utf8'));
+  if (typeof scenario === 'string') throw new Error(`${defaultScenario()}: ${scenario}`);
+  return scenario;
 }
 
 const nameOf = ({ file, name }: { readonly file: string; readonly name: string }): string =>
   name === basename(file) ? file : `${file}: ${name}`;
 
-function diagramFailure({ verdict }: FolderRun, at: number, { sources }: LoadedSpecs): string {
-  const spec = verdict?.specs[at];
-  if (spec === undefined) return 'not checked, because the scenario did not run';
-  if ((gateOutcome(spec) ?? 'conforms') === 'conforms') return '';
-  return specsText({ run: judgeRun([spec]), sources, isOfScenario: true, text: { hasOwnNextStep: true } });
+/** `9 arrows`, `1 outside the trace`, and so on. */
+function factsOf({ drawn, notes, spec }: Contract, { borrowed }: LoadedSpecs): readonly string[] {
+  const unchecked = notes.filter(({ kind }) => kind === 'unobservable' || kind === 'absent');
+  const unread = unchecked.filter(({ reason }) => reason === NEEDS_REVIEW).length;
+  const binding = borrowed?.get(spec.file);
+  return [
+    counted(drawn.length, spec.dialect === 'steps' ? 'step' : 'arrow'),
+    `${unchecked.length - unread} outside the trace`,
+    ...(unread === 0 ? [] : [`${unread} unread`]),
+    ...(binding === undefined ? [] : [`with the binding ${binding}`]),
+  ];
 }
 
-const runFailure = ({ verdict, summary }: FolderRun): string =>
-  verdict === undefined || (verdict.stuck ?? verdict.failedInvariants) !== undefined ? summary : '';
+function runFailure({ scenario, played }: Run, paths: readonly string[], context: Context): string {
+  const replay = replayCommand(paths.map(shellWord), saveScenario('invariants', scenario, context));
+  return [`in the run "${scenario.name}":`, ...problemsOf(played), `replay: ${replay}`].join('\n');
+}
 
-function unreadable(loaded: LoadedSpecs): FolderCheck[] {
+/** Returns the text of the report for a terminal. `shown` is the run whose invariants are reported. */
+async function writeReport(
+  loaded: LoadedSpecs,
+  results: readonly DiagramResult[],
+  { runs, shown: { scenario, played } }: { readonly runs: readonly Run[]; readonly shown: Run },
+  html: string,
+): Promise<string> {
+  const output: string[] = [];
+  const print = (text: string): void => void output.push(text);
+  const subject = `Testing the reference control plane against ${counted(results.length, 'sequence diagram')}, in ${counted(runs.length, 'simulated run')}`;
+  const reached = runs.flatMap((run) => run.played.reached);
+  const input = {
+    run: withInvariants(judgeRun(results.map(({ verdict }) => verdict)), { ...played, notChecked: [] }, played.trace),
+    grids: results.map(({ grid }) => grid),
+    diagrams: loaded.specs.map(({ diagram }) => diagram),
+    errors: loaded.diagnostics.filter(({ severity }) => severity === 'error'),
+    sources: loaded.sources,
+    scenario: { ...scenarioView(scenario, scenario.name), ...heldInvariants(played, reached), subject },
+  };
+  const io = { out: print, err: print, openStdin: () => [], isColour: false, command: 'npm run -s asdrawn --' };
+  // Each failing test has printed its own explanation.
+  return (await report(io, input, { html })) === 0 ? output.join('') : `${subject}\nhtml: ${html}\n`;
+}
+
+/** The problems of the files and diagrams that have no verdict, by the name of their test. */
+function unreadable(loaded: LoadedSpecs): ReadonlyMap<string, string> {
   const problems = [...loaded.diagnostics.filter(({ severity }) => severity === 'error'), ...skippedDiagrams(loaded)];
   const textOf = (problem: Diagnostic): string => renderDiagnostic(problem, loaded.sources.get(problem.file));
   const texts = new Map<string, string>();
@@ -86,5 +133,5 @@ function unreadable(loaded: LoadedSpecs): FolderCheck[] {
     const name = owner === undefined ? problem.file : nameOf(owner[0]);
     texts.set(name, `${texts.get(name) ?? ''}${textOf(problem)}\n`);
   }
-  return [...texts].map(([name, text]) => ({ name, failure: () => text }));
+  return texts;
 }

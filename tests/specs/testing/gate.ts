@@ -1,12 +1,9 @@
 /** What `npm test` demands of a diagram in `specs`, beyond `asdrawn conformance`. */
 import { neverSeen, onlyIfSure, type SpecVerdict } from '../../../harness/core/verdict/index.ts';
-import { isShippedSpec, isUnrequestedSpec, shippedSpecs } from '../../../harness/cli/input/shipped-specs.ts';
 
 const EXERCISE = 'correct the diagram or its binding, or add a step to specs/conformance.scenario.json';
 
-const isOfPackage = (file: string): boolean => isShippedSpec(file) || isUnrequestedSpec(file, shippedSpecs());
-
-/** The verdict, which no longer passes if the diagram is not exercised or its binding hides an edit. */
+/** The verdict, which no longer passes if a part of the diagram was not checked or its binding hides an edit. */
 export function withSpecsGate(original: SpecVerdict): SpecVerdict {
   const verdict = { ...original };
   delete verdict.waiver;
@@ -17,8 +14,7 @@ export function withSpecsGate(original: SpecVerdict): SpecVerdict {
   }
   if (outcome !== 'conforms') return verdict;
   const reason = contradiction(verdict) ?? unseenArrow(verdict);
-  if (reason !== undefined) return { ...verdict, outcome: 'inconclusive', reason };
-  return isOfPackage(spec.file) ? onlyIfSure(verdict) : verdict;
+  return reason === undefined ? onlyIfSure(verdict) : { ...verdict, outcome: 'inconclusive', reason };
 }
 
 function contradiction({ arrows }: SpecVerdict): string | undefined {
@@ -26,8 +22,8 @@ function contradiction({ arrows }: SpecVerdict): string | undefined {
   return arrow && `"${arrow.text}" (${arrow.file}:${arrow.line}) is drawn, but "${arrow.sent}" was sent`;
 }
 
-/** The scenario takes every branch of the package's diagrams, so a false arrow cannot hide in one. */
+/** A false arrow could hide in a branch that no run takes. */
 function unseenArrow(verdict: SpecVerdict): string | undefined {
-  const [arrow] = isOfPackage(verdict.spec.file) ? neverSeen(verdict) : [];
-  return arrow && `nothing exercises "${arrow.text}" (${arrow.file}:${arrow.line}); ${EXERCISE}`;
+  const [arrow] = neverSeen(verdict);
+  return arrow && `no run takes "${arrow.text}" (${arrow.file}:${arrow.line}); ${EXERCISE}`;
 }

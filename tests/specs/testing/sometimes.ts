@@ -1,0 +1,45 @@
+/** Says under which replica counts, operations and schedules a failing diagram holds. */
+import { groupBy } from '../../../harness/core/base/collections/index.ts';
+import type { Violation } from '../../../harness/core/verdict/index.ts';
+import type { RunResult } from '../../../harness/report/index.ts';
+import { isFailure, type Cell, type Row } from './play-diagram.ts';
+
+/** A run that was excused before it got to the violated arrow, such as one without pods, does not speak for the diagram. */
+export function resultOf({ verdict }: Cell, violation: Violation | undefined): RunResult {
+  if (isFailure(verdict)) return 'fails';
+  const atFault = [violation?.arrow, violation?.mustFollow].flatMap((index) => verdict.arrows[index ?? -1] ?? []);
+  return verdict.outcome === 'conforms' && atFault.every(({ events }) => events > 0) ? 'holds' : 'not reached';
+}
+
+/** One sentence on where the diagram holds. */
+export function whereItHolds(rows: readonly Row[], violation: Violation | undefined): string {
+  const count = (own: readonly Row[], result: RunResult): number =>
+    own.flatMap(({ cells }) => cells).filter((cell) => resultOf(cell, violation) === result).length;
+  const holding = rows.filter((row) => count([row], 'holds') > 0);
+  const failing = rows.filter((row) => count([row], 'fails') > 0);
+  if (holding.length === 0) return 'fails in every run that gets this far';
+  const racing = holding.filter((row) => failing.includes(row)).map(({ operation }) => operation);
+  if (racing.length === 0) return byReplicas(holding, failing) ?? byOperation(holding, failing);
+  const raced = rows.filter(({ operation }) => racing.includes(operation));
+  const share = `${count(raced, 'holds')} of ${count(raced, 'holds') + count(raced, 'fails')} schedules`;
+  return violation?.kind === 'out-of-order'
+    ? `both orders happen: ${share} have the drawn order`
+    : `depends on the timing: holds in ${share}`;
+}
+
+function byReplicas(holding: readonly Row[], failing: readonly Row[]): string | undefined {
+  const holdingByOperation = groupBy(holding, ({ operation }) => operation);
+  const operation = failing.find((row) => holdingByOperation.has(row.operation))?.operation;
+  if (operation === undefined) return undefined;
+  const counts = (rows: readonly Row[]): string =>
+    listOf(rows.filter((row) => row.operation === operation).map(({ replicas }) => replicas));
+  const unit = counts(holding) === '1' ? 'replica' : 'replicas';
+  return `holds for ${counts(holding)} ${unit}, fails for ${counts(failing)} (${operation})`;
+}
+
+function byOperation(holding: readonly Row[], failing: readonly Row[]): string {
+  const names = (rows: readonly Row[]): string => listOf([...new Set(rows.map(({ operation }) => operation))]);
+  return `holds for ${names(holding)}; fails for ${names(failing)}`;
+}
+
+const listOf = (words: readonly string[]): string => new Intl.ListFormat('en-GB').format(words);
