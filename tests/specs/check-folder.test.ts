@@ -1,74 +1,116 @@
-// Tests what diagrams.test.ts does with added and edited diagrams, on a copy of the released ones.
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+// Tests what diagrams.test.ts does with added and edited diagrams.
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { checksOfFolder, runFolder } from './testing/check-folder.ts';
+import { runProgram } from '../../harness/cli/index.ts';
+import { captureIo } from '../../harness/testing/index.ts';
+import { checkFolder, loadFolder } from './testing/check-folder.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'asdrawn-'));
+const root = mkdtempSync(join(tmpdir(), 'asdrawn-'));
 afterAll(() => {
-  rmSync(folder, { recursive: true });
+  rmSync(root, { recursive: true });
 });
 
-const PULL = 'Kubelet->>Docker: PullImage\n';
-const START = 'Kubelet->>Docker: StartContainer\n';
+const diagram = (...lines: string[]): string => ['sequenceDiagram', ...lines, ''].join('\n');
 const BY_POD = 'parameters: { pod: k8s.pod.name }\n';
+const CREATE_POD = 'kubectl->>API server: create Pod';
+const BIND = 'Scheduler->>API server: bind Pod to a node';
+const START = 'Kubelet->>Runtime: start container';
+const RUNNING = 'Kubelet->>API server: update status to Running';
+const EVICT = 'kubectl->>API server: evict Pod';
+const REMOVE = 'Kubelet->>API server: delete the Pod';
+const REPLACE = 'ReplicaSet controller->>API server: create a replacement Pod';
+const RACES = { 'race-a.mmd': diagram(EVICT, REMOVE, REPLACE), 'race-b.mmd': diagram(EVICT, REPLACE, REMOVE) };
+
+function folderOf(name: string, files: Readonly<Record<string, string>>): string {
+  const folder = join(root, name);
+  mkdirSync(folder, { recursive: true });
+  for (const [file, text] of Object.entries(files)) writeFileSync(join(folder, file), text);
+  return folder;
+}
 
 async function check(name: string, files: Readonly<Record<string, string>>) {
-  const specs = join(folder, name);
-  const html = join(folder, `${name}.html`);
-  cpSync('tests/spec-copies', specs, { recursive: true });
-  for (const [file, text] of Object.entries(files)) writeFileSync(join(specs, file), text);
-  const run = await runFolder(specs, { system: 'reference-impl/simulation/index.ts', fuzz: 5, html });
-  const results = (await checksOfFolder(specs)).map((one) => [one.name.replace(`${specs}/`, ''), one.failure(run)]);
-  const failures = Object.fromEntries(results.filter(([, text]) => text !== '')) as Record<string, string>;
-  return { names: results.map(([one]) => one), failures, summary: run.summary, report: readFileSync(html, 'utf8') };
+  const html = join(root, `${name}-report`, 'index.html');
+  const folder = await loadFolder(folderOf(name, files));
+  const result = await checkFolder(folder, { html, randomCount: 1 });
+  const failures = Object.fromEntries(
+    [...folder.titles.keys()].map((one) => [basename(one), result.failures.get(one)]).filter(([, text]) => text !== ''),
+  ) as Record<string, string>;
+  return { failures, titles: [...folder.titles.values()], summary: result.summary, report: readFileSync(html, 'utf8') };
+}
+
+async function cli(...args: string[]) {
+  const io = captureIo();
+  return { code: await runProgram(io, args, '0'), out: io.printed() + io.complained() };
 }
 
 let mixed: Awaited<ReturnType<typeof check>>;
 beforeAll(async () => {
   mixed = await check('mixed', {
-    'false.mmd': `sequenceDiagram\n${START}${PULL}`,
-    'false.bindings.yaml': BY_POD,
-    'hidden.mmd': 'sequenceDiagram\nScheduler->>ApiServer: bind (DELETE /api/v1/nodes/foo)\n',
-    'hidden.bindings.yaml': `${BY_POD}messages:\n  bind: POST /api/v1/namespaces/*/pods/{pod}/binding\n`,
+    'a-list.md': '1. The user creates a pod.\n2. The scheduler binds it.\n3. The kubelet starts it.\n',
+    'branch.mmd': diagram(CREATE_POD, BIND, 'opt sometimes', 'Scheduler->>API server: delete Pod', 'end'),
+    'false.mmd': diagram(CREATE_POD, RUNNING, `${START} <b>`),
+    'few.mmd': diagram('User->>ApiServer: POST /apis/apps/v1/namespaces/*/replicasets'),
+    'few.bindings.yaml': 'parameters: { set: k8s.replicaset.name }\nforbid: { two: k8s.replicas.desired == 2 }\n',
+    'hidden.mmd': diagram('Scheduler->>ApiServer: bind (DELETE /api/v1/nodes/foo)'),
+    'hidden.bindings.yaml': `only: "!has(k8s.replicaset.name)"\n${BY_POD}messages:\n  bind: POST /api/v1/namespaces/*/pods/{pod}/binding\n`,
     'idle.puml': '@startuml\nKubelet -> Vault: unseal\n@enduml\n',
-    'renamed.mmd': `sequenceDiagram\n${PULL}`,
+    'renamed.mmd': diagram('Kubelet->>Docker: PullImage'),
     'renamed.bindings.yaml': 'messages: { fetch: PullImage }\n',
+    'story.mmd': diagram(
+      CREATE_POD,
+      START,
+      'Runtime-)Kubelet: the container exits',
+      'Kubelet->>Runtime: start the container again',
+      'kubectl->>API server: delete Pod',
+      'Kubelet->>Runtime: stop container',
+    ),
+    'true.mmd': diagram(CREATE_POD, BIND, START, RUNNING),
   });
 });
 
 test('each bad diagram fails its own test and no other', () => {
   expect(mixed.failures).toEqual({
-    'false.mmd': expect.stringMatching(/violates.*false\.mmd:3/s),
+    'branch.mmd': expect.stringMatching(/branch\.mmd:5/),
+    'false.mmd': expect.stringMatching(/^The diagram differs from what the reference.*false\.mmd:4/s),
+    'few.mmd': expect.stringContaining('holds for 0, 1, 3 and 5 replicas, fails for 2 (creating a ReplicaSet)'),
     'hidden.mmd': expect.stringMatching(/hidden\.mmd:2\) is drawn, but "POST /),
-    'idle.puml': expect.stringMatching(/nothing exercises this diagram \(.*idle\.puml:2\)/),
+    'idle.puml': expect.stringMatching(/idle\.puml:2/),
     'renamed.mmd': expect.stringContaining('BND121'),
   });
+  expect(mixed.titles).toContainEqual(expect.stringMatching(/true\.mmd \(4 arrows, 0 outside the trace\)$/));
+  expect(mixed.summary).toMatch(/a-list\.md has no test/);
 });
 
-test('the report pictures the false diagram first, and names the one that has no verdict', () => {
-  expect(/<svg class="thumbnail".*?<\/a>/s.exec(mixed.report)?.[0]).toMatch(/class="violates".*>false\.mmd</s);
+test('the report has a grid for each diagram, and names the one that has no verdict', () => {
+  expect(/<svg class="thumbnail".*?<\/a>/s.exec(mixed.report)?.[0]).toMatch(/class="violates".*>f\w+\.mmd</s);
   expect(mixed.report).toMatch(/BND121.*renamed\.bindings\.yaml:1/s);
-  expect(mixed.summary).toContain('mixed.html');
+  expect(mixed.report.match(/Replica counts and schedules/g)).toHaveLength(7);
+  expect(mixed.report).toContain('title="slow runtime: fails"');
+  expect(mixed.report).not.toContain('container <b>');
 });
 
-test('a true diagram passes beside the released ones, which both reports count alike', async () => {
-  const { names, failures, summary, report } = await check('true', {
-    'true.mmd': `sequenceDiagram\n${PULL}${START}`,
-    'true.bindings.yaml': `${BY_POD}only: "!has(k8s.replicaset.name)"\n`,
-  });
-  expect(names).toContain('true.mmd');
-  expect(failures).toEqual({});
-  expect(summary).toContain('5 random scenarios');
-  for (const page of [report, mixed.report]) expect(page).toContain('11 of 12 steps checked · 5 runs');
+test('both orders of a race fail alike in each run, with a par that holds and a command that replays', async () => {
+  const [first, second] = [await check('races', RACES), await check('races', RACES)];
+  expect(second).toEqual(first);
+  expect(Object.keys(first.failures)).toEqual(Object.keys(RACES));
+  for (const failure of Object.values(first.failures)) {
+    expect(failure).toMatch(/both orders happen: \d+ of \d+ schedules/);
+    expect(failure).toMatch(/in place of lines 3 to 4.*\npar\n.+\nand\n.+\nend\n/);
+    const replay = /^replay: npm run -s asdrawn -- (.*)/m.exec(failure)?.[1] ?? '';
+    expect(await cli(...replay.split(' '))).toEqual({ code: 1, out: expect.stringContaining('out of order') });
+  }
 });
 
-test('a diagram that only a random scenario refutes fails alone', async () => {
-  const { failures, report } = await check('random', {
-    'few.mmd': 'sequenceDiagram\nUser->>ApiServer: POST /apis/apps/v1/namespaces/*/replicasets\n',
-    'few.bindings.yaml': 'parameters: { set: k8s.replicaset.name }\nforbid: { two: k8s.replicas.desired == 2 }\n',
-  });
-  expect(Object.keys(failures)).toEqual(['few.mmd']);
-  expect(report).toContain('the smallest failing random scenario');
+test('a copy of a numbered seed has a test of its own, and the output names the binding that it borrows', async () => {
+  const folder = folderOf('copies', {});
+  for (const seed of ['create-pod/diagram.txt', 'k8s-diagram-collection/diagrams.md', 'pod-scheduling/steps.md'])
+    copyFileSync(join('specs', seed), join(folder, basename(seed)));
+  const { titles } = await loadFolder(folder);
+  const scenario = ['--system', 'reference-impl/simulation/index.ts', '--scenario', 'specs/pod.scenario.json'];
+  expect(titles.get(join(folder, 'steps.md'))).toContain('with the binding specs/pod-scheduling/steps.bindings.yaml');
+  expect((await cli('conformance', folder, ...scenario)).out).toMatch(
+    /steps\.md is a copy of a diagram in the package, so it is checked with specs\/pod-scheduling\/steps\.bindings\.yaml/,
+  );
 });

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { checksOfFolder, runFolder } from './testing/check-folder.ts';
+import { checkFolder, loadFolder } from './testing/check-folder.ts';
 
 const [diagram = '', output = ''] = readFileSync('README.md', 'utf8').match(/(?<=```text\n)[^`]+(?=\n```)/g) ?? [];
 const folder = mkdtempSync(join(tmpdir(), 'asdrawn-readme-'));
@@ -16,8 +16,8 @@ test("the README's diagram fails as shown, also inside an opt, and passes with i
   writeFileSync(join(folder, 'start-pod.mmd'), diagram);
   writeFileSync(join(folder, 'swapped.mmd'), diagram.replace(/(.+)\n(.+)$/, '$2\n$1'));
   writeFileSync(join(folder, 'start-pod2.mmd'), diagram.replace(/.+\n.+$/, 'opt the pod starts\n$&\nend'));
-  const run = await runFolder(folder, { system: 'reference-impl/system.ts', fuzz: 1, html: join(folder, '.html') });
-  const [shown, inOpt, ...others] = (await checksOfFolder(folder)).map(({ failure }) => failure(run));
+  const { failures } = await checkFolder(await loadFolder(folder), { html: join(folder, '.html'), randomCount: 1 });
+  const [shown, inOpt, ...others] = failures.values();
 
   expect(output).toContain('out of order');
   for (const line of output.split('\n')) expect(shown).toContain(line);

@@ -23,10 +23,10 @@ export function scenarioOverview({ run }: ReportInput, scenario: ScenarioView, d
 
 /** The steps of each generated scenario. */
 export function fuzzedCard({ fuzzed }: ScenarioView): Markup {
-  if (fuzzed === undefined) return NOTHING;
-  const rows = fuzzed.scenarios.map((lines, index) =>
+  const rows = (fuzzed?.scenarios ?? []).map((lines, index) =>
     row(cell(index + 1, 'number'), cell(lines.join('; '), 'long mono')),
   );
+  if (rows.length === 0) return NOTHING;
   return html`<div class="card">
     ${tableSection({ title: 'Random scenarios', note: String(rows.length) }, ['#Run', 'Steps'], rows)}
   </div>`;

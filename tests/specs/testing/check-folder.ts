@@ -35,7 +35,7 @@ export interface FolderResult {
 export interface FolderOptions {
   /** The report. The scenarios of failures are saved beside it. */
   readonly html: string;
-  /** The number of random schedules for each operation and replica count. */
+  /** The number of random schedules for an operation on one or two pods. */
   readonly randomCount: number;
 }
 
@@ -68,7 +68,10 @@ export async function checkFolder(folder: Folder, { html, randomCount }: FolderO
   const runs = await context.simulator.runs();
   const broken = runs.find(({ played }) => problemsOf(played).length > 0);
   failures.set(INVARIANTS_TEST, broken === undefined ? '' : runFailure(broken, paths, context));
-  return { failures, summary: await writeReport(loaded, [...results.values()], { runs, shown: broken ?? general }, html) };
+  return {
+    failures,
+    summary: await writeReport(loaded, [...results.values()], { runs, shown: broken ?? general }, html),
+  };
 }
 
 /** The conformance scenario. */
@@ -108,7 +111,8 @@ async function writeReport(
 ): Promise<string> {
   const output: string[] = [];
   const print = (text: string): void => void output.push(text);
-  const subject = `Testing the reference control plane against ${counted(results.length, 'sequence diagram')}, in ${counted(runs.length, 'simulated run')}`;
+  const subject = `Testing the reference control plane against ${counted(results.length, 'sequence diagram')}`;
+  const fuzzed = { summary: `${counted(runs.length, 'simulated run')} of their operations`, scenarios: [] };
   const reached = runs.flatMap((run) => run.played.reached);
   const input = {
     run: withInvariants(judgeRun(results.map(({ verdict }) => verdict)), { ...played, notChecked: [] }, played.trace),
@@ -116,11 +120,13 @@ async function writeReport(
     diagrams: loaded.specs.map(({ diagram }) => diagram),
     errors: loaded.diagnostics.filter(({ severity }) => severity === 'error'),
     sources: loaded.sources,
-    scenario: { ...scenarioView(scenario, scenario.name), ...heldInvariants(played, reached), subject },
+    scenario: { ...scenarioView(scenario, scenario.name), ...heldInvariants(played, reached), subject, fuzzed },
   };
   const io = { out: print, err: print, openStdin: () => [], isColour: false, command: 'npm run -s asdrawn --' };
   // Each failing test has printed its own explanation.
-  return (await report(io, input, { html })) === 0 ? output.join('') : `${subject}\nhtml: ${html}\n`;
+  const isPass = (await report(io, input, { html })) === 0;
+  const skipped = loaded.passedOver.map((file) => `${file} has no test, because its numbered list has no binding\n`);
+  return skipped.join('') + (isPass ? output.join('') : `${subject}, in ${fuzzed.summary}\nhtml: ${html}\n`);
 }
 
 /** The problems of the files and diagrams that have no verdict, by the name of their test. */

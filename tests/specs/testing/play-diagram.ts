@@ -38,7 +38,7 @@ export interface Stage {
   readonly simulator: Simulator;
   /** The conformance scenario. */
   readonly general: Scenario;
-  /** The number of random schedules for each operation and replica count. */
+  /** The number of random schedules for an operation on one or two pods. */
   readonly randomCount: number;
 }
 
@@ -51,6 +51,8 @@ interface Trial {
 
 /** The most actions that follow the creation of an object. */
 const ACTIONS_MAX = 4;
+/** One or two pods show most races, so the other replica counts get fewer random schedules. */
+const OTHER_SIZES_SHARE = 1 / 3;
 const NO_ALIGNMENT = { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 };
 
 /** A verdict without explanations, which only the reported run needs. */
@@ -138,7 +140,8 @@ export class DiagramPlayer {
     const sizes = this.#named === undefined && operation.kind !== 'pod' ? SIZES : [thorough];
     const rows: Row[] = [];
     for (const size of sizes) {
-      const random = randomSchedules(this.#stage.randomCount, size.replicas);
+      const share = size === thorough || size === USUAL_SIZE ? 1 : OTHER_SIZES_SHARE;
+      const random = randomSchedules(Math.ceil(this.#stage.randomCount * share), size.replicas);
       const slow = size === thorough ? ONE_SLOW_CHANNEL : [];
       rows.push(...(await this.#play(operation, size, [PLAIN, ...random, ...slow])));
     }

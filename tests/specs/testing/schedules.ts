@@ -14,8 +14,15 @@ const SLOW_MS = 200;
 
 export const PLAIN: Schedule = { name: 'no delays', start: PLAIN_START };
 
-/** Each side of a race waits for a channel that the other does not need, so one of these makes it lose. */
-export const ONE_SLOW_CHANNEL: readonly Schedule[] = CHANNELS.map((channel) => ({
+const isRequest = (channel: string): boolean => channel.endsWith('.request');
+
+/**
+ * Each side of a race waits for a channel that the other does not need, so one of these makes it lose. The first failure
+ * is reported, and a request that is overtaken in flight is the hardest to follow, so requests come last.
+ */
+export const ONE_SLOW_CHANNEL: readonly Schedule[] = CHANNELS.toSorted(
+  (one, other) => Number(isRequest(one)) - Number(isRequest(other)),
+).map((channel) => ({
   name: `slow ${channel}`,
   start: { ...PLAIN_START, latencyMs: { [channel]: SLOW_MS } },
 }));

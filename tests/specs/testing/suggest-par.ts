@@ -33,9 +33,16 @@ export async function suggestPar(
   for (const span of spans.slice(0, TRIES_MAX)) {
     const block = parBlock(lines, span, separator);
     const edited = lines.toSpliced(span.first - 1, span.last - span.first + 1, ...block).join('\n');
-    const { specs } = await loadSpecs([file], { vocabulary: true, diagram: name, editedTexts: new Map([[file, edited]]) });
+    const { specs } = await loadSpecs([file], {
+      vocabulary: true,
+      diagram: name,
+      editedTexts: new Map([[file, edited]]),
+    });
     if (specs.some((spec) => holdsInAll(spec, failingFirst)))
-      return [`with this in place of lines ${span.first} to ${span.last}, it holds in all ${cells.length} runs:`, ...block];
+      return [
+        `with this in place of lines ${span.first} to ${span.last}, it holds in all ${cells.length} runs:`,
+        ...block,
+      ];
   }
   return [];
 }
