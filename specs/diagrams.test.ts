@@ -5,6 +5,7 @@ import { checkFolder, loadFolder, type FolderResult } from '../tests/specs/testi
 import { runOverHttp } from '../tests/specs/testing/http-run.ts';
 
 const { ASDRAWN_SPECS = 'specs', ASDRAWN_SCHEDULES = '3', ASDRAWN_SUMMARY_FILE } = process.env;
+if (!/^\d+$/.test(ASDRAWN_SCHEDULES)) throw new Error('ASDRAWN_SCHEDULES must be a whole number');
 const folder = await loadFolder(ASDRAWN_SPECS);
 let result: FolderResult;
 

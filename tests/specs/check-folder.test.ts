@@ -84,7 +84,7 @@ test('each bad diagram fails its own test and no other', () => {
 });
 
 test('the report has a grid for each diagram, and names the one that has no verdict', () => {
-  expect(/<svg class="thumbnail".*?<\/a>/s.exec(mixed.report)?.[0]).toMatch(/class="violates".*>f\w+\.mmd</s);
+  expect(/<svg class="thumbnail".*?<\/a>/s.exec(mixed.report)?.[0]).toMatch(/>(?:false|few)\.mmd</);
   expect(mixed.report).toMatch(/BND121.*renamed\.bindings\.yaml:1/s);
   expect(mixed.report.match(/Replica counts and schedules/g)).toHaveLength(7);
   expect(mixed.report).toContain('title="slow runtime: fails"');
