@@ -57,7 +57,7 @@ function bySize(one: Cell, other: Cell): number {
   const sizeOf = ({ verdict, scenario: { steps, start } }: Cell): readonly number[] => [
     Number(verdict.outcome !== 'violates'),
     steps.length,
-    Math.max(...steps.map((step) => ('replicas' in step ? (step.replicas ?? 1) : 0))),
+    Math.max(...steps.map((step) => (step.do === 'create' || step.do === 'scale' ? (step.replicas ?? 1) : 0))),
     Object.keys(start.latencyMs ?? {}).length,
   ];
   const theirs = sizeOf(other);

@@ -10,6 +10,7 @@ import { defaultScenario } from '../../../harness/cli/input/shipped-specs.ts';
 import { shellWord } from '../../../harness/cli/shell-word.ts';
 import { loadSpecs, type LoadedSpec, type LoadedSpecs } from '../../../harness/cli/specs.ts';
 import { report } from '../../../harness/cli/write-reports.ts';
+import { controlPlane } from '../../../harness/control-plane/cli/index.ts';
 import { heldInvariants, scenarioView, withInvariants } from '../../../harness/control-plane/cli/scenario-view.ts';
 import { readScenario, type Scenario } from '../../../harness/control-plane/scenario-runner/index.ts';
 import { withUniqueNames } from '../../../harness/report/unique-names.ts';
@@ -122,7 +123,14 @@ async function writeReport(
     sources: loaded.sources,
     scenario: { ...scenarioView(scenario, scenario.name), ...heldInvariants(played, reached), subject, fuzzed },
   };
-  const io = { out: print, err: print, openStdin: () => [], isColour: false, command: 'npm run -s asdrawn --' };
+  const io = {
+    out: print,
+    err: print,
+    controlPlane,
+    openStdin: () => [],
+    isColour: false,
+    command: 'npm run -s asdrawn --',
+  };
   // Each failing test has printed its own explanation.
   const isPass = (await report(io, input, { html })) === 0;
   const skipped = loaded.passedOver.map((file) => `${file} has no test, because its numbered list has no binding\n`);

@@ -40,5 +40,5 @@ const anyTiming: fc.Arbitrary<Partial<StartOptions>> = fc.record({
 /** Schedules that delay several channels, and let pods overtake each other. Each replica count gets its own. */
 export const randomSchedules = (count: number, replicas: number): readonly Schedule[] =>
   fc
-    .sample(anyTiming, { seed: SEED + replicas, numRuns: count, unbiased: true })
+    .sample(fc.noBias(anyTiming), { seed: SEED + replicas, numRuns: count })
     .map((timing, at) => ({ name: `random delays ${at + 1}`, start: { ...PLAIN_START, ...timing } }));
