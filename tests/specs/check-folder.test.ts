@@ -20,7 +20,8 @@ const START = 'Kubelet->>Runtime: start container';
 const RUNNING = 'Kubelet->>API server: update status to Running';
 const EVICT = 'kubectl->>API server: evict Pod';
 const REMOVE = 'Kubelet->>API server: delete the Pod';
-const REPLACE = 'ReplicaSet controller->>API server: create a replacement Pod';
+const CONTROLLER = 'ReplicaSet controller->>API server';
+const REPLACE = `${CONTROLLER}: create a replacement Pod`;
 const RACES = { 'race-a.mmd': diagram(EVICT, REMOVE, REPLACE), 'race-b.mmd': diagram(EVICT, REPLACE, REMOVE) };
 
 function folderOf(name: string, files: Readonly<Record<string, string>>): string {
@@ -51,8 +52,8 @@ beforeAll(async () => {
     'a-list.md': '1. The user creates a pod.\n2. The scheduler binds it.\n3. The kubelet starts it.\n',
     'branch.mmd': diagram(CREATE_POD, BIND, 'opt sometimes', 'Scheduler->>API server: delete Pod', 'end'),
     'false.mmd': diagram(CREATE_POD, RUNNING, `${START} <b>`),
-    'few.mmd': diagram('User->>ApiServer: POST /apis/apps/v1/namespaces/*/replicasets'),
-    'few.bindings.yaml': 'parameters: { set: k8s.replicaset.name }\nforbid: { two: k8s.replicas.desired == 2 }\n',
+    'few.mmd': diagram('kubectl->>API server: create ReplicaSet', `${CONTROLLER}: create 2 Pods`),
+    'four.mmd': diagram('kubectl->>API server: create ReplicaSet (replicas=4)', `${CONTROLLER}: create 4 Pods`),
     'hidden.mmd': diagram('Scheduler->>ApiServer: bind (DELETE /api/v1/nodes/foo)'),
     'hidden.bindings.yaml': `only: "!has(k8s.replicaset.name)"\n${BY_POD}messages:\n  bind: POST /api/v1/namespaces/*/pods/{pod}/binding\n`,
     'idle.puml': '@startuml\nKubelet -> Vault: unseal\n@enduml\n',
@@ -74,7 +75,7 @@ test('each bad diagram fails its own test and no other', () => {
   expect(mixed.failures).toEqual({
     'branch.mmd': expect.stringMatching(/branch\.mmd:5/),
     'false.mmd': expect.stringMatching(/^The diagram differs from what the reference.*false\.mmd:4/s),
-    'few.mmd': expect.stringContaining('holds for 0, 1, 3 and 5 replicas, fails for 2 (creating a ReplicaSet)'),
+    'few.mmd': expect.stringContaining('holds for 2 replicas, fails for 1, 3 and 5 (creating a ReplicaSet)'),
     'hidden.mmd': expect.stringMatching(/hidden\.mmd:2\) is drawn, but "POST /),
     'idle.puml': expect.stringMatching(/idle\.puml:2/),
     'renamed.mmd': expect.stringContaining('BND121'),
@@ -84,9 +85,9 @@ test('each bad diagram fails its own test and no other', () => {
 });
 
 test('the report has a grid for each diagram, and names the one that has no verdict', () => {
-  expect(/<svg class="thumbnail".*?<\/a>/s.exec(mixed.report)?.[0]).toMatch(/>(?:false|few)\.mmd</);
+  expect(/<svg class="thumbnail".*?<\/a>/s.exec(mixed.report)?.[0]).toMatch(/class="violates".*>(?:false|few)\.mmd</s);
   expect(mixed.report).toMatch(/BND121.*renamed\.bindings\.yaml:1/s);
-  expect(mixed.report.match(/Replica counts and schedules/g)).toHaveLength(7);
+  expect(mixed.report.match(/Replica counts and schedules/g)).toHaveLength(8);
   expect(mixed.report).toContain('title="slow runtime: fails"');
   expect(mixed.report).not.toContain('container <b>');
 });
