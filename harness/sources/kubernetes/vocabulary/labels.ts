@@ -78,7 +78,7 @@ function byWords(label: Label, route: Route): Label {
   return { ...label, ...(readings?.[0] ?? unrecordedWork(label, ignored) ?? route.otherwise) };
 }
 
-/** What the clauses of a text mean on this route. Empty if the text says nothing, so that its remarks may. */
+/** What the clauses of a text mean on this route. Empty if the text says nothing, so that its brackets may. */
 function readingsOf(text: string, { words }: Label, route: Route, ignored: RegExp): readonly Reading[] {
   const clauses = clausesOf(text, ignored);
   const readingOf = ({ verb, words: own }: Clause, rest: string): Reading | undefined => {
