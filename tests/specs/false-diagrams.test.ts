@@ -121,7 +121,7 @@ const PAIRS: Readonly<Record<string, readonly [string, RegExp, string]>> = {
   'swapped guards': [
     `${SCALE} | alt current > desired | ${RS}: create Pod | else current < desired | ${RS}: delete Pod | end`,
     /when the pods were too (few|many)/,
-    `${SCALE} | alt desired > current | ${RS}: create Pod | else too many Pods | ${RS}: delete Pod | end`,
+    `${SCALE} | ${DC}: set the replicas | alt desired > current | ${RS}: create Pod | else too many Pods | ${RS}: delete Pod | end`,
   ],
   'an arrow above its cause': [
     `${POD} | ${START} | ${BIND}`,
@@ -132,6 +132,31 @@ const PAIRS: Readonly<Record<string, readonly [string, RegExp, string]>> = {
     `${SCALE} down | ${STOP} | ${RS}: delete Pod`,
     /"delete Pod".*"stop container"/,
     `${SCALE} down | ${RS}: delete Pod | ${STOP}`,
+  ],
+  'a second pod that waits for the first': [
+    `${WEB} | ${RS}: create Pod 1 | Kubelet->>API: Pod 1 is Running | ${RS}: create Pod 2`,
+    /"create Pod 2".*before/,
+    `${WEB} | ${RS}: create Pod A | ${RS}: create Pod B | API->>Kubelet: Pod B assigned`,
+  ],
+  'an eviction that is refused': [
+    'User->>API: evict Pod | API-->>User: 429',
+    /"429"/,
+    'User->>API: POST /pods/web/eviction | API-->>User: 201 Created',
+  ],
+  'a replacement above the event that causes it': [
+    `${DELETE} | par | Kubelet->>API: delete Pod | and | ${RS}: create Pod | API-)ReplicaSetController: Pod is being deleted | end`,
+    /before/,
+    `${DELETE} | par | Kubelet->>API: delete Pod | and | API-)ReplicaSetController: Pod is being deleted | ${RS}: create Pod | end`,
+  ],
+  'a removal above its request, beside a reply': [
+    `${DELETE} | par | API-->>User: 200 | and | API->>etcd: remove Pod | Kubelet->>API: delete Pod | end`,
+    /"remove Pod"/,
+    `${DELETE} | par | API-->>User: 200 | and | Kubelet->>API: delete Pod | API->>etcd: remove Pod | end`,
+  ],
+  'a kubelet that creates the new pod': [
+    `${WEB} | Kubelet->>API: new Pod`,
+    /sent by ReplicaSetController/,
+    `${WEB} | Kubelet->>API: new Pod is Ready`,
   ],
   'a bare pod that is replaced': [
     `User->>API: delete a bare Pod | ${RS}: create Pod`,
@@ -193,6 +218,7 @@ test.each([
   [`${WEB} with 3 replicas`, { desired: 3 }],
   [`${WEB} | ${DC}: create ReplicaSet (replicas: 4)`, { desired: 4 }],
   [`User->>API: kubectl scale deploy/web-2 --replicas=5 | ${RS}: create 2 more Pods`, { desired: 5, before: 3 }],
+  [`${SCALE} to 5 | loop 3 times | ${RS}: create Pod | end`, { desired: 5, before: 2 }],
   [`${SCALE} 3 → 1`, { desired: 1, before: 3 }],
   [`${WEB} | ${RS}: create 2 Pods`, undefined],
   [`User->>API: set image nginx:1.19 to 1.20 | ${DC}: scale the old ReplicaSet to 0`, undefined],

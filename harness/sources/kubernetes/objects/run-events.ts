@@ -105,8 +105,8 @@ function isWriteOfOtherArrow({ fact: { revision }, step, run, flow }: Subject): 
 const DOUBTS: readonly (readonly [NonNullable<RunEvent['doubt']>, (subject: Subject) => boolean])[] = [
   // The diagram draws what a failed request was retried with, unless it draws the failure.
   ['maybe-undrawn', ({ fact }) => fact.isFailed],
-  // "Create pod 2" is about any further pod.
-  ['maybe-undrawn', ({ step }) => step.isOfAnother === true],
+  // "Bind pod 2" is about any further pod. Only the creation of such a pod must have its place.
+  ['maybe-undrawn', (one) => one.step.isOfAnother === true && (one.step.action !== 'create' || isOfOwnPod(one))],
   ['maybe-undrawn', ({ run, message }) => run.exceptions.some(({ ignore }) => ignore?.includes(message))],
   ['maybe-undrawn', (one) => !isOfOwnContainer(one, one.run)],
   // A late watch event or read may belong to the next change.
@@ -126,6 +126,7 @@ const DOUBTS: readonly (readonly [NonNullable<RunEvent['doubt']>, (subject: Subj
   ],
   // A retry, or a further report of the same phase.
   ['maybe-undrawn', (one) => !one.isFirst && isSingle(one) && mayRepeat(one)],
+  ['one-of-several', ({ step }) => step.isOfAnother === true],
   // After a setback, a component may take another branch than at its first attempt.
   ['one-of-several', ({ fact }) => fact.mayBeRetry],
   // A restart makes some of the calls that a creation or a deletion makes.

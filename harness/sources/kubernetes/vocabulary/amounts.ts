@@ -45,12 +45,16 @@ const replicasOf = (meaning: Meaning): ReplicaCounts | undefined =>
     : undefined;
 
 /** The counts that a diagram is about. The steps of a rollout have counts of their own, so only its first arrow tells. */
-export function replicasOfDiagram(first: Meaning, all: readonly Meaning[]): ReplicaCounts | undefined {
+export function replicasOfDiagram(
+  first: Meaning,
+  all: readonly Meaning[],
+  steps: readonly FlowStep[],
+): ReplicaCounts | undefined {
   const [named] = (first.change === 'image' ? [first] : all).flatMap((one) => replicasOf(one) ?? []);
   if (named === undefined || first.action !== 'scale') return named && { desired: named.desired };
   const [before] = [
     ...all.flatMap(({ text }) => replicasIn(text)?.before ?? []),
-    ...all.flatMap((one) => impliedBefore(one, named.desired)),
+    ...steps.flatMap((step) => impliedBefore(step, named.desired)),
   ];
   return { desired: named.desired, before };
 }
@@ -58,13 +62,10 @@ export function replicasOfDiagram(first: Meaning, all: readonly Meaning[]): Repl
 const SIGNS: Readonly<Partial<Record<string, number>>> = { 'create pods': -1, 'delete pods': 1 };
 
 /** `scale to 5` above `create 2 Pods` began with 3. */
-function impliedBefore({ action, noun, text }: Meaning, desired: number): readonly number[] {
-  const sign = SIGNS[`${action} ${noun}`];
-  return sign === undefined
-    ? []
-    : numbersIn(OBJECTS, text)
-        .map((count) => desired + sign * count)
-        .filter((one) => one >= 0);
+function impliedBefore({ action, resource, count }: FlowStep, desired: number): readonly number[] {
+  const before =
+    desired + Number(SIGNS[`${action} ${resource}`]) * Number(count?.isPerReplica === false ? count.times : undefined);
+  return before >= 0 ? [before] : [];
 }
 
 /** Whether a loop's body happens once for each pod. */

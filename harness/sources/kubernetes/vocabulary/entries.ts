@@ -40,10 +40,10 @@ export function withVocabulary(
 }
 
 /** A write belongs to its own request, and not to an earlier one whose reply is drawn further down. */
-const isOutsideCalls = (meaning: Meaning, all: readonly Meaning[]): boolean =>
-  kindOf(meaning) === 'store' &&
-  meaning.cause !== undefined &&
-  !all.some(({ call }) => call?.arrow === meaning.cause?.arrow);
+function isOutsideCalls(meaning: Meaning, all: readonly Meaning[]): boolean {
+  const request = meaning.cause ?? all.slice(0, meaning.arrow.index).findLast((one) => kindOf(one) === 'write');
+  return kindOf(meaning) === 'store' && request !== undefined && !all.some(({ call }) => call?.arrow === request.arrow);
+}
 
 /** In a diagram without the API server, an arrow to a controller is a request about its objects. */
 function componentsOf(lifelines: readonly Lifeline[]): readonly Component[] {
@@ -78,7 +78,8 @@ function replyEntry(
   bound: ReadonlyMap<number | undefined, Bound>,
 ): MessageDetails | undefined {
   if (omissionOf(bound.get(call?.arrow.index)?.details ?? {}) !== null) return undefined;
-  if (words === '') return { status: 'OK' };
+  // An eviction is answered with 201, but may be made as a deletion.
+  if (words === '' || (call?.action === 'evict' && /\b201\b/.test(words))) return { status: 'OK' };
   return describesError(words) && readStatusRule(text) === undefined ? { status: 'error' } : undefined;
 }
 

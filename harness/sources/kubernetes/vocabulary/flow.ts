@@ -56,7 +56,7 @@ export function withFlow(contract: Contract, meanings: readonly Meaning[], plans
       steps,
       start: start?.index,
       isForEachPod: isOnePod && !meanings.some((one) => isRepeat(one, meanings)),
-      replicas: first && replicasOfDiagram(first, meanings),
+      replicas: first && replicasOfDiagram(first, meanings, steps),
       uncounted,
       unguarded: uncheckedGuards(contract, steps),
     },

@@ -1,4 +1,5 @@
 /** Completes each label from the arrows around it: `write` stores the request above it, and a watch delivers it. */
+import { operandsAround } from '../../../core/contract/arrows/drawing.ts';
 import { kindOf } from './actions.ts';
 import type { Label } from './label-types.ts';
 import type { Noun } from './names.ts';
@@ -45,11 +46,17 @@ const RULES: Partial<Record<Action, Rule>> = {
 export function meaningsOf(labels: readonly Label[]): readonly Meaning[] {
   const above: Meaning[] = [];
   for (const [at, label] of labels.entries()) {
-    const context = { above, below: labels.slice(at + 1) };
+    const context = { above: above.filter((one) => !areInSiblingBranches(one, label)), below: labels.slice(at + 1) };
     const meaning = { ...label, ...(label.action && RULES[label.action]?.(label, context)) };
     above.push(label.action === undefined ? label : { ...meaning, noun: meaning.noun ?? impliedNoun(label, context) });
   }
   return above;
+}
+
+/** An arrow in another branch of the same `alt` or `par` is not the cause of this one. */
+function areInSiblingBranches(one: Label, other: Label): boolean {
+  const branches = operandsAround(other.arrow);
+  return [...operandsAround(one.arrow)].some(([fragment, operand]) => (branches.get(fragment) ?? operand) !== operand);
 }
 
 /** Whether one of the arrows has one of the actions. */
@@ -116,13 +123,13 @@ const addsReplicaSet = (below: readonly Label[]): boolean =>
 /** Server-side apply is a PATCH even if it creates the object, and may mention the replicas. */
 const SERVER_SIDE_APPLY = /^patch (?!.*scale)/;
 
-function scaled(label: Label, { below }: Context): Partial<Meaning> {
+function scaled(label: Label, { above, below }: Context): Partial<Meaning> {
   const isOfDeployment = label.from.role === 'user' && ![label.noun, label.to.watches].includes('replicasets');
   if (isOfDeployment && SERVER_SIDE_APPLY.test(label.words) && addsReplicaSet(below))
     return { action: 'create', noun: 'deployments' };
   const [effect, ...others] = new Set(effectsIn(below));
-  // A user's request above both a creation and a deletion may be either kind of scaling.
-  const implied = label.from.role === 'user' && others.length > 0 ? undefined : effect;
+  // Outside a rollout, a request above both a creation and a deletion may be either kind of scaling.
+  const implied = !has(above, 'set image') && others.length > 0 ? undefined : effect;
   return { noun: isOfDeployment ? 'deployments' : 'replicasets', change: directionOf(label) ?? implied };
 }
 

@@ -17,7 +17,7 @@ export const DELETION_WORDS = anyOf(
 
 /** The parts of a kubelet's work that a trace does not have, each with the verb before it. */
 export const UNRECORDED_WORK =
-  /(\b\w+ )?(the |a )?(pod )?\b(sandbox|(pause|init|infra) containers?|network\w*|cni|volumes?|cgroups?|(liveness |readiness |startup )?probes?|liveness|readiness|health ?\w*|(pre ?stop|post ?start)( hooks?)?|sigkill)\b/g;
+  /(\b\w+ (up |down )?)?(the |a )?(pod )?\b(sandbox|(pause|init|infra) containers?|network\w*|cni|volumes?|cgroups?|(liveness |readiness |startup )?probes?|liveness|readiness|health ?\w*|(pre ?stop|post ?start)( hooks?)?|sigkill)\b/g;
 
 /** The phase that the words of a status or a watch event name. */
 export const PHASES: readonly (readonly [RegExp, string | undefined])[] = [

@@ -41,7 +41,7 @@ const TOPICS = {
   replicas: anyOf('replicas|replica count'),
   image: anyOf('image|template|version'),
   rollout: anyOf(String.raw`(new|updated)\b.* (image|template|version)|rolling update|roll ?out|v2`),
-  manifest: anyOf('manifest|ya?ml|^new|replacement'),
+  manifest: anyOf(`manifest|ya?ml|(^new|replacement)(?!.* (${STATE}))`),
   node: anyOf('node|binding|bound|assign|scheduled'),
   refusal: anyOf('unschedulable|failed scheduling'),
   ending: anyOf('terminated|stopped|killed|exit|died|crash'),
@@ -80,12 +80,13 @@ const OTHER_LETTERS = /(?![a-z])\p{L}/giu;
 /** The words that may stand before a verb, or make up a label that has none. */
 const NOT_VERBS = [
   // An object with its name, as in `Pod web is ready`.
-  String.raw`(pod|deployment|replicaset|container) \w+(?= (is|was|has|ready|running|pending|created|changed|deleted)\b)`,
+  String.raw`(pod|deployment|replicaset|container) (?!not |never )\w+(?= (is|was|has|needs|ready|running|pending|\w+ed)\b)`,
   'deletion timestamp|terminating|failed scheduling|unschedulable|container creating|(run|exec)s?(?= kubectl)',
   '(pod|podspec|deployment|replicaset|container|node|image|replica|object|resource|app|application|process|event)(e?s)?',
   '(spec|specification|state|phase|name|ip|template|version|manifest|ya?ml|definition|detail|info|data|metadata)s?',
   `${STATE}|not ready|back off|desired|actual|current|unscheduled|unassigned|unbound|replacement|graceful|found`,
-  '(?<=(pod|replica) )count|(?<=pod )list|final|initial|first|second|last|next|no node|done|success',
+  'restart count|(?<=(pod|replica) )count|(?<=pod )list|final|initial|first|second|last|next|no node|done|success',
+  'there|here|being|gone|waiting|wants?|became|becomes?',
   'a|an|the|this|s|it|its|my|your|each|all|one|new|old|more|is|are|was|has|have|been|now|still|again|yet|only|re|to',
   String.raw`(with(out)?|on|in|at|from|by|for|of|via|about|below|above) (a |the |no |this |its )?\w+|\w{3,}(?<!p)ly`,
   'kubectl|helm|docker|cri|g rpc|grpc|https?|rest|api|server side|etcd|user|scheduler|kubelet|controller|runtime|step',
