@@ -1,4 +1,4 @@
-export { hasChangedConditions } from './calls/locked-paths.ts';
+export { hasChangedSource } from './calls/changed-source.ts';
 export { unifiedDiff } from './diff.ts';
 export { draftOf, type Draft, type Subject, type Texts } from './draft.ts';
 export { withRecordedNames } from './recorded-names.ts';

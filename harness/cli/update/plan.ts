@@ -2,7 +2,7 @@
 import { EDIT, proposalOf, REMEDY_RULES, type Failure, type RemedyRule } from '../../authoring/remedies/index.ts';
 import {
   editLines,
-  hasChangedConditions,
+  hasChangedSource,
   updateDiagram,
   type Refusal,
   type UpdateOptions,
@@ -47,18 +47,27 @@ export async function planUpdates(start: CheckedProject, options: PlanOptions): 
     const project = planned.at(-1)?.project ?? start;
     const at = positionIn(project, spec.contract.spec);
     if (isExcused(project, at)) continue;
-    const plan = isCurrent(project.run.specs[at], spec) ? {} : await planAt(project, spec, at, options);
+    const plan = isCurrent(project, spec, at, options) ? {} : await planAt(project, spec, at, options);
     planned.push({ spec, project, lines: [], writesLeft: [], ...plan });
   }
   return planned;
 }
 
-/** A locked diagram that passes, with every call checked, no new step and the same conditions, needs no search. */
-const isCurrent = (verdict: SpecVerdict | undefined, { contract }: LoadedSpec): boolean =>
-  verdict?.paths?.newSteps.length === 0 &&
-  !fails(verdict) &&
-  !verdict.arrows.some(isUncheckedCall) &&
-  !hasChangedConditions(verdict, contract);
+/** A locked diagram that passes, with every call checked, no new step and the same source, needs no search. */
+function isCurrent(
+  { run, trace }: CheckedProject,
+  { diagram, contract }: LoadedSpec,
+  at: number,
+  { outlines }: PlanOptions,
+): boolean {
+  const verdict = run.specs[at];
+  return (
+    verdict?.paths?.newSteps.length === 0 &&
+    !fails(verdict) &&
+    !verdict.arrows.some(isUncheckedCall) &&
+    !hasChangedSource({ diagram, contract, verdict, trace }, outlines)
+  );
+}
 
 async function planAt(
   project: CheckedProject,

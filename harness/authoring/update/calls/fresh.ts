@@ -54,7 +54,7 @@ export function freshOf(evidence: Evidence): Fresh {
 }
 
 /** `record` begins with an actor of its own, and declares each participant in the order of its first arrow. */
-function hasRecordedHead({ dialect, participants, messages }: Diagram): boolean {
+export function hasRecordedHead({ dialect, participants, messages }: Diagram): boolean {
   const [first] = participants;
   const appearing = [...new Set(messages.flatMap(({ from, to }) => [from, to]))];
   const firstLine = messages[0]?.at.line ?? 0;

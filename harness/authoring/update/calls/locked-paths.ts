@@ -33,9 +33,3 @@ export function gainedArrows({ arrows, paths }: SpecVerdict, { lock }: Contract)
   const gained = now.flatMap(({ tests, calls }) => calls.filter((call) => tests.some((test) => hasGained(test, call))));
   return arrows.filter((arrow) => gained.includes(lockedName(arrow))).map(({ index }) => index);
 }
-
-/** Whether a function around the drawn calls has gained or lost a condition, which a diagram that passes may lack. */
-export function hasChangedConditions({ paths }: SpecVerdict, { lock }: Contract): boolean {
-  const { conditions: locked = [] } = lock?.entry ?? {};
-  return locked.some((one) => paths?.entry.conditions?.includes(one) === false);
-}

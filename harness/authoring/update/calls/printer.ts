@@ -8,7 +8,7 @@ import { labelIn, newArrowOf, withLabel } from '../text/syntax.ts';
 import { Kept, type Sources, type Wrap } from './kept.ts';
 import { nodesIn, type Pairing } from './pairing.ts';
 import type { Stretch } from './stretches.ts';
-import { hasOtherOutcomes, isProse, isRecordedLabel, isResultName, keepsGuard } from './words.ts';
+import { hasGoneArgument, hasOtherOutcomes, isProse, isRecordedLabel, isResultName, keepsGuard } from './words.ts';
 
 /** What a printer reads. */
 export interface Printing extends Sources {
@@ -178,10 +178,16 @@ export class Printer {
   #isOutdated(origin: number, arrow: Arrow): boolean {
     const { isRecorded, isOpen, context, idOf } = this.#printing;
     const { text = '', to } = context.draft.diagram.messages[origin] ?? {};
-    if (arrow.kind !== 'reply') return isRecorded && isRecordedLabel(text, arrow);
+    if (arrow.kind !== 'reply') return isRecorded && this.#isFromSource(text, arrow);
     return (
       (isOpen(origin) && hasOtherOutcomes(text, arrow)) || (isRecorded && isResultName(text, to !== idOf(arrow.to)))
     );
+  }
+
+  /** Whether `record` wrote the label of a call, from this source or an earlier one. */
+  #isFromSource(label: string, arrow: Arrow): boolean {
+    const { origins, arrows } = this.#printing.pairing;
+    return isRecordedLabel(label, arrow) || hasGoneArgument(label, [origins.written[arrows.indexOf(arrow)]]);
   }
 
   /** A further arrow for the same expression has the author's label too. Only a recorded diagram gets new results. */

@@ -6,10 +6,10 @@ import type { Edit } from '../edits/edit.ts';
 import { isEditable } from '../edits/labels.ts';
 import { removalWarnings } from '../edits/warnings.ts';
 import type { Splice } from '../text/lines.ts';
+import { hasChangedSource } from './changed-source.ts';
 import { Evidence } from './evidence.ts';
 import { flowsOf, type ComparedFlow } from './flows.ts';
 import { freshOf, type Fresh } from './fresh.ts';
-import { hasChangedConditions } from './locked-paths.ts';
 import { OldLines } from './old-lines.ts';
 import { declarationsOf, participantFor, withoutParticipants } from './participants.ts';
 import { Printer } from './printer.ts';
@@ -41,7 +41,7 @@ interface Plan {
 
 /**
  * A recorded diagram is redrawn as a whole. Any other is redrawn where it differs, and as a whole only if that is not
- * enough. One that passes, and has no new step, stays as it is, unless it is recorded and its code has other conditions.
+ * enough. One that passes, and has no new step, stays as it is, unless it is recorded and its source has changed.
  */
 export function redraw(subject: Subject, before: CallState): Redrawing {
   const evidence = new Evidence(before);
@@ -69,7 +69,8 @@ function freshIfNeeded(evidence: Evidence): Fresh | undefined {
   const [first] = resolution.arrows.values();
   if (!isEditable(state) || first?.kind === 'stale') return undefined;
   if (state.verdict.outcome !== 'conforms' || added.length > 0) return freshOf(evidence);
-  const fresh = hasChangedConditions(state.verdict, state.contract) ? freshOf(evidence) : undefined;
+  const checked = { ...state, diagram: state.draft.diagram };
+  const fresh = hasChangedSource(checked, state.options.outlines) ? freshOf(evidence) : undefined;
   return fresh?.isRecorded === true ? fresh : undefined;
 }
 

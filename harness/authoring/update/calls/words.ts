@@ -21,6 +21,36 @@ export function isRecordedLabel(old: string, { text, fullText }: Arrow): boolean
   return old === fullText || isShort || withoutResult(old) === withoutResult(text);
 }
 
+/** A member, a compound name, a call or an operator. A plain word, as in `opt paid` or `opt PayPal`, may be the author's. */
+const CODE = /[\w$][._][\w$]|\b[a-z]+[A-Z]|[\w$][([]|![\w$(]|[<>=]/u;
+
+const tokensOf = (text: string): string[] => text.replace(OPERATORS, ' ').match(/[\p{L}\p{N}_$]+|[!<>=]+/gu) ?? [];
+
+/** Whether some text reads as code, and no text of the source has all its tokens. `price > 0` is in `stay.price > 0`. */
+function isGoneCode(text: string, source: readonly string[]): boolean {
+  const tokens = tokensOf(text);
+  const hasAll = (own: readonly string[]): boolean => tokens.every((token) => own.includes(token));
+  return CODE.test(text.replace(OPERATORS, ' ')) && !source.map(tokensOf).some(hasAll);
+}
+
+/** Whether a label has a condition that the source has lost. `record` may have joined several into one label. */
+export const hasGoneCondition = (guard: string, source: readonly string[]): boolean =>
+  !isProse(guard) && guard.split(/ (?:&&|\|\||and|or) /u).some((one) => isGoneCode(one, source));
+
+/** Whether a label has an argument that all these calls have lost. A computed one is written as `…`, and may be any. */
+export function hasGoneArgument(label: string, calls: readonly (string | undefined)[]): boolean {
+  const [name, ...drawn] = partsOf(label);
+  const lacks = ([own, ...written]: readonly string[]): boolean =>
+    own === name && drawn.some((one, at) => written[at] !== '…' && isGoneCode(one, written));
+  return calls.length > 0 && !isProse(label) && calls.map(partsOf).every(lacks);
+}
+
+/** The function and the arguments of a call. */
+function partsOf(call = ''): string[] {
+  const [, name = '', list = ''] = /([\w$]+)\(([^()]*)\)$/u.exec(call) ?? [];
+  return [name, ...list.split(', ')];
+}
+
 /** Whether a reply is the name of a variable. A plain word may be the author's, unless the call has moved to other code. */
 export const isResultName = (old: string, hasMoved: boolean): boolean =>
   (hasMoved ? /^[a-z_$][\w$]*$/iu : /^[a-z]+[A-Z_][\w$]*$/u).test(old);
