@@ -187,9 +187,19 @@ export function readShaft(
   if (line !== null && (middle.trim().length > 1 || leftHead !== null || rightHead !== null))
     return { ...ends, line, inline: null };
   const isTight = !canvas.isBlank(chunk.row, leftHead === null ? chunk.to + 1 : chunk.from - 1);
-  const shaft = inlineShaft(ends, inner, glyphs, { unicode, isTight });
+  const shaft = inlineShaft(ends, inner, glyphs, { unicode, isTight, isArrow: isPartOfArrow(canvas, ends) });
   return shaft !== null && [chunk.from, chunk.to].every((column) => touches(column, hasHead(ends))) ? shaft : null;
 }
+
+/** Whether a line has a head, or continues across lifelines to one: `│─new pod───┼───▶│`. */
+const isPartOfArrow = (canvas: Canvas, ends: Omit<Shaft, 'line' | 'inline'>): boolean =>
+  hasHead(ends) ||
+  TO_RIGHT_HEAD.test(canvas.text(ends.row, ends.to, ends.to + CROSSING_MAX)) ||
+  TO_LEFT_HEAD.test(canvas.text(ends.row, Math.max(0, ends.from - CROSSING_MAX), ends.from));
+/** How many columns are searched for that head. */
+const CROSSING_MAX = 400;
+const TO_RIGHT_HEAD = /^(?:[-─][|│+]|.┼)[-─|│+┼]+[>►▶→]/u;
+const TO_LEFT_HEAD = /[<◄◀←][-─|│+┼]+(?:[|│+][-─]|┼.)$/u;
 
 const hasLine = (canvas: Canvas, { row, from, to }: Chunk): boolean =>
   canvas.has(row, from, to, KIND.border) || canvas.text(row, from, to).includes(WAVE);
@@ -254,13 +264,14 @@ function strokeEnd(
 const isLetter = (glyph: string): boolean => glyph >= '0' && hasLetter(glyph);
 
 /**
- * Parses an arrow with an inline label, such as `|--1. insert--->|`. `isTight` says whether its head touches a lifeline.
+ * Parses an arrow with an inline label, such as `|--1. insert--->|`. `isTight` says whether its head touches a lifeline,
+ * and `isArrow` whether the line leads to a head.
  */
 function inlineShaft(
   ends: Omit<Shaft, 'line' | 'inline'>,
   { from: first, to: last }: { readonly from: number; readonly to: number },
   glyphs: readonly string[],
-  style: { readonly unicode: boolean; readonly isTight: boolean },
+  style: { readonly unicode: boolean; readonly isTight: boolean; readonly isArrow: boolean },
 ): Shaft | null {
   const isDotted = glyphs[first] === '.' && glyphs[last] === '.';
   const isStroke = (index: number): boolean =>
@@ -271,8 +282,8 @@ function inlineShaft(
   const halves = [glyphs.slice(first, start).join(''), glyphs.slice(end + 1, last + 1).join('')];
   // A gap in either half makes the arrow dashed, because the other half may be too short to have one.
   const line = halves.some((half) => / /.test(half.trim())) ? 'dashed' : lineOf(halves.join(''), style.unicode);
-  // A line without a head may continue past a lifeline. Require longer halves, so that text is not mistaken for it.
-  const lineMin = hasHead(ends) ? 1 : 2;
+  // Without a head, require longer halves, so that text is not mistaken for a line.
+  const lineMin = style.isArrow ? 1 : 2;
   const lengths = [start - first, last - end];
   // A long label may leave no room for the line on one side: `│──create order▶│`, `│◀──created│`.
   const isOneSided = lineMin === 1 && Math.max(...lengths) >= (!style.isTight ? 3 : halves.includes('─') ? 1 : 2);
