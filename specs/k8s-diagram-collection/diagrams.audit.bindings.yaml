@@ -64,6 +64,10 @@ messages:
     drawn: update pod status with container id and status PATCH /api/v1/namespaces/default/pods/my-pod-xxx/status
     match: PATCH /api/v1/namespaces/*/pods/*/status
     when: has(k8s.pod.key) && k8s.pod.phase == "Running"
+forbid: # otherwise a branch with a wrong request would pass as one that was not taken
+  the deletion of a pod:
+    match: "ReplicaSetController -> ApiServer: DELETE /api/v1/namespaces/*/pods/*"
+    unlessDrawn: true
 exceptions:
   the pod was deleted before it ran:
     after: [k8s.resource == "pods" && k8s.verb == "delete" && status == 200]

@@ -82,6 +82,10 @@ messages:
     drawn: update pod status with container id and status PATCH /api/v1/namespaces/default/pods/my-pod-xxx/status
     match: PATCH /api/v1/namespaces/*/pods/{pod}/status
     when: k8s.pod.phase == "Running"
+forbid: # otherwise a branch with a wrong request would pass as one that was not taken
+  the deletion of a pod:
+    match: "ReplicaSetController -> ApiServer: DELETE /api/v1/namespaces/*/pods/*"
+    unlessDrawn: true
 exceptions: # besides those of the vocabulary
   the controller synced after listing or after a failed sync:
     after:

@@ -13,6 +13,10 @@ messages:
     drawn: remove container
     match: RemoveContainer
     when: has(k8s.pod.terminating) # a restart also removes a container
+forbid: # otherwise a branch with a wrong request would pass as one that was not taken
+  stopping or removing the container of a deleted pod:
+    match: 'Kubelet -> Docker: label in ["StopContainer", "RemoveContainer"] && has(k8s.pod.terminating)'
+    unlessDrawn: true
 exceptions: # besides those of the vocabulary
   a write conflicted with another one:
     after: ["Etcd --> ApiServer: status == 409"]

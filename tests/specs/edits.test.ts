@@ -6,9 +6,10 @@ import { check } from '../../harness/checking/driver/index.ts';
 import { loadSpecs } from '../../harness/cli/specs.ts';
 import type { Scenario } from '../../harness/control-plane/scenario-runner/index.ts';
 import type { Diagram } from '../../harness/core/diagram/index.ts';
+import { judgeRun } from '../../harness/core/verdict/index.ts';
 import { compileContract, readBinding, type Contract, type Trace } from '../../harness/index.ts';
 import { caseCount, isDeepRun } from '../../harness/testing/index.ts';
-import { mutantsOf } from './testing/diagram-mutants.ts';
+import { falseRequestsOf, mutantsOf } from './testing/diagram-mutants.ts';
 import { withSpecsGate } from './testing/gate.ts';
 import { simulateLifecycle } from './testing/lifecycle.ts';
 import { simulate } from './testing/simulation.ts';
@@ -122,6 +123,10 @@ function passesOn(trace: Trace, contract: Contract): boolean {
   return outcome === 'conforms' && (contract.flow === undefined || arrows.every(({ status }) => status === 'conforms'));
 }
 
+/** Whether plain `asdrawn check` exits with 0. It allows a branch that the trace does not take. */
+const passesCheckOn = (trace: Trace, contract: Contract): boolean =>
+  judgeRun([check(contract, trace, { alignment: NO_ALIGNMENT })]).exitCode === 0;
+
 describe.each(specs.map((spec) => [`${spec.diagram.file}: ${spec.diagram.name}`, spec] as const))(
   '%s',
   (name, { diagram, contract }) => {
@@ -131,12 +136,12 @@ describe.each(specs.map((spec) => [`${spec.diagram.file}: ${spec.diagram.name}`,
       // Most mutants already fail on the short trace, which saves time. It may not exercise a new diagram.
       usable = contract.flow === undefined ? traces.slice(passesOn(traces[0]!, contract) ? 0 : 1) : [lifecycle];
     });
-    const passes = (edited: Contract): boolean => usable.every((trace) => passesOn(trace, edited));
+    const passes = (edited: Contract, gate = passesOn): boolean => usable.every((trace) => gate(trace, edited));
     const { file } = diagram;
     const bindings = binding === null ? [] : readBinding(sources.get(binding)!, binding).value;
-    const survives = (edited: Diagram): boolean => {
+    const survives = (edited: Diagram, gate = passesOn): boolean => {
       const { value, diagnostics } = compileContract(edited, bindings, { vocabulary: true });
-      return !hasErrors(diagnostics) && passes(value);
+      return !hasErrors(diagnostics) && passes(value, gate);
     };
 
     test('fails after each edit of an arrow, except those that are listed as still true', () => {
@@ -145,6 +150,14 @@ describe.each(specs.map((spec) => [`${spec.diagram.file}: ${spec.diagram.name}`,
         (mutant) => survives(mutant.diagram),
       );
       expect(survivors.map((mutant) => mutant.name)).toEqual(Object.keys(STILL_TRUE[name] ?? {}));
+    });
+
+    test('fails if a request is changed to one that is never sent, also in a branch', () => {
+      // Without a binding, the vocabulary leaves a request about a node unchecked, which a plain check allows.
+      const gate = binding === null ? passesOn : passesCheckOn;
+      expect(survives(diagram, gate)).toBe(true);
+      const survivors = falseRequestsOf(diagram).filter((mutant) => survives(mutant.diagram, gate));
+      expect(survivors.map((mutant) => mutant.name)).toEqual([]);
     });
 
     test('passes with its participants in another order', () => {
@@ -176,3 +189,9 @@ describe.each(specs.map((spec) => [`${spec.diagram.file}: ${spec.diagram.name}`,
     });
   },
 );
+
+test('a true branch that the trace does not take passes a plain check', async () => {
+  const { contract } = specs.find(({ diagram }) => diagram.name === 'k8s-event-seq-complicate.md')!;
+  const trace = await simulate([{ do: 'create', kind: 'replicaset', name: 'shop', replicas: 1 }, { do: 'settle' }]);
+  expect([passesCheckOn(trace, contract), passesOn(trace, contract)]).toEqual([true, false]);
+});

@@ -1,3 +1,4 @@
+import { forbiddenRule } from '../../core/checker/index.ts';
 import { overtakenPairs } from '../../core/contract/ordering/overtaking.ts';
 import { printWords } from '../../core/contract/patterns/label-words.ts';
 import { foldName } from '../../core/contract/patterns/names.ts';
@@ -141,7 +142,7 @@ function ruleLines(contract: Contract): string[] {
         : [],
     ),
     ...timings.map(({ from, to, maxMs }) => `${linesOf(to)} comes within ${maxMs} ms after ${linesOf(from)}`),
-    ...forbidden.map(({ name, ...pattern }) => `"${clean(name)}" must never occur: ${patternText(contract, pattern)}`),
+    ...forbidden.map((rule) => `"${clean(rule.name)}" ${forbiddenRule(rule)}: ${patternText(contract, rule)}`),
     ...(contract.ends === undefined ? [] : [`an instance ends at ${patternText(contract, contract.ends)}`]),
     ...exceptionLines(contract, (pattern) => patternText(contract, pattern)),
     ...(contract.runs === 'once' ? ['an instance runs through the diagram only once'] : []),

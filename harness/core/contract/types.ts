@@ -386,6 +386,8 @@ export interface EventPattern {
 /** A message that must never occur. */
 export interface Forbidden extends EventPattern {
   readonly name: string;
+  /** It is allowed if it matches an arrow. Otherwise a branch with a wrong label would look like one that was not taken. */
+  readonly unlessDrawn?: true;
 }
 
 /** Deviations that are allowed for an instance with one of the `after` events. `omit` and `repeat` list contract messages. */

@@ -19,6 +19,22 @@ export function mutantsOf(diagram: Diagram, endsMax: number): Mutant[] {
   return edits.flatMap((own, at) => own.map(([name, edited]) => ({ name: `${at + 1} ${name}`, diagram: edited })));
 }
 
+/** Each request or step, changed to one that no control plane sends. */
+export function falseRequestsOf(diagram: Diagram): Mutant[] {
+  const { messages, steps } = diagram;
+  const ofArrows = messages.flatMap((message, at) =>
+    (message.line === 'dashed' ? [] : falseRequests(message)).map((text) => ({
+      name: `${at + 1} says ${text}`,
+      diagram: { ...diagram, messages: messages.with(at, { ...message, text }) },
+    })),
+  );
+  const ofSteps = steps.map((step, at) => ({
+    name: `${at + 1} with a request`,
+    diagram: { ...diagram, steps: steps.with(at, { ...step, text: `${step.text} (${NEVER_SENT})` }) },
+  }));
+  return [...ofArrows, ...ofSteps];
+}
+
 function arrowEdits(diagram: Diagram, message: Message, at: number, endsMax: number): Edit[] {
   const { messages, participants } = diagram;
   const changed = (change: Partial<Message>): Diagram => ({
@@ -30,7 +46,10 @@ function arrowEdits(diagram: Diagram, message: Message, at: number, endsMax: num
   return [
     ...ends.map((from): Edit => [`from ${from}`, changed({ from })]),
     ...ends.map((to): Edit => [`to ${to}`, changed({ to })]),
-    ...otherLabels(message).map((text): Edit => [`says ${text}`, changed({ text })]),
+    ...(message.line === 'dashed' ? falseReplies(message) : []).map((text): Edit => [
+      `says ${text}`,
+      changed({ text }),
+    ]),
     ['doubled', doubled(diagram, at)],
     ...messages.slice(at + 1, at + 2).map((next): Edit => {
       const swapped = messages.toSpliced(at, 2, { ...next, at: message.at }, { ...message, at: next.at });
@@ -39,13 +58,17 @@ function arrowEdits(diagram: Diagram, message: Message, at: number, endsMax: num
   ];
 }
 
-/** Another status, method or path. A label that has none gets a false one. */
-function otherLabels({ text, line }: Message): string[] {
-  if (line === 'dashed')
-    return ['(418)', '(error)'].map((status) => text.replace(/\(?(?:\d{3} \w+|OK)\)?|$/, ` ${status}`).trim());
+const falseReplies = ({ text }: Message): string[] =>
+  ['(418)', '(error)'].map((status) => text.replace(/\(?(?:\d{3} \w+|OK)\)?|$/, ` ${status}`).trim());
+
+const NEVER_SENT = 'DELETE /api/v1/nodes/foo';
+
+/** Another method or path, or a whole other label. A label that has no request gets a false one. */
+function falseRequests({ text }: Message): string[] {
   const request = findRequest(text);
-  if (request === null) return [`${text} (DELETE /api/v1/nodes/foo)`];
+  if (request === null) return [NEVER_SENT, `${text} (${NEVER_SENT})`];
   return [
+    NEVER_SENT,
     text.replace(request.method, request.method === 'DELETE' ? 'PUT' : 'DELETE'),
     text.replace(request.path, '/api/v1/nodes/foo'),
     text.replace(request.path, `${request.path}/proxy`),
@@ -89,7 +112,6 @@ function stepEdits(diagram: Diagram, step: Step, at: number): Edit[] {
       `without ${name}`,
       replaced(1, `${step.text.slice(0, index)}proxy${step.text.slice(index + name.length)}`),
     ]),
-    ['with a request', replaced(1, `${step.text} (DELETE /api/v1/nodes/foo)`)],
     ['doubled', replaced(1, step.text, step.text)],
     ...steps.slice(at + 1, at + 2).map((next): Edit => ['swapped', replaced(2, next.text, step.text)]),
   ];

@@ -77,7 +77,7 @@ class Rules {
     if (this.#only !== null && !this.#only(event)) return label;
     const { messages, denied } = this.#withEntries(label.messages, event);
     const { messages: wrongStatus } = this.#withEntries(label.wrongStatus, event, true);
-    const captured = this.#forbidden.map((forbidden) => forbidden.match(event));
+    const captured = this.#forbiddenCaptures(label, event);
     const ending = this.#ends?.match(event) ?? null;
     const forbidden = captured.flatMap((found, index) => (found === null ? [] : [index]));
     const exceptions = exceptionsMatching(this.#triggers, event, captured);
@@ -93,6 +93,14 @@ class Rules {
       ...(isOfException && { exceptions, expires }),
     };
     return { ...extended, rules, values: this.#values(label, [...captured, ending], event) };
+  }
+
+  /** By entry of `forbid`: the values that it captures, or null if it allows the event. */
+  #forbiddenCaptures({ messages, wrongStatus }: MatchResult, event: TraceEvent): (Values | null)[] {
+    const isDrawn = messages.length + wrongStatus.length > 0;
+    return this.#forbidden.map((matcher, at) =>
+      isDrawn && this.#contract.forbidden?.[at]?.unlessDrawn === true ? null : matcher.match(event),
+    );
   }
 
   /** Adds the copies of each message that enter a fragment, and separates those whose guard is false. */

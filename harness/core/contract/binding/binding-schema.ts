@@ -187,6 +187,15 @@ const part = {
   properties: { match: { $ref: '#/definitions/pattern' }, when: { $ref: '#/definitions/cel' } },
 } as const;
 
+const forbidden = {
+  ...part,
+  properties: {
+    ...part.properties,
+    unlessDrawn: { type: 'boolean', description: 'Allows the message if it matches an arrow of the diagram.' },
+  },
+  description: 'From -> To: pattern, or just a pattern to match any participants.',
+} as const;
+
 const message = {
   ...textOrMap,
   properties: { ...ways, ...omitted, reply, call, status, drawn },
@@ -430,7 +439,7 @@ export const BINDING_SCHEMA = {
     },
     forbid: {
       type: 'object',
-      additionalProperties: { $ref: '#/definitions/eventPattern' },
+      additionalProperties: forbidden,
       description: 'Maps a name of your choice to a message that must never occur.',
     },
     vocabulary: {

@@ -24,7 +24,7 @@ export interface BindingContent {
   readonly ends?: EventBinding;
   readonly exceptions?: Readonly<Record<string, ExceptionBinding>>;
   readonly within?: Readonly<Record<string, string>>;
-  readonly forbid?: Readonly<Record<string, EventBinding>>;
+  readonly forbid?: Readonly<Record<string, string | ForbidBinding>>;
   readonly runs?: 'sequential' | 'once';
   readonly join?: string | readonly string[];
   readonly entryStatus?: StatusBinding;
@@ -65,6 +65,11 @@ export interface LoopBinding {
 
 /** `From -> To: pattern`, or a pattern alone. */
 export type EventBinding = string | { readonly match?: string; readonly when?: string };
+
+/** The map form of an entry of `forbid`. */
+interface ForbidBinding extends Exclude<EventBinding, string> {
+  readonly unlessDrawn?: boolean;
+}
 
 export interface ParameterBinding {
   readonly example?: string;

@@ -62,6 +62,7 @@ export function forbiddenEvents(sources: Sources): readonly Forbidden[] {
   return Object.entries(sources.content.forbid ?? {}).map(([name, binding]) => ({
     name,
     ...eventPattern(binding, ['forbid', name], sources),
+    ...(typeof binding !== 'string' && binding.unlessDrawn === true && { unlessDrawn: true }),
   }));
 }
 

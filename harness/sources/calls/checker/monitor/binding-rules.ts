@@ -39,6 +39,7 @@ export function unappliedRules({ contract, facts }: Resolution, entries: readonl
   const recorded = new Set(facts.functions.map(foldIdentifier));
   const whyNot = (rule: Forbidden): string | undefined => {
     const name = forbiddenName(rule);
+    if (rule.unlessDrawn === true) return 'remove its unlessDrawn, or set closed';
     if (rule.match.when !== undefined) return 'name a function in place of its expression';
     return name === undefined || recorded.has(foldIdentifier(name)) ? undefined : 'record the calls again';
   };
