@@ -19,4 +19,5 @@ export const KUBELET_MUTANTS = [
     does: 'runs a container again whose start it had not reported, under any policy',
   },
   { name: 'sidecar-never-stopped', does: 'stops only the first container of a deleted pod' },
+  { name: 'final-phase-without-stop', does: 'reports a deleted pod as Failed, and leaves its containers running' },
 ] as const;

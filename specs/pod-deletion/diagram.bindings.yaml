@@ -24,6 +24,10 @@ exceptions: # besides those of the vocabulary
   the kubelet lost a reply:
     after: ["Kubelet -> Kubelet: ConnectionFailed"]
     fail: [404]
+  the kubelet had kept a dead container:
+    after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
+    before: [has(k8s.pod.terminating)] # stopping a container also ends it
+    repeat: [remove container]
   the pod was removed at once, by force:
     after: ["User -> ApiServer: k8s.deletion.grace_seconds == 0"]
     omit: [set deletionTimestamp, pod is terminating, delete pod, remove pod]

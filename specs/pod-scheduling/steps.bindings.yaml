@@ -65,7 +65,7 @@ steps: # `inside` selects the write that the server makes while handling that re
     show:
       - Kubelet -> ApiServer:
           match: PATCH /api/v1/namespaces/*/pods/{pod}/status
-          when: k8s.pod.phase != "Pending" # the first status only reports that the kubelet has seen the pod
+          when: k8s.pod.phase == "Running" # it also reports Pending before that, and a final phase during a deletion
   12:
     drawn: The API server then saves the state to etcd.
     show:
@@ -73,3 +73,7 @@ steps: # `inside` selects the write that the server makes while handling that re
           match: PUT /registry/pods/*/{pod}
           inside: "Kubelet -> ApiServer: PATCH"
           retry: 9
+exceptions: # besides those of the vocabulary
+  the pod ended before it was reported as running:
+    after: ['Kubelet -> ApiServer: k8s.pod.phase in ["Succeeded", "Failed"]']
+    omit: ["Kubelet -> ApiServer: PATCH", "3rd ApiServer -> Etcd"]

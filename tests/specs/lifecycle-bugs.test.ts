@@ -16,7 +16,7 @@ async function verdictOf(diagram: string, mutants: readonly string[]) {
 test.each([
   ['scale-down', 'deployment-never-shrinks', 'scale the ReplicaSet down'],
   ['rolling-update', 'old-revision-kept', 'scale the old ReplicaSet down'],
-  ['restart', 'ignore-container-exit', 'remove the container'],
+  ['restart', 'ignore-container-exit', 'create a container'],
   ['eviction', 'evicted-pod-not-replaced', 'create a replacement Pod'],
   ['eviction', 'delete-before-stop', 'delete the Pod'],
   ['cascading-deletion', 'collection-skips-pods', 'delete each Pod'],

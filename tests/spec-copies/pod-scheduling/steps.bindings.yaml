@@ -44,7 +44,7 @@ steps: # `inside` selects the write that the server makes while handling that re
   11:
     - Kubelet -> ApiServer:
         match: PATCH /api/v1/namespaces/*/pods/{pod}/status
-        when: k8s.pod.phase != "Pending" # the first status only reports that the kubelet has seen the pod
+        when: k8s.pod.phase == "Running" # it also reports Pending before that, and a final phase during a deletion
   12:
     - ApiServer -> Etcd:
         match: PUT /registry/pods/*/{pod}

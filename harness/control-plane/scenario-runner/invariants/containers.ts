@@ -71,14 +71,22 @@ export function* ungracefulDeletions(history: History): Generator<Breach> {
     }
     const last = actions.at(-1);
     const running = last?.action === 'start' ? last : last?.endsIt === true ? undefined : last?.running;
-    // A pod that has ended is removed at once, even if its kubelet has not learned of its end.
-    if (removal === undefined || hasEnded(removal.before)) continue;
+    if (removal === undefined || mayBeRemovedAtOnce(pod)) continue;
     if (running !== undefined && !(mayForce && writerOf(removal) === 'User'))
       yield {
         message: `${writerOf(removal)} removed ${nameOf(pod)} while its container was running; no StopContainer came first`,
         events: [running.event, eventOf(removal)],
       };
   }
+}
+
+/**
+ * A pod that has ended is removed at once, even if its kubelet has not learned of its end. But the final phase that a
+ * kubelet reports during a deletion must follow the stop, and so excuses nothing.
+ */
+function mayBeRemovedAtOnce({ versions }: ClusterObject): boolean {
+  const end = versions.find((one) => hasEnded(one) && !one.isGone);
+  return end !== undefined && !(end.isTerminating && writerOf(end) === 'Kubelet');
 }
 
 /** Finds a second running container of a pod, one of a pod that has ended, and one on a node that the pod is not bound to. */
@@ -157,7 +165,7 @@ export function* untrueStatuses(history: History): Generator<Breach> {
       yield report('running before its container was started');
     else if (
       hasEnded(write) &&
-      !hasEnded(write.before) &&
+      isActive(write.before) &&
       code !== undefined &&
       ((history.hasScenario && mustRestart(pod, code)) || (code === 0) !== (phase === 'Succeeded'))
     )

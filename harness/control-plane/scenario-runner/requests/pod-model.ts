@@ -165,8 +165,10 @@ function liveShape(pod: unknown, containers: readonly RunningContainer[]): Shape
 function endedShape(pod: unknown): Shape {
   const specs = listAt(pod, 'spec', 'containers');
   const hasSucceeded = specs.every((spec) => exitCodeOf(statusOf(pod, spec)) === 0);
+  // A deleted pod ends whatever its restart policy.
+  const isOver = fieldAt(pod, 'metadata', 'deletionTimestamp') !== undefined || specs.every((one) => isDone(pod, one));
   return {
-    phase: specs.every((spec) => isDone(pod, spec)) ? oneOf(hasSucceeded ? 'Succeeded' : 'Failed') : 'Running',
+    phase: isOver ? oneOf(hasSucceeded ? 'Succeeded' : 'Failed') : 'Running',
     conditions: { Ready: { status: 'False' } },
   };
 }

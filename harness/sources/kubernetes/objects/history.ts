@@ -61,6 +61,7 @@ const ATTRIBUTES = {
   uid: 'k8s.pod.uid',
   node: 'k8s.node.name',
   container: 'container.name',
+  containerId: 'container.id',
   desired: 'k8s.replicas.desired',
   current: 'k8s.replicas.current',
   image: 'container.image.name',
@@ -97,6 +98,8 @@ interface Family {
   episode: Episode;
   readonly specs: Map<string, Values>;
   readonly pods: Map<string, Pod>;
+  /** By pod and container name: the IDs of the containers that were created, in order. */
+  readonly containers: Map<string, Attribute[]>;
 }
 
 const WRITE = /^\w+>apiserver (POST|PUT|PATCH|DELETE) /;
@@ -169,8 +172,10 @@ function record(exchange: Exchange, families: Map<string, Family>): Fact | undef
     episode: newEpisode(),
     specs: new Map(),
     pods: new Map(),
+    containers: new Map(),
   }));
   if (!isFailed) noteAdoption(keys, families);
+  if (isCleanUp(exchange, family)) return undefined;
   const pod = family.pods.get(String(names.pod));
   const change = isFailed ? undefined : applyTo(family, exchange, keys);
   // Nothing that a diagram draws is left to do for a pod that had ended before.
@@ -196,6 +201,14 @@ function record(exchange: Exchange, families: Map<string, Family>): Fact | undef
 
 const numberOf = (value: Attribute | undefined): number | undefined =>
   Number.isFinite(Number(value)) ? Number(value) : undefined;
+
+/** Whether it removes a dead container that a later one has replaced. A kubelet may do so at any time. */
+function isCleanUp({ text, values: { pod, uid, container, containerId } }: Exchange, { containers }: Family): boolean {
+  if (containerId === undefined) return false;
+  const created = getOrCompute(containers, [pod, uid, container].join('/'), (): Attribute[] => []);
+  if (text.includes(' CreateContainer ')) created.push(containerId);
+  return text.includes(' RemoveContainer ') && created.slice(0, -1).includes(containerId);
+}
 
 /** Updates the family's state, and returns what the event changed. */
 function applyTo(family: Family, exchange: Exchange, keys: readonly string[]): Change | undefined {
