@@ -242,12 +242,13 @@ describe('a cluster', () => {
     await until(REPLICA_SETS, areGone);
     expect([pids.length, pids.filter(isAlive)]).toEqual([3, []]);
     const events = await traceOf();
-    // A container is stopped and removed before its pod is deleted, and is not reported as running afterwards.
+    // A container is stopped, reported as ended and removed before its pod is deleted.
     for (const pod of new Set(events.map(({ attributes }) => attributes?.['k8s.pod.name']))) {
       if (typeof pod !== 'string') continue;
       const calls = storyOf(events, pod, 'Kubelet', 'Docker', 'ApiServer').filter((one) => one.startsWith('Kubelet->'));
-      expect(calls.slice(-3)).toEqual([
+      expect(calls.slice(-4)).toEqual([
         'Kubelet->Docker StopContainer',
+        `Kubelet->ApiServer PATCH /${pod}/status`,
         'Kubelet->Docker RemoveContainer',
         `Kubelet->ApiServer DELETE /${pod}`,
       ]);

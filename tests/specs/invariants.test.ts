@@ -125,7 +125,12 @@ test.each<[string, string, keyof typeof RUNS, Edit | Settings]>([
   ],
   ['containers-stopped', 'no StopContainer came first', 'scaling', drop(/^(Stop|Remove)Container|^ContainerDied/)],
   ['containers-stopped', 'its grace period is 5 s', 'crashes', { graceSeconds: 5 }],
-  ['containers-kept', 'which was not deleted', 'crashes', drop(/^ContainerDied/)],
+  [
+    'containers-kept',
+    'which was not deleted',
+    'crashes',
+    (event) => (event.label === 'ContainerDied' ? { ...event, label: 'StopContainer' } : event),
+  ],
   ['one-container', 'should run one container', 'crashes', drop(/^ContainerDied|^RemoveContainer/)],
   [
     'one-container',
