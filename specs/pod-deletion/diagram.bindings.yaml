@@ -32,6 +32,10 @@ exceptions: # besides those of the vocabulary
     after: ["User -> ApiServer: k8s.deletion.grace_seconds == 0"]
     omit: [set deletionTimestamp, pod is terminating, delete pod, remove pod]
     fail: [404, 409]
+  another client removed the pod once it had its final phase:
+    after: ['kind == "reply" && to != "Kubelet" && http.request.method == "DELETE" && k8s.pod.phase in ["Succeeded", "Failed"]']
+    omit: [delete pod, remove pod]
+    fail: [404, 409]
   the pod had ended before its deletion:
     after:
       - 'Kubelet -> ApiServer: k8s.pod.phase in ["Succeeded", "Failed"]'

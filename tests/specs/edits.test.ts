@@ -45,6 +45,9 @@ const STILL_TRUE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     '5 to Runtime': IS_REMOVED,
     '5 swapped': BRANCHES_INTERLEAVE,
   },
+  'specs/lifecycle/restart.mmd: restart.mmd': {
+    '1 swapped': 'the container that exits was created before, and another is started after it',
+  },
   'specs/lifecycle/rolling-update.mmd: rolling-update.mmd': {
     '1 swapped': IS_WRITTEN_EARLIER,
     '7 swapped': BRANCHES_INTERLEAVE,
