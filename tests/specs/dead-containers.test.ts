@@ -74,6 +74,10 @@ test('nor does it in the diagram of a deletion', async () => {
 test('a second deletion may remove the pod as soon as it has its final phase', async () => {
   const bare = { kind: 'pod', name: 'bare' } as const;
   const slowDeletion: Step = { do: 'fault', fault: 'delay', channel: 'kubelet.request', ms: 1000, skip: 1 };
-  const deletions: Step[] = [{ do: 'delete', ...bare }, { do: 'wait', ms: 500 }, { do: 'delete', ...bare }];
+  const deletions: Step[] = [
+    { do: 'delete', ...bare },
+    { do: 'wait', ms: 500 },
+    { do: 'delete', ...bare },
+  ];
   expect(await failures([{ do: 'create', ...bare }, SETTLE, slowDeletion, ...deletions, SETTLE])).toEqual([]);
 });

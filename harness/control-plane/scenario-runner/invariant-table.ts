@@ -111,7 +111,8 @@ export const INVARIANT_TABLE = {
     needs: ['runtime calls'],
   },
   'containers-stopped': {
-    requirement: 'A running container is stopped, with its grace period, before it or its pod is removed. A final phase during the deletion is no excuse.',
+    requirement:
+      'A running container is stopped, with its grace period, before it or its pod is removed. A final phase during the deletion is no excuse.',
     needs: ['runtime calls'],
   },
   'restart-policy': {
