@@ -1,5 +1,5 @@
-import { forbiddenRule } from '../../core/checker/index.ts';
 import { overtakenPairs } from '../../core/contract/ordering/overtaking.ts';
+import { forbiddenRule } from '../../core/contract/patterns/event-pattern.ts';
 import { printWords } from '../../core/contract/patterns/label-words.ts';
 import { foldName } from '../../core/contract/patterns/names.ts';
 import { printStatusRule } from '../../core/contract/patterns/status-rule.ts';

@@ -3,7 +3,7 @@ export { PARTITION_EVENTS_MAX, type CheckOptions, type PartitionOptions, type Pr
 export { emptyResult, type PartitionResult } from './results/partition-result.ts';
 export { mergeResults, ResultBuilder } from './results/result-builder.ts';
 export { drawingOf, type Drawing } from './planning/drawing.ts';
-export { forbiddenRule, nameArrow } from './violations/messages.ts';
+export { nameArrow } from './violations/messages.ts';
 export { checkLogs, problemOfLogs, type CheckLogsOptions } from './separate-logs/check-logs.ts';
 export { isUnsuccessful, outcomeOf } from './matching/outcome.ts';
 export { presumedSuccessReplies } from './matching/error-replies.ts';

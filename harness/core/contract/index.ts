@@ -64,3 +64,4 @@ export { outerMessages } from './replicas/outer-messages.ts';
 export { neededAnswers } from './replicas/thresholds.ts';
 export { answersText, operandPlace, unreadAdvice } from './replicas/describe.ts';
 export { exampleCandidates, examplesEntry } from './replicas/examples.ts';
+export { forbiddenRule } from './patterns/event-pattern.ts';

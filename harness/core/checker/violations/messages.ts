@@ -1,5 +1,4 @@
-import { GRPC_ERRORS, overtakenPairs, type Contract, type DrawnArrow } from '../../contract/index.ts';
-import type { Forbidden } from '../../contract/types.ts';
+import { forbiddenRule, GRPC_ERRORS, overtakenPairs, type Contract, type DrawnArrow } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { enclosingLoops } from '../algebra/paths.ts';
@@ -70,10 +69,6 @@ const nameMessage = ({ drawn, messages }: Contract, message: number): string =>
 /** Describes a match of a `forbid` rule. */
 export const forbiddenText = ({ forbidden }: Contract, index: number): string =>
   `"${forbidden?.[index]?.name ?? ''}" ${forbiddenRule(forbidden?.[index])}`;
-
-/** What an entry of `forbid` demands of its message. */
-export const forbiddenRule = (rule: Forbidden | undefined): string =>
-  rule?.unlessDrawn === true ? 'must match an arrow of the diagram' : 'must never occur';
 
 /** Describes an error reply. `message` is a reply drawn without a status, or a call drawn without a reply. */
 export const errorReplyText = (contract: Contract, message: number, event: TraceEvent): string => {

@@ -2,7 +2,7 @@ import { selectorsNamed } from '../arrows/addresses.ts';
 import type { EventBinding, Path } from '../binding/binding.ts';
 import { patternMatch } from '../compile/messages.ts';
 import type { Sources } from '../compile/sources.ts';
-import type { EventPattern } from '../types.ts';
+import type { EventPattern, Forbidden } from '../types.ts';
 
 /** `From -> To: pattern`; without the arrow the whole text is the pattern. */
 export interface ArrowPattern {
@@ -34,3 +34,7 @@ export function eventPattern(binding: EventBinding, path: Path, sources: Sources
     match: { ...patternMatch(pattern, [when], place, sources), inside: { kind: 'free' } },
   };
 }
+
+/** What an entry of `forbid` demands of its message. */
+export const forbiddenRule = (rule: Forbidden | undefined): string =>
+  rule?.unlessDrawn === true ? 'must match an arrow of the diagram' : 'must never occur';
