@@ -13,6 +13,10 @@ messages:
     drawn: remove container
     match: RemoveContainer
     when: has(k8s.pod.terminating) # a restart also removes a container
+forbid: # otherwise a branch with a wrong request would pass as one that was not taken
+  stopping or removing the container of a deleted pod:
+    match: 'Kubelet -> Docker: label in ["StopContainer", "RemoveContainer"] && has(k8s.pod.terminating)'
+    unlessDrawn: true
 exceptions: # besides those of the vocabulary
   a write conflicted with another one:
     after: ["Etcd --> ApiServer: status == 409"]
@@ -20,9 +24,17 @@ exceptions: # besides those of the vocabulary
   the kubelet lost a reply:
     after: ["Kubelet -> Kubelet: ConnectionFailed"]
     fail: [404]
+  the kubelet had kept a dead container:
+    after: ["Docker -x Kubelet: ContainerDied", "Kubelet -> Kubelet: FoundExited"]
+    before: [has(k8s.pod.terminating)] # stopping a container also ends it
+    repeat: [remove container]
   the pod was removed at once, by force:
     after: ["User -> ApiServer: k8s.deletion.grace_seconds == 0"]
     omit: [set deletionTimestamp, pod is terminating, delete pod, remove pod]
+    fail: [404, 409]
+  another client removed the pod once it had its final phase:
+    after: ['kind == "reply" && to != "Kubelet" && http.request.method == "DELETE" && k8s.pod.phase in ["Succeeded", "Failed"]']
+    omit: [delete pod, remove pod]
     fail: [404, 409]
   the pod had ended before its deletion:
     after:
