@@ -156,10 +156,8 @@ describe.each(specs.map((spec) => [`${spec.diagram.file}: ${spec.diagram.name}`,
     });
 
     test('fails if a request is changed to one that is never sent, also in a branch', () => {
-      // Without a binding, the vocabulary leaves a request about a node unchecked, which a plain check allows.
-      const gate = binding === null ? passesOn : passesCheckOn;
-      expect(survives(diagram, gate)).toBe(true);
-      const survivors = falseRequestsOf(diagram).filter((mutant) => survives(mutant.diagram, gate));
+      expect(survives(diagram, passesCheckOn)).toBe(true);
+      const survivors = falseRequestsOf(diagram).filter((mutant) => survives(mutant.diagram, passesCheckOn));
       expect(survivors.map((mutant) => mutant.name)).toEqual([]);
     });
 

@@ -66,6 +66,8 @@ function arrowOf(meaning: Meaning, all: readonly Meaning[]): Arrow {
     ...arrow,
     ...(isReversed === true && { from: arrow.to, to: arrow.from }),
     ...(action !== undefined && arrow.from === arrow.to && { to: null }),
+    // An eviction is answered with 201, but may be made as a deletion.
+    ...(call?.action === 'evict' && { text: arrow.text.replace(/\b201\b.*/, '2xx') }),
     line: call === undefined ? 'solid' : 'dashed',
     isOneWay: arrow.isOneWay && kindOf(meaning) === 'event' && !isAnswered,
     mayBeLost: arrow.mayBeLost && call === undefined,
@@ -78,15 +80,18 @@ function replyEntry(
   bound: ReadonlyMap<number | undefined, Bound>,
 ): MessageDetails | undefined {
   if (omissionOf(bound.get(call?.arrow.index)?.details ?? {}) !== null) return undefined;
-  // An eviction is answered with 201, but may be made as a deletion.
-  if (words === '' || (call?.action === 'evict' && /\b201\b/.test(words))) return { status: 'OK' };
+  if (words === '') return { status: 'OK' };
   return describesError(words) && readStatusRule(text) === undefined ? { status: 'error' } : undefined;
 }
 
 /** A pod has no API group, and its status is always patched. Only a scheduler's patch can be a binding. */
 const NO_SECOND_FORM = /apps\/pods| PUT .*pods.*status$|^(?!scheduler)\w+ PATCH /;
 
-const PREFIXES: Readonly<Partial<Record<string, string>>> = { pods: '/api/v1/namespaces/*', other: '/...' };
+const PREFIXES: Readonly<Partial<Record<string, string>>> = {
+  pods: '/api/v1/namespaces/*',
+  nodes: '/...',
+  other: '/...',
+};
 
 function entryOf(meaning: Meaning, { parameters = {}, instance }: BindingContent): MessageDetails {
   const { action, parts = [], noun = 'pods', reason = NEEDS_REVIEW } = meaning;

@@ -52,14 +52,19 @@ function byRequest(label: Label, route: Route, { method, path, query }: RequestL
   const noun = nounIn(resource) ?? nounIn(wordsOf(path)) ?? label.noun;
   const prose = byWords({ ...label, noun }, route);
   if (prose.reason !== undefined) return prose;
-  if (label.to.role === 'etcd') return { ...byWords({ ...label, noun, text: method, words: '' }, route), words: '' };
-  if (label.to.role !== 'api') return label;
   const line = [`${method} ${rest}`, query].filter(Boolean).join('?');
   const action = REQUESTS.find(([pattern]) => pattern.test(line))?.[1];
+  // Only the API server has these paths, so such a write to another receiver is checked, and found missing.
+  const isApiWrite = path.startsWith('/api') && kindOf({ action }) === 'write';
+  if (label.to.role !== 'api' && !isApiWrite) return byMethod({ ...label, noun }, route, method);
   return action === 'update' && ['scale', 'set image'].includes(String(prose.action))
     ? prose
     : { ...label, noun, action };
 }
+
+/** The store has keys in place of paths, so only the method tells what is done. */
+const byMethod = (label: Label, route: Route, method: string): Label =>
+  label.to.role === 'etcd' ? { ...byWords({ ...label, text: method, words: '' }, route), words: '' } : label;
 
 const ON_NODE = /^((kubelet|node|runtime|pod|self)>?){2}$/;
 const NOTHING = /(?!)/;
@@ -109,8 +114,15 @@ function withinScope(label: Label): Label {
   if (!isOutside || label.reason !== undefined) return label;
   if (`${action} ${noun}` === 'bind nodes') return { ...label, noun: 'pods' };
   if (/^nodes scheduler>api (get|list|watch)$/.test(`${noun} ${route} ${action}`)) return { ...label, action: 'list' };
-  const foreignKind =
-    kindOf(label) === 'write' && label.from.manages !== undefined ? foreignKindOf(label.text) : undefined;
+  const foreignKind = tracedKindOf(label);
   if (foreignKind !== undefined) return { ...label, foreignKind };
   return { ...label, action: undefined, reason: 'only pods, ReplicaSets and Deployments are followed' };
+}
+
+/** The trace has every deletion of a node, and every write of a single controller, a scheduler or a kubelet. */
+function tracedKindOf(label: Label): string | undefined {
+  const { action, noun, from, to, text } = label;
+  if (`${action} ${noun}` === 'delete nodes') return 'nodes';
+  const isTraced = to.role !== 'api' || from.manages !== undefined;
+  return kindOf(label) === 'write' && isTraced ? foreignKindOf(text) : undefined;
 }

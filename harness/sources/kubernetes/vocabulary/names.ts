@@ -72,7 +72,10 @@ const COMPONENTS: readonly (readonly [RegExp, Component])[] = [
   [/\bkubelets?\b/, { ...component('kubelet', 'Kubelet'), ...OF_PODS }],
   [/\b(runtime|containerd|dockerd?|cri|crio)\b(?! (hub|registry))/, component('runtime', 'Docker')],
   [/\b(registry|hub|cni|csi|proxy|webhooks?|admission|cloud|services?|informer|queue|init|sidecar|pause)\b/, OTHER],
-  [/\b(garbage collect\w+|gc)\b/, component('controller', 'GarbageCollector', 'ControllerManager')],
+  [
+    /\b(garbage collect\w+|gc)\b/,
+    { ...component('controller', 'GarbageCollector', 'ControllerManager'), manages: 'pods' },
+  ],
   [
     /\b(controller (manager|mgr)|kcm)\b|^(kube |k8s )?controllers?$|\bdeployment\b.*\breplicaset controllers?/,
     component('controller', 'ControllerManager', 'DeploymentController', 'ReplicaSetController', 'GarbageCollector'),
