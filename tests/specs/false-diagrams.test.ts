@@ -201,6 +201,17 @@ test.each([
   ['only a first arrow', `${POD} | API->>kube-proxy: new Pod`, /nothing was checked beyond/],
   ['a branch that no run takes', `${POD} | ${BIND} | opt slow | ${STOP} | end`, /no run takes "stop container"/],
   ['a guard that is not read', `${WEB} | opt replicas > 7 | ${RS}: create Pod | end`, /guard in line 3/],
+  [
+    'a reply about another kind',
+    `${POD} | API-->>User: Deployment created | ${BIND}`,
+    /line 3 is not in the vocabulary/,
+  ],
+  ['a loop over nodes', `${WEB} | loop for each node | ${RS}: create Pod | end`, /label of the loop at line 3/],
+  [
+    'pods that take turns',
+    `${WEB} | loop each replica in turn | ${RS}: create Pod | end`,
+    /label of the loop at line 3/,
+  ],
   ['a count that no run has', `${WEB} (replicas=4) | ${RS}: create 9 Pods`, /number of replicas in line 3/],
 ])('%s conforms, but not with --sure', (_, arrows, says) => {
   const { outcome, reason, remarks } = sureVerdictOf(arrows);

@@ -52,7 +52,7 @@ export function uncheckedClaims(
   const notes = [
     ...(flow?.uncounted ?? []).map(
       (loop) =>
-        `the count of the loop at ${placeName(contract, fragments[loop])} was not checked, because each pod or request in it has its own run`,
+        `the label of the loop at ${placeName(contract, fragments[loop])} was not checked, because each pod or request in it has its own run`,
     ),
     ...(flow?.unguarded ?? []).map(
       (line) =>

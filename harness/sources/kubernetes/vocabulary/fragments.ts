@@ -1,6 +1,7 @@
 /** What loops and guards mean in a run that follows one pod. */
 import { enclosingOperands } from '../../../core/contract/drawn-operands.ts';
 import type { FlowStep } from '../../../core/contract/flow-types.ts';
+import { saysInTurn } from '../../../core/contract/replicas/labels.ts';
 import type { Contract, Node } from '../../../core/contract/types.ts';
 import { mapChildren, messagesIn, nodesOf } from '../../../core/contract/walk-term.ts';
 import { isForEachPod, isGuardOnReplicas, timesOf } from './amounts.ts';
@@ -34,9 +35,20 @@ export function withLoopsOfRun(
   };
   const isCounted = (loop: Loop): boolean =>
     timesOf(labelOf(loop)) !== undefined && messagesIn(loop).some((one) => steps[one]?.count !== undefined);
-  const uncounted = loops.filter((loop) => (loop.min > 1 || loop.max !== null) && !isCounted(loop));
+  const uncounted = nodesOf(term)
+    .filter((node) => node.kind === 'loop')
+    .filter(
+      (loop) => (loops.includes(loop) && isBounded(loop) && !isCounted(loop)) || isAcrossRuns(loop, labelOf(loop)),
+    );
   return { term: unbounded(term), uncounted: uncounted.flatMap(({ fragment }) => fragment ?? []) };
 }
+
+const isBounded = ({ min, max }: Loop): boolean => min > 1 || max !== null;
+
+/** A run has one node and one pod, so it cannot show a loop over nodes, or that the pods take turns. */
+const isAcrossRuns = (loop: Loop, label: string): boolean =>
+  messagesIn(loop).length > 0 &&
+  (/\b(each|every|all|per) (\w+ )?nodes?\b/i.test(label) || (isForEachPod(label) && saysInTurn(label)));
 
 /** The lines of the guards on replicas that have messages, but none that creates or deletes a pod, or that are unread. */
 export function uncheckedGuards({ fragments = [], messages }: Contract, steps: readonly FlowStep[]): readonly number[] {

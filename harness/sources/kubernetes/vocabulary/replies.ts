@@ -20,6 +20,7 @@ export function callOf(label: Label, above: readonly Label[]): Label | undefined
 
 function canReply(label: Label, call: Label): boolean {
   if (call.call !== undefined || kindOf(call) === 'event' || isLaterResult(label, call)) return false;
+  if (isOfOtherResource(label, call)) return false;
   if (label.arrow.isOneWay && label.arrow.line === 'solid') return false;
   if (label.action === 'container exits') return call.action === 'stop container';
   if (kindOf(label) === 'event') return !isNews(label, call) && looksLikeReply(label);
@@ -29,6 +30,12 @@ function canReply(label: Label, call: Label): boolean {
 /** An arrow back to a watcher is an event if it says so, or is about another resource than the request. */
 const isNews = ({ words, noun }: Label, call: Label): boolean =>
   EVENT_WORDS.test(words) || new Set([noun, call.noun].filter(Boolean)).size > 1;
+
+/** `Deployment created` does not answer `create Pod`. */
+const isOfOtherResource = ({ noun }: Label, call: Label): boolean =>
+  kindOf(call) === 'write' &&
+  noun !== call.noun &&
+  [noun, call.noun].every((one) => ['deployments', 'replicasets', 'pods'].includes(String(one)));
 
 /** The reply to a request comes long before its pods run. Only a reply has a status code. */
 const isLaterResult = ({ words }: Label, call: Label): boolean =>
