@@ -58,7 +58,9 @@ describe('the reference documents under their original names', () => {
   };
   const outcomes = async (path: string, trace: string) => {
     const { output } = await runForVerdict('check', path, '--trace', file(trace), '--json');
-    return (JSON.parse(output) as RunVerdict).specs.map(({ outcome }) => outcome);
+    // Standard error follows, with the bindings that the copies borrow.
+    const json = output.replace(/^.* is a copy of a diagram in the package, .*$/gm, '');
+    return (JSON.parse(json) as RunVerdict).specs.map(({ outcome }) => outcome);
   };
   beforeAll(async () => {
     await play('good.ndjson', []);

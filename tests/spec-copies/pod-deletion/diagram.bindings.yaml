@@ -36,6 +36,6 @@ exceptions: # correct behavior that the diagram leaves out; see docs/kubernetes/
     after:
       - 'Kubelet -> ApiServer: k8s.pod.phase in ["Succeeded", "Failed"]'
       - 'User -> ApiServer: k8s.pod.phase in ["Succeeded", "Failed"]'
-    before: [has(k8s.deletion.started)] # a kubelet also reports a final phase during every graceful deletion
+    before: [has(k8s.deletion.started) || has(k8s.pod.terminating)] # a kubelet also reports a final phase in a deletion
     omit: [set deletionTimestamp, pod is terminating, delete pod, remove pod]
     fail: [404, 409]
