@@ -104,6 +104,36 @@ test('both orders of a race fail alike in each run, with a par that holds and a 
   }
 });
 
+test('the operations and counts that a diagram names are played, and no others excuse it', async () => {
+  const user = 'kubectl->>API server';
+  const forced = `${user}: delete Pod --force`;
+  const scaled = [
+    `${user}: create ReplicaSet (replicas=1)`,
+    `${CONTROLLER}: create 1 Pod`,
+    `${user}: scale ReplicaSet to 3`,
+  ];
+  const [deployed, status] = [`${user}: create Deployment`, 'Deployment controller->>API server: update status'];
+  const { failures } = await check('named', {
+    'by-one.mmd': diagram(`${user}: scale ReplicaSet up by 1`, `${CONTROLLER}: create 1 Pod`),
+    'by-two.mmd': diagram(`${user}: scale ReplicaSet up by 2`, `${CONTROLLER}: create 1 Pod`),
+    'empty.mmd': diagram(`${user}: create ReplicaSet (replicas=0)`, `${CONTROLLER}: create Pod`),
+    'forced.mmd': diagram(forced, 'API server->>etcd: remove Pod', 'API server-)Kubelet: Pod deleted'),
+    'forced-waits.mmd': diagram(forced, REMOVE, 'API server->>etcd: remove Pod'),
+    'full.mmd': diagram(CREATE_POD, 'alt fits', BIND, 'else', 'Scheduler->>API server: mark Pod Unschedulable', 'end'),
+    'scaled.mmd': diagram(...scaled, `${CONTROLLER}: create 2 Pods`),
+    'scaled-few.mmd': diagram(...scaled, `${CONTROLLER}: create a single Pod`),
+    'status.mmd': diagram(deployed, RUNNING, `${CONTROLLER}: update status`, status),
+    'status-early.mmd': diagram(deployed, RUNNING, status, BIND),
+  });
+  expect(failures).toEqual({
+    'by-two.mmd': expect.stringMatching(/fails in every run.*replicas: 0 → 2/s),
+    'empty.mmd': expect.stringContaining('no run takes "create Pod"'),
+    'forced-waits.mmd': expect.stringContaining('no run takes "delete the Pod"'),
+    'scaled-few.mmd': expect.stringContaining('to 2 objects, not to 1'),
+    'status-early.mmd': expect.stringContaining('out of order'),
+  });
+});
+
 test('a copy of a numbered seed has a test of its own, and the output names the binding that it borrows', async () => {
   const folder = folderOf('copies', {});
   for (const seed of ['create-pod/diagram.txt', 'k8s-diagram-collection/diagrams.md', 'pod-scheduling/steps.md'])

@@ -2,7 +2,7 @@
 export type Resource = 'deployments' | 'replicasets' | 'pods';
 
 /** What an event does to its object. Only the object's earlier events can show this. */
-export type Change = 'scale-up' | 'scale-down' | 'image' | 'crash';
+export type Change = 'scale-up' | 'scale-down' | 'image' | 'crash' | 'restart' | 'forced' | 'on its node';
 
 /** What an arrow can mean. `actions.ts` has the events of each. */
 export type Action =
@@ -57,12 +57,26 @@ export interface FlowStep {
   readonly changesPod?: boolean;
   /** A correct run may lack it. */
   readonly isOptional?: boolean;
-  /** To how many objects it happens: `times` in all, or for each pod that the change concerns. */
-  readonly count?: { readonly times: number; readonly isPerReplica: boolean; readonly isExact: boolean } | undefined;
+  readonly count?: ObjectCount | undefined;
   /** The desired count that it gives its workload. */
   readonly desired?: number | undefined;
+  /** The number of pods that it reports as running. */
+  readonly running?: number | undefined;
+  /** For a further request of the user: the counts that the arrows below it are about. */
+  readonly replicas?: ReplicaCounts | undefined;
+  /** For a request of the user: by how many replicas it scales. */
+  readonly difference?: number | undefined;
   /** What the label of its branch says about the pods of the workload. */
   readonly guard?: Balance | undefined;
+}
+
+/** To how many objects a message happens. */
+export interface ObjectCount {
+  readonly min: number;
+  /** Null if there is no upper bound. */
+  readonly max: number | null;
+  /** The bounds are for the change, for each pod that it concerns, or for each pod of its workload. An unread amount is never checked. */
+  readonly per: 'change' | 'affected pod' | 'pod' | 'unread';
 }
 
 /** The pods of a workload, compared with its desired count. */

@@ -16,10 +16,13 @@ export const explainedVerdict = (contract: Contract, { played }: Cell): SpecVerd
 
 const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 const reachOf = ({ verdict }: Cell): number => verdict.arrows.filter(({ events }) => events > 0).length;
+const uncheckedIn = ({ verdict }: Cell): number => verdict.unchecked ?? 0;
 
 /** For runs of which none fails: the verdict on the one that reaches most arrows, with the counts of all. */
 export function mergeVerdicts(contract: Contract, cells: readonly Cell[]): SpecVerdict {
-  const [widest] = cells.toSorted((one, other) => reachOf(other) - reachOf(one));
+  const [widest] = cells.toSorted(
+    (one, other) => reachOf(other) - reachOf(one) || uncheckedIn(one) - uncheckedIn(other),
+  );
   if (widest === undefined) throw new Error('every diagram has a run, even if that does not start its flow');
   const shown = explainedVerdict(contract, widest);
   if (shown.outcome !== 'conforms') return shown;

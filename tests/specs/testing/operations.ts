@@ -1,5 +1,5 @@
 /** The operations that are played for the diagrams, at any replica count. To add one, add a row to `ACTIONS`. */
-import type { Contract } from '../../../harness/core/contract/index.ts';
+import type { Contract, FlowStep, ReplicaCounts } from '../../../harness/core/contract/index.ts';
 import type { Kind, Step } from '../../../harness/control-plane/scenario-runner/index.ts';
 
 /** The replicas that a workload is created with, and those that it is scaled to. */
@@ -57,6 +57,15 @@ const onOwnedPod =
   (kind, { replicas }) =>
     kind === 'pod' || replicas === 0 ? undefined : step(kind);
 
+const evictByForce = onOwnedPod((kind) => ({ do: 'evict', kind, name, force: true }));
+
+const creation = (kind: Kind, { replicas }: Size): Extract<Step, { do: 'create' }> => ({
+  do: 'create',
+  kind,
+  name,
+  ...(kind !== 'pod' && { replicas }),
+});
+
 const rollout = (kind: Kind, more: { readonly unschedulable?: true } = {}): Step | undefined =>
   kind === 'deployment' ? { do: 'rollout', kind, name, ...more } : undefined;
 
@@ -78,12 +87,22 @@ export const ACTIONS: readonly Action[] = [
     isRare: true,
   },
   { name: 'a rollout of * that fits on no node', step: (kind) => rollout(kind, { unschedulable: true }), isRare: true },
+  {
+    name: 'creating * that fits on no node',
+    step: (kind, size) => ({ ...creation(kind, size), name: 'large', cpu: 100 }),
+    isRare: true,
+  },
+  {
+    name: 'deleting * or its pod by force',
+    step: (kind, size) => (kind === 'pod' ? { do: 'delete', kind, name, force: true } : evictByForce(kind, size)),
+    isRare: true,
+  },
   { name: 'cordoning a node under *', step: () => ({ do: 'cordon', node: 0 }), isRare: true },
 ];
 
 /** The steps of the operation, or undefined if it cannot be performed at this size. */
 export function stepsOf({ kind, actions }: Operation, size: Size): readonly Step[] | undefined {
-  const steps: Step[] = [{ do: 'create', kind, name, ...(kind !== 'pod' && { replicas: size.replicas }) }, SETTLE];
+  const steps: Step[] = [creation(kind, size), SETTLE];
   for (const action of actions) {
     const step = action.step(kind, size);
     if (step === undefined || steps.some((earlier) => earlier.do === 'delete')) return undefined;
@@ -100,15 +119,37 @@ export const operationName = ({ kind, actions }: Operation): string =>
 
 /** The replica counts that the steps ask for: `2`, or `2 → 3`. */
 export const replicasIn = (steps: readonly Step[]): string =>
-  steps.flatMap((step) => (step.do === 'create' || step.do === 'scale' ? (step.replicas ?? 1) : [])).join(' → ');
+  steps
+    .filter((step) => 'name' in step && step.name === name)
+    .flatMap((step) => (step.do === 'create' || step.do === 'scale' ? (step.replicas ?? 1) : []))
+    .join(' → ');
 
-/** The sizes that agree with the count in the diagram's first arrow. Undefined if it names none. */
+/** The sizes that agree with the counts in the diagram's requests. Undefined if they name none. */
 export function namedSizes({ flow }: Contract): readonly Size[] | undefined {
-  if (flow?.replicas === undefined) return undefined;
-  const { desired, before } = flow.replicas;
-  if (flow.steps[flow.start ?? 0]?.action !== 'scale')
-    return [{ replicas: desired, up: desired + 1, down: desired > 0 ? desired - 1 : undefined }];
+  if (flow === undefined) return undefined;
+  const { start = 0 } = flow;
+  const requests = [{ ...flow.steps[start], replicas: flow.replicas }, ...flow.steps.slice(start + 1)];
+  const at = requests.findIndex(({ replicas }) => replicas !== undefined);
+  const { action, replicas: named } = requests[at] ?? {};
+  if (named === undefined) return undefined;
+  const { desired, before } = named;
+  const later = laterScaling(requests.slice(at + 1), desired);
+  if (action !== 'scale') return [{ ...later, replicas: desired }];
   return (before === undefined ? [desired - 1, desired + 1] : [before])
     .filter((replicas) => replicas >= 0)
-    .map((replicas) => (replicas < desired ? { replicas, up: desired } : { replicas, down: desired }));
+    .map((replicas) => ({ ...later, replicas, [replicas < desired ? 'up' : 'down']: desired }));
+}
+
+/** A workload with a named count is scaled only if the diagram draws that: to its count, or else by one. */
+function laterScaling(steps: readonly Partial<FlowStep>[], count: number): Omit<Size, 'replicas'> {
+  const targets = steps
+    .filter(({ isInput, action }) => isInput === true && ['scale', 'update'].includes(String(action)))
+    .map(({ replicas }): ReplicaCounts => replicas ?? { desired: count })
+    .flatMap(({ desired, before = count }) =>
+      (desired === before ? [before + 1, before - 1] : [desired]).map((to) => ({ before, to })),
+    );
+  return {
+    up: targets.find(({ before, to }) => to > before)?.to,
+    down: targets.find(({ before, to }) => to < before && to >= 0)?.to,
+  };
 }

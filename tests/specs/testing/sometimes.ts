@@ -7,6 +7,7 @@ import { isFailure, type Cell, type Row } from './play-diagram.ts';
 /** A run that was excused before it got to the violated arrow, such as one without pods, does not speak for the diagram. */
 export function resultOf({ verdict }: Cell, violation: Violation | undefined): RunResult {
   if (isFailure(verdict)) return 'fails';
+  if (verdict.remarks.some((note) => note.startsWith('the number of replicas'))) return 'not reached';
   const atFault = [violation?.arrow, violation?.mustFollow].flatMap((index) => verdict.arrows[index ?? -1] ?? []);
   return verdict.outcome === 'conforms' && atFault.every(({ events }) => events > 0) ? 'holds' : 'not reached';
 }

@@ -60,7 +60,7 @@ export function uncheckedClaims(
     ),
     ...[...unknown].map(
       (arrow) =>
-        `the number of replicas in ${placeName(contract, drawn[arrow])} was not checked; that takes an undisturbed run with the count that the first arrow names`,
+        `the number of replicas in ${placeName(contract, drawn[arrow])} was not checked; that takes a wording such as "2 Pods", a first arrow with "(replicas=2)", and an undisturbed run with that count`,
     ),
     ...(new Set(messages.map((one) => one.drawn)).size < 2 && taken.size > 0
       ? ['nothing was checked beyond the arrow that starts a run']

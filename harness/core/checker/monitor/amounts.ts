@@ -18,7 +18,7 @@ export function checkAmounts({ flow, messages }: Contract, run: SourceRun, { tak
   return [...(run.amounts ?? [])].flatMap(([message, amounts]) => {
     const [step, arrow = -1] = [flow?.steps[message], messages[message]?.drawn];
     if (step === undefined || !(arrow in taken)) return [];
-    const results = [checkGuard(step, amounts), checkCount(step, amounts, run), checkDesired(step, amounts, run)];
+    const results = [checkGuard, checkCount, checkDesired, checkRunning].map((check) => check(step, amounts, run));
     return results.filter((result) => result !== undefined).map((result) => ({ arrow, result }));
   });
 }
@@ -55,14 +55,23 @@ function checkGuard({ guard }: FlowStep, { shortfall }: Amounts): Result {
   return actual === guard ? 'holds' : { kind: 'wrong-branch', text };
 }
 
-function checkCount({ count }: FlowStep, { objects, size }: Amounts, { isComplete }: SourceRun): Result {
+function checkCount({ count }: FlowStep, { objects, size, total }: Amounts, { isComplete }: SourceRun): Result {
   if (count === undefined) return undefined;
-  const factor = count.isPerReplica ? size : 1;
+  const factor = { change: 1, 'affected pod': size, pod: total, unread: undefined }[count.per];
   if (objects === undefined || factor === undefined) return 'unknown';
-  const needed = count.times * factor;
-  const text = `happened to ${counted(objects.length, 'object')}, not to ${needed}`;
-  if (objects.length < needed) return isComplete ? { kind: 'missing', text } : 'unknown';
-  return objects.length > needed && count.isExact ? { kind: 'repeated', text } : 'holds';
+  const [min, max] = [count.min * factor, (count.max ?? Infinity) * factor];
+  const textOf = (bound: string): string =>
+    `happened to ${counted(objects.length, 'object')}, not to ${min === max ? min : bound}`;
+  if (objects.length < min) return isComplete ? { kind: 'missing', text: textOf(`at least ${min}`) } : 'unknown';
+  return objects.length > max ? { kind: 'repeated', text: textOf(`at most ${max}`) } : 'holds';
+}
+
+function checkRunning({ running }: FlowStep, { runningMax }: Amounts, { isComplete }: SourceRun): Result {
+  if (running === undefined) return undefined;
+  if (runningMax === undefined) return 'unknown';
+  if (running <= runningMax) return 'holds';
+  const text = `reports ${counted(running, 'running pod')}, but at most ${runningMax} ran`;
+  return isComplete ? { kind: 'wrong-value', text } : 'unknown';
 }
 
 function checkDesired(step: FlowStep, { desired = [] }: Amounts, { isComplete }: SourceRun): Result {

@@ -1,5 +1,5 @@
 /** Decides which events of a run the diagram draws, if its source could not tell for all of them. */
-import { getOrCompute } from '../../base/collections/index.ts';
+import { getOrCompute, groupsOf } from '../../base/collections/index.ts';
 import { enclosingOperands, type Contract, type PlacedOperand } from '../../contract/index.ts';
 import { baseOf, stepTerm, type Letter, type Machine } from '../automaton/step.ts';
 import { candidatesOfEvent } from '../matching/matcher.ts';
@@ -123,7 +123,7 @@ function showUnplaced(events: readonly RunEvent[], shown: Shown, machine: Machin
   const isPassedBy = ({ fragment, operand }: PlacedOperand): boolean =>
     isAlternative(fragment) &&
     ![...taken].some((one) => operandsAround(contract, arrowOf(one)).some((around) => around.operand === operand));
-  for (const event of events.filter(({ index }) => !shown.has(index))) {
+  for (const event of closestUnplaced(events, shown)) {
     const messages = possibleMessages(event, machine, (index) => shown.get(index) ?? []);
     // An event that is linked to one in the run is certain to be about it, whichever branch was taken.
     const isLinked = (one: number): boolean => event.links?.has(baseOf(machine, one)) === true;
@@ -133,6 +133,22 @@ function showUnplaced(events: readonly RunEvent[], shown: Shown, machine: Machin
     if (event.doubt === undefined) show(event, messages);
     else if (event.doubt === 'one-of-several' && !messages.some(isTaken)) show(event, reachable);
   }
+}
+
+/**
+ * The events without a place. Of several equal reports that all come too early, only the last is kept: the first status
+ * of a Deployment precedes everything, and would blame an arrow that has no part in the fault.
+ */
+function closestUnplaced(events: readonly RunEvent[], shown: Shown): readonly RunEvent[] {
+  const unplaced = events.filter(({ index }) => !shown.has(index));
+  const reports = unplaced.filter(({ doubt, links }) => doubt === 'one-of-several' && (links?.size ?? 0) === 0);
+  const earlier = groupsOf(reports, (event) => candidatesOfEvent(event).join()).flatMap((equal) => {
+    const message = Math.max(...candidatesOfEvent(equal[0]));
+    const below = events.find(({ index }) => shown.get(index)?.some((one) => one > message));
+    return equal.filter(({ index }) => index < (below?.index ?? Infinity)).slice(0, -1);
+  });
+  const dropped = new Set(earlier);
+  return unplaced.filter((event) => !dropped.has(event));
 }
 
 /** `update status` in the branch for a failure does not claim the status report of a success. */

@@ -50,6 +50,10 @@ export interface Amounts {
   readonly objects?: readonly string[];
   /** The number of pods that the change concerns. */
   readonly size?: number | undefined;
+  /** The pods of the workload before or after the change, whichever are more. */
+  readonly total?: number | undefined;
+  /** The most pods that ran at one time. */
+  readonly runningMax?: number;
   /** The desired counts that its events wrote. */
   readonly desired?: readonly number[];
   /** How many pods were missing. Negative if there were too many. */

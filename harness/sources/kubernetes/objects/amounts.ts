@@ -10,18 +10,27 @@ export function amountsOf(flow: Flow, run: TriggeredRun, eventsOf: EventsOf): Re
   const amounts = new Map<number, Amounts>();
   for (const [message, step] of flow.steps.entries()) {
     const episode = originOf(run, step)?.fact.episode;
-    if (episode === undefined || (step.count ?? step.desired ?? step.guard) === undefined) continue;
+    if (episode === undefined || !hasClaim(step)) continue;
     const facts = eventsOf(message)
       .map(({ fact }) => fact)
       .filter((fact) => fact.episode === episode && !fact.isFailed);
     const [shortfall = shortfallOf(episode)] = facts.flatMap((fact) => fact.shortfall ?? []);
     const objects = [...new Set(facts.map(({ names }) => names.pod ?? names.replicaset ?? String(names.deployment)))];
     const desired = facts.flatMap((fact) => fact.desired ?? []);
-    const isComparable = isUndisturbed(episode, run, objects) && isAbout(episode.replicas, flow, step);
-    amounts.set(message, { shortfall, ...(isComparable && { objects, desired, size: sizeOf(episode) }) });
+    const isComparable = isUndisturbed(episode, run, objects) && isAbout(episode, flow, step);
+    amounts.set(message, { shortfall, ...(isComparable && { objects, desired, ...sizesOf(episode) }) });
   }
   return amounts;
 }
+
+const hasClaim = ({ count, desired, running, guard }: FlowStep): boolean =>
+  [count, desired, running, guard].some((claim) => claim !== undefined);
+
+const sizesOf = (episode: Episode): Amounts => ({
+  size: sizeOf(episode),
+  total: episode.replicas && Math.max(episode.replicas.before, episode.replicas.desired),
+  runningMax: episode.runningMax,
+});
 
 /** A rollout has both too few new pods and too many old ones. */
 const shortfallOf = ({ replicas, isMixed }: Episode): number | undefined =>
@@ -38,10 +47,14 @@ const isUndisturbed = (episode: Episode, { exceptions }: TriggeredRun, objects: 
   !exceptions.some(({ stop }) => stop) &&
   (episode.setbacks.size === 0 || objects.length <= (sizeOf(episode) ?? Infinity));
 
-/** The steps of a rollout depend on a count that the diagram must name. Only its last step, to 0, does not. */
-function isAbout(actual: Episode['replicas'], { replicas }: Flow, { desired = 0 }: FlowStep): boolean {
-  if (replicas === undefined) return desired === 0;
-  return actual !== undefined && fits(actual, replicas);
+/** A desired or running count depends on the replicas, which the diagram must name. Only a count of 0 does not. */
+function isAbout(episode: Episode, flow: Flow, { running = 0, desired = running, input }: FlowStep): boolean {
+  const { difference = sizeOf(episode) } = flow.steps[input ?? flow.start ?? -1] ?? {};
+  if (difference !== sizeOf(episode)) return false;
+  const named = flow.steps[input ?? -1]?.replicas ?? flow.replicas;
+  // A request about one pod leaves the count as it was.
+  const unchanged = { before: episode.runningBefore, desired: episode.runningBefore, isDeletion: false };
+  return named === undefined ? desired === 0 : fits(episode.replicas ?? unchanged, named);
 }
 
 /** A deletion leaves no pod, so its count is the one before it. */

@@ -1,8 +1,8 @@
 /** Reads from a control plane's trace which objects each event is about, and what it changed. */
 import { getOrCompute } from '../../../core/base/collections/index.ts';
 import { foldName, type Change } from '../../../core/contract/index.ts';
-import type { Attribute, SourcedEvent, Trace, TraceEvent } from '../../../core/trace/index.ts';
-import { statusOf } from '../../../core/checker/matching/status.ts';
+import type { Attribute, SourcedEvent, Trace } from '../../../core/trace/index.ts';
+import { exchangesOf, type Exchange, type Values } from './exchanges.ts';
 
 /** Each kind owns objects of the next. */
 export const KINDS = ['deployment', 'replicaset', 'pod'] as const;
@@ -20,10 +20,15 @@ export interface Episode {
   hasCrash?: boolean;
   /** The components that had a failure or lost their state, each with the pod that this concerned. */
   readonly setbacks: Set<string>;
+  /** A ReplicaSet was created, which is the last step for a workload with 0 replicas. */
+  hasNewReplicaSet?: boolean;
   /** The workload returned to the image of an existing ReplicaSet. */
   isRollback?: boolean;
   /** The desired count of the workload before and after the user's request. */
   replicas?: { readonly before: number; readonly desired: number; readonly isDeletion: boolean } | undefined;
+  readonly runningBefore: number;
+  /** The most pods that ran at one time. */
+  runningMax: number;
   readonly createdPods: Names[];
   /** The pods that got a final phase before any deletion. A kubelet also reports one during every graceful deletion. */
   readonly endedPods: Set<string | undefined>;
@@ -53,39 +58,6 @@ export interface Fact {
   readonly shortfall: number | undefined;
 }
 
-const ATTRIBUTES = {
-  namespace: 'k8s.namespace.name',
-  deployment: 'k8s.deployment.name',
-  replicaset: 'k8s.replicaset.name',
-  pod: 'k8s.pod.name',
-  uid: 'k8s.pod.uid',
-  node: 'k8s.node.name',
-  container: 'container.name',
-  containerId: 'container.id',
-  desired: 'k8s.replicas.desired',
-  current: 'k8s.replicas.current',
-  image: 'container.image.name',
-  paused: 'k8s.deployment.paused',
-  phase: 'k8s.pod.phase',
-  ready: 'k8s.pod.ready',
-  grace: 'k8s.deletion.grace_seconds',
-  dryRun: 'k8s.dry_run',
-  revision: 'etcd.revision',
-} as const;
-
-/** The attributes that the history reads. */
-export const HISTORY_ATTRIBUTES: readonly string[] = Object.values(ATTRIBUTES);
-
-type Values = Readonly<Partial<Record<keyof typeof ATTRIBUTES, Attribute>>>;
-
-/** An event with the values of its reply and of the write that it caused. */
-interface Exchange {
-  readonly values: Values;
-  /** `sender>receiver label`, and then the label of the write. */
-  readonly text: string;
-  readonly isFailed: boolean;
-}
-
 type PodState = 'starting' | 'running' | 'crashed' | 'stopping' | 'ended' | 'gone';
 
 interface Pod {
@@ -98,6 +70,7 @@ interface Family {
   episode: Episode;
   readonly specs: Map<string, Values>;
   readonly pods: Map<string, Pod>;
+  runningCount: number;
   /** By pod and container name: the IDs of the containers that were created, in order. */
   readonly containers: Map<string, Attribute[]>;
 }
@@ -132,33 +105,6 @@ export function historyOf(events: readonly SourcedEvent[]): readonly (Fact | und
   return history;
 }
 
-function exchangesOf(events: readonly TraceEvent[]): readonly (Exchange | undefined)[] {
-  const replies = new Map(events.filter(({ replyTo }) => replyTo !== undefined).map((one) => [one.replyTo, one]));
-  const succeeded = (event: TraceEvent): boolean =>
-    !['reply', 'lost'].includes(event.kind) && (statusOf(replies.get(event.id) ?? event) ?? 0) < 400;
-  const stored = events.filter((one) => /^(PUT|DELETE) \/registry\//.test(one.label) && succeeded(one));
-  const writes = new Map(stored.filter(({ parent }) => parent !== undefined).map((one) => [one.parent, one]));
-  return events.map((event) => {
-    if (event.kind === 'reply') return undefined;
-    const write = writes.get(event.id);
-    const values = valuesOf([replies.get(write?.id), write, event, replies.get(event.id)]);
-    const text = [`${foldName(event.from)}>${foldName(event.to)}`, event.label, write?.label].join(' ');
-    return { values, text, isFailed: !succeeded(event) };
-  });
-}
-
-const NAMED_ATTRIBUTES = Object.entries(ATTRIBUTES);
-
-function valuesOf(events: readonly (TraceEvent | undefined)[]): Values {
-  const values: Record<string, Attribute> = {};
-  for (const attributes of events.map((event) => event?.attributes ?? {}))
-    for (const [name, attribute] of NAMED_ATTRIBUTES) {
-      const value = attributes[attribute];
-      if (value !== undefined) values[name] ??= value;
-    }
-  return values;
-}
-
 const namesIn = (values: Values): Names =>
   Object.fromEntries(KINDS.filter((kind) => kind in values).map((kind) => [kind, String(values[kind])]));
 
@@ -169,7 +115,8 @@ function record(exchange: Exchange, families: Map<string, Family>): Fact | undef
   const [root] = keys;
   if (root === undefined || values.dryRun === true) return undefined;
   const family = getOrCompute(families, root, (): Family => ({
-    episode: newEpisode(),
+    episode: newEpisode(0),
+    runningCount: 0,
     specs: new Map(),
     pods: new Map(),
     containers: new Map(),
@@ -219,8 +166,20 @@ function applyTo(family: Family, exchange: Exchange, keys: readonly string[]): C
   if (USER_UPDATE.test(text)) family.episode.setbacks.add(`kubelet ${values.pod}`);
   if (isCrash) family.episode.hasCrash = true;
   if (FINALIZER.test(text)) family.episode.excuse = HELD;
-  return values.pod === undefined ? recordSpec(exchange, family, keys) : recordPod(exchange, family, isCrash);
+  if (values.pod === undefined) return recordSpec(exchange, family, keys);
+  recordPod(exchange, family, isCrash);
+  return isCrash ? 'crash' : POD_CHANGES.find(([, fits]) => fits(exchange, family.episode))?.[0];
 }
+
+/** The special cases of a pod's events that a label can ask for. */
+const POD_CHANGES: readonly (readonly [Change, (exchange: Exchange, episode: Episode) => boolean])[] = [
+  ['forced', ({ text, values }) => /^user>\w+ DELETE /.test(text) && values.grace === 0],
+  ['on its node', ({ text, values }) => POD_CREATION.test(text) && values.node !== undefined],
+  ['restart', ({ text, values }, episode) => text.startsWith('kubelet>') && !isFirstStart(values, episode)],
+];
+
+const isFirstStart = ({ pod }: Values, { hasCrash, createdPods }: Episode): boolean =>
+  hasCrash !== true && createdPods.some((created) => created.pod === pod);
 
 /** Returns whether the sender had a setback before. All controllers run in one process, and so share theirs. */
 function noteSetback({ setbacks }: Episode, { text, values, isFailed }: Exchange): boolean {
@@ -251,12 +210,19 @@ function episodeOf({ pods, episode }: Family, names: Names): Episode {
   return pod?.state === 'gone' ? pod.since : episode;
 }
 
-const newEpisode = (): Episode => ({ createdPods: [], endedPods: new Set(), setbacks: new Set(), active: new Set() });
+const newEpisode = (runningBefore: number): Episode => ({
+  runningBefore,
+  runningMax: runningBefore,
+  createdPods: [],
+  endedPods: new Set(),
+  setbacks: new Set(),
+  active: new Set(),
+});
 
 function disturb(family: Family, spec: Values = {}): void {
   // Nothing shows when the last finalizer is gone.
   const isHeld = family.episode.excuse === HELD;
-  if (!isHeld && hasReachedPods(family) && isAtRest(family, spec)) family.episode = newEpisode();
+  if (!isHeld && hasReachedPods(family) && isAtRest(family, spec)) family.episode = newEpisode(family.runningCount);
   else family.episode.isMixed = true;
   if (isHeld) return;
   if (family.episode.isMixed === true) family.episode.excuse = 'another change overlapped it';
@@ -264,7 +230,11 @@ function disturb(family: Family, spec: Values = {}): void {
 }
 
 /** Only pods show that a workload's change is over. The trace lacks most of a template, so any change may need some. */
-const hasReachedPods = ({ specs, episode }: Family): boolean => specs.size === 0 || episode.active.size > 0;
+const hasReachedPods = ({ specs, episode }: Family): boolean =>
+  specs.size === 0 || episode.active.size > 0 || endsWithoutPods(episode);
+
+const endsWithoutPods = ({ replicas, hasNewReplicaSet, isMixed }: Episode): boolean =>
+  replicas?.desired === 0 && hasNewReplicaSet === true && isMixed !== true;
 
 /** Whether exactly the desired pods run. */
 function isAtRest({ pods, specs }: Family, spec: Values): boolean {
@@ -291,6 +261,7 @@ function recordSpec(
   const change = changeBetween(before, after);
   if (change === 'image') episode.isRollback = [...specs.values()].some(({ image }) => image === after.image);
   specs.set(key, after);
+  if (/ POST \S+\/replicasets /.test(text)) episode.hasNewReplicaSet = true;
   if (text.startsWith('user>')) recordRequest(episode, before, { ...after, isDeletion: text.includes(' DELETE ') });
   return change;
 }
@@ -325,16 +296,18 @@ const POD_STATES: readonly (readonly [PodState, (exchange: Exchange, before: Pod
   ['running', ({ values }, before) => before === 'running' && values.phase === undefined],
 ];
 
-function recordPod(exchange: Exchange, { pods, episode }: Family, isCrash: boolean): Change | undefined {
+function recordPod(exchange: Exchange, family: Family, isCrash: boolean): void {
+  const { pods, episode } = family;
   const { text, values } = exchange;
-  if (!isCrash && ![WRITE, START].some((pattern) => pattern.test(text))) return undefined;
+  if (!isCrash && ![WRITE, START].some((pattern) => pattern.test(text))) return;
   const before = pods.get(String(values.pod));
   const state = POD_STATES.find(([, fits]) => fits(exchange, before?.state))?.[0] ?? 'starting';
   addToEpisode(episode, exchange, before?.state);
   if (state === 'ended') episode.endedPods.add(String(values.pod));
   if (state !== before?.state)
     pods.set(String(values.pod), { state, values: { ...before?.values, ...values }, since: episode });
-  return isCrash ? 'crash' : undefined;
+  family.runningCount += Number(state === 'running') - Number(before?.state === 'running');
+  episode.runningMax = Math.max(episode.runningMax, family.runningCount);
 }
 
 function addToEpisode(episode: Episode, { text, values }: Exchange, before: PodState | undefined): void {

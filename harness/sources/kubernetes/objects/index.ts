@@ -1,2 +1,3 @@
-export { HISTORY_ATTRIBUTES, isOfControlPlane } from './history.ts';
+export { HISTORY_ATTRIBUTES } from './exchanges.ts';
+export { isOfControlPlane } from './history.ts';
 export { objectSource } from './source.ts';

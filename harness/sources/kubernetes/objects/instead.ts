@@ -6,6 +6,13 @@ import type { Fact } from './history.ts';
 
 const LISTED_MAX = 4;
 
+/** By the change that a label asks for. */
+const OTHER_CHANGES: Readonly<Partial<Record<string, string>>> = {
+  restart: 'the trace has it only for the first start of a new pod, or for another pod',
+  image: 'the trace has it only without a new image',
+  'on its node': 'the trace has it only for a pod without a node',
+};
+
 /** The events of a trace, with the fact of each. */
 export interface KnownEvents {
   readonly events: readonly SourcedEvent[];
@@ -24,8 +31,9 @@ export function insteadOf(
     .map(({ event }) => ({ event, differs: compare(contract, message, event).join() }));
   const differing = (parts: RegExp): TraceEvent[] =>
     compared.filter(({ differs }) => parts.test(differs)).map(({ event }) => event);
-  // An event that matches belongs to another pod, or to another arrow.
-  if (message.kind === 'reply' || differing(/^$/).length > 0) return undefined;
+  if (message.kind === 'reply') return undefined;
+  // An event that matches makes another change, or belongs to another pod or arrow.
+  if (differing(/^$/).length > 0) return OTHER_CHANGES[String(contract.flow?.steps[message.index]?.change)];
   const findings = [
     listed(differing(/^sender$/), ({ from }) => from, 'it is sent by'),
     listed(differing(/^receiver$/), ({ to }) => to, 'it goes to'),

@@ -101,6 +101,11 @@ function isWriteOfOtherArrow({ fact: { revision }, step, run, flow }: Subject): 
   return isFree && requests.some(({ fact }) => fact.revision === revision);
 }
 
+const isBelowAbsentPods = ({ fact: { episode }, flow, message }: Subject): boolean =>
+  episode.replicas?.desired === 0 &&
+  episode.active.size === 0 &&
+  flow.steps.slice(0, message).some(({ resource, isStanding }) => resource === 'pods' && isStanding !== true);
+
 /** The first row that applies gives the doubt. Without one, the event must have its place in the diagram. */
 const DOUBTS: readonly (readonly [NonNullable<RunEvent['doubt']>, (subject: Subject) => boolean])[] = [
   // The diagram draws what a failed request was retried with, unless it draws the failure.
@@ -124,6 +129,8 @@ const DOUBTS: readonly (readonly [NonNullable<RunEvent['doubt']>, (subject: Subj
     (one) =>
       one.fact.episode.isMixed === true && !(one.isFirst && isOfOwnPod(one) && isSingle(one) && !one.step.isInput),
   ],
+  // A workload without pods reports its status too, but not the one that is drawn below "Pod is ready".
+  ['maybe-undrawn', (one) => !isSingle(one) && isBelowAbsentPods(one)],
   // A retry, or a further report of the same phase.
   ['maybe-undrawn', (one) => !one.isFirst && isSingle(one) && mayRepeat(one)],
   ['one-of-several', ({ step }) => step.isOfAnother === true],

@@ -1,47 +1,36 @@
-/** Reads what labels say about replicas: a desired count, a number of objects, and a guard that compares two counts. */
+/** Says what each arrow claims about replicas, by its label and the fragments around it. */
 import type { PlacedOperand } from '../../../core/contract/drawn-operands.ts';
-import type { Balance, FlowStep, ReplicaCounts } from '../../../core/contract/flow-types.ts';
-import { normalizeLabel, readLoopLabel } from '../../../core/contract/patterns/loop-label.ts';
+import type { FlowStep, ObjectCount, ReplicaCounts } from '../../../core/contract/flow-types.ts';
 import { kindOf } from './actions.ts';
-import { inEnglish } from './languages.ts';
-import { has, isLike, type Meaning } from './meanings.ts';
+import { balanceIn } from './guards.ts';
+import { arrowsOfRequest, has, isLike, type Meaning } from './meanings.ts';
+import {
+  boundsIn,
+  differenceIn,
+  hasUnreadAmount,
+  isForEachPod,
+  replicasIn,
+  runningIn,
+  targetIn,
+  timesOf,
+} from './numbers.ts';
 
-const normalized = (text: string): string =>
-  normalizeLabel(inEnglish(text))
-    .replace(/\breplica sets?\b/g, 'replicaset')
-    .replace(/\b(a )?single\b/g, '1');
-
-/** A whole number that is no part of a name or a version. */
-const NUMBER = String.raw`(?<![\w.]|\w-)(\d{1,3})(?![\w]|\.\d)`;
-const anyPattern = (...patterns: string[]): RegExp => new RegExp(patterns.join('|').replaceAll('#', NUMBER));
-
-const FROM_TO = anyPattern('# ?(?:replicas? )?(?:→|-+>|=>|to) ?#');
-const DESIRED = anyPattern(
-  String.raw`(?<!ready|available|current|updated|status\.)(?:replicas|replica count|desired)(?: ?[=:] ?| to | of | )#`,
-  String.raw`# replicas?\b`,
-  String.raw`\b(?:scal|resiz|increas|decreas|reduc).* to #`,
-);
-const BEFORE = anyPattern(String.raw`\b(?:from|was|actual|current)(?: replicas)?(?: ?[=:] ?| )#`);
-const OBJECTS = anyPattern(
-  '# ?(?:times )?(?:(?:more|new|additional|extra|old|surplus|excess|missing|remaining|replacement|identical) )*(?:pod|replica|container)',
-  String.raw`(?<![a-z])[x×] ?(\d{1,3})\b`,
-  String.raw`\(?# times`,
-);
-
-const numbersIn = (pattern: RegExp, text: string): readonly number[] =>
-  (pattern.exec(normalized(text)) ?? []).slice(1).filter(Boolean).map(Number);
-
-/** The desired count that a label names, and the one before it. */
-export function replicasIn(text: string): ReplicaCounts | undefined {
-  const [from, to] = numbersIn(FROM_TO, text);
-  const desired = to ?? numbersIn(DESIRED, text)[0];
-  return desired === undefined ? undefined : { desired, before: from ?? numbersIn(BEFORE, text)[0] };
+/** The count that an arrow gives a workload. The user's `delete Pod (replicas=3)` names that of the pod's owner. */
+function replicasOf(meaning: Meaning): ReplicaCounts | undefined {
+  const namesCount =
+    meaning.noun === 'pods'
+      ? meaning.from.role === 'user' &&
+        has([meaning], 'delete', 'evict') &&
+        /replicas \d|of \w+ replicas/.test(meaning.words)
+      : has([meaning], 'create', 'scale', 'set image', 'update', 'delete', 'persist');
+  return namesCount ? replicasIn(meaning.text) : undefined;
 }
 
-/** The count that an arrow gives a workload. */
-const replicasOf = (meaning: Meaning): ReplicaCounts | undefined =>
-  meaning.noun !== 'pods' && has([meaning], 'create', 'scale', 'set image', 'update', 'delete', 'persist')
-    ? replicasIn(meaning.text)
+/** In the status of one pod, `2/2 ready` counts its containers. */
+const runningOf = (meaning: Meaning): number | undefined =>
+  has([meaning], 'update status', 'watch', 'persist') &&
+  (meaning.noun !== 'pods' || /\b(pods|replicas)\b/.test(meaning.words))
+    ? runningIn(meaning.text)
     : undefined;
 
 /** The counts that a diagram is about. The steps of a rollout have counts of their own, so only its first arrow tells. */
@@ -50,11 +39,12 @@ export function replicasOfDiagram(
   all: readonly Meaning[],
   steps: readonly FlowStep[],
 ): ReplicaCounts | undefined {
-  const [named] = (first.change === 'image' ? [first] : all).flatMap((one) => replicasOf(one) ?? []);
+  const own = arrowsOfRequest(first, all);
+  const [named] = (first.change === 'image' ? [first] : own).flatMap((one) => replicasOf(one) ?? []);
   if (named === undefined || first.action !== 'scale') return named && { desired: named.desired };
   const [before] = [
-    ...all.flatMap(({ text }) => replicasIn(text)?.before ?? []),
-    ...steps.flatMap((step) => impliedBefore(step, named.desired)),
+    ...own.flatMap(({ text }) => replicasIn(text)?.before ?? []),
+    ...steps.filter(({ input }) => input === undefined).flatMap((step) => impliedBefore(step, named.desired)),
   ];
   return { desired: named.desired, before };
 }
@@ -63,65 +53,10 @@ const SIGNS: Readonly<Partial<Record<string, number>>> = { 'create pods': -1, 'd
 
 /** `scale to 5` above `create 2 Pods` began with 3. */
 function impliedBefore({ action, resource, count }: FlowStep, desired: number): readonly number[] {
-  const before =
-    desired + Number(SIGNS[`${action} ${resource}`]) * Number(count?.isPerReplica === false ? count.times : undefined);
+  if (count?.per !== 'change' || (count.max ?? count.min) !== count.min) return [];
+  const before = desired + Number(SIGNS[`${action} ${resource}`]) * count.min;
   return before >= 0 ? [before] : [];
 }
-
-/** Whether a loop's body happens once for each pod. */
-export const isForEachPod = (label: string): boolean =>
-  /\b(each|every|all|per|foreach)\b( [\w-]+){0,3} (pod|replica|container)s?\b/.test(normalized(label));
-
-/** The number of iterations that a loop's label states. */
-export function timesOf(label: string): number | undefined {
-  const { min, max } = readLoopLabel(label);
-  if (max !== null) return min === max ? min : undefined;
-  return numbersIn(OBJECTS, label).find(() => !/\b(until|while|than|least)\b|[<>=]/.test(label));
-}
-
-const DESIRED_WORDS = String.raw`(?:desired|spec|target|wanted|expected)`;
-const CURRENT_WORDS = String.raw`(?:current|actual|existing|running|observed|status|pods?|count)`;
-const [MORE, LESS] = [String.raw`(?:>(?!=)|more|greater|above|exceeds?)`, String.raw`(?:<(?!=)|less|fewer|below)`];
-const compares = (left: string, relation: string, right: string): string => `${left}.*${relation}.*${right}`;
-
-const BALANCES: readonly (readonly [Balance, RegExp])[] = [
-  [
-    'too few',
-    anyPattern(
-      'too few|not enough|(pod|replica)s? (are |is )?missing|missing (pod|replica)|scal\\w+[ -](up|out)|need\\w* more|more \\w+ needed',
-      compares(DESIRED_WORDS, MORE, CURRENT_WORDS),
-      compares(CURRENT_WORDS, LESS, DESIRED_WORDS),
-      '(fewer|less) .*than',
-    ),
-  ],
-  [
-    'too many',
-    anyPattern(
-      'too many(?! requests)|surplus|excess|scal\\w+[ -](down|in)\\b',
-      compares(DESIRED_WORDS, LESS, CURRENT_WORDS),
-      compares(CURRENT_WORDS, MORE, DESIRED_WORDS),
-      'more .*than',
-    ),
-  ],
-  [
-    'as desired',
-    anyPattern(
-      compares(DESIRED_WORDS, '(?<![<>!])(=|equal|match)', CURRENT_WORDS),
-      compares(CURRENT_WORDS, '(?<![<>!])(=|equal|match)', DESIRED_WORDS),
-    ),
-  ],
-];
-
-/** What a branch's label says about the pods of a workload. */
-export function balanceIn(label: string): Balance | undefined {
-  const text = normalized(label.replace(/&lt;|#lt;|#60;/g, '<').replace(/&gt;|#gt;|#62;/g, '>'));
-  const found = BALANCES.filter(([, pattern]) => pattern.test(text));
-  return found.length === 1 && !/\buntil\b|\bnot? (?!enough)/.test(text) ? found[0]?.[0] : undefined;
-}
-
-/** Whether a label makes a condition of the number of replicas, read or not. */
-export const isGuardOnReplicas = (label: string): boolean =>
-  balanceIn(label) !== undefined || /\b(replicas|desired)\b.*[<>]|[<>].*\b(replicas|desired)\b/.test(normalized(label));
 
 /** Where an arrow stands in its diagram. */
 export interface Surroundings {
@@ -131,34 +66,70 @@ export interface Surroundings {
 }
 
 /** What an arrow and the fragments around it claim about the number of replicas. */
-export function claimsOf(meaning: Meaning, around: Surroundings): Pick<FlowStep, 'count' | 'desired' | 'guard'> {
-  if (meaning.from.role === 'user') return {};
+export function claimsOf(meaning: Meaning, around: Surroundings): Partial<FlowStep> {
+  if (meaning.from.role === 'user')
+    return { replicas: replicasOfRequest(meaning, around), difference: differenceIn(meaning.text) };
   const labels = around.operands.filter(({ fragment }) => fragment.kind !== 'rect').map(({ operand }) => operand.text);
   const changesCount = meaning.noun === 'pods' && has([meaning], 'create', 'delete');
   return {
-    count: countOf(meaning, around),
-    desired: replicasOf(meaning)?.desired,
+    count: isCountable(meaning) ? countOf(meaning, around) : undefined,
+    desired: changesCount ? targetIn(meaning.text) : replicasOf(meaning)?.desired,
+    running: runningOf(meaning),
     guard: changesCount ? labels.flatMap((label) => balanceIn(label) ?? [])[0] : undefined,
   };
 }
 
-function countOf(meaning: Meaning, { first, all, operands }: Surroundings): FlowStep['count'] {
-  if (kindOf(meaning) !== 'runtime' && !has([meaning], 'create', 'delete', 'evict', 'bind')) return undefined;
-  const loops = operands.filter(({ fragment }) => fragment.kind === 'loop').map(({ operand }) => operand.text);
+/** `scale to 5` below `create Deployment (replicas=3)` scales from 3. */
+function replicasOfRequest(meaning: Meaning, { all }: Surroundings): ReplicaCounts | undefined {
+  const requests = all.slice(0, meaning.arrow.index).filter(({ from }) => from.role === 'user');
+  const earlier = requests.flatMap((one) => replicasOf(one)?.desired ?? []).at(-1);
+  const step = (differenceIn(meaning.text) ?? 0) * (meaning.change === 'scale-down' ? -1 : 1);
+  const { desired = earlier === undefined ? undefined : earlier + step, before = earlier } = replicasOf(meaning) ?? {};
+  return desired === undefined ? undefined : { desired, before };
+}
+
+/** It happens once to an object, or stores or delivers what happens once to a pod. */
+const isCountable = (meaning: Meaning): boolean =>
+  kindOf(meaning) === 'runtime' ||
+  has([meaning], 'create', 'delete', 'evict', 'bind') ||
+  (meaning.noun === 'pods' && boundsIn(meaning.text) !== undefined && isOfCountedChange(meaning));
+
+const isOfCountedChange = ({ cause, watchType }: Meaning): boolean =>
+  watchType === 'ADDED' || has([cause ?? []].flat(), 'create', 'bind');
+
+const isRepeated = ({ fragment, operand }: PlacedOperand): boolean =>
+  fragment.kind === 'loop' || (fragment.kind === 'par' && isForEachPod(operand.text));
+
+function countOf(meaning: Meaning, { first, all, operands }: Surroundings): ObjectCount | undefined {
+  const loops = operands.filter(isRepeated).map(({ operand }) => operand.text);
+  const uncounted = loops.filter((label) => timesOf(label) === undefined);
   // The `3 replicas` of a new ReplicaSet are its desired count.
-  const own = numbersIn(
-    OBJECTS,
+  const own = boundsIn(
     meaning.noun === 'pods' ? meaning.text : meaning.text.replace(/(replica|pod)s?\b(?! ?set)/gi, '-'),
   );
-  const factors = [...own, ...loops.flatMap((label) => timesOf(label) ?? [])];
-  const isPerReplica =
-    /\b(per|for (each|every)) (\w+ )?replica\b/.test(meaning.words) ||
-    loops.some((label) => timesOf(label) === undefined && isForEachPod(label));
-  if (factors.length === 0 && !isPerReplica) return undefined;
-  // One step of a rollout, one iteration or one of several such arrows need not be all that happens.
-  const isPart =
-    (first?.change === 'image' && own.length > 0) ||
-    loops.some((label) => timesOf(label) === undefined && !isForEachPod(label)) ||
-    all.some((one) => one !== meaning && isLike(one, meaning));
-  return { times: factors.reduce((product, factor) => product * factor, 1), isPerReplica, isExact: !isPart };
+  const per = unitOf(meaning, first, uncounted);
+  if (own === undefined && per === 'change' && uncounted.length === loops.length) return undefined;
+  const [min = 1, max = 1] = own ?? [];
+  const times = loops.reduce((product, label) => product * (timesOf(label) ?? 1), 1);
+  // One step of a rollout, one iteration, one watcher's share or one of several such arrows need not be all that happens.
+  const isPart = [
+    first?.change === 'image' && own !== undefined,
+    !uncounted.every(isForEachPod),
+    meaning.action === 'watch',
+    arrowsOfRequest(meaning, all).some((one) => one !== meaning && isLike(one, meaning) && one.cause === meaning.cause),
+  ].includes(true);
+  return { min: min * times, max: isPart || max === Infinity ? null : max * times, per };
+}
+
+function unitOf({ words, text }: Meaning, first: Meaning | undefined, loops: readonly string[]): ObjectCount['per'] {
+  // A run follows one container of its pod, and does not count the others.
+  const isOfContainers = first?.noun === 'pods' && words.includes('containers') && boundsIn(text) !== undefined;
+  if (isOfContainers || [text, ...loops].some(hasUnreadAmount)) return 'unread';
+  if (
+    /^(delete|remove|terminate|evict|recreate)s? (all|every) (of )?(the |its |existing )*(pod|replica)s?$/.test(words)
+  )
+    return 'pod';
+  return /\b(per|for (each|every)) (\w+ )?replica\b/.test(words) || loops.some(isForEachPod)
+    ? 'affected pod'
+    : 'change';
 }

@@ -31,7 +31,9 @@ export function withFlow(contract: Contract, meanings: readonly Meaning[], plans
   const known = first?.noun === 'pods' ? byArrow[first.arrow.index]?.objects : undefined;
   const claims = meanings.map((one, at) => {
     const isOfKnownPod = one !== first && one.noun === 'pods' && byArrow[at]?.objects === known;
-    const operands = around(one.arrow.drawn).filter(({ fragment }) => !(isOfKnownPod && fragment.kind === 'loop'));
+    const operands = around(one.arrow.drawn).filter(
+      ({ fragment }) => !(isOfKnownPod && ['loop', 'par'].includes(fragment.kind)),
+    );
     return claimsOf(one, { first, all: meanings, operands });
   });
   const steps = contract.messages.flatMap(({ drawn }) =>

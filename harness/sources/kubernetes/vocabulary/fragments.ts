@@ -4,7 +4,8 @@ import type { FlowStep } from '../../../core/contract/flow-types.ts';
 import { saysInTurn } from '../../../core/contract/replicas/labels.ts';
 import type { Contract, Node } from '../../../core/contract/types.ts';
 import { mapChildren, messagesIn, nodesOf } from '../../../core/contract/walk-term.ts';
-import { isForEachPod, isGuardOnReplicas, timesOf } from './amounts.ts';
+import { isGuardOnReplicas } from './guards.ts';
+import { isForEachPod, timesOf } from './numbers.ts';
 
 type Loop = Node & { readonly kind: 'loop' };
 

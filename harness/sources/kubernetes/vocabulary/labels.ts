@@ -25,11 +25,18 @@ export function readLabels(
     const text = withCommand(arrow.text, route, labels.at(-1));
     const isBound = bound.has(arrow.index);
     const plain = { arrow, from, to, route, text, words: wordsOf(text), noun: nounOfLabel(text), isBound };
-    const label = isBound ? plain : lookUp(plain);
+    const label = isBound ? plain : withoutForeignWrite(lookUp(plain), labels.at(-1));
     const call = callOf(label, labels);
     labels.push(call === undefined ? label : { ...plain, call });
   }
   return labels;
+}
+
+/** `persist Service` directly below `create Pod` is no step of another flow, so it is unread and not outside the trace. */
+function withoutForeignWrite(label: Label, previous: Label | undefined): Label {
+  const isForeign = label.route === 'api>etcd' && label.noun === 'other' && foreignKindOf(label.text) !== undefined;
+  if (!isForeign || previous?.noun === undefined || foreignKindOf(previous.words) !== undefined) return label;
+  return kindOf(previous) === 'write' ? { ...label, reason: undefined } : label;
 }
 
 /** What the user tells kubectl also describes the request that kubectl sends. */

@@ -4,6 +4,7 @@ import { kindOf } from './actions.ts';
 import type { Label } from './label-types.ts';
 import type { Noun } from './names.ts';
 import { anyOf, DELETION_WORDS, PHASES } from './phrases.ts';
+import { qualifierOf } from './qualifiers.ts';
 import { INTERNAL } from './routes.ts';
 import type { Action, Change } from '../../../core/contract/flow-types.ts';
 
@@ -15,6 +16,8 @@ export interface Meaning extends Label {
   readonly isTerminating?: true;
   /** The request that it stores or delivers. */
   readonly cause?: Meaning | undefined;
+  /** The words because of which it is unread, although its verb is known. */
+  readonly unfollowed?: string;
   /** A watch that is drawn from the watcher. */
   readonly isReversed?: boolean;
 }
@@ -48,9 +51,29 @@ export function meaningsOf(labels: readonly Label[]): readonly Meaning[] {
   for (const [at, label] of labels.entries()) {
     const context = { above: above.filter((one) => !areInSiblingBranches(one, label)), below: labels.slice(at + 1) };
     const meaning = { ...label, ...(label.action && RULES[label.action]?.(label, context)) };
-    above.push(label.action === undefined ? label : { ...meaning, noun: meaning.noun ?? impliedNoun(label, context) });
+    above.push(
+      label.action === undefined ? label : qualified({ ...meaning, noun: meaning.noun ?? impliedNoun(label, context) }),
+    );
   }
   return above;
+}
+
+function qualified(meaning: Meaning): Meaning {
+  const { words, change } = qualifierOf(meaning) ?? {};
+  if (words === undefined) return meaning;
+  return change === undefined ? { ...meaning, action: undefined, unfollowed: words } : { ...meaning, change };
+}
+
+const isRequestOfUser = (label: Label): boolean => label.from.role === 'user' && kindOf(label) === 'write';
+
+/** The arrows from the user's request at or above this arrow to the next such request. */
+export function arrowsOfRequest(meaning: Meaning, all: readonly Meaning[]): readonly Meaning[] {
+  const starts = all.filter(isRequestOfUser).map(({ arrow }) => arrow.index);
+  const { index } = meaning.arrow;
+  return all.slice(
+    starts.findLast((at) => at <= index),
+    starts.find((at) => at > index),
+  );
 }
 
 /** An arrow in another branch of the same `alt` or `par` is not the cause of this one. */
@@ -100,7 +123,7 @@ const EFFECTS: Partial<Record<Action, Change>> = { create: 'scale-up', delete: '
 
 /** What the controllers are drawn to do, up to the user's next request. */
 function effectsIn(below: readonly Label[]): readonly Change[] {
-  const next = below.find((one) => one.from.role === 'user' && kindOf(one) === 'write');
+  const next = below.find(isRequestOfUser);
   return below
     .slice(0, next && below.indexOf(next))
     .filter(isOfController)
@@ -142,7 +165,8 @@ const statedPhase = (label: Label, noun: Noun | undefined): string | undefined =
 function reported(label: Label, { above }: Context): Partial<Meaning> {
   const noun = label.noun ?? (/status (to )?running/.test(label.words) ? 'pods' : label.from.watches);
   if (noun !== 'pods') return { noun: noun ?? above.find(({ action }) => action !== undefined)?.noun };
-  const isStarted = has(lastOnNode(above), 'create container', 'start container', 'run container');
+  const sinceRequest = above.slice(above.findLastIndex(isRequestOfUser) + 1);
+  const isStarted = has(lastOnNode(sinceRequest), 'create container', 'start container', 'run container');
   const [, phase] = phaseRow(label) ?? [null, isStarted ? 'Running' : undefined];
   return { noun, phase: isStarted && isRestart(above) ? undefined : phase };
 }
@@ -159,16 +183,19 @@ const isRestart = (above: readonly Meaning[]): boolean =>
 const isDrawnTwice = ({ route }: Label, { above, below }: Context): boolean =>
   route === 'api>self' && [...above, ...below].some(({ to }) => to.role === 'etcd');
 
-/** Only a pod is marked for deletion. A workload is removed at once. */
 function stored(label: Label, { above }: Context): Partial<Meaning> {
   const request = above.findLast(({ to, call }) => to.role === 'api' && call === undefined);
   if (label.noun === undefined && request?.noun === 'other') return { action: undefined, reason: request.reason };
   const { cause, noun } = causedBy(label.noun, above);
   if (cause === undefined || above.some((one) => one.cause === cause && kindOf(one) === 'store'))
     return { noun, phase: phaseRow(label)?.[1], ...(DELETION_WORDS.test(label.words) && { isTerminating: true }) };
-  const isFinal = cause.action === 'delete' && (noun !== 'pods' || cause.from.role === 'kubelet');
-  return { cause, noun, action: isFinal ? 'remove' : 'persist', phase: statedPhase(label, noun) };
+  const isRemoval = removesAtOnce(cause) && !label.words.includes('deletion timestamp');
+  return { cause, noun, action: isRemoval ? 'remove' : 'persist', phase: statedPhase(label, noun) };
 }
+
+/** Only a pod is first marked for deletion. A workload is removed at once. */
+const removesAtOnce = ({ action, noun, from, change }: Meaning): boolean =>
+  action === 'delete' && (noun !== 'pods' || from.role === 'kubelet' || change === 'forced');
 
 function watched(label: Label, context: Context): Partial<Meaning> {
   const isReversed = ['api', 'etcd'].includes(label.to.role);
@@ -192,13 +219,16 @@ function opensWatch({ arrow }: Label, { above, below }: Context): boolean {
   return lastWrite(above) === undefined && next !== read[0];
 }
 
+const ADDED = /\b(pod|replicaset|deployment|event|watch) added\b|^added\b/;
+
 /** A pod that was just bound is new to its kubelet. */
 function deliveryOf(label: Label, cause: Meaning | undefined, isOnNode: boolean): Partial<Meaning> {
   const causes = [cause ?? []].flat();
-  if (has(causes, 'delete', 'evict')) return { cause };
+  if (has(causes, 'delete', 'evict')) return ADDED.test(label.words) ? { watchType: 'ADDED' } : { cause };
   if (DELETION_WORDS.test(label.words))
     return label.noun === 'pods' ? { isTerminating: true } : { watchType: 'DELETED' };
-  if (has(causes, 'update status', 'update', 'scale', 'set image')) return { cause };
+  if (has(causes, 'update status', 'update', 'scale', 'set image'))
+    return { cause, phase: statedPhase(label, label.noun) };
   if (isOnNode) return { watchType: 'ADDED' };
   return eventWithoutRequest(label, causes);
 }

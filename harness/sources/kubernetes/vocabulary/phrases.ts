@@ -21,9 +21,10 @@ export const UNRECORDED_WORK =
 
 /** The phase that the words of a status or a watch event name. */
 export const PHASES: readonly (readonly [RegExp, string | undefined])[] = [
-  [anyOf('not ready|ready false|unready|crash|back ?off|terminate|desired'), undefined],
+  [anyOf('not ready|not running|no longer|ready false|unready|crash|back ?off|terminate|desired'), undefined],
   [anyOf('running|ready|healthy|started'), 'Running'],
   [anyOf('pending|container creating'), 'Pending'],
   [anyOf('failed(?! sched)|evicted'), 'Failed'],
   [anyOf('succeeded|completed'), 'Succeeded'],
+  [anyOf('unknown'), 'Unknown'],
 ];

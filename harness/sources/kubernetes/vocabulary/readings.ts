@@ -24,7 +24,8 @@ function readingText(meaning: Meaning, drawn: DrawnArrow | undefined): string {
 
 const NEAREST_COUNT = 3;
 
-function adviceFor({ route, from, to, words }: Meaning, drawn: DrawnArrow | undefined): string {
+function adviceFor({ route, from, to, words, unfollowed }: Meaning, drawn: DrawnArrow | undefined): string {
+  if (unfollowed !== undefined) return `no run follows ${quoted(unfollowed)}`;
   const unknown = from.role === 'unknown' ? drawn?.from : drawn?.to;
   if (route.includes('unknown')) return `${quoted(String(unknown))} is no known component`;
   const distanceOf = (example: string): number => editDistance(words, wordsOf(example));

@@ -189,12 +189,26 @@ const CONTAINERS: Messages = {
 const POLLS = { reason: 'the kubelet learns this by polling' };
 
 const TO_RUNTIME = route(
-  { ...CONTAINERS, pull: 'pull image', restart: 'run container', delete: 'remove container', get: POLLS, list: POLLS },
+  {
+    ...CONTAINERS,
+    pull: 'pull image',
+    restart: 'run container',
+    delete: 'remove container',
+    'delete container': 'remove container',
+    'delete image': UNREAD,
+    get: POLLS,
+    list: POLLS,
+  },
   ...['pull image', 'create container', 'start container', 'run container', 'stop container', 'remove container'],
 );
 
+/** A self-arrow that does the work of the scheduler or of a kubelet is checked, and found missing. */
+const PLACING: Messages = { 'bind placement': 'bind', 'select placement': 'bind' };
+const LAUNCHING: Messages = { 'start launch': 'start container', 'run launch': 'start container' };
+
 /** A diagram without the runtime draws its calls as self-arrows. */
 const ON_NODE = outside(INTERNAL, {
+  ...PLACING,
   'pull image': 'pull image',
   'create container': 'create container',
   'create object': 'create container',
@@ -238,7 +252,9 @@ const TABLE: Readonly<Record<string, Route>> = {
   'api>kubelet,node': TO_KUBELET,
   'api,workload>user': TO_USER,
   'api>etcd': TO_STORE,
-  'api>self': outside(INTERNAL, { store: 'persist' }),
+  'api>self': outside(INTERNAL, { ...PLACING, ...LAUNCHING, store: 'persist' }),
+  'controller>self': outside(INTERNAL, { ...PLACING, ...LAUNCHING }),
+  'scheduler>self': outside(INTERNAL, LAUNCHING),
   'etcd>api': route(
     { watch: 'report change', notify: 'report change', 'is event': 'report change', 'update event': 'report change' },
     'watch event',

@@ -37,6 +37,9 @@ export type Verb = keyof typeof VERBS | 'is';
 /** The words that select one meaning of a verb, as `replicas` does in `set replicas`. */
 const TOPICS = {
   command: /^(set|remove)\b/,
+  placement:
+    /^((schedule|bind|assign|place)s? (the |a |each )?pods?( (to|on) (\w+ )*nodes?)?|(select|choose|pick)s? (\w+ ){0,2}node\b.*)$/,
+  launch: /^(start|run|launch)s? (the |a )?containers?$/,
   status: anyOf(`${STATE}|phase|container creating`),
   replicas: anyOf('replicas|replica count'),
   image: anyOf('image|template|version'),

@@ -1,0 +1,66 @@
+/** Joins each request of a control plane's trace with its reply and the write that it caused. */
+import { foldName } from '../../../core/contract/index.ts';
+import type { Attribute, TraceEvent } from '../../../core/trace/index.ts';
+import { statusOf } from '../../../core/checker/matching/status.ts';
+
+const ATTRIBUTES = {
+  namespace: 'k8s.namespace.name',
+  deployment: 'k8s.deployment.name',
+  replicaset: 'k8s.replicaset.name',
+  pod: 'k8s.pod.name',
+  uid: 'k8s.pod.uid',
+  node: 'k8s.node.name',
+  container: 'container.name',
+  containerId: 'container.id',
+  desired: 'k8s.replicas.desired',
+  current: 'k8s.replicas.current',
+  image: 'container.image.name',
+  paused: 'k8s.deployment.paused',
+  phase: 'k8s.pod.phase',
+  ready: 'k8s.pod.ready',
+  grace: 'k8s.deletion.grace_seconds',
+  dryRun: 'k8s.dry_run',
+  revision: 'etcd.revision',
+} as const;
+
+/** The attributes that the history reads. */
+export const HISTORY_ATTRIBUTES: readonly string[] = Object.values(ATTRIBUTES);
+
+/** Those attributes, by their short names. */
+export type Values = Readonly<Partial<Record<keyof typeof ATTRIBUTES, Attribute>>>;
+
+/** An event with the values of its reply and of the write that it caused. */
+export interface Exchange {
+  readonly values: Values;
+  /** `sender>receiver label`, and then the label of the write. */
+  readonly text: string;
+  readonly isFailed: boolean;
+}
+
+/** By event index. A reply has none. */
+export function exchangesOf(events: readonly TraceEvent[]): readonly (Exchange | undefined)[] {
+  const replies = new Map(events.filter(({ replyTo }) => replyTo !== undefined).map((one) => [one.replyTo, one]));
+  const succeeded = (event: TraceEvent): boolean =>
+    !['reply', 'lost'].includes(event.kind) && (statusOf(replies.get(event.id) ?? event) ?? 0) < 400;
+  const stored = events.filter((one) => /^(PUT|DELETE) \/registry\//.test(one.label) && succeeded(one));
+  const writes = new Map(stored.filter(({ parent }) => parent !== undefined).map((one) => [one.parent, one]));
+  return events.map((event) => {
+    if (event.kind === 'reply') return undefined;
+    const write = writes.get(event.id);
+    const values = valuesOf([replies.get(write?.id), write, event, replies.get(event.id)]);
+    const text = [`${foldName(event.from)}>${foldName(event.to)}`, event.label, write?.label].join(' ');
+    return { values, text, isFailed: !succeeded(event) };
+  });
+}
+
+const NAMED_ATTRIBUTES = Object.entries(ATTRIBUTES);
+
+function valuesOf(events: readonly (TraceEvent | undefined)[]): Values {
+  const values: Record<string, Attribute> = {};
+  for (const attributes of events.map((event) => event?.attributes ?? {}))
+    for (const [name, attribute] of NAMED_ATTRIBUTES) {
+      const value = attributes[attribute];
+      if (value !== undefined) values[name] ??= value;
+    }
+  return values;
+}
