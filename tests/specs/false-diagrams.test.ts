@@ -230,6 +230,31 @@ const PAIRS: Readonly<Record<string, readonly [string, RegExp, string]>> = {
     /"update status".*before "delete Pod" \(\S+:6/,
     `${POD} | ${BIND} | ${START} | ${DELETE} | Kubelet->>API: update status | Kubelet->>API: delete Pod`,
   ],
+  'a count beside the number of a step': [
+    `${WEB} | ${RS}: Step 2 create 3 Pods`,
+    /not to 3/,
+    `${WEB} | ${RS}: Step 3 create Pods | API->>etcd: 4 Pod stored | Kubelet->>API: 5 Pod Running`,
+  ],
+  'a second kind in one label': [
+    `${WEB} | ${DC}: create ReplicaSet and Pods`,
+    /sent by ReplicaSetController/,
+    `${WEB} | ${DC}: create ReplicaSet for the Pods`,
+  ],
+  'a desired count in a watch event': [
+    `${WEB} (replicas=2) | API->>DeploymentController: new Deployment (replicas: 5)`,
+    /to 2, not to 5/,
+    `${WEB} | API->>DeploymentController: new Deployment (replicas: 2)`,
+  ],
+  'a reply that is one of two errors': [
+    `${POD} | API-->>User: denied or rejected`,
+    /"denied or rejected"/,
+    `${POD} | API-->>User: created or rejected`,
+  ],
+  'an event that gives the counts': [
+    `${WEB} | ${DC}: create ReplicaSet | API->>ReplicaSetController: new Pod | ${RS}: create Pod`,
+    /"create Pod".*before/,
+    `${WEB} | ${DC}: create ReplicaSet | API->>ReplicaSetController: actual Pods 0, desired 2 | ${RS}: create Pod | Kubelet->>API: Pod web status Running`,
+  ],
   'another desired count': [
     `${WEB} (replicas=2) | ${DC}: create ReplicaSet (replicas=1)`,
     /set the replicas to 2, not to 1/,
@@ -362,6 +387,7 @@ test.each([
   [`${WEB} | ${DC}: create ReplicaSet (replicas: 4)`, { desired: 4 }],
   [`User->>API: kubectl scale deploy/web-2 --replicas=5 | ${RS}: create 2 more Pods`, { desired: 5, before: 3 }],
   [`${SCALE} to 5 | loop 3 times | ${RS}: create Pod | end`, { desired: 5, before: 2 }],
+  [`${WEB} | ${RS}: create 3 Pods (replicas=3)`, { desired: 3 }],
   [`${SCALE} 3 → 1`, { desired: 1, before: 3 }],
   [`${WEB} | ${RS}: create 2 Pods`, undefined],
   [`User->>API: set image nginx:1.19 to 1.20 | ${DC}: scale the old ReplicaSet to 0`, undefined],

@@ -1,7 +1,7 @@
 /** Says how many objects a change concerned, for the arrows that name a number of them. */
 import type { Flow, FlowStep, ReplicaCounts } from '../../../core/contract/index.ts';
 import type { Amounts } from '../../../core/checker/monitor/source-run.ts';
-import type { Episode } from './history.ts';
+import type { Episode, Fact } from './history.ts';
 import type { TriggeredRun } from './run-events.ts';
 import { originOf, type EventsOf } from './run-objects.ts';
 
@@ -11,12 +11,14 @@ export function amountsOf(flow: Flow, run: TriggeredRun, eventsOf: EventsOf): Re
   for (const [message, step] of flow.steps.entries()) {
     const episode = originOf(run, step)?.fact.episode;
     if (episode === undefined || !hasClaim(step)) continue;
-    const facts = eventsOf(message)
-      .map(({ fact }) => fact)
-      .filter((fact) => fact.episode === episode && !fact.isFailed);
+    const factsOf = (own: number): readonly Fact[] =>
+      eventsOf(own)
+        .map(({ fact }) => fact)
+        .filter((fact) => fact.episode === episode && !fact.isFailed);
+    const facts = factsOf(message);
     const [shortfall = shortfallOf(episode)] = facts.flatMap((fact) => fact.shortfall ?? []);
     const objects = [...new Set(facts.map(({ names }) => names.pod ?? names.replicaset ?? String(names.deployment)))];
-    const desired = facts.flatMap((fact) => fact.desired ?? []);
+    const desired = factsOf(step.cause ?? message).flatMap((fact) => fact.desired ?? []);
     const isComparable = isUndisturbed(episode, run, objects) && isAbout(episode, flow, step);
     amounts.set(message, { shortfall, ...(isComparable && { objects, desired, ...sizesOf(episode) }) });
   }

@@ -15,15 +15,15 @@ import {
   timesOf,
 } from './numbers.ts';
 
-/** The count that an arrow gives a workload. The user's `delete Pod (replicas=3)` names that of the pod's owner. */
+/** The count that an arrow gives a workload. `delete Pod (replicas=3)` names that of the pod's owner. */
 function replicasOf(meaning: Meaning): ReplicaCounts | undefined {
+  const { noun, words, action, cause, text } = meaning;
+  const requests = action === 'watch' ? [cause ?? []].flat() : [meaning];
   const namesCount =
-    meaning.noun === 'pods'
-      ? meaning.from.role === 'user' &&
-        has([meaning], 'delete', 'evict') &&
-        /replicas \d|of \w+ replicas/.test(meaning.words)
-      : has([meaning], 'create', 'scale', 'set image', 'update', 'delete', 'persist');
-  return namesCount ? replicasIn(meaning.text) : undefined;
+    noun === 'pods'
+      ? has([meaning], 'create', 'delete', 'evict') && /replicas \d/.test(words)
+      : has(requests, 'create', 'scale', 'set image', 'update', 'delete', 'persist');
+  return namesCount ? replicasIn(text) : undefined;
 }
 
 /** In the status of one pod, `2/2 ready` counts its containers. */

@@ -81,7 +81,9 @@ function replyEntry(
 ): MessageDetails | undefined {
   if (omissionOf(bound.get(call?.arrow.index)?.details ?? {}) !== null) return undefined;
   if (words === '') return { status: 'OK' };
-  return describesError(words) && readStatusRule(text) === undefined ? { status: 'error' } : undefined;
+  return words.split(' or ').every(describesError) && readStatusRule(text) === undefined
+    ? { status: 'error' }
+    : undefined;
 }
 
 /** A pod has no API group, and its status is always patched. Only a scheduler's patch can be a binding. */

@@ -30,7 +30,8 @@ interface Context {
 type Rule = (label: Label, context: Context) => Partial<Meaning>;
 
 const RULES: Partial<Record<Action, Rule>> = {
-  create: applied,
+  create: (label, context) => ({ ...applied(label, context), ...otherKind(label) }),
+  delete: otherKind,
   update: applied,
   scale: scaled,
   'set image': () => ({ noun: 'deployments', change: 'image' }),
@@ -140,6 +141,15 @@ function applied(label: Label, context: Context): Partial<Meaning> {
   return effects.size === 0 ? {} : { action: 'scale', change: [...effects][0] };
 }
 
+const BOTH_KINDS =
+  /\b(replica ?sets?|rs) ?(and|then|[&+/→])( then)? ?(creates? |deletes? )?(its |the |\d+ )?pods?\b(?! template)/i;
+
+/** A single controller writes one kind, so of `create ReplicaSet and Pods`, the other kind is the one to check. */
+function otherKind({ text, from }: Label): Partial<Meaning> {
+  if (from.watches === undefined || !BOTH_KINDS.test(text)) return {};
+  return { noun: from.manages === 'pods' ? 'replicasets' : 'pods' };
+}
+
 const addsReplicaSet = (below: readonly Label[]): boolean =>
   below.some(({ action, noun }) => action === 'create' && noun === 'replicasets');
 
@@ -202,11 +212,15 @@ function watched(label: Label, context: Context): Partial<Meaning> {
   const watcher = isReversed ? label.from : label.to;
   // `new Deployment` is no event for a scheduler, but `new Deployment with pending Pods` is.
   const isOfPods = [label.from.watches, watcher.watches].includes('pods') && !namesOnlyWorkload(label);
-  const { cause, noun = watcher.watches } = causedBy(isOfPods ? 'pods' : label.noun, context.above);
+  const { cause, noun = watcher.watches } = causedBy(isOfPods ? 'pods' : subjectOf(label), context.above);
   if (isReversed && opensWatch(label, context)) return { action: 'open watch', noun };
   const isOnNode = ['kubelet', 'node'].includes(watcher.role);
   return { isReversed, noun, ...deliveryOf({ ...label, noun }, cause, isOnNode) };
 }
+
+/** `Current Pods: 0, desired: 3` is the state after the change above it, whichever kind that changed. */
+const subjectOf = ({ words, noun }: Label): Noun | undefined =>
+  /^(current|actual|desired) pod/.test(words) ? undefined : noun;
 
 const namesOnlyWorkload = ({ noun, words }: Label): boolean =>
   noun !== undefined && !/\b(pod|container|binding)/.test(words);

@@ -3,9 +3,14 @@ import type { ReplicaCounts } from '../../../core/contract/flow-types.ts';
 import { normalizeLabel, readLoopLabel } from '../../../core/contract/patterns/loop-label.ts';
 import { inEnglish } from './languages.ts';
 
+/** The number of a step or a node counts nothing: `Step 3 create Pods`, `4 Pod stored`. */
+const ORDINALS = /\b(step|phase|node|worker) \d+|^\d+ (?=(\w+ )?pod\b)/g;
+
 /** In lower-case English, with numbers as digits. */
 export const normalized = (text: string): string =>
   normalizeLabel(inEnglish(text))
+    .replace(ORDINALS, '')
+    .trim()
     .replace(/\breplica sets?\b/g, 'replicaset')
     .replace(/(?<=^\w+ )no\b/, '0')
     .replace(/\bboth(?= (pod|replica)s)/, '2')

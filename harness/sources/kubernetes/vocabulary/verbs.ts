@@ -83,7 +83,7 @@ const OTHER_LETTERS = /(?![a-z])\p{L}/giu;
 /** The words that may stand before a verb, or make up a label that has none. */
 const NOT_VERBS = [
   // An object with its name, as in `Pod web is ready`.
-  String.raw`(pod|deployment|replicaset|container) (?!not |never )\w+(?= (is|was|has|needs|ready|running|pending|\w+ed)\b)`,
+  String.raw`(pod|deployment|replicaset|container) (?!not |never )\w+(?= (is|was|has|needs|status|ready|running|pending|\w+ed)\b)`,
   'deletion timestamp|terminating|failed scheduling|unschedulable|container creating|(run|exec)s?(?= kubectl)',
   '(pod|podspec|deployment|replicaset|container|node|image|replica|object|resource|app|application|process|event)(e?s)?',
   '(spec|specification|state|phase|name|ip|template|version|manifest|ya?ml|definition|detail|info|data|metadata)s?',
