@@ -191,6 +191,24 @@ describe.each(specs.map((spec) => [`${spec.diagram.file}: ${spec.diagram.name}`,
   },
 );
 
+test('a refused deletion passes, and its retry still fails a branch that draws another request', async () => {
+  const { diagram, contract } = specs.find((spec) => spec.diagram.name === 'k8s-event-seq-complicate.md')!;
+  const shop = { kind: 'replicaset', name: 'shop' } as const;
+  const trace = await simulate([
+    { do: 'create', ...shop, replicas: 1 },
+    { do: 'settle' },
+    { do: 'fault', fault: 'fail-request', component: 'controller-manager', status: 'refused', skip: 1 },
+    { do: 'scale', ...shop, replicas: 0 },
+    { do: 'settle' },
+  ]);
+  const bindings = readBinding(sources.get(contract.binding!)!, contract.binding!).value;
+  const survivors = falseRequestsOf(diagram)
+    .map((mutant) => compileContract(mutant.diagram, bindings, { vocabulary: true }))
+    .filter(({ value, diagnostics }) => !hasErrors(diagnostics) && passesCheckOn(trace, value));
+  expect(trace.events.some(({ event }) => event.kind === 'lost' && event.label.startsWith('DELETE'))).toBe(true);
+  expect([passesCheckOn(trace, contract), survivors.length]).toEqual([true, 0]);
+});
+
 test('a true branch that the trace does not take passes a plain check', async () => {
   const { contract } = specs.find(({ diagram }) => diagram.name === 'k8s-event-seq-complicate.md')!;
   const trace = await simulate([{ do: 'create', kind: 'replicaset', name: 'shop', replicas: 1 }, { do: 'settle' }]);

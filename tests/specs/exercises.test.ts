@@ -8,7 +8,7 @@ import { loadSpecs } from '../../harness/cli/specs.ts';
 import { withExercises } from '../../harness/control-plane/cli/conformance/exercise.ts';
 import { playScenario, type Run } from '../../harness/control-plane/cli/conformance/run.ts';
 import { PLAIN_START, type SystemUnderTest } from '../../harness/control-plane/scenario-runner/index.ts';
-import { EXERCISES, fuzz } from '../../harness/control-plane/scenario-search/index.ts';
+import { EXERCISES, exercisesFor, fuzz } from '../../harness/control-plane/scenario-search/index.ts';
 import type { TraceEvent } from '../../harness/index.ts';
 import { captureIo } from '../../harness/testing/index.ts';
 import { system } from '../../reference-impl/simulation/index.ts';
@@ -94,6 +94,18 @@ test('a crash in the middle of a diagram is played too', async () => {
     code: 0,
     out: expect.stringContaining('3 of 3 arrows'),
   });
+});
+
+test('a pod is deleted by force only for a diagram that says so', async () => {
+  const file = join(folder, 'forced.mmd');
+  const operationsFor = async (label: string) => {
+    writeFileSync(file, `sequenceDiagram\nkubectl->>API server: ${label}\nAPI server->>etcd: remove Pod\n`);
+    const { specs } = await loadSpecs([file], { vocabulary: true });
+    return exercisesFor(specs[0]!.contract).map(({ operation }) => operation);
+  };
+  expect(await operationsFor('delete Pod')).toEqual(['deleting a pod', 'evicting a pod']);
+  expect(await operationsFor('delete Pod --force')).toEqual(['deleting a pod by force']);
+  expect((await cli('conformance', file, ...SIMULATION)).code).toBe(0);
 });
 
 test('the lifecycle diagrams are checked only if their folder is named', async () => {

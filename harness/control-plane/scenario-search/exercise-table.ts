@@ -9,6 +9,8 @@ export interface Exercise {
   readonly operation: string;
   /** What it does to its object, as the vocabulary says it. The requests of scaling and of a rollout can look alike. */
   readonly change?: NonNullable<Contract['flow']>['steps'][number]['change'];
+  /** It is played only for an arrow that names its change. A plain `delete Pod` asks no system for a forced deletion. */
+  readonly isSpecialCase?: true;
   readonly steps: readonly Step[];
   /** Examples of the events that it causes. A diagram with an arrow for one of them gets these steps. */
   readonly causes: readonly TraceEvent[];
@@ -95,6 +97,13 @@ export const EXERCISES: readonly Exercise[] = [
   {
     operation: 'evicting a pod',
     steps: onRunning({ do: 'evict', kind: 'deployment', name: 'evicted' }),
+    causes: [request('User', 'DELETE', 'pods')],
+  },
+  {
+    operation: 'deleting a pod by force',
+    change: 'forced',
+    isSpecialCase: true,
+    steps: onRunning({ do: 'evict', kind: 'deployment', name: 'forced', force: true }),
     causes: [request('User', 'DELETE', 'pods')],
   },
   {

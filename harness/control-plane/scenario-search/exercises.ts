@@ -29,9 +29,9 @@ export const reachedArrows = ({ arrows }: SpecVerdict): readonly number[] =>
 
 function causing(contract: Contract, message: ContractMessage): readonly Exercise[] {
   const wanted = contract.flow?.steps[message.index]?.change;
-  return EXERCISES.filter(({ change }) => wanted === undefined || change === wanted).filter(({ causes }) =>
-    causes.some((event) => compare(contract, message, event).length === 0),
-  );
+  return EXERCISES.filter(({ change, isSpecialCase }) =>
+    wanted === undefined ? isSpecialCase !== true : change === wanted,
+  ).filter(({ causes }) => causes.some((event) => compare(contract, message, event).length === 0));
 }
 
 /** The exercise as a scenario of its own. */

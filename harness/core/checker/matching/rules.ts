@@ -97,9 +97,10 @@ class Rules {
 
   /** By entry of `forbid`: the values that it captures, or null if it allows the event. */
   #forbiddenCaptures({ messages, wrongStatus }: MatchResult, event: TraceEvent): (Values | null)[] {
-    const isDrawn = messages.length + wrongStatus.length > 0;
+    // A lost request matches no ordinary arrow, however true the label. Its retry shows whether it is drawn.
+    const mayBeDrawn = messages.length + wrongStatus.length > 0 || event.kind === 'lost';
     return this.#forbidden.map((matcher, at) =>
-      isDrawn && this.#contract.forbidden?.[at]?.unlessDrawn === true ? null : matcher.match(event),
+      mayBeDrawn && this.#contract.forbidden?.[at]?.unlessDrawn === true ? null : matcher.match(event),
     );
   }
 
