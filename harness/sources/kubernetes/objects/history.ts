@@ -47,6 +47,8 @@ export interface Fact {
   readonly isFailed: boolean;
   /** It is made once for an object, unlike a read, a watch event or a report of state. */
   readonly isOnce: boolean;
+  /** It asks to delete a pod that is already being deleted. A kubelet's last request does not count. */
+  readonly isSecondDeletion: boolean;
   /** Its sender has had a setback, so it may repeat what it did. */
   readonly mayBeRetry: boolean;
   readonly change: Change | undefined;
@@ -77,6 +79,7 @@ interface Family {
 
 const WRITE = /^\w+>apiserver (POST|PUT|PATCH|DELETE) /;
 const USER_UPDATE = /^user>\w+ (PUT|PATCH) \S+\/pods\//;
+const DELETION = /^(?!kubelet>)\w+>apiserver DELETE /;
 const POD_CREATION = / POST \S+\/pods /;
 /** A final deletion that only updates the object, or an update that removes it. */
 const FINALIZER = /(DELETE \/apis\/|^kubelet>\w+ DELETE )\S+ PUT |(PUT|PATCH) \S+ DELETE /;
@@ -138,6 +141,7 @@ function record(exchange: Exchange, families: Map<string, Family>): Fact | undef
     episode,
     isFailed,
     isOnce: ONCE.test(text),
+    isSecondDeletion: pod?.state === 'stopping' && DELETION.test(text),
     mayBeRetry,
     change,
     revision,

@@ -129,6 +129,8 @@ const DOUBTS: readonly (readonly [NonNullable<RunEvent['doubt']>, (subject: Subj
     (one) =>
       one.fact.episode.isMixed === true && !(one.isFirst && isOfOwnPod(one) && isSingle(one) && !one.step.isInput),
   ],
+  // An overlapping change has deleted the pod already, so its container may stop before this request.
+  ['maybe-undrawn', ({ fact }) => fact.episode.isMixed === true && fact.isSecondDeletion],
   // A workload without pods reports its status too, but not the one that is drawn below "Pod is ready".
   ['maybe-undrawn', (one) => !isSingle(one) && isBelowAbsentPods(one)],
   // A retry, or a further report of the same phase.
