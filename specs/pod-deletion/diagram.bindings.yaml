@@ -33,7 +33,8 @@ exceptions: # besides those of the vocabulary
     omit: [set deletionTimestamp, pod is terminating, delete pod, remove pod]
     fail: [404, 409]
   another client removed the pod once it had its final phase:
-    after: ['kind == "reply" && to != "Kubelet" && http.request.method == "DELETE" && k8s.pod.phase in ["Succeeded", "Failed"]']
+    after: # the request counts too, because the kubelet's 404 may overtake its reply
+      - 'from != "Kubelet" && to != "Kubelet" && http.request.method == "DELETE" && k8s.pod.phase in ["Succeeded", "Failed"]'
     omit: [delete pod, remove pod]
     fail: [404, 409]
   the pod had ended before its deletion:

@@ -209,6 +209,25 @@ test('a refused deletion passes, and its retry still fails a branch that draws a
   expect([passesCheckOn(trace, contract), survivors.length]).toEqual([true, 0]);
 });
 
+test("a kubelet's 404 may overtake the reply to the deletion that removed its pod, but needs that deletion", async () => {
+  const { contract } = specs.find(({ diagram }) => diagram.file.includes('pod-deletion'))!;
+  const bare = { kind: 'pod', name: 'bare' } as const;
+  const trace = await simulate([
+    { do: 'create', ...bare },
+    { do: 'settle' },
+    { do: 'fault', fault: 'delay', channel: 'kubelet.request', ms: 1000, skip: 1 },
+    { do: 'delete', ...bare },
+    { do: 'wait', ms: 500 },
+    { do: 'delete', ...bare },
+    { do: 'wait', ms: 1000 },
+    { do: 'settle' },
+  ]);
+  const second = trace.events.findLast(({ event }) => event.from === 'User' && event.label.startsWith('DELETE'))!;
+  const unanswered = trace.events.filter(({ event }) => event.replyTo !== second.event.id);
+  expect(passesCheckOn({ ...trace, events: unanswered }, contract)).toBe(true);
+  expect(passesCheckOn({ ...trace, events: unanswered.filter((one) => one !== second) }, contract)).toBe(false);
+});
+
 test('a true branch that the trace does not take passes a plain check', async () => {
   const { contract } = specs.find(({ diagram }) => diagram.name === 'k8s-event-seq-complicate.md')!;
   const trace = await simulate([{ do: 'create', kind: 'replicaset', name: 'shop', replicas: 1 }, { do: 'settle' }]);
