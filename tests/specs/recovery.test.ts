@@ -9,6 +9,31 @@ const CREATE: Step = { do: 'create', ...SHOP, replicas: 1 };
 
 test.each<[string, Partial<StartOptions>, Step[]]>([
   [
+    'two deployments retry their ReplicaSets during one outage',
+    { nodes: 1, latencyMs: { 'kubelet.reply': 191 } },
+    [
+      { do: 'fault', fault: 'restart', component: 'kubelet', skip: 1 },
+      { do: 'create', kind: 'pod', name: 'bare-1' },
+      { do: 'wait', ms: 882 },
+      { do: 'fault', fault: 'api-restart', ms: 503, skip: 15 },
+      { do: 'create', kind: 'pod', name: 'bare-3' },
+      { do: 'create', kind: 'pod', name: 'bare-4' },
+      { do: 'settle' },
+      { do: 'fault', fault: 'restart', component: 'deployment-controller', skip: 0 },
+      { do: 'create', kind: 'deployment', name: 'front-5', replicas: 0 },
+      { do: 'create', kind: 'deployment', name: 'front-6', replicas: 0 },
+    ],
+  ],
+  [
+    'a ReplicaSet loses its label before a rollout',
+    { nodes: 1 },
+    [
+      { do: 'request', verb: 'create', resource: 'deployment', object: 'front', selector: 'labels' },
+      { do: 'request', verb: 'change', resource: 'replicaset', object: 'front', label: null, member: true },
+      { do: 'request', verb: 'change', resource: 'deployment', object: 'front', resources: 'binary' },
+    ],
+  ],
+  [
     'a deployment is created and deleted while the watch of the garbage collector is down',
     {},
     [

@@ -3,6 +3,8 @@ import type { Trace, TraceEvent } from '../../../core/trace/index.ts';
 import type { BrokenInvariant } from '../invariant-table.ts';
 import type { Breach, History } from './history.ts';
 
+/** Requests with one label back off separately if they come from different nodes, or are for different Deployments. */
+const SUBJECTS = ['k8s.node.name', 'k8s.deployment.name'];
 const ATTEMPTS = 10;
 /**
  * The minimum time for `ATTEMPTS` attempts. This is lenient: Kubernetes' work queues start at 5 ms and double the wait,
@@ -28,7 +30,7 @@ export function* hotLoops({ events }: History): Generator<Breach> {
     // compare that message's label and parent, since its ID differs every time.
     const handOver = byId.get(parent)?.from === 'ControllerManager' ? byId.get(parent) : undefined;
     const cause = handOver === undefined ? parent : [handOver.label, handOver.parent];
-    const key = JSON.stringify([from, label, attributes?.['k8s.node.name'], cause]);
+    const key = JSON.stringify([from, label, SUBJECTS.map((name) => attributes?.[name]), cause]);
     const status = statuses.get(id) ?? 0;
     const streak = kind === 'lost' || asksToWait(status) ? [...(streaks.get(key) ?? []), event].slice(-ATTEMPTS) : [];
     streaks.set(key, streak);
