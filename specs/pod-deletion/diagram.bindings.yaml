@@ -32,11 +32,12 @@ exceptions: # besides those of the vocabulary
     after: ["User -> ApiServer: k8s.deletion.grace_seconds == 0"]
     omit: [set deletionTimestamp, pod is terminating, delete pod, remove pod]
     fail: [404, 409]
-  another client removed the pod once it had its final phase:
-    after: # the request counts too, because the kubelet's 404 may overtake its reply
-      - 'from != "Kubelet" && to != "Kubelet" && http.request.method == "DELETE" && k8s.pod.phase in ["Succeeded", "Failed"]'
-    omit: [delete pod, remove pod]
+  the pod was already removed: # the kubelet's 404 may overtake the reply that the next exception needs
+    after: ["ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"]
     fail: [404, 409]
+  another client removed the pod once it had its final phase:
+    after: ['kind == "reply" && to != "Kubelet" && http.request.method == "DELETE" && k8s.pod.phase in ["Succeeded", "Failed"]']
+    omit: [delete pod, remove pod]
   the pod had ended before its deletion:
     after:
       - 'Kubelet -> ApiServer: k8s.pod.phase in ["Succeeded", "Failed"]'

@@ -224,7 +224,9 @@ test("a kubelet's 404 may overtake the reply to the deletion that removed its po
   ]);
   const second = trace.events.findLast(({ event }) => event.from === 'User' && event.label.startsWith('DELETE'))!;
   const unanswered = trace.events.filter(({ event }) => event.replyTo !== second.event.id);
-  expect(passesCheckOn({ ...trace, events: unanswered }, contract)).toBe(true);
+  const reply = trace.events.find((one) => !unanswered.includes(one))!;
+  const late = { ...reply, event: { ...reply.event, seq: 1e6, receivedSeq: 1e6 + 1 } };
+  expect(passesCheckOn({ ...trace, events: [...unanswered, late] }, contract)).toBe(true);
   expect(passesCheckOn({ ...trace, events: unanswered.filter((one) => one !== second) }, contract)).toBe(false);
 });
 
