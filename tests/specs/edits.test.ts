@@ -230,6 +230,26 @@ test("a kubelet's 404 may overtake the reply to the deletion that removed its po
   expect(passesCheckOn({ ...trace, events: unanswered.filter((one) => one !== second) }, contract)).toBe(false);
 });
 
+test('of two overlapping deletions of a pod, only the first must come before its container stops', async () => {
+  const web = { kind: 'deployment', name: 'web' } as const;
+  const overlapping = await simulate([
+    { do: 'create', ...web, replicas: 2 },
+    { do: 'scale', ...web, replicas: 0 },
+    { do: 'wait', ms: 28 },
+    { do: 'delete', ...web },
+    { do: 'settle' },
+  ]);
+  const { contract } = specs.find(({ diagram }) => diagram.name === 'cascading-deletion.mmd')!;
+  const withoutFirst = overlapping.events.filter(
+    ({ event: { from, label } }) => !(from === 'ReplicaSetController' && label.startsWith('DELETE')),
+  );
+  expect(check(contract, overlapping).outcome).toBe('conforms');
+  const { instances } = check(contract, { ...overlapping, events: withoutFirst });
+  expect(instances.flatMap(({ violations }) => violations.map(({ text }) => text))).toContainEqual(
+    expect.stringMatching(/"stop the container".*before "delete each Pod"/),
+  );
+});
+
 test('a true branch that the trace does not take passes a plain check', async () => {
   const { contract } = specs.find(({ diagram }) => diagram.name === 'k8s-event-seq-complicate.md')!;
   const trace = await simulate([{ do: 'create', kind: 'replicaset', name: 'shop', replicas: 1 }, { do: 'settle' }]);

@@ -4,7 +4,6 @@ import { check } from '../../harness/checking/driver/index.ts';
 import { onlyIfSure, type SpecVerdict } from '../../harness/core/verdict/index.ts';
 import { compileContract, readBinding, readDocument, type Contract, type Trace } from '../../harness/index.ts';
 import { simulateLifecycle } from './testing/lifecycle.ts';
-import { simulate } from './testing/simulation.ts';
 
 let trace: Trace;
 beforeAll(async () => {
@@ -375,25 +374,6 @@ test.each([
   const { outcome, reason, remarks } = sureVerdictOf(arrows);
   expect(check(contractOf(arrows), trace).outcome).toBe('conforms');
   expect([outcome, [reason, ...remarks].join('\n')]).toEqual(['inconclusive', expect.stringMatching(says)]);
-});
-
-test('of two overlapping deletions of a pod, only the first must come before its container stops', async () => {
-  const web = { kind: 'deployment', name: 'web' } as const;
-  const overlapping = await simulate([
-    { do: 'create', ...web, replicas: 2 },
-    { do: 'scale', ...web, replicas: 0 },
-    { do: 'wait', ms: 28 },
-    { do: 'delete', ...web },
-    { do: 'settle' },
-  ]);
-  const contract = contractOf(`User->>API: delete Deployment | GC->>API: delete Pod | ${STOP}`);
-  const withoutFirst = overlapping.events.filter(
-    ({ event: { from, label } }) => !(from === 'ReplicaSetController' && label.startsWith('DELETE')),
-  );
-  expect(check(contract, overlapping).outcome).toBe('conforms');
-  expect(violationsOf(check(contract, { ...overlapping, events: withoutFirst }))).toContainEqual(
-    expect.stringMatching(/"stop container".*before "delete Pod"/),
-  );
 });
 
 test('the binding that an unread arrow is offered declares the gap', () => {
