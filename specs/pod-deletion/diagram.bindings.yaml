@@ -34,10 +34,15 @@ exceptions: # besides those of the vocabulary
     fail: [404, 409]
   the pod was already removed: # the kubelet's 404 may overtake the reply that the next exception needs
     after: ["ApiServer -> Etcd: DELETE /registry/pods/*/{pod}"]
+    before: ["Kubelet -> ApiServer: DELETE /api/v1/namespaces/*/pods/{pod}"] # its own deletion excuses no second one
     fail: [404, 409]
   another client removed the pod once it had its final phase:
     after: ['kind == "reply" && to != "Kubelet" && http.request.method == "DELETE" && k8s.pod.phase in ["Succeeded", "Failed"]']
     omit: [delete pod, remove pod]
+    fail: [404, 409]
+  another client asked to delete the pod once it had its final phase: # the kubelet's request may be in flight
+    after: ['to == "ApiServer" && from != "Kubelet" && http.request.method == "DELETE" && k8s.pod.phase in ["Succeeded", "Failed"]']
+    fail: [404, 409]
   the pod had ended before its deletion:
     after:
       - 'Kubelet -> ApiServer: k8s.pod.phase in ["Succeeded", "Failed"]'

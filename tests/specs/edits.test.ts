@@ -250,6 +250,27 @@ test('of two overlapping deletions of a pod, only the first must come before its
   );
 });
 
+test("a kubelet's own deletion does not excuse a second one that gets 404", async () => {
+  const { contract } = specs.find(({ diagram }) => diagram.file.includes('pod-deletion'))!;
+  const bare = { kind: 'pod', name: 'bare' } as const;
+  const trace = await simulate([
+    { do: 'create', ...bare },
+    { do: 'settle' },
+    { do: 'delete', ...bare },
+    { do: 'settle' },
+  ]);
+  const call = trace.events.find(({ event }) => event.from === 'Kubelet' && event.label.startsWith('DELETE'))!;
+  const reply = trace.events.find(({ event }) => event.replyTo === call.event.id)!;
+  const refusal = { id: 'refusal', replyTo: 'again', parent: 'again', status: 404, label: '404 Not Found' };
+  const events = [
+    ...trace.events,
+    { ...call, event: { ...call.event, id: 'again', seq: 9000, receivedSeq: 9001 } },
+    { ...reply, event: { ...reply.event, ...refusal, seq: 9002, receivedSeq: 9003 } },
+  ];
+  expect(check(contract, trace).outcome).toBe('conforms');
+  expect(check(contract, { ...trace, events }).outcome).toBe('violates');
+});
+
 test('a true branch that the trace does not take passes a plain check', async () => {
   const { contract } = specs.find(({ diagram }) => diagram.name === 'k8s-event-seq-complicate.md')!;
   const trace = await simulate([{ do: 'create', kind: 'replicaset', name: 'shop', replicas: 1 }, { do: 'settle' }]);
