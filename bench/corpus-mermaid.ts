@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { differenceFrom, MERMAID_12 } from '../harness/core/mermaid/testing/comparable.ts';
+import { differenceFrom, LATER_MERMAID } from '../harness/core/mermaid/testing/comparable.ts';
 import { askMermaid } from '../harness/core/mermaid/testing/mermaid.ts';
 import { externalDataOrExit } from '../harness/testing/external-data.ts';
 
@@ -22,7 +22,7 @@ function main(): number {
   let unlike = 0;
   for (const [at, text] of texts.entries()) {
     const difference = differenceFrom(text, answers[at] ?? { ok: false });
-    if (difference === null || difference.kind === MERMAID_12.name) continue;
+    if (difference === null || difference.kind === LATER_MERMAID.name) continue;
     unlike += 1;
     console.log(`${files[at] ?? ''}: ${JSON.stringify(difference)}`);
   }

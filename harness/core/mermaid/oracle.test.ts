@@ -7,7 +7,7 @@ import { type Diagram, printMermaid, wholeFile } from '../diagram/index.ts';
 import { readMermaid } from './index.ts';
 import { arbitraryDiagram } from './testing/arbitrary-diagram.ts';
 import { editedText, mermaidText, RULES } from './testing/arbitrary-text.ts';
-import { differenceFrom, MERMAID_12 } from './testing/comparable.ts';
+import { differenceFrom, LATER_MERMAID } from './testing/comparable.ts';
 import { askMermaid, type MermaidAnswer } from './testing/mermaid.ts';
 
 /**
@@ -50,7 +50,7 @@ const all = answered();
 function unlike(kind: string): readonly unknown[] {
   const found = (all.get(kind) ?? []).flatMap(([text, answer]) => {
     const difference = differenceFrom(text, answer);
-    return difference === null || difference.kind === MERMAID_12.name ? [] : [{ text, difference }];
+    return difference === null || difference.kind === LATER_MERMAID.name ? [] : [{ text, difference }];
   });
   return found.sort((one, other) => one.text.length - other.text.length).slice(0, 5);
 }

@@ -1,5 +1,6 @@
 import { countWhile } from '../base/collections/index.ts';
 import { type Place } from '../diagram/index.ts';
+import { findFrontMatter, type FrontMatter } from './front-matter.ts';
 
 /**
  * The lexer's input: the text without the front matter, directives and comment lines that Mermaid removes first. It
@@ -9,8 +10,7 @@ export interface Prepared {
   readonly text: string;
   /** Maps an offset in `text` to a 1-based line and column in the original text. */
   readonly place: (offset: number) => Place;
-  /** The YAML between the two `---` lines at the very beginning, which starts at line 2. */
-  readonly frontMatter: string | null;
+  readonly frontMatter: FrontMatter | null;
 }
 
 /** What is left of a text after some cuts. */
@@ -39,8 +39,8 @@ export const ENTITY_END = '\uFDD1';
 export function prepare(given: string): Prepared {
   // Normalizing line endings does not change any line or column number.
   const whole = singleQuoteAttributes(given.replace(/\r\n?/g, '\n'));
-  const front = frontMatterOf(whole);
-  let pieced = cut(uncut(whole), [{ start: 0, end: front.end }]);
+  const frontMatter = findFrontMatter(whole);
+  let pieced = cut(uncut(whole), [{ start: 0, end: frontMatter?.end ?? 0 }]);
   pieced = cut(pieced, directivesIn(pieced.text));
   pieced = cut(pieced, commentLinesIn(pieced.text));
   const blank = pieced.text.length - pieced.text.trimStart().length;
@@ -49,7 +49,7 @@ export function prepare(given: string): Prepared {
   return {
     text: `${markEntities(pieced.text)}\n`,
     place: (offset) => placeOf(pieced.originOf(Math.min(offset, pieced.text.length)), lineStarts),
-    frontMatter: front.yaml,
+    frontMatter,
   };
 }
 
@@ -97,34 +97,6 @@ function singleQuoteAttributes(text: string): string {
     opening.lastIndex = close;
   }
   return parts.length === 0 ? text : parts.join('') + text.slice(done);
-}
-
-/**
- * Finds the front matter, which must start on the first line and have equally indented `---` delimiters. A regular
- * expression would take quadratic time on blank lines.
- */
-function frontMatterOf(text: string): { readonly end: number; readonly yaml: string | null } {
-  const none = { end: 0, yaml: null };
-  const indent = /^[^\S\n]*/.exec(text)?.[0] ?? '';
-  if (endOfRule(text, indent.length) === -1) return none;
-  const closing = `\n${indent}---`;
-  const start = text.indexOf('\n') + 1;
-  for (let at = text.indexOf(closing, start); at !== -1; at = text.indexOf(closing, at + 1)) {
-    const end = endOfRule(text, at + 1 + indent.length);
-    if (end !== -1) return { end, yaml: text.slice(start, at) };
-  }
-  return none;
-}
-
-/**
- * If a `---` line starts at `at`, returns the offset after it and any blank lines that follow. Otherwise returns -1.
- */
-function endOfRule(text: string, at: number): number {
-  const rule = /---\s*/y;
-  rule.lastIndex = at;
-  const found = rule.exec(text);
-  const newline = found === null ? -1 : found[0].lastIndexOf('\n');
-  return newline === -1 ? -1 : at + newline + 1;
 }
 
 /**

@@ -117,11 +117,19 @@ function reportNoHeader(text: string, findings: Findings): void {
 
 function frontMatterTitle({ frontMatter }: Prepared, findings: Findings): string | undefined {
   if (frontMatter === null) return undefined;
-  const read = readYaml(frontMatter);
+  if (!frontMatter.isValidInMermaid11) {
+    findings.warning({
+      code: 'MER171',
+      offset: { line: frontMatter.line, column: 1 },
+      message: 'Mermaid 13 accepts this front matter, but Mermaid 11 does not',
+      hint: 'to render in both, start it on the first line, indent both --- lines equally, and do not leave it empty',
+    });
+  }
+  const read = readYaml(frontMatter.yaml);
   if (read.kind === 'read') return read.strings.get('title');
   findings.error({
     code: 'MER123',
-    offset: { line: read.line + 1, column: read.column },
+    offset: { line: read.line + frontMatter.line, column: read.column },
     message: `the front matter above this diagram is not valid YAML: ${read.message}`,
     hint: 'write title: Name between the two --- lines, or remove them',
   });

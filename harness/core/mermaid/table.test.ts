@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import { DEVIATIONS, differenceFrom, MERMAID_12 } from './testing/comparable.ts';
+import { DEVIATIONS, differenceFrom, LATER_MERMAID } from './testing/comparable.ts';
 import type { MermaidAnswer } from './testing/mermaid.ts';
 
 /**
@@ -74,7 +74,8 @@ const SHOWN_BY: Readonly<Record<string, readonly string[]>> = {
     'entity in note',
   ],
   'unknown type': ['unknown type'],
-  'Mermaid 12': [
+  'later Mermaid': [
+    'header frontmatter blank first',
     'part type dash name',
     'kwname links exact sender',
     'kwname links exact recv',
@@ -92,6 +93,7 @@ const SHOWN_BY: Readonly<Record<string, readonly string[]>> = {
     'twelve blank before settings',
     'twelve dash before settings',
     'twelve link sender',
+    'front matter blank first',
     'twelve equals before settings',
   ],
 };
@@ -108,7 +110,7 @@ test('the recorded probes are present', () => {
 test('every probe gives the result recorded from Mermaid, apart from the known deviations', () => {
   const unlike = probes.flatMap((probe) => {
     const difference = differenceFrom(probe.input, probe);
-    return difference === null || difference.kind === MERMAID_12.name ? [] : [{ ...difference, probe: probe.name }];
+    return difference === null || difference.kind === LATER_MERMAID.name ? [] : [{ ...difference, probe: probe.name }];
   });
   console.info(`${probes.length - unlike.length} of ${probes.length} recorded probes as Mermaid 11.17.2`);
   expect(unlike).toEqual([]);
@@ -120,7 +122,7 @@ test.each(DEVIATIONS)('the deviation "$name" appears in exactly the listed probe
   expect(shown.map((probe) => probe.name)).toEqual(SHOWN_BY[name]);
 });
 
-test(`the deviation "${MERMAID_12.name}" appears in exactly the listed probes`, () => {
-  const shown = probes.filter((probe) => differenceFrom(probe.input, probe)?.kind === MERMAID_12.name);
-  expect(shown.map((probe) => probe.name)).toEqual(SHOWN_BY[MERMAID_12.name]);
+test(`the deviation "${LATER_MERMAID.name}" appears in exactly the listed probes`, () => {
+  const shown = probes.filter((probe) => differenceFrom(probe.input, probe)?.kind === LATER_MERMAID.name);
+  expect(shown.map((probe) => probe.name)).toEqual(SHOWN_BY[LATER_MERMAID.name]);
 });

@@ -12,8 +12,9 @@ export type Comparable = readonly (string | number | null)[];
 /** The content of a diagram, in a form that both our model and Mermaid's result convert to. */
 export interface Content {
   readonly title: string;
-  /** Each includes the indices of the messages that create and destroy the participant. */
   readonly participants: readonly Comparable[];
+  /** For each participant, the indices of the messages that create and destroy it. */
+  readonly lifetimes: readonly Comparable[];
   /** Messages and blocks, in order. */
   readonly records: readonly Comparable[];
   /** Each note and activation includes the number of messages above it. */
@@ -32,10 +33,10 @@ export interface Deviation {
 /** How our result for a text differs from Mermaid's. */
 export type Difference =
   | { readonly kind: 'acceptance'; readonly ours: readonly string[]; readonly theirs: string | null }
-  | { readonly kind: 'Mermaid 12' }
+  | { readonly kind: 'later Mermaid' }
   | { readonly kind: 'content'; readonly part: keyof Content; readonly ours: unknown; readonly theirs: unknown };
 
-const PARTS: readonly (keyof Content)[] = ['title', 'participants', 'records', 'notes', 'bars'];
+const PARTS: readonly (keyof Content)[] = ['title', 'participants', 'records', 'notes', 'bars', 'lifetimes'];
 
 /**
  * Parses a text and compares it with Mermaid's result, allowing for the given deviations. Returns null if they agree.
@@ -48,7 +49,7 @@ export function differenceFrom(
   const { value, diagnostics } = readMermaid(text, wholeFile('text.mmd', 'text'));
   const accepted = !hasErrors(diagnostics);
   if (accepted !== answer.ok) {
-    if (accepted && diagnostics.some(({ code }) => code === 'MER171')) return { kind: 'Mermaid 12' };
+    if (accepted && diagnostics.some(({ code }) => code === 'MER171')) return { kind: 'later Mermaid' };
     const ours = diagnostics.map(({ line, column, code, message }) => `${line}:${column} ${code} ${message}`);
     return { kind: 'acceptance', ours, theirs: answer.error ?? null };
   }
@@ -57,7 +58,7 @@ export function differenceFrom(
   const theirs = contentOfAnswer(answer, deviations);
   for (const part of PARTS) {
     // Mermaid does not report a front matter title with the diagram.
-    if (part === 'title' && theirs.title === '' && text.trimStart().startsWith('---')) continue;
+    if (part === 'title' && theirs.title === '' && /^\s*---/mu.test(text)) continue;
     if (JSON.stringify(ours[part]) !== JSON.stringify(theirs[part])) {
       return { kind: 'content', part, ours: ours[part], theirs: theirs[part] };
     }
@@ -71,13 +72,13 @@ const verbatim = (text: string): string => text;
 const NAMED: Readonly<Record<string, string>> = { quot: '"', amp: '&', lt: '<', gt: '>', hearts: '♥', infin: '∞' };
 
 /**
- * The one deviation in what is accepted: our lexer accepts the syntax of two Mermaid versions, and warns where they
+ * The one deviation in what is accepted: we accept the syntax of later Mermaid versions too, and warn where they
  * differ.
  */
-export const MERMAID_12 = {
-  name: 'Mermaid 12',
+export const LATER_MERMAID = {
+  name: 'later Mermaid',
   reason:
-    'what Mermaid 12 accepts is accepted (a dash, = or blank before @{, a name that begins with the word link), with the warning MER171',
+    'what Mermaid 12 or 13 accepts is accepted (a dash, = or blank before @{, a name that begins with the word link, late front matter), with the warning MER171',
 };
 
 /** The deviations in content. Everything else must be equal. */
@@ -162,6 +163,8 @@ export function contentOfAnswer(
       read(id),
       read(description),
       known && !KINDS.has(type) ? 'participant' : type,
+    ]),
+    lifetimes: actors.map(({ id }) => [
       touching(createdAt.get(id), ({ to }) => to === id),
       touching(destroyedAt.get(id), ({ from, to }) => from === id || to === id),
     ]),
@@ -202,13 +205,8 @@ function besides(
 export function contentOf(diagram: Diagram): Content {
   return {
     title: (diagram.title ?? '').trim(),
-    participants: diagram.participants.map(({ id, label, kind, createdBy, destroyedBy }) => [
-      id,
-      label,
-      kind,
-      createdBy ?? null,
-      destroyedBy ?? null,
-    ]),
+    participants: diagram.participants.map(({ id, label, kind }) => [id, label, kind]),
+    lifetimes: diagram.participants.map(({ createdBy, destroyedBy }) => [createdBy ?? null, destroyedBy ?? null]),
     records: [...recordsOf(diagram)],
     notes: diagram.notes.map(({ participants, text, placement, before }) => [
       placement,
@@ -225,7 +223,8 @@ export function contentOf(diagram: Diagram): Content {
   };
 }
 
-const DIVIDERS: Readonly<Record<string, string>> = {
+/** The record that begins a further operand, by the kind of fragment. */
+export const DIVIDERS: Readonly<Record<string, string>> = {
   alt: 'ALT_ELSE',
   par: 'PAR_AND',
   par_over: 'PAR_AND',

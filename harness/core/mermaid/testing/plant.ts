@@ -101,12 +101,7 @@ const PLANTS: readonly Plant[] = [
     "['participant', 'destroy', 'message', 'end'].includes",
   ),
   plant('wrap: is text', 'build.ts', '.replace(/^:?(?:no)?wrap:/', '.replace(/^:?(?:no)?wrop:/'),
-  plant(
-    'front matter is not indented',
-    'prepare.ts',
-    'const closing = `\\n${indent}---`;',
-    "const closing = '\\n---';",
-  ),
+  plant('front matter is not indented', 'front-matter.ts', 'lines[opening]?.trimEnd()', 'lines[opening]?.trim()'),
   plant(
     'comment lines stay',
     'prepare.ts',
