@@ -60,7 +60,7 @@ test('without a diagram or a terminal, init draws every flow, and its gate catch
       '',
       'written: asdrawn.lock',
       'written: asdrawn.config.yaml',
-      'Review and commit these files. Git should ignore reports/, where check writes its report.',
+      'Review and commit these files. Git should ignore the report, reports/asdrawn.html.',
       'check will return 0: every checked arrow holds.',
       'next: asdrawn check\n',
     ].join('\n'),

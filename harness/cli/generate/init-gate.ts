@@ -85,7 +85,7 @@ async function checkGate(io: Io, search: Search, recorded: Recorded, known: read
 
 const adviceOnNewConfig = ({ unreadable }: Search, options: InitOptions): readonly string[] =>
   [
-    'Review and commit these files. Git should ignore reports/, where check writes its report.',
+    'Review and commit these files. Git should ignore the report, reports/asdrawn.html.',
     unreadable.length > 0 &&
       'The config lists each unreadable diagram under "exclude". Remove its line once you have fixed it.',
     sourceSetting(options) === null &&
