@@ -146,9 +146,17 @@ const locks = releases
   .filter((folder) => existsSync(join(import.meta.dirname, folder, 'asdrawn.lock')));
 
 const lockIn = (folder: string) => readFileSync(resolve(import.meta.dirname, folder, 'asdrawn.lock'), 'utf8');
-const isVersion1 = (folder: string) => /^version: 1$/m.test(lockIn(folder));
+const locksOf = (version: number) =>
+  locks.filter((folder) => lockIn(folder).split('\n').includes(`version: ${version}`));
 
-for (const folder of locks.filter((one) => !isVersion1(one)))
+test.each(locksOf(3))('the lock of %s stays as it is', (folder) => {
+  const cwd = mkdtempSync(join(scratch, 'gate-'));
+  cpSync(join(import.meta.dirname, folder), cwd, { recursive: true });
+  expect(runCli(['check', '-u'], { cwd })).toMatchObject({ status: 0 });
+  expect(lockIn(cwd)).toBe(lockIn(folder));
+});
+
+for (const folder of locksOf(2))
   test(`the lock of ${folder} changes only in its version, and gains the counts of conditions`, () => {
     const cwd = mkdtempSync(join(scratch, 'gate-'));
     cpSync(join(import.meta.dirname, folder), cwd, { recursive: true });
@@ -157,7 +165,7 @@ for (const folder of locks.filter((one) => !isVersion1(one)))
     expect(lockIn(cwd).replace(/(?<=conditions): \[\w+ \d\]/, '')).toBe(expected);
   });
 
-test.each(locks.filter(isVersion1))('the lock of %s is migrated with all its paths', (folder) => {
+test.each(locksOf(1))('the lock of %s is migrated with all its paths', (folder) => {
   const cwd = mkdtempSync(join(scratch, 'gate-'));
   cpSync(join(import.meta.dirname, folder), cwd, { recursive: true });
   const read = () => readLock(lockIn(cwd), 'asdrawn.lock').value[0]!;

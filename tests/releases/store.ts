@@ -77,6 +77,15 @@ async function storeNativeTraces(): Promise<void> {
   keep('vacuous', 4, 'check calls.mmd --trace good.ndjson --json');
 }
 
+/** Plain events with receipts, as CSV, and a binding with a group. */
+function storeReplicas(): void {
+  const check = 'check replicas/write.mmd --trace replicas';
+  keep('replicas-good', 0, `${check}/3-nodes.csv --json`);
+  keep('replicas-bug', 1, `${check}/4-nodes.csv --json`);
+  write(`${check}/4-nodes.csv --save-result replicas/result.json`);
+  keep('replicas-merge', 1, 'merge replicas/result.json --json');
+}
+
 function storeScenario(): void {
   for (const file of ['diagram.txt', 'diagram.bindings.yaml'])
     fs.cpSync(join(root, 'specs/create-pod', file), join('pod', file));
@@ -224,6 +233,7 @@ if (has('check --calls')) {
 } else drop('orders.cjs');
 if (has('check --update-lock')) storeSuiteGate();
 else drop('suite-gate');
+storeReplicas();
 drop('node_modules', 'reports', '.asdrawn', 'spans.mjs');
 
 for (const file of fs.readdirSync('.', { recursive: true, encoding: 'utf8' })) {

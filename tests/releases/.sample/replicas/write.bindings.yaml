@@ -1,0 +1,4 @@
+participants:
+  Follower: node-*
+groups:
+  Follower: { per: run }
