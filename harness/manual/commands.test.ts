@@ -101,6 +101,11 @@ describe('the README', () => {
   });
 });
 
+test('the page on fuzzing a control plane shows the result of its planted bug', () => {
+  const page = readFileSync('docs/kubernetes/fuzzing.md', 'utf8').replace('reports/planted', join(scratch, 'planted'));
+  expect(commandBlocksOf(page).map((block) => failureOf([block], '.'))).toEqual(['']);
+});
+
 describe('the guides', () => {
   let tutorial: { shop: string; failure: string } | undefined;
 

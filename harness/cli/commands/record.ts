@@ -7,7 +7,7 @@ import { once, positiveCount } from './option-values.ts';
 export function addRecordCommand(program: Command, run: Run): void {
   const command = program
     .command('record')
-    .description('write a Mermaid diagram for each entry point or flow of a trace')
+    .description('write a Mermaid diagram for each flow of a trace')
     .option('--out <folder>', 'folder for the .mmd files (default: print them as Markdown)', once)
     .option('--entry <text>', 'only entry points whose service, label, function or test contains this text', once)
     .option('--internal', 'also draw internal spans and calls, as self-messages')

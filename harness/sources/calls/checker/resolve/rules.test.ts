@@ -62,9 +62,9 @@ test('each rule has an example', () => {
   expect(examples).toEqual(RULES.map(({ name }) => name));
 });
 
-const MANUAL_ROWS = readFileSync(join(import.meta.dirname, '../../../../../docs/reference/call-rules.md'), 'utf8')
-  .split('\n')
-  .filter((line) => line.startsWith('| `'))
+const MANUAL_ROWS = ['README.md', '../../../../../docs/reference/call-rules.md']
+  .flatMap((page) => readFileSync(join(import.meta.dirname, page), 'utf8').split('\n'))
+  .filter((line) => /^\| `[a-z -]+` /u.test(line))
   .map((row) => row.split(/ *\| */u).slice(1, -1));
 
 test('the manual has the sentence of each rule, in their order', () => {

@@ -31,7 +31,7 @@ export interface Pair extends Project {
   readonly event: TraceEvent;
 }
 
-/** One rule. docs/reference/call-rules.md lists them, and testdata/rules.txt has an example of each. */
+/** One rule. README.md lists them, and testdata/rules.txt has an example of each. */
 export interface Rule {
   readonly name: string;
   /** The pairs that it is for: the arrow shows a request, the call has the arrow's name, or it has another. */
