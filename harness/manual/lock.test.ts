@@ -24,7 +24,7 @@ const DRAWN = 'hold, charge, send, emit';
 /** The calls of each test, by the word in the column "Test". The lock has the first two. */
 const SUITES: Record<string, (calls: string) => string[]> = {
   new: (calls) => [DRAWN, DRAWN, calls],
-  'new branch': (calls) => [DRAWN, DRAWN, calls],
+  'new, with new code': (calls) => [DRAWN, DRAWN, calls],
   locked: (calls) => [DRAWN, calls],
   renamed: (calls) => [DRAWN, '', calls],
   both: (calls) => [calls, calls],
@@ -53,7 +53,7 @@ function verdictOf(suite: readonly string[], lock: NonNullable<Contract['lock']>
 
 test.each(EXAMPLES)('%s', (_rule, kind, calls, ...results) => {
   const { entry } = verdictOf([DRAWN, DRAWN], {}).paths!;
-  const conditions = kind === 'new branch' ? 2 : 1;
+  const conditions = kind === 'new, with new code' ? 2 : 1;
   const outcomes = [false, true].map(
     (acceptsChanges) => verdictOf(SUITES[kind]!(calls), { entry, acceptsChanges }, conditions).outcome,
   );

@@ -26,7 +26,7 @@ export type DifferenceName =
 export const DIFFERENCES: Readonly<Record<DifferenceName, Difference>> = {
   'early stop': {
     forms: ['calls without a lock'],
-    situation: 'A test stops before the last arrow',
+    situation: 'A test stops before the last arrow, and the diagram has no binding',
     outcome: 'conforms',
     reason:
       'Tests also take early returns, and only [the lock](lock.md) knows whether this one made more calls before.',
