@@ -2,7 +2,7 @@ import { detectSequence, parseSequence } from '@mermaid-js/diagram-sequence/lang
 import { DIVIDERS } from './comparable.ts';
 import type { MermaidAnswer, MermaidRecord } from './mermaid.ts';
 
-type Model = NonNullable<ReturnType<typeof parseSequence>['model']>;
+type Model = ReturnType<typeof parseSequence>['model'];
 type Statement = Model['statements'][number];
 
 /** A message's record has the ID of its syntax node, which a created or destroyed participant refers to. */
@@ -13,7 +13,7 @@ export function askMermaid13(text: string): MermaidAnswer {
   const { model, diagnostics } = parseSequence(text);
   const error = diagnostics.find(({ severity }) => severity === 'error');
   if (error !== undefined) return { ok: false, error: error.message };
-  if (model === undefined || !detectSequence(text)) return { ok: false, error: 'not a sequence diagram' };
+  if (!detectSequence(text)) return { ok: false, error: 'not a sequence diagram' };
   const messages = model.statements.flatMap(recordsOf);
   const indicesOf = (key: 'createdBy' | 'destroyedBy'): [string, number][] =>
     model.participants
