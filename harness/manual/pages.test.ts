@@ -15,6 +15,7 @@ const PAGES = [
   'CHANGELOG.md',
   ...filesIn('docs').filter((file) => file.endsWith('.md')),
   'specs/README.md',
+  'bench/README.md',
   ...['harness', 'reference-impl', 'tests'].flatMap(filesIn).filter((file) => file.endsWith('README.md')),
 ];
 const { scripts, files } = JSON.parse(readFileSync('package.json', 'utf8')) as {
