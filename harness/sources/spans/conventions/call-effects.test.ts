@@ -20,6 +20,8 @@ test.each([
   ['Logger.write unused', 'none'],
   ['~auditLogRepo.create', 'write auditLogRepo create()'],
   ['~res.status.send unused', 'none'],
+  ['~res.json unused', 'none'],
+  ['~db.connect unused', 'none'],
   ['@fs.writeFileSync', 'write files writeFile()'],
   ['@fs.accessSync unused', 'read files access()'],
   ['@subprocess.Popen', 'write processes Popen()'],
