@@ -121,7 +121,7 @@ function frontMatterTitle({ frontMatter }: Prepared, findings: Findings): string
     findings.warning({
       code: 'MER171',
       offset: { line: frontMatter.line, column: 1 },
-      message: 'Mermaid 13 accepts this front matter, but Mermaid 11 does not',
+      message: 'Mermaid 13 allows this layout of front matter, but Mermaid 11 does not',
       hint: 'to render in both, start it on the first line, indent both --- lines equally, and do not leave it empty',
     });
   }
