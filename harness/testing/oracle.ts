@@ -8,6 +8,7 @@ import {
 import type { TraceEvent } from '../core/trace/index.ts';
 import { isOptionalReply } from './oracle-replies.ts';
 import { Executions, UNOBSERVED, LATER, OracleLimitError, type Observation } from './oracle-search.ts';
+import { lacksLabelText, withLabelTexts } from './oracle-texts.ts';
 
 /** `conforms`: the trace is a complete behaviour of the contract. `viable`: it can be extended to one. */
 export interface NaiveVerdict {
@@ -22,7 +23,8 @@ export interface NaiveVerdict {
  *
  * Throws for contracts that it does not support (see `assertSupported`).
  */
-export function judgeNaively(contract: Contract, events: readonly TraceEvent[]): NaiveVerdict {
+export function judgeNaively(compiled: Contract, events: readonly TraceEvent[]): NaiveVerdict {
+  const contract = withLabelTexts(compiled, events);
   assertSupported(contract);
   const executions = new Executions(contract);
   const calls = pairReplies(events, contract.key[0]);
@@ -332,6 +334,7 @@ function candidatesFor(contract: Contract, event: TraceEvent, call: TraceEvent |
   let candidates = 0;
   for (const message of contract.messages) {
     if (message.entry !== undefined || !matchesMessage(event, message, contract)) continue;
+    if (lacksLabelText(event, message)) continue;
     const calls = event.kind === 'reply' ? (message.match.orReply?.calls ?? []) : [];
     const request = [...calls, ...(message.replyOf === undefined ? [] : [message.replyOf])].flatMap(
       (index) => contract.messages[index] ?? [],

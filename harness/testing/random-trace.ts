@@ -287,11 +287,14 @@ class TraceGenerator {
       lifeline === null ? OUTSIDE : (contract.lifelines[lifeline]?.label ?? '');
     const kind = this.#kindOf(message);
     const status = statusOf(message, random);
+    const label = message.match.label ?? 'anything';
+    // Once an event has the text of a reply arrow, that arrow may no longer accept `anything`.
+    if (contract.messages.some(({ match }) => match.orMessage === label)) this.#isKnownToConform = false;
     return {
       from: nameOf(message.from),
       to: nameOf(message.to),
       kind,
-      label: message.match.label ?? 'anything',
+      label,
       ...(kind === 'reply' && status !== null ? { status } : {}),
       ...this.#pointOf(message, kind),
       attributes: {
