@@ -17,7 +17,7 @@ import { select, type Selection, type SelectOptions } from './selection.ts';
 /** Gives the trace that a diagram is checked against, or nothing if the limit for checking has been reached. */
 export type TraceFor = (draft: Draft) => Trace | undefined;
 
-/** A diagram that a recording passes, with every call checked. */
+/** A diagram that a recording passes, with every call site checked. */
 export interface Verified extends Selection {
   readonly text: string;
   readonly arrows: readonly Arrow[];
@@ -135,7 +135,8 @@ function faultsOf({ outcome, instances, arrows: verdicts }: SpecVerdict, arrows:
   // A call may only seem to be missing, because of one that has to go.
   const certain = violated.filter(({ change }) => change !== 'optional');
   if (violated.length > 0) return certain.length > 0 ? certain : violated;
-  const unchecked = verdicts.filter(
+  const needed = outcome === 'conforms' ? withoutUntestedCopies(verdicts, arrows) : verdicts;
+  const unchecked = needed.filter(
     ({ callStatus = 'checked', reason = '' }) => callStatus !== 'checked' && !reason.startsWith('waits for'),
   );
 
@@ -150,6 +151,13 @@ function faultsOf({ outcome, instances, arrows: verdicts }: SpecVerdict, arrows:
   });
   if (inner.length > 0) return inner.flatMap(({ index }) => arrows[index] ?? []).map(faultAt);
   return outcome === 'conforms' ? [] : arrows.slice(0, 1).map((arrow) => ({ arrow, change: 'optional' }));
+}
+
+/** The code below a nested `return` is copied into several branches. It is enough that the tests reach one copy of a call. */
+function withoutUntestedCopies(verdicts: SpecVerdict['arrows'], arrows: readonly Arrow[]): SpecVerdict['arrows'] {
+  const siteOf = ({ index }: SpecVerdict['arrows'][number]): string | number => arrows[index]?.site ?? index;
+  const checked = new Set(verdicts.filter(({ callStatus }) => callStatus === 'checked').map(siteOf));
+  return verdicts.filter((one) => one.callStatus !== 'not-reached' || !checked.has(siteOf(one)));
 }
 
 /** The entry cannot be left out, and a reply can be at the least cost. */
