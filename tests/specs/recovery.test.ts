@@ -25,6 +25,17 @@ test.each<[string, Partial<StartOptions>, Step[]]>([
     ],
   ],
   [
+    'a deployment that was found by listing is deleted and created again before its pod runs',
+    { nodes: 1, dispatch: 'respond-first', replyDelaysMs: [14], watchDelaysMs: [17], latencyMs: { 'store.watch': 25 } },
+    [
+      { do: 'fault', fault: 'restart', component: 'deployment-controller', skip: 0 },
+      { do: 'create', ...FRONT, replicas: 1 },
+      { do: 'wait', ms: 247 },
+      { do: 'delete', ...FRONT },
+      { do: 'create', ...FRONT, replicas: 0 },
+    ],
+  ],
+  [
     'a ReplicaSet loses its label before a rollout',
     { nodes: 1 },
     [

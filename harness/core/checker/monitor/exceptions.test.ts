@@ -27,6 +27,8 @@ function traceOf(words: string) {
     order: 'A -> B order shop=s k=1',
     ship: 'B -> D ship shop=s k=1',
     trigger: 'X -> B trigger shop=s k=1',
+    waive: 'X -> B waive shop=s k=1',
+    'waive-of-2': 'X -> B waive shop=s k=2',
     'trigger-of-2': 'X -> B trigger shop=s k=2',
     'trigger-of-shop': 'X -> B trigger shop=s',
     'trigger-without-key': 'X -> B trigger',
@@ -112,6 +114,55 @@ describe.each<[string, string[], string[]]>([
 
   test('is explained', () => {
     expect(explainContract(contract)).toContain('exception "why"');
+  });
+});
+
+describe('the repetition of an omitted arrow', () => {
+  const waived = '  waived: {after: ["X -> B: waive"], omit: [charge]}';
+  const { contract } = compile(`instance: [shop, k]\n${exception('repeat: [charge]')}${waived}`);
+
+  test.each([
+    'order waive ship charge 200',
+    'order trigger ship charge 200',
+    'order trigger waive ship charge 200',
+    'order waive ship charge 200 trigger',
+    'order trigger ship charge 200 waive trigger',
+    'order waive-of-2 trigger ship charge 200',
+    'order waive trigger-of-2 ship charge 200',
+    'order waive trigger ship charge 200 charge 200',
+    'waive trigger charge 200 order charge 200 ship',
+    'order waive trigger charge 200',
+    'waive trigger ship order charge 200',
+  ])('does not allow: %s', (words) => {
+    expect(check(contract, traceOf(words)).outcome).toBe('violates');
+  });
+
+  test.each([
+    'order waive trigger ship charge 200',
+    'order waive ship trigger charge 200 trigger charge 200',
+    'order waive trigger charge 200 ship charge 200',
+  ])('allows, and names both exceptions: %s', (words) => {
+    expect(check(contract, traceOf(words))).toMatchObject({
+      outcome: 'conforms',
+      instances: [{ reason: 'exception "why", exception "waived"' }],
+    });
+  });
+
+  test('needs a later trigger than the omission', () => {
+    const both = compile(`instance: k\n${exception('omit: [charge]\n    repeat: [charge]')}`).contract;
+    expect(check(both, traceOf('order trigger ship charge 200')).outcome).toBe('violates');
+  });
+
+  test('is not assumed for a call in its drawn place, whose nested call is required', () => {
+    const both = compile(
+      `instance: k\n${exception('omit: [order, charge]\n    repeat: [order]')}`,
+      'A->>B: order\nB->>C: charge\nB->>D: ship\n',
+    ).contract;
+    const events = 'X -> B trigger k=1\nX -> B trigger k=1\nA -> B order call=1 k=1\nB -> D ship parent=1 k=1';
+    expect(check(both, readShorthand(`begin\n${events}\nend`))).toMatchObject({
+      outcome: 'conforms',
+      instances: [{ reason: 'exception "why"' }],
+    });
   });
 });
 

@@ -5,9 +5,18 @@ import { TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
-import { candidatesOfEvent, statusOf, type MatchedEvent } from '../matching/matcher.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
 import { withoutLateTriggers } from '../matching/triggers.ts';
 import { hasAnyKeyValue, hasFullKey, type Slice } from '../slicing/slices.ts';
+import {
+  allTriggered,
+  callOf,
+  findExcusedEvents,
+  findRepeatsOfOmitted,
+  isReply,
+  triggeredBy,
+  type Excuses,
+} from './excused-events.ts';
 import { checkInstance, uncheckedVerdict } from './instance.ts';
 import { trialFacts, type TraceFacts } from './trace-facts.ts';
 
@@ -16,17 +25,38 @@ export function checkWithExceptions(machine: Machine, given: Slice, facts: Trace
   const { contract } = machine;
   if (contract.exceptions === undefined) return checkInstance(machine, given, facts);
   const slice = { ...given, events: withoutLateTriggers(given.events) };
-  const triggered = new Set(slice.events.flatMap((event) => triggeredBy(contract, event)));
   const plain = { ...slice, events: slice.events.filter((event) => !isOnlyTrigger(event)) };
-  if (triggered.size === 0) return checkInstance(machine, plain, facts);
-  const { excused, used } = findExcusedEvents(machine, slice.events);
-  if (conforms(machine, plain, facts, excused)) return checkInstance(machine, plain, facts);
+  if (allTriggered(contract, slice.events).length === 0) return checkInstance(machine, plain, facts);
+  const excuses = findExcusedEvents(machine, slice.events, []);
+  if (conforms(machine, plain, facts, excuses.excused)) return checkInstance(machine, plain, facts);
+  return applyExceptions(machine, slice, facts, chooseExcuses(machine, slice, facts, excuses));
+}
 
-  const reduced = { ...plain, events: plain.events.filter(({ index }) => !excused.has(index)) };
+/** An omitted arrow that occurs after a `repeat` trigger may be the drawn one or a repetition. The first is preferred. */
+function chooseExcuses(machine: Machine, slice: Slice, facts: TraceFacts, usual: Excuses): Excuses {
+  const repeated = findRepeatsOfOmitted(machine, slice.events);
+  if (repeated === undefined) return usual;
+  const fits = (excuses: Excuses): boolean =>
+    applyExceptions(machine, slice, trialFacts(facts), excuses).every(({ outcome }) => outcome !== 'violates');
+  return [usual, repeated].find(fits) ?? usual;
+}
+
+/** Checks the instance without its excused events, and with the omissions and the early end that its triggers allow. */
+function applyExceptions(
+  machine: Machine,
+  slice: Slice,
+  facts: TraceFacts,
+  { excused, used }: Excuses,
+): InstanceVerdict[] {
+  const { contract } = machine;
+  const reduced = {
+    ...slice,
+    events: slice.events.filter((event) => !isOnlyTrigger(event) && !excused.has(event.index)),
+  };
   for (const index of excused) facts.accounted?.add(index);
   // An exception may allow a message to be omitted, but a call that did happen still needs its reply.
   const unanswered = unansweredCalls(contract, reduced);
-  const omitting = [...triggered].filter(({ omit }) => omit.length > 0);
+  const omitting = allTriggered(contract, slice.events).filter(({ omit }) => omit.length > 0);
   const relaxed = withOptionalMessages(
     machine,
     omitting.flatMap(({ omit }) => omit).filter((message) => !unanswered.has(message)),
@@ -61,15 +91,6 @@ export function exceptionNotes({ exceptions = [], flow }: Contract, instances: r
 
 /** An exception as a verdict names it. */
 export const describeException = ({ reason }: Pick<ContractException, 'reason'>): string => `exception "${reason}"`;
-
-/**
- * The exceptions that an event triggers. An event without any key value triggers none, because it belongs to every
- * instance and would excuse them all.
- */
-function triggeredBy({ exceptions, key }: Contract, { rules, values }: MatchedEvent): readonly ContractException[] {
-  if (rules?.exceptions === undefined || (key.length > 0 && !key.some((name) => values.has(name)))) return [];
-  return rules.exceptions.flatMap((index) => exceptions?.[index] ?? []);
-}
 
 function isOnlyTrigger({ messages, wrongStatus, rules }: MatchedEvent): boolean {
   if (rules?.exceptions === undefined || rules.ends || rules.second !== null) return false;
@@ -110,72 +131,6 @@ const asPrefix = (facts: TraceFacts): TraceFacts => ({ ...facts, complete: false
 /** Whether the instance is unfinished but correct so far. */
 function isCleanPrefix(machine: Machine, slice: Slice, facts: TraceFacts): boolean {
   return checkInstance(machine, slice, asPrefix(trialFacts(facts))).at(-1)?.outcome === 'incomplete';
-}
-
-const isReply = ({ sourced }: MatchedEvent): boolean => sourced.event.kind === 'reply';
-
-/** The index of the call that an event replies to or is nested in; -1 if there is none. */
-const callOf = ({ call, answers }: MatchedEvent): number => call ?? answers?.at(-1) ?? -1;
-
-/** The failed calls, repetitions and ignored arrows that exceptions allow, with their replies and nested events. */
-function findExcusedEvents(
-  { contract, originals }: Machine,
-  events: readonly MatchedEvent[],
-): { excused: ReadonlySet<number>; used: ReadonlySet<ContractException> } {
-  const failed = findFailedCalls(contract, events);
-  const [excused, used] = [new Set<number>(), new Set(failed.values())];
-  const ignoring = [...new Set(events.flatMap((event) => triggeredBy(contract, event)))].filter(({ ignore }) => ignore);
-  const isIgnored = (event: MatchedEvent): boolean => {
-    const messages = candidatesOfEvent(event).map((message) => originals?.get(message) ?? message);
-    const exception = ignoring.find(({ ignore = [] }) =>
-      messages.some((message) => ignore.includes(contract.messages[message]?.replyOf ?? message)),
-    );
-    if (exception !== undefined) used.add(exception);
-    return exception !== undefined;
-  };
-  const seen = new Set<number>();
-  const allowances: { message: number; exception: ContractException }[] = [];
-  const consumeAllowance = ({ messages }: MatchedEvent): boolean => {
-    const at = allowances.findIndex(({ message }) =>
-      messages.some((candidate) => seen.has(candidate) && (originals?.get(candidate) ?? candidate) === message),
-    );
-    if (at < 0) return false;
-    for (const { exception } of allowances.splice(at, 1)) used.add(exception);
-    return true;
-  };
-  for (const event of events) {
-    const isForbidden = (event.rules?.forbidden.length ?? 0) > 0;
-    if (
-      !isForbidden &&
-      (failed.has(event.index) || excused.has(callOf(event)) || isIgnored(event) || consumeAllowance(event))
-    )
-      excused.add(event.index);
-    else for (const message of event.messages) seen.add(message);
-    for (const exception of triggeredBy(contract, event))
-      allowances.push(...exception.repeat.map((message) => ({ message, exception })));
-  }
-  return { excused, used };
-}
-
-/**
- * The calls whose failure an exception allows, by event index. The failed reply must be the exception's trigger or come
- * after it. The call itself may have been sent before the trigger.
- */
-function findFailedCalls(contract: Contract, events: readonly MatchedEvent[]): ReadonlyMap<number, ContractException> {
-  const byStatus = new Map<number | undefined, ContractException>();
-  const failed = new Map<number, ContractException>();
-  const byId = new Map<string | undefined, number>();
-  for (const event of events) {
-    const { id, replyTo } = event.sourced.event;
-    if (id !== undefined) byId.set(id, event.index);
-    for (const exception of triggeredBy(contract, event))
-      for (const status of exception.fail) byStatus.set(status, exception);
-    const exception = isReply(event) ? byStatus.get(statusOf(event.sourced.event)) : undefined;
-    // A trigger may be a reply that matches no arrow, and so was not paired with its call.
-    const call = callOf(event) >= 0 ? callOf(event) : byId.get(replyTo);
-    if (exception !== undefined && call !== undefined) failed.set(call, exception);
-  }
-  return failed;
 }
 
 /** The compiled contract in which these messages and their replies are optional, or the limit that compiling exceeded. */
