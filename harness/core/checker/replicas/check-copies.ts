@@ -5,6 +5,7 @@ import { checkEmptyFanOut } from './empty-fan-outs.ts';
 import type { Finding } from './findings.ts';
 import { earliestSteps, followersOf, type Step } from './followers.ts';
 import { fanOutsOf, isCounted, type PlacedFanOut } from './layout.ts';
+import { answersFitRounds } from './lost-requests.ts';
 import { addressOf } from './place-events.ts';
 import { castWithin, type RunGroup } from './run-group.ts';
 import { checkVisit } from './visit-rules.ts';
@@ -34,9 +35,10 @@ export function checkCopies(group: RunGroup, events: readonly Consumed[], order:
     return series.flatMap((visits) => {
       const own = steps.get(addressOf(visits[0]?.outer ?? new Map())) ?? [];
       const followers = followersOf(contract, visits, [...own, ...common].sort(byPosition), order);
-      return visits.flatMap((visit, at) =>
+      const findings = visits.flatMap((visit, at) =>
         checkVisit({ contract, visit, order }, followers[at]?.sort(byPosition) ?? []),
       );
+      return [...findings, ...answersFitRounds(contract, fanOut, visits)];
     });
   });
 }

@@ -5,7 +5,7 @@ import { isUnsuccessful } from '../matching/outcome.ts';
 import type { TraceOrder } from '../partial-order/decide.ts';
 import { listMembers, nameMessage, violationOf, type Finding } from './findings.ts';
 import { messageAt, pathTo } from './layout.ts';
-import { endsOf, type Consumed, type End, type Visit } from './visits.ts';
+import { endsOf, isBefore, type Consumed, type End, type Visit } from './visits.ts';
 
 /** A visit, in a trace with this order. */
 export interface VisitContext {
@@ -13,12 +13,6 @@ export interface VisitContext {
   readonly visit: Visit;
   readonly order: TraceOrder | null;
 }
-
-/** Whether the trace proves that one end came before another. */
-export const isBefore = (order: TraceOrder | null, one: End, other: End): boolean =>
-  order === null
-    ? one.position < other.position
-    : order.proven.isBefore(order.proven.endAt(one.position), order.proven.endAt(other.position));
 
 /** Whether a message is in the branch that waits for a count. */
 export const isInBranch = (contract: Contract, branch: NonNullable<AnswerCount['branch']>, message: number): boolean =>

@@ -1,11 +1,11 @@
 import type { Contract } from '../../contract/index.ts';
 import { isInFlight } from '../../trace/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
-import { isCounted, scopeOf } from './layout.ts';
+import { areAlternatives, isCounted, scopeOf } from './layout.ts';
 
 /**
- * Where answers are counted, nothing waits for a message that is still in flight, or that the same arrow of a later
- * round has overtaken. So the monitor gets only its send. The events must be those of one cast.
+ * Where answers are counted, nothing waits for a message that is still in flight, or that a later round has overtaken
+ * with the same arrow or an alternative. So the monitor gets only its send. The events must be those of one cast.
  */
 export function withoutLateReceipts(contract: Contract, events: readonly MatchedEvent[]): MatchedEvent[] {
   const earliest = new Map<number, number>();
@@ -13,7 +13,8 @@ export function withoutLateReceipts(contract: Contract, events: readonly Matched
     const { event } = matched.sourced;
     const [message = -1] = candidatesOfEvent(matched);
     if (event.receivedSeq === undefined || !scopeOf(contract, message).some(isCounted)) return matched;
-    const isOvertaken = event.receivedSeq > (earliest.get(message) ?? Infinity);
+    const rivals = [...earliest].filter(([other]) => other === message || areAlternatives(contract, message, other));
+    const isOvertaken = event.receivedSeq > Math.min(...rivals.map(([, received]) => received));
     if (isOvertaken || isInFlight(event)) return asSend(matched);
     earliest.set(message, event.receivedSeq);
     return matched;

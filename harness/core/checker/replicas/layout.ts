@@ -8,7 +8,7 @@ import {
   type FanOut,
 } from '../../contract/index.ts';
 import { baseMessage } from '../algebra/ordering.ts';
-import { pathsOf, type Loop, type PathStep } from '../algebra/paths.ts';
+import { forkOf, pathsOf, type Loop, type PathStep } from '../algebra/paths.ts';
 import { perContract } from '../matching/per-contract.ts';
 
 /** A fan-out over a lifeline that has members. */
@@ -78,6 +78,12 @@ export function pathsAround(
   const path = pathTo(contract, message);
   const depth = path.findIndex((step) => step.node === node);
   return [path.slice(0, depth), path.slice(depth)];
+}
+
+/** Whether two messages to one receiver are in different branches of a choice. */
+export function areAlternatives(contract: Contract, one: number, other: number): boolean {
+  const [[fork]] = forkOf(contract.term, one, other);
+  return fork?.node.kind === 'alt' && messageAt(contract, one).to === messageAt(contract, other).to;
 }
 
 /** A message of the contract. */

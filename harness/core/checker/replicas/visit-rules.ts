@@ -1,22 +1,30 @@
 /** The rules that compare the copies of a fan-out with each other. The monitor sees only one member at a time. */
 import type { AnswerCount, Contract } from '../../contract/index.ts';
 import { groupsOf } from '../../base/collections/index.ts';
+import { isInFlight } from '../../trace/index.ts';
 import { relationsOf } from '../algebra/ordering.ts';
 import { perContract } from '../matching/per-contract.ts';
-import { checkCount, isBefore, isInBranch, type VisitContext } from './count-answers.ts';
+import { checkCount, isInBranch, type VisitContext } from './count-answers.ts';
 import { absenceText, nameMessage, violationOf, type Finding } from './findings.ts';
 import type { Step } from './followers.ts';
 import { isCounted, messageAt } from './layout.ts';
+import { nothingFollowsLoss } from './lost-requests.ts';
 import { breakingArrows, sparesMembers } from './run-group.ts';
-import { byPosition, endsOf, occurrenceOf, type Consumed, type End } from './visits.ts';
+import { byPosition, endsOf, isBefore, occurrenceOf, type End } from './visits.ts';
 
 type Rule = (context: VisitContext, followers: readonly Step[]) => Finding[];
 
 /** Checks one visit, given the steps that follow it. */
 export const checkVisit: Rule = (context, followers) =>
-  [everyCopyBegins, nothingFollowsLoss, copiesTakeTurns, breakEndsTurns, followersWait, followersCount].flatMap(
-    (rule) => rule(context, followers),
-  );
+  [
+    everyCopyBegins,
+    nothingFollowsLoss,
+    requestsArriveFirst,
+    copiesTakeTurns,
+    breakEndsTurns,
+    followersWait,
+    followersCount,
+  ].flatMap((rule) => rule(context, followers));
 
 /** Also catches a run in which members took different branches. */
 const everyCopyBegins: Rule = (context) => {
@@ -30,32 +38,22 @@ const everyCopyBegins: Rule = (context) => {
   return [{ violation: violationOf(contract, 'missing', { message }, { members, text }), status: 'pending' }];
 };
 
-/** A node cannot act on a message that it never received. */
-const nothingFollowsLoss: Rule = ({ contract, visit }) =>
-  [...(isCounted(visit.fanOut) ? visit.copies : [])].flatMap(([member, copy]) =>
-    copy
-      .filter((one) => isLost(one) && !copy.some((other) => other.message === one.message && !isLost(other)))
-      .flatMap((lost) => {
-        const next = copy.find(
-          ({ message }) => message > lost.message && messageAt(contract, message).from === visit.fanOut.lifeline,
-        );
-        if (next === undefined || messageAt(contract, lost.message).to !== visit.fanOut.lifeline) return [];
-        const text = `${member} sent ${nameMessage(contract, next.message)}, but never got ${nameMessage(contract, lost.message)}`;
-        return [
-          {
-            violation: violationOf(
-              contract,
-              'out-of-order',
-              { ...next, after: lost.message },
-              { members: [member], text },
-            ),
-            status: 'certain' as const,
-          },
-        ];
-      }),
-  );
-
-const isLost = ({ event }: Consumed): boolean => event.sourced.event.kind === 'lost';
+/** A member acts only after its request has arrived. The monitor does not get the receipt of one that was overtaken. */
+const requestsArriveFirst: Rule = (context) => {
+  const { contract, visit, order } = context;
+  return [...(isCounted(visit.fanOut) ? visit.copies.values() : [])].flatMap((copy) => {
+    const [request, ...later] = copy
+      .flatMap((one) => endsOf(one, order))
+      .filter((end) => lifelineOf(contract, end) === visit.fanOut.lifeline);
+    if (request?.isReceipt !== true || isInFlight(request.of.event.sourced.event)) return [];
+    const early = later.filter((end) => isBefore(order, end, request));
+    // A request that was sent again may have arrived first.
+    if (early.some((end) => end.of.message === request.of.message)) return [];
+    return early
+      .filter((end) => mustPrecede(contract, occurrenceOf(request), end))
+      .flatMap((end) => checkOrder(context, request, end, ''));
+  });
+};
 
 const copiesTakeTurns: Rule = (context) => {
   const { contract, visit, order } = context;
