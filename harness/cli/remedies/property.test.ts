@@ -2,7 +2,13 @@
 import { afterAll, expect, test } from '@jest/globals';
 import { caseCount, isDeepRun } from '../../testing/case-count.ts';
 import { applyRemedy, Gate, remediesFor } from '../../testing/programs/gate.ts';
-import { CONSTRUCT_NAMES, constructsOf, generate, type Recipe } from '../../testing/programs/generate.ts';
+import {
+  CONSTRUCT_NAMES,
+  constructsOf,
+  generate,
+  type ConstructName,
+  type Recipe,
+} from '../../testing/programs/generate.ts';
 import { filesOf } from '../../testing/programs/project.ts';
 import { faultOf } from '../../testing/programs/property.ts';
 import { ProjectRecorder } from '../../testing/programs/recorder.ts';
@@ -15,6 +21,16 @@ const recipes: Recipe[] = [
   ...(isDeepRun ? CONSTRUCT_NAMES.map((name, seed) => ({ seed, constructs: [name] })) : []),
   ...Array.from({ length: caseCount(8, 40) }, (_, at) => ({ seed: at + 1, constructs: constructsOf(at + 1) })),
 ];
+
+// These diagrams leave out an early return or a second entry. A redrawing takes its fragments from the source, so it may add one.
+const OPTIONAL = /^that every run has /;
+const LOSSES: Partial<Record<ConstructName, RegExp>> = {
+  guard: OPTIONAL,
+  innerGuard: OPTIONAL,
+  drawnReturn: OPTIONAL,
+  nestedReturn: OPTIONAL,
+  hook: /^the count of /,
+};
 
 test.each(
   recipes.map((recipe) => [`--seeds ${recipe.seed} --constructs ${recipe.constructs.join()}`, recipe] as const),
@@ -39,9 +55,10 @@ test.each(
         await applyRemedy(failed, rule);
         expect({ fault, steps, next: (await gate.check(changed)).run.exitCode }).toEqual({ fault, steps, next: 0 });
         // These two changes have an exact edit.
-        if (['double', 'swap'].includes(fault.change))
-          expect({ fault, stopsChecking }).toEqual({ fault, stopsChecking: [] });
-        if (stopsChecking.length === 0)
+        const isExact = ['double', 'swap'].includes(fault.change);
+        const losses = stopsChecking.filter((loss) => !recipe.constructs.some((name) => LOSSES[name]?.test(loss)));
+        if (isExact) expect({ fault, losses }).toEqual({ fault, losses: [] });
+        if (isExact || stopsChecking.length === 0)
           expect({ fault, steps, earlier: (await gate.check(earlier)).run.outcome }).not.toEqual({
             fault,
             steps,

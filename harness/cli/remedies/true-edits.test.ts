@@ -30,6 +30,7 @@ class Till {
 }
 class Ledger {
   async enter() { await null; }
+  async during(work) { await work(); }
 }
 export const rooms = new Rooms();
 export const till = new Till();

@@ -130,8 +130,27 @@ function calledBack(call: Call, frame: Frame, frames: readonly Frame[]): Frame |
   // It is the function behind a proxy or an override, or else a new run.
   if (active.activation.call.callee.key === callee.key)
     return active.path.length === 0 ? { ...active, file } : undefined;
+  if (precedesDrawnReply(call, frame, active))
+    return {
+      participant: active.participant,
+      activation: frame.activation,
+      path: [...frame.path, call],
+      file,
+      outer: frame,
+    };
   const site = active === frame ? (frame.site ?? call.site) : NO_SITE;
   return { ...active, file, site: undefined, path: [...active.path, { ...call, site }] };
+}
+
+/** A callback that is drawn above the reply of the call that runs it stays there, as long as that call waits for it. */
+function precedesDrawnReply(callback: Call, frame: Frame, owner: Frame): boolean {
+  const frames = framesOf(frame);
+  return frames
+    .slice(
+      0,
+      frames.findIndex(({ activation }) => activation === owner.activation),
+    )
+    .some(({ activation: { call } }) => call.enclosesCallback === true && endOf(callback) < endOf(call));
 }
 
 /** A hook or listener that writes is drawn as called by its library. Any other code that a framework calls is left out. */

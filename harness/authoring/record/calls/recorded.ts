@@ -22,6 +22,8 @@ export interface Call extends Subject {
   effect: number;
   /** Equal for the calls that made the same calls at the same sites, in the same order and with the same outcomes. */
   shape: number;
+  /** The diagram that is being redrawn has its callback above its reply. */
+  enclosesCallback?: boolean;
 }
 
 /** The outermost calls of a recording. */

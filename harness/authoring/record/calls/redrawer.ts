@@ -24,6 +24,8 @@ export interface Wanted {
   readonly drawn: ReadonlySet<string | undefined>;
   readonly replied: ReadonlySet<string | undefined>;
   readonly added: ReadonlySet<string | undefined>;
+  /** The places whose callback the diagram has above their reply. */
+  readonly enclosing: ReadonlySet<string | undefined>;
 }
 
 const DEPTH_MAX = 8;
@@ -77,6 +79,7 @@ export class Redrawer {
     for (const call of [...this.#calls.values()].filter(isWanted)) {
       call.role ||= ROLE.helper;
       call.effect = ROLE.write;
+      call.enclosesCallback = wanted.enclosing.has(placeOf(call));
     }
     const { entries } = this.#recorded;
     const flow = new Flow(entry, entries);

@@ -34,7 +34,9 @@ export function freshOf(evidence: Evidence): Fresh {
   const redrawer = isRecorded ? plain : new Redrawer(trace, source, authorsNames(evidence, addedCalls));
   const { placeOf } = redrawer;
   const replied = evidence.sent.filter(({ arrows }) => arrows.some((one) => evidence.repliesTo(one).length > 0));
+  const enclosing = replied.filter(({ arrows }) => arrows.some((one) => enclosesCallback(evidence, one)));
   const places = {
+    enclosing: new Set(enclosing.map(({ node }) => placeOf(node))),
     drawn: new Set(evidence.sent.map(({ node }) => placeOf(node))),
     replied: new Set(replied.map(({ node }) => placeOf(node))),
     added: new Set(addedCalls.map(placeOf)),
@@ -51,6 +53,14 @@ export function freshOf(evidence: Evidence): Fresh {
     return withLastReply(recorded ?? redrawer.asWanted(wanted, hasExit));
   };
   return { isRecorded, placeOf, added: places.added, draw };
+}
+
+/** Whether the sender of a call has another arrow between that call and its first reply. */
+function enclosesCallback(evidence: Evidence, call: number): boolean {
+  const { drawn } = evidence.state.contract;
+  const [reply = call] = evidence.repliesTo(call);
+  const sender = drawn[call]?.from;
+  return drawn.slice(call + 1, reply).some(({ from, to }) => from === sender || to === sender);
 }
 
 /** `record` begins with an actor of its own, and declares each participant in the order of its first arrow. */
