@@ -261,11 +261,11 @@ function changeSteps(
     case 'delete':
       return [{ do: verb, kind, name, ...(isForced && kind === 'pod' && force) }];
     case 'late-delete':
-      // Delays the kubelet's next request about the old pod until the name belongs to the new one.
+      // Delays the kubelet's final status of the old pod, or its deletion, until the name belongs to the new one.
       if (kind !== 'pod') return undefined;
       return [
         { do: 'settle' },
-        ...faulty({ fault: 'delay', channel: 'kubelet.request', ms: 4_000, skip: 0 }),
+        ...faulty({ fault: 'delay', channel: 'kubelet.request', ms: 4_000, skip: target % 2 }),
         { do: 'delete', kind, name },
         { do: 'wait', ms: 500 * target },
         { do: 'delete', kind, name, force: true },
