@@ -105,6 +105,10 @@ export function simulate(protocol: readonly Item[], members: readonly string[], 
   );
 }
 
+/** A reply that precedes its call has no link, unless it could then answer another call, which the oracle would not know. */
+const needsLink = ({ from, sent }: Message, messages: readonly Message[]): boolean =>
+  messages.some((other) => other.kind === 'call' && other.to === from && other.sent < sent);
+
 /** A complete native trace. A probe reaches every member, so that the trace has the whole group. */
 export function traceOf(messages: readonly Message[], members: readonly string[]): Trace {
   const times = messages.flatMap(({ sent, received = sent }) => [sent, received]).sort((one, other) => one - other);
@@ -117,7 +121,7 @@ export function traceOf(messages: readonly Message[], members: readonly string[]
       ...own,
       kind: kind === 'one-way' ? 'async' : kind,
       receivedSeq: positionOf(received),
-      ...(call !== undefined && call.sent < sent && { replyTo: String(call.sent) }),
+      ...(call !== undefined && needsLink(message, messages) && { replyTo: String(call.sent) }),
     };
   };
   const probes = members.map((to, at): TraceEvent => ({
