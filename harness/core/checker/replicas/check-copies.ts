@@ -6,7 +6,9 @@ import type { Finding } from './findings.ts';
 import { earliestSteps, followersOf, type Step } from './followers.ts';
 import { fanOutsOf, isCounted, type PlacedFanOut } from './layout.ts';
 import { answersFitRounds } from './lost-requests.ts';
+import { answersFitReceipts } from './overtaken-messages.ts';
 import { addressOf } from './place-events.ts';
+import { roundsOf } from './rounds.ts';
 import { castWithin, type RunGroup } from './run-group.ts';
 import { checkVisit } from './visit-rules.ts';
 import { byPosition, visitsOf, type Consumed, type Visit } from './visits.ts';
@@ -38,7 +40,11 @@ export function checkCopies(group: RunGroup, events: readonly Consumed[], order:
       const findings = visits.flatMap((visit, at) =>
         checkVisit({ contract, visit, order }, followers[at]?.sort(byPosition) ?? []),
       );
-      return [...findings, ...answersFitRounds(contract, fanOut, visits)];
+      const overRounds = roundsOf(fanOut, visits).flatMap((rounds) => [
+        ...answersFitRounds(contract, rounds),
+        ...answersFitReceipts({ contract, order }, rounds),
+      ]);
+      return [...findings, ...overRounds];
     });
   });
 }

@@ -86,6 +86,12 @@ export function areAlternatives(contract: Contract, one: number, other: number):
   return fork?.node.kind === 'alt' && messageAt(contract, one).to === messageAt(contract, other).to;
 }
 
+/** Whether one message is drawn above another, and not in another branch of a `par` or a choice. */
+export function isSequenced({ term }: Contract, earlier: number, later: number): boolean {
+  const [[fork], [other]] = forkOf(term, earlier, later);
+  return fork?.node.kind === 'seq' && fork.child < (other?.child ?? -1);
+}
+
 /** A message of the contract. */
 export function messageAt({ messages }: Contract, index: number): ContractMessage {
   const message = messages[index];

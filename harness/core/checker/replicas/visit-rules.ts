@@ -1,16 +1,15 @@
 /** The rules that compare the copies of a fan-out with each other. The monitor sees only one member at a time. */
-import type { AnswerCount, Contract } from '../../contract/index.ts';
+import type { AnswerCount } from '../../contract/index.ts';
 import { groupsOf } from '../../base/collections/index.ts';
-import { isInFlight } from '../../trace/index.ts';
-import { relationsOf } from '../algebra/ordering.ts';
-import { perContract } from '../matching/per-contract.ts';
 import { checkCount, isInBranch, type VisitContext } from './count-answers.ts';
+import { checkOrder, lifelineOf, mustPrecede } from './end-order.ts';
 import { absenceText, nameMessage, violationOf, type Finding } from './findings.ts';
 import type { Step } from './followers.ts';
 import { isCounted, messageAt } from './layout.ts';
 import { nothingFollowsLoss } from './lost-requests.ts';
+import { requestsArriveFirst } from './overtaken-messages.ts';
 import { breakingArrows, sparesMembers } from './run-group.ts';
-import { byPosition, endsOf, isBefore, occurrenceOf, type End } from './visits.ts';
+import { byPosition, endsOf, occurrenceOf } from './visits.ts';
 
 type Rule = (context: VisitContext, followers: readonly Step[]) => Finding[];
 
@@ -36,23 +35,6 @@ const everyCopyBegins: Rule = (context) => {
   const { message } = visit.start.of;
   const text = absenceText(contract, message, fanOut.lifeline, members);
   return [{ violation: violationOf(contract, 'missing', { message }, { members, text }), status: 'pending' }];
-};
-
-/** A member acts only after its request has arrived. The monitor does not get the receipt of one that was overtaken. */
-const requestsArriveFirst: Rule = (context) => {
-  const { contract, visit, order } = context;
-  return [...(isCounted(visit.fanOut) ? visit.copies.values() : [])].flatMap((copy) => {
-    const [request, ...later] = copy
-      .flatMap((one) => endsOf(one, order))
-      .filter((end) => lifelineOf(contract, end) === visit.fanOut.lifeline);
-    if (request?.isReceipt !== true || isInFlight(request.of.event.sourced.event)) return [];
-    const early = later.filter((end) => isBefore(order, end, request));
-    // A request that was sent again may have arrived first.
-    if (early.some((end) => end.of.message === request.of.message)) return [];
-    return early
-      .filter((end) => mustPrecede(contract, occurrenceOf(request), end))
-      .flatMap((end) => checkOrder(context, request, end, ''));
-  });
 };
 
 const copiesTakeTurns: Rule = (context) => {
@@ -128,27 +110,3 @@ function waitsFor({ contract, visit }: VisitContext, { branch, messages, end }: 
     );
   return isInBranch(contract, branch, step.of.message);
 }
-
-function checkOrder({ contract, order }: VisitContext, earlier: End, later: End, why: string): Finding[] {
-  if (isBefore(order, earlier, later)) return [];
-  const members = [...new Set([earlier, later].flatMap(({ of }) => [...of.cast.values()]))];
-  const text = `${nameEnd(contract, later)} happened before ${nameEnd(contract, earlier)}${why || ', which must come first'}`;
-  const violation = violationOf(
-    contract,
-    'out-of-order',
-    { ...later.of, after: earlier.of.message },
-    { members, text },
-  );
-  return [{ violation, status: isBefore(order, later, earlier) ? 'certain' : 'doubt' }];
-}
-
-const nameEnd = (contract: Contract, { of: { message, cast } }: End): string =>
-  `${nameMessage(contract, message)}${cast.size === 0 ? '' : ` of ${[...cast.values()].join(' and ')}`}`;
-
-const lifelineOf = (contract: Contract, { of, isReceipt }: End): number | null =>
-  messageAt(contract, of.message)[isReceipt ? 'to' : 'from'];
-
-const orderingOf = perContract((contract) => relationsOf(contract));
-
-const mustPrecede = (contract: Contract, earlier: number, later: End): boolean =>
-  orderingOf(contract).mustPrecede(contract.order, earlier, occurrenceOf(later));
