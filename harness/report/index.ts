@@ -1,4 +1,5 @@
 export type {
+  GridCell,
   ProposedUpdate,
   Reporter,
   ReportInput,

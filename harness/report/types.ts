@@ -129,10 +129,10 @@ export interface ScenarioView {
   readonly steps: readonly { readonly text: string; readonly effect?: string }[];
 }
 
-/** What one run says about a diagram. */
+/** What one scenario says about a diagram. */
 export type RunResult = 'holds' | 'fails' | 'not reached';
 
-/** The runs of one diagram, by operation, replica count and schedule. */
+/** The scenarios that were played for one diagram, by operation, replica count and schedule. */
 export interface RunGrid {
   /** Where the diagram holds, such as `holds for 2 replicas, fails for 1`. */
   readonly summary: string;
@@ -141,8 +141,21 @@ export interface RunGrid {
   readonly rows: readonly {
     readonly operation: string;
     readonly replicas: string;
-    readonly cells: readonly { readonly schedule: string; readonly result: RunResult }[];
+    readonly cells: readonly GridCell[];
   }[];
+}
+
+/** One square of the grid: a scenario, which is one operation at one replica count under one schedule. */
+export interface GridCell {
+  /** The heading of its column, such as `slow Docker → Kubelet`. Cells with the same schedule share a column. */
+  readonly schedule: string;
+  readonly result: RunResult;
+  /** The diagram's verdict on this scenario alone, checked with `timelines: true`. The square opens its runs. */
+  readonly verdict?: SpecVerdict | undefined;
+  /** The shell command that plays this scenario again. */
+  readonly replay?: string | undefined;
+  /** Lines to show when the square is open, such as its delays or a broken invariant. */
+  readonly notes?: readonly string[] | undefined;
 }
 
 /** The result of many runs, or of one run in which no diagram failed. */
