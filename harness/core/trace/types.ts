@@ -51,6 +51,8 @@ export interface SourcedEvent {
   readonly event: TraceEvent;
   readonly source: string;
   readonly line: number;
+  /** Present if an earlier event is on the same line, as in an array without line breaks. 1-based. */
+  readonly column?: number;
 }
 
 /**
