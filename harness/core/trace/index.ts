@@ -8,7 +8,6 @@ export {
   inferKinds,
   isInFlight,
   namesEventFields,
-  recordedReplyTo,
   resemblesEvent,
   type DrawnAs,
 } from './plain/index.ts';

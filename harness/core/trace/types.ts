@@ -42,6 +42,11 @@ export interface TraceEvent {
   readonly attributes?: Readonly<Record<string, Attribute>>;
   /** The trace did not record `kind`, so the checker decides it again for each diagram. */
   readonly isKindInferred?: true;
+  /**
+   * The `id` of the call that a reply without `replyTo` probably answers, if that is not the latest open call. The checker
+   * infers it, so it rules out no other call. It is not part of the trace file format.
+   */
+  readonly likelyReplyTo?: string;
   /** Present on events that were converted from spans. It is not part of the trace file format. */
   readonly span?: SpanFacts;
 }

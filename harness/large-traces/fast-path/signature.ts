@@ -75,7 +75,7 @@ export class Signatures {
     this.#push(2 * eventClass.id + (isMember[event] ?? 0));
     if (flags & HAS.id) this.#push(this.#ids.numberOf(index.id.get(event)));
     if (flags & HAS.parent) this.#push(this.#ids.numberOf(index.parent.get(event)));
-    if (flags & HAS.replyTo) this.#push(this.#ids.numberOf(index.replyTo.get(event)));
+    if (flags & (HAS.replyTo | HAS.likelyReplyTo)) this.#push(this.#ids.numberOf(index.replyTo.get(event)));
     if (flags & HAS.traceId) this.#push(this.values.numberOf(index.traceId.get(event)));
     for (let slot = 0; slot < eventClass.columns.length; slot++)
       this.#push(this.values.numberOf(classes.valueAt(event, eventClass, slot)));

@@ -44,7 +44,8 @@ export function withKinds(index: TraceIndex, drawing = NO_DRAWING): TraceIndex {
   const latestShapes = new Int32Array(index.shapes.size);
   for (let event = 0; event < index.size; event++) {
     const shape = index.shape.get(event);
-    const linkFlags = (copy.id.get(event) && HAS.id) | (copy.replyTo.get(event) && HAS.replyTo);
+    const isInferred = copy.replyTo.get(event) !== index.replyTo.get(event);
+    const linkFlags = (copy.id.get(event) && HAS.id) | (isInferred ? HAS.likelyReplyTo : 0);
     const flags = (index.flagsOf(event) & ~KIND_BITS) | EVENT_KINDS.indexOf(kinds[event] ?? 'call') | linkFlags;
     if (latestFlags[shape] !== flags)
       latestShapes[shape] = addShape(copy, event, index.shapes.itemsOf(shape).with(SHAPE.flags, flags));

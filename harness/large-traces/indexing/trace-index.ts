@@ -36,6 +36,8 @@ export const HAS = {
   parent: 2048,
   traceId: 4096,
   inferredKind: 8192,
+  /** The column `replyTo` holds an inferred link. */
+  likelyReplyTo: 16384,
 } as const;
 
 /** The bits of the flags that hold the kind. */
@@ -142,6 +144,7 @@ export class TraceIndex {
     const flags = this.flagsOf(at);
     const event = this.#rebuildContent(at);
     if (flags & HAS.id) event.id = ids.decode(this.id.get(at));
+    if (flags & HAS.likelyReplyTo) event.likelyReplyTo = ids.decode(this.replyTo.get(at));
     if (flags & HAS.replyTo) event.replyTo = ids.decode(this.replyTo.get(at));
     if (flags & HAS.parent) event.parent = ids.decode(this.parent.get(at));
     if (flags & HAS.receivedSeq) event.receivedSeq = this.receivedSeq.get(at);

@@ -4,7 +4,7 @@
  */
 import { groupBy } from '../../base/collections/index.ts';
 import { foldName, type Contract } from '../../contract/index.ts';
-import { hasOneDomain, recordedReplyTo, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
+import { hasOneDomain, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import type { InstanceVerdict, ViolationKind } from '../../verdict/index.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
@@ -48,7 +48,7 @@ function partsByKey(found: Findings): readonly Findings[] {
   });
 }
 
-const isUnpaired = (event: TraceEvent): boolean => event.kind === 'reply' && recordedReplyTo(event) === undefined;
+const isUnpaired = (event: TraceEvent): boolean => event.kind === 'reply' && event.replyTo === undefined;
 
 /** Whether an unmatched reply might answer a call of any key. */
 function hasLooseReply({ inside, trace }: Findings): boolean {
@@ -130,7 +130,7 @@ function isUncorrelated({ contract, trace: { events }, inside }: Findings): bool
 function linkedGroups(events: readonly SourcedEvent[]): readonly number[] {
   const groups = new Map<string | undefined, number>();
   return events.map(({ event }, index) => {
-    const group = groups.get(recordedReplyTo(event) ?? event.parent) ?? index;
+    const group = groups.get(event.replyTo ?? event.parent) ?? index;
     if (event.id !== undefined) groups.set(event.id, group);
     return group;
   });

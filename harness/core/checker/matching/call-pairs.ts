@@ -41,7 +41,7 @@ export function unansweredCalls(events: readonly SourcedEvent[]): ReadonlySet<nu
 }
 
 /**
- * Maps the index of each reply to that of its call: by `replyTo`, else the latest compatible open call in the opposite
+ * Maps the index of each reply to that of its call: by `replyTo` or `likelyReplyTo`, else the latest compatible open call in the opposite
  * direction.
  */
 export function callsOfReplies(
@@ -54,7 +54,7 @@ export function callsOfReplies(
   const pair = (from: string, to: string, traceId = ''): string =>
     JSON.stringify([foldName(from), foldName(to), traceId]);
   const needsOpenCalls = events.some(({ event }) => event.kind === 'reply' && event.replyTo === undefined);
-  events.forEach(({ event: { kind, id, from, to, replyTo, traceId } }, index) => {
+  events.forEach(({ event: { kind, id, from, to, likelyReplyTo, replyTo = likelyReplyTo, traceId } }, index) => {
     if (kind === 'reply') {
       const waiting = needsOpenCalls ? (open.get(pair(to, from, traceId)) ?? []) : [];
       const call = replyTo === undefined ? waiting.findLast((one) => mayAnswer(index, one)) : byId.get(replyTo);

@@ -13,7 +13,7 @@ export interface MatchResult {
   readonly rules?: RuleMatch;
   /** For a reply without `replyTo`, the event indexes of its possible calls. */
   readonly answers?: readonly number[];
-  /** For such a reply that lacks `answers`, as in a contract without a key: the index of the latest open call. */
+  /** For such a reply that lacks `answers`, as in a contract without a key: the index of its likeliest call. A guess. */
   readonly closes?: number;
   /** The event index of the enclosing call, or of the call named by `replyTo`, if known. */
   readonly call?: number;

@@ -16,13 +16,15 @@ import {
 } from './compiled-message.ts';
 import { attributeOf } from './content.ts';
 import type { MatchResult, ScopedEvent } from './match-result.ts';
-import { OpenCalls, type CallMatch, type ClosedCall } from './open-calls.ts';
+import { OpenCalls, type CallMatch, type ClosedCall, type OpenCall } from './open-calls.ts';
+import { partlyAnswered } from './optional-replies.ts';
 import { perContract } from './per-contract.ts';
 import { replyLimitOf, callsWithReplyArrow, replyLimits, closesImmediately } from './reply-limits.ts';
 import { hasOtherText } from './reply-texts.ts';
 import { compileSelector, matchesAny, parameterReaders, testOf, type CompiledSelector } from './selectors.ts';
 import { readStatus, statusFits } from './status.ts';
 import { requiresOnlyStatus, preferLabelledReplies, type ReplyInterpretation } from './statusless-replies.ts';
+import { readReply, replyArrowsOf, type ReplyArrow } from './unlinked-replies.ts';
 import { NO_VALUES, ValueSets, type Values } from './value-sets.ts';
 
 export { contentOf } from './content.ts';
@@ -120,6 +122,7 @@ const compiledParts = perContract((contract) => ({
   replyLimits: replyLimits(contract),
   /** Calls that have a reply arrow. */
   answerable: callsWithReplyArrow(contract),
+  partly: partlyAnswered(contract),
   oneWay: oneWayMessages(contract),
   /** Caches the messages for each pair of traced names. */
   byEnds: new Map<string, Map<string, readonly CompiledMessage[]>>(),
@@ -158,13 +161,39 @@ export class TraceMatcher {
 
   label(event: TraceEvent): MatchResult {
     const possible = this.#withEnds(event.from, event.to);
-    const label = possible.length === 0 ? this.#outside(event) : this.#matchAmong(possible, event);
+    const alone = possible.length === 0 ? this.#outside(event) : this.#matchAmong(possible, event);
+    this.#closed = null;
+    const label = event.kind === 'reply' && event.replyTo === undefined ? this.#pair(possible, event, alone) : alone;
     this.#remember(event, label);
     this.#matchedEvent++;
     const answers = this.#answeredBy(event, label);
     if (answers !== null) return { answers, ...label };
     const isInferred = event.replyTo === undefined && label !== NO_MATCH;
-    return isInferred && this.#closed !== null ? { closes: this.#closed.call.number, ...label } : label;
+    return isInferred && this.closed !== null ? { closes: this.closed.call.number, ...label } : label;
+  }
+
+  /** Keeps the arrows that a reply without `replyTo` may be, given the open calls, and closes its likeliest call. */
+  #pair(possible: readonly CompiledMessage[], event: TraceEvent, label: MatchResult): MatchResult {
+    const [caller, callee] = [this.#fold(event.to), this.#fold(event.from)];
+    // A reply that matches no arrow still closes a call, and its key values decide which one.
+    const traits = { traceId: event.traceId, values: label === NO_MATCH ? this.#ownValues(event) : label.values };
+    const open = this.#openCalls.possibleCalls(caller, callee, traits);
+    const overlapping = this.#openCalls.overlappingCalls(caller, callee, traits);
+    const arrows = replyArrowsOf(this.#contract, possible, event, label);
+    const reading = readReply(arrows, open, event.likelyReplyTo);
+    if (reading.call !== undefined) this.#closed = this.#openCalls.closeByGuess(reading.call, reading.rivals, traits);
+    for (const call of open.slice(open.findIndex((one) => one === reading.call) + 1)) call.isFollowed = true;
+    const excluded = arrows
+      .filter((arrow) => !reading.arrows.includes(arrow))
+      .filter(({ calls }) => !overlapping.some((call) => isOneOf(calls, call.label)));
+    return excluded.length === 0 ? label : this.#without(label, excluded);
+  }
+
+  #without(label: MatchResult, excluded: readonly ReplyArrow[]): MatchResult {
+    const isKept = (index: number): boolean => excluded.every(({ message }) => message !== index);
+    const [messages, wrongStatus] = [label.messages.filter(isKept), label.wrongStatus.filter(isKept)];
+    if (messages.length + wrongStatus.length === 0) return NO_MATCH;
+    return { ...label, messages: this.#list(messages), wrongStatus: this.#list(wrongStatus) };
   }
 
   /** The call that the latest event closed. */
@@ -319,7 +348,7 @@ export class TraceMatcher {
   }
 
   #list(messages: readonly number[] | null): readonly number[] {
-    if (messages === null) return NO_MESSAGES;
+    if (!messages?.length) return NO_MESSAGES;
     const key = messages.length === 1 ? String(messages[0]) : messages.join();
     let list = this.#lists.get(key);
     if (list === undefined) this.#lists.set(key, (list = messages));
@@ -347,7 +376,7 @@ export class TraceMatcher {
       for (const [name, value] of captures) if (own.has(name) && own.get(name) !== value) return false;
     if (via !== null && !this.#relayed(message, via, event)) return false;
     const calls = callsRepliedTo(message, event);
-    if (calls !== null && !this.#answers(calls, event, own)) return false;
+    if (calls !== null && !this.#answers(calls, event)) return false;
     return isAsReply(message, event) || this.#insideFits(message, event, own);
   }
 
@@ -393,16 +422,9 @@ export class TraceMatcher {
     return from.some((a) => to.some((b) => this.#hops.get(hopKey(a.name, b.name, link)) === true));
   }
 
-  /**
-   * Whether the reply belongs to one of these calls, by `replyTo` or else as the latest open call. A call that may
-   * precede the trace is accepted.
-   */
-  #answers(calls: readonly number[], event: TraceEvent, own: Values): boolean {
-    if (event.replyTo === undefined) {
-      const reply = { traceId: event.traceId, values: own };
-      const answered = this.#openCalls.answeredBy(this.#fold(event.to), this.#fold(event.from), reply);
-      return answered.length === 0 || answered.some(({ label }) => isOneOf(calls, label));
-    }
+  /** Whether `replyTo` allows one of these calls. A call that may precede the trace is accepted. */
+  #answers(calls: readonly number[], event: TraceEvent): boolean {
+    if (event.replyTo === undefined) return true;
     const call = this.#remembered.get(event.replyTo);
     if (call === undefined) return this.#options.calls?.has(event.replyTo) ?? true;
     this.#within = { number: call.number, isAnswered: false };
@@ -492,21 +514,22 @@ export class TraceMatcher {
       if (value !== undefined)
         this.#hops.set(hopKey(this.#fold(event.from), this.#fold(event.to), `${link}=${String(value)}`), true);
     }
-    this.#closed = null;
     // Open calls are needed only to pair replies without `replyTo` and to infer causes.
     if (this.#options.hasReplyTo === true && this.#options.hasParents) return;
     if (event.kind === 'call') {
       if (this.#options.unanswered?.has(this.#matchedEvent) === true && this.#isOneWay(label)) return;
       const { id, traceId } = event;
       const [from, to] = [this.#fold(event.from), this.#fold(event.to)];
-      const isAnswerable = label.messages.some((message) => this.#compiled.answerable.has(message));
-      this.#openCalls.open({ id, from, to, traceId, label, number: this.#matchedEvent, isAnswerable });
-    } else if (event.kind === 'reply')
-      this.#closed = this.#openCalls.close(this.#fold(event.to), this.#fold(event.from), event.replyTo, {
-        traceId: event.traceId,
-        // A reply that matches no arrow still closes a call, and its key values decide which one.
-        values: label === NO_MATCH && event.replyTo === undefined ? this.#ownValues(event) : label.values,
-      });
+      const [number, reply] = [this.#matchedEvent, this.#replyDrawnFor(label)];
+      this.#openCalls.open({ id, from, to, traceId, label, number, reply, mayBe: label.messages, isFollowed: false });
+    } else if (event.kind === 'reply' && event.replyTo !== undefined)
+      this.#closed = this.#openCalls.closeById(this.#fold(event.to), this.#fold(event.from), event.replyTo);
+  }
+
+  #replyDrawnFor({ messages }: CallMatch): OpenCall['reply'] {
+    const { answerable, partly } = this.#compiled;
+    if (!messages.some((message) => answerable.has(message))) return 'undrawn';
+    return messages.every((message) => answerable.has(message) && !partly.has(message)) ? 'drawn' : 'optional';
   }
 
   #isOneWay({ messages }: CallMatch): boolean {

@@ -13,8 +13,12 @@ export interface OpenCall {
   readonly label: CallMatch;
   /** Later calls have greater numbers. */
   readonly number: number;
-  /** The call has a reply arrow. */
-  readonly isAnswerable: boolean;
+  /** Whether the call has a reply arrow on all paths, on some, or on none. */
+  readonly reply: 'drawn' | 'optional' | 'undrawn';
+  /** Its messages, and those of each call that was closed by a reply which may have been this call's. */
+  mayBe: readonly number[];
+  /** A later call of its run to the same callee has been answered. */
+  isFollowed: boolean;
 }
 
 /** A closed call, and the indexes of all calls that the reply could belong to. */
@@ -37,6 +41,9 @@ interface OverlappingCalls {
 
 /** The most calls that are considered for one reply. */
 export const OVERLAPPING_CALLS_MAX = 100;
+
+/** How many open calls of any run are searched for those. */
+const SEARCHED_MAX = 1_000;
 
 /** The fields that pair a reply without `replyTo`. */
 export interface ReplyTraits {
@@ -72,31 +79,49 @@ export class OpenCalls {
     if (forgotten !== undefined) this.#noteClosed(forgotten);
   }
 
-  /** Closes the call with this ID, or else the most likely call for the reply. */
-  close(from: string, to: string, id: string | undefined, reply: ReplyTraits): ClosedCall | null {
-    const calls = this.#byEnds.get(`${from}>${to}`) ?? [];
-    const index = id === undefined ? this.#latestAnswered(calls, reply) : calls.findLastIndex((call) => call.id === id);
-    const [call] = index < 0 ? [] : calls.splice(index, 1);
-    if (call === undefined) return null;
+  /** Closes the call that a `replyTo` names. */
+  closeById(from: string, to: string, id: string): ClosedCall | null {
+    const call = this.#between(from, to).findLast((one) => one.id === id);
+    return call === undefined ? null : this.#close(call);
+  }
+
+  /** Closes the likeliest call of a reply without `replyTo`. If the reply was a rival's, that call is still open. */
+  closeByGuess(call: OpenCall, rivals: readonly OpenCall[], reply: ReplyTraits): ClosedCall {
+    for (const rival of rivals)
+      for (const message of call.mayBe) if (!rival.mayBe.includes(message)) rival.mayBe = [...rival.mayBe, message];
     const overlapping = this.#overlapping.get(exchangeOf(call));
-    const isOfOne = overlapping?.instance !== null;
-    if (overlapping !== undefined && id === undefined && !isOfOne && !this.#hasFullKey(reply.values))
-      overlapping.isGuessed = true;
+    if (overlapping?.instance === null && !this.#hasFullKey(reply.values)) overlapping.isGuessed = true;
+    return this.#close(call);
+  }
+
+  #close(call: OpenCall): ClosedCall {
+    const calls = this.#between(call.from, call.to);
+    calls.splice(calls.lastIndexOf(call), 1);
     return { call, oneOf: this.#noteClosed(call) };
   }
 
-  /** The possible calls of a reply: the latest one or, if instances overlap, all without a conflicting value. */
-  answeredBy(from: string, to: string, reply: ReplyTraits): readonly OpenCall[] {
+  #between(from: string, to: string): OpenCall[] {
+    return this.#byEnds.get(`${from}>${to}`) ?? [];
+  }
+
+  /** The open calls that a reply may answer, the latest first. */
+  possibleCalls(from: string, to: string, reply: ReplyTraits): readonly OpenCall[] {
+    const calls = this.#between(from, to);
+    const end = this.#latestAnswered(calls, reply) + 1;
+    return calls
+      .slice(Math.max(0, end - SEARCHED_MAX), end)
+      .filter(({ traceId, label }) => traceId === reply.traceId && !this.#hasKeyConflict(label.values, reply.values))
+      .slice(-OVERLAPPING_CALLS_MAX)
+      .reverse();
+  }
+
+  /** If instances overlap and some event lacks its key: their calls without a conflicting value, open or not. */
+  overlappingCalls(from: string, to: string, reply: ReplyTraits): readonly OpenCall[] {
     const overlapping = this.#overlapping.get(exchangeOf({ from, to, traceId: reply.traceId }));
-    if (overlapping?.instance === null && overlapping.calls.length <= OVERLAPPING_CALLS_MAX) {
-      const possible = overlapping.calls.filter(({ label }) => !this.#hasKeyConflict(label.values, reply.values));
-      const shown = [reply.values, ...possible.map(({ label }) => label.values)];
-      if (possible.length > 0 && (overlapping.isGuessed || !shown.every((values) => this.#hasFullKey(values))))
-        return possible;
-    }
-    const calls = this.#byEnds.get(`${from}>${to}`) ?? [];
-    const latest = calls[this.#latestAnswered(calls, reply)];
-    return latest === undefined ? [] : [latest];
+    if (overlapping?.instance !== null || overlapping.calls.length > OVERLAPPING_CALLS_MAX) return [];
+    const possible = overlapping.calls.filter(({ label }) => !this.#hasKeyConflict(label.values, reply.values));
+    const shown = [reply.values, ...possible.map(({ label }) => label.values)];
+    return overlapping.isGuessed || !shown.every((values) => this.#hasFullKey(values)) ? possible : [];
   }
 
   /**
@@ -182,7 +207,7 @@ export class OpenCalls {
   }
 
   #noteOpened(call: OpenCall): void {
-    if (!call.isAnswerable || this.#key.length === 0) return;
+    if (call.reply === 'undrawn' || this.#key.length === 0) return;
     const name = exchangeOf(call);
     const overlapping = this.#overlapping.get(name);
     const own = call.label.values;
@@ -205,7 +230,7 @@ export class OpenCalls {
 
   #noteClosed(call: OpenCall): readonly number[] | null {
     const name = exchangeOf(call);
-    const overlapping = call.isAnswerable ? this.#overlapping.get(name) : undefined;
+    const overlapping = call.reply === 'undrawn' ? undefined : this.#overlapping.get(name);
     if (overlapping === undefined) return null;
     if (--overlapping.open === 0) this.#overlapping.delete(name);
     if (overlapping.instance !== null) return [call.number];

@@ -5,6 +5,7 @@ import { alignmentCandidates, type MatchedEvent } from './match-result.ts';
 import { isUnsuccessful } from './outcome.ts';
 import { perContract } from './per-contract.ts';
 import { maxOccurrences } from './reply-limits.ts';
+import { namesReply } from './reply-texts.ts';
 
 /** The calls that have a reply arrow on some paths, and none on others. */
 export const partlyAnswered = perContract(({ term, messages }): ReadonlySet<number> => {
@@ -76,7 +77,7 @@ export function optionalReplies(contract: Contract, events: readonly MatchedEven
 }
 
 /**
- * Whether a reply that matches `message` rules out the paths on which `call` has no reply. A drawn status decides the
+ * Whether a reply that matches `message` rules out the paths on which `call` has no reply. A drawn text or status decides the
  * branch of its own call. If each branch draws the call again, only a drawn error does.
  */
 function isDecisive(contract: Contract, { sourced }: MatchedEvent, message: number, call: number): boolean {
@@ -88,6 +89,7 @@ function isDecisive(contract: Contract, { sourced }: MatchedEvent, message: numb
   const isError = isUnsuccessful(sourced.event);
   const namesError = isError && (isChecked || mentionsError(drawn[reply.drawn]?.text ?? ''));
   if (reply.replyOf !== call) return namesError && maxOccurrences(term, new Set([call, reply.replyOf])) === 1;
+  if (namesReply(contract, reply, sourced.event)) return true;
   // Beside a branch such as `timeout`, the arrival of a reply is itself what the arrow checks.
   const around = fragments.find(({ operands }) => operands.some(({ arrows }) => arrows.includes(reply.drawn)));
   return isChecked || namesError || (!isError && around?.operands.some(({ text }) => mentionsSilence(text)) === true);

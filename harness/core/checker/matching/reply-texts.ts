@@ -40,6 +40,12 @@ const textTestsOf = perContract(({ messages }) =>
 export const hasReplyText = (contract: Contract, { index }: ContractMessage, event: TraceEvent): boolean =>
   textTestsOf(contract)[index]?.(event) != null;
 
+/** Whether a reply that matches this arrow says so by its text. Any call may get a `200 OK`, so that names no arrow. */
+export function namesReply(contract: Contract, message: ContractMessage, event: TraceEvent): boolean {
+  const prose = proseOf(event.label);
+  return event.span === undefined && prose !== '' && !isStatusPhrase(prose) && hasReplyText(contract, message, event);
+}
+
 /** Whether the text of a reply rules out this arrow. */
 export const hasOtherText = (contract: Contract, message: ContractMessage, event: TraceEvent): boolean =>
   event.kind === 'reply' &&

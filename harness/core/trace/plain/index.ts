@@ -14,7 +14,6 @@ export {
   inferredId,
   noSuchEvent,
   NOT_DRAWN,
-  recordedReplyTo,
   type Clues,
   type DrawnAs,
   type InferredKinds,

@@ -66,10 +66,6 @@ const INFERRED_ID = 'inferred:';
 /** The ID of a call that has none of its own. */
 export const inferredId = (seq: number): string => `${INFERRED_ID}${seq}`;
 
-/** The call of a reply, if the trace itself names it. */
-export const recordedReplyTo = ({ replyTo }: TraceEvent): string | undefined =>
-  replyTo?.startsWith(INFERRED_ID) === true ? undefined : replyTo;
-
 /** Gives a kind to each event with `isKindInferred`, by the rules of `decideKinds`. */
 export function inferKinds(
   events: readonly SourcedEvent[],
@@ -81,8 +77,8 @@ export function inferKinds(
   return events.map((sourced, at) => {
     const event: Draft = { ...sourced.event, kind: kinds[at] ?? sourced.event.kind };
     const call = links.get(at);
-    if (event.replyTo !== recordedReplyTo(event)) delete event.replyTo;
-    if (call !== undefined) event.replyTo ??= idOf(call);
+    if (event.likelyReplyTo !== undefined) delete event.likelyReplyTo;
+    if (call !== undefined) event.likelyReplyTo = idOf(call);
     if (linkedCalls.has(at)) event.id = idOf(at);
     return { ...sourced, event };
   });
@@ -128,7 +124,7 @@ export function cluesOf(event: TraceEvent, drawn: DrawnAs, channels: Map<string,
 
 function certainKind(event: TraceEvent, drawn: DrawnAs, unanswering: EventKind): EventKind | undefined {
   if (event.isKindInferred !== true) return event.kind;
-  if (recordedReplyTo(event) !== undefined) return 'reply';
+  if (event.replyTo !== undefined) return 'reply';
   if (drawn.repliesTo.length > 0) return undefined;
   if (drawn.request !== undefined) return drawn.request;
   if (STATUS_LINE.test(event.label)) return 'reply';

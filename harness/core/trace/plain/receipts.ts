@@ -29,6 +29,8 @@ export interface RecordedEnd {
  */
 export class Receipts {
   pairCount = 0;
+  /** Both ends of a message between two participants were recorded. One node's log has both only for a self-message. */
+  showsDelivery = false;
   unpairedCount = 0;
   /** By end and message: the rows without a partner, oldest first. */
   readonly #unpaired = { send: new Map<string, number[]>(), receive: new Map<string, number[]>() };
@@ -43,7 +45,10 @@ export class Receipts {
     const message = [from, to, label, traceId].join('\0');
     this.#recording.add(end === 'send' ? from : to);
     const partner = this.#take(this.#unpaired[end === 'send' ? 'receive' : 'send'], message, details);
-    if (partner !== undefined) return partner;
+    if (partner !== undefined) {
+      this.showsDelivery ||= from !== to;
+      return partner;
+    }
     const waiting = this.#unpaired[end].get(message);
     if (waiting === undefined) this.#unpaired[end].set(message, [row]);
     else this.#repeat(waiting, row, details);

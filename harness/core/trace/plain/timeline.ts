@@ -83,7 +83,7 @@ export class Timeline {
     event.seq = this.#cell(send, SEQ);
     if (receipt !== NO_ROW) return this.#withEnds(event, send, receipt);
     const point = ENDS[this.#cell(row, END)];
-    if (point === undefined || this.receipts.pairCount === 0 || event.from === event.to) return event;
+    if (point === undefined || !this.receipts.showsDelivery || event.from === event.to) return event;
     if (point === 'receive' || unrecorded.has(event.to)) return Object.assign(event, { point });
     if (mayArrive) return Object.assign(event, IN_FLIGHT);
     delete event.isKindInferred;
