@@ -1,4 +1,5 @@
 import type { Contract } from '../core/contract/index.ts';
+import { LimitExceeded } from '../core/checker/algebra/terms.ts';
 import { indexEvents, type Projection, type TraceIndex } from './indexing/index.ts';
 import type { SourcedEvent, Trace } from '../core/trace/index.ts';
 import type { Outcome } from '../core/verdict/index.ts';
@@ -249,8 +250,10 @@ export class ContractChecker {
     const result = withinLimits(() =>
       checkIndex(new PartitionChecker({ ...input, latestTimes: this.#latestTimes }, this.#options), cache),
     );
-    if (typeof result !== 'string') return result;
-    return { ...emptyResult(), tables: { reasons: [{ key: result, count: 1, first: result }] } };
+    if (!(result instanceof LimitExceeded)) return result;
+    const builder = new ResultBuilder();
+    builder.addReason(result.finding);
+    return builder.build();
   }
 
   #addFacts({ begun, unobservable = [] }: TraceFacts, builder: ResultBuilder): void {

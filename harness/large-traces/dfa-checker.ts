@@ -1,6 +1,6 @@
 import { foldName } from '../core/contract/index.ts';
 import { HAS, NO_EVENT, SHAPE } from './indexing/index.ts';
-import { TERMS_MAX } from '../core/checker/algebra/terms.ts';
+import { LimitExceeded, TERMS_MAX } from '../core/checker/algebra/terms.ts';
 import { machineOf, withinLimits } from '../core/checker/automaton/compile.ts';
 import { Automaton } from '../core/checker/automaton/lazy-dfa.ts';
 import { KEY_VALUES_MAX, type Keys } from './fast-path/key-resolution.ts';
@@ -62,7 +62,7 @@ export function createDfaChecker(
     const monitored = withinLimits(() =>
       monitor({ isExclusive, ...setup }, matched, builder.addInstance.bind(builder)),
     );
-    return typeof monitored === 'string' || monitored === null ? [] : [{ builder, ...monitored }];
+    return monitored instanceof LimitExceeded || monitored === null ? [] : [{ builder, ...monitored }];
   };
   return (events, isLarge) => {
     const matched = matcher.match(events);
@@ -95,7 +95,7 @@ function setupOf({ partitions, context, input: { plan, classes }, options }: Par
   if (plan.spans !== null || plan.losses.length > 0 || (contract.instance === 'traceId' && plan.shape === 'flow'))
     return null;
   const machine = withinLimits(() => machineOf(contract, options.termsMax ?? TERMS_MAX));
-  if (typeof machine === 'string' || !isSupportedByDfa(machine)) return null;
+  if (machine instanceof LimitExceeded || !isSupportedByDfa(machine)) return null;
   return {
     machine,
     dfa: new Automaton(machine),

@@ -8,8 +8,8 @@ import { tabulate } from '../core/checker/results/tabulate.ts';
 import { UNALIGNED, type PartitionChecker } from './partition-checker.ts';
 
 /** Whether a run has no fault, although the start or end of the trace may have cut it off. */
-export const isFaultless = ({ outcome, reason }: InstanceVerdict): boolean =>
-  outcome === 'conforms' || outcome === 'incomplete' || reason === 'begun before the trace';
+export const isFaultless = ({ outcome, finding }: InstanceVerdict): boolean =>
+  outcome === 'conforms' || outcome === 'incomplete' || finding?.kind === 'begun-before';
 
 const nameOf = ({ key }: Pick<InstanceVerdict, 'key'>): string => JSON.stringify(Object.entries(key).sort());
 

@@ -38,8 +38,8 @@ export function addTraceTables(
   addUnmatched(builder, partitions, contract, isUnmatched);
   // There is one row for `replyTo` and one for `parent`. Merging keeps the first text of a row, so only the first
   // batch's IDs are named.
-  for (const text of danglingIdWarnings(danglingEvents(partitions), []))
-    builder.count('dangling', String(text.includes('replyTo')), text);
+  for (const { field, text } of danglingIdWarnings(danglingEvents(partitions), []))
+    builder.count('dangling', String(field === 'replyTo'), text);
 }
 
 function addExamples(builder: ResultBuilder, { index, classes, hasSeveralClocks }: Partitions): void {

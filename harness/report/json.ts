@@ -1,5 +1,12 @@
 import { printableJson } from '../core/base/diagnostics/index.ts';
-import type { InstanceVerdict, RunVerdict, SpecVerdict } from '../core/verdict/index.ts';
+import {
+  decide,
+  omitTypedFields,
+  type Finding,
+  type InstanceVerdict,
+  type RunVerdict,
+  type SpecVerdict,
+} from '../core/verdict/index.ts';
 import { shortened } from './long-text.ts';
 import { OUTCOMES } from './summary.ts';
 import type { ReportInput } from './types.ts';
@@ -12,11 +19,18 @@ const LISTED_IN_ALL_MAX = 10_000;
  */
 const LISTED_CHARACTERS_MAX = 50_000_000;
 
-const NOT_IN_JSON = { backgroundRemarks: undefined, hasLostCalls: undefined, stages: undefined, edited: undefined };
+const NOT_IN_JSON = {
+  unmatchedEvents: undefined,
+  backgroundRemarks: undefined,
+  hasLostCalls: undefined,
+  stages: undefined,
+  edited: undefined,
+};
 
 /** The verdict as data: specs/verdict.schema.json. The same verdict always gives the same bytes. */
 export function renderJson({ run, errors = [] }: ReportInput): string {
-  const outcome = run.outcome === 'conforms' ? 'inconclusive' : run.outcome;
+  const findings = errors.map(({ message }): Finding => ({ kind: 'partly-checked', text: message }));
+  const { outcome } = decide(findings, run.outcome);
   const json = printableJson(
     inOrder({ ...bounded(run), ...(errors.length > 0 ? { outcome, exitCode: 2, errors } : {}) }),
   );
@@ -60,8 +74,12 @@ function withWorst(spec: SpecVerdict, room: Room): SpecVerdict {
   return { ...spec, instances: instances.filter((_, index) => worst.has(index)), omitted: Object.fromEntries(omitted) };
 }
 
-const charactersOf = (instance: InstanceVerdict | undefined): number =>
-  JSON.stringify(instance, (_, value: unknown) => (typeof value === 'string' ? shortened(value) : value), 2).length;
+const charactersOf = (instance: InstanceVerdict | undefined): number => JSON.stringify(instance, asPrinted, 2).length;
+
+function asPrinted(this: object, name: string, value: unknown): unknown {
+  const kept = omitTypedFields.call(this, name, value);
+  return typeof kept === 'string' ? shortened(kept) : kept;
+}
 
 /** The fields that a reader looks for first; the others follow by name. */
 const FIRST = ['v', 'outcome', 'exitCode', 'kind', 'spec', 'name', 'reason', 'key', 'run', 'counts'];
@@ -83,6 +101,6 @@ function inOrder(value: unknown): unknown {
   return Object.fromEntries(
     Object.entries(value)
       .sort(byRank)
-      .map(([name, inner]) => [name, inOrder(inner)]),
+      .map(([name, inner]) => [name, inOrder(omitTypedFields.call(value, name, inner))]),
   );
 }

@@ -4,6 +4,8 @@ import {
   BY_DIAGRAM_FIT,
   percentOf,
   withArrows,
+  withNotes,
+  withoutNotes,
   withStatus,
   worstOf,
   type ArrowVerdict,
@@ -86,7 +88,8 @@ const editCount = ({ violations, alignment }: InstanceVerdict): number =>
   alignment?.kind === 'found' ? alignment.cost : violations.length;
 
 function without(spec: SpecVerdict, moved: ReadonlySet<InstanceVerdict>): SpecVerdict {
-  const { reason, ...rest } = spec;
+  // The advice to exclude error replies is wrong once another diagram covers them.
+  const noted = withoutNotes(spec, 'entry-status');
   const instances = spec.instances.filter((instance) => !moved.has(instance));
   const counts: Partial<Record<Outcome, number>> = { conforms: spec.unlisted ?? 0, ...spec.omitted };
   // An outcome that no instance explains concerns the trace itself, such as lost spans, and still holds.
@@ -97,17 +100,13 @@ function without(spec: SpecVerdict, moved: ReadonlySet<InstanceVerdict>): SpecVe
     ...(isAboutTrace ? [spec.outcome] : []),
   ]);
   const arrows = spec.arrows.map((arrow) => arrowWithout(arrow, moved));
-  // The advice to exclude error replies is wrong once another diagram covers them.
-  const notes = spec.remarks.filter((note) => !note.includes('add `entryStatus:'));
-  const verdict = {
-    ...rest,
-    ...(outcome === spec.outcome && reason !== undefined ? { reason } : {}),
-    outcome,
-    instances,
-    coverage: coverageWith(spec, arrows),
-    remarks: [...notes, `${counted(moved.size, 'instance is', 'instances are')} reported under an alternative diagram`],
-  };
-  return withArrows(verdict, arrows);
+  const verdict = { ...noted, outcome, instances, coverage: coverageWith(spec, arrows) };
+  if (outcome !== spec.outcome) {
+    delete verdict.reason;
+    delete verdict.finding;
+  }
+  const text = `${counted(moved.size, 'instance is', 'instances are')} reported under an alternative diagram`;
+  return withArrows(withNotes(verdict, [{ text }]), arrows);
 }
 
 function arrowWithout(arrow: ArrowVerdict, moved: ReadonlySet<InstanceVerdict>): ArrowVerdict {

@@ -1,6 +1,6 @@
 import { lockedCalls } from '../../sources/calls/lock-entries/index.ts';
 import type { Contract } from '../../core/contract/index.ts';
-import { lostArrows, NEVER_SEEN, type ArrowVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
+import { lostArrows, NEVER_SEEN, withFinding, type ArrowVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
 
 /**
  * Prevents a pass that checks fewer arrows than its binding or its lock lists. A trace that is only a part of the
@@ -22,7 +22,7 @@ export function withCheckedArrows(verdict: SpecVerdict, contract: Contract, isPa
   const lines = lost.map((arrow) => `line ${arrow.line} (${arrow.reason ?? NEVER_SEEN})`).join(', ');
   const source = listed.length > 0 ? 'the binding lists under "checked"' : 'the lock lists';
   const reason = `this run checks fewer arrows than ${source}: ${lines}`;
-  const result = { ...verdict, outcome: 'incomplete' as const, reason, hasLostCalls: true as const };
+  const result = { ...withFinding(verdict, { kind: 'unreached', text: reason }), hasLostCalls: true as const };
   // A diagram that tests once followed may not become unexercised.
   if (outcome === 'vacuous') delete result.waiver;
   return result;

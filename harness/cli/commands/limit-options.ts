@@ -3,15 +3,13 @@ import { getHeapStatistics } from 'node:v8';
 import { Option, type Command } from 'commander';
 import { PARTITION_EVENTS_MAX } from '../../core/checker/index.ts';
 import type { StreamOptions } from '../../checking/driver/index.ts';
-import type { SpecVerdict } from '../../core/verdict/index.ts';
+import type { Decision, LimitOption, SpecVerdict } from '../../core/verdict/index.ts';
 import { integerBetween } from './option-values.ts';
 
 interface Limit {
   readonly flag: string;
   readonly option: keyof StreamOptions;
   readonly help: string;
-  /** Matches a verdict's reason that reports this limit without naming the flag. */
-  readonly reason?: RegExp;
 }
 
 const LIMITS = {
@@ -29,31 +27,26 @@ const LIMITS = {
     flag: '--max-instances',
     option: 'instancesMax',
     help: 'instances checked together (default: 100000)',
-    reason: /exceeded: \d+ instances/,
   },
   maxRuns: {
     flag: '--max-runs',
     option: 'runsMax',
     help: 'runs checked together (default: 100000)',
-    reason: /exceeded: \d+ runs/,
   },
   maxStates: {
     flag: '--max-states',
     option: 'termsMax',
     help: 'states of a compiled diagram (default: 500000)',
-    reason: /\d+ distinct states/,
   },
   maxOrderStates: {
     flag: '--max-order-states',
     option: 'orderStatesMax',
     help: "states in the search for one instance's order (default: 50000)",
-    reason: /search over unordered events/,
   },
   maxLoopMessages: {
     flag: '--max-loop-messages',
     option: 'messagesMax',
     help: 'messages of one instance after expanding its `each` loops (default: 20000)',
-    reason: /exceeded: \d+ messages/,
   },
 } satisfies Record<string, Limit>;
 
@@ -83,14 +76,20 @@ export const eventsThatFit = (): number =>
 export const partitionEventsThatFit = (): number =>
   Math.min(PARTITION_EVENTS_MAX, Math.floor(getHeapStatistics().heap_size_limit / 2_000_000) * 1_000);
 
+const exceededOption = ({ finding }: Decision): LimitOption | undefined =>
+  finding?.kind === 'limit' ? finding.option : undefined;
+
 /** Whether a partition was too large to check. */
-export const hasRefusedPartition = ({ reason = '' }: SpecVerdict): boolean =>
-  reason.includes(LIMITS.maxPartitionEvents.flag);
+export const hasRefusedPartition = (verdict: SpecVerdict): boolean => exceededOption(verdict) === 'partitionEventsMax';
 
 /** One hint line for each limit that these verdicts exceeded. */
 export function limitHints(verdicts: readonly SpecVerdict[]): string[] {
-  const reasons = verdicts.flatMap((verdict) => [verdict, ...verdict.instances].flatMap(({ reason }) => reason ?? []));
+  const exceeded = new Set<Limit['option'] | undefined>(
+    verdicts.flatMap((verdict) => [verdict, ...verdict.instances].map(exceededOption)),
+  );
+  // The verdict itself names this flag.
+  exceeded.delete('partitionEventsMax');
   return Object.values<Limit>(LIMITS)
-    .filter(({ reason }) => reasons.some((text) => reason?.test(text)))
+    .filter(({ option }) => exceeded.has(option))
     .map(({ flag }) => `hint: a limit was exceeded; raise it with ${flag}\n`);
 }

@@ -1,7 +1,7 @@
 /** The reports of a run that fails or is interrupted before it has a verdict, or that fails after it. */
 import { stat } from 'node:fs/promises';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
-import { judgeRun } from '../../core/verdict/index.ts';
+import { decide, judgeRun } from '../../core/verdict/index.ts';
 import { renderBadge, type ReportInput } from '../../report/index.ts';
 import { problem, writeText } from '../files.ts';
 import type { Io } from '../io.ts';
@@ -57,8 +57,9 @@ export async function reportFailedRun(io: Io, args: readonly string[], failure: 
     if (failure.isUsageError) await markUnfinished(result, { keepsEarlier: name === 'listen' });
     await explainUnfinished(result, errors);
   }
+  const { outcome } = decide([{ kind: 'partly-checked', text: 'the command failed before it had a verdict' }]);
   const input = {
-    run: { ...judgeRun([]), outcome: 'inconclusive' as const },
+    run: { ...judgeRun([]), outcome },
     diagrams: [],
     sources: new Map(),
     errors,

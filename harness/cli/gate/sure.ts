@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
-import { onlyIfSure, type SpecVerdict } from '../../core/verdict/index.ts';
+import { onlyIfSure, withFinding, type SpecVerdict } from '../../core/verdict/index.ts';
 import type { LoadedSpecs } from '../specs.ts';
 
 type Specs = Pick<LoadedSpecs, 'specs' | 'diagnostics'>;
@@ -30,10 +30,8 @@ export function applySure(
   const settled = verdicts.map(onlyIfSure);
   if (first === undefined) return settled;
   const more = others.length === 0 ? '' : ` and ${others.length} more`;
-  const reason = `this diagram conforms, but --sure also counts skipped diagrams: fix or exclude ${first.file}:${first.line} (${first.code})${more}`;
-  return settled.map((verdict) =>
-    verdict.outcome === 'conforms' ? { ...verdict, outcome: 'inconclusive', reason } : verdict,
-  );
+  const text = `this diagram conforms, but --sure also counts skipped diagrams: fix or exclude ${first.file}:${first.line} (${first.code})${more}`;
+  return settled.map((verdict) => withFinding(verdict, { kind: 'partly-checked', text }));
 }
 
 /** The warnings about diagrams that have no verdict. An include does not count if a file of that name is checked. */

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { mkdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { someAndMore } from '../../core/base/text/index.ts';
-import type { SpecVerdict } from '../../core/verdict/index.ts';
+import { withNotes, type SpecVerdict } from '../../core/verdict/index.ts';
 import { stepsOfPath, titleOfTest } from '../../sources/calls/lock-entries/index.ts';
 import type { LockedPath } from '../../core/contract/index.ts';
 import { replaceFile } from '../replace-file.ts';
@@ -76,7 +76,7 @@ function seenIn({ paths, partialRun }: SpecVerdict, earlier: Seen = {}): Seen {
 }
 
 function marked(verdict: SpecVerdict, seen: Seen = {}): SpecVerdict {
-  const { paths, remarks } = verdict;
+  const { paths } = verdict;
   if (paths === undefined) return verdict;
   const { varying = [] } = paths.entry;
   const added = Object.keys(seen).filter((test) => seen[test] === VARIED && !varying.includes(test));
@@ -85,12 +85,9 @@ function marked(verdict: SpecVerdict, seen: Seen = {}): SpecVerdict {
     added.map((test) => `"${titleOfTest(test)}"`),
     LISTED_MAX,
   );
+  const text = `took other paths in an earlier run of the same code ("check --update-lock" marks them as varying): ${titles}`;
   return {
-    ...verdict,
-    remarks: [
-      ...remarks,
-      `took other paths in an earlier run of the same code ("check --update-lock" marks them as varying): ${titles}`,
-    ],
+    ...withNotes(verdict, [{ text }]),
     paths: { ...paths, entry: { ...paths.entry, varying: [...varying, ...added] } },
   };
 }

@@ -1,7 +1,7 @@
 /** Processes that outlive the command. Their later spans are not checked. */
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { someAndMore } from '../../core/base/text/index.ts';
-import type { SpecVerdict } from '../../core/verdict/index.ts';
+import { withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
 import { warning } from '../files.ts';
 import { COMMAND_SOURCE } from './types.ts';
 
@@ -22,9 +22,7 @@ export function noteSurvivors(
   diagnostics: readonly Diagnostic[],
 ): readonly SpecVerdict[] {
   if (!diagnostics.some(({ code }) => code === CODE)) return verdicts;
-  return verdicts.map((verdict) => ({
-    ...verdict,
-    remarks: [...verdict.remarks, 'a process outlived the command, and its later spans were not checked'],
-    unchecked: (verdict.unchecked ?? 0) + 1,
-  }));
+  return verdicts.map((verdict) =>
+    withUncheckedNotes(verdict, ['a process outlived the command, and its later spans were not checked']),
+  );
 }

@@ -38,7 +38,7 @@ export { capturesOf, matchDrawnText, Parameters } from './patterns/placeholders.
 export { findCommand, statedCommand, statedRequest } from './patterns/stated-operation.ts';
 export { plainLabel } from './patterns/spellings.ts';
 export { GRPC_ERRORS, REASON_PHRASES, statusOfPhrase } from './patterns/status-names.ts';
-export { ExpressionErrors, isTypeMismatch } from './expressions/expression-errors.ts';
+export { ExpressionErrors, type ExpressionProblem } from './expressions/expression-errors.ts';
 export { AMBIGUOUS_REPLY } from './compile/arrow-plans.ts';
 export { addressesOf, addressOf, type Addresses } from './arrows/addresses.ts';
 export { partsOfName, readClauses, type Clause, type LabelWord } from './patterns/label.ts';

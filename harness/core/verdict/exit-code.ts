@@ -1,4 +1,6 @@
-import type { Outcome, RunVerdict, SpecVerdict } from './types.ts';
+import type { FailedInvariant, Outcome, RunVerdict, SpecVerdict } from './types.ts';
+import { decide, withFinding } from './decide.ts';
+import type { Finding } from './findings.ts';
 
 /** The first outcome in this list that occurs decides the exit code. Code 2 is reserved for invalid input. */
 const BY_PRECEDENCE: readonly (readonly [Outcome, RunVerdict['exitCode']])[] = [
@@ -38,6 +40,14 @@ export function judgeRun(specs: readonly SpecVerdict[], replay?: string, minCove
   return run.exitCode === 0 && isUncovered(run) ? { ...run, exitCode: 1 } : run;
 }
 
+/** The verdict of a scenario, with the invariants that do not hold. */
+export function withFailedInvariants(run: RunVerdict, failedInvariants: readonly FailedInvariant[]): RunVerdict {
+  if (failedInvariants.length === 0) return run;
+  const findings = failedInvariants.map(({ message }): Finding => ({ kind: 'violation', text: message }));
+  const { outcome } = decide(findings, run.outcome);
+  return { ...run, outcome, exitCode: exitCodeOf(outcome), failedInvariants };
+}
+
 /** Whether nothing was checked only because the tests did not run. That does not fail the gate. */
 export const isLeftToOtherTests = (specs: readonly SpecVerdict[]): boolean =>
   specs.every((spec) => spec.outcome === 'vacuous' && gateOutcome(spec) === null) &&
@@ -59,14 +69,13 @@ export function gateOutcome({ outcome, waiver }: SpecVerdict): Outcome | null {
 
 /** Downgrades a conforming verdict to inconclusive if something was guessed or not checked. */
 export function onlyIfSure(verdict: SpecVerdict): SpecVerdict {
-  const { outcome, unchecked = 0 } = verdict;
-  if (isLeftToOtherTests([verdict])) {
-    const { waiver, ...rest } = verdict;
-    return { ...rest, outcome: 'inconclusive', ...(waiver && { reason: waiver.reason }) };
-  }
+  const { waiver, ...unwaived } = verdict;
+  if (waiver !== undefined && isLeftToOtherTests([verdict]))
+    return withFinding(unwaived, { kind: 'missing-evidence', text: waiver.reason });
+  const { unchecked = 0 } = verdict;
   const notes = unchecked === 1 ? 'the note' : `the ${unchecked} notes`;
-  const reason = unchecked === 0 ? untakenBranch(verdict) : `something was not checked (see ${notes})`;
-  return outcome === 'conforms' && reason !== undefined ? { ...verdict, outcome: 'inconclusive', reason } : verdict;
+  const text = unchecked === 0 ? untakenBranch(verdict) : `something was not checked (see ${notes})`;
+  return text === undefined ? verdict : withFinding(verdict, { kind: 'partly-checked', text });
 }
 
 /** A false arrow of a Kubernetes diagram could hide in a branch that no run takes. */

@@ -1,5 +1,17 @@
 export type * from './types.ts';
 export type { EditedDiagram, Remedy } from './remedy.ts';
+export { decide, EMPTY_RUN, withFinding, withoutViolations, withViolations, type Decision } from './decide.ts';
+export {
+  describeException,
+  exceptionsOf,
+  excusedBy,
+  limitExceeded,
+  type Finding,
+  type Limit,
+  type LimitOption,
+} from './findings.ts';
+export { omitTypedFields } from './json-fields.ts';
+export { asNotes, withNotes, withoutNotes, withUncheckedNotes } from './notes.ts';
 export { codeSiteText } from './code-site-text.ts';
 export {
   exitCodeOf,
@@ -9,15 +21,11 @@ export {
   judgeRun,
   onlyIfSure,
   percentOf,
+  withFailedInvariants,
   worstOf,
 } from './exit-code.ts';
 export { IN_NO_RUN, neverSeen, unconsumedArrows } from './never-seen.ts';
-export {
-  hasSelfEvidentViolation,
-  instanceWithMissingEvidence,
-  specWithMissingEvidence,
-  withUncheckedNotes,
-} from './missing-evidence.ts';
+export { hasSelfEvidentViolation, instanceWithMissingEvidence, specWithMissingEvidence } from './missing-evidence.ts';
 export { BY_DIAGRAM_FIT, BY_LENIENCY, BY_RECHECK_PREFERENCE } from './outcome-orders.ts';
 export {
   callCountOf,

@@ -1,5 +1,7 @@
 /** The rules for a verdict whose recording or run is unreliable. */
 import type { InstanceVerdict, SpecVerdict, ViolationKind } from './types.ts';
+import { decide, withFinding } from './decide.ts';
+import type { Finding } from './findings.ts';
 
 /** Violations that a single event proves, whatever else is missing. */
 const SELF_EVIDENT: ReadonlySet<ViolationKind> = new Set([
@@ -16,9 +18,10 @@ export const hasSelfEvidentViolation = ({ violations }: InstanceVerdict): boolea
 /** Makes an instance that may lack events inconclusive. It is returned unchanged if one event proves a violation. */
 export function instanceWithMissingEvidence(instance: InstanceVerdict, reason: string): InstanceVerdict {
   if (hasSelfEvidentViolation(instance)) return instance;
-  if (instance.outcome === 'conforms') return { ...instance, outcome: 'inconclusive', reason };
+  const finding: Finding = { kind: 'missing-evidence', text: reason };
+  if (instance.outcome === 'conforms') return withFinding(instance, finding);
   const { key, run, events, expected, excerpt, taken } = instance;
-  return { key, run, outcome: 'inconclusive', reason, events, violations: [], expected, excerpt, taken };
+  return { key, run, ...decide([finding]), events, violations: [], expected, excerpt, taken };
 }
 
 /**
@@ -33,11 +36,5 @@ export function specWithMissingEvidence(
   reason: string,
   outcome: 'inconclusive' | 'incomplete' = 'inconclusive',
 ): SpecVerdict {
-  return verdict.outcome === 'violates' ? verdict : { ...verdict, outcome, reason };
-}
-
-/** Adds notes that say that something was not checked. `--sure` counts them. */
-export function withUncheckedNotes(verdict: SpecVerdict, notes: readonly string[]): SpecVerdict {
-  if (notes.length === 0) return verdict;
-  return { ...verdict, remarks: [...verdict.remarks, ...notes], unchecked: (verdict.unchecked ?? 0) + notes.length };
+  return withFinding(verdict, { kind: outcome === 'incomplete' ? 'declared-loss' : 'missing-evidence', text: reason });
 }

@@ -1,6 +1,7 @@
 import type { Contract, DrawnArrow, LockEntry, Order } from '../contract/index.ts';
 import type { CodeSite, Attribute } from '../trace/index.ts';
 import type { EditedDiagram, Remedy } from './remedy.ts';
+import type { Finding } from './findings.ts';
 
 /**
  * The result of a check. `conforms`: the trace follows the diagram. `violates`: it does not. `incomplete`: required
@@ -43,6 +44,8 @@ export interface QuotedEvent {
   readonly seq: number;
   readonly source: string;
   readonly line: number;
+  /** Present if an earlier event is on the same line. */
+  readonly column?: number;
   readonly from: string;
   readonly to: string;
   readonly kind: string;
@@ -124,6 +127,8 @@ export interface InstanceVerdict {
   readonly outcome: Outcome;
   /** Explains the outcome, for example that the run began before the trace or that a limit was exceeded. */
   readonly reason?: string;
+  /** The finding whose text is `reason`. Left out of JSON. */
+  readonly finding?: Finding;
   /** The number of events that arrows consumed. */
   readonly events: number;
   readonly violations: readonly Violation[];
@@ -268,6 +273,8 @@ export interface SpecVerdict {
   readonly order: Order;
   readonly outcome: Outcome;
   readonly reason?: string;
+  /** The finding whose text is `reason`. Left out of JSON. */
+  readonly finding?: Finding;
   readonly arrows: readonly ArrowVerdict[];
   readonly coverage: Coverage;
   readonly instances: readonly InstanceVerdict[];
@@ -296,12 +303,16 @@ export interface SpecVerdict {
   };
   /** Traffic between drawn participants that matched no arrow, most frequent first, at most 20 rows. */
   readonly unmatched: readonly UnmatchedTraffic[];
+  /** The events behind `unmatched`, in order. Collected with the timelines, and left out of JSON. */
+  readonly unmatchedEvents?: readonly QuotedEvent[] | undefined;
   /** The writes among that traffic, if there are any: most frequent first, at most 100 rows. */
   readonly undrawnWrites?: readonly UndrawnWrite[];
   /** The number of further rows that were left out. */
   readonly undrawnWritesOmitted?: number;
   /** Warnings and notes, for example about unused binding entries or events without a key. */
   readonly remarks: readonly string[];
+  /** The notes whose texts are `remarks`. Left out of JSON. */
+  readonly notes?: readonly Note[] | undefined;
   /** Those of `remarks` that only give background, which short output may leave out. Left out of JSON. */
   readonly backgroundRemarks?: readonly string[] | undefined;
   /** It is `incomplete` because it checks fewer calls than the binding or the lock lists. Left out of JSON. */
@@ -324,6 +335,17 @@ export interface SpecVerdict {
   readonly paths?: PathReport | undefined;
   /** Present when this spec counts towards the exit code differently from its `outcome`. */
   readonly waiver?: Waiver;
+}
+
+/** A warning or a piece of advice in a verdict. */
+export interface Note {
+  readonly text: string;
+  /** Something was guessed or not checked, so `--sure` counts the note. */
+  readonly isUnchecked?: boolean | undefined;
+  /** It only gives background, which short output may leave out. */
+  readonly isBackground?: boolean | undefined;
+  /** `entry-status`: it advises to leave failed requests out. `unreached`: it names arrows that this trace did not check. */
+  readonly topic?: 'entry-status' | 'unreached' | undefined;
 }
 
 /** The tests in the lock that did not run, and the unchecked arrows that this run therefore did not have to reach. */

@@ -1,4 +1,4 @@
-import type { Contract } from '../../core/contract/index.ts';
+import type { Contract, ExpressionProblem } from '../../core/contract/index.ts';
 import { HAS, IntColumn, NumberLists, SHAPE, type TraceIndex } from '../indexing/index.ts';
 import { TraitReader, type EventTraits } from './event-traits.ts';
 
@@ -25,7 +25,7 @@ export class EventClasses {
   readonly all: EventClass[] = [];
   readonly index: TraceIndex;
   /** The messages about expressions that failed on some event. */
-  readonly expressionErrors: readonly string[];
+  readonly expressionErrors: readonly ExpressionProblem[];
   readonly #reader: TraitReader;
   readonly #ids: Map<string, number>;
   readonly #classOfShape: Int32Array;

@@ -1,6 +1,6 @@
 /** What a contract says about where one run can end and the next can begin. */
 import type { Contract } from '../../core/contract/index.ts';
-import { FAIL, type Term } from '../../core/checker/algebra/terms.ts';
+import { FAIL, LimitExceeded, type Term } from '../../core/checker/algebra/terms.ts';
 import { withinLimits } from '../../core/checker/automaton/compile.ts';
 import { cachedMachine } from '../../core/checker/automaton/machine-cache.ts';
 import { stepTerm, type Machine } from '../../core/checker/automaton/step.ts';
@@ -20,7 +20,7 @@ export function runStarters(contract: Contract, classes: EventClasses): (event: 
   });
   const byClass = classes.all.map(
     ({ candidates }) =>
-      typeof firsts === 'string' ||
+      firsts instanceof LimitExceeded ||
       candidates.length === 0 ||
       candidates.some(({ message }) => firsts.includes(message.index)),
   );

@@ -1,4 +1,5 @@
 import { getOrCompute } from '../../base/collections/index.ts';
+import { limitExceeded, type Limit, type LimitOption } from '../../verdict/index.ts';
 import { PairMemo } from '../base/pair-memo.ts';
 import { includes } from './inclusion.ts';
 import { SequenceNormalizer } from './normal-form.ts';
@@ -13,10 +14,13 @@ export { EMPTY, FAIL, type Shape, type Term } from './term-shape.ts';
 /** Thrown when a table or search exceeds its limit. The checker reports `inconclusive` and names the limit. */
 export class LimitExceeded extends Error {
   readonly bound: string;
+  readonly finding: Limit;
 
-  constructor(bound: string) {
-    super(`limit exceeded: ${bound}`);
+  constructor(bound: string, option?: LimitOption) {
+    const finding = limitExceeded(bound, option);
+    super(finding.text);
     this.bound = bound;
+    this.finding = finding;
   }
 }
 
@@ -298,7 +302,7 @@ export class TermTable {
 
   #add(shape: Shape, alphabet: OccurrenceSet, isNullable: boolean, openAlphabet: OccurrenceSet = NONE): Term {
     if (this.#shapes.length >= this.#termsMax)
-      throw new LimitExceeded(`${this.#termsMax} distinct states of the contract`);
+      throw new LimitExceeded(`${this.#termsMax} distinct states of the contract`, 'termsMax');
     this.#alphabets.push(alphabet);
     this.#nullable.push(isNullable);
     this.#weights.push(this.#weightOf(shape));

@@ -1,6 +1,7 @@
 import type { Alignment, InstanceVerdict } from '../../verdict/index.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import { candidatesOf, type Letter, type Machine } from '../automaton/step.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
 import type { AlignmentStep, SearchBudget } from './a-star.ts';
 import { alignmentOf } from './edits.ts';
 import { hasKeyOf, type FailedRun, type FailedRuns } from './failed-runs.ts';
@@ -58,10 +59,10 @@ export function alignRuns(
     });
     statesLeft -= statesMax - Math.max(0, budget.statesLeft);
     stepsLeft -= stepsMax - Math.max(0, machine?.deriver.stepsLeft ?? stepsMax);
-    if (typeof steps !== 'string') return alignmentOf(run, letters, steps);
+    if (!(steps instanceof LimitExceeded)) return alignmentOf(run, letters, steps);
     return budget.statesLeft < 0
       ? notComputed(`${statesMax} states of the search`)
-      : { kind: 'not-computed', reason: steps };
+      : { kind: 'not-computed', reason: steps.message };
   };
   const alignments = new Map<InstanceVerdict, Alignment>();
   for (const run of runs) {

@@ -2,6 +2,7 @@ import { receiptOf, sendOf } from '../algebra/occurrence.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { baseOf } from '../automaton/step.ts';
 import { alignmentCandidates } from '../matching/matcher.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
 import { AlignmentSearch, type AlignmentStep, type LowerBound, type RunToAlign, type SearchBudget } from './a-star.ts';
 
 type Messages = ReadonlySet<number>;
@@ -94,7 +95,7 @@ function costWithHalfBudget(run: RunToAlign, budget: SearchBudget, lowerBound: L
   budget.statesLeft -= states - Math.max(0, half.statesLeft);
   // An unlimited budget stays unlimited.
   deriver.allowSteps(stepsLeft === Infinity ? Infinity : stepsLeft - (steps - Math.max(0, deriver.stepsLeft)));
-  return typeof found === 'string' ? null : costOf(found);
+  return found instanceof LimitExceeded ? null : costOf(found);
 }
 
 const EDIT_KINDS: ReadonlySet<AlignmentStep['kind']> = new Set(['skip', 'add', 'wrong-status', 'wrong-guard']);

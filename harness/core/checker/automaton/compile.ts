@@ -38,12 +38,12 @@ export function machineOf(
   };
 }
 
-/** Returns the result of `compute`, or a message that names the limit it exceeded. */
-export function withinLimits<T>(compute: () => T): T | string {
+/** Returns the result of `compute`, or the limit that it exceeded. */
+export function withinLimits<T>(compute: () => T): T | LimitExceeded {
   try {
     return compute();
   } catch (error) {
     if (!(error instanceof LimitExceeded)) throw error;
-    return `limit exceeded: ${error.bound}`;
+    return error;
   }
 }

@@ -55,7 +55,7 @@ export function advance<T>(paths: readonly Path<T>[], letter: PathStep<T>): read
 /** The first accepting path, or undefined if there is none or a limit is exceeded. */
 export function acceptingPath<T>(paths: readonly Path<T>[], accepts: (term: Term) => boolean): Path<T> | undefined {
   const found = withinLimits(() => paths.find(({ term }) => accepts(term)));
-  return typeof found === 'string' ? undefined : found;
+  return found instanceof LimitExceeded ? undefined : found;
 }
 
 /** A linked list of events that belong to `message`, although they were provisionally attributed to `counted`. */

@@ -1,11 +1,12 @@
 import { holdsConcurrent, type Contract } from '../../contract/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
+import { limitExceeded, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
 import type { AnonymousRuns } from '../monitor/anonymous-runs.ts';
 import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { anonymousKey, withEvents, type Slice } from '../slicing/slices.ts';
 import { downgradeToInconclusive } from '../violations/downgrade.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
 import { CorrelationContext, filterSlice, type CorrelationInput } from './context.ts';
 import { assignExhaustively } from './exhaustive.ts';
 import { reportLeftovers } from './leftovers.ts';
@@ -17,7 +18,7 @@ import { conforms, conformsSoFar, isUnordered, runTrial, type Trial } from './tr
 export interface CheckedSlices {
   readonly instances: readonly InstanceVerdict[];
   /** The limit that was exceeded; null if all instances were checked. */
-  readonly reason: string | null;
+  readonly reason: Finding | null;
   /** By arrow: the number of instances that lacked the event and shared another instance's. */
   readonly sharedCounts?: ReadonlyMap<number, number>;
   /** The instance of some calls was guessed, and every assignment tried has a violation. */
@@ -53,7 +54,7 @@ export class CorrelationResolver {
       if (this.#settled.has(instanceId)) continue;
       if (runsLeft <= 0) {
         context.facts.anonymousRuns?.resolve();
-        return { instances: context.verdicts.flat(), reason: `limit exceeded: ${runsMax} runs` };
+        return { instances: context.verdicts.flat(), reason: limitExceeded(`${runsMax} runs`, 'runsMax') };
       }
       const trial = tryWithSharing(context, instanceId, slice, runsLeft);
       this.#countBorrowed(slice, trial);
@@ -113,7 +114,7 @@ export class CorrelationResolver {
       candidatesOfEvent(event).length === 0 || facts.accounted?.has(event.index) === true;
     if (this.#settled.size === slices.length && slices.every(({ events }) => events.every(isConsumed))) return false;
     const searchMonitor = withinLimits(input.createTrialMonitor);
-    if (typeof searchMonitor === 'string') return false;
+    if (searchMonitor instanceof LimitExceeded) return false;
     const trials = assignExhaustively({
       slices,
       anonymous: { key: anonymousKey(contract), events: [] },
@@ -172,7 +173,7 @@ export class CorrelationResolver {
     const { verdicts, input } = this.#context;
     if (this.#isExhaustiveSearchAborted) return new Set(verdicts.keys());
     const feasible = withinLimits(() => input.assignment?.findFeasible?.() ?? NONE);
-    return typeof feasible === 'string' ? new Set(verdicts.keys()) : feasible;
+    return feasible instanceof LimitExceeded ? new Set(verdicts.keys()) : feasible;
   }
 }
 

@@ -72,7 +72,7 @@ export const conforms = ({ outcome }: InstanceVerdict): boolean => outcome === '
 export const conformsSoFar = ({ outcome }: InstanceVerdict): boolean =>
   outcome === 'conforms' || outcome === 'incomplete';
 export const violates = ({ outcome }: InstanceVerdict): boolean => outcome === 'violates';
-export const hasExceededLimit = ({ reason }: InstanceVerdict): boolean => reason?.startsWith('limit exceeded') === true;
+export const hasExceededLimit = ({ finding }: InstanceVerdict): boolean => finding?.kind === 'limit';
 
 /** Whether a run is inconclusive because its events are unordered, rather than because of a limit. */
 export const isUnordered = (verdict: InstanceVerdict): boolean =>

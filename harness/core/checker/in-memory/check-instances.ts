@@ -1,5 +1,5 @@
 import type { Contract } from '../../contract/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
+import { limitExceeded, type InstanceVerdict } from '../../verdict/index.ts';
 import { ALIGNMENT_BOUNDS, alignRuns } from '../alignment/align.ts';
 import { FailedRuns } from '../alignment/failed-runs.ts';
 import { explainByAlignment } from '../alignment/explain.ts';
@@ -105,7 +105,7 @@ function monitorSlices(input: InstanceInput, separatesOrphans: boolean, options:
     separatesOrphans,
   });
   const found = checkSlices(contract, slicing, facts, options);
-  const reason = found.reason ?? (slicing.bound === null ? null : `limit exceeded: ${slicing.bound}`);
+  const reason = found.reason ?? (slicing.bound === null ? null : limitExceeded(slicing.bound, 'instancesMax'));
   const isIgnored = (event: MatchedEvent): boolean =>
     !accounted.has(event.index) &&
     !contract.key.every((name) => event.values.has(name)) &&

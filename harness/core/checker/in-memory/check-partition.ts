@@ -99,8 +99,7 @@ function findingsOf(
   options: CheckOptions,
 ): PartitionFindings {
   const { begun, complete, matching, aligned } = surroundings;
-  const proof = orderOfTrace(events);
-  const proven = typeof proof === 'string' ? null : proof;
+  const { proven, reason } = orderOfTrace(events);
   const { matched, unmatched, unconnected, preconditions, labels } = matchEvents(contract, events, matching, {
     keepsLabels: proven !== null,
   });
@@ -131,7 +130,7 @@ function findingsOf(
     retried: uncorrelatedRetryableErrors(contract, matched),
     aligned,
   };
-  const checked = typeof proof === 'string' ? { ...NO_INSTANCES, reason: proof } : checkInstances(input, options);
+  const checked = reason === null ? checkInstances(input, options) : { ...NO_INSTANCES, reason };
   return {
     contract,
     trace: { events, begun, ended: complete },

@@ -1,7 +1,7 @@
 /** Gives one run that a source has found its verdict. */
 import { getOrCompute } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
+import { excusedBy, limitExceeded, withFinding, type InstanceVerdict } from '../../verdict/index.ts';
 import { ALIGNMENT_BOUNDS } from '../alignment/align.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
@@ -9,12 +9,13 @@ import { BoundedMap } from '../base/bounded-map.ts';
 import { uncorrelatedRetryableErrors } from '../correlation/ambiguous-retries.ts';
 import { candidatesOfEvent } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
-import { describeException, makeOptional } from '../monitor/exceptions.ts';
-import { uncheckedVerdict } from '../monitor/instance.ts';
+import { makeOptional } from '../monitor/exceptions.ts';
+import { undecidedRun } from '../monitor/instance.ts';
 import { placeEvents, READINGS_MAX } from '../monitor/place-events.ts';
 import type { SourceRun } from '../monitor/source-run.ts';
 import type { TraceFacts } from '../monitor/trace-facts.ts';
 import { NO_PARENTS } from '../slicing/key-propagation.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
 import { checkInstances } from './check-instances.ts';
 import type { CheckOptions } from './options.ts';
 
@@ -40,7 +41,9 @@ export function checkRun(
 ): MonitoredRun {
   const attempt = (variant: SourceRun, limits: CheckOptions): MonitoredRun => {
     const checked = withinLimits(() => placeAndMonitor(contract, variant, surroundings, limits));
-    return typeof checked === 'string' ? { verdict: uncheckedVerdict(run, checked), events: run.events } : checked;
+    return checked instanceof LimitExceeded
+      ? { verdict: undecidedRun(run, checked.finding), events: run.events }
+      : checked;
   };
   const silent = new Map([...run.excuses].filter(([, { reason }]) => reason === ''));
   if (silent.size === run.excuses.size) return attempt(run, options);
@@ -57,12 +60,10 @@ export function checkRun(
 function withReason({ messages }: Contract, { excuses }: SourceRun, verdict: InstanceVerdict): InstanceVerdict {
   const used = [...excuses].filter(([message]) => !((messages[message]?.drawn ?? -1) in verdict.taken));
   const reasons = [...new Set(used.map(([, { reason }]) => reason))].filter(Boolean);
-  return reasons.length === 0
-    ? verdict
-    : { ...verdict, reason: reasons.map((reason) => describeException({ reason })).join(', ') };
+  return reasons.length === 0 ? verdict : withFinding(verdict, excusedBy(reasons));
 }
 
-const TOO_MANY_READINGS = `limit exceeded: ${READINGS_MAX} ways to match the events of one run to its arrows`;
+const TOO_MANY_READINGS = limitExceeded(`${READINGS_MAX} ways to match the events of one run to its arrows`);
 
 function placeAndMonitor(
   contract: Contract,
@@ -83,7 +84,7 @@ function placeAndMonitor(
     .map(([message]) => message);
   const verdict = monitor(contractWithout(absent), { ...run, events }, surroundings, options);
   const isUndecided = isCut && verdict?.outcome === 'violates';
-  return { verdict: isUndecided ? uncheckedVerdict(run, TOO_MANY_READINGS) : verdict, events };
+  return { verdict: isUndecided ? undecidedRun(run, TOO_MANY_READINGS) : verdict, events };
 }
 
 const VARIANTS_MAX = 500;
@@ -117,6 +118,6 @@ function monitor(
   const retried = uncorrelatedRetryableErrors(contract, []);
   const input = { contract, matched, facts, parentIndex: NO_PARENTS, retried, aligned: undefined };
   const { instances, reason } = checkInstances(input, options);
-  if (reason !== null) return uncheckedVerdict({ key, events: [] }, reason);
+  if (reason !== null) return undecidedRun({ key, events: [] }, reason);
   return instances.find(({ outcome }) => outcome !== 'conforms') ?? instances[0];
 }

@@ -1,6 +1,6 @@
 import { holdsConcurrent, type Contract } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import { TERMS_MAX } from '../algebra/terms.ts';
+import { LimitExceeded, TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
 import { checkNestedInstances } from '../correlation/nested-keys.ts';
@@ -27,7 +27,7 @@ export function checkSlices(
 ): CheckedSlices {
   const { termsMax = TERMS_MAX, runsMax = RUNS_MAX } = options;
   const shared = isExpanded(contract) ? null : withinLimits(() => compileFor('check', contract, options));
-  if (typeof shared === 'string') return { instances: [], reason: shared };
+  if (shared instanceof LimitExceeded) return { instances: [], reason: shared.finding };
   const monitorWith = (machine: Machine | null, purpose = 'check'): SliceMonitor =>
     monitorFor(contract, machine, purpose, options);
   // Trial runs must not use up the state limit of the real check.
@@ -49,7 +49,7 @@ export function checkSlices(
       conformAnonymously: (events) => conformAnonymously(contract, events, { monitor: trial(), facts }),
     }),
   );
-  const hasExceededLimit = typeof assignment === 'string';
+  const hasExceededLimit = assignment instanceof LimitExceeded;
   return new CorrelationResolver(contract, facts, {
     monitor: monitorWith(hasExceededLimit && shared !== null ? machineOf(contract, termsMax) : shared),
     createTrialMonitor: trial,

@@ -1,7 +1,7 @@
 /** What a verdict on Kubernetes objects has besides the order of each run: numbers, routes, and what happened instead. */
 import { placeName, type Contract, type ContractMessage } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
-import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
+import { EMPTY_RUN, withViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
 import { compare } from '../matching/compare.ts';
 import type { ClaimResult } from '../monitor/amounts.ts';
 import type { SourceRun } from '../monitor/source-run.ts';
@@ -35,8 +35,7 @@ export function arrowsWithoutRoute(contract: Contract, events: readonly SourcedE
   const violations = messages
     .filter(({ index, match }) => flow?.steps[index]?.action === 'message' && match.when !== 'false')
     .flatMap(violationsOf);
-  const none = { key: {}, run: 1, events: 0, expected: [], excerpt: [], taken: {} };
-  return violations.length === 0 ? [] : [{ ...none, outcome: 'violates', reason: 'topology', violations }];
+  return violations.length === 0 ? [] : [withViolations({ ...EMPTY_RUN, reason: 'topology' }, violations)];
 }
 
 /** The notes on what no run has checked. `--sure` counts them. */

@@ -1,3 +1,4 @@
+import { limitExceeded, type Finding } from '../../verdict/index.ts';
 import type { AlignmentBounds } from '../alignment/align.ts';
 import type { SliceBounds } from './slice-monitor.ts';
 
@@ -40,5 +41,8 @@ export const BATCH_EVENTS = 5_000;
 export const PARTITION_EVENTS_MAX = 1_000_000;
 
 /** The reason for an inconclusive verdict on events that cannot be split into small enough partitions. */
-export const partitionLimitReason = (eventsMax: number): string =>
-  `limit exceeded: more than ${eventsMax} events must be checked together; record the instance key, "parent" or "traceId" on every event, or raise --max-partition-events`;
+export const partitionLimitReason = (eventsMax: number): Finding =>
+  limitExceeded(
+    `more than ${eventsMax} events must be checked together; record the instance key, "parent" or "traceId" on every event, or raise --max-partition-events`,
+    'partitionEventsMax',
+  );

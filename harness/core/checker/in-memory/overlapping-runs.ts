@@ -5,7 +5,7 @@
 import { groupBy } from '../../base/collections/index.ts';
 import { foldName, type Contract } from '../../contract/index.ts';
 import { hasOneDomain, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
-import type { InstanceVerdict, ViolationKind } from '../../verdict/index.ts';
+import { decide, type InstanceVerdict, type ViolationKind } from '../../verdict/index.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
 import { splitRuns, SPLITS_MAX, type SplitStep } from '../correlation/split-runs.ts';
@@ -15,6 +15,7 @@ import { TraceMatcher, type MatchedEvent } from '../matching/matcher.ts';
 import { lettersOf } from '../monitor/instance-letters.ts';
 import type { Findings } from '../summary/findings.ts';
 import { ASSIGNMENT_DEPENDENT_KINDS } from '../violations/downgrade.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
 
 /** Checks some of the events on their own. */
 export type RunCheck = (events: readonly SourcedEvent[]) => readonly InstanceVerdict[];
@@ -61,7 +62,7 @@ function splitInstances(found: Findings, check: RunCheck): readonly InstanceVerd
   if (!instances.some(dependsOnSplit)) return instances;
   const groups = linkedGroups(trace.events);
   const split = withinLimits(() => splitRuns(cachedMachine(contract, 'split'), stepsOf(found, groups), trace.ended));
-  if (typeof split !== 'object') return instances;
+  if (split === undefined || split instanceof LimitExceeded) return instances;
   const checkBy = (runOf: (event: TraceEvent, index: number) => unknown): readonly InstanceVerdict[] =>
     [...groupBy([...trace.events.entries()], ([index, { event }]) => runOf(event, index))]
       .filter(([run]) => run !== undefined)
@@ -103,7 +104,16 @@ function undecided(verdict: InstanceVerdict, reason: string): InstanceVerdict {
   if (!dependsOnSplit(verdict)) return verdict;
   const { key, run, events, taken } = verdict;
   const excerpt = verdict.excerpt.map((line) => ({ ...line, violating: false }));
-  return { key, run, events, taken, outcome: 'inconclusive', reason, violations: [], expected: [], excerpt };
+  return {
+    key,
+    run,
+    events,
+    taken,
+    ...decide([{ kind: 'ambiguous', text: reason }]),
+    violations: [],
+    expected: [],
+    excerpt,
+  };
 }
 
 /** The violations of one event count once. */

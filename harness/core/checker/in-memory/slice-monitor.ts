@@ -1,14 +1,14 @@
 /** Chooses the compiled contract for each instance, and hands both to the monitor. */
 import type { Contract } from '../../contract/index.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
-import { TERMS_MAX } from '../algebra/terms.ts';
+import { LimitExceeded, TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
 import type { Machine } from '../automaton/step.ts';
 import type { SliceMonitor } from '../correlation/trial.ts';
 import { checkWithExceptions } from '../monitor/exceptions.ts';
 import { RUNS_MAX } from '../monitor/instance-monitor.ts';
-import { uncheckedVerdict } from '../monitor/instance.ts';
+import { undecidedRun } from '../monitor/instance.ts';
 import { checkMembers } from '../replicas/check-members.ts';
 import { hasEach } from '../slicing/expand-each.ts';
 import { withOwnCalls } from '../slicing/own-calls.ts';
@@ -53,7 +53,7 @@ function sliceMonitor(
       const compiled = machine && getOrCompute(machines, variant, () => compileFor(purpose, variant, options));
       return compiled === null ? expanded(variant, part, facts.order, options) : { machine: compiled, part };
     });
-    if (typeof own === 'string') return [uncheckedVerdict(part, own)];
+    if (own instanceof LimitExceeded) return [undecidedRun(part, own.finding)];
     return checkWithExceptions(own.machine, own.part, {
       ...facts,
       runs: { left, max: runsMax },
@@ -68,8 +68,8 @@ function membersMonitor(contract: Contract, purpose: string, options: SliceBound
   const monitors = new Map<Contract, SliceMonitor>();
   const monitorOf = (variant: Contract): SliceMonitor => {
     const machine = hasEach(variant) ? null : withinLimits(() => compileFor(purpose, variant, options));
-    return typeof machine === 'string'
-      ? (part) => [uncheckedVerdict(part, machine)]
+    return machine instanceof LimitExceeded
+      ? (part) => [undecidedRun(part, machine.finding)]
       : sliceMonitor(variant, machine, purpose, options);
   };
   return (part, facts, left) =>

@@ -1,7 +1,7 @@
 /** Compares what a diagram says about replicas with the numbers of a run. */
 import { counted } from '../../base/text/index.ts';
 import type { Balance, Contract, FlowStep } from '../../contract/index.ts';
-import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
+import { withViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
 import { nameArrow } from '../violations/messages.ts';
 import type { Amounts, SourceRun } from './source-run.ts';
 
@@ -44,8 +44,7 @@ export function withFalseClaims(
       },
     ];
   });
-  if (violations.length === 0) return verdict;
-  return { ...verdict, outcome: 'violates', violations: [...verdict.violations, ...violations] };
+  return withViolations(verdict, violations);
 }
 
 function checkGuard({ guard }: FlowStep, { shortfall }: Amounts): Result {

@@ -1,7 +1,7 @@
-import type { Contract, ContractException, Node } from '../../contract/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
+import type { Contract, Node } from '../../contract/index.ts';
+import { describeException, exceptionsOf, excusedBy, withFinding, type InstanceVerdict } from '../../verdict/index.ts';
 import { rewrite } from '../algebra/overlapping-loops.ts';
-import { TERMS_MAX } from '../algebra/terms.ts';
+import { LimitExceeded, TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
 import type { Machine } from '../automaton/step.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
@@ -17,7 +17,7 @@ import {
   triggeredBy,
   type Excuses,
 } from './excused-events.ts';
-import { checkInstance, uncheckedVerdict } from './instance.ts';
+import { checkInstance, undecidedRun } from './instance.ts';
 import { trialFacts, type TraceFacts } from './trace-facts.ts';
 
 /** Checks one instance. If it does not conform as it is, the exceptions that its events trigger apply (docs/reference/exceptions.md). */
@@ -61,7 +61,7 @@ function applyExceptions(
     machine,
     omitting.flatMap(({ omit }) => omit).filter((message) => !unanswered.has(message)),
   );
-  if (typeof relaxed === 'string') return [uncheckedVerdict(slice, relaxed)];
+  if (relaxed instanceof LimitExceeded) return [undecidedRun(slice, relaxed.finding)];
 
   // Only an event with the full key can stop a run. With the key [deployment, pod], for example, scaling the deployment
   // to zero must not excuse each of its pods.
@@ -70,27 +70,23 @@ function applyExceptions(
     .flatMap((event) => triggeredBy(contract, event))
     .filter(({ stop }) => stop);
   const stops = stopping.length > 0 && unanswered.size === 0 && isCleanPrefix(relaxed, reduced, facts);
-  const reason = [...new Set([...used, ...omitting, ...(stops ? stopping : [])])].map(describeException).join(', ');
+  const applied = new Set([...used, ...omitting, ...(stops ? stopping : [])]);
+  const finding = excusedBy([...applied].map(({ reason }) => reason));
   return checkInstance(relaxed, reduced, stops ? asPrefix(facts) : facts).map((verdict) => {
     const isAllowed = verdict.outcome === 'conforms' || (stops && verdict.outcome === 'incomplete');
-    return isAllowed ? { ...verdict, outcome: 'conforms', reason, expected: [], excerpt: [] } : verdict;
+    return isAllowed ? { ...withFinding(verdict, finding), expected: [], excerpt: [] } : verdict;
   });
 }
 
 /** One note for each exception that was applied, so that a pass never hides it. */
 export function exceptionNotes({ exceptions = [], flow }: Contract, instances: readonly InstanceVerdict[]): string[] {
+  const applied = new Set(instances.flatMap(exceptionsOf));
   if (flow !== undefined)
-    return [...new Set(instances.flatMap(({ reason }) => reason?.match(/exception "[^"]*"/g) ?? []))].map(
-      (text) => `some runs conform under the ${text}`,
-    );
+    return [...applied].map((reason) => `some runs conform under the ${describeException(reason)}`);
   return exceptions
-    .map(describeException)
-    .filter((text) => instances.some(({ reason }) => reason?.includes(text) === true))
-    .map((text) => `some instances conform under the binding's ${text}`);
+    .filter(({ reason }) => applied.has(reason))
+    .map(({ reason }) => `some instances conform under the binding's ${describeException(reason)}`);
 }
-
-/** An exception as a verdict names it. */
-export const describeException = ({ reason }: Pick<ContractException, 'reason'>): string => `exception "${reason}"`;
 
 function isOnlyTrigger({ messages, wrongStatus, rules }: MatchedEvent): boolean {
   if (rules?.exceptions === undefined || rules.ends || rules.second !== null) return false;
@@ -134,7 +130,7 @@ function isCleanPrefix(machine: Machine, slice: Slice, facts: TraceFacts): boole
 }
 
 /** The compiled contract in which these messages and their replies are optional, or the limit that compiling exceeded. */
-function withOptionalMessages(machine: Machine, messages: readonly number[]): Machine | string {
+function withOptionalMessages(machine: Machine, messages: readonly number[]): Machine | LimitExceeded {
   if (messages.length === 0) return machine;
   const { contract, originals } = machine;
   const isListed = (message: number): boolean => messages.includes(originals?.get(message) ?? message);

@@ -1,6 +1,12 @@
 import type { Contract } from '../../contract/index.ts';
 import type { ProvenOrder } from '../../trace/index.ts';
-import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
+import {
+  withFinding,
+  withViolations,
+  type Finding,
+  type InstanceVerdict,
+  type Violation,
+} from '../../verdict/index.ts';
 import { isChain } from '../automaton/letters.ts';
 import { groupBy } from '../../base/collections/index.ts';
 import { quote } from '../violations/excerpt.ts';
@@ -28,12 +34,7 @@ function reportOverlaps(
     }
     if (other === undefined || other.last.position < interval.last.position) holders.set(interval.fragment, interval);
   }
-  return instances.map((instance) => {
-    const violations = violationsByRun.get(instance);
-    return violations === undefined
-      ? instance
-      : { ...instance, outcome: 'violates', violations: [...instance.violations, ...violations] };
-  });
+  return instances.map((instance) => withViolations(instance, violationsByRun.get(instance) ?? []));
 }
 
 /**
@@ -75,13 +76,14 @@ export function checkMutualExclusion(
   const uncertain = new Set((hasInconclusive ? intervals : [...unordered]).map(({ verdict }) => verdict));
   const checked = reportOverlaps(contract, instances, proven);
   return checked.map((verdict, index) =>
-    verdict.outcome === 'violates' || !uncertain.has(instances[index] ?? verdict)
-      ? verdict
-      : { ...verdict, outcome: 'inconclusive', reason: UNORDERED_REASON },
+    uncertain.has(instances[index] ?? verdict) ? withFinding(verdict, UNORDERED) : verdict,
   );
 }
 
-const UNORDERED_REASON = 'the trace does not show whether two instances were in an exclusive critical fragment at once';
+const UNORDERED: Finding = {
+  kind: 'ambiguous',
+  text: 'the trace does not show whether two instances were in an exclusive critical fragment at once',
+};
 
 function isOrdered(intervals: readonly RunInterval[], order: ProvenOrder): boolean {
   if (new Set(intervals.map(({ verdict }) => verdict)).size < 2) return true;

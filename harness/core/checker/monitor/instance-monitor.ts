@@ -1,5 +1,5 @@
 import type { SourcedEvent } from '../../trace/index.ts';
-import type { InstanceVerdict, Outcome, Violation } from '../../verdict/index.ts';
+import { decide, type Finding, type InstanceVerdict, type Outcome, type Violation } from '../../verdict/index.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
 import { TAGS_MAX } from '../automaton/in-flight-tags.ts';
 import { startsLate } from '../automaton/late-start.ts';
@@ -89,7 +89,8 @@ export class InstanceMonitor {
         for (const { index } of this.#context.slice.events) this.#facts.accounted?.add(index);
         break;
       }
-      if (!this.#feed(letter, isKeyed)) return [...this.#verdicts, this.#inconclusive('begun before the trace')];
+      if (!this.#feed(letter, isKeyed))
+        return [...this.#verdicts, this.#undecided({ kind: 'begun-before', text: 'begun before the trace' })];
       const { violations, isEmpty } = this.#run;
       if (this.#facts.outcomeOnly === true && violations.length > 0)
         return [...this.#verdicts, this.#verdict('violates')];
@@ -103,10 +104,13 @@ export class InstanceMonitor {
   }
 
   /** The verdicts after a limit was exceeded. Violations found until then still count. */
-  abort(reason: string): InstanceVerdict[] {
+  abort(finding: Finding): InstanceVerdict[] {
     this.#run.resolveMatches();
     const violations = this.#run.isEmpty ? [] : this.#diagnose(false);
-    const last = violations.length === 0 ? this.#inconclusive(reason) : this.#violates(violations, { reason });
+    const last =
+      violations.length === 0
+        ? this.#undecided(finding)
+        : this.#violates(violations, { reason: finding.text, finding });
     return [...this.#verdicts, last];
   }
 
@@ -175,7 +179,7 @@ export class InstanceMonitor {
 
   #checkRunLimit(): void {
     const { left, max } = this.#facts.runs ?? { left: RUNS_MAX, max: RUNS_MAX };
-    if (this.#run.isEmpty && this.#verdicts.length >= left) throw new LimitExceeded(`${max} runs`);
+    if (this.#run.isEmpty && this.#verdicts.length >= left) throw new LimitExceeded(`${max} runs`, 'runsMax');
   }
 
   #reportSkipped(letter: Letter, isDeclined: boolean): void {
@@ -243,7 +247,9 @@ export class InstanceMonitor {
     const violations = this.#diagnose(isComplete);
     if (violations.length === 0) violations.push(...this.#wrongValues());
     if (violations.length > 0) return this.#violates(violations);
-    if (run.accepts) return timing?.unproven == null ? this.#verdict('conforms') : this.#inconclusive(timing.unproven);
+    if (run.accepts && timing?.unproven != null)
+      return this.#undecided({ kind: 'missing-evidence', text: timing.unproven });
+    if (run.accepts) return this.#verdict('conforms');
     const expected = nextArrows(this.#machine, run).arrows;
     return this.#verdict('incomplete', { expected, excerpt: runExcerpt(this.#context, run) });
   }
@@ -320,8 +326,9 @@ export class InstanceMonitor {
     return this.#verdict('violates', { ...details, violations, excerpt });
   }
 
-  #inconclusive(reason: string): InstanceVerdict {
-    return this.#verdict('inconclusive', { reason, excerpt: runExcerpt(this.#context, this.#run) });
+  #undecided(finding: Finding): InstanceVerdict {
+    const decision = decide([finding]);
+    return this.#verdict(decision.outcome, { ...decision, excerpt: runExcerpt(this.#context, this.#run) });
   }
 
   /** Builds the verdict of the current run, and marks its events as accounted for. */

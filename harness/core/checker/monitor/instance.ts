@@ -1,10 +1,11 @@
-import type { InstanceVerdict } from '../../verdict/index.ts';
+import { decide, EMPTY_RUN, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import type { Letter, Machine } from '../automaton/step.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { findOrderAmbiguity, ambiguousVerdict, type PartiallyOrderedInstance } from '../partial-order/decide.ts';
 import { hasFullKey, type Slice } from '../slicing/slices.ts';
 import { excerptAround } from '../violations/excerpt.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
 import { taggedLetters } from './instance-letters.ts';
 import { InstanceMonitor, VIOLATIONS_MAX } from './instance-monitor.ts';
 import { searchEarlierSends } from './send-search.ts';
@@ -20,7 +21,7 @@ export function checkInstance(machine: Machine, slice: Slice, facts: TraceFacts)
   const tryWithout = (replies: ReadonlySet<MatchedEvent>): InstanceVerdict[] =>
     checkWithinLimits({ machine, slice: without(replies), facts: { ...trialFacts(facts), outcomeOnly: true } });
   const undrawn = withinLimits(() => undrawnReplies(machine, slice, tryWithout));
-  if (typeof undrawn === 'string') return [uncheckedVerdict(slice, undrawn)];
+  if (undrawn instanceof LimitExceeded) return [undecidedRun(slice, undrawn.finding)];
   for (const { index } of undrawn) facts.accounted?.add(index);
   const verdicts = checkWithinLimits({ machine, slice: without(undrawn), facts });
   // If the check stopped early, all events are marked as accounted for. Otherwise the unchecked ones would be reported
@@ -34,17 +35,16 @@ const withoutArrows = (event: MatchedEvent): MatchedEvent[] =>
   event.rules === undefined ? [] : [{ ...event, messages: [], wrongStatus: [], rules: { ...event.rules, denied: [] } }];
 
 /** The verdict for an instance that could not be checked. */
-export const uncheckedVerdict = ({ key, events }: Slice, reason: string): InstanceVerdict => ({
+export const undecidedRun = ({ key, events }: Slice, finding: Finding): InstanceVerdict => ({
+  ...EMPTY_RUN,
   key: Object.fromEntries(key),
-  run: 1,
-  outcome: 'inconclusive',
-  reason,
-  events: 0,
-  violations: [],
-  expected: [],
+  ...decide([finding]),
   excerpt: excerptAround(events, null, () => null),
-  taken: {},
 });
+
+/** The verdict for an instance whose events have several readings. */
+export const uncheckedVerdict = (slice: Slice, text: string): InstanceVerdict =>
+  undecidedRun(slice, { kind: 'ambiguous', text });
 
 const stoppedEarly = ({ reason, violations }: InstanceVerdict): boolean =>
   reason !== undefined || violations.length >= VIOLATIONS_MAX;
@@ -56,10 +56,10 @@ function checkWithinLimits(context: InstanceContext): InstanceVerdict[] {
     monitor = new InstanceMonitor(context, letters);
     return checkOrderDependence(context, letters) ?? monitor.check();
   });
-  if (typeof checked !== 'string') return checked;
+  if (!(checked instanceof LimitExceeded)) return checked;
   // Describing the violations found so far may exceed a limit too.
-  const aborted = withinLimits(() => monitor?.abort(checked));
-  return Array.isArray(aborted) ? aborted : [uncheckedVerdict(context.slice, checked)];
+  const aborted = withinLimits(() => monitor?.abort(checked.finding));
+  return Array.isArray(aborted) ? aborted : [undecidedRun(context.slice, checked.finding)];
 }
 
 /** The letters of the instance, with unobserved sends placed where they give the best outcome. */

@@ -42,9 +42,9 @@ export function searchEarlierSends(
   const rankOf = (variant: readonly Letter[]): number =>
     Math.max(...check(variant).map(({ outcome }) => BY_RECHECK_PREFERENCE.indexOf(outcome)));
   const rank = withinLimits(() => rankOf(letters));
-  if (typeof rank === 'string' || rank === 0) return letters;
+  if (rank instanceof LimitExceeded || rank === 0) return letters;
   const violates = BY_RECHECK_PREFERENCE[rank] === 'violates';
-  const search = (recordedSends: ReadonlySet<number>): readonly Letter[] | string => {
+  const search = (recordedSends: ReadonlySet<number>): readonly Letter[] | LimitExceeded => {
     const relaxed = letters.map((letter): Letter => ({
       ...letter,
       recordedSends,
@@ -62,8 +62,9 @@ export function searchEarlierSends(
   };
   // Where not every send can be tried, participants are trusted to go on recording as they have so far.
   const exhaustive = isSmall ? search(new Set()) : undefined;
-  const better = typeof exhaustive === 'object' ? exhaustive : search(recordedSendsOf(letters, machine));
-  if (typeof better !== 'string') return better;
+  if (exhaustive !== undefined && !(exhaustive instanceof LimitExceeded)) return exhaustive;
+  const better = search(recordedSendsOf(letters, machine));
+  if (!(better instanceof LimitExceeded)) return better;
   if (violates) throw new LimitExceeded('too many possible send positions for receipt-only events');
   return letters;
 }

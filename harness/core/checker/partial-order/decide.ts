@@ -1,6 +1,6 @@
 import type { Contract } from '../../contract/index.ts';
 import { hasOneDomain, proveOrder, type ProvenOrder, type SourcedEvent } from '../../trace/index.ts';
-import type { Excerpt, InstanceVerdict } from '../../verdict/index.ts';
+import { decide, limitExceeded, type Excerpt, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
 import { PartialOrder, unorderedNeighbours } from '../automaton/letters.ts';
 import type { TransitionContext } from '../automaton/run-state.ts';
 import { candidatesOf, occurrencesOf, type Letter, type Machine } from '../automaton/step.ts';
@@ -32,23 +32,31 @@ export interface OrderAmbiguity {
   readonly events: readonly MatchedEvent[];
 }
 
-/** The happens-before order, null for a single clock domain, or the reason why the order cannot be computed. */
-export const orderOfTrace = (events: readonly SourcedEvent[]): ProvenOrder | string | null =>
+/** `proven` is null for a single clock domain, or if there is a `reason` why the order cannot be computed. */
+interface FoundOrder {
+  readonly proven: ProvenOrder | null;
+  readonly reason: Finding | null;
+}
+
+/** The happens-before order of a trace. */
+export const orderOfTrace = (events: readonly SourcedEvent[]): FoundOrder =>
   getOrCompute(orderCache, events, () => findOrder(events));
 
 /** Cached because one trace is checked against many contracts. */
-const orderCache = new WeakMap<readonly SourcedEvent[], ProvenOrder | string | null>();
+const orderCache = new WeakMap<readonly SourcedEvent[], FoundOrder>();
 
-function findOrder(events: readonly SourcedEvent[]): ProvenOrder | string | null {
-  if (hasOneDomain(events)) return null;
+function findOrder(events: readonly SourcedEvent[]): FoundOrder {
+  if (hasOneDomain(events)) return { proven: null, reason: null };
   const proof = proveOrder(events);
   switch (proof.kind) {
     case 'order':
-      return proof.order;
+      return { proven: proof.order, reason: null };
     case 'bound':
-      return `limit exceeded: ${proof.bound}`;
-    case 'contradiction':
-      return `the trace contradicts itself: ${locationOf(proof.event)} would have to happen before itself`;
+      return { proven: null, reason: limitExceeded(proof.bound) };
+    case 'contradiction': {
+      const text = `the trace contradicts itself: ${locationOf(proof.event)} would have to happen before itself`;
+      return { proven: null, reason: { kind: 'unused-evidence', text } };
+    }
   }
 }
 
@@ -94,8 +102,7 @@ export function ambiguousVerdict(
   return {
     key: Object.fromEntries(slice.key),
     run: 1,
-    outcome: 'inconclusive',
-    reason,
+    ...decide([{ kind: 'ambiguous', text: reason }]),
     events: verdicts.reduce((sum, verdict) => sum + verdict.events, 0),
     violations: [],
     expected: [],

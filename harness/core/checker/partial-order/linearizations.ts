@@ -33,7 +33,8 @@ export function searchLinearizations(setting: TransitionContext, order: PartialO
   const steps = new InstanceTransitions(setting, order.letters);
   let statesLeft = statesMax;
   const countState = (): void => {
-    if (--statesLeft < 0) throw new LimitExceeded(`${statesMax} states in the search over unordered events`);
+    if (--statesLeft < 0)
+      throw new LimitExceeded(`${statesMax} states in the search over unordered events`, 'orderStatesMax');
   };
   if (!order.letters.some(needsMultiRunModel)) {
     const found = search(order, steps, singleRunModel(setting, order, steps), countState);

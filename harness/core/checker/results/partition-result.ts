@@ -1,7 +1,7 @@
 import type { CodeSite } from '../../trace/index.ts';
 import type { SourcedEvent, TestStatus } from '../../trace/index.ts';
 import type { PathKind } from '../../contract/index.ts';
-import type { InstanceVerdict, QuotedEvent, NewStep, UndrawnWrite } from '../../verdict/index.ts';
+import type { Finding, InstanceVerdict, NewStep, QuotedEvent, UndrawnWrite } from '../../verdict/index.ts';
 import type { Counted } from '../summary/counted.ts';
 import type { LatencyCounts } from './latency-histogram.ts';
 
@@ -46,6 +46,8 @@ export interface Items {
   readonly unlisted: InstanceVerdict;
   /** Why the verdict cannot be a pass. */
   readonly reasons: string;
+  /** The findings behind `reasons`, with the same keys. The results of releases up to 0.7.0 lack them. */
+  readonly findings: Finding;
   readonly totals: Total;
   /** With recorded calls: what is known about arrows and tests, beyond the instances. */
   readonly layers: LayerFact;

@@ -1,4 +1,4 @@
-import type { InstanceVerdict, Outcome } from '../../verdict/index.ts';
+import { EMPTY_RUN, type Finding, type InstanceVerdict, type Outcome } from '../../verdict/index.ts';
 import { UNMATCHED_ROWS } from '../summary/unmatched.ts';
 import { LatencyHistogram } from './latency-histogram.ts';
 import type { Items, PartitionResult, Row, Total } from './partition-result.ts';
@@ -69,8 +69,9 @@ export class ResultBuilder {
     if (count > 0) this.count('totals', total, total, count);
   }
 
-  addReason(reason: string): void {
-    this.count('reasons', reason, reason);
+  addReason(finding: Finding): void {
+    this.count('reasons', finding.text, finding.text);
+    this.count('findings', finding.text, finding);
   }
 
   addInstance(instance: InstanceVerdict): void {
@@ -88,7 +89,7 @@ export class ResultBuilder {
   }
 
   addUnlisted(
-    { outcome, reason, events, taken, sharedChoices, violations: all }: InstanceVerdict,
+    { outcome, finding, reason, events, taken, sharedChoices, violations: all }: InstanceVerdict,
     count: number,
   ): void {
     const violations = all.map(({ kind, arrow, mustFollow }) => ({
@@ -107,7 +108,8 @@ export class ResultBuilder {
       violations,
       ...(outcome === 'conforms' && reason !== undefined && { reason }),
     };
-    this.count('unlisted', JSON.stringify(profile), { key: {}, run: 1, expected: [], excerpt: [], ...profile }, count);
+    const example = { ...EMPTY_RUN, ...profile, ...(finding?.kind === 'excused' && { finding }) };
+    this.count('unlisted', JSON.stringify(profile), example, count);
   }
 
   latenciesOf(arrow: number): LatencyHistogram {

@@ -1,6 +1,6 @@
 /** Reports each reply that was sent while a nested call was still open. */
 import type { Contract } from '../../contract/index.ts';
-import type { InstanceVerdict, Violation } from '../../verdict/index.ts';
+import { EMPTY_RUN, withViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import type { FoundRuns } from '../../source.ts';
 import { messageText } from '../summary/arrow-names.ts';
@@ -52,23 +52,13 @@ function withUnawaited(
       });
     if (violations[0] === undefined) return instance;
     const excerpt =
-      instance.outcome === 'violates'
+      instance.outcome === 'violates' || instance === ANONYMOUS
         ? instance.excerpt
         : excerptAround(events, violations[0].event, ({ messages }) => arrowOf(messages[0]));
-    return { ...instance, outcome: 'violates', violations: [...instance.violations, ...violations], excerpt };
+    return { ...withViolations(instance, violations), excerpt };
   };
   const failed = instances.map((instance) => (pending.size === 0 ? instance : fail(instance, eventsOf(instance))));
   return [...failed, ...[...pending.values()].map(({ call, reply }) => fail(ANONYMOUS, [call, reply]))];
 }
 
-const ANONYMOUS: InstanceVerdict = {
-  key: {},
-  run: 1,
-  isUnnamed: true,
-  outcome: 'violates',
-  events: 0,
-  violations: [],
-  expected: [],
-  excerpt: [],
-  taken: {},
-};
+const ANONYMOUS: InstanceVerdict = { ...EMPTY_RUN, isUnnamed: true };

@@ -153,7 +153,12 @@ function offerEntryStatus(
   const value = statuses.length > 1 ? `[${statuses.join(', ')}]` : statuses.join();
   const fix = `if the diagram is not meant to cover such requests, add \`entryStatus: ${value}\` to the binding`;
   warnings.add(
-    { key: 'a request returned an error that the diagram does not show', fix, isUnchecked: false },
+    {
+      key: 'a request returned an error that the diagram does not show',
+      fix,
+      isUnchecked: false,
+      topic: 'entry-status',
+    },
     failed.sourced,
   );
 }

@@ -1,9 +1,18 @@
 import { ExpressionErrors, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
-import type { InstanceVerdict, SpecVerdict } from '../../verdict/index.ts';
+import {
+  asNotes,
+  EMPTY_RUN,
+  limitExceeded,
+  withFinding,
+  withNotes,
+  withViolations,
+  type InstanceVerdict,
+  type SpecVerdict,
+} from '../../verdict/index.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
-import { uncheckedVerdict } from '../monitor/instance.ts';
+import { undecidedRun } from '../monitor/instance.ts';
 import { VIOLATIONS_MAX } from '../monitor/instance-monitor.ts';
 import { expandEach, hasEach } from '../slicing/expand-each.ts';
 import { parentIndexOf } from '../slicing/key-propagation.ts';
@@ -12,13 +21,13 @@ import { assemble } from '../summary/assemble.ts';
 import { withExpressionErrors } from '../summary/expression-errors.ts';
 import type { Findings } from '../summary/findings.ts';
 import { notConnected, notDrawn } from '../summary/unmatched.ts';
+import { LimitExceeded } from '../algebra/terms.ts';
 import { wrongStatuses } from './event-violations.ts';
 import { matchLogs, type MatchedLog, lifelinesOfLog } from './events.ts';
 import { InstanceChecker, POSSIBLE } from './instance.ts';
 import { misplacedText, separateMisplaced } from './misplaced.ts';
 import type { CheckLogsOptions } from './model.ts';
-import { unobservablePreconditions } from './preconditions.ts';
-import { runWarnings, uncheckedRules, logWarnings } from './warnings.ts';
+import { runWarnings, logWarnings } from './warnings.ts';
 
 export type { CheckLogsOptions };
 
@@ -71,24 +80,12 @@ export function checkLogs(
       errors.remarks(),
     ),
   );
-  const isVacuous = verdict.outcome === 'vacuous' && misplaced.length > 0;
-  const remarks = [
-    ...verdict.remarks,
-    ...(isVacuous ? [] : misplaced),
-    ...logWarnings(contract, logs, matchedLogs),
-    ...runWarnings(contract, instances),
-  ];
-  if (isVacuous) return { ...verdict, remarks, reason: misplaced.join('; ') };
-  const unchecked =
-    (verdict.unchecked ?? 0) +
-    (uncheckedRules(contract).length > 0 ? 1 : 0) +
-    (unobservablePreconditions(contract, matchedLogs).length > 0 ? 1 : 0);
-  return {
-    ...verdict,
-    remarks,
-    ...(unchecked === 0 ? {} : { unchecked }),
-    ...(verdict.outcome === 'conforms' ? { reason: POSSIBLE } : {}),
-  };
+  const notes = [...logWarnings(contract, logs, matchedLogs), ...asNotes(runWarnings(contract, instances))];
+  if (verdict.outcome !== 'vacuous' || misplaced.length === 0)
+    return withFinding(withNotes(verdict, [...asNotes(misplaced), ...notes]), POSSIBLE);
+  // Nothing at all was checked, so no note counts as an unchecked part.
+  const noted = withNotes(verdict, asNotes(notes.map(({ text }) => text)));
+  return withFinding(noted, { kind: 'nothing-matched', text: misplaced.join('; ') });
 }
 
 /** Explains why these log names do not fit the contract's participants. Returns null if they do. */
@@ -134,7 +131,7 @@ function checkInstances(
     contract,
     logs.map(({ name }) => name),
   );
-  if (problem !== null) return { instances: [], reason: problem };
+  if (problem !== null) return { instances: [], reason: { kind: 'unused-evidence', text: problem } };
   if (inside.length === 0) return { instances: [], reason: null };
   const [key, events] = keyedByTrace(contract, inside);
   const parentIndex = parentIndexOf(
@@ -142,7 +139,7 @@ function checkInstances(
   );
   const { slices, bound } = slice(key, events, { instancesMax: options.bounds?.instancesMax, parentIndex });
   const reusable = hasEach(contract) ? null : withinLimits(() => new InstanceChecker(contract, logs, options));
-  if (typeof reusable === 'string') return { instances: [], reason: reusable };
+  if (reusable instanceof LimitExceeded) return { instances: [], reason: reusable.finding };
   const instances = slices.map((instance): InstanceVerdict => {
     const isOnlyInstance = slices.length === 1;
     // An instance that exceeds a limit does not affect the others.
@@ -152,9 +149,13 @@ function checkInstances(
       const checker = new InstanceChecker(expanded.contract, logs, options, expanded.originals);
       return checker.check({ key: instance.key, events: expanded.events }, isOnlyInstance);
     });
-    return typeof verdict === 'string' ? uncheckedVerdict(instance, verdict) : verdict;
+    return verdict instanceof LimitExceeded ? undecidedRun(instance, verdict.finding) : verdict;
   });
-  return { instances, shared: sharedEvents(slices), reason: bound === null ? null : `limit exceeded: ${bound}` };
+  return {
+    instances,
+    shared: sharedEvents(slices),
+    reason: bound === null ? null : limitExceeded(bound, 'instancesMax'),
+  };
 }
 
 /** The matched events that have no key value, if there are several instances. */
@@ -171,17 +172,5 @@ function anonymousViolations(contract: Contract, shared: readonly MatchedEvent[]
   const violations = wrongStatuses(contract, shared).slice(0, VIOLATIONS_MAX);
   if (violations.length === 0) return [];
   const excerpt = violations.flatMap(({ event, arrow }) => (event === null ? [] : [{ event, arrow, violating: true }]));
-  return [
-    {
-      key: {},
-      isUnnamed: true,
-      run: 1,
-      outcome: 'violates',
-      events: violations.length,
-      violations,
-      expected: [],
-      excerpt,
-      taken: {},
-    },
-  ];
+  return [withViolations({ ...EMPTY_RUN, isUnnamed: true, events: violations.length, excerpt }, violations)];
 }

@@ -1,5 +1,13 @@
 import { nodesOf, type Contract } from '../../contract/index.ts';
-import type { Alignment, InstanceVerdict } from '../../verdict/index.ts';
+import {
+  decide,
+  EMPTY_RUN,
+  limitExceeded,
+  withViolations,
+  type Alignment,
+  type Finding,
+  type InstanceVerdict,
+} from '../../verdict/index.ts';
 import { isReceipt, messageOf } from '../algebra/ordering.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { hasAnyKeyValue, hasFullKey, type Slice } from '../slicing/slices.ts';
@@ -15,8 +23,8 @@ import { preconditionViolations } from './preconditions.ts';
 import type { SearchResult } from './search.ts';
 
 /** The reasons in a conforming verdict: some interleaving conforms, but it may not be the one that happened. */
-export const POSSIBLE = 'possible';
-export const POSSIBLE_RUNS = 'possible, as several runs';
+export const POSSIBLE: Finding = { kind: 'possible-run', text: 'possible' };
+const POSSIBLE_RUNS: Finding = { kind: 'possible-runs', text: 'possible, as several runs' };
 
 const NOT_ALIGNED: Alignment = {
   kind: 'not-computed',
@@ -72,12 +80,9 @@ export class InstanceChecker {
     if (result !== singleRun && contract.runs === 'once')
       violations.push(secondRunViolation(model, entries, singleRun));
     const base = {
+      ...EMPTY_RUN,
       key: Object.fromEntries(key),
-      run: 1,
       events: new Set(recorded.map(({ index }) => index)).size,
-      violations: [],
-      expected: [],
-      excerpt: [],
       taken,
     };
     const [first] = violations;
@@ -86,13 +91,12 @@ export class InstanceChecker {
       const { violation, log } =
         guard === null ? diagnose(model, entries, result.furthest) : { violation: guard, log: null };
       const excerpt = excerptOf(contract, entries, first ?? violation, first === undefined ? log : null);
-      return { ...base, outcome: 'violates', violations: [...violations, violation], alignment: NOT_ALIGNED, excerpt };
+      return { ...withViolations(base, [...violations, violation]), alignment: NOT_ALIGNED, excerpt };
     }
     if (first !== undefined)
-      return { ...base, outcome: 'violates', violations, excerpt: excerptOf(contract, entries, first) };
-    return result.outcome === 'inconclusive'
-      ? { ...base, outcome: 'inconclusive', reason: `limit exceeded: ${result.bound}` }
-      : { ...base, outcome: 'conforms', reason: result === singleRun ? POSSIBLE : POSSIBLE_RUNS };
+      return { ...withViolations(base, violations), excerpt: excerptOf(contract, entries, first) };
+    if (result.outcome === 'inconclusive') return { ...base, ...decide([limitExceeded(result.bound, result.option)]) };
+    return { ...base, ...decide([result === singleRun ? POSSIBLE : POSSIBLE_RUNS]) };
   }
 
   /** If the plain contract fails, tries again allowing each send of a crossed arrow to be lost. */

@@ -1,3 +1,4 @@
+import type { LimitOption } from '../../verdict/index.ts';
 import type { Deriver } from '../algebra/derivative.ts';
 import { NONE, type OccurrenceSet } from '../algebra/occurrence-sets.ts';
 import { LimitExceeded, FAIL, type Term, type TermTable } from '../algebra/terms.ts';
@@ -20,7 +21,7 @@ export type SearchResult =
   | { readonly outcome: 'conforms' }
   /** `furthest` has the position in each log after the longest conforming prefix found. */
   | { readonly outcome: 'violates'; readonly furthest: readonly number[] }
-  | { readonly outcome: 'inconclusive'; readonly bound: string };
+  | { readonly outcome: 'inconclusive'; readonly bound: string; readonly option?: LimitOption | undefined };
 
 /** The residual terms that are reachable at one vector of log positions. */
 interface State {
@@ -59,8 +60,8 @@ export class MultiTraceChecker {
       return find(statesMax);
     } catch (error) {
       if (!(error instanceof LimitExceeded)) throw error;
-      const bound = error.bound === 'steps of the search' ? `${stepsMax} ${error.bound}` : error.bound;
-      return { outcome: 'inconclusive', bound };
+      const bound = deriver.stepsLeft < 0 ? `${stepsMax} ${error.bound}` : error.bound;
+      return { outcome: 'inconclusive', bound, option: error.finding.option };
     } finally {
       deriver.allowSteps(Infinity);
     }

@@ -1,11 +1,11 @@
 import type { Contract } from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
+import { asNotes, type InstanceVerdict, type Note } from '../../verdict/index.ts';
 import { needsComparison } from '../matching/placeholder-values.ts';
 import { ASSIGNMENT_DEPENDENT_KINDS } from '../violations/downgrade.ts';
 import { nameArrow } from '../violations/messages.ts';
 import { type MatchedLog, lifelinesOfLog } from './events.ts';
-import { hasBoundedRuns, POSSIBLE_RUNS } from './instance.ts';
+import { hasBoundedRuns } from './instance.ts';
 import { unobservablePreconditions } from './preconditions.ts';
 
 /** Warns about unusable or absent logs, and about the parts of the contract that were not checked. */
@@ -13,7 +13,7 @@ export function logWarnings(
   contract: Contract,
   logs: ReadonlyMap<string, Trace>,
   matchedLogs: readonly MatchedLog[],
-): string[] {
+): Note[] {
   const unknown = [...logs.keys()].filter((name) => lifelinesOfLog(contract, name) === null);
   const logged = new Set([...logs.keys()].flatMap((name) => lifelinesOfLog(contract, name) ?? []));
   const hidden = contract.lifelines.filter((_, index) => !logged.has(index)).map(({ id }) => id);
@@ -21,13 +21,16 @@ export function logWarnings(
   const unobservable = unobservablePreconditions(contract, matchedLogs).map((message) =>
     nameArrow(contract.drawn, contract.messages[message]?.drawn ?? null),
   );
-  return [
+  const aboutLogs = [
     ...unknown.map((name) => `the log "${name}" belongs to no participant of this diagram`),
     ...emptyLogWarning([...logs].flatMap(([name, { events }]) => (events.length === 0 ? [name] : []))),
     ...(hidden.length === 0 ? [] : [`unobserved, because they have no log: ${hidden.join(', ')}`]),
+  ];
+  const unchecked = [
     ...(unobservable.length === 0 ? [] : [`no log could record these preconditions: ${unobservable.join(', ')}`]),
     ...(skipped.length === 0 ? [] : [`not checked without a common clock: ${skipped.join(', ')}`]),
   ];
+  return [...asNotes(aboutLogs), ...asNotes(unchecked, { isUnchecked: true })];
 }
 
 /** An empty log is valid, but the user may have named the wrong file. */
@@ -37,7 +40,7 @@ function emptyLogWarning(names: readonly string[]): string[] {
 }
 
 /** The rules of the contract that need a common clock. */
-export function uncheckedRules(contract: Contract): string[] {
+function uncheckedRules(contract: Contract): string[] {
   const { timings = [], exclusive, messages, lifetimes = [], ends, placeholders = [] } = contract;
   return [
     ...(placeholders.some((one) => needsComparison(contract, one)) ? ['equal values of placeholders'] : []),
@@ -52,7 +55,7 @@ export function uncheckedRules(contract: Contract): string[] {
 
 /** Warns if the logs hold several runs, or if a violation might be an undetected second run. */
 export function runWarnings(contract: Contract, instances: readonly InstanceVerdict[]): string[] {
-  const repeatedCount = instances.filter(({ reason }) => reason === POSSIBLE_RUNS).length;
+  const repeatedCount = instances.filter(({ finding }) => finding?.kind === 'possible-runs').length;
   const mayBeSecondRun =
     contract.runs !== 'once' &&
     instances.some(({ violations }) => violations.some(({ kind }) => ASSIGNMENT_DEPENDENT_KINDS.includes(kind)));

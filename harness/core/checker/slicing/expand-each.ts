@@ -172,7 +172,7 @@ class Expansion {
       if (node.kind === 'critical') names.set(criticalName(node.fragment), this.#fragments++);
     originals.forEach(({ index }, at) => names.set(index, this.#messages.length + at));
     if (this.#messages.length + originals.length > this.#messagesMax)
-      throw new LimitExceeded(`${this.#messagesMax} messages with a copy for each value of a loop`);
+      throw new LimitExceeded(`${this.#messagesMax} messages with a copy for each value of a loop`, 'messagesMax');
     for (const original of originals) {
       const copy = renamed(original, names);
       this.#messages.push(copy);

@@ -1,9 +1,14 @@
-import { NEEDS_REVIEW, type Contract } from '../../contract/index.ts';
+import type { Contract } from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import {
+  asNotes,
   countCalls,
+  decide,
+  withNotes,
   worstOf,
   type ArrowVerdict,
+  type Finding,
+  type Note,
   type Outcome,
   type SpecVerdict,
   type UndrawnWrite,
@@ -12,7 +17,7 @@ import {
 import { isUnsuccessful } from '../matching/outcome.ts';
 import { withJoiningValue } from './joined-runs.ts';
 import { arrowsForCoverage, withCallStatuses } from './call-statuses.ts';
-import { countedText } from './counted.ts';
+import { countedNote } from './counted.ts';
 import { coverageOf } from './coverage.ts';
 import { contradictionNotes, outdatedReason, withDifferences } from './differences.ts';
 import type { Findings } from './findings.ts';
@@ -54,40 +59,23 @@ export function assemble(
     ({ events, violations, outcome }) => events > 0 || violations.length > 0 || outcome === 'inconclusive',
   );
   const unsettled = isOfCalls ? [] : unsettledNotes(contract);
-  const reason =
-    doubtOf(findings, isOfCalls) ?? (isVacuous && hasUnsettledEntry(contract) ? (unsettled[0] ?? null) : null);
-  const worst = worstOf(instances.map((instance) => instance.outcome));
-  const bounded = reason !== null && worst !== 'violates';
-  const outcome = bounded ? 'inconclusive' : isVacuous ? 'vacuous' : worst;
+  const doubt = doubtOf(findings, isOfCalls) ?? (isVacuous ? unsettledEntry(contract, unsettled) : undefined);
   const isSingleTrace = findings.isSingleTrace === true;
   const unseen =
-    hints && (unsettled.length === 0 || reason === null)
+    hints && (unsettled.length === 0 || doubt === undefined)
       ? unknownNameWarnings(contract, trace.events, { isVacuous, isSingleTrace, count: events, knownMissing })
       : { causes: [], others: [] };
-  const why = reason ?? (isVacuous ? vacuousReason(trace, unseen.causes) : undefined);
-  const notes = uncheckedIn(findings);
-  const advice = unreadNotes(contract) ?? unsettled.map((note) => `${note}; run "asdrawn review"`);
-  const neverSeen = hints ? neverSeenNotes(findings, arrows) : [];
-  const excused = excusedNotes(findings, outcome, arrows);
-  // The statuses of the arrows say the same, and the reason of a vacuous verdict repeats its likeliest cause.
-  const background = [
-    ...(outcome === 'vacuous' ? unseen.causes.slice(0, 1) : []),
-    ...advice.filter((note) => note.startsWith(NEEDS_REVIEW)),
-    ...neverSeen,
-    ...excused,
-  ];
-  const { counted = [] } = findings;
-  const mistakes = [...contradictionNotes(contract, arrows), ...suspectedTypos(findings, arrows)];
-  const uncheckedNotes = [...notes.status, ...notes.prose, ...notes.unsure, ...notes.gaps, ...advice, ...excused];
-  const unchecked = uncheckedNotes.length + mistakes.length + counted.filter((one) => one.isUnchecked).length;
+  const finding = doubt ?? (isVacuous ? nothingMatched(trace, unseen.causes) : undefined);
+  const { outcome } = decide(finding ? [finding] : [], worstOf(instances.map((instance) => instance.outcome)));
   const taken = inside - (findings.ignored ?? []).length - (findings.surplusCount ?? 0);
-  return {
+  const verdict: SpecVerdict = {
     v: 1,
     spec: contract.spec,
     binding: contract.binding,
     order: contract.order,
     outcome,
-    ...(why === undefined ? {} : { reason: why }),
+    // A verdict that violates names the finding too, because it may hide further violations.
+    ...(finding && { reason: finding.text, finding }),
     arrows,
     coverage: coverageOf(contract, arrowsForCoverage(arrows), instances, unlisted),
     instances: instances.map(withJoiningValue),
@@ -98,18 +86,43 @@ export function assemble(
     counts: { events, taken, outside: events - inside },
     unmatched: hints ? traffic(findings) : [],
     ...(hints && !isVacuous && listUndrawnWrites(tally?.undrawnWrites ?? undrawnWrites(findings))),
-    remarks: [
-      ...unseen.causes,
-      ...unseen.others,
-      ...(hints ? [...advice, ...neverSeen, ...excused, ...warningsOf(findings, notes)] : uncheckedNotes),
-      ...mistakes,
-      ...counted.map(countedText),
-      ...clockWarnings(contract, latencies),
-    ],
-    ...(background.length > 0 && { backgroundRemarks: background }),
-    ...(unchecked === 0 ? {} : { unchecked }),
+    remarks: [],
     ...(!isVacuous && countCalls(arrows)),
   };
+  return withNotes(verdict, [
+    // The reason of a vacuous verdict repeats its likeliest cause.
+    ...asNotes(unseen.causes.slice(0, 1), { isBackground: outcome === 'vacuous' }),
+    ...asNotes([...unseen.causes.slice(1), ...unseen.others]),
+    ...notesOnRuns(findings, verdict, { hints, unsettled }),
+    ...asNotes([...contradictionNotes(contract, arrows), ...suspectedTypos(findings, arrows)], UNCHECKED),
+    ...(findings.counted ?? []).map(countedNote),
+    ...asNotes(clockWarnings(contract, latencies)),
+  ]);
+}
+
+const UNCHECKED = { isUnchecked: true };
+/** The statuses of the arrows say the same. */
+const UNREACHED = { isBackground: true, topic: 'unreached' } as const;
+
+function notesOnRuns(
+  findings: Findings,
+  { outcome, arrows }: SpecVerdict,
+  { hints, unsettled }: { readonly hints: boolean; readonly unsettled: readonly string[] },
+): Note[] {
+  const unread = unreadNotes(findings.contract);
+  const toReview = unsettled.map((note) => `${note}; run "asdrawn review"`);
+  const advice = asNotes(unread ?? toReview, { ...UNCHECKED, isBackground: unread === undefined });
+  const excused = asNotes(excusedNotes(findings, outcome, arrows), { ...UNCHECKED, ...UNREACHED });
+  const unchecked = uncheckedIn(findings);
+  if (hints)
+    return [
+      ...advice,
+      ...asNotes(neverSeenNotes(findings, arrows), UNREACHED),
+      ...excused,
+      ...warningsOf(findings, unchecked),
+    ];
+  const { status, prose, unsure, gaps } = unchecked;
+  return [...asNotes([...status, ...prose, ...unsure, ...gaps], UNCHECKED), ...advice, ...excused];
 }
 
 const kindOfRuns = ({ flow }: Contract): Pick<SpecVerdict, 'isOfObjects'> => (flow ? { isOfObjects: true } : {});
@@ -121,8 +134,22 @@ const excusedNotes = (
   arrows: readonly ArrowVerdict[],
 ): string[] => (outcome === 'conforms' && isSingleTrace === true ? excusedEverywhereNotes(contract, arrows) : []);
 
-const doubtOf = (findings: Findings, isOfCalls: boolean): string | null =>
-  outdatedReason(findings.contract) ?? findings.reason ?? (isOfCalls ? null : unclaimedNodesReason(findings)) ?? null;
+/** The first finding that prevents a pass of the whole diagram. */
+function doubtOf(findings: Findings, isOfCalls: boolean): Finding | undefined {
+  const outdated = outdatedReason(findings.contract);
+  if (outdated != null) return { kind: 'needs-review', text: outdated };
+  if (findings.reason !== null) return findings.reason;
+  const unclaimed = isOfCalls ? undefined : unclaimedNodesReason(findings);
+  return unclaimed == null ? undefined : { kind: 'unused-evidence', text: unclaimed };
+}
+
+const unsettledEntry = (contract: Contract, [text]: readonly string[]): Finding | undefined =>
+  text !== undefined && hasUnsettledEntry(contract) ? { kind: 'needs-review', text } : undefined;
+
+const nothingMatched = (trace: Trace, causes: readonly string[]): Finding => ({
+  kind: 'nothing-matched',
+  text: vacuousReason(trace, causes),
+});
 
 /** Starts with the most likely cause. */
 function vacuousReason(trace: Trace, [cause]: readonly string[]): string {

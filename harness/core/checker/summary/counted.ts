@@ -1,5 +1,6 @@
 import { withFields } from '../../base/collections/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
+import type { Note } from '../../verdict/index.ts';
 
 /** A warning that may occur many times. To merge partitions, add the counts of equal keys and keep the first occurrence. */
 export interface Counted {
@@ -13,6 +14,7 @@ export interface Counted {
   readonly isUnchecked: boolean;
   /** It only gives background, which short output may leave out. */
   readonly isBackground?: boolean;
+  readonly topic?: Note['topic'];
 }
 
 /** Collects warnings and counts repeats. */
@@ -41,6 +43,12 @@ export class Warnings {
 
 const locationOf = ({ event, source, line }: SourcedEvent): string =>
   event.span === undefined || event.traceId === undefined ? `${source}:${line}` : `trace ${event.traceId}`;
+
+/** A warning as a note of a verdict. */
+export function countedNote(warning: Counted): Note {
+  const { isUnchecked, isBackground, topic } = warning;
+  return { text: countedText(warning), isUnchecked, isBackground, topic };
+}
 
 /** The text of a warning in a verdict. */
 export function countedText({ key, count, first, fix }: Counted): string {

@@ -4,11 +4,16 @@ import { firstOf } from './arrow-names.ts';
 /** The most IDs that one warning lists. */
 const REPORTED_MAX = 3;
 
+interface DanglingIds {
+  readonly field: 'replyTo' | 'parent';
+  readonly text: string;
+}
+
 /** Warns about `replyTo` and `parent` values that refer to no event, because of a typo or an unrecorded event. */
 export function danglingIdWarnings(
   suspects: readonly SourcedEvent[],
   events: readonly SourcedEvent[],
-): readonly string[] {
+): readonly DanglingIds[] {
   const inOrder = [...suspects].sort((one, other) => one.line - other.line);
   return [
     ...danglingIn('replyTo', inOrder, events, ({ kind, replyTo }) => (kind === 'reply' ? replyTo : undefined)),
@@ -17,11 +22,11 @@ export function danglingIdWarnings(
 }
 
 function danglingIn(
-  field: string,
+  field: DanglingIds['field'],
   suspects: readonly SourcedEvent[],
   events: readonly SourcedEvent[],
   namedBy: (event: TraceEvent) => string | undefined,
-): readonly string[] {
+): readonly DanglingIds[] {
   const first = new Map<string, SourcedEvent>();
   for (const sourced of suspects) {
     const named = namedBy(sourced.event);
@@ -33,5 +38,6 @@ function danglingIn(
   }
   const listed = [...first].map(([id, { line }]) => `${JSON.stringify(id.slice(0, 60))} (line ${line})`);
   if (listed.length === 0) return [];
-  return [`${field} ${firstOf(listed, REPORTED_MAX)} ${first.size === 1 ? 'names' : 'name'} no event of this trace`];
+  const text = `${field} ${firstOf(listed, REPORTED_MAX)} ${first.size === 1 ? 'names' : 'name'} no event of this trace`;
+  return [{ field, text }];
 }

@@ -1,6 +1,6 @@
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent, Trace } from '../../trace/index.ts';
-import type { InstanceVerdict, UndrawnWrite } from '../../verdict/index.ts';
+import type { Finding, InstanceVerdict, UndrawnWrite } from '../../verdict/index.ts';
 import type { FailedCalls } from '../matching/error-replies.ts';
 import type { Failure } from '../matching/handled-errors.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
@@ -15,7 +15,8 @@ export interface Findings {
   readonly unmatched: readonly SourcedEvent[];
   readonly standing: ReadonlyMap<number, readonly MatchedEvent[]>;
   readonly instances: readonly InstanceVerdict[];
-  readonly reason: string | null;
+  /** Why the verdict cannot be a pass, whatever its instances say. */
+  readonly reason: Finding | null;
   readonly failed: FailedCalls;
   /** The errors of this partition that are neither handled nor violations. */
   readonly unhandled?: readonly Failure[] | undefined;

@@ -1,6 +1,6 @@
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
+import { EMPTY_RUN, withViolations, type InstanceVerdict } from '../../verdict/index.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
 import { lacksReplyArrow } from '../matching/error-replies.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
@@ -82,6 +82,5 @@ function traceWideViolations(
     quoted[0] ?? null,
     ({ messages }) => contract.messages[messages[0] ?? -1]?.drawn ?? null,
   );
-  const [reason, none] = [REASONS[kind], { events: 0, expected: [], taken: {} }];
-  return [{ key: {}, run: 1, outcome: 'violates', reason, violations, excerpt, ...none }];
+  return [withViolations({ ...EMPTY_RUN, reason: REASONS[kind], excerpt }, violations)];
 }

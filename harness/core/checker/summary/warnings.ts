@@ -1,6 +1,6 @@
 import { placeName, untiedText } from '../../contract/index.ts';
 import { hasOneDomain } from '../../trace/index.ts';
-import { NEVER_SEEN, neverSeen, unconsumedArrows, type ArrowVerdict } from '../../verdict/index.ts';
+import { asNotes, NEVER_SEEN, neverSeen, unconsumedArrows, type ArrowVerdict, type Note } from '../../verdict/index.ts';
 import { recordAgainNotes } from './record-again.ts';
 import { arrowText } from './arrow-names.ts';
 import { exceptionNotes } from '../monitor/exceptions.ts';
@@ -30,53 +30,58 @@ function runBoundaryHints({ contract, inside, instances }: Findings): string[] {
       isRepeated &&
       lacksTraceIds &&
       'if the repeated message belongs to another run, set `instance` in the binding, or record trace IDs',
-    instances.some(({ reason }) => reason === 'begun before the trace') &&
+    instances.some(({ finding }) => finding?.kind === 'begun-before') &&
       'if nothing happened before this trace, start it with the begin marker {"kind":"begin"}; a missing first message is then a violation',
   ].filter((hint) => hint !== false);
 }
 
 /** The other warnings and notes of a verdict. */
-export function warningsOf(findings: Findings, { status, prose, unsure, gaps }: Unchecked): string[] {
-  const { contract, trace, inside, instances, tally } = findings;
-  const remarks: string[] = [];
+export function warningsOf(findings: Findings, { status, prose, unsure, gaps }: Unchecked): Note[] {
+  const { contract, trace, instances, tally } = findings;
   const isFromSpans = trace.events[0]?.event.span !== undefined;
-  if (!isFromSpans && !hasOneDomain(trace.events) && instances.some(({ outcome }) => outcome === 'inconclusive'))
-    remarks.push(
-      'events in different clock domains are ordered only by replyTo, parent, causes and receivedDomain; record more of these to resolve the inconclusive instances',
-    );
   const isConforming = instances.every(({ outcome }) => outcome === 'conforms');
-  if (findings.isSingleTrace === true && !isFromSpans && !hasOneDomain(trace.events))
-    remarks.push(...isolatedClockWarnings(trace.events, isConforming));
-  remarks.push(...status);
-  if (!isFromSpans) remarks.push(...runBoundaryHints(findings));
-  const last = contract.key.at(-1);
-  if (last !== undefined)
-    remarks.push(...inheritedKeyNotes(findings, last), ...unsure, ...crossInstanceNotes(findings, last));
-  // Without a begin marker, dangling IDs are normal, so they are reported only next to a failure.
-  const isAsked = trace.begun || !isConforming;
-  if (findings.isSingleTrace === true && isAsked)
-    remarks.push(
-      ...(tally?.dangling ??
-        danglingIdWarnings(
-          [
-            ...inside.map(({ sourced }) => sourced),
-            ...findings.unmatched.filter((one) => findings.repeats?.unmatched.has(one) !== true),
-          ],
-          trace.events,
-        )),
-    );
+  const key = contract.key.slice(-1);
+  const unchecked = { isUnchecked: true };
   return [
-    ...remarks,
-    ...errorReplyNotes(findings, false),
-    ...prose,
-    ...untiedNotes(findings, false),
-    ...staleEntryWarnings(findings),
-    ...(isFromSpans ? recordAgainNotes(contract, instances) : []),
-    ...exceptionNotes(contract, [...instances, ...(tally?.unlisted ?? []).map(({ instance }) => instance)]),
-    ...gaps,
-    ...majorityHints(contract, isConforming),
-    ...groupNotes(contract),
+    ...asNotes(isFromSpans ? [] : clockDomainWarnings(findings, isConforming)),
+    ...asNotes(status, unchecked),
+    ...asNotes(isFromSpans ? [] : runBoundaryHints(findings)),
+    ...asNotes(key.flatMap((name) => inheritedKeyNotes(findings, name))),
+    ...asNotes(unsure, unchecked),
+    ...asNotes(key.flatMap((name) => crossInstanceNotes(findings, name))),
+    // Without a begin marker, dangling IDs are normal, so they are reported only next to a failure.
+    ...asNotes(trace.begun || !isConforming ? danglingIds(findings) : []),
+    ...asNotes(errorReplyNotes(findings, false)),
+    ...asNotes(prose, unchecked),
+    ...asNotes(untiedNotes(findings, false)),
+    ...asNotes(staleEntryWarnings(findings)),
+    ...asNotes(isFromSpans ? recordAgainNotes(contract, instances) : []),
+    ...asNotes(exceptionNotes(contract, [...instances, ...(tally?.unlisted ?? []).map(({ instance }) => instance)])),
+    ...asNotes(gaps, unchecked),
+    ...asNotes(majorityHints(contract, isConforming)),
+    ...asNotes(groupNotes(contract)),
   ];
+}
+
+const UNORDERED_DOMAINS =
+  'events in different clock domains are ordered only by replyTo, parent, causes and receivedDomain; record more of these to resolve the inconclusive instances';
+
+function clockDomainWarnings({ trace, instances, isSingleTrace }: Findings, isConforming: boolean): string[] {
+  if (hasOneDomain(trace.events)) return [];
+  return [
+    ...(instances.some(({ outcome }) => outcome === 'inconclusive') ? [UNORDERED_DOMAINS] : []),
+    ...(isSingleTrace === true ? isolatedClockWarnings(trace.events, isConforming) : []),
+  ];
+}
+
+function danglingIds({ isSingleTrace, tally, inside, unmatched, repeats, trace }: Findings): readonly string[] {
+  if (isSingleTrace !== true) return [];
+  if (tally !== undefined) return tally.dangling;
+  const suspects = [
+    ...inside.map(({ sourced }) => sourced),
+    ...unmatched.filter((one) => repeats?.unmatched.has(one) !== true),
+  ];
+  return danglingIdWarnings(suspects, trace.events).map(({ text }) => text);
 }
 
 const hasNoKey = ({ key, flow }: Findings['contract']): boolean => key.length === 0 && flow === undefined;

@@ -1,4 +1,4 @@
-import type { InstanceVerdict, ViolationKind } from '../../verdict/index.ts';
+import { withoutViolations, type InstanceVerdict, type ViolationKind } from '../../verdict/index.ts';
 
 /** The violation kinds that a different assignment of events to instances could remove. */
 export const ASSIGNMENT_DEPENDENT_KINDS: readonly ViolationKind[] = [
@@ -18,10 +18,8 @@ export function downgradeToInconclusive(
   const [first] = violations;
   if (outcome !== 'violates' || first === undefined || !violations.every(({ kind }) => kinds.includes(kind)))
     return verdict;
-  return {
-    ...verdict,
-    outcome: 'inconclusive',
-    reason: `${reason}; with the best assignment found, ${first.text}`,
-    violations: [],
-  };
+  return withoutViolations(verdict, {
+    kind: 'ambiguous',
+    text: `${reason}; with the best assignment found, ${first.text}`,
+  });
 }

@@ -126,7 +126,7 @@ test('a string too long for the runtime is reported, not thrown', () => {
 function errorsOf(cel: string, scope = SCOPE) {
   const errors = new ExpressionErrors();
   expect(errors.collect(() => compiled(cel).test(scope))).toBe(false);
-  return errors.remarks();
+  return errors.remarks().map(({ text }) => text);
 }
 
 test.each([

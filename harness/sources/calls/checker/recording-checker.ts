@@ -114,7 +114,7 @@ export class RecordingChecker {
         builder.addInstance(instance);
         for (const arrow of Object.keys(instance.taken)) addFact(builder, { kind: 'whole', arrow: Number(arrow) });
       }
-      for (const loss of losses) builder.addReason(loss);
+      for (const loss of losses) builder.addReason({ kind: 'missing-evidence', text: loss });
       return builder.build();
     });
   }

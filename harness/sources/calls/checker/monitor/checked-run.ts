@@ -1,6 +1,13 @@
 /** The result of the third stage. */
 import type { PathKind } from '../../../../core/contract/index.ts';
-import type { InstanceVerdict, Violation } from '../../../../core/verdict/index.ts';
+import {
+  EMPTY_RUN,
+  withFinding,
+  withViolations,
+  type Finding,
+  type InstanceVerdict,
+  type Violation,
+} from '../../../../core/verdict/index.ts';
 import type { TakenPath } from '../../../../core/checker/results/partition-result.ts';
 import { quote } from '../../../../core/checker/violations/excerpt.ts';
 import { callSiteOf, startOf, type CallNode } from '../call-tree.ts';
@@ -24,32 +31,21 @@ export interface CheckedRun {
 }
 
 /** A run without events. */
-export const emptyRun = (outcome: InstanceVerdict['outcome']): InstanceVerdict => ({
-  key: {},
-  run: 1,
-  outcome,
-  events: 0,
-  violations: [],
-  expected: [],
-  excerpt: [],
-  taken: {},
-});
+export const emptyRun = (outcome: InstanceVerdict['outcome']): InstanceVerdict => ({ ...EMPTY_RUN, outcome });
 
 /** The verdict of a run that could not be checked. */
-export const inconclusive = (reason: string): InstanceVerdict => ({ ...emptyRun('inconclusive'), reason });
+export const inconclusive = (finding: Finding): InstanceVerdict => withFinding(EMPTY_RUN, finding);
 
 /** What is wrong with one call. */
 export type Fault = Pick<Violation, 'kind' | 'arrow' | 'text' | 'isUnawaited'>;
 
 /** The verdict of a run whose only violation is this call. */
-export function violatedAt(node: CallNode, fault: Fault, instance = emptyRun('violates')): InstanceVerdict {
+export function violatedAt(node: CallNode, fault: Fault, instance = EMPTY_RUN): InstanceVerdict {
   const { callerFile: source = node.start.source, callerLine: line = node.start.line } = node.call;
   const event = quote({ ...node.start, source, line });
   const site = callSiteOf(node);
   return {
-    ...instance,
-    outcome: 'violates',
-    violations: [{ ...fault, event, mustFollow: null, expected: [] }],
+    ...withViolations({ ...instance, violations: [] }, [{ ...fault, event, mustFollow: null, expected: [] }]),
     excerpt: [{ event, arrow: fault.arrow, violating: true }],
     ...(site && { codeSites: [site] }),
   };

@@ -30,7 +30,13 @@ interface Finding {
 export function withFindings(resolution: Resolution, checked: CheckedRun): FinishedRun {
   const { gap } = checked.run.root.call;
   if (gap !== undefined)
-    return { ...checked, kind: 'differs', instance: inconclusive(gap), prefix: undefined, warnings: [] };
+    return {
+      ...checked,
+      kind: 'differs',
+      instance: inconclusive({ kind: 'missing-evidence', text: gap }),
+      prefix: undefined,
+      warnings: [],
+    };
   const own = (one: InstanceVerdict): InstanceVerdict => withoutInnerEntry(resolution, checked, one);
   const prefix =
     checked.prefix && own({ ...checked.prefix, outcome: 'conforms', violations: [], expected: [], excerpt: [] });
@@ -130,5 +136,7 @@ function withoutUnfollowed({ contract }: Resolution, { run }: CheckedRun, instan
   const [reason] = instance.violations.flatMap((violation) => reasonFor(violation) ?? []);
   if (reason === undefined) return instance;
   const violations = instance.violations.filter((violation) => reasonFor(violation) === undefined);
-  return violations.length === 0 ? inconclusive(reason) : { ...instance, violations };
+  return violations.length === 0
+    ? inconclusive({ kind: 'missing-evidence', text: reason })
+    : { ...instance, violations };
 }

@@ -1,4 +1,5 @@
 /** The third stage: checks one run against its part of the diagram, and says which kind of path it took. */
+import { LimitExceeded } from '../../../../core/checker/algebra/terms.ts';
 import { rankOfPath } from '../../lock-entries/index.ts';
 import type { Contract } from '../../../../core/contract/index.ts';
 import type { InstanceVerdict, Violation } from '../../../../core/verdict/index.ts';
@@ -36,13 +37,13 @@ export class Monitor {
   check(run: Run): CheckedRun {
     const attempt = this.#attemptAt(run);
     const checked = withinLimits(() => this.#withFailures(attempt));
-    if (typeof checked !== 'string')
+    if (!(checked instanceof LimitExceeded))
       return this.#isRefused(checked) ? { ...checked, kind: 'stops', instance: undefined } : checked;
     return {
       run,
       demands: attempt.demands,
       kind: 'differs',
-      instance: inconclusive(checked),
+      instance: inconclusive(checked.finding),
       taken: new Map(),
       undrawnFailures: [],
     };

@@ -1,7 +1,7 @@
 /** Gives the steps of a run to the engine that checks every trace. It sees arrows, and no functions. */
 import type { Contract } from '../../../../core/contract/index.ts';
 import { getOrCompute, groupBy } from '../../../../core/base/collections/index.ts';
-import type { InstanceVerdict, Violation } from '../../../../core/verdict/index.ts';
+import { limitExceeded, type InstanceVerdict, type Violation } from '../../../../core/verdict/index.ts';
 import { FAIL } from '../../../../core/checker/algebra/terms.ts';
 import { cachedMachine } from '../../../../core/checker/automaton/machine-cache.ts';
 import type { Machine } from '../../../../core/checker/automaton/step.ts';
@@ -43,7 +43,9 @@ export interface Ordered {
   readonly faults: () => readonly Violation[];
 }
 
-const TOO_MANY_CHOICES = `limit exceeded: ${CHOICES_MAX} ways to match calls to prose arrows; name their functions in the binding`;
+const TOO_MANY_CHOICES = limitExceeded(
+  `${CHOICES_MAX} ways to match calls to prose arrows; name their functions in the binding`,
+);
 
 /** Checks the order of the runs of one diagram, and compiles each distinct part of it once. */
 export class OrderChecker {

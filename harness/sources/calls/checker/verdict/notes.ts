@@ -1,18 +1,17 @@
 /** Words the notes of a verdict on recorded calls. */
 import { lockedName, titleOfTest } from '../../lock-entries/index.ts';
 import { NEEDS_REVIEW, type LockEntry } from '../../../../core/contract/index.ts';
-import { unsettledArrows, type ArrowVerdict, type NewStep } from '../../../../core/verdict/index.ts';
+import {
+  asNotes,
+  unsettledArrows,
+  type ArrowVerdict,
+  type NewStep,
+  type Note,
+} from '../../../../core/verdict/index.ts';
 import { policyOf } from '../policy.ts';
 import { linesOf, type Suite } from './outcome.ts';
 import { notRunText } from './partial-run.ts';
 import { LAYERED } from './statuses.ts';
-
-/** A note. `--sure` counts it if something `isUnchecked`, and short output may leave out background. */
-export interface Note {
-  readonly text: string;
-  readonly isUnchecked?: boolean | undefined;
-  readonly isBackground?: boolean | undefined;
-}
 
 const LISTED_MAX = 5;
 const UNRECORDED =
@@ -38,29 +37,27 @@ export function notesOf(suite: Suite, conforms: boolean): Note[] {
     ({ status, callStatus, index }) =>
       status === 'unobservable' && callStatus === 'not-recorded' && facts.has('from-code', index),
   );
-  const notes = (texts: readonly string[], traits: Omit<Note, 'text'> = {}): Note[] =>
-    texts.map((text) => ({ text, ...traits }));
   const unsure = { isUnchecked: true, isBackground: true };
   return [
-    ...notes(aboutPartialRun(suite), { isUnchecked: true }),
-    ...notes(
+    ...asNotes(aboutPartialRun(suite), { isUnchecked: true }),
+    ...asNotes(
       aboutLines(unsettled, (lines) => `${NEEDS_REVIEW}: ${lines}; run "asdrawn review"`),
       unsure,
     ),
-    ...notes(
+    ...asNotes(
       rebound.map((arrow) => `${linesOf([arrow])} ${arrow.reason}`),
       { isUnchecked: true },
     ),
-    ...notes(aboutTests(OTHER_CALLER, testsOf('other-caller')), unsure),
-    ...notes(aboutTests(NO_LOCK, name === 'lock' ? [] : stopped), { isUnchecked: true }),
-    ...notes(aboutGuesses(suite), { isUnchecked: true }),
-    ...notes(
+    ...asNotes(aboutTests(OTHER_CALLER, testsOf('other-caller')), unsure),
+    ...asNotes(aboutTests(NO_LOCK, name === 'lock' ? [] : stopped), { isUnchecked: true }),
+    ...asNotes(aboutGuesses(suite), { isUnchecked: true }),
+    ...asNotes(
       aboutLines(unrecorded, (lines) => `${lines}: ${UNRECORDED}`),
       unsure,
     ),
-    ...notes(aboutTests(STOPPED, locked === undefined ? testsOf('stopped') : []), { isBackground: true }),
-    ...notes(acceptsChanges || locked === undefined ? [] : aboutLock(suite, locked, conforms)),
-    ...notes(
+    ...asNotes(aboutTests(STOPPED, locked === undefined ? testsOf('stopped') : []), { isBackground: true }),
+    ...asNotes(acceptsChanges || locked === undefined ? [] : aboutLock(suite, locked, conforms)),
+    ...asNotes(
       aboutLines(
         arrows.filter(({ reason }) => reason === LAYERED),
         (lines) => `${lines}: ${LAYERED}`,

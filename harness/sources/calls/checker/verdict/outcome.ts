@@ -2,11 +2,13 @@
 import { childrenOf, messagesIn, NEEDS_REVIEW, type Contract, type Node } from '../../../../core/contract/index.ts';
 import { lockedCalls } from '../../lock-entries/index.ts';
 import {
+  decide,
   lostArrows,
   unsettledArrows,
   type ArrowVerdict,
+  type Decision,
+  type Finding,
   type PartialRun,
-  type SpecVerdict,
 } from '../../../../core/verdict/index.ts';
 import { layersOf } from '../diagram/layers.ts';
 import type { Comparison } from '../lock/compare.ts';
@@ -29,46 +31,46 @@ interface Open extends Suite {
   readonly unreached: readonly ArrowVerdict[];
 }
 
-type Outcome = Pick<SpecVerdict, 'outcome' | 'reason'>;
-
 /** The reason of a diagram of which a partial run has checked nothing. */
-export const LEFT_TO_OTHER_TESTS = 'the tests that follow this diagram did not run';
+const LEFT_TO_OTHER_TESTS = 'the tests that follow this diagram did not run';
 
-/** The first rule that gives a reason decides the outcome. If none does, the diagram conforms. */
-const RULES: readonly (readonly [SpecVerdict['outcome'], (suite: Open) => string | undefined])[] = [
-  ['incomplete', missingTests],
-  ['incomplete', unclearEdits],
-  ['inconclusive', unappliedRules],
-  ['inconclusive', unrecordedArrow],
+/** Each rule gives the text of its finding, if it applies. The most important comes first. */
+const RULES: readonly (readonly [Exclude<Finding['kind'], 'excused'>, (suite: Open) => string | undefined])[] = [
+  ['unreached', missingTests],
+  ['unreached', unclearEdits],
+  ['needs-review', unappliedRules],
+  ['missing-evidence', unrecordedArrow],
   [
-    'inconclusive',
+    'missing-evidence',
     ({ facts, arrows }) => facts.of('lost').find(() => arrows.some(({ status }) => status === 'unseen'))?.reason,
   ],
-  ['vacuous', leftToOtherTests],
-  ['inconclusive', waitingForReview],
-  ['incomplete', unfinishedRuns],
-  ['vacuous', nothingChecked],
-  ['incomplete', unreachedArrows],
+  ['tests-not-run', leftToOtherTests],
+  ['needs-review', waitingForReview],
+  ['unreached', unfinishedRuns],
+  ['nothing-matched', nothingChecked],
+  ['unreached', unreachedArrows],
   [
-    'inconclusive',
+    'needs-review',
     (suite) =>
       isOnlyEntered(suite) ? 'the tests enter the diagram, but no call that is drawn inside was recognized' : undefined,
   ],
 ];
 
 /** `ofRuns` is the worst outcome of the runs. */
-export function outcomeOf(suite: Suite, ofRuns: Outcome): Outcome {
-  const { outcome, reason } = ofRuns;
-  if (outcome === 'violates' || outcome === 'inconclusive') return { outcome, ...(reason !== undefined && { reason }) };
+export function outcomeOf(suite: Suite, ofRuns: Decision): Decision {
+  const { outcome, finding } = ofRuns;
+  if (outcome === 'violates' || outcome === 'inconclusive')
+    return { outcome, ...(finding && { reason: finding.text, finding }) };
   const open = {
     ...suite,
     isVacuous: outcome === 'vacuous',
     unreached: unreachedIn(suite, neededArrows(suite), suite.contract.term),
   };
-  const [first] = RULES.flatMap(([result, reasonOf]) =>
-    [reasonOf(open) ?? []].flat().map((why) => ({ outcome: result, reason: why })),
-  );
-  return first ?? { outcome };
+  const findings = RULES.flatMap(([kind, textOf]): Finding[] => {
+    const text = textOf(open);
+    return text === undefined ? [] : [{ kind, text }];
+  });
+  return decide(findings, outcome);
 }
 
 /** `line 3`, or `lines 3, 5`. */

@@ -1,7 +1,9 @@
 /** Combines the runs of all tests into one verdict, in which each arrow may have been checked by another test. */
 import type { Contract } from '../../../../core/contract/index.ts';
 import {
+  asNotes,
   countCalls,
+  withNotes,
   type ArrowVerdict,
   type InstanceVerdict,
   type SpecVerdict,
@@ -9,15 +11,15 @@ import {
 import { removeMessages } from '../../../../core/checker/planning/remove-messages.ts';
 import type { PartitionResult } from '../../../../core/checker/results/partition-result.ts';
 import { verdictOfPlanned } from '../../../../core/checker/results/result-verdict.ts';
-import { countedText } from '../../../../core/checker/summary/counted.ts';
+import { countedNote } from '../../../../core/checker/summary/counted.ts';
 import { coverageOf } from '../../../../core/checker/summary/coverage.ts';
 import { excusedEverywhereNotes } from '../../../../core/checker/summary/unchecked-arrows.ts';
 import { contractForCalls } from '../diagram/marks.ts';
 import { compareWithLock, type Comparison } from '../lock/compare.ts';
 import { withAcceptedPaths } from '../lock/paths.ts';
 import { policyOf } from '../policy.ts';
-import { notesOf, type Note } from './notes.ts';
-import { LEFT_TO_OTHER_TESTS, outcomeOf } from './outcome.ts';
+import { notesOf } from './notes.ts';
+import { outcomeOf } from './outcome.ts';
 import { partialRunOf, withPartialRunReason } from './partial-run.ts';
 import { lockLines, stagesOf } from './stages.ts';
 import { Facts, withStatuses } from './statuses.ts';
@@ -66,22 +68,21 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
   const partialRun = partialRunOf(comparison.tests, facts, arrows);
   const suite = { contract, facts, arrows, comparison, partialRun };
   const outcome = outcomeOf(suite, base);
-  const warnings = (result.tables.warnings ?? []).map(({ first }): Note => ({ ...first, text: countedText(first) }));
+  const warnings = (result.tables.warnings ?? []).map(({ first }) => countedNote(first));
   const excused =
     outcome.outcome === 'conforms' && partialRun === undefined ? excusedEverywhereNotes(contract, arrows) : [];
   const notes = [
     ...notesOf(suite, base.outcome === 'conforms'),
-    ...excused.map((text): Note => ({ text, isUnchecked: true, isBackground: true })),
+    ...asNotes(excused, { isUnchecked: true, isBackground: true, topic: 'unreached' }),
     ...warnings,
   ];
-  const unchecked = notes.filter(({ isUnchecked }) => isUnchecked).length;
   const taken = arrows.reduce((sum, { events }) => sum + events, 0);
   const { v, spec, binding, order, instances, unlisted, omitted, counts } = base;
   const { entry, newSteps, earlyExits } = comparison;
-  return {
+  const verdict: SpecVerdict = {
     ...{ v, spec, binding, order },
     ...outcome,
-    ...(outcome.reason === LEFT_TO_OTHER_TESTS && { waiver: { kind: 'unexercised', reason: outcome.reason } }),
+    ...(outcome.finding?.kind === 'tests-not-run' && { waiver: { kind: 'unexercised', reason: outcome.finding.text } }),
     ...(partialRun && { partialRun }),
     arrows: arrows.map((arrow) => withPartialRunReason(comparison.tests, arrow)),
     coverage: coverageOfCalls(contract, arrows, base, result),
@@ -93,13 +94,13 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
     policy: policy.name,
     counts: { events: counts.events, taken, outside: Math.max(0, counts.events - taken) },
     unmatched: [],
-    remarks: notes.map(({ text }) => text),
-    backgroundRemarks: notes.filter(({ isBackground }) => isBackground).map(({ text }) => text),
+    remarks: [],
+    backgroundRemarks: [],
     stages: stagesOf(result, arrows, lockLines(policy, comparison)),
-    ...(unchecked > 0 && { unchecked }),
     ...(taken > 0 && countCalls(arrows)),
     ...(policy.name === 'lock' && { paths: { entry, newSteps, earlyExits } }),
   };
+  return withNotes(verdict, notes);
 }
 
 /** A branch in which no arrow can be seen is no path that a test could cover. */

@@ -4,7 +4,7 @@ import { sequenceEvents, type EventEnd } from '../../events/index.ts';
 import type { SourcedEvent } from '../../../../core/trace/index.ts';
 import { receiptOf, sendOf } from '../../../../core/checker/algebra/occurrence.ts';
 import { withUnorderedBodies } from '../../../../core/checker/algebra/overlapping-loops.ts';
-import { FAIL, TERMS_MAX, type Term } from '../../../../core/checker/algebra/terms.ts';
+import { FAIL, LimitExceeded, TERMS_MAX, type Term } from '../../../../core/checker/algebra/terms.ts';
 import { machineOf, withinLimits } from '../../../../core/checker/automaton/compile.ts';
 import { stepTerm, type End, type Machine } from '../../../../core/checker/automaton/step.ts';
 import { groupBy } from '../../../../core/base/collections/index.ts';
@@ -98,7 +98,7 @@ function orderOf(
       statesMax,
     );
   });
-  if (typeof order !== 'string' && order !== null) return [...new Set([...order, ...ends])];
+  if (!(order instanceof LimitExceeded) && order !== null) return [...new Set([...order, ...ends])];
   machines.delete(contract);
   const reason = 'too many spans have equal timestamps to try all of their orders (raise --max-order-states)';
   addGap(gaps, ends[0]?.draft.event.traceId, { reason });
