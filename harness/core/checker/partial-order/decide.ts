@@ -1,5 +1,5 @@
 import type { Contract } from '../../contract/index.ts';
-import { hasOneDomain, proveOrder, type ProvenOrder, type SourcedEvent } from '../../trace/index.ts';
+import { eventPlace, hasOneDomain, proveOrder, type ProvenOrder, type SourcedEvent } from '../../trace/index.ts';
 import { decide, limitExceeded, type Excerpt, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
 import { PartialOrder, unorderedNeighbours } from '../automaton/letters.ts';
 import type { TransitionContext } from '../automaton/run-state.ts';
@@ -54,7 +54,7 @@ function findOrder(events: readonly SourcedEvent[]): FoundOrder {
     case 'bound':
       return { proven: null, reason: limitExceeded(proof.bound) };
     case 'contradiction': {
-      const text = `the trace contradicts itself: ${locationOf(proof.event)} would have to happen before itself`;
+      const text = `the trace contradicts itself: ${eventPlace(proof.event)} would have to happen before itself`;
       return { proven: null, reason: { kind: 'unused-evidence', text } };
     }
   }
@@ -135,7 +135,7 @@ function matchAmbiguity({ machine, slice, order }: PartiallyOrderedInstance): Or
   );
   if (ambiguous === undefined) return null;
   const events = slice.events.filter(({ index }) => index === ambiguous.index);
-  return { reason: `${locationOf(ambiguous.sourced)} "${ambiguous.sourced.event.label}": ${ambiguous.reason}`, events };
+  return { reason: `${eventPlace(ambiguous.sourced)} "${ambiguous.sourced.event.label}": ${ambiguous.reason}`, events };
 }
 
 function preconditionAmbiguity({
@@ -224,7 +224,5 @@ function describeLetter(
       ? `${event.from} -> ${event.to}: ${event.label}`
       : nameArrow(contract.drawn, contract.messages[message]?.drawn ?? null);
   const prefix = end === 'receive' ? 'the receipt of ' : end === 'send' ? 'the sending of ' : '';
-  return `${prefix}${name} in ${locationOf(matchedEvent.sourced)}`;
+  return `${prefix}${name} in ${eventPlace(matchedEvent.sourced)}`;
 }
-
-const locationOf = ({ source, line }: SourcedEvent): string => `${source}:${line}`;

@@ -1,5 +1,6 @@
 /** Warnings about events whose instance is unknown or was guessed. */
 import type { DrawnArrow } from '../../contract/index.ts';
+import { eventPlace } from '../../trace/index.ts';
 import { unique } from '../automaton/step.ts';
 import { groupBy } from '../../base/collections/index.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
@@ -51,7 +52,7 @@ export function crossInstanceNotes({ contract, foreign = [] }: Findings, key: st
   return [...byArrow].slice(0, NAMED_MAX).flatMap(([arrow, found]) => {
     const [first] = found;
     if (first === undefined) return [];
-    const [place, other] = [first.event, first.cause].map(({ sourced }) => `${sourced.source}:${sourced.line}`);
+    const [place, other] = [first.event, first.cause].map(({ sourced }) => eventPlace(sourced));
     const cause = arrowOf(first.cause);
     return `${arrowText(contract, arrow)} was caused ${timesText(found.length)} by ${arrowText(contract, cause)} of another "${key}" (${place}, by ${other}); to forbid this, add to the binding: \`inside: ${cause?.text ?? ''}\``;
   });
@@ -82,7 +83,7 @@ function unassignedEventWarnings({ contract, ignored = [] }: Findings, key: stri
   const byArrow = groupBy(ignored, (event) => contract.messages[candidatesOfEvent(event)[0] ?? -1]?.drawn ?? -1);
   const named = [...byArrow].map(([arrow, events]) => {
     const [first] = events;
-    const place = first === undefined ? '' : `${first.sourced.source}:${first.sourced.line}`;
+    const place = first === undefined ? '' : eventPlace(first.sourced);
     return `${arrowText(contract, contract.drawn[arrow])} (${events.length === 1 ? '' : `${events.length} times, first in `}${place})`;
   });
   const [count, them] =

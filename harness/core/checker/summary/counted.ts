@@ -1,5 +1,5 @@
 import { withFields } from '../../base/collections/index.ts';
-import type { SourcedEvent } from '../../trace/index.ts';
+import { eventPlace, type SourcedEvent } from '../../trace/index.ts';
 import type { Note } from '../../verdict/index.ts';
 
 /** A warning that may occur many times. To merge partitions, add the counts of equal keys and keep the first occurrence. */
@@ -41,8 +41,10 @@ export class Warnings {
   }
 }
 
-const locationOf = ({ event, source, line }: SourcedEvent): string =>
-  event.span === undefined || event.traceId === undefined ? `${source}:${line}` : `trace ${event.traceId}`;
+function locationOf(sourced: SourcedEvent): string {
+  const { span, traceId } = sourced.event;
+  return span === undefined || traceId === undefined ? eventPlace(sourced) : `trace ${traceId}`;
+}
 
 /** A warning as a note of a verdict. */
 export function countedNote(warning: Counted): Note {

@@ -1,5 +1,5 @@
 import { mistypedFrom } from '../../contract/index.ts';
-import { receivedDomainOf, type SourcedEvent } from '../../trace/index.ts';
+import { eventPlace, receivedDomainOf, type SourcedEvent } from '../../trace/index.ts';
 import { truncated } from './arrow-names.ts';
 
 /** The limit on the names that are compared by edit distance. */
@@ -36,8 +36,9 @@ export function isolatedClockWarnings(events: readonly SourcedEvent[], conforms:
       if (meant === null && (conforms || !isLone || own.sent > 0)) return [];
       const field = own.sent > 0 ? 'domain' : 'receivedDomain';
       const fact = isLone ? 'is not used by any other event' : 'is not the domain of any event';
-      const { source, line } = own.first;
-      return [`${field} ${JSON.stringify(name)} (${source}:${line}) ${fact}${meant === null ? '' : `; ${meant}`}`];
+      return [
+        `${field} ${JSON.stringify(name)} (${eventPlace(own.first)}) ${fact}${meant === null ? '' : `; ${meant}`}`,
+      ];
     });
   return truncated(remarks);
 }

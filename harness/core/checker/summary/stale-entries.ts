@@ -1,4 +1,5 @@
 /** Finds binding entries that no longer describe the system. */
+import { eventPlace } from '../../trace/index.ts';
 import { EventMatcher } from '../matching/pattern.ts';
 import { arrowText, timesText } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
@@ -17,6 +18,6 @@ export function staleEntryWarnings({ contract, unmatched, tally }: Findings): st
     if (first === undefined) return [];
     const word = kind === 'absent' ? 'absent' : 'an erratum';
     const count = timesText(countAll(events, tally));
-    return `the binding is stale: ${arrowText(contract, contract.drawn[drawn])} is declared ${word}, but occurred ${count} (first in ${first.source}:${first.line}); remove the entry`;
+    return `the binding is stale: ${arrowText(contract, contract.drawn[drawn])} is declared ${word}, but occurred ${count} (first in ${eventPlace(first)}); remove the entry`;
   });
 }

@@ -1,5 +1,5 @@
 /** Warns about an optional arrow that never matched while similar events did occur: a typo there would pass forever. */
-import type { SourcedEvent } from '../../trace/index.ts';
+import { eventPlace, type SourcedEvent } from '../../trace/index.ts';
 import type { ArrowVerdict } from '../../verdict/index.ts';
 import { compare, isSimilar, patternOf } from '../matching/compare.ts';
 import { arrowText } from './arrow-names.ts';
@@ -26,9 +26,9 @@ export function suspectedTypos({ contract, unmatched, inside }: Findings, arrows
       );
     });
     if (similar === undefined) return [];
-    const { event, source, line } = similar;
+    const { event } = similar;
     return [
-      `${arrowText(contract, contract.drawn[message.drawn])} never matched, but the similar event ${event.from} -> ${event.to} "${event.label}" (${source}:${line}) matches no arrow; if they are the same message, correct the label or bind it`,
+      `${arrowText(contract, contract.drawn[message.drawn])} never matched, but the similar event ${event.from} -> ${event.to} "${event.label}" (${eventPlace(similar)}) matches no arrow; if they are the same message, correct the label or bind it`,
     ];
   });
 }

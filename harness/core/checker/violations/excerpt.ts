@@ -63,13 +63,14 @@ export function timelineOf(
 }
 
 /** Copies the fields of an event that a verdict includes. */
-export function quote({ event, source, line }: SourcedEvent): QuotedEvent {
+export function quote({ event, source, line, column }: SourcedEvent): QuotedEvent {
   const { seq, from, to, kind, label, time, receivedTime, id, replyTo, traceId, attributes } = event;
   const status = kind === 'reply' ? statusOf(event) : event.status;
   return {
     seq,
     source,
     line,
+    ...(column === undefined ? {} : { column }),
     from,
     to,
     kind,

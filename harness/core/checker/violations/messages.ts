@@ -1,5 +1,5 @@
 import { forbiddenRule, GRPC_ERRORS, overtakenPairs, type Contract, type DrawnArrow } from '../../contract/index.ts';
-import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import { eventPlace, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import type { Violation } from '../../verdict/index.ts';
 import { enclosingLoops } from '../algebra/paths.ts';
 import { statusOf } from '../matching/matcher.ts';
@@ -118,7 +118,7 @@ export function wrongCallText(
   { why, call }: { readonly why: WrongCallReason; readonly call: SourcedEvent | undefined },
 ): string {
   const verb = contract.messages[message]?.kind === 'reply' ? 'replies to' : 'is nested in';
-  const place = call === undefined ? '' : ` (${call.source}:${call.line})`;
+  const place = call === undefined ? '' : ` (${eventPlace(call)})`;
   return `${nameMessage(contract, message)} ${verb} ${CALL_DESCRIPTIONS[why]}${place}`;
 }
 
