@@ -12,7 +12,7 @@ const STAGES = {
   notations: [],
   sources: [
     'endpoint',
-    ...['vocabulary', 'objects', 'audit'].map((name) => `kubernetes/${name}`),
+    ...['vocabulary', 'objects', 'own-words', 'audit'].map((name) => `kubernetes/${name}`),
     ...['events', 'conventions', 'reading', 'exchanges', 'receiver', 'capture'].map((name) => `spans/${name}`),
     ...['runs', 'adaptation'].map((name) => `spans/${name}`),
     ...['lock-entries', 'checker', 'recorders', 'runners'].map((name) => `calls/${name}`),
@@ -93,6 +93,7 @@ const INSIDERS = {
   ...Object.fromEntries([...RUN_FINDERS, 'driver', 'equivalence'].map((name) => [folder(name), ['checker']])),
   '^harness/(?:large-traces/(?!indexing/)|sources/[^/]+$)': ['checker'],
   '^harness/(?:sources/kubernetes/vocabulary|checking/explain)/': ['contract'],
+  '^harness/sources/kubernetes/own-words/': ['contract', 'trace'],
   '^harness/(?:sources/endpoint|large-traces/indexing)/': ['trace'],
   '^harness/testing/(?:hibou/|programs/gate|project-of-trace)': ['checker', 'cli'],
 };
@@ -288,6 +289,7 @@ module.exports = {
     mayOnlyUse('endpoint', 'trace', 'base/diagnostics'),
     mayOnlyUse('kubernetes/vocabulary', 'contract', 'diagram', 'base/diagnostics'),
     mayOnlyUse('kubernetes/objects', 'core-top', 'checker', 'contract', 'trace'),
+    mayOnlyUse('kubernetes/own-words', 'kubernetes/vocabulary', 'contract', 'trace'),
     mayOnlyUse('kubernetes/audit', 'spans/reading', 'spans/events', 'trace', 'base/diagnostics'),
     mayOnlyUse('spans/conventions', 'operations', 'trace'),
     mayOnlyUse('spans/exchanges', SPAN_READING),
@@ -322,6 +324,7 @@ module.exports = {
     mayOnlyUse('matcher'),
     mayOnlyUse(
       'scenario-runner',
+      'kubernetes/own-words',
       'contract',
       'indexing',
       'spans/receiver',

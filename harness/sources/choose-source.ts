@@ -2,6 +2,7 @@
 import { planSpans, foundRunsOf, spanSource, type CheckPlan, type Prepared } from './spans/adaptation/index.ts';
 import { nativeSource } from '../core/check.ts';
 import { objectSource } from './kubernetes/objects/index.ts';
+import { withoutUnrecorded } from './kubernetes/own-words/index.ts';
 import { withMembers } from '../core/checker/matching/members.ts';
 import type { PlannedTrace } from '../core/checker/planning/plan.ts';
 import type { FoundRuns, Source } from '../core/source.ts';
@@ -17,7 +18,16 @@ type Events = Pick<Trace, 'events'>;
 
 /** The source of any trace but a recording of calls, which serves all its diagrams at once (calls/checker/). */
 export const sourceOf = (contract: Contract, trace: Events): Source<CheckPlan> =>
-  withObjects(contract, isOfSpans(trace) ? spanSource : nativeSource);
+  withObjects(contract, isOfSpans(trace) ? spanSource : eventSourceOf(contract));
+
+/** A control plane whose events were translated is not held to the values that it does not record. */
+const planeSource: Source<CheckPlan> = {
+  ...nativeSource,
+  plan: (contract, trace) => nativeSource.plan(withoutUnrecorded(contract, trace), trace),
+};
+
+const eventSourceOf = ({ isOfControlPlane }: Contract): Source<CheckPlan> =>
+  isOfControlPlane === true ? planeSource : nativeSource;
 
 /** Whether the events were made from spans or HTTP exchanges. */
 export const isOfSpans = ({ events }: Events): boolean =>

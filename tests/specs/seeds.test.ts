@@ -85,14 +85,9 @@ describe('the reference documents under their original names', () => {
     expect((await outcomes(FOLDER, 'bad.ndjson')).slice(0, 3)).toEqual(Array(3).fill('violates'));
   });
 
-  test("get no binding if only one is copied, which may be the user's own diagram", async () => {
-    const { output } = await run(
-      'check',
-      join(FOLDER, readdirSync(FOLDER).sort()[0]!),
-      '--trace',
-      file('good.ndjson'),
-      '--json',
-    );
-    expect((JSON.parse(output) as RunVerdict).specs).toMatchObject([{ binding: null }]);
+  test.each(['good.ndjson', 'bad.ndjson'])('get the same verdicts alone as together, for %s', async (trace) => {
+    const alone: string[] = [];
+    for (const name of readdirSync(FOLDER).sort()) alone.push(...(await outcomes(join(FOLDER, name), trace)));
+    expect(alone).toEqual(await outcomes(FOLDER, trace));
   });
 });

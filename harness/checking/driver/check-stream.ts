@@ -45,6 +45,8 @@ export interface StreamedCheck {
   readonly summary: SourceSummary;
   /** The number of events, if the trace was large enough to be indexed. */
   readonly eventCount?: number;
+  /** How the events were read, if they are a control plane's in its own words. */
+  readonly translation?: readonly string[];
 }
 
 const EVENTS_MAX = 1_000_000_000;

@@ -1,6 +1,7 @@
-export { checkStream, type StreamOptions, type StreamedCheck, indexOptionsFor } from './check-stream.ts';
+export { type StreamOptions, type StreamedCheck, indexOptionsFor } from './check-stream.ts';
 export { checkTogether } from './check-together.ts';
-export { check, checkCalls, checkWithUnmatched, checkWithoutHints } from './check.ts';
+export { check, checkStream } from './own-words.ts';
+export { checkCalls, checkWithUnmatched, checkWithoutHints } from './check.ts';
 export { withCheckedArrows } from './checked-arrows.ts';
 export { arrowsOfEvents, arrowsSeen, matchEvents } from './event-arrows.ts';
 export { nearMisses, type NearMiss } from './near-misses.ts';

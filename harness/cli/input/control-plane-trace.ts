@@ -1,5 +1,6 @@
-/** Applies the Kubernetes vocabulary in the commands that accept any trace. */
+/** Decides how diagrams of Kubernetes without a binding of their own are read, in the commands that accept any trace. */
 import { isOfControlPlane } from '../../sources/kubernetes/objects/index.ts';
+import { hasKubernetesAttributes, isInOwnWords, isReadAsDrawn } from '../../sources/kubernetes/own-words/index.ts';
 import { compileContract, needsVocabulary } from '../../sources/index.ts';
 import type { CompileOptions } from '../../core/contract/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
@@ -7,16 +8,37 @@ import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
 
 const isUnread = ({ diagram, contract }: LoadedSpec): boolean => contract.binding === null && needsVocabulary(diagram);
 
-/** The specs as they are read for this trace. The sample is taken only if one of them could use the vocabulary. */
+/** The specs as they are read for this trace. The sample is taken only if it could change how one of them is read. */
 export async function specsForTrace(
   loaded: LoadedSpecs,
   sample: () => Promise<Trace>,
   options: CompileOptions,
 ): Promise<LoadedSpecs> {
-  if (!loaded.specs.some(isUnread) || !isOfControlPlane(await sample())) return loaded;
-  const read = (spec: LoadedSpec): LoadedSpec => ({
-    ...spec,
-    contract: compileContract(spec.diagram, [], { ...options, vocabulary: true }).value,
+  const isCopy = ({ diagram, contract }: LoadedSpec): boolean =>
+    loaded.borrowed?.has(diagram.file) === true && contract.isOfControlPlane === true && diagram.dialect !== 'steps';
+  if (!loaded.specs.some((spec) => isUnread(spec) || isCopy(spec))) return loaded;
+  const trace = await sample();
+  const specs = loaded.specs.map((spec) => {
+    if (isCopy(spec)) return fitsShippedBinding(spec, trace) ? spec : withoutBinding(spec, options);
+    return isUnread(spec) ? withVocabularyFor(trace, spec, options) : spec;
   });
-  return { ...loaded, specs: loaded.specs.map((spec) => (isUnread(spec) ? read(spec) : spec)) };
+  const bindings = new Set(specs.map(({ contract }) => contract.binding));
+  const borrowed = [...(loaded.borrowed ?? [])].filter(([, binding]) => bindings.has(binding));
+  return { ...loaded, specs, borrowed: new Map(borrowed) };
 }
+
+/** With any other trace, a copy of one of the package's documents is a diagram like any other. */
+const fitsShippedBinding = ({ contract }: LoadedSpec, trace: Trace): boolean =>
+  isInOwnWords(trace) ? !isReadAsDrawn(contract, trace) : isOfControlPlane(trace) || hasKubernetesAttributes(trace);
+
+function withVocabularyFor(trace: Trace, spec: LoadedSpec, options: CompileOptions): LoadedSpec {
+  const isTranslated = isInOwnWords(trace);
+  if (!isTranslated && !isOfControlPlane(trace)) return spec;
+  const read = withoutBinding(spec, { ...options, vocabulary: true });
+  return isTranslated && isReadAsDrawn(read.contract, trace) ? spec : read;
+}
+
+const withoutBinding = (spec: LoadedSpec, options: CompileOptions): LoadedSpec => ({
+  ...spec,
+  contract: compileContract(spec.diagram, [], options).value,
+});

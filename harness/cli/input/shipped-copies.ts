@@ -7,20 +7,16 @@ const DOCUMENTS = ['create-pod/diagram.txt', 'k8s-diagram-collection/diagrams.md
 
 const normalized = (text: string): string => text.replaceAll('\r\n', '\n').trim();
 
-/**
- * Maps each copy among the texts to the package's document. Empty unless all three are there, because a single copy is
- * often the start of a user's own diagram, with its own traces.
- */
+/** Maps each copy among the texts to the package's document. */
 export async function shippedOriginals(texts: ReadonlyMap<string, string>): Promise<ReadonlyMap<string, string>> {
   const candidates = [...texts].filter(([, text]) => /kubelet/i.test(text));
-  if (candidates.length < DOCUMENTS.length) return new Map();
+  if (candidates.length === 0) return new Map();
   const originals = new Map<string, string>();
   for (const document of DOCUMENTS.map((name) => join(shippedSpecs(), name))) {
     const original = await readText(document);
     const copies = candidates.filter(
       ([, text]) => typeof original === 'string' && normalized(text) === normalized(original),
     );
-    if (copies.length === 0) return new Map();
     for (const [file] of copies) originals.set(file, document);
   }
   return originals;

@@ -1,4 +1,6 @@
 /** Step 4 for `check`, which reads the recording batch by batch, so that its size does not matter. */
+import { printable } from '../../core/base/diagnostics/index.ts';
+import { isInOwnWords } from '../../sources/kubernetes/own-words/index.ts';
 import type { EventSource } from '../../core/trace/index.ts';
 import { checkStream, type StreamedCheck, type StreamOptions } from '../../checking/driver/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
@@ -46,6 +48,7 @@ export async function checkRecording(
   const { diagnostics } = streamed.summary;
   // For a small trace, this line was printed when it was opened.
   if (source.bytes !== undefined) printReading(io, diagnostics);
+  for (const line of streamed.translation ?? []) io.err(`${printable(line)}\n`);
   const frames = await frameSources(source, diagnostics);
   stopOnErrors(io, diagnostics, new Map([...loaded.sources, ...recording.sources, ...frames]));
   const explained = plane?.explain(streamed.verdicts) ?? streamed.verdicts;
@@ -59,7 +62,7 @@ export async function checkRecording(
   return { ...applyGate(loaded, verdicts, gate), streamed, plane, mayNeedBinding };
 }
 
-/** Undefined unless the trace is a control plane's, and is checked against the shipped diagrams. */
+/** Undefined unless the trace is a control plane's, needs no translation, and is checked against the shipped diagrams. */
 async function checkInvariants(
   io: Io,
   contracts: readonly Contract[],
@@ -68,6 +71,7 @@ async function checkInvariants(
 ): Promise<RecordedPlane | undefined> {
   if (!contracts.some(({ spec }) => isShippedSpec(spec.file))) return undefined;
   const trace = { source, sample: (await sample()).value, isFromEndpoint };
+  if (isInOwnWords(trace.sample)) return undefined;
   return withProgress(io, (onProgress) =>
     io.controlPlane.checkInvariants(trace, contracts, { ...options, onProgress }),
   );

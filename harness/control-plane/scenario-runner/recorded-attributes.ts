@@ -1,6 +1,7 @@
 /** Finds the parts of a spec that cannot be checked, because the system does not record an attribute that they need. */
 import { namesDemanded, namesRead, type Contract, type Matcher } from '../../core/contract/index.ts';
 import type { Trace, TraceEvent } from '../../core/trace/index.ts';
+import { isTranslated } from '../../sources/kubernetes/own-words/index.ts';
 import { Evidence } from './evidence.ts';
 import type { NotChecked } from './invariant-table.ts';
 
@@ -76,9 +77,11 @@ export class AttributeSurvey {
   /** Adds a part of the trace. It must have the request that each write belongs to. */
   add(events: readonly TraceEvent[]): this {
     const open = Object.entries(ATTRIBUTES).filter(([name]) => !this.#evidence.has(name));
+    // The diagrams ask nothing of a translated event that its system did not record.
+    const asRecorded = events.filter((event) => !isTranslated(event));
     const byId = new Map(open.length === 0 ? [] : events.map((event) => [event.id, event]));
-    for (const [name, { isCarrier }] of open)
-      for (const event of events)
+    for (const [name, { isCarrier, isOptional }] of open)
+      for (const event of isOptional === true ? events : asRecorded)
         if (isCarrier(event, byId.get(event.parent ?? '')))
           this.#evidence.expect(name, (name === 'status' ? event.status : event.attributes?.[name]) !== undefined);
     return this;

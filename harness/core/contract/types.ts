@@ -442,6 +442,8 @@ export interface Contract {
   readonly binding: string | null;
   /** The binding comes with the package, so the attributes that it names are not mistyped. */
   readonly isBindingShipped?: true;
+  /** It expects the events of docs/kubernetes/implementers.md, so a trace in other words is translated for it. */
+  readonly isOfControlPlane?: true;
   readonly order: Order;
   readonly lifelines: readonly Lifeline[];
   /** All arrows or steps in diagram order, including absent ones. */

@@ -122,9 +122,7 @@ export class Converter {
 
   #createRecipe(layout: Layout): Recipe {
     const { names, fields, placeOf } = layout;
-    const candidates = REQUIRED_ROLES.map((role) =>
-      role === 'text' ? this.#textsOf(fields) : candidatesFor(role, fields),
-    );
+    const candidates = REQUIRED_ROLES.map((role) => this.#candidatesFor(role, fields));
     const problems = this.#findProblems(layout, candidates);
     const [sender = -1, receiver = -1, text = -1] = candidates.map(([first]) => first?.at ?? -1);
     const optional = ROLES.filter(
@@ -139,17 +137,27 @@ export class Converter {
     const read = [...REQUIRED_ROLES.map((role, at) => ({ role, at: candidates[at]?.[0]?.at })), ...optional];
     for (const { role, at } of read)
       for (const { name } of fields.filter((one) => one.at === at)) this.#noteUse(role, name);
+    const taken = [...read, ...links].map(({ at }) => at);
+    const kept = this.#reading.isOfControlPlane ? fields.find(isName)?.at : undefined;
     return {
       sender,
       receiver,
       text: text < 0 ? placeOf('status') : text,
       optional,
       links,
-      attributes: attributesOf(names, new Set([...read, ...links].map(({ at }) => at))),
+      attributes: attributesOf(names, new Set(taken.filter((at) => at !== kept))),
       rivals: REQUIRED_ROLES.flatMap((role, at) => rivalsOf(role, candidates[at] ?? [])),
       problems,
       hasNativeEnds: hasNativeEnds(names),
     };
+  }
+
+  /** In a control plane's `{ action, name }`, the name is the object's. Its `{ component, node }` is one participant. */
+  #candidatesFor(role: Role, fields: readonly Column[]): readonly Column[] {
+    const all = role === 'text' ? this.#textsOf(fields) : candidatesFor(role, fields);
+    if (!this.#reading.isOfControlPlane) return all;
+    const isDetail = ({ folded }: Column): number => Number(/(?:name|node)$/.test(folded));
+    return all.toSorted((one, other) => isDetail(one) - isDetail(other)).slice(0, 1);
   }
 
   /** A constant of the logger, or a word such as `send`, is the text only if the event has no other. */
@@ -173,6 +181,7 @@ export class Converter {
 
   /** A reply needs no text, and a text may be empty. */
   #mayLackText({ names, fields }: Layout): boolean {
+    if (this.#reading.isOfControlPlane) return true;
     return (
       [...(this.used.get('text') ?? [])].some((name) => names.includes(name)) ||
       candidatesFor('status', fields).length > 0 ||
@@ -192,6 +201,8 @@ export class Converter {
     return isLateLink ? [changedReading(link, 'is in none of the first events, so their IDs were not read')] : [];
   }
 }
+
+const isName = ({ folded }: Column): boolean => folded === 'name';
 
 const rivalsOf = (role: Role, [first, ...others]: readonly Column[]): Recipe['rivals'] =>
   first === undefined ? [] : others.map((other) => [role, first, other] as const);

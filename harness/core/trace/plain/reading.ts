@@ -12,6 +12,8 @@ export interface Reading {
   /** Some events are sends and others are receipts, so those words are not the text. */
   readonly hasBothEnds: boolean;
   readonly hasLinks: boolean;
+  /** The Kubernetes vocabulary reads all the fields of such events, so they may have several texts, or none. */
+  readonly isOfControlPlane: boolean;
   /** Whether a value is the ID of one event. Any other `id` is an attribute, and may be that of a request. */
   readonly isId: (role: Role, value: string) => boolean;
   /** The fields that a receipt repeats from its send. They tell messages with one text apart. */
@@ -19,6 +21,7 @@ export interface Reading {
 }
 
 const LOGGER_FIELD = /^(?:name|msg|message|event)$/;
+const KUBERNETES_NAME = /etcd|kube/i;
 const LINKS = ['parent', 'call'] as const;
 const REPEATED_FIELDS_MAX = 16;
 
@@ -32,10 +35,13 @@ export function readingOf(rows: readonly Row[], hasMore: boolean): Reading {
     hasPositions: positions.size === rows.length || rows.some(({ layout }) => hasNativeEnds(layout.names)),
     hasBothEnds,
     hasLinks,
+    isOfControlPlane: rows.some((row) => KUBERNETES_NAME.test(endsOf(row))),
     isId: idTest(hasLinks ? rows : [], hasMore),
     repeatedFields: hasBothEnds ? repeatedFieldsOf(rows) : [],
   };
 }
+
+const endsOf = (row: Row): string => [textFor('sender', row), textFor('receiver', row)].join();
 
 /** Whether an event uses the native fields for its two ends, which then keep their meaning. */
 export const hasNativeEnds = (names: readonly string[]): boolean =>

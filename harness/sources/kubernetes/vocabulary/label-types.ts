@@ -24,3 +24,6 @@ export interface Label {
   /** The diagram's own binding has an entry for it. */
   readonly isBound: boolean;
 }
+
+/** A text on a route, with what it says. */
+export type Phrase = Omit<Label, 'arrow' | 'call' | 'isBound'>;

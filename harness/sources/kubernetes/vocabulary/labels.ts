@@ -5,7 +5,7 @@ import type { Action } from '../../../core/contract/flow-types.ts';
 import { findRequest, type RequestLine } from '../../../core/contract/patterns/request-line.ts';
 import { kindOf, REQUESTS } from './actions.ts';
 import { foreignKindOf, nounIn, nounOfLabel, OTHER, wordsOf, type Component } from './names.ts';
-import type { Label } from './label-types.ts';
+import type { Label, Phrase } from './label-types.ts';
 import { UNRECORDED_WORK } from './phrases.ts';
 import { callOf } from './replies.ts';
 import { routeOf, UNREAD, type Reading, type Route } from './routes.ts';
@@ -25,7 +25,9 @@ export function readLabels(
     const text = withCommand(arrow.text, route, labels.at(-1));
     const isBound = bound.has(arrow.index);
     const plain = { arrow, from, to, route, text, words: wordsOf(text), noun: nounOfLabel(text), isBound };
-    const label = isBound ? plain : withoutForeignWrite(lookUp(plain), labels.at(-1));
+    const label = isBound
+      ? plain
+      : withoutForeignWrite({ ...plain, ...lookUp(plain, findRequest(arrow.text)) }, labels.at(-1));
     const call = callOf(label, labels);
     labels.push(call === undefined ? label : { ...plain, call });
   }
@@ -45,16 +47,16 @@ const withCommand = (text: string, route: string, previous: Label | undefined): 
     ? `${text} (${previous.text})`.replace(/^ \((.*)\)$/, '$1')
     : text;
 
-function lookUp(label: Label): Label {
+/** Reads the text of an arrow or of an event. `request` is the method and path in that text. */
+export function lookUp(label: Phrase, request: RequestLine | null): Phrase {
   const route = routeOf(label.route, label.from, label.to);
   if (route.otherwise?.action !== undefined) return { ...label, ...route.otherwise, noun: 'pods' };
-  const request = findRequest(label.arrow.text);
   if (label.route.includes('unknown')) return label;
   return withinScope(request === null ? byWords(label, route) : byRequest(label, route, request));
 }
 
 /** A method and a path take precedence over the prose around them. The path may be abbreviated. */
-function byRequest(label: Label, route: Route, { method, path, query }: RequestLine): Label {
+function byRequest(label: Phrase, route: Route, { method, path, query }: RequestLine): Phrase {
   const [, resource = '', rest = path] = /\/(pods?|replicasets?|deployments?|nodes)\b(.*)/.exec(path) ?? [];
   const noun = nounIn(resource) ?? nounIn(wordsOf(path)) ?? label.noun;
   const prose = byWords({ ...label, noun }, route);
@@ -70,14 +72,14 @@ function byRequest(label: Label, route: Route, { method, path, query }: RequestL
 }
 
 /** The store has keys in place of paths, so only the method tells what is done. */
-const byMethod = (label: Label, route: Route, method: string): Label =>
+const byMethod = (label: Phrase, route: Route, method: string): Phrase =>
   label.to.role === 'etcd' ? { ...byWords({ ...label, text: method, words: '' }, route), words: '' } : label;
 
 const ON_NODE = /^((kubelet|node|runtime|pod|self)>?){2}$/;
 const NOTHING = /(?!)/;
 const STATUS_CODE = /^\W*(HTTP )?[2-5]0\d\b/;
 
-function byWords(label: Label, route: Route): Label {
+function byWords(label: Phrase, route: Route): Phrase {
   const ignored = ON_NODE.test(label.route) ? UNRECORDED_WORK : NOTHING;
   const { main, remarks } = splitRemarks(label.text);
   const readings = [main, remarks]
@@ -91,7 +93,7 @@ function byWords(label: Label, route: Route): Label {
 }
 
 /** What the clauses of a text mean on this route. Empty if the text says nothing, so that its brackets may. */
-function readingsOf(text: string, { words }: Label, route: Route, ignored: RegExp): readonly Reading[] {
+function readingsOf(text: string, { words }: Phrase, route: Route, ignored: RegExp): readonly Reading[] {
   const clauses = clausesOf(text, ignored);
   const readingOf = ({ verb, words: own }: Clause, rest: string): Reading | undefined => {
     const keys = [...topicsIn(own), ...topicsIn(rest.replace(ignored, ''))].map((topic) => `${verb} ${topic}`);
@@ -104,18 +106,18 @@ function readingsOf(text: string, { words }: Label, route: Route, ignored: RegEx
   return [readingOf({ verb: 'is', words: wordsOf(text).replace(ignored, '') }, '') ?? []].flat();
 }
 
-const unrecordedWork = ({ words }: Pick<Label, 'words'>, ignored: RegExp): Reading | undefined =>
+const unrecordedWork = ({ words }: Pick<Phrase, 'words'>, ignored: RegExp): Reading | undefined =>
   words.search(ignored) < 0 ? undefined : { reason: 'sandboxes, probes, hooks and volumes are not recorded' };
 
 /** Only an arrow to the runtime can stand for several calls. It is about a pod, whatever its container is called. */
-function withActions(label: Label, parts: readonly Action[]): Label {
+function withActions(label: Phrase, parts: readonly Action[]): Phrase {
   if (kindOf({ action: parts[0] }) !== 'runtime') return parts.length === 1 ? { ...label, action: parts[0] } : label;
   const isOfWorkload = ['deployments', 'replicasets'].includes(String(label.noun));
   return isOfWorkload ? label : { ...label, action: parts.at(-1), parts, noun: 'pods' };
 }
 
 /** Nodes can be listed and watched, but no run follows one. */
-function withinScope(label: Label): Label {
+function withinScope(label: Phrase): Phrase {
   const { action, noun, route } = label;
   const isOutside = noun === 'other' || (noun === 'nodes' && action !== undefined);
   if (!isOutside || label.reason !== undefined) return label;
@@ -127,7 +129,7 @@ function withinScope(label: Label): Label {
 }
 
 /** The trace has every deletion of a node, and every write of a single controller, a scheduler or a kubelet. */
-function tracedKindOf(label: Label): string | undefined {
+function tracedKindOf(label: Phrase): string | undefined {
   const { action, noun, from, to, text } = label;
   if (`${action} ${noun}` === 'delete nodes') return 'nodes';
   const isTraced = to.role !== 'api' || from.manages !== undefined;

@@ -104,7 +104,7 @@ const JOINED =
   /\bkube(?=api|sched|controller|proxy)|(deployment|replicaset|container)(?=controller|runtime)|controller(?=manager)|garbage(?=coll)/g;
 
 /** The component that a participant's label names, or else its ID or traced name. An actor of any name is the user. */
-export function componentOf({ label, traced, isActor }: Lifeline): Component {
+export function componentOf({ label, traced, isActor }: Pick<Lifeline, 'label' | 'traced' | 'isActor'>): Component {
   const rows = [label, ...traced.map(({ name }) => name)]
     .map((name) => wordsOf(name).replace(JOINED, '$& ').replace(/ +/g, ' ').trim())
     .flatMap((name) => COMPONENTS.filter(([pattern]) => pattern.test(name)));

@@ -18,7 +18,12 @@ function withRules(own: Contract, sources: Sources, meanings: readonly Meaning[]
   const messages = own.messages.filter(({ entry }) => entry === undefined);
   const exceptions = [...sharedExceptions(messages, sources), ...(own.exceptions ?? [])];
   const readings = readingsOf(meanings, own.drawn);
-  const contract = { ...own, ...(readings.length > 0 && { readings }), ...(exceptions.length > 0 && { exceptions }) };
+  const contract: Contract = {
+    ...own,
+    ...(sources.content.participants === undefined && { isOfControlPlane: true }),
+    ...(readings.length > 0 && { readings }),
+    ...(exceptions.length > 0 && { exceptions }),
+  };
   const hasOwnRuns = sources.content.instance !== undefined || meanings.length === 0;
   return hasOwnRuns ? contract : withFlow(contract, meanings, sources.plans);
 }

@@ -1,0 +1,92 @@
+/** Translates a control plane's own words, for the contracts that expect the events of the implementers' guide. */
+import type { Contract } from '../../core/contract/index.ts';
+import {
+  collectTrace,
+  createTraceReader,
+  sourceOfTrace,
+  type EventSource,
+  type Trace,
+} from '../../core/trace/index.ts';
+import type { Read } from '../../core/base/diagnostics/index.ts';
+import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
+import { withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
+import type { ByteSource } from '../../large-traces/indexing/index.ts';
+import {
+  describeTranslation,
+  isInOwnWords,
+  translateControlPlane,
+  unrecordedNotes,
+} from '../../sources/kubernetes/own-words/index.ts';
+import { checkStream as checkStreamAsRecorded, type StreamedCheck, type StreamOptions } from './check-stream.ts';
+import { check as checkAsRecorded } from './check.ts';
+
+/** The start of a trace shows whether it needs translation. */
+const HEAD_BYTES = 262_144;
+const HEAD_EVENTS = 1000;
+
+/**
+ * Checks a trace that is in memory against a contract. It has no side effects, and does not throw for any contract from
+ * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
+ */
+export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
+  const read = traceFor(contract, trace);
+  return withNotes(checkAsRecorded(contract, read, options), contract, read);
+}
+
+/**
+ * Checks a trace of any size against several contracts, with the same outcomes as `check`. The source may be read more
+ * than once. For a file of native or plain events, pass `{ name: file, bytes: () => createReadStream(file) }`.
+ */
+export async function checkStream(
+  contracts: readonly Contract[],
+  source: EventSource | ByteSource,
+  options: StreamOptions = {},
+): Promise<StreamedCheck> {
+  if (!contracts.some(({ isOfControlPlane }) => isOfControlPlane) || !isInOwnWords(await headOf(source, options)))
+    return checkStreamAsRecorded(contracts, source, options);
+  const { value: trace, diagnostics } = await ('read' in source ? collectTrace(source) : readBytes(source, options));
+  const verdicts: SpecVerdict[] = [];
+  const checks: StreamedCheck[] = [];
+  for (const contract of contracts) {
+    const read = traceFor(contract, trace);
+    const inMemory = sourceOfTrace(read, source.name, diagnostics);
+    const own = await checkStreamAsRecorded([contract], inMemory, { ...options, batchEvents: Infinity });
+    verdicts.push(...own.verdicts.map((verdict) => withNotes(verdict, contract, read)));
+    checks.push(own);
+  }
+  return {
+    verdicts,
+    get results() {
+      return checks.flatMap(({ results }) => results);
+    },
+    summary: sourceOfTrace(trace, source.name, diagnostics).summary(),
+    translation: describeTranslation(trace),
+  };
+}
+
+/** The trace as this contract reads it. */
+export const traceFor = ({ isOfControlPlane }: Contract, trace: Trace): Trace =>
+  isOfControlPlane === true ? translateControlPlane(trace) : trace;
+
+function withNotes(verdict: SpecVerdict, contract: Contract, trace: Trace): SpecVerdict {
+  if (contract.isOfControlPlane !== true || verdict.outcome === 'vacuous') return verdict;
+  return withUncheckedNotes(verdict, unrecordedNotes(contract, trace));
+}
+
+async function headOf(source: EventSource | ByteSource, options: StreamOptions): Promise<Trace> {
+  if (!('read' in source)) return (await readBytes(source, options, HEAD_BYTES)).value;
+  const { name, bytes } = source;
+  return bytes === undefined ? (await collectTrace(source, HEAD_EVENTS)).value : headOf({ name, bytes }, options);
+}
+
+async function readBytes(source: ByteSource, options: StreamOptions, bytesMax = Infinity): Promise<Read<Trace>> {
+  const reader = createTraceReader(source.name, options);
+  const decoder = new TextDecoder();
+  let left = bytesMax;
+  for await (const chunk of source.bytes()) {
+    reader.push(decoder.decode(chunk.subarray(0, left), { stream: true }));
+    left -= chunk.length;
+    if (left <= 0) break;
+  }
+  return reader.end();
+}

@@ -1,0 +1,61 @@
+/** Translates the events of a control plane into those of docs/kubernetes/implementers.md. It never sees a diagram. */
+import { counted } from '../../../core/base/text/index.ts';
+import type { SourcedEvent, Trace } from '../../../core/trace/index.ts';
+import { eventsOf } from './events.ts';
+import { linkMessages } from './links.ts';
+import { isNamed, messagesOf, type Message } from './message.ts';
+import { readObjects } from './objects.ts';
+import { addOwners, separateNamesakes } from './owners.ts';
+import { isInOwnWords } from './recognize.ts';
+import { readVerbs, settleVerbs } from './verbs.ts';
+import { readWatches } from './watches.ts';
+
+/** No pass adds, removes or moves a message. */
+const PASSES = [readObjects, readVerbs, linkMessages, separateNamesakes, settleVerbs, addOwners, readWatches];
+
+/** The messages of a trace, and the event of each. */
+export interface Translation {
+  readonly messages: readonly Message[];
+  readonly events: readonly SourcedEvent[];
+  /** The messages whose object the trace does not show. */
+  readonly unplaced: readonly Message[];
+}
+
+const translations = new WeakMap<Trace['events'], Translation | undefined>();
+
+/** Undefined unless the trace is a control plane's in its own words. */
+export function translationOf(trace: Trace): Translation | undefined {
+  const { events } = trace;
+  if (!translations.has(events)) translations.set(events, isInOwnWords(trace) ? translate(events) : undefined);
+  return translations.get(events);
+}
+
+function translate(events: Trace['events']): Translation {
+  const messages = messagesOf(events);
+  for (const pass of PASSES) pass(messages);
+  return { messages, events: eventsOf(messages), unplaced: messages.filter(isUnplaced) };
+}
+
+function isUnplaced(message: Message): boolean {
+  if (message.isAmbiguous === true && message.isReply === true) return true;
+  return (
+    !isNamed(message) && (message.isAmbiguous === true || ['create', 'delete', 'bind'].includes(String(message.action)))
+  );
+}
+
+/**
+ * Translates the events of a control plane that records them in its own words, such as
+ * `{"from":"kubelet-1","to":"dockerd","message":"run","pod":"web"}`. Any other trace is returned as it is.
+ */
+export function translateControlPlane(trace: Trace): Trace {
+  const translation = translationOf(trace);
+  if (translation === undefined) return trace;
+  const { events, unplaced } = translation;
+  const [first] = unplaced;
+  if (first === undefined) return { ...trace, events };
+  const { label, seq } = first.sourced.event;
+  const loss =
+    `the object of ${counted(unplaced.length, 'message')} is unknown, such as ${JSON.stringify(label)} (event ${seq}); ` +
+    'record it in a field such as "pod"';
+  return { ...trace, events, losses: [...(trace.losses ?? []), loss] };
+}

@@ -1,0 +1,47 @@
+/** A translated trace may have no phases, status codes or counts. None is invented: the rules that need them are left out. */
+import type { Contract, ContractMessage } from '../../../core/contract/index.ts';
+import type { Trace, TraceEvent } from '../../../core/trace/index.ts';
+import { isTranslated } from './recognize.ts';
+
+type Events = Pick<Trace, 'events'>;
+
+const IS_RUNNING = 'k8s.pod.phase == "Running"';
+const STATUS_CODES = /^status == 2\d\d(?: \|\| status == \d+)*$/;
+
+const relaxed = new WeakMap<Contract, Contract>();
+
+/** The contract for this trace. A phase or a status that is recorded must still be the right one. */
+export function withoutUnrecorded(contract: Contract, { events }: Events): Contract {
+  if (events[0] === undefined || !isTranslated(events[0].event)) return contract;
+  const own = relaxed.get(contract) ?? { ...contract, messages: contract.messages.map(relax) };
+  relaxed.set(contract, own);
+  return own;
+}
+
+function relax(message: ContractMessage): ContractMessage {
+  const { when, ...match } = message.match;
+  if (when === undefined) return message;
+  if (!STATUS_CODES.test(when))
+    return {
+      ...message,
+      match: { ...match, when: when.replace(IS_RUNNING, `(!has(k8s.pod.phase) || ${IS_RUNNING})`) },
+    };
+  // Unlike a condition, a rule accepts a reply without a code, and the verdict then says so.
+  const rules = [...when.matchAll(/\d+/g)].map(([code]) => ({ kind: 'exact' as const, status: Number(code) }));
+  return { ...message, match: { ...match, status: { kind: 'anyOf', rules } } };
+}
+
+const lacksPhase = (event: TraceEvent): boolean =>
+  isTranslated(event) &&
+  event.from === 'Kubelet' &&
+  event.label.endsWith('/status') &&
+  event.attributes?.['k8s.pod.phase'] === undefined;
+
+/** A note for each arrow that draws a phase which the trace does not record. */
+export function unrecordedNotes({ messages, drawn }: Contract, { events }: Events): readonly string[] {
+  if (!events.some(({ event }) => lacksPhase(event))) return [];
+  const arrows = new Set(messages.filter(({ match }) => match.when?.includes(IS_RUNNING)).map((one) => one.drawn));
+  return drawn
+    .filter(({ index, text }) => arrows.has(index) && /running|ready|healthy|started/i.test(text))
+    .map(({ line }) => `the phase in line ${line} was not checked, because the status updates have no field "phase"`);
+}
