@@ -1,6 +1,5 @@
 /** Gives each reply its call and each write its request. Messages that are linked are about the same object. */
 import { getOrCompute } from '../../../core/base/collections/index.ts';
-import { recordedReplyTo } from '../../../core/trace/plain/index.ts';
 import { Context } from './context.ts';
 import { isNamed, kindNamed, KINDS, objectKey, type Message } from './message.ts';
 import { replyEvidence } from './replies.ts';
@@ -40,7 +39,7 @@ class Linker {
     const evidence = replyEvidence(message);
     if (evidence === 'none') return false;
     const open = this.#callsFrom(message.to.name, message.from.name);
-    const calls = this.#candidates(message, open, recordedReplyTo(message.sourced.event));
+    const calls = this.#candidates(message, open, message.sourced.event.replyTo);
     const call = calls.at(-1);
     if (call === undefined && evidence === 'direction') return false;
     if (call?.action === 'open watch' && isNamed(message)) {

@@ -1,7 +1,6 @@
 /** Tells replies from other messages, and reads their outcome. */
 import { statusOfPhrase } from '../../../core/contract/index.ts';
 import { mentionsError } from '../../../core/contract/patterns/error-words.ts';
-import { recordedReplyTo } from '../../../core/trace/plain/index.ts';
 import { EVENT_WORDS, wordsOf } from '../vocabulary/index.ts';
 import { valuesAt } from './fields.ts';
 import type { Message } from './message.ts';
@@ -17,7 +16,7 @@ const ASIDE =
 /** A message is a reply if it is `stated` to be one. With only its `direction`, it needs an open call. */
 export function replyEvidence(message: Message): 'stated' | 'direction' | 'none' {
   const { event } = message.sourced;
-  if (recordedReplyTo(event) !== undefined) return 'stated';
+  if (event.replyTo !== undefined) return 'stated';
   if (event.isKindInferred !== true) return event.kind === 'reply' ? 'stated' : 'none';
   const words = wordsIn(message);
   if (!BACK.test(message.route)) return /\b(?:ack|acknowledg\w+)\b|^(?:ok|done)$/.test(words) ? 'direction' : 'none';
