@@ -65,3 +65,4 @@ export { neededAnswers } from './replicas/thresholds.ts';
 export { answersText, operandPlace, unreadAdvice } from './replicas/describe.ts';
 export { exampleCandidates, examplesEntry } from './replicas/examples.ts';
 export { forbiddenRule } from './patterns/event-pattern.ts';
+export { forParts, partsOf, type Part } from './parts.ts';

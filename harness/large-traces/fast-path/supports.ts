@@ -1,59 +1,50 @@
-import { lateMessages, nodesOf, type Contract } from '../../core/contract/index.ts';
+import { forParts, partsOf, type Contract, type Part } from '../../core/contract/index.ts';
 import type { Machine } from '../../core/checker/automaton/step.ts';
 import { needsComparison } from '../../core/checker/matching/placeholder-values.ts';
 import { loopedCallsOf } from '../../core/checker/matching/last-attempts.ts';
 import { retryLoopsOf } from '../../core/checker/matching/retry-loops.ts';
-import { hasEach } from '../../core/checker/slicing/expand-each.ts';
 
-/** The contract fields that the DFA monitor handles or can ignore. A contract with any other field is declined. */
-const SUPPORTED: readonly string[] = [
-  'v',
-  'spec',
-  'binding',
-  'order',
-  'lifelines',
-  'drawn',
-  'bound',
-  'fragments',
-  'messages',
-  'term',
-  'parameters',
-  'key',
-  'instance',
-  'only',
-  'unordered',
-  'ordered',
-  'bridged',
-  'standing',
-  'notes',
-  'unmarked',
-  'replaced',
-  'gaps',
-  'inlined',
-  'guards',
-  'untied',
-  'fanOuts',
-  'unreadTexts',
-  'placeholders',
-] satisfies (keyof Contract)[];
-const SUPPORTED_NODES = ['message', 'seq', 'alt', 'opt', 'loop', 'par', 'concurrent', 'guarded'];
-
-/** Whether a run that the DFA accepts is certain to conform to this contract. */
+/** Whether a run that the DFA accepts is certain to conform to this contract. Otherwise the monitor checks every run. */
 export function isSupportedByDfa({ contract, constraints }: Machine): boolean {
-  return (
-    Object.entries(contract).every(([field, value]) => SUPPORTED.includes(field) || isUnset(value)) &&
-    contract.messages.every(
-      ({ from, to, receipt, retry }) => from !== null && to !== null && receipt !== 'never' && retry === undefined,
-    ) &&
-    nodesOf(contract.term).every(({ kind }) => SUPPORTED_NODES.includes(kind)) &&
-    constraints === null &&
-    loopedCallsOf(contract).size + retryLoopsOf(contract).size === 0 &&
-    !hasEach(contract) &&
-    contract.placeholders?.some((one) => needsComparison(contract, one)) !== true &&
-    lateMessages(contract).size === 0 &&
-    contract.key.length <= 2
-  );
+  const isSupported = (part: Part): boolean => {
+    const choice = SUPPORT[part];
+    return typeof choice === 'function' ? choice(contract) : choice === 'supported';
+  };
+  const retriedCount = loopedCallsOf(contract).size + retryLoopsOf(contract).size;
+  return constraints === null && retriedCount === 0 && [...partsOf(contract)].every(isSupported);
 }
 
-const isUnset = (value: unknown): boolean =>
-  value === undefined || value === false || (Array.isArray(value) && value.length === 0);
+/** A function says whether this contract's use of the part is supported. */
+const SUPPORT: Readonly<Record<Part, 'supported' | 'declined' | ((contract: Contract) => boolean)>> = {
+  key: ({ key }) => key.length <= 2,
+  placeholders: (contract) => contract.placeholders?.some((one) => needsComparison(contract, one)) !== true,
+  'message.from': ({ messages }) => messages.every(({ from }) => from !== null),
+  'message.to': ({ messages }) => messages.every(({ to }) => to !== null),
+  'message.receipt': ({ messages }) => messages.every(({ receipt }) => receipt !== 'never'),
+
+  ...forParts('declined', ['isBindingShipped', 'readings', 'isRecorded', 'outdated', 'uncompared', 'flow', 'join']),
+  ...forParts('declined', ['entryStatus', 'tests', 'lock', 'checked', 'unawaited', 'closed', 'closedToWrites']),
+  ...forParts('declined', ['connections', 'hasMembers', 'exceptions', 'timings', 'forbidden', 'ends', 'runs']),
+  ...forParts('declined', ['errors', 'exclusive', 'lifetimes', 'lifeline.members', 'message.retry', 'node.late']),
+  ...forParts('declined', ['node.each', 'node.parallel', 'node.fanOut', 'node.options', 'term.critical', 'term.break']),
+
+  // The DFA handles these, or they do not affect whether a run conforms.
+  ...forParts('supported', ['v', 'spec', 'binding', 'drawn', 'bound', 'fragments', 'notes', 'unmarked', 'replaced']),
+  ...forParts('supported', ['gaps', 'inlined', 'untied', 'unreadTexts', 'order', 'lifelines', 'messages', 'term']),
+  ...forParts('supported', ['unordered', 'ordered', 'bridged', 'parameters', 'instance', 'only', 'standing', 'guards']),
+  ...forParts('supported', ['fanOuts']),
+  ...forParts('supported', ['lifeline.id', 'lifeline.label', 'lifeline.traced', 'lifeline.isActor']),
+  ...forParts('supported', ['lifeline.isMapped', 'lifeline.isCollection', 'lifeline.group']),
+  ...forParts('supported', ['message.index', 'message.drawn', 'message.kind', 'message.replyOf', 'message.oneWay']),
+  ...forParts('supported', ['message.match', 'message.pattern', 'message.isNeverRetried', 'message.idempotent']),
+  ...forParts('supported', ['message.mayFail', 'message.entry', 'message.keyed']),
+  ...forParts('supported', ['match.template', 'match.words', 'match.label', 'match.also', 'match.or', 'match.asDrawn']),
+  ...forParts('supported', ['match.frame', 'match.when', 'match.status', 'match.httpStatus', 'match.branch']),
+  ...forParts('supported', ['match.orReply', 'match.orMessage', 'match.replyWords', 'match.usedAs', 'match.via']),
+  ...forParts('supported', ['match.inside']),
+  ...forParts('supported', ['node.kind', 'node.message', 'node.items', 'node.iterations', 'node.operands']),
+  ...forParts('supported', ['node.optional', 'node.fragment', 'node.keyed', 'node.body', 'node.min', 'node.max']),
+  ...forParts('supported', ['node.required', 'node.mayStop', 'node.guard', 'node.some', 'node.loops']),
+  ...forParts('supported', ['term.message', 'term.seq', 'term.alt', 'term.opt', 'term.loop', 'term.par']),
+  ...forParts('supported', ['term.concurrent', 'term.guarded']),
+};

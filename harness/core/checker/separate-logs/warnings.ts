@@ -1,12 +1,12 @@
 import type { Contract } from '../../contract/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { asNotes, type InstanceVerdict, type Note } from '../../verdict/index.ts';
-import { needsComparison } from '../matching/placeholder-values.ts';
 import { ASSIGNMENT_DEPENDENT_KINDS } from '../violations/downgrade.ts';
 import { nameArrow } from '../violations/messages.ts';
 import { type MatchedLog, lifelinesOfLog } from './events.ts';
 import { hasBoundedRuns } from './instance.ts';
 import { unobservablePreconditions } from './preconditions.ts';
+import { declinedRules } from './supports.ts';
 
 /** Warns about unusable or absent logs, and about the parts of the contract that were not checked. */
 export function logWarnings(
@@ -17,7 +17,7 @@ export function logWarnings(
   const unknown = [...logs.keys()].filter((name) => lifelinesOfLog(contract, name) === null);
   const logged = new Set([...logs.keys()].flatMap((name) => lifelinesOfLog(contract, name) ?? []));
   const hidden = contract.lifelines.filter((_, index) => !logged.has(index)).map(({ id }) => id);
-  const skipped = uncheckedRules(contract);
+  const skipped = declinedRules(contract);
   const unobservable = unobservablePreconditions(contract, matchedLogs).map((message) =>
     nameArrow(contract.drawn, contract.messages[message]?.drawn ?? null),
   );
@@ -37,20 +37,6 @@ export function logWarnings(
 function emptyLogWarning(names: readonly string[]): string[] {
   if (names.length === 0) return [];
   return [names.length === 1 ? `the log of ${names.join()} is empty` : `the logs of ${names.join(', ')} are empty`];
-}
-
-/** The rules of the contract that need a common clock. */
-function uncheckedRules(contract: Contract): string[] {
-  const { timings = [], exclusive, messages, lifetimes = [], ends, placeholders = [] } = contract;
-  return [
-    ...(placeholders.some((one) => needsComparison(contract, one)) ? ['equal values of placeholders'] : []),
-    ...(timings.length > 0 ? ['timing'] : []),
-    ...(exclusive === true || messages.some(({ entry }) => (entry?.criticals.length ?? 0) > 0)
-      ? ['atomicity of critical fragments']
-      : []),
-    ...(lifetimes.length > 0 ? ['creation and destruction of participants'] : []),
-    ...(ends === undefined ? [] : ['the event that ends an instance']),
-  ];
 }
 
 /** Warns if the logs hold several runs, or if a violation might be an undetected second run. */
