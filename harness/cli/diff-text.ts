@@ -33,6 +33,11 @@ function outcomeLines(both: Both, comparison: Comparison): readonly string[] {
     case 'same':
       return ['= same: both allow the same traces'];
     case 'unknown':
+      if (comparison.isDeclined === true)
+        return [
+          `? inconclusive: the diagrams may differ in ${comparison.bound}, which diff cannot compare`,
+          '  apart from that, both allow the same traces; "asdrawn explain" shows the rules of each',
+        ];
       return [
         `? inconclusive: limit exceeded: ${comparison.bound}`,
         `  no trace of up to ${comparison.depth} messages distinguishes the diagrams`,

@@ -7,6 +7,8 @@ export interface SharedAlphabet {
   readonly lettersBySide: readonly [readonly number[], readonly number[]];
   /** Each letter as a message, with lifeline numbers that both contracts share. */
   readonly messages: readonly ContractMessage[];
+  /** The shared number of a lifeline of the second contract. Those of the first keep their numbers. */
+  readonly lifelineOfSecond: (lifeline: number) => number;
 }
 
 /** Gives equal messages of two contracts the same letter. */
@@ -40,13 +42,12 @@ export function sharedAlphabet(
     return letter;
   };
   const unpairedOffset = first.lifelines.length;
+  const lifelineOfSecond = (lifeline: number): number => counterpartInFirst.get(lifeline) ?? unpairedOffset + lifeline;
   const lettersBySide = [
     first.messages.map((message) => letterOf(first, message, (lifeline) => lifeline)),
-    second.messages.map((message) =>
-      letterOf(second, message, (lifeline) => counterpartInFirst.get(lifeline) ?? unpairedOffset + lifeline),
-    ),
+    second.messages.map((message) => letterOf(second, message, lifelineOfSecond)),
   ] as const;
-  return { lettersBySide, messages };
+  return { lettersBySide, messages, lifelineOfSecond };
 }
 
 /** The position of a message among the messages of its arrow. A folded arrow stands for several messages. */

@@ -4,6 +4,7 @@ import { FAIL, LimitExceeded, type Term } from '../../core/checker/algebra/terms
 import { sharedAlphabet, type SharedAlphabet } from './alphabet.ts';
 import { automataOf, endOf, type AutomatonPair, type MoveKey } from './automata.ts';
 import { findDifference, type Difference, type SearchResult } from './product-search.ts';
+import { declinedDifferences } from './supports.ts';
 
 /** Options for `compareContracts`. */
 export interface CompareOptions {
@@ -38,8 +39,14 @@ export type Comparison =
       /** The arrows that the stricter contract allows there instead. */
       readonly expected: readonly number[];
     }
-  /** `depth`: the contracts agree on all traces of up to this many steps. */
-  | { readonly kind: 'unknown'; readonly bound: string; readonly depth: number };
+  | {
+      readonly kind: 'unknown';
+      readonly bound: string;
+      /** The contracts agree on all traces of up to this many steps. */
+      readonly depth: number;
+      /** No limit was exceeded. `bound` names the parts that may differ and cannot be compared. */
+      readonly isDeclined?: true;
+    };
 
 /** The default limit on pairs of states. Each costs a few microseconds per enabled message. */
 const COMPARED_STATES_MAX = 20_000;
@@ -58,6 +65,24 @@ export function compareContracts(
   options: CompareOptions = {},
 ): Comparison {
   const alphabet = sharedAlphabet(first, second, counterparts, options.ignoreText ?? false);
+  const comparison = compareOrders(first, second, alphabet, options);
+  if (comparison.kind !== 'same') return comparison;
+  const declined = declinedDifferences(
+    { contract: first, sharedLifeline: (lifeline) => lifeline },
+    { contract: second, sharedLifeline: alphabet.lifelineOfSecond },
+    areSyntacticallyEqual(first, second, alphabet),
+  );
+  return declined.length === 0
+    ? comparison
+    : { kind: 'unknown', bound: declined.join(', '), depth: 0, isDeclined: true };
+}
+
+function compareOrders(
+  first: Contract,
+  second: Contract,
+  alphabet: SharedAlphabet,
+  options: CompareOptions,
+): Comparison {
   const statesMax = options.statesMax ?? COMPARED_STATES_MAX;
   try {
     const automata = automataOf(first, second, alphabet, options.termsMax ?? COMPARED_TERMS_MAX);
@@ -92,7 +117,8 @@ function areSyntacticallyEqual(first: Contract, second: Contract, alphabet: Shar
     const keyed = holdsConcurrent(contract.term) ? contract.messages.map((message) => message.keyed) : [];
     const details = contract.messages.map(({ kind, replyOf, receipt, entry }) => [kind, replyOf, receipt, entry]);
     const { order, unordered, ordered, bridged } = contract;
-    return JSON.stringify([order, letters, details, keyed, term, unordered, ordered ?? [], bridged]);
+    const lifetimes = contract.lifetimes?.map(({ created, destroyed, renewed }) => [created, destroyed, renewed]);
+    return JSON.stringify([order, letters, details, keyed, term, unordered, ordered ?? [], bridged, lifetimes]);
   };
   return fingerprint(first, alphabet.lettersBySide[0]) === fingerprint(second, alphabet.lettersBySide[1]);
 }
