@@ -11,13 +11,14 @@ export interface Decision {
 
 /**
  * Decides the outcome of a run, a diagram or a whole check. `found` is the outcome without these findings, such as the
- * monitor's. A violation comes before all other findings. Otherwise the first that may replace `found` decides.
+ * monitor's. Of the findings that may replace it, a violation decides, or else the first that prevents a pass.
  *
  * For example, a limit makes a conforming diagram inconclusive, and leaves one that violates as it is.
  */
 export function decide(findings: readonly Finding[], found: Outcome = 'conforms'): Decision {
   const effective = findings.filter(({ kind }) => EFFECTS[kind].replaces.includes(found));
-  const finding = effective.find(({ kind }) => kind === 'violation') ?? effective[0];
+  const failing = effective.filter(({ kind }) => EFFECTS[kind].outcome !== 'conforms');
+  const finding = failing.find(({ kind }) => kind === 'violation') ?? failing[0] ?? effective[0];
   if (finding === undefined) return { outcome: found };
   return { outcome: EFFECTS[finding.kind].outcome, reason: finding.text, finding };
 }

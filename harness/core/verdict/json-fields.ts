@@ -4,6 +4,7 @@
 const TYPED_FIELDS: ReadonlyMap<string, readonly string[]> = new Map([
   ['finding', ['remarks', 'excerpt']],
   ['notes', ['remarks']],
+  ['topic', ['expected']],
 ]);
 
 /** A replacer for `JSON.stringify` that leaves the typed fields out of every verdict in the data. */

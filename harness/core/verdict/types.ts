@@ -80,6 +80,12 @@ export interface Violation {
   readonly members?: readonly string[];
   /** For a count that fell short. All three include the waiting node if it counts itself. */
   readonly count?: { readonly answered: number; readonly needed: number; readonly size: number };
+  /**
+   * Set if later stages treat it specially. Left out of JSON. `retry`: it is about the attempts of one call.
+   * `ignored-error`: the run went on after an undrawn error. `open-iteration`: the previous iteration had not finished.
+   * `overlap-hint`: the text already says how to let iterations overlap.
+   */
+  readonly topic?: 'retry' | 'ignored-error' | 'open-iteration' | 'overlap-hint' | undefined;
   /** A readable description. Its wording may change between releases. */
   readonly text: string;
 }

@@ -2,7 +2,7 @@
 import { groupBy } from '../../core/base/collections/index.ts';
 import { printable } from '../../core/base/diagnostics/index.ts';
 import { someOf } from '../../core/base/text/index.ts';
-import { unsettledArrows, type ArrowVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
+import { unsettledArrows, type ArrowVerdict, type SpecVerdict, type Violation } from '../../core/verdict/index.ts';
 import type { Cause } from '../causes.ts';
 import { likelyCauseOf } from '../likely-cause.ts';
 import type { TextContext } from './context.ts';
@@ -10,18 +10,18 @@ import { noRemedyLines, remedyLines } from './remedy-lines.ts';
 
 const LINES_MAX = 8;
 
-/** How the text of a violation ends, and how to allow that behavior. */
+/** The topic of a violation, and how to allow that behavior. */
 const HINTS = [
-  ['draws no error for it', 'if this call may fail, give its arrow "{ mayFail: REASON }" in the binding'],
+  ['ignored-error', 'if this call may fail, give its arrow "{ mayFail: REASON }" in the binding'],
 ] as const;
 
 /** Other diagrams get advice about a loop only from the checker, which has tried it. */
 const HINTS_FOR_CALLS = [
-  ['had not finished', 'if iterations may overlap, end the label of the loop with "in parallel"'],
+  ['open-iteration', 'if iterations may overlap, end the label of the loop with "in parallel"'],
   ...HINTS,
 ] as const;
 
-const hintsFor = ({ isOfCalls }: SpecVerdict): readonly (readonly [string, string])[] =>
+const hintsFor = ({ isOfCalls }: SpecVerdict): readonly (readonly [Violation['topic'], string])[] =>
   isOfCalls === true ? HINTS_FOR_CALLS : HINTS;
 
 /** The next step for a diagram. */
@@ -54,8 +54,8 @@ function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: Tex
     case 'violates': {
       const violated = causes.filter(({ outcome }) => outcome === 'violates');
       const byCause = groupBy(violated, (cause) => likelyCauseOf(spec, cause, commands.review !== undefined));
-      const hint = hintsFor(spec).flatMap(([ending, text]) =>
-        violated.some(({ instances }) => instances[0].violations[0]?.text.endsWith(ending)) ? text : [],
+      const hint = hintsFor(spec).flatMap(([topic, text]) =>
+        violated.some(({ instances }) => instances[0].violations[0]?.topic === topic) ? text : [],
       );
       const steps = [...byCause].flatMap(([{ text, command }, own]) =>
         step(text + (byCause.size > 1 ? lines(own.map(({ arrow }) => arrow)) : ''), command && commands[command]),

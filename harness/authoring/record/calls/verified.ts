@@ -137,7 +137,7 @@ function faultsOf({ outcome, instances, arrows: verdicts }: SpecVerdict, arrows:
   if (violated.length > 0) return certain.length > 0 ? certain : violated;
   const needed = outcome === 'conforms' ? withoutUntestedCopies(verdicts, arrows) : verdicts;
   const unchecked = needed.filter(
-    ({ callStatus = 'checked', reason = '' }) => callStatus !== 'checked' && !reason.startsWith('waits for'),
+    ({ callStatus = 'checked', waitsFor }) => callStatus !== 'checked' && waitsFor === undefined,
   );
 
   const checked = new Set(

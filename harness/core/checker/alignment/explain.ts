@@ -14,7 +14,7 @@ const ORDER_KINDS: ReadonlySet<Violation['kind']> = new Set([
 ]);
 
 /** Excludes violations about retries, because the alignment sees the attempts merged into one call. */
-const isAboutOrder = ({ kind, text }: Violation): boolean => ORDER_KINDS.has(kind) && !/ was retried\b/u.test(text);
+const isAboutOrder = ({ kind, topic }: Violation): boolean => ORDER_KINDS.has(kind) && topic !== 'retry';
 
 /**
  * Attaches the alignment, and rewrites the violations from it if it explains lost messages better.

@@ -108,6 +108,14 @@ function repeatedWrites(
     .slice(0, 1)
     .map(({ arrow, event }) => {
       const text = `${nameArrow(drawn, arrow)} happened twice, because ${why}`;
-      return { kind: 'repeated', arrow, event: quote(event.sourced), mustFollow: null, expected: [], text };
+      return {
+        kind: 'repeated',
+        topic: 'retry',
+        arrow,
+        event: quote(event.sourced),
+        mustFollow: null,
+        expected: [],
+        text,
+      };
     });
 }

@@ -77,7 +77,8 @@ function addTexts(context: InstanceContext, run: Run, violations: readonly Viola
       }));
     const hint = hints.has(repeat.hint) || machine.contract.isBindingShipped ? '' : repeat.hint;
     hints.add(hint);
-    return { ...violation, text: `${repeat.text}${hint}` };
+    const topic = hint === '' ? 'open-iteration' : 'overlap-hint';
+    return { ...violation, ...(repeat.isIterationOpen && { topic }), text: `${repeat.text}${hint}` };
   });
 }
 

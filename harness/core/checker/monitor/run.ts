@@ -179,9 +179,8 @@ export class Run {
       this.log.addRule(letter, 'repeated', rules.second, duplicateReplyText(contract, rules.second));
     const { excess, repeatedWrite: write } = rules;
     if ((excess === null && write?.isCertain !== true) || !(hasFullKey || this.#residual.allows(letter))) return;
-    if (excess !== null) this.log.addRule(letter, 'repeated', excess, excessAttemptText(contract, excess, rules));
-    if (write?.isCertain === true)
-      this.log.addRule(letter, 'repeated', write.message, repeatedWriteText(contract, write));
+    if (excess !== null) this.log.addRetryRule(letter, excess, excessAttemptText(contract, excess, rules));
+    if (write?.isCertain === true) this.log.addRetryRule(letter, write.message, repeatedWriteText(contract, write));
   }
 
   /** The event is in order, but it has the wrong status, or it was received although it must be lost. */

@@ -42,6 +42,15 @@ export class ViolationLog {
 
   /** Reports an event that breaks a rule other than the message order. */
   addRule(letter: Letter, kind: ViolationKind, message: number | null, text: string): void {
+    this.violations.push(this.#ruleViolation(letter, kind, message, text));
+  }
+
+  /** Reports an attempt too many, or a write that two attempts made. */
+  addRetryRule(letter: Letter, message: number, text: string): void {
+    this.violations.push({ ...this.#ruleViolation(letter, 'repeated', message, text), topic: 'retry' });
+  }
+
+  #ruleViolation(letter: Letter, kind: ViolationKind, message: number | null, text: string): Violation {
     const arrow = message === null ? null : arrowOf(this.#machine, message);
     const isErrorReply = kind === 'wrong-status' && this.#machine.contract.messages[message ?? -1]?.kind === 'reply';
     // The arrows to list as expected instead: none for a forbidden event or a repeated write, and for an error reply
@@ -49,7 +58,7 @@ export class ViolationLog {
     const isSurplus =
       kind === 'forbidden' || (kind === 'repeated' && letter.matchedEvent.rules?.repeatedWrite !== undefined);
     const expected = isSurplus ? [] : isErrorReply ? [arrow ?? -1] : this.#expectedArrows();
-    this.violations.push({ kind, arrow, event: quote(letter.matchedEvent.sourced), mustFollow: null, expected, text });
+    return { kind, arrow, event: quote(letter.matchedEvent.sourced), mustFollow: null, expected, text };
   }
 
   /** `alternatives` are the messages that the event would match with another status. Later arrows are not listed. */

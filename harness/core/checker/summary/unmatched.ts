@@ -6,7 +6,7 @@ import { lacksReplyArrow } from '../matching/error-replies.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { TRACE_KEY } from '../slicing/slices.ts';
 import { excerptAround, quote } from '../violations/excerpt.ts';
-import { describeViolation } from '../violations/messages.ts';
+import { describeViolation, notDrawnText } from '../violations/messages.ts';
 import { isUndrawnWrite } from './undrawn-writes.ts';
 
 /** The most rows of unmatched events that are reported. */
@@ -72,10 +72,13 @@ function traceWideViolations(
 ): InstanceVerdict[] {
   if (events.length === 0) return [];
   const quoted = events.slice(0, UNMATCHED_ROWS).map((sourced) => quote(sourced));
+  const isWrite = kind === 'not-drawn' && !contract.closed;
   const violations = quoted.map((event) => {
     const violation = { kind, arrow: null, event, mustFollow: null, expected: [], text: '' } as const;
-    const text = describeViolation(violation, contract.drawn);
-    return { ...violation, text: contract.closed ? text : text.replace(/closed: true$/u, 'closed: writes') };
+    return {
+      ...violation,
+      text: isWrite ? notDrawnText(violation, 'writes') : describeViolation(violation, contract.drawn),
+    };
   });
   const excerpt = excerptAround(
     inside,

@@ -28,7 +28,7 @@ export function loopOverlapText(
   contract: Contract,
   { kind, arrow, mustFollow, expected }: Violation,
   { count, hasOwnIterations }: Repetition,
-): { readonly text: string; readonly hint: string } | null {
+): { readonly text: string; readonly hint: string; readonly isIterationOpen?: true } | null {
   const { term, messages, drawn, fragments = [], parameters, key } = contract;
   const arrowsOf = (all: readonly number[]): readonly (number | undefined)[] =>
     all.map((message) => messages[message]?.drawn);
@@ -67,6 +67,7 @@ export function loopOverlapText(
   return {
     text: `${nameArrow(drawn, arrow)} happened again before ${nameArrow(drawn, pending)}: the previous iteration of ${name} had not finished`,
     hint: !beginsIteration || hasOwnIterations || text === '' || each === '' ? '' : `${EACH_HINT}${binding}`,
+    isIterationOpen: true,
   };
 }
 
@@ -87,7 +88,7 @@ export function withParallelHint(
   const [first, ...others] = violations;
   // The package's diagrams are not the user's to change.
   if (contract.isBindingShipped) return [...violations];
-  if (first === undefined || first.text.includes(EACH_HINT)) return [...violations];
+  if (first === undefined || first.topic === 'overlap-hint') return [...violations];
   const loops = new Set([first.arrow, first.mustFollow].flatMap((arrow) => loopsAround(contract, arrow)));
   const labelOf = ({ fragment }: Loop): string => contract.fragments?.[fragment ?? -1]?.operands[0]?.text.trim() ?? '';
   // A loop with a `break` gets no hint, because making it parallel would change its meaning: the `break` would end only
@@ -103,7 +104,8 @@ export function withParallelHint(
   if (loop === undefined) return [...violations];
   const label = labelOf(loop);
   const hint = `; the only fault is that iterations overlap: to allow that, label the loop "${label === '' ? '' : `${label}, `}in parallel"`;
-  return [{ ...first, text: `${first.text}${hint}` }, ...others];
+  const topic = first.topic === 'retry' ? first.topic : 'overlap-hint';
+  return [{ ...first, topic, text: `${first.text}${hint}` }, ...others];
 }
 
 /** The drawn loops that contain an arrow, outer before inner. */

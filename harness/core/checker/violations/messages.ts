@@ -36,7 +36,7 @@ export function describeViolation(violation: Violation, arrows: readonly DrawnAr
     case 'wrong-value':
       return `${arrow} has another value for a placeholder than ${other}`;
     case 'not-drawn':
-      return `${nameEvent(violation)} is not in the diagram, and the binding sets closed: true`;
+      return notDrawnText(violation, 'true');
     case 'no-such-connection':
       return `${nameEvent(violation)} has no connection in the architecture diagram`;
     case 'after-destruction':
@@ -96,6 +96,10 @@ export const excessAttemptText = (contract: Contract, message: number, { follows
 /** Describes a write that succeeded in two attempts of a retried call. */
 export const repeatedWriteText = (contract: Contract, { message, call }: RepeatedWrite): string =>
   `${nameMessage(contract, message)} succeeded again when ${nameMessage(contract, call)} was retried; if it cannot take effect twice, set idempotent: true for it in the binding`;
+
+/** Describes an undrawn event, under this value of `closed`. */
+export const notDrawnText = (violation: Violation, closed: 'true' | 'writes'): string =>
+  `${nameEvent(violation)} is not in the diagram, and the binding sets closed: ${closed}`;
 
 /** Describes a duplicate reply. */
 export const duplicateReplyText = (contract: Contract, message: number): string =>

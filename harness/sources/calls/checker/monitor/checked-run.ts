@@ -37,7 +37,7 @@ export const emptyRun = (outcome: InstanceVerdict['outcome']): InstanceVerdict =
 export const inconclusive = (finding: Finding): InstanceVerdict => withFinding(EMPTY_RUN, finding);
 
 /** What is wrong with one call. */
-export type Fault = Pick<Violation, 'kind' | 'arrow' | 'text' | 'isUnawaited'>;
+export type Fault = Pick<Violation, 'kind' | 'arrow' | 'text' | 'topic' | 'isUnawaited'>;
 
 /** The verdict of a run whose only violation is this call. */
 export function violatedAt(node: CallNode, fault: Fault, instance = EMPTY_RUN): InstanceVerdict {

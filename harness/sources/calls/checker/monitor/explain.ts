@@ -38,11 +38,14 @@ export function explained(contract: Contract, checked: Checked, instance: Instan
   const unawaited = unawaitedCause(contract, checked, first);
   if (unawaited !== undefined) {
     const fault = awaitFaultOf(contract, checked, unawaited);
-    return violatedAt(unawaited.node, { ...fault, text: `${fault.text}: ${first.text}` }, instance);
+    return violatedAt(unawaited.node, { ...fault, topic: first.topic, text: `${fault.text}: ${first.text}` }, instance);
   }
   const noticed = noticedOf(contract, checked, first);
-  const violation =
-    RESTATEMENTS.reduce<Violation | undefined>((found, restate) => found ?? restate(noticed), undefined) ?? first;
+  const restatement = RESTATEMENTS.reduce<Violation | undefined>(
+    (found, restate) => found ?? restate(noticed),
+    undefined,
+  );
+  const violation = restatement === undefined ? first : { ...restatement, topic: undefined };
   const site = siteOf(noticedOf(contract, checked, violation));
   return { ...instance, violations: [violation, ...later], ...(site && { codeSites: [site] }) };
 }

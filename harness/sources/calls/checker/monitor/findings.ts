@@ -91,7 +91,8 @@ function findingsOf(resolution: Resolution, checked: CheckedRun): Finding[] {
       path: 'differs',
     })),
     ...each(ignoredError, 'wrong-status').map((found): Finding => ({
-      ...found,
+      call: found.call,
+      fault: { ...found.fault, topic: 'ignored-error' },
       rule: ruleFor('errors'),
       path: 'skips',
     })),
