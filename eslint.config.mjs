@@ -64,6 +64,25 @@ export default tseslint.config(
     },
   },
   {
+    files: ['harness/{core/checker,checking,large-traces,cli/gate,sources/calls/checker}/**/*.ts'],
+    // The monitors give the outcome from which `decide` starts.
+    ignores: ['**/*.test.ts', '**/testing/**', '**/{monitor,replicas}/**', '**/monitor.ts'],
+    rules: {
+      'no-restricted-syntax': [
+        'error',
+        {
+          selector: 'ObjectExpression > SpreadElement ~ Property[key.name="outcome"] Literal',
+          message: 'Report a finding, and let core/verdict/decide.ts choose the outcome.',
+        },
+        {
+          selector:
+            'MemberExpression[object.name=/^(reason|remark|note)$/][property.name=/^(startsWith|endsWith|includes|match)$/]',
+          message: "A message may be reworded. Test the finding's kind or the note's topic.",
+        },
+      ],
+    },
+  },
+  {
     files: ['harness/sources/kubernetes/objects/*.ts'],
     rules: {
       'no-restricted-syntax': [

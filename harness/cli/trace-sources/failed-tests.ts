@@ -9,8 +9,8 @@ import { COMMAND_SOURCE, type RawTrace, type TraceOptions } from './types.ts';
 const LISTED_MAX = 5;
 
 /** A command that was killed or timed out may not have written the calls of a test that passed. */
-export const hasPassedTests = (failure: string, { passedCount }: RunResults): boolean =>
-  passedCount > 0 && failure.startsWith('the command failed with exit code');
+export const hasPassedTests = (hasExited: boolean, { passedCount }: RunResults): boolean =>
+  passedCount > 0 && hasExited;
 
 /** The failure is an error for a command that gives a verdict, and a warning for one that only learns from the tests. */
 export function reportFailedTests(

@@ -24,7 +24,7 @@ import { commandEnvironment } from './command-environment.ts';
 import { compareWithoutRecording, type CommandFailure } from './failed-command.ts';
 import { hasPassedTests, lossError, reportFailedTests } from './failed-tests.ts';
 import { openReceiver } from './open-receiver.ts';
-import { runCommand } from './run-command.ts';
+import { runCommand, type CommandResult } from './run-command.ts';
 import { environmentToRunOnce, watchProblem } from './run-once.ts';
 import { noSpansHint } from './sdk-hints.ts';
 import { Spool } from './spool.ts';
@@ -178,7 +178,7 @@ async function record(
   };
   if (calls !== undefined) recording.results = await calls.stop();
   if (trial === undefined) {
-    const settled = await settleFailure(ended.failure, recording, options, explain);
+    const settled = await settleFailure(ended, recording, options, explain);
     return { ...settled, diagnostics: [...diagnostics, ...settled.diagnostics] };
   }
   const failure = ended.failure === null ? null : (await explain(ended.failure)).message;
@@ -188,7 +188,7 @@ async function record(
 
 /** Leaves out the tests that failed, or else marks the whole recording as incomplete. */
 async function settleFailure(
-  failure: string | null,
+  { failure, hasExited }: CommandResult,
   recording: Recording,
   options: TraceOptions,
   explain: (failure: string) => Promise<CommandFailure>,
@@ -196,7 +196,7 @@ async function settleFailure(
   if (failure === null) return { diagnostics: [] };
   const { results, calls, capture, spanCount } = recording;
   // Spans and captured requests do not say which test they belong to.
-  if (spanCount === 0 && capture === undefined && hasPassedTests(failure, results)) {
+  if (spanCount === 0 && capture === undefined && hasPassedTests(hasExited, results)) {
     recording.failedTests = new Set(results.failed);
     return reportFailedTests(failure, results, options);
   }

@@ -36,6 +36,8 @@ export interface CommandOptions {
 export interface CommandResult {
   /** Null if the command succeeded, or else a sentence on how it ended. */
   readonly failure: string | null;
+  /** The command ended by itself, and not by a signal or the timeout. */
+  readonly hasExited: boolean;
   /** The processes that the command left running. */
   readonly survivors: readonly string[];
   /** When the timeout stopped the command, in milliseconds since the epoch. */
@@ -78,8 +80,9 @@ async function runToEnd(command: readonly string[], options: CommandOptions): Pr
     await afterExit(options, group.members().length > 0);
     await stopper.commandEnded();
     const reason = stopper.reason ?? failure;
+    const hasExited = reason === failure && group.leader.exitCode !== null;
     if (options.stopsSurvivors === true && (await stopper.stopSurvivors())) await afterExit(options, true);
-    return { failure: reason, survivors: group.members(), timedOutAtMs: stopper.timedOutAtMs };
+    return { failure: reason, hasExited, survivors: group.members(), timedOutAtMs: stopper.timedOutAtMs };
   } finally {
     stopper.dispose();
     group.release();

@@ -10,7 +10,12 @@ import {
   type Step,
 } from '../scenario-runner/index.ts';
 import type { Trace, TraceEvent } from '../../core/trace/index.ts';
-import type { FailedInvariant, QuotedEvent, RunVerdict } from '../../core/verdict/index.ts';
+import {
+  withFailedInvariants,
+  type FailedInvariant,
+  type QuotedEvent,
+  type RunVerdict,
+} from '../../core/verdict/index.ts';
 
 /** What an invariant requires. Undefined for the assertions of a custom system. */
 export const requirementOf = (name: string): string | undefined =>
@@ -33,8 +38,7 @@ export function withInvariants(
 ): RunVerdict {
   const failedInvariants = broken.map((one) => failedInvariant({ ...one, name: one.invariant }, trace));
   return {
-    ...run,
-    ...(failedInvariants.length > 0 && { outcome: 'violates', exitCode: 1, failedInvariants }),
+    ...withFailedInvariants(run, failedInvariants),
     ...(notChecked.length > 0 && { notChecked }),
   };
 }

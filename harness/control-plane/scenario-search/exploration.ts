@@ -1,6 +1,6 @@
 import type { Contract } from '../../core/contract/index.ts';
 import { specName, type ApiGoal, type Condition } from '../scenario-runner/index.ts';
-import type { ChoiceCoverage, SpecVerdict } from '../../core/verdict/index.ts';
+import { exceptionsOf, type ChoiceCoverage, type SpecVerdict } from '../../core/verdict/index.ts';
 import { reachedArrows } from './exercises.ts';
 import type { Exploration, FuzzRun, Sample, SpecExploration } from './types.ts';
 
@@ -144,7 +144,7 @@ function pathsOf({ exceptions = [] }: Contract, { arrows, coverage, instances }:
     ...exceptions.map(({ reason: name }): Path => ({
       kind: 'exception',
       name,
-      instances: instances.filter(({ reason }) => reason?.includes(`"${name}"`) === true).length,
+      instances: instances.filter((instance) => exceptionsOf(instance).includes(name)).length,
     })),
   ];
 }

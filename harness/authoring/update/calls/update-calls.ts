@@ -1,6 +1,5 @@
 /** Updates a diagram from recorded calls: follows renamed code, redraws, and declares what no arrow can say. */
 import type { SpecVerdict } from '../../../core/verdict/index.ts';
-import { NEEDS_REVIEW } from '../../../core/contract/index.ts';
 import type { Outlines, Trace } from '../../../core/trace/index.ts';
 import type { Draft, Subject } from '../draft.ts';
 import { nameLabels } from '../edits/edit.ts';
@@ -110,8 +109,9 @@ function refusalOf(verdict: SpecVerdict): Refusal | undefined {
       hint: 'no true edit is known; fix the code, or edit the diagram or its binding by hand',
     };
   }
-  const hint = reason.startsWith(NEEDS_REVIEW)
-    ? '"review" asks which call each of these arrows means'
-    : 'add a test that reaches these arrows; an arrow is never removed because the tests do not reach it';
+  const hint =
+    verdict.finding?.kind === 'needs-review'
+      ? '"review" asks which call each of these arrows means'
+      : 'add a test that reaches these arrows; an arrow is never removed because the tests do not reach it';
   return { kind: outcome === 'vacuous' ? 'no-match' : 'incomplete', reason, hint };
 }

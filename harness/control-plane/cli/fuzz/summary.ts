@@ -3,7 +3,7 @@ import { printable } from '../../../core/base/diagnostics/index.ts';
 import type { Exploration, FuzzFailure, FuzzResult, SpecExploration } from '../../scenario-search/index.ts';
 import { NOT_VARIED } from '../../scenario-runner/index.ts';
 import { causesText, notCheckedLines, notCheckedSummary, scenarioCauses, specsText } from '../../../report/index.ts';
-import { judgeRun, type FailedInvariant, type RunVerdict } from '../../../core/verdict/index.ts';
+import { judgeRun, withFailedInvariants, type FailedInvariant, type RunVerdict } from '../../../core/verdict/index.ts';
 import { maskedJson, scenarioLines } from '../scenario-view.ts';
 import type { FuzzCommandOptions } from './setup.ts';
 
@@ -71,8 +71,7 @@ function failureText(
 
 /** The verdict of the shrunk scenario. */
 export function failingRun({ verdicts, failedInvariants, replay }: FailureSummary): RunVerdict {
-  const run = judgeRun(verdicts, replay);
-  return failedInvariants.length === 0 ? run : { ...run, outcome: 'violates', exitCode: 1, failedInvariants };
+  return withFailedInvariants(judgeRun(verdicts, replay), failedInvariants);
 }
 
 /** Joins lines that may quote the system under test. */

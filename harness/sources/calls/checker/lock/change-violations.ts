@@ -2,9 +2,8 @@
 import { groupsOf } from '../../../../core/base/collections/index.ts';
 import { lockedName, titleOfTest } from '../../lock-entries/index.ts';
 import type { Contract } from '../../../../core/contract/index.ts';
-import type { InstanceVerdict, Violation } from '../../../../core/verdict/index.ts';
+import { EMPTY_RUN, withViolations, type InstanceVerdict, type Violation } from '../../../../core/verdict/index.ts';
 import { nameArrow } from '../../../../core/checker/violations/messages.ts';
-import { emptyRun } from '../monitor/checked-run.ts';
 import { policyOf } from '../policy.ts';
 import type { SuiteChanges } from './changed-tests.ts';
 import type { Difference } from './differences.ts';
@@ -29,15 +28,14 @@ export function violationsOf(contract: Contract, suite: SuiteChanges, made: Read
           : callViolation(contract, step.arrow, difference, test);
       const run = violation.expected.length > 0 ? (path.violation ?? path.place) : path.place;
       const excerpt = step.event === undefined ? run.excerpt : [{ event: step.event, arrow: null, violating: true }];
-      return { ...run, excerpt, ...(step.site && { codeSites: [step.site] }), ...violating(violation) };
+      return violating({ ...run, excerpt, ...(step.site && { codeSites: [step.site] }) }, violation);
     },
   );
   return [...changed, ...(acceptsChanges ? [] : departures(contract, suite, made))];
 }
 
-const violating = (violation: Violation): Pick<InstanceVerdict, 'outcome' | 'violations' | 'isAcceptable'> => ({
-  outcome: 'violates',
-  violations: [violation],
+const violating = (run: InstanceVerdict, violation: Violation): InstanceVerdict => ({
+  ...withViolations({ ...run, violations: [] }, [violation]),
   isAcceptable: true,
 });
 
@@ -47,7 +45,7 @@ function departures(contract: Contract, { departed }: SuiteChanges, made: Readon
     const arrow = contract.drawn.findIndex((one) => lockedName(one) === call && made.has(one.index));
     if (arrow < 0) return [];
     const violation = callViolation(contract, arrow, { kind: 'lost' }, 'this test');
-    return { ...emptyRun('violates'), key: { test: titleOfTest(test) }, ...violating(violation) };
+    return violating({ ...EMPTY_RUN, key: { test: titleOfTest(test) } }, violation);
   });
 }
 

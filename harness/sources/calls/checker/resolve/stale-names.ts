@@ -1,11 +1,10 @@
 /** Reports the arrows that name a function which the code no longer has. */
 import { NEEDS_REVIEW } from '../../../../core/contract/index.ts';
 import { getOrCompute } from '../../../../core/base/collections/index.ts';
-import type { InstanceVerdict } from '../../../../core/verdict/index.ts';
+import { EMPTY_RUN, withViolations, type InstanceVerdict } from '../../../../core/verdict/index.ts';
 import { quote } from '../../../../core/checker/violations/excerpt.ts';
 import { nameArrow } from '../../../../core/checker/violations/messages.ts';
 import { callSiteOf, type CallNode } from '../call-tree.ts';
-import { emptyRun } from '../monitor/checked-run.ts';
 import type { CallArrow } from './arrows.ts';
 import { foldIdentifier } from './names.ts';
 import type { Resolution, ResolvedCall } from './resolution.ts';
@@ -127,9 +126,10 @@ export class StaleNames {
     const event = replacement === undefined ? null : quote(replacement.node.start);
     const site = replacement && callSiteOf(replacement.node);
     return {
-      ...emptyRun('violates'),
+      ...withViolations(EMPTY_RUN, [
+        { kind: 'missing', arrow: drawn.index, event, mustFollow: null, expected: [], text },
+      ]),
       key: replacement?.test === undefined ? { function: name } : { test: replacement.test },
-      violations: [{ kind: 'missing', arrow: drawn.index, event, mustFollow: null, expected: [], text }],
       excerpt: event === null ? [] : [{ event, arrow: null, violating: true }],
       ...(site && { codeSites: [site] }),
     };

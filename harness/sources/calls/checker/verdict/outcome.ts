@@ -38,7 +38,7 @@ const LEFT_TO_OTHER_TESTS = 'the tests that follow this diagram did not run';
 const RULES: readonly (readonly [Exclude<Finding['kind'], 'excused'>, (suite: Open) => string | undefined])[] = [
   ['unreached', missingTests],
   ['unreached', unclearEdits],
-  ['needs-review', unappliedRules],
+  ['unused-evidence', unappliedRules],
   ['missing-evidence', unrecordedArrow],
   [
     'missing-evidence',
@@ -50,7 +50,7 @@ const RULES: readonly (readonly [Exclude<Finding['kind'], 'excused'>, (suite: Op
   ['nothing-matched', nothingChecked],
   ['unreached', unreachedArrows],
   [
-    'needs-review',
+    'missing-evidence',
     (suite) =>
       isOnlyEntered(suite) ? 'the tests enter the diagram, but no call that is drawn inside was recognized' : undefined,
   ],

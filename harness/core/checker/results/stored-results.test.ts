@@ -1,0 +1,34 @@
+import { expect, test } from '@jest/globals';
+import { EMPTY_RUN, exceptionsOf, type InstanceVerdict, type Outcome } from '../../verdict/index.ts';
+import { withStoredFinding } from './stored-results.ts';
+
+const stored = (outcome: Outcome, reason: string): InstanceVerdict =>
+  withStoredFinding({ ...EMPTY_RUN, outcome, reason });
+
+test.each([
+  ['begun before the trace', { kind: 'begun-before' }],
+  ['limit exceeded: 5 runs', { kind: 'limit', option: 'runsMax' }],
+  ['limit exceeded: 9 distinct states of the contract', { kind: 'limit', option: 'termsMax' }],
+  ['the instance spans several traces, which were checked separately', { kind: 'missing-evidence' }],
+])('the stored reason "%s" gets its kind', (text, finding) => {
+  expect(stored('inconclusive', text).finding).toEqual({ ...finding, text });
+});
+
+test('a stored pass keeps its exceptions, also one whose reason has quotes', () => {
+  expect(exceptionsOf(stored('conforms', 'exception "deleted", exception "a "slow" node"'))).toEqual([
+    'deleted',
+    'a "slow" node',
+  ]);
+  expect(exceptionsOf(stored('conforms', 'possible'))).toEqual([]);
+});
+
+test('the text of a run that has a finding is not read', () => {
+  const text = 'limit exceeded: 5 runs';
+  const run: InstanceVerdict = {
+    ...EMPTY_RUN,
+    outcome: 'inconclusive',
+    reason: text,
+    finding: { kind: 'ambiguous', text },
+  };
+  expect(withStoredFinding(run)).toBe(run);
+});
