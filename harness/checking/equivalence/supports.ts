@@ -64,6 +64,7 @@ const SUPPORT: Readonly<Record<Part, 'compared' | 'ignored' | Declined>> = {
 
   // `diff` compares orders of drawn messages. These say where a diagram is from, which events are its messages and its
   // runs, and what holds outside a run.
+  isOfControlPlane: 'ignored',
   ...forParts('ignored', ['v', 'spec', 'binding', 'isBindingShipped', 'bound', 'readings', 'fragments', 'notes']),
   ...forParts('ignored', ['unmarked', 'replaced', 'gaps', 'inlined', 'untied', 'unreadTexts', 'isRecorded']),
   ...forParts('ignored', ['outdated', 'parameters', 'key', 'instance', 'only', 'standing', 'guards', 'placeholders']),

@@ -182,7 +182,7 @@ async function record(
     return { ...settled, diagnostics: [...diagnostics, ...settled.diagnostics] };
   }
   const failure = ended.failure === null ? null : (await explain(ended.failure)).message;
-  trial.onEnd({ failure, timedOutAtMs: ended.timedOutAtMs, isPrompt });
+  trial.onEnd({ failure, hasExited: ended.hasExited, timedOutAtMs: ended.timedOutAtMs, isPrompt });
   return { diagnostics };
 }
 

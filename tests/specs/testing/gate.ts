@@ -1,5 +1,5 @@
 /** What `npm test` demands of a diagram in `specs`, beyond `asdrawn conformance`. */
-import { neverSeen, onlyIfSure, type SpecVerdict } from '../../../harness/core/verdict/index.ts';
+import { neverSeen, onlyIfSure, withFinding, type SpecVerdict } from '../../../harness/core/verdict/index.ts';
 
 const EXERCISE = 'correct the diagram or its binding, or add a step to specs/conformance.scenario.json';
 
@@ -14,7 +14,7 @@ export function withSpecsGate(original: SpecVerdict): SpecVerdict {
   }
   if (outcome !== 'conforms') return verdict;
   const reason = contradiction(verdict) ?? unseenArrow(verdict);
-  return reason === undefined ? onlyIfSure(verdict) : { ...verdict, outcome: 'inconclusive', reason };
+  return reason === undefined ? onlyIfSure(verdict) : withFinding(verdict, { kind: 'partly-checked', text: reason });
 }
 
 function contradiction({ arrows }: SpecVerdict): string | undefined {

@@ -62,12 +62,14 @@ export function searchEarlierSends(
   };
   // Where not every send can be tried, participants are trusted to go on recording as they have so far.
   const exhaustive = isSmall ? search(new Set()) : undefined;
-  if (exhaustive !== undefined && !(exhaustive instanceof LimitExceeded)) return exhaustive;
-  const better = search(recordedSendsOf(letters, machine));
-  if (!(better instanceof LimitExceeded)) return better;
+  const better = isFinished(exhaustive) ? exhaustive : search(recordedSendsOf(letters, machine));
+  if (isFinished(better)) return better;
   if (violates) throw new LimitExceeded('too many possible send positions for receipt-only events');
   return letters;
 }
+
+const isFinished = (result: readonly Letter[] | LimitExceeded | undefined): result is readonly Letter[] =>
+  Array.isArray(result);
 
 /**
  * The messages of the participants that recorded the send of each of their events. Had such a participant written before

@@ -39,6 +39,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'ignored' | Declined>> = {
   // These only allow more, so the check is stricter without them.
   ...forParts('ignored', ['exceptions', 'entryStatus', 'node.parallel', 'message.mayFail']),
   // A source, or the review of a single trace, applies these.
+  isOfControlPlane: 'ignored',
   ...forParts('ignored', ['flow', 'join', 'tests', 'lock', 'checked', 'unawaited', 'uncompared']),
   ...forParts('ignored', ['message.isNeverRetried']),
 
