@@ -63,7 +63,7 @@ describe('rules of a binding', () => {
     expect(compare(contractOf(CALL, binding), contractOf(CALL, binding))).toEqual({ kind: 'same' });
   });
 
-  test('a rule that names no arrow is the same in two drawings of one order', () => {
+  test('a rule that names no arrow is the same in two diagrams of one order', () => {
     const choice = (one: string, other: string): Contract =>
       contractOf(['alt', `A->>B: ${one}`, 'else', `A->>B: ${other}`, 'end'], 'closed: true');
     expect(compare(choice('get', 'put'), choice('put', 'get'))).toEqual({ kind: 'same' });

@@ -9,12 +9,12 @@ export interface Side {
 
 /**
  * The names of the declined parts in which the contracts may differ. The search cannot see such a part, so two contracts
- * are the same only if they state it alike. `isSameDrawing`: their messages have the same numbers and the same term.
+ * are the same only if they state it alike. `isDrawnAlike`: their messages have the same numbers and the same term.
  */
-export function declinedDifferences(first: Side, second: Side, isSameDrawing: boolean): string[] {
+export function declinedDifferences(first: Side, second: Side, isDrawnAlike: boolean): string[] {
   const used = new Set([...partsOf(first.contract), ...partsOf(second.contract)]);
   const isAlike = ({ valueIn, namesArrows }: Declined): boolean =>
-    (isSameDrawing || namesArrows !== true) && JSON.stringify(valueIn(first)) === JSON.stringify(valueIn(second));
+    (isDrawnAlike || namesArrows !== true) && JSON.stringify(valueIn(first)) === JSON.stringify(valueIn(second));
   const declined = [...used].map((part) => SUPPORT[part]).filter((choice) => typeof choice === 'object');
   return [...new Set(declined.filter((one) => !isAlike(one)).map((one) => one.declined))];
 }
@@ -22,7 +22,7 @@ export function declinedDifferences(first: Side, second: Side, isSameDrawing: bo
 interface Declined {
   readonly declined: string;
   readonly valueIn: (side: Side) => unknown;
-  /** The value refers to messages by number, so it can only be compared between equal drawings. */
+  /** The value refers to messages by number, so it can only be compared between equal diagrams. */
   readonly namesArrows?: true;
 }
 

@@ -1,6 +1,6 @@
 /** JSON has the texts of findings and notes. Their typed forms are for the code, and may change between releases. */
 
-/** Each typed field, and the lists by which its owner is told from a trace's attributes of the same name. */
+/** Each typed field, and the lists that identify its owner. A trace's attributes may have the same names. */
 const TYPED_FIELDS: ReadonlyMap<string, readonly string[]> = new Map([
   ['finding', ['remarks', 'excerpt']],
   ['notes', ['remarks']],
