@@ -115,7 +115,13 @@ function areSyntacticallyEqual(first: Contract, second: Contract, alphabet: Shar
     );
     // Keys affect the order only in concurrent loops.
     const keyed = holdsConcurrent(contract.term) ? contract.messages.map((message) => message.keyed) : [];
-    const details = contract.messages.map(({ kind, replyOf, receipt, entry }) => [kind, replyOf, receipt, entry]);
+    const details = contract.messages.map(({ kind, replyOf, otherCalls, receipt, entry }) => [
+      kind,
+      replyOf,
+      otherCalls,
+      receipt,
+      entry,
+    ]);
     const { order, unordered, ordered, bridged } = contract;
     const lifetimes = contract.lifetimes?.map(({ created, destroyed, renewed }) => [created, destroyed, renewed]);
     return JSON.stringify([order, letters, details, keyed, term, unordered, ordered ?? [], bridged, lifetimes]);

@@ -53,7 +53,8 @@ const SUPPORT: Readonly<Record<Part, 'compared' | 'ignored' | Declined>> = {
 
   ...forParts('compared', ['order', 'lifelines', 'drawn', 'messages', 'term', 'unordered', 'ordered', 'bridged']),
   ...forParts('compared', ['lifetimes', 'lifeline.id', 'lifeline.label', 'message.index', 'message.drawn']),
-  ...forParts('compared', ['message.from', 'message.to', 'message.kind', 'message.replyOf', 'message.receipt']),
+  ...forParts('compared', ['message.from', 'message.to', 'message.kind', 'message.receipt']),
+  ...forParts('compared', ['message.replyOf', 'message.otherCalls']),
   ...forParts('compared', ['message.entry', 'message.keyed']),
   ...forParts('compared', ['node.kind', 'node.message', 'node.items', 'node.iterations', 'node.late', 'node.operands']),
   ...forParts('compared', ['node.optional', 'node.keyed', 'node.body', 'node.min', 'node.max', 'node.each']),

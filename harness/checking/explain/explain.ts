@@ -1,3 +1,4 @@
+import { callsOfReply } from '../../core/contract/index.ts';
 import { overtakenPairs } from '../../core/contract/ordering/overtaking.ts';
 import { forbiddenRule } from '../../core/contract/patterns/event-pattern.ts';
 import { printWords } from '../../core/contract/patterns/label-words.ts';
@@ -192,7 +193,12 @@ function messageText(contract: Contract, message: ContractMessage): string {
   const shaft = kind === 'reply' ? '-->' : '->';
   const ends = `${endName(contract, from)} ${shaft} ${endName(contract, to)}`;
   const what = kind === 'send' ? sendText(contract, match) : kind;
-  const answers = replyOf === undefined ? '' : ` to ${lineName(contract, replyOf)}`;
+  const answers =
+    replyOf === undefined
+      ? ''
+      : ` to ${callsOfReply(message)
+          .map((call) => lineName(contract, call))
+          .join(' or ')}`;
   const receipt = { owed: [], free: ['may be lost'], never: ['must not be received'] }[message.receipt ?? 'owed'];
   return [`${ends}, ${what}${answers}`, ...receipt, ...matcherTexts(contract, match)].join(', ');
 }

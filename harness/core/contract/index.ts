@@ -17,7 +17,16 @@ export { namesDemanded, namesRead } from './expressions/expression-names.ts';
 export { lateMessages, overtakenPairs } from './ordering/overtaking.ts';
 export { errorBranches, repliesAfterLoops, retriedCalls } from './compile/error-branches.ts';
 export { isRetryLabel } from './patterns/branch-labels.ts';
-export { childrenOf, flatItems, holdsConcurrent, mapChildren, messagesIn, nodesOf, placeName } from './walk-term.ts';
+export {
+  callsOfReply,
+  childrenOf,
+  flatItems,
+  holdsConcurrent,
+  mapChildren,
+  messagesIn,
+  nodesOf,
+  placeName,
+} from './walk-term.ts';
 export { printWords, readWords, wordsMatcher } from './patterns/label-words.ts';
 export { foldLabel, foldName, mistypedFrom } from './patterns/names.ts';
 export {

@@ -1,4 +1,8 @@
-import type { Contract, Node } from './types.ts';
+import type { Contract, ContractMessage, Node } from './types.ts';
+
+/** The calls that a dashed arrow answers: one, or one for each branch of the `alt` above it. */
+export const callsOfReply = ({ replyOf, otherCalls = [] }: ContractMessage): readonly number[] =>
+  replyOf === undefined ? otherCalls : [...otherCalls, replyOf];
 
 /** The direct children of a node, in diagram order. */
 export function childrenOf(node: Node): readonly Node[] {

@@ -6,6 +6,7 @@ export {
   HEAD_CHARS,
   holdsPlainEvents,
   inferKinds,
+  inferredId,
   isInFlight,
   namesEventFields,
   resemblesEvent,

@@ -16,6 +16,7 @@ import { outcomeOf, spanOutcomeKeyOf } from '../../core/checker/matching/outcome
 import { placeholderValues, withUncompared } from '../../core/checker/matching/placeholder-values.ts';
 import { allowsRetries, isRetryable } from '../../core/checker/retries/chains.ts';
 import { requestKeyOf } from '../../core/checker/retries/same-call.ts';
+import { replyTextKey } from '../../core/checker/matching/reply-texts.ts';
 import { retryLoopsOf } from '../../core/checker/matching/retry-loops.ts';
 import { rulesOf } from '../../core/checker/matching/rules.ts';
 import { differenceKey } from '../../core/checker/matching/as-drawn.ts';
@@ -113,7 +114,7 @@ export class TraitReader {
 
     let key = `${Number(isBetweenParticipants)}${Number(isStray)}${Number(this.#only?.(event) ?? true)}`;
     for (const { message, isAsDrawn, sign, captures } of candidates)
-      key += ` ${message.index}${isAsDrawn ? '+' : '-'}${sign ?? ''}${captures.size}${differenceKey(contract, message.index, event)}`;
+      key += ` ${message.index}${isAsDrawn ? '+' : '-'}${sign ?? ''}${captures.size}${differenceKey(contract, message.index, event)}${replyTextKey(contract, message.index, event)}`;
     for (const { message } of candidates)
       for (const { placeholder, forms, isOneOfSeveral } of placeholderValues(
         withUncompared(contract),

@@ -21,6 +21,8 @@ import { downgradeToInconclusive } from '../violations/downgrade.ts';
 import { misdirectedEvents, type Misdirected } from '../violations/misdirected.ts';
 import { checkInstances, NO_INSTANCES, type CheckedInstances, type InstanceInput } from './check-instances.ts';
 import { checkFoundRuns } from './check-found-runs.ts';
+import { settleContestedReplies } from './contested-replies.ts';
+import { acceptLinkedRuns } from './linked-runs.ts';
 import type { CheckOptions } from './options.ts';
 import { allowForOverlap, type RunCheck } from './overlapping-runs.ts';
 
@@ -55,7 +57,9 @@ export function checkPartition(
     const followed = checkFoundRuns({ ...input, findRuns: runsOf }, options);
     return { ...NO_INSTANCES, ...reviewFindings(prepared, followed) };
   }
-  let found = findingsOf(contract, events, { ...surroundings, matching }, options);
+  const check = (paired: readonly SourcedEvent[]): PartitionFindings =>
+    findingsOf(contract, paired, { ...surroundings, matching }, options);
+  let found = settleContestedReplies(check(events), check);
   const { unanswered, ...awaiting } = matching;
   if (
     !surroundings.complete &&
@@ -76,6 +80,7 @@ export function checkPartition(
     };
   }
   found = { ...found, instances: allowForOverlap(found, runCheckOf(contract, surroundings, options)) };
+  found = { ...found, instances: acceptLinkedRuns(found, runCheckOf(contract, surroundings, options)) };
   return { ...found, ...reviewFindings(prepared, found) };
 }
 

@@ -137,7 +137,7 @@ function isUncorrelated({ contract, trace: { events }, inside }: Findings): bool
 }
 
 /** For each event, the index of the first event to which `replyTo` and `parent` link it. */
-function linkedGroups(events: readonly SourcedEvent[]): readonly number[] {
+export function linkedGroups(events: readonly SourcedEvent[]): readonly number[] {
   const groups = new Map<string | undefined, number>();
   return events.map(({ event }, index) => {
     const group = groups.get(event.replyTo ?? event.parent) ?? index;
@@ -146,7 +146,7 @@ function linkedGroups(events: readonly SourcedEvent[]): readonly number[] {
   });
 }
 
-/** The matcher paired each reply without `replyTo` with the latest call. Here it may answer any. */
+/** The matcher gave some replies without `replyTo` to undrawn calls. Here they may answer any call. */
 function stepsOf({ contract, trace: { events }, inside }: Findings, groups: readonly number[]): readonly SplitStep[] {
   const matcher = new TraceMatcher(contract, { hasParents: false });
   const matched = new Map(inside.map((one) => [one.index, one]));

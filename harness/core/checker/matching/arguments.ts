@@ -5,29 +5,51 @@ const CALL = /^([^()]*[\p{L}\p{N}_])\((.*)\)$/u;
 /** An argument that is a value itself, and must be that value: `1`, `"a"`, `yes`, `COMMIT`. */
 const CONSTANT = /^(?:-?\d[\d.]*|".*"|'.*'|yes|no|true|false|null|nil|none|ok|Yes|No|True|False|None|\p{Lu}{3,})$/u;
 
+const NAMED = /^([\p{L}_][\p{L}\p{N}_.]*)\s*=\s*(.*)$/u;
+
+/** `granted=true` has a name, and `true` has none. */
+interface Argument {
+  readonly name: string | undefined;
+  readonly value: string;
+}
+
 interface Call {
   readonly name: string;
-  readonly values: readonly string[];
+  readonly values: readonly Argument[];
 }
 
 function readCall(label: string): Call | undefined {
   const [, name, list = ''] = CALL.exec(label) ?? [];
-  return name === undefined ? undefined : { name: foldLabel(name), values: list.split(',').map((one) => one.trim()) };
+  return name === undefined ? undefined : { name: foldLabel(name), values: list.split(',').map(readArgument) };
 }
+
+function readArgument(text: string): Argument {
+  const [, name, value = text.trim()] = NAMED.exec(text.trim()) ?? [];
+  return { name, value };
+}
+
+/** A label without its arguments and case: `ballot` for both `Ballot` and `Ballot(no)`. */
+export const nameOfLabel = (label: string): string => readCall(label)?.name ?? foldLabel(label);
+
+/** Whether the text of an arrow requires a value, as `Ballot(yes)` does. */
+export const hasDrawnConstant = (text: string): boolean =>
+  readCall(plainLabel(text))?.values.some(({ value }) => CONSTANT.test(value)) === true;
 
 /** Whether the text of an arrow ends in a list of arguments. */
 export const hasDrawnArguments = (text = ''): boolean => readCall(plainLabel(text)) !== undefined;
 
 const unquoted = (value: string): string => foldLabel(value.replace(/^(["'])(.*)\1$/u, '$2'));
 
-/** Tests whether a label has the drawn name, and the drawn constants in their places. Undefined without arguments. */
+/** Tests whether a label has the drawn name, and the drawn constants by name or place. Undefined without arguments. */
 export function argumentsTest(text: string): ((label: string) => boolean) | undefined {
   const drawn = readCall(plainLabel(text));
   if (drawn === undefined) return undefined;
   return (label) => {
     const given = readCall(label);
-    const fits = (value: string, at: number): boolean =>
-      !CONSTANT.test(value) || unquoted(value) === unquoted(given?.values[at] ?? '');
-    return given?.name === drawn.name && drawn.values.every(fits);
+    if (given?.name !== drawn.name) return false;
+    return drawn.values.every(({ name, value }, at) => {
+      const own = given.values.find((one) => name !== undefined && one.name === name) ?? given.values[at];
+      return !CONSTANT.test(value) || unquoted(value) === unquoted(own?.value ?? '');
+    });
   };
 }

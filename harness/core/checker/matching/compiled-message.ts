@@ -1,5 +1,5 @@
 /** The tests of one contract message that need only the event itself. */
-import type { ContractMessage, Matcher } from '../../contract/index.ts';
+import { callsOfReply, type ContractMessage, type Matcher } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { contentOf, messageContentOf } from './content.ts';
 import { replyTextOf } from './reply-texts.ts';
@@ -41,7 +41,7 @@ export const isReceivedAsDrawn = ({ receipt }: ContractMessage, { kind }: TraceE
 export function callsRepliedTo(message: ContractMessage, event: TraceEvent): readonly number[] | null {
   if (isAsReply(message, event)) return message.match.orReply?.calls ?? null;
   if (isAsMessage(message, event)) return null;
-  return message.kind === 'reply' && message.replyOf !== undefined ? [message.replyOf] : null;
+  return message.kind === 'reply' && message.replyOf !== undefined ? callsOfReply(message) : null;
 }
 
 /**

@@ -1,11 +1,11 @@
 /** Lets the diagram say which events are replies, if the trace does not. */
-import { memberParameter, type Contract, type ContractMessage } from '../../contract/index.ts';
+import { callsOfReply, memberParameter, type Contract, type ContractMessage } from '../../contract/index.ts';
 import { inferKinds, type DrawnAs, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
 import { callsRepliedTo } from './compiled-message.ts';
 import { TraceMatcher, type Candidate } from './matcher.ts';
 import { withMembers } from './members.ts';
 import { perContract } from './per-contract.ts';
-import { hasReplyText } from './reply-texts.ts';
+import { hasBoundText, repeatsText } from './reply-texts.ts';
 import { parameterReaders } from './selectors.ts';
 import { namesStatusCode } from './status.ts';
 import { withUsedTexts } from './used-texts.ts';
@@ -51,7 +51,7 @@ export function drawnAsIn(contract: Contract): (event: TraceEvent) => DrawnAs {
 }
 
 const isNamedBy = (contract: Contract, message: ContractMessage, reply: TraceEvent): boolean =>
-  message.kind !== 'reply' || hasReplyText(contract, message, reply) || namesStatusCode(message.match.status, reply);
+  message.kind !== 'reply' || repeatsText(contract, message, reply) || namesStatusCode(message.match.status, reply);
 
 const isOneWay = (contract: Contract, { kind, oneWay, drawn, from, to }: ContractMessage): boolean =>
   kind === 'send' && (oneWay === true || from === to || contract.drawn[drawn]?.style === 'dashed');
@@ -59,10 +59,10 @@ const isOneWay = (contract: Contract, { kind, oneWay, drawn, from, to }: Contrac
 const isAnswered = ({ messages }: Contract, { kind, index }: ContractMessage): boolean =>
   kind === 'call' || messages.some(({ match }) => match.orReply?.calls?.includes(index));
 
-/** The calls whose replies all have a text that the trace uses. */
+/** The calls whose replies all have a text that the trace uses, or that the binding gives. */
 const callsAwaitingText = perContract(({ messages }): ReadonlySet<number> => {
-  const inProse = new Set(messages.filter(({ match }) => match.usedAs === undefined).map(({ replyOf }) => replyOf));
-  return new Set(messages.flatMap(({ replyOf }) => (inProse.has(replyOf) ? [] : (replyOf ?? []))));
+  const inProse = messages.filter((one) => one.match.usedAs === undefined && !hasBoundText(one)).flatMap(callsOfReply);
+  return new Set(messages.flatMap(callsOfReply).filter((call) => !inProse.includes(call)));
 });
 
 function sharedValuesOf(contract: Contract, event: TraceEvent, candidates: readonly Candidate[]): DrawnAs['values'] {

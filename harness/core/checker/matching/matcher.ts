@@ -180,13 +180,15 @@ export class TraceMatcher {
     const open = this.#openCalls.possibleCalls(caller, callee, traits);
     const overlapping = this.#openCalls.overlappingCalls(caller, callee, traits);
     const arrows = replyArrowsOf(this.#contract, possible, event, label);
-    const reading = readReply(arrows, open, event.likelyReplyTo);
-    if (reading.call !== undefined) this.#closed = this.#openCalls.closeByGuess(reading.call, reading.rivals, traits);
-    for (const call of open.slice(open.findIndex((one) => one === reading.call) + 1)) call.isFollowed = true;
+    const reading = readReply(arrows, open, event);
+    if (reading.call !== undefined)
+      this.#closed = this.#openCalls.closeByGuess(reading.call, open, reading.rivals, traits);
     const excluded = arrows
       .filter((arrow) => !reading.arrows.includes(arrow))
       .filter(({ calls }) => !overlapping.some((call) => isOneOf(calls, call.label)));
-    return excluded.length === 0 ? label : this.#without(label, excluded);
+    const kept = excluded.length === 0 ? label : this.#without(label, excluded);
+    const mayAnswerUndrawn = reading.call === undefined && open.some(({ reply }) => reply === 'undrawn');
+    return mayAnswerUndrawn ? { ...kept, mayAnswerUndrawn } : kept;
   }
 
   #without(label: MatchResult, excluded: readonly ReplyArrow[]): MatchResult {
@@ -518,10 +520,21 @@ export class TraceMatcher {
     if (this.#options.hasReplyTo === true && this.#options.hasParents) return;
     if (event.kind === 'call') {
       if (this.#options.unanswered?.has(this.#matchedEvent) === true && this.#isOneWay(label)) return;
-      const { id, traceId } = event;
+      const { id, traceId, label: text } = event;
       const [from, to] = [this.#fold(event.from), this.#fold(event.to)];
       const [number, reply] = [this.#matchedEvent, this.#replyDrawnFor(label)];
-      this.#openCalls.open({ id, from, to, traceId, label, number, reply, mayBe: label.messages, isFollowed: false });
+      this.#openCalls.open({
+        id,
+        from,
+        to,
+        traceId,
+        text,
+        label,
+        number,
+        reply,
+        mayBe: label.messages,
+        isPassedOver: false,
+      });
     } else if (event.kind === 'reply' && event.replyTo !== undefined)
       this.#closed = this.#openCalls.closeById(this.#fold(event.to), this.#fold(event.from), event.replyTo);
   }

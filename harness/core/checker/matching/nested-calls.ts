@@ -1,4 +1,4 @@
-import type { Contract, ContractMessage } from '../../contract/index.ts';
+import { callsOfReply, type Contract, type ContractMessage } from '../../contract/index.ts';
 import { causeOf } from '../algebra/keyed-calls.ts';
 import { receiptOf, sendOf } from '../algebra/occurrence.ts';
 import type { Relations } from '../algebra/ordering.ts';
@@ -71,7 +71,9 @@ export class NestedCalls {
   isBeforeAnswer(message: number): boolean {
     const call = this.#callOf(message);
     const { messages, order } = this.#contract;
-    const answers = messages.filter(({ replyOf, entry }) => call !== null && replyOf === call && entry === undefined);
+    const answers = messages.filter(
+      (one) => call !== null && callsOfReply(one).includes(call) && one.entry === undefined,
+    );
     return (
       answers.length > 0 &&
       answers.every(({ index }) => this.#relations.mustPrecede(order, sendOf(message), sendOf(index)))

@@ -1,3 +1,4 @@
+import { nameOfLabel } from './arguments.ts';
 import type { MatchResult } from './match-result.ts';
 import type { Values } from './value-sets.ts';
 
@@ -10,6 +11,7 @@ export interface OpenCall {
   readonly from: string;
   readonly to: string;
   readonly traceId: string | undefined;
+  readonly text: string;
   readonly label: CallMatch;
   /** Later calls have greater numbers. */
   readonly number: number;
@@ -17,8 +19,8 @@ export interface OpenCall {
   readonly reply: 'drawn' | 'optional' | 'undrawn';
   /** Its messages, and those of each call that was closed by a reply which may have been this call's. */
   mayBe: readonly number[];
-  /** A later call of its run to the same callee has been answered. */
-  isFollowed: boolean;
+  /** While it was open, a call of another name got its reply. */
+  isPassedOver: boolean;
 }
 
 /** A closed call, and the indexes of all calls that the reply could belong to. */
@@ -86,7 +88,9 @@ export class OpenCalls {
   }
 
   /** Closes the likeliest call of a reply without `replyTo`. If the reply was a rival's, that call is still open. */
-  closeByGuess(call: OpenCall, rivals: readonly OpenCall[], reply: ReplyTraits): ClosedCall {
+  closeByGuess(call: OpenCall, open: readonly OpenCall[], rivals: readonly OpenCall[], reply: ReplyTraits): ClosedCall {
+    for (const other of open)
+      other.isPassedOver ||= other !== call && nameOfLabel(other.text) !== nameOfLabel(call.text);
     for (const rival of rivals)
       for (const message of call.mayBe) if (!rival.mayBe.includes(message)) rival.mayBe = [...rival.mayBe, message];
     const overlapping = this.#overlapping.get(exchangeOf(call));

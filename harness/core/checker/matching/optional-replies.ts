@@ -1,20 +1,26 @@
 /** Finds the replies that need no arrow, because their call has no drawn reply on some path. */
-import { childrenOf, mentionsError, mentionsSilence, type Contract, type Node } from '../../contract/index.ts';
-import { groupBy } from '../../base/collections/index.ts';
+import {
+  callsOfReply,
+  childrenOf,
+  mentionsError,
+  mentionsSilence,
+  type Contract,
+  type Node,
+} from '../../contract/index.ts';
 import { alignmentCandidates, type MatchedEvent } from './match-result.ts';
 import { isUnsuccessful } from './outcome.ts';
 import { perContract } from './per-contract.ts';
 import { maxOccurrences } from './reply-limits.ts';
-import { namesReply } from './reply-texts.ts';
+import { isGeneric, repeatsText } from './reply-texts.ts';
 
 /** The calls that have a reply arrow on some paths, and none on others. */
 export const partlyAnswered = perContract(({ term, messages }): ReadonlySet<number> => {
-  const replies = messages.filter(({ replyOf, entry }) => replyOf !== undefined && entry === undefined);
-  const calls = [...groupBy(replies, ({ replyOf = -1 }) => replyOf)];
+  const replies = messages.filter(({ entry }) => entry === undefined);
   return new Set(
-    calls.flatMap(([call, own]) => {
+    replies.flatMap(callsOfReply).filter((call) => {
+      const own = replies.filter((reply) => callsOfReply(reply).includes(call));
       const after = answerAfter(term, call, new Set(own.map(({ index }) => index)));
-      return after === 'open' || after === 'left' ? [call] : [];
+      return after === 'open' || after === 'left';
     }),
   );
 });
@@ -88,8 +94,9 @@ function isDecisive(contract: Contract, { sourced }: MatchedEvent, message: numb
   const isChecked = (status ?? httpStatus ?? when ?? label ?? words ?? branch?.only) !== undefined;
   const isError = isUnsuccessful(sourced.event);
   const namesError = isError && (isChecked || mentionsError(drawn[reply.drawn]?.text ?? ''));
-  if (reply.replyOf !== call) return namesError && maxOccurrences(term, new Set([call, reply.replyOf])) === 1;
-  if (namesReply(contract, reply, sourced.event)) return true;
+  if (!callsOfReply(reply).includes(call))
+    return namesError && maxOccurrences(term, new Set([call, reply.replyOf])) === 1;
+  if (repeatsText(contract, reply, sourced.event) && !isGeneric(sourced.event)) return true;
   // Beside a branch such as `timeout`, the arrival of a reply is itself what the arrow checks.
   const around = fragments.find(({ operands }) => operands.some(({ arrows }) => arrows.includes(reply.drawn)));
   return isChecked || namesError || (!isError && around?.operands.some(({ text }) => mentionsSilence(text)) === true);

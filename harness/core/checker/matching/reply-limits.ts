@@ -1,4 +1,4 @@
-import { childrenOf, type Contract, type ContractMessage, type Node } from '../../contract/index.ts';
+import { callsOfReply, childrenOf, type Contract, type ContractMessage, type Node } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { enclosingLoops } from '../algebra/paths.ts';
 import { perContract } from './per-contract.ts';
@@ -13,8 +13,9 @@ function computeReplyLimits(contract: Contract): ReadonlyMap<number, number> {
   const loops = enclosingLoops(contract.term);
   const around = (message: number): readonly unknown[] => loops.get(message) ?? [];
   const answersOf = new Map<number, number[]>();
-  const callsOf = contract.messages.map(({ index, match, replyOf, entry }): readonly number[] => {
-    const calls = replyOf === undefined ? (match.orReply?.calls ?? []) : [replyOf];
+  const callsOf = contract.messages.map((message): readonly number[] => {
+    const { index, entry } = message;
+    const calls = answerableBy(message);
     const isBound =
       entry === undefined && calls.every((call) => around(index).every((loop) => around(call).includes(loop)));
     if (isBound) for (const call of calls) answersOf.set(call, [...(answersOf.get(call) ?? []), index]);
@@ -34,13 +35,17 @@ function computeReplyLimits(contract: Contract): ReadonlyMap<number, number> {
   return bound;
 }
 
+/** The calls whose reply an arrow may be, whether it is dashed or solid. */
+export const answerableBy = (message: ContractMessage): readonly number[] =>
+  message.replyOf === undefined ? (message.match.orReply?.calls ?? []) : callsOfReply(message);
+
 /** The call that a reply arrow answers. For a solid arrow, that is the nearest of its possible calls. */
 export const callOfReply = (message: ContractMessage | undefined): number | undefined =>
   message?.replyOf ?? message?.match.orReply?.calls?.[0];
 
 /** The calls that have a reply arrow. */
 export const callsWithReplyArrow = ({ messages }: Contract): ReadonlySet<number> =>
-  new Set(messages.flatMap(({ replyOf }) => replyOf ?? []));
+  new Set(messages.flatMap(callsOfReply));
 
 /**
  * Whether the call matches only arrows without a reply. Such a call closes immediately, so its effects belong to the

@@ -2,13 +2,14 @@
 import {
   foldLabel,
   plainLabel,
+  readStatusRule,
   statusOfPhrase,
   type Contract,
   type ContractMessage,
   type Matcher,
 } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
-import { argumentsTest } from './arguments.ts';
+import { argumentsTest, hasDrawnConstant, nameOfLabel } from './arguments.ts';
 import { contentOf, messageContentOf, type ContentTest } from './content.ts';
 import { perContract } from './per-contract.ts';
 import { LEADING_STATUS, readStatus, statusFits } from './status.ts';
@@ -21,15 +22,26 @@ export const proseOf = (label: string): string => foldLabel(plainLabel(label).re
 export const acceptsAnyText = ({ kind, match }: ContractMessage): boolean =>
   kind === 'reply' && [match.label, match.words, match.template, match.when].every((test) => test === undefined);
 
+/** Whether a reply arrow says more than a status code. */
+export const hasOwnText = ({ replyWords, orMessage = '' }: Matcher): boolean =>
+  replyWords !== undefined || proseOf(orMessage) !== '';
+
 /** Tests whether an event has the text of a reply arrow, with or without a status before it. */
 export function replyTextOf(match: Matcher): ContentTest {
   const { replyWords, orMessage = '', usedAs, inside } = match;
   const byText = replyWords === undefined ? messageContentOf(match) : contentOf({ words: replyWords, inside });
   const prose = proseOf(orMessage);
-  const hasArguments = usedAs === 'verbatim' ? undefined : argumentsTest(orMessage);
-  const isAlike = (label: string): boolean =>
-    (prose !== '' && proseOf(label) === prose) || hasArguments?.(label) === true;
+  const hasName = usedAs === 'verbatim' ? undefined : nameTest(orMessage);
+  const isAlike = (label: string): boolean => (prose !== '' && proseOf(label) === prose) || hasName?.(label) === true;
   return (event) => byText(event) ?? (isAlike(event.label) ? NO_VALUES : null);
+}
+
+/** `Ballot(term)` is also `Ballot(5)`, and a bare `Ballot`. A drawn `Ballot` is that with any arguments. */
+function nameTest(text: string): (label: string) => boolean {
+  const name = nameOfLabel(plainLabel(text));
+  const hasArguments = argumentsTest(text);
+  if (hasArguments === undefined) return (label) => name !== '' && nameOfLabel(label) === name;
+  return (label) => foldLabel(label) === name || hasArguments(label);
 }
 
 const textTestsOf = perContract(({ messages }) =>
@@ -40,11 +52,47 @@ const textTestsOf = perContract(({ messages }) =>
 export const hasReplyText = (contract: Contract, { index }: ContractMessage, event: TraceEvent): boolean =>
   textTestsOf(contract)[index]?.(event) != null;
 
-/** Whether a reply that matches this arrow says so by its text. Any call may get a `200 OK`, so that names no arrow. */
-export function namesReply(contract: Contract, message: ContractMessage, event: TraceEvent): boolean {
+/** Whether a reply has the text of this arrow, or of its pattern in the binding. The labels of spans are generated. */
+export const repeatsText = (contract: Contract, message: ContractMessage, event: TraceEvent): boolean =>
+  event.span === undefined && (hasBoundText(message) || hasReplyText(contract, message, event));
+
+/** Whether the binding says which text a reply has. */
+export const hasBoundText = ({ kind, match }: ContractMessage): boolean =>
+  kind === 'reply' && (match.label ?? match.words) !== undefined;
+
+/** Whether a reply says only how its call ended, as `201 Created`, `OK` and `ack` do. Any call may get such a reply. */
+export function isGeneric(event: TraceEvent): boolean {
   const prose = proseOf(event.label);
-  return event.span === undefined && prose !== '' && !isStatusPhrase(prose) && hasReplyText(contract, message, event);
+  if (prose === '' || (isStatusPhrase(prose) && readStatus(event) !== undefined)) return true;
+  return /^\p{L}+$/u.test(prose) && readStatusRule(prose) !== undefined;
 }
+
+/**
+ * How an event that matches a reply arrow compares with its text.
+ * - `same`: it has all that the arrow says.
+ * - `other`: it has another text, which is right only if the arrow is prose, or it lacks the arrow's constants.
+ * - `uncompared`: a status or the binding decides.
+ */
+export type TextFit = 'same' | 'other' | 'uncompared';
+
+export function textFitOf(contract: Contract, index: number, event: TraceEvent): TextFit {
+  const message = event.span === undefined ? repliesWithText(contract).get(index) : undefined;
+  if (message === undefined) return 'uncompared';
+  if (!hasReplyText(contract, message, event)) return isDecidedByText(message, event) ? 'other' : 'uncompared';
+  const { orMessage = '' } = message.match;
+  if (!event.label.includes('(') && hasDrawnConstant(orMessage)) return 'other';
+  // `Created` lacks the code of `201 Created`.
+  return LEADING_STATUS.test(orMessage) ? 'uncompared' : 'same';
+}
+
+const repliesWithText = perContract(({ messages }): ReadonlyMap<number, ContractMessage> => {
+  const replies = messages.filter((message) => acceptsAnyText(message) && hasOwnText(message.match));
+  return new Map(replies.map((message) => [message.index, message]));
+});
+
+/** Tells apart the events that get different notes about their text. Empty if that is not compared. */
+export const replyTextKey = (contract: Contract, index: number, event: TraceEvent): string =>
+  ({ same: '=', other: '~', uncompared: '' })[textFitOf(contract, index, event)];
 
 /** Whether the text of a reply rules out this arrow. */
 export const hasOtherText = (contract: Contract, message: ContractMessage, event: TraceEvent): boolean =>
@@ -54,10 +102,15 @@ export const hasOtherText = (contract: Contract, message: ContractMessage, event
 
 const isStatusPhrase = (prose: string): boolean => prose === 'ok' || statusOfPhrase(prose) !== undefined;
 
-/** `vote no` is not the `vote yes` that the trace has elsewhere. The rules for statuses decide on `200 OK` and on errors. */
-function lacksUsedText(contract: Contract, message: ContractMessage, event: TraceEvent): boolean {
-  if (message.kind !== 'reply' || message.match.usedAs === undefined || hasReplyText(contract, message, event))
-    return false;
+/** `vote no` is not the `vote yes` that the trace has elsewhere. */
+const lacksUsedText = (contract: Contract, message: ContractMessage, event: TraceEvent): boolean =>
+  message.kind === 'reply' &&
+  message.match.usedAs !== undefined &&
+  !hasReplyText(contract, message, event) &&
+  isDecidedByText(message, event);
+
+/** The rules for statuses decide on `200 OK` and on errors. */
+function isDecidedByText(message: ContractMessage, event: TraceEvent): boolean {
   const prose = proseOf(event.label);
   const status = readStatus(event);
   if (status === undefined) return prose !== '';

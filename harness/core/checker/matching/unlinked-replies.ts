@@ -7,14 +7,15 @@ import type { TraceEvent } from '../../trace/index.ts';
 import { callsRepliedTo, type CompiledMessage } from './compiled-message.ts';
 import type { MatchResult } from './match-result.ts';
 import type { OpenCall } from './open-calls.ts';
-import { namesReply } from './reply-texts.ts';
+import { isGeneric, repeatsText } from './reply-texts.ts';
+import { readStatus } from './status.ts';
 
 /** An arrow that a reply matches in isolation. */
 export interface ReplyArrow {
   readonly message: number;
   /** The messages whose reply it is. */
   readonly calls: readonly number[];
-  /** The reply has the arrow's own text, and that is more than a status such as `OK`. */
+  /** The reply has the arrow's own text, and not only as the phrase of its status code. */
   readonly isNamed: boolean;
 }
 
@@ -34,24 +35,22 @@ export function replyArrowsOf(
   { messages, wrongStatus }: MatchResult,
 ): readonly ReplyArrow[] {
   const arrows: ReplyArrow[] = [];
+  const hasText = readStatus(event) === undefined || !isGeneric(event);
   for (const { message } of possible) {
     if (!messages.includes(message.index) && !wrongStatus.includes(message.index)) continue;
     const calls = callsRepliedTo(message, event);
-    if (calls !== null) arrows.push({ message: message.index, calls, isNamed: namesReply(contract, message, event) });
+    if (calls !== null)
+      arrows.push({ message: message.index, calls, isNamed: hasText && repeatsText(contract, message, event) });
   }
   return arrows;
 }
 
-/** `open` has the possible calls, the latest first. `likelyId` names the one that the reader of a plain trace chose. */
-export function readReply(
-  arrows: readonly ReplyArrow[],
-  open: readonly OpenCall[],
-  likelyId: string | undefined,
-): ReplyReading {
+/** `open` has the possible calls, the latest first. */
+export function readReply(arrows: readonly ReplyArrow[], open: readonly OpenCall[], event: TraceEvent): ReplyReading {
   if (open.length === 0) return { arrows, call: undefined, rivals: [] };
   const named = arrows.filter(({ isNamed }) => isNamed);
-  const likely = likelyId === undefined ? undefined : open.find(({ id }) => id === likelyId);
-  const call = likely ?? likeliestCall(arrows, named, open);
+  const likely = open.find(({ id }) => id !== undefined && id === event.likelyReplyTo);
+  const call = likely ?? likeliestCall(arrows, open, event);
   // A second `text found` is a repeat. It does not vanish as the answer to an open `copy page`.
   if (call === undefined) return { arrows: named, call, rivals: [] };
   const own = arrows.filter((arrow) => answers(arrow, call));
@@ -64,16 +63,16 @@ export function readReply(
 
 function likeliestCall(
   arrows: readonly ReplyArrow[],
-  named: readonly ReplyArrow[],
   open: readonly OpenCall[],
+  event: TraceEvent,
 ): OpenCall | undefined {
+  const named = arrows.filter(({ isNamed }) => isNamed);
   const takesReply = (call: OpenCall): boolean => call.reply !== 'drawn' || isAnsweredBy(call, arrows);
   if (named.length === 0) return open.find(takesReply) ?? open[0];
-  return open.find((call) => isAnsweredBy(call, named)) ?? open.find((call) => takesReply(call) && !isGivenUp(call));
+  // After `Ping`, `Motion`, `Ballot`, another `Ballot` is more likely a repeat than the answer to `Ping`.
+  const mayShareText = (call: OpenCall): boolean => call.reply === 'drawn' || !call.isPassedOver || isGeneric(event);
+  return open.find((call) => isAnsweredBy(call, named)) ?? open.find((call) => takesReply(call) && mayShareText(call));
 }
-
-/** The caller went on without an optional reply, so the drawn text of a later reply is not meant for this call. */
-const isGivenUp = ({ reply, isFollowed }: OpenCall): boolean => reply === 'optional' && isFollowed;
 
 const answers = ({ calls }: ReplyArrow, { mayBe }: OpenCall): boolean => calls.some((call) => mayBe.includes(call));
 

@@ -2,20 +2,21 @@
  * A drawn text is a label, such as `vote yes`, or prose, such as `the number left`. The trace shows which: if some event
  * has the text, it is a label, and an event with another text is another message.
  */
-import { foldName, type Contract, type ContractMessage, type Matcher } from '../../contract/index.ts';
+import { foldName, plainLabel, type Contract, type ContractMessage, type Matcher } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { getOrCompute, groupBy } from '../../base/collections/index.ts';
-import { hasDrawnArguments } from './arguments.ts';
+import { hasDrawnArguments, nameOfLabel } from './arguments.ts';
 import { contentOf, type ContentTest } from './content.ts';
 import { perContract } from './per-contract.ts';
-import { acceptsAnyText, proseOf, replyTextOf } from './reply-texts.ts';
+import { acceptsAnyText, hasOwnText, replyTextOf } from './reply-texts.ts';
 
 type Use = NonNullable<Matcher['usedAs']>;
 
 interface TextTests {
   readonly message: ContractMessage;
   readonly verbatim: ContentTest;
-  readonly name: ContentTest;
+  /** Whether the event has the drawn name, with any arguments or none. */
+  readonly hasName: (event: TraceEvent) => boolean;
 }
 
 /** The variants of one contract that are kept. */
@@ -36,10 +37,10 @@ export const dependsOnTexts = (contract: Contract): boolean => testsByEnds(contr
 /** The messages whose text an event uses. The labels of spans are generated, so they use none. */
 export function textsUsedBy(contract: Contract, event: TraceEvent): readonly (readonly [message: number, Use])[] {
   const tests = event.span === undefined ? testsByEnds(contract).get(endsOf(event.from, event.to)) : undefined;
-  return (tests ?? []).flatMap(({ message: { index }, verbatim, name }): (readonly [number, Use])[] => {
+  return (tests ?? []).flatMap(({ message: { index }, verbatim, hasName }): (readonly [number, Use])[] => {
     const alike = alikeOf(contract)[index] ?? [];
     if (verbatim(event) !== null) return alike.map((message) => [message, 'verbatim']);
-    return name(event) === null ? [] : alike.map((message) => [message, 'name']);
+    return hasName(event) ? alike.map((message) => [message, 'name']) : [];
   });
 }
 
@@ -81,9 +82,9 @@ function testsOf(message: ContractMessage): readonly TextTests[] {
   const { match } = message;
   const verbatim = { ...match, usedAs: 'verbatim' } as const;
   if (message.kind !== 'reply')
-    return hasDrawnArguments(match.label) ? [{ message, verbatim: contentOf(verbatim), name: () => null }] : [];
-  const hasText = match.replyWords !== undefined || proseOf(match.orMessage ?? '') !== '';
-  return hasText && acceptsAnyText(message)
-    ? [{ message, verbatim: replyTextOf(verbatim), name: replyTextOf(match) }]
-    : [];
+    return hasDrawnArguments(match.label) ? [{ message, verbatim: contentOf(verbatim), hasName: () => false }] : [];
+  if (!acceptsAnyText(message) || !hasOwnText(match)) return [];
+  const name = nameOfLabel(plainLabel(match.orMessage ?? ''));
+  const hasName = ({ label }: TraceEvent): boolean => name !== '' && nameOfLabel(label) === name;
+  return [{ message, verbatim: replyTextOf(verbatim), hasName }];
 }

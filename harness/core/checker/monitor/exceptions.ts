@@ -1,4 +1,4 @@
-import type { Contract, Node } from '../../contract/index.ts';
+import { callsOfReply, type Contract, type Node } from '../../contract/index.ts';
 import { describeException, exceptionsOf, excusedBy, withFinding, type InstanceVerdict } from '../../verdict/index.ts';
 import { rewrite } from '../algebra/overlapping-loops.ts';
 import { LimitExceeded, TERMS_MAX } from '../algebra/terms.ts';
@@ -110,7 +110,7 @@ function conforms(machine: Machine, slice: Slice, facts: TraceFacts, excused: Re
 /** The messages of the calls that lack a reply which the diagram requires. */
 function unansweredCalls(contract: Contract, { events }: Slice): ReadonlySet<number> {
   const answered = new Set(events.filter(isReply).map(callOf));
-  const needReply = new Set(contract.messages.map(({ replyOf }) => replyOf));
+  const needReply = new Set(contract.messages.flatMap(callsOfReply));
   return new Set(
     events.flatMap(({ index, messages }) =>
       answered.has(index) ? [] : messages.filter((message) => needReply.has(message)),
@@ -135,7 +135,7 @@ function withOptionalMessages(machine: Machine, messages: readonly number[]): Ma
   const { contract, originals } = machine;
   const isListed = (message: number): boolean => messages.includes(originals?.get(message) ?? message);
   const optional = contract.messages
-    .filter(({ index, replyOf = -1 }) => isListed(index) || isListed(replyOf))
+    .filter((message) => [message.index, ...callsOfReply(message)].some(isListed))
     .map(({ index }) => index);
   const compile = (): Machine =>
     machineOf({ ...contract, term: makeOptional(contract.term, optional) }, TERMS_MAX, originals);

@@ -3,6 +3,7 @@ import type { TraceEvent } from '../../trace/index.ts';
 import { contentOf, messageContentOf, type ContentTest } from '../matching/content.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { statusFits } from '../matching/status.ts';
+import { answerableBy } from '../matching/reply-limits.ts';
 
 const NAMES_CACHED_MAX = 10_000;
 
@@ -66,9 +67,7 @@ export class ArrowIndex {
   /** The messages that a reply to one of these calls matches. */
   replying(event: TraceEvent, calls: readonly ContractMessage[]): ContractMessage[] {
     if (calls.length === 0) return [];
-    const replies = this.messages.filter(({ replyOf, match }) =>
-      calls.some(({ index }) => index === replyOf || match.orReply?.calls?.includes(index) === true),
-    );
+    const replies = this.messages.filter((reply) => calls.some(({ index }) => answerableBy(reply).includes(index)));
     const fitting = replies.length > 1 ? replies.filter(({ match }) => statusFits(match, event)) : replies;
     return fitting.length > 0 ? fitting : replies;
   }

@@ -3,6 +3,7 @@ import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import { differenceKey } from '../matching/as-drawn.ts';
 import { candidatesOfEvent, type MatchedEvent } from '../matching/matcher.ts';
+import { replyTextKey } from '../matching/reply-texts.ts';
 import { readStatus } from '../matching/status.ts';
 import type { Findings } from '../summary/findings.ts';
 import { statuslessReplyCount } from '../summary/reply-warnings.ts';
@@ -40,7 +41,9 @@ export function matchedRow(contract: Contract, event: MatchedEvent): Row<Matched
   const { messages, wrongStatus, parameters, sourced } = first;
   const { kind, parent } = sourced.event;
   const status = readStatus(sourced.event);
-  const differences = messages.map((message) => differenceKey(contract, message, sourced.event)).join('');
+  const differences = messages
+    .map((message) => differenceKey(contract, message, sourced.event) + replyTextKey(contract, message, sourced.event))
+    .join('');
   const key = `${messages.join()}${differences} ${wrongStatus.join()} ${parameters.join()} ${kind} ${parent === undefined}${first.isHandled === true ? ' handled' : ''}`;
   return { key: status === undefined ? key : key + JSON.stringify(status), first, count: 1 };
 }

@@ -1,5 +1,5 @@
 /** Warns about what a passing run did that its diagram neither checks nor explains. */
-import { describesRefusal, mentionsError, type Contract } from '../../contract/index.ts';
+import { callsOfReply, describesRefusal, mentionsError, type Contract } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { groupBy } from '../../base/collections/index.ts';
 import { isOutage } from '../matching/handled-errors.ts';
@@ -20,7 +20,7 @@ export function warnOfSwallowedErrors({ plan, events, warnings }: FoundRuns, fin
       .filter((reply) => isOutageAsRefusal(contract, reply))
       .map((reply) => ({
         ...reply,
-        messages: reply.messages.flatMap((one) => contract.messages[one]?.replyOf ?? []),
+        messages: reply.messages.flatMap((one) => contract.messages[one] ?? []).flatMap(callsOfReply),
       })),
   ];
   if (errors.length === 0) return;

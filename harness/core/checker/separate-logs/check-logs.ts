@@ -17,6 +17,7 @@ import { VIOLATIONS_MAX } from '../monitor/instance-monitor.ts';
 import { expandEach, hasEach } from '../slicing/expand-each.ts';
 import { parentIndexOf } from '../slicing/key-propagation.ts';
 import { keyedByTrace, hasAnyKeyValue, slice, type Slice } from '../slicing/slices.ts';
+import { withUsedTexts } from '../matching/used-texts.ts';
 import { assemble } from '../summary/assemble.ts';
 import { withExpressionErrors } from '../summary/expression-errors.ts';
 import type { Findings } from '../summary/findings.ts';
@@ -37,10 +38,14 @@ export type { CheckLogsOptions };
  * `A,B`. Events of participants without a log are unobserved, but the order that they imply is still checked.
  */
 export function checkLogs(
-  contract: Contract,
+  compiled: Contract,
   logs: ReadonlyMap<string, Trace>,
   options: CheckLogsOptions = {},
 ): SpecVerdict {
+  const contract = withUsedTexts(
+    compiled,
+    [...logs.values()].flatMap(({ events }) => events),
+  );
   const errors = new ExpressionErrors();
   const named = [...logs].flatMap(([name, trace]) => {
     const lifelines = lifelinesOfLog(contract, name);

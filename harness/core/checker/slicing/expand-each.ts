@@ -277,11 +277,12 @@ const criticalName = (fragment: number): number => -1 - fragment;
 
 function renamed(original: ContractMessage, names: ReadonlyMap<number, number>): ContractMessage {
   const nameOf = (message: number): number => names.get(message) ?? message;
-  const { index, replyOf, entry } = original;
+  const { index, replyOf, otherCalls, entry } = original;
   return {
     ...original,
     index: nameOf(index),
     ...(replyOf === undefined ? {} : { replyOf: nameOf(replyOf) }),
+    ...(otherCalls && { otherCalls: otherCalls.map(nameOf) }),
     ...(entry === undefined
       ? {}
       : {

@@ -1,7 +1,7 @@
 /** Warnings about replies with a missing or an error status. */
 import { GRPC_ERRORS, placeName, type Contract } from '../../contract/index.ts';
 import { unique } from '../automaton/step.ts';
-import { countWhile, groupBy } from '../../base/collections/index.ts';
+import { countWhile, getOrCompute, groupBy } from '../../base/collections/index.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
 import {
   anyStatusReplies,
@@ -13,7 +13,7 @@ import {
 } from '../matching/error-replies.ts';
 import type { Failure } from '../matching/handled-errors.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
-import { acceptsAnyText, proseOf } from '../matching/reply-texts.ts';
+import { textFitOf } from '../matching/reply-texts.ts';
 import { httpStatusOf, isStatusChecked, readStatus } from '../matching/status.ts';
 import { arrowText, timesText } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
@@ -28,9 +28,9 @@ export function uncheckedStatusWarnings(findings: Findings): readonly string[] {
   const named = inside.filter(({ messages }) =>
     messages.some((one) => contract.messages[one]?.match.status !== undefined),
   );
-  // A plain event has only its text, so `ok` is all that it can say for a drawn `ok`.
+  // An `ok` is all that a drawn `ok` asks for.
   const repeatsText = ({ messages, sourced: { event } }: MatchedEvent): boolean =>
-    event.isKindInferred === true && messages.some((one) => contract.messages[one]?.match.orMessage === event.label);
+    messages.some((one) => textFitOf(contract, one, event) === 'same');
   const hasUncheckedStatus = ({ messages, sourced }: MatchedEvent): boolean =>
     !messages
       .flatMap((one) => contract.messages[one]?.match.status ?? [])
@@ -108,23 +108,21 @@ export const proseReplyWarnings = (findings: Findings): readonly string[] => [
   ...presumedReplyWarnings(findings),
 ];
 
-/** Events that record no kind and no status, and count as a drawn reply only because of their direction. */
-function presumedReplyWarnings({ contract, inside }: Findings): string[] {
-  const examples = new Map<string, string>();
-  for (const {
-    messages,
-    sourced: { event },
-  } of inside) {
-    if (event.isKindInferred !== true || readStatus(event) !== undefined) continue;
-    const matched = messages.flatMap((index) => contract.messages[index] ?? []);
-    const arrows = matched.flatMap(({ drawn }) => contract.drawn[drawn] ?? []);
-    const isNamed = arrows.some(({ text }) => proseOf(event.label).startsWith(proseOf(text.replace(/[{(].*/su, ''))));
-    if (!isNamed && arrows.length > 0 && matched.every(acceptsAnyText))
-      examples.set(arrowText(contract, arrows[0]), event.label);
+/** Replies that count as an arrow whose text no event has. That text may be prose, or every reply may be wrong. */
+function presumedReplyWarnings(findings: Findings): string[] {
+  const { contract, inside } = findings;
+  const examples = new Map<number, string>();
+  for (const { messages, sourced } of inside) {
+    const others = messages.filter((one) => textFitOf(contract, one, sourced.event) === 'other');
+    const arrows = others.flatMap((index) => contract.messages[index]?.drawn ?? []);
+    for (const arrow of arrows) getOrCompute(examples, arrow, () => sourced.event.label);
   }
-  return [...examples].map(
-    ([arrow, label]) => `${JSON.stringify(label)} was taken as the reply ${arrow}, although its text differs`,
-  );
+  return [...examples]
+    .filter(([arrow]) => timesTaken(findings, arrow) > 0)
+    .map(
+      ([arrow, label]) =>
+        `${JSON.stringify(label)} was taken as the reply ${arrowText(contract, contract.drawn[arrow])}, although its text differs`,
+    );
 }
 
 /** Matches labels that clearly describe an HTTP error: `user not found`, but not `user or not found`. */

@@ -1,4 +1,4 @@
-import type { Contract, ContractMessage } from '../../contract/index.ts';
+import { callsOfReply, type Contract, type ContractMessage } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { compare, patternOf, wordsInCommon } from '../matching/compare.ts';
 import { frameDifference } from '../matching/frames.ts';
@@ -96,7 +96,7 @@ function differenceOf(
   // Apart from its condition, a reply is identified by its call, and any other message by its label.
   const isIdentified = !parts.includes('label') && (replyOf ?? patternOf(message)) !== undefined && !match.via;
   if (match.when !== undefined && parts.includes('condition') && isIdentified)
-    return { calls: replyOf === undefined ? null : [replyOf], unmet: match.when };
+    return { calls: replyOf === undefined ? null : callsOfReply(message), unmet: match.when };
   const [statement, ...joins] = patternOf(message)?.split(/\sJOIN\s/iu, 2) ?? [];
   if (parts.includes('label') && joins.length > 0 && match.when === undefined)
     if (contentOf({ label: statement ?? '', inside: match.inside })(event) !== null)

@@ -6,13 +6,15 @@ import { pairKey, type Arrow, type Drawing, type Visit } from './drawing.ts';
 
 /** The call of each reply, and the call that each arrow is nested in. Keys and values are arrow indexes. */
 export interface Pairing {
-  /** Maps a reply to its call. A dashed arrow without an entry is an ordinary message. */
-  readonly callOf: ReadonlyMap<number, number>;
+  /** Maps a reply to its call, or to one for each branch above it. A dashed arrow without an entry is an ordinary message. */
+  readonly callsOf: ReadonlyMap<number, readonly number[]>;
+  /** The calls that have a reply. */
+  readonly answered: ReadonlySet<number>;
   /**
    * Maps an arrow to the call that its sender is handling. No entry if there is none, or if it differs between paths.
    */
   readonly servedCallOf: ReadonlyMap<number, number>;
-  /** Replies that belong to different calls on different paths. They are missing from `callOf`, and are not checked. */
+  /** Replies whose possible calls are not alternatives. They are missing from `callsOf`, and are not checked. */
   readonly ambiguous: readonly number[];
   /** Some pair of participants had more than `PATHS_MAX` different stacks of open calls. */
   readonly isTooBranched: boolean;
@@ -71,9 +73,8 @@ export function pairReplies(
       message: 'too many paths have open calls, so replies cannot be paired with their calls',
       hint: 'draw each reply in the branch of its call',
     });
-  const answered = new Set(first.callOf.values());
   // A call without a reply arrow would stay open forever, so nesting is computed in a second walk that ignores it.
-  const second = new Follower(followed, (arrow) => answered.has(arrow.index)).follow(visits);
+  const second = new Follower(followed, (arrow) => first.answered.has(arrow.index)).follow(visits);
   return { ...first, servedCallOf: second.servedCallOf };
 }
 
@@ -90,7 +91,9 @@ interface Frame {
 class Follower {
   readonly #followed: Followed;
   readonly #opens: (arrow: Arrow) => boolean;
-  readonly #callOf = new Map<number, number>();
+  readonly #callsOf = new Map<number, readonly number[]>();
+  /** By call: the calls that are open when it is made, on some path. */
+  readonly #openAt = new Map<number, readonly number[]>();
   readonly #servedCallOf = new Map<number, number>();
   readonly #ambiguous: number[] = [];
   readonly #frames: Frame[] = [];
@@ -114,7 +117,8 @@ class Follower {
       else this.#leave();
     }
     return {
-      callOf: this.#callOf,
+      callsOf: this.#callsOf,
+      answered: new Set([...this.#callsOf.values()].flat()),
       servedCallOf: this.#servedCallOf,
       ambiguous: this.#ambiguous,
       isTooBranched: this.#isTooBranched,
@@ -140,6 +144,10 @@ class Follower {
     if (arrow === undefined || arrow.line === 'dashed' || !this.#opens(arrow)) return;
     const key = pairKey(arrow.from, arrow.to);
     const stacks = (this.#state.get(key) ?? EMPTY).map((below) => [index, ...below]);
+    this.#openAt.set(
+      index,
+      stacks.flatMap((stack) => stack.slice(1)),
+    );
     if (this.#repliesLeft(key) > 0) this.#state.set(key, stacks);
   }
 
@@ -161,13 +169,18 @@ class Follower {
   #answer(reply: Arrow): void {
     const key = pairKey(reply.to, reply.from);
     const stacks = this.#state.get(key) ?? EMPTY;
-    const calls = new Set(stacks.flatMap((stack) => stack.slice(0, 1)));
-    const [call] = calls;
-    if (call === undefined) return;
-    if (calls.size > 1) this.#ambiguous.push(reply.index);
-    else this.#callOf.set(reply.index, call);
+    const calls = [...new Set(stacks.flatMap((stack) => stack.slice(0, 1)))].sort((a, b) => a - b);
+    if (calls.length === 0) return;
+    if (calls.length === 1 || this.#areAlternatives(calls, stacks)) this.#callsOf.set(reply.index, calls);
+    else this.#ambiguous.push(reply.index);
     const closed = stacks.map((stack) => stack.slice(1));
     this.#state.set(key, this.#distinct(key, closed));
+  }
+
+  /** Whether each path has exactly one of the calls. After `load` and an optional `log`, a reply may be meant for either. */
+  #areAlternatives(calls: readonly number[], stacks: readonly Stack[]): boolean {
+    const followsAnother = (call: number): boolean => calls.some((other) => this.#openAt.get(call)?.includes(other));
+    return stacks.every(({ length }) => length > 0) && !calls.some(followsAnother);
   }
 
   #begin(fragment: number): void {

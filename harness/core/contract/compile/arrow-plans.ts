@@ -13,7 +13,7 @@ export interface ArrowPlan {
   readonly arrow: Arrow;
   readonly bound: Bound | null;
   readonly kind: 'call' | 'reply' | 'send';
-  /** For a reply, the arrow of its call. */
+  /** For a reply, the arrow of its call. Below an `alt`, that of the last branch. */
   readonly replyOf: number | null;
   readonly omitted: Omission | null;
   /** The indexes of the arrow's messages in the contract. A `fold` has several. */
@@ -45,16 +45,17 @@ export function planArrows(
   content: BindingContent,
   findings: Findings,
 ): readonly ArrowPlan[] {
-  const answered = new Set(pairing.callOf.values());
   const plans: ArrowPlan[] = [];
   let first = 0;
   for (const arrow of drawing.arrows) {
     const entry = bound.get(arrow.index) ?? null;
-    const replyOf = pairing.callOf.get(arrow.index) ?? null;
-    const kind = replyOf !== null ? 'reply' : answered.has(arrow.index) ? 'call' : 'send';
+    const calls = pairing.callsOf.get(arrow.index) ?? [];
+    const replyOf = calls.at(-1) ?? null;
+    const omittedCall = calls.map((call) => plans[call]).find((call) => call?.omitted != null);
+    const kind = replyOf !== null ? 'reply' : pairing.answered.has(arrow.index) ? 'call' : 'send';
     const omitted =
       omissionOf(entry?.details ?? {}) ??
-      omissionByCall(entry, replyOf === null ? null : (plans[replyOf] ?? null), findings) ??
+      omissionByCall(entry, omittedCall, findings) ??
       (pairing.ambiguous.includes(arrow.index) ? AMBIGUOUS_REPLY : null);
     const count = omitted === null ? (entry?.details.fold?.length ?? 1) : 0;
     const messages = Array.from({ length: count }, (_, part) => first + part);
@@ -86,7 +87,7 @@ export const messagesOf = (plans: readonly ArrowPlan[], arrows: readonly number[
 export const boundDrawn = (plans: readonly ArrowPlan[]): number[] =>
   plans.flatMap(({ arrow, bound }) => (bound === null ? [] : arrow.drawn));
 
-function omissionByCall(entry: Bound | null, call: ArrowPlan | null, findings: Findings): Omission | null {
+function omissionByCall(entry: Bound | null, call: ArrowPlan | undefined, findings: Findings): Omission | null {
   if (call?.omitted == null) return null;
   const { kind, reason } = call.omitted;
   if (entry !== null && reason !== NEEDS_REVIEW && reason !== NOT_A_CALL)

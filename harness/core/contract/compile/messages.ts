@@ -35,8 +35,7 @@ export function draftMessages(sources: Sources): readonly Draft[] {
 }
 
 function draftsOf(plan: ArrowPlan, sources: Sources): Draft[] {
-  const { arrow, bound, kind, replyOf, messages } = plan;
-  const call = replyOf === null ? undefined : lastMessage(sources.plans[replyOf]);
+  const { arrow, bound, kind, messages } = plan;
   const inside = insideOf(plan, sources);
   return messages.map((index, position) => ({
     index,
@@ -44,7 +43,7 @@ function draftsOf(plan: ArrowPlan, sources: Sources): Draft[] {
     from: arrow.from,
     to: arrow.to,
     kind,
-    ...(call === undefined ? {} : { replyOf: call }),
+    ...answeredCalls(plan, sources),
     ...(arrow.isOneWay && kind === 'send' ? { oneWay: true as const } : {}),
     ...patternOf(bound?.details.fold?.[position] ?? bound?.details),
     ...receiptOf(plan),
@@ -57,6 +56,13 @@ function draftsOf(plan: ArrowPlan, sources: Sources): Draft[] {
       sources,
     ),
   }));
+}
+
+function answeredCalls({ arrow }: ArrowPlan, { pairing, plans }: Sources): Pick<Draft, 'replyOf' | 'otherCalls'> {
+  const otherCalls = (pairing.callsOf.get(arrow.index) ?? []).flatMap((call) => lastMessage(plans[call]) ?? []);
+  const replyOf = otherCalls.pop();
+  if (replyOf === undefined) return {};
+  return otherCalls.length === 0 ? { replyOf } : { replyOf, otherCalls };
 }
 
 /**

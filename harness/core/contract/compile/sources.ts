@@ -92,7 +92,7 @@ export function sourcesOf(
     parameters: new Parameters([...traceParameter(content), ...declaredParameters(content)]),
     pairing,
     plans: planArrows(drawing, bound, pairing, content, findings),
-    answerable: answerableCalls(drawing.arrows, new Set(pairing.callOf.values()), diagram.fragments),
+    answerable: answerableCalls(drawing.arrows, pairing.answered, diagram.fragments),
     overtaken: overtakenArrows(diagram),
   };
 }

@@ -1,5 +1,5 @@
 /** Reads a diagram as nested calls: which arrows are drawn inside which call, and which arrows end a call. */
-import { NOT_A_CALL, readStatusRule } from '../../../../core/contract/index.ts';
+import { AMBIGUOUS_REPLY, NOT_A_CALL, readStatusRule } from '../../../../core/contract/index.ts';
 import type { Contract, ContractMessage, DrawnArrow } from '../../../../core/contract/index.ts';
 import { perContract } from '../../../../core/checker/matching/per-contract.ts';
 import { policyOf } from '../policy.ts';
@@ -40,7 +40,8 @@ export const layersOf = perContract((contract): Layers => {
 
 /** An arrow back to one of the callers is a reply, unless it is solid and shows code. */
 function placed(contract: Contract, layers: Layers, layer: Layer, opening: readonly Layer[]): Layer {
-  const { from, to } = layer.message;
+  const { from, to, otherCalls } = layer.message;
+  if (otherCalls !== undefined) return notACall(layer, AMBIGUOUS_REPLY.reason);
   const handled = handledBy(contract, layers, layer, opening);
   const callers = handled === undefined ? [] : [handled, ...callsAround(layers, handled)];
   const ended = callers.find(({ message }) => message.from === to);

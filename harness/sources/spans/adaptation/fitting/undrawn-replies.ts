@@ -5,6 +5,7 @@
 import { childrenOf, messagesIn, nodesOf, type Contract, type Node } from '../../../../core/contract/index.ts';
 import { groupBy } from '../../../../core/base/collections/index.ts';
 import type { Batch, Draft } from '../batch.ts';
+import { answerableBy } from '../../../../core/checker/matching/reply-limits.ts';
 
 /** The replies that no arrow can stand for, given the sequence of calls between their two participants. */
 export function undrawnReplies({ plan: { contract } }: Batch, drafts: readonly Draft[]): Draft[] {
@@ -51,9 +52,7 @@ function unansweredIn({ term, messages }: Contract, calls: readonly Draft[], isC
   return calls.filter((_, at) => {
     if (arrows[at]?.every(hasReply) === true) return false;
     const possible = arrows[at]?.filter((arrow) => isPossible(arrow, at, 1)) ?? [];
-    const replies = messages.filter(({ replyOf = -1, match }) =>
-      possible.some((arrow) => arrow === replyOf || match.orReply?.calls?.includes(arrow) === true),
-    );
+    const replies = messages.filter((reply) => possible.some((arrow) => answerableBy(reply).includes(arrow)));
     const follows = (reply: number): boolean =>
       [...(forward.get(reply) ?? [])].some((before) => before > at && isPossible(reply, before, 0));
     return (arrows[at]?.length ?? 0) > 1 && !replies.some(({ index }) => follows(index));

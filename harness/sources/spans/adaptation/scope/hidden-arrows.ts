@@ -3,6 +3,7 @@ import { matchTemplate, type ContractMessage } from '../../../../core/contract/i
 import type { StatedGap, TraceEvent } from '../../../../core/trace/index.ts';
 import type { ArrowIndex } from '../../../../core/checker/planning/arrow-index.ts';
 import { withFragments, type Gap } from './reach.ts';
+import { answerableBy } from '../../../../core/checker/matching/reply-limits.ts';
 
 /** The gaps that hide a client's requests. They apply to every run, because several may follow a URL that one reply gave. */
 export function gapsOfRecording(index: ArrowIndex, event: TraceEvent): Gap[] {
@@ -33,8 +34,9 @@ export function gapOf(
   hidden: readonly ContractMessage[],
 ): Gap {
   const affected = new Set(hidden.map(({ index }) => index));
-  for (const { index, replyOf, match } of contract.messages) {
-    const calls = [replyOf, match.inside.kind === 'caller' ? match.inside.call : null, ...(match.orReply?.calls ?? [])];
+  for (const message of contract.messages) {
+    const { index, match } = message;
+    const calls = [match.inside.kind === 'caller' ? match.inside.call : null, ...answerableBy(message)];
     if (calls.some((call) => affected.has(call ?? -1))) affected.add(index);
   }
   const messages = contract.messages.filter(({ index }) => affected.has(index));

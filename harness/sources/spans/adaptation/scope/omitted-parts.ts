@@ -5,6 +5,7 @@ import { contentOf } from '../../../../core/checker/matching/content.ts';
 import { frameValue, isFramed, unmetFields } from '../../../../core/checker/matching/frames.ts';
 import { perContract } from '../../../../core/checker/matching/per-contract.ts';
 import type { ArrowIndex } from '../../../../core/checker/planning/arrow-index.ts';
+import { answerableBy } from '../../../../core/checker/matching/reply-limits.ts';
 
 /**
  * Why the missing part of a request or stream message could change the verdict, if it could. `requested` lists the
@@ -69,9 +70,7 @@ const readsOf = perContract((contract: Contract) => {
   const byArrow = messages
     .filter(({ kind }) => kind !== 'reply')
     .map((message) => {
-      const replies = messages.filter(
-        ({ replyOf, match }) => replyOf === message.index || match.orReply?.calls?.includes(message.index) === true,
-      );
+      const replies = messages.filter((reply) => answerableBy(reply).includes(message.index));
       const unconditional = { ...message.match };
       delete unconditional.when;
       return { message, names: namesIn([message, ...replies]), mayMatch: contentOf(unconditional) };

@@ -1,5 +1,5 @@
 /** Finds the arrows that a trace source cannot record. */
-import type { ContractMessage } from '../../../../core/contract/index.ts';
+import { callsOfReply, type ContractMessage } from '../../../../core/contract/index.ts';
 import type { Unobservable } from '../../../../core/checker/planning/unobservable.ts';
 import type { ArrowIndex } from '../../../../core/checker/planning/arrow-index.ts';
 import type { Observations } from '../observations.ts';
@@ -16,11 +16,16 @@ export function unobservableInSpans(index: ArrowIndex, seen: Observations): Map<
   if (seen.instrumented.size === 0) return found;
   for (const message of surplusArrows(index, seen.spanArrows, seen.matched)) found.set(message, { reason: SPAN_ARROW });
   for (const message of index.messages) {
+    const hiddenCall = callsOfReply(message)
+      .map((call) => found.get(call))
+      .find((why) => why !== undefined);
+    // A reply below an `alt` cannot be required if the call of one branch is hidden.
+    if (hiddenCall !== undefined && message.otherCalls !== undefined) found.set(message.index, hiddenCall);
     if (seen.matched.has(message.index) || found.has(message.index)) continue;
     const why =
       message.replyOf === undefined
         ? unlessUnmapped(ofRequest(message, index, seen), message, index, seen)
-        : ofReply(message, found.get(message.replyOf), index, seen);
+        : ofReply(message, hiddenCall, index, seen);
     if (why !== undefined) found.set(message.index, why);
   }
   return found;
