@@ -77,7 +77,7 @@ export class Exchange {
   async #send(code: number, payload: string, type: string, attributes: ObjectAttributes): Promise<void> {
     if (this.#isReplied) return;
     this.#isReplied = true;
-    const delayMs = this.#replyDelays.next();
+    const delayMs = this.#replyDelays.next() + this.#recorder.delays.msOf(API_SERVER, this.participant);
     if (delayMs > 0) await this.#wait(delayMs);
     // The client has disconnected, so no reply is sent or recorded.
     if (this.#response.destroyed) return;

@@ -4,7 +4,7 @@ import type { Express, NextFunction, Request, RequestHandler, Response } from 'e
 import { pathOf, RESOURCES } from '../api/index.ts';
 import type { Json, Resource } from '../api/index.ts';
 import { StoreError } from '../store/index.ts';
-import { withCause } from '../tracing/index.ts';
+import { API_SERVER, USER, withCause } from '../tracing/index.ts';
 import { parseBody } from './body.ts';
 import { type Exchange, keyOfPath } from './exchange.ts';
 import { COLLECTION, OBJECT, SUBRESOURCES } from './handlers.ts';
@@ -80,7 +80,12 @@ function createApp(): Express {
 function receive(request: Request, response: Reply, next: NextFunction): void {
   const { locals } = response;
   locals.exchange = locals.backend.openExchange(request, response);
-  locals.readBody(request, response, next);
+  const readBody = (): void => {
+    locals.readBody(request, response, next);
+  };
+  // A component delays its own requests.
+  if (locals.exchange.participant === USER) locals.backend.services.recorder.delays.deliver(USER, API_SERVER, readBody);
+  else readBody();
 }
 
 function recordArrival(request: Request, { locals }: Reply, next: NextFunction): void {

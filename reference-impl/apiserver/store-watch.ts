@@ -61,7 +61,7 @@ async function deliver(
   if (event === undefined) return;
   const metadata = (field: string): string | undefined => textAt(event.object, 'metadata', field);
   const revision = Number(metadata('resourceVersion'));
-  await released(revision);
+  await recorder.delays.before(STORE, participant, () => released(revision));
   await ready?.();
   if (signal.aborted) return;
   const id = withCause(undefined, () =>

@@ -91,8 +91,10 @@ export class TracedStore {
   /** Reports every change after a revision. Calls `lost` if the store cancels the watch. */
   watch(after: number, changed: (changes: readonly StoreChange[]) => void, lost: () => void): Watcher {
     return this.#store.watch({ ...prefixRange(ROOT), startRevision: after + 1 }, (message) => {
-      if (message.kind === 'canceled') lost();
-      else if (message.kind === 'events') changed(message.events.map((event) => this.#notified(event)));
+      this.#recorder.delays.deliver(STORE, API_SERVER, () => {
+        if (message.kind === 'canceled') lost();
+        else if (message.kind === 'events') changed(message.events.map((event) => this.#notified(event)));
+      });
     });
   }
 
@@ -148,7 +150,7 @@ export class TracedStore {
   /** Records an error from the store as a reply. */
   async #answered<T>(call: string, key: string, ask: () => Promise<T>): Promise<T> {
     try {
-      return await ask();
+      return await this.#recorder.delays.around(API_SERVER, STORE, ask);
     } catch (error) {
       this.#writes.delete(`${key}@0`);
       this.#reply(call, error instanceof StoreError ? error.code : 'failed', 500, {});

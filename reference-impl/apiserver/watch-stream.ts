@@ -60,7 +60,8 @@ export class WatchStream {
       this.#response.destroy();
       return;
     }
-    this.#lines.push({ line, dueAt: this.#delays.clock.now() + this.#delays.next() });
+    const delayMs = this.#delays.next() + this.#recorder.delays.msOf(API_SERVER, this.#exchange.participant);
+    this.#lines.push({ line, dueAt: this.#delays.clock.now() + delayMs });
     if (!this.#isWriting) void this.#writeAll();
   }
 

@@ -214,7 +214,9 @@ export class ApiClient {
   }
 
   async #exchange(request: Request): Promise<Reply> {
-    const response = await this.#send(request, this.#stop.signal);
+    const response = await this.#recorder.delays.before(this.participant, API_SERVER, () =>
+      this.#send(request, this.#stop.signal),
+    );
     const text = await response.text();
     const replyId = this.#received(response);
     const body: unknown = text === '' ? undefined : JSON.parse(text);

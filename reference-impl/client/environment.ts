@@ -7,7 +7,7 @@ import type { Transport } from './http-exchange.ts';
 export interface Environment {
   /** Base URL of the API server, e.g. `http://127.0.0.1:8001`. */
   readonly apiUrl: string;
-  readonly recorder: Pick<Recorder, 'send' | 'pass' | 'receive' | 'find'>;
+  readonly recorder: Pick<Recorder, 'send' | 'pass' | 'receive' | 'find' | 'delays'>;
   readonly clock: Clock;
   /** Default: HTTP over sockets. */
   readonly transport?: Transport;

@@ -11,7 +11,7 @@ export interface HandOver {
   readonly attributes: Attributes;
 }
 
-const FROM = 'ControllerManager';
+export const MANAGER = 'ControllerManager';
 
 /** Records the hand-over as an instantaneous event, and returns the event's ID. */
 export function handOver(
@@ -20,7 +20,7 @@ export function handOver(
 ): string {
   const resource = resources.find((name) => causes.some((cause) => cause.resource === name)) ?? resources.at(-1) ?? '';
   return recorder.pass({
-    from: FROM,
+    from: MANAGER,
     to,
     kind: 'async',
     label,

@@ -4,7 +4,7 @@ import type { ContainerConfig, ContainerEvent, ContainerRuntime, ContainerStatus
 
 /** The caller's identity in the trace. */
 export interface RuntimeCaller {
-  readonly recorder: Pick<Recorder, 'pass'>;
+  readonly recorder: Pick<Recorder, 'pass' | 'delays'>;
   readonly participant: string;
   readonly attributes: Attributes;
 }
@@ -92,14 +92,14 @@ export class TracedRuntime {
     run: () => Promise<T>,
     attributesOfResult: (result: T) => Attributes = () => ({}),
   ): Promise<T> {
-    const { participant } = this.#caller;
+    const { participant, recorder } = this.#caller;
     const callId = this.#pass({ from: participant, to: RUNTIME, kind: 'call', label, attributes: about });
     const reply = (status: number, text: string, attributes: Attributes): void => {
       const replyTo = { kind: 'reply', replyTo: callId, parent: callId } as const;
       this.#pass({ from: RUNTIME, to: participant, ...replyTo, label: text, status, attributes });
     };
     try {
-      const result = await withCause(callId, run);
+      const result = await withCause(callId, () => recorder.delays.around(participant, RUNTIME, run));
       reply(200, 'OK', mergeAttributes(about, attributesOfResult(result)));
       return result;
     } catch (error) {

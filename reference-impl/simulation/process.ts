@@ -85,6 +85,7 @@ function recorderUntilCrash(recorder: Recorder, link: Link): Environment['record
     send: (message) => (link.hasCrashed() ? '' : recorder.send(message)),
     pass: (message) => (link.hasCrashed() ? passAfterCrash(message) : recorder.pass(message)),
     receive: (id, attributes) => recorder.receive(id, attributes),
+    delays: recorder.delays,
     find: (id) => recorder.find(id),
   };
 }

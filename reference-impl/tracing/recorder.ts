@@ -1,5 +1,6 @@
 import { currentCause } from './context.ts';
 import { mergeAttributes } from './merge-attributes.ts';
+import { RouteDelays } from './route-delays.ts';
 import type {
   Attributes,
   Marker,
@@ -63,6 +64,7 @@ function createEvent(
 }
 
 class MemoryRecorder implements Recorder {
+  readonly delays = new RouteDelays();
   readonly #eventsMax: number;
   readonly #settleMs: number;
   readonly #now: () => number;

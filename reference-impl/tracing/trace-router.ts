@@ -33,7 +33,21 @@ export function traceRouter(recorder: Recorder): Router {
       response.set('Allow', 'GET, HEAD, DELETE');
       problem(response, 405, 'method-not-allowed', 'Use GET to read the trace or DELETE to reset it');
     });
+  router.put('/trace/delays', (request, response) => {
+    replaceDelays(recorder, request, response);
+  });
   return router;
+}
+
+const readJson = express.json({ type: () => true });
+
+function replaceDelays({ delays }: Recorder, request: Request, response: Response): void {
+  // A body that is not JSON stays undefined, and is refused like any other invalid one.
+  readJson(request, response, () => {
+    const detail = delays.replace(request.body);
+    if (detail === undefined) response.status(204).end();
+    else problem(response, 400, 'bad-delays', 'Invalid delays', detail);
+  });
 }
 
 /** A separate HTTP server for the trace. */

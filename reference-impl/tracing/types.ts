@@ -1,4 +1,5 @@
 import type { Attribute, EventKind, TraceEvent } from '../../harness/core/trace/index.ts';
+import type { RouteDelays } from './route-delays.ts';
 
 export type { Attribute, EventKind, TraceEvent };
 
@@ -23,6 +24,8 @@ export interface Message {
 
 /** Records a trace. All positions come from one counter, so it has one clock domain. */
 export interface Recorder {
+  /** Whoever records a message also applies the delay of its route. */
+  readonly delays: RouteDelays;
   /** Records that a message was put on the wire now; returns its id. Call `receive` with that id when it arrives. */
   send(message: Message): string;
   /**

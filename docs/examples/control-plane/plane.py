@@ -35,6 +35,12 @@ class Plane(HTTPServer):
         """Route one request."""
         if path == "/trace":
             return HTTPStatus.OK, self.recorder.ndjson(int(query.get("after", 0)))
+        if (method, path) == ("PUT", "/trace/delays"):
+            self.recorder.set_delays(body)
+            return HTTPStatus.OK, body
+        return self._serve_api(method, path, query, body)
+
+    def _serve_api(self, method: str, path: str, query: dict[str, str], body: Json) -> Response:
         route = ROUTE.fullmatch(path)
         if route is None:
             return failure(HTTPStatus.NOT_FOUND, f"no such path: {path}")
@@ -100,7 +106,7 @@ class Handler(BaseHTTPRequestHandler):
         self.wfile.write(data)
         self.server.components.run_until_idle()
 
-    do_GET = do_POST = do_PATCH = do_DELETE = handle_request
+    do_GET = do_POST = do_PUT = do_PATCH = do_DELETE = handle_request
 
 
 def replica_count(spec: Json) -> int:
