@@ -24,7 +24,7 @@ const STAGES = {
   report: [],
   cli: [],
   // Its commands are in control-plane/cli.
-  'control-plane': ['scenario-runner', 'scenario-search', 'kubernetes'],
+  'control-plane': ['scenario-runner', 'scenario-search', 'kubernetes', 'grid'],
 };
 const STAGE_NAMES = Object.keys(STAGES);
 const MODULES = [
@@ -90,7 +90,7 @@ const RUN_FINDING = [
 const RUN_FINDERS = ['kubernetes/objects', 'spans/adaptation', 'spans/runs', 'calls/checker'];
 /** By path: the modules whose files it may import directly, because it extends them. */
 const INSIDERS = {
-  ...Object.fromEntries([...RUN_FINDERS, 'driver', 'equivalence'].map((name) => [folder(name), ['checker']])),
+  ...Object.fromEntries([...RUN_FINDERS, 'driver', 'equivalence', 'grid'].map((name) => [folder(name), ['checker']])),
   '^harness/(?:large-traces/(?!indexing/)|sources/[^/]+$)': ['checker'],
   '^harness/(?:sources/kubernetes/vocabulary|checking/explain)/': ['contract'],
   '^harness/sources/kubernetes/own-words/': ['contract', 'trace'],
@@ -151,7 +151,7 @@ const coreRules = [
 
 /** The only general files that use the control plane's code: the entry points of the library, the CLI and its tests. */
 const CONTROL_PLANE_USERS = {
-  '^harness/index[.]ts$': '(scenario-runner|scenario-search)/index',
+  '^harness/index[.]ts$': '(scenario-runner|scenario-search|grid)/index',
   '^harness/(main|testing/(capture-io|warm-cli-server))[.]ts$': 'cli/index',
 };
 const CONTROL_PLANE_CLI = folder('control-plane/cli');
@@ -354,7 +354,7 @@ module.exports = {
         path: '^harness/',
         pathNot: [
           ...['cli', 'control-plane/cli', 'testing', 'matcher', 'scenario-runner', 'kubernetes', 'inject'].map(folder),
-          ...['spans/receiver', 'spans/capture', 'calls/recorders', 'calls/runners'].map(folder),
+          ...['spans/receiver', 'spans/capture', 'calls/recorders', 'calls/runners', 'grid/url'].map(folder),
           ...['files', 'spans/reading', 'spans/exchanges', 'kubernetes/audit', 'endpoint'].map(folder),
           ORACLE,
           '/oracle-[a-z]+[.]ts$',
@@ -368,7 +368,7 @@ module.exports = {
       'Property tooling belongs to fuzz and to tests.',
       {
         path: '^(harness|reference-impl)/',
-        pathNot: [...['scenario-search', 'faults', 'testing'].map(folder), ORACLE, TEST],
+        pathNot: [...['scenario-search', 'grid', 'faults', 'testing'].map(folder), ORACLE, TEST],
       },
       { path: 'node_modules/fast-check/' },
     ),

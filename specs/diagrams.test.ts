@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from '@jest/globals';
 import { checkFolder, loadFolder, type FolderResult } from '../tests/specs/testing/check-folder.ts';
 import { runOverHttp } from '../tests/specs/testing/http-run.ts';
 
-const { ASDRAWN_SPECS = 'specs', ASDRAWN_SCHEDULES = '3', ASDRAWN_SUMMARY_FILE } = process.env;
+const { ASDRAWN_SPECS = 'specs', ASDRAWN_SCHEDULES = '3', ASDRAWN_GRID, ASDRAWN_SUMMARY_FILE } = process.env;
 if (!/^\d+$/.test(ASDRAWN_SCHEDULES)) throw new Error('ASDRAWN_SCHEDULES must be a whole number');
 const folder = await loadFolder(ASDRAWN_SPECS);
 let result: FolderResult;
@@ -15,7 +15,11 @@ function addToSummary(text: string): void {
 }
 
 beforeAll(async () => {
-  result = await checkFolder(folder, { html: 'reports/index.html', randomCount: Number(ASDRAWN_SCHEDULES) });
+  result = await checkFolder(folder, {
+    html: 'reports/index.html',
+    randomCount: Number(ASDRAWN_SCHEDULES),
+    isFull: ASDRAWN_GRID === 'full',
+  });
   addToSummary(result.summary);
 }, 3_600_000);
 

@@ -9,6 +9,7 @@ const START_AFTER_MS = 1000;
 const SEARCHING_COMMANDS = ['init', 'record', 'bind', 'review', 'update'];
 /** These report their own progress. */
 const REPORTING_COMMANDS = ['fuzz', 'listen'];
+const REPORTING_FLAGS = ['--page', '--grid'];
 
 // A worker's process.stderr goes through the main thread, so the worker writes to the file descriptor.
 const THREAD = `
@@ -27,7 +28,7 @@ wait(firstMs, 0);`;
 /** Starts the heartbeat for a command line, if it needs one. Returns the function that sets the text of the next lines. */
 export function startHeartbeat(args: readonly string[], waits = WAITS): ((activity: string) => void) | undefined {
   const [command = ''] = args;
-  if (REPORTING_COMMANDS.includes(command) || args.includes('--page')) return undefined;
+  if (REPORTING_COMMANDS.includes(command) || args.some((arg) => REPORTING_FLAGS.includes(arg))) return undefined;
   let thread: Worker | undefined;
   let latest = '';
   const send = (): void => {

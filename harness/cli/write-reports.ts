@@ -57,12 +57,13 @@ function printText(io: Io, input: ReportInput, options: ReportFiles): void {
   if (verbose || reportExitCode(input) === 0) printHeldWarnings(io);
   else printHeldWarningsBriefly(io);
   if (options.github === true) io.out(render('github', input));
+  const files = FILE_REPORTS.flatMap((name) => (options[name] === undefined ? [] : [`${name}: ${options[name]}`]));
   const text = {
     ...input.text,
     verbose,
     warnings: io.warnings?.count ?? 0,
     otherLines: LATER_LINES + (sharesScreen ? io.warnings.errorLines : 0),
-    footer: FILE_REPORTS.flatMap((name) => (options[name] === undefined ? [] : [`${name}: ${options[name]}`])),
+    footer: [...(input.text?.footer ?? []), ...files],
   };
   io.out(render('text', { ...input, colour: io.isColour, text }));
 }

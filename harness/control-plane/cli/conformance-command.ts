@@ -21,7 +21,6 @@ import {
   playScenario,
   type Failure,
   type Run,
-  type RunOptions,
 } from './conformance/run.ts';
 import { shortFuzz, type Fuzzed } from './conformance/short-fuzz.ts';
 import { stallText } from './conformance/stall.ts';
@@ -32,20 +31,16 @@ import { interruptibleWithDeadline, killable } from '../../cli/interrupt.ts';
 import { EXIT_AUTHOR_ERROR, type Io } from '../../cli/io.ts';
 import { heldInvariants, scenarioView, withInvariants } from './scenario-view.ts';
 import { flagsText, shellWord } from '../../cli/shell-word.ts';
-import { loadSpecs, type LoadedSpecs, type SpecOptions } from '../../cli/specs.ts';
+import { loadSpecs, type LoadedSpecs } from '../../cli/specs.ts';
 import { endpointHints } from './target/hints.ts';
 import { targetFiles, targetFlags } from './target/options.ts';
 import { judgementFlags } from '../../cli/judgement-flags.ts';
 import { withShippedSpecs } from './target/default-specs.ts';
 import { printDiagnostics } from '../../cli/print-diagnostics.ts';
-import type { Gate } from '../../cli/steps/verdict.ts';
-import { report, reportFiles, type ReportFiles } from '../../cli/write-reports.ts';
+import { gridCommand, type GridFlags } from './grid/command.ts';
+import { report, reportFiles } from '../../cli/write-reports.ts';
 
-export interface ConformanceOptions extends SpecOptions, RunOptions, ReportFiles, Gate {
-  readonly saveTrace?: string;
-  /** The number of generated scenarios to play after the fixed one. */
-  readonly fuzz?: number;
-}
+export type ConformanceOptions = GridFlags;
 
 interface Context {
   readonly io: Io;
@@ -63,12 +58,16 @@ type Result = (
   | { readonly failure: Failure | Problem; readonly hasStarted: boolean }
 ) & { readonly levels?: string };
 
+const GRID_FLAGS = ['quick', 'seed', 'slow', 'replay'];
+
 /** `asdrawn conformance`: runs a scenario on a control plane and checks its trace. Returns the exit code. */
 export async function conformanceCommand(
   io: Io,
   specs: readonly string[],
   flags: Partial<ConformanceOptions>,
 ): Promise<number> {
+  const stray = flags.grid === true ? undefined : GRID_FLAGS.find((name) => name in flags);
+  if (stray !== undefined) return fail(io, { message: `--${stray} is an option of the grid`, hint: 'add --grid' });
   const { paths, options } = withShippedSpecs<ConformanceOptions>(specs, { level: 'kubernetes', ...flags });
   const all = await loadSpecs(paths, options);
   // As in `check`, a diagram with an error fails the run, but the others still get their verdicts.
@@ -76,17 +75,33 @@ export async function conformanceCommand(
   const loaded = specsInLevel(all, options.level);
   if (loaded.specs.length === 0 && all.specs.length > 0)
     return fail(io, { message: `every diagram is above the level ${options.level}`, hint: 'raise --level' });
+  const inputs = { io, options, all, loaded, replay: replayCommand(io, paths, options) };
+  return runCommand(inputs, { isGridAlone: isGridAlone(flags) });
+}
+
+/** The scenario of `--level` or `--scenario` must pass before the grid is played. */
+const isGridAlone = ({ grid, level, scenario, replay }: Partial<ConformanceOptions>): boolean =>
+  grid === true && ((level ?? scenario) === undefined || replay !== undefined);
+
+async function runCommand(inputs: Omit<Context, 'system'>, mode: { readonly isGridAlone: boolean }): Promise<number> {
+  const { io, options, loaded } = inputs;
   const scenario = await loadScenario(io, options);
   if (!('steps' in scenario)) return fail(io, scenario);
-  const system = (await blockedOutput(loaded, options)) ?? (await chooseSystem(io, loaded, options));
-  if (!('start' in system)) return fail(io, system);
+  const blocked = await blockedOutput(loaded, options);
+  if (blocked !== null) return fail(io, blocked);
+  if (mode.isGridAlone) return gridCommand(io, loaded, options, scenario);
+  const system = await chooseSystem(io, loaded, options);
+  return 'start' in system ? runLevel({ ...inputs, system }, scenario) : fail(io, system);
+}
 
-  const context = { io, options, all, loaded, system, replay: replayCommand(io, paths, options) };
+async function runLevel(context: Context, scenario: Scenario): Promise<number> {
+  const { io, options, loaded, system } = context;
   const { result, interrupted } = await interruptibleWithDeadline(io, async ({ signal, code }) => ({
     result: await withLevels(context, await playAndCheck(context, scenario, signal), signal),
     interrupted: code(),
   }));
-  if (interrupted === null) return publish(context, result);
+  const playsGrid = options.grid === true && 'verdict' in result && result.verdict.exitCode === 0;
+  if (interrupted === null) return playsGrid ? gridCommand(io, loaded, options, scenario) : publish(context, result);
   io.err(
     `asdrawn: interrupted; the ${system.external === true ? 'run' : 'system'} was stopped and nothing was checked\n`,
   );
@@ -108,7 +123,7 @@ async function playAndCheck(context: Context, scenario: Scenario, signal: AbortS
   const run = 'played' in fixed ? await withExercises(context, fixed, signal) : fixed;
   if (!('played' in run)) return { failure: run, hasStarted: run.isDuringSteps === true };
   const verdict = await killable(() => judge(context, run));
-  if (verdict.exitCode !== 0 || options.fuzz === undefined) return { run, verdict };
+  if (verdict.exitCode !== 0 || options.fuzz === undefined || options.grid === true) return { run, verdict };
   const fuzzed = await shortFuzz(io, system, loaded, { ...options, runs: options.fuzz, signal });
   if ('hint' in fuzzed) return { failure: fuzzed, hasStarted: true };
   return 'played' in fuzzed ? { run: fuzzed, verdict: judge(context, fuzzed) } : { run, verdict, fuzzed };

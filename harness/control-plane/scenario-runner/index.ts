@@ -31,6 +31,8 @@ export {
   type Fault,
 } from './faults.ts';
 export { INVARIANT_TABLE, INVARIANTS, type BrokenInvariant, type NotChecked } from './invariant-table.ts';
+export { manifestOf, templatePatchOf } from './manifest.ts';
+export { USER_AGENT } from './user-client.ts';
 export { desiredState } from './desired-state.ts';
 export { CustomPlayer, type PlayableSystem, type PlayContext } from './custom-player.ts';
 export { CONTROL_PLANE, findInvalid, FUNCTION, oneOfRule, optional, STRING, type FieldRules } from './field-rules.ts';

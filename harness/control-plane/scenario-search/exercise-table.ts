@@ -11,6 +11,8 @@ export interface Exercise {
   readonly change?: NonNullable<Contract['flow']>['steps'][number]['change'];
   /** It is played only for an arrow that names its change. A plain `delete Pod` asks no system for a forced deletion. */
   readonly isSpecialCase?: true;
+  /** The IDs of the grid's actions that a server gets for such a diagram. */
+  readonly actions: readonly string[];
   readonly steps: readonly Step[];
   /** Examples of the events that it causes. A diagram with an arrow for one of them gets these steps. */
   readonly causes: readonly TraceEvent[];
@@ -56,24 +58,28 @@ function onRunning(step: Extract<Step, { kind: Kind }>): readonly Step[] {
 export const EXERCISES: readonly Exercise[] = [
   {
     operation: 'scaling a ReplicaSet up',
+    actions: ['up'],
     change: 'scale-up',
     steps: onRunning({ do: 'scale', kind: 'replicaset', name: 'grown-set', replicas: 3 }),
     causes: [request('User', 'PATCH', 'replicasets', SCALE)],
   },
   {
     operation: 'scaling a Deployment up',
+    actions: ['up'],
     change: 'scale-up',
     steps: onRunning({ do: 'scale', kind: 'deployment', name: 'grown', replicas: 3 }),
     causes: [request('User', 'PATCH', 'deployments', SCALE), request('DeploymentController', 'PATCH', 'replicasets')],
   },
   {
     operation: 'scaling a ReplicaSet down',
+    actions: ['down'],
     change: 'scale-down',
     steps: onRunning({ do: 'scale', kind: 'replicaset', name: 'scaled-set', replicas: 1 }),
     causes: [request('User', 'PATCH', 'replicasets', SCALE)],
   },
   {
     operation: 'scaling a Deployment down',
+    actions: ['up', 'down'],
     change: 'scale-down',
     steps: onRunning({ do: 'scale', kind: 'deployment', name: 'scaled', replicas: 1 }),
     causes: [
@@ -84,6 +90,7 @@ export const EXERCISES: readonly Exercise[] = [
   },
   {
     operation: 'a rollout',
+    actions: ['rollout'],
     change: 'image',
     // The second one returns to an earlier revision.
     steps: [...onRunning(ROLLOUT), ROLLOUT, SETTLE],
@@ -91,16 +98,19 @@ export const EXERCISES: readonly Exercise[] = [
   },
   {
     operation: 'deleting a pod',
+    actions: ['delete'],
     steps: onRunning({ do: 'delete', kind: 'pod', name: 'deleted-pod' }),
     causes: [request('User', 'DELETE', 'pods'), request('Kubelet', 'DELETE', 'pods')],
   },
   {
     operation: 'evicting a pod',
+    actions: ['evict'],
     steps: onRunning({ do: 'evict', kind: 'deployment', name: 'evicted' }),
     causes: [request('User', 'DELETE', 'pods')],
   },
   {
     operation: 'deleting a pod by force',
+    actions: ['force'],
     change: 'forced',
     isSpecialCase: true,
     steps: onRunning({ do: 'evict', kind: 'deployment', name: 'forced', force: true }),
@@ -108,26 +118,31 @@ export const EXERCISES: readonly Exercise[] = [
   },
   {
     operation: 'an eviction under node pressure',
+    actions: ['pressure'],
     steps: onRunning({ do: 'disrupt', kind: 'deployment', name: 'disrupted', by: 'node-pressure' }),
     causes: [request('User', 'PATCH', 'pods', { 'k8s.subresource': 'status', 'k8s.pod.phase': 'Failed' })],
   },
   {
     operation: "changing a pod's labels",
+    actions: ['relabel'],
     steps: onRunning({ do: 'relabel', kind: 'replicaset', name: 'relabelled' }),
     causes: [request('User', 'PATCH', 'pods'), request('ReplicaSetController', 'PATCH', 'pods')],
   },
   {
     operation: 'deleting a ReplicaSet',
+    actions: ['delete'],
     steps: onRunning({ do: 'delete', kind: 'replicaset', name: 'deleted-set' }),
     causes: [request('User', 'DELETE', 'replicasets'), request('GarbageCollector', 'DELETE', 'pods')],
   },
   {
     operation: 'deleting a Deployment',
+    actions: ['delete'],
     steps: onRunning({ do: 'delete', kind: 'deployment', name: 'deleted' }),
     causes: [request('User', 'DELETE', 'deployments'), request('GarbageCollector', 'DELETE', 'replicasets')],
   },
   {
     operation: 'a container that crashes',
+    actions: ['crash'],
     change: 'crash',
     steps: [
       { do: 'fault', fault: 'container-exit', ms: 200, code: EXIT_ON_SIGKILL, skip: 0 },
@@ -140,11 +155,13 @@ export const EXERCISES: readonly Exercise[] = [
   },
   {
     operation: 'a pod that fits on no node',
+    actions: ['oversized'],
     steps: [{ do: 'create', kind: 'deployment', name: 'unschedulable', replicas: 1, unschedulable: true }, SETTLE],
     causes: [aboutPod('Scheduler', 'Scheduler', 'FailedScheduling')],
   },
   {
     operation: 'cordoning a node',
+    actions: ['cordon'],
     steps: [{ do: 'cordon', node: 0 }, SETTLE, { do: 'uncordon', node: 0 }, SETTLE],
     causes: [request('User', 'PATCH', 'nodes')],
   },

@@ -18,16 +18,18 @@ import {
  */
 export function exercisesFor(contract: Contract, reached: readonly number[] = []): readonly Exercise[] {
   const { messages, flow } = contract;
-  const starts = reached.length > 0 ? [] : messages.filter((one) => causing(contract, one).length > 0).slice(0, 1);
+  const starts =
+    reached.length > 0 ? [] : messages.filter((one) => exercisesCausing(contract, one).length > 0).slice(0, 1);
   const inputs = messages.filter(({ index, drawn }) => flow?.steps[index]?.isInput && !reached.includes(drawn));
-  return [...new Set([...starts, ...inputs].flatMap((one) => causing(contract, one)))];
+  return [...new Set([...starts, ...inputs].flatMap((one) => exercisesCausing(contract, one)))];
 }
 
 /** The indexes of the arrows that a run has reached. */
 export const reachedArrows = ({ arrows }: SpecVerdict): readonly number[] =>
   arrows.filter(({ instances }) => instances > 0).map(({ index }) => index);
 
-function causing(contract: Contract, message: ContractMessage): readonly Exercise[] {
+/** The operations that cause this message. */
+export function exercisesCausing(contract: Contract, message: ContractMessage): readonly Exercise[] {
   const wanted = contract.flow?.steps[message.index]?.change;
   return EXERCISES.filter(({ change, isSpecialCase }) =>
     wanted === undefined ? isSpecialCase !== true : change === wanted,

@@ -51,6 +51,38 @@ export async function pollRecords(
   return polled ?? { source: diagnostic.file, ended: false, diagnostics: [diagnostic] };
 }
 
+/** Reads a growing trace piece by piece. */
+export interface TraceFollower {
+  readonly target: Target;
+  /** The records that no earlier call has returned, each as one line. With a diagnostic, some may be missing. */
+  readonly readNew: () => Promise<Read<readonly string[]>>;
+}
+
+/** Finds the trace of a running system, or returns why there is none. The caller decides when to poll. */
+export async function followTrace(
+  endpoint: string,
+  options: PollTraceOptions = {},
+): Promise<TraceFollower | Diagnostic> {
+  let pending = '';
+  const keep: PageSink = (lines) => {
+    pending += lines;
+    return Promise.resolve(true);
+  };
+  const open = async (target: Target) => {
+    const poller = new Poller(target, { keep }, options);
+    return { target, poller, diagnostics: await poller.catchUp() };
+  };
+  const opened = await tryTargets(endpoint, open, () => pending !== '');
+  if (opened === undefined) return badEndpoint(endpoint);
+  const readNew: TraceFollower['readNew'] = async () => {
+    const diagnostics = await opened.poller.catchUp();
+    const value = pending.split('\n').slice(0, -1);
+    pending = '';
+    return { value, diagnostics };
+  };
+  return opened.diagnostics[0] ?? { target: opened.target, readNew };
+}
+
 async function readTrace(
   endpoint: string,
   options: FetchTraceOptions,

@@ -1,2 +1,2 @@
-export { fetchTrace, pollRecords, pollTrace } from './fetch-trace.ts';
+export { fetchTrace, followTrace, pollRecords, pollTrace, type TraceFollower } from './fetch-trace.ts';
 export type { Clock, FetchTraceOptions, PolledRecords, PollTraceOptions, RecordKeeper } from './types.ts';

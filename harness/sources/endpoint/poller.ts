@@ -1,4 +1,4 @@
-import { hasErrors } from '../../core/base/diagnostics/index.ts';
+import { hasErrors, type Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { createFindings, type Finding, type Findings, toDiagnostic } from '../../core/trace/findings.ts';
 import { endlessPages, stillGrowing, tooBig, unfollowedLink, unreliablePaging } from './failures.ts';
 import { BYTES_MAX, fetchPage, type Page, type Target, urlAfter } from './http.ts';
@@ -8,6 +8,7 @@ import type { Clock, PolledRecords, PollTraceOptions, RecordKeeper } from './typ
 
 const QUIET_MS = 2_000;
 const POLL_MS = 30_000;
+const CONFLICT = 'the endpoint returned different events at the same position';
 
 /**
  * Follows an endpoint page by page. The `after` cursor hides events with a lower `seq` that arrive later, such as those of
@@ -20,7 +21,7 @@ export class Poller {
   readonly #findings: Findings;
   readonly #merger: PageMerger;
   readonly #clock: Clock;
-  readonly #deadline: number;
+  #deadline: number;
   #lastGrowth: number;
   #bytesKept = 0;
   #isKeeperFull = false;
@@ -59,6 +60,26 @@ export class Poller {
     return { source, ended, diagnostics: [...first, ...this.#findings.all()] };
   }
 
+  /** Reads the events that are there now, without waiting for more. Returns what may have hidden some. */
+  async catchUp(): Promise<readonly Diagnostic[]> {
+    this.#deadline = this.#clock.now() + (this.#options.pollMs ?? POLL_MS);
+    const failure = await this.#readWaitingPages();
+    const errors = this.#findings.all().filter(({ severity }) => severity === 'error');
+    return failure === null ? errors : [toDiagnostic(this.#target.source, failure), ...errors];
+  }
+
+  async #readWaitingPages(): Promise<Finding | null> {
+    const merger = this.#merger;
+    while (this.#clock.now() < this.#deadline) {
+      const { activity } = merger;
+      const { failure } = await this.#readAfter(merger.hasNamedDomain ? null : this.#cursor);
+      if (failure !== null || this.#mustStop()) return failure;
+      if (merger.hasConflict) return unreliablePaging(CONFLICT);
+      if (!this.#isPaging(activity)) return this.#signOfMore === undefined ? null : unreliablePaging(this.#signOfMore);
+    }
+    return endlessPages(this.#options.pollMs ?? POLL_MS);
+  }
+
   async #follow(): Promise<Finding | null> {
     const { intervalMs = INTERVAL_MS, pollMs = POLL_MS, signal } = this.#options;
     const merger = this.#merger;
@@ -71,7 +92,7 @@ export class Poller {
         const failure = await this.#reread();
         if (failure !== null || this.#mustStop()) return failure;
       }
-      if (merger.hasConflict) return unreliablePaging('the endpoint returned different events at the same position');
+      if (merger.hasConflict) return unreliablePaging(CONFLICT);
       if (this.#isSettled(activity)) return null;
       const pauseMs = this.#isPaging(activity) ? 0 : Math.max(intervalMs, page.retryAfterMs ?? 0);
       if (this.#clock.now() + pauseMs >= this.#deadline) return stillGrowing(pollMs);

@@ -1,25 +1,25 @@
 /** Checks the reference control plane against every diagram in a folder, with a separate result for each. */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { renderDiagnostic, type Diagnostic } from '../../../harness/core/base/diagnostics/index.ts';
 import { counted } from '../../../harness/core/base/text/index.ts';
 import { NEEDS_REVIEW, type Contract } from '../../../harness/core/contract/index.ts';
 import { judgeRun } from '../../../harness/core/verdict/index.ts';
 import { skippedDiagrams } from '../../../harness/cli/gate/sure.ts';
 import { defaultScenario } from '../../../harness/cli/input/shipped-specs.ts';
-import { shellWord } from '../../../harness/cli/shell-word.ts';
 import { loadSpecs, type LoadedSpec, type LoadedSpecs } from '../../../harness/cli/specs.ts';
 import { report } from '../../../harness/cli/write-reports.ts';
 import { controlPlane } from '../../../harness/control-plane/cli/index.ts';
-import { heldInvariants, scenarioView, withInvariants } from '../../../harness/control-plane/cli/scenario-view.ts';
+import { brokenLines, gridReport } from '../../../harness/control-plane/cli/grid/report-input.ts';
+import { playGrid } from '../../../harness/control-plane/grid/index.ts';
 import { readScenario, type Scenario } from '../../../harness/control-plane/scenario-runner/index.ts';
 import { withUniqueNames } from '../../../harness/report/unique-names.ts';
-import { checkDiagram, replayCommand, saveScenario, type Context, type DiagramResult } from './check-diagram.ts';
-import { problemsOf, Simulator, type Run } from './simulator.ts';
+import { specsText, type ReportInput } from '../../../harness/report/index.ts';
+import { system } from '../../../reference-impl/simulation/index.ts';
+import { withSpecsGate } from './gate.ts';
 
 /** The diagrams of a folder, and their tests. */
 export interface Folder {
-  readonly paths: readonly string[];
   readonly loaded: LoadedSpecs;
   /** By the name of their test. */
   readonly diagrams: ReadonlyMap<string, LoadedSpec>;
@@ -34,15 +34,25 @@ export interface FolderResult {
 }
 
 export interface FolderOptions {
-  /** The report. The scenarios of failures are saved beside it. */
+  /** The report. */
   readonly html: string;
-  /** The number of random schedules for an operation on one or two pods. */
+  /** The number of random schedules for each row, and of generated scenarios for each diagram. */
   readonly randomCount: number;
+  /** Makes each channel slow at every replica count, which takes about three times as long. */
+  readonly isFull?: boolean;
 }
 
-const INVARIANTS_TEST = 'the simulated runs end, and the invariants hold';
+const INVARIANTS_TEST = 'the simulated scenarios end, and the invariants hold';
+const DIFFERS = 'The diagram differs from what the reference control plane does';
+const UNCHECKED = 'No scenario contradicts the diagram, but not all of it could be checked';
+const REFERENCE = {
+  options: {},
+  command: 'npm run -s asdrawn --',
+  systemFlags: ' --system reference-impl/simulation/index.ts',
+  systemName: 'the reference control plane',
+};
 
-/** Names a test for each diagram, one for each other file that cannot be read, and one for the runs themselves. */
+/** Names a test for each diagram, one for each other file that cannot be read, and one for the scenarios themselves. */
 export async function loadFolder(folder: string): Promise<Folder> {
   // A search of the package's `specs` leaves out `lifecycle` unless it is named.
   const paths = [folder, ...[join(folder, 'lifecycle')].filter(existsSync)];
@@ -52,27 +62,43 @@ export async function loadFolder(folder: string): Promise<Folder> {
     ...named.map(({ name, spec }) => [name, `${name} (${factsOf(spec.contract, loaded).join(', ')})`] as const),
     ...[...unreadable(loaded).keys(), INVARIANTS_TEST].map((name) => [name, name] as const),
   ]);
-  return { paths, loaded, titles, diagrams: new Map(named.map(({ name, spec }) => [name, spec])) };
+  return { loaded, titles, diagrams: new Map(named.map(({ name, spec }) => [name, spec])) };
 }
 
-/** Plays each diagram's operations on the simulation, and writes the HTML report. */
-export async function checkFolder(folder: Folder, { html, randomCount }: FolderOptions): Promise<FolderResult> {
-  const { loaded, diagrams, paths } = folder;
-  const scenarioFolder = join(dirname(html), 'failed-scenarios');
-  for (const stale of [html, scenarioFolder]) rmSync(stale, { force: true, recursive: true });
-  const context = { loaded, scenarioFolder, randomCount, simulator: new Simulator(), general: generalScenario() };
-  const general = await context.simulator.run(context.general);
-  const results = new Map<string, DiagramResult>();
-  for (const [name, spec] of diagrams) results.set(name, await checkDiagram(name, spec, context));
-  const failures = new Map([...results].map(([name, { failure }]) => [name, failure]));
+/** Plays the grid on the simulation, and writes the HTML report. */
+export async function checkFolder(
+  { loaded, diagrams }: Folder,
+  { html, randomCount, isFull = false }: FolderOptions,
+): Promise<FolderResult> {
+  rmSync(html, { force: true });
+  const result = await playGrid({
+    contracts: loaded.specs.map(({ contract }) => contract),
+    system,
+    general: generalScenario(),
+    randomSchedules: randomCount,
+    generated: randomCount,
+    quick: !isFull,
+  });
+  const context = { ...REFERENCE, loaded };
+  const input = await gridReport(
+    result,
+    result.diagrams.map(({ verdict }) => withSpecsGate(verdict)),
+    context,
+  );
+  const failures = new Map([...diagrams.keys()].map((name, at) => [name, failureText(input, at)]));
   for (const [name, text] of unreadable(loaded)) failures.set(name, text + (failures.get(name) ?? ''));
-  const runs = await context.simulator.runs();
-  const broken = runs.find(({ played }) => problemsOf(played).length > 0);
-  failures.set(INVARIANTS_TEST, broken === undefined ? '' : runFailure(broken, paths, context));
-  return {
-    failures,
-    summary: await writeReport(loaded, [...results.values()], { runs, shown: broken ?? general }, html),
-  };
+  failures.set(INVARIANTS_TEST, brokenLines(result, context).join('\n'));
+  return { failures, summary: await writeReport(loaded, input, html) };
+}
+
+/** Empty if the diagram passes. */
+function failureText({ run, grids = [], sources }: ReportInput, at: number): string {
+  const [verdict, grid] = [run.specs[at], grids[at]];
+  if (verdict === undefined || grid === undefined) throw new Error('each diagram has a verdict and a grid');
+  if (verdict.outcome === 'conforms') return '';
+  const heading = verdict.outcome === 'violates' ? `${DIFFERS}.\n${grid.summary}` : `${UNCHECKED}.`;
+  const text = specsText({ run: judgeRun([verdict]), sources, isOfScenario: true, text: { hasOwnNextStep: true } });
+  return `${heading}\n\n${text}\n${grid.notes.join('\n')}\n`;
 }
 
 /** The conformance scenario. */
@@ -98,43 +124,23 @@ function factsOf({ drawn, notes, spec }: Contract, { borrowed }: LoadedSpecs): r
   ];
 }
 
-function runFailure({ scenario, played }: Run, paths: readonly string[], context: Context): string {
-  const replay = replayCommand(paths.map(shellWord), saveScenario('invariants', scenario, context));
-  return [`in the run "${scenario.name}":`, ...problemsOf(played), `replay: ${replay}`].join('\n');
-}
-
-/** Returns the text of the report for a terminal. `shown` is the run whose invariants are reported. */
-async function writeReport(
-  loaded: LoadedSpecs,
-  results: readonly DiagramResult[],
-  { runs, shown: { scenario, played } }: { readonly runs: readonly Run[]; readonly shown: Run },
-  html: string,
-): Promise<string> {
+/** Returns the text of the report for a terminal. */
+async function writeReport(loaded: LoadedSpecs, input: ReportInput, html: string): Promise<string> {
   const output: string[] = [];
   const print = (text: string): void => void output.push(text);
-  const subject = `Testing the reference control plane against ${counted(results.length, 'sequence diagram')}`;
-  const fuzzed = { summary: `${counted(runs.length, 'simulated run')} of their operations`, scenarios: [] };
-  const reached = runs.flatMap((run) => run.played.reached);
-  const input = {
-    run: withInvariants(judgeRun(results.map(({ verdict }) => verdict)), { ...played, notChecked: [] }, played.trace),
-    grids: results.map(({ grid }) => grid),
-    diagrams: loaded.specs.map(({ diagram }) => diagram),
-    errors: loaded.diagnostics.filter(({ severity }) => severity === 'error'),
-    sources: loaded.sources,
-    scenario: { ...scenarioView(scenario, scenario.name), ...heldInvariants(played, reached), subject, fuzzed },
-  };
+  const { subject, fuzzed } = input.scenario ?? {};
   const io = {
     out: print,
     err: print,
     controlPlane,
     openStdin: () => [],
     isColour: false,
-    command: 'npm run -s asdrawn --',
+    command: REFERENCE.command,
   };
   // Each failing test has printed its own explanation.
   const isPass = (await report(io, input, { html })) === 0;
   const skipped = loaded.passedOver.map((file) => `${file} has no test, because its numbered list has no binding\n`);
-  return skipped.join('') + (isPass ? output.join('') : `${subject}, in ${fuzzed.summary}\nhtml: ${html}\n`);
+  return skipped.join('') + (isPass ? output.join('') : `${subject}, in ${fuzzed?.summary}\nhtml: ${html}\n`);
 }
 
 /** The problems of the files and diagrams that have no verdict, by the name of their test. */

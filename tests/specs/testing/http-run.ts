@@ -2,9 +2,7 @@ import type { LoadedSpec } from '../../../harness/cli/specs.ts';
 import { play } from '../../../harness/control-plane/scenario-runner/index.ts';
 import { system } from '../../../reference-impl/system.ts';
 import { generalScenario } from './check-folder.ts';
-import { namedSizes } from './operations.ts';
-import { quickCheck } from './play-diagram.ts';
-import { problemsOf } from './simulator.ts';
+import { namedSizes, problemsOf, quickCheck } from '../../../harness/control-plane/grid/index.ts';
 
 /**
  * Plays the conformance scenario on real sockets and processes. Its timing differs from run to run, so a diagram that
@@ -19,7 +17,7 @@ export async function runOverHttp(
   const warnings = [...diagrams]
     .filter(([, { contract }]) => namedSizes(contract) === undefined)
     .flatMap(([name, { contract }]) =>
-      quickCheck(contract, { scenario, played })
+      quickCheck(contract, played)
         .instances.flatMap(({ violations }) => violations)
         .slice(0, 1)
         .map(({ text }) => `warning: ${name} holds in the simulation, but not in this run over real HTTP: ${text}\n`),

@@ -1,7 +1,7 @@
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { addTargetOptions, levelOption } from '../target/options.ts';
 import { examples, type Run } from '../../../cli/commands/definition.ts';
-import { duration, once, positiveCount } from '../../../cli/commands/option-values.ts';
+import { duration, integerBetween, once, positiveCount } from '../../../cli/commands/option-values.ts';
 import { addReportOptions } from '../../../cli/commands/report-options.ts';
 import { addSpecOptions, SPECS_HELP } from '../../../cli/commands/spec-options.ts';
 
@@ -19,15 +19,34 @@ export function addConformanceCommand(program: Command, run: Run): void {
       '--scenario <file>',
       'scenario to run (default: that of the level; for kubernetes, specs/conformance.scenario.json)',
     )
+    .addOption(
+      new Option(
+        '--grid',
+        'play what the diagrams draw, for 0 to 5 replicas and with each route slow in turn',
+      ).conflicts(['kubeconfig', 'trace']),
+    )
+    .option('--quick', 'with --grid: make the routes slow in turn only with one replica')
+    .option(
+      '--seed <n>',
+      'with --grid: seed of the random counts and delays (default: 1)',
+      integerBetween(0, 2 ** 31 - 1),
+    )
+    .option('--slow <duration>', 'with --grid: delay of a slow route (default: 150ms; simulated: 200ms)', duration)
+    .option('--replay <scenario>', 'with --grid: play only this scenario, as a report names it', once)
     .addOption(levelOption())
     .option('--fuzz <runs>', 'then run this many random scenarios of replica counts and timings', positiveCount)
-    .option('--wait-timeout <duration>', 'time limit of each step that waits for pods (default: 20s)', duration)
+    .option(
+      '--wait-timeout <duration>',
+      'time limit of each step that waits for pods (default: 20s; --grid: 10s of silence)',
+      duration,
+    )
     .option('--save-trace <file>', "save the run's trace, for `check --trace`", once)
     .option('--sure', 'report inconclusive if a step or check was skipped');
   addTargetOptions(command)
     .addHelpText(
       'after',
       examples(
+        'conformance docs --grid --target http://127.0.0.1:8001 --endpoint http://127.0.0.1:8001/trace',
         'conformance specs --system system.mjs',
         'conformance --target http://127.0.0.1:8001 --endpoint http://127.0.0.1:8002 --level pod',
         'conformance --kubeconfig test.kubeconfig --trace audit.log --html report.html',

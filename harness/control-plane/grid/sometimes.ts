@@ -1,12 +1,14 @@
 /** Says under which replica counts, operations and schedules a failing diagram holds. */
-import { groupBy } from '../../../harness/core/base/collections/index.ts';
-import type { Violation } from '../../../harness/core/verdict/index.ts';
-import type { RunResult } from '../../../harness/report/index.ts';
-import { isFailure, type Cell, type Row } from './play-diagram.ts';
+import { groupBy } from '../../core/base/collections/index.ts';
+import type { Violation } from '../../core/verdict/index.ts';
+import type { RunResult } from '../../report/index.ts';
+import type { Cell, Row } from './types.ts';
+import { hasFailed } from './verdicts.ts';
 
-/** A run that was excused before it got to the violated arrow, such as one without pods, does not speak for the diagram. */
-export function resultOf({ verdict }: Cell, violation: Violation | undefined): RunResult {
-  if (isFailure(verdict)) return 'fails';
+/** A scenario that was excused before it got to the violated arrow, such as one without pods, does not speak for the diagram. */
+export function resultOf(cell: Cell, violation: Violation | undefined): RunResult {
+  const { verdict } = cell;
+  if (hasFailed(cell)) return 'fails';
   if (verdict.remarks.some((note) => note.startsWith('the number of replicas'))) return 'not reached';
   const atFault = [violation?.arrow, violation?.mustFollow].flatMap((index) => verdict.arrows[index ?? -1] ?? []);
   return verdict.outcome === 'conforms' && atFault.every(({ events }) => events > 0) ? 'holds' : 'not reached';
@@ -18,7 +20,7 @@ export function whereItHolds(rows: readonly Row[], violation: Violation | undefi
     own.flatMap(({ cells }) => cells).filter((cell) => resultOf(cell, violation) === result).length;
   const holding = rows.filter((row) => count([row], 'holds') > 0);
   const failing = rows.filter((row) => count([row], 'fails') > 0);
-  if (holding.length === 0) return 'fails in every run that gets this far';
+  if (holding.length === 0) return 'fails in every scenario that gets this far';
   const racing = holding.filter((row) => failing.includes(row)).map(({ operation }) => operation);
   if (racing.length === 0) return byReplicas(holding, failing) ?? byOperation(holding, failing);
   const raced = rows.filter(({ operation }) => racing.includes(operation));

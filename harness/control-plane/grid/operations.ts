@@ -1,6 +1,6 @@
 /** The operations that are played for the diagrams, at any replica count. To add one, add a row to `ACTIONS`. */
-import type { Contract, FlowStep, ReplicaCounts } from '../../../harness/core/contract/index.ts';
-import type { Kind, Step } from '../../../harness/control-plane/scenario-runner/index.ts';
+import type { Contract, FlowStep, ReplicaCounts } from '../../core/contract/index.ts';
+import type { Kind, Step } from '../scenario-runner/index.ts';
 
 /** The replicas that a workload is created with, and those that it is scaled to. */
 export interface Size {
@@ -11,6 +11,8 @@ export interface Size {
 
 /** Something that happens to an object once its pods run. */
 export interface Action {
+  /** Its name in the ID of a scenario. */
+  readonly id: string;
   /** `*` stands for the object. */
   readonly name: string;
   /** Undefined if the action does not apply to this object. */
@@ -32,13 +34,17 @@ const NOUNS: Readonly<Record<Kind, string>> = {
   deployment: 'a Deployment',
 };
 
+/** The path at which Kubernetes serves the objects of a kind. */
+export const collectionOf = (kind: Kind, namespace: string): string =>
+  `/${kind === 'pod' ? 'api' : 'apis/apps'}/v1/namespaces/${namespace}/${kind}s`;
+
 export const USUAL_SIZE: Size = { replicas: 2, up: 3, down: 1 };
-export const ONE_POD: Size = { replicas: 1, up: 2, down: 0 };
 export const SIZES: readonly Size[] = [
   { replicas: 0, up: 2 },
-  ONE_POD,
+  { replicas: 1, up: 2, down: 0 },
   USUAL_SIZE,
   { replicas: 3, up: 5, down: 1 },
+  { replicas: 4, up: 5, down: 0 },
   { replicas: 5, up: 6, down: 3 },
 ];
 
@@ -70,34 +76,43 @@ const rollout = (kind: Kind, more: { readonly unschedulable?: true } = {}): Step
   kind === 'deployment' ? { do: 'rollout', kind, name, ...more } : undefined;
 
 export const ACTIONS: readonly Action[] = [
-  { name: 'deleting a pod of *', step: onOwnedPod((kind) => ({ do: 'evict', kind, name })) },
-  { name: 'scaling * up', step: (kind, { up }) => scale(kind, up) },
-  { name: 'scaling * down', step: (kind, { down }) => scale(kind, down) },
-  { name: 'deleting *', step: (kind) => ({ do: 'delete', kind, name }) },
-  { name: 'a rollout of *', step: (kind) => rollout(kind) },
-  { name: 'a crash in *', step: (_, { replicas }) => (replicas === 0 ? undefined : CRASH) },
+  { id: 'evict', name: 'deleting a pod of *', step: onOwnedPod((kind) => ({ do: 'evict', kind, name })) },
+  { id: 'up', name: 'scaling * up', step: (kind, { up }) => scale(kind, up) },
+  { id: 'down', name: 'scaling * down', step: (kind, { down }) => scale(kind, down) },
+  { id: 'delete', name: 'deleting *', step: (kind) => ({ do: 'delete', kind, name }) },
+  { id: 'rollout', name: 'a rollout of *', step: (kind) => rollout(kind) },
+  { id: 'crash', name: 'a crash in *', step: (_, { replicas }) => (replicas === 0 ? undefined : CRASH) },
   {
+    id: 'pressure',
     name: 'node pressure on a pod of *',
     step: onOwnedPod((kind) => ({ do: 'disrupt', kind, name, by: 'node-pressure' })),
     isRare: true,
   },
   {
+    id: 'relabel',
     name: 'relabelling a pod of *',
     step: onOwnedPod((kind) => (kind === 'replicaset' ? { do: 'relabel', kind, name } : undefined)),
     isRare: true,
   },
-  { name: 'a rollout of * that fits on no node', step: (kind) => rollout(kind, { unschedulable: true }), isRare: true },
   {
+    id: 'stuck-rollout',
+    name: 'a rollout of * that fits on no node',
+    step: (kind) => rollout(kind, { unschedulable: true }),
+    isRare: true,
+  },
+  {
+    id: 'oversized',
     name: 'creating * that fits on no node',
     step: (kind, size) => ({ ...creation(kind, size), name: 'large', cpu: 100 }),
     isRare: true,
   },
   {
+    id: 'force',
     name: 'deleting * or its pod by force',
     step: (kind, size) => (kind === 'pod' ? { do: 'delete', kind, name, force: true } : evictByForce(kind, size)),
     isRare: true,
   },
-  { name: 'cordoning a node under *', step: () => ({ do: 'cordon', node: 0 }), isRare: true },
+  { id: 'cordon', name: 'cordoning a node under *', step: () => ({ do: 'cordon', node: 0 }), isRare: true },
 ];
 
 /** The steps of the operation, or undefined if it cannot be performed at this size. */
@@ -117,12 +132,13 @@ export function stepsOf({ kind, actions }: Operation, size: Size): readonly Step
 export const operationName = ({ kind, actions }: Operation): string =>
   (actions.map((action) => action.name).join(', then ') || 'creating *').replaceAll('*', NOUNS[kind]);
 
-/** The replica counts that the steps ask for: `2`, or `2 → 3`. */
+/** The replica counts that the steps ask for, in order. */
+export const countsIn = (steps: readonly Step[]): readonly number[] =>
+  steps.flatMap((step) => (step.do === 'create' || step.do === 'scale' ? (step.replicas ?? 1) : []));
+
+/** The counts of the operation's own object: `2`, or `2 → 3`. */
 export const replicasIn = (steps: readonly Step[]): string =>
-  steps
-    .filter((step) => 'name' in step && step.name === name)
-    .flatMap((step) => (step.do === 'create' || step.do === 'scale' ? (step.replicas ?? 1) : []))
-    .join(' → ');
+  countsIn(steps.filter((step) => !('cpu' in step))).join(' → ');
 
 /** The sizes that agree with the counts in the diagram's requests. Undefined if they name none. */
 export function namedSizes({ flow }: Contract): readonly Size[] | undefined {

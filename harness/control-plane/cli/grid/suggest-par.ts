@@ -1,7 +1,7 @@
-/** Finds a `par` around two racing arrows with which the diagram holds in all of its runs. */
-import { loadSpecs, type LoadedSpec } from '../../../harness/cli/specs.ts';
-import type { Violation } from '../../../harness/core/verdict/index.ts';
-import { isFailure, quickCheck, type Cell } from './play-diagram.ts';
+/** Finds a `par` around two racing arrows with which the diagram holds in all of its scenarios. */
+import { loadSpecs, type LoadedSpec } from '../../../cli/specs.ts';
+import type { Violation } from '../../../core/verdict/index.ts';
+import { isFailure, quickCheck, type Cell } from '../../grid/index.ts';
 
 /** Line numbers: the first of each branch, and the last of the second branch. */
 interface Span {
@@ -38,17 +38,22 @@ export async function suggestPar(
       diagram: name,
       editedTexts: new Map([[file, edited]]),
     });
-    if (specs.some((spec) => holdsInAll(spec, failingFirst)))
+    if (specs[0] !== undefined && (await holdsInAll(specs[0], failingFirst)))
       return [
-        `with this in place of lines ${span.first} to ${span.last}, it holds in all ${cells.length} runs:`,
+        `with this in place of lines ${span.first} to ${span.last}, it holds in all ${cells.length} scenarios:`,
         ...block,
       ];
   }
   return [];
 }
 
-const holdsInAll = ({ contract }: LoadedSpec, cells: readonly Cell[]): boolean =>
-  cells.every((cell) => cell.verdict.outcome === 'vacuous' || quickCheck(contract, cell).outcome === 'conforms');
+async function holdsInAll({ contract }: LoadedSpec, cells: readonly Cell[]): Promise<boolean> {
+  for (const cell of cells.filter(({ verdict }) => verdict.outcome !== 'vacuous')) {
+    const { played } = await cell.recording();
+    if (quickCheck(contract, played).outcome !== 'conforms') return false;
+  }
+  return true;
+}
 
 /** The ways to put the two arrows into different branches, shortest first. */
 function spansAround(arrowLines: readonly number[], { arrow, mustFollow }: Violation): readonly Span[] {

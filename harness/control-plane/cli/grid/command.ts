@@ -1,0 +1,147 @@
+/** `asdrawn conformance --grid`: plays the diagrams for many replica counts and timings. */
+import { FuzzError, printable } from '../../../core/base/diagnostics/index.ts';
+import { withUncheckedNotes, type SpecVerdict } from '../../../core/verdict/index.ts';
+import type { RunGrid } from '../../../report/index.ts';
+import { toNdjson } from '../../../core/trace/index.ts';
+import { writeText, type Problem } from '../../../cli/files.ts';
+import { applySure } from '../../../cli/gate/sure.ts';
+import { settleVerdicts } from '../../../cli/input/conclude.ts';
+import { endpointOptions, traceReadOptions } from '../../../cli/input/trace-flags.ts';
+import { interruptibleWithDeadline } from '../../../cli/interrupt.ts';
+import { printDiagnostics } from '../../../cli/print-diagnostics.ts';
+import { EXIT_AUTHOR_ERROR, refuse, type Io } from '../../../cli/io.ts';
+import { flagsText } from '../../../cli/shell-word.ts';
+import type { LoadedSpecs, SpecOptions } from '../../../cli/specs.ts';
+import type { Gate } from '../../../cli/steps/verdict.ts';
+import { report, type ReportFiles } from '../../../cli/write-reports.ts';
+import { playGrid, type GridOptions, type GridResult } from '../../grid/index.ts';
+import { loadSystem, type Scenario } from '../../scenario-runner/index.ts';
+import type { RunOptions } from '../conformance/run.ts';
+import { DEFAULT_IMAGE, DEFAULT_ROLLOUT_IMAGE, targetFlags } from '../target/options.ts';
+import { gridProgress } from './progress.ts';
+import { brokenLines, cellsOf, gridReport, shownCell, type GridContext } from './report-input.ts';
+
+export interface GridFlags extends SpecOptions, RunOptions, ReportFiles, Gate {
+  readonly grid?: boolean;
+  readonly quick?: boolean;
+  readonly saveTrace?: string;
+  /** The number of generated scenarios. */
+  readonly fuzz?: number;
+  readonly seed?: number;
+  /** In milliseconds. */
+  readonly slow?: number;
+  readonly replay?: string;
+}
+
+const DELAYS_ADVICE = [
+  'To vary the timing, let the server delay its messages. With Express, that takes these lines:',
+  '  let delays = {};',
+  "  app.put('/trace/delays', (req, res) => res.json((delays = req.body)));",
+  '  await sleep(delays[from]?.[to] ?? 0); // before each message is recorded and delivered',
+];
+
+/** Returns the exit code. `general` is the scenario of the level, which a simulation plays too. */
+export async function gridCommand(io: Io, loaded: LoadedSpecs, flags: GridFlags, general: Scenario): Promise<number> {
+  try {
+    const system = await systemOf(flags);
+    const result = await playUntilInterrupted(io, { ...gridOptions(loaded, flags), system, general });
+    if (typeof result === 'number') return result;
+    const systemName = 'name' in system ? `"${system.name}"` : system.target;
+    const context = { loaded, options: flags, command: io.command, systemFlags: systemFlags(flags), systemName };
+    return await publish(io, result, context, flags);
+  } catch (error) {
+    if (!(error instanceof FuzzError)) throw error;
+    return refuse(io, `asdrawn: ${printable(error.message)}\nhint: ${printable(error.hint)}`);
+  }
+}
+
+async function systemOf({ system: module, target, endpoint = target }: GridFlags): Promise<GridOptions['system']> {
+  if (target !== undefined && endpoint !== undefined) return { target, endpoint };
+  if (module === undefined) throw new FuzzError('no system was given', 'add --target URL or --system MODULE');
+  const system = await loadSystem(module);
+  if (typeof system !== 'string') return system;
+  throw new FuzzError(system, 'pass a module that exports `system`; see docs/kubernetes/scenarios.md');
+}
+
+function gridOptions({ specs }: LoadedSpecs, flags: GridFlags): Omit<GridOptions, 'system'> {
+  const contracts = specs.map(({ contract }) => contract);
+  const { seed, replay, level, namespace, image = DEFAULT_IMAGE, rolloutImage = DEFAULT_ROLLOUT_IMAGE } = flags;
+  return {
+    contracts,
+    seed,
+    replay,
+    level,
+    namespace,
+    images: [image, rolloutImage],
+    quick: flags.quick,
+    slowMs: flags.slow,
+    generated: flags.fuzz,
+    quietMs: flags.quietPeriod,
+    waitTimeoutMs: flags.waitTimeout,
+    waitMaxMs: flags.maxWait,
+    trace: { ...traceReadOptions(flags, contracts), ...endpointOptions(flags) },
+  };
+}
+
+function systemFlags(flags: GridFlags): string {
+  const { system, scenario, level, waitTimeout } = flags;
+  const others = {
+    system,
+    scenario,
+    level: level === 'kubernetes' ? undefined : level,
+    'wait-timeout': waitTimeout === undefined ? undefined : `${waitTimeout}ms`,
+  };
+  return targetFlags(flags) + flagsText(others);
+}
+
+/** Returns the exit code after a signal. */
+function playUntilInterrupted(io: Io, options: GridOptions): Promise<GridResult | number> {
+  const progress = gridProgress(io);
+  return interruptibleWithDeadline(io, async ({ signal, code }) => {
+    try {
+      return await playGrid({ ...options, signal, onProgress: progress.update }).finally(progress.end);
+    } catch (error) {
+      const exitCode = code();
+      if (exitCode === null) throw error;
+      io.err('asdrawn: interrupted; the grid was stopped and nothing was checked\n');
+      return exitCode;
+    }
+  });
+}
+
+async function publish(io: Io, result: GridResult, context: GridContext, flags: GridFlags): Promise<number> {
+  const { loaded } = context;
+  const unsaved = await saveTrace(result, flags);
+  if (unsaved !== null) {
+    printDiagnostics(io, [unsaved.problem], loaded.sources);
+    return EXIT_AUTHOR_ERROR;
+  }
+  const verdicts = settleVerdicts(io, loaded, notedVerdicts(result), []);
+  const input = await gridReport(result, applySure(verdicts, loaded, flags), context);
+  const advice = result.fixedTiming === undefined ? [] : DELAYS_ADVICE;
+  for (const line of [...result.notes, ...advice]) io.err(`${printable(line)}\n`);
+  const footer = input.run.exitCode === 0 ? [] : failureLines(result, input.grids, context);
+  return report(io, { ...input, text: { footer } }, flags);
+}
+
+async function saveTrace(result: GridResult, { saveTrace: file }: GridFlags): Promise<Problem | null> {
+  const cell = shownCell(result) ?? result.diagrams.flatMap(cellsOf).at(-1);
+  if (file === undefined || cell === undefined) return null;
+  const { played } = await cell.recording();
+  return writeText(file, toNdjson(played.trace));
+}
+
+function notedVerdicts({ diagrams, fixedTiming }: GridResult): readonly SpecVerdict[] {
+  const notes = fixedTiming === undefined ? [] : [`timing was not varied: ${fixedTiming}`];
+  return diagrams.map(({ verdict }) => withUncheckedNotes(verdict, notes));
+}
+
+function failureLines(result: GridResult, grids: readonly RunGrid[], context: GridContext): readonly string[] {
+  const lines = result.diagrams.flatMap(({ smallestFailure, verdict, summary }, at) => {
+    const notes = grids[at]?.notes ?? [];
+    return smallestFailure === undefined
+      ? []
+      : [`${verdict.spec.name}: ${summary}`, ...notes.map((note) => `  ${note}`)];
+  });
+  return [...(lines.length > 0 ? lines : brokenLines(result, context)), `seed: ${result.seed}`];
+}

@@ -1,0 +1,143 @@
+/** Turns the result of a grid into the input of the reports. `npm test` uses it too. */
+import { counted } from '../../../core/base/text/index.ts';
+import { judgeRun, type RunVerdict, type SpecVerdict } from '../../../core/verdict/index.ts';
+import type { ReportInput, RunGrid, ScenarioView } from '../../../report/index.ts';
+import { judgementFlags } from '../../../cli/judgement-flags.ts';
+import { flagsText, shellWord } from '../../../cli/shell-word.ts';
+import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../../../cli/specs.ts';
+import { countsIn, delaysText, GENERAL_ID, type Cell, type DiagramGrid, type GridResult } from '../../grid/index.ts';
+import { heldInvariants, scenarioView, withInvariants } from '../scenario-view.ts';
+import { suggestPar } from './suggest-par.ts';
+
+/** What was checked, and how to check it again. */
+export interface GridContext {
+  readonly loaded: LoadedSpecs;
+  readonly options: SpecOptions & { readonly minCoverage?: number };
+  /** Such as `npx asdrawn`. */
+  readonly command: string;
+  /** The flags that select the system, each after a space. */
+  readonly systemFlags: string;
+  readonly systemName: string;
+}
+
+const PASSES_ALONE =
+  "it passed when played again alone, so it depends on the server's own timing, or on other workloads";
+
+/** Each diagram of a grid beside its spec. */
+function withSpecs({ diagrams }: GridResult, { specs }: LoadedSpecs): readonly (readonly [DiagramGrid, LoadedSpec])[] {
+  return specs.map((spec, at) => {
+    const diagram = diagrams[at];
+    if (diagram === undefined) throw new Error('a grid has a result for each contract');
+    return [diagram, spec];
+  });
+}
+
+export const cellsOf = ({ rows }: DiagramGrid): readonly Cell[] => rows.flatMap(({ cells }) => cells);
+
+/** The command that plays one scenario again, and checks it against one diagram. */
+function replayCommand({ diagram: { file, name } }: LoadedSpec, { id }: Cell, context: GridContext): string {
+  const { loaded, options, command, systemFlags } = context;
+  const hasSiblings = loaded.diagrams.filter((other) => other.file === file).length > 1;
+  const selection = judgementFlags({ ...options, ...(hasSiblings && { diagram: name }) });
+  return `${command} conformance ${shellWord(file)}${selection} --grid${systemFlags}${flagsText({ replay: id })}`;
+}
+
+/** The lines about the scenario that got stuck or broke an invariant. None if there is no such scenario. */
+export function brokenLines(result: GridResult, context: GridContext): readonly string[] {
+  const { broken } = result;
+  const spec = context.loaded.specs.find(({ contract }) => contract.spec === broken?.verdict.spec);
+  if (broken === undefined || spec === undefined) return [];
+  return [
+    `in the scenario "${broken.scenario.name}":`,
+    ...broken.problems,
+    `replay: ${replayCommand(spec, broken, context)}`,
+  ];
+}
+
+/** `verdicts` are those of the result's diagrams, after the caller's gate. */
+export async function gridReport(
+  result: GridResult,
+  verdicts: readonly SpecVerdict[],
+  context: GridContext,
+): Promise<ReportInput & { readonly grids: readonly RunGrid[] }> {
+  const { loaded, options } = context;
+  const timing = result.fixedTiming === undefined ? [] : [`timing was not varied: ${result.fixedTiming}`];
+  const grids: RunGrid[] = [];
+  for (const [diagram, spec] of withSpecs(result, loaded)) {
+    const notPlayed = diagram.notPlayed.map((line) => `not played: ${line}`);
+    const notes = [...notPlayed, ...timing, ...(await failureLines(diagram, spec, context))];
+    grids.push({ summary: diagram.summary, notes, rows: rowsOf(diagram, spec, context) });
+  }
+  return {
+    run: await withBroken(judgeRun(verdicts, undefined, options.minCoverage), result),
+    grids,
+    diagrams: loaded.specs.map(({ diagram }) => diagram),
+    errors: loaded.diagnostics.filter(({ severity }) => severity === 'error'),
+    sources: loaded.sources,
+    scenario: {
+      ...(await shownScenario(result)),
+      subject: `Testing ${context.systemName} against ${counted(grids.length, 'sequence diagram')}`,
+      fuzzed: { summary: totals(result), scenarios: [] },
+    },
+  };
+}
+
+async function failureLines(diagram: DiagramGrid, spec: LoadedSpec, context: GridContext): Promise<readonly string[]> {
+  const { smallestFailure: smallest, verdict } = diagram;
+  if (smallest === undefined) return [];
+  const [violation] = verdict.instances.flatMap(({ violations }) => violations);
+  const holdsSometimes = diagram.rows.some(({ cells }) => cells.some(({ result }) => result === 'holds'));
+  // The diagrams of the package are not the user's to edit.
+  const isRace = violation?.kind === 'out-of-order' && holdsSometimes && spec.contract.isBindingShipped !== true;
+  const source = context.loaded.sources.get(spec.diagram.file) ?? '';
+  const delays = delaysText(smallest.schedule);
+  return [
+    ...(isRace ? await suggestPar(spec, source, violation, cellsOf(diagram)) : []),
+    `smallest failure: ${smallest.scenario.name}`,
+    ...(delays === '' ? [] : [`delays: ${delays}`]),
+    ...(diagram.failsAgain === false ? [PASSES_ALONE] : []),
+    `replay: ${replayCommand(spec, smallest, context)}`,
+  ];
+}
+
+const rowsOf = ({ rows }: DiagramGrid, spec: LoadedSpec, context: GridContext): RunGrid['rows'] =>
+  rows.map((row) => ({
+    ...row,
+    cells: row.cells.map((cell) => ({
+      schedule: cell.schedule.name,
+      result: cell.result,
+      verdict: cell.verdict,
+      replay: replayCommand(spec, cell, context),
+      notes: [delaysText(cell.schedule), ...cell.problems].filter((line) => line !== ''),
+    })),
+  }));
+
+async function withBroken(run: RunVerdict, { broken }: GridResult): Promise<RunVerdict> {
+  if (broken === undefined) return run;
+  const { played } = await broken.recording();
+  return withInvariants(run, { broken: played.broken, notChecked: [] }, played.trace);
+}
+
+/** The scenario that the report describes: the first failure, or else the fixed scenario. */
+export function shownCell({ diagrams, broken }: GridResult): Cell | undefined {
+  const [failure = broken] = diagrams.flatMap(({ smallestFailure }) => smallestFailure ?? []);
+  return failure ?? diagrams.flatMap(cellsOf).find(({ id }) => id === GENERAL_ID);
+}
+
+async function shownScenario(result: GridResult): Promise<ScenarioView> {
+  const cell = shownCell(result);
+  if (cell === undefined) return { note: 'see the grid of each diagram', warnings: [], settings: [], steps: [] };
+  const { scenario, played } = await cell.recording();
+  if (cell.id !== GENERAL_ID) return { ...scenarioView(scenario, scenario.name), settings: settingsOf(cell) };
+  return { ...scenarioView(scenario, scenario.name), ...heldInvariants(played, result.reached) };
+}
+
+const settingsOf = ({ schedule }: Cell): ScenarioView['settings'] => [['Delays', delaysText(schedule) || 'none']];
+
+/** `312 scenarios, with 0 to 12 replicas (seed 1)`. Each square counts, as in the HTML report. */
+function totals({ diagrams, seed }: GridResult): string {
+  const cells = diagrams.flatMap(cellsOf);
+  const counts = new Set(cells.flatMap(({ scenario }) => countsIn(scenario.steps)));
+  const range = counts.size > 1 ? `, with ${Math.min(...counts)} to ${Math.max(...counts)} replicas` : '';
+  return `${counted(cells.length, 'scenario')}${range} (seed ${seed})`;
+}

@@ -1,0 +1,62 @@
+/** Makes one result of the scenarios of a diagram. */
+import { check } from '../../checking/driver/index.ts';
+import { withFinding, withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
+import type { RunResult } from '../../report/index.ts';
+import type { Filled } from './fill.ts';
+import { mergeVerdicts } from './merge-verdicts.ts';
+import type { Player } from './player.ts';
+import { bySize, mostReliable } from './smallest.ts';
+import { resultOf, whereItHolds } from './sometimes.ts';
+import type { Cell, Row } from './types.ts';
+import { explainedVerdict, isFailure } from './verdicts.ts';
+
+/** What the grid found for one diagram. */
+export interface DiagramGrid {
+  /** That of the smallest failure, or else the sum of all scenarios. */
+  readonly verdict: SpecVerdict;
+  /** Where the diagram holds, such as `holds for 2 replicas, fails for 1`. */
+  readonly summary: string;
+  readonly smallestFailure?: Cell;
+  /** Whether that scenario failed again when it was played alone. */
+  readonly failsAgain?: boolean;
+  /** The operations that the system cannot perform, each with the reason. */
+  readonly notPlayed: readonly string[];
+  readonly rows: readonly (Omit<Row, 'cells'> & {
+    readonly cells: readonly (Cell & { readonly result: RunResult })[];
+  })[];
+}
+
+/** Explains the smallest failure, or sums up the scenarios if none fails. */
+export async function conclude(filled: Filled, player: Player): Promise<DiagramGrid> {
+  const rows = [...filled.rows, ...filled.generated];
+  const cells = rows.flatMap((row) => row.cells);
+  const failures = cells.filter(({ verdict }) => isFailure(verdict));
+  const smallest = player.stage.isSimulated ? failures.toSorted(bySize)[0] : mostReliable(failures);
+  const notPlayed = player.notPlayed(filled.contract);
+  const verdict = await (smallest === undefined
+    ? passingVerdict(filled, cells, notPlayed)
+    : explainedVerdict(filled.contract, smallest));
+  const [violation] = verdict.instances.flatMap(({ violations }) => violations);
+  const result = {
+    verdict,
+    notPlayed,
+    rows: rows.map((row) => ({
+      ...row,
+      cells: row.cells.map((cell) => ({ ...cell, result: resultOf(cell, violation) })),
+    })),
+  };
+  if (smallest === undefined) return { ...result, summary: 'no scenario contradicts the diagram' };
+  const failsAgain = cells.length === 1 || (await player.failsAgain(filled.contract, smallest));
+  return { ...result, smallestFailure: smallest, failsAgain, summary: whereItHolds(rows, violation) };
+}
+
+async function passingVerdict(
+  { contract }: Filled,
+  cells: readonly Cell[],
+  notPlayed: readonly string[],
+): Promise<SpecVerdict> {
+  const notes = notPlayed.map((line) => `not played: ${line}`);
+  if (cells.length > 0) return withUncheckedNotes(await mergeVerdicts(contract, cells), notes);
+  const empty = check(contract, { events: [], begun: true, ended: true });
+  return withFinding(empty, { kind: 'nothing-matched', text: notes.join('; ') });
+}

@@ -1,0 +1,45 @@
+/** Makes one verdict of the scenarios of a diagram. */
+import { arrowsForCoverage } from '../../core/checker/summary/call-statuses.ts';
+import { coverageOf } from '../../core/checker/summary/coverage.ts';
+import type { Contract } from '../../core/contract/index.ts';
+import { withArrows, withoutNotes, type ArrowVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
+import type { Cell } from './types.ts';
+import { explainedVerdict } from './verdicts.ts';
+
+const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
+const reachOf = ({ verdict }: Cell): number => verdict.arrows.filter(({ events }) => events > 0).length;
+const uncheckedIn = ({ verdict }: Cell): number => verdict.unchecked ?? 0;
+
+/** For scenarios of which none fails: the verdict on the one that reaches most arrows, with the counts of all. */
+export async function mergeVerdicts(contract: Contract, cells: readonly Cell[]): Promise<SpecVerdict> {
+  const [widest] = cells.toSorted(
+    (one, other) => reachOf(other) - reachOf(one) || uncheckedIn(one) - uncheckedIn(other),
+  );
+  if (widest === undefined) throw new Error('only a diagram with a scenario is summed up');
+  const shown = await explainedVerdict(contract, widest);
+  if (shown.outcome !== 'conforms') return shown;
+  const verdicts = cells.map((cell) => (cell === widest ? shown : cell.verdict));
+  const arrows = shown.arrows.map((arrow) =>
+    mergeArrow(
+      arrow,
+      verdicts.flatMap((verdict) => verdict.arrows[arrow.index] ?? []),
+    ),
+  );
+  const instances = verdicts.filter(({ outcome }) => outcome === 'conforms').flatMap((verdict) => verdict.instances);
+  return {
+    // The merged arrows say which of them no scenario has reached.
+    ...withArrows(withoutNotes(shown, 'unreached'), arrows),
+    coverage: coverageOf(contract, arrowsForCoverage(arrows), instances),
+    unlisted: instances.length - shown.instances.length,
+  };
+}
+
+function mergeArrow(shown: ArrowVerdict, all: readonly ArrowVerdict[]): ArrowVerdict {
+  const telling =
+    all.find(({ mismatch }) => mismatch !== undefined) ?? [shown, ...all].find(({ status }) => status !== 'unseen');
+  return {
+    ...(telling ?? shown),
+    events: sum(all.map(({ events }) => events)),
+    instances: sum(all.map(({ instances }) => instances)),
+  };
+}

@@ -1,0 +1,133 @@
+/** Checks a control plane against diagrams, for many replica counts and timings. */
+import type { Contract } from '../../core/contract/index.ts';
+import { judgeRun, type Outcome } from '../../core/verdict/index.ts';
+import type { Condition, Level, Scenario, SystemUnderTest } from '../scenario-runner/index.ts';
+import { conclude, type DiagramGrid } from './conclude.ts';
+import { fillGrid, fillSquare, type Filled } from './fill.ts';
+import { namedSizes } from './operations.ts';
+import { GENERAL_ID, Player } from './player.ts';
+import { simulatedStage } from './simulated-stage.ts';
+import { bySize } from './smallest.ts';
+import { squareOf } from './squares.ts';
+import type { Cell, GridServer, Stage, StageReport } from './types.ts';
+import type { ServerOptions } from './url/options.ts';
+
+export interface GridOptions extends ServerOptions {
+  readonly system: SystemUnderTest | GridServer;
+  /** Decides the random delays and the generated scenarios. Default: 1. */
+  readonly seed?: number | undefined;
+  /** The delay of a slow route. Default: 200 in a simulation, and otherwise 150. */
+  readonly slowMs?: number | undefined;
+  /** The number of schedules that delay several routes. Default: 3. */
+  readonly randomSchedules?: number | undefined;
+  /** The number of further scenarios for each diagram. Default: 3. */
+  readonly generated?: number | undefined;
+  /** Makes the routes slow in turn only with one replica. The other schedules still get every count. */
+  readonly quick?: boolean | undefined;
+  /** Plays only the scenario with this ID. */
+  readonly replay?: string | undefined;
+  /** Operations above this level are not played. */
+  readonly level?: Level | undefined;
+  /** Simulation only: a fixed scenario in which every diagram must hold too. */
+  readonly general?: Scenario | undefined;
+  /** Called after each scenario, with a text such as `schedule 3 of 20 (slow Docker → Kubelet)`. */
+  readonly onProgress?: (phase: string) => void;
+}
+
+export interface GridResult extends StageReport {
+  readonly outcome: Outcome;
+  readonly seed: number;
+  /** In the order of the contracts. */
+  readonly diagrams: readonly DiagramGrid[];
+  /** The smallest scenario that got stuck or broke an invariant. */
+  readonly broken: Cell | undefined;
+  /** One condition of interest for each invariant that was put to the test. */
+  readonly reached: readonly Condition[];
+}
+
+/** Longer than a pod takes to start, so that everything which does not wait for the slow route overtakes it. */
+const SLOW_MS = { simulated: 200, real: 150 };
+
+/**
+ * Plays what the diagrams draw, for 0 to 5 replicas and under each schedule. Throws `FuzzError` if the system cannot be
+ * used. The delays are ended and the objects deleted in any case.
+ */
+export async function playGrid(options: GridOptions): Promise<GridResult> {
+  const stage = await openStage(options);
+  try {
+    return { ...(await playOn(stage, options)), ...(await stage.close()) };
+  } catch (error) {
+    // The first error is the one to report.
+    await stage.close().catch(() => undefined);
+    throw error;
+  }
+}
+
+async function openStage(options: GridOptions): Promise<Stage> {
+  const { system, signal, level, waitTimeoutMs } = options;
+  if ('start' in system && system.simulated === true)
+    return simulatedStage(system, { level, awaitTimeoutMs: waitTimeoutMs, ...(signal && { signal }) });
+  const { connect, startAndConnect } = await import('./url/connect.ts');
+  return 'start' in system ? startAndConnect(system, options) : connect(system, options);
+}
+
+async function playOn(stage: Stage, options: GridOptions): Promise<Omit<GridResult, keyof StageReport>> {
+  const { seed = 1, level, onProgress } = options;
+  let phase = 'replay';
+  const player = new Player(stage, { level, onPlayed: () => onProgress?.(phase) });
+  const filled = await fill(player, { ...options, seed }, (next) => {
+    phase = next;
+  });
+  const diagrams: DiagramGrid[] = [];
+  for (const one of filled) diagrams.push(await conclude(await withGeneral(one, player, options), player));
+  const cells = diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.cells));
+  const [broken = player.firstBroken] = cells.filter(({ problems }) => problems.length > 0).sort(bySize);
+  const outcome = await outcomeOf(diagrams, broken);
+  return { outcome, seed, diagrams, broken, reached: [...player.reached.values()] };
+}
+
+async function fill(
+  player: Player,
+  options: GridOptions & { readonly seed: number },
+  onPhase: (phase: string) => void,
+): Promise<readonly Filled[]> {
+  const { contracts, replay, seed, randomSchedules = 3, generated = 3 } = options;
+  if (replay !== undefined) return replayOne(contracts, player, replay);
+  const slowMs = options.slowMs ?? SLOW_MS[player.stage.isSimulated ? 'simulated' : 'real'];
+  return fillGrid(contracts, player, {
+    seed,
+    slowMs,
+    randomSchedules,
+    generated,
+    onPhase,
+    isQuick: options.quick === true,
+  });
+}
+
+async function replayOne(contracts: readonly Contract[], player: Player, id: string): Promise<readonly Filled[]> {
+  if (id === GENERAL_ID && player.stage.isSimulated)
+    return contracts.map((contract) => ({ contract, rows: [], generated: [] }));
+  const square = squareOf(id);
+  const filled: Filled[] = [];
+  for (const contract of contracts) filled.push(await fillSquare(contract, player, square));
+  return filled;
+}
+
+/** The fixed scenario has counts of its own, so a diagram that names one is not held to it. */
+async function withGeneral(
+  filled: Filled,
+  player: Player,
+  { general, replay = GENERAL_ID }: GridOptions,
+): Promise<Filled> {
+  if (general === undefined || !player.stage.isSimulated || replay !== GENERAL_ID) return filled;
+  const cell = await player.generalCell(filled.contract, general);
+  if (namedSizes(filled.contract) !== undefined) return filled;
+  const row = { operation: 'the conformance scenario', replicas: 'several', cells: [cell] };
+  return { ...filled, rows: [...filled.rows, row] };
+}
+
+async function outcomeOf(diagrams: readonly DiagramGrid[], broken: Cell | undefined): Promise<Outcome> {
+  const recording = await broken?.recording();
+  if (recording !== undefined && recording.played.broken.length > 0) return 'violates';
+  return judgeRun(diagrams.map(({ verdict }) => verdict)).outcome;
+}

@@ -1,0 +1,129 @@
+/** Plays squares on a stage, and checks them. A scenario is played once, however many diagrams ask for it. */
+import { getOrCompute, groupBy } from '../../core/base/collections/index.ts';
+import { FuzzError } from '../../core/base/diagnostics/index.ts';
+import type { Contract } from '../../core/contract/index.ts';
+import { isStepInLevel, type Condition, type Level, type Scenario } from '../scenario-runner/index.ts';
+import { operationName } from './operations.ts';
+import { PLAIN, type Schedule } from './schedules.ts';
+import { idOf, scenarioOf } from './squares.ts';
+import type { Cell, NotPlayed, Recording, Square, Stage } from './types.ts';
+import { isFailure, problemsOf, squareVerdict } from './verdicts.ts';
+
+/** The ID of the fixed scenario, which is no square of the grid. */
+export const GENERAL_ID = 'conformance';
+
+const NO_RESULT = 'a stage yields a result for each scenario';
+
+export interface PlayerOptions {
+  readonly level?: Level | undefined;
+  readonly onPlayed: () => void;
+}
+
+/** A diagram's request for the cell of a square. */
+export interface Request {
+  readonly contract: Contract;
+  readonly square: Square;
+  readonly onCell: (cell: Cell) => void;
+}
+
+export class Player {
+  readonly stage: Stage;
+  /** One condition of interest for each invariant that was put to the test. */
+  readonly reached = new Map<string, Condition>();
+  /** The first scenario that got stuck or broke an invariant. */
+  firstBroken: Cell | undefined;
+  readonly #options: PlayerOptions;
+  readonly #results = new Map<string, Promise<Recording | NotPlayed>>();
+  readonly #lacks = new Map<Contract, Map<string, string>>();
+
+  constructor(stage: Stage, options: PlayerOptions) {
+    this.stage = stage;
+    this.#options = options;
+  }
+
+  /** Plays a square alone. Undefined if the system cannot perform it. */
+  async cell(contract: Contract, square: Square): Promise<Cell | undefined> {
+    const id = idOf(square);
+    const result = await getOrCompute(this.#results, id, () => this.#playAlone(scenarioOf(square), square.schedule));
+    if (!('lack' in result)) return this.#check(contract, { id, schedule: square.schedule }, result);
+    const lacks = getOrCompute(this.#lacks, contract, () => new Map<string, string>());
+    lacks.set(operationName(square.operation), result.lack);
+    return undefined;
+  }
+
+  /** Plays squares without delays together, which saves a server's time. `cell` then finds their results. */
+  async prepare(rows: readonly Omit<Square, 'schedule'>[]): Promise<void> {
+    const squares = rows
+      .map((row) => ({ ...row, schedule: PLAIN }))
+      .filter((square) => !this.#results.has(idOf(square)));
+    const results: (Recording | NotPlayed)[] = [];
+    for await (const result of this.stage.play(squares.map(scenarioOf), PLAIN)) {
+      this.#options.onPlayed();
+      results.push(result);
+    }
+    for (const square of squares) {
+      const result = results.shift();
+      if (result === undefined) throw new Error(NO_RESULT);
+      this.#results.set(idOf(square), Promise.resolve(result));
+    }
+  }
+
+  /** Whether a failed scenario fails again when it is played alone, as its replay command does. */
+  async failsAgain(contract: Contract, { scenario, schedule }: Cell): Promise<boolean> {
+    if (this.stage.isSimulated) return true;
+    return isFailure(squareVerdict(contract, recordingOf(await this.#playAlone(scenario, schedule))));
+  }
+
+  /** Plays the fixed scenario. */
+  async generalCell(contract: Contract, scenario: Scenario): Promise<Cell> {
+    const result = await getOrCompute(this.#results, GENERAL_ID, () => this.#playAlone(scenario, PLAIN));
+    return this.#check(contract, { id: GENERAL_ID, schedule: PLAIN }, recordingOf(result));
+  }
+
+  /** Plays squares that have this schedule, and that the system has performed under another. */
+  async column(requests: readonly Request[], schedule: Schedule): Promise<void> {
+    const groups = [...groupBy(requests, ({ square }) => idOf(square)).values()];
+    const scenarios = groups.flatMap((group) => group.slice(0, 1)).map(({ square }) => scenarioOf(square));
+    for await (const result of this.stage.play(scenarios, schedule)) {
+      this.#options.onPlayed();
+      for (const { contract, square, onCell } of groups.shift() ?? []) {
+        const cell = this.#check(contract, { id: idOf(square), schedule }, recordingOf(result));
+        onCell(this.stage.isSimulated ? { ...cell, recording: this.#replayer(square) } : cell);
+      }
+    }
+  }
+
+  /** One line for each operation that was asked for this diagram, and that the system cannot perform. */
+  notPlayed(contract: Contract): readonly string[] {
+    return [...(this.#lacks.get(contract) ?? [])].map(([operation, lack]) => `${operation} (${lack})`);
+  }
+
+  #replayer(square: Square): Cell['recording'] {
+    return async () => recordingOf(await this.#playAlone(scenarioOf(square), square.schedule));
+  }
+
+  async #playAlone(scenario: Scenario, schedule: Schedule): Promise<Recording | NotPlayed> {
+    const { level = 'kubernetes' } = this.#options;
+    if (!scenario.steps.every((step) => isStepInLevel(step, level))) return { lack: `it is above the level ${level}` };
+    for await (const result of this.stage.play([scenario], schedule)) {
+      this.#options.onPlayed();
+      return result;
+    }
+    throw new Error(NO_RESULT);
+  }
+
+  #check(contract: Contract, place: Pick<Cell, 'id' | 'schedule'>, recording: Recording): Cell {
+    const { scenario, played } = recording;
+    const verdict = squareVerdict(contract, recording);
+    const problems = problemsOf(played);
+    const cell = { ...place, scenario, verdict, problems, recording: () => Promise.resolve(recording) };
+    for (const condition of played.reached) this.reached.set(condition.invariant, condition);
+    if (problems.length > 0) this.firstBroken ??= cell;
+    return cell;
+  }
+}
+
+function recordingOf(result: Recording | NotPlayed): Recording {
+  if (!('lack' in result)) return result;
+  throw new FuzzError(`a scenario can no longer be played: ${result.lack}`, "see the system's output for the cause");
+}

@@ -1,0 +1,77 @@
+/** Goes beyond the grid: fast-check generates further replica counts and delays, and shrinks a failure. */
+import fc from 'fast-check';
+import { namedSizes, type Size } from './operations.ts';
+import type { Plan, Trial } from './plan.ts';
+import type { Player } from './player.ts';
+import { anyDelays, scheduleOf, type Schedule } from './schedules.ts';
+import { isPlayable } from './squares.ts';
+import { hasFailed } from './verdicts.ts';
+
+const REPLICAS_MAX = 12;
+const SHRINK_PLAYS_MAX = 40;
+
+export interface SearchOptions {
+  readonly routes: readonly string[];
+  readonly seed: number;
+  /** How many scenarios to generate. */
+  readonly count: number;
+}
+
+/** The index of an operation, its replicas, by how many it scales, and the delays. */
+type Choice = [row: number, replicas: number, change: number, delaysMs: Schedule['delaysMs']];
+
+const sizeOf = (replicas: number, change: number): Size => ({
+  replicas,
+  up: replicas + change,
+  down: replicas === 0 ? undefined : Math.max(0, replicas - change),
+});
+
+/**
+ * Returns the generated scenarios, with those that shrinking has tried. `failing` is a square of the grid to shrink
+ * instead.
+ */
+export async function search(
+  { contract, own }: Plan,
+  player: Player,
+  { routes, seed, count }: SearchOptions,
+  failing?: Trial,
+): Promise<readonly Trial[]> {
+  const rows = failing === undefined ? own : [failing];
+  const keepsSize = failing !== undefined || namedSizes(contract) !== undefined;
+  const trials: Trial[] = [];
+  const errors: unknown[] = [];
+  const passes = async (...[at, replicas, change, delays]: Choice): Promise<boolean> => {
+    const row = rows[at];
+    if (row === undefined) throw new Error('only the indexes of rows are generated');
+    const size = keepsSize ? row.size : sizeOf(replicas, change);
+    const square = { operation: row.operation, size, schedule: scheduleOf(delays) };
+    const cell = isPlayable(square) ? await player.cell(contract, square) : undefined;
+    if (cell === undefined) return true;
+    if (!trials.some((one) => one.cell.id === cell.id)) trials.push({ ...square, cell });
+    return !hasFailed(cell);
+  };
+  // fast-check would take an error, such as a lost connection, for a failure to shrink.
+  const guarded = async (...choice: Choice): Promise<boolean> => {
+    if (errors.length > 0 || trials.length >= count + SHRINK_PLAYS_MAX) return true;
+    try {
+      return await passes(...choice);
+    } catch (error) {
+      errors.push(error);
+      return true;
+    }
+  };
+  const anyChange = fc.integer({ min: 1, max: REPLICAS_MAX / 2 });
+  const property = fc.asyncProperty(
+    fc.nat(rows.length - 1),
+    fc.nat(REPLICAS_MAX),
+    anyChange,
+    anyDelays(routes),
+    guarded,
+  );
+  // The largest count comes first, so that a limit below it is found with any seed.
+  const delays = Object.fromEntries(routes.map((route) => [route, failing?.cell.schedule.delaysMs[route] ?? 0]));
+  const first: Choice = [rows.length - 1, REPLICAS_MAX, 1, delays];
+  await fc.check(property, { seed, numRuns: count, examples: [first], unbiased: true });
+  if (errors.length > 0) throw errors[0];
+  return trials;
+}

@@ -1,0 +1,54 @@
+/** Makes a stage of a server. Its trace is read once before anything is created. */
+import { FuzzError } from '../../../core/base/diagnostics/index.ts';
+import { followTrace } from '../../../sources/endpoint/index.ts';
+import { loadTarget, TargetError } from '../../kubernetes/index.ts';
+import { asError, PLAIN_START, type SystemUnderTest } from '../../scenario-runner/index.ts';
+import type { GridServer, Stage } from '../types.ts';
+import { Client } from './client.ts';
+import { Delays } from './delays.ts';
+import { REQUEST_MS } from './http.ts';
+import type { ServerOptions } from './options.ts';
+import { ServerStage } from './stage.ts';
+import { errorOf, TraceWindow } from './trace-window.ts';
+
+/** Throws `FuzzError` if an address is invalid, or the endpoint serves no trace. */
+export async function connect({ target, endpoint }: GridServer, options: ServerOptions): Promise<Stage> {
+  const { namespace = 'default', images = ['pause', 'pause:2'], signal, trace } = options;
+  const server = await serverUrl(target);
+  const follower = await followTrace(endpoint, { timeoutMs: REQUEST_MS, ...trace, ...(signal && { signal }) });
+  if ('code' in follower) throw errorOf(follower);
+  const window = new TraceWindow(follower, options);
+  await window.poll();
+  const delays = new Delays(follower.target.source, { ...follower.target.headers, ...trace?.headers });
+  const client = new Client({ server, namespace, images });
+  return new ServerStage({ client, window, delays, fixedTiming: await delays.reset() }, options);
+}
+
+/** Starts the system once for the whole grid, and stops it with the stage. */
+export async function startAndConnect(system: SystemUnderTest, options: ServerOptions): Promise<Stage> {
+  const { signal = new AbortController().signal } = options;
+  const running = await system.start(PLAIN_START, { signal }).catch((error: unknown) => {
+    throw new FuzzError(`${system.name} did not start: ${asError(error).message}`, 'see its output for the cause');
+  });
+  const { apiUrl: target, traceUrl: endpoint, namespace, images } = running;
+  try {
+    const stage = await connect({ target, endpoint }, { ...options, namespace, images });
+    return {
+      isSimulated: false,
+      play: (scenarios, schedule) => stage.play(scenarios, schedule),
+      routesOf: (contract, recordings) => stage.routesOf(contract, recordings),
+      close: () => stage.close().finally(() => running.stop()),
+    };
+  } catch (error) {
+    await running.stop();
+    throw error;
+  }
+}
+
+async function serverUrl(target: string): Promise<string> {
+  try {
+    return (await loadTarget()).parseServerUrl(target);
+  } catch (error) {
+    throw error instanceof TargetError ? new FuzzError(`${error.code} ${error.message}`, error.hint) : error;
+  }
+}

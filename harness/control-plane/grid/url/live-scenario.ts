@@ -1,0 +1,107 @@
+/** One scenario on a server: the steps that have been performed, and the events that they have caused. */
+import type { Contract } from '../../../core/contract/index.ts';
+import type { Trace } from '../../../core/trace/index.ts';
+import type { Finding } from '../../../core/verdict/index.ts';
+import { checkHistory, type BrokenInvariant, type Scenario, type Step } from '../../scenario-runner/index.ts';
+import { drawnKinds } from '../drawn-operations.ts';
+import type { NotPlayed, Recording } from '../types.ts';
+import { isFailure, quickCheck } from '../verdicts.ts';
+import type { Client, Refusal } from './client.ts';
+import { eventsAbout, isAboutObject } from './own-events.ts';
+import { hasItsPods, livePods, miscount, withAskedCounts } from './pods.ts';
+import type { ApiStep } from './requests.ts';
+
+type PlayableStep = ApiStep | Extract<Step, { do: 'evict' }>;
+
+/** A diagram's loop lets these repeat. The other invariants need more than a trace of what the diagrams draw. */
+const INVARIANTS: readonly string[] = ['bound-once', 'one-container'];
+
+const isPlayable = (step: Step): step is PlayableStep =>
+  ['create', 'scale', 'rollout', 'delete', 'evict'].includes(step.do) && !('cpu' in step || 'unschedulable' in step);
+
+export class LiveScenario {
+  readonly name: string;
+  trace: Trace = { events: [], begun: true, ended: true };
+  readonly #scenario: Scenario;
+  /** The diagrams that may be about its object. */
+  readonly #contracts: readonly Contract[];
+  readonly #pending: PlayableStep[];
+  readonly #done: Step[] = [];
+  #refusal: Refusal | undefined;
+  #objection: Finding | undefined;
+  #stuck: string | null = null;
+
+  /** `name` replaces that of the scenario's object. */
+  constructor(scenario: Scenario, name: string, contracts: readonly Contract[]) {
+    const steps = scenario.steps.map((step) => ('name' in step ? { ...step, name } : step));
+    this.name = name;
+    this.#scenario = { ...scenario, steps };
+    this.#pending = steps.filter(isPlayable);
+    this.#contracts = contracts.filter((contract) =>
+      drawnKinds(contract).some((kind) => kind === this.#pending[0]?.kind),
+    );
+    if (!steps.every((step) => step.do === 'settle' || isPlayable(step)))
+      this.#refusal = { lack: 'the grid can cause it only in a simulation' };
+  }
+
+  /** Sends the next request. Returns whether there was one, and the server has accepted it. */
+  async advance(client: Client): Promise<boolean> {
+    const step = this.#pending.shift();
+    if (step === undefined || (this.#refusal ?? this.#objection) !== undefined) return false;
+    this.#refusal = await this.#perform(step, client);
+    if (this.#refusal === undefined) this.#done.push(step);
+    return this.#refusal === undefined;
+  }
+
+  /** Takes its own events from those of all current scenarios. */
+  observe(all: Trace): void {
+    const own = eventsAbout(all, this.name);
+    // An unchanged trace keeps its verdicts.
+    if (own.events.length === this.trace.events.length && own.losses?.length === this.trace.losses?.length) return;
+    this.trace = withAskedCounts(own, this.#done);
+  }
+
+  /** Whether waiting can add nothing: the pods are there, and each diagram holds, or fails whatever may follow. */
+  isWhole(): boolean {
+    const { trace } = this;
+    const lacksEvents = (contract: Contract): boolean =>
+      isFailure(quickCheck(contract, { trace, stuck: null })) &&
+      quickCheck(contract, { trace, stuck: 'not over' }).outcome !== 'violates';
+    return (
+      trace.events.some(isAboutObject) &&
+      hasItsPods(trace, this.#done, { mustRun: this.#pending.length > 0 }) &&
+      !this.#contracts.some(lacksEvents)
+    );
+  }
+
+  /** Ends a step. `busy` says why the trace did not become quiet. */
+  endStep(busy: string | undefined): void {
+    this.#stuck = busy ?? this.trace.losses?.[0] ?? null;
+    this.#objection =
+      this.#stuck === null ? miscount(this.trace, this.#done) : { kind: 'missing-evidence', text: this.#stuck };
+  }
+
+  result(): Recording | NotPlayed {
+    const { trace } = this;
+    const refusal = this.#refusal;
+    if (refusal !== undefined && 'lack' in refusal) return refusal;
+    const broken: readonly BrokenInvariant[] = [
+      ...(refusal === undefined ? [] : [{ invariant: 'accepts-requests', message: refusal.error } as const]),
+      ...checkHistory(this.#done, trace).broken.filter(({ invariant }) => INVARIANTS.includes(invariant)),
+    ];
+    const unused = { diagnostics: [], notChecked: [], held: [], reached: [], firedFaults: [] };
+    return {
+      scenario: this.#scenario,
+      played: { kind: 'played', trace, stuck: this.#stuck, broken, ...unused },
+      objection: this.#objection,
+    };
+  }
+
+  async #perform(step: PlayableStep, client: Client): Promise<Refusal | undefined> {
+    if (step.do !== 'evict') return client.perform(step);
+    const [name] = livePods(this.trace);
+    return name === undefined
+      ? { lack: 'no pod is left' }
+      : client.perform({ ...step, do: 'delete', kind: 'pod', name });
+  }
+}

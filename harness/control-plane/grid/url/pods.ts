@@ -1,0 +1,83 @@
+/** Compares the pods in a trace with the count that was asked for, which the trace itself need not record. */
+import { counted } from '../../../core/base/text/index.ts';
+import type { SourcedEvent, Trace, TraceEvent } from '../../../core/trace/index.ts';
+import type { Finding } from '../../../core/verdict/index.ts';
+import type { Step } from '../../scenario-runner/index.ts';
+import { countsIn } from '../operations.ts';
+
+const POD = 'k8s.pod.name';
+const DESIRED = 'k8s.replicas.desired';
+
+const podsOf = ({ events }: Trace, isMeant: (event: TraceEvent) => boolean): ReadonlySet<string> =>
+  new Set(events.flatMap(({ event }) => (isMeant(event) ? (event.attributes?.[POD] ?? []) : [])).map(String));
+
+const isDeletion = ({ label }: TraceEvent): boolean => /^DELETE \S*\/pods\//.test(label);
+
+const isRunningReport = ({ from, label, attributes = {} }: TraceEvent): boolean =>
+  from === 'Kubelet' && label.endsWith('/status') && attributes['k8s.pod.phase'] !== 'Pending';
+
+/** The pods that the trace names, apart from those whose creation was refused. */
+function createdPods(trace: Trace): ReadonlySet<string> {
+  const refusals = trace.events.map(({ event }) => event).filter(({ status = 200 }) => status >= 400);
+  const refused = new Set(refusals.flatMap(({ replyTo }) => replyTo ?? []));
+  return podsOf(trace, ({ kind, id }) => kind !== 'reply' && (id === undefined || !refused.has(id)));
+}
+
+/** The pods that were created, and that nobody has asked to delete. */
+export function livePods(trace: Trace): readonly string[] {
+  const deleted = podsOf(trace, isDeletion);
+  return [...createdPods(trace)].filter((pod) => !deleted.has(pod));
+}
+
+/** Whether the object has as many pods as the steps ask for. `mustRun`: a kubelet has also reported each. */
+export function hasItsPods(trace: Trace, steps: readonly Step[], { mustRun }: { readonly mustRun: boolean }): boolean {
+  if (steps.at(-1)?.do === 'delete') return true;
+  const live = livePods(trace);
+  const running = podsOf(trace, isRunningReport);
+  return live.length === countsIn(steps).at(-1) && (!mustRun || live.every((pod) => running.has(pod)));
+}
+
+/** What is wrong with the number of pods after these steps. */
+export function miscount(trace: Trace, steps: readonly Step[]): Finding | undefined {
+  const counts = countsIn(steps);
+  const created = createdPods(trace).size;
+  const asked = `the request was for ${counts.join(', then ')} ${counts.at(-1) === 1 ? 'pod' : 'pods'}`;
+  if (hasItsPods(trace, steps, { mustRun: false })) {
+    // Any other step replaces pods.
+    const isSurplus = counts.length === steps.length && created > creationsFor(counts);
+    return isSurplus ? { kind: 'violation', text: `${asked}, but ${counted(created, 'pod')} got created` } : undefined;
+  }
+  if (created === 0 && trace.events.some(({ event }) => event.to === 'Docker'))
+    return { kind: 'missing-evidence', text: 'the pods cannot be counted; record the name of the pod in its events' };
+  return { kind: 'violation', text: `${asked}, but the trace ends with ${livePods(trace).length}` };
+}
+
+function creationsFor(counts: readonly number[]): number {
+  let total = 0;
+  let before = 0;
+  for (const count of counts) {
+    total += Math.max(0, count - before);
+    before = count;
+  }
+  return total;
+}
+
+const WORKLOAD_WRITE = /^(?:POST|PUT|PATCH) \S*\/(?:replicasets|deployments)\b/;
+
+/** Gives each request of the user, and the write that follows it, the count that it asked for, if the trace has no counts. */
+export function withAskedCounts(trace: Trace, steps: readonly Step[]): Trace {
+  const counts = countsIn(steps);
+  const isWrite = ({ event }: SourcedEvent): boolean => WORKLOAD_WRITE.test(event.label);
+  const requests = trace.events.filter((one) => isWrite(one) && one.event.from === 'User');
+  if (requests.length !== counts.length) return trace;
+  const events = [...trace.events];
+  for (const [at, request] of requests.entries()) {
+    const start = trace.events.indexOf(request);
+    const stored = trace.events.slice(start).find((one) => isWrite(one) && one.event.to === 'Etcd');
+    for (const one of [request, stored ?? request]) {
+      const attributes = { [DESIRED]: Number(counts[at]), ...one.event.attributes };
+      events[trace.events.indexOf(one)] = { ...one, event: { ...one.event, attributes } };
+    }
+  }
+  return { ...trace, events };
+}

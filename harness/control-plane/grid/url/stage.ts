@@ -1,0 +1,172 @@
+/** Plays scenarios on a running server, with nothing but the requests of the user and the trace. */
+import { randomBytes } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { FuzzError } from '../../../core/base/diagnostics/index.ts';
+import { counted } from '../../../core/base/text/index.ts';
+import type { Contract } from '../../../core/contract/index.ts';
+import type { Trace } from '../../../core/trace/index.ts';
+import { describeTranslation } from '../../../sources/kubernetes/own-words/index.ts';
+import type { Scenario } from '../../scenario-runner/index.ts';
+import type { Schedule } from '../schedules.ts';
+import type { NotPlayed, Recording, Stage, StageReport } from '../types.ts';
+import type { Client } from './client.ts';
+import { drawnRoutes, type Delays } from './delays.ts';
+import { LiveScenario } from './live-scenario.ts';
+import { Observer } from './observer.ts';
+import type { ServerOptions } from './options.ts';
+import { isAboutObject } from './own-events.ts';
+import { Pace } from './pace.ts';
+import { objectName, type TraceWindow } from './trace-window.ts';
+
+/** Python's server keeps only five connections waiting. */
+const REQUESTS_AT_ONCE = 4;
+const SCENARIOS_AT_ONCE = 20;
+/** Far above the jitter of a loaded machine. */
+const PROBE_MS = 800;
+
+/** The three routes of a server. */
+export interface Server {
+  readonly client: Client;
+  readonly window: TraceWindow;
+  readonly delays: Delays;
+  /** Why it has no route for delays, if it has none. */
+  readonly fixedTiming: string | undefined;
+}
+
+export class ServerStage implements Stage {
+  readonly isSimulated = false;
+  readonly #server: Server;
+  readonly #options: ServerOptions;
+  readonly #pace: Pace;
+  readonly #token = randomBytes(3).toString('hex');
+  /** By operation: its first trace, in the server's own words. */
+  readonly #samples = new Map<string, Trace>();
+  #objectCount = 0;
+  /** Every event so far has named its scenario's object, so scenarios can be told apart when they overlap. */
+  #namesObjects = true;
+  #fixedTiming: string | undefined;
+  #isProbed = false;
+
+  constructor(server: Server, options: ServerOptions) {
+    this.#server = server;
+    this.#options = options;
+    this.#pace = new Pace(options);
+    this.#fixedTiming = server.fixedTiming;
+  }
+
+  async *play(scenarios: readonly Scenario[], { delaysMs }: Schedule): AsyncIterable<Recording | NotPlayed> {
+    for (const batch of chunks(scenarios, this.#namesObjects ? SCENARIOS_AT_ONCE : 1)) {
+      await this.#server.delays.set(delaysMs);
+      const live = await this.#playTogether(batch, Math.max(0, ...Object.values(delaysMs)));
+      const results = live.map((one) => one.result());
+      await this.#cleanUp(live);
+      yield* results;
+    }
+  }
+
+  async routesOf(contract: Contract, recordings: readonly Recording[]): Promise<readonly string[]> {
+    const routes = drawnRoutes(
+      contract,
+      recordings.map(({ played }) => played.trace),
+    );
+    const example = recordings.find(({ played }) => played.trace.events.some(({ event }) => event.from === 'Kubelet'));
+    if (example !== undefined && !this.#isProbed) this.#fixedTiming ??= await this.#probe(example.scenario, routes);
+    return this.#fixedTiming === undefined ? routes : [];
+  }
+
+  async close(): Promise<StageReport> {
+    const { client, delays } = this.#server;
+    await delays.set({}).finally(() => client.cleanUp());
+    const samples = [...this.#samples.values()];
+    const events = samples.flatMap((sample) => sample.events);
+    const notes = samples.slice(0, 1).flatMap((first) => describeTranslation({ ...first, events }));
+    if (!this.#namesObjects)
+      notes.push('the scenarios were played one at a time, because some events do not name their workload');
+    if (delays.unused.size > 0)
+      notes.push(`not delayed, because no message took them: ${[...delays.unused].join(', ')}`);
+    if (client.leftBehind > 0)
+      notes.push(`the server did not delete ${counted(client.leftBehind, 'object')}, named grid-${this.#token}-*`);
+    return { notes, fixedTiming: this.#fixedTiming };
+  }
+
+  /** Each scenario takes its next step when the trace of all is quiet. */
+  async #playTogether(scenarios: readonly Scenario[], delayMs: number): Promise<readonly LiveScenario[]> {
+    const { window, delays } = this.#server;
+    const live = scenarios.map(
+      (one) => new LiveScenario(one, objectName(this.#token, ++this.#objectCount), this.#options.contracts),
+    );
+    const unseen = scenarios.map(operationOf).filter((operation) => !this.#samples.has(operation));
+    window.restart(live.map(({ name }) => name));
+    for (let active = await this.#advance(live); active.length > 0; active = await this.#advance(active)) {
+      const isWhole = (): boolean => active.every((one) => one.isWhole());
+      const observer = new Observer(window, live);
+      const busy = await this.#pace.waitFor({ observer, isWhole, delayMs, isFirst: unseen.length > 0 });
+      observer.update();
+      for (const one of active) {
+        this.#inspect(one);
+        delays.learn(one.trace);
+        one.endStep(busy);
+      }
+      for (const operation of unseen) this.#samples.set(operation, window.trace);
+    }
+    return live;
+  }
+
+  /** Returns the scenarios whose next request was accepted. */
+  async #advance(live: readonly LiveScenario[]): Promise<readonly LiveScenario[]> {
+    const active: LiveScenario[] = [];
+    for (const chunk of chunks(live, REQUESTS_AT_ONCE)) {
+      this.#options.signal?.throwIfAborted();
+      const accepted = await Promise.all(chunk.map((one) => one.advance(this.#server.client)));
+      active.push(...chunk.filter((_, at) => accepted[at]));
+    }
+    return active;
+  }
+
+  #inspect({ name, trace }: LiveScenario): void {
+    const { window } = this.#server;
+    const own = trace.events.filter(isAboutObject);
+    if (own.length === 0)
+      throw new FuzzError(
+        `the server has accepted "${name}", but none of the ${counted(window.trace.events.length, 'new event')} in its trace is about that object`,
+        'check that the endpoint is this server\'s and serves all events, and that each event names its object, as in {"pod": NAME}',
+      );
+    const naming = window.linesWith(name);
+    this.#namesObjects &&= own.every(({ line }) => naming.has(line));
+  }
+
+  /** Waits for the deletions too, because the next scenario may need the nodes' capacity. */
+  async #cleanUp(live: readonly LiveScenario[]): Promise<void> {
+    await this.#server.delays.set({});
+    if (!(await this.#server.client.cleanUp())) return;
+    const observer = new Observer(this.#server.window, live);
+    await this.#pace.waitFor({ observer, isWhole: () => true, delayMs: 0, isFirst: false });
+  }
+
+  /** Times a creation without delays, and then with every route held up. Returns a reason if that changes nothing. */
+  async #probe(example: Scenario, routes: readonly string[]): Promise<string | undefined> {
+    const { delays } = this.#server;
+    const scenario = { ...example, steps: example.steps.slice(0, 1) };
+    this.#isProbed = true;
+    const usualMs = await this.#duration(scenario, 0);
+    await delays.set(Object.fromEntries(routes.map((route) => [route, PROBE_MS])));
+    // One delayed message is enough.
+    const ended = sleep(usualMs + PROBE_MS / 2, undefined, { signal: this.#options.signal }).then(() => delays.set({}));
+    const [slowMs] = await Promise.all([this.#duration(scenario, PROBE_MS), ended]);
+    return slowMs >= Math.max(PROBE_MS, usualMs + PROBE_MS / 2) ? undefined : `PUT ${delays.url} has no effect`;
+  }
+
+  async #duration(scenario: Scenario, delayMs: number): Promise<number> {
+    const start = performance.now();
+    const live = await this.#playTogether([scenario], delayMs);
+    const durationMs = this.#pace.changedAt - start;
+    await this.#cleanUp(live);
+    return durationMs;
+  }
+}
+
+const operationOf = ({ steps }: Scenario): string =>
+  steps.flatMap((step) => ('kind' in step ? [step.do, step.kind] : [])).join(' ');
+
+const chunks = <T>(items: readonly T[], size: number): readonly (readonly T[])[] =>
+  Array.from({ length: Math.ceil(items.length / size) }, (_, at) => items.slice(at * size, (at + 1) * size));

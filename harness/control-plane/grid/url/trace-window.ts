@@ -1,0 +1,92 @@
+/** Follows a server's trace, and reads only the part since the current scenarios began. */
+import { FuzzError, type Diagnostic } from '../../../core/base/diagnostics/index.ts';
+import { readTraceText, type Trace } from '../../../core/trace/index.ts';
+import type { TraceFollower } from '../../../sources/endpoint/index.ts';
+import type { ServerOptions } from './options.ts';
+
+/** A record of the endpoint, and its position among them, from 1. */
+interface Line {
+  readonly text: string;
+  readonly number: number;
+}
+
+const NO_EVENTS: Trace = { events: [], begun: true, ended: true };
+/** A watch that was opened at start-up serves every scenario. */
+const OPENS_WATCH = /[?&]watch\b/;
+const WATCHES_MAX = 200;
+const GRID_NAME = /grid-[\da-f]{6}-\d{4,}/g;
+
+/** The name of a scenario's object. None begins with another, so the name of a pod shows its owner. */
+export const objectName = (token: string, number: number): string => `grid-${token}-${String(number).padStart(4, '0')}`;
+
+/** A problem of the trace, which ends the grid. */
+export const errorOf = ({ file, code, message, hint }: Diagnostic): FuzzError =>
+  new FuzzError(`${file}: ${code} ${message}`, hint);
+
+function throwFirst([first]: readonly Diagnostic[]): void {
+  if (first !== undefined) throw errorOf(first);
+}
+
+export class TraceWindow {
+  readonly #follower: TraceFollower;
+  readonly #options: ServerOptions;
+  #names: readonly string[] = [];
+  #lines: Line[] = [];
+  #lineCount = 0;
+  #trace: Trace | undefined;
+
+  constructor(follower: TraceFollower, options: ServerOptions) {
+    this.#follower = follower;
+    this.#options = options;
+  }
+
+  /** Forgets the events so far. From now on, those about the objects of other scenarios are left out. */
+  restart(names: readonly string[]): void {
+    this.#names = names;
+    this.#lines = this.#lines.filter(({ text }) => OPENS_WATCH.test(text)).slice(-WATCHES_MAX);
+    this.#trace = undefined;
+  }
+
+  /** Asks the endpoint for new events. */
+  async poll(): Promise<void> {
+    const { value: texts, diagnostics } = await this.#follower.readNew();
+    throwFirst(diagnostics);
+    for (const text of texts) {
+      this.#lineCount++;
+      if (this.#isOfOtherScenario(text)) continue;
+      this.#lines.push({ text, number: this.#lineCount });
+      this.#trace = undefined;
+    }
+  }
+
+  get size(): number {
+    return this.#lines.length;
+  }
+
+  /** The events, in the server's own words. It is the same object until there is a new one. */
+  get trace(): Trace {
+    this.#trace ??= this.#read();
+    return this.#trace;
+  }
+
+  /** The positions of the records that contain this text. */
+  linesWith(name: string): ReadonlySet<number> {
+    return new Set(this.#lines.filter(({ text }) => text.includes(name)).map(({ number }) => number));
+  }
+
+  #isOfOtherScenario(text: string): boolean {
+    const named = text.match(GRID_NAME);
+    return named !== null && !named.some((name) => this.#names.includes(name));
+  }
+
+  #read(): Trace {
+    const lines = this.#lines;
+    if (lines.length === 0) return NO_EVENTS;
+    const text = lines.map((line) => `${line.text}\n`).join('');
+    const { value, diagnostics } = readTraceText(text, this.#follower.target.source, this.#options.trace);
+    throwFirst(diagnostics.filter(({ severity, code }) => severity === 'error' && code !== 'TRC111'));
+    const losses = diagnostics.filter(({ code }) => code === 'TRC116').map(({ message }) => message);
+    const events = value.events.map((one) => ({ ...one, line: lines[one.line - 1]?.number ?? one.line }));
+    return { ...value, events, begun: true, ended: true, losses };
+  }
+}

@@ -1,0 +1,52 @@
+/** Checks one recording against one diagram. */
+import { check, checkWithoutHints } from '../../checking/driver/index.ts';
+import { getOrCompute } from '../../core/base/collections/index.ts';
+import type { Trace } from '../../core/trace/index.ts';
+import type { Contract } from '../../core/contract/index.ts';
+import { withFinding, type SpecVerdict } from '../../core/verdict/index.ts';
+import type { Cell, Recording } from './types.ts';
+
+const NO_ALIGNMENT = { instancesMax: 0, lettersMax: 0, statesMax: 0, stepsMax: 0 };
+const QUICK = { alignment: NO_ALIGNMENT, timelines: true };
+
+/** A scenario that does not start the diagram's flow says nothing about it. */
+export const isFailure = ({ outcome }: SpecVerdict): boolean => outcome !== 'conforms' && outcome !== 'vacuous';
+
+/** Whether the scenario fails the diagram, or broke an invariant. */
+export const hasFailed = ({ verdict, problems }: Cell): boolean => isFailure(verdict) || problems.length > 0;
+
+/** By trace. A server's trace is checked while the grid waits, and again when it is over. */
+const completeVerdicts = new WeakMap<Trace, Map<Contract, SpecVerdict>>();
+
+/** A verdict without explanations, which only the reported scenario needs. */
+export function quickCheck(
+  contract: Contract,
+  { trace, stuck }: Pick<Recording['played'], 'trace' | 'stuck'>,
+): SpecVerdict {
+  if (stuck !== null) return checkWithoutHints(contract, trace, { ...QUICK, complete: false });
+  const verdicts = getOrCompute(completeVerdicts, trace, () => new Map<Contract, SpecVerdict>());
+  return getOrCompute(verdicts, contract, () => checkWithoutHints(contract, trace, { ...QUICK, complete: true }));
+}
+
+/** The verdict of a square. A failing one also has the unmatched events, which the report draws. */
+export function squareVerdict(contract: Contract, recording: Recording): SpecVerdict {
+  const { trace, stuck } = recording.played;
+  const quick = quickCheck(contract, recording.played);
+  const verdict = isFailure(quick) ? check(contract, trace, { ...QUICK, complete: stuck === null }) : quick;
+  return withObjection(verdict, recording);
+}
+
+/** The verdict on one scenario, with its explanations and timelines. */
+export async function explainedVerdict(contract: Contract, cell: Cell): Promise<SpecVerdict> {
+  const recording = await cell.recording();
+  const { trace, stuck } = recording.played;
+  return withObjection(check({ ...contract }, trace, { complete: stuck === null, timelines: true }), recording);
+}
+
+function withObjection(verdict: SpecVerdict, { objection }: Recording): SpecVerdict {
+  return objection === undefined || verdict.outcome === 'vacuous' ? verdict : withFinding(verdict, objection);
+}
+
+/** Why the scenario did not end, and the invariants that it broke. */
+export const problemsOf = ({ stuck, broken }: Recording['played']): readonly string[] =>
+  stuck === null ? broken.map(({ invariant, message }) => `${invariant}: ${message}`) : [`stuck: ${stuck}`];
