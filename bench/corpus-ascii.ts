@@ -40,8 +40,8 @@ const AMENDED: Readonly<Record<string, readonly [amend: (list: readonly Expected
   ],
   'psc_basic.txt': [(list) => list.slice(0, -1), 'the text ends before the last message of the list'],
   'rfc8446_fig2_tls13_hrr.txt': [
-    (list) => list.flatMap(eachWayItsOwn),
-    'joins the texts on both sides of an arrow with two heads; each way carries its own',
+    (list) => list.flatMap(eachWayItsOwn).flatMap(eachNameItsOwn),
+    'joins the messages of a flight, and the texts on both sides of an arrow with two heads',
   ],
   'x402_mcp_guide.txt': [
     (list) => list.map((one) => ({ ...one, from: bothRows(one.from), to: bothRows(one.to) })),
@@ -60,6 +60,9 @@ function eachWayItsOwn(one: Expected): Expected[] {
     { from: to, to: from, label: back, dashed },
   ];
 }
+
+const eachNameItsOwn = (one: Expected): Expected[] =>
+  one.label.split(/\n(?!\+)/).map((label) => ({ ...one, label: label.replace(/[{}[\]*]/g, '') }));
 
 interface Expected {
   readonly from: string | null;

@@ -48,6 +48,8 @@ export interface Message {
   readonly from: string | null;
   readonly to: string | null;
   readonly text: string;
+  /** Other texts that mean this message in its notation, such as `{Finished}` in a TLS figure. They have no placeholders. */
+  readonly spellings?: readonly string[];
   readonly line: Line;
   readonly head: Head;
   readonly at: Place;

@@ -4,7 +4,7 @@ import { toCells } from './cells/cells.ts';
 import { hasLetter, KIND, VERTICAL } from './cells/glyphs.ts';
 import { headedLines, type LineStyle } from './cells/headed-lines.ts';
 import { Reports } from './reports.ts';
-import { readTextColumns } from './text-columns.ts';
+import { readWithoutLifelines } from './without-lifelines.ts';
 
 /**
  * Whether a text resembles a sequence diagram, even without names: it has two vertical lines and an arrow that ends at
@@ -15,7 +15,7 @@ export function seemsDrawn(text: string): boolean {
   if ('tooLarge' in cells) return false;
   const { canvas } = cells;
   const columns = lifelineColumns(canvas);
-  if (columns.length < 2) return readTextColumns(canvas, new Reports(canvas)) !== null;
+  if (columns.length < 2) return readWithoutLifelines(canvas, new Reports(canvas)) !== null;
   const lines = new Set(columns);
   const isLine = (row: number, column: number): boolean => lines.has(column) && canvas.is(row, column, KIND.vertical);
   for (let row = 0; row < canvas.height; row++) {

@@ -22,6 +22,10 @@ export interface DrawnMessage {
   readonly from: Lifeline | null;
   readonly to: Lifeline | null;
   readonly text: string;
+  /** See `Message.spellings`. */
+  readonly spellings?: readonly string[];
+  /** It may be absent. On the first of some unordered messages, this applies to all of them. */
+  readonly isOptional?: boolean;
   readonly line: Line;
   readonly head: Head;
   readonly at: Place;

@@ -67,3 +67,14 @@ test('an interruption is reported as a note', () => {
   const text = ladder(' a', RIGHT, '', 'X------------ lost ----------X').join('\n');
   expect(readAscii(text, wholeFile('a.txt', 'a')).diagnostics).toMatchObject([{ code: 'ASC155', severity: 'info' }]);
 });
+
+test.each([
+  ['RTP media', '=', ['ASC118', 'ASC160'], ['opt', 'par']],
+  ['RTP media', '-', ['ASC118'], ['par']],
+  ['keys', '=', ['ASC118'], ['par']],
+])('only media on a double line is optional: "%s" on %s', (label, dash, codes, fragments) => {
+  const text = ladder(' a', RIGHT, ` ${label}`, `<${dash.repeat(28)}>`).join('\n');
+  const { value, diagnostics } = readAscii(text, wholeFile('a.txt', 'a'));
+  expect(diagnostics.map(({ code }) => code).sort()).toEqual(codes);
+  expect(value.fragments.map(({ kind }) => kind)).toEqual(fragments);
+});

@@ -46,8 +46,11 @@ import { readStates, type State } from './lifelines/states.ts';
 import { orderMessages, type DrawnMessage } from './messages.ts';
 import { Reports } from './reports.ts';
 import { isDialogue, readTallBoxes } from './tall-boxes.ts';
-import { readTextColumns, type ColumnDrawing } from './text-columns.ts';
+import { unstackLabels } from './stacks.ts';
+import type { ColumnDrawing } from './text-columns.ts';
 import { buildTree } from './tree.ts';
+import { withOptionalMedia } from './media.ts';
+import { readWithoutLifelines } from './without-lifelines.ts';
 
 /**
  * Reads a sequence diagram drawn in ASCII or Unicode art. The stages are cells, boxes, lifelines, frames, arrows,
@@ -208,7 +211,7 @@ export function hasArrowsOnLifelines(text: string): boolean {
 }
 
 function isSequence({ canvas, reports, drawing, labels }: Scan): boolean {
-  if (drawing === null) return readTextColumns(canvas, reports) !== null && !reports.hasErrors();
+  if (drawing === null) return readWithoutLifelines(canvas, reports) !== null && !reports.hasErrors();
   if (drawing.skeleton.lifelines.length < 2) return false;
   if (!drawing.arrows.some(({ refused }) => !refused)) return false;
   const texts = labels()?.of ?? new Map();
@@ -347,7 +350,7 @@ const noteOfState = ({ row, from, to, text, lifeline }: State): NoteBox => ({
 });
 
 function readDrawing({ canvas, reports, drawing, labels: labelsOf }: Scan, source: TextSource): Diagram {
-  const columns = drawing === null && !reports.has('ASC100') ? readTextColumns(canvas, reports) : null;
+  const columns = drawing === null && !reports.has('ASC100') ? readWithoutLifelines(canvas, reports) : null;
   if (columns !== null) return ofColumns(canvas, columns, source, reports);
   const labels = labelsOf();
   if (drawing === null || labels === null) {
@@ -366,7 +369,8 @@ function readDrawing({ canvas, reports, drawing, labels: labelsOf }: Scan, sourc
   const title = isEmpty ? null : readLeftovers(setting);
   reportSwallowed(setting);
   const borders = bordersOf(frames);
-  const messages = orderMessages([...arrows, ...loops], labels.of, borders, reports);
+  const ordered = orderMessages([...arrows, ...loops], labels.of, borders, reports);
+  const messages = unstackLabels(ordered, setting).map((message) => withOptionalMedia(message, canvas, reports));
   // An invalid arrow already has a more specific error.
   if (messages.length === 0 && arrows.length + loops.length === 0 && !reports.has('ASC111') && !reports.has('ASC106'))
     reports.add('ASC104', firstInk(canvas), 'no arrows: this diagram has no messages');
@@ -387,14 +391,14 @@ function readDrawing({ canvas, reports, drawing, labels: labelsOf }: Scan, sourc
   };
 }
 
-/** Builds a diagram that has no lifelines: two columns of text with arrows between them. */
+/** Builds a diagram that has no lifelines. */
 function ofColumns(
   canvas: Canvas,
-  { lifelines, messages, notes }: ColumnDrawing,
+  { top, lifelines, messages, notes }: ColumnDrawing,
   source: TextSource,
   reports: Reports,
 ): Diagram {
-  const title = claimTitle(canvas, lifelines[0].head.top, reports);
+  const title = claimTitle(canvas, top, reports);
   reportNames(lifelines, reports);
   return {
     ...emptyDiagram(source, 'ascii'),
@@ -406,7 +410,7 @@ function ofColumns(
   };
 }
 
-const toMessage = ({ from, to, text, line, head, at, received }: DrawnMessage): Message => ({
+const toMessage = ({ from, to, text, line, head, at, received, spellings = [] }: DrawnMessage): Message => ({
   from: idOf(from),
   to: idOf(to),
   text,
@@ -414,6 +418,7 @@ const toMessage = ({ from, to, text, line, head, at, received }: DrawnMessage): 
   head,
   at,
   ...(received === null ? {} : { received }),
+  ...(spellings.length === 0 ? {} : { spellings }),
 });
 
 const idOf = (lifeline: Lifeline | null): string | null => lifeline?.label ?? null;

@@ -64,6 +64,8 @@ export const CATALOGUE = {
   ASC156: ['info', 'no action is needed if `asdrawn parse` shows the arrows that you meant'],
   ASC157: ['warning', 'shorten the label or widen the gap, and end the arrow with a head'],
   ASC158: ['warning', 'if it is a message, draw its line from lifeline to lifeline; otherwise remove the head'],
+  ASC159: ['info', 'if they are one message, begin each further row with +'],
+  ASC160: ['info', 'draw it with a single line if the trace must have it'],
 } as const satisfies Record<string, readonly [Severity, string]>;
 
 export type Code = keyof typeof CATALOGUE;

@@ -37,17 +37,25 @@ describe('two columns of text with arrows in the gutter', () => {
   test('a flight is all rows of one column since the last arrow, and brackets beside it are ignored', () => {
     expect(arrows(FLIGHTS)).toEqual([
       'Phone -> Tower: Hello / + name* / + a_very_long_way_to_say_who / + keys',
-      'Tower -> Phone: Hello / + name* / {Done}',
-      'Phone --> Tower: {Done}',
-      'Phone -> Tower: [Talk]',
-      'Tower -> Phone: [Song]',
+      'Tower -> Phone: Hello / + name*',
+      'Tower -> Phone: Done',
+      'Phone --> Tower: Done',
+      'Phone -> Tower: Talk',
+      'Tower -> Phone: Song',
     ]);
-    expect(said(FLIGHTS)).toEqual(['ASC142 4:5', 'ASC142 8:58', 'ASC118 12:31', 'ASC141 14:14', 'ASC141 14:17']);
-    expect(read(FLIGHTS).value.items.length).toBe(4);
+    expect(said(FLIGHTS)).toEqual([
+      'ASC142 4:5',
+      'ASC159 8:1',
+      'ASC142 8:58',
+      'ASC118 12:31',
+      'ASC141 14:14',
+      'ASC141 14:17',
+    ]);
+    expect(read(FLIGHTS).value.items.length).toBe(5);
   });
 
-  test('a message is located at the first row of its flight', () => {
-    expect(read(FLIGHTS).value.messages.map(({ at }) => at.line)).toEqual([4, 8, 11, 12, 12]);
+  test('a message is located at its first row', () => {
+    expect(read(FLIGHTS).value.messages.map(({ at }) => at.line)).toEqual([4, 8, 10, 11, 12, 12]);
   });
 
   test('two stubs that point the same way are one arrow, and states are notes', () => {

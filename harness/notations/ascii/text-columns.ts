@@ -7,10 +7,13 @@ import { lifelineOf, type Lifeline } from './lifelines/lifelines.ts';
 import type { NoteBox } from './lifelines/notes.ts';
 import type { DrawnMessage } from './messages.ts';
 import type { Reports } from './reports.ts';
+import { unstackFlights } from './stacks.ts';
 
-/** A diagram without lifelines: two names above two columns of text, with arrows in the gutter between them. */
+/** A diagram without lifelines: a row of names, with arrows between their columns. */
 export interface ColumnDrawing {
-  readonly lifelines: readonly [Lifeline, Lifeline];
+  /** The row of the names. */
+  readonly top: number;
+  readonly lifelines: readonly Lifeline[];
   readonly messages: readonly DrawnMessage[];
   readonly notes: readonly NoteBox[];
 }
@@ -37,6 +40,7 @@ interface Columns {
 }
 
 const HEADER_ROWS_MAX = 8;
+const NAMES_MAX = 20;
 /** The minimum number of spaces between the two names. */
 const GUTTER_MIN = 8;
 const ARROWS_MIN = 2;
@@ -81,9 +85,11 @@ export function readTextColumns(canvas: Canvas, reports: Reports): ColumnDrawing
   claimBrackets(setting);
   const isStubs = [...tokens.values()].some((row) => row.length >= 2);
   const phases = readPhases(setting);
-  const { messages, notes } = isStubs ? readStubs(setting) : { messages: readFlights(setting), notes: [] };
+  const { messages, notes } = isStubs
+    ? readStubs(setting)
+    : { messages: unstackFlights(readFlights(setting), setting), notes: [] };
   reportLeftovers(setting);
-  return { lifelines: setting.lifelines, messages, notes: [...phases, ...notes] };
+  return { top: left.row, lifelines: setting.lifelines, messages, notes: [...phases, ...notes] };
 }
 
 /** Reads `<~~~ validation ~~~>` as a note. It stands for a phase whose messages are not drawn. */
@@ -108,16 +114,30 @@ function headerOf(canvas: Canvas): readonly [Chunk, Chunk] | null {
     if (chunks.length > 0) seen++;
     const [left, right] = chunks;
     if (chunks.length !== 2 || left === undefined || right === undefined) continue;
-    const isName = ({ from, to }: Chunk): boolean => /^[\p{L}\p{N}][^<>|│+=]*$/u.test(canvas.text(row, from, to));
-    return right.from - left.to > GUTTER_MIN && isName(left) && isName(right) ? [left, right] : null;
+    return right.from - left.to > GUTTER_MIN && isName(canvas, left) && isName(canvas, right) ? [left, right] : null;
   }
   return null;
 }
 
-const toLifeline = (canvas: Canvas, name: Chunk): Lifeline =>
+/** The first row that has several texts, all of them names. Empty if there is none near the top. */
+export function namesOf(canvas: Canvas): readonly Chunk[] {
+  const rows = canvas.rows.flatMap((_, row) => (canvas.isBlankRow(row) ? [] : row)).slice(0, HEADER_ROWS_MAX);
+  const [names = []] = rows.map((row) => canvas.chunks(row)).filter(({ length }) => length > 1);
+  return names.length <= NAMES_MAX && names.every((name) => isName(canvas, name)) ? names : [];
+}
+
+const isName = (canvas: Canvas, name: Chunk): boolean => /^[\p{L}\p{N}][^<>|│+=]*$/u.test(canvas.textOf([name]));
+
+/** A row with one character for each cell, so that offsets are columns. */
+export const cellsOf = (canvas: Canvas, row: number): string =>
+  (canvas.rows[row]?.glyphs ?? []).map((glyph) => glyph.slice(0, 1) || ' ').join('');
+
+/** A lifeline below the middle of a name. */
+export const toLifeline = (canvas: Canvas, name: Chunk): Lifeline =>
   lifelineOf(headOfName(canvas, [name], null), Math.floor((name.from + name.to) / 2));
 
-function claimUnderlines(canvas: Canvas, row: number): void {
+/** Claims the lines below the names. */
+export function claimUnderlines(canvas: Canvas, row: number): void {
   for (const { from, to } of canvas.chunks(row))
     if (/^[-=~─═]{3,}$/.test(canvas.text(row, from, to))) canvas.claim(row, from, to, 'head');
 }
@@ -149,9 +169,7 @@ const isArrow = ({ leftHead, rightHead }: Token): boolean => leftHead || rightHe
 function tokensByRow(canvas: Canvas, top: number): ReadonlyMap<number, readonly Token[]> {
   const found = new Map<number, readonly Token[]>();
   for (let row = top; row < canvas.height; row++) {
-    // Use one character per cell, so that string offsets correspond to columns.
-    const cells = (canvas.rows[row]?.glyphs ?? []).map((glyph) => glyph.slice(0, 1) || ' ').join('');
-    const tokens = [...cells.matchAll(TOKEN)].flatMap((match): Token[] => {
+    const tokens = [...cellsOf(canvas, row).matchAll(TOKEN)].flatMap((match): Token[] => {
       const { dots, left, shaft = '', right } = match.groups ?? {};
       if (dots === undefined && left === undefined && right === undefined) return [];
       const line = /[ ╌┄┈]/.test(shaft.trim()) ? 'dashed' : 'solid';
@@ -197,6 +215,7 @@ function readFlights(setting: Columns): DrawnMessage[] {
   for (let row = lifelines[0].head.bottom + 1; row <= lastArrow; row++) {
     const [token] = tokens.get(row) ?? [];
     if (token !== undefined) canvas.claim(row, token.from, token.to, 'shaft');
+    claimStepNumber(canvas, row);
     for (const chunk of canvas.chunks(row)) {
       const side = columnOf(setting, chunk);
       if (side !== null) pending[side].push(chunk);
@@ -214,6 +233,12 @@ function readFlights(setting: Columns): DrawnMessage[] {
     pending = [[], []];
   }
   return messages;
+}
+
+/** Claims a number such as `2.` or `(B)` that stands apart at the start of a row. */
+function claimStepNumber(canvas: Canvas, row: number): void {
+  const step = /^\s*\(?(?:\d{1,3}|[A-Z])[.)](?= {2})/u.exec(cellsOf(canvas, row));
+  if (step !== null) canvas.claim(row, 0, step[0].length - 1, 'outside');
 }
 
 const togetherOf = (index: number, count: number): number | null => (count < 2 ? null : index === 0 ? count : 0);
@@ -292,14 +317,15 @@ const isState = ({ lifelines }: Columns, { from, to }: Chunk): boolean =>
 // ------------------------------------------------------------------------------------------------------------ leftovers
 
 /**
- * Reports text that belongs to no arrow. Below the last arrow, text that spans the gutter is prose and not an error.
+ * Reports text that belongs to no arrow. Below the last arrow, prose begins with text that spans the gutter.
  */
 function reportLeftovers(setting: Columns): void {
   const { canvas, reports, gutter, lastArrow } = setting;
+  let isOutside = false;
   for (let row = setting.lifelines[0].head.bottom + 1; row < canvas.height; row++) {
     const chunks = canvas.chunks(row);
     const [from, to] = [chunks[0]?.from ?? 0, chunks.at(-1)?.to ?? 0];
-    const isOutside = row > lastArrow && from < gutter.to && to > gutter.from;
+    isOutside ||= row > lastArrow && from < gutter.to && to > gutter.from;
     for (const chunk of chunks) {
       const text = canvas.text(row, chunk.from, chunk.to);
       if (isOutside) reports.add('ASC141', chunk, `this text is outside the diagram and is not read: ${quoted(text)}`);

@@ -32,12 +32,21 @@ export function buildTree(frames: readonly Frame[], messages: readonly DrawnMess
     fragments.push({ kind: frame.kind, at: reports.placeOf(frame.top, frame.left), operands });
     open.push({ frame, operands });
   };
+  // An optional message gets an `opt` of its own.
+  const listOf = ({ row, at, isOptional }: DrawnMessage): Item[] => {
+    if (isOptional !== true) return target(row);
+    const own: Item[] = [];
+    target(row).push({ fragment: fragments.length });
+    fragments.push({ kind: 'opt', at, operands: [{ guard: '', at, items: own }] });
+    return own;
+  };
   let next = 0;
   messages.forEach((message, index) => {
     for (let frame = frames[next]; frame !== undefined && frame.top < message.row; frame = frames[++next]) place(frame);
-    if (message.together === null) target(message.row).push({ message: index });
+    if (message.together === null) listOf(message).push({ message: index });
     else if (message.together > 0) {
-      target(message.row).push({ fragment: fragments.length });
+      const list = listOf(message);
+      list.push({ fragment: fragments.length });
       fragments.push(anyOrder(message, index, message.together));
     }
   });

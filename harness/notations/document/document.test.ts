@@ -188,14 +188,19 @@ describe('files of other kinds', () => {
 
   const LADDER = [
     '   Client          Gateway           Orders',
-    '     ---- POST /orders --->',
-    '                           ---- create ---->',
-    '     <------- 201 ---------',
+    '     --------------------->',
+    '                           ---------------->',
+    '     <---------------------',
   ].join('\n');
   const WORDED = '// User -> Gateway: POST /orders\n// Gateway -> Orders: create\n';
   test.each([
-    ['three names and arrows without lifelines', 'd.txt', LADDER, 'lifelines: draw |'],
-    ['names and arrows without lifelines, in a fence', 'd.md', `\`\`\`\n${LADDER}\n\`\`\`\n`, 'lifelines: draw |'],
+    ['three names and arrows without lifelines or labels', 'd.txt', LADDER, 'lifelines: draw |'],
+    [
+      'names and arrows without lifelines or labels, in a fence',
+      'd.md',
+      `\`\`\`\n${LADDER}\n\`\`\`\n`,
+      'lifelines: draw |',
+    ],
     ['arrows written as text', 'd.txt', WORDED, 'A->>B: x'],
     ['prose with a dash', 'd.md', 'Just prose - of some: kind.\n\n---\n\nMore --- prose.\n', 'draw one in'],
   ])('%s gets a hint about what is missing', (_, file, text, part) => {

@@ -94,7 +94,7 @@ function readText(document: Document, { mermaid, ascii }: Dialects): DocumentCon
     ascii === undefined ? [] : drawingsInComments(lines, ascii).map((block) => ({ ...block, read: ascii.readFigures }));
   if (inComments.length > 0) return { diagrams: readAll(inComments, file, []), diagnostics };
   if (ascii?.hasFigure(text) === true) return { ...readFile(ascii.readFigures, document), diagnostics };
-  if (looksLikeSteps(text)) return { ...readFile(readSteps, document), diagnostics };
+  if (isListOfSteps(text, ascii)) return { ...readFile(readSteps, document), diagnostics };
   const kind = mermaid?.otherKindOf(text) ?? null;
   if (kind !== null) return only(noSequence(file, kind));
   // A damaged diagram gets the errors of its dialect, which help more than "no diagram".
@@ -102,6 +102,12 @@ function readText(document: Document, { mermaid, ascii }: Dialects): DocumentCon
     return readFile(ascii.readFigures, document);
   return { diagrams: [], diagnostics: [noDiagram(text, file), ...diagnostics] };
 }
+
+const NUMBERED_ARROW = /^[ \t]*\d+[.)] .*(?:[-─]{3}>|<[-─]{3})/mu;
+
+/** Numbered arrows below a row of names are a text diagram, even if it has errors. */
+const isListOfSteps = (text: string, ascii: Dialects['ascii']): boolean =>
+  looksLikeSteps(text) && !(NUMBERED_ARROW.test(text) && ascii?.seemsDrawn(text) === true);
 
 function readPage(
   document: Document,

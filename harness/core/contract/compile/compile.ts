@@ -25,6 +25,7 @@ import { withEntries } from './entries.ts';
 import { compileExceptions } from './exceptions.ts';
 import { entryStatusOf, instanceKey } from './instances.ts';
 import { lifetimesOf } from './lifetimes.ts';
+import { withDrawnSpellings } from './drawn-spellings.ts';
 import { draftMessages, replacedArrows, withKeys } from './messages.ts';
 import { notesOf } from './notes.ts';
 import { outdatedEntries } from './outdated-entries.ts';
@@ -103,7 +104,7 @@ function warnOfNoMessages({ diagram, plans, findings }: Sources): void {
 
 function compileSources(sources: Sources, binding: Binding | null, options: CompileOptions): Contract {
   const { diagram, content, findings, drawing, choices, steps, lifelines, parameters, plans } = sources;
-  const drafts = draftMessages(sources);
+  const drafts = withDrawnSpellings(draftMessages(sources), sources);
   const instance = instanceKey(binding, parameters, findings);
   const messages = withKeys(drafts, instance.key.at(-1), sources);
   const drawnTerm = termOf(messages, instance.key.at(-1), sources);

@@ -8,14 +8,14 @@ test('participant names are compared without case, spaces or separators', () => 
 });
 
 test('labels are compared without case and by words', () => {
-  expect(foldLabel('  Get Pod\tdetails   (GET /x) ')).toBe('get pod details (get /x)');
+  expect(foldLabel('  Get Pod\tdetails   (GET /x) ')).toBe('get pod details(get /x)');
 });
 
 test.each(['<br>', '<br/>', '<BR />', '<br  />'])('a line break, %s, counts as a space', (end) => {
   expect(foldLabel(`Get${end}Pod`)).toBe('get pod');
   expect(foldName(`API${end}Server`)).toBe('apiserver');
   expect(quoted(`Get${end}Pod`)).toBe('"Get Pod"');
-  expect(foldLabel('a <b> c')).toBe('a <b> c');
+  expect(foldLabel('a <b> c')).toBe('a<b>c');
 });
 
 test.each([

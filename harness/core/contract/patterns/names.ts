@@ -22,11 +22,14 @@ const NAMES_CACHED_MAX = 1_000;
 
 /** Normalizes a label for comparison, ignoring case and differences in whitespace. */
 export const foldLabel = (label: string): string =>
-  onOneLine(label.normalize('NFKC'))
-    .replace(/[\u200b\u2060\u00ad]/gu, '')
+  withoutSpacing(onOneLine(label.normalize('NFKC')).replace(/[\u200b\u2060\u00ad]/gu, '')).toLowerCase();
+
+/** Leaves one space between words, and none around brackets and separators: `load (a, b)` gives `load(a,b)`. */
+export const withoutSpacing = (text: string): string =>
+  text
     .trim()
     .replace(/\s+/gu, ' ')
-    .toLowerCase();
+    .replace(/ ?([()[\]<>,;:=&+]) ?/gu, '$1');
 
 const WORD = /[\p{L}\p{N}_]/u;
 
