@@ -23,6 +23,7 @@ import { Warnings } from './checker/summary/counted.ts';
 import { withExpressionErrors } from './checker/summary/expression-errors.ts';
 import type { Findings } from './checker/summary/findings.ts';
 import { withRelayHops } from './checker/summary/relay-hops.ts';
+import { withUnmatchedEvents } from './unmatched-events.ts';
 
 /** Checks a trace that is in memory. Whatever the source, the same monitor decides. */
 export function checkTrace(contract: Contract, trace: Trace, source: Source, options: CheckOptions): SpecVerdict {
@@ -31,7 +32,7 @@ export function checkTrace(contract: Contract, trace: Trace, source: Source, opt
   // 2. The monitor says of each run whether it follows the contract.
   const findings = monitorRuns(found, trace, options);
   // 3. The worst run decides the outcome. Anything that was skipped or guessed becomes a note.
-  return withRelayHops(contract, trace, assemble(findings));
+  return withRelayHops(contract, trace, withUnmatchedEvents(assemble(findings), findings, options));
 }
 
 /** The first step. Plain events do not say which of them are replies, so the diagram does. */

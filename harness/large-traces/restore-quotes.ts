@@ -2,7 +2,7 @@ import type { IndexedTrace } from './indexing/index.ts';
 import type { InstanceVerdict, QuotedEvent } from '../core/verdict/index.ts';
 import { groupBy } from '../core/base/collections/index.ts';
 
-/** An index keeps only the attributes that contracts read. This reads the others back into the events that verdicts quote. */
+/** An index keeps only the attributes that contracts read. This reads the others, and the column, back into the events that verdicts quote. */
 export async function restoreQuotes(
   instances: readonly InstanceVerdict[],
   { reread, hasOneEventPerLine }: IndexedTrace,
@@ -11,10 +11,11 @@ export async function restoreQuotes(
     hasOneEventPerLine ? line : `${source} ${line} ${seq}`,
   );
   if (byPlace.size === 0) return;
-  await reread(new Set([...byPlace.values()].map(([quote]) => quote?.line ?? 0)), ({ source, line, event }) => {
+  await reread(new Set([...byPlace.values()].map(([quote]) => quote?.line ?? 0)), ({ source, line, column, event }) => {
     const { seq, from, to, label, attributes } = event;
     for (const quote of byPlace.get(hasOneEventPerLine ? line : `${source} ${line} ${seq}`) ?? []) {
       if (quote.from !== from || quote.to !== to || quote.label !== label) continue;
+      if (column !== undefined) Object.assign(quote, { column });
       if (attributes === undefined) Reflect.deleteProperty(quote, 'attributes');
       else Object.assign(quote, { attributes });
     }

@@ -1,4 +1,5 @@
 import { counted, ellipsized } from '../core/base/text/index.ts';
+import { eventPlace } from '../core/trace/index.ts';
 import type { Alignment, AlignmentEdit, ArrowVerdict, QuotedEvent, SpecVerdict } from '../core/verdict/index.ts';
 import { arrowName } from './summary.ts';
 
@@ -52,17 +53,17 @@ function sentenceOf(arrows: readonly ArrowVerdict[], move: Move): string {
       return `${arrow} is missing ${whereTo(move.before)}`;
     case 'move':
       // One line of an OTLP file holds many events.
-      if (move.before !== null && placeOf(move.before) === placeOf(move.event))
-        return `${arrow} belongs before "${move.before.label}" from ${move.before.from} (${placeOf(move.before)})`;
-      return `${arrow} belongs ${whereTo(move.before)}, not at ${placeOf(move.event)}`;
+      if (move.before !== null && eventPlace(move.before) === eventPlace(move.event))
+        return `${arrow} belongs before "${move.before.label}" from ${move.before.from} (${eventPlace(move.before)})`;
+      return `${arrow} belongs ${whereTo(move.before)}, not at ${eventPlace(move.event)}`;
     case 'skip':
-      return `${placeOf(move.event)}, ${arrow}, is extra`;
+      return `${eventPlace(move.event)}, ${arrow}, is extra`;
     case 'status':
-      return `${placeOf(move.event)}, ${arrow}, has ${statusName(move.event)} that the diagram does not allow`;
+      return `${eventPlace(move.event)}, ${arrow}, has ${statusName(move.event)} that the diagram does not allow`;
     case 'guard':
-      return `${placeOf(move.event)}, ${arrow}, enters a branch whose guard is false`;
+      return `${eventPlace(move.event)}, ${arrow}, enters a branch whose guard is false`;
     case 'received':
-      return `${placeOf(move.event)}, ${arrow}, was received, though it must be lost`;
+      return `${eventPlace(move.event)}, ${arrow}, was received, though it must be lost`;
   }
 }
 
@@ -74,6 +75,5 @@ function nameOf(arrow: ArrowVerdict | undefined): string {
 
 const statusName = ({ status }: QuotedEvent): string => (status === undefined ? 'a status' : `status ${status}`);
 
-const placeOf = ({ source, line }: QuotedEvent): string => `${source}:${line}`;
-
-const whereTo = (before: QuotedEvent | null): string => (before === null ? 'at the end' : `before ${placeOf(before)}`);
+const whereTo = (before: QuotedEvent | null): string =>
+  before === null ? 'at the end' : `before ${eventPlace(before)}`;

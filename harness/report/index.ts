@@ -1,4 +1,5 @@
 export type {
+  ExploredDiagram,
   GridCell,
   ProposedUpdate,
   Reporter,

@@ -19,6 +19,7 @@ function maskSecrets(input: ReportInput): ReportInput {
     ...input,
     run: maskData(input.run),
     ...(input.scenario && { scenario: maskData(input.scenario) }),
+    ...(input.grids && { grids: maskData(input.grids) }),
     errors: maskData(input.errors ?? []),
     updates: maskData(input.updates ?? []),
     ...maskData({ diagrams: input.diagrams }),
@@ -32,14 +33,19 @@ const masked =
   (input: ReportInput) =>
     render(maskSecrets(withoutTimelines(input)));
 
-/** Only the HTML report shows timelines, and only the lock has the paths of the tests. */
+/** Only the HTML report shows timelines, unmatched events and grids, and only the lock has the paths of the tests. */
 function withoutTimelines(input: ReportInput): ReportInput {
   const strip = (instance: InstanceVerdict): InstanceVerdict => {
     const { timeline, ...rest } = instance;
     return timeline === undefined ? instance : rest;
   };
-  const specs = input.run.specs.map((spec) => ({ ...spec, paths: undefined, instances: spec.instances.map(strip) }));
-  return { ...input, run: { ...input.run, specs } };
+  const specs = input.run.specs.map((spec) => ({
+    ...spec,
+    paths: undefined,
+    unmatchedEvents: undefined,
+    instances: spec.instances.map(strip),
+  }));
+  return { ...input, grids: [], run: { ...input.run, specs } };
 }
 
 /** All report formats. Each masks secrets unless `showSecrets` is set. */

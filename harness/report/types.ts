@@ -168,7 +168,13 @@ export interface SummaryPage {
   readonly failure?: Pick<ReportInput, 'run' | 'scenario'>;
   /** `href` is a relative URL. */
   readonly link?: { readonly text: string; readonly href: string };
+  readonly diagrams?: readonly ExploredDiagram[];
   readonly tables: readonly SummaryTable[];
+}
+
+/** A diagram whose arrows count their instances in many traces. */
+export interface ExploredDiagram extends Pick<SpecVerdict, 'spec' | 'arrows'> {
+  readonly diagram: Diagram;
 }
 
 /** A collapsible table. A heading that starts with `#` marks a column of numbers. */

@@ -6,6 +6,7 @@ import { assemble } from '../../core/checker/summary/assemble.ts';
 import { findingsWithRepeats, splitterOf, ContractChecker, eventsOfNewShapes } from '../../large-traces/index.ts';
 import { check } from './check.ts';
 import { monitorRuns } from '../../core/check.ts';
+import { withUnmatchedEvents } from '../../core/unmatched-events.ts';
 import type { PartitionOptions } from '../../core/checker/in-memory/options.ts';
 
 /**
@@ -19,6 +20,7 @@ export function checkSeveral(contracts: readonly Contract[], trace: Trace, optio
     const checker = new ContractChecker(contract, options);
     checker.plan = planCheck(contract, { ...trace, events: eventsOfNewShapes(contract, batch, new Set()) });
     const routed = checker.createRouter(trace).route(batch.traces, []);
-    return assemble(findingsWithRepeats(monitorRuns(runsOfAdapted(routed.prepared), trace, options), routed));
+    const findings = findingsWithRepeats(monitorRuns(runsOfAdapted(routed.prepared), trace, options), routed);
+    return withUnmatchedEvents(assemble(findings), findings, options);
   });
 }

@@ -5,6 +5,7 @@ import { matchEvents } from './event-arrows.ts';
 import { assemble } from '../../core/checker/summary/assemble.ts';
 import { withRelayHops } from '../../core/checker/summary/relay-hops.ts';
 import { isUndrawnWrite } from '../../core/checker/summary/undrawn-writes.ts';
+import { withUnmatchedEvents } from '../../core/unmatched-events.ts';
 import { findingsOf } from './check.ts';
 import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
 
@@ -34,6 +35,7 @@ export function checkTogether(
   return contracts.map((contract) => {
     const findings = findingsOf(contract, traceOf(contract), options);
     const unmatched = findings.unmatched.filter((sourced) => !drawn.has(placeOf(sourced)));
-    return withRelayHops(contract, trace, assemble({ ...findings, unmatched }, { knownMissing }));
+    const own = { ...findings, unmatched };
+    return withRelayHops(contract, trace, withUnmatchedEvents(assemble(own, { knownMissing }), own, options));
   });
 }

@@ -57,7 +57,7 @@ export function createTraceReader(source: string, options: TraceReadOptions = {}
   const taker = new RecordTaker(
     findings,
     { ...options, eventsMax, lineCharsMax },
-    { take: (event, line) => void events.push({ event, source, line }) },
+    { take: (event, place) => void events.push({ event, source, ...place }) },
   );
   const reader = createRecordReader(taker, findings, { ...options, lineCharsMax });
   return {

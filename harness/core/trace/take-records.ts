@@ -7,7 +7,7 @@ import type { Marker, ParsedRecord } from './parse-record.ts';
 import { placeOfField, splitFinding } from './record-findings.ts';
 import type { Piece, TraceRecord } from './records.ts';
 import { suspectedUnit, TIME_UNIT_NAMES, type TimeUnit } from './time-units.ts';
-import type { TraceEvent } from './types.ts';
+import type { SourcedEvent, TraceEvent } from './types.ts';
 
 /** How the records of a native trace are interpreted. */
 export interface RecordOptions {
@@ -33,7 +33,7 @@ const INEXACT_MAX = 100;
 const NAME_SHOWN = 60;
 
 export interface EventSink {
-  readonly take: (event: TraceEvent, line: number) => void;
+  readonly take: (event: TraceEvent, place: Pick<SourcedEvent, 'line' | 'column'>) => void;
 }
 
 /**
@@ -50,6 +50,7 @@ export class RecordTaker {
   losses: readonly string[] = [];
   readonly mistyped = new MistypedFields();
   #toldAfterEnd = false;
+  #latestLine = 0;
   /** Whether the first event had a `seq`. All others must do the same. */
   #hasSeq = true;
   #checksTimeUnit: boolean;
@@ -147,7 +148,9 @@ export class RecordTaker {
     if (hasInexactAttribute(event)) this.#tellInexact(event, record);
     this.#checkTimeUnit('time', event.time, record);
     this.#checkTimeUnit('receivedTime', event.receivedTime, record);
-    this.#sink.take(event, record.line);
+    const { line, column } = record;
+    this.#sink.take(event, line === this.#latestLine ? { line, column } : { line });
+    this.#latestLine = line;
   }
 
   #checkTimeUnit(field: string, time: number | undefined, record: TraceRecord): void {

@@ -160,8 +160,8 @@ function beginPass({ name }: Pick<ByteSource, 'name'>, options: IndexOptions, ta
     findings,
     { lineCharsMax: LINE_CHARS_MAX, ...options },
     {
-      take: (event, line) => {
-        take({ event, source: name, line });
+      take: (event, place) => {
+        take({ event, source: name, ...place });
       },
     },
   );

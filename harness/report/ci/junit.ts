@@ -1,4 +1,5 @@
 import { counted, firstOf } from '../../core/base/text/index.ts';
+import { eventPlace } from '../../core/trace/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../core/verdict/index.ts';
 import { alignmentWords, type AlignmentWords } from '../alignment-words.ts';
 import { causeLine, causesOf, type Cause } from '../causes.ts';
@@ -174,7 +175,7 @@ function bodyOf(spec: SpecVerdict, { violations, expected, alignment, codeSites 
       `${isUnawaited === true ? 'not awaited' : kind}: ${shortened(text)}`,
       ...(event === null
         ? []
-        : [`event:    ${event.source}:${event.line} ${event.from} -> ${event.to}: ${shortened(event.label)}`]),
+        : [`event:    ${eventPlace(event)} ${event.from} -> ${event.to}: ${shortened(event.label)}`]),
       ...(enabled.length === 0 ? [] : [`expected: ${places(enabled)}`]),
     ].join('\n'),
   );

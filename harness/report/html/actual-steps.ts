@@ -1,3 +1,4 @@
+import { groupBy } from '../../core/base/collections/index.ts';
 import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../core/verdict/index.ts';
 import { movesOf, type Move } from '../alignment-words.ts';
 import { shortened } from '../long-text.ts';
@@ -9,6 +10,7 @@ import type { SpecView } from './spec-view.ts';
 type DrawnSpec = Pick<SpecView, 'spec' | 'diagram' | 'messages'>;
 
 const ATTRIBUTES_MAX = 64;
+const UNMATCHED: Mark = { tone: 'info', text: 'unmatched' };
 
 const EDIT_WORDS: Readonly<Record<Move['kind'], string>> = {
   missing: 'missing',
@@ -23,13 +25,17 @@ const EDIT_WORDS: Readonly<Record<Move['kind'], string>> = {
 export function actualSteps(
   view: DrawnSpec,
   instance: InstanceVerdict,
-  { hasAttributes }: { readonly hasAttributes: boolean },
+  { hasAttributes, unmatched = [] }: { readonly hasAttributes: boolean; readonly unmatched?: readonly QuotedEvent[] },
 ): readonly Step[] {
   const rows = instance.timeline ?? instance.excerpt;
   if (rows.length === 0) return [];
   const moves = instance.alignment?.kind === 'found' ? movesOf(instance.alignment.edits) : missingMoves(instance, rows);
   const endsOf = participantFinder(view, rows);
-  const timesOf = timeFinder(rows.flatMap(({ hops = [], event }) => [...hops, event]));
+  const timesOf = timeFinder([...rows.flatMap(({ hops = [], event }) => [...hops, event]), ...unmatched]);
+  const plainStep = stepMaker({ endsOf, timesOf, hasAttributes });
+  const unmatchedByNextRow = groupBy(unmatched, ({ seq }) => rows.find(({ event }) => event.seq > seq));
+  const unmatchedBefore = (row: Excerpt | undefined): Step[] =>
+    (unmatchedByNextRow.get(row) ?? []).map((event) => ({ ...plainStep(rowOf(event, rows)), mark: UNMATCHED }));
   const placeholdersBefore = (event: QuotedEvent | null): Step[] =>
     moves.flatMap((move) =>
       'before' in move && isSameEvent(move.before, event)
@@ -41,23 +47,60 @@ export function actualSteps(
     const { event } = row;
     const move = moves.find((one) => 'event' in one && isSameEvent(one.event, event));
     return {
-      ...endsOf(row),
-      ...timesOf(event),
-      kind: event.kind,
+      ...plainStep(row),
       arrow: row.arrow ?? move?.arrow ?? null,
       mark: answerMark(row, instance) ?? markOf(row, move, instance),
-      source: event.source,
-      line: event.line,
-      label: labelWithStatus(event),
-      attributes: hasAttributes ? attributesOf(event) : [],
     };
   };
   const steps = rows.flatMap((row): Step[] => {
     const { event } = row;
     const hops = (row.hops ?? []).map((hop) => ({ ...stepOf({ ...row, event: hop }), mark: null }));
-    return [...placeholdersBefore(event), ...hops, stepOf(row)];
+    return [...placeholdersBefore(event), ...unmatchedBefore(row), ...hops, stepOf(row)];
   });
-  return [...steps, ...placeholdersBefore(null)];
+  return [...steps, ...placeholdersBefore(null), ...unmatchedBefore(undefined)];
+}
+
+/** Unmatched events alone, for a diagram that has no run. */
+export function unmatchedSteps(view: DrawnSpec, events: readonly QuotedEvent[]): readonly Step[] {
+  const plainStep = stepMaker({
+    endsOf: participantFinder(view, []),
+    timesOf: timeFinder(events),
+    hasAttributes: true,
+  });
+  return events.map((event) => ({ ...plainStep(rowOf(event, [])), mark: UNMATCHED }));
+}
+
+/** The row of an unmatched event. The run's `rows` show which of its ends are members. */
+function rowOf(event: QuotedEvent, rows: readonly Excerpt[]): Excerpt {
+  const names = new Set(rows.flatMap(({ members = {} }) => Object.values(members)));
+  const { from, to } = event;
+  const members = { ...(names.has(from) && { from }), ...(names.has(to) && { to }) };
+  return { event, arrow: null, violating: false, members };
+}
+
+interface StepParts {
+  readonly endsOf: ReturnType<typeof participantFinder>;
+  readonly timesOf: ReturnType<typeof timeFinder>;
+  readonly hasAttributes: boolean;
+}
+
+function stepMaker({ endsOf, timesOf, hasAttributes }: StepParts): (row: Excerpt) => Omit<Step, 'mark'> {
+  return (row) => {
+    const { event, arrow } = row;
+    const { kind, source, line, column } = event;
+    const attributes = hasAttributes ? attributesOf(event) : [];
+    return {
+      ...endsOf(row),
+      ...timesOf(event),
+      kind,
+      arrow,
+      source,
+      line,
+      column,
+      label: labelWithStatus(event),
+      attributes,
+    };
+  };
 }
 
 /** One line of an OTLP file holds many events, so the location alone does not identify one. */

@@ -2,10 +2,11 @@ import { firstOf } from '../../core/base/text/index.ts';
 import { type InstanceVerdict, type SpecVerdict } from '../../core/verdict/index.ts';
 import { alignmentWords } from '../alignment-words.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
-import { arrowName, placeName, siteText, violationWords } from '../summary.ts';
-import { actualSteps } from './actual-steps.ts';
+import { arrowName, placeName, siteText, unmatchedTraffic, violationWords } from '../summary.ts';
+import { actualSteps, unmatchedSteps } from './actual-steps.ts';
 import type { Detail, Fact } from './model.ts';
 import type { SpecView } from './spec-view.ts';
+import { UNMATCHED_DRAWN_MAX, unmatchedOf } from './unmatched-rows.ts';
 import { violationSource } from './violation-source.ts';
 
 const LISTED_MAX = 10;
@@ -21,7 +22,11 @@ export function detailOf(
   { isBrief }: { readonly isBrief: boolean },
 ): Detail {
   const rows = instance.timeline ?? instance.excerpt;
-  const steps = actualSteps(view, instance, { hasAttributes: !isBrief });
+  const unmatched = unmatchedOf(view.spec, instance);
+  const steps = actualSteps(view, instance, {
+    hasAttributes: !isBrief,
+    unmatched: unmatched.slice(0, UNMATCHED_DRAWN_MAX),
+  });
   const explanation = explain(view.spec, instance);
   const isPartial = rows.length > 0 && (instance.timeline === undefined || rows.length < instance.events);
   return {
@@ -32,8 +37,30 @@ export function detailOf(
     explanation: [
       ...(isBrief ? [...explanation.slice(0, 1), briefNote(view.noun)] : explanation),
       ...(isPartial ? [['Note', `The events shown are an excerpt of this ${view.noun}.`] as const] : []),
+      ...undrawnNote(unmatched.length),
+      ...trafficNote(view.spec, instance),
     ],
   };
+}
+
+/** What happened between the participants of a diagram that has no run. Undefined if nothing did. */
+export function detailWithoutRun(view: SpecView): Detail | undefined {
+  const { instances, unmatchedEvents } = view.spec;
+  if (instances.length > 0 || unmatchedEvents === undefined) return undefined;
+  const steps = unmatchedSteps(view, unmatchedEvents.slice(0, UNMATCHED_DRAWN_MAX));
+  return { traceId: '', steps, source: undefined, marks: [], explanation: undrawnNote(unmatchedEvents.length) };
+}
+
+const undrawnNote = (unmatched: number): readonly Fact[] =>
+  unmatched > UNMATCHED_DRAWN_MAX
+    ? [['Note', `Only ${UNMATCHED_DRAWN_MAX} of ${unmatched} unmatched events are drawn.`]]
+    : [];
+
+/** A large trace keeps only the counts of its unmatched events. One of them may be the message that seems missing. */
+function trafficNote(spec: SpecVerdict, { violations }: InstanceVerdict): readonly Fact[] {
+  if (spec.unmatchedEvents !== undefined || !violations.some(({ kind }) => kind === 'missing')) return [];
+  const rows = unmatchedTraffic(spec).map(({ events, from, to, label }) => `${events} × ${from} → ${to}: ${label}`);
+  return facts('Unmatched in the whole trace', rows);
 }
 
 /** Empty for recorded calls, which no trace viewer has. */

@@ -10,7 +10,9 @@ import type { Detail, PageInstance, PageSpec, Step } from './model.ts';
 const NOWHERE = { line: 0, column: 0 };
 
 /** The events of an instance as a sequence diagram, on the same lifelines as the author's. */
-export function actualDiagram(spec: PageSpec, detail: Detail | undefined): Markup {
+export function actualDiagram(spec: PageSpec, instance: PageInstance | undefined, detail: Detail | undefined): Markup {
+  if (instance === undefined && detail === undefined)
+    return html`<p class="empty">No ${spec.noun} of this diagram is listed.</p>`;
   if (detail === undefined || detail.steps.length === 0)
     return html`<p class="empty">
       The report does not include the events of this ${spec.noun}. To see them, run "asdrawn check" with --html on a
@@ -71,6 +73,10 @@ export const messageOf = ({ from, to, label, kind }: Pick<Step, 'from' | 'to' | 
   at: NOWHERE,
 });
 
+/** Where the event of a step was read. Empty for a missing message. */
+export const stepPlace = ({ source, line, column }: Step): string =>
+  source === null ? '' : [source, line, column ?? []].flat().join(':');
+
 export const timeText = (ms: number | null): string => (ms === null ? '' : milliseconds(ms));
 
 /** Names a step: `Orders → Postgres: UPDATE orders`. */
@@ -102,7 +108,7 @@ export function instanceDetails(spec: PageSpec, detail: Detail | undefined): Mar
           <button class="link" data-step="${index}">${stepName(spec, step)}</button>
           <span class="tone">${step.mark?.text ?? ''}</span>
         </td>
-        <td class="mono muted">${step.source === null ? '' : `${step.source}:${step.line}`}</td>
+        <td class="mono muted">${stepPlace(step)}</td>
         ${isTimed ? timeCells(step, totalMs) : NOTHING}
       </tr>`,
   );

@@ -1,7 +1,7 @@
 import type { ParticipantKind } from '../../core/diagram/index.ts';
 import type { Outcome } from '../../core/verdict/index.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
-import type { SourceExcerpt } from '../types.ts';
+import type { RunResult, SourceExcerpt } from '../types.ts';
 
 /** The data embedded in the page, from which its script draws the selected instance. */
 export interface PageData {
@@ -25,14 +25,37 @@ export interface PageSpec {
   readonly arrows: readonly { readonly name: string; readonly facts: readonly Fact[] }[];
   readonly causes: readonly string[];
   readonly instances: readonly PageInstance[];
+  /** Without any instance: the events between its participants. */
+  readonly unmatched: PackedDetail | undefined;
+  /** One for each square of the grid. */
+  readonly scenarios: readonly PageScenario[];
 }
+
+/** What a square of the grid opens. */
+export interface PageScenario {
+  readonly name: string;
+  readonly result: RunResult;
+  readonly replay: PackedText;
+  readonly notes: PackedText;
+  /** Includes the runs that `instances` has no space for. */
+  readonly runCount: number;
+  readonly instances: PageInstance[];
+  /** Without any instance: the events between the diagram's participants. */
+  readonly unmatched: PackedDetail | undefined;
+}
+
+/** The words of a text, as indexes into `Tables.labels`. The commands of a grid differ in only a few words. */
+export type PackedText = readonly number[];
+
+export const unpackText = (words: PackedText, { labels }: Tables): string =>
+  words.map((word) => entry(labels, word)).join(' ');
 
 export type Fact = readonly [name: string, value: string];
 
 export interface PageInstance {
   readonly name: string;
   readonly outcome: Outcome;
-  /** An index into `PageSpec.causes`; -1 if the instance conforms. */
+  /** An index into `PageSpec.causes`; -1 if the instance conforms, or belongs to a square of the grid. */
   readonly cause: number;
   /** Absent if the report had reached its size limit. */
   detail?: PackedDetail;
@@ -76,6 +99,7 @@ export interface StepShape {
 export interface Step extends StepShape {
   readonly label: string;
   readonly line: number;
+  readonly column?: number | undefined;
   /** Measured from the earliest event of the instance. */
   readonly startMs: number | null;
   /** Until the reply of a call; otherwise until the receipt. */
@@ -95,7 +119,7 @@ export interface Tables {
 export type PackedStep = readonly [
   shape: number,
   label: number,
-  line: number,
+  place: number | readonly [line: number, column: number],
   startMs: number | null,
   durationMs: number | null,
   ...attributes: number[],
@@ -112,10 +136,10 @@ export function unpackDetail([traceId, steps, marks, explanation, source]: Packe
   const factsAt = (indexes: readonly number[]): Fact[] => indexes.map((index) => entry(tables.facts, index));
   return {
     traceId,
-    steps: steps.map(([shape, label, line, startMs, durationMs, ...attributes]) => ({
+    steps: steps.map(([shape, label, place, startMs, durationMs, ...attributes]) => ({
       ...entry(tables.shapes, shape),
       label: entry(tables.labels, label),
-      line,
+      ...(typeof place === 'number' ? { line: place } : { line: place[0], column: place[1] }),
       startMs,
       durationMs,
       attributes: factsAt(attributes),

@@ -3,17 +3,10 @@ import { IN_NO_RUN, type ArrowVerdict, type InstanceVerdict } from '../../core/v
 import { shortened } from '../long-text.ts';
 import { ARROW_MEANING, arrowName, instanceName, latencyText } from '../summary.ts';
 import { withUniqueNames } from '../unique-names.ts';
-import { detailOf } from './instance-detail.ts';
-import type {
-  Detail,
-  Fact,
-  PackedDetail,
-  PageData,
-  PageInstance,
-  PageSpec,
-  StepShape,
-  ViolationSource,
-} from './model.ts';
+import { detailOf, detailWithoutRun } from './instance-detail.ts';
+import type { Fact, PageData, PageInstance, PageSpec } from './model.ts';
+import { clip, NAME_LENGTH_MAX, Packer } from './packer.ts';
+import { packScenarios } from './scenario-data.ts';
 import type { SpecView } from './spec-view.ts';
 
 /**
@@ -23,8 +16,6 @@ import type { SpecView } from './spec-view.ts';
 const LIST_BYTES_MAX = 2_000_000;
 const ATTRIBUTES_BYTES_MAX = 3_000_000;
 const DATA_BYTES_MAX = 9_000_000;
-const VALUE_LENGTH_MAX = 2_000;
-const NAME_LENGTH_MAX = 200;
 
 interface Entry {
   readonly view: SpecView;
@@ -48,21 +39,13 @@ export function pageDataOf(views: readonly SpecView[], traceUrl: string | undefi
     if (packer.bytes > DATA_BYTES_MAX) break;
     instance.detail = packer.pack(detailOf(view, verdict, { isBrief: packer.bytes > ATTRIBUTES_BYTES_MAX }));
   }
-  const specs = views.map((view, index) =>
-    pageSpecOf(
-      view,
-      (entries[index] ?? []).filter((entry) => listed.has(entry)).map(({ instance }) => instance),
-    ),
-  );
+  const specs = packScenarios(views, packer).map(({ view, scenarios }, index) => {
+    const instances = (entries[index] ?? []).filter((entry) => listed.has(entry)).map(({ instance }) => instance);
+    const unmatched = packer.bytes > DATA_BYTES_MAX ? undefined : detailWithoutRun(view);
+    return pageSpecOf(view, { instances, scenarios, unmatched: unmatched && packer.pack(unmatched) });
+  });
   return { specs: withUniqueNames(specs), tables: packer.tables, traceUrl: traceUrl ?? null };
 }
-
-/** JSON that is safe inside a script element, and has no characters that a terminal would interpret. */
-export const embeddedJson = (value: unknown): string =>
-  JSON.stringify(value).replace(
-    /[<>&\u007f-\u009f\u2028-\u202e\u2066-\u2069]/g,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
 
 const CONFORMING_EXAMPLES = 20;
 
@@ -86,7 +69,7 @@ function entriesOf(view: SpecView): readonly Entry[] {
   }));
 }
 
-const pageSpecOf = (view: SpecView, instances: readonly PageInstance[]): PageSpec => ({
+const pageSpecOf = (view: SpecView, runs: Pick<PageSpec, 'instances' | 'scenarios' | 'unmatched'>): PageSpec => ({
   id: view.id,
   address: view.address,
   noun: view.noun,
@@ -96,10 +79,8 @@ const pageSpecOf = (view: SpecView, instances: readonly PageInstance[]): PageSpe
   participants: (view.diagram?.participants ?? []).map(({ id, label, kind }) => ({ id, label: clip(label), kind })),
   arrows: view.spec.arrows.map((arrow) => ({ name: clip(arrowName(arrow)), facts: arrowFacts(view, arrow) })),
   causes: view.causes.map(({ title }) => clip(title)),
-  instances,
+  ...runs,
 });
-
-const clip = (text: string): string => shortened(text, VALUE_LENGTH_MAX);
 
 function arrowFacts({ noun, failuresByArrow }: SpecView, arrow: ArrowVerdict): readonly Fact[] {
   const failures = arrow.status === 'violates' ? ` in ${counted(failuresByArrow[arrow.index] ?? 0, noun)}` : '';
@@ -110,63 +91,4 @@ function arrowFacts({ noun, failuresByArrow }: SpecView, arrow: ArrowVerdict): r
     ['Matched', `${counted(arrow.events, 'event')} in ${counted(arrow.instances, noun)}`],
     ...latencyText(arrow).map((text): Fact => ['Latency', text]),
   ];
-}
-
-/** Interns repeated values, and tracks the size of the resulting JSON. */
-class Packer {
-  bytes = 0;
-  readonly tables: {
-    shapes: StepShape[];
-    labels: string[];
-    facts: Fact[];
-    marks: Detail['marks'][];
-    sources: ViolationSource[];
-  } = {
-    shapes: [],
-    labels: [],
-    facts: [],
-    marks: [],
-    sources: [],
-  };
-  /** The tables hold values of different JSON shapes, so they can share one index. */
-  readonly #indexes = new Map<string, number>();
-  readonly #encoder = new TextEncoder();
-
-  pack({ traceId, steps, marks, explanation, source }: Detail): PackedDetail {
-    const { tables } = this;
-    const fact = ([name, value]: Fact): number => this.#intern<Fact>(tables.facts, [clip(name), clip(value)]);
-    const detail: PackedDetail = [
-      clip(traceId),
-      steps.map(({ label, line, startMs, durationMs, attributes, ...shape }) => [
-        this.#intern(tables.shapes, shape),
-        this.#intern(tables.labels, clip(label)),
-        line,
-        startMs,
-        durationMs,
-        ...attributes.map(fact),
-      ]),
-      this.#intern(tables.marks, marks),
-      explanation.map(fact),
-      ...this.#packSource(source),
-    ];
-    this.count({ detail });
-    return detail;
-  }
-
-  #packSource(source: Detail['source']): [] | [number] {
-    return source === undefined ? [] : [this.#intern(this.tables.sources, source)];
-  }
-
-  count(value: unknown): void {
-    this.bytes += this.#encoder.encode(embeddedJson(value)).length + 1;
-  }
-
-  #intern<T>(table: T[], value: T): number {
-    const key = JSON.stringify(value);
-    const known = this.#indexes.get(key);
-    if (known !== undefined) return known;
-    this.#indexes.set(key, table.length);
-    this.count(value);
-    return table.push(value) - 1;
-  }
 }

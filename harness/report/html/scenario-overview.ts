@@ -28,6 +28,6 @@ export function fuzzedCard({ fuzzed }: ScenarioView): Markup {
   );
   if (rows.length === 0) return NOTHING;
   return html`<div class="card">
-    ${tableSection({ title: 'Random scenarios', note: String(rows.length) }, ['#Run', 'Steps'], rows)}
+    ${tableSection({ title: 'Random scenarios', note: String(rows.length) }, ['#Scenario', 'Steps'], rows)}
   </div>`;
 }

@@ -107,7 +107,7 @@ function evidence(events: readonly QuotedEvent[]): Markup {
   const rows = events.map(
     (event, index) =>
       html`<tr class="${index === events.length - 1 ? 'decisive' : ''}">
-        <td class="number" title="${event.source}">${event.line}</td>
+        <td class="number" title="${event.source}">${[event.line, event.column ?? []].flat().join(':')}</td>
         <td>${event.from} → ${event.to}</td>
         <td class="long mono">${labelWithStatus(event)}</td>
       </tr>`,

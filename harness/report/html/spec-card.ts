@@ -34,10 +34,12 @@ import { arrowClass } from './thumbnail.ts';
 export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: PageData): Markup {
   const { spec, id, noun } = view;
   const [instance] = page.instances;
-  const detail = instance?.detail && unpackDetail(instance.detail, tables);
+  const packed = instance?.detail ?? page.unmatched;
+  const detail = packed && unpackDetail(packed, tables);
   const marks = new Map(detail?.marks);
   return html`<section class="card" id="${id}">
     ${cardHeader(view, traceLink(traceUrl, detail))}
+    <div data-slot="scenario"></div>
     <div class="compare with-lines">
       <div data-slot="source">${violationLines(detail?.source)}</div>
       <figure>
@@ -45,12 +47,8 @@ export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: P
         <div class="pane" data-slot="expected" tabindex="0">${expectedDiagram(view, marks)}</div>
       </figure>
       <figure>
-        <figcaption>
-          <b>What actually happened</b> ${instance === undefined ? NOTHING : picker(instance.name, noun)}
-        </figcaption>
-        <div class="pane" data-slot="actual" tabindex="0">
-          ${instance === undefined ? html`<p class="empty">No ${noun} of this diagram is listed.</p>` : actualDiagram(page, detail)}
-        </div>
+        <figcaption><b>What actually happened</b> ${picker(instance?.name ?? '', noun)}</figcaption>
+        <div class="pane" data-slot="actual" tabindex="0">${actualDiagram(page, instance, detail)}</div>
       </figure>
     </div>
     ${legend(view)}${runGrid(view.grid)}${changeSection(view)}
@@ -59,7 +57,7 @@ export function specCard(view: SpecView, page: PageSpec, { tables, traceUrl }: P
   </section>`;
 }
 
-function cardHeader({ spec, diagram, name, noun, share }: SpecView, link: Markup): Markup {
+function cardHeader({ spec, diagram, name, noun, share, grid }: SpecView, link: Markup): Markup {
   const { glyph, tone, word } = specHead(spec);
   const notes = spec.remarks.length === 0 ? [] : `${counted(spec.remarks.length, 'note')} below`;
   const totals = instanceCounts([spec]);
@@ -70,6 +68,7 @@ function cardHeader({ spec, diagram, name, noun, share }: SpecView, link: Markup
     ${outcomeText(tone, word, glyph)}
     <h2 tabindex="-1">${diagram?.title ?? name}</h2>
     <span class="muted">${[`${shareText(share)} checked`, instancesLine(spec, noun), notes].flat().join(' · ')}</span>
+    ${grid === undefined ? NOTHING : html`<button class="link scripted of-verdict" data-grid="">Go to the grid ↓</button>`}
     <span class="end" data-slot="link">${link}</span>
     ${chips('outcome', noun, counts)}
   </header>`;
@@ -155,7 +154,7 @@ function instanceSection({ spec, noun }: SpecView, page: PageSpec): Markup {
   if (page.instances.length === 0) return NOTHING;
   const hidden = page.instances.length - INSTANCES_PER_PAGE;
   const unlisted = instanceTotal(spec) - page.instances.length;
-  return section(
+  const list = section(
     { title: `${capitalized(noun)}s`, note: instancesLine(spec, noun), isOpen: spec.outcome !== 'conforms' },
     html`<div class="instances" data-slot="instances">
         ${instanceTable(page, page.instances.slice(0, INSTANCES_PER_PAGE))}
@@ -163,6 +162,7 @@ function instanceSection({ spec, noun }: SpecView, page: PageSpec): Markup {
       </div>
       ${unlisted > 0 ? html`<p class="muted">Counted but not listed or searchable: ${counted(unlisted, `more ${noun}`)}.</p>` : NOTHING}`,
   );
+  return html`<div class="of-verdict">${list}</div>`;
 }
 
 const facts = ({ spec, noun }: SpecView): Markup =>

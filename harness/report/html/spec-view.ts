@@ -99,7 +99,10 @@ function addressesOf({ run, repositoryPath = (file) => file }: ReportInput): rea
 }
 
 /** Arrows and messages normally share indexes. If the contract has fewer arrows, they are matched by location. */
-function messagesOf({ spec, arrows }: SpecVerdict, messages: readonly Message[]): SpecView['messages'] {
+export function messagesOf(
+  { spec, arrows }: Pick<SpecVerdict, 'spec' | 'arrows'>,
+  messages: readonly Message[],
+): SpecView['messages'] {
   if (arrows.length === messages.length) return messages;
   const keyOf = ({ file = spec.file, line, column }: Place): string => `${file}:${line}:${column}`;
   const byLocation = new Map(messages.map((message) => [keyOf(message.at), message]));

@@ -37,7 +37,7 @@ kbd { margin-left: 8px; padding: 1px 5px; border: 1px solid var(--strong-rule); 
 .bad, .card [data-mark=bad] { --tone: var(--bad); --soft: var(--bad-soft); }
 .warn, .card [data-mark=warn] { --tone: var(--warn); --soft: var(--warn-soft); }
 .void { --tone: var(--void); --soft: var(--void-soft); }
-.info { --tone: var(--info); --soft: var(--info-soft); }
+.info, .card [data-mark=info] { --tone: var(--info); --soft: var(--info-soft); }
 .quiet { --tone: var(--muted); --soft: var(--inset); }`;
 
 const PAGE = `
@@ -79,7 +79,6 @@ section details { border-top: 1px solid var(--rule); }
 summary { padding: 8px 16px; font-weight: 600; } summary .muted { margin-left: 6px; font-weight: 400; }
 details p { padding: 8px 16px; } .notes { padding: 0 16px 12px 34px; overflow-wrap: anywhere; }
 .scroll { overflow: auto; } .instances .scroll { max-height: 340px; }
-.run { display: inline-block; width: 20px; margin: 1px; border-radius: 3px; background: var(--soft); text-align: center; } .run-notes { margin: 0; padding: 8px 16px; white-space: pre-wrap; overflow-wrap: anywhere; }
 table { width: 100%; border-collapse: collapse; font-size: 13px; }
 th, td { padding: 4px 16px; border-top: 1px solid var(--rule); text-align: left; }
 th { background: var(--inset); color: var(--muted); font-weight: 500; white-space: nowrap; }
@@ -94,9 +93,10 @@ th { background: var(--inset); color: var(--muted); font-weight: 500; white-spac
 .steps { list-style: none; }
 .steps button { display: grid; grid-template-columns: 2em 4em minmax(0, 1fr); gap: 10px; width: 100%; border: 0; border-radius: 0; background: var(--soft); text-align: left; }
 .steps .mark { color: var(--tone); } .ordinal { color: var(--muted); text-align: right; }
-#inspector { position: fixed; z-index: 2; right: 24px; bottom: 16px; width: min(520px, 100vw - 48px); max-height: 68vh; overflow: auto; background: var(--card);
-  border: 1px solid var(--strong-rule); border-radius: 10px; box-shadow: 0 12px 36px #0004; font-size: 13px; }
-#inspector.left { right: auto; left: 24px; }
+#inspector { position: fixed; z-index: 3; inset: auto 0 0; max-height: 38vh; overflow: auto; background: var(--card);
+  border-top: 1px solid var(--strong-rule); box-shadow: 0 -2px 12px #0002; font-size: 13px; }
+#inspector .columns { columns: 400px; column-gap: 1px; column-rule: 1px solid var(--rule); } #inspector h3 { break-after: avoid; }
+@media screen { body:has(> #inspector:not([hidden])) { padding-bottom: 38vh; } body:has(> #inspector:not([hidden])) .pane { max-height: calc(62vh - 40px); } }
 #inspector .title { position: sticky; top: 0; display: flex; align-items: center; gap: 12px; padding: 10px 10px 10px 16px; background: var(--card); }
 #inspector h3, #inspector p { padding: 7px 16px; border-top: 1px solid var(--rule); background: var(--inset); overflow-wrap: anywhere; }
 footer { padding: 4px 0 32px; color: var(--muted); font-size: 12px; line-height: 2; overflow-wrap: anywhere; }
@@ -156,7 +156,23 @@ details h3 { padding: 8px 16px; }
 .scenario-steps { max-height: 320px; overflow-y: auto; padding: 0 16px 10px 44px; overflow-wrap: anywhere; }
 .scenario-steps li { padding: 2px 8px; } .scenario-steps ::marker { color: var(--muted); }
 .scenario-steps .fault { background: var(--soft); border-radius: 4px; } .fault code { color: var(--tone); font-weight: 600; } .fault p { padding: 0; }
+.explored { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(600px, 100%), 1fr)); gap: 0 12px; align-items: start; } .explored .scroll { max-height: 70vh; }
 td.text { vertical-align: top; overflow-wrap: break-word; }`;
+
+const GRID = `
+.run { display: inline-block; width: 24px; height: 24px; padding: 0; border: 0; border-radius: 4px; background: var(--soft); color: var(--tone); font-weight: 600; line-height: 24px; text-align: center; }
+.run.bad, .js .run.bad:hover { background: var(--bad); color: var(--on-strong); } .run.latest, .js button.run:hover { box-shadow: 0 0 0 2px var(--info); }
+.run-notes { padding: 8px 16px; } .run-notes, .banner pre { white-space: pre-wrap; overflow-wrap: anywhere; }
+.grid { max-height: 90vh; margin: 0 16px 10px; } .grid table { width: auto; } .grid-legend { align-items: center; }
+.grid th, .grid td { padding: 2px; border: 0; text-align: center; white-space: nowrap; } .grid th { background: var(--card); }
+.grid thead { position: sticky; top: 0; z-index: 1; vertical-align: bottom; }
+.grid thead span { max-height: 170px; writing-mode: vertical-rl; rotate: 180deg; font-size: 12px; line-height: 1.1; text-align: left; white-space: normal; }
+.grid [scope=row], .grid thead th:first-child { position: sticky; left: 0; padding-right: 10px; text-align: right; }
+.grid [scope=rowgroup] { padding-top: 8px; color: var(--text); font-weight: 600; text-align: left; } .grid [scope=rowgroup] span { position: sticky; left: 2px; }
+.banner { padding: 6px 10px 8px 16px; border-top: 1px solid var(--rule); background: var(--soft); box-shadow: inset 3px 0 0 var(--tone); font-size: 13px; overflow-wrap: anywhere; }
+.banner .title { display: flex; flex-wrap: wrap; align-items: baseline; gap: 2px 12px; } .banner h3 { outline: none; } .banner button { padding: 2px 10px; } .banner code { user-select: all; }
+.link[data-grid] { color: var(--info); } .card:has(.banner) :is(.of-verdict, .filters), .picker:has(select:empty) { display: none; }
+@media print { .grid { max-height: none; } }`;
 
 const SEQUENCE = `
 .sequence { margin: 0 auto; font-size: 12px; }
@@ -189,6 +205,7 @@ text { fill: var(--text); text-anchor: middle; }
 .absent .label, .unseen .label, .unobservable .label { fill: var(--muted); }
 [data-mark=bad] .label, [data-mark=warn] .label { fill: var(--tone); font-weight: 600; }
 .placeholder .shaft { stroke-dasharray: 1 4; stroke-linecap: round; } .placeholder .label { font-style: italic; font-weight: 400; }
+.card .arrow[data-mark=info] { --soft: var(--card); } .arrow[data-mark=info] .label { fill: var(--tone); }
 .placeholder .tip { fill: var(--card); stroke: var(--tone); }
 .gutter { text-anchor: start; fill: var(--muted); font-size: 10px; }
 .badge rect { fill: none; } .badge text { fill: var(--status); font-size: 10px; font-weight: 600; }
@@ -199,4 +216,4 @@ text.mark { text-anchor: start; fill: var(--tone); font-size: 10px; font-weight:
 text.mark.right { text-anchor: end; }`;
 
 /** The style sheet of the HTML report. */
-export const STYLE = BASE + PAGE + LINES + INDEX + SCENARIO + SEQUENCE;
+export const STYLE = BASE + PAGE + LINES + INDEX + SCENARIO + GRID + SEQUENCE;

@@ -2,18 +2,20 @@ import { html, NOTHING, type Markup } from '../markup.ts';
 import { headOf, type Head } from '../summary.ts';
 import type { SummaryPage, SummaryTable } from '../types.ts';
 import { cell, originLine, pageTitle, reportPage, resultSeal, row, section, table, warningCard } from './elements.ts';
+import { exploredDiagrams } from './explored-diagrams.ts';
 import { scenarioPanel } from './scenario-panel.ts';
 import { STYLE } from './style.ts';
 
-/** A page without diagrams or a script, in the style of the HTML report. The caller masks secrets. */
-export function renderSummaryPage({ warnings, failure, tables, ...heading }: SummaryPage): string {
+/** A page without a script, in the style of the HTML report. The caller masks secrets. */
+export function renderSummaryPage({ warnings, failure, diagrams = [], tables, ...heading }: SummaryPage): string {
   return staticPage(
     heading,
-    html`${failure === undefined ? NOTHING : scenarioPanel(failure)} ${warningCard(warnings)} ${tables.map(tableCard)}`,
+    html`${failure === undefined ? NOTHING : scenarioPanel(failure)} ${warningCard(warnings)}
+    ${exploredDiagrams(diagrams)} ${tables.map(tableCard)}`,
   );
 }
 
-type PageHeading = Omit<SummaryPage, 'warnings' | 'failure' | 'tables'> & { readonly head?: Head };
+type PageHeading = Omit<SummaryPage, 'warnings' | 'failure' | 'diagrams' | 'tables'> & { readonly head?: Head };
 
 /** A whole page around `content`. `style` adds to the report's style sheet. */
 export function staticPage(

@@ -1,9 +1,18 @@
 import { actualDiagram, instanceDetails, INSTANCES_PER_PAGE, instanceTable, traceLink } from '../html/instance-view.ts';
-import { unpackDetail, type Detail, type PageData, type PageInstance, type PageSpec } from '../html/model.ts';
+import {
+  unpackDetail,
+  type Detail,
+  type PageData,
+  type PageInstance,
+  type PageScenario,
+  type PageSpec,
+} from '../html/model.ts';
+import { scenarioBanner } from '../html/scenario-banner.ts';
 import { violationLines } from '../html/source-lines.ts';
 import { html, NOTHING } from '../markup.ts';
 import { OUTCOME_GLYPH } from '../summary.ts';
 import { fill, required, scrollWithin } from './dom.ts';
+import { keepMarksVisible } from './marks.ts';
 import type { Filter } from './search.ts';
 
 /** Keeps the section of one spec in step with the filter and the selected instance. */
@@ -18,6 +27,8 @@ export class Card {
   isMatch = true;
   /** The instances that pass the filter. */
   matches: readonly PageInstance[] = [];
+  /** The open square of the grid. Its runs replace those of the verdict. */
+  scenario: PageScenario | undefined;
   selected: PageInstance | undefined;
   detail: Detail | undefined;
   readonly #data: PageData;
@@ -30,10 +41,34 @@ export class Card {
     this.page = required(`.page:has(> #${spec.id})`, HTMLElement);
     this.row = document.getElementById(`${spec.id}-row`);
     this.#data = data;
+    this.detail = spec.unmatched && unpackDetail(spec.unmatched, data.tables);
+  }
+
+  /** Opens the named square of the grid, or else closes the open one. Call `filter` and `select` afterwards. */
+  openScenario(name: string | undefined): void {
+    const position = this.spec.scenarios.findIndex((one) => one.name === name);
+    const scenario = this.spec.scenarios[position];
+    if (scenario === this.scenario) return;
+    this.scenario = scenario;
+    fill(this.#slot('scenario'), scenarioBanner(scenario, this.#data.tables));
+    this.#slot('picker').replaceChildren();
+    this.#draw(undefined);
+    if (scenario === undefined) return;
+    this.element.querySelector('.run.latest')?.classList.remove('latest');
+    required(`[data-square="${position}"]`, HTMLElement, this.element).classList.add('latest');
+  }
+
+  /** Moves the focus to the square that was opened last, or else to the first. */
+  showGrid(): void {
+    const square = this.element.querySelector('.run.latest') ?? this.element.querySelector('[data-square]');
+    if (!(square instanceof HTMLElement)) return;
+    square.closest('details')?.setAttribute('open', '');
+    square.scrollIntoView({ block: 'center' });
+    square.focus();
   }
 
   filter(passes: Filter): void {
-    this.matches = this.spec.instances.filter((instance) => passes(this.spec, instance));
+    this.matches = (this.scenario ?? this.spec).instances.filter((instance) => passes(this.spec, instance));
     this.isMatch = this.matches.length > 0 || passes(this.spec);
     this.element.classList.toggle('unmatched', !this.isMatch);
     this.#listStart = null;
@@ -65,8 +100,10 @@ export class Card {
     // A card that starts far down is read after scrolling to it.
     const start = topOf(this.element) + scrollY > innerHeight / 2 ? topOf(this.element) : -scrollY;
     this.element.style.setProperty('--pane-top', `${topOf(this.#slot('expected')) - start}px`);
-    for (const pane of [this.#slot('expected'), this.#slot('actual')])
+    for (const pane of [this.#slot('expected'), this.#slot('actual')]) {
       scrollWithin(pane, pane.querySelector('[data-mark=bad]') ?? pane.querySelector('[data-mark=warn]'));
+      keepMarksVisible(pane);
+    }
   }
 
   #list(start: number): void {
@@ -83,17 +120,19 @@ export class Card {
       ${end < this.matches.length ? html`<button data-page="${end}">Next page</button>` : NOTHING}
     </p>`;
     fill(this.#slot('picker'), html`${options}`);
+    if (this.scenario !== undefined) return;
     fill(
       this.#slot('instances'),
       html`${instanceTable(this.spec, listed, start)}${listed.length < this.matches.length ? pager : NOTHING}`,
     );
   }
 
-  #draw(instance: PageInstance): void {
+  #draw(instance: PageInstance | undefined): void {
     this.selected = instance;
-    this.detail = instance.detail && unpackDetail(instance.detail, this.#data.tables);
+    const packed = instance?.detail ?? (this.scenario ?? this.spec).unmatched;
+    this.detail = packed && unpackDetail(packed, this.#data.tables);
     fill(this.#slot('source'), violationLines(this.detail?.source));
-    fill(this.#slot('actual'), actualDiagram(this.spec, this.detail));
+    fill(this.#slot('actual'), actualDiagram(this.spec, instance, this.detail));
     fill(this.#slot('details'), instanceDetails(this.spec, this.detail));
     fill(this.#slot('link'), traceLink(this.#data.traceUrl, this.detail));
     const marks = new Map(this.detail?.marks);

@@ -1,5 +1,5 @@
 import { factList } from '../html/elements.ts';
-import { stepName, timeText } from '../html/instance-view.ts';
+import { stepName, stepPlace, timeText } from '../html/instance-view.ts';
 import type { Fact, Step } from '../html/model.ts';
 import { html, type Markup } from '../markup.ts';
 import type { Card } from './card.ts';
@@ -21,25 +21,34 @@ export function showInspector(card: Card | undefined, state: State): void {
   const steps = step === undefined ? all.filter((one) => one.arrow === index) : [step];
   const selectors = [`[data-arrow="${index}"]`, ...steps.map((one) => `[data-step="${all.indexOf(one)}"]`)];
   for (const element of card.element.querySelectorAll(selectors.join())) element.classList.add('selected');
-  for (const pane of card.element.querySelectorAll('.pane')) scrollWithin(pane, pane.querySelector('.selected'));
   const events = steps.filter(({ source }) => source !== null).map(eventSection);
-  // The panel covers the diagram that was not clicked.
-  panel.classList.toggle('left', step !== undefined);
   fill(
     panel,
     html`<div class="title">
         <h2>${title}</h2>
         <button class="end" data-close="">Close</button>
       </div>
-      ${arrow === undefined ? html`<p>No arrow of the diagram consumed this event.</p>` : factList(arrow.facts)}
-      ${events.length === 0 ? html`<p>The selected ${card.spec.noun} has no event to show here.</p>` : events}`,
+      <div class="columns">
+        ${arrow === undefined ? html`<p>No arrow of the diagram consumed this event.</p>` : factList(arrow.facts)}
+        ${events.length === 0 ? html`<p>The selected ${card.spec.noun} has no event to show here.</p>` : events}
+      </div>`,
   );
+  keepAbove(panel, card, step === undefined ? 'expected' : 'actual');
 }
 
-function eventSection({ label, source, line, startMs, durationMs, mark, attributes }: Step): Markup {
+/** Scrolls the open arrow into view in both diagrams, and the page until the diagram in `slot` is clear of the panel. */
+function keepAbove(panel: Element, { element }: Card, slot: string): void {
+  for (const pane of element.querySelectorAll('.pane')) scrollWithin(pane, pane.querySelector('.selected'));
+  const { top, bottom } = required(`[data-slot=${slot}]`, HTMLElement, element).getBoundingClientRect();
+  const covered = bottom - panel.getBoundingClientRect().top;
+  scrollBy(0, covered > 0 ? covered : Math.min(0, top));
+}
+
+function eventSection(step: Step): Markup {
+  const { label, startMs, durationMs, mark, attributes } = step;
   const facts: readonly Fact[] = [
     ['Difference', mark?.text ?? ''],
-    ['Location', `${source ?? ''}:${line}`],
+    ['Location', stepPlace(step)],
     ['Start', timeText(startMs)],
     ['Duration', timeText(durationMs)],
   ];

@@ -2,6 +2,7 @@
 import type { PageData } from '../html/model.ts';
 import type { Card } from './card.ts';
 import { required } from './dom.ts';
+import { keepMarksVisible } from './marks.ts';
 import { moveInIndex } from './pages.ts';
 import { ReportPage } from './report-page.ts';
 
@@ -49,6 +50,24 @@ function connectCard(card: Card): void {
   picker?.addEventListener('change', () => {
     page.select(card, card.matches[Number(picker.value)]);
   });
+}
+
+function connectGrid(card: Card): void {
+  onClick(card.element, 'data-square', (position) => {
+    page.openScenario(card, card.spec.scenarios[Number(position)]);
+    page.reveal();
+    focus(card.element.querySelector('.banner h3'));
+  });
+  onClick(card.element, 'data-grid', () => {
+    page.openScenario(card, undefined);
+    card.showGrid();
+  });
+}
+
+function connectPane(pane: Element): void {
+  const update = keepMarksVisible.bind(null, pane);
+  pane.addEventListener('scroll', update);
+  new ResizeObserver(update).observe(pane);
 }
 
 function openCause(id: string, link: Element): void {
@@ -106,6 +125,8 @@ function handleKey({ key, target }: KeyboardEvent): boolean {
 }
 
 page.cards.forEach(connectCard);
+page.cards.forEach(connectGrid);
+document.querySelectorAll('.pane').forEach(connectPane);
 onClick(root, 'data-spec', openCause);
 onClick(root, 'data-outcome', (outcome) => {
   page.filter({ outcome });

@@ -1,5 +1,5 @@
 import { counted } from '../../core/base/text/index.ts';
-import type { PageData, PageInstance } from '../html/model.ts';
+import type { PageData, PageInstance, PageScenario } from '../html/model.ts';
 import { Card } from './card.ts';
 import { required } from './dom.ts';
 import { showInspector } from './inspector.ts';
@@ -8,6 +8,8 @@ import { createFilter } from './search.ts';
 import { hashOf, stateOf, type State } from './state.ts';
 
 const FILTER_KEYS = ['q', 'outcome', 'result'] as const;
+/** The parts of the state that decide which instances are listed. */
+const LIST_KEYS = [...FILTER_KEYS, 'spec', 'scenario'] as const;
 
 function showStatus(text: string): void {
   required('#matches', HTMLElement).textContent = text;
@@ -36,10 +38,13 @@ export class ReportPage {
     const state = stateOf(location.hash);
     this.#render(state);
     if (state.spec !== '') this.reveal();
-    if (state.spec !== '' && this.#cardAt(state.spec) === undefined)
-      showStatus(`The linked diagram is not in this report: ${state.spec}`);
-    else if (state.instance !== '' && this.#active?.selected?.name !== state.instance)
-      showStatus(`The linked ${this.#active?.spec.noun ?? 'run'} is not in this report: ${state.instance}`);
+    const card = this.#active;
+    const absent = [
+      { noun: 'diagram', name: state.spec, isShown: this.#cardAt(state.spec) !== undefined },
+      { noun: 'scenario', name: state.scenario, isShown: card?.scenario !== undefined },
+      { noun: card?.spec.noun ?? 'run', name: state.instance, isShown: card?.selected?.name === state.instance },
+    ].find(({ name, isShown }) => name !== '' && !isShown);
+    if (absent !== undefined) showStatus(`The linked ${absent.noun} is not in this report: ${absent.name}`);
   }
 
   update(change: Partial<State>): void {
@@ -51,7 +56,13 @@ export class ReportPage {
   }
 
   select(card: Card, instance: PageInstance | undefined, change: Partial<State> = {}): void {
-    this.update({ spec: card.spec.address, instance: instance?.name ?? '', arrow: '', event: '', ...change });
+    const place = { spec: card.spec.address, scenario: card.scenario?.name ?? '', instance: instance?.name ?? '' };
+    this.update({ ...place, arrow: '', event: '', ...change });
+  }
+
+  /** Opens a square of the grid, or with `undefined` closes it. A filter could hide its runs, so it is removed. */
+  openScenario(card: Card, scenario: PageScenario | undefined): void {
+    this.select(card, undefined, { scenario: scenario?.name ?? '', q: '', outcome: '' });
   }
 
   filter(change: Partial<Pick<State, (typeof FILTER_KEYS)[number]>>): void {
@@ -60,7 +71,7 @@ export class ReportPage {
 
   /** Keeps the search, so that its other results can be opened. */
   showIndex(): void {
-    this.update({ spec: '', instance: '', arrow: '', event: '', outcome: '' });
+    this.update({ spec: '', scenario: '', instance: '', arrow: '', event: '', outcome: '' });
   }
 
   /** Selects the next or previous instance, continuing in the neighbouring spec. */
@@ -88,12 +99,12 @@ export class ReportPage {
   }
 
   #render(state: State): void {
-    const isNewFilter = FILTER_KEYS.some((key) => state[key] !== this.#state?.[key]);
+    const hasOtherRuns = LIST_KEYS.some((key) => state[key] !== this.#state?.[key]);
     this.#state = state;
-    if (isNewFilter) this.#applyFilter(state);
     const previous = this.#active;
     const active = this.cards.length === 1 ? this.cards[0] : this.#cardAt(state.spec);
     this.#active = active;
+    if (hasOtherRuns) this.#applyFilter(state);
     showStatus(this.#matchesText(state));
     if (active !== previous) turnPage(previous, active);
     for (const card of this.cards) card.select(card === active ? state.instance : card.selected?.name);
@@ -115,6 +126,7 @@ export class ReportPage {
   #applyFilter(state: State): void {
     const filter = createFilter(state, this.#data.tables);
     for (const card of this.cards) {
+      card.openScenario(card === this.#active ? state.scenario : undefined);
       card.filter(filter);
       card.row?.toggleAttribute('hidden', !card.isMatch || !['', card.row.dataset['word']].includes(state.result));
     }

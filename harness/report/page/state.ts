@@ -4,6 +4,8 @@ import { fragmentOf } from '../html/address.ts';
 export interface State {
   /** The address of the open diagram. If there are several and none is open, the page shows the index. */
   readonly spec: string;
+  /** The name of the open square of its grid. */
+  readonly scenario: string;
   readonly instance: string;
   /** The index of the open arrow in the author's diagram. */
   readonly arrow: string;
@@ -21,6 +23,7 @@ export function stateOf(hash: string): State {
   const get = (name: keyof State): string => parameters.get(name) ?? '';
   return {
     spec: get('spec'),
+    scenario: get('scenario'),
     instance: get('instance'),
     arrow: get('arrow'),
     event: get('event'),

@@ -1,5 +1,5 @@
 import { emptyDiagram, wholeFile, type Diagram, type Message } from '../../core/diagram/index.ts';
-import type { ArrowVerdict } from '../../core/verdict/index.ts';
+import type { ArrowVerdict, SpecVerdict } from '../../core/verdict/index.ts';
 import type { SpecView } from '../html/spec-view.ts';
 
 /** A diagram that can be drawn, and the verdict of each of its messages. */
@@ -9,11 +9,13 @@ export interface CheckedDiagram {
   readonly arrows: readonly (ArrowVerdict | undefined)[];
 }
 
+type DrawnVerdict = Pick<SpecView, 'diagram' | 'messages'> & { readonly spec: Pick<SpecVerdict, 'spec' | 'arrows'> };
+
 /** The lifeline of the steps for which the binding names no message. */
 const NO_PARTICIPANT = '(no message)';
 
 /** Numbered steps have no messages of their own, so each is drawn as an arrow between the ends of its first message. */
-export function checkedDiagramOf({ spec, diagram, messages }: SpecView): CheckedDiagram {
+export function checkedDiagramOf({ spec, diagram, messages }: DrawnVerdict): CheckedDiagram {
   if (diagram !== null && diagram.dialect !== 'steps') {
     const arrows = new Map(spec.arrows.map((arrow) => [messages[arrow.index], arrow]));
     return { diagram, arrows: diagram.messages.map((message) => arrows.get(message)) };

@@ -21,7 +21,7 @@ import { textWidth } from './text-width.ts';
 
 /** A highlight on an arrow, with a few words that say what is wrong. */
 export interface Mark {
-  readonly tone: 'ok' | 'bad' | 'warn';
+  readonly tone: 'ok' | 'bad' | 'warn' | 'info';
   readonly text: string;
 }
 

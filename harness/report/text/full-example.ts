@@ -1,6 +1,7 @@
 /** One failing instance with everything that the verdict knows about it, for `--verbose`. */
 import { displayWidth, printable } from '../../core/base/diagnostics/index.ts';
 import { firstOf } from '../../core/base/text/index.ts';
+import { eventPlace } from '../../core/trace/index.ts';
 import {
   type ArrowVerdict,
   type Excerpt,
@@ -57,7 +58,7 @@ function violationLines(spec: SpecVerdict, violation: Violation): readonly strin
     ...(event === null
       ? []
       : [
-          `event     ${printable(`${event.source}:${event.line}  seq ${event.seq}  ${event.from} → ${event.to}  ${event.kind}  ${event.label}`)}`,
+          `event     ${printable(`${eventPlace(event)}  seq ${event.seq}  ${event.from} → ${event.to}  ${event.kind}  ${event.label}`)}`,
           ...wrap(eventDetails(event).map(printable), '   ', DETAILS_COLUMNS).map((line) => `          ${line}`),
         ]),
     ...expectedLines(spec, violation.expected),
@@ -111,11 +112,7 @@ export function eventTable(
 }
 
 const eventCells = (event: QuotedEvent, labelColumns: number): readonly string[] =>
-  [
-    `${event.source}:${event.line}`,
-    cut(`${event.from} → ${event.to}`, 50),
-    cut(labelWithStatus(event), labelColumns),
-  ].map(printable);
+  [eventPlace(event), cut(`${event.from} → ${event.to}`, 50), cut(labelWithStatus(event), labelColumns)].map(printable);
 
 function excerptCells(spec: SpecVerdict, { event, arrow }: Excerpt): readonly string[] {
   const taken = spec.arrows[arrow ?? -1];

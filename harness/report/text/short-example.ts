@@ -1,5 +1,6 @@
 /** One failing instance in a few lines: the events around the failure, and the reason. */
 import { printable } from '../../core/base/diagnostics/index.ts';
+import { eventPlace } from '../../core/trace/index.ts';
 import type { Excerpt, InstanceVerdict, SpecVerdict } from '../../core/verdict/index.ts';
 import type { Cause } from '../causes.ts';
 import { instanceName, labelWithStatus, placeName, strayName } from '../summary.ts';
@@ -18,7 +19,7 @@ export function shortExample(spec: SpecVerdict, cause: Cause, context: TextConte
   // In a real instance, later violations often follow from the first. Stray messages are independent of each other.
   const also = omissions.take(later, strayName(instance) === undefined ? 0 : detail.unmatched - 1, 'later violation');
   const event = violation?.event ?? instance.excerpt.at(-1)?.event;
-  const place = event === undefined ? '' : ` (${event.source}:${event.line})`;
+  const place = event === undefined ? '' : ` (${eventPlace(event)})`;
   const rows = eventsToShow(instance, detail.events).map((row) => ({
     cells: cellsOf(spec, row),
     isMarked: row.violating,

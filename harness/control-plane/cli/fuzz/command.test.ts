@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
@@ -45,4 +45,11 @@ test('a system without events gets a hint about its instrumentation', async () =
 
 test('a fixed receiver port is rejected with several jobs', async () => {
   expect((await fuzzModule('port', 'play() {}, otlpPort: 1', '--jobs', '2')).text).toContain('cannot share');
+});
+
+test('the report of a pass draws the diagram, with the instances of all runs', async () => {
+  const page = join(folder, 'pass.html');
+  const play = `play: () => ({ trace: [{ seq: 1, from: 'A', to: 'B', kind: 'async', label: 'first' }] })`;
+  expect((await fuzzModule('passes', play, '--runs', '3', '--html', page)).code).toBe(0);
+  expect(readFileSync(page, 'utf8')).toMatch(/<svg[^]*>✓ 3<[^]*>first<\/tspan>/);
 });

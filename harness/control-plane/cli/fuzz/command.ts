@@ -32,6 +32,7 @@ import { formatJson, toFuzzError, writeOrThrow } from '../../../cli/fuzz/output-
 import { readSavedFailures, readScenarioFile, saveFailure } from './saved-failures.ts';
 import { replayCommand, loadAllSpecs, specsOfLevel, toFuzzOptions, type Invocation } from './setup.ts';
 import { failureHtml, failureReport, summaryHtml, summaryJunit } from './summary-files.ts';
+import { ArrowTotals } from './arrow-totals.ts';
 import { briefPassText } from './brief-pass.ts';
 import { summaryText, type FailureSummary, type Summary } from './summary.ts';
 import { isExternal, isSimulated, phaseLimitMs, withShrinkLimit } from './time-limit.ts';
@@ -41,6 +42,7 @@ interface Context {
   readonly invocation: Invocation;
   readonly loaded: LoadedSpecs;
   readonly search: FuzzOptions;
+  readonly totals: ArrowTotals;
 }
 
 /** `asdrawn fuzz`: searches for a failing scenario, shrinks and saves it, and prints the command that replays it. */
@@ -54,7 +56,7 @@ export async function fuzzCommand(io: Io, invocation: Invocation): Promise<numbe
     const search = await withCleanStdout(invocation, () => toFuzzOptions(io, loaded, options));
     // Checked first, so that a failure is never found and then lost.
     await checkOutputs(invocation, loaded);
-    const context = { io, invocation, loaded, search };
+    const context = { io, invocation, loaded, search, totals: new ArrowTotals() };
     return await interruptibleWithDeadline(io, async ({ signal, code }) => {
       const result = await withCleanStdout(invocation, () => runSearch(context, signal));
       const { scenario } = result.failure ?? {};
@@ -122,8 +124,9 @@ async function runSearch(context: Context, signal: AbortSignal): Promise<FuzzRes
   const progress = createFuzzProgress(io, { runs: runs + examples.length, shrinking }, () => performance.now());
   const tested = new Set<string>();
   let kept = 0;
-  const onRun: FuzzOptions['onRun'] = async ({ trace, findings, reached = [] }, phase) => {
+  const onRun: FuzzOptions['onRun'] = async ({ trace, verdicts, findings, reached = [] }, phase) => {
     progress.endRun(findings[0]);
+    context.totals.add(verdicts);
     for (const { invariant } of reached) tested.add(invariant);
     if (keepTraces === true && phase === 'search')
       await writeOrThrow(join(out, 'traces', `${++kept}.ndjson`), toNdjson(trace));
@@ -211,7 +214,9 @@ async function writeSummaries(context: Context, summary: Summary): Promise<void>
   const { html, junit } = context.invocation.options;
   if (html === undefined && junit === undefined) return;
   const origin = await originOf(context);
-  if (html !== undefined) await writeReport(context.io, html, summaryHtml(summary, html, origin));
+  // A failure has a report of its own, with the diagrams beside the failing run.
+  const diagrams = summary.failure === undefined ? maskData(context.totals.diagrams(context.loaded.specs)) : [];
+  if (html !== undefined) await writeReport(context.io, html, summaryHtml(summary, diagrams, html, origin));
   if (junit !== undefined) await writeReport(context.io, junit, summaryJunit(summary, origin));
 }
 

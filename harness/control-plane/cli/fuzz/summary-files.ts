@@ -2,7 +2,7 @@ import { dirname, relative, sep } from 'node:path';
 import type { Exploration, FuzzFinding, SpecExploration } from '../../scenario-search/index.ts';
 import { NOT_VARIED } from '../../scenario-runner/index.ts';
 import { element, escapeText, fuzzJunit, renderSummaryPage, testCase } from '../../../report/index.ts';
-import type { Origin, ReportInput, SummaryTable } from '../../../report/index.ts';
+import type { ExploredDiagram, Origin, ReportInput, SummaryTable } from '../../../report/index.ts';
 import { requirementOf, scenarioView } from '../scenario-view.ts';
 import {
   apiCoverage,
@@ -23,13 +23,19 @@ import {
 const headline = (summary: Summary): string => `${summary.outcome}: ${totals(summary)}`;
 
 /** A self-contained page with the outcome, the failure and what was explored. `file` is where it will be written. */
-export function summaryHtml(summary: Summary, file: string, origin?: Origin): string {
+export function summaryHtml(
+  summary: Summary,
+  diagrams: readonly ExploredDiagram[],
+  file: string,
+  origin?: Origin,
+): string {
   const { system, seed, outcome, explored, failure } = summary;
   const href = (target: string): string => relative(dirname(file), target).split(sep).map(encodeURIComponent).join('/');
   return renderSummaryPage({
     title: `Fuzzing ${system}, seed ${seed}`,
     outcome,
     origin,
+    diagrams,
     totals: totals(summary),
     warnings: [...warningLines(summary), ...(summary.levels === undefined ? [] : [summary.levels])],
     ...(failure && { failure: failureReport(failure) }),

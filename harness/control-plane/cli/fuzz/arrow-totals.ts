@@ -1,0 +1,31 @@
+/** Adds up how often a search reached each arrow, for the pictures in its report. */
+import type { LoadedSpec } from '../../../cli/specs.ts';
+import type { ArrowVerdict, SpecVerdict } from '../../../core/verdict/index.ts';
+import type { ExploredDiagram } from '../../../report/index.ts';
+
+/** The totals of the runs so far. */
+export class ArrowTotals {
+  /** By diagram. */
+  readonly #arrows: (readonly ArrowVerdict[])[] = [];
+
+  /** Adds one run, which has a verdict for each diagram. */
+  add(verdicts: readonly SpecVerdict[]): void {
+    for (const [at, { arrows }] of verdicts.entries())
+      this.#arrows[at] = arrows.map((arrow) => sumOf(this.#arrows[at]?.[arrow.index], arrow));
+  }
+
+  /** `specs` are in the order of the verdicts. */
+  diagrams(specs: readonly LoadedSpec[]): readonly ExploredDiagram[] {
+    return specs.flatMap(({ diagram, contract: { spec } }, at) => {
+      const arrows = this.#arrows[at];
+      return arrows === undefined ? [] : { diagram, spec, arrows };
+    });
+  }
+}
+
+/** An arrow keeps the status of a run that reached it. */
+function sumOf(earlier: ArrowVerdict | undefined, arrow: ArrowVerdict): ArrowVerdict {
+  if (earlier === undefined) return arrow;
+  const reached = earlier.instances > 0 || arrow.status === 'unseen' ? earlier : arrow;
+  return { ...reached, instances: earlier.instances + arrow.instances };
+}

@@ -1,0 +1,18 @@
+/** Keeps marks such as "missing" in view when a diagram is wider than its pane. */
+
+const MARGIN = 8;
+/** From the row of the label down to the arrow's line, in the units of the diagram. */
+const TO_LINE = 13;
+
+/** Moves each hidden mark to the nearest edge of the pane, and onto its arrow's line, where it covers no label. */
+export function keepMarksVisible(pane: Element): void {
+  const marks = [...pane.querySelectorAll<SVGTextElement>('text.mark:not(:empty)')];
+  for (const mark of marks) mark.removeAttribute('transform');
+  const left = pane.getBoundingClientRect().left + MARGIN;
+  const right = left + pane.clientWidth - 2 * MARGIN;
+  const measured = marks.map((mark) => ({ mark, box: mark.getBoundingClientRect(), matrix: mark.getScreenCTM() }));
+  for (const { mark, box, matrix } of measured) {
+    const shift = Math.max(0, left - box.left) + Math.min(0, right - box.right);
+    if (shift !== 0 && matrix !== null) mark.setAttribute('transform', `translate(${shift / matrix.a} ${TO_LINE})`);
+  }
+}
