@@ -10,6 +10,8 @@ import type { SpecView } from './spec-view.ts';
 type DrawnSpec = Pick<SpecView, 'spec' | 'diagram' | 'messages'>;
 
 const ATTRIBUTES_MAX = 64;
+/** An event that was translated from a control plane's own words keeps them here. Its author knows it by those. */
+const RECORDED_TEXT = 'recorded.text';
 const UNMATCHED: Mark = { tone: 'info', text: 'unmatched' };
 
 const EDIT_WORDS: Readonly<Record<Move['kind'], string>> = {
@@ -97,7 +99,7 @@ function stepMaker({ endsOf, timesOf, hasAttributes }: StepParts): (row: Excerpt
       source,
       line,
       column,
-      label: labelWithStatus(event),
+      label: String(event.attributes?.[RECORDED_TEXT] ?? labelWithStatus(event)),
       attributes,
     };
   };
@@ -212,10 +214,10 @@ function timeFinder(events: readonly QuotedEvent[]): (event: QuotedEvent) => Pic
   };
 }
 
-function attributesOf({ from, to, status, attributes = {} }: QuotedEvent): readonly Fact[] {
+function attributesOf({ from, to, label, status, attributes = {} }: QuotedEvent): readonly Fact[] {
   const all = Object.entries(attributes);
   return [
-    ['Recorded as', `${from} → ${to}`],
+    RECORDED_TEXT in attributes ? ['Read as', `${from} → ${to}: ${label}`] : ['Recorded as', `${from} → ${to}`],
     ...(status === undefined ? [] : [['Status', String(status)] as const]),
     ...all.slice(0, ATTRIBUTES_MAX).map(([name, value]): Fact => [name, String(value)]),
     ...(all.length > ATTRIBUTES_MAX ? [['Not shown', `${all.length - ATTRIBUTES_MAX} more attributes`] as const] : []),
