@@ -49,6 +49,26 @@ export const ARROWS: readonly Meaning[] = [
     ],
   },
   {
+    construct: 'reply below an alt',
+    diagram: `
+      alt in stock
+        Shop->>Depot: reserve
+      else ready
+        Shop->>Depot: pack
+      end
+      Depot-->>Shop: 201
+      Shop->>Depot: ship`,
+    conforms: [{ run: 'reserve=201 ship' }, { run: 'pack=201 ship' }],
+    violates: [
+      { fault: 'missing', run: 'reserve=none ship', at: '201' },
+      { fault: 'doubled', run: 'reserve=201 reserve=201 ship', at: 'reserve' },
+      { fault: 'swapped', run: 'reserve=201(ship)', at: 'ship' },
+      { fault: 'wrong status', run: 'reserve=200 ship', at: '201' },
+      { fault: 'two branches', run: 'reserve=201 pack=201 ship', at: 'pack' },
+    ],
+    notIn: { forms: CALLS, reason: 'a reply that ends different calls is listed as not checked' },
+  },
+  {
     construct: 'reply without an arrowhead',
     diagram: `
       Shop->>Depot: reserve

@@ -1,6 +1,6 @@
 /** Finds the runs of a diagram that the Kubernetes vocabulary has read. */
 import { getOrCompute, groupBy, groupsOf } from '../../../core/base/collections/index.ts';
-import type { Contract, ContractException, Flow } from '../../../core/contract/index.ts';
+import { callsOfReply, type Contract, type ContractException, type Flow } from '../../../core/contract/index.ts';
 import type { MatchedEvent } from '../../../core/checker/matching/matcher.ts';
 import { withoutLateTriggers } from '../../../core/checker/matching/triggers.ts';
 import type { RunInput } from '../../../core/source.ts';
@@ -59,7 +59,7 @@ function candidatesOf(
   { message, all, others }: { readonly message: number; readonly all: readonly ObjectEvent[]; others: OtherEvents },
 ): readonly ObjectEvent[] {
   const { action, change, isStanding } = steps[message] ?? {};
-  const replies = messages.filter(({ replyOf, match }) => replyOf === message && match.status !== undefined);
+  const replies = messages.filter((one) => callsOfReply(one).includes(message) && one.match.status !== undefined);
   const isDrawnFailure = (call: MatchedEvent): boolean =>
     replies.some(({ index }) => others.repliesTo(call, index).some((reply) => reply.messages.includes(index)));
   return (isStanding === true ? [] : all)

@@ -1,6 +1,13 @@
 /** Says of each event of a run whether the diagram must draw it, and which earlier event it goes with. */
 import { groupsOf } from '../../../core/base/collections/index.ts';
-import type { Contract, ContractException, ContractMessage, Flow, FlowStep } from '../../../core/contract/index.ts';
+import {
+  callsOfReply,
+  type Contract,
+  type ContractException,
+  type ContractMessage,
+  type Flow,
+  type FlowStep,
+} from '../../../core/contract/index.ts';
 import type { MatchedEvent } from '../../../core/checker/matching/matcher.ts';
 import type { Link, RunEvent } from '../../../core/checker/monitor/source-run.ts';
 import { originOf, type ObjectEvent, type RunObjects } from './run-objects.ts';
@@ -30,13 +37,15 @@ export interface TriggeredRun extends RunObjects {
 /** The events of a run, in trace order. */
 export function eventsOfRun(contract: Contract, flow: Flow, run: TriggeredRun, others: OtherEvents): RunEvent[] {
   const claims: (readonly Claim[])[] = [];
-  const claimsOf = ({ index: message, replyOf }: ContractMessage, step: FlowStep): readonly Claim[] => {
-    if (replyOf !== undefined)
-      return (claims[replyOf] ?? []).flatMap(({ matched: call, doubtOfReply: doubt }) =>
-        others
-          .repliesTo(call, message)
-          .map((matched) => ({ matched, message, doubt, link: { event: call.index, message: replyOf } })),
-      );
+  const replyClaims = (message: number, replyOf: number): readonly Claim[] =>
+    (claims[replyOf] ?? []).flatMap(({ matched: call, doubtOfReply: doubt }) =>
+      others
+        .repliesTo(call, message)
+        .map((matched) => ({ matched, message, doubt, link: { event: call.index, message: replyOf } })),
+    );
+  const claimsOf = (drawn: ContractMessage, step: FlowStep): readonly Claim[] => {
+    const message = drawn.index;
+    if (drawn.replyOf !== undefined) return callsOfReply(drawn).flatMap((call) => replyClaims(message, call));
     if (step.isStanding === true)
       return others.standingOf(message).map((matched) => ({ matched, message, doubt: 'maybe-undrawn' }));
     return objectClaims(flow, run, message, step);
