@@ -1,5 +1,6 @@
 /** Finds values among the fields of an event, whatever their spelling and depth. */
 import { flatEntries, isTooDeep } from '../../../core/trace/normalize-record.ts';
+import { inferredId } from '../../../core/trace/plain/index.ts';
 import type { TraceEvent } from '../../../core/trace/index.ts';
 import { LABEL_LENGTH_MAX } from '../vocabulary/index.ts';
 
@@ -9,7 +10,7 @@ export interface Field {
   readonly value: string;
 }
 
-const NATIVE = /^(?:seq|from|to|kind|label|attributes|time|received\w+|point|domain|isKindInferred|replyTo|parent)$/;
+const NATIVE = /^(?:seq|from|to|kind|label|attributes|time|received\w+|point|domain|isKindInferred|replyTo|likelyReplyTo|parent)$/;
 const ASSIGNMENT = /(?<![^\s,([{])(\w+)=["']?([\w./-]+)/g;
 const PAIR = /"(\w+)":\s*"?([\w./-]+)/g;
 /** Labels and templates describe other objects, and the fields of a participant none. */
@@ -24,7 +25,7 @@ const pathOf = (name: string): string =>
 
 /** The fields that have a value, followed by those that the text has as `pod=web`. */
 export function fieldsOf(event: TraceEvent): readonly Field[] {
-  const others = Object.entries(event).filter(([name, value]) => !NATIVE.test(name) && !isTooDeep(value));
+  const others = Object.entries(event).filter(([name, value]) => !NATIVE.test(name) && !isTooDeep(value) && value !== inferredId(event.seq));
   const recorded = flatEntries({ ...event.attributes, ...Object.fromEntries(others) }, '');
   const fields = [...recorded, ['label', event.label] as const].map(([name, value]) => ({
     path: pathOf(name),

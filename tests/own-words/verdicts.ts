@@ -1,0 +1,25 @@
+/** Checks recorded events against the three drawn diagrams of the package, through the library. */
+import { readFileSync } from 'node:fs';
+import { check, compileContract, readBinding, readDocument, readTraceText, type SpecVerdict, type Trace } from '../../harness/index.ts';
+
+/** Of the pod, the ReplicaSet and the Deployment. */
+export const CONTRACTS = ['create-pod/diagram.txt', 'k8s-diagram-collection/diagrams.md'].flatMap((name) => {
+  const file = `tests/spec-copies/${name}`;
+  const bindingFile = `specs/${name.replace(/\w+$/, 'bindings.yaml')}`;
+  const bindings = readBinding(readFileSync(bindingFile, 'utf8'), bindingFile).value;
+  return readDocument(readFileSync(file, 'utf8'), file).value.map((one) => compileContract(one, bindings).value);
+});
+
+export function traceOf(events: readonly object[]): Trace {
+  const { value, diagnostics } = readTraceText(events.map((event) => JSON.stringify(event)).join('\n'), 'trace');
+  const error = diagnostics.find(({ severity }) => severity === 'error');
+  if (error !== undefined) throw new Error(error.message);
+  return value;
+}
+
+export function verdictsOf(events: readonly object[]): SpecVerdict[] {
+  const trace = traceOf(events);
+  return CONTRACTS.map((contract) => check(contract, trace, { complete: true }));
+}
+
+export const outcomesOf = (events: readonly object[]): string[] => verdictsOf(events).map(({ outcome }) => outcome);

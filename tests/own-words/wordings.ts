@@ -1,0 +1,22 @@
+/** Sender, receiver, the label that is expected, and texts for it. All are about the pod `web-1`, unless the label has `web`. */
+export const WORDINGS: readonly (readonly [string, string, RegExp, string])[] = [
+  ['client', 'apiserver', /^POST \S+\/pods$/, 'CREATE_POD_REQUEST|pod.create|CreatePodReq|kubectl apply -f pod.yaml|submit pod|POST /pods|http_request POST /api/v1/pods|api.create_pod|POST|pods.create'],
+  ['apiserver', 'etcd', /^PUT /, 'write|etcd.put|store_write|persist_binding|write(pod)|write pod status|PUT|put /registry/pods/default/web-1|set|upsert|write_request|update_pod_node|StorePut|POST /v3/kv/put|save state|write binding node-1|write (phase=Running)|Txn|persist node assignment|kv_write|PUT pods/web-1|update_node_info|cas'],
+  ['apiserver', 'etcd', /^DELETE /, 'del|etcd.delete|store.delete|delete_pod_object|DELETE /registry/pods/default/web-1|erase|DeleteRange|persist_delete|write (delete)'],
+  ['apiserver', 'scheduler', /^watch ADDED/, 'watch(new pod)|watcher - API Server(new pod)|watch_new_pod|new_pod|PodAdded|pod.created|ADDED|unscheduled pod|pod_pending|event|watch.event|WATCH /api/v1/pods|POST /schedule|schedule_pod|NewPodNotification|pod needs scheduling|EVENT ADDED /api/v1/pods/web-1|announce new pod|GET /api/v1/pods?watch=true ADDED'],
+  ['etcd', 'kubelet', /^watch ADDED/, 'Notify Pod change  (Event)|pod_change|notify|PodBound|pod.assigned|pod_scheduled|MODIFIED|change_event|send pod spec|watch: PUT /registry/pods/default/web-1|pod assigned to node-1|dispatch pod'],
+  ['scheduler', 'apiserver', /binding$/, 'bind|assign_node|AssignNodeToPod|pod.bind|binding|create_binding|schedule pod|PATCH /api/v1/namespaces/default/pods/web-1/status|patch_pod|set nodeName|bind pod web-1 to node worker-2|POST /api/v1/namespaces/default/bindings|node_assignment|POST /bind|PUT /pods/web-1/binding|PUT /pods/web-1/node|patch /api/v1/pods/web-1/status'],
+  ['scheduler', 'apiserver', /^GET \S+web-1$/, 'get|get_pod_details|pod.get|pods.get|GET /pods/web-1|read pod|get /api/v1/namespaces/default/pods/web-1|GET pods/web-1'],
+  ['kubelet', 'docker', /^docker run/, 'run|docker.run|container.run|RunPod|docker run -d nginx:latest|create and start container|launch container|POST /containers/run|run_container(nginx)|docker run registry.k8s.io/pause:3.9|docker run library/nginx|run container from image nginx|exec docker run'],
+  ['kubelet', 'docker', /^CreateContainer/, 'create|ContainerCreate|create container from pod spec   docker run ...|docker create|cri.create_container|create container (docker run nginx)|create container: docker run nginx|create container from pod spec docker run registry.k8s.io/pause:3.9'],
+  ['kubelet', 'docker', /^StartContainer/, 'start|start container   docker start abcdef|POST /containers/ab12/start|container.start'],
+  ['kubelet', 'docker', /^PullImage/, 'pull|image_pull|docker pull nginx|POST /images/create?fromImage=nginx'],
+  ['kubelet', 'apiserver', /status$/, 'status|pod_status|report_status|UpdatePodStatus|pod.status.update|patch_status|pod_running|PUT /pods/web-1/status|POST /pods/web-1/status|status: Running|update pod status with container id and status|update pod status -> Running|PATCH /pods/web-1|post status'],
+  ['rs-controller', 'apiserver', /labelSelector=web$/, 'list|pod.list|pods.list|PodList|ListPodsBySelector|get pods|GET /pods?labelSelector=app=web|query_pods|list /api/v1/pods'],
+  ['controller-manager', 'rs-controller', /^sync \S+web$/, 'delegate|HandleReplicaSet|rs.sync|POST /reconcile|handoff|invoke controller|replicaset_updated|work item'],
+  ['kubelet', 'docker', /^not read/, 'skip docker run|inspect|docker ps|RunPodSandbox|failed to start container|cannot run container|will not run container|docker run skipped|container_logs'],
+  ['kubelet', 'apiserver', /^not read/, 'heartbeat|update node status|renew lease|record event|POST /api/v1/namespaces/default/events|PATCH /api/v1/nodes/node-1/status|node_status|event: Started|emit_event Pulled|report metrics'],
+  ['scheduler', 'apiserver', /^not read/, 'list nodes|get_nodes|reject pod|unbind pod|record event Scheduled|GET /api/v1/nodes|get node|event Scheduled'],
+  ['apiserver', 'etcd', /^not read/, 'write skipped|compact|write event|PUT /registry/events/default/web-1|write audit log|put lease|write node'],
+  ['apiserver', 'kubelet', /^not read/, 'ping|heartbeat|reject pod|get logs|watch bookmark'],
+];
