@@ -289,7 +289,7 @@ module.exports = {
     mayOnlyUse('endpoint', 'trace', 'base/diagnostics'),
     mayOnlyUse('kubernetes/vocabulary', 'contract', 'diagram', 'base/diagnostics'),
     mayOnlyUse('kubernetes/objects', 'core-top', 'checker', 'contract', 'trace'),
-    mayOnlyUse('kubernetes/own-words', 'kubernetes/vocabulary', 'contract', 'trace'),
+    mayOnlyUse('kubernetes/own-words', 'kubernetes/vocabulary', 'contract', 'trace', 'verdict'),
     mayOnlyUse('kubernetes/audit', 'spans/reading', 'spans/events', 'trace', 'base/diagnostics'),
     mayOnlyUse('spans/conventions', 'operations', 'trace'),
     mayOnlyUse('spans/exchanges', SPAN_READING),

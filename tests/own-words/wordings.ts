@@ -17,6 +17,6 @@ export const WORDINGS: readonly (readonly [string, string, RegExp, string])[] = 
   ['kubelet', 'docker', /^not read/, 'skip docker run|inspect|docker ps|RunPodSandbox|failed to start container|cannot run container|will not run container|docker run skipped|container_logs'],
   ['kubelet', 'apiserver', /^not read/, 'heartbeat|update node status|renew lease|record event|POST /api/v1/namespaces/default/events|PATCH /api/v1/nodes/node-1/status|node_status|event: Started|emit_event Pulled|report metrics'],
   ['scheduler', 'apiserver', /^not read/, 'list nodes|get_nodes|reject pod|unbind pod|record event Scheduled|GET /api/v1/nodes|get node|event Scheduled'],
-  ['apiserver', 'etcd', /^not read/, 'write skipped|compact|write event|PUT /registry/events/default/web-1|write audit log|put lease|write node'],
+  ['apiserver', 'etcd', /^not read/, 'write skipped|compact|write event|PUT /registry/events/default/web-1|write audit log|put lease|write node status'],
   ['apiserver', 'kubelet', /^not read/, 'ping|heartbeat|reject pod|get logs|watch bookmark'],
 ];

@@ -9,10 +9,12 @@ import {
 } from '../../core/trace/index.ts';
 import type { Read } from '../../core/base/diagnostics/index.ts';
 import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
-import { withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
+import { specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
 import type { ByteSource } from '../../large-traces/indexing/index.ts';
 import {
   describeTranslation,
+  doubtOfPass,
+  doubtOfViolation,
   isInOwnWords,
   translateControlPlane,
   unrecordedNotes,
@@ -30,7 +32,8 @@ const HEAD_EVENTS = 1000;
  */
 export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
   const read = traceFor(contract, trace);
-  return withNotes(checkAsRecorded(contract, read, options), contract, read);
+  const verdict = checkAsRecorded(contract, read, options);
+  return read === trace ? verdict : withDoubts(verdict, contract, trace, options.complete ?? trace.ended);
 }
 
 /**
@@ -45,13 +48,16 @@ export async function checkStream(
   if (!contracts.some(({ isOfControlPlane }) => isOfControlPlane) || !isInOwnWords(await headOf(source, options)))
     return checkStreamAsRecorded(contracts, source, options);
   const { value: trace, diagnostics } = await ('read' in source ? collectTrace(source) : readBytes(source, options));
+  const summary = sourceOfTrace(trace, source.name, diagnostics).summary();
+  const { complete = trace.ended } = options;
+  const isComplete = typeof complete === 'boolean' ? complete : complete(summary);
   const verdicts: SpecVerdict[] = [];
   const checks: StreamedCheck[] = [];
   for (const contract of contracts) {
     const read = traceFor(contract, trace);
     const inMemory = sourceOfTrace(read, source.name, diagnostics);
     const own = await checkStreamAsRecorded([contract], inMemory, { ...options, batchEvents: Infinity });
-    verdicts.push(...own.verdicts.map((verdict) => withNotes(verdict, contract, read)));
+    verdicts.push(...own.verdicts.map((verdict) => withDoubts(verdict, contract, trace, isComplete)));
     checks.push(own);
   }
   return {
@@ -59,18 +65,23 @@ export async function checkStream(
     get results() {
       return checks.flatMap(({ results }) => results);
     },
-    summary: sourceOfTrace(trace, source.name, diagnostics).summary(),
+    summary,
     translation: describeTranslation(trace),
   };
 }
 
 /** The trace as this contract reads it. */
-export const traceFor = ({ isOfControlPlane }: Contract, trace: Trace): Trace =>
+const traceFor = ({ isOfControlPlane }: Contract, trace: Trace): Trace =>
   isOfControlPlane === true ? translateControlPlane(trace) : trace;
 
-function withNotes(verdict: SpecVerdict, contract: Contract, trace: Trace): SpecVerdict {
+function withDoubts(verdict: SpecVerdict, contract: Contract, recorded: Trace, isComplete: boolean): SpecVerdict {
   if (contract.isOfControlPlane !== true || verdict.outcome === 'vacuous') return verdict;
-  return withUncheckedNotes(verdict, unrecordedNotes(contract, trace));
+  const doubt = doubtOfViolation(verdict, contract, recorded);
+  // The violations are dropped, because they would blame the system for what was not read.
+  if (doubt !== undefined) return specWithMissingEvidence(checkAsRecorded(contract, { ...recorded, events: [] }), doubt);
+  const noted = withUncheckedNotes(verdict, unrecordedNotes(contract, translateControlPlane(recorded)));
+  const wrongCount = isComplete ? doubtOfPass(verdict, recorded) : undefined;
+  return wrongCount === undefined ? noted : specWithMissingEvidence(noted, wrongCount);
 }
 
 async function headOf(source: EventSource | ByteSource, options: StreamOptions): Promise<Trace> {

@@ -20,18 +20,20 @@ export function describeTranslation(trace: Trace): readonly string[] {
     someAndMore(renamings(messages), LISTED_MAX),
     'replies, causes and owners that are not recorded were inferred from the names',
   ].filter((part) => part !== '');
-  const unread = [...groupBy(messages.filter(isUnread), describe)].map(([text, { length }]) => `${length} × ${text}`);
+  const unread = [...groupBy(messages.filter(isUnread), describeMessage)].map(([text, { length }]) => `${length} × ${text}`);
   if (unread.length === 0) return [reading.join('; ')];
   return [reading.join('; '), `not understood, so they match no arrow: ${someAndMore(unread, LISTED_MAX)}`];
 }
 
-const isUnread = (message: Message): boolean =>
+/** Whether the vocabulary has no reading for a message. */
+export const isUnread = (message: Message): boolean =>
   !isUnderstood(message) &&
   message.isReply !== true &&
   (message.cause ?? message).isOutside !== true &&
   !['load', 'list'].includes(String(message.action));
 
-const describe = ({ sourced: { event }, texts: [text = ''] }: Message): string =>
+/** A message in its own words. */
+export const describeMessage = ({ sourced: { event }, texts: [text = ''] }: Message): string =>
   `${event.from} → ${event.to} ${JSON.stringify(text.slice(0, TEXT_CHARS_MAX))}`;
 
 function objectsIn(messages: readonly Message[]): string {

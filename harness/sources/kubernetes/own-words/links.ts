@@ -23,6 +23,8 @@ class Linker {
   /** The requests that have no write yet, also if they were answered. */
   readonly #unstored: Message[] = [];
   readonly #answered = new Set<Message>();
+  /** The call of each reply so far. The same reply again answers it twice. */
+  readonly #replied = new Map<string, Message>();
   /** By object: the latest request to change it. */
   readonly #latest = new Map<string, Message>();
 
@@ -40,19 +42,20 @@ class Linker {
     if (evidence === 'none') return false;
     const open = this.#callsFrom(message.to.name, message.from.name);
     const calls = this.#candidates(message, open, message.sourced.event.replyTo);
-    const call = calls.at(-1);
+    const call = calls.at(-1) ?? this.#replied.get(replyKey(message));
     if (call === undefined && evidence === 'direction') return false;
-    if (call?.action === 'open watch' && isNamed(message)) {
-      message.action = 'watch';
-      return true;
-    }
-    message.action = undefined;
-    message.isReply = true;
     message.isAmbiguous = areRivals(calls);
-    if (call === undefined || message.isAmbiguous) return true;
-    link(message, call, open);
-    this.#answered.add(call);
+    // The answer to a watch or a poll is the notification.
+    message.isReply = call?.action !== 'open watch' || !isNamed(message);
+    message.action = message.isReply ? undefined : 'watch';
+    if (call !== undefined && message.isReply && !message.isAmbiguous) this.#answer(call, message, open);
     return true;
+  }
+
+  #answer(call: Message, reply: Message, open: Message[]): void {
+    if (isNamed(reply) && replyEvidence(reply) === 'stated') this.#replied.set(replyKey(reply), call);
+    link(reply, call, open);
+    this.#answered.add(call);
   }
 
   #takeMessage(message: Message): void {
@@ -89,6 +92,8 @@ class Linker {
   }
 }
 
+const replyKey = (reply: Message): string => [reply.route, objectKey(reply), ...reply.texts].join('\n');
+
 function preferring(all: readonly Message[], isPreferred: (message: Message) => boolean): readonly Message[] {
   const preferred = all.filter(isPreferred);
   return preferred.length > 0 ? preferred : all;
@@ -102,7 +107,7 @@ const areRivals = (messages: readonly Message[]): boolean => new Set(messages.ma
 
 function mayShareObject(message: Message, earlier: Message): boolean {
   const { names } = message;
-  if (earlier.action === 'open watch') return true;
+  if (earlier.action === 'open watch') return message.isOutside !== true;
   if (message.kind === 'other') return !isNamed(earlier);
   const common = KINDS.filter((kind) => kind in names && kind in earlier.names);
   if (common.some((kind) => names[kind] !== earlier.names[kind])) return false;

@@ -28,7 +28,7 @@ function relax(message: ContractMessage): ContractMessage {
     };
   // Unlike a condition, a rule accepts a reply without a code, and the verdict then says so.
   const rules = [...when.matchAll(/\d+/g)].map(([code]) => ({ kind: 'exact' as const, status: Number(code) }));
-  return { ...message, match: { ...match, status: { kind: 'anyOf', rules } } };
+  return { ...message, match: { ...match, when: 'label != "error"', status: { kind: 'anyOf', rules } } };
 }
 
 const lacksPhase = (event: TraceEvent): boolean =>

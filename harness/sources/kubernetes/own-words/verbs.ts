@@ -3,7 +3,8 @@ import { getOrCompute, groupBy } from '../../../core/base/collections/index.ts';
 import { findRequest } from '../../../core/contract/patterns/request-line.ts';
 import { kindOf, lookUp, nounIn, wordsOf } from '../vocabulary/index.ts';
 import { valuesAt } from './fields.ts';
-import { kindNamed, objectKey, partyOf, type Message } from './message.ts';
+import { isHousekeeping, phrasesOf } from './phrases.ts';
+import { isNamed, kindNamed, objectKey, partyOf, type Message } from './message.ts';
 
 type Reading = Pick<Message, 'action' | 'isOutside'>;
 
@@ -20,58 +21,32 @@ export const isWrite = ({ action, to }: Message): boolean =>
 export function readVerbs(messages: readonly Message[]): void {
   const readings = new Map<string, Reading>();
   for (const message of messages) {
-    const { from, to, kind } = message;
-    const texts = phrasesOf(message);
-    const key = JSON.stringify([from.name, to.name, kind, texts]);
+    const { from, to, kind, texts, fields, sourced } = message;
+    if (sourced.event.kind === 'lost') continue;
+    const key = JSON.stringify([from.name, to.name, kind, texts, isNamed(message), valuesAt(fields, /resource$|kind$/)]);
     Object.assign(
       message,
-      getOrCompute(readings, key, () => readingOf(message, texts)),
+      getOrCompute(readings, key, () => readingOf(message)),
     );
     settleObject(message);
   }
 }
 
-/** A prefix such as `kv.` or `RuntimeService/` names the interface. */
-const INTERFACE =
-  /^\/?(?:[\w.]*(?:service|kv)|v\d\w*|k8s|kube|core|apps|api_?server|rpc|db|storage|store|sched|rsc?|cm|client|dev|dockerd)[./:_](?=[a-z])/i;
-/** These only say what sort of message or object it is. */
-const NO_PHRASE = /^(?:pods?|replica_?sets?|deployments?|request|response|call|reply|send|rpc|http|a?sync|message)$/i;
-
-function phrasesOf({ texts, fields }: Message): readonly string[] {
-  const [part] = valuesAt(fields, /resource$|kind$/).flatMap(
-    (value) => /\b(?:binding|status|eviction)$/i.exec(value) ?? [],
-  );
-  return texts
-    .filter((text) => !NO_PHRASE.test(text))
-    .map((text) => text.replace(INTERFACE, ''))
-    .map((text) => (part === undefined ? text : `${text} ${part}`));
-}
-
-/** `write skipped` records that nothing was sent. */
-const NOT_DONE = /\b(?:skip\w*|dropped|ignored|omitted|never|dry run|not (?:sent|stored|written|done))\b/;
-const DELEGATION =
-  /\b(?:delegat|handl|hand (?:off|over)|sync|reconcil|dispatch|enqueu|process|forward|notif|chang|event|trigger)/;
-
-function readingOf(message: Message, texts: readonly string[]): Reading {
-  const { kind, route, from, sourced } = message;
-  const words = wordsIn(message);
-  if (kind === 'other' || /self|other/.test(route)) return { isOutside: true };
-  if (NOT_DONE.test(words) || sourced.event.kind === 'lost') return {};
-  if (route === 'controller>controller')
-    return from.name === 'ControllerManager' && DELEGATION.test(words) ? { action: 'delegate' } : {};
-  const readings = texts.flatMap((text) => [text, firstClauseOf(text)]).map((text) => readText(message, text));
+function readingOf(message: Message): Reading {
+  const { kind, route, from } = message;
+  if (kind === 'other' || /self|other/.test(route) || isHousekeeping(message)) return { isOutside: true };
+  // The controller manager has only one thing to say to a controller.
+  if (route === 'controller>controller') return from.name === 'ControllerManager' ? { action: 'delegate' } : {};
+  const readings = phrasesOf(message).map((text) => readText(message, text));
   return readings.find(({ action, isOutside }) => action !== undefined || isOutside === true) ?? {};
 }
-
-const firstClauseOf = (text: string): string => text.replace(/\s*(?:[,;{]|->|→| - ).*/s, '');
 
 /** One diagram draws notifications from etcd. They have the words of those from the API server. */
 const FROM_STORE = /^etcd>(?=scheduler|kubelet|controller)/;
 
-function readText(message: Message, recorded: string): Reading {
+function readText(message: Message, text: string): Reading {
   const { to } = message;
   const from = FROM_STORE.test(message.route) ? API : message.from;
-  const text = to.role === 'api' ? recorded : withoutRequest(recorded, to.role);
   const words = wordsOf(text);
   const noun = message.names.pod !== undefined && nounIn(words) !== 'other' ? 'pods' : nounIn(words);
   const read = lookUp({ from, to, route: `${from.role}>${to.role}`, text, words, noun }, findRequest(text));
@@ -81,34 +56,21 @@ function readText(message: Message, recorded: string): Reading {
   return { action: isRun ? 'run container' : read.action };
 }
 
-/** The words for the requests that the API server does not serve. The first row that fits applies. */
-const REQUEST_WORDS: readonly (readonly [RegExp, string])[] = [
-  [/^runtime POST .*\/images\/.*/, 'pull image'],
-  [/^runtime POST .*\/(create|start|run|stop|kill)$/, '$1 container'],
-  [/^runtime POST .*\/containers$/, 'create container'],
-  [/^runtime DELETE .*/, 'remove container'],
-  [/^etcd POST .*\/kv\/(put|txn|range|delete).*/, '$1'],
-  [/^(?:scheduler|kubelet|controller) .*(?:WATCH|watch|notify|event).*/, 'watch event'],
-];
-
-function withoutRequest(text: string, receiver: string): string {
-  const request = findRequest(text);
-  if (request === null) return text;
-  const line = `${receiver} ${request.method} ${request.path}${request.query?.includes('watch') === true ? '?watch' : ''}`;
-  const row = REQUEST_WORDS.find(([pattern]) => pattern.test(line));
-  return row === undefined ? text : line.replace(...row);
-}
-
 /** Corrects the object of the requests whose words and fields name another one. */
 function settleObject(message: Message): void {
   const { from, to, action, names } = message;
   if (to.role !== 'api') return;
+  if (isGetOfPod(message)) message.action = 'get';
   if (isPoll(message)) message.action = 'open watch';
   if (from.name !== 'ReplicaSetController') return;
   if (action === 'create' || action === 'delete') message.kind = 'pod';
   if (action === 'list') message.names = { ...(names.replicaset !== undefined && { replicaset: names.replicaset }) };
   if (action === 'list') message.kind = 'replicaset';
 }
+
+/** `pods.get` has a plural, but reads one pod. */
+const isGetOfPod = (message: Message): boolean =>
+  message.action === 'list' && message.from.role !== 'controller' && message.names.pod !== undefined && /\bget\b/.test(wordsIn(message));
 
 /** A component that asks for news has, in effect, a watch. */
 function isPoll({ action, from, names }: Message): boolean {

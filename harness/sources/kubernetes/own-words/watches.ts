@@ -33,7 +33,10 @@ function additions(watcher: string, received: readonly Message[], all: readonly 
   const stated = own.filter((message) => awaited.test(wordsIn(message)));
   if (stated.length > 0) return stated;
   const before = act === undefined ? own : own.filter((message) => all.indexOf(message) < all.indexOf(act));
-  return before.length > 0 ? before.slice(-1) : own.slice(0, 1);
+  const last = before.at(-1);
+  if (last === undefined) return own.slice(0, 1);
+  // A component that does not hear of later changes was told the same thing twice.
+  return before.length === own.length ? own.filter((message) => wordsIn(message) === wordsIn(last)) : [last];
 }
 
 /** By the route and action of a message: the action that causes it. */
