@@ -2,7 +2,20 @@
 
 export type Who = 'user' | 'api' | 'etcd' | 'manager' | 'controller' | 'scheduler' | 'kubelet' | 'docker';
 export type Verb =
-  | 'create' | 'scale' | 'delete' | 'write' | 'erase' | 'notify' | 'delegate' | 'list' | 'get' | 'bind' | 'run' | 'make' | 'start' | 'status';
+  | 'create'
+  | 'scale'
+  | 'delete'
+  | 'write'
+  | 'erase'
+  | 'notify'
+  | 'delegate'
+  | 'list'
+  | 'get'
+  | 'bind'
+  | 'run'
+  | 'make'
+  | 'start'
+  | 'status';
 
 export interface Subject {
   readonly kind: 'Pod' | 'ReplicaSet' | 'Deployment';

@@ -12,14 +12,25 @@ const PASS = ['conforms', 'conforms', 'conforms'];
 const plain: Style = STYLES["the arrows' text"];
 
 type Bug = (steps: readonly Step[]) => readonly Step[];
-const find = (steps: readonly Step[], what: string): Step => steps.find(({ verb, type }) => `${verb} ${type}` === what)!;
-const skip = (what: string): Bug => (steps) => steps.filter(({ id }) => id !== find(steps, what).id);
-const fail = (what: string): Bug => (steps) => steps.map((step) => ({ ...step, isFailed: step === find(steps, what) }));
-const delay = (what: string): Bug => (steps) => [...steps.filter((step) => step !== find(steps, what)), find(steps, what)];
-const repeat = (what: string): Bug => (steps) => [
-  ...steps,
-  ...steps.filter(({ id }) => id === find(steps, what).id).map((step) => ({ ...step, id: step.id + 1e6 })),
-];
+const find = (steps: readonly Step[], what: string): Step =>
+  steps.find(({ verb, type }) => `${verb} ${type}` === what)!;
+const skip =
+  (what: string): Bug =>
+  (steps) =>
+    steps.filter(({ id }) => id !== find(steps, what).id);
+const fail =
+  (what: string): Bug =>
+  (steps) =>
+    steps.map((step) => ({ ...step, isFailed: step === find(steps, what) }));
+const delay =
+  (what: string): Bug =>
+  (steps) => [...steps.filter((step) => step !== find(steps, what)), find(steps, what)];
+const repeat =
+  (what: string): Bug =>
+  (steps) => [
+    ...steps,
+    ...steps.filter(({ id }) => id === find(steps, what).id).map((step) => ({ ...step, id: step.id + 1e6 })),
+  ];
 
 /** With the index of the flow. */
 const BUGS: readonly (readonly [string, number, Bug])[] = [
@@ -36,7 +47,9 @@ const BUGS: readonly (readonly [string, number, Bug])[] = [
 describe.each(Object.entries<Style>(STYLES))('a control plane that records %s', (_, style) => {
   test('conforms, with a run for each pod and every message understood', () => {
     const events = ALL.map(style);
-    expect(verdictsOf(events).map(({ outcome, instances }) => `${outcome} ${instances.length}`)).toEqual(Array(3).fill('conforms 3'));
+    expect(verdictsOf(events).map(({ outcome, instances }) => `${outcome} ${instances.length}`)).toEqual(
+      Array(3).fill('conforms 3'),
+    );
     expect(describeTranslation(traceOf(events))).toHaveLength(1);
   });
 
@@ -60,11 +73,28 @@ function withExtras(steps: readonly Step[], extras: Readonly<Record<string, read
 describe('messages that are not drawn', () => {
   const EXTRAS = {
     'kubelet get': ['api>etcd read', 'etcd>api value', 'api>Kubelet return pod object'],
-    'kubelet run': ['Docker>Kubelet progress 50%', 'Kubelet>api heartbeat', 'api>etcd put lease', 'etcd>api OK', 'api>Kubelet OK'],
+    'kubelet run': [
+      'Docker>Kubelet progress 50%',
+      'Kubelet>api heartbeat',
+      'api>etcd put lease',
+      'etcd>api OK',
+      'api>Kubelet OK',
+    ],
     'docker run': ['Kubelet>Docker inspect', 'Docker>Kubelet OK', 'Kubelet>Kubelet start container timer'],
     'api notify': ['Scheduler>api list nodes', 'api>Scheduler node list', 'Scheduler>api frobnicate'],
-    'api status': ['api>Scheduler Notify Pod change', 'api>Kubelet Notify Pod change', 'Kubelet>api ack', 'User>api get pod', 'api>User OK'],
-    'api list': ['ReplicaSetController>api update ReplicaSet status', 'api>etcd write', 'etcd>api OK', 'api>ReplicaSetController OK'],
+    'api status': [
+      'api>Scheduler Notify Pod change',
+      'api>Kubelet Notify Pod change',
+      'Kubelet>api ack',
+      'User>api get pod',
+      'api>User OK',
+    ],
+    'api list': [
+      'ReplicaSetController>api update ReplicaSet status',
+      'api>etcd write',
+      'etcd>api OK',
+      'api>ReplicaSetController OK',
+    ],
   };
 
   test('change no verdict, and are listed if their words are unknown', () => {
@@ -80,12 +110,20 @@ describe('messages that are not drawn', () => {
   test("may be the controllers' work for a Deployment", () => {
     const set = { ReplicaSet: 'web-app-5d9' };
     const stored = (from: string, message: string, subject: object) =>
-      [[from, 'api', message], ['api', 'etcd', 'write'], ['etcd', 'api', 'OK'], ['api', from, 'OK']].map(
-        ([sender, to, text]) => ({ from: sender, to, message: text, ...subject }),
-      );
-    const byControllers = [...stored('deployment-controller', 'create', set), ...stored('rs-controller', 'create', { pod: 'web-app-x7k2p' })];
+      [
+        [from, 'api', message],
+        ['api', 'etcd', 'write'],
+        ['etcd', 'api', 'OK'],
+        ['api', from, 'OK'],
+      ].map(([sender, to, text]) => ({ from: sender, to, message: text, ...subject }));
+    const byControllers = [
+      ...stored('deployment-controller', 'create', set),
+      ...stored('rs-controller', 'create', { pod: 'web-app-x7k2p' }),
+    ];
     const byServer = stored('api', '', { pod: 'web-app-bcdfg' }).slice(1, 3);
-    const events = deploymentFlow(2).map(plain).toSpliced(4, 0, ...byControllers, ...byServer);
+    const events = deploymentFlow(2)
+      .map(plain)
+      .toSpliced(4, 0, ...byControllers, ...byServer);
     expect(outcomesOf(events)).toEqual(['vacuous', 'vacuous', 'conforms']);
   });
 });
@@ -116,10 +154,13 @@ test('unknown words in place of a drawn message are inconclusive', () => {
   expect(verdict).toMatchObject({ outcome: 'inconclusive', reason: expect.stringContaining('"ignite"') });
 });
 
-test.each([/response/, /write/, /run/])('%s needs no name for one pod, and is inconclusive for several at once', (what) => {
-  expect(outcomesOf(edited(podFlow(1), what, { Pod: null }))[0]).toBe('conforms');
-  expect(outcomesOf(edited(podFlow(3), what, { Pod: null }))[0]).toBe('inconclusive');
-});
+test.each([/response/, /write/, /run/])(
+  '%s needs no name for one pod, and is inconclusive for several at once',
+  (what) => {
+    expect(outcomesOf(edited(podFlow(1), what, { Pod: null }))[0]).toBe('conforms');
+    expect(outcomesOf(edited(podFlow(3), what, { Pod: null }))[0]).toBe('inconclusive');
+  },
+);
 
 test('a pod gets its name from its write if the request has none', () => {
   expect(outcomesOf(edited(ALL, /controller create/, { Pod: null, owner: 'web' }))).toEqual(PASS);
@@ -133,7 +174,12 @@ test("a pod whose name is not its owner's belongs to the latest workload", () =>
 
 test('a notification from etcd may pass through the API server', () => {
   const relayed = (step: Step): Step[] =>
-    step.from === 'etcd' && step.verb === 'notify' ? [{ ...step, to: 'api' }, { ...step, from: 'api' }] : [step];
+    step.from === 'etcd' && step.verb === 'notify'
+      ? [
+          { ...step, to: 'api' },
+          { ...step, from: 'api' },
+        ]
+      : [step];
   expect(outcomesOf(ALL.flatMap(relayed).map(plain))).toEqual(PASS);
 });
 

@@ -4,23 +4,42 @@ import type { Step, Subject, Verb, Who } from './flows.ts';
 export type Style = (step: Step) => object;
 
 const WHO: readonly Who[] = ['user', 'api', 'etcd', 'manager', 'controller', 'scheduler', 'kubelet', 'docker'];
-const VERBS: readonly Verb[] = ['create', 'scale', 'delete', 'write', 'erase', 'notify', 'delegate', 'list', 'get', 'bind', 'run', 'make', 'start', 'status'];
+const VERBS: readonly Verb[] = [
+  'create',
+  'scale',
+  'delete',
+  'write',
+  'erase',
+  'notify',
+  'delegate',
+  'list',
+  'get',
+  'bind',
+  'run',
+  'make',
+  'start',
+  'status',
+];
 
 const names = (list: string) => (who: Who) => String(list.split(',')[WHO.indexOf(who)]);
 const drawn = names('User,API Server,Etcd,ControllerManager,ReplicaSetController,Scheduler,Kubelet,Docker');
-const binaries = names('kubectl,kube-apiserver,etcd-0,kube-controller-manager,replicaset-controller,kube-scheduler,kubelet-1,dockerd');
+const binaries = names(
+  'kubectl,kube-apiserver,etcd-0,kube-controller-manager,replicaset-controller,kube-scheduler,kubelet-1,dockerd',
+);
 const short = names('client,api,store,controller_manager,rs_controller,sched,kubelet/node-a,runtime@node-a');
 
 const containerOf = ({ name }: Subject): string => Buffer.from(name).toString('hex');
 
 /** The texts are in the order of `VERBS`. */
-const texts = (...lines: string[]) => ({ verb, subject }: Step) =>
-  String(lines.join('|').split('|')[VERBS.indexOf(verb)])
-    .replaceAll('$path', `${subject.kind === 'Pod' ? '/api' : '/apis/apps'}/v1/namespaces/default/$kinds`)
-    .replaceAll('$Kind', subject.kind)
-    .replaceAll('$kind', subject.kind.toLowerCase())
-    .replaceAll('$name', subject.name)
-    .replaceAll('$id', containerOf(subject));
+const texts =
+  (...lines: string[]) =>
+  ({ verb, subject }: Step) =>
+    String(lines.join('|').split('|')[VERBS.indexOf(verb)])
+      .replaceAll('$path', `${subject.kind === 'Pod' ? '/api' : '/apis/apps'}/v1/namespaces/default/$kinds`)
+      .replaceAll('$Kind', subject.kind)
+      .replaceAll('$kind', subject.kind.toLowerCase())
+      .replaceAll('$name', subject.name)
+      .replaceAll('$id', containerOf(subject));
 
 const arrows = texts(
   'Create $Kind|Scale $Kind|Delete Pod|Persist $Kind object|Delete Pod object|Notify $Kind change (Event)',
@@ -90,7 +109,11 @@ export const STYLES = {
     destination: { component: binaries(step.to), node: 'node-1' },
     stage: step.type,
     verb: verbs(step),
-    objectRef: { resource: `${step.subject.kind.toLowerCase()}s`, name: step.subject.name, subresource: SUBRESOURCES[step.verb] },
+    objectRef: {
+      resource: `${step.subject.kind.toLowerCase()}s`,
+      name: step.subject.name,
+      subresource: SUBRESOURCES[step.verb],
+    },
     ...(isReply(step) && { code: codeOf(step) }),
   }),
   'RPC methods with whole objects': (step) => ({
@@ -99,7 +122,10 @@ export const STYLES = {
     Kind: step.type,
     Method: rpc(step),
     OK: isReply(step) && step.isFailed !== true,
-    Payload: { kind: step.subject.kind, metadata: { name: step.subject.name, namespace: 'shop', ownerReferences: [step.subject.owner ?? []].flat() } },
+    Payload: {
+      kind: step.subject.kind,
+      metadata: { name: step.subject.name, namespace: 'shop', ownerReferences: [step.subject.owner ?? []].flat() },
+    },
   }),
   'native fields with kind/name': (step) => ({
     ...ends(drawn, step),
@@ -110,5 +136,11 @@ export const STYLES = {
   'two texts, and replies with only a link': (step) =>
     isReply(step)
       ? { ...ends(short, step), id: -step.id, in_reply_to: step.id, status: codeOf(step) }
-      : { ...ends(short, step), id: step.id, event: snake(step), message: prose(step), data: { [`${step.subject.kind}_name`]: step.subject.name } },
+      : {
+          ...ends(short, step),
+          id: step.id,
+          event: snake(step),
+          message: prose(step),
+          data: { [`${step.subject.kind}_name`]: step.subject.name },
+        },
 } satisfies Record<string, Style>;

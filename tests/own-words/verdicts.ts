@@ -1,6 +1,14 @@
 /** Checks recorded events against the three drawn diagrams of the package, through the library. */
 import { readFileSync } from 'node:fs';
-import { check, compileContract, readBinding, readDocument, readTraceText, type SpecVerdict, type Trace } from '../../harness/index.ts';
+import {
+  check,
+  compileContract,
+  readBinding,
+  readDocument,
+  readTraceText,
+  type SpecVerdict,
+  type Trace,
+} from '../../harness/index.ts';
 
 /** Of the pod, the ReplicaSet and the Deployment. */
 export const CONTRACTS = ['create-pod/diagram.txt', 'k8s-diagram-collection/diagrams.md'].flatMap((name) => {

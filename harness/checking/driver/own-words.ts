@@ -78,7 +78,8 @@ function withDoubts(verdict: SpecVerdict, contract: Contract, recorded: Trace, i
   if (contract.isOfControlPlane !== true || verdict.outcome === 'vacuous') return verdict;
   const doubt = doubtOfViolation(verdict, contract, recorded);
   // The violations are dropped, because they would blame the system for what was not read.
-  if (doubt !== undefined) return specWithMissingEvidence(checkAsRecorded(contract, { ...recorded, events: [] }), doubt);
+  if (doubt !== undefined)
+    return specWithMissingEvidence(checkAsRecorded(contract, { ...recorded, events: [] }), doubt);
   const noted = withUncheckedNotes(verdict, unrecordedNotes(contract, translateControlPlane(recorded)));
   const wrongCount = isComplete ? doubtOfPass(verdict, recorded) : undefined;
   return wrongCount === undefined ? noted : specWithMissingEvidence(noted, wrongCount);

@@ -20,7 +20,9 @@ export function describeTranslation(trace: Trace): readonly string[] {
     someAndMore(renamings(messages), LISTED_MAX),
     'replies, causes and owners that are not recorded were inferred from the names',
   ].filter((part) => part !== '');
-  const unread = [...groupBy(messages.filter(isUnread), describeMessage)].map(([text, { length }]) => `${length} × ${text}`);
+  const unread = [...groupBy(messages.filter(isUnread), describeMessage)].map(
+    ([text, { length }]) => `${length} × ${text}`,
+  );
   if (unread.length === 0) return [reading.join('; ')];
   return [reading.join('; '), `not understood, so they match no arrow: ${someAndMore(unread, LISTED_MAX)}`];
 }

@@ -10,7 +10,8 @@ export interface Field {
   readonly value: string;
 }
 
-const NATIVE = /^(?:seq|from|to|kind|label|attributes|time|received\w+|point|domain|isKindInferred|replyTo|likelyReplyTo|parent)$/;
+const NATIVE =
+  /^(?:seq|from|to|kind|label|attributes|time|received\w+|point|domain|isKindInferred|replyTo|likelyReplyTo|parent)$/;
 const ASSIGNMENT = /(?<![^\s,([{])(\w+)=["']?([\w./-]+)/g;
 const PAIR = /"(\w+)":\s*"?([\w./-]+)/g;
 /** Labels and templates describe other objects, and the fields of a participant none. */
@@ -25,7 +26,9 @@ const pathOf = (name: string): string =>
 
 /** The fields that have a value, followed by those that the text has as `pod=web`. */
 export function fieldsOf(event: TraceEvent): readonly Field[] {
-  const others = Object.entries(event).filter(([name, value]) => !NATIVE.test(name) && !isTooDeep(value) && value !== inferredId(event.seq));
+  const others = Object.entries(event).filter(
+    ([name, value]) => !NATIVE.test(name) && !isTooDeep(value) && value !== inferredId(event.seq),
+  );
   const recorded = flatEntries({ ...event.attributes, ...Object.fromEntries(others) }, '');
   const fields = [...recorded, ['label', event.label] as const].map(([name, value]) => ({
     path: pathOf(name),

@@ -66,3 +66,15 @@ export function separateNamesakes(messages: readonly Message[]): void {
     }
   }
 }
+
+/** An API server may store a Deployment's pods by itself. Such a write follows from the latest reply of the store. */
+export function addOwnWrites(messages: readonly Message[]): void {
+  const acknowledged = new Map<string, Message>();
+  for (const message of messages) {
+    const { deployment } = message.names;
+    if (deployment === undefined) continue;
+    if (message.action === 'persist') message.cause ??= acknowledged.get(deployment);
+    if (message.route === 'etcd>api' && kindNamed(message.names) === 'deployment')
+      acknowledged.set(deployment, message);
+  }
+}

@@ -17,7 +17,7 @@ export const hasKubernetesAttributes = ({ events }: Events): boolean =>
 
 const GUIDE_LABEL = /^[A-Z]+ \/(?:api|apis|registry)\/\S*$/;
 
-/** Such a system is told what its events lack. Nothing is inferred for it. */
+/** Nothing is inferred for such a system. The verdict names what its events lack. */
 const followsGuide = (trace: Events): boolean =>
   trace.events.some(({ event }) => GUIDE_LABEL.test(event.label)) && hasKubernetesAttributes(trace);
 

@@ -5,13 +5,22 @@ import { eventsOf } from './events.ts';
 import { linkMessages } from './links.ts';
 import { isNamed, messagesOf, type Message } from './message.ts';
 import { readObjects } from './objects.ts';
-import { addOwners, separateNamesakes } from './owners.ts';
+import { addOwners, addOwnWrites, separateNamesakes } from './owners.ts';
 import { isInOwnWords } from './recognize.ts';
 import { readVerbs, settleVerbs } from './verbs.ts';
 import { readWatches } from './watches.ts';
 
 /** No pass adds, removes or moves a message. */
-const PASSES = [readObjects, readVerbs, linkMessages, separateNamesakes, settleVerbs, addOwners, readWatches];
+const PASSES = [
+  readObjects,
+  readVerbs,
+  linkMessages,
+  separateNamesakes,
+  settleVerbs,
+  addOwners,
+  addOwnWrites,
+  readWatches,
+];
 
 /** The messages of a trace, and the event of each. */
 export interface Translation {

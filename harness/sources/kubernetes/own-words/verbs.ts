@@ -23,7 +23,14 @@ export function readVerbs(messages: readonly Message[]): void {
   for (const message of messages) {
     const { from, to, kind, texts, fields, sourced } = message;
     if (sourced.event.kind === 'lost') continue;
-    const key = JSON.stringify([from.name, to.name, kind, texts, isNamed(message), valuesAt(fields, /resource$|kind$/)]);
+    const key = JSON.stringify([
+      from.name,
+      to.name,
+      kind,
+      texts,
+      isNamed(message),
+      valuesAt(fields, /resource$|kind$/),
+    ]);
     Object.assign(
       message,
       getOrCompute(readings, key, () => readingOf(message)),
@@ -70,7 +77,10 @@ function settleObject(message: Message): void {
 
 /** `pods.get` has a plural, but reads one pod. */
 const isGetOfPod = (message: Message): boolean =>
-  message.action === 'list' && message.from.role !== 'controller' && message.names.pod !== undefined && /\bget\b/.test(wordsIn(message));
+  message.action === 'list' &&
+  message.from.role !== 'controller' &&
+  message.names.pod !== undefined &&
+  /\bget\b/.test(wordsIn(message));
 
 /** A component that asks for news has, in effect, a watch. */
 function isPoll({ action, from, names }: Message): boolean {
