@@ -105,3 +105,15 @@ test.each([
 ])('with one answer, the branch "%s" is read as %j', (label, reading) => {
   expect(readingOf('for each node', label, ['Stored']).slice(1)).toEqual(reading);
 });
+
+test.each([
+  ['all sent Ballot(yes)', ['Ballot(yes)', 'Ballot(no)'], 'all, Ballot(yes)'],
+  ['any sent Ballot(no)', ['Ballot(yes)', 'Ballot(no)'], '1, Ballot(no)'],
+  ['all voted yes', ['Ballot(yes)', 'Ballot(no)'], 'all, Ballot(yes)'],
+  ['all sent Ballot', ['Ballot(yes)', 'Ballot(no)'], 'all, Ballot(yes), Ballot(no)'],
+  ['a majority sent Vote(ok=true)', ['Vote(term, ok=true)', 'Vote(term, ok=false)'], 'majority, Vote(term, ok=true)'],
+  ['2 sent Vote(1)', ['Vote(1)', 'Vote(0)'], '2, Vote(1)'],
+  ['1 sent Vote', ['Vote(1)', 'Vote(0)'], '1, Vote(1), Vote(0)'],
+])('the branch "%s" tells %j apart by their arguments', (label, answers, reading) => {
+  expect(readingOf('for each node', label, answers).slice(1)).toEqual([reading]);
+});

@@ -1,4 +1,5 @@
 /** Reads the labels of fan-outs and of the branches that count their answers. docs/reference/replicas.md lists the phrases. */
+import { groupsOf } from '../../base/collections/index.ts';
 import { normalizeLabel } from '../patterns/loop-label.ts';
 import { singular, wordsOf } from './member-names.ts';
 import type { Threshold } from './types.ts';
@@ -73,11 +74,37 @@ function neededIn(text: string): Threshold['needed'] | undefined {
 /** `voted`, `votes` and `vote` are one word. */
 const rootsOf = (text: string): string[] => wordsOf(text).map((word) => word.replace(/(?<=...)(?:ed|es|e|s)$/u, ''));
 
-/** The texts that a label names, by all their words or by one that no other text has: `yes` names `Vote yes`. */
+/**
+ * The texts that a label names, by all their words or by one that no other text has: `yes` names `Vote yes`. Arguments
+ * only tell texts with one name apart: `Ballot(yes)` does not name `Ballot(no)`, and `Ballot` names both.
+ */
 export function namedTexts(label: string, texts: readonly string[]): string[] {
+  const namesakes = groupsOf([...new Set(texts)], (text) => nameOf(text).join());
+  const byName = textsByName(label, texts);
+  if (byName.length === 0) return namesakes.flatMap((alike) => textsByArguments(label, alike));
+  return namesakes
+    .filter(([text]) => byName.includes(text))
+    .flatMap((alike) => {
+      const chosen = textsByArguments(label, alike);
+      return chosen.length > 0 ? chosen : alike;
+    });
+}
+
+const nameOf = (text: string): string[] => rootsOf(text.replace(/\(.*/su, ''));
+
+/** Of texts with one name, those that have the most words of the label. There are none if all have equally many. */
+function textsByArguments(label: string, texts: readonly string[]): string[] {
+  const inBrackets = rootsOf(label.replace(/^[^(]*/u, ''));
+  const said = new Set([...rootsOf(label).filter((word) => !FILLER.test(word)), ...inBrackets]);
+  const scores = texts.map((text) => new Set(rootsOf(text).filter((word) => said.has(word))).size);
+  const best = texts.filter((_, at) => scores[at] === Math.max(...scores));
+  return best.length < texts.length ? best : [];
+}
+
+function textsByName(label: string, texts: readonly string[]): string[] {
   const said = new Set(rootsOf(label));
   const isSaid = (words: readonly string[]): boolean => words.length > 0 && words.every((word) => said.has(word));
-  const names = [...new Set(texts)].map((text) => ({ text, words: rootsOf(text.replace(/\(.*/su, '')) }));
+  const names = [...new Set(texts)].map((text) => ({ text, words: nameOf(text) }));
   const whole = names.filter(({ words }) => isSaid(words));
   // `Vote yes` is named rather than the request `Vote`.
   const longest = whole.filter(({ words }) => !whole.some((other) => extendsWords(other.words, words)));
@@ -99,7 +126,7 @@ export function withoutTexts(label: string, texts: readonly string[]): string {
   const start = text.search(/\b(?:majority|quorum|all|every|each|any|some|first|\d+)\b/u) + 1;
   const rest = text
     .slice(start)
-    .replace(/(?<= )[\p{L}\d]+/gu, (word) => (rootsOf(word).every((root) => own.has(root)) ? '' : word));
+    .replace(/(?<=[ (=,])[\p{L}\d]+/gu, (word) => (rootsOf(word).every((root) => own.has(root)) ? '' : word));
   return text.slice(0, start) + rest;
 }
 
