@@ -185,7 +185,6 @@ const CHECKER_LAYERS = [
   'partial-order',
   'alignment',
   'monitor',
-  'replicas',
   'correlation',
   'summary',
   'planning',

@@ -291,8 +291,6 @@ export type Node =
       readonly required?: true;
       /** Set for one trace: the body happens once for each member. An index into `Contract.fanOuts`. */
       readonly fanOut?: number;
-      /** An iteration may stop after any of its messages. Only the checker generates this. */
-      readonly mayStop?: true;
     }
   /** An operand whose first event must satisfy a guard. */
   | { readonly kind: 'guarded'; readonly guard: number; readonly body: Node }

@@ -6,7 +6,7 @@ import { withDecidedFragments } from './decided-fragments.ts';
 import { Deriver } from './derivative.ts';
 import { withoutBreaks } from './desugar.ts';
 import { messageOf, receiptOf, sendOf } from './occurrence.ts';
-import { pairConstraintsOf, sortOperands, type PairConstraints } from './ordered-pairs.ts';
+import { orderedPairsOf, pairConstraintsOf, sortOperands, type PairConstraints } from './ordered-pairs.ts';
 import { baseMessage, betweenIterations, betweenLoops, relationsOf, type Relation } from './ordering.ts';
 import { EMPTY, LimitExceeded, type Term, type TermTable } from './terms.ts';
 
@@ -52,8 +52,7 @@ class TermBuilder implements NodeBuilder {
     this.#blockingCriticals = blockingCriticals;
     this.#terms = terms;
     this.#constraints = constraints;
-    const lifetime = constraints.lifetime.map(({ earlier, later }) => [messageOf(earlier), messageOf(later)] as const);
-    this.#orderedPairs = [...constraints.structural, ...lifetime];
+    this.#orderedPairs = orderedPairsOf(constraints);
     this.#between = betweenIterations(contract, constraints);
     this.#concurrent = new ConcurrentLoops(contract, terms, this, {
       between: this.#between,

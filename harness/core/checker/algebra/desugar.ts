@@ -40,7 +40,7 @@ function split(node: Node): Split {
     case 'critical':
       return splitCritical(node);
     case 'loop':
-      return { normal: desugarLoop(node, splitBody(node)), breaking: null };
+      return { normal: desugarLoop(node, split(node.body)), breaking: null };
     case 'par':
       return { normal: { ...node, operands: node.operands.map(withoutBreaks) }, breaking: null };
     case 'concurrent':
@@ -79,14 +79,8 @@ function splitCritical(node: Extract<Node, { kind: 'critical' }>): Split {
 function desugarLoop(loop: Extract<Node, { kind: 'loop' }>, { normal, breaking }: Split): Node {
   const unbroken: Node = { ...loop, body: normal };
   if (breaking === null) return unbroken;
-  return oneOf([unbroken, { kind: 'seq', items: [leadingIterations(unbroken), breaking], iterations: true }]);
-}
-
-function splitBody(loop: Extract<Node, { kind: 'loop' }>): Split {
-  const { normal, breaking } = split(loop.body);
-  if (loop.mayStop !== true) return { normal, breaking };
-  const orPrefix = (body: Node): Node => oneOf([body, prefixesOf(body) ?? body]);
-  return { normal: orPrefix(normal), breaking: breaking && orPrefix(breaking) };
+  const last: Node = { ...loop, body: breaking, min: 1, max: 1 };
+  return oneOf([unbroken, { kind: 'seq', items: [leadingIterations(unbroken), last], iterations: true }]);
 }
 
 /** The iterations that may precede a final, partial one. */

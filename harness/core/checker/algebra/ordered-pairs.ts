@@ -80,3 +80,9 @@ class OperandOrder {
     return true;
   }
 }
+
+/** The pairs of messages that stay ordered even in different branches of a `par`. */
+export const orderedPairsOf = ({ structural, lifetime }: PairConstraints): PairConstraints['structural'] => [
+  ...structural,
+  ...lifetime.map(({ earlier, later }) => [messageOf(earlier), messageOf(later)] as const),
+];

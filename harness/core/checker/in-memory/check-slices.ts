@@ -1,4 +1,4 @@
-import { holdsConcurrent, type Contract } from '../../contract/index.ts';
+import { holdsConcurrent, nodesOf, type Contract } from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
 import { LimitExceeded, TERMS_MAX } from '../algebra/terms.ts';
 import { machineOf, withinLimits } from '../automaton/compile.ts';
@@ -14,9 +14,11 @@ import { BroadcastEvents } from '../slicing/broadcast-events.ts';
 import { hasEach } from '../slicing/expand-each.ts';
 import { anonymousKey, TRACE_KEY, type Slice, type Slicing } from '../slicing/slices.ts';
 import { compileFor, monitorFor, type SliceBounds } from './slice-monitor.ts';
+import { hasFanOuts } from '../monitor/members/layout.ts';
 
 /** With an `each` loop, the contract is expanded and compiled for each instance. */
-const isExpanded = (contract: Contract): boolean => contract.hasMembers !== true && hasEach(contract);
+const isExpanded = (contract: Contract): boolean =>
+  hasFanOuts(contract) ? nodesOf(contract.term).some((node) => 'each' in node) : hasEach(contract);
 
 /** Monitors each instance, after assigning any events that several instances may consume. */
 export function checkSlices(

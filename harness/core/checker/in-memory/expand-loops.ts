@@ -13,6 +13,7 @@ import { checkInstance } from '../monitor/instance.ts';
 import { trialFacts, type TraceFacts } from '../monitor/trace-facts.ts';
 import { expandEach } from '../slicing/expand-each.ts';
 import type { Slice } from '../slicing/slices.ts';
+import { hasFanOuts } from '../monitor/members/layout.ts';
 
 export interface CompiledSlice {
   readonly machine: Machine;
@@ -32,7 +33,7 @@ export function expanded(
   { termsMax = TERMS_MAX, messagesMax }: Limits,
 ): CompiledSlice {
   const numbered =
-    parallelLoops(contract.term).length === 0
+    parallelLoops(contract.term).length === 0 || hasFanOuts(contract)
       ? { contract, events }
       : numberIterations({ contract, events }, lettersOf(events, order, contract), order === null);
   const expansion = expandEach(numbered.contract, numbered.events, messagesMax);

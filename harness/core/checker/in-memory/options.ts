@@ -8,8 +8,6 @@ export interface CheckOptions extends SliceBounds {
   readonly complete?: boolean;
   /** Maximum number of instances that are checked together. Default: 100,000. */
   readonly instancesMax?: number;
-  /** Maximum number of states in the search through the orders that several clocks allow for one instance. Default: 50,000. */
-  readonly orderStatesMax?: number;
   /** Limits of the search for the smallest fix of a failed run. They do not affect outcomes. */
   readonly alignment?: AlignmentBounds;
   /** For incomplete instances, find the shortest sequence of messages that would complete them. */

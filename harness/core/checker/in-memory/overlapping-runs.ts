@@ -16,6 +16,8 @@ import { lettersOf } from '../monitor/instance-letters.ts';
 import type { Findings } from '../summary/findings.ts';
 import { ASSIGNMENT_DEPENDENT_KINDS } from '../violations/downgrade.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
+import { hasFanOuts } from '../monitor/members/layout.ts';
+import { runsMayOverlap } from '../slicing/slices.ts';
 
 /** Checks some of the events on their own. */
 export type RunCheck = (events: readonly SourcedEvent[]) => readonly InstanceVerdict[];
@@ -59,7 +61,8 @@ function hasLooseReply({ inside, trace }: Findings): boolean {
 
 function splitInstances(found: Findings, check: RunCheck): readonly InstanceVerdict[] {
   const { contract, instances, trace } = found;
-  if (!instances.some(dependsOnSplit)) return instances;
+  // With fan-outs, the monitor has tried overlapping runs itself.
+  if (!instances.some(dependsOnSplit) || hasFanOuts(contract)) return instances;
   const groups = linkedGroups(trace.events);
   const split = withinLimits(() => splitRuns(cachedMachine(contract, 'split'), stepsOf(found, groups), trace.ended));
   if (split === undefined || split instanceof LimitExceeded) return instances;
@@ -127,12 +130,10 @@ const isClearer = (separate: readonly InstanceVerdict[], together: readonly Inst
 
 /** Whether neither the binding nor the events say what a run is. A rule that is broken is broken in any run. */
 function isUncorrelated({ contract, trace: { events }, inside }: Findings): boolean {
-  const hasDeclaredKey = contract.instance === 'key' || (contract.binding !== null && contract.key.length > 0);
   return (
-    !hasDeclaredKey &&
-    contract.runs !== 'once' &&
+    runsMayOverlap(contract, inside) &&
     hasOneDomain(events) &&
-    inside.every(({ sourced: { event }, rules }) => (event.traceId ?? event.span ?? rules?.failed[0]) === undefined)
+    inside.every(({ rules }) => rules?.failed[0] === undefined)
   );
 }
 

@@ -9,8 +9,8 @@ import type { SliceMonitor } from '../correlation/trial.ts';
 import { checkWithExceptions } from '../monitor/exceptions.ts';
 import { RUNS_MAX } from '../monitor/instance-monitor.ts';
 import { undecidedRun } from '../monitor/instance.ts';
-import { checkMembers } from '../replicas/check-members.ts';
-import { hasEach } from '../slicing/expand-each.ts';
+import { checkMembers } from '../monitor/members/check-members.ts';
+import { hasFanOuts } from '../monitor/members/layout.ts';
 import { withOwnCalls } from '../slicing/own-calls.ts';
 import { conformsInParallel, expanded, type CompiledSlice } from './expand-loops.ts';
 
@@ -20,6 +20,8 @@ export interface SliceBounds {
   readonly runsMax?: number;
   /** Maximum number of states of a compiled contract. Default: 500,000. */
   readonly termsMax?: number;
+  /** Maximum number of states in one search: through the orders that several clocks allow, or the readings of a fan-out. Default: 50,000. */
+  readonly orderStatesMax?: number;
   /** Maximum number of messages of one instance after expanding its `each` loops. Default: 20,000. */
   readonly messagesMax?: number;
   /**
@@ -33,9 +35,12 @@ export interface SliceBounds {
 export const compileFor = (purpose: string, contract: Contract, { termsMax = TERMS_MAX }: SliceBounds): Machine =>
   termsMax === TERMS_MAX ? cachedMachine(contract, purpose) : machineOf(contract, termsMax);
 
-/** The monitor of any contract. One with members compiles its own machines. */
-export const monitorFor: typeof sliceMonitor = (contract, machine, purpose, options) =>
-  contract.hasMembers ? membersMonitor(contract, purpose, options) : sliceMonitor(contract, machine, purpose, options);
+/** The monitor of any contract. With fan-outs, the search itself knows which member a lifeline is. */
+export const monitorFor: typeof sliceMonitor = (contract, machine, purpose, options) => {
+  const monitor = sliceMonitor(contract, machine, purpose, options);
+  if (contract.hasMembers !== true || hasFanOuts(contract)) return monitor;
+  return (part, facts, left) => checkMembers(contract, part, facts, (own, ownFacts) => monitor(own, ownFacts, left));
+};
 
 /** Without a `machine`, the contract is expanded and compiled for each instance. */
 function sliceMonitor(
@@ -57,23 +62,9 @@ function sliceMonitor(
     return checkWithExceptions(own.machine, own.part, {
       ...facts,
       runs: { left, max: runsMax },
+      readingsMax: options.orderStatesMax,
       unexpanded: contract,
       conformsInParallel: conformsInParallel(contract, part, facts, options),
     });
   };
-}
-
-/** The monitor of a contract whose lifelines have members. */
-function membersMonitor(contract: Contract, purpose: string, options: SliceBounds): SliceMonitor {
-  const monitors = new Map<Contract, SliceMonitor>();
-  const monitorOf = (variant: Contract): SliceMonitor => {
-    const machine = hasEach(variant) ? null : withinLimits(() => compileFor(purpose, variant, options));
-    return machine instanceof LimitExceeded
-      ? (part) => [undecidedRun(part, machine.finding)]
-      : sliceMonitor(variant, machine, purpose, options);
-  };
-  return (part, facts, left) =>
-    checkMembers(contract, part, facts, (variant, own, ownFacts) =>
-      getOrCompute(monitors, variant, () => monitorOf(variant))(own, ownFacts, left),
-    );
 }

@@ -2,6 +2,8 @@
 import type { Contract, ContractException } from '../../contract/index.ts';
 import type { Machine } from '../automaton/step.ts';
 import { candidatesOfEvent, statusOf, type MatchedEvent } from '../matching/matcher.ts';
+import { hasFanOuts } from './members/layout.ts';
+import { byMember, namedCast } from './members/nodes.ts';
 
 /** The indexes of the excused events, and the exceptions that excuse them. */
 export interface Excuses {
@@ -36,6 +38,22 @@ export const callOf = ({ call, answers }: MatchedEvent): number => call ?? answe
  * `omitted` messages count as having occurred before the first event.
  */
 export function findExcusedEvents(
+  machine: Machine,
+  events: readonly MatchedEvent[],
+  omitted: readonly number[],
+): Excuses {
+  if (!hasFanOuts(machine.contract)) return excusesAmong(machine, events, omitted);
+  // The request to a second member is no repetition of that to the first.
+  const all = byMember(events, (event) => namedCast(machine.contract, event)).map(({ items }) =>
+    excusesAmong(machine, items, omitted),
+  );
+  return {
+    excused: new Set(all.flatMap(({ excused }) => [...excused])),
+    used: new Set(all.flatMap(({ used }) => [...used])),
+  };
+}
+
+function excusesAmong(
   { contract, originals }: Machine,
   events: readonly MatchedEvent[],
   omitted: readonly number[],

@@ -11,6 +11,8 @@ import { InstanceMonitor, VIOLATIONS_MAX } from './instance-monitor.ts';
 import { searchEarlierSends } from './send-search.ts';
 import { trialFacts, type InstanceContext, type TraceFacts } from './trace-facts.ts';
 import { undrawnReplies } from './undrawn-replies.ts';
+import { checkFanOuts } from './fan-outs/index.ts';
+import { hasFanOuts } from './members/layout.ts';
 
 /** Checks one instance, and returns a verdict for each of its runs through the diagram. */
 export function checkInstance(machine: Machine, slice: Slice, facts: TraceFacts): InstanceVerdict[] {
@@ -42,14 +44,17 @@ export const undecidedRun = ({ key, events }: Slice, finding: Finding): Instance
   excerpt: excerptAround(events, null, () => null),
 });
 
-/** The verdict for an instance whose events have several readings. */
-export const uncheckedVerdict = (slice: Slice, text: string): InstanceVerdict =>
-  undecidedRun(slice, { kind: 'ambiguous', text });
-
 const stoppedEarly = ({ reason, violations }: InstanceVerdict): boolean =>
   reason !== undefined || violations.length >= VIOLATIONS_MAX;
 
 function checkWithinLimits(context: InstanceContext): InstanceVerdict[] {
+  if (!hasFanOuts(context.machine.contract)) return checkPlainTerm(context);
+  const checked = withinLimits(() => checkFanOuts(context, checkPlainTerm));
+  if (Array.isArray(checked)) return checked;
+  return [undecidedRun(context.slice, checked instanceof LimitExceeded ? checked.finding : checked)];
+}
+
+function checkPlainTerm(context: InstanceContext): InstanceVerdict[] {
   let monitor: InstanceMonitor | undefined;
   const checked = withinLimits(() => {
     const letters = chooseLetters(context);

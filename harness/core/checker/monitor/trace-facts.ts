@@ -43,6 +43,8 @@ export interface TraceFacts extends RunFacts {
   readonly misdirected?: () => readonly Misdirected[];
   /** How many runs this instance may still report, and the limit for all instances together. */
   readonly runs?: { readonly left: number; readonly max: number };
+  /** The limit on the readings that are tried for an instance with fan-outs. */
+  readonly readingsMax?: number | undefined;
   /** Collects the intervals that runs spend in exclusive critical fragments. */
   readonly criticalIntervals?: RunInterval[];
   /** Collects violating runs for alignment. */

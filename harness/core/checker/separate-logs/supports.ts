@@ -34,7 +34,10 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'ignored' | Declined>> = {
   ends: { declined: 'the event that ends an instance' },
 
   // A participant is one node here, so a fan-out is an ordinary fragment.
-  fanOuts: 'ignored',
+  fanOuts: {
+    declined: 'the counts of fan-outs',
+    when: ({ fanOuts = [] }) => fanOuts.some(({ counts }) => counts.length > 0),
+  },
   ...forParts('ignored', ['hasMembers', 'lifeline.isCollection', 'lifeline.group', 'lifeline.members', 'node.fanOut']),
   // These only allow more, so the check is stricter without them.
   ...forParts('ignored', ['exceptions', 'entryStatus', 'node.parallel', 'message.mayFail']),
@@ -60,7 +63,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'ignored' | Declined>> = {
   ...forParts('supported', ['match.inside']),
   ...forParts('supported', ['node.kind', 'node.message', 'node.items', 'node.iterations', 'node.late']),
   ...forParts('supported', ['node.operands', 'node.optional', 'node.fragment', 'node.keyed', 'node.body', 'node.min']),
-  ...forParts('supported', ['node.max', 'node.each', 'node.required', 'node.mayStop', 'node.guard', 'node.options']),
+  ...forParts('supported', ['node.max', 'node.each', 'node.required', 'node.guard', 'node.options']),
   ...forParts('supported', ['node.some', 'node.loops']),
   ...forParts('supported', ['term.message', 'term.seq', 'term.alt', 'term.opt', 'term.loop', 'term.par']),
   ...forParts('supported', ['term.concurrent', 'term.guarded', 'term.critical', 'term.break']),

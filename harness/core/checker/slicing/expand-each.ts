@@ -93,11 +93,11 @@ class Expansion {
 
   /** One concurrent copy of the body for each iteration, of which the first `min` are required. */
   #expandParallel(loop: Loop, names: ReadonlyMap<number, number>, values: Values): Node {
-    const { body, min, max, fragment, keyed } = loop;
+    const { body, min, max } = loop;
     const parameter = iterationParameter(loop);
     const messages = new Set(messagesIn(body));
     const seen = this.#isUnseen ? 0 : this.#valuesOf(parameter, messages).length;
-    if (seen === 0) return { kind: 'loop', body: this.expand(body, names, values), min, max, fragment, keyed };
+    if (seen === 0) return { ...loop, body: this.expand(body, names, values) };
     // An event that also matches an arrow outside the loop has an iteration number but may not need it, so allow spare
     // copies.
     const outside = new Set(

@@ -23,6 +23,16 @@ export const hasFullKey = ({ key }: Pick<Slice, 'key'>, { values }: Pick<Matched
   return true;
 };
 
+/** Whether neither the binding nor these events say what a run is, so that overlapping runs look like one. */
+export function runsMayOverlap(contract: Contract, events: readonly MatchedEvent[]): boolean {
+  const hasDeclaredKey = contract.instance === 'key' || (contract.binding !== null && contract.key.length > 0);
+  return (
+    !hasDeclaredKey &&
+    contract.runs !== 'once' &&
+    events.every(({ sourced: { event } }) => (event.traceId ?? event.span) === undefined)
+  );
+}
+
 /** Whether the event carries any parameter of the instance's key. */
 export const hasAnyKeyValue = ({ key }: Pick<Slice, 'key'>, { values }: Pick<MatchedEvent, 'values'>): boolean => {
   for (const name of key.keys()) if (values.has(name)) return true;

@@ -23,7 +23,7 @@ import { contradictionNotes, outdatedReason, withDifferences } from './differenc
 import type { Findings } from './findings.ts';
 import { identicalBranchesOf } from './identical-branches.ts';
 import { clockWarnings, latenciesOf, percentilesOf, type Latencies } from './latencies.ts';
-import { listGroups, unclaimedNodesReason } from './members.ts';
+import { doubtOfGroups, listGroups, uncheckedMemberNotes, uncountedCallNotes } from './members.ts';
 import { suspectedTypos } from './suspected-typos.ts';
 import { relaysOf } from './relay-hops.ts';
 import { excusedEverywhereNotes, withEventsInNoRun } from './unchecked-arrows.ts';
@@ -93,7 +93,7 @@ export function assemble(
     // The reason of a vacuous verdict repeats its likeliest cause.
     ...asNotes(unseen.causes.slice(0, 1), { isBackground: outcome === 'vacuous' }),
     ...asNotes([...unseen.causes.slice(1), ...unseen.others]),
-    ...notesOnRuns(findings, verdict, { hints, unsettled }),
+    ...notesOnRuns(findings, verdict, { hints, unsettled, isOfCalls }),
     ...asNotes([...contradictionNotes(contract, arrows), ...suspectedTypos(findings, arrows)], UNCHECKED),
     ...(findings.counted ?? []).map(countedNote),
     ...asNotes(clockWarnings(contract, latencies)),
@@ -107,13 +107,17 @@ const UNREACHED = { isBackground: true, topic: 'unreached' } as const;
 function notesOnRuns(
   findings: Findings,
   { outcome, arrows }: SpecVerdict,
-  { hints, unsettled }: { readonly hints: boolean; readonly unsettled: readonly string[] },
+  {
+    hints,
+    unsettled,
+    isOfCalls,
+  }: { readonly hints: boolean; readonly isOfCalls: boolean; readonly unsettled: readonly string[] },
 ): Note[] {
   const unread = unreadNotes(findings.contract);
   const toReview = unsettled.map((note) => `${note}; run "asdrawn review"`);
   const advice = asNotes(unread ?? toReview, { ...UNCHECKED, isBackground: unread === undefined });
   const excused = asNotes(excusedNotes(findings, outcome, arrows), { ...UNCHECKED, ...UNREACHED });
-  const unchecked = uncheckedIn(findings);
+  const unchecked = uncheckedIn(findings, isOfCalls ? uncountedCallNotes(findings) : uncheckedMemberNotes(findings));
   if (hints)
     return [
       ...advice,
@@ -139,8 +143,7 @@ function doubtOf(findings: Findings, isOfCalls: boolean): Finding | undefined {
   const outdated = outdatedReason(findings.contract);
   if (outdated != null) return { kind: 'needs-review', text: outdated };
   if (findings.reason !== null) return findings.reason;
-  const unclaimed = isOfCalls ? undefined : unclaimedNodesReason(findings);
-  return unclaimed == null ? undefined : { kind: 'unused-evidence', text: unclaimed };
+  return isOfCalls ? undefined : doubtOfGroups(findings);
 }
 
 const unsettledEntry = (contract: Contract, [text]: readonly string[]): Finding | undefined =>

@@ -3,25 +3,22 @@ import {
   examplesEntry,
   foldName,
   isPlural,
-  messagesIn,
   neededAnswers,
-  nodesOf,
   nounOf,
   operandPlace,
-  patternOf,
   stemOf,
   unreadAdvice,
-  type AnswerCount,
   type Contract,
   type FanOut,
-  type Lifeline,
 } from '../../contract/index.ts';
-import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
-import type { GroupVerdict, InstanceVerdict } from '../../verdict/index.ts';
-import { TraceMatcher } from '../matching/matcher.ts';
-import { firstOf, messageText, NAMED_MAX } from './arrow-names.ts';
+import type { Finding, GroupVerdict } from '../../verdict/index.ts';
+import { firstOf, NAMED_MAX } from './arrow-names.ts';
 import type { Findings } from './findings.ts';
-import { missingParticipants, participantNames } from './trace-names.ts';
+import { participantNames } from './trace-names.ts';
+import { choosingLoops } from '../monitor/members/one-of-many.ts';
+import { starterOf } from '../monitor/members/starters.ts';
+import { emptyGroups } from './empty-groups.ts';
+import { drawnNames, unknownMembers } from './unknown-members.ts';
 
 /** The most members that a verdict lists. */
 const LISTED_MAX = 20;
@@ -66,13 +63,27 @@ function majorityTexts(contract: Contract, fanOut: FanOut, size: number): string
     });
 }
 
+/** Why a trace cannot pass although its runs do: some members were not recognized, or none was recorded. */
+export function doubtOfGroups(findings: Findings): Finding | undefined {
+  const unknown = unknownMembers(findings).find(({ isLikely }) => isLikely);
+  if (unknown !== undefined) return { kind: 'unused-evidence', text: unknown.text };
+  const empty = emptyGroups(findings).find(({ kind }) => kind === 'unanswered');
+  return empty && { kind: 'missing-evidence', text: empty.text };
+}
+
 /** The notes that `--sure` counts. */
 export const uncheckedMemberNotes = (findings: Findings): string[] => [
   ...undrawnNodes(findings),
-  ...uncountedFanOuts(findings),
+  ...unknownMembers(findings).flatMap(({ text, isLikely }) => (isLikely ? [] : text)),
+  ...emptyGroups(findings).flatMap(({ kind, text }) => (kind === 'unanswered' ? [] : text)),
+  ...unreadLoops(findings.contract),
   ...pluralsWithoutFanOut(findings.contract),
   ...unreadNotes(findings.contract, ['fan-out', 'count']),
 ];
+
+/** Function calls have no members, so their loops are ordinary ones, and only a count gets a note. */
+export const uncountedCallNotes = (findings: Findings): string[] =>
+  emptyGroups(findings).flatMap(({ kind, text }) => (kind === 'no-events' ? [] : text));
 
 /** For a failure: a note or an arrow may say `majority`, and the diagram then still waits for everyone. */
 export const majorityHints = (contract: Contract, isConforming: boolean): string[] =>
@@ -104,30 +115,23 @@ const pluralsWithoutFanOut = ({ lifelines, fanOuts = [] }: Contract): string[] =
         `${one.label} is checked as one ${nounOf(one)} in each run; to require all, put its arrows in "loop for each ${nounOf(one)}"`,
     );
 
-/** A count needs members. A participant under its own name has none. */
-const uncountedFanOuts = ({ contract, instances }: Findings): string[] =>
-  (contract.fanOuts ?? []).flatMap((fanOut) => {
-    const { label, members } = contract.lifelines[fanOut.lifeline] ?? {};
-    if (members !== undefined || !needsMembers(contract, fanOut, instances)) return [];
-    return `the answers in ${operandPlace(contract, fanOut)} were not counted, because ${label} has no members in this trace; name its members, or what tells them apart, under \`groups\` in the binding`;
+/** Each iteration of a loop may choose another member. A label that was not read may ask for all of them. */
+function unreadLoops(contract: Contract): string[] {
+  const { lifelines, fragments = [], unreadTexts = [] } = contract;
+  return lifelines.flatMap((lifeline, index) => {
+    const { members = [] } = lifeline;
+    if (members.length < 2 || starterOf(contract).lifeline === index) return [];
+    return choosingLoops(contract, index)
+      .flatMap(({ fragment, max, each }) =>
+        fragment === null || (max ?? each) !== undefined ? [] : (fragments[fragment] ?? []),
+      )
+      .flatMap(({ file, operands }) =>
+        operands.map(({ text, line }) => ({ kind: 'fan-out' as const, text, line, file })),
+      )
+      .filter(({ line }) => unreadTexts.every((known) => known.line !== line))
+      .map((text) => `${unreadAdvice(contract, text, lifeline)}, or, if any will do, list them under \`participants\``);
   });
-
-/** Whether a count applied to some run: its arrows happened, or they are in no branch and the count is above zero. */
-function needsMembers(
-  { fragments = [] }: Contract,
-  { fragment, operand, counts }: FanOut,
-  instances: Findings['instances'],
-): boolean {
-  const { outer, operands = [] } = fragments[fragment] ?? {};
-  const isReached = ({ taken }: InstanceVerdict): boolean =>
-    operands[operand]?.arrows.some((arrow) => arrow in taken) === true;
-  const isRequired = (count: AnswerCount): boolean =>
-    outer === null && count.branch === undefined && neededAnswers(count, 0, false).needed > 0;
-  return counts.some((count) => isRequired(count) || instances.some(isReached));
 }
-
-const drawnNames = ({ lifelines }: Contract): ReadonlySet<string> =>
-  new Set(lifelines.flatMap(({ traced }) => traced.map(({ name }) => foldName(name))));
 
 /** `Node3` in the trace, beside the participants `Node1` and `Node2`, if it exchanges a message with any participant. */
 function undrawnNodes({ contract, trace }: Findings): string[] {
@@ -150,48 +154,4 @@ function undrawnNodes({ contract, trace }: Findings): string[] {
       ? []
       : `the trace also has ${names}, but only ${firstOf(like, NAMED_MAX)} ${like.length === 1 ? 'was' : 'were'} checked; to check any number, add \`${examplesEntry(like)}\` to the binding`;
   });
-}
-
-/** A loop is not empty while numbered nodes send its messages under other names. Returns the reason for `inconclusive`. */
-export function unclaimedNodesReason({ contract, trace, isSingleTrace }: Findings): string | undefined {
-  const looped = new Set(nodesOf(contract.term).flatMap((node) => (node.kind === 'loop' ? messagesIn(node) : [])));
-  const ends = new Set(
-    [...looped].flatMap((message) => [contract.messages[message]?.from, contract.messages[message]?.to]),
-  );
-  const candidates = contract.lifelines.filter((_, index) => ends.has(index));
-  const missing = missingParticipants(
-    trace.events,
-    candidates.flatMap(({ traced }) => traced.map(({ name }) => name)),
-  );
-  const absent = candidates.filter(({ traced }) => traced.every(({ name }) => missing.has(foldName(name))));
-  const [found] = absent.flatMap((lifeline) => firstImpostor(contract, lifeline, trace.events, looped));
-  if (found === undefined) return undefined;
-  const fix = isSingleTrace
-    ? `if it is a member, add \`participants: { ${found.label}: "${patternOf(found.name)}" }\` to the binding`
-    : 'separate logs have no members, so check these files with --trace';
-  return `${found.name} has the message of ${messageText(contract, found.message)}, but ${found.label} does not occur in this trace; ${fix}`;
-}
-
-/** A peer that recorded no spans may have been matched by its labels, whatever its name. */
-function firstImpostor(
-  contract: Contract,
-  { label, traced }: Lifeline,
-  events: readonly SourcedEvent[],
-  looped: ReadonlySet<number>,
-): { label: string; name: string; message: number }[] {
-  const matcher = new TraceMatcher(contract, { hasParents: false });
-  const drawn = drawnNames(contract);
-  const numbered = new Set(
-    participantNames(events).filter((name) => stemOf(name) !== undefined && !drawn.has(foldName(name))),
-  );
-  const messageAs = (event: TraceEvent, end: 'from' | 'to'): number | undefined =>
-    matcher
-      .candidates({ ...event, [end]: traced[0]?.name })
-      .find(({ message }) => looped.has(message.index) && message.kind !== 'reply')?.message.index;
-  for (const { event } of numbered.size === 0 ? [] : events)
-    for (const end of ['to', 'from'] as const) {
-      const message = numbered.has(event[end]) ? messageAs(event, end) : undefined;
-      if (message !== undefined) return [{ label, name: event[end], message }];
-    }
-  return [];
 }

@@ -7,7 +7,7 @@ import { exceptionNotes } from '../monitor/exceptions.ts';
 import { danglingIdWarnings } from './dangling-ids.ts';
 import type { Findings } from './findings.ts';
 import { isolatedClockWarnings } from './isolated-clocks.ts';
-import { groupNotes, majorityHints, uncheckedMemberNotes } from './members.ts';
+import { groupNotes, majorityHints } from './members.ts';
 import { correlationWarnings, inheritedKeyNotes, crossInstanceNotes } from './correlation-warnings.ts';
 import { uncheckedStatusWarnings, errorReplyNotes, proseReplyWarnings } from './reply-warnings.ts';
 import { staleEntryWarnings } from './stale-entries.ts';
@@ -94,11 +94,11 @@ export interface Unchecked {
   readonly gaps: readonly string[];
 }
 
-export const uncheckedIn = (findings: Findings): Unchecked => ({
+export const uncheckedIn = (findings: Findings, memberNotes: readonly string[]): Unchecked => ({
   status: uncheckedStatusWarnings(findings),
   prose: [...errorReplyNotes(findings, true), ...proseReplyWarnings(findings), ...untiedNotes(findings, true)],
   unsure: correlationWarnings(findings),
-  gaps: [...unresolvedReferenceWarnings(findings), ...uncheckedMemberNotes(findings)],
+  gaps: [...unresolvedReferenceWarnings(findings), ...memberNotes],
 });
 
 /**

@@ -78,11 +78,32 @@ function conflictsIn(scope: Scope, steps: readonly Step[], isFinished: boolean):
   return proven;
 }
 
-function violationOf({ messages, drawn, placeholders = [] }: Contract, { earlier, later }: Conflict): Violation {
-  const [arrow = null, mustFollow = null] = [later, earlier].map(({ message }) => messages[message]?.drawn);
-  const { name = '', loop = null } = placeholders[later.value.placeholder] ?? {};
-  const [wrong, expected] = [later, earlier].map(({ value }) => JSON.stringify(value.text));
-  const where = loop === null ? '' : ' in the same iteration';
-  const text = `{${name}} is ${wrong ?? ''} in ${nameArrow(drawn, arrow)}, but was ${expected ?? ''} in ${nameArrow(drawn, mustFollow)}${where}`;
+function violationOf(contract: Contract, { earlier, later }: Conflict): Violation {
+  const [arrow = null, mustFollow = null] = [later, earlier].map(({ message }) => contract.messages[message]?.drawn);
+  const text = wrongValueText(
+    contract,
+    later.value.placeholder,
+    { ...earlier, ...earlier.value },
+    { ...later, ...later.value },
+  );
   return { kind: 'wrong-value', arrow, event: quote(later.step.event.sourced), mustFollow, expected: [], text };
+}
+
+/** The value that an event of a message has. */
+interface Use {
+  readonly message: number;
+  readonly text: string;
+}
+
+/** Describes two values of one placeholder. */
+export function wrongValueText(
+  { messages, drawn, placeholders = [] }: Contract,
+  placeholder: number,
+  earlier: Use,
+  later: Use,
+): string {
+  const { name = '', loop = null } = placeholders[placeholder] ?? {};
+  const describe = ({ message, text }: Use): string =>
+    `${JSON.stringify(text)} in ${nameArrow(drawn, messages[message]?.drawn ?? null)}`;
+  return `{${name}} is ${describe(later)}, but was ${describe(earlier)}${loop === null ? '' : ' in the same iteration'}`;
 }

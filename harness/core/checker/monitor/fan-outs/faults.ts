@@ -1,0 +1,221 @@
+/** Describes the fault of a run as violations, with the counts and the names of the nodes. */
+import { foldName } from '../../../contract/index.ts';
+import type { Violation } from '../../../verdict/index.ts';
+import { groupsOf } from '../../../base/collections/index.ts';
+import { messageOf, sendOf } from '../../algebra/occurrence.ts';
+import { tooManyIterationsText } from '../../violations/loop-hints.ts';
+import { describeViolation, guardText, overtakingText, wrongCallText } from '../../violations/messages.ts';
+import { wrongValueText } from '../iterations/wrong-values.ts';
+import { scopeOf } from '../members/layout.ts';
+import { otherMember } from '../members/one-of-many.ts';
+import { absenceText, forMembers, listMembers, nameMessage, violationOf } from '../members/texts.ts';
+import { arrowOf, arrowsOf } from '../message-lookup.ts';
+import { belongsTo, explainByNearMatch } from '../near-match.ts';
+import type { InstanceContext } from '../trace-facts.ts';
+import { countViolation } from './count-texts.ts';
+import type { Obstacle } from './parts/part.ts';
+import type { PlacedRun } from './placed-runs.ts';
+import type { Fault } from './search.ts';
+import type { Step } from './steps.ts';
+import type { Value } from './variables.ts';
+
+/** The step that does not fit, with the message and the members that it is closest to. */
+export interface Culprit extends Pick<Step, 'event' | 'isReceipt' | 'time'> {
+  readonly message: number;
+  readonly members: readonly string[];
+}
+
+type Awaited = Extract<Obstacle, { readonly occurrence: unknown }>;
+
+/** The violations of a run with this fault. */
+export function describeFault(context: InstanceContext, run: PlacedRun, { step, obstacles }: Fault): Violation[] {
+  const describer = new Describer(context, run);
+  const merged = groupsOf(obstacles, (one) => ('occurrence' in one ? messageOf(one.occurrence) : one.kind)).map(
+    mergeMembers,
+  );
+  if (step === undefined) return describer.unfinished(merged);
+  const culprit = culpritOf(run, step);
+  const [first] = merged;
+  return [first === undefined ? describer.surplus(culprit) : describer.misplaced(culprit, first)];
+}
+
+function mergeMembers(alike: readonly [Obstacle, ...Obstacle[]]): Obstacle {
+  const [first] = alike;
+  const members = new Set(alike.flatMap((one) => ('members' in one ? one.members : [])));
+  return 'members' in first ? { ...first, members: [...members] } : first;
+}
+
+function culpritOf({ placements }: PlacedRun, step: Step): Culprit {
+  const placement = placements.find((one) => one.step === step && one.candidate !== undefined);
+  const candidate = placement?.candidate ?? step.candidates[0];
+  if (candidate === undefined) throw new Error('A step without candidates always fits.');
+  return { ...step, message: candidate.message, members: [...(placement ?? candidate).cast.values()].slice(-1) };
+}
+
+class Describer {
+  readonly #context: InstanceContext;
+  readonly #run: PlacedRun;
+
+  constructor(context: InstanceContext, run: PlacedRun) {
+    this.#context = context;
+    this.#run = run;
+  }
+
+  get #contract() {
+    return this.#context.machine.contract;
+  }
+
+  /** The run has ended, and lacks one of these. A choice lacks one of its branches. */
+  unfinished(obstacles: readonly Obstacle[]): Violation[] {
+    const counts = obstacles.filter((one) => one.kind === 'count');
+    if (counts.length > 0) return counts.map((count) => countViolation(this.#contract, count, undefined));
+    const awaited = obstacles.filter((one) => 'occurrence' in one);
+    return groupsOf(awaited, ({ members }) => members.join()).map((choices) => {
+      const missing = this.#missing(choices[0], undefined);
+      const expected = arrowsOf(
+        this.#context.machine,
+        choices.map(({ occurrence }) => messageOf(occurrence)),
+      );
+      return expected.length === 1
+        ? missing
+        : forMembers(this.#withText({ ...missing, expected, text: '' }), choices[0].members);
+    });
+  }
+
+  /** The step has no place, whatever the order. */
+  surplus(culprit: Culprit): Violation {
+    const count = this.#run.events.filter(
+      ({ event, message, cast }) =>
+        event !== culprit.event &&
+        message === culprit.message &&
+        culprit.members.every((one) => [...cast.values()].includes(one)),
+    ).length;
+    const text = tooManyIterationsText(this.#contract, arrowOf(this.#context.machine, culprit.message), count) ?? '';
+    const violation = violationOf(this.#contract, count > 0 ? 'repeated' : 'unexpected', culprit, { text });
+    return forMembers(this.#withText(violation), culprit.members);
+  }
+
+  misplaced(culprit: Culprit, obstacle: Obstacle): Violation {
+    const contract = this.#contract;
+    const { members } = culprit;
+    const name = nameMessage(contract, culprit.message);
+    switch (obstacle.kind) {
+      case 'pending':
+        return this.#comesLater(obstacle, culprit)
+          ? this.#early(culprit, obstacle, 'which must come first')
+          : this.#missing(obstacle, culprit);
+      case 'turn':
+        return this.#early(culprit, obstacle, 'but the members take turns');
+      case 'lost': {
+        const after = messageOf(obstacle.occurrence);
+        const text = `${listMembers(members)} ${culprit.isReceipt ? 'got' : 'sent'} ${name}, but never got ${nameMessage(contract, after)}`;
+        return violationOf(contract, 'out-of-order', { ...culprit, after }, { members, text });
+      }
+      case 'overtaken':
+        return this.#early(
+          culpritOf(this.#run, obstacle.by.step),
+          { occurrence: sendOf(culprit.message), members },
+          'which must come first',
+        );
+      case 'count':
+        return countViolation(contract, obstacle, culprit);
+      case 'value':
+        return this.#otherValue(culprit, obstacle.earlier, obstacle.later);
+      case 'guard':
+        return forMembers(
+          violationOf(contract, 'wrong-branch', culprit, { text: guardText(contract, obstacle.entry) }),
+          members,
+        );
+      case 'break':
+        return violationOf(contract, 'unexpected', culprit, {
+          members,
+          text: `${name} happened for ${listMembers(members)}, although a break had ended the loop`,
+        });
+    }
+  }
+
+  /** In a trace that goes on, it still may. */
+  #comesLater({ occurrence, members }: Awaited, { time }: Culprit): boolean {
+    const isAwaited = ({ step, candidate, cast }: PlacedRun['placements'][number]): boolean =>
+      step.time.horizon >= time.offset &&
+      step.time !== time &&
+      candidate?.occurrence === occurrence &&
+      (members.length === 0 || [...cast.values()].some((member) => members.includes(member)));
+    return !this.#context.facts.complete || this.#run.placements.some(isAwaited);
+  }
+
+  #early(culprit: Culprit, awaited: Omit<Awaited, 'kind'>, why: string): Violation {
+    const contract = this.#contract;
+    const after = messageOf(awaited.occurrence);
+    const members = [...new Set([...awaited.members, ...culprit.members])];
+    const violation = violationOf(
+      contract,
+      'out-of-order',
+      { ...culprit, after },
+      { text: after === culprit.message ? overtakingText(contract, after) : '' },
+    );
+    if (culprit.members.length === 0 || members.length === 1) return forMembers(this.#withText(violation), members);
+    const early = `${nameMessage(contract, culprit.message)} of ${listMembers(culprit.members)}`;
+    return {
+      ...violation,
+      members,
+      text: `${early} happened before ${nameMessage(contract, after)} of ${listMembers(awaited.members)}, ${why}`,
+    };
+  }
+
+  #missing({ occurrence, members }: Awaited, culprit: Culprit | undefined): Violation {
+    const contract = this.#contract;
+    const message = messageOf(occurrence);
+    const violation = violationOf(contract, 'missing', { ...culprit, message, after: culprit?.message }, { text: '' });
+    const fanOut = scopeOf(contract, message).at(-1);
+    if (fanOut === undefined || members.length === 0)
+      return explainByNearMatch(this.#context, this.#withText(violation), new Set());
+    const despite = culprit === undefined ? '' : `, though ${nameMessage(contract, culprit.message)} happened`;
+    return {
+      ...violation,
+      members,
+      text: absenceText(contract, message, fanOut.lifeline, members) + despite + this.#lossText(message, members),
+    };
+  }
+
+  /** Says so if a message that a member lacks was sent, since the fault may then be the network's. */
+  #lossText(message: number, members: readonly string[]): string {
+    const { facts, slice } = this.#context;
+    const names = new Set(members.map(foldName));
+    const lost = facts.misdirected?.().find((near) => {
+      const { kind, from, to } = near.sourced.event;
+      const isOwn = near.message === message && [from, to].some((name) => names.has(foldName(name)));
+      return kind === 'lost' && isOwn && near.wanted === undefined && belongsTo(slice, near);
+    });
+    return lost === undefined
+      ? ''
+      : `: it was sent (event in line ${lost.sourced.line}), and lost; to allow that, draw it with -x`;
+  }
+
+  #otherValue(culprit: Culprit, earlier: Value, later: Value): Violation {
+    const contract = this.#contract;
+    const { kind, subject } = later.variable;
+    switch (kind) {
+      case 'node':
+        return otherMember(contract, culprit, subject, [earlier.text, later.text]);
+      case 'call': {
+        const call = this.#context.facts.eventAt?.(Number(later.text));
+        const text = wrongCallText(contract, culprit.message, { why: 'other-run', call });
+        return culprit.message === subject
+          ? this.surplus(culprit)
+          : forMembers(violationOf(contract, 'unexpected', culprit, { text }), culprit.members);
+      }
+      case 'placeholder': {
+        const text = wrongValueText(contract, subject, earlier, later);
+        return forMembers(
+          violationOf(contract, 'wrong-value', { ...culprit, after: earlier.message }, { text }),
+          culprit.members,
+        );
+      }
+    }
+  }
+
+  #withText(violation: Violation): Violation {
+    return { ...violation, text: describeViolation(violation, this.#contract.drawn) };
+  }
+}

@@ -1,0 +1,76 @@
+/** Turns the events of an instance into steps. */
+import { receiptOf, sendOf } from '../../algebra/occurrence.ts';
+import type { Letter } from '../../automaton/step.ts';
+import { candidatesOfEvent, type MatchedEvent } from '../../matching/matcher.ts';
+import type { TraceOrder } from '../../partial-order/decide.ts';
+import { lettersOf } from '../instance-letters.ts';
+import { isCounted, messageAt, scopeOf } from '../members/layout.ts';
+import { memberAt } from '../members/nodes.ts';
+import { findRivals } from './clocks.ts';
+import type { Program } from './compile.ts';
+import { EventReader } from './event-reader.ts';
+import { bitOf } from './orderings.ts';
+import { Time, type Candidate, type EventAs, type Step } from './steps.ts';
+
+const ENDS: Readonly<Record<Letter['end'], readonly ('from' | 'to')[]>> = {
+  both: ['from', 'to'],
+  'only-receive': ['from', 'to'],
+  'only-send': ['from'],
+  send: ['from'],
+  receive: ['to'],
+};
+
+/** The steps of these events, in one order that the trace allows. */
+export function stepsOf(program: Program, events: readonly MatchedEvent[], order: TraceOrder | null): Step[] {
+  const { contract } = program.machine;
+  const reader = new EventReader(program, events);
+  const steps: Step[] = [];
+  const timeline = { steps, order: order?.proven };
+  for (const letter of lettersOf(events, order, contract))
+    for (const end of ENDS[letter.end]) {
+      const event = letter.matchedEvent;
+      steps.push({
+        event,
+        letter,
+        isReceipt: end === 'to',
+        messages: candidatesOfEvent(event),
+        candidates: reader.read(event).map((one) => candidateOf(program, letter, end, one)),
+        time: new Time(timeline, letter.position),
+      });
+    }
+  if (order !== null) findRivals(contract, steps);
+  return steps;
+}
+
+function candidateOf(program: Program, letter: Letter, end: 'from' | 'to', read: EventAs): Candidate {
+  const { contract } = program.machine;
+  const { message, cast, values, rivals, isAnswer } = read;
+  const occurrence = end === 'from' ? sendOf(message) : receiptOf(message);
+  const bit = bitOf(occurrence);
+  const lifeline = messageAt(contract, message)[end];
+  const node =
+    lifeline === null
+      ? undefined
+      : nodeOf(program, lifeline, cast.get(lifeline) ?? memberAt(contract, letter.matchedEvent, lifeline, end));
+  const receipt = letter.end === 'only-send' ? absentReceipt(program, letter, message) : 'recorded';
+  const arrivesUnseen = letter.end === 'only-send' && letter.matchedEvent.sourced.event.kind !== 'lost';
+  const ends = arrivesUnseen ? bit | bitOf(receiptOf(message)) : bit;
+  return { message, cast, values, rivals, occurrence, bit, lifeline, node, receipt, countsAs: isAnswer ? ends : 0n };
+}
+
+function nodeOf({ machine, lifelines }: Program, lifeline: number, name: string | undefined): Candidate['node'] {
+  const ends = lifelines[lifeline];
+  return name === undefined || ends === undefined || machine.contract.order === 'strict'
+    ? undefined
+    : { lifeline, name, ends };
+}
+
+function absentReceipt(
+  { machine: { contract } }: Program,
+  { matchedEvent }: Letter,
+  message: number,
+): Candidate['receipt'] {
+  const { to } = messageAt(contract, message);
+  const isRequest = scopeOf(contract, message).some((fanOut) => isCounted(fanOut) && fanOut.lifeline === to);
+  return isRequest && matchedEvent.sourced.event.kind === 'lost' ? 'lost' : 'unobserved';
+}

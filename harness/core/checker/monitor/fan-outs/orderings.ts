@@ -1,0 +1,101 @@
+/** The order of a contract (../../algebra/ordering.ts) as bit masks, with a further bit for each count. */
+import type { AnswerCount } from '../../../contract/index.ts';
+import { getOrCompute } from '../../../base/collections/index.ts';
+import { messageOf, receiptOf, sendOf, type Occurrence } from '../../algebra/occurrence.ts';
+import { isParallel, waitsForCriticals, type Relation } from '../../algebra/ordering.ts';
+import { baseOf, type Machine } from '../../automaton/step.ts';
+import { fanOutsOf, messagesOfOperand, type PlacedFanOut } from '../members/layout.ts';
+
+/** A set of sends, receipts and gates. */
+export type Mask = bigint;
+
+export const EVERYTHING: Mask = -1n;
+/** Stands for a critical fragment that has begun. */
+export const OPEN_CRITICAL: Mask = 1n;
+
+export const bitOf = (occurrence: Occurrence): Mask => 2n << BigInt(occurrence);
+export const maskOf = (ends: readonly Occurrence[]): Mask => ends.reduce((all, end) => all | bitOf(end), 0n);
+/** Both ends of these messages. */
+export const endsOf = (messages: readonly number[]): Mask =>
+  maskOf([...messages.map(sendOf), ...messages.map(receiptOf)]);
+
+/** How the items of a sequence wait for each other. */
+export interface Ordering {
+  readonly name: string;
+  readonly kind: 'below' | 'next-iteration';
+  readonly isParallel: boolean;
+  /** What an end waits for in the items above it. */
+  readonly before: (end: Occurrence) => Mask;
+}
+
+export const UNORDERED: Ordering = { name: '&', kind: 'next-iteration', isParallel: true, before: () => 0n };
+
+/** A count of a fan-out, which some arrows below it wait for. */
+export interface Gate {
+  readonly fanOut: PlacedFanOut;
+  readonly count: AnswerCount;
+  readonly bit: Mask;
+  /** The ends that are counted. */
+  readonly answers: Mask;
+  /** The ends of the branch that waits, or else `EVERYTHING`. */
+  readonly branch: Mask;
+}
+
+/** The orderings and gates of one contract. */
+export class Orderings {
+  readonly gates: readonly Gate[];
+  /** What must be over when a run ends. */
+  readonly ending: Mask;
+  readonly #machine: Machine;
+  readonly #ends: readonly Occurrence[];
+  readonly #known = new Map<string, Ordering>();
+
+  constructor(machine: Machine) {
+    const { occurrences } = machine.relations;
+    this.#machine = machine;
+    this.#ends = Array.from({ length: occurrences }, (_, end) => end);
+    this.gates = fanOutsOf(machine.contract)
+      .flatMap((fanOut) => fanOut.counts.map((count) => ({ fanOut, count })))
+      .map(({ fanOut, count }, at) => gateOf(machine, fanOut, count, bitOf(occurrences + at)));
+    this.ending = maskOf(this.#ends) | bitsOf(this.gates.filter(({ branch }) => branch === EVERYTHING));
+  }
+
+  of(relation: Relation, kind: Ordering['kind']): Ordering {
+    return getOrCompute(this.#known, `${relation} ${kind}`, () => {
+      const masks: Mask[] = [];
+      const before = (end: Occurrence): Mask => (masks[end] ??= this.#before(relation, kind, end));
+      return { name: `${this.#known.size}`, kind, isParallel: isParallel(relation), before };
+    });
+  }
+
+  #before(relation: Relation, kind: Ordering['kind'], end: Occurrence): Mask {
+    const machine = this.#machine;
+    const ends = maskOf(this.#ends.filter((earlier) => machine.relations.mustPrecede(relation, earlier, end)));
+    const own = bitOf(sendOf(baseOf(machine, messageOf(end))));
+    const gates = this.gates.filter(({ fanOut, answers, branch }) =>
+      branch === EVERYTHING
+        ? (ends & (answers | maskOf(fanOut.first.map(sendOf)))) !== 0n
+        : kind === 'below' && (branch & own) !== 0n,
+    );
+    return ends | bitsOf(gates) | (waitsForCriticals(relation) ? OPEN_CRITICAL : 0n);
+  }
+}
+
+const bitsOf = (gates: readonly Gate[]): Mask => gates.reduce((all, { bit }) => all | bit, 0n);
+
+/** The message of the contract that a copy for an `each` loop stands for. */
+export const originalOf = ({ originals }: Machine, message: number): number => originals?.get(message) ?? message;
+
+function gateOf(machine: Machine, fanOut: PlacedFanOut, count: AnswerCount, bit: Mask): Gate {
+  const { contract } = machine;
+  const { branch } = count;
+  const counted = [...fanOut.messages].filter((message) => count.messages.includes(originalOf(machine, message)));
+  const answers = maskOf(counted.map(count.end === 'send' ? sendOf : receiptOf));
+  return {
+    fanOut,
+    count,
+    bit,
+    answers,
+    branch: branch === undefined ? EVERYTHING : endsOf(messagesOfOperand(contract, branch)),
+  };
+}

@@ -1,0 +1,134 @@
+/** Searches for a reading in which every step has a place, depth first and with the likeliest place first. */
+import { groupsOf } from '../../../base/collections/index.ts';
+import { latestRun, unplaced, type Objection, type Placer, type Successor } from './placer.ts';
+import { keyOf, NOTHING_READ, type Reading } from './reading.ts';
+import type { Step } from './steps.ts';
+
+/** An objection to the reading that got furthest. It is not certain if other readings were left untried. */
+export interface Fault extends Objection {
+  readonly isCertain: boolean;
+}
+
+/** The best reading of an instance. */
+export interface Found {
+  readonly reading: Reading;
+  /** The first of each run. */
+  readonly faults: ReadonlyMap<number, Fault>;
+  /** How often the reading had to be forced. */
+  readonly objectionCount: number;
+  /** What is still to come, if the trace goes on. */
+  readonly pending: readonly Objection[];
+}
+
+export interface SearchOptions {
+  readonly isComplete: boolean;
+  /** How many readings may be tried after a likelier one has failed. */
+  readonly retriesMax: number;
+  /** Whether a step may be another instance's, either if it has no place here or rather than this one's. */
+  readonly mayLeave: (step: Step) => 'no' | 'if-unplaced' | 'likely';
+}
+
+interface Position {
+  /** The offset of the next step. */
+  readonly at: number;
+  readonly reading: Reading;
+}
+
+/** Where no reading fits, the step gets its closest place, and the search goes on from there. */
+export const findReading = (placer: Placer, steps: readonly Step[], options: SearchOptions): Found =>
+  new Search(placer, steps, options).run();
+
+class Search {
+  readonly #placer: Placer;
+  readonly #steps: readonly Step[];
+  readonly #options: SearchOptions;
+  readonly #faults = new Map<number, Fault>();
+  #retries = 0;
+  #objectionCount = 0;
+
+  constructor(placer: Placer, steps: readonly Step[], options: SearchOptions) {
+    this.#placer = placer;
+    this.#steps = steps;
+    this.#options = options;
+  }
+
+  run(): Found {
+    let { at, reading } = this.#furthestFrom({ at: 0, reading: NOTHING_READ });
+    for (let step = this.#steps[at]; step !== undefined; step = this.#steps[at])
+      ({ at, reading } = this.#furthestFrom({ at: at + 1, reading: this.#force(reading, step) }));
+    const pending = mergedByRun(this.#placer.forced().owed(reading));
+    if (this.#options.isComplete) this.#report(pending);
+    return { reading, faults: this.#faults, objectionCount: this.#objectionCount, pending };
+  }
+
+  /** A reading that fits, or else the likeliest of those that get furthest. */
+  #furthestFrom(start: Position): Position {
+    const untried = [start];
+    const tried = new Set<string>();
+    let furthest = start;
+    for (let position = untried.pop(); position !== undefined; position = untried.pop()) {
+      const { at, reading } = position;
+      if (at > furthest.at) furthest = position;
+      if (position !== furthest) {
+        if (++this.#retries > this.#options.retriesMax) break;
+        if (tried.size === tried.add(`${at} ${keyOf(reading)}`).size) continue;
+      }
+      const step = this.#steps[at];
+      if (step === undefined && this.#isFinished(reading)) return position;
+      for (const next of step === undefined ? [] : this.#after(reading, step).reverse())
+        untried.push({ at: at + 1, reading: next });
+    }
+    return furthest;
+  }
+
+  #isFinished(reading: Reading): boolean {
+    return this.#placer.owed(reading).every(({ run }) => this.#faults.has(run));
+  }
+
+  #after(reading: Reading, step: Step): Reading[] {
+    const continued = this.#placer.continuing(reading, step).map(readingOf);
+    const started = this.#placer.starting(reading, step).map(readingOf);
+    switch (this.#options.mayLeave(step)) {
+      case 'no':
+        return continued.concat(started);
+      case 'if-unplaced':
+        if (continued.length > 0) return continued;
+        return reading.runCount === 0 ? [...started, reading] : [reading, ...started];
+      case 'likely':
+        return [reading, ...continued, ...started];
+    }
+  }
+
+  /** A step that fits nowhere begins a run only if it is a first arrow, or if there is no run yet. */
+  #force(reading: Reading, step: Step): Reading {
+    const placer = this.#placer.forced();
+    const isPlausible = ({ objections }: Successor): boolean =>
+      reading.runCount === 0 || objections.every((one) => one.step === undefined);
+    const places = [...placer.continuing(reading, step), ...placer.starting(reading, step).filter(isPlausible)];
+    const [closest] = places.sort((one, other) => this.#costOf(one) - this.#costOf(other));
+    this.#report(closest?.objections ?? [{ run: latestRun(reading), step, obstacles: [] }]);
+    return closest?.reading ?? unplaced(reading, step);
+  }
+
+  /** Of two places with equally many obstacles, the one that fits the recorded values is closer. */
+  #costOf({ objections }: Successor): number {
+    const obstacles = objections.flatMap((one) => one.obstacles);
+    const conflicts = obstacles.filter(({ kind }) => kind === 'value').length;
+    return conflicts / 2 + new Set(obstacles.map((one) => ('occurrence' in one ? one.occurrence : one))).size;
+  }
+
+  #report(objections: readonly Objection[]): void {
+    this.#objectionCount += objections.length;
+    const isCertain = this.#retries <= this.#options.retriesMax;
+    for (const objection of objections)
+      if (!this.#faults.has(objection.run)) this.#faults.set(objection.run, { ...objection, isCertain });
+  }
+}
+
+const readingOf = ({ reading }: Successor): Reading => reading;
+
+const mergedByRun = (objections: readonly Objection[]): Objection[] =>
+  groupsOf(objections, ({ run }) => run).map((own) => ({
+    ...own[0],
+    obstacles: own.flatMap(({ obstacles }) => obstacles),
+  }));

@@ -1,0 +1,129 @@
+/** A loop is not empty, and a group is not whole, while nodes exchange its messages under names that no participant has. */
+import {
+  foldName,
+  isNamePattern,
+  messagesIn,
+  namePatternTest,
+  nodesOf,
+  patternOf,
+  stemOf,
+  type Contract,
+  type Lifeline,
+} from '../../contract/index.ts';
+import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import { TraceMatcher } from '../matching/matcher.ts';
+import { messageAt, messagesOfOperand } from '../monitor/members/layout.ts';
+import { firstOf, messageText, NAMED_MAX } from './arrow-names.ts';
+import type { Findings } from './findings.ts';
+import { missingParticipants, participantNames } from './trace-names.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
+
+/** Nodes that may be members of a participant. Unless they are `isLikely`, they get only a note. */
+export interface UnknownMembers {
+  readonly text: string;
+  readonly isLikely: boolean;
+}
+
+/** A participant, with its messages in loops or in its own fan-outs. */
+interface Looped {
+  readonly index: number;
+  readonly lifeline: Lifeline;
+  readonly messages: readonly number[];
+  readonly isFannedOut: boolean;
+  readonly isAbsent: boolean;
+}
+
+/** One entry for each participant whose messages such nodes have. */
+export const unknownMembers = (findings: Findings): UnknownMembers[] =>
+  loopedParticipants(findings).flatMap((looped) => {
+    const found = nodesWithMessages(findings, looped);
+    const names = [...found.keys()];
+    const [message] = found.values();
+    const isLikely = looped.isFannedOut ? isGroupOpen(looped) : names.some((name) => stemOf(name) !== undefined);
+    if (message === undefined || !(isLikely || looped.isFannedOut || names.length > 1)) return [];
+    return { text: describe(findings, looped, names, message), isLikely };
+  });
+
+/** A participant under its own name is one node, and a binding that names the members has left the others out. */
+const isGroupOpen = ({ lifeline: { members, group, traced }, isAbsent }: Looped): boolean =>
+  isAbsent || (members !== undefined && group?.listed === undefined && !traced.some(({ name }) => isNamePattern(name)));
+
+function loopedParticipants({ contract, trace }: Findings): Looped[] {
+  const { fanOuts = [], lifelines, term } = contract;
+  const inLoops = nodesOf(term).flatMap((node) => (node.kind === 'loop' ? messagesIn(node) : []));
+  return lifelines.flatMap((lifeline, index) => {
+    const own = fanOuts
+      .filter((fanOut) => fanOut.lifeline === index)
+      .flatMap((fanOut) => messagesOfOperand(contract, fanOut));
+    const messages = [...own, ...inLoops].filter((message) => endsOf(contract, message).includes(index));
+    if (messages.length === 0) return [];
+    const isAbsent = isAbsentFrom(trace.events, lifeline);
+    const isFannedOut = own.length > 0;
+    return isAbsent || isFannedOut ? { index, lifeline, messages, isFannedOut, isAbsent } : [];
+  });
+}
+
+/** Whether no event has any name of a participant. */
+export function isAbsentFrom(events: readonly SourcedEvent[], { traced }: Lifeline): boolean {
+  const names = new Set(traced.map(({ name }) => foldName(name)));
+  return missingParticipants(events, names).size === names.size;
+}
+
+const endsOf = (contract: Contract, message: number): (number | null)[] => [
+  messageAt(contract, message).from,
+  messageAt(contract, message).to,
+];
+
+/** By name: the first message that an undrawn node would have if it were the participant. A reply in prose fits anything. */
+function nodesWithMessages({ contract, trace }: Findings, { index, lifeline, messages }: Looped): Map<string, number> {
+  const matcher = new TraceMatcher(contract, { hasParents: false });
+  const drawn = drawnNames(contract);
+  const undrawn = new Map<string, boolean>();
+  const isUndrawn = (name: string): boolean => getOrCompute(undrawn, name, () => !drawn.has(foldName(name)));
+  const messageAs = (event: TraceEvent, end: 'from' | 'to'): number | undefined =>
+    matcher
+      .candidates({ ...event, [end]: lifeline.traced[0]?.name })
+      .find(({ message }) => message[end] === index && message.kind !== 'reply' && messages.includes(message.index))
+      ?.message.index;
+  const found = new Map<string, number>();
+  for (const { event } of trace.events)
+    for (const end of ENDS) {
+      const message = isUndrawn(event[end]) && !found.has(event[end]) ? messageAs(event, end) : undefined;
+      if (message !== undefined) found.set(event[end], message);
+    }
+  return found;
+}
+
+const ENDS = ['to', 'from'] as const;
+
+/** The folded names of all participants in the trace. */
+export const drawnNames = ({ lifelines }: Contract): ReadonlySet<string> =>
+  new Set(lifelines.flatMap(({ traced }) => traced.map(({ name }) => foldName(name))));
+
+function describe(
+  findings: Findings,
+  { lifeline, isAbsent }: Looped,
+  names: readonly string[],
+  message: number,
+): string {
+  const { label, members = [] } = lifeline;
+  const [have, are, them] = names.length === 1 ? ['has', 'is', 'it'] : ['have', 'are', 'them'];
+  const problem = isAbsent ? `${label} does not occur in this trace` : `${are} not among the members of ${label}`;
+  const known = isAbsent || members.length > 0 ? members : [label];
+  const fix = findings.isSingleTrace
+    ? `to check ${them}, add \`${bindingLine(findings, label, [...known, ...names])}\` to the binding`
+    : 'separate logs have no members, so check these files with --trace';
+  return `${firstOf(names, NAMED_MAX)} ${have} the message of ${messageText(findings.contract, message)}, but ${problem}; ${fix}`;
+}
+
+/** A pattern holds for other traces too, so it is preferred if it fits these names and no others. */
+function bindingLine({ trace }: Findings, label: string, names: readonly string[]): string {
+  const others = participantNames(trace.events).filter((name) => !names.includes(name));
+  const patterns = names.slice(0, 1).flatMap((name) => [name.replace(/(?<=\p{L}[-_.:]).*/u, '*'), patternOf(name)]);
+  const pattern = patterns
+    .filter(isNamePattern)
+    .find((one) => names.every(namePatternTest(one)) && !others.some(namePatternTest(one)));
+  return pattern === undefined
+    ? `groups: { ${label}: [${names.map((name) => JSON.stringify(name)).join(', ')}] }`
+    : `participants: { ${label}: ${JSON.stringify(pattern)} }`;
+}
