@@ -95,11 +95,12 @@ together('"at least 2 Pods" fails by URL on the reference', async () => {
 
 together('one order of a race fails by URL on the reference, with a par that holds', async () => {
   const lines = [
+    'kubectl->>API server: create ReplicaSet (replicas=1)',
     'kubectl->>API server: evict Pod',
     `${CONTROLLER}: create a replacement Pod`,
     'Kubelet->>API server: delete the Pod',
   ];
-  expect(await onReference('race.mmd', ...lines)).toEqual(result(1, /both orders happen.*in place of lines 3 to 4/s));
+  expect(await onReference('race.mmd', ...lines)).toEqual(result(1, /both orders happen.*in place of lines 4 to 5/s));
 });
 
 test('the reference refuses invalid delays', async () => {

@@ -5,6 +5,7 @@ import { notCheckedLines, shortenedLines, specNames } from '../../report/index.t
 import { attributesNeeded, describeEvent, findMissing, type MissingEvent } from '../../checking/requirements/index.ts';
 import { maskData } from '../../core/base/secrets/index.ts';
 import { checksInLevel, INVARIANT_TABLE, type Level, type NotChecked } from '../scenario-runner/index.ts';
+import { translateControlPlane } from '../../sources/kubernetes/own-words/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { exitCodeOf } from '../../core/verdict/index.ts';
 import { specsInLevel } from './conformance/levels.ts';
@@ -59,7 +60,7 @@ export async function validateCommand(io: Io, paths: readonly string[], options:
   const { level = 'kubernetes' } = options;
   const contracts = specsInLevel(loaded, level).specs.map(({ contract }) => contract);
   return withSample(io, options, loaded.sources.keys(), (trace) => {
-    const result = maskData(validate(contracts, trace, level));
+    const result = maskData(validate(contracts, translateControlPlane(trace), level));
     io.out(options.json === true ? `${printableJson(result)}\n` : validationText(result));
     return Promise.resolve(result.exitCode);
   });

@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { fetchTrace } from '../../sources/endpoint/index.ts';
+import { translateControlPlane } from '../../sources/kubernetes/own-words/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import { probeApi } from './api-probe.ts';
 import { drive, type Driven } from './drive.ts';
@@ -184,8 +185,9 @@ async function driveAndReadTrace(
         isDuringSteps: true,
       };
     await within(timeouts.finishMs, 'finish()', () => running.finish(), signal);
-    const { value: trace, diagnostics } = await (running.readTrace?.(signal) ??
+    const { value: recorded, diagnostics } = await (running.readTrace?.(signal) ??
       fetchTrace(running.traceUrl, { signal }));
+    const trace = translateControlPlane(recorded);
     if (hasRequests(scenario.steps)) return { ...resultOfRequests(running, scenario, driven, trace), diagnostics };
     const stuck = driven.kind === 'done' ? null : driven;
     const writes = readHistory(scenario.steps, trace);

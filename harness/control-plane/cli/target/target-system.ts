@@ -1,6 +1,7 @@
 import type { Contract } from '../../../core/contract/index.ts';
 import { hasErrors, printable, type Read } from '../../../core/base/diagnostics/index.ts';
 import { auditLogFormatFor } from '../../../sources/kubernetes/audit/index.ts';
+import { translateControlPlane } from '../../../sources/kubernetes/own-words/index.ts';
 import { loadTarget, TargetError } from '../../kubernetes/index.ts';
 import { spanFormats } from '../../../sources/spans/reading/index.ts';
 import type { SystemUnderTest } from '../../scenario-runner/index.ts';
@@ -88,7 +89,7 @@ async function readSnapshot(
       }));
   const lost = diagnostics.filter((one) => hasLostEvents([one])).map(({ message }) => message);
   return {
-    value: { ...value, losses: [...(value.losses ?? []), ...lost] },
+    value: translateControlPlane({ ...value, losses: [...(value.losses ?? []), ...lost] }),
     diagnostics: diagnostics.filter(({ code }) => !EMPTY_CODES.includes(code)),
   };
 }

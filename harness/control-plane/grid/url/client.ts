@@ -45,7 +45,9 @@ export class Client {
   /** Deletes the objects that were created. Returns whether the server has deleted any. */
   async cleanUp(): Promise<boolean> {
     const { size } = this.#created;
-    for (const [name, kind] of [...this.#created]) await this.perform({ do: 'delete', kind, name });
+    for (const [name, kind] of [...this.#created])
+      // The clean-up is no part of any diagram, so a failure is only counted.
+      await this.perform({ do: 'delete', kind, name }).catch(() => undefined);
     const left = this.#created.size;
     this.#created.clear();
     this.leftBehind += left;

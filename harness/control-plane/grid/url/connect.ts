@@ -15,7 +15,12 @@ import { errorOf, TraceWindow } from './trace-window.ts';
 export async function connect({ target, endpoint }: GridServer, options: ServerOptions): Promise<Stage> {
   const { namespace = 'default', images = ['pause', 'pause:2'], signal, trace } = options;
   const server = await serverUrl(target);
-  const follower = await followTrace(endpoint, { timeoutMs: REQUEST_MS, ...trace, ...(signal && { signal }) });
+  const follower = await followTrace(endpoint, {
+    timeoutMs: REQUEST_MS,
+    pollMs: 2 * REQUEST_MS,
+    ...trace,
+    ...(signal && { signal }),
+  });
   if ('code' in follower) throw errorOf(follower);
   const window = new TraceWindow(follower, options);
   await window.poll();

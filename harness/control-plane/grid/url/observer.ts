@@ -18,7 +18,12 @@ export class Observer {
   constructor(window: TraceWindow, live: readonly LiveScenario[]) {
     this.#window = window;
     this.#live = live;
+    window.focus(live.map(({ name }) => name));
     this.#unreadPolls = live.length > 1 ? UNREAD_POLLS : 0;
+  }
+
+  get scenarioCount(): number {
+    return this.#live.length;
   }
 
   /** Polls the endpoint. Returns whether a scenario has advanced. */

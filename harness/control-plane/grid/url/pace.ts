@@ -1,5 +1,6 @@
 /** Decides when a server has finished reacting to a request. Only its trace can show that. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Observer } from './observer.ts';
 import type { ServerOptions } from './options.ts';
 
 const POLL_MS = 100;
@@ -13,7 +14,7 @@ const WAIT_MAX_MS = 60_000;
 /** The work that follows a request. */
 export interface Work {
   /** Polls the trace. */
-  readonly observer: { hasAdvanced(): Promise<boolean> };
+  readonly observer: Observer;
   /** Whether the trace so far lacks no pod and no drawn message. */
   readonly isWhole: () => boolean;
   /** The longest delay of a route. */
@@ -35,7 +36,8 @@ export class Pace {
 
   /** Polls until the trace is quiet. Returns why it gave up, if it did. */
   async waitFor(work: Work): Promise<string | undefined> {
-    const { waitMaxMs = WAIT_MAX_MS } = this.#options;
+    // A server may work on one scenario after the other.
+    const waitMaxMs = (this.#options.waitMaxMs ?? WAIT_MAX_MS) * work.observer.scenarioCount;
     const deadline = performance.now() + waitMaxMs;
     await this.#pause(POLL_MS);
     await work.observer.hasAdvanced();

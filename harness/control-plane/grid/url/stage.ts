@@ -52,6 +52,8 @@ export class ServerStage implements Stage {
     this.#options = options;
     this.#pace = new Pace(options);
     this.#fixedTiming = server.fixedTiming;
+    // A delayed request may outlast the time that is left after Ctrl-C. `close` tries again, and reports a failure.
+    options.signal?.addEventListener('abort', () => void server.delays.set({}).catch(() => undefined), { once: true });
   }
 
   async *play(scenarios: readonly Scenario[], { delaysMs }: Schedule): AsyncIterable<Recording | NotPlayed> {
@@ -69,7 +71,9 @@ export class ServerStage implements Stage {
       contract,
       recordings.map(({ played }) => played.trace),
     );
-    const example = recordings.find(({ played }) => played.trace.events.some(({ event }) => event.from === 'Kubelet'));
+    const example =
+      recordings.find(({ played }) => played.trace.events.some(({ event }) => event.from === 'Kubelet')) ??
+      recordings[0];
     if (example !== undefined && !this.#isProbed) this.#fixedTiming ??= await this.#probe(example.scenario, routes);
     return this.#fixedTiming === undefined ? routes : [];
   }
@@ -96,10 +100,10 @@ export class ServerStage implements Stage {
       (one) => new LiveScenario(one, objectName(this.#token, ++this.#objectCount), this.#options.contracts),
     );
     const unseen = scenarios.map(operationOf).filter((operation) => !this.#samples.has(operation));
-    window.restart(live.map(({ name }) => name));
+    window.restart();
     for (let active = await this.#advance(live); active.length > 0; active = await this.#advance(active)) {
       const isWhole = (): boolean => active.every((one) => one.isWhole());
-      const observer = new Observer(window, live);
+      const observer = new Observer(window, active);
       const busy = await this.#pace.waitFor({ observer, isWhole, delayMs, isFirst: unseen.length > 0 });
       observer.update();
       for (const one of active) {
@@ -131,7 +135,7 @@ export class ServerStage implements Stage {
         `the server has accepted "${name}", but none of the ${counted(window.trace.events.length, 'new event')} in its trace is about that object`,
         'check that the endpoint is this server\'s and serves all events, and that each event names its object, as in {"pod": NAME}',
       );
-    const naming = window.linesWith(name);
+    const naming = window.linesLinkedTo(name);
     this.#namesObjects &&= own.every(({ line }) => naming.has(line));
   }
 

@@ -40,11 +40,18 @@ export class TraceWindow {
     this.#options = options;
   }
 
-  /** Forgets the events so far. From now on, those about the objects of other scenarios are left out. */
-  restart(names: readonly string[]): void {
-    this.#names = names;
+  /** Forgets the events so far. */
+  restart(): void {
     this.#lines = this.#lines.filter(({ text }) => OPENS_WATCH.test(text)).slice(-WATCHES_MAX);
     this.#trace = undefined;
+  }
+
+  /** Keeps only the events about these objects, and those about none. */
+  focus(names: readonly string[]): void {
+    const { size } = this;
+    this.#names = names;
+    this.#lines = this.#lines.filter(({ text }) => !this.#isOfOtherScenario(text));
+    if (this.size < size) this.#trace = undefined;
   }
 
   /** Asks the endpoint for new events. */
@@ -69,9 +76,10 @@ export class TraceWindow {
     return this.#trace;
   }
 
-  /** The positions of the records that contain this text. */
-  linesWith(name: string): ReadonlySet<number> {
-    return new Set(this.#lines.filter(({ text }) => text.includes(name)).map(({ number }) => number));
+  /** The positions of the records that have this name, or that name the call which they answer. */
+  linesLinkedTo(name: string): ReadonlySet<number> {
+    const replies = this.trace.events.filter(({ event }) => event.replyTo !== undefined).map(({ line }) => line);
+    return new Set([...replies, ...this.#lines.filter(({ text }) => text.includes(name)).map(({ number }) => number)]);
   }
 
   #isOfOtherScenario(text: string): boolean {
