@@ -23,7 +23,7 @@ function createdPods(trace: Trace): ReadonlySet<string> {
   return podsOf(trace, ({ kind, id }) => kind !== 'reply' && (id === undefined || !refused.has(id)));
 }
 
-/** The pods that were created, and that nobody has asked to delete. */
+/** The pods that were created, and that no component has asked to delete. */
 export function livePods(trace: Trace): readonly string[] {
   const deleted = podsOf(trace, isDeletion);
   return [...createdPods(trace)].filter((pod) => !deleted.has(pod));

@@ -42,7 +42,7 @@ export class ServerStage implements Stage {
   /** By operation: its first trace, in the server's own words. */
   readonly #samples = new Map<string, Trace>();
   #objectCount = 0;
-  /** Every event so far has named its scenario's object, so scenarios can be told apart when they overlap. */
+  /** Every event so far has named its scenario's object, so scenarios can be separated when they overlap. */
   #namesObjects = true;
   #fixedTiming: string | undefined;
   #isProbed = false;
@@ -147,13 +147,16 @@ export class ServerStage implements Stage {
     await this.#pace.waitFor({ observer, isWhole: () => true, delayMs: 0, isFirst: false });
   }
 
-  /** Times a creation without delays, and then with every route held up. Returns a reason if that changes nothing. */
+  /** Times a creation without delays, and then with some routes held up. Returns a reason if that changes nothing. */
   async #probe(example: Scenario, routes: readonly string[]): Promise<string | undefined> {
     const { delays } = this.#server;
     const scenario = { ...example, steps: example.steps.slice(0, 1) };
     this.#isProbed = true;
     const usualMs = await this.#duration(scenario, 0);
-    await delays.set(Object.fromEntries(routes.map((route) => [route, PROBE_MS])));
+    // A server with one thread cannot end the delays early, so they should affect few messages.
+    const ofRuntime = routes.filter((route) => route.includes('Docker'));
+    const probed = ofRuntime.length > 0 ? ofRuntime : routes;
+    await delays.set(Object.fromEntries(probed.map((route) => [route, PROBE_MS])));
     // One delayed message is enough.
     const ended = sleep(usualMs + PROBE_MS / 2, undefined, { signal: this.#options.signal }).then(() => delays.set({}));
     const [slowMs] = await Promise.all([this.#duration(scenario, PROBE_MS), ended]);
