@@ -188,3 +188,11 @@ test('checkStream reads bytes as check reads a trace', async () => {
   const { verdicts } = await checkStream(CONTRACTS, { name: 'trace', bytes }, { complete: true });
   expect(verdicts.map(({ outcome }) => outcome)).toEqual(['conforms', 'conforms', 'violates']);
 });
+
+test.each([
+  ['return container id bad0ba4f', 'conforms'],
+  ['dead12 is running (revision: 404)', 'conforms'],
+  ['bad0ba4f exited', 'violates'],
+])('an ID has no words: the reply "%s" %s', (message, outcome) => {
+  expect(outcomesOf(edited(podFlow(1), /docker run/, { message }))[0]).toBe(outcome);
+});

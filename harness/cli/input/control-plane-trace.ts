@@ -4,7 +4,7 @@ import { hasKubernetesAttributes, isInOwnWords, isReadAsDrawn } from '../../sour
 import { compileContract, needsVocabulary } from '../../sources/index.ts';
 import type { CompileOptions } from '../../core/contract/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
-import type { LoadedSpec, LoadedSpecs } from '../specs.ts';
+import type { LoadedSpec, LoadedSpecs, SpecOptions } from '../specs.ts';
 
 const isUnread = ({ diagram, contract }: LoadedSpec): boolean => contract.binding === null && needsVocabulary(diagram);
 
@@ -12,13 +12,14 @@ const isUnread = ({ diagram, contract }: LoadedSpec): boolean => contract.bindin
 export async function specsForTrace(
   loaded: LoadedSpecs,
   sample: () => Promise<Trace>,
-  options: CompileOptions,
+  options: SpecOptions,
 ): Promise<LoadedSpecs> {
-  const isCopy = ({ diagram, contract }: LoadedSpec): boolean =>
-    loaded.borrowed?.has(diagram.file) === true && contract.isOfControlPlane === true && diagram.dialect !== 'steps';
+  const isCopy = ({ diagram }: LoadedSpec): boolean =>
+    loaded.borrowed?.has(diagram.file) === true && options.bindings === undefined && diagram.dialect !== 'steps';
   if (!loaded.specs.some((spec) => isUnread(spec) || isCopy(spec))) return loaded;
   const trace = await sample();
   const specs = loaded.specs.map((spec) => {
+    if (isCopy(spec) && isAuditLog(trace)) return withoutBinding(spec, { ...options, vocabulary: true });
     if (isCopy(spec)) return fitsShippedBinding(spec, trace) ? spec : withoutBinding(spec, options);
     return isUnread(spec) ? withVocabularyFor(trace, spec, options) : spec;
   });
@@ -26,6 +27,10 @@ export async function specsForTrace(
   const borrowed = [...(loaded.borrowed ?? [])].filter(([, binding]) => bindings.has(binding));
   return { ...loaded, specs, borrowed: new Map(borrowed) };
 }
+
+/** It has no watch events, which the usual bindings require. */
+const isAuditLog = ({ unobservable = [] }: Trace): boolean =>
+  unobservable.some(({ participant }) => participant === 'Docker');
 
 /** With any other trace, a copy of one of the package's documents is a diagram like any other. */
 const fitsShippedBinding = ({ contract }: LoadedSpec, trace: Trace): boolean =>

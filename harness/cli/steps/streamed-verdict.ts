@@ -56,11 +56,24 @@ export async function checkRecording(
   const verdicts = await comparedWithEarlierRuns(loaded, recording, settled);
   // No binding replaces an attribute. A partition that was refused as too large must not be matched again.
   const lacksAttribute = explained.some((verdict, at) => verdict !== streamed.verdicts[at]);
-  const mayNeedBinding = recording.kind.suggestsBindings && !lacksAttribute && !verdicts.some(hasRefusedPartition);
+  const mayNeedBinding =
+    recording.kind.suggestsBindings &&
+    canEditBindings(loaded, streamed) &&
+    !lacksAttribute &&
+    !verdicts.some(hasRefusedPartition);
   // The test matcher checks the spans of one test.
   const gate = { ...settings, ...(diagrams.settings.configParticipantsOnly === true && { partial: true }) };
   return { ...applyGate(loaded, verdicts, gate), streamed, plane, mayNeedBinding };
 }
+
+/** The bindings of an installed package are not the user's, and a translated trace needs none. */
+const canEditBindings = (
+  { specs, borrowed = new Map<string, string>() }: LoadedSpecs,
+  { translation }: StreamedCheck,
+): boolean =>
+  translation === undefined &&
+  borrowed.size === 0 &&
+  !specs.some(({ contract }) => contract.binding?.includes('node_modules'));
 
 /** Undefined unless the trace is a control plane's, needs no translation, and is checked against the shipped diagrams. */
 async function checkInvariants(

@@ -27,7 +27,8 @@ const nameOn = (resource: string, noun: string): AttributeRow => ({
 
 const ON_WATCH_EVENTS: AttributeRow = {
   on: 'watch events',
-  isCarrier: ({ kind, from }) => kind === 'async' && /^api[ _-]?server$/i.test(from),
+  isCarrier: ({ kind, from, to }) =>
+    ['async', 'call'].includes(kind) && /^api[ _-]?server$/i.test(from) && /scheduler|kubelet|controller/i.test(to),
 };
 
 const isOfOwnReplicaSet = ({ attributes = {} }: TraceEvent): boolean =>
@@ -39,7 +40,10 @@ const ATTRIBUTES: Readonly<Record<string, AttributeRow>> = {
   'k8s.pod.name': { ...nameOn('pods', 'pod'), on: 'every event about a pod' },
   'k8s.replicaset.name': nameOn('replicasets', 'ReplicaSet'),
   'k8s.deployment.name': nameOn('deployments', 'Deployment'),
-  'k8s.resource': ON_WATCH_EVENTS,
+  'k8s.resource': {
+    ...ON_WATCH_EVENTS,
+    on: 'watch events from ApiServer, under `attributes`; none of those has it there',
+  },
   'k8s.watch.type': ON_WATCH_EVENTS,
   'etcd.revision': {
     on: ON_WATCH_EVENTS.on,

@@ -113,7 +113,10 @@ function objectionTo(deletion: Version): string | undefined {
         ? `${nameOf(owner)} exists`
         : undefined;
     case 'ReplicaSetController': {
-      const named = request.event.attributes?.['k8s.replicaset.name'];
+      // A Deployment may own its pods directly.
+      const named = ['replicaset', 'deployment'].find(
+        (kind) => request.event.attributes?.[`k8s.${kind}.name`] !== undefined,
+      );
       return object.kind === 'pod' && owner === undefined && named === undefined ? 'it has no owner' : undefined;
     }
     case 'DeploymentController':

@@ -21,6 +21,7 @@ const ATTRIBUTES = {
   grace: 'k8s.deletion.grace_seconds',
   dryRun: 'k8s.dry_run',
   revision: 'etcd.revision',
+  ownText: 'recorded.text',
 } as const;
 
 /** The attributes that the history reads. */

@@ -297,6 +297,12 @@ const POD_STATES: readonly (readonly [PodState, (exchange: Exchange, before: Pod
   ['starting', ({ text }) => START.test(text)],
   ['crashed', ({ text }, before) => before === 'crashed' || CRASH.test(text)],
   ['running', ({ values }) => values.phase === 'Running' && values.ready !== false],
+  // Otherwise a control plane that records no phase would never be at rest, and every later change would be excused.
+  [
+    'running',
+    ({ text, values }) =>
+      /^kubelet>\w+ PATCH \S+\/status /.test(text) && values.ownText !== undefined && values.phase === undefined,
+  ],
   ['running', ({ values }, before) => before === 'running' && values.phase === undefined],
 ];
 

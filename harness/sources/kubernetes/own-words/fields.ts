@@ -69,3 +69,9 @@ export function textsOf(label: string, fields: readonly Field[]): readonly strin
   ];
   return [...new Set(all)].filter((text) => text !== '');
 }
+
+const NAMED_ID = /(?<=\b(?:id|rev|revision|rv|version|index))[ :=]+\w*[\d-][\w-]*/gi;
+const RANDOM_ID = /(?<![a-z\d])(?:[\da-f]{6,}|(?=[a-z]*\d)[a-z\d]{4,})(?![a-z\d])/gi;
+
+/** A text with `0` for each ID, because `bad0ba4f` says nothing bad, and `revision: 404` is no status. */
+export const withoutIds = (text: string): string => text.replace(NAMED_ID, ' 0').replace(RANDOM_ID, '0');

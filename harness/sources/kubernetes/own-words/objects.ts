@@ -1,6 +1,6 @@
 /** Finds the object that each event names, in its fields, in a path or in its text. */
 import { nounIn, wordsOf } from '../vocabulary/index.ts';
-import { valuesAt, type Field } from './fields.ts';
+import { valuesAt, withoutIds, type Field } from './fields.ts';
 import { kindNamed, KINDS, type Kind, type Message, type Names } from './message.ts';
 
 /** The kinds of the objects with each name so far, the latest last. */
@@ -51,10 +51,10 @@ const TOKEN = /\w(?:[\w.-]*\w)?/g;
 function withoutNames(text: string, names: Names): string {
   const own = Object.values(names).filter((name) => kindIn(name) === undefined);
   const replace = (token: string, at: number): string => {
-    if (!own.includes(token)) return token;
+    if (!own.some((name) => `-${token}-`.includes(`-${name}-`))) return token;
     return text[at - 1] === '/' ? 'x' : '';
   };
-  return text.replace(TOKEN, replace).trim();
+  return withoutIds(text.replace(TOKEN, replace)).trim();
 }
 
 const KIND_WORDS: Readonly<Record<Kind, RegExp>> = {

@@ -2,7 +2,7 @@
 import { statusOfPhrase } from '../../../core/contract/index.ts';
 import { mentionsError } from '../../../core/contract/patterns/error-words.ts';
 import { EVENT_WORDS, wordsOf } from '../vocabulary/index.ts';
-import { valuesAt } from './fields.ts';
+import { valuesAt, withoutIds } from './fields.ts';
 import type { Message } from './message.ts';
 import { wordsIn } from './verbs.ts';
 
@@ -48,7 +48,7 @@ function codeOf({ fields, texts }: Message): number | undefined {
 export function outcomeOf(message: Message): Outcome {
   const code = codeOf(message);
   if (code !== undefined && code >= 400) return { code };
-  const results = [...valuesAt(message.fields, RESULT_FIELD), ...message.texts].map(wordsOf);
+  const results = [...valuesAt(message.fields, RESULT_FIELD).map(withoutIds), ...message.texts].map(wordsOf);
   if (hasFailed(message, results))
     return { word: 'error', code: results.flatMap((words) => statusOfPhrase(words) ?? []).find((one) => one >= 400) };
   if (code !== undefined) return { code };

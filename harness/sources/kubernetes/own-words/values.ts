@@ -45,6 +45,6 @@ function phaseOf({ fields, texts }: Message): string | undefined {
 }
 
 /** The namespace in a field, or else in a path. */
-export const namespaceOf = ({ fields, texts }: Message): string | undefined =>
+export const namespaceOf = ({ fields, sourced }: Message): string | undefined =>
   valuesAt(fields, /\.(?:ns|namespace(?:\.name)?)$/).find((value) => /^[\w-]+$/.test(value)) ??
-  /\/namespaces\/([\w-]+)\//.exec(texts.join(' '))?.[1];
+  /\/namespaces\/([\w-]+)\//.exec([sourced.event.label, ...fields.map(({ value }) => value)].join(' '))?.[1];

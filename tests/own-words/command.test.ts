@@ -1,0 +1,35 @@
+import { expect, test } from '@jest/globals';
+import { run, scratchFiles } from '../../harness/testing/har.ts';
+import { deploymentFlow, podFlow, type Step } from './flows.ts';
+import { STYLES } from './styles.ts';
+
+const DOCUMENTS = 'docs/examples/kubernetes-documents';
+const file = scratchFiles();
+const traceOf = (steps: readonly Step[]): string =>
+  file('trace.json', JSON.stringify(steps.map(STYLES['verbs and resources'])));
+
+test('check prints how it read the trace', async () => {
+  const { code, output } = await run('check', `${DOCUMENTS}/000_6dc9fe06d0437852.txt`, '--trace', traceOf(podFlow(3)));
+  expect(output).toContain('read with the Kubernetes vocabulary: 48 events about 3 pods; kubectl is User');
+  expect(code).toBe(0);
+});
+
+test("a user's own diagram is checked for each replica", async () => {
+  const arrows = [
+    'kubectl->>API server: create Deployment',
+    'Scheduler->>API server: bind Pod',
+    'Kubelet->>Runtime: run container',
+    'Kubelet->>API server: update status',
+  ];
+  const diagram = file('flow.mmd', ['sequenceDiagram', ...arrows].join('\n'));
+  const steps = deploymentFlow(3);
+  const faulty = steps.filter(({ verb, subject }) => verb !== 'status' || subject.name !== 'web-app-0');
+  expect((await run('check', diagram, '--trace', traceOf(steps))).code).toBe(0);
+  expect((await run('check', diagram, '--trace', traceOf(faulty))).code).toBe(1);
+});
+
+test('a copy of a document does not require watch events of an audit log', async () => {
+  const log = 'tests/kubernetes/recordings/1.34/deployment-create-3.audit.jsonl.gz';
+  const { output } = await run('check', `${DOCUMENTS}/001_ef5865ad6cc79525.txt`, '--trace', log);
+  expect(output).toContain('1 conforms in part');
+});
