@@ -33,3 +33,35 @@ test('a copy of a document does not require watch events of an audit log', async
   const { output } = await run('check', `${DOCUMENTS}/001_ef5865ad6cc79525.txt`, '--trace', log);
   expect(output).toContain('1 conforms in part');
 });
+
+test.each([
+  ['OK', 0],
+  ['failed', 1],
+])('the numbered list is checked for a control plane that polls, if the pull is %s', async (outcome, code) => {
+  const lines = [
+    'kubectl|api|apply deployment web',
+    'api|etcd|save deployment spec web',
+    'controller-manager|api|check for changes',
+    'api|controller-manager|new deployment web',
+    'scheduler|api|check for unassigned pods',
+    'api|scheduler|new pod not placed on a node web-1',
+    'scheduler|api|bind pod web-1',
+    'api|etcd|save state web-1',
+    'kubelet|api|check for assigned pods',
+    'api|kubelet|send pod spec web-1',
+    'kubelet|runtime|pull image web-1',
+    'runtime|kubelet|OK web-1',
+    'kubelet|runtime|docker run web-1',
+    'runtime|kubelet|OK web-1',
+    'kubelet|api|pod status healthy web-1',
+    'api|etcd|save state web-1',
+  ];
+  const events = lines
+    .join('\n')
+    .replace('OK', outcome)
+    .split('\n')
+    .map((line) => line.split('|'))
+    .map(([from, to, message]) => ({ from, to, message }));
+  const trace = file('polls.json', JSON.stringify(events));
+  expect((await run('check', `${DOCUMENTS}/002_ada461c29ea7f615.txt`, '--trace', trace)).code).toBe(code);
+});

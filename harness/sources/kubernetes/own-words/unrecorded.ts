@@ -6,6 +6,7 @@ import { isTranslated } from './recognize.ts';
 type Events = Pick<Trace, 'events'>;
 
 const IS_RUNNING = 'k8s.pod.phase == "Running"';
+const IS_NO_ERROR = 'label != "error"';
 const STATUS_CODES = /^status == 2\d\d(?: \|\| status == \d+)*$/;
 
 const relaxed = new WeakMap<Contract, Contract>();
@@ -21,6 +22,8 @@ export function withoutUnrecorded(contract: Contract, { events }: Events): Contr
 function relax(message: ContractMessage): ContractMessage {
   const { when, ...match } = message.match;
   if (when === undefined) return message;
+  if (when === 'status < 300')
+    return { ...message, match: { ...match, when: IS_NO_ERROR, status: { kind: 'success' } } };
   if (!STATUS_CODES.test(when))
     return {
       ...message,
@@ -28,7 +31,7 @@ function relax(message: ContractMessage): ContractMessage {
     };
   // Unlike a condition, a rule accepts a reply without a code, and the verdict then says so.
   const rules = [...when.matchAll(/\d+/g)].map(([code]) => ({ kind: 'exact' as const, status: Number(code) }));
-  return { ...message, match: { ...match, when: 'label != "error"', status: { kind: 'anyOf', rules } } };
+  return { ...message, match: { ...match, when: IS_NO_ERROR, status: { kind: 'anyOf', rules } } };
 }
 
 const lacksPhase = (event: TraceEvent): boolean =>
