@@ -67,14 +67,15 @@ export function separateNamesakes(messages: readonly Message[]): void {
   }
 }
 
-/** An API server may store a Deployment's pods by itself. Such a write follows from the latest reply of the store. */
+/** An API server may store a Deployment's new pods by itself. Such a write follows from the user's latest request. */
 export function addOwnWrites(messages: readonly Message[]): void {
-  const acknowledged = new Map<string, Message>();
+  const requests = new Map<string, Message>();
+  const seenPods = new Set<string | undefined>();
   for (const message of messages) {
-    const { deployment } = message.names;
+    const { deployment, pod } = message.names;
     if (deployment === undefined) continue;
-    if (message.action === 'persist') message.cause ??= acknowledged.get(deployment);
-    if (message.route === 'etcd>api' && kindNamed(message.names) === 'deployment')
-      acknowledged.set(deployment, message);
+    if (message.route === 'user>api' && pod === undefined) requests.set(deployment, message);
+    if (message.action === 'persist' && !seenPods.has(pod)) message.cause ??= requests.get(deployment);
+    seenPods.add(pod);
   }
 }

@@ -35,7 +35,7 @@ function additions(watcher: string, received: readonly Message[], all: readonly 
   const before = act === undefined ? own : own.filter((message) => all.indexOf(message) < all.indexOf(act));
   const last = before.at(-1);
   if (last === undefined) return own.slice(0, 1);
-  // A component that does not hear of later changes was told the same thing twice.
+  // A component that does not hear of later changes got the same notification twice.
   return before.length === own.length ? own.filter((message) => wordsIn(message) === wordsIn(last)) : [last];
 }
 
