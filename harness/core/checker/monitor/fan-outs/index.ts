@@ -19,6 +19,7 @@ import { stepsOf } from './list-steps.ts';
 import type { Step } from './steps.ts';
 import { verdictsOf } from './verdicts.ts';
 import { reasonToDecline } from './declined.ts';
+import { Preferences } from './preferences.ts';
 
 /** The default limit on the readings that one search tries after the likeliest. A long instance gets more. */
 const READINGS_MAX = 50_000;
@@ -64,12 +65,10 @@ function placeSteps(context: InstanceContext, steps: readonly Step[], groupOf: G
     retriesMax: readingsMax + READINGS_PER_STEP * steps.length,
     mayLeave: leaveRule(context, steps),
   };
+  const program = programOf(machine);
+  const instance = { program, preferences: new Preferences(program, steps), lanes: new Map<string, number>() };
   const search = (isLenient: boolean, runs: Runs): Found =>
-    findReading(
-      new Placer(programOf(machine), { groupOf, unobserved, isLenient, isForced: false }, runs),
-      steps,
-      options,
-    );
+    findReading(new Placer(instance, { groupOf, unobserved, isLenient, isForced: false }, runs), steps, options);
   const exceeded = limitExceeded(
     `${readingsMax} ways to place the events of a fan-out; record "replyTo" or "traceId"`,
     'orderStatesMax',

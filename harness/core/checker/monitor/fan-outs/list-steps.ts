@@ -10,7 +10,7 @@ import { findRivals } from './clocks.ts';
 import type { Program } from './compile.ts';
 import { EventReader } from './event-reader.ts';
 import { bitOf } from './orderings.ts';
-import { Time, type Candidate, type EventAs, type Step } from './steps.ts';
+import { arrivesUnseen, Time, type Candidate, type EventAs, type Step } from './steps.ts';
 
 const ENDS: Readonly<Record<Letter['end'], readonly ('from' | 'to')[]>> = {
   both: ['from', 'to'],
@@ -53,8 +53,7 @@ function candidateOf(program: Program, letter: Letter, end: 'from' | 'to', read:
       ? undefined
       : nodeOf(program, lifeline, cast.get(lifeline) ?? memberAt(contract, letter.matchedEvent, lifeline, end));
   const receipt = letter.end === 'only-send' ? absentReceipt(program, letter, message) : 'recorded';
-  const arrivesUnseen = letter.end === 'only-send' && letter.matchedEvent.sourced.event.kind !== 'lost';
-  const ends = arrivesUnseen ? bit | bitOf(receiptOf(message)) : bit;
+  const ends = arrivesUnseen(letter) ? bit | bitOf(receiptOf(message)) : bit;
   return { message, cast, values, rivals, occurrence, bit, lifeline, node, receipt, countsAs: isAnswer ? ends : 0n };
 }
 

@@ -6,7 +6,7 @@ import { starterOf } from '../members/starters.ts';
 import type { Program } from './compile.ts';
 import { naming } from './parts/fan-out.ts';
 import { DONE, Part, type Evidence, type Move, type Obstacle, type Passed, type Taken } from './parts/part.ts';
-import { mayStop } from './parts/wrappers.ts';
+import { isStoppable, mayStop } from './parts/wrappers.ts';
 import {
   joined,
   remaindersOf,
@@ -18,6 +18,7 @@ import {
 } from './reading.ts';
 import { isLastEnd, type Candidate, type Step } from './steps.ts';
 import { nodeIn } from './variables.ts';
+import type { Preferences } from './preferences.ts';
 
 /** What stands against a reading of one run. Without a `step`, the run has ended too early. */
 export interface Objection {
@@ -36,37 +37,75 @@ export interface Successor {
 /** How the runs of an instance follow each other. */
 export type Runs = 'once' | 'of-one-key' | 'in-sequence' | 'overlapping';
 
+/** What the placers of one instance share. */
+export interface Instance {
+  readonly program: Program;
+  readonly preferences: Preferences;
+  /** By member: its lane. */
+  readonly lanes: Map<string, number>;
+}
+
+/** A run that has ended with a fault still takes its late events, until this many later runs have begun. */
+const FAULTY_RUNS_MAX = 4;
+
+/** A successor, with what remains of the copy that took the step. */
+interface Place extends Successor {
+  readonly run: number;
+  readonly copy: Part | undefined;
+}
+
 export class Placer {
+  readonly #instance: Instance;
   readonly #program: Program;
   readonly #evidence: Evidence;
   readonly #runs: Runs;
-  readonly #lanes: Map<string, number>;
 
-  constructor(program: Program, evidence: Evidence, runs: Runs, lanes = new Map<string, number>()) {
-    this.#program = program;
+  constructor(instance: Instance, evidence: Evidence, runs: Runs) {
+    this.#instance = instance;
+    this.#program = instance.program;
     this.#evidence = evidence;
     this.#runs = runs;
-    this.#lanes = lanes;
   }
 
   /** The placer that describes a fault of this one's readings. */
   forced(): Placer {
-    return new Placer(this.#program, { ...this.#evidence, isForced: true }, this.#runs, this.#lanes);
+    return new Placer(this.#instance, { ...this.#evidence, isForced: true }, this.#runs);
   }
 
-  /** The readings in which the step belongs to a run that has begun, the latest run first. */
+  /** The readings in which the step belongs to a run that has begun, the likeliest first. */
   continuing(reading: Reading, step: Step): Successor[] {
-    if (step.candidates.length === 0)
-      return this.#afterEnds([{ reading: unplaced(reading, step), objections: [] }], step);
-    const found: Successor[] = [];
-    const moves = this.#movesOf(step);
-    for (const move of moves)
-      for (const current of reading.current)
-        for (const taken of current.part.take(move, undefined))
-          found.push(this.#inCurrent(reading, current, move, taken));
-    for (const move of reading.lanes.length === 0 ? [] : moves)
-      for (const lane of this.#lanesOf(move, reading)) found.push(...this.#inLane(reading, lane, move));
+    const found: Successor[] =
+      step.candidates.length === 0 ? [{ reading: unplaced(reading, step), objections: [] }] : [];
+    for (const move of this.#movesOf(step)) {
+      const background: Place[] = [];
+      for (const lane of this.#memberLanesOf(move, reading)) background.push(...this.#inLane(reading, lane, move));
+      found.push(...this.#preferred(move, this.#inRuns(reading, move), background));
+    }
     return this.#afterEnds(found, step);
+  }
+
+  /** Of runs that follow each other, the latest is the likeliest. Of overlapping ones, the earliest is. */
+  #inRuns(reading: Reading, move: Move): Place[] {
+    const places: Place[] = [];
+    for (const current of reading.current)
+      for (const taken of current.part.take(move, undefined))
+        places.push(this.#inCurrent(reading, current, move, taken));
+    places.push(...this.#inLane(reading, SHARED_LANE, move));
+    return this.#runs === 'overlapping' ? places.sort((one, other) => one.run - other.run) : places;
+  }
+
+  #preferred(move: Move, awaited: Place[], background: Place[]): Place[] {
+    const isChoice = awaited.length > 0 && background.length > 0 && !this.#evidence.isForced;
+    const unlike = (places: readonly Place[], others: readonly Place[]): Place[] =>
+      places.filter(({ copy }) => others.every((other) => other.copy?.key !== copy?.key));
+    switch (isChoice ? this.#instance.preferences.of(move) : 'either') {
+      case 'awaited':
+        return awaited.concat(unlike(background, awaited));
+      case 'background':
+        return unlike(awaited, background).concat(background);
+      case 'either':
+        return awaited.concat(background);
+    }
   }
 
   /** The readings in which the step begins a run. */
@@ -95,35 +134,37 @@ export class Placer {
     return (bit & this.#program.first) !== 0n || isForced || isLenient || unobserved !== 0n;
   }
 
-  #laneOf(member: string): number {
-    return getOrCompute(this.#lanes, member, () => this.#lanes.size + 1);
-  }
-
-  #lanesOf({ candidate: { cast, message } }: Move, { lanes }: Reading): Iterable<number> {
+  #memberLanesOf({ candidate: { cast, message } }: Move, { lanes }: Reading): Iterable<number> {
     const [outermost] = scopeOf(this.#program.machine.contract, message);
-    if (outermost === undefined) return [SHARED_LANE];
+    if (outermost === undefined || lanes.length === 0) return [];
     const member = cast.get(outermost.lifeline);
-    return member === undefined ? lanes.keys() : [this.#laneOf(member), SHARED_LANE];
+    return member === undefined ? this.#instance.lanes.values() : [this.#laneOf(member)];
   }
 
-  #inCurrent(reading: Reading, own: CurrentRun, move: Move, taken: Taken): Successor {
+  #laneOf(member: string): number {
+    const { lanes } = this.#instance;
+    return getOrCompute(lanes, member, () => lanes.size + 1);
+  }
+
+  #inCurrent(reading: Reading, own: CurrentRun, move: Move, taken: Taken): Place {
     const { run, starter } = own;
     const { part, lanes } = this.#released(taken.part, reading.lanes, run, move);
     const current = reading.current.map((one) => (one === own ? { run, starter, part } : one));
     return placed({ ...reading, current, lanes }, run, move, taken);
   }
 
-  #inLane(reading: Reading, at: number, move: Move): Successor[] {
+  #inLane(reading: Reading, at: number, move: Move): Place[] {
     const lane = reading.lanes[at] ?? [];
-    return lane.flatMap((entry) =>
-      entry.part.take(move, undefined).map((taken) => {
-        const { run, member } = entry;
-        const released =
-          at === SHARED_LANE ? this.#released(taken.part, reading.lanes, run, move) : { ...reading, ...taken };
-        const lanes = released.lanes.with(at, joined(without(lane, entry), { part: released.part, run, member }));
-        return placed({ ...reading, lanes }, run, move, { ...taken, obstacles: naming(taken.obstacles, [member]) });
-      }),
-    );
+    const places: Place[] = [];
+    for (const entry of lane)
+      for (const taken of entry.part.take(move, undefined)) {
+        const { part, lanes } = this.#released(taken.part, reading.lanes, entry.run, move);
+        const rest = joined(without(lane, entry), { ...entry, part });
+        taken.obstacles = naming(taken.obstacles, [entry.member]);
+        if (at !== SHARED_LANE) taken.copy = part;
+        places.push(placed({ ...reading, lanes: lanes.with(at, rest) }, entry.run, move, taken));
+      }
+    return places;
   }
 
   /** Moves the copies that nothing waits for to their lanes. */
@@ -191,7 +232,9 @@ export class Placer {
       if (!(passed instanceof Part)) objections.push({ run, step: undefined, obstacles: passed });
       const part = passed instanceof Part ? passed : mayStop(whole);
       if (objections.length > 0 && !this.#evidence.isForced) return [];
-      lanes[SHARED_LANE] = joined(lanes[SHARED_LANE], { part, run, member: undefined });
+      lanes[SHARED_LANE] = joined(lanes[SHARED_LANE], { part, run, member: undefined })?.filter(
+        (entry) => !isStoppable(entry.part) || entry.run > run - FAULTY_RUNS_MAX,
+      );
     }
     const current = reading.current.map((one) => (runs.includes(one) ? { ...one, part: DONE } : one));
     return [{ reading: { ...reading, current, lanes }, objections }];
@@ -205,9 +248,14 @@ export class Placer {
   }
 }
 
-function placed(reading: Reading, run: number, { step, candidate }: Move, { cast, obstacles }: Taken): Successor {
+function placed(reading: Reading, run: number, { step, candidate }: Move, { cast, obstacles, copy }: Taken): Place {
   const last = { step, run, candidate, cast, before: reading.last };
-  return { reading: { ...reading, last }, objections: obstacles.length === 0 ? [] : [{ run, step, obstacles }] };
+  return {
+    run,
+    copy,
+    reading: { ...reading, last },
+    objections: obstacles.length === 0 ? [] : [{ run, step, obstacles }],
+  };
 }
 
 /** The run that a step without a place is reported in. */

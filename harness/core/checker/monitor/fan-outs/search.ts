@@ -28,6 +28,9 @@ export interface SearchOptions {
   readonly mayLeave: (step: Step) => 'no' | 'if-unplaced' | 'likely';
 }
 
+/** The first fault decides the outcome, so the search for further ones gets only this share of the retries. */
+const SHARE_AFTER_FAULT = 0.05;
+
 interface Position {
   /** The offset of the next step. */
   readonly at: number;
@@ -43,19 +46,25 @@ class Search {
   readonly #steps: readonly Step[];
   readonly #options: SearchOptions;
   readonly #faults = new Map<number, Fault>();
-  #retries = 0;
+  #retriesLeft: number;
   #objectionCount = 0;
 
   constructor(placer: Placer, steps: readonly Step[], options: SearchOptions) {
     this.#placer = placer;
     this.#steps = steps;
     this.#options = options;
+    this.#retriesLeft = options.retriesMax;
   }
 
   run(): Found {
     let { at, reading } = this.#furthestFrom({ at: 0, reading: NOTHING_READ });
-    for (let step = this.#steps[at]; step !== undefined; step = this.#steps[at])
-      ({ at, reading } = this.#furthestFrom({ at: at + 1, reading: this.#force(reading, step) }));
+    for (let step = this.#steps[at]; step !== undefined; step = this.#steps[at]) {
+      reading = this.#force(reading, step);
+      this.#retriesLeft = Math.min(this.#retriesLeft, SHARE_AFTER_FAULT * this.#options.retriesMax);
+      // Without retries, further faults would only be guesses.
+      if (this.#isCut) return { reading, faults: this.#faults, objectionCount: Infinity, pending: [] };
+      ({ at, reading } = this.#furthestFrom({ at: at + 1, reading }));
+    }
     const pending = mergedByRun(this.#placer.forced().owed(reading));
     if (this.#options.isComplete) this.#report(pending);
     return { reading, faults: this.#faults, objectionCount: this.#objectionCount, pending };
@@ -70,7 +79,7 @@ class Search {
       const { at, reading } = position;
       if (at > furthest.at) furthest = position;
       if (position !== furthest) {
-        if (++this.#retries > this.#options.retriesMax) break;
+        if (--this.#retriesLeft < 0) break;
         if (tried.size === tried.add(`${at} ${keyOf(reading)}`).size) continue;
       }
       const step = this.#steps[at];
@@ -79,6 +88,10 @@ class Search {
         untried.push({ at: at + 1, reading: next });
     }
     return furthest;
+  }
+
+  get #isCut(): boolean {
+    return this.#retriesLeft < 0;
   }
 
   #isFinished(reading: Reading): boolean {
@@ -119,7 +132,7 @@ class Search {
 
   #report(objections: readonly Objection[]): void {
     this.#objectionCount += objections.length;
-    const isCertain = this.#retries <= this.#options.retriesMax;
+    const isCertain = !this.#isCut;
     for (const objection of objections)
       if (!this.#faults.has(objection.run)) this.#faults.set(objection.run, { ...objection, isCertain });
   }

@@ -44,6 +44,10 @@ export interface EventAs {
   readonly rivals: Mask;
 }
 
+/** Whether a message arrives, although the trace has only its send. */
+export const arrivesUnseen = ({ end, matchedEvent }: Letter): boolean =>
+  end === 'only-send' && matchedEvent.sourced.event.kind !== 'lost';
+
 /** Whether no step of the same event follows. */
 export const isLastEnd = ({ isReceipt, letter, event }: Step): boolean =>
   isReceipt || letter.end === 'only-send' || isInFlight(event.sourced.event);

@@ -2,7 +2,13 @@
  * What a trace records about an event removes readings: its nodes, its call and its placeholders. Each is the value of
  * a variable, and a variable has one value in its scope, which is a run, an iteration or a copy.
  */
-import { lateMessages, messagesIn, type Contract, type ContractMessage } from '../../../contract/index.ts';
+import {
+  callsOfReply,
+  lateMessages,
+  messagesIn,
+  type Contract,
+  type ContractMessage,
+} from '../../../contract/index.ts';
 import { append, getOrCompute } from '../../../base/collections/index.ts';
 import { enclosingLoops, type Loop } from '../../algebra/paths.ts';
 import type { Machine } from '../../automaton/step.ts';
@@ -161,5 +167,7 @@ function causesOf(contract: Contract, message: ContractMessage): number[] {
   const received = scopeOf(contract, index)
     .flatMap(({ messages }) => [...messages])
     .filter((other) => other < index && messageAt(contract, other).to === from);
-  return [callOfReply(message), enclosing, named, ...received].filter((cause) => typeof cause === 'number');
+  return [callOfReply(message), ...callsOfReply(message), enclosing, named, ...received].filter(
+    (cause) => typeof cause === 'number',
+  );
 }

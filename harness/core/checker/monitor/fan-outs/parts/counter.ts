@@ -8,16 +8,18 @@ import type { Answer, Asked, Move, Obstacle, Wait } from './part.ts';
 export interface Counter {
   readonly gate: Gate;
   readonly latest: AnswerList;
+  /** The length of that list, which may have a member more than once. */
+  readonly length: number;
 }
 
 type AnswerList = (Answer & { readonly earlier: AnswerList }) | undefined;
 
 /** The counter after a move of this member. */
 export function counted(counter: Counter, { step, candidate, evidence }: Move, member: string): Counter {
-  const { gate, latest } = counter;
+  const { gate, latest, length } = counter;
   const isCertain = (candidate.rivals & ~gate.answers) === 0n;
   if (!isAnswer(gate, candidate) || !(isCertain || evidence.isLenient)) return counter;
-  return { gate, latest: { member, step, earlier: latest } };
+  return { gate, latest: { member, step, earlier: latest }, length: length + 1 };
 }
 
 const isAnswer = ({ answers }: Gate, { countsAs }: Candidate): boolean => (countsAs & answers) !== 0n;
@@ -35,10 +37,17 @@ export function counterKey(counter: Counter): string {
   return `${counter.gate.bit}:${answers.sort().join()}`;
 }
 
+const neededBy = ({ gate }: Counter, { count, idleHub }: Asked): number =>
+  neededAnswers(gate.count, count, idleHub !== undefined).needed;
+
+/** Whether enough members have answered. */
+export const isReached = (counter: Counter, asked: Asked): boolean =>
+  counter.length >= neededBy(counter, asked) && answersOf(counter).length >= neededBy(counter, asked);
+
 /** Nothing, if enough members had answered before the wait. */
 export function shortfall(counter: Counter, { move, evidence }: Wait, asked: Asked): Obstacle[] {
   const { gate } = counter;
-  const { needed } = neededAnswers(gate.count, asked.count, asked.idleHub !== undefined);
+  const needed = neededBy(counter, asked);
   const all = answersOf(counter);
   const answers = move === undefined ? all : all.filter(({ step }) => step.time.precedes(move.step.time));
   if (answers.length >= needed) return [];

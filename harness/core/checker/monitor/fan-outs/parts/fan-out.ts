@@ -2,10 +2,10 @@
 import type { PlacedFanOut } from '../../members/layout.ts';
 import type { Gate, Mask, Ordering } from '../orderings.ts';
 import { ANOTHER_NODE, nodeIn, type Value, type Values } from '../variables.ts';
-import { counted, counterKey, shortfall, type Counter } from './counter.ts';
+import { counted, counterKey, isReached, shortfall, type Counter } from './counter.ts';
 import { despite, DONE, maskOfParts, Part, waitOf } from './part.ts';
 import type { Asked, Evidence, Handover, Move, Obstacle, Passed, Taken, Wait } from './part.ts';
-import { scope } from './wrappers.ts';
+import { withValue } from './wrappers.ts';
 
 /** What the diagram says about a fan-out. */
 export interface Rules extends Pick<PlacedFanOut, 'lifeline' | 'hub'> {
@@ -35,7 +35,7 @@ interface State {
 
 /** A fan-out that has not begun. */
 export function fanOut(rules: Rules, fresh: Part): Part {
-  const counters = rules.gates.map((gate) => ({ gate, latest: undefined }));
+  const counters = rules.gates.map((gate) => ({ gate, latest: undefined, length: 0 }));
   const mask = rules.gates.reduce((all, { bit }) => all | bit, fresh.mask);
   return new FanOut(rules, { fresh, copies: [], members: [], counters, turn: undefined, hasBreak: false }, mask);
 }
@@ -104,7 +104,7 @@ class FanOut extends Part {
 
   #takeAt(at: number, taken: Taken, move: Move, values: Values): readonly Taken[] {
     const { lifeline, inTurn, breaking } = this.#rules;
-    const { fresh, members, counters, turn, hasBreak } = this.#state;
+    const { fresh, members, turn, hasBreak } = this.#state;
     const member = members[at] ?? move.candidate.cast.get(lifeline);
     const copies = withItem(this.#state.copies, at, taken.part);
     const takesTurn = (inTurn & move.candidate.bit) !== 0n && at !== turn;
@@ -113,14 +113,24 @@ class FanOut extends Part {
     const state = {
       fresh,
       copies,
-      members: withItem(members, at, member),
-      counters: counters.map((counter) => counted(counter, move, member ?? `${at + 1}`)),
+      members: at < members.length && members[at] === member ? members : withItem(members, at, member),
+      counters: this.#countersAfter(move, member ?? `${at + 1}`, values),
       turn: takesTurn ? at : turn,
       hasBreak: hasBreak || (breaking & move.candidate.bit) !== 0n,
     };
+    taken.copy = members.length > 0 ? taken.part : undefined;
     taken.part = new FanOut(this.#rules, state, this.mask);
     taken.cast = withMember(taken.cast, lifeline, member);
     return despite(obstacles, move, [taken]);
+  }
+
+  /** On one clock, a count that is reached holds for every later step, so its counter can go. */
+  #countersAfter(move: Move, member: string, values: Values): readonly Counter[] {
+    return this.#state.counters.flatMap((before) => {
+      const counter = counted(before, move, member);
+      const isFinal = counter !== before && !move.step.time.hasSeveralClocks;
+      return isFinal && isReached(counter, this.#asked(move.evidence, values)) ? [] : counter;
+    });
   }
 
   /** The hub must be done with one member before it turns to the next. This changes `copies`. */
@@ -234,8 +244,7 @@ class FanOut extends Part {
   }
 
   #freshFor(member: string): Part {
-    const value = this.#rules.memberValue(member);
-    return scope(value.variable.scope, [value], this.#state.fresh);
+    return withValue(this.#state.fresh, this.#rules.memberValue(member));
   }
 }
 

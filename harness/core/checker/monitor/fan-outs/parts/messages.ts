@@ -115,7 +115,7 @@ class Past extends Part {
 function happened(move: Move, rest: Part): Taken {
   const { step, candidate, evidence } = move;
   const part = step.time.hasRivals && !evidence.isLenient ? sequence(UNORDERED, [new Past(move), rest]) : rest;
-  return { part, occurrence: candidate.occurrence, cast: candidate.cast, obstacles: [] };
+  return { part, occurrence: candidate.occurrence, cast: candidate.cast, obstacles: [], copy: undefined };
 }
 
 /** Each member has a lifeline of its own, so a move of one member does not wait for the ends of another. */

@@ -11,17 +11,19 @@ import type { Value, Values } from '../variables.ts';
  * a send or a receipt if every part above it lets that `pass`.
  */
 export abstract class Part {
+  // These are only declared, because V8 is slow to define the fields of a class with many subclasses.
   /** Has at least the ends that may still happen in it, and its open gates. */
-  readonly mask: Mask;
-  #key: string | undefined;
+  declare readonly mask: Mask;
+  declare private knownKey: string | undefined;
 
   constructor(mask: Mask) {
     this.mask = mask;
+    this.knownKey = undefined;
   }
 
   /** Parts with equal keys allow the same future. */
   get key(): string {
-    return (this.#key ??= this.describe());
+    return (this.knownKey ??= this.describe());
   }
 
   /** Each way in which the end may happen here, the likeliest first. */
@@ -69,6 +71,8 @@ export interface Taken {
   occurrence: Occurrence;
   cast: Cast;
   obstacles: readonly Obstacle[];
+  /** If the move is in a counted fan-out that had begun: what remains of its copy, as the background would have it. */
+  copy: Part | undefined;
 }
 
 /** Who waits: a move in the same iteration or in a later one, the next run, or the end of the trace. */

@@ -9,6 +9,9 @@ import type { Handover, Move, Obstacle, Passed, Taken, Wait } from './part.ts';
 export const scope = (name: string, own: readonly Value[], body: Part): Part =>
   body === DONE ? DONE : new Scope(name, own, body);
 
+/** A scope that has one more value. */
+export const withValue = (part: Part, value: Value): Part => (part instanceof Scope ? part.withValue(value) : part);
+
 class Scope extends Part {
   readonly #name: string;
   readonly #own: readonly Value[];
@@ -19,6 +22,10 @@ class Scope extends Part {
     this.#name = name;
     this.#own = own;
     this.#body = body;
+  }
+
+  withValue(value: Value): Part {
+    return new Scope(this.#name, [...this.#own, value], this.#body);
   }
 
   override release(handover: Handover, outer: Values): Part {
@@ -46,6 +53,7 @@ class Scope extends Part {
     }
     if (obstacles.length > 0 && !move.evidence.isForced) return NOT_TAKEN;
     const results = despite(obstacles, move, this.#body.take(move, { own, outer }));
+    for (const taken of results) taken.copy &&= scope(this.#name, own, taken.copy);
     return rebuild(results, (body) => scope(this.#name, own, body));
   }
 
@@ -137,6 +145,8 @@ interface Overtaker {
 /** A part that may stop anywhere. */
 export const mayStop = (body: Part, overtakers: readonly Overtaker[] = []): Part =>
   body === DONE ? DONE : new Stoppable(body, overtakers);
+
+export const isStoppable = (part: Part): boolean => part instanceof Stoppable;
 
 class Stoppable extends Part {
   readonly #body: Part;
