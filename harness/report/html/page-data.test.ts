@@ -71,3 +71,12 @@ test('a large grid keeps the failing run of every square, and stays small', () =
   expect(data.specs[0]!.scenarios.map(({ instances }) => instances[0]!.outcome)).toEqual(cells.map(() => 'violates'));
   expect(JSON.stringify(data).length).toBeLessThan(1_200_000);
 });
+
+test('a pass mentions invariants only if they were checked', () => {
+  const scenario = { subject: 'Testing', note: '', warnings: [], settings: [], steps: [] };
+  const input = checked(ARROWS, GOOD);
+  expect(rendered('html', { ...input, scenario })).not.toMatch(/Rules that no diagram shows|<summary>Scenario/);
+  expect(rendered('html', { ...input, scenario: { ...scenario, held: ['one'] } })).toContain(
+    'Rules that no diagram shows',
+  );
+});

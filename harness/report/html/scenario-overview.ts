@@ -6,11 +6,11 @@ import { cell, outcomeText, row, section, table, tableSection } from './elements
 
 /** `diagrams` is the index, if there is one. */
 export function scenarioOverview({ run }: ReportInput, scenario: ScenarioView, diagrams: Markup): Markup {
-  const { subject = '', fuzzed, levels } = scenario;
+  const { subject = '', fuzzed, levels, held } = scenario;
   const passed = (word: string, name: string, text: string): Markup =>
     row(cell(name), cell(outcomeText('conforms', word)), cell(text));
   const rows = [
-    passed('hold', 'Rules that no diagram shows', invariantsText(scenario)),
+    ...(held === undefined ? [] : [passed('hold', 'Rules that no diagram shows', invariantsText(scenario))]),
     ...(fuzzed === undefined ? [] : [passed('pass', 'Other replica counts and timings', fuzzed.summary)]),
   ];
   const notes = [...notCheckedSummary(run, 'the end of this page'), levels ?? []]

@@ -39,7 +39,7 @@ export function scenarioPanel(input: Pick<ReportInput, 'run' | 'scenario'>): Mar
 
 /** The scenario, and the invariants that held in it. Closed unless the run failed. */
 export function scenarioCard({ scenario, run }: Pick<ReportInput, 'run' | 'scenario'>): Markup {
-  if (scenario === undefined) return NOTHING;
+  if (scenario === undefined || isEmpty(scenario)) return NOTHING;
   const { untested = [] } = scenario;
   const tested = scenario.held?.filter((name) => !untested.includes(name));
   const held = tested === undefined ? '' : ` · ${counted(tested.length, 'invariant')} held`;
@@ -52,6 +52,10 @@ export function scenarioCard({ scenario, run }: Pick<ReportInput, 'run' | 'scena
   );
   return html`<div class="card">${section(heading, html`${scenarioBody(scenario)}${names}`)}</div>`;
 }
+
+/** A grid that passes by URL has no single scenario to show, and checks no invariant. */
+const isEmpty = ({ steps, warnings, held }: ScenarioView): boolean =>
+  steps.length + warnings.length === 0 && held === undefined;
 
 /** A cause that has no diagram, as one line of the list of causes. It opens to show its evidence. */
 export function causeItem(cause: ScenarioCause): Markup {

@@ -95,7 +95,7 @@ th { background: var(--inset); color: var(--muted); font-weight: 500; white-spac
 .steps .mark { color: var(--tone); } .ordinal { color: var(--muted); text-align: right; }
 #inspector { position: fixed; z-index: 3; inset: auto 0 0; max-height: 38vh; overflow: auto; background: var(--card);
   border-top: 1px solid var(--strong-rule); box-shadow: 0 -2px 12px #0002; font-size: 13px; }
-#inspector .columns { columns: 400px; column-gap: 1px; column-rule: 1px solid var(--rule); } #inspector h3 { break-after: avoid; }
+#inspector .columns { columns: 400px; column-gap: 1px; column-rule: 1px solid var(--rule); } #inspector h3 { break-after: avoid; } #inspector .pairs:first-child { break-inside: avoid; }
 @media screen { body:has(> #inspector:not([hidden])) { padding-bottom: 38vh; } body:has(> #inspector:not([hidden])) .pane { max-height: calc(62vh - 40px); } }
 #inspector .title { position: sticky; top: 0; display: flex; align-items: center; gap: 12px; padding: 10px 10px 10px 16px; background: var(--card); }
 #inspector h3, #inspector p { padding: 7px 16px; border-top: 1px solid var(--rule); background: var(--inset); overflow-wrap: anywhere; }
