@@ -16,7 +16,7 @@ interface Entry {
 
 /** `Finished`, `{Certificate*}`, `[Application Data]`, `server_hello` or `Hello (cookie)`, but no sentence or header. */
 const NAME = /^[{[]?(?:\p{L}[\w-]*|\p{Lu}[\w-]*(?: \p{Lu}[\w-]*){1,3})\*?[}\]]?\*?(?: ?\(.*\)| \+ .*)?$/u;
-/** An extension such as `+ key_share`, or a remark in parentheses. */
+/** An extension such as `+ key_share`, or a comment in parentheses. */
 const ADDITION = /^(?:[+&]|\((?!.*\*\)$))/u;
 /** Braces and brackets say how a message is encrypted. With a small letter, `{id}` is a placeholder. */
 const ENCLOSED = /^[{[(](\p{Lu}[\w -]*)[}\])]$/u;
