@@ -1,0 +1,117 @@
+/** Executes a program with and without bugs, and gives each recording to the oracle and to the checker. */
+import fc from 'fast-check';
+import { ALIGNMENT_BOUNDS } from '../../core/checker/index.ts';
+import { check, checkLogs, compileContract, readDocument, readTraceText } from '../../index.ts';
+import type { Contract, Read, SpecVerdict } from '../../index.ts';
+import { toMermaid, type Members } from './diagram.ts';
+import { LAYOUTS, correctExecution, faultyExecutions, type Execution, type Setup } from './execute.ts';
+import { logOf, type Format } from './formats.ts';
+import { judge } from './oracle.ts';
+import { cyclic, seeds } from './plan.ts';
+import { sometimes, type Program } from './programs.ts';
+import { BUGS, COMMON_BUGS, type Bug } from './thread.ts';
+
+const CORRECT_PER_TRIAL = 2;
+
+/** The search for the smallest fix is slow, and does not affect outcomes. */
+const CHECK_OPTIONS = { complete: true, alignment: { ...ALIGNMENT_BOUNDS, instancesMax: 0 } };
+/** With the default limit, some logs of under 100 messages take minutes. With this one they are inconclusive. */
+const LOG_OPTIONS = { bounds: { stepsMax: 50_000 } };
+
+export interface Trial extends Setup {
+  readonly format: Format;
+  readonly bugs: readonly Bug[];
+}
+
+export interface Result {
+  readonly execution: Execution;
+  readonly oracle: ReturnType<typeof judge>;
+  /** Only `passes` would pass with `--sure`. A bug that the oracle does not find is `left out`. */
+  readonly outcome: 'passes' | 'passes with a note' | 'violates' | 'inconclusive' | 'left out';
+  readonly reasons: readonly string[];
+}
+
+/** Two of the common bugs, and all others. */
+const bugLists = fc
+  .noShrink(fc.subarray([...COMMON_BUGS], { minLength: 2, maxLength: 2 }))
+  .map((common) => [...common, ...BUGS.slice(COMMON_BUGS.length)]);
+
+/** Random trials of these programs. */
+export const trials = (programs: fc.Arbitrary<Program>, formats: readonly Format[]): fc.Arbitrary<Trial> =>
+  fc
+    .noBias(
+      fc.record({
+        layout: fc.constantFrom(...LAYOUTS),
+        hasHeartbeats: sometimes,
+        network: fc.record({ loses: sometimes, reorders: sometimes }),
+        program: programs,
+        format: fc.constantFrom(...formats),
+        bugs: bugLists,
+        seed: seeds,
+      }),
+    )
+    .map((trial) => ({ ...trial, [fc.toStringMethod]: () => `${trial.format.name}; ${trial.layout.name}` }));
+
+/** The results of a trial's correct executions, and then those of its faulty ones. */
+export function* resultsOf(trial: Trial): Generator<Result> {
+  const diagrams = valueOf(readDocument(toMermaid(trial.program.items), 'flow.mmd'));
+  const contract = valueOf(compileContract(cyclic(diagrams, 0), []));
+  for (let at = 0; at < CORRECT_PER_TRIAL; at++)
+    yield resultOf(trial, contract, correctExecution({ ...trial, seed: trial.seed + at }));
+  if (!trial.layout.showsBugs) return;
+  for (const execution of faultyExecutions(trial, trial.bugs)) yield resultOf(trial, contract, execution);
+}
+
+/** What is wrong with a result, if anything. */
+export function faultOf({ execution: { bug }, oracle, outcome }: Result): string | undefined {
+  if (bug !== undefined) return outcome === 'passes' ? `an execution with the bug "${bug}" passes --sure` : undefined;
+  if (oracle === 'rejected') return 'the oracle rejects a correct execution';
+  return outcome === 'violates' ? 'a correct execution violates' : undefined;
+}
+
+/** The name and text of each file that records an execution. */
+export function recordingOf({ format }: Trial, { messages }: Execution): (readonly [string, string])[] {
+  const files = Object.entries(format.files(logOf(messages)));
+  return files.map(([name, events]) => [name, events.map((event) => `${JSON.stringify(event)}\n`).join('')]);
+}
+
+function resultOf(trial: Trial, contract: Contract, execution: Execution): Result {
+  const { program, format } = trial;
+  const oracle = judge(program.items, knownMembers(program, execution), format.shows(logOf(execution.suspect)));
+  if (execution.bug !== undefined && oracle !== 'rejected')
+    return { execution, oracle, outcome: 'left out', reasons: [] };
+  const traces = new Map(
+    recordingOf(trial, execution).map(([name, text]) => [name, valueOf(readTraceText(text, name))]),
+  );
+  const verdict =
+    format.flag === '--logs'
+      ? checkLogs(contract, traces, LOG_OPTIONS)
+      : check(contract, cyclic([...traces.values()], 0), CHECK_OPTIONS);
+  const reasons = verdict.instances.flatMap(({ reason, violations }) => reason ?? violations.map(({ text }) => text));
+  return {
+    execution,
+    oracle,
+    outcome: outcomeOf(verdict),
+    reasons: [verdict.reason ?? [], reasons, verdict.remarks].flat(),
+  };
+}
+
+/** Nobody can miss a member that the trace never mentions, but a group has at least one. */
+function knownMembers({ members }: Program, { messages }: Execution): Members {
+  const known = (group: readonly string[]): string[] => {
+    const mentioned = group.filter((member) => messages.some(({ to }) => to === member));
+    return mentioned.length > 0 ? mentioned : group.slice(0, 1);
+  };
+  return { Replica: known(members.Replica), Shard: known(members.Shard) };
+}
+
+function outcomeOf({ outcome, unchecked = 0 }: SpecVerdict): Result['outcome'] {
+  if (outcome === 'conforms') return unchecked > 0 ? 'passes with a note' : 'passes';
+  return outcome === 'violates' ? outcome : 'inconclusive';
+}
+
+function valueOf<Value>({ value, diagnostics }: Read<Value>): Value {
+  const error = diagnostics.find(({ severity }) => severity === 'error');
+  if (error !== undefined) throw new Error(`A generated input was refused: ${error.code} ${error.message}`);
+  return value;
+}
