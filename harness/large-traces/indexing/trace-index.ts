@@ -143,10 +143,7 @@ export class TraceIndex {
     const { texts, ids } = this;
     const flags = this.flagsOf(at);
     const event = this.#rebuildContent(at);
-    if (flags & HAS.id) event.id = ids.decode(this.id.get(at));
-    if (flags & HAS.likelyReplyTo) event.likelyReplyTo = ids.decode(this.replyTo.get(at));
-    if (flags & HAS.replyTo) event.replyTo = ids.decode(this.replyTo.get(at));
-    if (flags & HAS.parent) event.parent = ids.decode(this.parent.get(at));
+    this.#addLinks(event, at, flags);
     if (flags & HAS.receivedSeq) event.receivedSeq = this.receivedSeq.get(at);
     if (flags & HAS.receivedTime) event.receivedTime = this.receivedTime.get(at);
     const domain = this.domain.get(at);
@@ -154,6 +151,14 @@ export class TraceIndex {
     if (this.receivedDomain.get(at) !== domain) event.receivedDomain = texts.stringOf(this.receivedDomain.get(at));
     if (this.causes.get(at) !== 0) event.causes = Array.from(this.causesOf(at), (id) => ids.decode(id));
     return { event, source: texts.stringOf(this.source.get(at)) || this.name, line: this.line.get(at) };
+  }
+
+  #addLinks(event: MutableEvent, at: number, flags: number): void {
+    const { ids } = this;
+    if (flags & HAS.id) event.id = ids.decode(this.id.get(at));
+    if (flags & HAS.likelyReplyTo) event.likelyReplyTo = ids.decode(this.replyTo.get(at));
+    if (flags & HAS.replyTo) event.replyTo = ids.decode(this.replyTo.get(at));
+    if (flags & HAS.parent) event.parent = ids.decode(this.parent.get(at));
   }
 
   /** Rebuilds the fields of an event that patterns and expressions can read. */

@@ -16,7 +16,7 @@ export interface ReplyArrow {
   /** The messages whose reply it is. */
   readonly calls: readonly number[];
   /** The reply has the arrow's own text, and not only as the phrase of its status code. */
-  readonly isNamed: boolean;
+  readonly isNamed: () => boolean;
 }
 
 /** The arrows that a reply may be, and the call that it closes. */
@@ -35,20 +35,21 @@ export function replyArrowsOf(
   { messages, wrongStatus }: MatchResult,
 ): readonly ReplyArrow[] {
   const arrows: ReplyArrow[] = [];
-  const hasText = readStatus(event) === undefined || !isGeneric(event);
+  const hasText = (): boolean => readStatus(event) === undefined || !isGeneric(event);
   for (const { message } of possible) {
     if (!messages.includes(message.index) && !wrongStatus.includes(message.index)) continue;
     const calls = callsRepliedTo(message, event);
     if (calls !== null)
-      arrows.push({ message: message.index, calls, isNamed: hasText && repeatsText(contract, message, event) });
+      arrows.push({ message: message.index, calls, isNamed: () => hasText() && repeatsText(contract, message, event) });
   }
   return arrows;
 }
 
 /** `open` has the possible calls, the latest first. */
 export function readReply(arrows: readonly ReplyArrow[], open: readonly OpenCall[], event: TraceEvent): ReplyReading {
-  if (open.length === 0) return { arrows, call: undefined, rivals: [] };
-  const named = arrows.filter(({ isNamed }) => isNamed);
+  const isCertain = open.length < 2 && open.every((call) => arrows.every((arrow) => answers(arrow, call)));
+  if (isCertain) return { arrows, call: open[0], rivals: [] };
+  const named = arrows.filter(({ isNamed }) => isNamed());
   const likely = open.find(({ id }) => id !== undefined && id === event.likelyReplyTo);
   const call = likely ?? likeliestCall(arrows, open, event);
   // A second `text found` is a repeat. It does not vanish as the answer to an open `copy page`.
@@ -66,7 +67,7 @@ function likeliestCall(
   open: readonly OpenCall[],
   event: TraceEvent,
 ): OpenCall | undefined {
-  const named = arrows.filter(({ isNamed }) => isNamed);
+  const named = arrows.filter(({ isNamed }) => isNamed());
   const takesReply = (call: OpenCall): boolean => call.reply !== 'drawn' || isAnsweredBy(call, arrows);
   if (named.length === 0) return open.find(takesReply) ?? open[0];
   // After `Ping`, `Motion`, `Ballot`, another `Ballot` is more likely a repeat than the answer to `Ping`.

@@ -40,6 +40,11 @@ export function addDiagramFacts(
     addFact(builder, { kind: 'lost', reason });
   }
   addFailedTestsNote(builder, facts.failedTests);
+  for (const { message, drawn } of layersOf(contract).values()) {
+    if (message.otherCalls === undefined) continue;
+    const note = `the reply "${drawn.text}" was not checked; draw it in each branch, after its call`;
+    addNote(builder, note, { isUnchecked: true });
+  }
 }
 
 function addFailedTestsNote(builder: ResultBuilder, failed: readonly string[] = []): void {
