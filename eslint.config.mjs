@@ -66,7 +66,7 @@ export default tseslint.config(
   {
     files: ['harness/{core/checker,checking,large-traces,cli/gate,sources/calls/checker}/**/*.ts'],
     // The monitors give the outcome from which `decide` starts.
-    ignores: ['**/*.test.ts', '**/testing/**', '**/{monitor,replicas}/**', '**/monitor.ts'],
+    ignores: ['**/*.test.ts', '**/testing/**', '**/monitor/**', '**/monitor.ts'],
     rules: {
       'no-restricted-syntax': [
         'error',

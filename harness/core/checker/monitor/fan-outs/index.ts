@@ -78,6 +78,9 @@ function placeSteps(context: InstanceContext, steps: readonly Step[], groupOf: G
   let closest = strict;
   for (const { runs, finding } of strict.faults.size === 0 ? [] : doubtsOf(context, steps)) {
     const lenient = search(true, runs);
+    // A search that was cut short lacks the later runs.
+    if (closest.objectionCount === Infinity && lenient.faults.size === 0)
+      return placedRuns(lenient, () => finding).map((run) => ({ ...run, doubt: finding }));
     const faults = [...lenient.faults.values()];
     if (!faults.some(({ isCertain }) => isCertain))
       return placedRuns(closest, () => (faults.length === 0 ? finding : limit));

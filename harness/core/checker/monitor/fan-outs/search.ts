@@ -14,7 +14,7 @@ export interface Found {
   readonly reading: Reading;
   /** The first of each run. */
   readonly faults: ReadonlyMap<number, Fault>;
-  /** How often the reading had to be forced. */
+  /** How often the reading had to be forced. It is infinite if the search reached its limit before the last step. */
   readonly objectionCount: number;
   /** What is still to come, if the trace goes on. */
   readonly pending: readonly Objection[];
