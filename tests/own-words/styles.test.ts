@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { describe, expect, test } from '@jest/globals';
-import { check, checkStream } from '../../harness/index.ts';
+import { check, checkStream, verdictOfResult } from '../../harness/index.ts';
 import { describeTranslation, translateControlPlane } from '../../harness/sources/kubernetes/own-words/index.ts';
 import { deploymentFlow, podFlow, replicaSetFlow, type Step } from './flows.ts';
 import { STYLES, type Style } from './styles.ts';
@@ -152,6 +152,23 @@ test('a workload does not pass with another number of pods than it records', () 
 test('unknown words in place of a drawn message are inconclusive', () => {
   const [verdict] = verdictsOf(edited(podFlow(1), /kubelet run/, { message: 'ignite' }));
   expect(verdict).toMatchObject({ outcome: 'inconclusive', reason: expect.stringContaining('"ignite"') });
+});
+
+test('they are also inconclusive in a trace that is translated already, as those of the grid are', () => {
+  const outcomeOf = (events: readonly object[]) =>
+    check(CONTRACTS[0]!, translateControlPlane(traceOf(events)), { complete: true }).outcome;
+  const steps = podFlow(1);
+  expect(outcomeOf(edited(steps, /kubelet run/, { message: 'ignite' }))).toBe('inconclusive');
+  expect(outcomeOf(steps.slice(0, -3).map(plain))).toBe('violates');
+});
+
+test.each([
+  ['unknown words', 0, () => edited(podFlow(1), /kubelet run/, { message: 'ignite' })],
+  ['a wrong count', 2, () => edited(deploymentFlow(2), /user create/, { replicas: 3 })],
+])('the stored result of a trace with %s is inconclusive too', async (_, at, events) => {
+  const source = { name: 'trace', bytes: () => Readable.from([Buffer.from(JSON.stringify(events()))]) };
+  const { results } = await checkStream(CONTRACTS, source, { complete: true });
+  expect(verdictOfResult(CONTRACTS[at]!, results[at]!).outcome).toBe('inconclusive');
 });
 
 test.each([/response/, /write/, /run/])(

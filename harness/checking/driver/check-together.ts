@@ -8,6 +8,7 @@ import { isUndrawnWrite } from '../../core/checker/summary/undrawn-writes.ts';
 import { withUnmatchedEvents } from '../../core/unmatched-events.ts';
 import { findingsOf } from './check.ts';
 import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
+import { unlessUnread } from './own-words.ts';
 
 interface TogetherOptions extends CheckOptions {
   /** These contracts see no events. */
@@ -36,6 +37,7 @@ export function checkTogether(
     const findings = findingsOf(contract, traceOf(contract), options);
     const unmatched = findings.unmatched.filter((sourced) => !drawn.has(placeOf(sourced)));
     const own = { ...findings, unmatched };
-    return withRelayHops(contract, trace, withUnmatchedEvents(assemble(own, { knownMissing }), own, options));
+    const verdict = withRelayHops(contract, trace, withUnmatchedEvents(assemble(own, { knownMissing }), own, options));
+    return unlessUnread(verdict, contract, trace);
   });
 }

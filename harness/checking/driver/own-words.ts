@@ -21,6 +21,8 @@ import {
 } from '../../sources/kubernetes/own-words/index.ts';
 import { checkStream as checkStreamAsRecorded, type StreamedCheck, type StreamOptions } from './check-stream.ts';
 import { check as checkAsRecorded } from './check.ts';
+import type { PartitionResult } from '../../core/checker/results/partition-result.ts';
+import { ResultBuilder } from '../../core/checker/results/result-builder.ts';
 
 /** The start of a trace shows whether it needs translation. */
 const HEAD_BYTES = 262_144;
@@ -33,7 +35,9 @@ const HEAD_EVENTS = 1000;
 export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
   const read = traceFor(contract, trace);
   const verdict = checkAsRecorded(contract, read, options);
-  return read === trace ? verdict : withDoubts(verdict, contract, trace, options.complete ?? trace.ended);
+  return read === trace
+    ? unlessUnread(verdict, contract, trace)
+    : withDoubts(verdict, contract, trace, options.complete ?? trace.ended);
 }
 
 /**
@@ -63,7 +67,7 @@ export async function checkStream(
   return {
     verdicts,
     get results() {
-      return checks.flatMap(({ results }) => results);
+      return verdicts.flatMap((verdict, at) => (checks[at]?.results ?? []).map((one) => resultWithDoubt(one, verdict)));
     },
     summary,
     translation: describeTranslation(trace),
@@ -76,13 +80,27 @@ const traceFor = ({ isOfControlPlane }: Contract, trace: Trace): Trace =>
 
 function withDoubts(verdict: SpecVerdict, contract: Contract, recorded: Trace, isComplete: boolean): SpecVerdict {
   if (contract.isOfControlPlane !== true || verdict.outcome === 'vacuous') return verdict;
-  const doubt = doubtOfViolation(verdict, contract, recorded);
-  // The violations are dropped, because they would blame the system for what was not read.
-  if (doubt !== undefined)
-    return specWithMissingEvidence(checkAsRecorded(contract, { ...recorded, events: [] }), doubt);
+  if (verdict.outcome === 'violates') return unlessUnread(verdict, contract, translateControlPlane(recorded));
   const noted = withUncheckedNotes(verdict, unrecordedNotes(contract, translateControlPlane(recorded)));
   const wrongCount = isComplete ? doubtOfPass(verdict, recorded) : undefined;
   return wrongCount === undefined ? noted : specWithMissingEvidence(noted, wrongCount);
+}
+
+/** Drops the violations of a translated trace if they would blame the system for a message that was not understood. */
+export function unlessUnread(verdict: SpecVerdict, contract: Contract, translated: Trace): SpecVerdict {
+  const isSuspect = contract.isOfControlPlane === true && verdict.outcome === 'violates';
+  const doubt = isSuspect ? doubtOfViolation(verdict, contract, translated) : undefined;
+  if (doubt === undefined) return verdict;
+  return specWithMissingEvidence(checkAsRecorded(contract, { ...translated, events: [] }), doubt);
+}
+
+/** A stored result must give the same outcome as the verdict when it is merged. */
+function resultWithDoubt(result: PartitionResult, { finding, instances }: SpecVerdict): PartitionResult {
+  if (finding?.kind !== 'missing-evidence') return result;
+  const builder = new ResultBuilder(true);
+  if (instances.length > 0) builder.add(result);
+  builder.addReason(finding);
+  return builder.build();
 }
 
 async function headOf(source: EventSource | ByteSource, options: StreamOptions): Promise<Trace> {

@@ -6,7 +6,7 @@ import type { Trace } from '../../../core/trace/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../../core/verdict/index.ts';
 import { describeMessage, isUnread } from './describe.ts';
 import { objectKey, partyOf, type Message } from './message.ts';
-import { translationOf } from './translate.ts';
+import { translationBehind, translationOf } from './translate.ts';
 import { valuesOf } from './values.ts';
 import { isWrite } from './verbs.ts';
 
@@ -14,8 +14,8 @@ const isOfRun = ({ names }: Message, { key }: InstanceVerdict): boolean =>
   Object.values(key).includes(String(names.pod ?? names.replicaset ?? names.deployment));
 
 /** Present if every run that violates lacks a message that may be in the trace, in unknown words or without its object. */
-export function doubtOfViolation(verdict: SpecVerdict, { drawn }: Contract, recorded: Trace): string | undefined {
-  const { messages = [], unplaced = [] } = translationOf(recorded) ?? {};
+export function doubtOfViolation(verdict: SpecVerdict, { drawn }: Contract, translated: Trace): string | undefined {
+  const { messages = [], unplaced = [] } = translationBehind(translated) ?? {};
   const unread = messages.filter(isUnread);
   const suspects = verdict.instances
     .filter(({ outcome }) => outcome === 'violates')

@@ -42,7 +42,17 @@ export function translationOf(trace: Trace): Translation | undefined {
 function translate(events: Trace['events']): Translation {
   const messages = messagesOf(events);
   for (const pass of PASSES) pass(messages);
-  return { messages, events: eventsOf(messages), unplaced: messages.filter(isUnplaced) };
+  const translation = { messages, events: eventsOf(messages), unplaced: messages.filter(isUnplaced) };
+  for (const { event } of translation.events) origins.set(event, translation);
+  return translation;
+}
+
+const origins = new WeakMap<SourcedEvent['event'], Translation>();
+
+/** The translation that these events came from, also if they are only a part of it. */
+export function translationBehind({ events }: Trace): Translation | undefined {
+  const translated = events.find(({ event }) => origins.has(event));
+  return translated && origins.get(translated.event);
 }
 
 function isUnplaced(message: Message): boolean {
