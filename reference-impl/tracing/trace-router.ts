@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import express from 'express';
-import type { Request, Response, Router } from 'express';
+import type { NextFunction, Request, Response, Router } from 'express';
 import { EventStream } from './event-stream.ts';
 import type { Recorder, TraceLine, TraceReading } from './types.ts';
 
@@ -33,21 +33,17 @@ export function traceRouter(recorder: Recorder): Router {
       response.set('Allow', 'GET, HEAD, DELETE');
       problem(response, 405, 'method-not-allowed', 'Use GET to read the trace or DELETE to reset it');
     });
-  router.put('/trace/delays', (request, response) => {
-    replaceDelays(recorder, request, response);
-  });
-  return router;
-}
-
-const readJson = express.json({ type: () => true });
-
-function replaceDelays({ delays }: Recorder, request: Request, response: Response): void {
-  // A body that is not JSON stays undefined, and is refused like any other invalid one.
-  readJson(request, response, () => {
-    const detail = delays.replace(request.body);
+  router.put('/trace/delays', express.json({ type: () => true }), (request, response) => {
+    const detail = recorder.delays.replace(request.body);
     if (detail === undefined) response.status(204).end();
     else problem(response, 400, 'bad-delays', 'Invalid delays', detail);
   });
+  // Express would answer a body that is not JSON with a stack trace.
+  router.use('/trace/delays', (error: unknown, _request: Request, response: Response, next: NextFunction) => {
+    if (response.headersSent) next(error);
+    else problem(response, 400, 'bad-delays', 'Invalid delays', 'The body must be JSON of at most 100 kB.');
+  });
+  return router;
 }
 
 /** A separate HTTP server for the trace. */

@@ -71,7 +71,7 @@ export async function search(
   // The largest count comes first, so that a limit below it is found with any seed.
   const delays = Object.fromEntries(routes.map((route) => [route, failing?.cell.schedule.delaysMs[route] ?? 0]));
   const first: Choice = [rows.length - 1, REPLICAS_MAX, 1, delays];
-  await fc.check(property, { seed, numRuns: count, examples: [first], unbiased: true });
+  await fc.check(property, { seed, numRuns: count, examples: [first], plugins: [fc.unbiased()] });
   if (errors.length > 0) throw errors[0];
   return trials;
 }

@@ -50,7 +50,7 @@ export class SmallPlane {
   }
 
   #app(): Express {
-    const { isFlat = false, delays, routes, traceOf = (events) => events } = this.#habits;
+    const { isFlat = false, delays, routes, traceOf = (events: readonly object[]) => events } = this.#habits;
     const path = isFlat ? '/deployments' : '/apis/apps/v1/namespaces/default/deployments';
     const app = express().use(express.json());
     routes?.(app);
@@ -77,7 +77,8 @@ export class SmallPlane {
   }
 
   async create(deployment: string, replicas: number): Promise<void> {
-    const { podsFor = (count) => count, podName = (owner, number) => `${owner}-${number}` } = this.#habits;
+    const { podsFor = (count: number) => count, podName = (owner: string, number: number) => `${owner}-${number}` } =
+      this.#habits;
     this.objects.add(deployment);
     await this.#store('client', 'create deployment', { deployment });
     for (let left = podsFor(replicas); left > 0; left--)
