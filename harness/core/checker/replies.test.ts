@@ -33,6 +33,7 @@ const OPT = 'A->>B: read; opt known; B-->>A: found; end; A->>B: copy; B-->>A: co
 const ALT = 'alt short; A->>B: title; else long; A->>B: author; end; B-->>A: found; A-)C: log';
 const SAVE = 'A->>B: save; B-->>A: saved; A-)C: log';
 const NESTED = 'A->>B: save; B-)C: write; B-->>A: OK; A-)D: log';
+const TWICE = 'A->>B: print; B-->>A: OK; A->>B: pack; B-)C: book; B-->>A: OK';
 const VOTE = 'A->>B: Motion; B-->>A: Ballot(carried=true); A-)C: adopt';
 
 const CASES = [
@@ -62,6 +63,8 @@ const CASES = [
   [NESTED, 'AB ping, AB save, BA OK, BC write, BA OK, AD log', 'conforms'],
   [NESTED, 'AB save, AB ping, AB ping, BA OK, BA OK, BC write, BA OK, AD log', 'conforms'],
   [NESTED, 'AB save, AB ping, BC write, BA OK, AD log, BA OK', 'conforms'],
+  [TWICE, 'AB ping, AB print, BA OK, AB ping, BA OK, AB pack, BA OK, BC book, BA OK', 'inconclusive'],
+  [TWICE, 'AB ping, AB print, BA pong, AB ping, BA OK, AB pack, BA OK, BC book, BA pong', 'violates'],
   [NESTED, 'AB ping, AB save, BA OK, BA OK, BC write, AD log', 'violates'],
   [NESTED, 'AB ping, AB save, BA OK, BC write, AD log, BA OK', 'violates'],
   [VOTE, 'AB Motion, BA Ballot(term=2,carried=true), AC adopt', 'conforms'],
@@ -137,4 +140,12 @@ test.each([
     return { from, to, label: message, id: `m${at}`, ...ends, ...links[at] };
   });
   expect(verdictOf('A->>B: save; B-)C: log; B-->>A: saved', rows).outcome).toBe(outcome);
+});
+
+test.each([
+  ['AB ping, AB save, BA OK, BC write, BA OK, AD log', 'inconclusive'],
+  ['AB ping, AB save, BA OK, BC write, BA pong, AD log', 'violates'],
+])('in the log of the callee, %s is "%s"', (events, outcome) => {
+  const own = plain(events).filter(({ from, to }) => [from, to].includes('B'));
+  expect(checkLogs(contractOf(NESTED), new Map([['B', traceOf(own)]])).outcome).toBe(outcome);
 });

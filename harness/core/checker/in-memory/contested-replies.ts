@@ -13,6 +13,7 @@ import { OVERLAPPING_CALLS_MAX } from '../matching/open-calls.ts';
 import { callsWithReplyArrow } from '../matching/reply-limits.ts';
 import type { Findings } from '../summary/findings.ts';
 import { ASSIGNMENT_DEPENDENT_KINDS, downgradeToInconclusive } from '../violations/downgrade.ts';
+import { CONTESTED_REASON as REASON, contestedStretches, stretchesAtFault } from '../matching/contested-stretches.ts';
 
 /** An event with its index in the trace. */
 interface Indexed {
@@ -31,7 +32,6 @@ type Swap = readonly [matched: Exchange, unmatched: Exchange];
 
 /** Each round passes a drawn call on to one more reply. */
 const ROUNDS_MAX = 5;
-const REASON = 'a reply may belong to an overlapping call that has no reply arrow (record its "replyTo")';
 const KINDS = [...ASSIGNMENT_DEPENDENT_KINDS, 'wrong-status'] as const;
 
 /** The findings under the best pairing. If that takes a reply which says something else, the run is inconclusive. */
@@ -46,7 +46,22 @@ export function settleContestedReplies<F extends Findings>(first: F, check: (eve
     latest = check(withSwaps(latest, swaps));
     if (violationCount(latest) < violationCount(best)) best = areAlike ? latest : confirmedBy(best, latest);
   }
-  return best.instances.some(violates) ? allowForSilentCalls(best) : best;
+  return best.instances.some(violates) ? allowForUntried(allowForSilentCalls(best), latest) : best;
+}
+
+/** The rounds try both pairings of two equal replies. If the fault only moves among more, another pairing may fit. */
+function allowForUntried<F extends Findings>(best: F, latest: F): F {
+  if (best.trace.events.every(({ event }) => event.kind !== 'reply' || event.replyTo !== undefined)) return best;
+  const stretches = contestedStretches(best.contract, best.trace.events);
+  const moved = new Map(latest.instances.map((one) => [nameOf(one), stretchesAtFault(one, stretches)]));
+  const instances = best.instances.map((one) => {
+    const first = stretchesAtFault(one, stretches);
+    const last = moved.get(nameOf(one)) ?? first;
+    const replyCount = [...new Set([...first, ...last])].reduce((sum, stretch) => sum + stretch.replyCount, 0);
+    const isUntried = first.length > 0 && last.length > 0 && (replyCount > 2 || latest.trace === best.trace);
+    return isUntried ? downgradeToInconclusive(one, REASON, KINDS) : one;
+  });
+  return { ...best, instances };
 }
 
 const contentOf = (event: TraceEvent): string => `${statusOf(event)} ${event.label}`;
