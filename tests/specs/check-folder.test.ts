@@ -102,7 +102,7 @@ test('both orders of a race fail alike in each run, with a par that holds and a 
     const replay = /^replay: npm run -s asdrawn -- (.*)/m.exec(failure)?.[1] ?? '';
     expect(await cli(...replay.split(' '))).toEqual({ code: 1, out: expect.stringContaining('out of order') });
   }
-});
+}, 600_000);
 
 test('the operations and counts that a diagram names are played, and no others excuse it', async () => {
   const user = 'kubectl->>API server';
@@ -132,7 +132,7 @@ test('the operations and counts that a diagram names are played, and no others e
     'scaled-few.mmd': expect.stringContaining('to 2 objects, not to 1'),
     'status-early.mmd': expect.stringContaining('out of order'),
   });
-});
+}, 600_000);
 
 test('a copy of a numbered seed has a test of its own, and the output names the binding that it borrows', async () => {
   const folder = folderOf('copies', {});

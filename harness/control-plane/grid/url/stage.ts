@@ -1,12 +1,12 @@
 /** Plays scenarios on a running server, with nothing but the requests of the user and the trace. */
 import { randomBytes } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { FuzzError } from '../../../core/base/diagnostics/index.ts';
 import { counted } from '../../../core/base/text/index.ts';
 import type { Contract } from '../../../core/contract/index.ts';
 import type { Trace } from '../../../core/trace/index.ts';
 import { describeTranslation } from '../../../sources/kubernetes/own-words/index.ts';
 import type { Scenario } from '../../scenario-runner/index.ts';
+import { countsIn } from '../operations.ts';
 import type { Schedule } from '../schedules.ts';
 import type { NotPlayed, Recording, Stage, StageReport } from '../types.ts';
 import type { Client } from './client.ts';
@@ -23,6 +23,7 @@ const REQUESTS_AT_ONCE = 4;
 const SCENARIOS_AT_ONCE = 20;
 /** Far above the jitter of a loaded machine. */
 const PROBE_MS = 800;
+const PROBE_ATTEMPTS = 3;
 
 /** The three routes of a server. */
 export interface Server {
@@ -71,9 +72,8 @@ export class ServerStage implements Stage {
       contract,
       recordings.map(({ played }) => played.trace),
     );
-    const example =
-      recordings.find(({ played }) => played.trace.events.some(({ event }) => event.from === 'Kubelet')) ??
-      recordings[0];
+    // An empty workload sends nothing to the runtime, whose routes the probe delays.
+    const example = recordings.find(({ scenario }) => countsIn(scenario.steps)[0] !== 0) ?? recordings[0];
     if (example !== undefined && !this.#isProbed) this.#fixedTiming ??= await this.#probe(example.scenario, routes);
     return this.#fixedTiming === undefined ? routes : [];
   }
@@ -152,15 +152,19 @@ export class ServerStage implements Stage {
     const { delays } = this.#server;
     const scenario = { ...example, steps: example.steps.slice(0, 1) };
     this.#isProbed = true;
-    const usualMs = await this.#duration(scenario, 0);
-    // A server with one thread cannot end the delays early, so they should affect few messages.
+    // A server may send one message at a time, so the delays should affect few.
     const ofRuntime = routes.filter((route) => route.includes('Docker'));
-    const probed = ofRuntime.length > 0 ? ofRuntime : routes;
-    await delays.set(Object.fromEntries(probed.map((route) => [route, PROBE_MS])));
-    // One delayed message is enough.
-    const ended = sleep(usualMs + PROBE_MS / 2, undefined, { signal: this.#options.signal }).then(() => delays.set({}));
-    const [slowMs] = await Promise.all([this.#duration(scenario, PROBE_MS), ended]);
-    return slowMs >= Math.max(PROBE_MS, usualMs + PROBE_MS / 2) ? undefined : `PUT ${delays.url} has no effect`;
+    const probed = ofRuntime.length > 0 ? ofRuntime : routes.slice(0, 2);
+    let usualMs = Infinity;
+    // A busy machine can stretch the creation without delays, which would hide their effect.
+    for (let attempt = 0; attempt < PROBE_ATTEMPTS; attempt++) {
+      usualMs = Math.min(usualMs, await this.#duration(scenario, 0));
+      await delays.set(Object.fromEntries(probed.map((route) => [route, PROBE_MS])));
+      const slowMs = await this.#duration(scenario, PROBE_MS);
+      if (slowMs < PROBE_MS) break;
+      if (slowMs >= usualMs + PROBE_MS / 2) return undefined;
+    }
+    return `PUT ${delays.url} has no effect`;
   }
 
   async #duration(scenario: Scenario, delayMs: number): Promise<number> {
