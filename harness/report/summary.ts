@@ -139,6 +139,12 @@ export function labelWithStatus({ label, status }: QuotedEvent): string {
   return status === undefined || label.includes(String(status)) ? label : `${label} (${status})`.trim();
 }
 
+/** The attribute in which a translated event keeps its own text. */
+export const RECORDED_TEXT = 'recorded.text';
+
+/** The text that a reader can search the trace for. */
+export const recordedLabel = (event: QuotedEvent): string => String(event.attributes?.[RECORDED_TEXT] ?? labelWithStatus(event));
+
 /** The status and attributes of an event: `status 409`, `k8s.pod.name=web-1`. */
 export function eventDetails(event: QuotedEvent): readonly string[] {
   const status = event.status === undefined ? [] : [`status ${event.status}`];

@@ -3,15 +3,13 @@ import type { Excerpt, InstanceVerdict, QuotedEvent } from '../../core/verdict/i
 import { movesOf, type Move } from '../alignment-words.ts';
 import { shortened } from '../long-text.ts';
 import type { Mark } from '../sequence/sequence-svg.ts';
-import { labelWithStatus, violationWords } from '../summary.ts';
+import { RECORDED_TEXT, recordedLabel, violationWords } from '../summary.ts';
 import type { Fact, Step } from './model.ts';
 import type { SpecView } from './spec-view.ts';
 
 type DrawnSpec = Pick<SpecView, 'spec' | 'diagram' | 'messages'>;
 
 const ATTRIBUTES_MAX = 64;
-/** An event that was translated from a control plane's own words keeps them here. Its author knows it by those. */
-const RECORDED_TEXT = 'recorded.text';
 const UNMATCHED: Mark = { tone: 'info', text: 'unmatched' };
 
 const EDIT_WORDS: Readonly<Record<Move['kind'], string>> = {
@@ -99,7 +97,7 @@ function stepMaker({ endsOf, timesOf, hasAttributes }: StepParts): (row: Excerpt
       source,
       line,
       column,
-      label: String(event.attributes?.[RECORDED_TEXT] ?? labelWithStatus(event)),
+      label: recordedLabel(event),
       attributes,
     };
   };

@@ -16,7 +16,7 @@ import {
   eventDetails,
   eventsTaken,
   instanceName,
-  labelWithStatus,
+  recordedLabel,
   OUTCOME_GLYPH,
   OUTCOME_MEANING,
   placeName,
@@ -112,7 +112,7 @@ export function eventTable(
 }
 
 const eventCells = (event: QuotedEvent, labelColumns: number): readonly string[] =>
-  [eventPlace(event), cut(`${event.from} → ${event.to}`, 50), cut(labelWithStatus(event), labelColumns)].map(printable);
+  [eventPlace(event), cut(`${event.from} → ${event.to}`, 50), cut(recordedLabel(event), labelColumns)].map(printable);
 
 function excerptCells(spec: SpecVerdict, { event, arrow }: Excerpt): readonly string[] {
   const taken = spec.arrows[arrow ?? -1];

@@ -3,7 +3,7 @@ import { printable } from '../../core/base/diagnostics/index.ts';
 import { eventPlace } from '../../core/trace/index.ts';
 import type { Excerpt, InstanceVerdict, SpecVerdict } from '../../core/verdict/index.ts';
 import type { Cause } from '../causes.ts';
-import { instanceName, labelWithStatus, placeName, strayName } from '../summary.ts';
+import { instanceName, recordedLabel, placeName, strayName } from '../summary.ts';
 import { cut } from '../terminal.ts';
 import type { TextContext } from './context.ts';
 import { alignmentLines, codeLines, eventTable } from './full-example.ts';
@@ -52,7 +52,7 @@ function cellsOf(spec: SpecVerdict, { event, arrow }: Excerpt): readonly string[
   const drawn = spec.arrows[arrow ?? -1];
   return [
     cut(`${event.from} → ${event.to}`, 40),
-    cut(labelWithStatus(event), LABEL_COLUMNS),
+    cut(recordedLabel(event), LABEL_COLUMNS),
     drawn === undefined ? '' : placeName(spec, drawn),
   ].map(printable);
 }

@@ -188,6 +188,8 @@ function objectsOf(meaning: Meaning, above: readonly Meaning[], steps: readonly 
   const [implied] = [change, watchType, action].flatMap((word) => SIDES[String(word)] ?? []);
   if (implied !== undefined) return implied;
   if (meaning.isTerminating === true) return 'old';
+  // Whatever a message outside the topology says, the scheduler hears of new pods, even below a deletion.
+  if (action === 'message' && meaning.to.role === 'scheduler') return 'new';
   const isStarting = has([meaning], ...STARTING) || meaning.phase === 'Running';
   if (isStarting && steps.some(({ objects }) => objects === 'new')) return 'new';
   const read = above.filter((one) => one.action !== undefined);
