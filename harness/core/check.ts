@@ -23,7 +23,7 @@ import { Warnings } from './checker/summary/counted.ts';
 import { withExpressionErrors } from './checker/summary/expression-errors.ts';
 import type { Findings } from './checker/summary/findings.ts';
 import { withRelayHops } from './checker/summary/relay-hops.ts';
-import { withUnmatchedEvents } from './unmatched-events.ts';
+import { withUnmatchedEvents } from './checker/in-memory/unmatched-events.ts';
 
 /** Checks a trace that is in memory. Whatever the source, the same monitor decides. */
 export function checkTrace(contract: Contract, trace: Trace, source: Source, options: CheckOptions): SpecVerdict {

@@ -1,5 +1,4 @@
-import { counted, ellipsized } from '../core/base/text/index.ts';
-import { eventPlace } from '../core/trace/index.ts';
+import { eventPlace, counted, ellipsized } from '../core/base/text/index.ts';
 import type { Alignment, AlignmentEdit, ArrowVerdict, QuotedEvent, SpecVerdict } from '../core/verdict/index.ts';
 import { arrowName } from './summary.ts';
 

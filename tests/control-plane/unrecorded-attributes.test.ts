@@ -78,9 +78,9 @@ test.each([
 });
 
 /** The correct trace, with some fields replaced in the events that match. */
-const edited = (pattern: RegExp, fields: object): Trace => ({
-  ...correct,
-  events: correct.events.map((sourced) => {
+const edited = (pattern: RegExp, fields: object, trace = correct): Trace => ({
+  ...trace,
+  events: trace.events.map((sourced) => {
     const { from, label } = sourced.event;
     return pattern.test(`${from} ${label}`) ? { ...sourced, event: { ...sourced.event, ...fields } } : sourced;
   }),
@@ -91,13 +91,18 @@ test.each([
   [/^ApiServer PUT/, { parent: undefined }, 'has no `parent`'],
   [/^ApiServer PUT/, { parent: 'unknown' }, "has a `parent` that is no event's `id`"],
   [/^ReplicaSetController GET/, { parent: undefined }, 'has no `parent`'],
-  [/./, { replyTo: undefined }, 'has no `replyTo`'],
   [/./, { status: undefined }, 'lacks the field status'],
 ])('if the events %s have %p, the reason is "%s"', (pattern, fields, reason) => {
   const found = failures(edited(pattern, fields));
   expect(found).not.toEqual([]);
   for (const verdict of found)
     expect([verdict.outcome, verdict.reason]).toEqual(['inconclusive', expect.stringContaining(reason)]);
+});
+
+test('without `replyTo`, the monitor pairs the replies, and a missing call still does not pass', () => {
+  const unlinked = (trace: Trace): Trace => edited(/./, { replyTo: undefined }, trace);
+  expect(failures(unlinked(correct))).toEqual([]);
+  expect(failures(unlinked(dropped(({ label }) => label === 'StartContainer', correct)))).not.toEqual([]);
 });
 
 test('a missing write, and a bug at another arrow of a trace without parents, still fail', () => {

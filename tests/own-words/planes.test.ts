@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@jest/globals';
-import { check, readTraceText } from '../../harness/index.ts';
+import { check, compileContract, readDocument, readTraceText } from '../../harness/index.ts';
 import { CONTRACTS } from './verdicts.ts';
 
-function outcomesOf(plane: string, name: string): string[] {
+function outcomesOf(plane: string, name: string, contracts = CONTRACTS): string[] {
   const text = gunzipSync(readFileSync(`tests/own-words/planes/${plane}/traces/${name}.json.gz`)).toString();
   const trace = readTraceText(text, name).value;
-  return CONTRACTS.map((contract) => check(contract, trace, { complete: true }).outcome);
+  return contracts.map((contract) => check(contract, trace, { complete: true }).outcome);
 }
 
 test.each(['go', 'python'])('the %s plane follows all three diagrams', (plane) => {
@@ -26,4 +26,11 @@ test.each([
   ['python', 'status-before-run'],
 ])('the %s plane violates with the bug %s', (plane, bug) => {
   expect(outcomesOf(plane, `bad-${bug}`)).toContain('violates');
+});
+
+test('without a binding, the scheduler hears of the new pod, although a deletion is drawn above', () => {
+  const file = 'tests/spec-copies/k8s-diagram-collection/diagrams.md';
+  const contracts = [compileContract(readDocument(readFileSync(file, 'utf8'), file).value[0]!, []).value];
+  expect(outcomesOf('python', 'good-all', contracts)).toEqual(['conforms']);
+  expect(outcomesOf('go', 'bad-never-started', contracts)).toEqual(['violates']);
 });

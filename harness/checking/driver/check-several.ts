@@ -6,7 +6,7 @@ import { assemble } from '../../core/checker/summary/assemble.ts';
 import { findingsWithRepeats, splitterOf, ContractChecker, eventsOfNewShapes } from '../../large-traces/index.ts';
 import { check } from './check.ts';
 import { monitorRuns } from '../../core/check.ts';
-import { withUnmatchedEvents } from '../../core/unmatched-events.ts';
+import { withUnmatchedEvents } from '../../core/checker/in-memory/unmatched-events.ts';
 import type { PartitionOptions } from '../../core/checker/in-memory/options.ts';
 
 /**

@@ -5,7 +5,7 @@ import { matchEvents } from './event-arrows.ts';
 import { assemble } from '../../core/checker/summary/assemble.ts';
 import { withRelayHops } from '../../core/checker/summary/relay-hops.ts';
 import { isUndrawnWrite } from '../../core/checker/summary/undrawn-writes.ts';
-import { withUnmatchedEvents } from '../../core/unmatched-events.ts';
+import { withUnmatchedEvents } from '../../core/checker/in-memory/unmatched-events.ts';
 import { findingsOf } from './check.ts';
 import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
 import { unlessUnread } from './own-words.ts';

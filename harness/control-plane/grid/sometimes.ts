@@ -9,7 +9,7 @@ import { hasFailed } from './verdicts.ts';
 export function resultOf(cell: Cell, violation: Violation | undefined): RunResult {
   const { verdict } = cell;
   if (hasFailed(cell)) return 'fails';
-  if (verdict.remarks.some((note) => note.startsWith('the number of replicas'))) return 'not reached';
+  if (verdict.notes?.some(({ topic }) => topic === 'uncounted') === true) return 'not reached';
   const atFault = [violation?.arrow, violation?.mustFollow].flatMap((index) => verdict.arrows[index ?? -1] ?? []);
   return verdict.outcome === 'conforms' && atFault.every(({ events }) => events > 0) ? 'holds' : 'not reached';
 }

@@ -47,6 +47,8 @@ export interface StageReport {
   readonly notes: readonly string[];
   /** Why timing was not varied, if it was not. */
   readonly fixedTiming?: string | undefined;
+  /** The path at which a server was asked for delays. */
+  readonly delaysPath?: string;
 }
 
 /** A diagram's verdict on one scenario. */

@@ -25,4 +25,4 @@ export { createFindings } from './findings.ts';
 export type { Findings } from './findings.ts';
 export { linearise } from './linearise.ts';
 export type { Block, ExitOutline, FileOutline, FunctionOutline, Outlines, SiteOutline } from './outline.ts';
-export { eventPlace } from './event-place.ts';
+export { eventPlace } from '../base/text/index.ts';

@@ -350,8 +350,8 @@ export interface Note {
   readonly isUnchecked?: boolean | undefined;
   /** It only gives background, which short output may leave out. */
   readonly isBackground?: boolean | undefined;
-  /** `entry-status`: it advises to leave failed requests out. `unreached`: it names arrows that this trace did not check. */
-  readonly topic?: 'entry-status' | 'unreached' | undefined;
+  /** `entry-status`: it advises to leave failed requests out. `unreached`: it names arrows that this trace did not check. `uncounted`: a drawn number of replicas was not compared. */
+  readonly topic?: 'entry-status' | 'unreached' | 'uncounted' | undefined;
 }
 
 /** The tests in the lock that did not run, and the unchecked arrows that this run therefore did not have to reach. */

@@ -1,5 +1,4 @@
-import { counted, firstOf } from '../../core/base/text/index.ts';
-import { eventPlace } from '../../core/trace/index.ts';
+import { eventPlace, counted, firstOf } from '../../core/base/text/index.ts';
 import type { InstanceVerdict, SpecVerdict } from '../../core/verdict/index.ts';
 import { alignmentWords, type AlignmentWords } from '../alignment-words.ts';
 import { causeLine, causesOf, type Cause } from '../causes.ts';

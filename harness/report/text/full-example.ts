@@ -1,7 +1,6 @@
 /** One failing instance with everything that the verdict knows about it, for `--verbose`. */
 import { displayWidth, printable } from '../../core/base/diagnostics/index.ts';
-import { firstOf } from '../../core/base/text/index.ts';
-import { eventPlace } from '../../core/trace/index.ts';
+import { eventPlace, firstOf } from '../../core/base/text/index.ts';
 import {
   type ArrowVerdict,
   type Excerpt,

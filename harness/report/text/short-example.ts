@@ -1,6 +1,6 @@
 /** One failing instance in a few lines: the events around the failure, and the reason. */
 import { printable } from '../../core/base/diagnostics/index.ts';
-import { eventPlace } from '../../core/trace/index.ts';
+import { eventPlace } from '../../core/base/text/index.ts';
 import type { Excerpt, InstanceVerdict, SpecVerdict } from '../../core/verdict/index.ts';
 import type { Cause } from '../causes.ts';
 import { instanceName, recordedLabel, placeName, strayName } from '../summary.ts';

@@ -33,10 +33,10 @@ export interface GridFlags extends SpecOptions, RunOptions, ReportFiles, Gate {
   readonly replay?: string;
 }
 
-const DELAYS_ADVICE = [
+const delaysAdvice = (path = '/trace/delays'): string[] => [
   'To vary the timing, let the server delay its messages. With Express, that takes these lines:',
   '  let delays = {};',
-  "  app.put('/trace/delays', (req, res) => res.json((delays = req.body)));",
+  `  app.put('${path}', (req, res) => res.json((delays = req.body)));`,
   '  await sleep(delays[from]?.[to] ?? 0); // before each message is recorded and delivered',
 ];
 
@@ -118,7 +118,7 @@ async function publish(io: Io, result: GridResult, context: GridContext, flags: 
   }
   const verdicts = settleVerdicts(io, loaded, notedVerdicts(result), []);
   const input = await gridReport(result, applySure(verdicts, loaded, flags), context);
-  const advice = result.fixedTiming === undefined ? [] : DELAYS_ADVICE;
+  const advice = result.fixedTiming === undefined ? [] : delaysAdvice(result.delaysPath);
   for (const line of [...result.notes, ...advice]) io.err(`${printable(line)}\n`);
   const footer = input.run.exitCode === 0 ? [] : failureLines(result, input.grids, context);
   return report(io, { ...input, text: { footer } }, flags);

@@ -83,14 +83,17 @@ export class ServerStage implements Stage {
     await delays.set({}).finally(() => client.cleanUp());
     const samples = [...this.#samples.values()];
     const events = samples.flatMap((sample) => sample.events);
-    const notes = samples.slice(0, 1).flatMap((first) => describeTranslation({ ...first, events }));
+    const notes = samples
+      .slice(0, 1)
+      .flatMap((first) => describeTranslation({ ...first, events }))
+      .map((note) => `in a sample, ${note}`);
     if (!this.#namesObjects)
       notes.push('the scenarios were played one at a time, because some events do not name their workload');
     if (delays.unused.size > 0)
       notes.push(`not delayed, because no message took them: ${[...delays.unused].join(', ')}`);
     if (client.leftBehind > 0)
       notes.push(`the server did not delete ${counted(client.leftBehind, 'object')}, named grid-${this.#token}-*`);
-    return { notes, fixedTiming: this.#fixedTiming };
+    return { notes, fixedTiming: this.#fixedTiming, delaysPath: new URL(delays.url).pathname };
   }
 
   /** Each scenario takes its next step when the trace of all is quiet. */

@@ -26,3 +26,4 @@ export const withFormerName = (name: string): string[] => [
   name,
   name.replace(/^.*?(?= > |$)/u, (heading) => heading.replaceAll('_', '')),
 ];
+export { eventPlace } from './event-place.ts';

@@ -57,13 +57,18 @@ export function uncheckedClaims(
       (line) =>
         `the guard in line ${line} was not checked; write "too few Pods" or "too many Pods" above the arrow that creates or deletes one`,
     ),
-    ...[...unknown].map(
-      (arrow) =>
-        `the number of replicas in ${placeName(contract, drawn[arrow])} was not checked; that takes a wording such as "2 Pods", a first arrow with "(replicas=2)", and an undisturbed run with that count`,
-    ),
-    ...(new Set(messages.map((one) => one.drawn)).size < 2 && taken.size > 0
-      ? ['nothing was checked beyond the arrow that starts a run']
-      : []),
   ];
-  return instances.length === 0 ? [] : notes.map((key) => ({ key, isUnchecked: true, count: 1 }));
+  const uncounted = [...unknown].map(
+    (arrow) =>
+      `the number of replicas in ${placeName(contract, drawn[arrow])} was not checked; that takes a wording such as "2 Pods", a first arrow with "(replicas=2)", and an undisturbed run with that count`,
+  );
+  const isTrivial = new Set(messages.map((one) => one.drawn)).size < 2 && taken.size > 0;
+  if (instances.length === 0) return [];
+  return [
+    ...notes.map(uncheckedNote),
+    ...uncounted.map((key): Counted => ({ ...uncheckedNote(key), topic: 'uncounted' })),
+    ...(isTrivial ? [uncheckedNote('nothing was checked beyond the arrow that starts a run')] : []),
+  ];
 }
+
+const uncheckedNote = (key: string): Counted => ({ key, isUnchecked: true, count: 1 });

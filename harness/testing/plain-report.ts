@@ -1,12 +1,11 @@
 /** Builds the input of a report from a diagram and plain events. */
-import { check } from '../../../checking/driver/index.ts';
-import { compileContract } from '../../../sources/index.ts';
-import { wholeFile } from '../../../core/diagram/index.ts';
-import { readMermaid } from '../../../core/mermaid/index.ts';
-import { readTraceText } from '../../../core/trace/index.ts';
-import { judgeRun } from '../../../core/verdict/index.ts';
-import { reporters } from '../../reporters.ts';
-import type { ReportInput } from '../../types.ts';
+import { check } from '../checking/driver/index.ts';
+import { compileContract } from '../sources/index.ts';
+import { wholeFile } from '../core/diagram/index.ts';
+import { readMermaid } from '../core/mermaid/index.ts';
+import { readTraceText } from '../core/trace/index.ts';
+import { judgeRun } from '../core/verdict/index.ts';
+import { reporters, type ReportInput } from '../report/index.ts';
 
 /** An array on one line. Each event is `Sender>Receiver text`, with an optional ` @traceId`. */
 export const traceText = (events: readonly string[]): string =>

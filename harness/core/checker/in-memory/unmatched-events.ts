@@ -1,12 +1,12 @@
 /** Keeps the events that matched no arrow, so that a report can draw them among those of a run. */
-import type { SourcedEvent } from './trace/index.ts';
-import type { SpecVerdict } from './verdict/index.ts';
-import type { CheckOptions } from './checker/in-memory/options.ts';
-import { matchEvents } from './checker/matching/match-events.ts';
-import { matcherOptions } from './checker/matching/matcher.ts';
-import { isUnsuccessful } from './checker/matching/outcome.ts';
-import type { Findings } from './checker/summary/findings.ts';
-import { quote } from './checker/violations/excerpt.ts';
+import type { SourcedEvent } from '../../trace/index.ts';
+import type { SpecVerdict } from '../../verdict/index.ts';
+import type { CheckOptions } from './options.ts';
+import { matchEvents } from '../matching/match-events.ts';
+import { matcherOptions } from '../matching/matcher.ts';
+import { isUnsuccessful } from '../matching/outcome.ts';
+import type { Findings } from '../summary/findings.ts';
+import { quote } from '../violations/excerpt.ts';
 
 const EVENTS_MAX = 5_000;
 
