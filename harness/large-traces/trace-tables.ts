@@ -10,6 +10,7 @@ import type { Findings } from '../core/checker/summary/findings.ts';
 import { isUndrawnWrite, undrawnWriteKey, undrawnWriteOf } from '../core/checker/summary/undrawn-writes.ts';
 import type { ResultBuilder } from '../core/checker/results/result-builder.ts';
 import { plainEvent } from '../core/checker/results/tabulate.ts';
+import { unknownMemberTest } from '../core/checker/summary/unknown-members.ts';
 
 /**
  * How many of the most frequent kinds of unmatched event are kept. The same number of rarer kinds are kept too, if
@@ -34,6 +35,7 @@ export function addTraceTables(
   );
   if (reason !== null) builder.addReason(reason);
   for (const warning of counted) builder.count('warnings', warning.key, warning);
+  addUnknownMembers(builder, partitions, contract);
   addExamples(builder, partitions);
   addUnmatched(builder, partitions, contract, isUnmatched);
   // There is one row for `replyTo` and one for `parent`. Merging keeps the first text of a row, so only the first
@@ -66,6 +68,21 @@ function addExamples(builder: ResultBuilder, { index, classes, hasSeveralClocks 
     }
   for (const { firstEvent, key } of classes.all) addAt(firstEvent, key);
   for (const sample of index.samples) add(sample, '');
+}
+
+/** The events that match nothing share a class, so its one example would hide a node that joins late. */
+function addUnknownMembers(builder: ResultBuilder, { index, classes }: Partitions, contract: Contract): void {
+  if (contract.fanOuts === undefined) return;
+  const isUnknownMember = unknownMemberTest(contract);
+  const isTested = new Uint8Array(index.shapes.size);
+  for (let at = 0; at < index.size; at++) {
+    const shape = index.shape.get(at);
+    if (isTested[shape] === 1 || classes.of(at).isMatchable) continue;
+    isTested[shape] = 1;
+    const sourced = index.eventAt(at);
+    const { from, to } = sourced.event;
+    if (isUnknownMember(sourced.event)) builder.count('examples', ['member', from, to].join(), plainEvent(sourced));
+  }
 }
 
 function addUnmatched(

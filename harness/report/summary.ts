@@ -143,7 +143,8 @@ export function labelWithStatus({ label, status }: QuotedEvent): string {
 export const RECORDED_TEXT = 'recorded.text';
 
 /** The text that a reader can search the trace for. */
-export const recordedLabel = (event: QuotedEvent): string => String(event.attributes?.[RECORDED_TEXT] ?? labelWithStatus(event));
+export const recordedLabel = (event: QuotedEvent): string =>
+  String(event.attributes?.[RECORDED_TEXT] ?? labelWithStatus(event));
 
 /** The status and attributes of an event: `status 409`, `k8s.pod.name=web-1`. */
 export function eventDetails(event: QuotedEvent): readonly string[] {

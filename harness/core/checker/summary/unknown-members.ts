@@ -12,7 +12,7 @@ import {
 } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { TraceMatcher } from '../matching/matcher.ts';
-import { messageAt, messagesOfOperand } from '../monitor/members/layout.ts';
+import { lifelineAt, messageAt, messagesOfOperand } from '../monitor/members/layout.ts';
 import { firstOf, messageText, NAMED_MAX } from './arrow-names.ts';
 import type { Findings } from './findings.ts';
 import { missingParticipants, participantNames } from './trace-names.ts';
@@ -74,25 +74,45 @@ const endsOf = (contract: Contract, message: number): (number | null)[] => [
   messageAt(contract, message).to,
 ];
 
-/** By name: the first message that an undrawn node would have if it were the participant. A reply in prose fits anything. */
-function nodesWithMessages({ contract, trace }: Findings, { index, lifeline, messages }: Looped): Map<string, number> {
+/** By name: the first message that an undrawn node would have if it were the participant. */
+function nodesWithMessages({ contract, trace }: Findings, { index, messages }: Looped): Map<string, number> {
+  const find = standInFinder(contract, index, messages);
+  const found = new Map<string, number>();
+  for (const { event } of trace.events)
+    for (const { name, message } of find(event)) getOrCompute(found, name, () => message);
+  return found;
+}
+
+/** Tests whether an undrawn node has a message of a fan-out. A large trace keeps such events as examples. */
+export function unknownMemberTest(contract: Contract): (event: TraceEvent) => boolean {
+  const finders = (contract.fanOuts ?? []).map((fanOut) =>
+    standInFinder(contract, fanOut.lifeline, messagesOfOperand(contract, fanOut)),
+  );
+  return (event) => finders.some((find) => find(event).length > 0);
+}
+
+type StandInFinder = (event: TraceEvent) => { readonly name: string; readonly message: number }[];
+
+/** Finds the undrawn ends of an event that would make it one of these messages. A reply in prose would fit anything. */
+function standInFinder(contract: Contract, lifeline: number, messages: readonly number[]): StandInFinder {
   const matcher = new TraceMatcher(contract, { hasParents: false });
+  const { traced } = lifelineAt(contract, lifeline);
   const drawn = drawnNames(contract);
   const undrawn = new Map<string, boolean>();
   const isUndrawn = (name: string): boolean => getOrCompute(undrawn, name, () => !drawn.has(foldName(name)));
-  const messageAs = (event: TraceEvent, end: 'from' | 'to'): number | undefined =>
-    matcher
-      .candidates({ ...event, [end]: lifeline.traced[0]?.name })
-      .find(({ message }) => message[end] === index && message.kind !== 'reply' && messages.includes(message.index))
-      ?.message.index;
-  const found = new Map<string, number>();
-  for (const { event } of trace.events)
-    for (const end of ENDS) {
-      const message = isUndrawn(event[end]) && !found.has(event[end]) ? messageAs(event, end) : undefined;
-      if (message !== undefined) found.set(event[end], message);
-    }
-  return found;
+  return (event) =>
+    ENDS.filter((end) => isUndrawn(event[end])).flatMap((end) =>
+      matcher
+        .candidates({ ...asRequest(event), [end]: traced[0]?.name })
+        .filter(
+          ({ message }) => message[end] === lifeline && message.kind !== 'reply' && messages.includes(message.index),
+        )
+        .map(({ message }) => ({ name: event[end], message: message.index })),
+    );
 }
+
+/** A request that was lost, or a plain one that got no answer, is not recorded as a call. */
+const asRequest = (event: TraceEvent): TraceEvent => (event.kind === 'reply' ? event : { ...event, kind: 'call' });
 
 const ENDS = ['to', 'from'] as const;
 

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { check, compileContract, readDocument, type CheckOptions } from '../../../../index.ts';
+import { check, checkStream, compileContract, readDocument, type CheckOptions } from '../../../../index.ts';
 import { readShorthand } from '../../../../testing/index.ts';
+import { byteSourceOf, ndjsonOf } from '../../../../testing/stream-cases.ts';
 
 const DIAGRAM = `sequenceDiagram
 Client-)Boss: write
@@ -43,4 +44,18 @@ test('a search that reaches its limit is inconclusive, and names the option that
   const { outcome, instances } = verdictOf(overlapping, { orderStatesMax: 1 });
   expect(outcome).toBe('inconclusive');
   expect(instances[0]?.finding).toMatchObject({ kind: 'limit', option: 'orderStatesMax' });
+});
+
+test.each([
+  ['ask', 'inconclusive'],
+  ['ping', 'conforms'],
+])('in a streamed trace, an unknown node that first gets "%s" at the end: %s', async (label, outcome) => {
+  const lines = [
+    'Boss -> east hello',
+    ...Array.from({ length: 30 }, (_, run) => runWith(11, run)).flat(),
+    `Boss -> east ${label}`,
+  ];
+  const source = byteSourceOf(ndjsonOf(readShorthand(lines.join('\n'))));
+  const { verdicts } = await checkStream([contract], source, { complete: true, batchEvents: 0 });
+  expect(verdicts[0]?.outcome).toBe(outcome);
 });
