@@ -30,7 +30,9 @@ test.each([
 
 test('without a binding, the scheduler hears of the new pod, although a deletion is drawn above', () => {
   const file = 'tests/spec-copies/k8s-diagram-collection/diagrams.md';
-  const contracts = [compileContract(readDocument(readFileSync(file, 'utf8'), file).value[0]!, []).value];
+  const contracts = [
+    compileContract(readDocument(readFileSync(file, 'utf8'), file).value[0]!, [], { vocabulary: true }).value,
+  ];
   expect(outcomesOf('python', 'good-all', contracts)).toEqual(['conforms']);
   expect(outcomesOf('go', 'bad-never-started', contracts)).toEqual(['violates']);
 });

@@ -11,7 +11,7 @@ function outcomeOf(text: string, events: readonly string[]): string {
   expect(diagnostics.filter(({ severity }) => severity !== 'info')).toEqual([]);
   const records = events.map((event) => /^(?<from>\w+)>(?<to>\w+) (?<message>.*)$/.exec(event)!.groups);
   const trace = readTraceText(JSON.stringify(records), 'trace.json').value;
-  return check(compileContract(value[0]!, []).value!, { ...trace, begun: true }, { complete: true }).outcome;
+  return check(compileContract(value[0]!, []).value, { ...trace, begun: true }, { complete: true }).outcome;
 }
 
 const client = (...texts: string[]): string[] => texts.map((text) => `Client>Server ${text}`);

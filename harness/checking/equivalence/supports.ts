@@ -58,7 +58,7 @@ const SUPPORT: Readonly<Record<Part, 'compared' | 'ignored' | Declined>> = {
   ...forParts('compared', ['message.entry', 'message.keyed']),
   ...forParts('compared', ['node.kind', 'node.message', 'node.items', 'node.iterations', 'node.late', 'node.operands']),
   ...forParts('compared', ['node.optional', 'node.keyed', 'node.body', 'node.min', 'node.max', 'node.each']),
-  ...forParts('compared', ['node.parallel', 'node.required', 'node.guard', 'node.options']),
+  ...forParts('compared', ['node.parallel', 'node.required', 'node.mayStop', 'node.guard', 'node.options']),
   ...forParts('compared', ['node.some', 'node.loops']),
   ...forParts('compared', ['term.message', 'term.seq', 'term.alt', 'term.opt', 'term.loop', 'term.par']),
   ...forParts('compared', ['term.concurrent', 'term.guarded', 'term.critical', 'term.break']),

@@ -291,6 +291,8 @@ export type Node =
       readonly required?: true;
       /** Set for one trace: the body happens once for each member. An index into `Contract.fanOuts`. */
       readonly fanOut?: number;
+      /** Never set. It stays so that programs which name it still compile. */
+      readonly mayStop?: true;
     }
   /** An operand whose first event must satisfy a guard. */
   | { readonly kind: 'guarded'; readonly guard: number; readonly body: Node }

@@ -46,7 +46,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'declined' | ((contract: Cont
   ...forParts('supported', ['match.inside']),
   ...forParts('supported', ['node.kind', 'node.message', 'node.items', 'node.iterations', 'node.operands']),
   ...forParts('supported', ['node.optional', 'node.fragment', 'node.keyed', 'node.body', 'node.min', 'node.max']),
-  ...forParts('supported', ['node.required', 'node.guard', 'node.some', 'node.loops']),
+  ...forParts('supported', ['node.required', 'node.mayStop', 'node.guard', 'node.some', 'node.loops']),
   ...forParts('supported', ['term.message', 'term.seq', 'term.alt', 'term.opt', 'term.loop', 'term.par']),
   ...forParts('supported', ['term.concurrent', 'term.guarded']),
 };

@@ -53,7 +53,7 @@ const asLost = (key: string): string => `${key} (lost)`;
 const namesCopy = ({ from, to }: Arrow, copy: Copy): boolean =>
   Object.keys(copy).every((group) => group === from || group === to);
 
-/** Judges the logs of one request. If they have no receipts, those may happen at any time. */
+/** Checks the logs of one request. If they have no receipts, those may happen at any time. */
 export function judge(
   diagram: readonly Item[],
   members: Members,

@@ -96,7 +96,7 @@ function resultOf(trial: Trial, contract: Contract, execution: Execution): Resul
   };
 }
 
-/** Nobody can miss a member that the trace never mentions, but a group has at least one. */
+/** No checker can miss a member that the trace never mentions, but a group has at least one. */
 function knownMembers({ members }: Program, { messages }: Execution): Members {
   const known = (group: readonly string[]): string[] => {
     const mentioned = group.filter((member) => messages.some(({ to }) => to === member));

@@ -1,4 +1,4 @@
-/** Finds where drawn and undrawn calls overlap on one route, and their replies cannot be told apart. */
+/** Finds where drawn and undrawn calls overlap on one route, and their replies look alike. */
 import { foldName, type Contract } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';

@@ -63,7 +63,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'ignored' | Declined>> = {
   ...forParts('supported', ['match.inside']),
   ...forParts('supported', ['node.kind', 'node.message', 'node.items', 'node.iterations', 'node.late']),
   ...forParts('supported', ['node.operands', 'node.optional', 'node.fragment', 'node.keyed', 'node.body', 'node.min']),
-  ...forParts('supported', ['node.max', 'node.each', 'node.required', 'node.guard', 'node.options']),
+  ...forParts('supported', ['node.max', 'node.each', 'node.required', 'node.mayStop', 'node.guard', 'node.options']),
   ...forParts('supported', ['node.some', 'node.loops']),
   ...forParts('supported', ['term.message', 'term.seq', 'term.alt', 'term.opt', 'term.loop', 'term.par']),
   ...forParts('supported', ['term.concurrent', 'term.guarded', 'term.critical', 'term.break']),

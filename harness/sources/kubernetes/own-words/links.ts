@@ -123,7 +123,7 @@ function enqueue(queue: Message[], message: Message): void {
 function link(message: Message, cause: Message, queue: Message[]): void {
   if (queue.includes(cause)) queue.splice(queue.indexOf(cause), 1);
   message.cause = cause;
-  for (let above = message.cause; above?.action !== 'list'; above = above.cause) {
+  for (let above = message.cause; above.action !== 'list'; above = above.cause) {
     above.names = { ...message.names, ...above.names };
     if (above.cause === undefined) break;
   }
