@@ -163,12 +163,13 @@ test('they are also inconclusive in a trace that is translated already, as those
 });
 
 test.each([
-  ['unknown words', 0, () => edited(podFlow(1), /kubelet run/, { message: 'ignite' })],
-  ['a wrong count', 2, () => edited(deploymentFlow(2), /user create/, { replicas: 3 })],
-])('the stored result of a trace with %s is inconclusive too', async (_, at, events) => {
+  ['no fault', 'conforms', 1, () => ALL.map(plain)],
+  ['unknown words', 'inconclusive', 0, () => edited(podFlow(1), /kubelet run/, { message: 'ignite' })],
+  ['a wrong count', 'inconclusive', 2, () => edited(deploymentFlow(2), /user create/, { replicas: 3 })],
+])('the stored result of a trace with %s is "%s" too', async (_, outcome, at, events) => {
   const source = { name: 'trace', bytes: () => Readable.from([Buffer.from(JSON.stringify(events()))]) };
   const { results } = await checkStream(CONTRACTS, source, { complete: true });
-  expect(verdictOfResult(CONTRACTS[at]!, results[at]!).outcome).toBe('inconclusive');
+  expect(verdictOfResult(CONTRACTS[at]!, results[at]!).outcome).toBe(outcome);
 });
 
 test.each([/response/, /write/, /run/])(

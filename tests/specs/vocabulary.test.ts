@@ -294,8 +294,12 @@ test('a binding that does not name the vocabulary, and a diagram with traced lab
 
 test('`check` uses the vocabulary only for the trace of a control plane', async () => {
   const loaded = await loadSpecs(['specs/lifecycle/restart.mmd'], {});
-  const other = { ...trace, events: trace.events.map((one) => ({ ...one, event: { ...one.event, label: 'write' } })) };
-  expect(await specsForTrace(loaded, () => Promise.resolve(other), {})).toBe(loaded);
+  // Events that name a pod would be a control plane's in its own words.
+  const other = {
+    ...trace,
+    events: trace.events.map((one) => ({ ...one, event: { ...one.event, label: 'write', attributes: {} } })),
+  };
+  expect(await specsForTrace(loaded, () => Promise.resolve(other), {})).toMatchObject({ specs: loaded.specs });
   const { specs } = await specsForTrace(loaded, () => Promise.resolve(trace), {});
   expect(check(specs[0]!.contract, trace)).toMatchObject({ outcome: 'conforms', instances: { length: 1 } });
 });

@@ -18,6 +18,7 @@ import {
   isInOwnWords,
   translateControlPlane,
   unrecordedNotes,
+  withoutUnrecorded,
 } from '../../sources/kubernetes/own-words/index.ts';
 import { checkStream as checkStreamAsRecorded, type StreamedCheck, type StreamOptions } from './check-stream.ts';
 import { check as checkAsRecorded } from './check.ts';
@@ -60,7 +61,9 @@ export async function checkStream(
   for (const contract of contracts) {
     const read = traceFor(contract, trace);
     const inMemory = sourceOfTrace(read, source.name, diagnostics);
-    const own = await checkStreamAsRecorded([contract], inMemory, { ...options, batchEvents: Infinity });
+    // The results come from an index, whose events no longer show that they were translated.
+    const relaxed = withoutUnrecorded(contract, read);
+    const own = await checkStreamAsRecorded([relaxed], inMemory, { ...options, batchEvents: Infinity });
     verdicts.push(...own.verdicts.map((verdict) => withDoubts(verdict, contract, trace, isComplete)));
     checks.push(own);
   }
