@@ -2,7 +2,7 @@ import { foldName, mentionsError, type Contract, type ContractMessage, type Matc
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
 import { callsByInstance } from './call-pairs.ts';
-import { handledFailures, type Failure } from './handled-errors.ts';
+import { handledFailures, handlersOf, type Failure } from './handled-errors.ts';
 import { loopedCallsOf, withoutEarlierReplies } from './last-attempts.ts';
 import { contentOf, type MatchedEvent, type ScopedEvent } from './matcher.ts';
 import { partlyAnswered } from './optional-replies.ts';
@@ -32,7 +32,7 @@ export function answers(
   if (!isAsked || inside.length === 0) return { inside, failed: new Map() };
   const callOf = callsByInstance(contract, trace, inside);
   const attempts = markRetriesAfterSuccess(contract, withoutRetried(contract, inside, trace, callOf), trace, callOf);
-  const kept = withoutEarlierReplies(contract, attempts, callOf);
+  const kept = onErrorArrows(contract, withoutEarlierReplies(contract, attempts, callOf), callOf);
   const byIndex = new Map(kept.map((event) => [event.index, event]));
   const failures = trace.flatMap((sourced, index) =>
     hasFailed(sourced.event) ? (undrawnFailure(contract, { sourced, index, byIndex, callOf }) ?? []) : [],
@@ -59,6 +59,35 @@ export function answers(
   }
   return { inside: [...byIndex.values()].sort((a, b) => a.index - b.index), failed, unhandled };
 }
+
+/**
+ * With `errors: violate`, an error that matches both `Order details` and `Not found` can only be the second, unless the
+ * diagram handles it. Otherwise one error arrow would let every call with the same label fail.
+ */
+function onErrorArrows(
+  contract: Contract,
+  events: readonly MatchedEvent[],
+  callOf: ReadonlyMap<number, number>,
+): readonly MatchedEvent[] {
+  if (contract.errors !== 'violate') return events;
+  const byIndex = new Map(events.map((event) => [event.index, event]));
+  const failures = events
+    .filter(({ sourced }) => errorOf(sourced.event) !== null)
+    .map((reply) => {
+      const call = byIndex.get(callOf.get(reply.index) ?? -1) ?? reply;
+      return { index: reply.index, sourced: reply.sourced, call, messages: call.messages, reply };
+    });
+  const handled = handledFailures(contract, events, failures);
+  for (const { index, reply } of failures.filter((one) => !handled.has(one))) {
+    const messages = reply.messages.filter((one) => mayStandForError(contract, one));
+    if (messages.length > 0) byIndex.set(index, { ...reply, messages });
+  }
+  return [...byIndex.values()];
+}
+
+const mayStandForError = (contract: Contract, message: number): boolean =>
+  !anyStatusReplies(contract).has(message) ||
+  handlersOf(contract).branches.has(contract.messages[message]?.drawn ?? -1);
 
 /** An error reply, or a failed send or consumer in spans. The trace format has `lost` for a message that a network dropped. */
 const hasFailed = (event: TraceEvent): boolean =>
