@@ -1,9 +1,15 @@
 import { arrowsOfEvents, check } from '../checking/driver/index.ts';
 import { chooseBinding, readBinding, type Contract } from '../core/contract/index.ts';
 import { compileContract } from '../sources/index.ts';
-import { hasErrors, printable } from '../core/base/diagnostics/index.ts';
+import { hasErrors } from '../core/base/diagnostics/index.ts';
 import { isLargeRun, specNames, type Suggestion } from '../report/index.ts';
-import { bindAdvice, unmatchedText, withFewRepeats } from '../authoring/bind/index.ts';
+import {
+  bindAdvice,
+  describeUnmatched,
+  unmatchedLines,
+  withFewRepeats,
+  type Unmatched,
+} from '../authoring/bind/index.ts';
 import type { Trace } from '../core/trace/index.ts';
 import { neverSeen, type RunVerdict } from '../core/verdict/index.ts';
 import { bindingFileOf } from './binding-file.ts';
@@ -43,17 +49,18 @@ export function suggestBindings(
     if (contract.binding === null && matchesAllRequests(contract, unbound)) return [];
     const file = contract.spec.file;
     const command = `${program} bind ${shellWord(file)} ${source.given}`;
-    const text = unmatchedText(diagram, contract, contract.binding === null ? unbound : trace, {
+    const found = describeUnmatched(diagram, contract, contract.binding === null ? unbound : trace, {
       unseen,
       ...(names[index] === undefined ? {} : { name: names[index] }),
       bindingFile: options.binding ?? contract.binding ?? bindingFileOf(file),
       command,
     });
-    const lines = text.trimEnd().split('\n');
-    const start = lines.findIndex((line) => line.startsWith('add to '));
-    const entries = conforms && start >= 0 ? lines.slice(start + 1) : [];
+    const entries = conforms ? found.entries : [];
     if (entries.length > 0 && !stillPasses({ diagram, contract }, entries, { trace, sources, options })) return [];
-    return text === '' ? [] : [{ lines, brief: briefLines(lines, contract.binding === null ? command : undefined) }];
+    const lines = unmatchedLines(found);
+    return lines.length === 0
+      ? []
+      : [{ lines, brief: briefLines(found, contract.binding === null ? command : undefined) }];
   });
   if (unmatched[limit]?.conforms !== false) return suggestions;
   const lines = [
@@ -88,8 +95,7 @@ function stillPasses(
 }
 
 /** A shortened suggestion. It leaves out the YAML entirely, because an excerpt of a binding would not work. */
-function briefLines(lines: readonly string[], command: string | undefined): readonly string[] {
-  const end = lines.findIndex((line) => /^(?:add to|only if) /.test(line));
-  const findings = lines.slice(0, end < 0 ? BRIEF_LINES_MAX : Math.min(end, BRIEF_LINES_MAX));
-  return command === undefined ? findings : [...findings, printable(bindAdvice(command))];
+function briefLines({ findings }: Unmatched, command: string | undefined): readonly string[] {
+  const advice = command === undefined ? [] : [bindAdvice(command)];
+  return unmatchedLines({ findings: findings.slice(0, BRIEF_LINES_MAX), advice, entries: [] });
 }

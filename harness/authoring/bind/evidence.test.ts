@@ -6,7 +6,12 @@ import { readBinding } from '../../core/contract/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { simulatedSpans } from '../../testing/index.ts';
 import { neverSeen } from '../../core/verdict/index.ts';
-import { firstBinding, unmatchedText } from './index.ts';
+import { describeUnmatched, firstBinding, unmatchedLines } from './index.ts';
+
+const unmatchedText = (...given: Parameters<typeof describeUnmatched>): string =>
+  unmatchedLines(describeUnmatched(...given))
+    .map((line) => `${line}\n`)
+    .join('');
 
 const { http, publish, redis, sql, traceOf } = simulatedSpans;
 type Action = ReturnType<typeof sql>;

@@ -35,7 +35,7 @@ export { joiningNamesOf } from './flows/sample-runs.ts';
 export { participantsOfNode, rankCandidates, type Ranked } from './align/ranking.ts';
 export { isHealthCheck } from './align/scoring.ts';
 export { hasPendingRules, RULES_PENDING, withPendingRules } from './rules/pending-rules.ts';
-export { bindAdvice, unmatchedText } from './unmatched-text.ts';
+export { bindAdvice, describeUnmatched, unmatchedLines, type Unmatched } from './unmatched-text.ts';
 export { describeSample, hasSpanArrows, sampleCheckOf, verify, type SampleCheck } from './verify.ts';
 export { scalar } from './yaml-text.ts';
 export { completeBinding, judgeTogether, type Completed, type Judged } from './checked-arrows.ts';

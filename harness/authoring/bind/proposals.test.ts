@@ -7,8 +7,13 @@ import type { Diagram } from '../../core/diagram/index.ts';
 import { readDocument } from '../../notations/index.ts';
 import { readTraceText, type Trace } from '../../core/trace/index.ts';
 import { neverSeen } from '../../core/verdict/index.ts';
-import { firstBinding, unmatchedText } from './index.ts';
+import { describeUnmatched, firstBinding, unmatchedLines } from './index.ts';
 import { caseCount } from '../../testing/case-count.ts';
+
+const unmatchedText = (...given: Parameters<typeof describeUnmatched>): string =>
+  unmatchedLines(describeUnmatched(...given))
+    .map((line) => `${line}\n`)
+    .join('');
 
 function drawn(...lines: string[]): Diagram {
   const [diagram] = readDocument(`sequenceDiagram\n${lines.join('\n')}\n`, 'drawing.mmd').value;

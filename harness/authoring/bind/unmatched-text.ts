@@ -26,16 +26,39 @@ export interface UnmatchedOptions {
   readonly command: string;
 }
 
+/** The lines to print about a diagram's unmatched arrows, in this order. They may have control characters. */
+export interface Unmatched {
+  /** The arrows, and the events that are similar to them. */
+  readonly findings: readonly string[];
+  /** One line that says what to do, or none. */
+  readonly advice: readonly string[];
+  /** The YAML to add to the binding. */
+  readonly entries: readonly string[];
+}
+
+type Advice = Omit<Unmatched, 'findings'>;
+
+const NOTHING: Unmatched = { findings: [], advice: [], entries: [] };
+
+/** All lines, ready to print. */
+export const unmatchedLines = ({ findings, advice, entries }: Unmatched): string[] =>
+  [...findings, ...advice, ...entries.map((line) => `  ${line}`)].map((line) => printable(line).trimEnd());
+
 const ARROWS_MAX = 20;
 const CANDIDATES_MAX = 3;
 /** With a binding, an arrow without a candidate this similar probably just did not occur. */
 const SIMILARITY_MIN = 0.3;
 
 /** Lists the unmatched arrows with candidate events and suggested binding entries. Empty if there is nothing to suggest. */
-export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace, options: UnmatchedOptions): string {
+export function describeUnmatched(
+  diagram: Diagram,
+  contract: Contract,
+  trace: Trace,
+  options: UnmatchedOptions,
+): Unmatched {
   const { unseen } = options;
-  if (diagram.dialect === 'steps' || trace.events.length === 0) return '';
-  if (!contract.messages.some(({ kind, drawn }) => kind !== 'reply' && unseen.has(drawn))) return '';
+  if (diagram.dialect === 'steps' || trace.events.length === 0) return NOTHING;
+  if (!contract.messages.some(({ kind, drawn }) => kind !== 'reply' && unseen.has(drawn))) return NOTHING;
   const isBound = contract.binding !== null;
   if (!isBound && trace.events[0]?.event.span !== undefined) return spanSuggestion(diagram, contract, trace, options);
   const begun = sampleOf(trace).masked;
@@ -58,12 +81,12 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
   const solved = solvedArrows(contract, made, unseen).filter(({ index }) => !asDrawn.has(index));
   // If other arrows matched and there are no candidates, the rest just did not occur.
   const isUseful = asDrawn.size === 0 || proposals.some(({ candidates }) => candidates.length > 0) || nearly.length > 0;
-  if (proposals.length + solved.length === 0 || (!isUseful && solved.length === 0)) return '';
+  if (proposals.length + solved.length === 0 || (!isUseful && solved.length === 0)) return NOTHING;
   const rest = proposals.length > ARROWS_MAX ? [`  and ${proposals.length - ARROWS_MAX} more`] : [];
   const alreadyBound = new Set(contract.bound);
   const near = (arrow: DrawnArrow): readonly string[] =>
     nearTo(arrow).map((miss) => (miss.differs === 'serves' ? servesLine(contract, miss, unseen) : nearLine(miss)));
-  const lines = [
+  const findings = [
     `${options.name ?? contract.spec.name}: arrows that no event matched, and the most similar unmatched events:`,
     ...proposals.slice(0, ARROWS_MAX).flatMap((proposal) => {
       const { arrow, candidates } = proposal;
@@ -83,11 +106,9 @@ export function unmatchedText(diagram: Diagram, contract: Contract, trace: Trace
         `  line ${arrow.line}  ${nameOf(arrow)}: matches with the participant names below`,
         ...near(arrow),
       ]),
-    ...(isBound
-      ? pasteLines(contract, { ...made, proposals }, options)
-      : newBindingLines(suggestion?.lines ?? [], options)),
   ];
-  return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
+  if (isBound) return { findings, ...entriesToAdd(contract, { ...made, proposals }, options) };
+  return { findings, ...newBinding(suggestion?.lines ?? [], options) };
 }
 
 /**
@@ -103,32 +124,28 @@ const asChecked = (contract: Contract, trace: Trace): Trace => ({
 });
 
 /** Spans have enough structure to suggest a complete binding. It is shown only if it matches further arrows. */
-function spanSuggestion(diagram: Diagram, contract: Contract, trace: Trace, options: UnmatchedOptions): string {
+function spanSuggestion(diagram: Diagram, contract: Contract, trace: Trace, options: UnmatchedOptions): Unmatched {
   const { lines, solved, errata } = suggestBinding(diagram, { contract, unseen: options.unseen }, trace);
   const count = solved.filter((arrow) => contract.drawn[arrow]?.style === 'solid').length;
-  if (count === 0) return '';
+  if (count === 0) return NOTHING;
   const name = options.name ?? contract.spec.name;
-  const result =
+  const findings =
     errata.length > 0 && lines.length === 0
       ? [
           `${name}: ${counted(errata.length, 'arrow')} that no event matched, with a similar request in the trace`,
           ...errata.map(({ drawn, reason }) => `  line ${contract.drawn[drawn]?.line ?? 0}: ${reason}`),
-          bindAdvice(options.command),
         ]
-      : [
-          `${name}: ${counted(count, 'arrow')} that no event matched can be matched with a binding`,
-          ...newBindingLines(lines, options),
-        ];
-  return result.map((line) => `${printable(line)}\n`).join('');
+      : [`${name}: ${counted(count, 'arrow')} that no event matched can be matched with a binding`];
+  return { findings, ...newBinding(lines, options) };
 }
 
 /** `bind` assumes that its trace is correct, so a binding from a run with a bug would hide that bug. */
 export const bindAdvice = (command: string): string => `only if this run is correct, create a binding: ${command}`;
 
-const newBindingLines = (body: readonly string[], { bindingFile, command }: UnmatchedOptions): readonly string[] =>
-  body.length === 0
-    ? [bindAdvice(command)]
-    : [`add to ${bindingFile}, or run: ${command}`, ...body.map((line) => `  ${line}`)];
+const newBinding = (entries: readonly string[], { bindingFile, command }: UnmatchedOptions): Advice => ({
+  advice: [entries.length === 0 ? bindAdvice(command) : `add to ${bindingFile}, or run: ${command}`],
+  entries,
+});
 
 /** The arrows that need no entry, because they match as drawn once their participants are named. */
 function solvedArrows({ messages, drawn }: Contract, made: Proposals, unseen: ReadonlySet<number>): DrawnArrow[] {
@@ -157,14 +174,14 @@ function servesLine({ drawn }: Contract, miss: NearMiss, unseen: ReadonlySet<num
 }
 
 /** The entries to add to a binding. None replaces the entry of an arrow, or would hide a violation. */
-function pasteLines(contract: Contract, made: Proposals, options: UnmatchedOptions): readonly string[] {
+function entriesToAdd(contract: Contract, made: Proposals, options: UnmatchedOptions): Advice {
   const proposals = made.proposals.filter(
     ({ arrow: { index }, candidates: [first] }) =>
       contract.bound?.includes(index) !== true &&
       !hidesFinding({ contract, unseen: options.unseen }, index, first?.example),
   );
   const names = new Map([...made.names].filter(([, name]) => name !== EXTERNAL_CALLER));
-  const body = proposedLines(contract, { ...made, names }, sureNodes({ ...made, proposals }));
+  const entries = proposedLines(contract, { ...made, names }, sureNodes({ ...made, proposals }));
   const rest = names.size > 0 ? ', replacing its entries for these participants' : '';
-  return body.length === 0 ? [] : [`add to ${options.bindingFile}${rest}`, ...body.map((line) => `  ${line}`)];
+  return { advice: entries.length === 0 ? [] : [`add to ${options.bindingFile}${rest}`], entries };
 }

@@ -17,7 +17,6 @@ const SKIPPED: ReadonlySet<string> = new Set([
   'PUM103',
   'PUM104',
 ]);
-const UNFOLLOWED_INCLUDE = 'DOC302';
 
 /** With `--sure`, no diagram passes if a part of it, or another diagram that was asked for, was not checked. */
 export function applySure(
@@ -36,11 +35,8 @@ export function applySure(
 
 /** The warnings about diagrams that have no verdict. An include does not count if a file of that name is checked. */
 export function skippedDiagrams({ specs, diagnostics }: Specs): readonly Diagnostic[] {
-  const namesCheckedFile = ({ hint }: Diagnostic): boolean =>
-    specs.some(({ diagram }) => hint.replaceAll('/', ' ').includes(` ${basename(diagram.file)} `));
-  return diagnostics.filter(
-    (one) =>
-      one.severity === 'warning' &&
-      (SKIPPED.has(one.code) || (one.code === UNFOLLOWED_INCLUDE && !namesCheckedFile(one))),
-  );
+  const checked = new Set(specs.map(({ diagram }) => basename(diagram.file)));
+  const isSkipped = ({ code, included }: Diagnostic): boolean =>
+    included === undefined ? SKIPPED.has(code) : !checked.has(basename(included));
+  return diagnostics.filter((one) => one.severity === 'warning' && isSkipped(one));
 }

@@ -95,7 +95,7 @@ export function unreadBlock(block: Block, file: string, { mermaid, ascii }: Dial
       'warning',
       'this block includes its diagram from another file, and the include was not followed',
       `make sure that ${included} is among the files or folders that you check`,
-    );
+    ).map((one) => ({ ...one, included }));
   const kind = language === 'mermaid' ? (mermaid?.otherKindOf(text) ?? null) : info;
   if (kind !== null)
     return (language !== 'mermaid' || kind === 'zenuml') && FOREIGN_MESSAGE.test(text)

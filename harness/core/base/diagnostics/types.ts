@@ -15,6 +15,8 @@ export interface Diagnostic {
   readonly column: number;
   /** One past the last column on the same line, if the extent is known. */
   readonly endColumn?: number;
+  /** The path of a file that the text at this place includes, as it is written there. */
+  readonly included?: string;
 }
 
 /** A result and its diagnostics. If one of them is an error, the value is only partial. */
