@@ -104,6 +104,12 @@ describe('update', () => {
     ['does not weaken a fan-out', textOf('paxos'), traceOf('paxos', 3, 'too few promises'), 'a majority is 2'],
     ['does not make one member stand for its group', withoutLoops, traceOf('paxos', 3), 'loop for each acceptor'],
     [
+      'does not make a loop over members parallel',
+      textOf('paxos').replace(/loop .*/g, 'loop für alle Akzeptoren'),
+      traceOf('paxos', 3),
+      'only its author can say',
+    ],
+    [
       'does not rename a participant to one of several nodes',
       withoutLoops,
       traceOf('paxos', 3, undefined, 'db'),

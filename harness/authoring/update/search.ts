@@ -41,7 +41,9 @@ export const hasBudget = ({ budget, limit }: Pick<Search, 'budget' | 'limit'>): 
 export function measureCandidate(search: Search, { contract }: Draft, trace: Trace): Measurement {
   search.budget.checks -= 1;
   search.limit.count(contract, trace);
-  return measure(contract, trace, search);
+  const measured = measure(contract, trace, search);
+  search.limit.countAlignments(measured.verdict);
+  return measured;
 }
 
 /**

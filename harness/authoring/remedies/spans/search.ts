@@ -68,6 +68,7 @@ function stateOf({ options }: Failure, draft: Draft, trace: Trace): State {
   const { contract } = draft;
   options.limit?.count(contract, trace);
   const measured = measure(contract, trace, { check: options.check ?? {}, labelOf: (_, listed) => listed });
+  options.limit?.countAlignments(measured.verdict);
   const { outcome, arrows } = measured.verdict;
   // An undecided run counts as one that has every arrow wrong.
   const distances = [...measured.requests.values()].map(({ distance, runs }) =>

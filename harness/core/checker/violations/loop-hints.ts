@@ -3,6 +3,7 @@ import {
   holdsConcurrent,
   messagesIn,
   nodesOf,
+  nounOf,
   readLoopLabel,
   type Contract,
   type Node,
@@ -103,9 +104,17 @@ export function withParallelHint(
       : [...loops].findLast((one) => isSequential(one) && conformsInParallel(one.fragment ?? -1));
   if (loop === undefined) return [...violations];
   const label = labelOf(loop);
-  const hint = `; the only fault is that iterations overlap: to allow that, label the loop "${label === '' ? '' : `${label}, `}in parallel"`;
+  const hint = `; the only fault is that iterations overlap: ${fanOutAdvice(contract, loop)}to allow that, label the loop "${label === '' ? '' : `${label}, `}in parallel"`;
   const topic = first.topic === 'retry' ? first.topic : 'overlap-hint';
   return [{ ...first, topic, text: `${first.text}${hint}` }, ...others];
+}
+
+/** A loop over members that is only made parallel would let a forgotten member pass. */
+function fanOutAdvice({ lifelines, messages }: Contract, loop: Loop): string {
+  const ends = messages.filter(({ index }) => messagesIn(loop).includes(index)).flatMap(({ from, to }) => [from, to]);
+  const group = lifelines.find(({ members = [] }, index) => members.length > 1 && ends.includes(index));
+  if (group === undefined) return '';
+  return `if every ${nounOf(group)} takes part, label the loop "for each ${nounOf(group)}"; otherwise, `;
 }
 
 /** The drawn loops that contain an arrow, outer before inner. */
