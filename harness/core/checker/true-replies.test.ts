@@ -43,6 +43,8 @@ const VOTES = 'A->>B: prepare; B-->>A: vote yes; A->>C: prepare; C-->>A: vote ye
 const RESEND = 'A-xB: write; A->>A: timeout; A->>B: write; B-->>A: ack';
 const PUBLISH = 'A->>B: PUBLISH {packetId}; B-->>A: PUBACK {packetId}';
 const PAXOS = 'A->>B: Prepare(n); B-->>A: Promise(n); A->>B: Accept(n, v)';
+const PRINT = 'A->>B: print; alt; B-->>A: printed; A-)C: count; else; B-->>A: busy; end; A-)C: done';
+const SAVE = 'A->>B: save; B-->>A: OK; A-)C: done';
 const HELLO = 'A->>B: hello; B-->>A: welcome; A->>B: subscribe';
 
 test.each([
@@ -79,6 +81,35 @@ test.each([
   ['violates', 'the opposite answer under a status', VOTE, `${VOTED}, AB prepare #b, BA 200 vote no #b, AB commit #b`],
   ['violates', 'a heartbeat in place of the reply', VOTE, 'AB prepare, BA heartbeat, AB commit, BA vote yes'],
   ['conforms', 'a heartbeat before the reply', VOTE, 'AB prepare, BA heartbeat, BA vote yes, AB commit'],
+  ['conforms', 'a pong beside an unused branch', PRINT, 'AB ping, AB print, BA pong, BA printed, AC count, AC done'],
+  ['violates', 'the same with an early step', PRINT, 'AB ping, AB print, BA pong, AC count, BA printed, AC done'],
+  [
+    'violates',
+    'the same with a doubled reply',
+    PRINT,
+    'AB ping, AB print, BA pong, BA printed, BA printed, AC count, AC done',
+  ],
+  ['conforms', 'a heartbeat of the callee', PRINT, 'AB print, BA heartbeat, AB ack, BA printed, AC count, AC done'],
+  [
+    'conforms',
+    'prose for the unused branch',
+    PRINT,
+    'AB print, BA ERR_BUSY, AC done, AB print, BA printed, AC count, AC done',
+  ],
+  [
+    'violates',
+    'prose for the wrong branch',
+    PRINT,
+    'AB print, BA ERR_BUSY, AC count, AC done, AB print, BA printed, AC count, AC done',
+  ],
+  ['violates', 'a late reply beside an unanswered message', SAVE, 'AB ping, AB save, AC done, BA OK'],
+  [
+    'conforms',
+    "a heartbeat's OK that crosses the call",
+    SAVE,
+    '>AB ping, <AB ping, >AB save, >BA OK, <AB save, <BA OK, >BA OK, <BA OK, >AC done, <AC done',
+  ],
+  ['violates', 'an OK that crosses the only call', SAVE, '>AB save, >BA OK, <AB save, <BA OK, >AC done, <AC done'],
   [
     'conforms',
     'any text for a reply in prose',
@@ -134,6 +165,22 @@ test.each([
   ['inconclusive', 'the end of another request', HELLO, 'AB subscribe #z, AB hello #a, BA welcome #a, AB subscribe #a'],
 ])('%s: %s', async (outcome, _, arrows, events) => {
   expect((await verdictOf(arrows, events)).outcome).toBe(outcome);
+});
+
+test('a reply with a drawn text does not vanish as the answer to an undrawn call', async () => {
+  const arrows = 'A-)C: begin; A->>B: book; opt; B-->>A: booked; end';
+  const early = await verdictOf(arrows, 'AC begin, AB ping, BA booked, BA pong, AB book');
+  expect(early).toMatchObject({ outcome: 'conforms', unchecked: 1 });
+  expect(early.remarks.join()).toContain('"booked" was taken as the answer to another call');
+  expect((await verdictOf(arrows, 'AC begin, AB ping, BA pong, AB book, BA booked')).unchecked).toBeUndefined();
+});
+
+test('a doubled OK does not vanish as the answer to a heartbeat that has its own', async () => {
+  const doubled = await verdictOf(SAVE, 'AB ping, BA pong, AB ping, AB save, BA OK, BA OK, BA pong, AC done');
+  expect(doubled).toMatchObject({ outcome: 'conforms', unchecked: 1 });
+  const correct = await verdictOf(SAVE, 'AB ping, BA pong, AB log, AB save, BA OK, BA OK, AC done');
+  expect(correct.outcome).toBe('conforms');
+  expect(correct.unchecked).toBeUndefined();
 });
 
 describe('with a key', () => {

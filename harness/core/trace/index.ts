@@ -17,8 +17,15 @@ export type { TimeUnit } from './time-units.ts';
 export { createRecorder, toNdjson } from './recorder.ts';
 export type { MessageDraft, Recorder, ReplyDraft } from './recorder.ts';
 export { traceEventSchema } from './schema.ts';
-export { firstShownEnd, hasOneDomain, proveOrder, receiptEnd, receivedDomainOf } from './proven-order.ts';
-export type { Proof, ProvenOrder } from './proven-order.ts';
+export {
+  firstShownEnd,
+  hasOneDomain,
+  isSentBeforeReceipt,
+  proveOrder,
+  receiptEnd,
+  receivedDomainOf,
+} from './proven-order.ts';
+export type { Proof, ProvenOrder, Receipt } from './proven-order.ts';
 export { collectTrace, sourceOfTrace } from './event-source.ts';
 export type { EventSource, SourceSummary } from './event-source.ts';
 export { createFindings } from './findings.ts';

@@ -295,3 +295,10 @@ function clocksOf(graph: Graph, ends: readonly number[], numbersMax: number): (I
   }
   return clocks;
 }
+
+/** The fields of an event that say when it arrived. */
+export type Receipt = Pick<TraceEvent, 'domain' | 'receivedDomain' | 'receivedSeq'>;
+
+/** Whether one clock shows that an event was sent before another arrived, so that it cannot be the reply. */
+export const isSentBeforeReceipt = ({ seq, domain }: TraceEvent, other: Receipt): boolean =>
+  other.receivedSeq !== undefined && seq < other.receivedSeq && domain === (other.receivedDomain ?? other.domain);

@@ -82,6 +82,10 @@ function kindsIn(index: TraceIndex, { drawnAs, columns }: Drawing): InferredKind
     cluesAt: (event) => clues[index.shape.get(event)] ?? noSuchEvent(),
     traceAt: (event) => index.traceId.get(event),
     agree: (one, other) => slots.every((slot) => mayBeEqual(valueAt(one, slot), valueAt(other, slot))),
+    crosses: (event, earlier) =>
+      (index.flagsOf(earlier) & HAS.receivedSeq) !== 0 &&
+      index.seq.get(event) < index.receivedSeq.get(earlier) &&
+      index.domain.get(event) === index.receivedDomain.get(earlier),
   });
 }
 

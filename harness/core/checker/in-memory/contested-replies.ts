@@ -52,7 +52,7 @@ export function settleContestedReplies<F extends Findings>(first: F, check: (eve
 /** The rounds try both pairings of two equal replies. If the fault only moves among more, another pairing may fit. */
 function allowForUntried<F extends Findings>(best: F, latest: F): F {
   if (best.trace.events.every(({ event }) => event.kind !== 'reply' || event.replyTo !== undefined)) return best;
-  const stretches = contestedStretches(best.contract, best.trace.events);
+  const stretches = contestedStretches(best.contract, best.trace.events, best.inside);
   const moved = new Map(latest.instances.map((one) => [nameOf(one), stretchesAtFault(one, stretches)]));
   const instances = best.instances.map((one) => {
     const first = stretchesAtFault(one, stretches);

@@ -529,6 +529,7 @@ export class TraceMatcher {
         to,
         traceId,
         text,
+        receipt: event,
         label,
         number,
         reply,

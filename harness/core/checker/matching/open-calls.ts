@@ -1,3 +1,4 @@
+import type { Receipt } from '../../trace/index.ts';
 import { nameOfLabel } from './arguments.ts';
 import type { MatchResult } from './match-result.ts';
 import type { Values } from './value-sets.ts';
@@ -12,6 +13,7 @@ export interface OpenCall {
   readonly to: string;
   readonly traceId: string | undefined;
   readonly text: string;
+  readonly receipt: Receipt;
   readonly label: CallMatch;
   /** Later calls have greater numbers. */
   readonly number: number;

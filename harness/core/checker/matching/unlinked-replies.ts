@@ -3,7 +3,7 @@
  * answer either, and the monitor chooses. The likeliest call is closed, but that removes no drawn call's arrow.
  */
 import type { Contract } from '../../contract/index.ts';
-import type { TraceEvent } from '../../trace/index.ts';
+import { isSentBeforeReceipt, type TraceEvent } from '../../trace/index.ts';
 import { callsRepliedTo, type CompiledMessage } from './compiled-message.ts';
 import type { MatchResult } from './match-result.ts';
 import type { OpenCall } from './open-calls.ts';
@@ -50,8 +50,9 @@ export function readReply(arrows: readonly ReplyArrow[], open: readonly OpenCall
   const isCertain = open.length < 2 && open.every((call) => arrows.every((arrow) => answers(arrow, call)));
   if (isCertain) return { arrows, call: open[0], rivals: [] };
   const named = arrows.filter(({ isNamed }) => isNamed());
-  const likely = open.find(({ id }) => id !== undefined && id === event.likelyReplyTo);
-  const call = likely ?? likeliestCall(arrows, open, event);
+  const plausible = named.length === 0 || isGeneric(event) ? arrivedCalls(open, event) : open;
+  const likely = plausible.find(({ id }) => id !== undefined && id === event.likelyReplyTo);
+  const call = likely ?? likeliestCall(arrows, plausible, event);
   // A second `text found` is a repeat. It does not vanish as the answer to an open `copy page`.
   if (call === undefined) return { arrows: named, call, rivals: [] };
   const own = arrows.filter((arrow) => answers(arrow, call));
@@ -60,6 +61,12 @@ export function readReply(arrows: readonly ReplyArrow[], open: readonly OpenCall
   const rivals = open.filter((other) => other !== call && isAnsweredBy(other, possible));
   const others = possible.filter((arrow) => !own.includes(arrow) && rivals.some((other) => answers(arrow, other)));
   return { arrows: [...own, ...others], call, rivals };
+}
+
+/** The `OK` of a heartbeat may cross a call that is on its way. If no call has arrived, the monitor reports the reply. */
+function arrivedCalls(open: readonly OpenCall[], event: TraceEvent): readonly OpenCall[] {
+  const arrived = open.filter(({ receipt }) => !isSentBeforeReceipt(event, receipt));
+  return arrived.length > 0 ? arrived : open;
 }
 
 function likeliestCall(

@@ -16,23 +16,20 @@ import { undecidedRun } from '../monitor/instance.ts';
 import { VIOLATIONS_MAX } from '../monitor/instance-monitor.ts';
 import { expandEach, hasEach } from '../slicing/expand-each.ts';
 import { parentIndexOf } from '../slicing/key-propagation.ts';
-import { keyedByTrace, hasAnyKeyValue, slice, TRACE_KEY, type Slice } from '../slicing/slices.ts';
+import { keyedByTrace, hasAnyKeyValue, slice, type Slice } from '../slicing/slices.ts';
 import { withUsedTexts } from '../matching/used-texts.ts';
 import { assemble } from '../summary/assemble.ts';
 import { withExpressionErrors } from '../summary/expression-errors.ts';
 import type { Findings } from '../summary/findings.ts';
 import { notConnected, notDrawn } from '../summary/unmatched.ts';
 import { LimitExceeded } from '../algebra/terms.ts';
+import { allowForContestedReplies } from './contested-replies.ts';
 import { wrongStatuses } from './event-violations.ts';
 import { matchLogs, type MatchedLog, lifelinesOfLog } from './events.ts';
 import { InstanceChecker, POSSIBLE } from './instance.ts';
 import { misplacedText, separateMisplaced } from './misplaced.ts';
 import type { CheckLogsOptions } from './model.ts';
 import { runWarnings, logWarnings } from './warnings.ts';
-import { CONTESTED_REASON, contestedStretches } from '../matching/contested-stretches.ts';
-import { withDrawnKinds } from '../matching/drawn-kinds.ts';
-import { violates } from '../correlation/trial.ts';
-import { downgradeToInconclusive } from '../violations/downgrade.ts';
 
 export type { CheckLogsOptions };
 
@@ -64,6 +61,8 @@ export function checkLogs(
   const unmatched = matchedLogs.flatMap((log) => log.unmatched);
   const unconnected = matchedLogs.flatMap((log) => log.unconnected);
   const { instances, reason, shared = [] } = checkInstances(contract, matchedLogs, inside, options);
+  const recheck = (kept: readonly MatchedEvent[]): readonly InstanceVerdict[] =>
+    checkInstances(contract, matchedLogs, kept, options).instances;
   const verdict = assemble(
     withExpressionErrors(
       {
@@ -77,7 +76,7 @@ export function checkLogs(
         unmatched,
         standing: longestLists(matchedLogs.map(({ standing }) => standing)),
         instances: [
-          ...allowForContestedReplies(contract, [...logs.values()], instances),
+          ...allowForContestedReplies({ contract, inside, instances }, [...logs.values()], recheck),
           ...anonymousViolations(contract, shared),
           ...notDrawn(contract, unmatched),
           ...notConnected(contract, unconnected),
@@ -95,20 +94,6 @@ export function checkLogs(
   // Nothing at all was checked, so no note counts as an unchecked part.
   const noted = withNotes(verdict, asNotes(notes.map(({ text }) => text)));
   return withFinding(noted, { kind: 'nothing-matched', text: misplaced.join('; ') });
-}
-
-/** Each log pairs a reply with its likeliest call, and no other pairing is tried. */
-function allowForContestedReplies(
-  contract: Contract,
-  logs: readonly Trace[],
-  instances: readonly InstanceVerdict[],
-): readonly InstanceVerdict[] {
-  if (!instances.some(violates)) return instances;
-  const stretches = logs.flatMap((log) => contestedStretches(contract, withDrawnKinds(contract, log).events));
-  // A fault of one log may show in any other, so it does not matter where the violation is.
-  const isContested = ({ key }: InstanceVerdict): boolean =>
-    stretches.some(({ traceId }) => (key[TRACE_KEY] ?? traceId) === traceId);
-  return instances.map((one) => (isContested(one) ? downgradeToInconclusive(one, CONTESTED_REASON) : one));
 }
 
 /** Explains why these log names do not fit the contract's participants. Returns null if they do. */

@@ -1,7 +1,8 @@
 /** Warnings about replies with a missing or an error status. */
 import { GRPC_ERRORS, placeName, type Contract } from '../../contract/index.ts';
+import type { TraceEvent } from '../../trace/index.ts';
 import { unique } from '../automaton/step.ts';
-import { countWhile, getOrCompute, groupBy } from '../../base/collections/index.ts';
+import { countWhile, getOrCompute, groupBy, groupsOf } from '../../base/collections/index.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
 import {
   anyStatusReplies,
@@ -12,8 +13,8 @@ import {
   NOT_SENT,
 } from '../matching/error-replies.ts';
 import type { Failure } from '../matching/handled-errors.ts';
-import type { MatchedEvent } from '../matching/matcher.ts';
-import { textFitOf } from '../matching/reply-texts.ts';
+import { TraceMatcher, type MatchedEvent } from '../matching/matcher.ts';
+import { isGeneric, textFitOf } from '../matching/reply-texts.ts';
 import { httpStatusOf, isStatusChecked, readStatus } from '../matching/status.ts';
 import { arrowText, timesText } from './arrow-names.ts';
 import { countAll, type Findings } from './findings.ts';
@@ -106,7 +107,45 @@ export const proseReplyWarnings = (findings: Findings): readonly string[] => [
   ...wrongBranchWarnings(findings),
   ...acceptedSuccessWarnings(findings),
   ...presumedReplyWarnings(findings),
+  ...divertedReplyWarnings(findings),
 ];
+
+/** Replies with the text of an arrow that were paired with another call. They may be that arrow, too early or doubled. */
+function divertedReplyWarnings({ contract, unmatched }: Findings): string[] {
+  const unlinked = unmatched.filter(
+    ({ event }) => event.kind === 'reply' && (event.replyTo ?? event.span) === undefined,
+  );
+  const matcher = new TraceMatcher(contract, { hasParents: false });
+  const orphans = orphanedAnswers(unmatched);
+  const byRoute = groupBy(unmatched, ({ event }) => routeOf(event));
+  const hasOtherAnswer = (event: TraceEvent): boolean =>
+    byRoute.get(routeOf(event))?.some((other) => other.event.label !== event.label) === true;
+  // Any call may get an `OK`. But if a `pong` finds no open call, an `OK` has taken its place.
+  const isSuspect = (event: TraceEvent): boolean =>
+    isGeneric(event) ? orphans.has(routeOf(event)) : hasOtherAnswer(event);
+  const arrows = unlinked.flatMap(({ event }) =>
+    matcher
+      .candidates(event)
+      .filter(({ message }) => textFitOf(contract, message.index, event) === 'same' && isSuspect(event))
+      .slice(0, 1)
+      .map(({ message }) => message.drawn),
+  );
+  return unique(arrows).map(
+    (arrow) =>
+      `a reply with the text of ${arrowText(contract, contract.drawn[arrow])} was taken as the answer to another call; record its "replyTo"`,
+  );
+}
+
+const routeOf = ({ from, to }: TraceEvent): string => `${from}\n${to}`;
+
+/** The routes on which an undrawn text is usually a reply, but once answered no call. */
+function orphanedAnswers(unmatched: Findings['unmatched']): ReadonlySet<string> {
+  const inferred = unmatched.map(({ event }) => event).filter(({ isKindInferred }) => isKindInferred);
+  const mixed = groupsOf(inferred, (event) => `${routeOf(event)}\n${event.label}`).filter(
+    (alike) => alike.some(({ kind }) => kind === 'reply') && alike.some(({ kind }) => kind !== 'reply'),
+  );
+  return new Set(mixed.map(([event]) => routeOf(event)));
+}
 
 /** Replies that count as an arrow whose text no event has. That text may be prose, or every reply may be wrong. */
 function presumedReplyWarnings(findings: Findings): string[] {

@@ -1,5 +1,6 @@
 /** Decides which events are replies, for events that do not record their kind. */
 import { getOrCompute } from '../../base/collections/index.ts';
+import { isSentBeforeReceipt } from '../proven-order.ts';
 import type { EventKind, SourcedEvent, TraceEvent } from '../types.ts';
 
 /** An event that is not final yet. */
@@ -43,6 +44,8 @@ export interface Conversation {
   readonly traceAt: (at: number) => number;
   /** Whether two events differ in none of their `DrawnAs.values`. */
   readonly agree: (one: number, other: number) => boolean;
+  /** Whether the trace shows that an event was sent before an earlier one arrived. */
+  readonly crosses: (event: number, earlier: number) => boolean;
 }
 
 /** The kind of each event. `links` has the call of each reply that does not answer the latest open call. */
@@ -89,6 +92,7 @@ function conversationOf(events: readonly SourcedEvent[], drawnAs: (event: TraceE
   const traces = new Map<string | undefined, number>();
   const clues = events.map(({ event }) => cluesOf(event, drawnAs(event), channels));
   const cluesAt = (at: number): Clues => clues[at] ?? noSuchEvent();
+  const eventAt = (at: number): TraceEvent => events[at]?.event ?? noSuchEvent();
   return {
     size: events.length,
     channelCount: channels.size,
@@ -98,6 +102,7 @@ function conversationOf(events: readonly SourcedEvent[], drawnAs: (event: TraceE
       const { values } = cluesAt(other).drawn;
       return cluesAt(one).drawn.values.every((value, at) => value === undefined || (values[at] ?? value) === value);
     },
+    crosses: (event, earlier) => isSentBeforeReceipt(eventAt(event), eventAt(earlier)),
   };
 }
 
@@ -133,7 +138,7 @@ function certainKind(event: TraceEvent, drawn: DrawnAs, unanswering: EventKind):
 
 /**
  * An event is what its text names in the diagram. Any other event is a reply if it goes back along an open call of its
- * run that takes any text.
+ * run that takes any text, has arrived, and gets no reply with a drawn text.
  */
 export function decideKinds(conversation: Conversation): InferredKinds {
   const decider = new KindDecider(conversation);
@@ -142,19 +147,33 @@ export function decideKinds(conversation: Conversation): InferredKinds {
   return decider;
 }
 
+/** The calls that get a reply with its drawn text. In `print`, `pong`, `printed`, the `pong` is no other answer in prose. */
+function callsWithNamedReply(conversation: Conversation): Uint8Array {
+  const decider = new KindDecider(conversation);
+  for (let at = 0; at < conversation.size; at++) {
+    const { calls, repliesTo } = conversation.cluesAt(at).drawn;
+    if (calls.length + repliesTo.length > 0) decider.add(at);
+  }
+  return decider.answered;
+}
+
 class KindDecider implements InferredKinds {
   readonly kinds: EventKind[] = [];
   readonly links = new Map<number, number>();
+  /** By event: 1 if it is a call that has its reply. */
+  readonly answered: Uint8Array;
   readonly #events: Conversation;
   /** By channel and trace ID: the latest open call. `#earlier` leads from each call to the one before it. */
   readonly #latest = new Map<number, number>();
   readonly #earlier: Int32Array;
   /** By channel and trace ID: the latest reply, if only its direction made it one. */
   readonly #presumed = new Map<number, number>();
+  #withNamedReply: Uint8Array | undefined;
 
   constructor(events: Conversation) {
     this.#events = events;
     this.#earlier = new Int32Array(events.size);
+    this.answered = new Uint8Array(events.size);
   }
 
   add(at: number): void {
@@ -190,18 +209,30 @@ class KindDecider implements InferredKinds {
     return true;
   }
 
-  /** The latest open call of the event's run that fits its text. A reply that fits none gets the latest of its run. */
+  /** The latest open call of the event's run that fits its text. A reply that fits none gets the latest that has arrived. */
   #callOf(at: number, clues: Clues, latest: number): number {
     let fallback = NONE;
     let own = 0;
     let call = latest;
     for (let seen = 0; call !== NONE && seen < CALLS_MAX; call = this.#earlier[call] ?? NONE, seen++) {
       if (!this.#events.agree(call, at)) continue;
-      if (fitsCall(clues, this.#events.cluesAt(call).drawn)) return this.#link(at, call, latest);
-      if (own === 0) fallback = call;
+      if (this.#fits(at, clues, call)) return this.#link(at, call, latest);
+      if (own === 0 || this.#events.crosses(at, fallback)) fallback = call;
       if (++own === OWN_CALLS_MAX) break;
     }
     return clues.drawn.repliesTo.length > 0 ? fallback : NONE;
+  }
+
+  #fits(at: number, { drawn: { repliesTo }, kind, hasStatus }: Clues, call: number): boolean {
+    const { calls, awaitsText } = this.#events.cluesAt(call).drawn;
+    if (repliesTo.length > 0) return calls.some((one) => repliesTo.includes(one));
+    if (hasStatus || kind === 'reply' || calls.length === 0) return true;
+    return !awaitsText && this.#mayGetProse(call, at);
+  }
+
+  #mayGetProse(call: number, reply: number): boolean {
+    this.#withNamedReply ??= callsWithNamedReply(this.#events);
+    return this.#withNamedReply[call] === 0 && !this.#events.crosses(reply, call);
   }
 
   /** The checker pairs a reply with the latest call, so only other pairs need a link. */
@@ -212,6 +243,7 @@ class KindDecider implements InferredKinds {
 
   #close(channel: number, latest: number, call: number): void {
     if (call === NONE) return;
+    this.answered[call] = 1;
     const earlier = this.#earlier[call] ?? NONE;
     let later = latest;
     while (later !== call && this.#earlier[later] !== call) later = this.#earlier[later] ?? call;
@@ -225,9 +257,4 @@ class KindDecider implements InferredKinds {
     this.kinds[at] = 'async';
     this.links.delete(at);
   }
-}
-
-function fitsCall({ drawn: { repliesTo }, kind, hasStatus }: Clues, { calls, awaitsText }: DrawnAs): boolean {
-  if (repliesTo.length > 0) return calls.some((call) => repliesTo.includes(call));
-  return !awaitsText || hasStatus || kind === 'reply';
 }
