@@ -9,7 +9,7 @@ import { logOf, type Format } from './formats.ts';
 import { judge } from './oracle.ts';
 import { cyclic, seeds } from './plan.ts';
 import { sometimes, type Program } from './programs.ts';
-import { BUGS, COMMON_BUGS, type Bug } from './thread.ts';
+import { BUGS, COMMON_BUGS, NEVER, type Bug } from './thread.ts';
 
 const CORRECT_PER_TRIAL = 2;
 
@@ -76,8 +76,8 @@ export function recordingOf({ format }: Trial, { messages }: Execution): (readon
 }
 
 function resultOf(trial: Trial, contract: Contract, execution: Execution): Result {
-  const { program, format } = trial;
-  const oracle = judge(program.items, knownMembers(program, execution), format.shows(logOf(execution.suspect)));
+  const { format } = trial;
+  const oracle = oracleOf(trial, execution);
   if (execution.bug !== undefined && oracle !== 'rejected')
     return { execution, oracle, outcome: 'left out', reasons: [] };
   const traces = new Map(
@@ -94,6 +94,22 @@ function resultOf(trial: Trial, contract: Contract, execution: Execution): Resul
     outcome: outcomeOf(verdict),
     reasons: [verdict.reason ?? [], reasons, verdict.remarks].flat(),
   };
+}
+
+/**
+ * A lost message that no arrow allows counts as not sent, so it is no fault if its arrow is optional. And a node that
+ * gets no other message has no log to miss it in.
+ */
+function oracleOf({ program, format }: Trial, execution: Execution): Result['oracle'] {
+  const judgeOnly = (messages: Execution['suspect']): Result['oracle'] =>
+    judge(program.items, knownMembers(program, execution), format.shows(logOf(messages)));
+  const result = judgeOnly(execution.suspect);
+  if (result !== 'rejected' || execution.bug !== 'lose message') return result;
+  const lost = execution.suspect.filter(({ received }) => received === NEVER);
+  const files = format.files(logOf(execution.messages));
+  if (format.flag === '--logs' && lost.some(({ to }) => !(to in files))) return 'allowed';
+  const isHarmless = lost.some((one) => judgeOnly(execution.suspect.filter((other) => other !== one)) !== 'rejected');
+  return isHarmless ? 'allowed' : result;
 }
 
 /** No checker can miss a member that the trace never mentions, but a group has at least one. */
