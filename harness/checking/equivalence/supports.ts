@@ -74,6 +74,8 @@ const SUPPORT: Readonly<Record<Part, 'compared' | 'ignored' | Declined>> = {
   ...forParts('ignored', ['lifeline.traced', 'lifeline.isActor', 'lifeline.isMapped', 'lifeline.isCollection']),
   ...forParts('ignored', ['lifeline.members']),
   ...forParts('ignored', ['message.oneWay', 'message.match', 'message.pattern', 'message.mayFail']),
+  // Only a trace gives a diagram its members.
+  ...forParts('ignored', ['message.isLossUndrawn']),
   ...forParts('ignored', ['match.template', 'match.words', 'match.label', 'match.also', 'match.or', 'match.asDrawn']),
   ...forParts('ignored', ['match.frame', 'match.when', 'match.status', 'match.httpStatus', 'match.branch']),
   ...forParts('ignored', ['match.orReply', 'match.orMessage', 'match.replyWords', 'match.usedAs', 'match.via']),

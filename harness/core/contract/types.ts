@@ -217,6 +217,8 @@ export interface ContractMessage {
   readonly pattern?: string;
   /** `free` (a crossed arrow): the message may be lost. `never`: it must be lost. By default it must be received. */
   readonly receipt?: 'free' | 'never';
+  /** It may be lost only because its fan-out counts answers. Unlike a crossed arrow, its copy then stops. */
+  readonly isLossUndrawn?: true;
   /** The call may be retried `max` times, after no reply or one of the statuses in `on`. */
   readonly retry?: { readonly max: number; readonly on: readonly number[] };
   /** The binding says `retry: 0`. Recorded calls may otherwise be retried. */

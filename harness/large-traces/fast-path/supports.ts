@@ -27,6 +27,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'declined' | ((contract: Cont
   ...forParts('declined', ['entryStatus', 'tests', 'lock', 'checked', 'unawaited', 'closed', 'closedToWrites']),
   ...forParts('declined', ['connections', 'hasMembers', 'exceptions', 'timings', 'forbidden', 'ends', 'runs']),
   ...forParts('declined', ['errors', 'exclusive', 'lifetimes', 'lifeline.members', 'message.retry', 'node.late']),
+  ...forParts('declined', ['message.isLossUndrawn']),
   ...forParts('declined', ['node.each', 'node.parallel', 'node.fanOut', 'node.options', 'term.critical', 'term.break']),
 
   // The DFA handles these, or they do not affect whether a run conforms.

@@ -11,6 +11,7 @@ import {
   stemOf,
   stemsOf,
   type Contract,
+  type ContractMessage,
   type Lifeline,
   type Node,
 } from '../../contract/index.ts';
@@ -151,8 +152,10 @@ function variantOf(contract: Contract, members: readonly (readonly string[] | un
   });
   const losable = new Set<number>();
   const term = withFanOuts({ ...contract, lifelines }, contract.term, false, losable);
-  const messages = contract.messages.map((message) =>
-    losable.has(message.entry?.of ?? message.index) ? { receipt: 'free' as const, ...message } : message,
+  const messages = contract.messages.map((message): ContractMessage =>
+    message.receipt === undefined && losable.has(message.entry?.of ?? message.index)
+      ? { ...message, receipt: 'free', isLossUndrawn: true }
+      : message,
   );
   return { ...contract, lifelines, term, messages, hasMembers: true };
 }

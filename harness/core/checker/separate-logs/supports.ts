@@ -40,7 +40,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'ignored' | Declined>> = {
   },
   ...forParts('ignored', ['hasMembers', 'lifeline.isCollection', 'lifeline.group', 'lifeline.members', 'node.fanOut']),
   // These only allow more, so the check is stricter without them.
-  ...forParts('ignored', ['exceptions', 'entryStatus', 'node.parallel', 'message.mayFail']),
+  ...forParts('ignored', ['exceptions', 'entryStatus', 'node.parallel', 'message.mayFail', 'message.isLossUndrawn']),
   // A source, or the review of a single trace, applies these.
   isOfControlPlane: 'ignored',
   ...forParts('ignored', ['flow', 'join', 'tests', 'lock', 'checked', 'unawaited', 'uncompared']),

@@ -28,6 +28,7 @@ import { suspectedTypos } from './suspected-typos.ts';
 import { relaysOf } from './relay-hops.ts';
 import { excusedEverywhereNotes, withEventsInNoRun } from './unchecked-arrows.ts';
 import { isUndrawnWrite, listUndrawnWrites, undrawnWriteOf } from './undrawn-writes.ts';
+import { allowForUnknownMembers } from './unknown-members.ts';
 import { unknownNameWarnings } from './unknown-names.ts';
 import { UNMATCHED_ROWS } from './unmatched.ts';
 import { hasUnsettledEntry, unreadNotes, unsettledNotes } from './unsettled.ts';
@@ -44,9 +45,10 @@ interface AssembleOptions {
 
 /** Builds a spec's verdict from the findings. */
 export function assemble(
-  findings: Findings,
+  monitored: Findings,
   { hints = true, isOfCalls = false, knownMissing = [] }: AssembleOptions = {},
 ): SpecVerdict {
+  const findings = { ...monitored, instances: allowForUnknownMembers(monitored) };
   const { contract, trace, instances, tally } = findings;
   const unlisted = tally?.unlisted ?? [];
   const left = unlisted.reduce((sum, { count }) => sum + count, 0);

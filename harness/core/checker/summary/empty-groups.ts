@@ -1,7 +1,16 @@
 /** A trace in which no member appears must not switch off the fan-outs that it reaches. */
-import { messagesIn, neededAnswers, operandPlace, type Contract, type FanOut } from '../../contract/index.ts';
+import {
+  messagesIn,
+  neededAnswers,
+  nodesOf,
+  operandPlace,
+  outerMessages,
+  type Contract,
+  type FanOut,
+  type Node,
+} from '../../contract/index.ts';
 import type { InstanceVerdict } from '../../verdict/index.ts';
-import { forkOf } from '../algebra/paths.ts';
+import { forkOf, type PathStep } from '../algebra/paths.ts';
 import { lifelineAt, messageAt, messagesOfOperand, pathTo } from '../monitor/members/layout.ts';
 import type { Findings } from './findings.ts';
 import { isAbsentFrom } from './unknown-members.ts';
@@ -42,19 +51,35 @@ const takesAny =
 function passesThrough(contract: Contract, fanOut: FanOut): RunTest {
   const first = Math.min(...messagesOfOperand(contract, fanOut));
   const all = messagesIn(contract.term);
-  const beside = all.filter((message) => {
+  const beside = all.flatMap((message) => {
     const [path] = forkOf(contract.term, first, message);
     const depth = path.findIndex(({ node }) => 'fragment' in node && node.fragment === fanOut.fragment);
-    return depth >= 0 && path.slice(0, depth).every(({ node }) => node.kind === 'seq' || node.kind === 'par');
+    return depth < 0 ? [] : { message, between: path.slice(0, depth) };
   });
   const exits = all.filter(
     (message) => message < first && pathTo(contract, message).some(({ node }) => node.kind === 'break'),
   );
-  const below = beside.filter((message) => message > first);
-  return (run) =>
-    takesAny(contract, below)(run) ||
-    (run.outcome === 'conforms' && takesAny(contract, beside)(run) && !takesAny(contract, exits)(run));
+  return (run) => {
+    const taken = beside
+      .filter(({ message }) => takesAny(contract, [message])(run))
+      .filter(({ between }) => between.every((step) => mustTake(contract, step, run)));
+    if (taken.some(({ message }) => message > first)) return true;
+    return taken.length > 0 && run.outcome === 'conforms' && !takesAny(contract, exits)(run);
+  };
 }
+
+/** Whether a run that reaches a node goes into this child. Of an `alt`, it does if the other branches need arrows that it lacks. */
+function mustTake(contract: Contract, { node, child }: PathStep, run: InstanceVerdict): boolean {
+  if (node.kind !== 'alt') return node.kind === 'seq' || node.kind === 'par';
+  const isLacking = (branch: Node): boolean =>
+    needsArrows(contract, branch) && !takesAny(contract, messagesIn(branch))(run);
+  return !node.optional && node.operands.every((branch, at) => at === child || isLacking(branch));
+}
+
+/** A fan-out has arrows unless its group is empty. */
+const needsArrows = ({ fanOuts = [] }: Contract, branch: Node): boolean =>
+  !outerMessages(branch, 'first').mayBeEmpty ||
+  nodesOf(branch).some((node) => 'fragment' in node && fanOuts.some(({ fragment }) => fragment === node.fragment));
 
 /** A node that counts itself is a majority of one. */
 const needsAnswers = (contract: Contract, { counts }: FanOut, runs: readonly InstanceVerdict[]): boolean =>

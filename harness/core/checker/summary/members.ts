@@ -78,18 +78,16 @@ export const uncheckedMemberNotes = (findings: Findings): string[] => [
   ...emptyGroups(findings).flatMap(({ kind, text }) => (kind === 'unanswered' ? [] : text)),
   ...unreadLoops(findings.contract),
   ...pluralsWithoutFanOut(findings.contract),
-  ...unreadNotes(findings.contract, ['fan-out', 'count']),
+  ...unreadNotes(findings.contract, ['fan-out', 'count', 'answer']),
 ];
 
 /** Function calls have no members, so their loops are ordinary ones, and only a count gets a note. */
 export const uncountedCallNotes = (findings: Findings): string[] =>
   emptyGroups(findings).flatMap(({ kind, text }) => (kind === 'no-events' ? [] : text));
 
-/** For a failure: a note or an arrow may say `majority`, and the diagram then still waits for everyone. */
-export const majorityHints = (contract: Contract, isConforming: boolean): string[] =>
-  isConforming || (contract.fanOuts ?? []).some(({ counts }) => counts.length > 0)
-    ? []
-    : unreadNotes(contract, ['prose']).slice(0, 1);
+/** A note or an arrow may say `majority`. The diagram then still waits for every answer, and accepts any. */
+export const majorityHints = (contract: Contract): string[] =>
+  (contract.fanOuts ?? []).some(({ counts }) => counts.length > 0) ? [] : unreadNotes(contract, ['prose']).slice(0, 1);
 
 function unreadNotes(contract: Contract, kinds: readonly string[]): string[] {
   const { unreadTexts = [], lifelines, fanOuts = [] } = contract;

@@ -11,6 +11,7 @@ import {
   type Lifeline,
 } from '../../contract/index.ts';
 import type { SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import { withoutViolations, type InstanceVerdict, type Violation } from '../../verdict/index.ts';
 import { TraceMatcher } from '../matching/matcher.ts';
 import { lifelineAt, messageAt, messagesOfOperand } from '../monitor/members/layout.ts';
 import { firstOf, messageText, NAMED_MAX } from './arrow-names.ts';
@@ -22,6 +23,7 @@ import { getOrCompute } from '../../base/collections/index.ts';
 export interface UnknownMembers {
   readonly text: string;
   readonly isLikely: boolean;
+  readonly looped: Looped;
 }
 
 /** A participant, with its messages in loops or in its own fan-outs. */
@@ -41,8 +43,28 @@ export const unknownMembers = (findings: Findings): UnknownMembers[] =>
     const [message] = found.values();
     const isLikely = looped.isFannedOut ? isGroupOpen(looped) : names.some((name) => stemOf(name) !== undefined);
     if (message === undefined || !(isLikely || looped.isFannedOut || names.length > 1)) return [];
-    return { text: describe(findings, looped, names, message), isLikely };
+    return { text: describe(findings, looped, names, message), isLikely, looped };
   });
+
+/** Withdraws the violations that unknown members may explain: a count that is short, or an arrow that only they have. */
+export function allowForUnknownMembers(findings: Findings): readonly InstanceVerdict[] {
+  const { contract, instances } = findings;
+  if (instances.every(({ violations }) => violations.length === 0)) return instances;
+  const open = unknownMembers(findings).filter(({ isLikely, looped }) => isLikely && looped.isFannedOut);
+  return instances.map((run) => {
+    const [first] = run.violations;
+    const cause = first && open.find(({ looped }) => mayExplain(contract, looped, first));
+    return cause === undefined ? run : withoutViolations(run, { kind: 'unused-evidence', text: cause.text });
+  });
+}
+
+function mayExplain(contract: Contract, { index, messages, isAbsent }: Looped, violation: Violation): boolean {
+  const { kind, arrow, mustFollow, count } = violation;
+  const arrowsOf = (all: readonly number[]): (number | null)[] => all.map((one) => messageAt(contract, one).drawn);
+  if (count !== undefined) return arrowsOf(messages).includes(mustFollow ?? arrow);
+  const own = messagesIn(contract.term).filter((message) => endsOf(contract, message).includes(index));
+  return isAbsent && kind === 'missing' && arrowsOf(own).includes(arrow);
+}
 
 /** A participant under its own name is one node, and a binding that names the members has left the others out. */
 const isGroupOpen = ({ lifeline: { members, group, traced }, isAbsent }: Looped): boolean =>

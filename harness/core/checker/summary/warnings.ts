@@ -58,7 +58,7 @@ export function warningsOf(findings: Findings, { status, prose, unsure, gaps }: 
     ...asNotes(isFromSpans ? recordAgainNotes(contract, instances) : []),
     ...asNotes(exceptionNotes(contract, [...instances, ...(tally?.unlisted ?? []).map(({ instance }) => instance)])),
     ...asNotes(gaps, unchecked),
-    ...asNotes(majorityHints(contract, isConforming)),
+    ...asNotes(majorityHints(contract)),
     ...asNotes(groupNotes(contract)),
   ];
 }

@@ -2,6 +2,7 @@
 import type { Contract, ContractMessage, DrawnOperand, Node } from '../types.ts';
 import { messagesIn } from '../walk-term.ts';
 import {
+  choosesAnswer,
   isNegated,
   mentionsAmount,
   mentionsAnswers,
@@ -22,6 +23,8 @@ type Found = Omit<FanOut, 'counts'>;
 interface Answers extends Pick<AnswerCount, 'end'> {
   /** Those that finish a copy. */
   readonly last: readonly number[];
+  /** Those have different texts, as `yes` and `no` do. */
+  readonly areDifferent: boolean;
   /** By its text, each message that a member sends. */
   readonly texts: readonly (readonly [message: number, text: string])[];
 }
@@ -47,9 +50,24 @@ export function countsOf(
           : branchCount(label, { fragment, operand }, fanOut, answers),
     })),
   );
-  for (const { label, count } of readings)
-    if (count === 'unread') unread.push({ kind: 'count', text: label.text, line: label.line });
+  for (const { label, count } of readings) {
+    const kind = unreadPartOf(label.text, count, answers);
+    if (kind !== undefined) unread.push({ kind, text: label.text, line: label.line });
+  }
   return readings.flatMap(({ count }) => (typeof count === 'object' ? count : []));
+}
+
+/** With `Promise` and `Nack`, `until a majority accepts` counts both, which its author did not mean. */
+function unreadPartOf(
+  label: string,
+  count: AnswerCount | 'unread' | undefined,
+  answers: Answers,
+): UnreadText['kind'] | undefined {
+  if (count === undefined) return undefined;
+  if (count === 'unread') return 'count';
+  if (count.branch !== undefined || !answers.areDifferent) return undefined;
+  const clause = waitingClause(label) ?? label;
+  return readNames(clause, answers).named.length === 0 && choosesAnswer(clause) ? 'answer' : undefined;
 }
 
 /** The hub gets the answers. If nothing comes back to it, the last participant that a member sends to does. */
@@ -60,10 +78,13 @@ function answersOf({ messages, drawn }: Drawn, { lifeline, hub }: Found, body: N
   const isAnswer = ({ from, to }: ContractMessage): boolean =>
     waiter === undefined ? to === lifeline : from === lifeline && to === waiter;
   const counted = new Set(own.filter(isAnswer).map(({ index }) => index));
+  const last = outerMessages(body, 'last', (message) => counted.has(message)).messages;
+  const textOf = ({ drawn: arrow }: ContractMessage): string => drawn[arrow]?.text ?? '';
   return {
     end: waiter === undefined ? 'send' : 'receipt',
-    last: outerMessages(body, 'last', (message) => counted.has(message)).messages,
-    texts: sent.map(({ index, drawn: arrow }) => [index, drawn[arrow]?.text ?? '']),
+    last,
+    areDifferent: new Set(own.filter(({ index }) => last.includes(index)).map(textOf)).size > 1,
+    texts: sent.map((message) => [message.index, textOf(message)]),
   };
 }
 
@@ -102,7 +123,7 @@ function branchCount(
   if (named.length === 0 && !speaksOfMembers(text, noun)) return undefined;
   if (threshold === undefined) return mentionsMajority(text) || mentionsAmount(rest) ? 'unread' : undefined;
   if (named.length > 0) return { ...threshold, messages: named, end: 'receipt', branch };
-  return answers.last.length === 1 ? { ...threshold, messages: answers.last, end: answers.end, branch } : 'unread';
+  return answers.areDifferent ? 'unread' : { ...threshold, messages: answers.last, end: answers.end, branch };
 }
 
 const speaksOfMembers = (label: string, noun: string): boolean =>

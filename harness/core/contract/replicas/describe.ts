@@ -2,6 +2,7 @@
 import { quoted } from '../patterns/names.ts';
 import type { Contract, Lifeline } from '../types.ts';
 import { placeName } from '../walk-term.ts';
+import { readThreshold, waitingClause } from './labels.ts';
 import { nounOf } from './member-names.ts';
 import type { AnswerCount, FanOut, UnreadText } from './types.ts';
 
@@ -16,7 +17,7 @@ export const operandPlace = (
 
 /** `"Vote yes" or "Vote no"`. */
 export const answersText = ({ messages, drawn }: Contract, count: AnswerCount): string =>
-  count.messages.map((message) => quoted(drawn[messages[message]?.drawn ?? -1]?.text ?? '')).join(' or ');
+  [...new Set(count.messages.map((message) => quoted(drawn[messages[message]?.drawn ?? -1]?.text ?? '')))].join(' or ');
 
 /** What to write so that a text is checked. `lifeline` is the one that the text is probably about. */
 export function unreadAdvice(
@@ -26,12 +27,15 @@ export function unreadAdvice(
 ): string {
   const noun = lifeline === undefined ? 'replica' : nounOf(lifeline);
   const subject = `${placeName(contract, at)} ${quoted(text)}`;
+  const amount = readThreshold(waitingClause(text) ?? text)?.needed === 'all' ? 'all' : 'a majority';
   switch (kind) {
     case 'fan-out':
       return `${subject} is not read as a fan-out, so no ${noun} is required to take part; write "for each ${noun}"`;
     case 'count':
-      return `the count in ${subject} is not checked; write "loop for each ${noun}, until a majority", or "alt a majority sent ANSWER" directly below that loop`;
+      return `the count in ${subject} is not checked; write "loop for each ${noun}, until ${amount}", or "alt ${amount} sent ANSWER" directly below that loop`;
+    case 'answer':
+      return `${subject} names none of the answers, so each of them counts; write "sent" and the text of one arrow, as in "until ${amount} sent ANSWER"`;
     case 'prose':
-      return `${subject} is not checked; to require a majority, put the arrows of ${lifeline?.label ?? 'the replicas'} in "loop for each ${noun}, until a majority"`;
+      return `${subject} is not checked; to require a majority, put the arrows of ${lifeline?.label ?? 'the replicas'} in "loop for each ${noun}, until a majority sent ANSWER"`;
   }
 }

@@ -117,3 +117,21 @@ test.each([
 ])('the branch "%s" tells %j apart by their arguments', (label, answers, reading) => {
   expect(readingOf('for each node', label, answers).slice(1)).toEqual([reading]);
 });
+
+test.each([
+  ['a majority sent VoteGranted', ['VoteGranted', 'VoteDenied'], ['majority, VoteGranted']],
+  ['a majority sent "PrepareOk"', ['PrepareOk', 'PrepareReject'], ['majority, PrepareOk']],
+  ['2 sent AcceptOk', ['AcceptOk', 'Nack'], ['2, AcceptOk']],
+  ['a majority sent Vote(isGranted)', ['Vote(isGranted)', 'Vote(isDenied)'], ['majority, Vote(isGranted)']],
+  ['a majority answered', ['Promise', 'Nack'], ['majority, Promise, Nack']],
+  ['a majority sent an answer', ['Promise', 'Nack'], ['majority, Promise, Nack']],
+  ['a majority accepts', ['Promise', 'Nack'], ['majority, Promise, Nack', 'unread answer']],
+  ['a majority sent Promice', ['Promise', 'Nack'], ['majority, Promise, Nack', 'unread answer']],
+  ['a majority accepts', ['Stored'], ['majority, Stored']],
+])('"until %s" with the answers %j is read as %j', (clause, answers, reading) => {
+  expect(readingOf(`for each node, until ${clause}`, 'it suits', answers).slice(1)).toEqual(reading);
+});
+
+test('a branch may count an answer that is drawn twice with one text', () => {
+  expect(readingOf('for each node', 'all nodes answered', ['hits', 'hits']).slice(1)).toEqual(['all, hits, hits']);
+});

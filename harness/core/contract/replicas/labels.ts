@@ -1,7 +1,7 @@
 /** Reads the labels of fan-outs and of the branches that count their answers. docs/reference/replicas.md lists the phrases. */
 import { groupsOf } from '../../base/collections/index.ts';
 import { normalizeLabel } from '../patterns/loop-label.ts';
-import { singular, wordsOf } from './member-names.ts';
+import { singular, withSpacedWords, wordsOf } from './member-names.ts';
 import type { Threshold } from './types.ts';
 
 const EACH = /\b(?:each|every|all|foreach|per)(?: 1)?(?: of)?((?: [\p{L}\d_-]+){1,4})/gu;
@@ -42,9 +42,9 @@ export const mentionsMajority = (text: string): boolean => MAJORITY.test(withMaj
 
 const UNTIL = /\b(?:until|till|wait(?:s|ing)? for|await(?:s|ing)?|needs?|requires?)\b.*/u;
 
-/** The part of a fan-out's label that says how long to wait, if it has one. */
+/** The part of a fan-out's label that says how long to wait, if it has one. It keeps the words of `VoteGranted` apart. */
 export function waitingClause(label: string): string | undefined {
-  const text = normalizeLabel(label);
+  const text = normalizeLabel(withSpacedWords(label));
   return UNTIL.exec(text)?.[0] ?? (mentionsMajority(text) ? text : undefined);
 }
 
@@ -122,7 +122,7 @@ const extendsWords = (longer: readonly string[], words: readonly string[]): bool
 /** A label without the words of the arrows that it names, so that `all sent Vote no` has no negation. */
 export function withoutTexts(label: string, texts: readonly string[]): string {
   const own = new Set(texts.flatMap(rootsOf));
-  const text = normalizeLabel(label);
+  const text = normalizeLabel(withSpacedWords(label));
   const start = text.search(/\b(?:majority|quorum|all|every|each|any|some|first|\d+)\b/u) + 1;
   const rest = text
     .slice(start)
@@ -143,5 +143,11 @@ export const isNegated = (label: string): boolean =>
 /** Whether a label speaks of answers without naming an arrow, as `all acknowledged` does. */
 export const mentionsAnswers = (label: string): boolean =>
   /\b(?:sent\b|said\b|return|ack|repl[yi]e?[sd]?\b|respon|answer|receiv|succe|confirm|vot|agree|accept)/u.test(
+    normalizeLabel(label),
+  );
+
+/** Whether a label asks for one kind of answer, as `a majority agrees` does and `a majority answers` does not. */
+export const choosesAnswer = (label: string): boolean =>
+  /\b(?:sent|said|returned|voted) (?!an? )\S|\b(?:ack|succe|confirm|agree|accept|approv|grant|promis|yes\b|ok\b)/u.test(
     normalizeLabel(label),
   );

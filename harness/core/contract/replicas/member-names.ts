@@ -40,11 +40,12 @@ export function namePatternTest(pattern: string): (name: string) => boolean {
 export const singular = (word: string): string =>
   word.replace(/(?<=..)ies$/u, 'y').replace(/(?<=ss|x|sh)es$|(?<=..[^sui])s$/u, '');
 
+/** `Vote Yes` for `VoteYes`. */
+export const withSpacedWords = (text: string): string => text.replace(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ');
+
 /** The words of a name or label in lower case. `VoteYes` and `vote_yes` have two. */
 export const wordsOf = (text: string): string[] =>
-  onOneLine(text)
-    .replace(/\(s\)|\\n/gu, (mark) => (mark === '(s)' ? 's' : ' '))
-    .replace(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ')
+  withSpacedWords(onOneLine(text).replace(/\(s\)|\\n/gu, (mark) => (mark === '(s)' ? 's' : ' ')))
     .toLowerCase()
     .match(/[\p{L}\p{N}]+/gu) ?? [];
 

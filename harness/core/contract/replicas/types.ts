@@ -42,9 +42,12 @@ export interface AnswerCount extends Threshold {
   readonly branch?: { readonly fragment: number; readonly operand: number };
 }
 
-/** A text that seems to be about replicas, and is not checked. `prose` is a note or the label of an arrow. */
+/**
+ * A text that seems to be about replicas, and is not checked. `prose` is a note or the label of an arrow. With `answer`,
+ * the amount was read, but not which answer counts.
+ */
 export interface UnreadText {
-  readonly kind: 'fan-out' | 'count' | 'prose';
+  readonly kind: 'fan-out' | 'count' | 'answer' | 'prose';
   readonly text: string;
   readonly line: number;
   readonly file?: string;

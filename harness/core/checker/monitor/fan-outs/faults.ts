@@ -6,8 +6,9 @@ import { messageOf, sendOf } from '../../algebra/occurrence.ts';
 import { tooManyIterationsText } from '../../violations/loop-hints.ts';
 import { describeViolation, guardText, overtakingText, wrongCallText } from '../../violations/messages.ts';
 import { wrongValueText } from '../iterations/wrong-values.ts';
-import { scopeOf } from '../members/layout.ts';
-import { otherMember } from '../members/one-of-many.ts';
+import { NO_CAST } from '../members/nodes.ts';
+import { messageAt, scopeOf } from '../members/layout.ts';
+import { checkOneOfMany, otherMember } from '../members/one-of-many.ts';
 import { absenceText, forMembers, listMembers, nameMessage, violationOf } from '../members/texts.ts';
 import { arrowOf, arrowsOf } from '../message-lookup.ts';
 import { belongsTo, explainByNearMatch } from '../near-match.ts';
@@ -35,8 +36,11 @@ export function describeFault(context: InstanceContext, run: PlacedRun, { step, 
   );
   if (step === undefined) return describer.unfinished(merged);
   const culprit = culpritOf(run, step);
-  const [first] = merged;
-  return [first === undefined ? describer.surplus(culprit) : describer.misplaced(culprit, first)];
+  const late = merged.every(({ kind }) => kind === 'pending')
+    ? merged.filter((one) => describer.isMerelyLate(one, culprit))
+    : [];
+  const [first] = [...late, ...merged];
+  return [first === undefined ? describer.unplaced(culprit) : describer.misplaced(culprit, first)];
 }
 
 function mergeMembers(alike: readonly [Obstacle, ...Obstacle[]]): Obstacle {
@@ -82,14 +86,26 @@ class Describer {
     });
   }
 
-  /** The step has no place, whatever the order. */
-  surplus(culprit: Culprit): Violation {
-    const count = this.#run.events.filter(
+  /** The step has no place, whatever the order. An arrow outside the fan-outs may have gone to a second member. */
+  unplaced(culprit: Culprit): Violation {
+    const earlier = this.#earlierLike(culprit).map((one) => ({ ...one, message: culprit.message }));
+    const isBroadcast = culprit.members.length === 0 && earlier.length > 0;
+    const [broadcast] = isBroadcast ? checkOneOfMany(this.#contract, [...earlier, { ...culprit, cast: NO_CAST }]) : [];
+    return broadcast ?? this.#surplus(culprit);
+  }
+
+  /** The other events of the run with the same message and members. */
+  #earlierLike(culprit: Culprit): PlacedRun['events'] {
+    return this.#run.events.filter(
       ({ event, message, cast }) =>
         event !== culprit.event &&
         message === culprit.message &&
         culprit.members.every((one) => [...cast.values()].includes(one)),
-    ).length;
+    );
+  }
+
+  #surplus(culprit: Culprit): Violation {
+    const count = this.#earlierLike(culprit).length;
     const text = tooManyIterationsText(this.#contract, arrowOf(this.#context.machine, culprit.message), count) ?? '';
     const violation = violationOf(this.#contract, count > 0 ? 'repeated' : 'unexpected', culprit, { text });
     return forMembers(this.#withText(violation), culprit.members);
@@ -103,14 +119,11 @@ class Describer {
       case 'pending':
         return this.#comesLater(obstacle, culprit)
           ? this.#early(culprit, obstacle, 'which must come first')
-          : this.#missing(obstacle, culprit);
+          : (this.#secondReply(culprit, obstacle) ?? this.#missing(obstacle, culprit));
       case 'turn':
         return this.#early(culprit, obstacle, 'but the members take turns');
-      case 'lost': {
-        const after = messageOf(obstacle.occurrence);
-        const text = `${listMembers(members)} ${culprit.isReceipt ? 'got' : 'sent'} ${name}, but never got ${nameMessage(contract, after)}`;
-        return violationOf(contract, 'out-of-order', { ...culprit, after }, { members, text });
-      }
+      case 'lost':
+        return this.#afterLoss(culprit, messageOf(obstacle.occurrence));
       case 'overtaken':
         return this.#early(
           culpritOf(this.#run, obstacle.by.step),
@@ -132,6 +145,47 @@ class Describer {
           text: `${name} happened for ${listMembers(members)}, although a break had ended the loop`,
         });
     }
+  }
+
+  /** A member, or the hub, went on without a message that was lost. */
+  #afterLoss(culprit: Culprit, lost: number): Violation {
+    const contract = this.#contract;
+    const { members, isReceipt, event } = culprit;
+    const fact = `${isReceipt ? 'got' : 'sent'} ${nameMessage(contract, culprit.message)}, but never got ${nameMessage(contract, lost)}`;
+    const violation = (text: string): Violation =>
+      violationOf(contract, 'out-of-order', { ...culprit, after: lost }, { members, text });
+    const isMember = scopeOf(contract, lost).some(({ lifeline }) => lifeline === messageAt(contract, lost).to);
+    if (isMember) return violation(`${listMembers(members)} ${fact}`);
+    return forMembers(violation(`${event.sourced.event[isReceipt ? 'to' : 'from']} ${fact}`), members);
+  }
+
+  /** A reply that equals an earlier one is more likely doubled than the answer to a call that never happened. */
+  #secondReply(culprit: Culprit, { occurrence }: Awaited): Violation | undefined {
+    if (messageAt(this.#contract, culprit.message).replyOf !== messageOf(occurrence)) return undefined;
+    const { from, to, label } = culprit.event.sourced.event;
+    const first = this.#run.events.find(
+      ({
+        event: {
+          index,
+          sourced: { event },
+        },
+      }) => index < culprit.event.index && event.from === from && event.to === to && event.label === label,
+    );
+    if (first?.message === undefined) return undefined;
+    const { message } = first;
+    const text = `${from} sent ${nameMessage(this.#contract, message)} again, without another call`;
+    const members = [...first.cast.values()].slice(-1);
+    return violationOf(
+      this.#contract,
+      'repeated',
+      { ...culprit, message },
+      { text, ...(members.length > 0 && { members }) },
+    );
+  }
+
+  /** Of the branches that a step waits for, the one that did happen explains it best. */
+  isMerelyLate(obstacle: Obstacle, culprit: Culprit): boolean {
+    return obstacle.kind === 'pending' && this.#comesLater(obstacle, culprit);
   }
 
   /** In a trace that goes on, it still may. */
@@ -202,7 +256,7 @@ class Describer {
         const call = this.#context.facts.eventAt?.(Number(later.text));
         const text = wrongCallText(contract, culprit.message, { why: 'other-run', call });
         return culprit.message === subject
-          ? this.surplus(culprit)
+          ? this.#surplus(culprit)
           : forMembers(violationOf(contract, 'unexpected', culprit, { text }), culprit.members);
       }
       case 'placeholder': {

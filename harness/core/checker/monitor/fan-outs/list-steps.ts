@@ -69,7 +69,8 @@ function absentReceipt(
   { matchedEvent }: Letter,
   message: number,
 ): Candidate['receipt'] {
-  const { to } = messageAt(contract, message);
+  if (matchedEvent.sourced.event.kind !== 'lost') return 'unobserved';
+  const { to, isLossUndrawn = false } = messageAt(contract, message);
   const isRequest = scopeOf(contract, message).some((fanOut) => isCounted(fanOut) && fanOut.lifeline === to);
-  return isRequest && matchedEvent.sourced.event.kind === 'lost' ? 'lost' : 'unobserved';
+  return isRequest || isLossUndrawn ? 'lost' : 'unobserved';
 }

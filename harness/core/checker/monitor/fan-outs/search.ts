@@ -14,7 +14,7 @@ export interface Found {
   readonly reading: Reading;
   /** The first of each run. */
   readonly faults: ReadonlyMap<number, Fault>;
-  /** How often the reading had to be forced. It is infinite if the search reached its limit before the last step. */
+  /** For how many arrows of its runs the reading had to be forced. It is infinite if the search reached its limit before the last step. */
   readonly objectionCount: number;
   /** What is still to come, if the trace goes on. */
   readonly pending: readonly Objection[];
@@ -47,7 +47,8 @@ class Search {
   readonly #options: SearchOptions;
   readonly #faults = new Map<number, Fault>();
   #retriesLeft: number;
-  #objectionCount = 0;
+  /** An arrow that is early for ten members is one objection. */
+  readonly #objections = new Set<string>();
 
   constructor(placer: Placer, steps: readonly Step[], options: SearchOptions) {
     this.#placer = placer;
@@ -67,7 +68,7 @@ class Search {
     }
     const pending = mergedByRun(this.#placer.forced().owed(reading));
     if (this.#options.isComplete) this.#report(pending);
-    return { reading, faults: this.#faults, objectionCount: this.#objectionCount, pending };
+    return { reading, faults: this.#faults, objectionCount: this.#objections.size, pending };
   }
 
   /** A reading that fits, or else the likeliest of those that get furthest. */
@@ -131,7 +132,7 @@ class Search {
   }
 
   #report(objections: readonly Objection[]): void {
-    this.#objectionCount += objections.length;
+    for (const { run, step } of objections) this.#objections.add(`${run} ${step?.messages.join()}`);
     const isCertain = !this.#isCut;
     for (const objection of objections)
       if (!this.#faults.has(objection.run)) this.#faults.set(objection.run, { ...objection, isCertain });

@@ -26,7 +26,7 @@ export interface Candidate extends Pick<EventAs, 'message' | 'cast' | 'values' |
   readonly lifeline: number | null;
   /** The member at this end. `ends` are those of its lifeline that another member's would not be ordered with. */
   readonly node: { readonly lifeline: number; readonly name: string; readonly ends: Mask } | undefined;
-  /** `lost` is a request of a counted fan-out, which its member then cannot act on. */
+  /** `lost` is a message of a counted fan-out, which its receiver then cannot act on. */
   readonly receipt: 'recorded' | 'unobserved' | 'lost';
   /** The ends as which a gate counts it. */
   readonly countsAs: Mask;
