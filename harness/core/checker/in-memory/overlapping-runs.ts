@@ -5,7 +5,7 @@
 import { groupBy } from '../../base/collections/index.ts';
 import { foldName, type Contract } from '../../contract/index.ts';
 import { hasOneDomain, type SourcedEvent, type TraceEvent } from '../../trace/index.ts';
-import { decide, type InstanceVerdict, type ViolationKind } from '../../verdict/index.ts';
+import { decide, withFinding, type Finding, type InstanceVerdict, type ViolationKind } from '../../verdict/index.ts';
 import { withinLimits } from '../automaton/compile.ts';
 import { cachedMachine } from '../automaton/machine-cache.ts';
 import { splitRuns, SPLITS_MAX, type SplitStep } from '../correlation/split-runs.ts';
@@ -34,8 +34,20 @@ const FIELDS_TRIED_MAX = 8;
 
 /** Returns the instances, with the violations that overlapping runs can explain made inconclusive. */
 export function allowForOverlap(found: Findings, check: RunCheck): readonly InstanceVerdict[] {
+  if (hasFanOuts(found.contract)) return withFieldAdvice(found, check);
   if (!found.instances.some(dependsOnSplit) || !isUncorrelated(found)) return found.instances;
   return partsByKey(found).flatMap((part) => splitInstances(part, check));
+}
+
+/** With fan-outs, the monitor has tried overlapping runs itself. It does not know which field would separate them. */
+function withFieldAdvice(found: Findings, check: RunCheck): readonly InstanceVerdict[] {
+  const { instances } = found;
+  const isAmbiguous = ({ finding }: InstanceVerdict): boolean => finding?.kind === 'ambiguous';
+  if (instances.length < 2 || !instances.some(isAmbiguous) || !isUncorrelated(found)) return instances;
+  const trial = bestField(found, check, instances.length);
+  if (trial === undefined) return instances;
+  const finding: Finding = { kind: 'ambiguous', text: `${REASONS.fits}; ${adviceOf(trial)}` };
+  return instances.map((one) => (isAmbiguous(one) ? withFinding(one, finding) : one));
 }
 
 /** If every event has its key, runs can be confused only with runs of the same key. */
@@ -61,29 +73,35 @@ function hasLooseReply({ inside, trace }: Findings): boolean {
 
 function splitInstances(found: Findings, check: RunCheck): readonly InstanceVerdict[] {
   const { contract, instances, trace } = found;
-  // With fan-outs, the monitor has tried overlapping runs itself.
-  if (!instances.some(dependsOnSplit) || hasFanOuts(contract)) return instances;
+  if (!instances.some(dependsOnSplit)) return instances;
   const groups = linkedGroups(trace.events);
   const split = withinLimits(() => splitRuns(cachedMachine(contract, 'split'), stepsOf(found, groups), trace.ended));
   if (split === undefined || split instanceof LimitExceeded) return instances;
-  const checkBy = (runOf: (event: TraceEvent, index: number) => unknown): readonly InstanceVerdict[] =>
-    [...groupBy([...trace.events.entries()], ([index, { event }]) => runOf(event, index))]
-      .filter(([run]) => run !== undefined)
-      .flatMap(([, entries]) => check(withDrawnKinds(contract, { events: entries.map(([, one]) => one) }).events));
   const runCount = new Set(split.runs.values()).size;
-  const trials = separatingFields(found, runCount).map((name) => ({
-    name,
-    verdicts: checkBy((event) => fieldsOf(event)[name]),
-  }));
-  const [trial] = trials
-    .filter(({ verdicts }) => areRuns(verdicts, runCount))
-    .sort((a, b) => violationCount(a.verdicts) - violationCount(b.verdicts));
+  const trial = bestField(found, check, runCount);
   const { result } = split;
   if (result !== 'fails') return instances.map((one) => undecided(one, `${REASONS[result]}; ${adviceOf(trial)}`));
   // The violation is certain. Separate runs usually show it better than "the first message was repeated".
-  const separate = trial?.verdicts ?? checkBy((_, index) => split.runs.get(groups[index] ?? index));
+  const separate = trial?.verdicts ?? checkBy(found, check, (_, index) => split.runs.get(groups[index] ?? index));
   return areRuns(separate, runCount) && isClearer(separate, instances) ? numbered(separate) : instances;
 }
+
+/** Checks the events of each run on their own. */
+const checkBy = (
+  { contract, trace }: Findings,
+  check: RunCheck,
+  runOf: (event: TraceEvent, index: number) => unknown,
+): readonly InstanceVerdict[] =>
+  [...groupBy([...trace.events.entries()], ([index, { event }]) => runOf(event, index))]
+    .filter(([run]) => run !== undefined)
+    .flatMap(([, entries]) => check(withDrawnKinds(contract, { events: entries.map(([, one]) => one) }).events));
+
+/** Of the fields that separate the events into this many runs, the one with the fewest violations. */
+const bestField = (found: Findings, check: RunCheck, runCount: number): FieldTrial | undefined =>
+  separatingFields(found, runCount)
+    .map((name) => ({ name, verdicts: checkBy(found, check, (event) => fieldsOf(event)[name]) }))
+    .filter(({ verdicts }) => areRuns(verdicts, runCount))
+    .sort((a, b) => violationCount(a.verdicts) - violationCount(b.verdicts))[0];
 
 /** The runs of each key count from 1. */
 const numbered = (verdicts: readonly InstanceVerdict[]): readonly InstanceVerdict[] =>
