@@ -109,6 +109,12 @@ test.each([
     SAVE,
     '>AB ping, <AB ping, >AB save, >BA OK, <AB save, <BA OK, >BA OK, <BA OK, >AC done, <AC done',
   ],
+  [
+    'inconclusive',
+    "a heartbeat's OK before another answer, and again before the same one",
+    'A->>B: save; alt; B-->>A: OK; A-)C: log; else; B-->>A: busy; end; A-)C: done',
+    'AB save, AB ping, BA OK, BA busy, AC done, AB ping, AB save, BA OK, BA OK, AC log, AC done',
+  ],
   ['violates', 'an OK that crosses the only call', SAVE, '>AB save, >BA OK, <AB save, <BA OK, >AC done, <AC done'],
   [
     'conforms',

@@ -13,7 +13,12 @@ import { OVERLAPPING_CALLS_MAX } from '../matching/open-calls.ts';
 import { callsWithReplyArrow } from '../matching/reply-limits.ts';
 import type { Findings } from '../summary/findings.ts';
 import { ASSIGNMENT_DEPENDENT_KINDS, downgradeToInconclusive } from '../violations/downgrade.ts';
-import { CONTESTED_REASON as REASON, contestedStretches, stretchesAtFault } from '../matching/contested-stretches.ts';
+import {
+  CONTESTED_REASON as REASON,
+  contestedStretches,
+  stretchesAtFault,
+  type Stretch,
+} from '../matching/contested-stretches.ts';
 
 /** An event with its index in the trace. */
 interface Indexed {
@@ -46,19 +51,22 @@ export function settleContestedReplies<F extends Findings>(first: F, check: (eve
     latest = check(withSwaps(latest, swaps));
     if (violationCount(latest) < violationCount(best)) best = areAlike ? latest : confirmedBy(best, latest);
   }
-  return best.instances.some(violates) ? allowForUntried(allowForSilentCalls(best), latest) : best;
+  return best.instances.some(violates) ? allowForUntried(allowForSilentCalls(best), latest, tried) : best;
 }
 
 /** The rounds try both pairings of two equal replies. If the fault only moves among more, another pairing may fit. */
-function allowForUntried<F extends Findings>(best: F, latest: F): F {
+function allowForUntried<F extends Findings>(best: F, latest: F, tried: ReadonlySet<number>): F {
   if (best.trace.events.every(({ event }) => event.kind !== 'reply' || event.replyTo !== undefined)) return best;
   const stretches = contestedStretches(best.contract, best.trace.events, best.inside);
+  const swapped = [...tried].flatMap((index) => best.trace.events[index]?.event.seq ?? []);
+  const wasSwapped = ({ start, end, spareText }: Stretch): boolean =>
+    spareText === undefined && swapped.some((seq) => start <= seq && seq <= end);
   const moved = new Map(latest.instances.map((one) => [nameOf(one), stretchesAtFault(one, stretches)]));
   const instances = best.instances.map((one) => {
     const first = stretchesAtFault(one, stretches);
     const last = moved.get(nameOf(one)) ?? first;
     const replyCount = [...new Set([...first, ...last])].reduce((sum, stretch) => sum + stretch.replyCount, 0);
-    const isUntried = first.length > 0 && last.length > 0 && (replyCount > 2 || latest.trace === best.trace);
+    const isUntried = first.length > 0 && last.length > 0 && (replyCount > 2 || !first.every(wasSwapped));
     return isUntried ? downgradeToInconclusive(one, REASON, KINDS) : one;
   });
   return { ...best, instances };

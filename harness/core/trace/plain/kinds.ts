@@ -149,13 +149,17 @@ export function decideKinds(conversation: Conversation): InferredKinds {
 
 /** The calls that get a reply with its drawn text. In `print`, `pong`, `printed`, the `pong` is no other answer in prose. */
 function callsWithNamedReply(conversation: Conversation): Uint8Array {
-  const decider = new KindDecider(conversation);
+  const decider = new KindDecider({ ...conversation, cluesAt: (at) => asIfArrived(conversation.cluesAt(at)) });
   for (let at = 0; at < conversation.size; at++) {
     const { calls, repliesTo } = conversation.cluesAt(at).drawn;
     if (calls.length + repliesTo.length > 0) decider.add(at);
   }
   return decider.answered;
 }
+
+/** A lost reply still shows what the callee answered. */
+const asIfArrived = (clues: Clues): Clues =>
+  clues.kind === 'lost' && clues.drawn.repliesTo.length > 0 ? { ...clues, kind: 'reply' } : clues;
 
 class KindDecider implements InferredKinds {
   readonly kinds: EventKind[] = [];
