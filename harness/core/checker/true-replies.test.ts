@@ -115,6 +115,18 @@ test.each([
     'A->>B: save; alt; B-->>A: OK; A-)C: log; else; B-->>A: busy; end; A-)C: done',
     'AB save, AB ping, BA OK, BA busy, AC done, AB ping, AB save, BA OK, BA OK, AC log, AC done',
   ],
+  [
+    'conforms',
+    "a heartbeat's OK while a call with another reply is open",
+    'A->>B: save; B-->>A: OK; A->>B: vote; opt; B-->>A: yes; end',
+    'AB save, BA OK, AB ping, AB vote, BA OK',
+  ],
+  [
+    'violates',
+    'a second OK without a heartbeat',
+    'A->>B: save; B-->>A: OK; A-)C: done',
+    'AB save, BA OK, BA OK, AC done',
+  ],
   ['violates', 'an OK that crosses the only call', SAVE, '>AB save, >BA OK, <AB save, <BA OK, >AC done, <AC done'],
   [
     'conforms',

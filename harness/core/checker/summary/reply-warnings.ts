@@ -2,7 +2,7 @@
 import { GRPC_ERRORS, placeName, type Contract } from '../../contract/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { unique } from '../automaton/step.ts';
-import { countWhile, getOrCompute, groupBy, groupsOf } from '../../base/collections/index.ts';
+import { countWhile, getOrCompute, groupBy } from '../../base/collections/index.ts';
 import { callsByInstance } from '../matching/call-pairs.ts';
 import {
   anyStatusReplies,
@@ -141,10 +141,8 @@ const routeOf = ({ from, to }: TraceEvent): string => `${from}\n${to}`;
 /** The routes on which an undrawn text is usually a reply, but once answered no call. */
 function orphanedAnswers(unmatched: Findings['unmatched']): ReadonlySet<string> {
   const inferred = unmatched.map(({ event }) => event).filter(({ isKindInferred }) => isKindInferred);
-  const mixed = groupsOf(inferred, (event) => `${routeOf(event)}\n${event.label}`).filter(
-    (alike) => alike.some(({ kind }) => kind === 'reply') && alike.some(({ kind }) => kind !== 'reply'),
-  );
-  return new Set(mixed.map(([event]) => routeOf(event)));
+  const answers = new Set(inferred.filter(({ kind }) => kind === 'reply').map(({ label }) => label));
+  return new Set(inferred.filter(({ kind, label }) => kind !== 'reply' && answers.has(label)).map(routeOf));
 }
 
 /** Replies that count as an arrow whose text no event has. That text may be prose, or every reply may be wrong. */

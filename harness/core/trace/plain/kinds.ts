@@ -213,7 +213,7 @@ class KindDecider implements InferredKinds {
     return true;
   }
 
-  /** The latest open call of the event's run that fits its text. A reply that fits none gets the latest that has arrived. */
+  /** The latest open call of the event's run that fits its text. A drawn reply that fits none gets the likeliest other. */
   #callOf(at: number, clues: Clues, latest: number): number {
     let fallback = NONE;
     let own = 0;
@@ -221,22 +221,28 @@ class KindDecider implements InferredKinds {
     for (let seen = 0; call !== NONE && seen < CALLS_MAX; call = this.#earlier[call] ?? NONE, seen++) {
       if (!this.#events.agree(call, at)) continue;
       if (this.#fits(at, clues, call)) return this.#link(at, call, latest);
-      if (own === 0 || this.#events.crosses(at, fallback)) fallback = call;
+      if (own === 0 || this.#doubtsAbout(at, call) < this.#doubtsAbout(at, fallback)) fallback = call;
       if (++own === OWN_CALLS_MAX) break;
     }
     return clues.drawn.repliesTo.length > 0 ? fallback : NONE;
   }
 
+  /** A call is unlikely to get another call's reply if it has not arrived, or if it has a drawn reply of its own. */
+  #doubtsAbout(reply: number, call: number): number {
+    return Number(this.#events.crosses(reply, call)) + Number(this.#events.cluesAt(call).drawn.calls.length > 0);
+  }
+
   #fits(at: number, { drawn: { repliesTo }, kind, hasStatus }: Clues, call: number): boolean {
     const { calls, awaitsText } = this.#events.cluesAt(call).drawn;
     if (repliesTo.length > 0) return calls.some((one) => repliesTo.includes(one));
-    if (hasStatus || kind === 'reply' || calls.length === 0) return true;
-    return !awaitsText && this.#mayGetProse(call, at);
+    if (hasStatus || kind === 'reply') return true;
+    if (awaitsText || this.#events.crosses(at, call)) return false;
+    return calls.length === 0 || !this.#getsNamedReply(call);
   }
 
-  #mayGetProse(call: number, reply: number): boolean {
+  #getsNamedReply(call: number): boolean {
     this.#withNamedReply ??= callsWithNamedReply(this.#events);
-    return this.#withNamedReply[call] === 0 && !this.#events.crosses(reply, call);
+    return this.#withNamedReply[call] === 1;
   }
 
   /** The checker pairs a reply with the latest call, so only other pairs need a link. */
