@@ -127,6 +127,12 @@ test.each([
     'A->>B: save; B-->>A: OK; A-)C: done',
     'AB save, BA OK, BA OK, AC done',
   ],
+  [
+    'violates',
+    'a real fault after an OK that belongs to a heartbeat',
+    'A->>B: save; B-)C: write; B-->>A: OK; A-)C: one; A-)C: two',
+    'AB ping, AB save, BA OK, BC write, BA OK, AC two, AC one',
+  ],
   ['violates', 'an OK that crosses the only call', SAVE, '>AB save, >BA OK, <AB save, <BA OK, >AC done, <AC done'],
   [
     'conforms',

@@ -49,7 +49,7 @@ export function settleContestedReplies<F extends Findings>(first: F, check: (eve
     if (swaps.length === 0) break;
     areAlike &&= swaps.every(([one, other]) => contentOf(one.reply.event) === contentOf(other.reply.event));
     latest = check(withSwaps(latest, swaps));
-    if (violationCount(latest) < violationCount(best)) best = areAlike ? latest : confirmedBy(best, latest);
+    if (isCloser(latest, best)) best = areAlike ? latest : confirmedBy(best, latest);
   }
   return best.instances.some(violates) ? allowForUntried(allowForSilentCalls(best), latest, tried) : best;
 }
@@ -71,6 +71,16 @@ function allowForUntried<F extends Findings>(best: F, latest: F, tried: Readonly
   });
   return { ...best, instances };
 }
+
+/** A run may have two faults. If a swap removes the first, the second is the one to explain. */
+function isCloser(one: Findings, other: Findings): boolean {
+  const difference = violationCount(other) - violationCount(one);
+  return difference === 0 ? firstFaultOf(one) > firstFaultOf(other) : difference > 0;
+}
+
+/** A fault without an event is at the end of its run. */
+const firstFaultOf = ({ instances }: Findings): number =>
+  instances.find(violates)?.violations[0]?.event?.seq ?? Infinity;
 
 const contentOf = (event: TraceEvent): string => `${statusOf(event)} ${event.label}`;
 const violationCount = ({ instances }: Findings): number => instances.filter(violates).length;

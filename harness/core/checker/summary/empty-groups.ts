@@ -70,7 +70,8 @@ function passesThrough(contract: Contract, fanOut: FanOut): RunTest {
 
 /** Whether a run that reaches a node goes into this child. Of an `alt`, it does if the other branches need arrows that it lacks. */
 function mustTake(contract: Contract, { node, child }: PathStep, run: InstanceVerdict): boolean {
-  if (node.kind !== 'alt') return node.kind === 'seq' || node.kind === 'par';
+  if (node.kind === 'loop') return node.min > 0;
+  if (node.kind !== 'alt') return ['seq', 'par', 'critical', 'guarded'].includes(node.kind);
   const isLacking = (branch: Node): boolean =>
     needsArrows(contract, branch) && !takesAny(contract, messagesIn(branch))(run);
   return !node.optional && node.operands.every((branch, at) => at === child || isLacking(branch));
