@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@jest/globals';
-import { check, compileContract, readDocument, readTraceText } from '../../harness/index.ts';
-import { CONTRACTS } from './verdicts.ts';
+import { check, readTraceText } from '../../harness/index.ts';
+import { CONTRACTS, UNBOUND, UNBOUND_REPLICA_SET } from './verdicts.ts';
 
 function outcomesOf(plane: string, name: string, contracts = CONTRACTS): string[] {
   const text = gunzipSync(readFileSync(`tests/own-words/planes/${plane}/traces/${name}.json.gz`)).toString();
@@ -29,10 +29,10 @@ test.each([
 });
 
 test('without a binding, the scheduler hears of the new pod, although a deletion is drawn above', () => {
-  const file = 'tests/spec-copies/k8s-diagram-collection/diagrams.md';
-  const contracts = [
-    compileContract(readDocument(readFileSync(file, 'utf8'), file).value[0]!, [], { vocabulary: true }).value,
-  ];
-  expect(outcomesOf('python', 'good-all', contracts)).toEqual(['conforms']);
-  expect(outcomesOf('go', 'bad-never-started', contracts)).toEqual(['violates']);
+  expect(outcomesOf('python', 'good-all', [UNBOUND_REPLICA_SET])).toEqual(['conforms']);
+  expect(outcomesOf('go', 'bad-never-started', [UNBOUND_REPLICA_SET])).toEqual(['violates']);
+});
+
+test('without a binding, a later scaling does not excuse a status that came before the start', () => {
+  expect(outcomesOf('python', 'bad-status-before-run', UNBOUND)).toEqual(['violates', 'violates']);
 });

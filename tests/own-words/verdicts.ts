@@ -18,6 +18,14 @@ export const CONTRACTS = ['create-pod/diagram.txt', 'k8s-diagram-collection/diag
   return readDocument(readFileSync(file, 'utf8'), file).value.map((one) => compileContract(one, bindings).value);
 });
 
+const COLLECTION = 'tests/spec-copies/k8s-diagram-collection/diagrams.md';
+
+/** Of the ReplicaSet and the Deployment, as they are read after an edit: by the vocabulary, without a binding. */
+export const UNBOUND = readDocument(readFileSync(COLLECTION, 'utf8'), COLLECTION).value.map(
+  (diagram) => compileContract(diagram, [], { vocabulary: true }).value,
+);
+export const UNBOUND_REPLICA_SET = UNBOUND[0]!;
+
 export function traceOf(events: readonly object[]): Trace {
   const { value, diagnostics } = readTraceText(events.map((event) => JSON.stringify(event)).join('\n'), 'trace');
   const error = diagnostics.find(({ severity }) => severity === 'error');

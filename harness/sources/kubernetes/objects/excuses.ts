@@ -1,14 +1,23 @@
 /** Says which arrows may be absent from a run, and why. */
+import { groupsOf } from '../../../core/base/collections/index.ts';
 import type { Contract, Flow, FlowStep } from '../../../core/contract/index.ts';
-import type { Excuse } from '../../../core/checker/monitor/source-run.ts';
+import type { Excuse, RunEvent } from '../../../core/checker/monitor/source-run.ts';
 import type { Episode } from './history.ts';
 import type { TriggeredRun } from './run-events.ts';
 import { originOf } from './run-objects.ts';
 
 /** By message. A reply, a write and a watch event may be absent together with their request. */
-export function excusesOf({ messages }: Contract, flow: Flow, run: TriggeredRun): ReadonlyMap<number, Excuse> {
+export function excusesOf(
+  contract: Contract,
+  flow: Flow,
+  run: TriggeredRun,
+  events: readonly RunEvent[],
+): ReadonlyMap<number, Excuse> {
+  const { messages } = contract;
+  const present = presentIn(contract, events);
   const excuses = new Map<number, Excuse>();
   for (const [message, step] of flow.steps.entries()) {
+    if (present.has(message)) continue;
     const reason = message === flow.start ? undefined : reasonFor(run, message, step);
     const unless = messages[message]?.replyOf ?? step.cause ?? -1;
     const inherited = excuses.get(unless);
@@ -16,6 +25,19 @@ export function excusesOf({ messages }: Contract, flow: Flow, run: TriggeredRun)
     else if (inherited !== undefined) excuses.set(message, { ...inherited, unless });
   }
   return excuses;
+}
+
+/**
+ * The messages that no iteration of a loop can lack, because none has more events. With an excuse, `status, start` would
+ * pass `loop start, status` as two iterations that each lack one arrow.
+ */
+function presentIn({ messages }: Contract, events: readonly RunEvent[]): ReadonlySet<number> {
+  const certain = events
+    .filter(({ doubt }) => doubt === undefined)
+    .map((event) => [...new Set(event.messages.map((one) => messages[one]?.entry?.of ?? one))]);
+  const mostEvents = Math.max(0, ...groupsOf(certain.flat(), (message) => message).map(({ length }) => length));
+  const unambiguous = groupsOf(certain.filter(({ length }) => length === 1).flat(), (message) => message);
+  return new Set(unambiguous.filter(({ length }) => length === mostEvents).flat());
 }
 
 function reasonFor(run: TriggeredRun, message: number, step: FlowStep): string | undefined {

@@ -39,7 +39,7 @@ export function findObjectRuns(flow: Flow, { contract, events, matched, isComple
       runs.push({
         key: keyOf(run),
         events: own,
-        excuses: excusesOf(contract, flow, run),
+        excuses: excusesOf(contract, flow, run, own),
         amounts: amountsOf(flow, run, eventsOf),
         insteadOf: (message) => insteadOf(contract, message, first.fact, { events, history }),
         isComplete,

@@ -49,6 +49,8 @@ export interface Fact {
   readonly isOnce: boolean;
   /** It asks to delete a pod that is already being deleted. A kubelet's last request does not count. */
   readonly isSecondDeletion: boolean;
+  /** Its pod has not been updated, deleted or ended so far, so only that pod's creation can have caused it. */
+  readonly isOfPodStart: boolean;
   /** Its sender has had a setback, so it may repeat what it did. */
   readonly mayBeRetry: boolean;
   readonly change: Change | undefined;
@@ -72,6 +74,8 @@ interface Family {
   episode: Episode;
   readonly specs: Map<string, Values>;
   readonly pods: Map<string, Pod>;
+  /** The pods that something has happened to since their creation, other than their start. */
+  readonly disturbedPods: Set<string | undefined>;
   runningCount: number;
   /** By pod and container name: the IDs of the containers that were created, in order. */
   readonly containers: Map<string, Attribute[]>;
@@ -122,6 +126,7 @@ function record(exchange: Exchange, families: Map<string, Family>): Fact | undef
     runningCount: 0,
     specs: new Map(),
     pods: new Map(),
+    disturbedPods: new Set(),
     containers: new Map(),
   }));
   if (!isFailed) noteAdoption(keys, families);
@@ -142,6 +147,7 @@ function record(exchange: Exchange, families: Map<string, Family>): Fact | undef
     isFailed,
     isOnce: ONCE.test(text),
     isSecondDeletion: pod?.state === 'stopping' && DELETION.test(text),
+    isOfPodStart: !family.disturbedPods.has(names.pod),
     mayBeRetry,
     change,
     revision,
@@ -313,11 +319,18 @@ function recordPod(exchange: Exchange, family: Family, isCrash: boolean): void {
   const before = pods.get(String(values.pod));
   const state = POD_STATES.find(([, fits]) => fits(exchange, before?.state))?.[0] ?? 'starting';
   addToEpisode(episode, exchange, before?.state);
+  noteDisturbance(family, exchange, state);
   if (state === 'ended') episode.endedPods.add(String(values.pod));
   if (state !== before?.state)
     pods.set(String(values.pod), { state, values: { ...before?.values, ...values }, since: episode });
   family.runningCount += Number(state === 'running') - Number(before?.state === 'running');
   episode.runningMax = Math.max(episode.runningMax, family.runningCount);
+}
+
+function noteDisturbance({ disturbedPods }: Family, { text, values }: Exchange, state: PodState): void {
+  // A name may be used again.
+  if (POD_CREATION.test(text)) disturbedPods.delete(String(values.pod));
+  else if (isFromOutside(text) || !['starting', 'running'].includes(state)) disturbedPods.add(String(values.pod));
 }
 
 function addToEpisode(episode: Episode, { text, values }: Exchange, before: PodState | undefined): void {

@@ -102,6 +102,23 @@ const isOfOwnContainer = ({ fact: { container } }: ObjectEvent, run: RunObjects)
 
 const isSingle = ({ fact, step }: Subject): boolean => fact.isOnce || step.statesPhase === true;
 
+/** Whether the event is the drawn step in the life of the run's pod, whichever changes overlap. */
+function isStepOfOwnPod(subject: Subject): boolean {
+  if (!isOfOwnPod(subject) || subject.step.isInput === true || endsNewPod(subject)) return false;
+  return (subject.isFirst && isSingle(subject)) || (subject.fact.isOfPodStart && drawsPodStart(subject));
+}
+
+/** The arrow is about old pods, and no request above it explains why the run's new pod is among them. */
+const endsNewPod = ({ fact, run, step }: Subject): boolean =>
+  step.objects === 'old' && step.input === undefined && fact.names.pod === run.objects.new.pod;
+
+/** A status report or a watch event may also be drawn for a deletion. The pod's nearest step above it shows which. */
+function drawsPodStart({ run, message }: Subject): boolean {
+  const above = [...run.events].flatMap(([other = message, events]) => (other < message ? events : []));
+  const steps = above.filter(({ fact }) => fact.isOnce && fact.names.pod === run.pod?.names.pod);
+  return steps.at(-1)?.fact.isOfPodStart === true;
+}
+
 const isWrite = ({ action }: FlowStep): boolean => action === 'persist' || action === 'remove';
 
 function isWriteOfOtherArrow({ fact: { revision }, step, run, flow }: Subject): boolean {
@@ -133,11 +150,7 @@ const DOUBTS: readonly (readonly [NonNullable<RunEvent['doubt']>, (subject: Subj
   // A forced deletion removes the pod with the request itself, for which the diagram draws another write.
   ['maybe-undrawn', isWriteOfOtherArrow],
   // Of overlapping changes, nothing records which one caused an event. But the life of one pod keeps its order.
-  [
-    'maybe-undrawn',
-    (one) =>
-      one.fact.episode.isMixed === true && !(one.isFirst && isOfOwnPod(one) && isSingle(one) && !one.step.isInput),
-  ],
+  ['maybe-undrawn', (one) => one.fact.episode.isMixed === true && !isStepOfOwnPod(one)],
   // An overlapping change has deleted the pod already, so its container may stop before this request.
   ['maybe-undrawn', ({ fact }) => fact.episode.isMixed === true && fact.isSecondDeletion],
   // A workload without pods reports its status too, but not the one that is drawn below "Pod is ready".

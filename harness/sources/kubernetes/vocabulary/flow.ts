@@ -40,7 +40,9 @@ export function withFlow(contract: Contract, meanings: readonly Meaning[], plans
     [byArrow[drawn] ?? []].flat().map((step) => ({ ...step, ...claims[drawn], input: messageOf(inputOf(drawn)) })),
   );
   const isOfOtherPod = ({ resource, objects }: FlowStep): boolean => resource === 'pods' && objects !== known;
-  const isOnePod = new Set(steps.filter(isOfOtherPod).map(({ objects }) => objects)).size < 2;
+  const isOnePod =
+    new Set(steps.filter(isOfOtherPod).map(({ objects }) => objects)).size < 2 ||
+    createsOrDeletes(byArrow, meanings, around);
   const ofOtherRuns = [...steps.entries()]
     .filter(([message, step]) => message === start?.index || step.isInput === true || isOfOtherPod(step))
     .map(([message]) => message);
@@ -66,6 +68,17 @@ export function withFlow(contract: Contract, meanings: readonly Meaning[], plans
 }
 
 type Around = (arrow: number) => readonly PlacedOperand[];
+
+/** Whether old pods are drawn only as the alternative to creating pods. Unlike in a rollout, no run then has both. */
+function createsOrDeletes(byArrow: readonly FlowStep[], meanings: readonly Meaning[], around: Around): boolean {
+  const placesOf = (isMeant: (step: FlowStep) => boolean): readonly (readonly PlacedOperand[])[] =>
+    meanings
+      .filter(({ arrow }) => [byArrow[arrow.index] ?? []].flat().some((one) => one.resource === 'pods' && isMeant(one)))
+      .map(({ arrow }) => around(arrow.drawn));
+  const creations = placesOf(({ action }) => action === 'create');
+  const ofOldPods = placesOf(({ objects, isStanding }) => objects === 'old' && isStanding !== true);
+  return creations.length > 0 && ofOldPods.every((old) => creations.every((one) => areAlternatives(old, one)));
+}
 
 /** Whether an arrow is in every branch that another arrow is in. A `rect` or a loop is no branch. */
 const isWithin = (own: readonly PlacedOperand[], other: readonly PlacedOperand[]): boolean =>
