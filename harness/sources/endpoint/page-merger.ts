@@ -14,6 +14,7 @@ import { splitFinding } from '../../core/trace/record-findings.ts';
 import type { TraceEvent } from '../../core/trace/types.ts';
 import type { JsonObject } from '../../core/trace/validate-record.ts';
 import { hashOf, PlainPages } from './plain-pages.ts';
+import { RepeatedEvents } from './repeated-events.ts';
 
 /** Merges possibly overlapping pages into one trace, one record per line. Native events are identified by domain and `seq`. */
 export class PageMerger {
@@ -28,6 +29,9 @@ export class PageMerger {
   #cursor: number | null = null;
   #hasConflict = false;
   readonly #plain = new PlainPages();
+  readonly #repeated = new RepeatedEvents();
+  /** While a shortened page is read: the texts of its events, and how many are left out after the first. */
+  #shortened: { readonly events: string[]; readonly skipped: number } | undefined;
   /** For each new plain event of the current page: whether it is one of our polls. Only the first few are kept. */
   #added: boolean[] = [];
   /** What the latest page said besides its events, and how many it had. */
@@ -100,6 +104,24 @@ export class PageMerger {
     );
   }
 
+  /** Like `startPage`, but reads the page only at its end, and skips what the previous response had too. */
+  startBufferedPage(): TextSink {
+    const splitter = this.startPage();
+    // A linked page continues the response, so its events are new whatever their text.
+    if (this.eventsOnPage > 0) return splitter;
+    const chunks: string[] = [];
+    const end = (): void => {
+      const page = this.#repeated.shorten(chunks.join(''));
+      const events: string[] = [];
+      this.#shortened = { events, skipped: page.skipped };
+      splitter.push(page.text);
+      splitter.end();
+      this.#shortened = undefined;
+      this.#repeated.remember(page, events);
+    };
+    return { push: (chunk) => void chunks.push(chunk), end };
+  }
+
   /** Ends a page. Returns its sign that there are events beyond those read so far, if it has one. */
   endPage(headers: JsonObject): string | undefined {
     const { fields, count } = this.#envelope;
@@ -130,10 +152,18 @@ export class PageMerger {
     }
     const line = lineOf(piece.record);
     this.eventsOnPage++;
-    if (!this.#plain.add(line)) return;
+    const isNew = this.#plain.add(line);
+    this.#noteEvent(piece.record);
+    if (!isNew) return;
     if (this.#added.length <= 2) this.#added.push(line.includes(`${this.#path}"`));
     this.events++;
     this.#addLine(line);
+  }
+
+  #noteEvent({ text }: TraceRecord): void {
+    if (this.#shortened?.events.push(text) !== 1) return;
+    this.eventsOnPage += this.#shortened.skipped;
+    this.#plain.skip(this.#shortened.skipped);
   }
 
   #addLine(line: string): void {
@@ -153,6 +183,7 @@ export class PageMerger {
       parsed.kind === 'event' ? this.#addEvent(parsed.event, parsed.hasSeq) : this.#addMarker(parsed.marker, line)
     )
       this.#addLine(line);
+    if (parsed.kind === 'event') this.#noteEvent(piece.record);
   }
 
   /** Returns whether the marker belongs in the output now. */

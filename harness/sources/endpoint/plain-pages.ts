@@ -42,6 +42,11 @@ export class PlainPages {
     return true;
   }
 
+  /** Passes over events that the previous response had at the same places. */
+  skip(count: number): void {
+    if (this.#place !== undefined) this.#place += count;
+  }
+
   /** A server may follow `after`, ignore it, or repeat the event that it names. */
   #firstPlace(line: string, fingerprint: number): number {
     this.#isContinued = this.#after !== null && this.#seqOf(line) > this.#after;

@@ -28,6 +28,8 @@ export class Poller {
   /** The sign of further events in the latest page, which no later request has explained. */
   #signOfMore: string | undefined;
   #takesAfter = true;
+  /** `catchUp` is called many times a second, and has no use for part of a page. */
+  #buffersPages = false;
   /** The most events that one response has had. */
   #pageSize = 0;
 
@@ -63,6 +65,7 @@ export class Poller {
   /** Reads the events that are there now, without waiting for more. Returns what may have hidden some. */
   async catchUp(): Promise<readonly Diagnostic[]> {
     this.#deadline = this.#clock.now() + (this.#options.pollMs ?? POLL_MS);
+    this.#buffersPages = true;
     const failure = await this.#readWaitingPages();
     const errors = this.#findings.all().filter(({ severity }) => severity === 'error');
     return failure === null ? errors : [toDiagnostic(this.#target.source, failure), ...errors];
@@ -173,7 +176,7 @@ export class Poller {
     const merger = this.#merger;
     const { bytesMax = BYTES_MAX } = this.#options;
     const activityBefore = merger.activity;
-    const splitter = merger.startPage();
+    const splitter = this.#buffersPages ? merger.startBufferedPage() : merger.startPage();
     const sink = async (text: string): Promise<boolean> => {
       splitter.push(text);
       await this.#keep(merger.drain());
