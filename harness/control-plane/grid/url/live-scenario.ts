@@ -19,35 +19,43 @@ const INVARIANTS: readonly string[] = ['bound-once', 'one-container'];
 const isPlayable = (step: Step): step is PlayableStep =>
   ['create', 'scale', 'rollout', 'delete', 'evict'].includes(step.do) && !('cpu' in step || 'unschedulable' in step);
 
+/** Whether the steps need nothing but requests. */
+export const canBePlayed = ({ steps }: Scenario): boolean =>
+  steps.every((step) => step.do === 'settle' || isPlayable(step));
+
+/** A scenario when the server has finished with a request. */
+interface Progress {
+  readonly done: readonly Step[];
+  readonly trace: Trace;
+  readonly stuck: string | null;
+  readonly objection: Finding | undefined;
+}
+
 export class LiveScenario {
   readonly name: string;
   trace: Trace = { events: [], begun: true, ended: true };
-  readonly #scenario: Scenario;
   /** The diagrams that may be about its object. */
   readonly #contracts: readonly Contract[];
   readonly #pending: PlayableStep[];
   readonly #done: Step[] = [];
   #refusal: Refusal | undefined;
-  #objection: Finding | undefined;
-  #stuck: string | null = null;
+  /** One for each request that is done. */
+  readonly #history: Progress[] = [];
 
   /** `name` replaces that of the scenario's object. */
   constructor(scenario: Scenario, name: string, contracts: readonly Contract[]) {
-    const steps = scenario.steps.map((step) => ('name' in step ? { ...step, name } : step));
     this.name = name;
-    this.#scenario = { ...scenario, steps };
-    this.#pending = steps.filter(isPlayable);
+    this.#pending = this.#renamed(scenario).steps.filter(isPlayable);
     this.#contracts = contracts.filter((contract) =>
       drawnKinds(contract).some((kind) => kind === this.#pending[0]?.kind),
     );
-    if (!steps.every((step) => step.do === 'settle' || isPlayable(step)))
-      this.#refusal = { lack: 'the grid can cause it only in a simulation' };
+    if (!canBePlayed(scenario)) this.#refusal = { lack: 'the grid can cause it only in a simulation' };
   }
 
   /** Sends the next request. Returns whether there was one, and the server has accepted it. */
   async advance(client: Client): Promise<boolean> {
     const step = this.#pending.shift();
-    if (step === undefined || (this.#refusal ?? this.#objection) !== undefined) return false;
+    if (step === undefined || (this.#refusal ?? this.#history.at(-1)?.objection) !== undefined) return false;
     this.#refusal = await this.#perform(step, client);
     if (this.#refusal === undefined) this.#done.push(step);
     return this.#refusal === undefined;
@@ -76,25 +84,34 @@ export class LiveScenario {
 
   /** Ends a step. `busy` says why the trace did not become quiet. */
   endStep(busy: string | undefined): void {
-    this.#stuck = busy ?? this.trace.losses?.[0] ?? null;
-    this.#objection =
-      this.#stuck === null ? miscount(this.trace, this.#done) : { kind: 'missing-evidence', text: this.#stuck };
+    const { trace } = this;
+    const stuck = busy ?? trace.losses?.[0] ?? null;
+    const objection =
+      stuck === null ? miscount(trace, this.#done) : ({ kind: 'missing-evidence', text: stuck } as const);
+    this.#history.push({ done: [...this.#done], trace, stuck, objection });
   }
 
-  result(): Recording | NotPlayed {
-    const { trace } = this;
-    const refusal = this.#refusal;
+  /** The result of this scenario, or of one that has only its first steps. */
+  resultOf(scenario: Scenario): Recording | NotPlayed {
+    const requestCount = scenario.steps.filter(isPlayable).length;
+    const notBegun = { done: [], trace: this.trace, stuck: null, objection: undefined };
+    const { done, trace, stuck, objection } = this.#history.slice(0, requestCount).at(-1) ?? notBegun;
+    const refusal = done.length > 0 && done.length === requestCount ? undefined : this.#refusal;
     if (refusal !== undefined && 'lack' in refusal) return refusal;
     const broken: readonly BrokenInvariant[] = [
       ...(refusal === undefined ? [] : [{ invariant: 'accepts-requests', message: refusal.error } as const]),
-      ...checkHistory(this.#done, trace).broken.filter(({ invariant }) => INVARIANTS.includes(invariant)),
+      ...checkHistory(done, trace).broken.filter(({ invariant }) => INVARIANTS.includes(invariant)),
     ];
     const unused = { diagnostics: [], notChecked: [], held: [], reached: [], firedFaults: [] };
     return {
-      scenario: this.#scenario,
-      played: { kind: 'played', trace, stuck: this.#stuck, broken, ...unused },
-      objection: this.#objection,
+      scenario: this.#renamed(scenario),
+      played: { kind: 'played', trace, stuck, broken, ...unused },
+      objection,
     };
+  }
+
+  #renamed(scenario: Scenario): Scenario {
+    return { ...scenario, steps: scenario.steps.map((step) => ('name' in step ? { ...step, name: this.name } : step)) };
   }
 
   async #perform(step: PlayableStep, client: Client): Promise<Refusal | undefined> {

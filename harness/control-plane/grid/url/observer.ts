@@ -5,12 +5,13 @@ import type { LiveScenario } from './live-scenario.ts';
 import { progressIn } from './own-events.ts';
 import type { TraceWindow } from './trace-window.ts';
 
-/** Reading the events of many scenarios is slow. So in their first polls, any new record counts as progress. */
+/** Reading the events of many scenarios is slow. So for this many polls after progress, any new record counts as more. */
 const UNREAD_POLLS = 6;
 
 export class Observer {
   readonly #window: TraceWindow;
   readonly #live: readonly LiveScenario[];
+  readonly #unreadPollsMax: number;
   #unreadPolls: number;
   #read: Trace | undefined;
   #progress = 0;
@@ -19,7 +20,8 @@ export class Observer {
     this.#window = window;
     this.#live = live;
     window.focus(live.map(({ name }) => name));
-    this.#unreadPolls = live.length > 1 ? UNREAD_POLLS : 0;
+    this.#unreadPollsMax = live.length > 1 ? UNREAD_POLLS : 0;
+    this.#unreadPolls = this.#unreadPollsMax;
   }
 
   get scenarioCount(): number {
@@ -30,15 +32,18 @@ export class Observer {
   async hasAdvanced(): Promise<boolean> {
     const { size } = this.#window;
     await this.#window.poll();
-    this.#unreadPolls--;
-    if (this.#unreadPolls >= 0 && this.#window.size > size) return true;
+    if (this.#window.size === size) return false;
+    if (this.#unreadPolls-- > 0) return true;
     const before = this.#progress;
     this.update();
-    return this.#window.size > size && this.#progress !== before;
+    if (this.#progress === before) return false;
+    this.#unreadPolls = this.#unreadPollsMax;
+    return true;
   }
 
-  /** Reads the records that have been polled. */
+  /** Reads the records that have been polled. The next ones are read too, so that a heartbeat breaks no silence. */
   update(): void {
+    this.#unreadPolls = 0;
     const { trace } = this.#window;
     if (trace === this.#read) return;
     this.#read = trace;

@@ -11,6 +11,7 @@ import type { Schedule } from '../schedules.ts';
 import type { NotPlayed, Recording, Stage, StageReport } from '../types.ts';
 import type { Client } from './client.ts';
 import { drawnRoutes, type Delays } from './delays.ts';
+import { hostOf } from './hosts.ts';
 import { LiveScenario } from './live-scenario.ts';
 import { Observer } from './observer.ts';
 import type { ServerOptions } from './options.ts';
@@ -58,12 +59,21 @@ export class ServerStage implements Stage {
   }
 
   async *play(scenarios: readonly Scenario[], { delaysMs }: Schedule): AsyncIterable<Recording | NotPlayed> {
-    for (const batch of chunks(scenarios, this.#namesObjects ? SCENARIOS_AT_ONCE : 1)) {
-      await this.#server.delays.set(delaysMs);
-      const live = await this.#playTogether(batch, Math.max(0, ...Object.values(delaysMs)));
-      const results = live.map((one) => one.result());
-      await this.#cleanUp(live);
-      yield* results;
+    const hosted = scenarios.map((scenario) => ({ scenario, host: hostOf(scenario, scenarios) }));
+    const hosts = [...new Set(hosted.map(({ host }) => host))];
+    const batches = chunks(hosts, this.#namesObjects ? SCENARIOS_AT_ONCE : 1);
+    const played = new Map<Scenario, LiveScenario | undefined>();
+    for (const { scenario, host } of hosted) {
+      const batch = batches.find((one) => one.includes(host) && !played.has(host));
+      if (batch !== undefined) {
+        await this.#server.delays.set(delaysMs);
+        const live = await this.#playTogether(batch, Math.max(0, ...Object.values(delaysMs)));
+        await this.#cleanUp(live);
+        for (const [at, one] of batch.entries()) played.set(one, live[at]);
+      }
+      const result = played.get(host)?.resultOf(scenario);
+      if (result === undefined) throw new Error('each host is in a batch');
+      yield result;
     }
   }
 
@@ -105,8 +115,11 @@ export class ServerStage implements Stage {
     const unseen = scenarios.map(operationOf).filter((operation) => !this.#samples.has(operation));
     window.restart();
     for (let active = await this.#advance(live); active.length > 0; active = await this.#advance(active)) {
-      const isWhole = (): boolean => active.every((one) => one.isWhole());
       const observer = new Observer(window, active);
+      const isWhole = (): boolean => {
+        observer.update();
+        return active.every((one) => one.isWhole());
+      };
       const busy = await this.#pace.waitFor({ observer, isWhole, delayMs, isFirst: unseen.length > 0 });
       observer.update();
       for (const one of active) {
