@@ -192,6 +192,8 @@ export function instancesLine(spec: SpecVerdict, noun = spec.isOfCalls === true 
   const present = OUTCOMES.filter((outcome) => counts[outcome] > 0);
   const total = counted(instanceTotal(spec), noun);
   if (present.every((outcome) => outcome === spec.outcome)) return total;
+  // The violation is then about all of them together, such as a wrong number of pods.
+  if (spec.outcome === 'violates' && present.join() === 'conforms') return total;
   return `${total} (${present.map((outcome) => `${counts[outcome]} ${OUTCOME_VERB[outcome]}`).join(', ')})`;
 }
 

@@ -3,12 +3,12 @@ import { check } from '../../checking/driver/index.ts';
 import { withFinding, withUncheckedNotes, type SpecVerdict } from '../../core/verdict/index.ts';
 import type { RunResult } from '../../report/index.ts';
 import type { Filled } from './fill.ts';
-import { mergeVerdicts } from './merge-verdicts.ts';
+import { failingVerdict, mergeVerdicts } from './merge-verdicts.ts';
 import type { Player } from './player.ts';
 import { bySize, mostReliable } from './smallest.ts';
 import { resultOf, whereItHolds } from './sometimes.ts';
 import type { Cell, Row } from './types.ts';
-import { explainedVerdict, isFailure } from './verdicts.ts';
+import { isFailure } from './verdicts.ts';
 
 /** What the grid found for one diagram. */
 export interface DiagramGrid {
@@ -35,7 +35,7 @@ export async function conclude(filled: Filled, player: Player): Promise<DiagramG
   const notPlayed = player.notPlayed(filled.contract);
   const verdict = await (smallest === undefined
     ? passingVerdict(filled, cells, notPlayed)
-    : explainedVerdict(filled.contract, smallest));
+    : failingVerdict(filled.contract, smallest, cells));
   const [violation] = verdict.instances.flatMap(({ violations }) => violations);
   const result = {
     verdict,

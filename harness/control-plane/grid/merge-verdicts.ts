@@ -34,6 +34,22 @@ export async function mergeVerdicts(contract: Contract, cells: readonly Cell[]):
   };
 }
 
+/** The verdict on a failing scenario. An arrow that it does not reach has the result of the other scenarios. */
+export async function failingVerdict(contract: Contract, failure: Cell, cells: readonly Cell[]): Promise<SpecVerdict> {
+  const shown = await explainedVerdict(contract, failure);
+  const verdicts = cells.map(({ verdict }) => verdict);
+  const arrows = shown.arrows.map((arrow) => {
+    const reached = verdicts.flatMap((verdict) => verdict.arrows[arrow.index] ?? []).filter(({ events }) => events > 0);
+    const holding = reached.find(({ status }) => status === 'conforms');
+    return arrow.status === 'unseen' ? mergeArrow(holding ?? arrow, reached) : arrow;
+  });
+  const instances = verdicts.flatMap((verdict) => verdict.instances);
+  return {
+    ...withArrows(withoutNotes(shown, 'unreached'), arrows),
+    coverage: coverageOf(contract, arrowsForCoverage(arrows), instances),
+  };
+}
+
 function mergeArrow(shown: ArrowVerdict, all: readonly ArrowVerdict[]): ArrowVerdict {
   const telling =
     all.find(({ mismatch }) => mismatch !== undefined) ?? [shown, ...all].find(({ status }) => status !== 'unseen');
