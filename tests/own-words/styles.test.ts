@@ -4,7 +4,7 @@ import { check, checkStream, verdictOfResult } from '../../harness/index.ts';
 import { describeTranslation, translateControlPlane } from '../../harness/sources/kubernetes/own-words/index.ts';
 import { deploymentFlow, podFlow, replicaSetFlow, type Step } from './flows.ts';
 import { STYLES, type Style } from './styles.ts';
-import { CONTRACTS, outcomesOf, traceOf, verdictsOf } from './verdicts.ts';
+import { CONTRACTS, outcomesOf, traceOf, UNBOUND, verdictsOf } from './verdicts.ts';
 
 const FLOWS = [podFlow(2), replicaSetFlow(2), deploymentFlow(2)];
 const ALL = [...replicaSetFlow(3), ...deploymentFlow(3), ...podFlow(3)];
@@ -147,6 +147,24 @@ test('a workload does not pass with another number of pods than it records', () 
   const verdictFor = (replicas: number) => verdictsOf(edited(deploymentFlow(2), /user create/, { replicas }))[2];
   expect(verdictFor(2)?.outcome).toBe('conforms');
   expect(verdictFor(3)).toMatchObject({ outcome: 'inconclusive', reason: expect.stringContaining('asks for 3 pods') });
+});
+
+test('the number of pods counts as unchecked unless the last request records it', () => {
+  const notesFor = (events: readonly object[]) =>
+    verdictsOf(events).flatMap(({ notes = [] }) =>
+      notes.filter(({ text, isUnchecked }) => isUnchecked && text.includes('number of pods')).map(({ text }) => text),
+    );
+  expect(notesFor(deploymentFlow(2).map(plain))).toEqual([
+    'the number of pods of deployment/web-app was not checked, because the last request of the user has no field "replicas"',
+  ]);
+  expect(notesFor(edited(replicaSetFlow(2), /user create/, { replicas: 2 }))).toHaveLength(1);
+  expect(notesFor(edited(replicaSetFlow(2), /user scale/, { replicas: 1 }))).toEqual([]);
+  expect(notesFor(podFlow(2).map(plain))).toEqual([]);
+});
+
+test('an attribute that the trace does not record is not taken for a typo', () => {
+  const remarks = UNBOUND.flatMap((contract) => check(contract, traceOf(ALL.map(plain)), { complete: true }).remarks);
+  expect(remarks.filter((remark) => remark.includes('k8s.'))).toEqual([]);
 });
 
 test('unknown words in place of a drawn message are inconclusive', () => {

@@ -14,10 +14,14 @@ const relaxed = new WeakMap<Contract, Contract>();
 /** The contract for this trace. A phase or a status that is recorded must still be the right one. */
 export function withoutUnrecorded(contract: Contract, { events }: Events): Contract {
   if (events[0] === undefined || !isTranslated(events[0].event)) return contract;
-  const own = relaxed.get(contract) ?? { ...contract, messages: contract.messages.map(relax) };
+  const own = relaxed.get(contract) ?? { ...withOurNames(contract), messages: contract.messages.map(relax) };
   relaxed.set(contract, own);
   return own;
 }
+
+/** The vocabulary wrote the conditions and the translation the attributes, so a missing name is no typo of the user's. */
+const withOurNames = (contract: Contract): Contract =>
+  contract.flow === undefined ? contract : { ...contract, isBindingShipped: true };
 
 function relax(message: ContractMessage): ContractMessage {
   const { when, ...match } = message.match;
