@@ -17,6 +17,7 @@ import {
   doubtOfViolation,
   isInOwnWords,
   translateControlPlane,
+  uncountedNotes,
   unrecordedNotes,
   withoutUnrecorded,
 } from '../../sources/kubernetes/own-words/index.ts';
@@ -84,7 +85,10 @@ const traceFor = ({ isOfControlPlane }: Contract, trace: Trace): Trace =>
 function withDoubts(verdict: SpecVerdict, contract: Contract, recorded: Trace, isComplete: boolean): SpecVerdict {
   if (contract.isOfControlPlane !== true || verdict.outcome === 'vacuous') return verdict;
   if (verdict.outcome === 'violates') return unlessUnread(verdict, contract, translateControlPlane(recorded));
-  const noted = withUncheckedNotes(verdict, unrecordedNotes(contract, translateControlPlane(recorded)));
+  const noted = withUncheckedNotes(verdict, [
+    ...unrecordedNotes(contract, translateControlPlane(recorded)),
+    ...uncountedNotes(verdict, recorded),
+  ]);
   const wrongCount = isComplete ? doubtOfPass(verdict, recorded) : undefined;
   return wrongCount === undefined ? noted : specWithMissingEvidence(noted, wrongCount);
 }
