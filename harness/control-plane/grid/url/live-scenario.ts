@@ -7,7 +7,7 @@ import { drawnKinds } from '../drawn-operations.ts';
 import type { NotPlayed, Recording } from '../types.ts';
 import { isFailure, quickCheck } from '../verdicts.ts';
 import type { Client, Refusal } from './client.ts';
-import { eventsAbout, isAboutObject } from './own-events.ts';
+import { isAboutObject } from './own-events.ts';
 import { hasItsPods, livePods, miscount, withAskedCounts } from './pods.ts';
 import type { ApiStep } from './requests.ts';
 
@@ -61,9 +61,8 @@ export class LiveScenario {
     return this.#refusal === undefined;
   }
 
-  /** Takes its own events from those of all current scenarios. */
-  observe(all: Trace): void {
-    const own = eventsAbout(all, this.name);
+  /** Takes the events so far that belong to it. */
+  observe(own: Trace): void {
     // An unchanged trace keeps its verdicts.
     if (own.events.length === this.trace.events.length && own.losses?.length === this.trace.losses?.length) return;
     this.trace = withAskedCounts(own, this.#done);

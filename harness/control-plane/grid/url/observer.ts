@@ -2,7 +2,7 @@
 import type { Trace } from '../../../core/trace/index.ts';
 import { translateControlPlane } from '../../../sources/kubernetes/own-words/index.ts';
 import type { LiveScenario } from './live-scenario.ts';
-import { progressIn } from './own-events.ts';
+import { progressIn, splitByObject } from './own-events.ts';
 import type { TraceWindow } from './trace-window.ts';
 
 /** Reading the events of many scenarios is slow. So for this many polls after progress, any new record counts as more. */
@@ -47,8 +47,11 @@ export class Observer {
     const { trace } = this.#window;
     if (trace === this.#read) return;
     this.#read = trace;
-    const translated = translateControlPlane(trace);
-    for (const one of this.#live) one.observe(translated);
+    const byName = splitByObject(
+      translateControlPlane(trace),
+      this.#live.map(({ name }) => name),
+    );
+    for (const one of this.#live) one.observe(byName.get(one.name) ?? one.trace);
     this.#progress = this.#live.reduce((total, one) => total + progressIn(one.trace), 0);
   }
 }

@@ -1,4 +1,5 @@
 /** Finds the events of one scenario among those of a server that has other objects too. */
+import { getOrCompute } from '../../../core/base/collections/index.ts';
 import type { SourcedEvent, Trace, TraceEvent } from '../../../core/trace/index.ts';
 
 const OBJECT_NAMES = ['k8s.deployment.name', 'k8s.replicaset.name', 'k8s.pod.name'];
@@ -6,21 +7,35 @@ const OBJECT_NAMES = ['k8s.deployment.name', 'k8s.replicaset.name', 'k8s.pod.nam
 const REPEATS_MAX = 6;
 
 const objectsOf = ({ attributes = {} }: TraceEvent): readonly string[] =>
-  OBJECT_NAMES.flatMap((key) => attributes[key] ?? []).map(String);
+  OBJECT_NAMES.filter((key) => key in attributes).map((key) => String(attributes[key]));
 
 export const isAboutObject = ({ event }: SourcedEvent): boolean => objectsOf(event).length > 0;
 
-/** Keeps the events about this object and its dependents, and those about no object, such as the opening of a watch. */
-export function eventsAbout(trace: Trace, name: string): Trace {
-  const dropped = new Set<string | undefined>();
-  const events = trace.events.filter(({ event }) => {
+/**
+ * By name: the events about that object and its dependents, and those that belong to no scenario, such as the opening of
+ * a watch. Every scenario is checked with the latter, so they must be few.
+ */
+export function splitByObject(trace: Trace, names: readonly string[]): ReadonlyMap<string, Trace> {
+  const namedByText = new Map<string, readonly string[]>();
+  const namedIn = (text: string): readonly string[] =>
+    getOrCompute(namedByText, text, () => names.filter((name) => text.includes(name)));
+  const childLabels = new Map(trace.events.toReversed().map(({ event }) => [event.parent, event.label]));
+  const ownersById = new Map<string | undefined, readonly string[]>();
+  const ownersOf = (event: TraceEvent): readonly string[] => {
     const objects = objectsOf(event);
-    const isKept =
-      objects.length === 0 ? !dropped.has(event.replyTo ?? event.parent) : objects.some((one) => one.includes(name));
-    if (!isKept && event.id !== undefined) dropped.add(event.id);
-    return isKept;
-  });
-  return { ...trace, events };
+    if (objects.length > 0) return namedIn(objects.join('\n'));
+    // A request that creates a Kubernetes Event has no name, but its write has.
+    const write = event.label.startsWith('POST ') && event.id !== undefined ? childLabels.get(event.id) : undefined;
+    const named = namedIn([event.label, write].join('\n'));
+    return named.length > 0 ? named : (ownersById.get(event.replyTo ?? event.parent) ?? names);
+  };
+  const events = new Map(names.map((name): [string, SourcedEvent[]] => [name, []]));
+  for (const one of trace.events) {
+    const owners = ownersOf(one.event);
+    if (one.event.id !== undefined) ownersById.set(one.event.id, owners);
+    for (const name of owners) events.get(name)?.push(one);
+  }
+  return new Map([...events].map(([name, own]) => [name, { ...trace, events: own }]));
 }
 
 /** A number that grows while the server works on the objects of this trace. */
