@@ -118,7 +118,7 @@ function toMessages(drawn: Drawn, label: Label | undefined, reports: Reports): D
  * Sorts each group of messages that overtake each other by their sends, and records the order of receipts in
  * `received`.
  */
-function withOvertaken(
+export function withOvertaken(
   messages: readonly DrawnMessage[],
   borders: readonly number[],
   reports: Reports,

@@ -33,6 +33,37 @@ const STUBS = `
     5.  CLOSED
 `;
 
+const CROSSING = `
+        Peer A                              Peer B
+
+    1.  CALLING   --> <NR=1><CTL=HELLO>     ...
+
+    2.  CALLED    <-- <NR=7><CTL=HELLO>     <-- CALLING
+
+    3.            ... <NR=1><CTL=HELLO>     --> CALLED
+
+    4.            ... <NR=8><CTL=YES>       <-- TALKING
+
+    5.  TALKING   <-- <NR=8><CTL=YES>       ...
+`;
+
+describe('a message with `...` at one end', () => {
+  test('is received in a later row, after the messages between', () => {
+    expect(arrows(CROSSING)).toEqual([
+      'Peer A -> Peer B: <NR=1><CTL=HELLO>',
+      'Peer B -> Peer A: <NR=7><CTL=HELLO>',
+      'Peer B -> Peer A: <NR=8><CTL=YES>',
+    ]);
+    expect(read(CROSSING).value.messages.map(({ received }) => received?.after)).toEqual([1, undefined, undefined]);
+    expect(said(CROSSING)).toEqual(['ASC143 4:9']);
+  });
+
+  test('is refused at both rows if their texts differ', () => {
+    const text = CROSSING.replace('... <NR=1>', '... <NR=2>');
+    expect(said(text)).toEqual(expect.arrayContaining(['ASC111 4:19', 'ASC111 8:19']));
+  });
+});
+
 describe('two columns of text with arrows in the gutter', () => {
   test('a flight is all rows of one column since the last arrow, and brackets beside it are ignored', () => {
     expect(arrows(FLIGHTS)).toEqual([

@@ -1,11 +1,11 @@
-import { groupBy } from '../../core/base/collections/index.ts';
+import { getOrCompute, groupBy } from '../../core/base/collections/index.ts';
 import { type Line } from '../../core/diagram/index.ts';
 import { headOfName } from './boxes/heads.ts';
 import { cellAt, type Canvas, type Chunk } from './cells/canvas.ts';
 import { quoted } from './leftovers/leftovers.ts';
 import { lifelineOf, type Lifeline } from './lifelines/lifelines.ts';
 import type { NoteBox } from './lifelines/notes.ts';
-import type { DrawnMessage } from './messages.ts';
+import { withOvertaken, type DrawnMessage } from './messages.ts';
 import type { Reports } from './reports.ts';
 import { unstackFlights } from './stacks.ts';
 
@@ -261,13 +261,13 @@ function readStubs(setting: Columns): {
   readonly notes: readonly NoteBox[];
 } {
   const { canvas, reports, lifelines, tokens } = setting;
-  const messages: DrawnMessage[] = [];
+  const parts: Part[] = [];
   const states: Chunk[] = [];
   for (let row = lifelines[0].head.bottom + 1; row < canvas.height; row++) {
     const here = tokens.get(row) ?? [];
     for (const { from, to } of here) canvas.claim(row, from, to, 'shaft');
     const [first, last] = [here[0], here.at(-1)];
-    if (first !== undefined && last !== undefined) messages.push(...betweenStubs(setting, row, here));
+    if (first !== undefined && last !== undefined) parts.push(...betweenStubs(setting, row, here));
     for (const chunk of canvas.chunks(row)) {
       if (isNumber(setting, chunk)) canvas.claim(row, chunk.from, chunk.to, 'outside');
       else if (isState(setting, chunk)) states.push(chunk);
@@ -279,30 +279,63 @@ function readStubs(setting: Columns): {
     canvas.claim(row, from, to, 'note');
     return { lines: [canvas.text(row, from, to).replace(NUMBER, '')], top: row, bottom: row, left: from, right: to };
   });
+  const messages = withOvertaken(joinParts(parts, reports), [], reports);
   return { messages, notes: notes.filter(({ lines: [text] }) => text !== '') };
+}
+
+/** What one row shows of a message. `--> SYN ...` is only its send, and `... SYN -->` only its receipt. */
+interface Part {
+  readonly kind: 'whole' | 'send' | 'receipt';
+  readonly message: DrawnMessage;
+  readonly cells: Chunk;
+}
+
+/** Joins each receipt with the first open send that has its text and direction. The result is in the order of receipt. */
+function joinParts(parts: readonly Part[], reports: Reports): readonly DrawnMessage[] {
+  const messages: DrawnMessage[] = [];
+  const inFlight = new Map<string, Part[]>();
+  for (const part of parts) {
+    const { kind, message, cells } = part;
+    const sends = getOrCompute(inFlight, `${message.from?.column} ${message.text}`, (): Part[] => []);
+    if (kind === 'send') {
+      sends.push(part);
+      continue;
+    }
+    const send = kind === 'whole' ? part : sends.shift();
+    if (send === undefined) reports.add('ASC111', cells, 'this message arrives, but no row above sends the same text');
+    else messages.push({ ...send.message, receivedRow: message.row });
+  }
+  for (const { cells } of [...inFlight.values()].flat())
+    reports.add('ASC111', cells, 'this message is still in flight, and no row below receives the same text');
+  return messages;
 }
 
 const NUMBER = /^\d+[.)]\s*/;
 
-function betweenStubs(setting: Columns, row: number, tokens: readonly Token[]): DrawnMessage[] {
+/** By the two stubs of a row: the side of the sender, and the part of the message. */
+const STUB_PAIRS: Readonly<Partial<Record<string, readonly [Side, Part['kind']]>>> = {
+  '> >': [0, 'whole'],
+  '> ...': [0, 'send'],
+  '... >': [0, 'receipt'],
+  '< <': [1, 'whole'],
+  '... <': [1, 'send'],
+  '< ...': [1, 'receipt'],
+};
+
+const headsOf = ({ leftHead, rightHead }: Token): string => `${leftHead ? '<' : ''}${rightHead ? '>' : ''}` || '...';
+
+function betweenStubs(setting: Columns, row: number, tokens: readonly Token[]): Part[] {
   const { canvas, reports } = setting;
-  const [first, second] = tokens;
-  const cells = { row, from: first?.from ?? 0, to: tokens.at(-1)?.to ?? 0 };
+  const cells = { row, from: tokens[0]?.from ?? 0, to: tokens.at(-1)?.to ?? 0 };
   const label = canvas.chunks(row).filter(({ from, to }) => from > cells.from && to < cells.to);
-  const isOneWay =
-    first !== undefined &&
-    second !== undefined &&
-    tokens.length === 2 &&
-    first.leftHead === second.leftHead &&
-    first.rightHead === second.rightHead;
-  if (isOneWay && first.leftHead !== first.rightHead)
-    return [messageOf(setting, first.rightHead ? 0 : 1, label, { ...cells, line: first.line })];
+  const pair = STUB_PAIRS[tokens.map(headsOf).join(' ')];
+  const arrow = tokens.find(isArrow);
+  if (pair !== undefined && arrow !== undefined) {
+    const [side, kind] = pair;
+    return [{ kind, cells, message: messageOf(setting, side, label, { ...cells, line: arrow.line }) }];
+  }
   canvas.claimChunks(label, 'label');
-  const isInFlight = tokens.some((token) => !isArrow(token));
-  const message = isInFlight
-    ? 'this arrow is still in flight; only arrows on one row are read'
-    : 'a split arrow needs two parts that point the same way';
-  reports.add('ASC111', cells, message);
+  reports.add('ASC111', cells, 'a split arrow needs two parts that point the same way');
   return [];
 }
 
