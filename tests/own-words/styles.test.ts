@@ -4,7 +4,7 @@ import { check, checkStream, verdictOfResult } from '../../harness/index.ts';
 import { describeTranslation, translateControlPlane } from '../../harness/sources/kubernetes/own-words/index.ts';
 import { deploymentFlow, podFlow, replicaSetFlow, type Step } from './flows.ts';
 import { STYLES, type Style } from './styles.ts';
-import { CONTRACTS, outcomesOf, traceOf, UNBOUND, verdictsOf } from './verdicts.ts';
+import { CONTRACTS, contractsOf, outcomesOf, traceOf, UNBOUND, verdictsOf } from './verdicts.ts';
 
 const FLOWS = [podFlow(2), replicaSetFlow(2), deploymentFlow(2)];
 const ALL = [...replicaSetFlow(3), ...deploymentFlow(3), ...podFlow(3)];
@@ -167,6 +167,12 @@ test('an attribute that the trace does not record is not taken for a typo', () =
   expect(remarks.filter((remark) => remark.includes('k8s.'))).toEqual([]);
 });
 
+test('a missing write is not explained by the label of another one', () => {
+  const { instances } = verdictsOf(skip('erase request')(replicaSetFlow(2)).map(plain))[1]!;
+  const texts = instances.flatMap(({ violations }) => violations.map(({ text }) => text));
+  expect(texts[0]).toMatch(/^"Delete Pod object.* never happened, though/);
+});
+
 test('unknown words in place of a drawn message are inconclusive', () => {
   const [verdict] = verdictsOf(edited(podFlow(1), /kubelet run/, { message: 'ignite' }));
   expect(verdict).toMatchObject({ outcome: 'inconclusive', reason: expect.stringContaining('"ignite"') });
@@ -231,4 +237,18 @@ test.each([
   ['bad0ba4f exited', 'violates'],
 ])('an ID has no words: the reply "%s" %s', (message, outcome) => {
   expect(outcomesOf(edited(podFlow(1), /docker run/, { message }))[0]).toBe(outcome);
+});
+
+test('a step with several messages is not said both to be missing and to have happened', () => {
+  const file = 'tests/spec-copies/pod-scheduling/steps.md';
+  const { instances } = check(
+    contractsOf(file, 'specs/pod-scheduling/steps.bindings.yaml')[0]!,
+    traceOf(ALL.map(plain)),
+    {
+      complete: true,
+    },
+  );
+  expect(instances.flatMap(({ violations }) => violations.map(({ text }) => text))).toContainEqual(
+    expect.stringContaining('happened only in part'),
+  );
 });

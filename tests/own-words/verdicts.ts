@@ -6,17 +6,20 @@ import {
   readBinding,
   readDocument,
   readTraceText,
+  type Contract,
   type SpecVerdict,
   type Trace,
 } from '../../harness/index.ts';
 
-/** Of the pod, the ReplicaSet and the Deployment. */
-export const CONTRACTS = ['create-pod/diagram.txt', 'k8s-diagram-collection/diagrams.md'].flatMap((name) => {
-  const file = `tests/spec-copies/${name}`;
-  const bindingFile = `specs/${name.replace(/\w+$/, 'bindings.yaml')}`;
+export function contractsOf(file: string, bindingFile: string): Contract[] {
   const bindings = readBinding(readFileSync(bindingFile, 'utf8'), bindingFile).value;
   return readDocument(readFileSync(file, 'utf8'), file).value.map((one) => compileContract(one, bindings).value);
-});
+}
+
+/** Of the pod, the ReplicaSet and the Deployment. */
+export const CONTRACTS = ['create-pod/diagram.txt', 'k8s-diagram-collection/diagrams.md'].flatMap((name) =>
+  contractsOf(`tests/spec-copies/${name}`, `specs/${name.replace(/\w+$/, 'bindings.yaml')}`),
+);
 
 const COLLECTION = 'tests/spec-copies/k8s-diagram-collection/diagrams.md';
 

@@ -19,13 +19,9 @@ export function describeViolation(violation: Violation, arrows: readonly DrawnAr
     case 'missing': {
       const choices = violation.expected.map((index) => nameArrow(arrows, index));
       const missing = choices.length > 1 && violation.event === null ? `one of ${choices.join(' or ')}` : arrow;
-      // An arrow above can still be a successor: in the next iteration, by overtaking, or through an `ordered` pair.
-      const isAbove = (violation.mustFollow ?? 0) < (violation.arrow ?? 0);
-      const waits = isAbove ? 'which is drawn above it but must follow it here' : 'which must come after it';
-      const despite = violation.mustFollow === null ? '' : `, though ${other} did, ${waits}`;
       const more =
         waiting === 0 ? '' : `; ${waiting} more arrow${waiting === 1 ? '' : 's'} drawn after it did not happen either`;
-      return `${missing} never happened${despite}${more}`;
+      return `${missing} ${absenceText(violation, other)}${more}`;
     }
     case 'repeated':
       return `${arrow} happened again, but the diagram does not repeat it`;
@@ -50,6 +46,15 @@ export function describeViolation(violation: Violation, arrows: readonly DrawnAr
     case 'wrong-participant':
       return `${arrow} never happened; ${nameEvent(violation)} is similar, but has other participants`;
   }
+}
+
+/** `other` names the arrow that happened, although it must follow the missing one. */
+function absenceText({ arrow, mustFollow }: Pick<Violation, 'arrow' | 'mustFollow'>, other: string): string {
+  if (arrow === null || mustFollow === null) return 'never happened';
+  if (mustFollow === arrow) return 'happened only in part: an earlier message of it is missing';
+  // An arrow above can still be a successor: in the next iteration, by overtaking, or through an `ordered` pair.
+  const waits = mustFollow < arrow ? 'which is drawn above it but must follow it here' : 'which must come after it';
+  return `never happened, though ${other} did, ${waits}`;
 }
 
 /** Formats an arrow as `"bind pod" (diagram.txt:24)`. An arrow without a label is named by its participants. */

@@ -74,6 +74,8 @@ function otherLabel(
   const label = patternOf(message);
   // For spans, the report suggests a binding entry instead.
   if (message.pattern === undefined || label === undefined || event.span !== undefined) return undefined;
+  // The label of a translated event is not the system's, so it cannot be misspelled.
+  if (event.attributes?.['recorded.text'] !== undefined) return undefined;
   const parts = compare(contract, message, event);
   if (!parts.includes('label') || parts.some((part) => part !== 'label' && part !== 'condition')) return undefined;
   const wordsShared = wordsInCommon(`${label} ${contract.drawn[message.drawn]?.text ?? ''}`, event.label);
