@@ -58,6 +58,8 @@ for (const [bug, smallest] of [
   together(`${bug} is reported with its smallest scenario, which fails again`, () =>
     withPlane(bug, async (grid) => {
       const found = await grid(...SETS, ...SHORT, '--wait-timeout=2s');
+      // Other scenarios have reached the deletions, and a wrong count is no fault of one pod.
+      expect(found.out).not.toMatch(/never seen|violates .*\(\d+ conform\)/);
       expect(found).toEqual(result(1, smallest));
       expect(await replay(found.out)).toEqual(result(1, smallest));
     }),
