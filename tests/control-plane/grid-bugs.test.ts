@@ -65,6 +65,13 @@ for (const [bug, smallest] of [
     }),
   );
 
+together('a fault of scaling does not fail the creation that shares its object', () =>
+  withPlane('scale-down-creates', async (grid) => {
+    const found = await grid(...SETS, ...SHORT, '--wait-timeout=1s');
+    expect(found).toEqual(result(1, /smallest failure: scaling a ReplicaSet down, replicas: 1 → 0/));
+  }),
+);
+
 for (const [bug, square, output] of [
   ['reply-before-persist', 'replicaset=1', /out of order/],
   ['bind-not-stored', 'pod', /"write"/],

@@ -3,12 +3,12 @@ import { expect, test } from '@jest/globals';
 import { check } from '../../harness/index.ts';
 import { replicaSetFlow, type Step } from './flows.ts';
 import { STYLES } from './styles.ts';
-import { traceOf, UNBOUND_REPLICA_SET } from './verdicts.ts';
+import { traceOf, UNBOUND } from './verdicts.ts';
 
 const [KEPT, DELETED] = ['web-x7k2p', 'web-bcdfg'];
 
 const verdictOf = (steps: readonly Step[]) =>
-  check(UNBOUND_REPLICA_SET, traceOf(steps.map(STYLES["the arrows' text"])), { complete: true });
+  check(UNBOUND[0]!, traceOf(steps.map(STYLES["the arrows' text"])), { complete: true });
 
 /** Moves the steps with these IDs before another. */
 function moved(steps: readonly Step[], ids: readonly number[], before: Step): Step[] {

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@jest/globals';
 import { check, readTraceText } from '../../harness/index.ts';
-import { CONTRACTS, UNBOUND, UNBOUND_REPLICA_SET } from './verdicts.ts';
+import { CONTRACTS, UNBOUND } from './verdicts.ts';
 
 function outcomesOf(plane: string, name: string, contracts = CONTRACTS): string[] {
   const text = gunzipSync(readFileSync(`tests/own-words/planes/${plane}/traces/${name}.json.gz`)).toString();
@@ -29,8 +29,8 @@ test.each([
 });
 
 test('without a binding, the scheduler hears of the new pod, although a deletion is drawn above', () => {
-  expect(outcomesOf('python', 'good-all', [UNBOUND_REPLICA_SET])).toEqual(['conforms']);
-  expect(outcomesOf('go', 'bad-never-started', [UNBOUND_REPLICA_SET])).toEqual(['violates']);
+  expect(outcomesOf('python', 'good-all', UNBOUND.slice(0, 1))).toEqual(['conforms']);
+  expect(outcomesOf('go', 'bad-never-started', UNBOUND.slice(0, 1))).toEqual(['violates']);
 });
 
 test('without a binding, a later scaling does not excuse a status that came before the start', () => {

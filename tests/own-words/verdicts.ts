@@ -27,7 +27,6 @@ const COLLECTION = 'tests/spec-copies/k8s-diagram-collection/diagrams.md';
 export const UNBOUND = readDocument(readFileSync(COLLECTION, 'utf8'), COLLECTION).value.map(
   (diagram) => compileContract(diagram, [], { vocabulary: true }).value,
 );
-export const UNBOUND_REPLICA_SET = UNBOUND[0]!;
 
 export function traceOf(events: readonly object[]): Trace {
   const { value, diagnostics } = readTraceText(events.map((event) => JSON.stringify(event)).join('\n'), 'trace');
