@@ -20,6 +20,7 @@ const ADVICE = {
     command: 'update',
   },
   flow: { text: 'correct the diagram, unless this control plane is meant to work as it is drawn' },
+  installed: { text: 'fix the code or, if it is meant to differ, check a copy of the diagram in your own project' },
   names: {
     text: 'the trace may have this message under another name; if so, say which it is, or else fix the code',
     command: 'settle',
@@ -35,7 +36,13 @@ const ADVICE = {
 } as const satisfies Record<string, Advice>;
 
 /** The advice for the likeliest cause. With a binding that once passed, a violation is taken to be a change in the code. */
-export function likelyCauseOf(spec: SpecVerdict, { arrow, instances: [first] }: Cause, isUnproven: boolean): Advice {
+export function adviceOn(spec: SpecVerdict, cause: Cause, isUnproven: boolean): Advice {
+  // The next installation would undo an edit.
+  if (spec.spec.file.split(/[\\/]/).includes('node_modules')) return ADVICE.installed;
+  return likelyCauseOf(spec, cause, isUnproven);
+}
+
+function likelyCauseOf(spec: SpecVerdict, { arrow, instances: [first] }: Cause, isUnproven: boolean): Advice {
   const { events, violations } = first;
   const kind = violations[0]?.kind;
   if (spec.isOfObjects === true) return ADVICE.flow;

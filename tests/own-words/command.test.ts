@@ -1,3 +1,5 @@
+import { copyFileSync, mkdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { run, scratchFiles } from '../../harness/testing/har.ts';
 import { deploymentFlow, podFlow, type Step } from './flows.ts';
@@ -64,4 +66,18 @@ test.each([
     .map(([from, to, message]) => ({ from, to, message }));
   const trace = file('polls.json', JSON.stringify(events));
   expect((await run('check', `${DOCUMENTS}/002_ada461c29ea7f615.txt`, '--trace', trace)).code).toBe(code);
+});
+
+test('the advice is not to edit an installed diagram', async () => {
+  const folder = join(dirname(file('trace.json', '')), 'node_modules');
+  mkdirSync(folder, { recursive: true });
+  const diagram = join(folder, 'pod.txt');
+  copyFileSync(`${DOCUMENTS}/000_6dc9fe06d0437852.txt`, diagram);
+  const { code, output } = await run(
+    'check',
+    diagram,
+    '--trace',
+    traceOf(podFlow(1).filter(({ verb }) => verb !== 'run')),
+  );
+  expect([code, /next: .*/.exec(output)?.[0]]).toEqual([1, expect.stringContaining('a copy of the diagram')]);
 });

@@ -4,7 +4,7 @@ import { printable } from '../../core/base/diagnostics/index.ts';
 import { someOf } from '../../core/base/text/index.ts';
 import { unsettledArrows, type ArrowVerdict, type SpecVerdict, type Violation } from '../../core/verdict/index.ts';
 import type { Cause } from '../causes.ts';
-import { likelyCauseOf } from '../likely-cause.ts';
+import { adviceOn } from '../likely-cause.ts';
 import type { TextContext } from './context.ts';
 import { noRemedyLines, remedyLines } from './remedy-lines.ts';
 
@@ -53,7 +53,7 @@ function adviceFor(spec: SpecVerdict, causes: readonly Cause[], { options }: Tex
   switch (spec.outcome) {
     case 'violates': {
       const violated = causes.filter(({ outcome }) => outcome === 'violates');
-      const byCause = groupBy(violated, (cause) => likelyCauseOf(spec, cause, commands.review !== undefined));
+      const byCause = groupBy(violated, (cause) => adviceOn(spec, cause, commands.review !== undefined));
       const hint = hintsFor(spec).flatMap(([topic, text]) =>
         violated.some(({ instances }) => instances[0].violations[0]?.topic === topic) ? text : [],
       );
