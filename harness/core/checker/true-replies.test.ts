@@ -45,6 +45,10 @@ const PUBLISH = 'A->>B: PUBLISH {packetId}; B-->>A: PUBACK {packetId}';
 const PAXOS = 'A->>B: Prepare(n); B-->>A: Promise(n); A->>B: Accept(n, v)';
 const PRINT = 'A->>B: print; alt; B-->>A: printed; A-)C: count; else; B-->>A: busy; end; A-)C: done';
 const SAVE = 'A->>B: save; B-->>A: OK; A-)C: done';
+const LOCKS =
+  'par; A->>B: sign; B-->>A: signed; A->>B: lock; B-->>A: locked; A-)C: log; and; A->>B: lock; B-->>A: locked; end';
+const LOCKED =
+  '>AB sign, >AB lock, <AB sign, <AB lock, >BA signed, >BA locked, <BA signed, >AB lock, <AB lock, >BA locked';
 const HELLO = 'A->>B: hello; B-->>A: welcome; A->>B: subscribe';
 
 test.each([
@@ -133,6 +137,8 @@ test.each([
     'A->>B: save; B-)C: write; B-->>A: OK; A-)C: one; A-)C: two',
     'AB ping, AB save, BA OK, BC write, BA OK, AC two, AC one',
   ],
+  ['conforms', 'a reply that overtakes an equal one', LOCKS, `${LOCKED}, <BA locked, >AC log, <AC log, <BA locked`],
+  ['violates', 'a step before either of them', LOCKS, `${LOCKED}, >AC log, <AC log, <BA locked, <BA locked`],
   ['violates', 'an OK that crosses the only call', SAVE, '>AB save, >BA OK, <AB save, <BA OK, >AC done, <AC done'],
   [
     'conforms',

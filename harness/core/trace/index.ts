@@ -7,6 +7,7 @@ export {
   holdsPlainEvents,
   inferKinds,
   inferredId,
+  isInferredId,
   isInFlight,
   namesEventFields,
   resemblesEvent,

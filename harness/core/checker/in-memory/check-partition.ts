@@ -22,6 +22,7 @@ import { misdirectedEvents, type Misdirected } from '../violations/misdirected.t
 import { checkInstances, NO_INSTANCES, type CheckedInstances, type InstanceInput } from './check-instances.ts';
 import { checkFoundRuns } from './check-found-runs.ts';
 import { settleContestedReplies } from './contested-replies.ts';
+import { settleEqualReceipts } from './equal-receipts.ts';
 import { acceptLinkedRuns } from './linked-runs.ts';
 import type { CheckOptions } from './options.ts';
 import { allowForOverlap, type RunCheck } from './overlapping-runs.ts';
@@ -59,7 +60,7 @@ export function checkPartition(
   }
   const check = (paired: readonly SourcedEvent[]): PartitionFindings =>
     findingsOf(contract, paired, { ...surroundings, matching }, options);
-  let found = settleContestedReplies(check(events), check);
+  let found = settleContestedReplies(settleEqualReceipts(check(events), check), check);
   const { unanswered, ...awaiting } = matching;
   if (
     !surroundings.complete &&

@@ -19,6 +19,7 @@ import {
   stretchesAtFault,
   type Stretch,
 } from '../matching/contested-stretches.ts';
+import { isCloser } from './closer-reading.ts';
 
 /** An event with its index in the trace. */
 interface Indexed {
@@ -72,18 +73,7 @@ function allowForUntried<F extends Findings>(best: F, latest: F, tried: Readonly
   return { ...best, instances };
 }
 
-/** A run may have two faults. If a swap removes the first, the second is the one to explain. */
-function isCloser(one: Findings, other: Findings): boolean {
-  const difference = violationCount(other) - violationCount(one);
-  return difference === 0 ? firstFaultOf(one) > firstFaultOf(other) : difference > 0;
-}
-
-/** A fault without an event is at the end of its run. */
-const firstFaultOf = ({ instances }: Findings): number =>
-  instances.find(violates)?.violations[0]?.event?.seq ?? Infinity;
-
 const contentOf = (event: TraceEvent): string => `${statusOf(event)} ${event.label}`;
-const violationCount = ({ instances }: Findings): number => instances.filter(violates).length;
 const nameOf = ({ key, run }: InstanceVerdict): string => JSON.stringify([key, run]);
 const routeOf = ({ from, to, traceId }: TraceEvent): string => `${foldName(from)}>${foldName(to)}#${traceId}`;
 

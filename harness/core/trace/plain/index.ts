@@ -12,6 +12,7 @@ export {
   decideKinds,
   inferKinds,
   inferredId,
+  isInferredId,
   noSuchEvent,
   NOT_DRAWN,
   type Clues,

@@ -69,6 +69,9 @@ const INFERRED_ID = 'inferred:';
 /** The ID of a call that has none of its own. */
 export const inferredId = (seq: number): string => `${INFERRED_ID}${seq}`;
 
+/** Whether an ID was not recorded, but made by `inferredId`. */
+export const isInferredId = (id: string | undefined): boolean => id?.startsWith(INFERRED_ID) === true;
+
 /** Gives a kind to each event with `isKindInferred`, by the rules of `decideKinds`. */
 export function inferKinds(
   events: readonly SourcedEvent[],
