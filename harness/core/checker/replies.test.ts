@@ -158,3 +158,26 @@ test.each([
   const contract = contractOf('A->>B: save; B-)C: write; opt; B-->>A: the size; end; B-)D: log');
   expect(checkLogs(contract, new Map([['B', traceOf(plain(events))]])).outcome).toBe(outcome);
 });
+
+test.each([
+  ['A->>B: lock', 'inconclusive'],
+  ['A-)B: lock', 'violates'],
+])('after %s, two logs that give one answer to different calls are "%s"', (arrow, outcome) => {
+  const contract = contractOf(`${arrow}; A->>B: load; opt; B-->>A: the cart; end`);
+  const logs = new Map([
+    ['A', traceOf(plain('AB lock, AB load, BA finished'))],
+    ['B', traceOf(plain('AB lock, BA finished, AB load'))],
+  ]);
+  expect(checkLogs(contract, logs).outcome).toBe(outcome);
+});
+
+test('a reply with its drawn text is not left out beside a contested one', () => {
+  const contract = contractOf(
+    'A->>B: lock; A->>B: load; opt; B-->>A: the cart; end; A->>C: ask; A->>B: pack; B-->>A: packed',
+  );
+  const logs = new Map([
+    ['A', traceOf(plain('AB lock, AB load, BA finished, AC ask, AB pack, BA packed'))],
+    ['B', traceOf(plain('AB lock, BA finished, AB load, AB pack, BA packed'))],
+  ]);
+  expect(checkLogs(contract, logs).outcome).not.toBe('violates');
+});

@@ -44,18 +44,27 @@ export function contestedStretches(
     event.kind === 'reply' && event.replyTo === undefined
       ? matcher.candidates(event).filter(({ isAsDrawn }) => isAsDrawn)
       : [];
-  const vagueArrowsOf = (one: SourcedEvent): readonly Candidate[] =>
-    (matched.has(placeOf(one)) ? arrowsOf(one) : []).filter(
-      ({ message }) => isGeneric(one.event) || textFitOf(contract, message.index, one.event) === 'other',
-    );
+  const vagueArrowsOf = (one: SourcedEvent): readonly Candidate[] => {
+    const arrows = matched.has(placeOf(one)) ? arrowsOf(one) : [];
+    const fits = arrows.map(({ message }) => textFitOf(contract, message.index, one.event));
+    return isGeneric(one.event) || (fits.includes('other') && !fits.includes('same')) ? arrows : [];
+  };
   const tests: Tests = {
     isDrawnCall,
     fitsArrow: (one) => arrowsOf(one).length > 0,
     isVague: (one) => vagueArrowsOf(one).length > 0,
     isDispensable: (one) => vagueArrowsOf(one).some(({ message }) => mayBeAbsent(contract, message)),
   };
-  return groupsOf(events.filter(isExchanged), ({ event }) => callRouteOf(event)).flatMap((route) => [
-    ...busyPeriods(route).flatMap((period) => surplusReplies(period, tests)),
+  // So may a drawn call without a reply arrow.
+  const mayGetReply = ({ event }: SourcedEvent): boolean =>
+    event.isKindInferred === true &&
+    matcher.candidates(event).some(({ message }) => message.kind === 'send' && message.oneWay !== true);
+  const routes = groupsOf(
+    events.filter((one) => isExchanged(one) || mayGetReply(one)),
+    ({ event }) => callRouteOf(event),
+  );
+  return routes.flatMap((route) => [
+    ...busyPeriods(route.filter(isExchanged)).flatMap((period) => surplusReplies(period, tests)),
     ...repliesAfterUnanswered(route, tests),
   ]);
 }
