@@ -56,6 +56,7 @@ export { cutScenarios, ownStartsOf, scenariosOf, storiesOf, type Story } from '.
 export { ITS_CALL_IS, NEEDS_REVIEW, NOT_A_CALL } from './arrows/unsettled.ts';
 export type * from './lock-types.ts';
 export type * from './flow-types.ts';
+export type * from './text-readings.ts';
 export { enclosingOperands, type PlacedOperand } from './drawn-operands.ts';
 export type * from './replicas/types.ts';
 export {

@@ -7,6 +7,7 @@ import type { Diagram, FragmentKind } from '../diagram/index.ts';
 import type { LockState } from './lock-types.ts';
 import type { ArrowReading, Flow } from './flow-types.ts';
 import type { FanOut, Group, UnreadText } from './replicas/types.ts';
+import type { TextReading } from './text-readings.ts';
 
 /** The ordering mode, which decides which messages must occur in diagram order. See docs/reference/semantics.md. */
 export type Order = 'strict' | 'lifeline' | 'causal';
@@ -513,6 +514,8 @@ export interface Contract {
   readonly connections?: readonly (readonly [number, number])[];
   readonly fanOuts?: readonly FanOut[];
   readonly unreadTexts?: readonly UnreadText[];
+  /** How arguments and labels are read if events have their fields. In a contract for one trace, how they were read. */
+  readonly textReadings?: readonly TextReading[];
   /** Set for one trace, if some lifeline has `members`. */
   readonly hasMembers?: true;
   readonly guards?: readonly Guard[];
