@@ -23,20 +23,27 @@ import { Warnings } from './checker/summary/counted.ts';
 import { withExpressionErrors } from './checker/summary/expression-errors.ts';
 import type { Findings } from './checker/summary/findings.ts';
 import { withRelayHops } from './checker/summary/relay-hops.ts';
+import { findingsByValues } from './checker/values/in-memory.ts';
 import { withUnmatchedEvents } from './checker/in-memory/unmatched-events.ts';
 
 /** Checks a trace that is in memory. Whatever the source, the same monitor decides. */
 export function checkTrace(contract: Contract, trace: Trace, source: Source, options: CheckOptions): SpecVerdict {
-  // 1. The source says which events belong to a run, and which arrows may be absent.
-  const found = findRuns(contract, trace, source, options);
-  // 2. The monitor says of each run whether it follows the contract.
-  const findings = monitorRuns(found, trace, options);
+  const findings = findingsOfTrace(contract, trace, source, options);
   // 3. The worst run decides the outcome. Anything that was skipped or guessed becomes a note.
   return withRelayHops(contract, trace, withUnmatchedEvents(assemble(findings), findings, options));
 }
 
+/** The results of a check, before they become a verdict. Drawn values become conditions and a key for both steps. */
+export const findingsOfTrace = (drawn: Contract, trace: Trace, source: Source, options: CheckOptions): Findings =>
+  findingsByValues(drawn, trace.events, (contract, events) => {
+    // 1. The source says which events belong to a run, and which arrows may be absent.
+    const found = findRuns(contract, { ...trace, events }, source, options);
+    // 2. The monitor says of each run whether it follows the contract.
+    return monitorRuns(found, trace, options);
+  });
+
 /** The first step. Plain events do not say which of them are replies, so the diagram does. */
-export function findRuns(contract: Contract, recorded: Trace, source: Source, options: CheckOptions): FoundRuns {
+function findRuns(contract: Contract, recorded: Trace, source: Source, options: CheckOptions): FoundRuns {
   const trace = withDrawnKinds(contract, recorded);
   return source.findRuns(source.plan(contract, trace), trace.events, options.orderStatesMax);
 }

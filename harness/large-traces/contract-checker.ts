@@ -34,6 +34,8 @@ import type { PartitionOptions } from '../core/checker/in-memory/options.ts';
 import { PartitionChecker, type IndexedInput } from './partition-checker.ts';
 import type { TraceResult } from './routing/replay.ts';
 import { Router } from './routing/router.ts';
+import { listOf } from '../core/checker/values/in-memory.ts';
+import { indexOfReading, resultByValues, traceOfIndex } from './values.ts';
 import { VariantCache } from './variants.ts';
 
 type TraceFacts = Omit<Trace, 'events'>;
@@ -143,6 +145,23 @@ export class ContractChecker {
 
   /** Checks a batch that was already passed to `observe`, and adds the result to `builder`. */
   checkBatch(batch: ShapedBatch, builder: ResultBuilder, { isScreening = false } = {}): void {
+    const byValues = this.plan.spans === null ? this.#checkByValues(batch) : undefined;
+    if (byValues === undefined) this.#checkByLabels(batch, builder, isScreening);
+    else builder.add(byValues);
+  }
+
+  #checkByValues(batch: ShapedBatch): PartitionResult | undefined {
+    return resultByValues(
+      this.#contract,
+      () => listOf(batch.events),
+      (reading) => {
+        const recorded = indexEvents([], this.#projection);
+        return new ContractChecker(reading.contract, this.#options).checkIndexed(indexOfReading(recorded, reading), batch);
+      },
+    );
+  }
+
+  #checkByLabels(batch: ShapedBatch, builder: ResultBuilder, isScreening: boolean): void {
     const { contract, spans, byTrace } = this.plan;
     const earlier = isScreening && byTrace ? withoutAlignments(builder) : builder;
     // Only then is it certain that a failing trace gets the whole budget of the search for its alignment.
@@ -177,6 +196,12 @@ export class ContractChecker {
 
   /** Checks an entire indexed trace of native or plain events. */
   checkIndexed(recorded: TraceIndex, facts: TraceFacts): PartitionResult {
+    const byValues = resultByValues(
+      this.#contract,
+      () => traceOfIndex(recorded),
+      (reading) => new ContractChecker(reading.contract, this.#options).checkIndexed(indexOfReading(recorded, reading), facts),
+    );
+    if (byValues !== undefined) return byValues;
     const { index, contract, examples } = drawnIndex(this.#contract, recorded);
     // The classes are needed to make the plan, so they use a plan made without events. That is safe: for native events
     // the plan can differ only in its key, which the classes do not depend on.

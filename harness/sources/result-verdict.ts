@@ -3,6 +3,7 @@ import type { PartitionResult } from '../core/checker/results/partition-result.t
 import { firsts, verdictOfPlanned } from '../core/checker/results/result-verdict.ts';
 import type { SpecVerdict } from '../core/verdict/index.ts';
 import type { Contract } from '../core/contract/index.ts';
+import { withValuePlans } from '../core/checker/values/value-plan.ts';
 import { planFitted } from './choose-source.ts';
 
 /**
@@ -10,8 +11,8 @@ import { planFitted } from './choose-source.ts';
  * over all partitions.
  */
 export function verdictOfResult(contract: Contract, result: PartitionResult): SpecVerdict {
-  const { layers, planned, unobservable } = result.tables;
+  const { layers, planned, unobservable, values } = result.tables;
   if (layers !== undefined) return verdictOfCalls(contract, result);
-  const plan = planFitted(contract, { events: firsts(planned), unobservable: firsts(unobservable) });
+  const plan = planFitted(withValuePlans(contract, firsts(values)), { events: firsts(planned), unobservable: firsts(unobservable) });
   return verdictOfPlanned(plan.contract, result);
 }

@@ -3,7 +3,7 @@ import { sourceOf, verdictOfResult } from '../../sources/index.ts';
 import type { Trace } from '../../core/trace/index.ts';
 import type { SpecVerdict } from '../../core/verdict/index.ts';
 import { withoutCalls, RecordingChecker } from '../../sources/calls/checker/index.ts';
-import { checkTrace, findRuns, monitorRuns } from '../../core/check.ts';
+import { checkTrace, findingsOfTrace } from '../../core/check.ts';
 import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
 import { createBatchChecker } from '../../large-traces/index.ts';
 import { assemble } from '../../core/checker/summary/assemble.ts';
@@ -57,4 +57,4 @@ export function checkCalls(
 
 /** The results of a check, before they become a verdict. */
 export const findingsOf = (contract: Contract, trace: Trace, options: CheckOptions): Findings =>
-  monitorRuns(findRuns(contract, trace, sourceOf(contract, trace), options), trace, options);
+  findingsOfTrace(contract, trace, sourceOf(contract, trace), options);

@@ -76,3 +76,15 @@ export { answersText, operandPlace, unreadAdvice } from './replicas/describe.ts'
 export { exampleCandidates, examplesEntry } from './replicas/examples.ts';
 export { forbiddenRule } from './patterns/event-pattern.ts';
 export { forParts, partsOf, type Part } from './parts.ts';
+export type * from './values/types.ts';
+export { drawnValuesOf } from './values/drawn-values.ts';
+export {
+  CONSTANT,
+  EXPRESSION_CHARS_MAX,
+  foldValueName,
+  isConditionTooLong,
+  splitCall,
+  unquoted,
+} from './values/grammar.ts';
+export { COMPARISON_WORDS, valueReadings } from './values/readings.ts';
+export { valueRulesOf } from './values/rules.ts';

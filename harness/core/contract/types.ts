@@ -7,6 +7,7 @@ import type { Diagram, FragmentKind } from '../diagram/index.ts';
 import type { LockState } from './lock-types.ts';
 import type { ArrowReading, Flow } from './flow-types.ts';
 import type { FanOut, Group, UnreadText } from './replicas/types.ts';
+import type { CheckedValues, ValueSettings } from './values/types.ts';
 import type { TextReading } from './text-readings.ts';
 
 /** The ordering mode, which decides which messages must occur in diagram order. See docs/reference/semantics.md. */
@@ -464,6 +465,9 @@ export interface Contract {
   readonly messages: readonly ContractMessage[];
   readonly term: Node;
   readonly parameters: readonly Parameter[];
+  readonly valueSettings?: ValueSettings;
+  /** Set for one trace, if its events have fields that the labels name. */
+  readonly values?: CheckedValues;
   readonly placeholders?: readonly SharedPlaceholder[];
   /** The placeholders that would be compared, but for `isRecorded`. Different values give only a warning. */
   readonly uncompared?: readonly SharedPlaceholder[];

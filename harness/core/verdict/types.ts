@@ -135,6 +135,8 @@ export interface InstanceVerdict {
   readonly reason?: string;
   /** The finding whose text is `reason`. Left out of JSON. */
   readonly finding?: Finding;
+  /** From the monitor. They become notes of the diagram, so no verdict keeps them. */
+  readonly valueNotes?: readonly ValueNote[];
   /** The number of events that arrows consumed. */
   readonly events: number;
   readonly violations: readonly Violation[];
@@ -413,4 +415,11 @@ export interface FailedInvariant {
   readonly events?: readonly QuotedEvent[];
   /** What the invariant requires. */
   readonly requirement?: string;
+}
+
+/** A value that differs, or that could not be compared. `key` says what, and `first` where. */
+export interface ValueNote {
+  readonly key: string;
+  readonly first: string;
+  readonly fix?: string;
 }

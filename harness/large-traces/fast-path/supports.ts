@@ -27,14 +27,14 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'declined' | ((contract: Cont
   ...forParts('declined', ['entryStatus', 'tests', 'lock', 'checked', 'unawaited', 'closed', 'closedToWrites']),
   ...forParts('declined', ['connections', 'hasMembers', 'exceptions', 'timings', 'forbidden', 'ends', 'runs']),
   ...forParts('declined', ['errors', 'exclusive', 'lifetimes', 'lifeline.members', 'message.retry', 'node.late']),
-  ...forParts('declined', ['message.isLossUndrawn']),
+  ...forParts('declined', ['message.isLossUndrawn', 'values']),
   ...forParts('declined', ['node.each', 'node.parallel', 'node.fanOut', 'node.options', 'term.critical', 'term.break']),
 
   // The DFA handles these, or they do not affect whether a run conforms.
   ...forParts('supported', ['v', 'spec', 'binding', 'drawn', 'bound', 'fragments', 'notes', 'unmarked', 'replaced']),
   ...forParts('supported', ['gaps', 'inlined', 'untied', 'unreadTexts', 'order', 'lifelines', 'messages', 'term']),
   ...forParts('supported', ['unordered', 'ordered', 'bridged', 'parameters', 'instance', 'only', 'standing', 'guards']),
-  ...forParts('supported', ['fanOuts', 'textReadings']),
+  ...forParts('supported', ['fanOuts', 'textReadings', 'valueSettings']),
   ...forParts('supported', ['lifeline.id', 'lifeline.label', 'lifeline.traced', 'lifeline.isActor']),
   ...forParts('supported', ['lifeline.isMapped', 'lifeline.isCollection', 'lifeline.group']),
   ...forParts('supported', ['message.index', 'message.drawn', 'message.kind', 'message.oneWay']),

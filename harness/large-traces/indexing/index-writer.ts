@@ -1,6 +1,7 @@
 import { getOrCompute } from '../../core/base/collections/index.ts';
 import { receivedDomainOf } from '../../core/trace/proven-order.ts';
 import type { SourcedEvent } from '../../core/trace/types.ts';
+import { IntColumn } from './columns.ts';
 import {
   DOMAIN,
   EVENT_KINDS,
@@ -45,6 +46,7 @@ export class IndexWriter {
     let number = this.#attributeNumbers.get(name);
     if (number !== undefined) return number;
     const { projection, identifiers, attributes } = this.index;
+    if (projection.isKept?.(name) === true) getOrCompute(identifiers, name, () => new IntColumn());
     const attribute = { name, isMatched: projection.isMatched(name), column: identifiers.get(name) ?? null };
     number = attribute.isMatched || attribute.column !== null ? attributes.push(attribute) - 1 : UNWANTED;
     if (number !== UNWANTED || this.#attributeNumbers.size < NAMES_CACHED_MAX) this.#attributeNumbers.set(name, number);

@@ -6,6 +6,7 @@ export {
   indexBatches,
   indexBytes,
   indexEvents,
+  indexMarked,
   indexSource,
   readLines,
   type IndexOptions,

@@ -147,6 +147,20 @@ export function indexEvents(
   return writer.index;
 }
 
+/** Indexes the events that `forEach` derives from those of another index. `extraOf` is as for `indexEvents`. */
+export function indexMarked(
+  recorded: TraceIndex,
+  projection: Projection,
+  forEach: (take: (sourced: SourcedEvent, extraOf: () => string) => void) => void,
+): TraceIndex {
+  const writer = new IndexWriter(new TraceIndex(recorded.name, projection));
+  forEach((sourced, extraOf) => {
+    writer.addEvent(sourced, extraOf());
+  });
+  writer.index.samples.push(...recorded.samples);
+  return writer.index;
+}
+
 interface Pass {
   readonly findings: Findings;
   readonly taker: RecordTaker;

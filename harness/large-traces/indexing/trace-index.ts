@@ -11,6 +11,8 @@ export interface Projection {
   readonly isMatched: (attribute: string) => boolean;
   /** Attributes that identify something. They are stored per event, so different values can share a shape. */
   readonly identifiers: readonly string[];
+  /** Whether another attribute is stored like an identifier. */
+  readonly isKept?: (attribute: string) => boolean;
   /** True if matching reads `seq` or `time`. Every event then has its own shape. */
   readonly readsPosition: boolean;
 }
@@ -78,7 +80,7 @@ export class TraceIndex {
   /** One more than the number of a list in `causeLists`. */
   readonly causes = new IntColumn();
   readonly causeLists = new NumberLists();
-  readonly identifiers: ReadonlyMap<string, IntColumn>;
+  readonly identifiers: Map<string, IntColumn>;
 
   /** The first event of each shape. */
   readonly firstOfShape = new IntColumn();

@@ -2,6 +2,8 @@ import { compileExpression, namesRead, type Contract } from '../../core/contract
 import type { Projection } from '../indexing/index.ts';
 import { MATCHED_ATTRIBUTES } from '../../core/checker/matching/content.ts';
 import { frameAttributes } from '../../core/checker/matching/frames.ts';
+import { mayUseValues } from '../../core/checker/values/check-by-values.ts';
+import { fieldsOf } from '../../core/checker/values/event-values.ts';
 import { HISTORY_ATTRIBUTES } from '../../sources/kubernetes/objects/index.ts';
 
 const EVENT_FIELDS: readonly string[] = ['seq', 'from', 'to', 'kind', 'label', 'status', 'time'];
@@ -19,11 +21,13 @@ export const relayLinksOf = ({ messages }: Contract): readonly string[] => [
 export function projectionOf(contracts: readonly Contract[]): Projection {
   const { identifiers, prefixes, ...read } = attributesRead(contracts);
   const frames = contracts.flatMap(({ messages }) => messages.flatMap(({ match }) => match.frame ?? []));
+  const drawnFields = contracts.filter(mayUseValues).map(fieldsOf);
   const followed = contracts.some(({ flow }) => flow !== undefined) ? HISTORY_ATTRIBUTES : [];
   const matched = new Set([...MATCHED_ATTRIBUTES, ...followed, ...frames.flatMap(frameAttributes), ...read.matched]);
   return {
     isMatched: (attribute) => matched.has(attribute) || prefixes.some((prefix) => attribute.startsWith(prefix)),
     identifiers: [...identifiers],
+    isKept: (attribute) => drawnFields.some((fields) => fields.isRead(attribute)),
     readsPosition: ['seq', 'time', 'traceId'].some((field) => matched.has(field)),
   };
 }

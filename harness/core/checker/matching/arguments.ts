@@ -1,10 +1,7 @@
 /** A diagram names the arguments of a message, as in `Prepare(n)`, and a trace gives their values: `Prepare(5)`. */
-import { foldLabel, plainLabel } from '../../contract/index.ts';
+import { CONSTANT, foldLabel, plainLabel } from '../../contract/index.ts';
 
 const CALL = /^([^()]*[\p{L}\p{N}_])\((.*)\)$/u;
-/** An argument that is a value itself, and must be that value: `1`, `"a"`, `yes`, `COMMIT`. */
-const CONSTANT = /^(?:-?\d[\d.]*|".*"|'.*'|yes|no|true|false|null|nil|none|ok|Yes|No|True|False|None|\p{Lu}{3,})$/u;
-
 const NAMED = /^([\p{L}_][\p{L}\p{N}_.]*)\s*=\s*(.*)$/u;
 
 /** `granted=true` has a name, and `true` has none. */

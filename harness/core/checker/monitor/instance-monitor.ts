@@ -5,6 +5,8 @@ import { TAGS_MAX } from '../automaton/in-flight-tags.ts';
 import { startsLate } from '../automaton/late-start.ts';
 import { breaksRule } from '../automaton/run-state.ts';
 import { baseOf, candidatesOf, unique, type Letter, type Machine } from '../automaton/step.ts';
+import { checkValues, NO_FAULTS, withValueNotes, type ValueFaults } from '../values/check-values.ts';
+import { NO_CAST } from './members/nodes.ts';
 import { wrongValues } from './iterations/wrong-values.ts';
 import type { MatchedEvent } from '../matching/matcher.ts';
 import { hasFullKey } from '../slicing/slices.ts';
@@ -245,13 +247,27 @@ export class InstanceMonitor {
     const timing = run.residual.constraints?.checkTimeLimits(this.#facts.latest ?? new Map());
     if (timing !== undefined) run.log.addConstraints(timing.violations);
     const violations = this.#diagnose(isComplete);
-    if (violations.length === 0) violations.push(...this.#wrongValues());
+    const { awaited, notes, ...values } = violations.length === 0 ? this.#checkValues(isComplete) : NO_FAULTS;
+    if (violations.length === 0) violations.push(...this.#wrongValues(), ...values.violations);
     if (violations.length > 0) return this.#violates(violations);
     if (run.accepts && timing?.unproven != null)
       return this.#undecided({ kind: 'missing-evidence', text: timing.unproven });
-    if (run.accepts) return this.#verdict('conforms');
-    const expected = nextArrows(this.#machine, run).arrows;
-    return this.#verdict('incomplete', { expected, excerpt: runExcerpt(this.#context, run) });
+    if (run.accepts && awaited.length === 0) return this.#verdict('conforms', withValueNotes({}, notes));
+    const expected = run.accepts ? awaited : nextArrows(this.#machine, run).arrows;
+    return this.#verdict('incomplete', withValueNotes({ expected, excerpt: runExcerpt(this.#context, run) }, notes));
+  }
+
+  #checkValues(isComplete: boolean): ValueFaults {
+    const contract = this.#facts.unexpanded;
+    if (contract?.values === undefined) return NO_FAULTS;
+    const { assigned, accepts } = this.#run;
+    const events = unique(this.#letters.slice(this.#runStart, this.#runEnd).map(({ matchedEvent }) => matchedEvent));
+    const consumed = events.flatMap((event) => {
+      const message = assigned.get(event.index);
+      return message === undefined ? [] : { event, message: this.#machine.originals?.get(message) ?? message, cast: NO_CAST };
+    });
+    const isExcused = this.#context.slice.events.some(({ rules }) => (rules?.exceptions?.length ?? 0) > 0);
+    return checkValues(contract, consumed, { isFinished: accepts && !isExcused, isComplete });
   }
 
   #wrongValues(): Violation[] {

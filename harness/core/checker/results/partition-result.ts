@@ -3,6 +3,7 @@ import type { SourcedEvent, TestStatus } from '../../trace/index.ts';
 import type { PathKind } from '../../contract/index.ts';
 import type { Finding, InstanceVerdict, NewStep, QuotedEvent, UndrawnWrite } from '../../verdict/index.ts';
 import type { Counted } from '../summary/counted.ts';
+import type { ValuePlan } from '../values/value-plan.ts';
 import type { LatencyCounts } from './latency-histogram.ts';
 
 /** The first of `count` items that have the same key. */
@@ -27,6 +28,8 @@ export interface Items {
   readonly examples: SourcedEvent;
   /** One event of each kind as it was before `prepareEvents`, from which the `CheckPlan` can be made again. */
   readonly planned: SourcedEvent;
+  /** How the values of the events were used. */
+  readonly values: ValuePlan;
   readonly unobservable: { readonly participant: string; readonly reason: string };
   readonly matched: MatchedExample;
   readonly unmatched: SourcedEvent;

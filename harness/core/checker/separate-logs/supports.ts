@@ -50,7 +50,7 @@ const SUPPORT: Readonly<Record<Part, 'supported' | 'ignored' | Declined>> = {
   ...forParts('supported', ['notes', 'unmarked', 'replaced', 'gaps', 'inlined', 'untied', 'unreadTexts', 'isRecorded']),
   ...forParts('supported', ['outdated', 'order', 'lifelines', 'messages', 'term', 'unordered', 'ordered', 'bridged']),
   ...forParts('supported', ['parameters', 'key', 'instance', 'only', 'standing', 'guards', 'closed', 'closedToWrites']),
-  ...forParts('supported', ['connections', 'forbidden', 'runs', 'errors', 'textReadings']),
+  ...forParts('supported', ['connections', 'forbidden', 'runs', 'errors', 'textReadings', 'values', 'valueSettings']),
   ...forParts('supported', ['lifeline.id', 'lifeline.label', 'lifeline.traced', 'lifeline.isActor']),
   ...forParts('supported', ['lifeline.isMapped']),
   ...forParts('supported', ['message.index', 'message.drawn', 'message.from', 'message.to', 'message.kind']),

@@ -1,6 +1,7 @@
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Excerpt, QuotedEvent } from '../../verdict/index.ts';
 import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
+import { withoutMarks } from '../values/marks.ts';
 
 /** The number of events quoted on each side of the violating event. */
 const EXCERPT_EACH_SIDE = 5;
@@ -64,7 +65,7 @@ export function timelineOf(
 
 /** Copies the fields of an event that a verdict includes. */
 export function quote({ event, source, line, column }: SourcedEvent): QuotedEvent {
-  const { seq, from, to, kind, label, time, receivedTime, id, replyTo, traceId, attributes } = event;
+  const { seq, from, to, kind, label, time, receivedTime, id, replyTo, traceId } = event;
   const status = kind === 'reply' ? statusOf(event) : event.status;
   return {
     seq,
@@ -81,6 +82,6 @@ export function quote({ event, source, line, column }: SourcedEvent): QuotedEven
     ...(id === undefined ? {} : { id }),
     ...(replyTo === undefined ? {} : { replyTo }),
     ...(traceId === undefined ? {} : { traceId }),
-    ...(attributes === undefined ? {} : { attributes }),
+    ...withoutMarks(event),
   };
 }

@@ -473,6 +473,11 @@ export const BINDING_SCHEMA = {
         except: { type: 'array', items: { type: 'string' }, description: 'Leaves out these tests.' },
       },
     },
+    duplicates: {
+      enum: ['violate', 'allow'],
+      default: 'violate',
+      description: 'With allow, a message with the same sender, receiver and drawn values as an earlier one is a resend.',
+    },
     unawaited: {
       enum: ['warn', 'violate', 'allow'],
       default: 'warn',

@@ -30,6 +30,7 @@ export interface BindingContent {
   readonly entryStatus?: StatusBinding;
   readonly tests?: { readonly only?: readonly string[]; readonly except?: readonly string[] };
   readonly unawaited?: 'warn' | 'violate' | 'allow';
+  readonly duplicates?: 'violate' | 'allow';
   readonly errors?: 'note' | 'violate';
   readonly retry?: number;
   readonly retryOn?: readonly number[];

@@ -16,6 +16,7 @@ import { withExamples } from '../replicas/examples.ts';
 import { readFanOuts } from '../replicas/fan-outs.ts';
 import { memberParameters } from '../replicas/groups.ts';
 import type { Contract, Order } from '../types.ts';
+import { valueSettingsOf } from '../values/drawn-values.ts';
 import { NEEDS_REVIEW, NOT_A_CALL } from '../arrows/unsettled.ts';
 import { boundDrawn } from './arrow-plans.ts';
 import { withBranchConditions } from './branch-replies.ts';
@@ -128,6 +129,7 @@ function compileSources(sources: Sources, binding: Binding | null, options: Comp
     ...readFanOuts({ ...drawn, lifelines, term }, diagram, choices.boundLoops),
     parameters: [...parameters.list, ...memberParameters(lifelines)],
     ...sharedPlaceholders({ ...sources, messages, term }),
+    ...valueSettingsOf(content, choices.boundLoops),
     ...(hasRecordedNames(diagram) ? { isRecorded: true } : {}),
     ...instance,
     ...entryStatusOf(content, findings),

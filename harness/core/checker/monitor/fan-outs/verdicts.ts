@@ -12,6 +12,7 @@ import { groupsOf } from '../../../base/collections/index.ts';
 import { messageOf, sendOf } from '../../algebra/occurrence.ts';
 import { LimitExceeded } from '../../algebra/terms.ts';
 import { hasFullKey } from '../../slicing/slices.ts';
+import { checkValues, NO_FAULTS, withValueNotes } from '../../values/check-values.ts';
 import { withMemberRows } from '../members/excerpts.ts';
 import { scopeOf } from '../members/layout.ts';
 import { checkOneOfMany } from '../members/one-of-many.ts';
@@ -50,21 +51,24 @@ function verdictOf(context: InstanceContext, run: PlacedRun, rules: readonly Rul
   const { machine, slice, facts } = context;
   const { fault, doubt, pending } = run;
   const consumed = run.events.filter(hasPlace);
+  const state = { isFinished: pending.length === 0, isComplete: facts.complete };
+  const values = fault === undefined ? checkValues(machine.contract, consumed, state) : NO_FAULTS;
+  const awaited = [...arrowsOf(machine, pending.flatMap(awaitedMessages)), ...values.awaited];
   const counts: InstanceVerdict = {
     ...EMPTY_RUN,
     key: Object.fromEntries(slice.key),
-    outcome: pending.length === 0 ? 'conforms' : 'incomplete',
+    outcome: pending.length + awaited.length === 0 ? 'conforms' : 'incomplete',
     events: consumed.length,
-    expected: fault === undefined ? arrowsOf(machine, pending.flatMap(awaitedMessages)) : [],
+    expected: fault === undefined ? awaited : [],
     taken: countByArrow(
       machine,
       consumed.map(({ message }) => [message, 1]),
     ),
   };
   const faults = fault === undefined ? checkOneOfMany(machine.contract, consumed) : describeFault(context, run, fault);
-  const violated = withViolations(counts, [
+  const violated = withViolations(withValueNotes(counts, values.notes), [
     ...brokenRules(machine.contract, rules),
-    ...(doubt === undefined ? faults : []),
+    ...(doubt === undefined ? [...faults, ...values.violations] : []),
   ]);
   const doubts = rules.flatMap(({ verdicts }) => verdicts).flatMap(({ finding }) => finding ?? []);
   const verdict = [...doubts, ...(doubt === undefined ? [] : [withClosestFault(doubt, faults)])].reduce(

@@ -1,0 +1,216 @@
+/**
+ * Checks a trace whose events have the fields that a diagram names. There are two ways to read it: values find the
+ * runs, or the runs follow each other. A name such as `term` may change within a run, so a violation of the first
+ * reading counts only if the second does not conform.
+ */
+import {
+  drawnValuesOf,
+  EXPRESSION_CHARS_MAX,
+  isConditionTooLong,
+  placeName,
+  valueRulesOf,
+  type Contract,
+  type ValueRules,
+} from '../../contract/index.ts';
+import { eventPlace, type SourcedEvent } from '../../trace/index.ts';
+import { limitExceeded, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
+import { violates } from '../correlation/trial.ts';
+import { withMembers } from '../matching/members.ts';
+import { scopeOf } from '../monitor/members/layout.ts';
+import { nameMessage } from '../monitor/members/texts.ts';
+import { Warnings, type Counted } from '../summary/counted.ts';
+import { ValueReader, type EventList } from './event-values.ts';
+import { LIST_MAX } from './fields.ts';
+import { EventMarker, type Omissions, type Take } from './marked-events.ts';
+import { withoutResends } from './resends.ts';
+import { isOfRunFinder, isServed, keyDefinitions } from './run-clues.ts';
+import { RunFinder } from './run-finder.ts';
+import { fieldName, fieldTest, keepsKey, memberPlaceholders, withValues, type ValuePlan } from './value-plan.ts';
+
+/** A trace. `examples` has at least one event for each combination of names, label and attribute names. */
+export interface ValueTrace extends EventList {
+  readonly examples: readonly SourcedEvent[];
+}
+
+/** One way to read a trace. */
+export interface ValueReading {
+  readonly plan: ValuePlan;
+  readonly contract: Contract;
+  /** Passes on the events for `contract`, in order. */
+  readonly forEach: (take: Take) => void;
+}
+
+/** The result of checking one reading. `isLenient`: it had to share or ignore events without a key. */
+export interface Checked<Result> {
+  readonly result: Result;
+  readonly instances: readonly InstanceVerdict[];
+  readonly isLenient: boolean;
+}
+
+/** The result that counts, and what the caller must add to it. */
+export interface ValueResult<Result> extends Checked<Result> {
+  readonly plan: ValuePlan;
+  readonly warnings: readonly Counted[];
+  readonly limit: Finding | undefined;
+}
+
+type Check<Result> = (reading: ValueReading) => Checked<Result>;
+
+/** Undefined if no value applies, so that the trace is checked by its labels alone. */
+export function checkByValues<Result>(
+  drawn: Contract,
+  trace: () => ValueTrace,
+  check: Check<Result>,
+): ValueResult<Result> | undefined {
+  const survey = mayUseValues(drawn) ? surveyOf(drawn, trace()) : undefined;
+  if (survey === undefined) return undefined;
+  const { found, rules } = survey;
+  const finder = finderOf(survey);
+  const inSequence = (comparesAll: boolean): ValueResult<Result> =>
+    checkReading(survey, { found, runsBy: 'sequence', comparesAll }, undefined, check);
+  if (finder !== undefined) return checkWithFinder(survey, finder, check, () => inSequence(false));
+  const strict = inSequence(true);
+  const [all, ids] = [true, false].map((comparesAll) => memberPlaceholders(drawn, rules, { comparesAll }).length);
+  return all !== ids && strict.instances.some(violates) ? excused(strict, inSequence(false)) : strict;
+}
+
+/** Whether the diagram or its binding says anything about values. */
+export const mayUseValues = (contract: Contract): boolean =>
+  drawnValuesOf(contract).fields.length > 0 ||
+  (contract.valueSettings?.allowsDuplicates === true && contract.values === undefined);
+
+interface Survey {
+  readonly drawn: Contract;
+  /** With the members that the trace has. */
+  readonly contract: Contract;
+  readonly found: ValuePlan['found'];
+  readonly rules: ValueRules;
+  readonly reader: ValueReader;
+  readonly events: EventList;
+  readonly examples: readonly SourcedEvent[];
+  readonly hasTraceIds: boolean;
+}
+
+function surveyOf(drawn: Contract, trace: ValueTrace): Survey | undefined {
+  const { examples } = trace;
+  const contract = withMembers(drawn, examples);
+  const { found, hasTraceIds } = fieldsFound(new ValueReader(drawn, contract, () => false), examples);
+  const hasField = fieldTest(found);
+  const rules = valueRulesOf(drawn, hasField);
+  const allowsDuplicates = drawn.valueSettings?.allowsDuplicates === true && examples[0]?.event.span === undefined;
+  if (rules.calls.length + rules.fragments.length === 0 && !allowsDuplicates) return undefined;
+  const reader = new ValueReader(drawn, contract, hasField);
+  const events = allowsDuplicates ? withoutResends(contract, reader, trace) : trace;
+  return { drawn, contract, found, rules, reader, events, examples, hasTraceIds };
+}
+
+function fieldsFound(reader: ValueReader, examples: readonly SourcedEvent[]): Pick<Survey, 'found' | 'hasTraceIds'> {
+  const byMessage = new Map<number, Set<number>>();
+  let hasTraceIds = true;
+  for (const { event } of examples) {
+    const { typed, messages, values } = reader.read(event);
+    const fields = [...values.keys()].filter((field) => values[field] !== undefined);
+    for (const message of [...typed, ...messages]) byMessage.set(message, new Set([...(byMessage.get(message) ?? []), ...fields]));
+    if (messages.length > 0) hasTraceIds &&= (event.traceId ?? event.parent ?? event.replyTo) !== undefined;
+  }
+  const found = [...byMessage].flatMap(([message, fields]) =>
+    [...fields].map((field) => fieldName(message, reader.fields.names[field] ?? '')),
+  );
+  return { found: found.sort(), hasTraceIds };
+}
+
+/** Trace IDs and declared keys win. A value that differs for each member of a fan-out says nothing about the run. */
+function finderOf({ drawn, contract, rules, reader, events, hasTraceIds }: Survey): RunFinder | undefined {
+  const keys = keyDefinitions(drawn, rules);
+  if (keys.length === 0 || hasTraceIds || keepsKey(drawn, rules) || drawn.runs === 'once') return undefined;
+  const finder = new RunFinder(contract, rules, reader, events);
+  finder.findAll();
+  const isPerMember = keys.some(({ message }) => scopeOf(contract, message).length > 0) && !finder.hasRepeatedKeys;
+  return isPerMember ? undefined : finder;
+}
+
+function checkWithFinder<Result>(
+  survey: Survey,
+  finder: RunFinder,
+  check: Check<Result>,
+  inSequence: () => ValueResult<Result>,
+): ValueResult<Result> {
+  const needsFinder = survey.rules.constraints.some(isServed);
+  const byValues = checkReading(survey, planOf(survey, finder, !needsFinder), finder, check);
+  if (needsFinder || isClean(byValues)) return byValues;
+  if (byValues.instances.some(violates)) {
+    const isLoose = finder.isLoose || keyDefinitions(survey.drawn, survey.rules).some(({ loop }) => loop !== null);
+    return isLoose ? excused(byValues, inSequence()) : byValues;
+  }
+  const other = inSequence();
+  return isClean(other) || other.instances.some(violates) ? other : byValues;
+}
+
+function planOf({ found, contract }: Survey, { hasRepeatedKeys, guessed }: RunFinder, comparesAll: boolean): ValuePlan {
+  const plan = { found, runsBy: hasRepeatedKeys ? 'repeated-values' : 'values', comparesAll } as const;
+  if (guessed === undefined) return plan;
+  const doubt = `runs overlap, and ${nameMessage(contract, guessed)} has no value of an earlier arrow; record one on it`;
+  return { ...plan, doubt };
+}
+
+const isClean = ({ instances, isLenient }: Checked<unknown>): boolean =>
+  !isLenient && instances.every(({ outcome }) => outcome === 'conforms' || outcome === 'incomplete');
+
+/** The lenient result if it conforms, with a note that `--sure` counts. */
+function excused<Result>(strict: ValueResult<Result>, lenient: ValueResult<Result>): ValueResult<Result> {
+  if (!isClean(lenient)) return strict;
+  const [violation] = strict.instances.flatMap(({ violations }) => violations);
+  const key = `the runs conform only if a drawn name may change its value; otherwise ${violation?.text ?? ''}`;
+  const fix = 'if a name must keep its value, write it in braces';
+  return { ...lenient, warnings: [...lenient.warnings, { key, fix, count: 1, isUnchecked: true }] };
+}
+
+function checkReading<Result>(
+  survey: Survey,
+  plan: ValuePlan,
+  finder: RunFinder | undefined,
+  check: Check<Result>,
+): ValueResult<Result> {
+  const { drawn, contract, rules, reader, events, examples } = survey;
+  const warnings = new Warnings();
+  let limit = tooLongText(drawn, rules);
+  let hasUnknown = false;
+  const omissions: Omissions = {
+    leftOut(why, sourced) {
+      hasUnknown ||= why === 'unknown';
+      warnings.add(LEFT_OUT[why](JSON.stringify(sourced.event.label)), sourced);
+    },
+    tooLong(field, sourced) {
+      limit ??= limitExceeded(`"${field}" has more than ${LIST_MAX} elements in ${eventPlace(sourced)}; record smaller batches`);
+    },
+  };
+  const isAllVerified = rules.fragments.length === 0 && rules.constraints.every(isOfRunFinder);
+  for (const instance of isAllVerified ? [] : (finder?.instances.values() ?? [])) instance.isVerified = false;
+  const marker = new EventMarker(contract, rules, reader, omissions);
+  const checked = check({
+    plan,
+    contract: withMembers(withValues(drawn, plan), examples),
+    forEach: (take) => {
+      marker.markAll(events, finder, take);
+    },
+  });
+  return { ...checked, isLenient: checked.isLenient || hasUnknown, plan, warnings: warnings.list, limit };
+}
+
+const LEFT_OUT = {
+  other: (label: string) => ({
+    key: `${label} served no further run, or happened inside another node, so it was left out`,
+    isUnchecked: false,
+    isBackground: true,
+  }),
+  unknown: (label: string) => ({ key: `${label} has values that no run has, so it was not checked`, isUnchecked: true }),
+};
+
+function tooLongText(contract: Contract, { calls }: ValueRules): Finding | undefined {
+  const arrows = calls.filter(([, call]) => call.arguments.some(({ kind }) => kind === 'too-long'));
+  const [place] = [
+    ...arrows.map(([message]) => contract.drawn[contract.messages[message]?.drawn ?? -1]),
+    ...(contract.fragments ?? []).flatMap(({ operands }) => operands).filter(({ text }) => isConditionTooLong(text)),
+  ];
+  return place && limitExceeded(`an expression on ${placeName(contract, place)} has more than ${EXPRESSION_CHARS_MAX} characters; shorten it`);
+}

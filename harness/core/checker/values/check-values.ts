@@ -1,0 +1,105 @@
+/** Checks the values of a run whose order is correct. */
+import { COMPARISON_WORDS, type Constraint, type Contract } from '../../contract/index.ts';
+import { countWhile } from '../../base/collections/index.ts';
+import { eventPlace, type Attribute } from '../../trace/index.ts';
+import type { ValueNote, Violation } from '../../verdict/index.ts';
+import { hasFanOuts, messageAt } from '../monitor/members/layout.ts';
+import type { Consumed } from '../monitor/members/one-of-many.ts';
+import { nameMessage, violationOf } from '../monitor/members/texts.ts';
+import { checkFragment, type RunState } from './check-fragments.ts';
+import { COMPARISONS, evaluate } from './fields.ts';
+import { showValue } from './marks.ts';
+import { areOfOneMember, RunValues, type Given } from './run-values.ts';
+
+/** `awaited` has the arrows that a condition requires, and that may still come. */
+export interface ValueFaults {
+  readonly violations: readonly Violation[];
+  readonly notes: readonly ValueNote[];
+  readonly awaited: readonly number[];
+}
+
+export const NO_FAULTS: ValueFaults = { violations: [], notes: [], awaited: [] };
+
+/** Reports the first event of each arrow that breaks a rule. */
+export function checkValues(contract: Contract, consumed: readonly Consumed[], state: RunState): ValueFaults {
+  const { constraints = [], fragments = [] } = contract.values ?? {};
+  if (constraints.length + fragments.length === 0) return NO_FAULTS;
+  const run = new RunValues(contract, consumed);
+  const all = [
+    ...constraints.map((constraint) => checkConstraint(run, constraint)),
+    ...fragments.map((fragment) => checkFragment(run, fragment, state)),
+  ];
+  return {
+    violations: all.flatMap(({ violations = [] }) => violations),
+    notes: all.flatMap(({ notes = [] }) => notes),
+    awaited: all.flatMap(({ awaited = [] }) => awaited),
+  };
+}
+
+/** Adds notes to a verdict, or to a part of one. */
+export const withValueNotes = <Verdict extends object>(verdict: Verdict, valueNotes: readonly ValueNote[]): Verdict =>
+  valueNotes.length === 0 ? verdict : { ...verdict, valueNotes };
+
+function checkConstraint(run: RunValues, constraint: Constraint): Partial<ValueFaults> {
+  const { message, field, is, to, sources, pairing } = constraint;
+  const [first = [], ...others] = sources.map((one) => run.given(one));
+  const notes: ValueNote[] = [];
+  for (const use of run.of(message)) {
+    const own = run.valueOf(use.event, field);
+    const inputsWith = (one: Given | undefined): (Given | undefined)[] => [one, ...others.map((all) => visible(run, all, use, pairing).at(-1))];
+    const expectedOf = (one: Given | undefined): Attribute | undefined => evaluate(to, inputsWith(one).slice(0, sources.length).map((input) => input?.value));
+    const candidates = sources.length === 0 ? [undefined] : visible(run, first, use, pairing);
+    const fits = (expected: Attribute | undefined): boolean => own !== undefined && expected !== undefined && COMPARISONS[is](own, expected);
+    const match = candidates.findIndex((one) => fits(expectedOf(one)));
+    if (match >= 0 && isPaired(run, pairing)) first.splice(match, 1);
+    if (match >= 0 || candidates.length === 0) continue;
+    const difference = { use, own, source: candidates.at(-1), expected: expectedOf(candidates.at(-1)) };
+    const fault = describe(run.contract, constraint, difference);
+    if ('kind' in fault) return { violations: [fault] };
+    notes.push(fault);
+  }
+  return { notes };
+}
+
+/** In a fan-out, an answer may belong to an earlier round. */
+const isPaired = ({ contract }: RunValues, pairing: Constraint['pairing']): boolean => pairing === 'distinct' && !hasFanOuts(contract);
+
+/** The values that an event may be compared with. */
+function visible(run: RunValues, all: readonly Given[], use: Consumed, pairing: Constraint['pairing']): readonly Given[] {
+  if (hasFanOuts(run.contract)) return all.filter(({ cast }) => areOfOneMember(cast, use.cast));
+  if (pairing !== 'latest' || all[0]?.event.sourced.event.point === 'send') return all;
+  const { from } = messageAt(run.contract, use.message);
+  const known = countWhile(all, (one) => run.positionOn(from, one) < use.event.sourced.event.seq);
+  return all.slice(Math.max(0, known - 1), known);
+}
+
+interface Difference {
+  readonly use: Consumed;
+  readonly own: Attribute | undefined;
+  readonly source: Given | undefined;
+  readonly expected: Attribute | undefined;
+}
+
+function describe(contract: Contract, constraint: Constraint, difference: Difference): Violation | ValueNote {
+  const { use, own, source, expected } = difference;
+  const { field, to, isStrict } = constraint;
+  const [arrow, first] = [nameMessage(contract, use.message), eventPlace(use.event.sourced)];
+  if (own === undefined) return { key: `an event of ${arrow} has no ${field}, so it was not compared`, first };
+  if (expected === undefined) return { key: `${to.text} has no value for ${arrow}, so its ${field} was not compared`, first };
+  const [ownText, expectedText] = [field, to.text].map((name, at) => showValue(`${field} ${name}`, at === 0 ? own : expected));
+  const earlier = source === undefined ? '' : nameMessage(contract, source.message);
+  if (!isStrict)
+    return {
+      key: `${arrow} has another ${field} than ${earlier}`,
+      first: `${first}: ${ownText} after ${expectedText}`,
+      fix: `if that is a fault, write {${to.text}} in the diagram`,
+    };
+  const text = `${arrow} has ${field} ${ownText}, but ${requirementText(constraint, earlier, expectedText ?? '')}`;
+  return violationOf(contract, 'wrong-value', { ...use, after: source?.message }, { text });
+}
+
+function requirementText({ field, is, to }: Constraint, earlier: string, expected: string): string {
+  if (is === '==' && to.text === field) return `${earlier} had ${expected}`;
+  const origin = earlier === '' ? '' : `, which is ${expected} after ${earlier}`;
+  return `it must ${COMPARISON_WORDS[is]} ${to.text}${origin}`;
+}

@@ -1,0 +1,137 @@
+/** Lists the arrows that an event may be by its type and route, and reads its fields. */
+import {
+  drawnValuesOf,
+  foldName,
+  foldValueName,
+  splitCall,
+  unquoted,
+  type Contract,
+  type DrawnArgument,
+  type DrawnCall,
+} from '../../contract/index.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
+import type { Attribute, SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import { BoundedMap } from '../base/bounded-map.ts';
+import { TraceMatcher } from '../matching/matcher.ts';
+import { perContract } from '../matching/per-contract.ts';
+import { testOf } from '../matching/selectors.ts';
+import { Fields, textOf, type FieldValues } from './fields.ts';
+
+/** The events of a trace, in memory or in an index. */
+export interface EventList {
+  readonly size: number;
+  readonly eventAt: (at: number) => SourcedEvent;
+}
+
+/** An event as the labels of a diagram see it. */
+export interface EventValues {
+  /** The messages with arguments whose type and route it has. */
+  readonly typed: readonly number[];
+  /** Those of them whose constants it has, and the messages without arguments that it matches. */
+  readonly messages: readonly number[];
+  readonly values: FieldValues;
+}
+
+interface Route {
+  readonly typed: readonly number[];
+  readonly others: readonly number[];
+  readonly all: readonly number[];
+  readonly hasConstants: boolean;
+}
+
+const ROUTES_CACHED_MAX = 10_000;
+const OUTSIDE: EventValues = { typed: [], messages: [], values: [] };
+
+/** The fields that a contract names. */
+export const fieldsOf = perContract((contract) => new Fields(drawnValuesOf(contract).fields));
+
+/** Reads the events of one trace. */
+export class ValueReader {
+  readonly fields: Fields;
+  readonly #contract: Contract;
+  readonly #calls: ReadonlyMap<number, DrawnCall>;
+  readonly #hasField: (message: number, field: string) => boolean;
+  readonly #matcher: TraceMatcher;
+  readonly #only: ReturnType<typeof testOf>;
+  readonly #routes = new BoundedMap<Route>(ROUTES_CACHED_MAX);
+  readonly #isCacheable: boolean;
+
+  /** `contract` has the members of the trace. A constant is tested only if `hasField`. */
+  constructor(drawn: Contract, contract: Contract, hasField: (message: number, field: string) => boolean) {
+    this.fields = fieldsOf(drawn);
+    this.#contract = contract;
+    this.#calls = drawnValuesOf(drawn).calls;
+    this.#hasField = hasField;
+    this.#matcher = new TraceMatcher(contract, { hasParents: false });
+    this.#only = testOf(contract.only);
+    this.#isCacheable = contract.messages.every(({ match }) => (match.when ?? match.template) === undefined);
+  }
+
+  read(event: TraceEvent): EventValues {
+    if (event.span !== undefined || this.#only?.(event) === false) return OUTSIDE;
+    const call = event.label.endsWith(')') ? splitCall(event.label) : undefined;
+    const { typed, others, all, hasConstants } = this.#routeOf(event, call?.type ?? event.label);
+    if (all.length === 0) return OUTSIDE;
+    const values = this.fields.read(event);
+    if (call !== undefined) for (const message of typed) this.#forgetDrawn(message, call.texts, values);
+    if (!hasConstants) return { typed, messages: all, values };
+    const fitting = typed.filter((message) => this.#hasConstants(message, values, call?.texts ?? []));
+    return { typed, messages: [...fitting, ...others], values };
+  }
+
+  /** An event that repeats the drawn `ack=seq+1` has no value for it. */
+  #forgetDrawn(message: number, texts: readonly string[], values: FieldValues): void {
+    for (const { kind, field, text } of this.#calls.get(message)?.arguments ?? [])
+      if (kind !== 'constant' && field !== undefined && texts.includes(text))
+        values[this.fields.numberOf(field)] = undefined;
+  }
+
+  #hasConstants(message: number, values: FieldValues, texts: readonly string[]): boolean {
+    const fits = (argument: DrawnArgument, at: number): boolean => {
+      if (argument.kind !== 'constant') return true;
+      const { field, value } = argument;
+      const byPlace = texts[at]?.includes('=') === false ? unquoted(texts[at]) : undefined;
+      if (field === undefined || !this.#hasField(message, field)) return isConstant(byPlace ?? value, value);
+      return isConstant(values[this.fields.numberOf(field)] ?? byPlace, value);
+    };
+    return this.#calls.get(message)?.arguments.every(fits) === true;
+  }
+
+  #routeOf(event: TraceEvent, type: string): Route {
+    if (!this.#isCacheable) return this.#findRoute(event, type);
+    const key = `${event.from}\n${event.to}\n${type}`;
+    return getOrCompute(this.#routes, key, () => this.#findRoute(event, type));
+  }
+
+  /** A reply in prose takes any text, so it is a candidate only for an event that names no arrow. */
+  #findRoute(event: TraceEvent, type: string): Route {
+    const typed = [...this.#calls]
+      .filter(([message, call]) => foldValueName(call.type) === foldValueName(type) && this.#isOnRoute(message, event))
+      .map(([message]) => message);
+    const matching = (kind: TraceEvent['kind']): number[] =>
+      this.#matcher
+        .candidates({ ...event, kind })
+        .map(({ message }) => message.index)
+        .filter((message) => !this.#calls.has(message));
+    const named = matching('call');
+    const others = typed.length + named.length > 0 ? named : matching('reply');
+    const hasConstants = typed.some((one) => this.#calls.get(one)?.arguments.some(({ kind }) => kind === 'constant'));
+    return { typed, others, all: [...typed, ...others], hasConstants };
+  }
+
+  #isOnRoute(message: number, event: TraceEvent): boolean {
+    const { messages, lifelines } = this.#contract;
+    return (['from', 'to'] as const).every((end) => {
+      const traced = lifelines[messages[message]?.[end] ?? -1]?.traced;
+      return traced?.some(({ name }) => foldName(name) === foldName(event[end])) ?? true;
+    });
+  }
+}
+
+/** Serializers leave out fields with these values. */
+const DEFAULTS: ReadonlySet<string> = new Set(['false', '0', '', 'null', 'nil', 'none']);
+
+function isConstant(value: Attribute | undefined, constant: string): boolean {
+  const drawn = textOf(constant).toLowerCase();
+  return value === undefined ? DEFAULTS.has(drawn) : textOf(value).toLowerCase() === drawn;
+}

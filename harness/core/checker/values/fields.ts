@@ -1,0 +1,140 @@
+/** Reads the fields that a diagram names from events, and compares their values. */
+import {
+  compileExpression,
+  foldValueName,
+  splitCall,
+  unquoted,
+  type Comparison,
+  type ValueExpression,
+} from '../../contract/index.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
+import type { Attribute, TraceEvent } from '../../trace/index.ts';
+import { BoundedMap } from '../base/bounded-map.ts';
+
+/** The values of an event, by the number of their field. */
+export type FieldValues = (Attribute | undefined)[];
+
+/** The most elements in a list. */
+export const LIST_MAX = 10_000;
+const NAMES_CACHED_MAX = 10_000;
+const NO_FIELD = -1;
+const NAMED = /^([\p{L}_][\p{L}\p{N}_.-]*)\s*[=:]\s*(.*)$/su;
+
+/** Numbers the fields of a diagram, and finds them in events. */
+export class Fields {
+  /** As the diagram first spells them. */
+  readonly names: readonly string[];
+  readonly #numbers: ReadonlyMap<string, number>;
+  /** By attribute: the field that it is, and the field that its last part is. */
+  readonly #attributes = new BoundedMap<readonly [whole: number, last: number]>(NAMES_CACHED_MAX);
+  readonly #status: number;
+
+  constructor(drawn: readonly string[]) {
+    const spellings = new Map<string, string>();
+    for (const name of drawn) getOrCompute(spellings, foldValueName(name), () => name);
+    this.names = [...spellings.values()];
+    this.#numbers = new Map([...spellings.keys()].map((folded, number) => [folded, number]));
+    this.#status = this.numberOf('status');
+  }
+
+  /** Negative for a field that the diagram does not name. */
+  numberOf(name: string): number {
+    return this.#lookUp(name)[0];
+  }
+
+  /** Whether an attribute may be one of the fields. */
+  isRead(attribute: string): boolean {
+    return this.#lookUp(attribute).some((field) => field !== NO_FIELD);
+  }
+
+  /** A named argument in the event's text wins over an attribute, and that over the last part of a nested one. */
+  read({ attributes = {}, label, status }: TraceEvent): FieldValues {
+    const values: FieldValues = [];
+    if (status !== undefined && this.#status !== NO_FIELD) values[this.#status] = status;
+    this.#readAttributes(attributes, values);
+    for (const text of label.endsWith(')') ? (splitCall(label)?.texts ?? []) : []) {
+      const [, name = '', value = ''] = NAMED.exec(text) ?? [];
+      if (this.numberOf(name) !== NO_FIELD) values[this.numberOf(name)] = unquoted(value);
+    }
+    return values;
+  }
+
+  #readAttributes(attributes: Readonly<Record<string, Attribute>>, values: FieldValues): void {
+    let nested: Map<number, Attribute | undefined> | undefined;
+    for (const name in attributes) {
+      const [whole, last] = this.#lookUp(name);
+      if (whole !== NO_FIELD) values[whole] = attributes[name];
+      else if (last !== NO_FIELD) (nested ??= new Map()).set(last, nested.has(last) ? undefined : attributes[name]);
+    }
+    for (const [field, value] of nested ?? []) values[field] ??= value;
+  }
+
+  #lookUp(name: string): readonly [number, number] {
+    const numberOf = (text: string): number => this.#numbers.get(foldValueName(text)) ?? NO_FIELD;
+    return getOrCompute(this.#attributes, name, () => [numberOf(name), numberOf(name.slice(name.lastIndexOf('.') + 1))]);
+  }
+}
+
+/** CSV and text have only strings, so `"5"` is 5 and `"true"` is true. `"007"` stays a string. */
+export function typed(value: Attribute): Attribute {
+  if (typeof value !== 'string') return value;
+  if (/^(?:true|false)$/iu.test(value)) return value.toLowerCase() === 'true';
+  return /^-?(?:0|[1-9]\d{0,14})(?:\.\d{1,6})?$/u.test(value) ? Number(value) : value;
+}
+
+/** Equal values have the same text. */
+export const textOf = (value: Attribute): string => String(typed(value));
+
+/** The elements of a list, which an attribute holds as JSON. Undefined for any other value. */
+export function elementsOf(value: Attribute): readonly Attribute[] | undefined {
+  if (typeof value !== 'string' || !value.startsWith('[')) return undefined;
+  try {
+    // JSON that starts with a bracket is a list.
+    const list = JSON.parse(value) as readonly unknown[];
+    return list.map((one) => (isScalar(one) ? one : JSON.stringify(one)));
+  } catch {
+    return value.endsWith(']') ? value.slice(1, -1).split(/[\s,]+/u).filter(Boolean).map(unquoted) : undefined;
+  }
+}
+
+const isScalar = (value: unknown): value is Attribute => ['string', 'number', 'boolean'].includes(typeof value);
+
+/** Whether a value is a list above `LIST_MAX`. */
+export const isTooLong = (value: Attribute | undefined): boolean =>
+  typeof value === 'string' && value.length > 2 * LIST_MAX && (elementsOf(value)?.length ?? 0) > LIST_MAX;
+
+/** Numbers compare by size, also those that are too large for a double. Other values compare as text. */
+export function order(one: Attribute, other: Attribute): number {
+  const [first, second] = [comparable(one), comparable(other)];
+  return Number(first > second) - Number(first < second);
+}
+
+const comparable = (value: Attribute): Attribute | bigint =>
+  typeof value === 'string' && /^-?\d{16,}$/u.test(value) ? BigInt(value) : typed(value);
+
+const contains = (list: Attribute, element: Attribute): boolean =>
+  (elementsOf(list) ?? [list]).some((one) => textOf(one) === textOf(element));
+
+/** Whether a field's value compares with another value. */
+export const COMPARISONS: Readonly<Record<Comparison, (field: Attribute, other: Attribute) => boolean>> = {
+  '==': (field, other) => field === other || textOf(field) === textOf(other),
+  '!=': (field, other) => textOf(field) !== textOf(other),
+  '<': (field, other) => order(field, other) < 0,
+  '<=': (field, other) => order(field, other) < 0 || textOf(field) === textOf(other),
+  '>': (field, other) => order(field, other) > 0,
+  '>=': (field, other) => order(field, other) > 0 || textOf(field) === textOf(other),
+  has: contains,
+  in: (field, other) => contains(other, field),
+};
+
+const evaluators = new BoundedMap<ReturnType<typeof compileExpression>>(NAMES_CACHED_MAX);
+const NO_EVENT = { seq: 0, from: '', to: '', kind: '', label: '' };
+
+/** The value of an expression, given those of its names. Undefined if one is missing or has the wrong type. */
+export function evaluate({ cel }: ValueExpression, values: FieldValues): Attribute | undefined {
+  if (cel === 'v0') return values[0];
+  const compiled = getOrCompute(evaluators, cel, () => compileExpression(cel));
+  const known = values.flatMap((value, at) => (value === undefined ? [] : [[`v${at}`, typed(value)] as const]));
+  if ('error' in compiled || known.length < values.length) return undefined;
+  return compiled.value({ ...NO_EVENT, attributes: Object.fromEntries(known) });
+}

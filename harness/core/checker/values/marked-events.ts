@@ -1,0 +1,105 @@
+/** Writes what the values of an event say into its attributes, where the matcher and the monitor read it. */
+import { foldLabel, type Contract, type ValueRules } from '../../contract/index.ts';
+import type { Attribute, SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import { rulesOf } from '../matching/rules.ts';
+import { NO_VALUES } from '../matching/value-sets.ts';
+import type { EventList, EventValues, ValueReader } from './event-values.ts';
+import { isTooLong } from './fields.ts';
+import { deliveredEvent } from './first-delivery.ts';
+import { MESSAGES_MARK, RUN_MARK, valueMark } from './marks.ts';
+import type { Place, RunFinder } from './run-finder.ts';
+import type { Instance } from './run-table.ts';
+
+/** What was left out or could not be read. */
+export interface Omissions {
+  readonly leftOut: (why: 'other' | 'unknown', sourced: SourcedEvent) => void;
+  readonly tooLong: (field: string, sourced: SourcedEvent) => void;
+}
+
+/** Gets each event. `unverified` has its values, if the verdict may depend on them beyond its marks. */
+export type Take = (sourced: SourcedEvent, unverified: () => string) => void;
+
+interface MarkedField {
+  readonly field: number;
+  readonly mark: string;
+}
+
+export class EventMarker {
+  readonly #contract: Contract;
+  readonly #reader: ValueReader;
+  readonly #omissions: Omissions;
+  readonly #types: ReadonlyMap<number, string>;
+  /** By message: the fields that it draws, and those that a condition reads from it. */
+  readonly #fields: readonly (readonly MarkedField[])[];
+
+  constructor(contract: Contract, rules: ValueRules, reader: ValueReader, omissions: Omissions) {
+    this.#contract = contract;
+    this.#reader = reader;
+    this.#omissions = omissions;
+    this.#types = new Map(rules.calls.map(([message, { type }]) => [message, type]));
+    const drawn = rules.calls.flatMap(([message, call]) => call.arguments.map(({ field = '' }) => ({ message, field })));
+    const tested = rules.fragments.flatMap(({ values }) => values).flatMap(({ sources }) => sources.flat());
+    const { fields } = reader;
+    this.#fields = contract.messages.map(({ index }) =>
+      [...drawn, ...tested]
+        .filter(({ message, field }) => message === index && field !== '')
+        .map(({ field }) => fields.numberOf(field))
+        .map((field) => ({ field, mark: valueMark(fields.names[field] ?? '') })),
+    );
+  }
+
+  /** Without a finder, the events get no key. An event that serves several runs is copied for each. */
+  markAll(events: EventList, finder: RunFinder | undefined, take: Take): void {
+    for (let at = 0; at < events.size; at++) {
+      const shares = finder?.shares.get(at);
+      if (shares === undefined) this.#markOne(events.eventAt(at), finder?.places[at], take);
+      for (const share of shares ?? []) {
+        const { event, ...place } = deliveredEvent(events, share);
+        const read = { ...this.#reader.read(event), messages: [share.message] };
+        this.#take({ ...place, event: withoutLinks(event) }, read, share.run.instance, take);
+      }
+    }
+  }
+
+  #markOne(sourced: SourcedEvent, place: Place, take: Take): void {
+    const read = this.#reader.read(sourced.event);
+    if (typeof place !== 'string') this.#take(sourced, read, place, take);
+    else if (this.#isForbidden(sourced.event)) this.#take(sourced, { ...read, messages: [] }, undefined, take);
+    else this.#omissions.leftOut(place, sourced);
+  }
+
+  #isForbidden(event: TraceEvent): boolean {
+    const label = rulesOf(this.#contract)?.extend({ messages: [0], wrongStatus: [], values: NO_VALUES }, event);
+    return (label?.rules?.forbidden.length ?? 0) > 0;
+  }
+
+  #take(sourced: SourcedEvent, read: EventValues, instance: Instance | undefined, take: Take): void {
+    const { typed, messages, values } = read;
+    const attributes: Record<string, Attribute> = Object.assign({}, sourced.event.attributes);
+    for (const message of messages.length > 0 ? messages : typed) this.#addValues(attributes, message, read, sourced);
+    if (instance !== undefined) attributes[RUN_MARK] = instance.key;
+    const type = typed.map((message) => this.#types.get(message)).find((one) => one !== undefined);
+    if (type !== undefined) attributes[MESSAGES_MARK] = `,${messages.join()},`;
+    const event = { ...sourced.event, label: labelOf(sourced.event, type), attributes };
+    const isVerified = instance?.isVerified === true || values.length === 0;
+    take(typed.length + messages.length === 0 ? sourced : { ...sourced, event }, () => (isVerified ? '' : values.join('\0')));
+  }
+
+  #addValues(attributes: Record<string, Attribute>, message: number, { values }: EventValues, at: SourcedEvent): void {
+    for (const { field, mark } of this.#fields[message] ?? []) {
+      const value = values[field];
+      if (isTooLong(value)) this.#omissions.tooLong(this.#reader.fields.names[field] ?? '', at);
+      else if (value !== undefined) attributes[mark] = value;
+    }
+  }
+}
+
+const labelOf = ({ label }: TraceEvent, type = label): string =>
+  label === type || foldLabel(label) === foldLabel(type) ? label : type;
+
+/** The answer that a run counts need not be the reply to the request that it counts. */
+function withoutLinks(event: TraceEvent): TraceEvent {
+  const copy = { ...event };
+  for (const link of ['id', 'replyTo', 'parent', 'causes', 'traceId']) if (link in copy) Reflect.deleteProperty(copy, link);
+  return copy;
+}

@@ -1,0 +1,44 @@
+/** The attributes that an event gets from its values. The matcher and the monitor read them, and no verdict shows them. */
+import { isCustomSecretName, isSecretName, MASK } from '../../base/secrets/index.ts';
+import type { Attribute, TraceEvent } from '../../trace/index.ts';
+
+const PREFIX = 'asdrawn_';
+const VALUE_PREFIX = `${PREFIX}value.`;
+const VALUE_CHARS_SHOWN = 60;
+
+/** The key of the event's run. */
+export const RUN_MARK = `${PREFIX}run`;
+/** The messages that the event's values allow, as in `,2,3,`. */
+export const MESSAGES_MARK = `${PREFIX}messages`;
+
+/** The attribute for the value of a drawn field. */
+export const valueMark = (field: string): string => VALUE_PREFIX + field;
+
+/** The condition, in CEL, that an event's values allow this message. */
+export const allowsMessage = (message: number): string => `${MESSAGES_MARK}.contains(",${message},")`;
+
+export const isMark = (attribute: string): boolean => attribute.startsWith(PREFIX);
+
+export const isSecretField = (field: string): boolean => isSecretName(field) || isCustomSecretName(field);
+
+/** A value as a verdict prints it: on one line, shortened, and masked if its field has a secret's name. */
+export function showValue(field: string, value: Attribute): string {
+  if (isSecretField(field)) return MASK;
+  const text = typeof value === 'string' && !/^[\w.[\],-]+$/u.test(value) ? JSON.stringify(value) : String(value);
+  return text.length > VALUE_CHARS_SHOWN ? `${text.slice(0, VALUE_CHARS_SHOWN)}…` : text;
+}
+
+/** The attributes of an event as it was recorded, and its label with the values of the drawn fields. */
+export function withoutMarks({ label, attributes }: TraceEvent): Pick<TraceEvent, 'attributes'> & { shown?: string } {
+  if (attributes === undefined) return {};
+  if (!Object.keys(attributes).some(isMark)) return { attributes };
+  const entries = Object.entries(attributes);
+  const drawn = entries
+    .filter(([name]) => name.startsWith(VALUE_PREFIX))
+    .map(([name, value]) => [name.slice(VALUE_PREFIX.length), value] as const)
+    .map(([field, value]) => `${field}=${showValue(field, value)}`);
+  return {
+    attributes: Object.fromEntries(entries.filter(([name]) => !isMark(name))),
+    ...(drawn.length > 0 && { shown: `${label}(${drawn.join(', ')})` }),
+  };
+}

@@ -1,0 +1,85 @@
+/** Says, for each message, what the fields of its events tell about their run. */
+import type { Constraint, Contract, Definition, ValueRules } from '../../contract/index.ts';
+import { outerMessages } from '../../contract/index.ts';
+import type { Fields } from './fields.ts';
+import type { RunTable } from './run-table.ts';
+
+/** A field, and the expression of the run that it is compared with or gives a value to. Both are numbers. */
+export interface Clue {
+  readonly field: number;
+  readonly expression: number;
+  readonly isStrict: boolean;
+}
+
+export type Relation = Clue & Pick<Constraint, 'is'>;
+
+export interface MessageClues {
+  readonly message: number;
+  /** The names that it draws first. */
+  readonly defines: readonly Clue[];
+  /** If it starts runs: the fields of their key. */
+  readonly key: readonly Clue[];
+  /** The earlier values that it draws. */
+  readonly drawn: readonly Clue[];
+  /** Those, and the earlier values that its events may have although it does not draw them. */
+  readonly identifies: readonly Clue[];
+  /** If there are any, one event serves every run that it fits. */
+  readonly relations: readonly Relation[];
+  /** A later arrow needs a value that it defines. */
+  readonly isNeeded: boolean;
+}
+
+const isOfRun = ({ sources }: Constraint): boolean => sources.length > 0 && sources.flat().every((one) => one.isOfRun);
+
+/** Whether one event serves every run that this constraint fits. */
+export const isServed = (constraint: Constraint): boolean =>
+  isOfRun(constraint) && !['==', '!=', 'in'].includes(constraint.is);
+
+/** Whether the search for runs compares this constraint in full. */
+export const isOfRunFinder = (constraint: Constraint): boolean =>
+  isServed(constraint) || (isOfRun(constraint) && constraint.is === '==');
+
+/** The definitions that start runs. An arrow below the first does so only if a relation needs that. */
+export function keyDefinitions({ term }: Contract, { definitions, constraints }: ValueRules): readonly Definition[] {
+  const firsts = outerMessages(term, 'first').messages;
+  const ofRun = definitions.filter((one) => one.isOfRun);
+  const opening = ofRun.filter(({ message }) => firsts.includes(message));
+  const fallback = constraints.some(isServed) ? ofRun.filter(({ message }) => message === ofRun[0]?.message) : [];
+  const starting = opening.length > 0 ? opening : fallback;
+  const hasStrict = (message: number): boolean => starting.some((one) => one.message === message && one.isStrict);
+  return starting.filter(({ message, isStrict }) => isStrict || !hasStrict(message));
+}
+
+export function cluesOf(contract: Contract, rules: ValueRules, fields: Fields, table: RunTable): MessageClues[] {
+  const keys = keyDefinitions(contract, rules);
+  const ofRun = rules.definitions.filter((one) => one.isOfRun);
+  const needed = new Set(rules.constraints.filter(isOfRunFinder).flatMap(({ sources }) => sources.flat()));
+  const ofDefinition = ({ field, name, isStrict }: Definition): Clue => ({
+    field: fields.numberOf(field),
+    expression: table.numberOfName(name),
+    isStrict,
+  });
+  const ofConstraint = ({ field, to, isStrict, is }: Constraint): Relation => ({
+    field: fields.numberOf(field),
+    expression: table.numberOf(to),
+    isStrict,
+    is,
+  });
+  return contract.messages.map(({ index: message }) => {
+    const isOwn = (one: { readonly message: number }): boolean => one.message === message;
+    const compared = rules.constraints.filter(isOwn).filter(isOfRunFinder).map(ofConstraint);
+    const drawn = compared.filter(({ is }) => is === '==');
+    const call = rules.calls.find(([other]) => other === message)?.[1];
+    const named = new Set(call?.arguments.map(({ field = '' }) => fields.numberOf(field)));
+    const undrawn = ofRun.filter((one) => one.message < message && !named.has(fields.numberOf(one.field)));
+    return {
+      message,
+      defines: ofRun.filter(isOwn).map(ofDefinition),
+      key: keys.filter(isOwn).map(ofDefinition),
+      drawn,
+      identifies: [...drawn, ...undrawn.map(ofDefinition)],
+      relations: compared.filter(({ is }) => is !== '=='),
+      isNeeded: ofRun.filter(isOwn).some((one) => needed.has(one)),
+    };
+  });
+}

@@ -1,0 +1,125 @@
+/** The runs that values have started, and an index from each value to its runs. */
+import { foldName, foldValueName, type Contract, type ValueExpression } from '../../contract/index.ts';
+import { append, countWhile, getOrCompute } from '../../base/collections/index.ts';
+import type { Attribute, TraceEvent } from '../../trace/index.ts';
+import { perContract } from '../matching/per-contract.ts';
+import { choosingLoops, messagesAsOne } from '../monitor/members/one-of-many.ts';
+import { evaluate, textOf, type FieldValues } from './fields.ts';
+
+/** The runs whose first arrows have the same values. The monitor takes them as one instance. */
+export interface Instance {
+  readonly key: string;
+  latest: Run | undefined;
+  /** Each drawn value of its events was compared here, and agreed. */
+  isVerified: boolean;
+}
+
+export interface Run {
+  readonly instance: Instance;
+  /** The number of its first event. */
+  readonly start: number;
+  /** By the number of an expression. */
+  readonly values: FieldValues;
+  /** By lifeline: the node, if the lifeline is one of many. */
+  readonly nodes: (string | undefined)[];
+  /** The messages that its events may be. */
+  seen: bigint;
+}
+
+/** The value of an expression in a run, since the event with this number. */
+export interface Known {
+  readonly run: Run;
+  readonly value: Attribute;
+  readonly since: number;
+}
+
+interface Entry {
+  readonly expression: ValueExpression;
+  /** The numbers of its names. */
+  readonly inputs: readonly number[];
+  readonly byValue: Map<string, Run[]>;
+  /** Only kept if `keepHistory` asks for it. */
+  history?: Known[];
+}
+
+/** How many runs with one value are considered for an event. */
+const RIVALS_MAX = 100;
+
+export class RunTable {
+  readonly runs: Run[] = [];
+  readonly #numbers = new Map<string, number>();
+  readonly #entries: Entry[] = [];
+
+  /** Numbers an expression. That must happen before the first run. */
+  numberOf(expression: ValueExpression): number {
+    const { cel, names } = expression;
+    const inputs = cel === 'v0' ? [] : names.map((name) => this.numberOfName(name));
+    return getOrCompute(this.#numbers, [cel, ...names.map(foldValueName)].join(), () => {
+      return this.#entries.push({ expression, inputs, byValue: new Map() }) - 1;
+    });
+  }
+
+  numberOfName(name: string): number {
+    return this.numberOf({ text: name, cel: 'v0', names: [name] });
+  }
+
+  /** The list to which each value of an expression is added. */
+  keepHistory(expression: number): readonly Known[] {
+    return (this.#entryAt(expression).history ??= []);
+  }
+
+  start(instance: Instance, at: number): Run {
+    const run = { instance, start: at, values: [], nodes: [], seen: 0n };
+    this.runs.push(run);
+    instance.latest = run;
+    return run;
+  }
+
+  /** Gives a name its value, unless it has one, and evaluates the expressions over it. */
+  define(run: Run, name: number, value: Attribute | undefined, since: number): void {
+    if (value === undefined || run.values[name] !== undefined) return;
+    const { byValue, history } = this.#entryAt(name);
+    run.values[name] = value;
+    append(byValue, textOf(value), run);
+    history?.push({ run, value, since });
+    for (const [number, { expression, inputs }] of this.#entries.entries())
+      if (inputs.includes(name))
+        this.define(run, number, evaluate(expression, inputs.map((input) => run.values[input])), since);
+  }
+
+  /** The latest runs with a value that started before an event, or else the first that starts after it. */
+  find(expression: number, value: Attribute, at: number): readonly Run[] {
+    const runs = this.#entryAt(expression).byValue.get(textOf(value)) ?? [];
+    if (runs.length < 2) return runs;
+    const end = Math.max(1, countWhile(runs, ({ start }) => start <= at));
+    return runs.slice(Math.max(0, end - RIVALS_MAX), end);
+  }
+
+  #entryAt(number: number): Entry {
+    const entry = this.#entries[number];
+    if (entry === undefined) throw new Error('The numbers of expressions come from this table.');
+    return entry;
+  }
+}
+
+/** By message: its ends on lifelines that stand for one node throughout a run. */
+const nodeEndsOf = perContract((contract) =>
+  contract.messages.map((message) =>
+    (['from', 'to'] as const).flatMap((end) => {
+      const lifeline = message[end] ?? -1;
+      const { members, group } = contract.lifelines[lifeline] ?? {};
+      if (members === undefined || group?.expression !== undefined) return [];
+      const isOne = messagesAsOne(contract, lifeline).includes(message.index);
+      return isOne && choosingLoops(contract, lifeline).length === 0 ? [{ end, lifeline }] : [];
+    }),
+  ),
+);
+
+/** Whether an event is between the nodes that a run has on the lifelines of this message. */
+export const hasNodesOf = (contract: Contract, { nodes }: Run, message: number, event: TraceEvent): boolean =>
+  nodeEndsOf(contract)[message]?.every(({ end, lifeline }) => (nodes[lifeline] ?? foldName(event[end])) === foldName(event[end])) ?? true;
+
+/** The first event on a lifeline says which node it is. */
+export function addNodes(contract: Contract, { nodes }: Run, message: number, event: TraceEvent): void {
+  for (const { end, lifeline } of nodeEndsOf(contract)[message] ?? []) nodes[lifeline] ??= foldName(event[end]);
+}

@@ -1,0 +1,64 @@
+/** The events that the monitor has placed in one run, and the values that they give to its variables. */
+import type { Contract, Definition } from '../../contract/index.ts';
+import { foldValueName } from '../../contract/index.ts';
+import { getOrCompute, groupBy } from '../../base/collections/index.ts';
+import type { Attribute } from '../../trace/index.ts';
+import { baseMessage } from '../algebra/ordering.ts';
+import type { MatchedEvent } from '../matching/matcher.ts';
+import { perContract } from '../matching/per-contract.ts';
+import { messageAt } from '../monitor/members/layout.ts';
+import type { Cast } from '../monitor/members/nodes.ts';
+import type { Consumed } from '../monitor/members/one-of-many.ts';
+import { valueMark } from './marks.ts';
+
+/** The value that one event gives to a variable. */
+export interface Given extends Consumed {
+  readonly field: string;
+  readonly value: Attribute | undefined;
+}
+
+const marksOf = perContract(({ values }) => {
+  const marks = new Map<string, string>();
+  const spelling = (field: string): string => values?.fields.find((one) => foldValueName(one) === foldValueName(field)) ?? field;
+  return (field: string): string => getOrCompute(marks, field, () => valueMark(spelling(field)));
+});
+
+export class RunValues {
+  readonly contract: Contract;
+  /** In trace order. */
+  readonly events: readonly Consumed[];
+  readonly #byMessage: ReadonlyMap<number, readonly Consumed[]>;
+
+  constructor(contract: Contract, consumed: readonly Consumed[]) {
+    this.contract = contract;
+    this.events = consumed
+      .map((one) => ({ ...one, message: baseMessage(contract, one.message) }))
+      .sort((one, other) => one.event.index - other.event.index);
+    this.#byMessage = groupBy(this.events, ({ message }) => message);
+  }
+
+  of(message: number): readonly Consumed[] {
+    return this.#byMessage.get(message) ?? [];
+  }
+
+  valueOf({ sourced }: MatchedEvent, field: string): Attribute | undefined {
+    return sourced.event.attributes?.[marksOf(this.contract)(field)];
+  }
+
+  /** The values of a variable, in trace order. */
+  given(sources: readonly Pick<Definition, 'message' | 'field'>[]): Given[] {
+    return sources
+      .flatMap(({ message, field }) => this.of(message).map((one) => ({ ...one, field, value: this.valueOf(one.event, field) })))
+      .sort((one, other) => one.event.index - other.event.index);
+  }
+
+  /** The position of an event on a lifeline that is one of its ends. */
+  positionOn(lifeline: number | null, { event, message }: Consumed): number {
+    const { seq, receivedSeq = seq } = event.sourced.event;
+    return messageAt(this.contract, message).from === lifeline ? seq : receivedSeq;
+  }
+}
+
+/** Whether two events are not of different members of one fan-out. */
+export const areOfOneMember = (one: Cast, other: Cast): boolean =>
+  one.size === 0 || [...one].every(([lifeline, member]) => (other.get(lifeline) ?? member) === member);

@@ -1,0 +1,104 @@
+/** A batch or a cumulative answer serves every run that it fits. For each member, the first that fits counts. */
+import type { Contract } from '../../contract/index.ts';
+import { append, countWhile, getOrCompute } from '../../base/collections/index.ts';
+import type { Attribute, TraceEvent } from '../../trace/index.ts';
+import type { EventList } from './event-values.ts';
+import { COMPARISONS, elementsOf, order, type FieldValues } from './fields.ts';
+import { offer, type Delivery } from './first-delivery.ts';
+import type { MessageClues, Relation } from './run-clues.ts';
+import { hasNodesOf, type Known, type Run, type RunTable } from './run-table.ts';
+
+/** An event as one run has it. */
+export interface Share extends Delivery {
+  readonly run: Run;
+  readonly message: number;
+}
+
+/** The events of one message between two nodes. */
+interface Route {
+  readonly shares: Map<Run, Share>;
+  /** The runs that wait for a cumulative event, those that are easiest to serve first. */
+  waiting: Known[];
+  /** How much of the history has entered `waiting`. */
+  read: number;
+}
+
+interface Offer {
+  readonly at: number;
+  readonly event: TraceEvent;
+  readonly values: FieldValues;
+  readonly clues: MessageClues;
+}
+
+export class ServedRuns {
+  /** By the number of the event that was sent first. */
+  readonly shares = new Map<number, Share[]>();
+  readonly #contract: Contract;
+  readonly #events: EventList;
+  readonly #table: RunTable;
+  readonly #routes = new Map<string, Route>();
+
+  constructor(contract: Contract, events: EventList, table: RunTable) {
+    this.#contract = contract;
+    this.#events = events;
+    this.#table = table;
+  }
+
+  /** Events must come in order, after all runs have their values. Returns whether the event is the first for some run. */
+  serve(offered: Offer): boolean {
+    const { at, event, values, clues } = offered;
+    const relation = clues.relations.find(({ is }) => is === 'has' || is.startsWith('>')) ?? clues.relations[0];
+    const value = values[relation?.field ?? -1];
+    if (relation === undefined || value === undefined) return false;
+    const name = `${clues.message}\n${event.from}\n${event.to}`;
+    const route = getOrCompute(this.#routes, name, (): Route => ({ shares: new Map(), waiting: [], read: 0 }));
+    if (relation.is === 'has') this.#serveElements(route, offered, relation, value);
+    else this.#serveWaiting(route, offered, relation, value);
+    return this.shares.has(at);
+  }
+
+  #serveElements(route: Route, offered: Offer, { expression }: Relation, list: Attribute): void {
+    for (const element of elementsOf(list) ?? [list]) {
+      const runs = this.#table.find(expression, element, offered.at);
+      const run = runs.findLast((one) => this.#isBetweenNodes(one, offered) && fits(one, offered));
+      if (run !== undefined) this.#share(route, run, offered);
+    }
+  }
+
+  /** A run waits from the moment that it has its value, so an earlier answer to something else does not count. */
+  #serveWaiting(route: Route, offered: Offer, { expression, is }: Relation, value: Attribute): void {
+    const { waiting } = route;
+    const history = this.#table.keepHistory(expression);
+    const direction = is.startsWith('>') ? 1 : -1;
+    const end = countWhile(history, ({ since }) => since < offered.at);
+    for (const known of history.slice(route.read, end).filter(({ run }) => this.#isBetweenNodes(run, offered)))
+      waiting.splice(countWhile(waiting, (other) => direction * order(other.value, known.value) <= 0), 0, known);
+    route.read = Math.max(route.read, end);
+    const reached = waiting.splice(0, countWhile(waiting, (known) => COMPARISONS[is](value, known.value)));
+    const open = reached.filter(({ run }) => !fits(run, offered) || this.#share(route, run, offered));
+    if (open.length > 0) route.waiting = [...open, ...waiting];
+  }
+
+  #isBetweenNodes(run: Run, { clues, event }: Offer): boolean {
+    return hasNodesOf(this.#contract, run, clues.message, event);
+  }
+
+  /** Returns whether a later event could still arrive first. */
+  #share({ shares }: Route, run: Run, { at, clues: { message } }: Offer): boolean {
+    const first = shares.get(run);
+    if (first !== undefined) return offer(this.#events, first, at);
+    const share = { run, message, sent: at, received: at };
+    shares.set(run, share);
+    append(this.shares, at, share);
+    return true;
+  }
+}
+
+/** The event was found by one relation. It must also have the run's other drawn values. */
+function fits(run: Run, { values, clues: { relations, drawn } }: Offer): boolean {
+  const holds = ({ field, expression }: MessageClues['drawn'][number], is: Relation['is']): boolean => {
+    const [own, other] = [values[field], run.values[expression]];
+    return own === undefined || other === undefined || COMPARISONS[is](own, other);
+  };
+  return drawn.every((clue) => holds(clue, '==')) && (relations.length < 2 || relations.every((one) => holds(one, one.is)));
+}

@@ -1,0 +1,136 @@
+/** Compiles the values of a diagram, for one trace, to conditions, a key and placeholders. */
+import {
+  compileExpression,
+  foldValueName,
+  valueReadings,
+  valueRulesOf,
+  type Contract,
+  type ContractMessage,
+  type SharedPlaceholder,
+  type ValueRules,
+} from '../../contract/index.ts';
+import { getOrCompute } from '../../base/collections/index.ts';
+import { perContract } from '../matching/per-contract.ts';
+import { withoutKey } from '../planning/plan.ts';
+import { fieldsOf } from './event-values.ts';
+import { allowsMessage, RUN_MARK, valueMark } from './marks.ts';
+import { isServed, keyDefinitions } from './run-clues.ts';
+
+/** How the values of one trace are used. A stored result keeps it, so that its contract can be made again. */
+export interface ValuePlan {
+  /** The fields that events have, each as `fieldName` gives it. */
+  readonly found: readonly string[];
+  /** `sequence`: trace IDs, a declared key or the order separate the runs. `repeated-values`: some runs share a key. */
+  readonly runsBy: 'sequence' | 'values' | 'repeated-values';
+  /** Among the members of a fan-out, every name must keep its value, and not just an ID. */
+  readonly comparesAll: boolean;
+  /** Why a violation may come from an event in the wrong run. */
+  readonly doubt?: string;
+}
+
+export const fieldName = (message: number, field: string): string => `${message} ${foldValueName(field)}`;
+
+/** Whether the events of a message have a field. */
+export function fieldTest(found: ValuePlan['found']): (message: number, field: string) => boolean {
+  const names = new Set(found);
+  const known = new Map<string, Map<number, boolean>>();
+  return (message, field) =>
+    getOrCompute(getOrCompute(known, field, () => new Map()), message, () => names.has(fieldName(message, field)));
+}
+
+const VARIANTS_MAX = 64;
+const variantsOf = perContract(() => new Map<string, Contract>());
+
+/** The contract for events that `markedEvents` has prepared. */
+export function withValues(contract: Contract, plan: ValuePlan): Contract {
+  const variants = variantsOf(contract);
+  if (variants.size >= VARIANTS_MAX) variants.clear();
+  return getOrCompute(variants, JSON.stringify(plan), () => variantOf(contract, plan));
+}
+
+/** The contract for merged results, whose traces may have had different fields. */
+export function withValuePlans(contract: Contract, plans: readonly ValuePlan[]): Contract {
+  const [first] = plans;
+  const found = [...new Set(plans.flatMap((plan) => plan.found))];
+  return first === undefined ? contract : withValues(contract, { ...first, found });
+}
+
+function variantOf(drawn: Contract, plan: ValuePlan): Contract {
+  const hasField = fieldTest(plan.found);
+  const rules = valueRulesOf(drawn, hasField);
+  const findsRuns = plan.runsBy !== 'sequence';
+  const contract = keepsKey(drawn, rules) ? drawn : withoutKey(drawn);
+  const placeholders = [...otherPlaceholders(contract, rules), ...memberPlaceholders(drawn, rules, plan)];
+  const { placeholders: replaced, ...rest } = contract;
+  return {
+    ...rest,
+    ...(findsRuns && keyOf(contract, rules, plan)),
+    ...((replaced !== undefined || placeholders.length > 0) && { placeholders }),
+    messages: contract.messages.map((message) => withFields(message, rules)),
+    textReadings: valueReadings(drawn, rules, { hasField, keys: findsRuns ? keyDefinitions(drawn, rules) : [] }),
+    values: {
+      findsRuns,
+      doubt: plan.doubt,
+      fields: fieldsOf(drawn).names,
+      constraints: rules.constraints.filter((one) => !(findsRuns && isServed(one))),
+      fragments: rules.fragments,
+    },
+  };
+}
+
+/** Whether the contract has a key of its own. One that was guessed from a `{name}` among the arguments is replaced. */
+export const keepsKey = ({ key, instance, binding }: Contract, { calls }: ValueRules): boolean =>
+  instance !== undefined ||
+  key.some(
+    (name) =>
+      binding !== null || !calls.some(([, call]) => call.arguments.some((one) => one.kind === 'name' && one.name === name)),
+  );
+
+function keyOf(contract: Contract, rules: ValueRules, { runsBy }: ValuePlan): Partial<Contract> {
+  const name = [...new Set(keyDefinitions(contract, rules).map((one) => one.name))].join(', ');
+  const others = contract.parameters.filter((one) => one.name !== name);
+  return {
+    key: [name],
+    parameters: [...others, { name, from: RUN_MARK, guessed: true }],
+    ...(runsBy === 'values' && { instance: 'key' }),
+  };
+}
+
+/** The type is the label, and the event's mark says whether its fields fit. */
+function withFields(message: ContractMessage, { calls }: ValueRules): ContractMessage {
+  const base = message.entry?.of ?? message.index;
+  const type = calls.find(([index]) => index === base)?.[1].type;
+  if (type === undefined) return message;
+  const { inside, orReply } = message.match;
+  const match = {
+    label: type,
+    when: allowsMessage(base),
+    inside,
+    ...(message.kind === 'reply' && { orMessage: type }),
+    ...(orReply && { orReply: { calls: orReply.calls } }),
+  };
+  return { ...message, match };
+}
+
+/** The placeholders of the arrows that are still matched by their text. */
+const otherPlaceholders = ({ placeholders = [] }: Contract, { calls }: ValueRules): SharedPlaceholder[] =>
+  placeholders
+    .map((one) => ({ ...one, uses: one.uses.filter(({ message }) => calls.every(([index]) => index !== message)) }))
+    .filter(({ uses }) => uses.length > 1);
+
+/** With fan-outs, a value says which round an answer is of. So the monitor needs it when it places the answer. */
+export function memberPlaceholders(
+  contract: Contract,
+  { definitions, constraints }: ValueRules,
+  { comparesAll }: Pick<ValuePlan, 'comparesAll'>,
+): SharedPlaceholder[] {
+  const fields = fieldsOf(contract);
+  const compared = definitions.filter(({ isOfRun, isStrict }) => !isOfRun && (isStrict || comparesAll));
+  return (contract.fanOuts === undefined ? [] : compared).flatMap((definition) => {
+    const equal = constraints.filter(({ is, to, sources }) => is === '==' && to.cel === 'v0' && sources[0]?.includes(definition));
+    const uses = [definition, ...equal]
+      .map(({ message, field }) => ({ message, expression: valueMark(fields.names[fields.numberOf(field)] ?? field) }))
+      .filter(({ expression }) => /^[\w.]+$/u.test(expression) && !('error' in compileExpression(expression)));
+    return uses.length > 1 ? [{ name: definition.name, loop: definition.loop, uses }] : [];
+  });
+}

@@ -1,0 +1,78 @@
+/** Parses the labels of a contract once, before it is known which fields a trace has. */
+import { getOrCompute } from '../../base/collections/index.ts';
+import type { BindingContent } from '../binding/binding.ts';
+import type { Contract, ContractMessage } from '../types.ts';
+import { messagesIn } from '../walk-term.ts';
+import { foldValueName, readCondition, readDrawnCall, readListLoop } from './grammar.ts';
+import type { DrawnCall, ValueExpression } from './types.ts';
+
+/** The label of a branch, or of a loop over a list. */
+export type OperandLabel = { readonly fragment: number; readonly operand: number } & (
+  | { readonly kind: 'condition'; readonly expression: ValueExpression }
+  | { readonly kind: 'list'; readonly element: string; readonly list?: string }
+);
+
+/** All that a diagram says about values. */
+export interface DrawnValues {
+  /** By message, from top to bottom. */
+  readonly calls: ReadonlyMap<number, DrawnCall>;
+  readonly labels: readonly OperandLabel[];
+  /** The fields that it may read. */
+  readonly fields: readonly string[];
+}
+
+const parsed = new WeakMap<Contract, DrawnValues>();
+const NO_VALUES: DrawnValues = { calls: new Map(), labels: [], fields: [] };
+
+/** The values of a contract. One that follows Kubernetes objects has its own rules. */
+export function drawnValuesOf(contract: Contract): DrawnValues {
+  if ((contract.flow ?? contract.isOfControlPlane ?? contract.values) !== undefined) return NO_VALUES;
+  return getOrCompute(parsed, contract, () => {
+    const [calls, labels] = [callsOf(contract), labelsOf(contract)];
+    const drawn = [...calls.values()].flatMap((call) => call.arguments).flatMap(({ field }) => field ?? []);
+    const tested = labels.flatMap((one) => (one.kind === 'condition' ? one.expression.names : (one.list ?? [])));
+    return { calls, labels, fields: [...new Set([...drawn, ...tested])] };
+  });
+}
+
+function callsOf({ term, messages, drawn }: Contract): DrawnValues['calls'] {
+  const calls = new Map<number, DrawnCall>();
+  const names = new Set<string>();
+  for (const message of messagesIn(term).flatMap((index) => messages[index] ?? [])) {
+    const text = isAsDrawn(message) ? drawn[message.drawn]?.text : undefined;
+    const call = readDrawnCall(text ?? '', (name) => names.has(foldValueName(name)));
+    if (call === undefined) continue;
+    calls.set(message.index, call);
+    for (const one of call.arguments) if (one.kind === 'name') names.add(foldValueName(one.name));
+  }
+  return calls;
+}
+
+/** A binding wins, and so does a request or drawn JSON. */
+const isAsDrawn = ({ pattern, match: { when, template, frame, via, or } }: ContractMessage): boolean =>
+  [pattern, when, template, frame, via, or].every((part) => part === undefined);
+
+const BRANCHES: ReadonlySet<string> = new Set(['alt', 'opt', 'break']);
+
+function labelsOf({ fragments = [], guards = [], valueSettings }: Contract): OperandLabel[] {
+  const bound = new Set([...guards.flatMap(({ fragment, status }) => (status ? [] : fragment)), ...(valueSettings?.loops ?? [])]);
+  return fragments.flatMap(({ kind, operands }, fragment) =>
+    (bound.has(fragment) ? [] : operands).flatMap(({ text }, operand): OperandLabel[] => {
+      const loop = kind === 'loop' ? readListLoop(text) : undefined;
+      if (loop !== undefined) return [{ kind: 'list', fragment, operand, ...loop }];
+      const expression = BRANCHES.has(kind) ? readCondition(text) : undefined;
+      return expression === undefined ? [] : [{ kind: 'condition', fragment, operand, expression }];
+    }),
+  );
+}
+
+/** The binding's settings for values, if it has any. `loops` are those that it describes itself. */
+export function valueSettingsOf(content: BindingContent, loops: ReadonlySet<number>): Pick<Contract, 'valueSettings'> {
+  const namesWith = (same: boolean): string[] =>
+    Object.entries(content.parameters ?? {}).flatMap(([name, one]) =>
+      typeof one === 'object' && one.same === same ? name : [],
+    );
+  const [same, free, allowsDuplicates] = [namesWith(true), namesWith(false), content.duplicates === 'allow'];
+  const isEmpty = same.length + free.length + loops.size === 0 && !allowsDuplicates;
+  return isEmpty ? {} : { valueSettings: { same, free, loops: [...loops], allowsDuplicates } };
+}

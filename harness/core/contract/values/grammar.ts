@@ -1,0 +1,135 @@
+/**
+ * Parses the values in labels. Text that does not parse is prose.
+ *
+ *     label     = type "(" argument { "," argument } ")"
+ *     argument  = constant | name | "{" name "}" | field "=" ( constant | "{" name "}" | CEL ) | CEL comparison CEL
+ *     condition = CEL, with a comparison
+ *     loop      = "for each" name [ "in" name ]
+ */
+import { compileExpression } from '../expressions/expression.ts';
+import { onOneLine } from '../patterns/names.ts';
+import { plainLabel } from '../patterns/spellings.ts';
+import type { Comparison, DrawnArgument, DrawnCall, ValueExpression } from './types.ts';
+
+/** The most characters in an argument or condition. */
+export const EXPRESSION_CHARS_MAX = 500;
+
+const NAME = String.raw`[\p{L}_][\p{L}\p{N}_]*(?:\.[\p{L}_][\p{L}\p{N}_]*)*`;
+const STRING = String.raw`"[^"]*"|'[^']*'`;
+const CALL = /^([^()]*[\p{L}\p{N}_])\((.*)\)$/u;
+const TOKEN = new RegExp(`${STRING}|.`, 'gsu');
+/** A field is a name, which may have hyphens, as a header does. */
+const FIELD = String.raw`[\p{L}_][\p{L}\p{N}_.-]*`;
+const IS_FIELD = new RegExp(`^${FIELD}$`, 'u');
+const BRACED = new RegExp(String.raw`^\{(${NAME})\}$`, 'u');
+const ASSIGNED = new RegExp(String.raw`^(${FIELD})\s*(==?|:)\s*(.+)$`, 'u');
+const COMPARED = /^([^<>!]+?)\s*(<=|>=|!=|<|>|(?<=\s)in(?=\s))\s*(.+)$/u;
+const STRING_OR_NAME = new RegExp(String.raw`${STRING}|(?<![\p{L}\p{N}_.])${NAME}(?![\p{L}\p{N}_(])`, 'gu');
+const KEYWORDS: ReadonlySet<string> = new Set(['true', 'false', 'null', 'in']);
+const LITERAL = new RegExp(String.raw`^(?:-?\d[\d.]*|${STRING}|true|false|null)$`, 'u');
+
+/** An argument that is a value itself, and must be that value: `1`, `"a"`, `yes`, `COMMIT`. */
+export const CONSTANT =
+  /^(?:-?\d[\d.]*|".*"|'.*'|yes|no|true|false|null|nil|none|ok|Yes|No|True|False|None|\p{Lu}{3,})$/u;
+
+/** A field's name without case and punctuation. */
+export const foldValueName = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
+
+/** A text without the quotes around it. */
+export const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/su, '$2');
+
+/** The type and the arguments of a label, as they are written. Undefined if it does not end in a list of arguments. */
+export function splitCall(label: string): { readonly type: string; readonly texts: readonly string[] } | undefined {
+  const [, type, list = ''] = CALL.exec(label) ?? [];
+  if (type === undefined) return undefined;
+  const texts: string[] = [];
+  let [depth, start] = [0, 0];
+  for (const { 0: token, index } of `${list},`.matchAll(TOKEN)) {
+    depth += Number('([{'.includes(token)) - Number(')]}'.includes(token));
+    if (token !== ',' || depth !== 0) continue;
+    texts.push(list.slice(start, index).trim());
+    start = index + 1;
+  }
+  return { type, texts: texts.filter((text) => text !== '') };
+}
+
+/** Reads the label of an arrow. `isVariable` says whether a name is drawn above it. */
+export function readDrawnCall(label: string, isVariable: (name: string) => boolean): DrawnCall | undefined {
+  const call = splitCall(plainLabel(onOneLine(label)));
+  return call && { type: call.type, arguments: call.texts.map((text) => readArgument(text, isVariable)) };
+}
+
+function readArgument(text: string, isVariable: (name: string) => boolean): DrawnArgument {
+  if (text.length > EXPRESSION_CHARS_MAX) return { kind: 'too-long', text };
+  if (CONSTANT.test(text)) return { kind: 'constant', text, field: undefined, value: unquoted(text) };
+  const name = BRACED.exec(text)?.[1] ?? text;
+  if (IS_FIELD.test(name)) return { kind: 'name', text, field: name, name, isBraced: name !== text };
+  return readAssignment(text, isVariable) ?? readRelation(text, isVariable) ?? { kind: 'prose', text };
+}
+
+function readAssignment(text: string, isVariable: (name: string) => boolean): DrawnArgument | undefined {
+  const [, field, sign, value = ''] = ASSIGNED.exec(text) ?? [];
+  if (field === undefined) return undefined;
+  const name = BRACED.exec(value)?.[1];
+  if (name !== undefined) return { kind: 'name', text, field, name, isBraced: true };
+  if (LITERAL.test(value)) return { kind: 'constant', text, field, value: unquoted(value) };
+  // In `amount: number`, the word is a type.
+  if (sign === ':') return { kind: 'name', text, field, name: field, isBraced: false };
+  const to = expressionOver(value, isVariable);
+  if (to !== undefined) return { kind: 'relation', text, field, is: '==', to };
+  return IS_FIELD.test(value) ? { kind: 'constant', text, field, value } : undefined;
+}
+
+const REVERSED = { '<': '>', '<=': '>=', '>': '<', '>=': '<=', '!=': '!=', in: 'has' } as const;
+const isReversible = (sign: string): sign is keyof typeof REVERSED => Object.hasOwn(REVERSED, sign);
+
+/** The field is the side that is not over variables, or else the left one. */
+function readRelation(text: string, isVariable: (name: string) => boolean): DrawnArgument | undefined {
+  const [, left = '', sign = '', right = ''] = COMPARED.exec(withAsciiSigns(text)) ?? [];
+  if (!isReversible(sign)) return undefined;
+  const relation = (field: string, is: Comparison, other: string): DrawnArgument | undefined => {
+    const to = IS_FIELD.test(field) ? expressionOver(other, isVariable) : undefined;
+    return to && { kind: 'relation', text, field, is, to };
+  };
+  return relation(left, sign, right) ?? relation(right, REVERSED[sign], left);
+}
+
+function expressionOver(text: string, isVariable: (name: string) => boolean): ValueExpression | undefined {
+  const expression = readExpression(text);
+  return expression?.names.every(isVariable) === true ? expression : undefined;
+}
+
+const withAsciiSigns = (text: string): string => text.replaceAll('≥', '>=').replaceAll('≤', '<=').replaceAll('≠', '!=');
+
+/** The names get numbers, because CEL over an event gives `seq`, `from` and `status` a meaning of their own. */
+export function readExpression(text: string): ValueExpression | undefined {
+  const names: string[] = [];
+  const cel = text.replace(STRING_OR_NAME, (token) => {
+    if (/^["']/u.test(token) || KEYWORDS.has(token)) return token;
+    if (!names.includes(token)) names.push(token);
+    return `v${names.indexOf(token)}`;
+  });
+  return cel === 'v0' || !('error' in compileExpression(cel)) ? { text, cel, names } : undefined;
+}
+
+const COMPARISON_SIGN = /[<>=≥≤≠]|\sin\s/u;
+
+/** Whether a branch's label would be a condition, but for its length. */
+export const isConditionTooLong = (label: string): boolean =>
+  label.length > EXPRESSION_CHARS_MAX && COMPARISON_SIGN.test(label);
+
+/** Reads the label of a branch, which may be in brackets, as in UML, and may compare with a single `=`. */
+export function readCondition(label: string): ValueExpression | undefined {
+  if (label.length > EXPRESSION_CHARS_MAX || !COMPARISON_SIGN.test(label)) return undefined;
+  const text = withAsciiSigns(plainLabel(onOneLine(label))).replace(/^\[(.*)\]$/u, '$1');
+  const expression = readExpression(text.replace(/("[^"]*"|'[^']*')|(?<![<>=!])=(?!=)/gu, (_, kept?: string) => kept ?? '=='));
+  return expression?.names.length === 0 ? undefined : expression;
+}
+
+const FOR_EACH = new RegExp(String.raw`^for each (${NAME})(?: in (${NAME}))?(?:$|,)`, 'iu');
+
+/** Reads `for each item in items`, or `for each item`. */
+export function readListLoop(label: string): { readonly element: string; readonly list?: string } | undefined {
+  const [, element, list] = FOR_EACH.exec(plainLabel(onOneLine(label))) ?? [];
+  return element === undefined ? undefined : { element, ...(list !== undefined && { list }) };
+}

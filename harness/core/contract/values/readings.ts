@@ -1,0 +1,84 @@
+/** Says how each argument, condition and list was read. */
+import type { TextReading } from '../text-readings.ts';
+import type { Contract } from '../types.ts';
+import { lineNames } from '../walk-term.ts';
+import { drawnValuesOf } from './drawn-values.ts';
+import { EXPRESSION_CHARS_MAX } from './grammar.ts';
+import type { Constraint, Definition, DrawnArgument, ValueRules } from './types.ts';
+
+type Reading = Pick<TextReading, 'isChecked' | 'how'>;
+
+const checked = (how: string): Reading => ({ isChecked: true, how });
+const unchecked = (how: string): Reading => ({ isChecked: false, how });
+
+/** What a trace adds to the rules: its fields, and the definitions that find its runs. */
+interface Usage {
+  readonly hasField: (message: number, field: string) => boolean;
+  readonly keys: readonly Definition[];
+}
+
+/** The readings of the labels that these rules use. */
+export function valueReadings(
+  contract: Contract,
+  rules: ValueRules,
+  { hasField, keys }: Usage,
+): TextReading[] {
+  const ofArguments = rules.calls.flatMap(([message, call]) =>
+    call.arguments.map((argument): TextReading => {
+      const isAbsent = argument.field !== undefined && !hasField(message, argument.field);
+      const isKey = keys.some((one) => one.message === message && one.field === argument.field);
+      const found = isKey ? checked(`the field "${argument.field}" finds the run`) : readingOf(contract, rules, message, argument);
+      const reading = isAbsent ? unchecked('no event has this field') : found;
+      return { kind: 'argument', drawn: contract.messages[message]?.drawn ?? -1, text: argument.text, ...reading };
+    }),
+  );
+  return [...ofArguments, ...operandReadings(contract, rules)];
+}
+
+function readingOf(contract: Contract, rules: ValueRules, message: number, argument: DrawnArgument): Reading {
+  const { kind, field, text } = argument;
+  if (kind === 'too-long') return unchecked(`it is longer than ${EXPRESSION_CHARS_MAX} characters`);
+  if (field === undefined) return unchecked('it names no field; write name or name=value');
+  if (kind === 'constant') return checked(`the field "${field}" must be ${argument.value}`);
+  const constraint = rules.constraints.find((one) => one.message === message && one.text === text);
+  if (constraint !== undefined) return checked(describeConstraint(contract, constraint));
+  const definition = rules.definitions.find((one) => one.message === message && one.field === field);
+  if (definition === undefined) return unchecked('no arrow above gives it a value to compare with');
+  return isUsed(rules, definition)
+    ? checked(`the field "${field}" gives ${definition.name} its value`)
+    : unchecked(`no other arrow or condition uses ${definition.name}`);
+}
+
+const isUsed = ({ constraints, fragments }: ValueRules, definition: Definition): boolean =>
+  [...constraints, ...fragments.flatMap(({ values }) => values)].some(({ sources }) => sources.flat().includes(definition)) ||
+  fragments.some(({ element }) => element?.message === definition.message && element.field === definition.field);
+
+/** How a violation and `explain` say each comparison. */
+export const COMPARISON_WORDS: Readonly<Record<Constraint['is'], string>> = {
+  '==': 'equal',
+  '!=': 'differ from',
+  '<': 'be less than',
+  '<=': 'be at most',
+  '>': 'be greater than',
+  '>=': 'be at least',
+  has: 'contain',
+  in: 'be one of',
+};
+
+function describeConstraint(contract: Contract, { field, is, to, sources, isStrict }: Constraint): string {
+  const lines = lineNames(contract, sources.flat().map(({ message }) => message));
+  const rule = `the field "${field}" ${isStrict ? 'must' : 'should'} ${COMPARISON_WORDS[is]} ${to.text}`;
+  const advice = isStrict ? '' : '; another value is a note, or with `same: true` a violation';
+  return `${rule}${lines === '' ? '' : ` of ${lines}`}${advice}`;
+}
+
+function operandReadings(contract: Contract, { fragments }: ValueRules): TextReading[] {
+  return drawnValuesOf(contract).labels.flatMap(({ kind, fragment, operand }): TextReading[] => {
+    const value = fragments.find((one) => one.fragment === fragment)?.values.find((one) => one.operand === operand);
+    if (value === undefined) return [];
+    const { text } = value.expression;
+    return kind === 'list'
+      ? [{ kind: 'loop', fragment, operand, ...checked(`one iteration for each element of ${text}`) }]
+      : [{ kind: 'condition', fragment, operand, ...checked(`the branch happens if and only if ${text}`) }];
+  });
+}

@@ -1,0 +1,109 @@
+/** What the labels of a diagram say about the fields of events. docs/reference/values.md has the rules. */
+
+/** A CEL expression over variables. `cel` calls them `v0`, `v1` and so on, in the order of `names`. */
+export interface ValueExpression {
+  readonly text: string;
+  readonly cel: string;
+  readonly names: readonly string[];
+}
+
+/** How a field compares with an expression. `has`: the field is a list with that element. `in` is the reverse. */
+export type Comparison = '==' | '!=' | '<' | '<=' | '>' | '>=' | 'has' | 'in';
+
+/** One argument of a label. A constant without a name, such as `yes`, has no `field`. */
+export type DrawnArgument = { readonly text: string } & (
+  | { readonly kind: 'constant'; readonly field: string | undefined; readonly value: string }
+  | { readonly kind: 'name'; readonly field: string; readonly name: string; readonly isBraced: boolean }
+  | { readonly kind: 'relation'; readonly field: string; readonly is: Comparison; readonly to: ValueExpression }
+  | { readonly kind: 'prose' | 'too-long'; readonly field?: undefined }
+);
+
+/** A label such as `charge(orderId, amount)`. */
+export interface DrawnCall {
+  readonly type: string;
+  readonly arguments: readonly DrawnArgument[];
+}
+
+/** What a binding says about values. */
+export interface ValueSettings {
+  /** The names with `same: true`, and those with `same: false`. */
+  readonly same: readonly string[];
+  readonly free: readonly string[];
+  /** The loops that it describes itself, by fragment. */
+  readonly loops: readonly number[];
+  readonly allowsDuplicates: boolean;
+}
+
+/** A field that gives a variable its value. */
+export interface Definition {
+  readonly message: number;
+  readonly field: string;
+  readonly name: string;
+  /** It has one value in a run, instead of one for each iteration or member. */
+  readonly isOfRun: boolean;
+  /** The innermost loop or fan-out around it, as an index into `Contract.fragments`. */
+  readonly loop: number | null;
+  /** Another value is a violation instead of a note. */
+  readonly isStrict: boolean;
+}
+
+/** A field that must compare with an expression. `sources` has the definitions of each of the expression's names. */
+export interface Constraint {
+  readonly message: number;
+  readonly text: string;
+  readonly field: string;
+  readonly is: Comparison;
+  readonly to: ValueExpression;
+  readonly sources: readonly (readonly Definition[])[];
+  readonly isStrict: boolean;
+  /**
+   * Which value counts if a loop gives several. `latest`: the last that its sender has seen. `distinct`: one that no
+   * other event of this arrow has. `any`: any.
+   */
+  readonly pairing: 'latest' | 'distinct' | 'any';
+}
+
+/** A branch's condition, or the list of a loop. `sources` is as in `Constraint`. */
+export interface FragmentValue {
+  readonly operand: number;
+  readonly expression: ValueExpression;
+  readonly sources: Constraint['sources'];
+}
+
+/** A fragment that values decide. */
+export interface DecidedFragment {
+  readonly fragment: number;
+  readonly kind: 'branches' | 'list';
+  readonly values: readonly FragmentValue[];
+  /** For each operand: the messages that can begin it, and whether it can do without any. */
+  readonly operands: readonly { readonly messages: readonly number[]; readonly mayBeEmpty: boolean }[];
+  /** Inside a loop: the message above the fragment that happens once in each iteration. */
+  readonly trigger: number | undefined;
+  /** It is reached only in a run that has one of these messages, if there are any. */
+  readonly around: readonly number[];
+  /** The messages of the `break` fragments that can skip it. */
+  readonly breaks: readonly number[];
+  /** The last message inside it. */
+  readonly last: number;
+  /** For a list: the field of the body that has one element. */
+  readonly element: Pick<Definition, 'message' | 'field'> | undefined;
+}
+
+/** The rules that apply to a trace, given the fields that it has. */
+export interface ValueRules {
+  /** By message: its label, if events have some of its fields. */
+  readonly calls: readonly (readonly [message: number, DrawnCall])[];
+  readonly definitions: readonly Definition[];
+  readonly constraints: readonly Constraint[];
+  readonly fragments: readonly DecidedFragment[];
+}
+
+/** The rules that a contract checks in each run of one trace. */
+export interface CheckedValues extends Omit<ValueRules, 'calls' | 'definitions'> {
+  /** Values have given each event its key. */
+  readonly findsRuns: boolean;
+  /** Why a violation may come from an event in the wrong run. */
+  readonly doubt: string | undefined;
+  /** The fields, as their marks spell them. */
+  readonly fields: readonly string[];
+}

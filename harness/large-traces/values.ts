@@ -1,0 +1,45 @@
+/** Applies values to a trace that is checked in partitions. */
+import type { Contract } from '../core/contract/index.ts';
+import type { PartitionResult } from '../core/checker/results/partition-result.ts';
+import { firsts } from '../core/checker/results/result-verdict.ts';
+import { ResultBuilder } from '../core/checker/results/result-builder.ts';
+import { checkByValues, type ValueReading, type ValueTrace } from '../core/checker/values/check-by-values.ts';
+import { isMark } from '../core/checker/values/marks.ts';
+import { indexMarked, type TraceIndex } from './indexing/index.ts';
+import { projectionOf } from './partition/projection.ts';
+
+/** The result of `check` for the reading that counts. Undefined if no value applies. */
+export function resultByValues(
+  contract: Contract,
+  trace: () => ValueTrace,
+  check: (reading: ValueReading) => PartitionResult,
+): PartitionResult | undefined {
+  const checked = checkByValues(contract, trace, (reading) => {
+    const result = check(reading);
+    const { ignored = [], shared = [], unlisted } = result.tables;
+    return { result, instances: [...result.instances, ...firsts(unlisted)], isLenient: ignored.length + shared.length > 0 };
+  });
+  if (checked === undefined) return undefined;
+  const { result, plan, warnings, limit } = checked;
+  const builder = new ResultBuilder(true);
+  builder.add(result);
+  builder.count('values', JSON.stringify(plan), plan);
+  for (const warning of warnings) builder.count('warnings', warning.key, warning, warning.count);
+  if (limit !== undefined) builder.addReason(limit);
+  builder.count('totals', 'events', 'events', trace().size - (result.tables.totals?.find(({ key }) => key === 'events')?.count ?? 0));
+  return builder.build();
+}
+
+/** The events of an index. Those of one shape have the same attribute names. */
+export const traceOfIndex = (index: TraceIndex): ValueTrace => ({
+  size: index.size,
+  eventAt: (at) => index.eventAt(at),
+  get examples() {
+    return Array.from({ length: index.shapes.size }, (_, shape) => index.eventAt(index.firstOfShape.get(shape)));
+  },
+});
+
+/** Partitions with the same shapes share a result, so an event whose values were not compared yet gets its own shape. */
+export function indexOfReading(recorded: TraceIndex, { contract, forEach }: ValueReading): TraceIndex {
+  return indexMarked(recorded, { ...projectionOf([contract]), isKept: isMark }, forEach);
+}
