@@ -171,7 +171,7 @@ export class InstanceMonitor {
     if (run.residual.allows(probe) || !run.canStartWith(letter)) return false;
     if (run.residual.isExhausted) return true;
     // With a key, a loop may still repeat, and its next iteration must not be mistaken for a new run.
-    if (this.#context.slice.key.size > 0) return false;
+    if (this.#context.slice.key.size > 0 && this.#machine.contract.values?.findsRuns !== true) return false;
     // Concurrent loops repeat forever, so their messages never show that a run is over.
     const starts = candidatesOf(letter).filter(
       (message) => !this.#machine.inConcurrentLoop.has(baseOf(this.#machine, message)),

@@ -139,8 +139,7 @@ function checkWithFinder<Result>(
   const byValues = checkReading(survey, planOf(survey, finder, !needsFinder), finder, check);
   if (needsFinder || isClean(byValues)) return byValues;
   if (byValues.instances.some(violates)) {
-    const isLoose = finder.isLoose || keyDefinitions(survey.drawn, survey.rules).some(({ loop }) => loop !== null);
-    return isLoose ? excused(byValues, inSequence()) : byValues;
+    return finder.isLoose ? excused(byValues, inSequence()) : byValues;
   }
   const other = inSequence();
   return isClean(other) || other.instances.some(violates) ? other : byValues;
@@ -160,8 +159,8 @@ const isClean = ({ instances, isLenient }: Checked<unknown>): boolean =>
 function excused<Result>(strict: ValueResult<Result>, lenient: ValueResult<Result>): ValueResult<Result> {
   if (!isClean(lenient)) return strict;
   const [violation] = strict.instances.flatMap(({ violations }) => violations);
-  const key = `the runs conform only if a drawn name may change its value; otherwise ${violation?.text ?? ''}`;
-  const fix = 'if a name must keep its value, write it in braces';
+  const key = `the runs conform one after another, but not if their values tell them apart: ${violation?.text ?? ''}`;
+  const fix = 'if a name identifies the run, write it in braces and record it on each event';
   return { ...lenient, warnings: [...lenient.warnings, { key, fix, count: 1, isUnchecked: true }] };
 }
 
@@ -178,7 +177,7 @@ function checkReading<Result>(
   const omissions: Omissions = {
     leftOut(why, sourced) {
       hasUnknown ||= why === 'unknown';
-      warnings.add(LEFT_OUT[why](JSON.stringify(sourced.event.label)), sourced);
+      warnings.add(LEFT_OUT[why], sourced);
     },
     tooLong(field, sourced) {
       limit ??= limitExceeded(`"${field}" has more than ${LIST_MAX} elements in ${eventPlace(sourced)}; record smaller batches`);
@@ -198,12 +197,8 @@ function checkReading<Result>(
 }
 
 const LEFT_OUT = {
-  other: (label: string) => ({
-    key: `${label} served no further run, or happened inside another node, so it was left out`,
-    isUnchecked: false,
-    isBackground: true,
-  }),
-  unknown: (label: string) => ({ key: `${label} has values that no run has, so it was not checked`, isUnchecked: true }),
+  other: { key: 'an event that no run needed, such as a resend, was left out', isUnchecked: false, isBackground: true },
+  unknown: { key: 'an event has values that no run has, so it was not checked', isUnchecked: true },
 };
 
 function tooLongText(contract: Contract, { calls }: ValueRules): Finding | undefined {

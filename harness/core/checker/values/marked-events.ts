@@ -6,7 +6,7 @@ import { NO_VALUES } from '../matching/value-sets.ts';
 import type { EventList, EventValues, ValueReader } from './event-values.ts';
 import { isTooLong } from './fields.ts';
 import { deliveredEvent } from './first-delivery.ts';
-import { MESSAGES_MARK, RUN_MARK, valueMark } from './marks.ts';
+import { MESSAGES_MARK, RUN_MARK, showValue, valueMark } from './marks.ts';
 import type { Place, RunFinder } from './run-finder.ts';
 import type { Instance } from './run-table.ts';
 
@@ -29,6 +29,8 @@ export class EventMarker {
   readonly #reader: ValueReader;
   readonly #omissions: Omissions;
   readonly #types: ReadonlyMap<number, string>;
+  /** By message: the fields that must have a constant. */
+  readonly #constants: ReadonlyMap<number, readonly string[]>;
   /** By message: the fields that it draws, and those that a condition reads from it. */
   readonly #fields: readonly (readonly MarkedField[])[];
 
@@ -37,6 +39,12 @@ export class EventMarker {
     this.#reader = reader;
     this.#omissions = omissions;
     this.#types = new Map(rules.calls.map(([message, { type }]) => [message, type]));
+    this.#constants = new Map(
+      rules.calls.map(([message, call]) => [
+        message,
+        call.arguments.flatMap(({ kind, field }) => (kind === 'constant' ? (field ?? []) : [])),
+      ]),
+    );
     const drawn = rules.calls.flatMap(([message, call]) => call.arguments.map(({ field = '' }) => ({ message, field })));
     const tested = rules.fragments.flatMap(({ values }) => values).flatMap(({ sources }) => sources.flat());
     const { fields } = reader;
@@ -76,13 +84,25 @@ export class EventMarker {
   #take(sourced: SourcedEvent, read: EventValues, instance: Instance | undefined, take: Take): void {
     const { typed, messages, values } = read;
     const attributes: Record<string, Attribute> = Object.assign({}, sourced.event.attributes);
-    for (const message of messages.length > 0 ? messages : typed) this.#addValues(attributes, message, read, sourced);
+    for (const message of messages) this.#addValues(attributes, message, read, sourced);
     if (instance !== undefined) attributes[RUN_MARK] = instance.key;
     const type = typed.map((message) => this.#types.get(message)).find((one) => one !== undefined);
     if (type !== undefined) attributes[MESSAGES_MARK] = `,${messages.join()},`;
-    const event = { ...sourced.event, label: labelOf(sourced.event, type), attributes };
+    const event = { ...sourced.event, label: this.#labelOf(sourced.event, type, read), attributes };
     const isVerified = instance?.isVerified === true || values.length === 0;
     take(typed.length + messages.length === 0 ? sourced : { ...sourced, event }, () => (isVerified ? '' : values.join('\0')));
+  }
+
+  /** The matcher needs the drawn type. An event with other constants gets them in its label, so that a verdict shows them. */
+  #labelOf({ label }: TraceEvent, type: string | undefined, { typed, messages, values }: EventValues): string {
+    if (type === undefined) return label;
+    if (messages.length > 0) return label === type || foldLabel(label) === foldLabel(type) ? label : type;
+    const { fields } = this.#reader;
+    const shown = [...new Set(typed.flatMap((message) => this.#constants.get(message) ?? []))].flatMap((field) => {
+      const value = values[fields.numberOf(field)];
+      return value === undefined ? [] : `${field}=${showValue(field, value)}`;
+    });
+    return shown.length === 0 ? label : `${type}(${shown.join(', ')})`;
   }
 
   #addValues(attributes: Record<string, Attribute>, message: number, { values }: EventValues, at: SourcedEvent): void {
@@ -93,9 +113,6 @@ export class EventMarker {
     }
   }
 }
-
-const labelOf = ({ label }: TraceEvent, type = label): string =>
-  label === type || foldLabel(label) === foldLabel(type) ? label : type;
 
 /** The answer that a run counts need not be the reply to the request that it counts. */
 function withoutLinks(event: TraceEvent): TraceEvent {

@@ -28,7 +28,7 @@ export class RunFinder {
   /** By event. */
   readonly places: Place[] = [];
   readonly instances = new Map<string, Instance>();
-  /** Some event was placed by a name that may have two values in one run. */
+  /** Some event was placed by a name that may have two values in one run, or was left to the monitor. */
   isLoose = false;
   /** The message of an event that had to be placed, and that several runs were waiting for. */
   guessed: number | undefined;
@@ -94,6 +94,7 @@ export class RunFinder {
     if (served.length > 0 || others.length === 0) return 'other';
     const run = this.#byValues({ ...subject, candidates: others });
     if (run !== undefined) return this.#join(run, subject);
+    this.isLoose = true;
     return others.every((clues) => this.#isOfUnknownRun(subject, clues)) ? 'unknown' : undefined;
   }
 
@@ -111,7 +112,9 @@ export class RunFinder {
     const instance = getOrCompute(this.instances, values.join('\0'), () => this.#newInstance(key, values));
     const { latest } = instance;
     this.hasRepeatedKeys ||= latest !== undefined;
-    const repeats = (this.#loops.get(message) ?? []).length > 0;
+    const loops = this.#loops.get(message) ?? [];
+    const repeats = loops.length > 0;
+    this.isLoose ||= loops.some(({ fanOut }) => fanOut === undefined);
     const continues = repeats && latest !== undefined && hasNodesOf(this.#contract, latest, message, subject.event);
     return continues ? latest : this.#table.start(instance, subject.at);
   }

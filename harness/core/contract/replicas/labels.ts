@@ -92,11 +92,15 @@ export function namedTexts(label: string, texts: readonly string[]): string[] {
 
 const nameOf = (text: string): string[] => rootsOf(text.replace(/\(.*/su, ''));
 
+const FALSE_FIELD = /[\p{L}\d_]+\s*[=:]\s*false\b/giu;
+
 /** Of texts with one name, those that have the most words of the label. There are none if all have equally many. */
 function textsByArguments(label: string, texts: readonly string[]): string[] {
   const inBrackets = rootsOf(label.replace(/^[^(]*/u, ''));
   const said = new Set([...rootsOf(label).filter((word) => !FILLER.test(word)), ...inBrackets]);
-  const scores = texts.map((text) => new Set(rootsOf(text).filter((word) => said.has(word))).size);
+  // `granted` does not name `Vote(granted=false)`.
+  const affirmed = (text: string): string => (/\bfalse\b/iu.test(label) ? text : text.replace(FALSE_FIELD, ''));
+  const scores = texts.map((text) => new Set(rootsOf(affirmed(text)).filter((word) => said.has(word))).size);
   const best = texts.filter((_, at) => scores[at] === Math.max(...scores));
   return best.length < texts.length ? best : [];
 }
