@@ -50,6 +50,8 @@ export interface QuotedEvent {
   readonly to: string;
   readonly kind: string;
   readonly label: string;
+  /** The label with the values of the drawn fields, as in `charge(orderId=2, amount=500)`. */
+  readonly shown?: string;
   readonly status?: number;
   readonly time?: number;
   /** These fields are copied from the trace event. */

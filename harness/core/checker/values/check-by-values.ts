@@ -16,6 +16,7 @@ import { eventPlace, type SourcedEvent } from '../../trace/index.ts';
 import { limitExceeded, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
 import { violates } from '../correlation/trial.ts';
 import { withMembers } from '../matching/members.ts';
+import { withUsedTexts } from '../matching/used-texts.ts';
 import { scopeOf } from '../monitor/members/layout.ts';
 import { nameMessage } from '../monitor/members/texts.ts';
 import { Warnings, type Counted } from '../summary/counted.ts';
@@ -81,7 +82,7 @@ export const mayUseValues = (contract: Contract): boolean =>
 
 interface Survey {
   readonly drawn: Contract;
-  /** With the members that the trace has. */
+  /** With the members that the trace has, and the texts that it uses. */
   readonly contract: Contract;
   readonly found: ValuePlan['found'];
   readonly rules: ValueRules;
@@ -93,7 +94,7 @@ interface Survey {
 
 function surveyOf(drawn: Contract, trace: ValueTrace): Survey | undefined {
   const { examples } = trace;
-  const contract = withMembers(drawn, examples);
+  const contract = withUsedTexts(withMembers(drawn, examples), examples);
   const { found, hasTraceIds } = fieldsFound(new ValueReader(drawn, contract, () => false), examples);
   const hasField = fieldTest(found);
   const rules = valueRulesOf(drawn, hasField);

@@ -71,7 +71,6 @@ export class ValueReader {
     if (event.span !== undefined || this.#only?.(event) === false) return OUTSIDE;
     const call = event.label.endsWith(')') ? splitCall(event.label) : undefined;
     const { typed, others, all, hasConstants } = this.#routeOf(event, call?.type ?? event.label);
-    if (all.length === 0) return OUTSIDE;
     const values = this.fields.read(event);
     if (call !== undefined) for (const message of typed) this.#forgetDrawn(message, call.texts, values);
     if (!hasConstants) return { typed, messages: all, values };

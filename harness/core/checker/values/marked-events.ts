@@ -6,7 +6,7 @@ import { NO_VALUES } from '../matching/value-sets.ts';
 import type { EventList, EventValues, ValueReader } from './event-values.ts';
 import { isTooLong } from './fields.ts';
 import { deliveredEvent } from './first-delivery.ts';
-import { MESSAGES_MARK, RUN_MARK, showValue, valueMark } from './marks.ts';
+import { MESSAGES_MARK, RUN_MARK, showValue, TRACE_MARK, valueMark } from './marks.ts';
 import type { Place, RunFinder } from './run-finder.ts';
 import type { Instance } from './run-table.ts';
 
@@ -57,7 +57,8 @@ export class EventMarker {
   }
 
   /** Without a finder, the events get no key. An event that serves several runs is copied for each. */
-  markAll(events: EventList, finder: RunFinder | undefined, take: Take): void {
+  markAll(events: EventList, finder: RunFinder | undefined, given: Take): void {
+    const take = finder?.hasPlacedAll === true && !finder.hasRepeatedKeys ? withTraceIds(given) : given;
     for (let at = 0; at < events.size; at++) {
       const shares = finder?.shares.get(at);
       if (shares === undefined) this.#markOne(events.eventAt(at), finder?.places[at], take);
@@ -89,8 +90,8 @@ export class EventMarker {
     const type = typed.map((message) => this.#types.get(message)).find((one) => one !== undefined);
     if (type !== undefined) attributes[MESSAGES_MARK] = `,${messages.join()},`;
     const event = { ...sourced.event, label: this.#labelOf(sourced.event, type, read), attributes };
-    const isVerified = instance?.isVerified === true || values.length === 0;
-    take(typed.length + messages.length === 0 ? sourced : { ...sourced, event }, () => (isVerified ? '' : values.join('\0')));
+    const isVerified = instance?.isVerified === true || values.length === 0 || messages.length === 0;
+    take({ ...sourced, event }, () => (isVerified ? '' : values.join('\0')));
   }
 
   /** The matcher needs the drawn type. An event with other constants gets them in its label, so that a verdict shows them. */
@@ -113,6 +114,18 @@ export class EventMarker {
     }
   }
 }
+
+/** If every drawn event has its run, the key serves as a trace ID, so that no reply is taken for that of another run. */
+const withTraceIds =
+  (take: Take): Take =>
+  (sourced, unverified) => {
+    const { traceId, attributes = {} } = sourced.event;
+    const key = attributes[RUN_MARK];
+    // `#take` has just made this event.
+    if (key !== undefined) Object.assign(sourced.event, { traceId: String(key) });
+    if (key !== undefined && traceId !== undefined) Object.assign(attributes, { [TRACE_MARK]: traceId });
+    take(sourced, unverified);
+  };
 
 /** The answer that a run counts need not be the reply to the request that it counts. */
 function withoutLinks(event: TraceEvent): TraceEvent {

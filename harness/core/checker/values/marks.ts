@@ -1,4 +1,5 @@
 /** The attributes that an event gets from its values. The matcher and the monitor read them, and no verdict shows them. */
+import type { QuotedEvent } from '../../verdict/index.ts';
 import { isCustomSecretName, isSecretName, MASK } from '../../base/secrets/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 
@@ -8,6 +9,8 @@ const VALUE_CHARS_SHOWN = 60;
 
 /** The key of the event's run. */
 export const RUN_MARK = `${PREFIX}run`;
+/** The recorded trace ID, if the key of the run has replaced it. */
+export const TRACE_MARK = `${PREFIX}trace`;
 /** The messages that the event's values allow, as in `,2,3,`. */
 export const MESSAGES_MARK = `${PREFIX}messages`;
 
@@ -28,16 +31,18 @@ export function showValue(field: string, value: Attribute): string {
   return text.length > VALUE_CHARS_SHOWN ? `${text.slice(0, VALUE_CHARS_SHOWN)}…` : text;
 }
 
-/** The attributes of an event as it was recorded, and its label with the values of the drawn fields. */
-export function withoutMarks({ label, attributes }: TraceEvent): Pick<TraceEvent, 'attributes'> & { shown?: string } {
-  if (attributes === undefined) return {};
-  if (!Object.keys(attributes).some(isMark)) return { attributes };
+/** The fields of an event that marks replace, as they were recorded, and its label with the values of the drawn fields. */
+export function withoutMarks(event: TraceEvent): Pick<QuotedEvent, 'traceId' | 'attributes' | 'shown'> {
+  const { label, traceId, attributes = {} } = event;
+  if (!Object.keys(attributes).some(isMark)) return { ...(traceId !== undefined && { traceId }), ...(event.attributes && { attributes }) };
   const entries = Object.entries(attributes);
   const drawn = entries
     .filter(([name]) => name.startsWith(VALUE_PREFIX))
     .map(([name, value]) => [name.slice(VALUE_PREFIX.length), value] as const)
     .map(([field, value]) => `${field}=${showValue(field, value)}`);
+  const recorded = traceId === attributes[RUN_MARK] ? attributes[TRACE_MARK] : traceId;
   return {
+    ...(recorded !== undefined && { traceId: String(recorded) }),
     attributes: Object.fromEntries(entries.filter(([name]) => !isMark(name))),
     ...(drawn.length > 0 && { shown: `${label}(${drawn.join(', ')})` }),
   };

@@ -50,15 +50,21 @@ export function keyDefinitions({ term }: Contract, { definitions, constraints }:
   return starting.filter(({ message, isStrict }) => isStrict || !hasStrict(message));
 }
 
+/** What the fields of an undrawn event may say about its run. */
+export const undrawnCluesOf = ({ definitions }: ValueRules, fields: Fields, table: RunTable): readonly Clue[] =>
+  definitions.filter((one) => one.isOfRun).map((one) => clueOf(one, fields, table));
+
+const clueOf = ({ field, name, isStrict }: Definition, fields: Fields, table: RunTable): Clue => ({
+  field: fields.numberOf(field),
+  expression: table.numberOfName(name),
+  isStrict,
+});
+
 export function cluesOf(contract: Contract, rules: ValueRules, fields: Fields, table: RunTable): MessageClues[] {
   const keys = keyDefinitions(contract, rules);
   const ofRun = rules.definitions.filter((one) => one.isOfRun);
   const needed = new Set(rules.constraints.filter(isOfRunFinder).flatMap(({ sources }) => sources.flat()));
-  const ofDefinition = ({ field, name, isStrict }: Definition): Clue => ({
-    field: fields.numberOf(field),
-    expression: table.numberOfName(name),
-    isStrict,
-  });
+  const ofDefinition = (definition: Definition): Clue => clueOf(definition, fields, table);
   const ofConstraint = ({ field, to, isStrict, is }: Constraint): Relation => ({
     field: fields.numberOf(field),
     expression: table.numberOf(to),

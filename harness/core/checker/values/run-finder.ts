@@ -9,7 +9,7 @@ import { enclosingLoops } from '../algebra/paths.ts';
 import type { EventList, ValueReader } from './event-values.ts';
 import { COMPARISONS, textOf, type FieldValues } from './fields.ts';
 import { isSecretField } from './marks.ts';
-import { cluesOf, type Clue, type MessageClues } from './run-clues.ts';
+import { cluesOf, undrawnCluesOf, type Clue, type MessageClues } from './run-clues.ts';
 import { addNodes, hasNodesOf, RunTable, type Instance, type Run } from './run-table.ts';
 import { ServedRuns, type Share } from './served-runs.ts';
 
@@ -30,6 +30,8 @@ export class RunFinder {
   readonly instances = new Map<string, Instance>();
   /** Some event was placed by a name that may have two values in one run, or was left to the monitor. */
   isLoose = false;
+  /** Every event that may be an arrow has a run, or is left out. */
+  hasPlacedAll = true;
   /** The message of an event that had to be placed, and that several runs were waiting for. */
   guessed: number | undefined;
   /** Some first arrow has the values of an earlier one. */
@@ -39,6 +41,7 @@ export class RunFinder {
   readonly #events: EventList;
   readonly #table = new RunTable();
   readonly #clues: readonly MessageClues[];
+  readonly #ofUndrawn: readonly Clue[];
   readonly #served: ServedRuns;
   readonly #byId = new Map<string | undefined, Run>();
   /** By message: no run before this one in the table lacks it. */
@@ -50,6 +53,7 @@ export class RunFinder {
     this.#reader = reader;
     this.#events = events;
     this.#clues = cluesOf(contract, rules, reader.fields, this.#table);
+    this.#ofUndrawn = undrawnCluesOf(rules, reader.fields, this.#table);
     this.#served = new ServedRuns(contract, events, this.#table);
     this.#loops = enclosingLoops(contract.term);
     for (const { expression } of this.#clues.flatMap(({ relations }) => relations)) this.#table.keepHistory(expression);
@@ -80,9 +84,10 @@ export class RunFinder {
 
   /** If an event may be the first arrow or a later one, a run that waits for it comes first. */
   #runOf(subject: Subject): Run | undefined {
+    if (subject.candidates.length === 0) return this.#byValues(subject, this.#ofUndrawn) ?? this.#byLink(subject);
     const starting = subject.candidates.find(({ key }) => key.length > 0);
     const later = subject.candidates.filter(({ key }) => key.length === 0);
-    const found = this.#byValues({ ...subject, candidates: later });
+    const found = this.#byValues(subject, identifying(later));
     if (starting === undefined) return found ?? this.#byLink(subject) ?? this.#byTurn(subject);
     return found !== undefined && later.some((clues) => lacks(found, clues)) ? found : this.#start(subject, starting);
   }
@@ -92,10 +97,12 @@ export class RunFinder {
     const others = candidates.filter((clues) => !serves(clues));
     const served = candidates.filter(serves).filter((clues) => this.#served.serve({ at, event, values, clues }));
     if (served.length > 0 || others.length === 0) return 'other';
-    const run = this.#byValues({ ...subject, candidates: others });
+    const run = this.#byValues(subject, identifying(others));
     if (run !== undefined) return this.#join(run, subject);
     this.isLoose = true;
-    return others.every((clues) => this.#isOfUnknownRun(subject, clues)) ? 'unknown' : undefined;
+    if (others.every((clues) => this.#isOfUnknownRun(subject, clues))) return 'unknown';
+    this.hasPlacedAll = false;
+    return undefined;
   }
 
   /** An ID that no run has is a fault, so the monitor gets that event. So it does if an earlier run lacks the arrow. */
@@ -125,16 +132,15 @@ export class RunFinder {
   }
 
   /** Of the runs with the event's rarest value, the one that agrees most. An ID counts before other values. */
-  #byValues(subject: Subject): Run | undefined {
+  #byValues(subject: Subject, clues: readonly Clue[]): Run | undefined {
     const { at, values, candidates } = subject;
-    const clues = candidates.flatMap(({ identifies }) => identifies);
     const found = clues.flatMap(({ field, expression, isStrict }) => {
       const runs = values[field] === undefined ? [] : this.#table.find(expression, values[field], at);
       return runs.length === 0 ? [] : { runs, isStrict };
     });
     const [rarest] = found.sort((a, b) => Number(b.isStrict) - Number(a.isStrict) || a.runs.length - b.runs.length);
     if (rarest === undefined) return undefined;
-    this.isLoose ||= !rarest.isStrict;
+    this.isLoose ||= !rarest.isStrict && candidates.length > 0;
     return rarest.runs.length === 1 ? rarest.runs[0] : this.#best(rarest.runs, subject, clues);
   }
 
@@ -171,7 +177,7 @@ export class RunFinder {
   }
 
   #hasNodes(run: Run, { candidates, event }: Subject): boolean {
-    return candidates.some(({ message }) => hasNodesOf(this.#contract, run, message, event));
+    return candidates.length === 0 || candidates.some(({ message }) => hasNodesOf(this.#contract, run, message, event));
   }
 
   /** A step inside another node is no part of the run: each replica appends the entry that the leader has appended. */
@@ -188,6 +194,8 @@ export class RunFinder {
     return run.instance;
   }
 }
+
+const identifying = (candidates: readonly MessageClues[]): Clue[] => candidates.flatMap(({ identifies }) => identifies);
 
 const serves = ({ relations }: MessageClues): boolean => relations.length > 0;
 

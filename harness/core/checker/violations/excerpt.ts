@@ -65,7 +65,7 @@ export function timelineOf(
 
 /** Copies the fields of an event that a verdict includes. */
 export function quote({ event, source, line, column }: SourcedEvent): QuotedEvent {
-  const { seq, from, to, kind, label, time, receivedTime, id, replyTo, traceId } = event;
+  const { seq, from, to, kind, label, time, receivedTime, id, replyTo } = event;
   const status = kind === 'reply' ? statusOf(event) : event.status;
   return {
     seq,
@@ -81,7 +81,6 @@ export function quote({ event, source, line, column }: SourcedEvent): QuotedEven
     ...(receivedTime === undefined ? {} : { receivedTime }),
     ...(id === undefined ? {} : { id }),
     ...(replyTo === undefined ? {} : { replyTo }),
-    ...(traceId === undefined ? {} : { traceId }),
     ...withoutMarks(event),
   };
 }

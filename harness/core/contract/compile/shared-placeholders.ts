@@ -5,6 +5,7 @@ import { quoted, suggest } from '../patterns/names.ts';
 import type { Parameters } from '../patterns/placeholders.ts';
 import { parametersIn } from '../patterns/segments.ts';
 import type { Contract, ContractMessage, Node, Parameter, PlaceholderUse, SharedPlaceholder } from '../types.ts';
+import { namesAmongArguments } from '../values/grammar.ts';
 import { scopedMessages } from '../walk-term.ts';
 import type { Sources } from './sources.ts';
 
@@ -35,8 +36,9 @@ export function sharedPlaceholders(sources: Compiled): Pick<Contract, 'placehold
   );
   const inFrames = sources.messages.flatMap((message) => namesInFrame(message, parameters).map(({ name }) => name));
   const names = [...new Set([...parameters.names, ...inFrames])];
+  const inArguments = sources.drawing.drawn.flatMap(({ text }) => namesAmongArguments(text));
   for (const name of settings.keys())
-    if (!names.includes(name))
+    if (![...names, ...inArguments].includes(name))
       findings.atKey(['parameters', name], {
         code: 'BND123',
         message: `the diagram has no placeholder ${quoted(name)}`,

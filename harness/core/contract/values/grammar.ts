@@ -59,6 +59,10 @@ export function readDrawnCall(label: string, isVariable: (name: string) => boole
   return call && { type: call.type, arguments: call.texts.map((text) => readArgument(text, isVariable)) };
 }
 
+/** The variables that a label draws. */
+export const namesAmongArguments = (label: string): string[] =>
+  readDrawnCall(label, () => false)?.arguments.flatMap((one) => (one.kind === 'name' ? one.name : [])) ?? [];
+
 function readArgument(text: string, isVariable: (name: string) => boolean): DrawnArgument {
   if (text.length > EXPRESSION_CHARS_MAX) return { kind: 'too-long', text };
   if (CONSTANT.test(text)) return { kind: 'constant', text, field: undefined, value: unquoted(text) };

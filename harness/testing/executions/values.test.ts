@@ -1,0 +1,79 @@
+import { describe, expect, test } from '@jest/globals';
+import fc from 'fast-check';
+import { ALIGNMENT_BOUNDS } from '../../core/checker/index.ts';
+import { check, checkStream, compileContract, readDocument, readTraceText } from '../../index.ts';
+import type { Contract, SpecVerdict } from '../../index.ts';
+import { caseCount } from '../case-count.ts';
+import { toMermaid } from './diagram.ts';
+import { correctExecution, faultyExecutions, LAYOUTS, type Execution } from './execute.ts';
+import { FORMATS, logOf } from './formats.ts';
+import { programsWithFanOuts, programsWithoutFanOuts } from './programs.ts';
+import { trials, type Trial } from './trials.ts';
+import { REQUEST_FIELD, withDrawnField, withRequestField } from './values.ts';
+
+const numRuns = Number(process.env['EXECUTIONS_TRIALS'] ?? caseCount(12, 500));
+const OPTIONS = { complete: true, alignment: { ...ALIGNMENT_BOUNDS, instancesMax: 0 } };
+
+const overlapping = trials(
+  fc.oneof(programsWithoutFanOuts, programsWithFanOuts),
+  FORMATS.filter(({ flag }) => flag === '--trace'),
+).map((trial): Trial => ({ ...trial, layout: LAYOUTS.find(({ hasIds }) => hasIds)! }));
+
+const diagramOf = ({ program }: Trial, drawsAll: boolean) => toMermaid(withDrawnField(program.items, () => drawsAll));
+const contractOf = (diagram: string): Contract => compileContract(readDocument(diagram, 'flow.mmd').value[0]!, []).value;
+const textOf = (events: readonly object[]) => events.map((event) => `${JSON.stringify(event)}\n`).join('');
+
+const eventsOf = ({ format }: Trial, { messages }: Execution, keepsTraceId: boolean): object[] =>
+  withRequestField(Object.values(format.files(logOf(messages)))[0]!, { keepsTraceId });
+
+const inMemory = (contract: Contract, events: readonly object[]): SpecVerdict =>
+  check(contract, readTraceText(textOf(events), 'trace').value, OPTIONS);
+
+/** Bytes are always checked as a large trace is: in an index, one partition at a time. */
+async function indexed(contract: Contract, events: readonly object[]): Promise<SpecVerdict> {
+  const bytes = async function* () {
+    yield await Promise.resolve(Buffer.from(textOf(events)));
+  };
+  return (await checkStream([contract], { name: 'trace', bytes }, { ...OPTIONS, batchEvents: 1 })).verdicts[0]!;
+}
+
+const explain = (diagram: string, events: readonly object[], { reason, instances }: SpecVerdict): string =>
+  [reason, ...instances.flatMap((one) => one.reason ?? one.violations.map(({ text }) => text)), diagram, textOf(events)].join('\n');
+
+describe('overlapping runs whose first arrow draws an ID', () => {
+  test('have the same outcome without their trace IDs, also in an index', async () => {
+    const seen = new Set<string>();
+    const property = fc.asyncProperty(overlapping, fc.boolean(), async (trial, drawsAll) => {
+      const diagram = diagramOf(trial, drawsAll);
+      const contract = contractOf(diagram);
+      for (const execution of [correctExecution(trial), ...faultyExecutions(trial, trial.bugs).slice(0, 3)]) {
+        const { outcome } = inMemory(contract, eventsOf(trial, execution, true));
+        const events = eventsOf(trial, execution, false);
+        for (const verdict of [inMemory(contract, events), await indexed(contract, events)])
+          if (verdict.outcome !== outcome)
+            throw new Error(`${verdict.outcome}, but ${outcome} with IDs\n${explain(diagram, events, verdict)}`);
+        if (execution.bug === undefined) expect(outcome).not.toBe('violates');
+        seen.add(outcome);
+      }
+    });
+    await fc.assert(property, { numRuns });
+    expect([...seen]).toEqual(expect.arrayContaining(['conforms', 'violates']));
+  });
+
+  test('never pass --sure if one drawn value is changed', async () => {
+    const property = fc.asyncProperty(overlapping, fc.nat(), async (trial, place) => {
+      const diagram = diagramOf(trial, true);
+      const contract = contractOf(diagram);
+      const { messages, ...execution } = correctExecution({ ...trial, network: { ...trial.network, loses: false } });
+      const drawn = messages.filter(({ traceId, received }) => traceId !== undefined && Number.isFinite(received));
+      const chosen = drawn[place % drawn.length];
+      const changed = messages.map((one) => (one === chosen ? Object.assign(one, { traceId: 'other' }) : one));
+      const events = eventsOf(trial, { ...execution, messages: changed }, false);
+      expect(textOf(events)).toContain(`"${REQUEST_FIELD}":"other"`);
+      for (const verdict of [inMemory(contract, events), await indexed(contract, events)])
+        if (verdict.outcome === 'conforms' && verdict.unchecked === undefined)
+          throw new Error(`it passes\n${explain(diagram, events, verdict)}`);
+    });
+    await fc.assert(property, { numRuns });
+  });
+});
