@@ -156,7 +156,10 @@ export class ContractChecker {
       () => listOf(batch.events),
       (reading) => {
         const recorded = indexEvents([], this.#projection);
-        return new ContractChecker(reading.contract, this.#options).checkIndexed(indexOfReading(recorded, reading), batch);
+        return new ContractChecker(reading.contract, this.#options).checkIndexed(
+          indexOfReading(recorded, reading),
+          batch,
+        );
       },
     );
   }
@@ -199,7 +202,8 @@ export class ContractChecker {
     const byValues = resultByValues(
       this.#contract,
       () => traceOfIndex(recorded),
-      (reading) => new ContractChecker(reading.contract, this.#options).checkIndexed(indexOfReading(recorded, reading), facts),
+      (reading) =>
+        new ContractChecker(reading.contract, this.#options).checkIndexed(indexOfReading(recorded, reading), facts),
     );
     if (byValues !== undefined) return byValues;
     const { index, contract, examples } = drawnIndex(this.#contract, recorded);

@@ -5,6 +5,7 @@ import { firsts } from '../core/checker/results/result-verdict.ts';
 import { ResultBuilder } from '../core/checker/results/result-builder.ts';
 import { checkByValues, type ValueReading, type ValueTrace } from '../core/checker/values/check-by-values.ts';
 import { isMark } from '../core/checker/values/marks.ts';
+import { checkedMarksOf } from '../core/checker/values/run-values.ts';
 import { indexMarked, type TraceIndex } from './indexing/index.ts';
 import { projectionOf } from './partition/projection.ts';
 
@@ -17,7 +18,11 @@ export function resultByValues(
   const checked = checkByValues(contract, trace, (reading) => {
     const result = check(reading);
     const { ignored = [], shared = [], unlisted } = result.tables;
-    return { result, instances: [...result.instances, ...firsts(unlisted)], isLenient: ignored.length + shared.length > 0 };
+    return {
+      result,
+      instances: [...result.instances, ...firsts(unlisted)],
+      isLenient: ignored.length + shared.length > 0,
+    };
   });
   if (checked === undefined) return undefined;
   const { result, plan, warnings, limit } = checked;
@@ -26,7 +31,12 @@ export function resultByValues(
   builder.count('values', JSON.stringify(plan), plan);
   for (const warning of warnings) builder.count('warnings', warning.key, warning, warning.count);
   if (limit !== undefined) builder.addReason(limit);
-  builder.count('totals', 'events', 'events', trace().size - (result.tables.totals?.find(({ key }) => key === 'events')?.count ?? 0));
+  builder.count(
+    'totals',
+    'events',
+    'events',
+    trace().size - (result.tables.totals?.find(({ key }) => key === 'events')?.count ?? 0),
+  );
   return builder.build();
 }
 
@@ -39,7 +49,11 @@ export const traceOfIndex = (index: TraceIndex): ValueTrace => ({
   },
 });
 
-/** Partitions with the same shapes share a result, so an event whose values were not compared yet gets its own shape. */
+/** The index of a reading's events. A value that a condition or expression uses is part of an event's shape. */
 export function indexOfReading(recorded: TraceIndex, { contract, forEach }: ValueReading): TraceIndex {
-  return indexMarked(recorded, { ...projectionOf([contract]), isKept: isMark }, forEach);
+  const projection = projectionOf([contract]);
+  const isMatched = (name: string): boolean =>
+    projection.isMatched(name) || checkedMarksOf(contract).computed.includes(name);
+  const isKept = (name: string): boolean => isMark(name) && !isMatched(name);
+  return indexMarked(recorded, { ...projection, isMatched, isKept }, forEach);
 }

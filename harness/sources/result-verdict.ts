@@ -13,6 +13,9 @@ import { planFitted } from './choose-source.ts';
 export function verdictOfResult(contract: Contract, result: PartitionResult): SpecVerdict {
   const { layers, planned, unobservable, values } = result.tables;
   if (layers !== undefined) return verdictOfCalls(contract, result);
-  const plan = planFitted(withValuePlans(contract, firsts(values)), { events: firsts(planned), unobservable: firsts(unobservable) });
+  const plan = planFitted(withValuePlans(contract, firsts(values)), {
+    events: firsts(planned),
+    unobservable: firsts(unobservable),
+  });
   return verdictOfPlanned(plan.contract, result);
 }

@@ -147,15 +147,11 @@ export function indexEvents(
   return writer.index;
 }
 
-/** Indexes the events that `forEach` derives from those of another index. `extraOf` is as for `indexEvents`. */
-export function indexMarked(
-  recorded: TraceIndex,
-  projection: Projection,
-  forEach: (take: (sourced: SourcedEvent, extraOf: () => string) => void) => void,
-): TraceIndex {
+/** Indexes the events that `forEach` derives from those of another index. */
+export function indexMarked(recorded: TraceIndex, projection: Projection, forEach: (take: Take) => void): TraceIndex {
   const writer = new IndexWriter(new TraceIndex(recorded.name, projection));
-  forEach((sourced, extraOf) => {
-    writer.addEvent(sourced, extraOf());
+  forEach((sourced) => {
+    writer.addEvent(sourced);
   });
   writer.index.samples.push(...recorded.samples);
   return writer.index;

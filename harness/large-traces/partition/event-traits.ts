@@ -22,6 +22,7 @@ import { rulesOf } from '../../core/checker/matching/rules.ts';
 import { differenceKey } from '../../core/checker/matching/as-drawn.ts';
 import { readStatus } from '../../core/checker/matching/status.ts';
 import { NO_VALUES } from '../../core/checker/matching/value-sets.ts';
+import { checkedMarksOf } from '../../core/checker/values/run-values.ts';
 import { isUndrawnWrite } from '../../core/checker/summary/undrawn-writes.ts';
 import { isAttributeName, relayLinksOf } from './projection.ts';
 
@@ -132,6 +133,7 @@ export class TraitReader {
       slots.push({ role: 'write', name: '', attribute: null, value: event.label });
     }
     if (candidates.some(({ message }) => retryLoopsOf(contract).has(message.index))) key += effectOf(event);
+    key += this.#addValues(event, slots);
     for (const { index } of scoping) key += `~${index}`;
     for (const { role, name } of slots) key += ` ${role}:${name}`;
     if (ruled?.rules !== undefined) key += JSON.stringify(ruled.rules);
@@ -150,6 +152,15 @@ export class TraitReader {
       isBetweenParticipants,
       slots,
     };
+  }
+
+  /** A value that is only compared gets a slot. Returns the key of those that a condition or expression uses. */
+  #addValues({ attributes = {} }: TraceEvent, slots: Slot[]): string {
+    if (this.#contract.values === undefined) return '';
+    const { compared, computed } = checkedMarksOf(this.#contract);
+    const present = compared.filter((mark) => mark in attributes);
+    for (const attribute of present) slots.push({ role: 'placeholder', name: '', attribute, value: '' });
+    return JSON.stringify([present, computed.map((mark) => attributes[mark])]);
   }
 
   #slotsOf(

@@ -8,6 +8,7 @@ import { toMermaid } from './diagram.ts';
 import { correctExecution, faultyExecutions, LAYOUTS, type Execution } from './execute.ts';
 import { FORMATS, logOf } from './formats.ts';
 import { programsWithFanOuts, programsWithoutFanOuts } from './programs.ts';
+import { NEVER } from './thread.ts';
 import { trials, type Trial } from './trials.ts';
 import { REQUEST_FIELD, withDrawnField, withRequestField } from './values.ts';
 
@@ -20,7 +21,8 @@ const overlapping = trials(
 ).map((trial): Trial => ({ ...trial, layout: LAYOUTS.find(({ hasIds }) => hasIds)! }));
 
 const diagramOf = ({ program }: Trial, drawsAll: boolean) => toMermaid(withDrawnField(program.items, () => drawsAll));
-const contractOf = (diagram: string): Contract => compileContract(readDocument(diagram, 'flow.mmd').value[0]!, []).value;
+const contractOf = (diagram: string): Contract =>
+  compileContract(readDocument(diagram, 'flow.mmd').value[0]!, []).value;
 const textOf = (events: readonly object[]) => events.map((event) => `${JSON.stringify(event)}\n`).join('');
 
 const eventsOf = ({ format }: Trial, { messages }: Execution, keepsTraceId: boolean): object[] =>
@@ -38,7 +40,12 @@ async function indexed(contract: Contract, events: readonly object[]): Promise<S
 }
 
 const explain = (diagram: string, events: readonly object[], { reason, instances }: SpecVerdict): string =>
-  [reason, ...instances.flatMap((one) => one.reason ?? one.violations.map(({ text }) => text)), diagram, textOf(events)].join('\n');
+  [
+    reason,
+    ...instances.flatMap((one) => one.reason ?? one.violations.map(({ text }) => text)),
+    diagram,
+    textOf(events),
+  ].join('\n');
 
 describe('overlapping runs whose first arrow draws an ID', () => {
   test('have the same outcome without their trace IDs, also in an index', async () => {
@@ -65,7 +72,9 @@ describe('overlapping runs whose first arrow draws an ID', () => {
       const diagram = diagramOf(trial, true);
       const contract = contractOf(diagram);
       const { messages, ...execution } = correctExecution({ ...trial, network: { ...trial.network, loses: false } });
-      const drawn = messages.filter(({ traceId, received }) => traceId !== undefined && Number.isFinite(received));
+      const drawn = messages
+        .filter(({ traceId }) => traceId !== undefined)
+        .filter(({ text, received }) => diagram.includes(`: ${text.replace(/\)$/, '')}`) && received !== NEVER);
       const chosen = drawn[place % drawn.length];
       const changed = messages.map((one) => (one === chosen ? Object.assign(one, { traceId: 'other' }) : one));
       const events = eventsOf(trial, { ...execution, messages: changed }, false);

@@ -11,8 +11,7 @@ const withArgument = (text: string): string =>
 export function withDrawnField(items: readonly Item[], draws: (arrow: Arrow) => boolean): Item[] {
   const [first] = items;
   const withField = (item: Item): Item => {
-    if (item.kind === 'arrow')
-      return item === first || draws(item) ? { ...item, text: withArgument(item.text) } : item;
+    if (item.kind === 'arrow') return item === first || draws(item) ? { ...item, text: withArgument(item.text) } : item;
     const body = item.body.map(withField);
     return 'other' in item ? { ...item, body, other: item.other.map(withField) } : { ...item, body };
   };

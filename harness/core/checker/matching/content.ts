@@ -65,7 +65,9 @@ const frameTest =
 
 /** The test that a reply arrow applies to a non-reply event. Without a label, it matches none. */
 export const messageContentOf = ({ orMessage, frame, when, inside }: Matcher): ContentTest =>
-  orMessage === undefined ? () => null : contentOf({ label: orMessage, ...(frame && { frame }), ...(when && { when }), inside });
+  orMessage === undefined
+    ? () => null
+    : contentOf({ label: orMessage, ...(frame && { frame }), ...(when && { when }), inside });
 
 function textTest(match: Matcher): ContentTest {
   const { template, words, label, also = [] } = match;

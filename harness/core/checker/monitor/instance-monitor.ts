@@ -264,7 +264,9 @@ export class InstanceMonitor {
     const events = unique(this.#letters.slice(this.#runStart, this.#runEnd).map(({ matchedEvent }) => matchedEvent));
     const consumed = events.flatMap((event) => {
       const message = assigned.get(event.index);
-      return message === undefined ? [] : { event, message: this.#machine.originals?.get(message) ?? message, cast: NO_CAST };
+      return message === undefined
+        ? []
+        : { event, message: this.#machine.originals?.get(message) ?? message, cast: NO_CAST };
     });
     const isExcused = this.#context.slice.events.some(({ rules }) => (rules?.exceptions?.length ?? 0) > 0);
     return checkValues(contract, consumed, { isFinished: accepts && !isExcused, isComplete });

@@ -25,7 +25,9 @@ export const hasFullKey = ({ key }: Pick<Slice, 'key'>, { values }: Pick<Matched
 
 /** Whether neither the binding nor these events say what a run is, so that overlapping runs look like one. */
 export function runsMayOverlap(contract: Contract, events: readonly MatchedEvent[]): boolean {
-  const hasDeclaredKey = contract.instance === 'key' || (contract.binding !== null && contract.key.length > 0 && contract.values?.findsRuns !== true);
+  const hasDeclaredKey =
+    contract.instance === 'key' ||
+    (contract.binding !== null && contract.key.length > 0 && contract.values?.findsRuns !== true);
   return (
     !hasDeclaredKey &&
     contract.runs !== 'once' &&

@@ -24,7 +24,7 @@ import { ValueReader, type EventList } from './event-values.ts';
 import { LIST_MAX } from './fields.ts';
 import { EventMarker, type Omissions, type Take } from './marked-events.ts';
 import { withoutResends } from './resends.ts';
-import { isOfRunFinder, isServed, keyDefinitions } from './run-clues.ts';
+import { isServed, keyDefinitions } from './run-clues.ts';
 import { RunFinder } from './run-finder.ts';
 import { fieldName, fieldTest, keepsKey, memberPlaceholders, withValues, type ValuePlan } from './value-plan.ts';
 
@@ -111,7 +111,8 @@ function fieldsFound(reader: ValueReader, examples: readonly SourcedEvent[]): Pi
   for (const { event } of examples) {
     const { typed, messages, values } = reader.read(event);
     const fields = [...values.keys()].filter((field) => values[field] !== undefined);
-    for (const message of [...typed, ...messages]) byMessage.set(message, new Set([...(byMessage.get(message) ?? []), ...fields]));
+    for (const message of [...typed, ...messages])
+      byMessage.set(message, new Set([...(byMessage.get(message) ?? []), ...fields]));
     if (messages.length > 0) hasTraceIds &&= (event.traceId ?? event.parent ?? event.replyTo) !== undefined;
   }
   const found = [...byMessage].flatMap(([message, fields]) =>
@@ -181,11 +182,11 @@ function checkReading<Result>(
       warnings.add(LEFT_OUT[why], sourced);
     },
     tooLong(field, sourced) {
-      limit ??= limitExceeded(`"${field}" has more than ${LIST_MAX} elements in ${eventPlace(sourced)}; record smaller batches`);
+      limit ??= limitExceeded(
+        `"${field}" has more than ${LIST_MAX} elements in ${eventPlace(sourced)}; record smaller batches`,
+      );
     },
   };
-  const isAllVerified = rules.fragments.length === 0 && rules.constraints.every(isOfRunFinder);
-  for (const instance of isAllVerified ? [] : (finder?.instances.values() ?? [])) instance.isVerified = false;
   const marker = new EventMarker(contract, rules, reader, omissions);
   const checked = check({
     plan,
@@ -208,5 +209,10 @@ function tooLongText(contract: Contract, { calls }: ValueRules): Finding | undef
     ...arrows.map(([message]) => contract.drawn[contract.messages[message]?.drawn ?? -1]),
     ...(contract.fragments ?? []).flatMap(({ operands }) => operands).filter(({ text }) => isConditionTooLong(text)),
   ];
-  return place && limitExceeded(`an expression on ${placeName(contract, place)} has more than ${EXPRESSION_CHARS_MAX} characters; shorten it`);
+  return (
+    place &&
+    limitExceeded(
+      `an expression on ${placeName(contract, place)} has more than ${EXPRESSION_CHARS_MAX} characters; shorten it`,
+    )
+  );
 }

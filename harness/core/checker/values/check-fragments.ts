@@ -8,11 +8,11 @@ import { candidatesOfEvent } from '../matching/matcher.ts';
 import { isCounted, messageAt, scopeOf } from '../monitor/members/layout.ts';
 import { addressOf } from '../monitor/members/nodes.ts';
 import type { Consumed } from '../monitor/members/one-of-many.ts';
-import { nameMessage, violationOf } from '../monitor/members/texts.ts';
+import { violationOf } from '../monitor/members/texts.ts';
 import type { ValueFaults } from './check-values.ts';
 import { elementsOf, evaluate, textOf } from './fields.ts';
 import { showValue } from './marks.ts';
-import { areOfOneMember, type Given, type RunValues } from './run-values.ts';
+import { areOfOneMember, nameCall, type Given, type RunValues } from './run-values.ts';
 
 /** `isFinished`: the run has all that the diagram requires, without an exception. `isComplete`: no more events will come. */
 export interface RunState {
@@ -97,7 +97,14 @@ function evaluateIn({ trigger, events }: Pass, one: FragmentValue, given: readon
     return event.index <= trigger.event.index && areOfOneMember(cast, trigger.cast);
   };
   const inputs = given.map((all) => all.findLast((value) => value.value !== undefined && isVisible(value)));
-  return { ...one, inputs, value: evaluate(one.expression, inputs.map((input) => input?.value)) };
+  return {
+    ...one,
+    inputs,
+    value: evaluate(
+      one.expression,
+      inputs.map((input) => input?.value),
+    ),
+  };
 }
 
 /** `amount was 500`, or `theirs was 4 and mine was 3`. */
@@ -120,32 +127,47 @@ function checkBranches(run: RunValues, fragment: DecidedFragment, pass: Pass, ev
   const facts = factsText(holding.length > 0 ? holding : evaluated);
   if (entry === undefined) {
     if (required === undefined || allowed.some(({ mayBeEmpty }) => mayBeEmpty)) return {};
-    return absent(run, pass, required, `${facts}, so ${nameMessage(contract, required)} must happen`);
+    return absent(run, pass, required, `${facts}, so ${nameCall(contract, required)} must happen`);
   }
   const fitting = allowed.flatMap(({ messages }) => messages);
   if (fitting.includes(entry.message)) return {};
-  const instead = required === undefined ? '' : `, and ${nameMessage(contract, required)} must`;
-  const text = `${facts}, so ${nameMessage(contract, entry.message)} must not happen${instead}`;
-  return unlessAmbiguous(run, [entry], entry.message, text) ?? { violations: [violationOf(contract, 'wrong-branch', entry, { text })] };
+  const instead = required === undefined ? '' : `, and ${nameCall(contract, required)} must`;
+  const text = `${facts}, so ${nameCall(contract, entry.message)} must not happen${instead}`;
+  return (
+    unlessAmbiguous(run, [entry], entry.message, text) ?? {
+      violations: [violationOf(contract, 'wrong-branch', entry, { text })],
+    }
+  );
 }
 
 /** The monitor chooses among equal arrows without their conditions. If it had a choice, a fault is not certain. */
-function unlessAmbiguous(run: RunValues, events: readonly Consumed[], message: number, text: string): Faults | undefined {
+function unlessAmbiguous(
+  run: RunValues,
+  events: readonly Consumed[],
+  message: number,
+  text: string,
+): Faults | undefined {
   const rival = events.find(({ event }) => {
     const candidates = new Set(candidatesOfEvent(event).map((one) => baseMessage(run.contract, one)));
     return candidates.has(message) && [...candidates].some((other) => other !== message && isOptional(run, other));
   });
-  const key = `${nameMessage(run.contract, message)} is drawn twice, so its condition could not be checked`;
+  const key = `${nameCall(run.contract, message)} is drawn twice, so its condition could not be checked`;
   return rival && { notes: [{ key, first: `${eventPlace(rival.event.sourced)}: ${text}` }] };
 }
 
 const isOptional = ({ contract }: RunValues, message: number): boolean =>
-  contract.fragments?.some(({ operands }) => operands.some(({ arrows }) => arrows.includes(messageAt(contract, message).drawn))) === true;
+  contract.fragments?.some(({ operands }) =>
+    operands.some(({ arrows }) => arrows.includes(messageAt(contract, message).drawn)),
+  ) === true;
 
 function absent(run: RunValues, { absence, events }: Pass, message: number, text: string): Faults {
   if (absence === 'allowed') return {};
   if (absence === 'awaited') return { awaited: [messageAt(run.contract, message).drawn] };
-  return unlessAmbiguous(run, events, message, text) ?? { violations: [violationOf(run.contract, 'missing', { message }, { text })] };
+  return (
+    unlessAmbiguous(run, events, message, text) ?? {
+      violations: [violationOf(run.contract, 'missing', { message }, { text })],
+    }
+  );
 }
 
 function checkList(run: RunValues, fragment: DecidedFragment, pass: Pass, [list]: readonly Evaluated[]): Faults {
@@ -154,7 +176,7 @@ function checkList(run: RunValues, fragment: DecidedFragment, pass: Pass, [list]
   if (list === undefined || first === undefined) return {};
   if (elements === undefined || mayBeEmpty === true) return unevaluated(fragment, pass, list);
   const entries = entriesOf(fragment, pass);
-  const [name, arrow] = [list.expression.text, nameMessage(run.contract, first)];
+  const [name, arrow] = [list.expression.text, nameCall(run.contract, first)];
   const { left, stranger } = pairElements(run, fragment, elements, entries);
   const size = `${name} had ${counted(elements.length, 'element')}, but ${arrow} happened ${counted(entries.length, 'time')}`;
   const surplus = entries[elements.length];
@@ -176,7 +198,11 @@ function pairElements(
 ): { readonly left?: string | undefined; readonly stranger?: Given | undefined } {
   if (element === undefined || elements.some((one) => /^[[{]/u.test(String(one)))) return {};
   const left = new Map(groupsOf(elements.map(textOf), (one) => one).map((all) => [all[0], all.length]));
-  const given = entries.map((one): Given => ({ ...one, field: element.field, value: run.valueOf(one.event, element.field) }));
+  const given = entries.map((one): Given => ({
+    ...one,
+    field: element.field,
+    value: run.valueOf(one.event, element.field),
+  }));
   const stranger = given.find(({ value }) => {
     const count = value === undefined ? 1 : (left.get(textOf(value)) ?? 0);
     if (value !== undefined) left.set(textOf(value), count - 1);

@@ -5,11 +5,11 @@ import { eventPlace, type Attribute } from '../../trace/index.ts';
 import type { ValueNote, Violation } from '../../verdict/index.ts';
 import { hasFanOuts, messageAt } from '../monitor/members/layout.ts';
 import type { Consumed } from '../monitor/members/one-of-many.ts';
-import { nameMessage, violationOf } from '../monitor/members/texts.ts';
+import { violationOf } from '../monitor/members/texts.ts';
 import { checkFragment, type RunState } from './check-fragments.ts';
 import { COMPARISONS, evaluate } from './fields.ts';
 import { showValue } from './marks.ts';
-import { areOfOneMember, RunValues, type Given } from './run-values.ts';
+import { areOfOneMember, nameCall, RunValues, type Given } from './run-values.ts';
 
 /** `awaited` has the arrows that a condition requires, and that may still come. */
 export interface ValueFaults {
@@ -46,10 +46,20 @@ function checkConstraint(run: RunValues, constraint: Constraint): Partial<ValueF
   const notes: ValueNote[] = [];
   for (const use of run.of(message)) {
     const own = run.valueOf(use.event, field);
-    const inputsWith = (one: Given | undefined): (Given | undefined)[] => [one, ...others.map((all) => visible(run, all, use, pairing).at(-1))];
-    const expectedOf = (one: Given | undefined): Attribute | undefined => evaluate(to, inputsWith(one).slice(0, sources.length).map((input) => input?.value));
+    const inputsWith = (one: Given | undefined): (Given | undefined)[] => [
+      one,
+      ...others.map((all) => visible(run, all, use, pairing).at(-1)),
+    ];
+    const expectedOf = (one: Given | undefined): Attribute | undefined =>
+      evaluate(
+        to,
+        inputsWith(one)
+          .slice(0, sources.length)
+          .map((input) => input?.value),
+      );
     const candidates = sources.length === 0 ? [undefined] : visible(run, first, use, pairing);
-    const fits = (expected: Attribute | undefined): boolean => own !== undefined && expected !== undefined && COMPARISONS[is](own, expected);
+    const fits = (expected: Attribute | undefined): boolean =>
+      own !== undefined && expected !== undefined && COMPARISONS[is](own, expected);
     const match = candidates.findIndex((one) => fits(expectedOf(one)));
     if (match >= 0 && isPaired(run, pairing)) first.splice(match, 1);
     if (match >= 0 || candidates.length === 0) continue;
@@ -62,10 +72,16 @@ function checkConstraint(run: RunValues, constraint: Constraint): Partial<ValueF
 }
 
 /** In a fan-out, an answer may belong to an earlier round. */
-const isPaired = ({ contract }: RunValues, pairing: Constraint['pairing']): boolean => pairing === 'distinct' && !hasFanOuts(contract);
+const isPaired = ({ contract }: RunValues, pairing: Constraint['pairing']): boolean =>
+  pairing === 'distinct' && !hasFanOuts(contract);
 
 /** The values that an event may be compared with. */
-function visible(run: RunValues, all: readonly Given[], use: Consumed, pairing: Constraint['pairing']): readonly Given[] {
+function visible(
+  run: RunValues,
+  all: readonly Given[],
+  use: Consumed,
+  pairing: Constraint['pairing'],
+): readonly Given[] {
   if (hasFanOuts(run.contract)) return all.filter(({ cast }) => areOfOneMember(cast, use.cast));
   if (pairing !== 'latest' || all[0]?.event.sourced.event.point === 'send') return all;
   const { from } = messageAt(run.contract, use.message);
@@ -83,11 +99,14 @@ interface Difference {
 function describe(contract: Contract, constraint: Constraint, difference: Difference): Violation | ValueNote {
   const { use, own, source, expected } = difference;
   const { field, to, isStrict } = constraint;
-  const [arrow, first] = [nameMessage(contract, use.message), eventPlace(use.event.sourced)];
+  const [arrow, first] = [nameCall(contract, use.message), eventPlace(use.event.sourced)];
   if (own === undefined) return { key: `an event of ${arrow} has no ${field}, so it was not compared`, first };
-  if (expected === undefined) return { key: `${to.text} has no value for ${arrow}, so its ${field} was not compared`, first };
-  const [ownText, expectedText] = [field, to.text].map((name, at) => showValue(`${field} ${name}`, at === 0 ? own : expected));
-  const earlier = source === undefined ? '' : nameMessage(contract, source.message);
+  if (expected === undefined)
+    return { key: `${to.text} has no value for ${arrow}, so its ${field} was not compared`, first };
+  const [ownText, expectedText] = [field, to.text].map((name, at) =>
+    showValue(`${field} ${name}`, at === 0 ? own : expected),
+  );
+  const earlier = source === undefined ? '' : nameCall(contract, source.message);
   if (!isStrict)
     return {
       key: `${arrow} has another ${field} than ${earlier}`,

@@ -71,19 +71,22 @@ export class Fields {
 
   #lookUp(name: string): readonly [number, number] {
     const numberOf = (text: string): number => this.#numbers.get(foldValueName(text)) ?? NO_FIELD;
-    return getOrCompute(this.#attributes, name, () => [numberOf(name), numberOf(name.slice(name.lastIndexOf('.') + 1))]);
+    return getOrCompute(this.#attributes, name, () => [
+      numberOf(name),
+      numberOf(name.slice(name.lastIndexOf('.') + 1)),
+    ]);
   }
 }
 
 /** CSV and text have only strings, so `"5"` is 5 and `"true"` is true. `"007"` stays a string. */
-export function typed(value: Attribute): Attribute {
+export function typedValue(value: Attribute): Attribute {
   if (typeof value !== 'string') return value;
   if (/^(?:true|false)$/iu.test(value)) return value.toLowerCase() === 'true';
   return /^-?(?:0|[1-9]\d{0,14})(?:\.\d{1,6})?$/u.test(value) ? Number(value) : value;
 }
 
 /** Equal values have the same text. */
-export const textOf = (value: Attribute): string => String(typed(value));
+export const textOf = (value: Attribute): string => String(typedValue(value));
 
 /** The elements of a list, which an attribute holds as JSON. Undefined for any other value. */
 export function elementsOf(value: Attribute): readonly Attribute[] | undefined {
@@ -93,7 +96,13 @@ export function elementsOf(value: Attribute): readonly Attribute[] | undefined {
     const list = JSON.parse(value) as readonly unknown[];
     return list.map((one) => (isScalar(one) ? one : JSON.stringify(one)));
   } catch {
-    return value.endsWith(']') ? value.slice(1, -1).split(/[\s,]+/u).filter(Boolean).map(unquoted) : undefined;
+    return value.endsWith(']')
+      ? value
+          .slice(1, -1)
+          .split(/[\s,]+/u)
+          .filter(Boolean)
+          .map(unquoted)
+      : undefined;
   }
 }
 
@@ -110,7 +119,7 @@ export function order(one: Attribute, other: Attribute): number {
 }
 
 const comparable = (value: Attribute): Attribute | bigint =>
-  typeof value === 'string' && /^-?\d{16,}$/u.test(value) ? BigInt(value) : typed(value);
+  typeof value === 'string' && /^-?\d{16,}$/u.test(value) ? BigInt(value) : typedValue(value);
 
 const contains = (list: Attribute, element: Attribute): boolean =>
   (elementsOf(list) ?? [list]).some((one) => textOf(one) === textOf(element));
@@ -134,7 +143,7 @@ const NO_EVENT = { seq: 0, from: '', to: '', kind: '', label: '' };
 export function evaluate({ cel }: ValueExpression, values: FieldValues): Attribute | undefined {
   if (cel === 'v0') return values[0];
   const compiled = getOrCompute(evaluators, cel, () => compileExpression(cel));
-  const known = values.flatMap((value, at) => (value === undefined ? [] : [[`v${at}`, typed(value)] as const]));
+  const known = values.flatMap((value, at) => (value === undefined ? [] : [[`v${at}`, typedValue(value)] as const]));
   if ('error' in compiled || known.length < values.length) return undefined;
   return compiled.value({ ...NO_EVENT, attributes: Object.fromEntries(known) });
 }

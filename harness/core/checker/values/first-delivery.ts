@@ -8,7 +8,8 @@ export interface Delivery {
   received: number;
 }
 
-const arrivalOf = ({ kind, receivedSeq, seq }: TraceEvent): number => (kind === 'lost' ? Infinity : (receivedSeq ?? seq));
+const arrivalOf = ({ kind, receivedSeq, seq }: TraceEvent): number =>
+  kind === 'lost' ? Infinity : (receivedSeq ?? seq);
 
 /** Adds a later send. Returns whether a still later one could arrive first. */
 export function offer(events: EventList, delivery: Delivery, at: number): boolean {

@@ -56,7 +56,9 @@ export function settleValues(found: Findings): Pick<Findings, 'instances' | 'cou
   const warnings = new Warnings();
   const settle = ({ valueNotes = [], ...run }: InstanceVerdict): InstanceVerdict => {
     for (const note of valueNotes) warnings.merge({ ...note, count: 1, isUnchecked: true });
-    return doubt === undefined ? run : downgradeToInconclusive(run, doubt, [...ASSIGNMENT_DEPENDENT_KINDS, 'wrong-value']);
+    return doubt === undefined
+      ? run
+      : downgradeToInconclusive(run, doubt, [...ASSIGNMENT_DEPENDENT_KINDS, 'wrong-value']);
   };
   return { instances: instances.map(settle), counted: [...counted, ...warnings.list] };
 }

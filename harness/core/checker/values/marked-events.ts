@@ -4,7 +4,7 @@ import type { Attribute, SourcedEvent, TraceEvent } from '../../trace/index.ts';
 import { rulesOf } from '../matching/rules.ts';
 import { NO_VALUES } from '../matching/value-sets.ts';
 import type { EventList, EventValues, ValueReader } from './event-values.ts';
-import { isTooLong } from './fields.ts';
+import { isTooLong, typedValue } from './fields.ts';
 import { deliveredEvent } from './first-delivery.ts';
 import { MESSAGES_MARK, RUN_MARK, showValue, TRACE_MARK, valueMark } from './marks.ts';
 import type { Place, RunFinder } from './run-finder.ts';
@@ -16,8 +16,8 @@ export interface Omissions {
   readonly tooLong: (field: string, sourced: SourcedEvent) => void;
 }
 
-/** Gets each event. `unverified` has its values, if the verdict may depend on them beyond its marks. */
-export type Take = (sourced: SourcedEvent, unverified: () => string) => void;
+/** Gets each marked event. */
+export type Take = (sourced: SourcedEvent) => void;
 
 interface MarkedField {
   readonly field: number;
@@ -45,7 +45,9 @@ export class EventMarker {
         call.arguments.flatMap(({ kind, field }) => (kind === 'constant' ? (field ?? []) : [])),
       ]),
     );
-    const drawn = rules.calls.flatMap(([message, call]) => call.arguments.map(({ field = '' }) => ({ message, field })));
+    const drawn = rules.calls.flatMap(([message, call]) =>
+      call.arguments.map(({ field = '' }) => ({ message, field })),
+    );
     const tested = rules.fragments.flatMap(({ values }) => values).flatMap(({ sources }) => sources.flat());
     const { fields } = reader;
     this.#fields = contract.messages.map(({ index }) =>
@@ -83,15 +85,14 @@ export class EventMarker {
   }
 
   #take(sourced: SourcedEvent, read: EventValues, instance: Instance | undefined, take: Take): void {
-    const { typed, messages, values } = read;
+    const { typed, messages } = read;
     const attributes: Record<string, Attribute> = Object.assign({}, sourced.event.attributes);
     for (const message of messages) this.#addValues(attributes, message, read, sourced);
     if (instance !== undefined) attributes[RUN_MARK] = instance.key;
     const type = typed.map((message) => this.#types.get(message)).find((one) => one !== undefined);
     if (type !== undefined) attributes[MESSAGES_MARK] = `,${messages.join()},`;
     const event = { ...sourced.event, label: this.#labelOf(sourced.event, type, read), attributes };
-    const isVerified = instance?.isVerified === true || values.length === 0 || messages.length === 0;
-    take({ ...sourced, event }, () => (isVerified ? '' : values.join('\0')));
+    take({ ...sourced, event });
   }
 
   /** The matcher needs the drawn type. An event with other constants gets them in its label, so that a verdict shows them. */
@@ -110,7 +111,7 @@ export class EventMarker {
     for (const { field, mark } of this.#fields[message] ?? []) {
       const value = values[field];
       if (isTooLong(value)) this.#omissions.tooLong(this.#reader.fields.names[field] ?? '', at);
-      else if (value !== undefined) attributes[mark] = value;
+      else if (value !== undefined) attributes[mark] = typedValue(value);
     }
   }
 }
@@ -118,18 +119,19 @@ export class EventMarker {
 /** If every drawn event has its run, the key serves as a trace ID, so that no reply is taken for that of another run. */
 const withTraceIds =
   (take: Take): Take =>
-  (sourced, unverified) => {
+  (sourced) => {
     const { traceId, attributes = {} } = sourced.event;
     const key = attributes[RUN_MARK];
     // `#take` has just made this event.
     if (key !== undefined) Object.assign(sourced.event, { traceId: String(key) });
     if (key !== undefined && traceId !== undefined) Object.assign(attributes, { [TRACE_MARK]: traceId });
-    take(sourced, unverified);
+    take(sourced);
   };
 
 /** The answer that a run counts need not be the reply to the request that it counts. */
 function withoutLinks(event: TraceEvent): TraceEvent {
   const copy = { ...event };
-  for (const link of ['id', 'replyTo', 'parent', 'causes', 'traceId']) if (link in copy) Reflect.deleteProperty(copy, link);
+  for (const link of ['id', 'replyTo', 'parent', 'causes', 'traceId'])
+    if (link in copy) Reflect.deleteProperty(copy, link);
   return copy;
 }

@@ -34,7 +34,8 @@ export function showValue(field: string, value: Attribute): string {
 /** The fields of an event that marks replace, as they were recorded, and its label with the values of the drawn fields. */
 export function withoutMarks(event: TraceEvent): Pick<QuotedEvent, 'traceId' | 'attributes' | 'shown'> {
   const { label, traceId, attributes = {} } = event;
-  if (!Object.keys(attributes).some(isMark)) return { ...(traceId !== undefined && { traceId }), ...(event.attributes && { attributes }) };
+  if (!Object.keys(attributes).some(isMark))
+    return { ...(traceId !== undefined && { traceId }), ...(event.attributes && { attributes }) };
   const entries = Object.entries(attributes);
   const drawn = entries
     .filter(([name]) => name.startsWith(VALUE_PREFIX))

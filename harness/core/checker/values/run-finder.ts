@@ -128,7 +128,7 @@ export class RunFinder {
 
   #newInstance(key: readonly Clue[], values: readonly string[]): Instance {
     const isSecret = key.some(({ field }) => isSecretField(this.#reader.fields.names[field] ?? ''));
-    return { key: isSecret ? `#${this.instances.size + 1}` : values.join(', '), latest: undefined, isVerified: true };
+    return { key: isSecret ? `#${this.instances.size + 1}` : values.join(', '), latest: undefined };
   }
 
   /** Of the runs with the event's rarest value, the one that agrees most. An ID counts before other values. */
@@ -148,7 +148,8 @@ export class RunFinder {
   #best(runs: readonly Run[], subject: Subject, clues: readonly Clue[]): Run | undefined {
     const scores = runs.map(
       (run) =>
-        clues.filter((clue) => agrees(run, subject.values, clue)).length + (this.#hasNodes(run, subject) ? clues.length : 0),
+        clues.filter((clue) => agrees(run, subject.values, clue)).length +
+        (this.#hasNodes(run, subject) ? clues.length : 0),
     );
     const highest = Math.max(...scores);
     const best = runs.filter((_, at) => scores[at] === highest);
@@ -185,11 +186,10 @@ export class RunFinder {
     const { at, event, values, candidates } = subject;
     if (event.from === event.to && !this.#hasNodes(run, subject)) return 'other';
     if (event.id !== undefined) this.#byId.set(event.id, run);
-    for (const { message, defines, drawn } of candidates) {
+    for (const { message, defines } of candidates) {
       run.seen |= 1n << BigInt(message);
       if (candidates.length === 1) addNodes(this.#contract, run, message, event);
       for (const { field, expression } of defines) this.#table.define(run, expression, values[field], at);
-      run.instance.isVerified &&= drawn.every((clue) => agrees(run, values, clue));
     }
     return run.instance;
   }

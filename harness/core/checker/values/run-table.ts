@@ -10,8 +10,6 @@ import { evaluate, textOf, type FieldValues } from './fields.ts';
 export interface Instance {
   readonly key: string;
   latest: Run | undefined;
-  /** Each drawn value of its events was compared here, and agreed. */
-  isVerified: boolean;
 }
 
 export interface Run {
@@ -84,14 +82,25 @@ export class RunTable {
     history?.push({ run, value, since });
     for (const [number, { expression, inputs }] of this.#entries.entries())
       if (inputs.includes(name))
-        this.define(run, number, evaluate(expression, inputs.map((input) => run.values[input])), since);
+        this.define(
+          run,
+          number,
+          evaluate(
+            expression,
+            inputs.map((input) => run.values[input]),
+          ),
+          since,
+        );
   }
 
   /** The latest runs with a value that started before an event, or else the first that starts after it. */
   find(expression: number, value: Attribute, at: number): readonly Run[] {
     const runs = this.#entryAt(expression).byValue.get(textOf(value)) ?? [];
     if (runs.length < 2) return runs;
-    const end = Math.max(1, countWhile(runs, ({ start }) => start <= at));
+    const end = Math.max(
+      1,
+      countWhile(runs, ({ start }) => start <= at),
+    );
     return runs.slice(Math.max(0, end - RIVALS_MAX), end);
   }
 
@@ -117,7 +126,9 @@ const nodeEndsOf = perContract((contract) =>
 
 /** Whether an event is between the nodes that a run has on the lifelines of this message. */
 export const hasNodesOf = (contract: Contract, { nodes }: Run, message: number, event: TraceEvent): boolean =>
-  nodeEndsOf(contract)[message]?.every(({ end, lifeline }) => (nodes[lifeline] ?? foldName(event[end])) === foldName(event[end])) ?? true;
+  nodeEndsOf(contract)[message]?.every(
+    ({ end, lifeline }) => (nodes[lifeline] ?? foldName(event[end])) === foldName(event[end]),
+  ) ?? true;
 
 /** The first event on a lifeline says which node it is. */
 export function addNodes(contract: Contract, { nodes }: Run, message: number, event: TraceEvent): void {

@@ -1,6 +1,5 @@
 /** The events that the monitor has placed in one run, and the values that they give to its variables. */
-import type { Contract, Definition } from '../../contract/index.ts';
-import { foldValueName } from '../../contract/index.ts';
+import { foldValueName, type Constraint, type Contract, type Definition } from '../../contract/index.ts';
 import { getOrCompute, groupBy } from '../../base/collections/index.ts';
 import type { Attribute } from '../../trace/index.ts';
 import { baseMessage } from '../algebra/ordering.ts';
@@ -9,6 +8,7 @@ import { perContract } from '../matching/per-contract.ts';
 import { messageAt } from '../monitor/members/layout.ts';
 import type { Cast } from '../monitor/members/nodes.ts';
 import type { Consumed } from '../monitor/members/one-of-many.ts';
+import { nameMessage } from '../monitor/members/texts.ts';
 import { valueMark } from './marks.ts';
 
 /** The value that one event gives to a variable. */
@@ -19,8 +19,25 @@ export interface Given extends Consumed {
 
 const marksOf = perContract(({ values }) => {
   const marks = new Map<string, string>();
-  const spelling = (field: string): string => values?.fields.find((one) => foldValueName(one) === foldValueName(field)) ?? field;
+  const spelling = (field: string): string =>
+    values?.fields.find((one) => foldValueName(one) === foldValueName(field)) ?? field;
   return (field: string): string => getOrCompute(marks, field, () => valueMark(spelling(field)));
+});
+
+/** The marks that the check of a run reads: those that it only compares with each other, and those that it computes with. */
+export const checkedMarksOf = perContract((contract) => {
+  const { constraints = [], fragments = [] } = contract.values ?? {};
+  const isEquality = ({ is, to }: Constraint): boolean => is === '==' && to.cel === 'v0';
+  const marks = (uses: readonly { readonly field: string }[]): string[] => [
+    ...new Set(uses.map(({ field }) => marksOf(contract)(field))),
+  ];
+  const usesOf = (one: Constraint): readonly { readonly field: string }[] => [one, ...one.sources.flat()];
+  const computed = marks([
+    ...constraints.filter((one) => !isEquality(one)).flatMap(usesOf),
+    ...fragments.flatMap(({ values }) => values).flatMap(({ sources }) => sources.flat()),
+    ...fragments.flatMap(({ element }) => element ?? []),
+  ]);
+  return { computed, compared: marks(constraints.flatMap(usesOf)).filter((mark) => !computed.includes(mark)) };
 });
 
 export class RunValues {
@@ -48,7 +65,9 @@ export class RunValues {
   /** The values of a variable, in trace order. */
   given(sources: readonly Pick<Definition, 'message' | 'field'>[]): Given[] {
     return sources
-      .flatMap(({ message, field }) => this.of(message).map((one) => ({ ...one, field, value: this.valueOf(one.event, field) })))
+      .flatMap(({ message, field }) =>
+        this.of(message).map((one) => ({ ...one, field, value: this.valueOf(one.event, field) })),
+      )
       .sort((one, other) => one.event.index - other.event.index);
   }
 
@@ -62,3 +81,7 @@ export class RunValues {
 /** Whether two events are not of different members of one fan-out. */
 export const areOfOneMember = (one: Cast, other: Cast): boolean =>
   one.size === 0 || [...one].every(([lifeline, member]) => (other.get(lifeline) ?? member) === member);
+
+/** Names a message without its arguments, because the text around it gives their values. */
+export const nameCall = (contract: Contract, message: number): string =>
+  nameMessage(contract, message).replace(/(?<=^"[^(]*[^\s(])\(.*\)(?=" \()/u, '');

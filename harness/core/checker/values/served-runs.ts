@@ -72,9 +72,16 @@ export class ServedRuns {
     const direction = is.startsWith('>') ? 1 : -1;
     const end = countWhile(history, ({ since }) => since < offered.at);
     for (const known of history.slice(route.read, end).filter(({ run }) => this.#isBetweenNodes(run, offered)))
-      waiting.splice(countWhile(waiting, (other) => direction * order(other.value, known.value) <= 0), 0, known);
+      waiting.splice(
+        countWhile(waiting, (other) => direction * order(other.value, known.value) <= 0),
+        0,
+        known,
+      );
     route.read = Math.max(route.read, end);
-    const reached = waiting.splice(0, countWhile(waiting, (known) => COMPARISONS[is](value, known.value)));
+    const reached = waiting.splice(
+      0,
+      countWhile(waiting, (known) => COMPARISONS[is](value, known.value)),
+    );
     const open = reached.filter(({ run }) => !fits(run, offered) || this.#share(route, run, offered));
     if (open.length > 0) route.waiting = [...open, ...waiting];
   }
@@ -100,5 +107,7 @@ function fits(run: Run, { values, clues: { relations, drawn } }: Offer): boolean
     const [own, other] = [values[field], run.values[expression]];
     return own === undefined || other === undefined || COMPARISONS[is](own, other);
   };
-  return drawn.every((clue) => holds(clue, '==')) && (relations.length < 2 || relations.every((one) => holds(one, one.is)));
+  return (
+    drawn.every((clue) => holds(clue, '==')) && (relations.length < 2 || relations.every((one) => holds(one, one.is)))
+  );
 }

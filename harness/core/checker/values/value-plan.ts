@@ -35,7 +35,11 @@ export function fieldTest(found: ValuePlan['found']): (message: number, field: s
   const names = new Set(found);
   const known = new Map<string, Map<number, boolean>>();
   return (message, field) =>
-    getOrCompute(getOrCompute(known, field, () => new Map()), message, () => names.has(fieldName(message, field)));
+    getOrCompute(
+      getOrCompute(known, field, () => new Map()),
+      message,
+      () => names.has(fieldName(message, field)),
+    );
 }
 
 const VARIANTS_MAX = 64;
@@ -83,7 +87,8 @@ export const keepsKey = ({ key, instance, binding }: Contract, { calls }: ValueR
   instance !== undefined ||
   key.some(
     (name) =>
-      binding !== null || !calls.some(([, call]) => call.arguments.some((one) => one.kind === 'name' && one.name === name)),
+      binding !== null ||
+      !calls.some(([, call]) => call.arguments.some((one) => one.kind === 'name' && one.name === name)),
   );
 
 function keyOf(contract: Contract, rules: ValueRules, { runsBy }: ValuePlan): Partial<Contract> {
@@ -127,7 +132,9 @@ export function memberPlaceholders(
   const fields = fieldsOf(contract);
   const compared = definitions.filter(({ isOfRun, isStrict }) => !isOfRun && (isStrict || comparesAll));
   return (contract.fanOuts === undefined ? [] : compared).flatMap((definition) => {
-    const equal = constraints.filter(({ is, to, sources }) => is === '==' && to.cel === 'v0' && sources[0]?.includes(definition));
+    const equal = constraints.filter(
+      ({ is, to, sources }) => is === '==' && to.cel === 'v0' && sources[0]?.includes(definition),
+    );
     const uses = [definition, ...equal]
       .map(({ message, field }) => ({ message, expression: valueMark(fields.names[fields.numberOf(field)] ?? field) }))
       .filter(({ expression }) => /^[\w.]+$/u.test(expression) && !('error' in compileExpression(expression)));

@@ -476,7 +476,8 @@ export const BINDING_SCHEMA = {
     duplicates: {
       enum: ['violate', 'allow'],
       default: 'violate',
-      description: 'With allow, a message with the same sender, receiver and drawn values as an earlier one is a resend.',
+      description:
+        'With allow, a message with the same sender, receiver and drawn values as an earlier one is a resend.',
     },
     unawaited: {
       enum: ['warn', 'violate', 'allow'],

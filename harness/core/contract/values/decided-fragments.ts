@@ -88,11 +88,7 @@ function listOf(
 }
 
 /** The element is compared if the first arrow of the loop draws it. */
-function elementOf(
-  name: string,
-  calls: ValueRules['calls'],
-  first: number,
-): DecidedFragment['element'] {
+function elementOf(name: string, calls: ValueRules['calls'], first: number): DecidedFragment['element'] {
   const drawn = calls.find(([message]) => message === first)?.[1].arguments ?? [];
   const field = drawn.find((one) => one.kind === 'name' && foldValueName(one.name) === foldValueName(name))?.field;
   return field === undefined ? undefined : { message: first, field };

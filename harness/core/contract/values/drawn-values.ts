@@ -55,7 +55,10 @@ const isAsDrawn = ({ pattern, match: { when, template, frame, via, or } }: Contr
 const BRANCHES: ReadonlySet<string> = new Set(['alt', 'opt', 'break']);
 
 function labelsOf({ fragments = [], guards = [], valueSettings }: Contract): OperandLabel[] {
-  const bound = new Set([...guards.flatMap(({ fragment, status }) => (status ? [] : fragment)), ...(valueSettings?.loops ?? [])]);
+  const bound = new Set([
+    ...guards.flatMap(({ fragment, status }) => (status ? [] : fragment)),
+    ...(valueSettings?.loops ?? []),
+  ]);
   return fragments.flatMap(({ kind, operands }, fragment) =>
     (bound.has(fragment) ? [] : operands).flatMap(({ text }, operand): OperandLabel[] => {
       const loop = kind === 'loop' ? readListLoop(text) : undefined;

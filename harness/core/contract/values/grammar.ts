@@ -126,7 +126,9 @@ export const isConditionTooLong = (label: string): boolean =>
 export function readCondition(label: string): ValueExpression | undefined {
   if (label.length > EXPRESSION_CHARS_MAX || !COMPARISON_SIGN.test(label)) return undefined;
   const text = withAsciiSigns(plainLabel(onOneLine(label))).replace(/^\[(.*)\]$/u, '$1');
-  const expression = readExpression(text.replace(/("[^"]*"|'[^']*')|(?<![<>=!])=(?!=)/gu, (_, kept?: string) => kept ?? '=='));
+  const expression = readExpression(
+    text.replace(/("[^"]*"|'[^']*')|(?<![<>=!])=(?!=)/gu, (_, kept?: string) => kept ?? '=='),
+  );
   return expression?.names.length === 0 ? undefined : expression;
 }
 

@@ -18,16 +18,14 @@ interface Usage {
 }
 
 /** The readings of the labels that these rules use. */
-export function valueReadings(
-  contract: Contract,
-  rules: ValueRules,
-  { hasField, keys }: Usage,
-): TextReading[] {
+export function valueReadings(contract: Contract, rules: ValueRules, { hasField, keys }: Usage): TextReading[] {
   const ofArguments = rules.calls.flatMap(([message, call]) =>
     call.arguments.map((argument): TextReading => {
       const isAbsent = argument.field !== undefined && !hasField(message, argument.field);
       const isKey = keys.some((one) => one.message === message && one.field === argument.field);
-      const found = isKey ? checked(`the field "${argument.field}" finds the run`) : readingOf(contract, rules, message, argument);
+      const found = isKey
+        ? checked(`the field "${argument.field}" finds the run`)
+        : readingOf(contract, rules, message, argument);
       const reading = isAbsent ? unchecked('no event has this field') : found;
       return { kind: 'argument', drawn: contract.messages[message]?.drawn ?? -1, text: argument.text, ...reading };
     }),
@@ -50,8 +48,9 @@ function readingOf(contract: Contract, rules: ValueRules, message: number, argum
 }
 
 const isUsed = ({ constraints, fragments }: ValueRules, definition: Definition): boolean =>
-  [...constraints, ...fragments.flatMap(({ values }) => values)].some(({ sources }) => sources.flat().includes(definition)) ||
-  fragments.some(({ element }) => element?.message === definition.message && element.field === definition.field);
+  [...constraints, ...fragments.flatMap(({ values }) => values)].some(({ sources }) =>
+    sources.flat().includes(definition),
+  ) || fragments.some(({ element }) => element?.message === definition.message && element.field === definition.field);
 
 /** How a violation and `explain` say each comparison. */
 export const COMPARISON_WORDS: Readonly<Record<Constraint['is'], string>> = {
@@ -66,7 +65,10 @@ export const COMPARISON_WORDS: Readonly<Record<Constraint['is'], string>> = {
 };
 
 function describeConstraint(contract: Contract, { field, is, to, sources, isStrict }: Constraint): string {
-  const lines = lineNames(contract, sources.flat().map(({ message }) => message));
+  const lines = lineNames(
+    contract,
+    sources.flat().map(({ message }) => message),
+  );
   const rule = `the field "${field}" ${isStrict ? 'must' : 'should'} ${COMPARISON_WORDS[is]} ${to.text}`;
   const advice = isStrict ? '' : '; another value is a note, or with `same: true` a violation';
   return `${rule}${lines === '' ? '' : ` of ${lines}`}${advice}`;

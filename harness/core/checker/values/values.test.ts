@@ -1,0 +1,445 @@
+import { describe, expect, test } from '@jest/globals';
+import { check, checkStream } from '../../../checking/driver/index.ts';
+import { readDocument } from '../../../notations/index.ts';
+import { compileContract } from '../../../sources/index.ts';
+import { readBinding, type Contract } from '../../contract/index.ts';
+import { readTraceText } from '../../trace/index.ts';
+import type { SpecVerdict } from '../../verdict/index.ts';
+
+function contractOf(arrows: string, binding?: string): Contract {
+  const [diagram] = readDocument(`sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`, 'd.mmd').value;
+  const { value, diagnostics } = compileContract(
+    diagram!,
+    binding ? readBinding(binding, 'd.bindings.yaml').value : [],
+  );
+  expect(diagnostics).toEqual([]);
+  return value;
+}
+
+/** `A>B save n=1` goes from A to B, and has the field `n`. A value is JSON, or else a string. */
+function eventOf(text: string): object {
+  const [ends = '', type, ...fields] = text.split(' ');
+  const [from, to] = ends.split('>');
+  const valueOf = (value: string): unknown => (/^(?:[-\d[{"]|true$|false$)/.test(value) ? JSON.parse(value) : value);
+  const pairs = fields.map((field) => [field.split('=')[0], valueOf(field.slice(field.indexOf('=') + 1))]);
+  return { from, to, type, ...Object.fromEntries(pairs) };
+}
+
+const textOf = (events: string): string =>
+  `${events
+    .split('; ')
+    .map((one) => JSON.stringify(eventOf(one)))
+    .join('\n')}\n`;
+
+/** `noted` conforms, but not with `--sure`. */
+const resultOf = ({ outcome, unchecked }: SpecVerdict): string =>
+  outcome === 'conforms' && unchecked ? 'noted' : outcome;
+
+/** The verdict in memory, which that of an index must agree with. */
+async function verdictOf(arrows: string, events: string, { binding = '', complete = true } = {}): Promise<SpecVerdict> {
+  const [contract, text] = [contractOf(arrows, binding), textOf(events)];
+  const bytes = async function* () {
+    yield await Promise.resolve(Buffer.from(text));
+  };
+  const verdict = check(contract, readTraceText(text, 't').value, { complete });
+  const { verdicts } = await checkStream([contract], { name: 't', bytes }, { complete });
+  expect(verdicts.map(resultOf)).toEqual([resultOf(verdict)]);
+  expect(verdicts[0]!.counts.events).toBe(verdict.counts.events);
+  return verdict;
+}
+
+const faultsOf = ({ instances }: SpecVerdict): string[] =>
+  instances.flatMap(({ violations }) => violations.map(({ text }) => text));
+
+function table(
+  title: string,
+  arrows: string,
+  rows: readonly (readonly [string, string, string])[],
+  binding = '',
+): void {
+  describe(title, () => {
+    test.each(rows)('%s: %s', async (result, _, events) => {
+      const verdict = await verdictOf(arrows, events, { binding });
+      expect([
+        resultOf(verdict),
+        ...(result === resultOf(verdict) ? [] : [faultsOf(verdict), verdict.reason, verdict.remarks]),
+      ]).toEqual([result]);
+    });
+  });
+}
+
+const ORDER = 'A->>B: order(orderId, amount); B->>C: charge(orderId, amount); C-->>B: charged; B-->>A: confirmed';
+const paid = (id: number): string => `B>C charge orderId=${id} amount=5; C>B charged; B>A confirmed`;
+
+table('names', ORDER, [
+  [
+    'conforms',
+    'other spellings and nested fields',
+    'A>B Order order_id=1 amount=5; B>C charge body={"OrderID":"1","amount":5}; C>B charged; B>A confirmed',
+  ],
+  ['conforms', 'no event has the fields', 'A>B order; B>C charge; C>B charged; B>A confirmed'],
+  [
+    'conforms',
+    'one ID in two runs',
+    `A>B order orderId=1 amount=5; ${paid(1)}; A>B order orderId=1 amount=5; ${paid(1)}`,
+  ],
+  [
+    'conforms',
+    'overlapping runs whose replies have no ID',
+    `A>B order orderId=1 amount=5; A>B order orderId=2 amount=5; ${paid(2)}; ${paid(1)}`,
+  ],
+  [
+    'noted',
+    'an event lacks the ID',
+    'A>B order orderId=1 amount=5; B>C charge amount=5; C>B charged; B>A confirmed; A>B order orderId=2 amount=5; ' +
+      paid(2),
+  ],
+  [
+    'violates',
+    'the ID of the run before',
+    `A>B order orderId=1 amount=5; ${paid(1)}; A>B order orderId=2 amount=5; ${paid(1)}`,
+  ],
+  [
+    'violates',
+    'a charge without an order',
+    `A>B order orderId=1 amount=5; ${paid(1)}; B>C charge orderId=9 amount=5; C>B charged`,
+  ],
+  [
+    'violates',
+    'one reply for two overlapping runs',
+    `A>B order orderId=1 amount=5; A>B order orderId=2 amount=5; ${paid(2)}; B>C charge orderId=1 amount=5; B>A confirmed`,
+  ],
+  [
+    'violates',
+    'three replies for two overlapping runs',
+    `A>B order orderId=1 amount=5; A>B order orderId=2 amount=5; ${paid(2)}; ${paid(1)}; B>A confirmed`,
+  ],
+  [
+    'violates',
+    'another ID within a trace',
+    'A>B order orderId=1 traceId=t; B>C charge orderId=2 traceId=t; C>B charged traceId=t; B>A confirmed traceId=t',
+  ],
+  [
+    'inconclusive',
+    'overlapping runs with one ID',
+    `A>B order orderId=1 amount=5; A>B order orderId=1 amount=5; ${paid(1)}; ${paid(1)}`,
+  ],
+]);
+
+table('values in the text', 'A->>B: Prepare(n); B-->>A: Promise(n, ok=true)', [
+  ['conforms', 'the same', 'A>B Prepare(n=1); B>A Promise(n=1,ok=true)'],
+  ['conforms', 'the drawn text itself', 'A>B Prepare(n); B>A Promise(n,ok=true)'],
+  ['noted', 'another name', 'A>B Prepare(n=1); B>A Promise(n=2,ok=true)'],
+  ['violates', 'another constant', 'A>B Prepare(n=1); B>A Promise(n=1,ok=false)'],
+]);
+
+table('a constant that is left out', 'A->>B: Ask; B-->>A: Answer(reject=false)', [
+  ['conforms', 'it is false', 'A>B Ask; B>A Answer reject=false; A>B Ask; B>A Answer'],
+  ['violates', 'it is true', 'A>B Ask; B>A Answer; A>B Ask; B>A Answer reject=true'],
+]);
+
+table(
+  'a second ID',
+  'A->>B: buy(orderId); B->>C: pay; C-->>B: created(paymentId); B-)D: book(paymentId); B-->>A: bought(orderId)',
+  [
+    [
+      'conforms',
+      'it finds the run',
+      'A>B buy orderId=1; A>B buy orderId=2; B>C pay orderId=1; B>C pay orderId=2; C>B created orderId=2 paymentId=q; C>B created orderId=1 paymentId=p; B>D book paymentId=p; B>A bought orderId=1; B>D book paymentId=q; B>A bought orderId=2',
+    ],
+    [
+      'violates',
+      'the other payment was booked',
+      'A>B buy orderId=1; A>B buy orderId=2; B>C pay orderId=1; B>C pay orderId=2; C>B created orderId=2 paymentId=q; C>B created orderId=1 paymentId=p; B>D book paymentId=q; B>A bought orderId=1; B>D book paymentId=p; B>A bought orderId=2',
+    ],
+    [
+      'conforms',
+      'only the order says whose it is',
+      'A>B buy orderId=1; A>B buy orderId=2; B>C pay; B>C pay; C>B created paymentId=p; C>B created paymentId=q; B>D book paymentId=p; B>A bought orderId=1; B>D book paymentId=q; B>A bought orderId=2',
+    ],
+  ],
+);
+
+table(
+  'a name in a loop',
+  'A-)B: open; loop for each chunk; A->>B: put(chunkId); B-)C: store(chunkId); B-->>A: done; end',
+  [
+    [
+      'conforms',
+      'each iteration has its own',
+      'A>B open; A>B put chunkId=1; B>C store chunkId=1; B>A done; A>B put chunkId=2; B>C store chunkId=2; B>A done',
+    ],
+    [
+      'violates',
+      'that of the iteration before',
+      'A>B open; A>B put chunkId=1; B>C store chunkId=1; B>A done; A>B put chunkId=2; B>C store chunkId=1; B>A done',
+    ],
+  ],
+);
+
+table('a first arrow in a loop', 'loop for each chunk; A-)B: put(chunkId); end; A-)B: commit', [
+  ['conforms', 'its values start no runs', 'A>B put chunkId=1; A>B put chunkId=2; A>B commit'],
+  ['violates', 'no commit', 'A>B put chunkId=1; A>B put chunkId=2'],
+]);
+
+table('an expression in a loop', 'A-)B: open; loop; A->>B: data(pos, len); B-->>A: ack(next=pos+len); end', [
+  [
+    'conforms',
+    'each sum is right',
+    'A>B open; A>B data pos=0 len=5; B>A ack next=5; A>B data pos=5 len=3; B>A ack next=8',
+  ],
+  ['violates', 'an old sum', 'A>B open; A>B data pos=0 len=5; B>A ack next=5; A>B data pos=5 len=3; B>A ack next=5'],
+]);
+
+const prepare = (id: number): string => `T>node-1 Prepare txId=${id}; T>node-2 Prepare txId=${id}`;
+table(
+  'a fan-out as the first arrow',
+  'loop for each node; T->>Node: Prepare(txId); Node-->>T: Yes(txId); end; T-)L: Commit(txId)',
+  [
+    [
+      'conforms',
+      'overlapping runs',
+      `${prepare(1)}; ${prepare(2)}; node-1>T Yes txId=2; node-2>T Yes txId=2; T>L Commit txId=2; node-1>T Yes txId=1; node-2>T Yes txId=1; T>L Commit txId=1`,
+    ],
+    [
+      'violates',
+      'the vote of another run',
+      `${prepare(1)}; ${prepare(2)}; node-1>T Yes txId=2; node-2>T Yes txId=1; T>L Commit txId=2; node-1>T Yes txId=1; node-2>T Yes txId=2; T>L Commit txId=1`,
+    ],
+  ],
+);
+
+table(
+  'an ID for each member',
+  'loop for each node; T->>Node: Ask(requestId); Node-->>T: Yes(requestId); end; T-)L: Done',
+  [
+    [
+      'conforms',
+      'each answers its own',
+      'T>node-1 Ask requestId=1; T>node-2 Ask requestId=2; node-2>T Yes requestId=2; node-1>T Yes requestId=1; T>L Done',
+    ],
+    [
+      'violates',
+      'they are swapped',
+      'T>node-1 Ask requestId=1; T>node-2 Ask requestId=2; node-2>T Yes requestId=1; node-1>T Yes requestId=2; T>L Done',
+    ],
+  ],
+);
+
+const round = (n: number): string => [1, 2, 3].map((node) => `P>node-${node} Prepare n=${n}`).join('; ');
+table(
+  'rounds inside a run',
+  'C-)P: Go; loop; loop for each node, until a majority; P->>Node: Prepare({n}); Node-->>P: Promise({n}); end; P-)L: Chosen; end',
+  [
+    [
+      'conforms',
+      'a late answer',
+      `C>P Go; ${round(1)}; node-1>P Promise n=1; node-2>P Promise n=1; P>L Chosen; ${round(2)}; node-3>P Promise n=1; node-1>P Promise n=2; node-2>P Promise n=2; P>L Chosen`,
+    ],
+    [
+      'violates',
+      'a late answer is counted',
+      `C>P Go; ${round(1)}; node-1>P Promise n=1; node-2>P Promise n=1; P>L Chosen; ${round(2)}; node-3>P Promise n=1; node-1>P Promise n=2; P>L Chosen`,
+    ],
+  ],
+);
+
+const LOG =
+  'C->>L: Write(key); L->>L: Store(key, index); loop for each node, until a majority; L->>Node: Append(prev < index, last >= index); Node-->>L: Ack(upTo >= index); end; L-->>C: Done(key)';
+const TWO_WRITES =
+  'C>L Write key=a; L>L Store key=a index=1; C>L Write key=b; L>L Store key=b index=2; L>node-1 Append prev=0 last=2; L>node-2 Append prev=0 last=1; L>node-3 Append prev=0 last=2';
+table('cumulative answers', LOG, [
+  [
+    'conforms',
+    'one answer serves two runs',
+    `${TWO_WRITES}; node-1>L Ack upTo=2; node-2>L Ack upTo=1; L>C Done key=a; node-3>L Ack upTo=2; L>C Done key=b; L>node-2 Append prev=1 last=2; node-1>L Ack upTo=2`,
+  ],
+  [
+    'violates',
+    'an answer stops short',
+    `${TWO_WRITES}; node-1>L Ack upTo=2; node-2>L Ack upTo=1; L>C Done key=a; L>C Done key=b`,
+  ],
+  ['violates', 'one node answers twice', `${TWO_WRITES}; node-1>L Ack upTo=1; node-1>L Ack upTo=2; L>C Done key=a`],
+  [
+    'violates',
+    'the answers are older than the run',
+    'node-1>L Ack upTo=9; node-2>L Ack upTo=9; C>L Write key=a; L>L Store key=a index=1; L>node-1 Append prev=0 last=1; L>node-2 Append prev=0 last=1; L>C Done key=a',
+  ],
+]);
+
+const sent = (kind: string, entries: string): string => `L>F Append entries=${entries} direction=${kind}`;
+table('a batch that is sent again', 'C-)L: Write(index); L-)F: Append(index in entries); F-)D: Save(index)', [
+  [
+    'conforms',
+    'the first was lost',
+    `C>L Write index=1; ${sent('send', '[1]')}; ${sent('send', '[1,2]')}; ${sent('recv', '[1,2]')}; F>D Save index=1`,
+  ],
+  [
+    'violates',
+    'it has other entries',
+    `C>L Write index=1; ${sent('send', '[2]')}; ${sent('recv', '[2]')}; F>D Save index=1`,
+  ],
+]);
+
+const REVIEW =
+  'A->>B: order(amount); alt amount > 100; B-)C: review; else amount < 0; B-)C: refund; else; B-)C: accept; end; B-->>A: done';
+table('branches', REVIEW, [
+  [
+    'conforms',
+    'each with its value',
+    'A>B order amount=500; B>C review; B>A done; A>B order amount=-1; B>C refund; B>A done; A>B order amount=100; B>C accept; B>A done',
+  ],
+  ['conforms', 'a number as text', 'A>B order amount="100.5"; B>C review; B>A done'],
+  ['violates', 'else although one is true', 'A>B order amount=500; B>C accept; B>A done'],
+  ['violates', 'a false branch', 'A>B order amount=5; B>C review; B>A done'],
+  ['noted', 'a run without the value', 'A>B order amount=5; B>C accept; B>A done; A>B order; B>C review; B>A done'],
+]);
+
+table(
+  'a condition in a loop',
+  'A-)B: open; loop; A->>B: item(price); opt price > 10; B-)C: flag; end; B-->>A: next; end',
+  [
+    [
+      'conforms',
+      'each iteration decides',
+      'A>B open; A>B item price=20; B>C flag; B>A next; A>B item price=1; B>A next',
+    ],
+    ['violates', 'the wrong iteration', 'A>B open; A>B item price=20; B>A next; A>B item price=1; B>C flag; B>A next'],
+  ],
+);
+
+table(
+  'a condition that is not reached',
+  'A->>B: order(amount); break sold out; B-->>A: sorry; end; opt paid; B-)C: book; opt amount > 100; B-)C: review; end; end; B-->>A: done',
+  [
+    ['conforms', 'after a break', 'A>B order amount=500; B>A sorry'],
+    ['conforms', 'in a branch that is not taken', 'A>B order amount=500; B>A done'],
+    ['violates', 'it is reached', 'A>B order amount=500; B>C book; B>A done'],
+  ],
+);
+
+table('a break with a condition', 'A->>B: take(n, stock); break n > stock; B-->>A: sorry; end; B-->>A: taken', [
+  ['conforms', 'both ways', 'A>B take n=5 stock=1; B>A sorry; A>B take n=1 stock=1; B>A taken'],
+  ['violates', 'it is skipped', 'A>B take n=5 stock=1; B>A taken'],
+]);
+
+table(
+  'equal arrows under two conditions',
+  'A-)B: go(n); opt n > 1; B-)C: log; end; opt n <= 1; B-)C: log; end; B-)D: end',
+  [
+    ['noted', 'the monitor may choose the other', 'A>B go n=0; B>C log; B>D end; A>B go n=2; B>C log; B>D end'],
+    ['violates', 'neither happens', 'A>B go n=0; B>D end'],
+  ],
+);
+
+table('a list', 'A->>B: ship(parcels); loop for each parcel in parcels; B-)C: load(parcel); end; B-->>A: shipped', [
+  ['conforms', 'it is empty', 'A>B ship parcels=[]; B>A shipped; A>B ship parcels=[1]; B>C load parcel=1; B>A shipped'],
+  ['conforms', 'its elements are objects', 'A>B ship parcels=[{"n":1}]; B>C load parcel=1; B>A shipped'],
+  ['violates', 'no iteration', 'A>B ship parcels=[1]; B>A shipped'],
+  ['violates', 'one too many', 'A>B ship parcels=[1]; B>C load; B>C load; B>A shipped'],
+  ['violates', 'another element', 'A>B ship parcels=[1]; B>C load parcel=2; B>A shipped'],
+]);
+
+const RESENT = 'A>B put putId=1; A>B put putId=1; B>A stored; B>A stored';
+table(
+  'resends',
+  'A->>B: put(putId); B-->>A: stored',
+  [
+    ['conforms', 'both are answered', RESENT],
+    ['violates', 'none is answered', 'A>B put putId=1; A>B put putId=1'],
+  ],
+  'duplicates: allow',
+);
+
+table(
+  'a binding wins',
+  'A-)B: go(jobId); B-)C: run(jobId)',
+  [['conforms', 'its pattern replaces the arguments', 'A>B go jobId=1; B>C start jobId=2']],
+  'messages: { run(jobId): start }',
+);
+
+describe('a verdict', () => {
+  test('names both values', async () => {
+    const verdict = await verdictOf(ORDER, `A>B order orderId=1 amount=5; ${paid(2)}`);
+    expect(faultsOf(verdict)).toEqual(['"charge" (d.mmd:3) has orderId 2, but "order" (d.mmd:2) had 1']);
+    expect(verdict.instances[0]!.violations[0]!.event).toMatchObject({
+      label: 'charge',
+      shown: 'charge(orderId=2, amount=5)',
+    });
+  });
+
+  test('gives the value that requires a branch', async () => {
+    const verdict = await verdictOf(
+      REVIEW.replace('; else; B-)C: accept', '').replace(/else amount.*refund; /, ''),
+      'A>B order amount=500; B>A done',
+    );
+    expect(faultsOf(verdict)).toEqual(['amount was 500, so "review" (d.mmd:4) must happen']);
+  });
+
+  test('waits for a required branch while the trace goes on', async () => {
+    const verdict = await verdictOf(
+      'A-)B: order(amount); opt amount > 100; B-)C: review; end',
+      'A>B order amount=500',
+      { complete: false },
+    );
+    expect(verdict.instances).toMatchObject([{ outcome: 'incomplete', expected: [1] }]);
+  });
+
+  test('has no marks, and no secret outside the attributes that reports mask', async () => {
+    const verdict = await verdictOf(
+      'A-)B: login({password}); B-)C: verify({password})',
+      'A>B login password=hunter2; B>C verify password=hunter3',
+    );
+    const text = JSON.stringify(verdict, (name, value: unknown) =>
+      name === 'password' && /^hunter/.test(String(value)) ? '' : value,
+    );
+    expect(verdict.outcome).toBe('violates');
+    expect(text).not.toMatch(/hunter|asdrawn_|traceId/);
+    expect(verdict.instances[0]!.key).toEqual({ password: '#1' });
+  });
+
+  test('keeps a value on one line', async () => {
+    const verdict = await verdictOf('A-)B: a(jobId); B-)C: b(jobId)', 'A>B a jobId="x\\n\\u001b[31m"; B>C b jobId=y');
+    expect(faultsOf(verdict).join()).toContain(String.raw`had "x\n\u001b[31m"`);
+  });
+
+  test.each([
+    [
+      'a list',
+      'A-)B: ship(parcels); loop for each parcel; B-)C: load; end',
+      `A>B ship parcels=${JSON.stringify(Array.from({ length: 10_001 }, (_, at) => at))}`,
+      /"parcels" has more than 10000 elements in t:1/,
+    ],
+    [
+      'an argument',
+      `A-)B: a(n); B-)C: b(m, k=n${'+1'.repeat(300)})`,
+      'A>B a n=1; B>C b m=1 k=2',
+      /line 3 has more than 500 characters/,
+    ],
+    [
+      'a condition',
+      `A-)B: a(n); opt n > 1${'+1'.repeat(300)}; B-)C: b; end`,
+      'A>B a n=1',
+      /line 3 has more than 500 characters/,
+    ],
+  ])('refuses %s above its limit', async (_, arrows, events, reason) => {
+    expect(await verdictOf(arrows, events)).toMatchObject({
+      outcome: 'inconclusive',
+      reason: expect.stringMatching(reason),
+    });
+  });
+});
+
+test('in a large trace, a run shares no result with one whose values differ', async () => {
+  const run = (id: number, amount: number): string[] => [
+    `A>B order orderId=${id} amount=${id}`,
+    `B>C charge orderId=${id} amount=${amount}`,
+  ];
+  const overlapping = (wrong: number): string =>
+    Array.from({ length: 1500 }, (_, at) => [run(2 * at, 2 * at), run(2 * at + 1, at === wrong ? 0 : 2 * at + 1)])
+      .flatMap(([one, other]) => [one![0], other![0], other![1], one![1]])
+      .join('; ');
+  const arrows = 'A-)B: order(orderId, {amount}); B-)C: charge(orderId, {amount})';
+  expect(resultOf(await verdictOf(arrows, overlapping(-1)))).toBe('conforms');
+  expect(resultOf(await verdictOf(arrows, overlapping(1400)))).toBe('violates');
+});
