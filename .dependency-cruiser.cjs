@@ -191,6 +191,7 @@ const CHECKER_LAYERS = [
   'review',
   'results',
   'separate-logs',
+  'values',
   'in-memory',
 ];
 const layerRules = CHECKER_LAYERS.map((layer, index) =>

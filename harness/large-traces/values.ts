@@ -4,8 +4,8 @@ import type { PartitionResult } from '../core/checker/results/partition-result.t
 import { firsts } from '../core/checker/results/result-verdict.ts';
 import { ResultBuilder } from '../core/checker/results/result-builder.ts';
 import { checkByValues, type ValueReading, type ValueTrace } from '../core/checker/values/check-by-values.ts';
-import { isMark } from '../core/checker/values/marks.ts';
-import { checkedMarksOf } from '../core/checker/values/run-values.ts';
+import { isMark } from '../core/checker/matching/value-marks.ts';
+import { checkedMarksOf } from '../core/checker/monitor/values/run-values.ts';
 import { indexMarked, type TraceIndex } from './indexing/index.ts';
 import { projectionOf } from './partition/projection.ts';
 

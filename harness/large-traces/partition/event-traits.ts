@@ -22,7 +22,7 @@ import { rulesOf } from '../../core/checker/matching/rules.ts';
 import { differenceKey } from '../../core/checker/matching/as-drawn.ts';
 import { readStatus } from '../../core/checker/matching/status.ts';
 import { NO_VALUES } from '../../core/checker/matching/value-sets.ts';
-import { checkedMarksOf } from '../../core/checker/values/run-values.ts';
+import { checkedMarksOf } from '../../core/checker/monitor/values/run-values.ts';
 import { isUndrawnWrite } from '../../core/checker/summary/undrawn-writes.ts';
 import { isAttributeName, relayLinksOf } from './projection.ts';
 

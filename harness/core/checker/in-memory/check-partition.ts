@@ -17,7 +17,7 @@ import { parentIndexOf } from '../slicing/key-propagation.ts';
 import { crossInstanceCauses } from '../summary/cross-instance.ts';
 import type { Findings } from '../summary/findings.ts';
 import { notConnected, notDrawn, withoutImplicitReplies } from '../summary/unmatched.ts';
-import { settleValues } from '../values/in-memory.ts';
+import { settleValues } from './settle-values.ts';
 import { downgradeToInconclusive } from '../violations/downgrade.ts';
 import { misdirectedEvents, type Misdirected } from '../violations/misdirected.ts';
 import { checkInstances, NO_INSTANCES, type CheckedInstances, type InstanceInput } from './check-instances.ts';

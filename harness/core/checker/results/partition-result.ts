@@ -1,9 +1,8 @@
 import type { CodeSite } from '../../trace/index.ts';
 import type { SourcedEvent, TestStatus } from '../../trace/index.ts';
-import type { PathKind } from '../../contract/index.ts';
+import type { PathKind, ValuePlan } from '../../contract/index.ts';
 import type { Finding, InstanceVerdict, NewStep, QuotedEvent, UndrawnWrite } from '../../verdict/index.ts';
 import type { Counted } from '../summary/counted.ts';
-import type { ValuePlan } from '../values/value-plan.ts';
 import type { LatencyCounts } from './latency-histogram.ts';
 
 /** The first of `count` items that have the same key. */

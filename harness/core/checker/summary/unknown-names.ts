@@ -10,6 +10,7 @@ import {
 import type { SourcedEvent } from '../../trace/index.ts';
 import { testOf, valueOf } from '../matching/matcher.ts';
 import { EventMatcher } from '../matching/pattern.ts';
+import { isMark } from '../matching/value-marks.ts';
 import { firstOf, truncated } from './arrow-names.ts';
 import { suggestAttribute, missingAttributes, missingParticipants, participantNames } from './trace-names.ts';
 
@@ -159,7 +160,7 @@ function attributeWarnings(
 ): readonly string[] {
   const uses = new Map<string, { readonly places: Set<string>; isOnlyAskedFor: boolean }>();
   for (const { place, text } of expressionsOf(contract))
-    for (const { name, isOnlyAskedFor } of namesRead(text)) {
+    for (const { name, isOnlyAskedFor } of namesRead(text).filter((one) => !isMark(one.name))) {
       const use = uses.get(name) ?? { places: new Set<string>(), isOnlyAskedFor: true };
       use.places.add(place);
       use.isOnlyAskedFor &&= isOnlyAskedFor;

@@ -10,6 +10,7 @@ import {
   placeName,
   valueRulesOf,
   type Contract,
+  type ValuePlan,
   type ValueRules,
 } from '../../contract/index.ts';
 import { eventPlace, type SourcedEvent } from '../../trace/index.ts';
@@ -21,12 +22,12 @@ import { scopeOf } from '../monitor/members/layout.ts';
 import { nameMessage } from '../monitor/members/texts.ts';
 import { Warnings, type Counted } from '../summary/counted.ts';
 import { ValueReader, type EventList } from './event-values.ts';
-import { LIST_MAX } from './fields.ts';
+import { LIST_MAX } from '../matching/field-values.ts';
 import { EventMarker, type Omissions, type Take } from './marked-events.ts';
 import { withoutResends } from './resends.ts';
 import { isServed, keyDefinitions } from './run-clues.ts';
-import { RunFinder } from './run-finder.ts';
-import { fieldName, fieldTest, keepsKey, memberPlaceholders, withValues, type ValuePlan } from './value-plan.ts';
+import { placeByValues, type Placement } from './run-finder.ts';
+import { fieldName, fieldTest, keepsKey, memberPlaceholders, withValues } from './value-plan.ts';
 
 /** A trace. `examples` has at least one event for each combination of names, label and attribute names. */
 export interface ValueTrace extends EventList {
@@ -66,10 +67,10 @@ export function checkByValues<Result>(
   const survey = mayUseValues(drawn) ? surveyOf(drawn, trace()) : undefined;
   if (survey === undefined) return undefined;
   const { found, rules } = survey;
-  const finder = finderOf(survey);
+  const placement = placementOf(survey);
   const inSequence = (comparesAll: boolean): ValueResult<Result> =>
     checkReading(survey, { found, runsBy: 'sequence', comparesAll }, undefined, check);
-  if (finder !== undefined) return checkWithFinder(survey, finder, check, () => inSequence(false));
+  if (placement !== undefined) return checkPlaced(survey, placement, check, () => inSequence(false));
   const strict = inSequence(true);
   const [all, ids] = [true, false].map((comparesAll) => memberPlaceholders(drawn, rules, { comparesAll }).length);
   return all !== ids && strict.instances.some(violates) ? excused(strict, inSequence(false)) : strict;
@@ -122,33 +123,32 @@ function fieldsFound(reader: ValueReader, examples: readonly SourcedEvent[]): Pi
 }
 
 /** Trace IDs and declared keys win. A value that differs for each member of a fan-out says nothing about the run. */
-function finderOf({ drawn, contract, rules, reader, events, hasTraceIds }: Survey): RunFinder | undefined {
+function placementOf({ drawn, contract, rules, reader, events, hasTraceIds }: Survey): Placement | undefined {
   const keys = keyDefinitions(drawn, rules);
   if (keys.length === 0 || hasTraceIds || keepsKey(drawn, rules) || drawn.runs === 'once') return undefined;
-  const finder = new RunFinder(contract, rules, reader, events);
-  finder.findAll();
-  const isPerMember = keys.some(({ message }) => scopeOf(contract, message).length > 0) && !finder.hasRepeatedKeys;
-  return isPerMember ? undefined : finder;
+  const placement = placeByValues(contract, rules, reader, events);
+  const isPerMember = keys.some(({ message }) => scopeOf(contract, message).length > 0) && !placement.hasMergedRuns;
+  return isPerMember ? undefined : placement;
 }
 
-function checkWithFinder<Result>(
+function checkPlaced<Result>(
   survey: Survey,
-  finder: RunFinder,
+  placement: Placement,
   check: Check<Result>,
   inSequence: () => ValueResult<Result>,
 ): ValueResult<Result> {
-  const needsFinder = survey.rules.constraints.some(isServed);
-  const byValues = checkReading(survey, planOf(survey, finder, !needsFinder), finder, check);
-  if (needsFinder || isClean(byValues)) return byValues;
+  const needsPlacement = survey.rules.constraints.some(isServed);
+  const byValues = checkReading(survey, planOf(survey, placement, !needsPlacement), placement, check);
+  if (needsPlacement || isClean(byValues)) return byValues;
   if (byValues.instances.some(violates)) {
-    return finder.isLoose ? excused(byValues, inSequence()) : byValues;
+    return placement.isLoose ? excused(byValues, inSequence()) : byValues;
   }
   const other = inSequence();
   return isClean(other) || other.instances.some(violates) ? other : byValues;
 }
 
-function planOf({ found, contract }: Survey, { hasRepeatedKeys, guessed }: RunFinder, comparesAll: boolean): ValuePlan {
-  const plan = { found, runsBy: hasRepeatedKeys ? 'repeated-values' : 'values', comparesAll } as const;
+function planOf({ found, contract }: Survey, { hasMergedRuns, guessed }: Placement, comparesAll: boolean): ValuePlan {
+  const plan = { found, runsBy: hasMergedRuns ? 'repeated-values' : 'values', comparesAll } as const;
   if (guessed === undefined) return plan;
   const doubt = `runs overlap, and ${nameMessage(contract, guessed)} has no value of an earlier arrow; record one on it`;
   return { ...plan, doubt };
@@ -169,10 +169,10 @@ function excused<Result>(strict: ValueResult<Result>, lenient: ValueResult<Resul
 function checkReading<Result>(
   survey: Survey,
   plan: ValuePlan,
-  finder: RunFinder | undefined,
+  placement: Placement | undefined,
   check: Check<Result>,
 ): ValueResult<Result> {
-  const { drawn, contract, rules, reader, events, examples } = survey;
+  const { drawn, rules, events, examples } = survey;
   const warnings = new Warnings();
   let limit = tooLongText(drawn, rules);
   let hasUnknown = false;
@@ -187,12 +187,12 @@ function checkReading<Result>(
       );
     },
   };
-  const marker = new EventMarker(contract, rules, reader, omissions);
+  const marker = new EventMarker(survey, placement, omissions);
   const checked = check({
     plan,
     contract: withMembers(withValues(drawn, plan), examples),
     forEach: (take) => {
-      marker.markAll(events, finder, take);
+      marker.markAll(events, take);
     },
   });
   return { ...checked, isLenient: checked.isLenient || hasUnknown, plan, warnings: warnings.list, limit };

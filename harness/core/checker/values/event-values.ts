@@ -15,7 +15,7 @@ import { BoundedMap } from '../base/bounded-map.ts';
 import { TraceMatcher } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { testOf } from '../matching/selectors.ts';
-import { Fields, textOf, type FieldValues } from './fields.ts';
+import { Fields, textOf, type FieldValues } from '../matching/field-values.ts';
 
 /** The events of a trace, in memory or in an index. */
 export interface EventList {

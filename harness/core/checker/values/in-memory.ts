@@ -1,9 +1,6 @@
 /** Applies values to a trace in memory. */
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
-import type { InstanceVerdict } from '../../verdict/index.ts';
-import { downgradeToInconclusive, ASSIGNMENT_DEPENDENT_KINDS } from '../violations/downgrade.ts';
-import { Warnings } from '../summary/counted.ts';
 import type { Findings } from '../summary/findings.ts';
 import { checkByValues, type ValueReading, type ValueTrace } from './check-by-values.ts';
 
@@ -48,17 +45,3 @@ export function eventsOf({ forEach }: ValueReading): readonly SourcedEvent[] {
   return events;
 }
 
-/** Turns the notes of the runs into warnings, and withdraws the violations that a guessed run may explain. */
-export function settleValues(found: Findings): Pick<Findings, 'instances' | 'counted'> {
-  const { contract, instances, counted = [] } = found;
-  if (contract.values === undefined) return { instances };
-  const { doubt } = contract.values;
-  const warnings = new Warnings();
-  const settle = ({ valueNotes = [], ...run }: InstanceVerdict): InstanceVerdict => {
-    for (const note of valueNotes) warnings.merge({ ...note, count: 1, isUnchecked: true });
-    return doubt === undefined
-      ? run
-      : downgradeToInconclusive(run, doubt, [...ASSIGNMENT_DEPENDENT_KINDS, 'wrong-value']);
-  };
-  return { instances: instances.map(settle), counted: [...counted, ...warnings.list] };
-}

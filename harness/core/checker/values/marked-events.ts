@@ -1,14 +1,15 @@
 /** Writes what the values of an event say into its attributes, where the matcher and the monitor read it. */
 import { foldLabel, type Contract, type ValueRules } from '../../contract/index.ts';
 import type { Attribute, SourcedEvent, TraceEvent } from '../../trace/index.ts';
+import { withFields } from '../../base/collections/index.ts';
 import { rulesOf } from '../matching/rules.ts';
 import { NO_VALUES } from '../matching/value-sets.ts';
 import type { EventList, EventValues, ValueReader } from './event-values.ts';
-import { isTooLong, typedValue } from './fields.ts';
+import { isTooLong, typedValue } from '../matching/field-values.ts';
 import { deliveredEvent } from './first-delivery.ts';
-import { MESSAGES_MARK, RUN_MARK, showValue, TRACE_MARK, valueMark } from './marks.ts';
-import type { Place, RunFinder } from './run-finder.ts';
-import type { Instance } from './run-table.ts';
+import { MESSAGES_MARK, RUN_MARK, showValue, TRACE_MARK, valueMark } from '../matching/value-marks.ts';
+import type { Place, Placement } from './run-finder.ts';
+import { keyOfRun, type RunName } from './run-table.ts';
 
 /** What was left out or could not be read. */
 export interface Omissions {
@@ -19,6 +20,12 @@ export interface Omissions {
 /** Gets each marked event. */
 export type Take = (sourced: SourcedEvent) => void;
 
+interface Marking {
+  readonly contract: Contract;
+  readonly rules: ValueRules;
+  readonly reader: ValueReader;
+}
+
 interface MarkedField {
   readonly field: number;
   readonly mark: string;
@@ -27,6 +34,7 @@ interface MarkedField {
 export class EventMarker {
   readonly #contract: Contract;
   readonly #reader: ValueReader;
+  readonly #placement: Placement | undefined;
   readonly #omissions: Omissions;
   readonly #types: ReadonlyMap<number, string>;
   /** By message: the fields that must have a constant. */
@@ -34,7 +42,8 @@ export class EventMarker {
   /** By message: the fields that it draws, and those that a condition reads from it. */
   readonly #fields: readonly (readonly MarkedField[])[];
 
-  constructor(contract: Contract, rules: ValueRules, reader: ValueReader, omissions: Omissions) {
+  constructor({ contract, rules, reader }: Marking, placement: Placement | undefined, omissions: Omissions) {
+    this.#placement = placement;
     this.#contract = contract;
     this.#reader = reader;
     this.#omissions = omissions;
@@ -58,24 +67,23 @@ export class EventMarker {
     );
   }
 
-  /** Without a finder, the events get no key. An event that serves several runs is copied for each. */
-  markAll(events: EventList, finder: RunFinder | undefined, given: Take): void {
-    const take = finder?.hasPlacedAll === true && !finder.hasRepeatedKeys ? withTraceIds(given) : given;
+  /** Without a placement, the events get no key. An event that serves several runs is copied for each. */
+  markAll(events: EventList, take: Take): void {
     for (let at = 0; at < events.size; at++) {
-      const shares = finder?.shares.get(at);
-      if (shares === undefined) this.#markOne(events.eventAt(at), finder?.places[at], take);
+      const shares = this.#placement?.shares.get(at);
+      if (shares === undefined) this.#markOne(events.eventAt(at), this.#placement?.places[at], take);
       for (const share of shares ?? []) {
-        const { event, ...place } = deliveredEvent(events, share);
-        const read = { ...this.#reader.read(event), messages: [share.message] };
-        this.#take({ ...place, event: withoutLinks(event) }, read, share.run.instance, take);
+        const sourced = deliveredEvent(events, share);
+        const read = withFields(this.#reader.read(sourced.event), { messages: [share.message] });
+        take(this.#marked(withFields(sourced, { event: withoutLinks(sourced.event) }), read, share.run));
       }
     }
   }
 
   #markOne(sourced: SourcedEvent, place: Place, take: Take): void {
     const read = this.#reader.read(sourced.event);
-    if (typeof place !== 'string') this.#take(sourced, read, place, take);
-    else if (this.#isForbidden(sourced.event)) this.#take(sourced, { ...read, messages: [] }, undefined, take);
+    if (typeof place !== 'string') take(this.#marked(sourced, read, place));
+    else if (this.#isForbidden(sourced.event)) take(this.#marked(sourced, { ...read, messages: [] }, undefined));
     else this.#omissions.leftOut(place, sourced);
   }
 
@@ -84,15 +92,23 @@ export class EventMarker {
     return (label?.rules?.forbidden.length ?? 0) > 0;
   }
 
-  #take(sourced: SourcedEvent, read: EventValues, instance: Instance | undefined, take: Take): void {
+  #marked(sourced: SourcedEvent, read: EventValues, run: RunName | undefined): SourcedEvent {
     const { typed, messages } = read;
     const attributes: Record<string, Attribute> = Object.assign({}, sourced.event.attributes);
     for (const message of messages) this.#addValues(attributes, message, read, sourced);
-    if (instance !== undefined) attributes[RUN_MARK] = instance.key;
-    const type = typed.map((message) => this.#types.get(message)).find((one) => one !== undefined);
+    const type = this.#types.get(typed.find((message) => this.#types.has(message)) ?? -1);
     if (type !== undefined) attributes[MESSAGES_MARK] = `,${messages.join()},`;
-    const event = { ...sourced.event, label: this.#labelOf(sourced.event, type, read), attributes };
-    take({ ...sourced, event });
+    const event = withFields(sourced.event, { label: this.#labelOf(sourced.event, type, read), attributes });
+    if (run !== undefined) this.#addRun(event, keyOfRun(run));
+    return withFields(sourced, { event });
+  }
+
+  /** If every drawn event has its run, the key also serves as a trace ID, so that no reply is taken for another run's. */
+  #addRun(event: { traceId?: string; readonly attributes: Record<string, Attribute> }, key: string): void {
+    event.attributes[RUN_MARK] = key;
+    if (this.#placement?.hasPlacedAll !== true || this.#placement.hasMergedRuns) return;
+    if (event.traceId !== undefined) event.attributes[TRACE_MARK] = event.traceId;
+    event.traceId = key;
   }
 
   /** The matcher needs the drawn type. An event with other constants gets them in its label, so that a verdict shows them. */
@@ -115,18 +131,6 @@ export class EventMarker {
     }
   }
 }
-
-/** If every drawn event has its run, the key serves as a trace ID, so that no reply is taken for that of another run. */
-const withTraceIds =
-  (take: Take): Take =>
-  (sourced) => {
-    const { traceId, attributes = {} } = sourced.event;
-    const key = attributes[RUN_MARK];
-    // `#take` has just made this event.
-    if (key !== undefined) Object.assign(sourced.event, { traceId: String(key) });
-    if (key !== undefined && traceId !== undefined) Object.assign(attributes, { [TRACE_MARK]: traceId });
-    take(sourced);
-  };
 
 /** The answer that a run counts need not be the reply to the request that it counts. */
 function withoutLinks(event: TraceEvent): TraceEvent {

@@ -1,7 +1,7 @@
 /** Says, for each message, what the fields of its events tell about their run. */
 import type { Constraint, Contract, Definition, ValueRules } from '../../contract/index.ts';
 import { outerMessages } from '../../contract/index.ts';
-import type { Fields } from './fields.ts';
+import type { Fields } from '../matching/field-values.ts';
 import type { RunTable } from './run-table.ts';
 
 /** A field, and the expression of the run that it is compared with or gives a value to. Both are numbers. */

@@ -7,35 +7,57 @@ import { getOrCompute } from '../../base/collections/index.ts';
 import type { TraceEvent } from '../../trace/index.ts';
 import { enclosingLoops } from '../algebra/paths.ts';
 import type { EventList, ValueReader } from './event-values.ts';
-import { COMPARISONS, textOf, type FieldValues } from './fields.ts';
-import { isSecretField } from './marks.ts';
+import { COMPARISONS, textOf, type FieldValues } from '../matching/field-values.ts';
+import { isSecretField } from '../matching/value-marks.ts';
 import { cluesOf, undrawnCluesOf, type Clue, type MessageClues } from './run-clues.ts';
-import { addNodes, hasNodesOf, RunTable, type Instance, type Run } from './run-table.ts';
+import { addNodes, hasNodesOf, RunTable, type Namesakes, type Run, type RunName } from './run-table.ts';
 import { ServedRuns, type Share } from './served-runs.ts';
 
 /** `other`: it is part of no run that the diagram draws. `unknown`: the same, for all that its values show. */
-export type Place = Instance | 'other' | 'unknown' | undefined;
+export type Place = RunName | 'other' | 'unknown' | undefined;
 
-/** One event, with the clues of each message that it may be. */
+/** The run of each event, and how certain that is. */
+export interface Placement {
+  /** By event. */
+  readonly places: Place[];
+  /** The copies of the events that serve several runs. */
+  readonly shares: ReadonlyMap<number, readonly Share[]>;
+  /** Some event was placed by a name that may have two values in one run, or was left to the monitor. */
+  isLoose: boolean;
+  /** Every event that may be an arrow has a run, or is left out. */
+  hasPlacedAll: boolean;
+  /** The message of an event that had to be placed, and that several runs were waiting for. */
+  guessed: number | undefined;
+  /** Some runs, or the copies of a first arrow, have one key. */
+  hasMergedRuns: boolean;
+}
+
+export const placeByValues = (contract: Contract, rules: ValueRules, reader: ValueReader, events: EventList): Placement =>
+  new RunFinder(contract, rules, reader, events).findAll();
+
+/** The clues of the messages that an event may be. */
+interface Candidates {
+  readonly all: readonly MessageClues[];
+  readonly starting: MessageClues | undefined;
+  /** Those that neither start a run nor serve several. */
+  readonly later: readonly MessageClues[];
+  readonly serving: readonly MessageClues[];
+  /** What may identify the run of a `later` message, or of an undrawn event. */
+  readonly clues: readonly Clue[];
+}
+
 interface Subject {
   readonly at: number;
   readonly event: TraceEvent;
   readonly values: FieldValues;
-  readonly candidates: readonly MessageClues[];
+  readonly candidates: Candidates;
 }
 
-export class RunFinder {
-  /** By event. */
-  readonly places: Place[] = [];
-  readonly instances = new Map<string, Instance>();
-  /** Some event was placed by a name that may have two values in one run, or was left to the monitor. */
-  isLoose = false;
-  /** Every event that may be an arrow has a run, or is left out. */
-  hasPlacedAll = true;
-  /** The message of an event that had to be placed, and that several runs were waiting for. */
-  guessed: number | undefined;
-  /** Some first arrow has the values of an earlier one. */
-  hasRepeatedKeys = false;
+class RunFinder {
+  readonly #found: Placement;
+  /** The latest run with each key. */
+  readonly #latest = new Map<string, Run>();
+  readonly #candidates = new Map<string, Candidates>();
   readonly #contract: Contract;
   readonly #reader: ValueReader;
   readonly #events: EventList;
@@ -56,52 +78,61 @@ export class RunFinder {
     this.#ofUndrawn = undrawnCluesOf(rules, reader.fields, this.#table);
     this.#served = new ServedRuns(contract, events, this.#table);
     this.#loops = enclosingLoops(contract.term);
+    const { shares } = this.#served;
+    this.#found = { places: [], shares, isLoose: false, hasPlacedAll: true, guessed: undefined, hasMergedRuns: false };
     for (const { expression } of this.#clues.flatMap(({ relations }) => relations)) this.#table.keepHistory(expression);
   }
 
-  /** The copies of the events that serve several runs. */
-  get shares(): ReadonlyMap<number, readonly Share[]> {
-    return this.#served.shares;
-  }
-
   /** An event may come before the one that gives its run a value, so those without a run get a second turn. */
-  findAll(): void {
+  findAll(): Placement {
+    const { places } = this.#found;
     const later: number[] = [];
     for (let at = 0; at < this.#events.size; at++) {
       const subject = this.#subjectAt(at);
-      const run = subject.candidates.some(serves) ? undefined : this.#runOf(subject);
-      this.places.push(run && this.#join(run, subject));
-      if (run === undefined && subject.candidates.length > 0) later.push(at);
+      const run = subject.candidates.serving.length > 0 ? undefined : this.#runOf(subject);
+      places.push(run && this.#join(run, subject));
+      if (run === undefined && subject.candidates.all.length > 0) later.push(at);
     }
-    for (const at of later) this.places[at] = this.#placeLater(this.#subjectAt(at));
+    for (const at of later) places[at] = this.#placeLater(this.#subjectAt(at));
+    return this.#found;
   }
 
   #subjectAt(at: number): Subject {
     const { event } = this.#events.eventAt(at);
     const { messages, values } = this.#reader.read(event);
-    return { at, event, values, candidates: messages.flatMap((message) => this.#clues[message] ?? []) };
+    const candidates = getOrCompute(this.#candidates, messages.join(), () => this.#candidatesOf(messages));
+    return { at, event, values, candidates };
+  }
+
+  #candidatesOf(messages: readonly number[]): Candidates {
+    const all = messages.flatMap((message) => this.#clues[message] ?? []);
+    const later = all.filter(({ key, relations }) => key.length + relations.length === 0);
+    return {
+      all,
+      starting: all.find(({ key }) => key.length > 0),
+      later,
+      serving: all.filter(({ relations }) => relations.length > 0),
+      clues: all.length === 0 ? this.#ofUndrawn : later.flatMap(({ identifies }) => identifies),
+    };
   }
 
   /** If an event may be the first arrow or a later one, a run that waits for it comes first. */
   #runOf(subject: Subject): Run | undefined {
-    if (subject.candidates.length === 0) return this.#byValues(subject, this.#ofUndrawn) ?? this.#byLink(subject);
-    const starting = subject.candidates.find(({ key }) => key.length > 0);
-    const later = subject.candidates.filter(({ key }) => key.length === 0);
-    const found = this.#byValues(subject, identifying(later));
+    const { starting, later } = subject.candidates;
+    const found = this.#byValues(subject);
     if (starting === undefined) return found ?? this.#byLink(subject) ?? this.#byTurn(subject);
-    return found !== undefined && later.some((clues) => lacks(found, clues)) ? found : this.#start(subject, starting);
+    return later.some((clues) => lacks(found, clues)) ? found : this.#start(subject, starting);
   }
 
   #placeLater(subject: Subject): Place {
     const { at, event, values, candidates } = subject;
-    const others = candidates.filter((clues) => !serves(clues));
-    const served = candidates.filter(serves).filter((clues) => this.#served.serve({ at, event, values, clues }));
-    if (served.length > 0 || others.length === 0) return 'other';
-    const run = this.#byValues(subject, identifying(others));
+    const served = candidates.serving.filter((clues) => this.#served.serve({ at, event, values, clues }));
+    if (served.length > 0 || candidates.serving.length === candidates.all.length) return 'other';
+    const run = this.#byValues(subject);
     if (run !== undefined) return this.#join(run, subject);
-    this.isLoose = true;
-    if (others.every((clues) => this.#isOfUnknownRun(subject, clues))) return 'unknown';
-    this.hasPlacedAll = false;
+    this.#found.isLoose = true;
+    if (candidates.all.every((clues) => this.#isOfUnknownRun(subject, clues))) return 'unknown';
+    this.#found.hasPlacedAll = false;
     return undefined;
   }
 
@@ -113,47 +144,60 @@ export class RunFinder {
   }
 
   /** A first arrow in a loop or fan-out continues the run that has its values. */
-  #start(subject: Subject, { key, message }: MessageClues): Run | undefined {
-    const values = key.flatMap(({ field }) => subject.values[field] ?? []).map(textOf);
-    if (values.length === 0) return undefined;
-    const instance = getOrCompute(this.instances, values.join('\0'), () => this.#newInstance(key, values));
-    const { latest } = instance;
-    this.hasRepeatedKeys ||= latest !== undefined;
+  #start({ at, event, values }: Subject, { key, message }: MessageClues): Run | undefined {
+    const texts = key.flatMap(({ field }) => values[field] ?? []).map(textOf);
+    if (texts.length === 0) return undefined;
+    const name = texts.join('\0');
+    const latest = this.#latest.get(name);
     const loops = this.#loops.get(message) ?? [];
-    const repeats = loops.length > 0;
-    this.isLoose ||= loops.some(({ fanOut }) => fanOut === undefined);
-    const continues = repeats && latest !== undefined && hasNodesOf(this.#contract, latest, message, subject.event);
-    return continues ? latest : this.#table.start(instance, subject.at);
+    this.#found.isLoose ||= loops.some(({ fanOut }) => fanOut === undefined);
+    if (latest !== undefined && loops.length > 0 && hasNodesOf(this.#contract, latest, message, event))
+      return this.#merge(latest);
+    const run = this.#table.start(latest?.name.namesakes ?? this.#newNamesakes(key, texts), at);
+    this.#latest.set(name, run);
+    return run;
   }
 
-  #newInstance(key: readonly Clue[], values: readonly string[]): Instance {
+  #newNamesakes(key: readonly Clue[], texts: readonly string[]): Namesakes {
     const isSecret = key.some(({ field }) => isSecretField(this.#reader.fields.names[field] ?? ''));
-    return { key: isSecret ? `#${this.instances.size + 1}` : values.join(', '), latest: undefined };
+    return { key: isSecret ? `#${this.#latest.size + 1}` : texts.join(', '), count: 0, areMerged: false };
+  }
+
+  #merge(run: Run): Run {
+    run.name.namesakes.areMerged = true;
+    this.#found.hasMergedRuns = true;
+    return run;
   }
 
   /** Of the runs with the event's rarest value, the one that agrees most. An ID counts before other values. */
-  #byValues(subject: Subject, clues: readonly Clue[]): Run | undefined {
+  #byValues(subject: Subject): Run | undefined {
     const { at, values, candidates } = subject;
-    const found = clues.flatMap(({ field, expression, isStrict }) => {
-      const runs = values[field] === undefined ? [] : this.#table.find(expression, values[field], at);
-      return runs.length === 0 ? [] : { runs, isStrict };
-    });
-    const [rarest] = found.sort((a, b) => Number(b.isStrict) - Number(a.isStrict) || a.runs.length - b.runs.length);
+    let rarest: Rivals | undefined;
+    for (const { field, expression, isStrict } of candidates.clues) {
+      if (values[field] === undefined || (rarest?.isStrict === true && !isStrict)) continue;
+      rarest = better({ runs: this.#table.find(expression, values[field], at), isStrict }, rarest);
+    }
     if (rarest === undefined) return undefined;
-    this.isLoose ||= !rarest.isStrict && candidates.length > 0;
-    return rarest.runs.length === 1 ? rarest.runs[0] : this.#best(rarest.runs, subject, clues);
+    this.#found.isLoose ||= !rarest.isStrict && candidates.all.length > 0;
+    return rarest.runs.length === 1 ? rarest.runs[0] : this.#best(rarest.runs, subject);
   }
 
-  /** Undefined if runs with different keys agree equally well. */
-  #best(runs: readonly Run[], subject: Subject, clues: readonly Clue[]): Run | undefined {
-    const scores = runs.map(
-      (run) =>
-        clues.filter((clue) => agrees(run, subject.values, clue)).length +
-        (this.#hasNodes(run, subject) ? clues.length : 0),
-    );
+  /**
+   * Undefined if runs with different keys agree equally well. Those with one key are alike until an event gives them a
+   * new value, so the oldest that waits gets such an event. After any other, only the monitor can tell them apart.
+   */
+  #best(runs: readonly Run[], subject: Subject): Run | undefined {
+    const { clues, later } = subject.candidates;
+    const scoreOf = (run: Run): number =>
+      clues.filter((clue) => agrees(run, subject.values, clue)).length + (this.#hasNodes(run, subject) ? clues.length : 0);
+    const scores = runs.map(scoreOf);
     const highest = Math.max(...scores);
     const best = runs.filter((_, at) => scores[at] === highest);
-    return best.every(({ instance }) => instance === best[0]?.instance) ? best.at(-1) : undefined;
+    const last = best.at(-1);
+    if (last === undefined || best.some(({ name }) => name.namesakes !== last.name.namesakes)) return undefined;
+    if (best.length === 1 || later.length === 0) return last;
+    const defining = later.find(({ isNeeded }) => isNeeded);
+    return best.find(({ seen }) => seen.every((message) => message < (defining?.message ?? 0))) ?? this.#merge(last);
   }
 
   #byLink({ event: { replyTo, parent } }: Subject): Run | undefined {
@@ -162,10 +206,10 @@ export class RunFinder {
 
   /** An event that gives later arrows their value must have a run. Without any earlier value, it gets the oldest that waits. */
   #byTurn({ values, candidates }: Subject): Run | undefined {
-    const clues = candidates.find(({ isNeeded }) => isNeeded);
+    const clues = candidates.later.find(({ isNeeded }) => isNeeded);
     if (clues === undefined || clues.identifies.some(({ field }) => values[field] !== undefined)) return undefined;
     const next = this.#nextLacking(clues);
-    if (next + 1 < this.#table.runs.length) this.guessed ??= clues.message;
+    if (next + 1 < this.#table.runs.length) this.#found.guessed ??= clues.message;
     return this.#table.runs[next];
   }
 
@@ -177,8 +221,8 @@ export class RunFinder {
     return next;
   }
 
-  #hasNodes(run: Run, { candidates, event }: Subject): boolean {
-    return candidates.length === 0 || candidates.some(({ message }) => hasNodesOf(this.#contract, run, message, event));
+  #hasNodes(run: Run, { candidates: { all }, event }: Subject): boolean {
+    return all.length === 0 || all.some(({ message }) => hasNodesOf(this.#contract, run, message, event));
   }
 
   /** A step inside another node is no part of the run: each replica appends the entry that the leader has appended. */
@@ -186,21 +230,27 @@ export class RunFinder {
     const { at, event, values, candidates } = subject;
     if (event.from === event.to && !this.#hasNodes(run, subject)) return 'other';
     if (event.id !== undefined) this.#byId.set(event.id, run);
-    for (const { message, defines } of candidates) {
-      run.seen |= 1n << BigInt(message);
-      if (candidates.length === 1) addNodes(this.#contract, run, message, event);
+    for (const { message, defines } of candidates.all) {
+      if (!run.seen.includes(message)) run.seen.push(message);
+      if (candidates.all.length === 1) addNodes(this.#contract, run, message, event);
       for (const { field, expression } of defines) this.#table.define(run, expression, values[field], at);
     }
-    return run.instance;
+    return run.name;
   }
 }
 
-const identifying = (candidates: readonly MessageClues[]): Clue[] => candidates.flatMap(({ identifies }) => identifies);
+/** The runs that have one value of an event. */
+interface Rivals {
+  readonly runs: readonly Run[];
+  readonly isStrict: boolean;
+}
 
-const serves = ({ relations }: MessageClues): boolean => relations.length > 0;
+function better(one: Rivals, other: Rivals | undefined): Rivals | undefined {
+  if (one.runs.length === 0) return other;
+  return other === undefined || one.isStrict !== other.isStrict || one.runs.length < other.runs.length ? one : other;
+}
 
-const lacks = (run: Run | undefined, { message }: MessageClues): boolean =>
-  run !== undefined && ((run.seen >> BigInt(message)) & 1n) === 0n;
+const lacks = (run: Run | undefined, { message }: MessageClues): boolean => run?.seen.includes(message) === false;
 
 function agrees(run: Run, values: FieldValues, { field, expression }: Clue): boolean {
   const [own, other] = [values[field], run.values[expression]];

@@ -4,16 +4,29 @@ import { append, countWhile, getOrCompute } from '../../base/collections/index.t
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { choosingLoops, messagesAsOne } from '../monitor/members/one-of-many.ts';
-import { evaluate, textOf, type FieldValues } from './fields.ts';
+import { evaluate, textOf, type FieldValues } from '../matching/field-values.ts';
 
-/** The runs whose first arrows have the same values. The monitor takes them as one instance. */
-export interface Instance {
+/** The runs whose first arrows have the same values. */
+export interface Namesakes {
   readonly key: string;
-  latest: Run | undefined;
+  count: number;
+  /** Some event may belong to several of them, so the monitor takes them as one instance. */
+  areMerged: boolean;
 }
 
+/** What remains of a run once all events are placed. */
+export interface RunName {
+  readonly namesakes: Namesakes;
+  /** Starts at 1. */
+  readonly number: number;
+}
+
+/** The value of a run's key. */
+export const keyOfRun = ({ namesakes: { key, areMerged }, number }: RunName): string =>
+  areMerged || number === 1 ? key : `${key} #${number}`;
+
 export interface Run {
-  readonly instance: Instance;
+  readonly name: RunName;
   /** The number of its first event. */
   readonly start: number;
   /** By the number of an expression. */
@@ -21,7 +34,7 @@ export interface Run {
   /** By lifeline: the node, if the lifeline is one of many. */
   readonly nodes: (string | undefined)[];
   /** The messages that its events may be. */
-  seen: bigint;
+  readonly seen: number[];
 }
 
 /** The value of an expression in a run, since the event with this number. */
@@ -66,10 +79,9 @@ export class RunTable {
     return (this.#entryAt(expression).history ??= []);
   }
 
-  start(instance: Instance, at: number): Run {
-    const run = { instance, start: at, values: [], nodes: [], seen: 0n };
+  start(namesakes: Namesakes, at: number): Run {
+    const run = { name: { namesakes, number: ++namesakes.count }, start: at, values: [], nodes: [], seen: [] };
     this.runs.push(run);
-    instance.latest = run;
     return run;
   }
 

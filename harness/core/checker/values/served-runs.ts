@@ -3,14 +3,14 @@ import type { Contract } from '../../contract/index.ts';
 import { append, countWhile, getOrCompute } from '../../base/collections/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 import type { EventList } from './event-values.ts';
-import { COMPARISONS, elementsOf, order, type FieldValues } from './fields.ts';
+import { COMPARISONS, elementsOf, order, type FieldValues } from '../matching/field-values.ts';
 import { offer, type Delivery } from './first-delivery.ts';
 import type { MessageClues, Relation } from './run-clues.ts';
-import { hasNodesOf, type Known, type Run, type RunTable } from './run-table.ts';
+import { hasNodesOf, type Known, type Run, type RunName, type RunTable } from './run-table.ts';
 
 /** An event as one run has it. */
 export interface Share extends Delivery {
-  readonly run: Run;
+  readonly run: RunName;
   readonly message: number;
 }
 
@@ -94,7 +94,7 @@ export class ServedRuns {
   #share({ shares }: Route, run: Run, { at, clues: { message } }: Offer): boolean {
     const first = shares.get(run);
     if (first !== undefined) return offer(this.#events, first, at);
-    const share = { run, message, sent: at, received: at };
+    const share = { run: run.name, message, sent: at, received: at };
     shares.set(run, share);
     append(this.shares, at, share);
     return true;

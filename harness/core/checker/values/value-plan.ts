@@ -7,26 +7,15 @@ import {
   type Contract,
   type ContractMessage,
   type SharedPlaceholder,
+  type ValuePlan,
   type ValueRules,
 } from '../../contract/index.ts';
 import { getOrCompute } from '../../base/collections/index.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { withoutKey } from '../planning/plan.ts';
 import { fieldsOf } from './event-values.ts';
-import { allowsMessage, RUN_MARK, valueMark } from './marks.ts';
+import { allowsMessage, RUN_MARK, valueMark } from '../matching/value-marks.ts';
 import { isServed, keyDefinitions } from './run-clues.ts';
-
-/** How the values of one trace are used. A stored result keeps it, so that its contract can be made again. */
-export interface ValuePlan {
-  /** The fields that events have, each as `fieldName` gives it. */
-  readonly found: readonly string[];
-  /** `sequence`: trace IDs, a declared key or the order separate the runs. `repeated-values`: some runs share a key. */
-  readonly runsBy: 'sequence' | 'values' | 'repeated-values';
-  /** Among the members of a fan-out, every name must keep its value, and not just an ID. */
-  readonly comparesAll: boolean;
-  /** Why a violation may come from an event in the wrong run. */
-  readonly doubt?: string;
-}
 
 export const fieldName = (message: number, field: string): string => `${message} ${foldValueName(field)}`;
 
@@ -36,7 +25,7 @@ export function fieldTest(found: ValuePlan['found']): (message: number, field: s
   const known = new Map<string, Map<number, boolean>>();
   return (message, field) =>
     getOrCompute(
-      getOrCompute(known, field, () => new Map()),
+      getOrCompute(known, field, () => new Map<number, boolean>()),
       message,
       () => names.has(fieldName(message, field)),
     );

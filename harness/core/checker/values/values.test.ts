@@ -21,7 +21,7 @@ function eventOf(text: string): object {
   const [ends = '', type, ...fields] = text.split(' ');
   const [from, to] = ends.split('>');
   const valueOf = (value: string): unknown => (/^(?:[-\d[{"]|true$|false$)/.test(value) ? JSON.parse(value) : value);
-  const pairs = fields.map((field) => [field.split('=')[0], valueOf(field.slice(field.indexOf('=') + 1))]);
+  const pairs = fields.map((field) => [field.split('=')[0]!, valueOf(field.slice(field.indexOf('=') + 1))] as const);
   return { from, to, type, ...Object.fromEntries(pairs) };
 }
 
@@ -265,6 +265,13 @@ table('cumulative answers', LOG, [
     'the answers are older than the run',
     'node-1>L Ack upTo=9; node-2>L Ack upTo=9; C>L Write key=a; L>L Store key=a index=1; L>node-1 Append prev=0 last=1; L>node-2 Append prev=0 last=1; L>C Done key=a',
   ],
+]);
+
+const stored = (first: number, second: number): string =>
+  `C>L Write key=a; C>L Write key=a; L>L Store key=a index=1; L>L Store key=a index=2; L>F Append upTo=2; F>L Ack upTo=${first}; L>C Done key=a index=${second}`;
+table('overlapping runs with one key, and a later value of their own', 'C-)L: Write(key); L->>L: Store(key, index); L->>F: Append(upTo >= index); F-->>L: Ack(upTo >= index); L-)C: Done(key, index)', [
+  ['conforms', 'each is answered in time', `${stored(2, 2)}; L>C Done key=a index=1`],
+  ['violates', 'the second is answered early', `${stored(1, 2)}; F>L Ack upTo=2; L>C Done key=a index=1`],
 ]);
 
 const sent = (kind: string, entries: string): string => `L>F Append entries=${entries} direction=${kind}`;

@@ -1,7 +1,7 @@
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Excerpt, QuotedEvent } from '../../verdict/index.ts';
 import { statusOf, type MatchedEvent } from '../matching/matcher.ts';
-import { withoutMarks } from '../values/marks.ts';
+import { withoutMarks } from '../matching/value-marks.ts';
 
 /** The number of events quoted on each side of the violating event. */
 const EXCERPT_EACH_SIDE = 5;

@@ -107,3 +107,16 @@ export interface CheckedValues extends Omit<ValueRules, 'calls' | 'definitions'>
   /** The fields, as their marks spell them. */
   readonly fields: readonly string[];
 }
+
+/** How the values of one trace are used. A stored result keeps it, so that its contract can be made again. */
+export interface ValuePlan {
+  /** The fields that events have, each as its message and its folded name. */
+  readonly found: readonly string[];
+  /** `sequence`: trace IDs, a declared key or the order separate the runs. `repeated-values`: some runs share a key. */
+  readonly runsBy: 'sequence' | 'values' | 'repeated-values';
+  /** Among the members of a fan-out, every name must keep its value, and not just an ID. */
+  readonly comparesAll: boolean;
+  /** Why a violation may come from an event in the wrong run. */
+  readonly doubt?: string;
+}
+

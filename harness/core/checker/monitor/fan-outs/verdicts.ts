@@ -12,7 +12,7 @@ import { groupsOf } from '../../../base/collections/index.ts';
 import { messageOf, sendOf } from '../../algebra/occurrence.ts';
 import { LimitExceeded } from '../../algebra/terms.ts';
 import { hasFullKey } from '../../slicing/slices.ts';
-import { checkValues, NO_FAULTS, withValueNotes } from '../../values/check-values.ts';
+import { checkValues, NO_FAULTS, withValueNotes } from '../values/check-values.ts';
 import { withMemberRows } from '../members/excerpts.ts';
 import { scopeOf } from '../members/layout.ts';
 import { checkOneOfMany } from '../members/one-of-many.ts';

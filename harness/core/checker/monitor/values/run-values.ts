@@ -1,15 +1,23 @@
 /** The events that the monitor has placed in one run, and the values that they give to its variables. */
-import { foldValueName, type Constraint, type Contract, type Definition } from '../../contract/index.ts';
-import { getOrCompute, groupBy } from '../../base/collections/index.ts';
-import type { Attribute } from '../../trace/index.ts';
-import { baseMessage } from '../algebra/ordering.ts';
-import type { MatchedEvent } from '../matching/matcher.ts';
-import { perContract } from '../matching/per-contract.ts';
-import { messageAt } from '../monitor/members/layout.ts';
-import type { Cast } from '../monitor/members/nodes.ts';
-import type { Consumed } from '../monitor/members/one-of-many.ts';
-import { nameMessage } from '../monitor/members/texts.ts';
-import { valueMark } from './marks.ts';
+import { foldValueName, type Constraint, type Contract, type Definition } from '../../../contract/index.ts';
+import { getOrCompute, groupBy } from '../../../base/collections/index.ts';
+import type { Attribute } from '../../../trace/index.ts';
+import type { ValueNote, Violation } from '../../../verdict/index.ts';
+import { baseMessage } from '../../algebra/ordering.ts';
+import type { MatchedEvent } from '../../matching/matcher.ts';
+import { perContract } from '../../matching/per-contract.ts';
+import { messageAt } from '../members/layout.ts';
+import type { Cast } from '../members/nodes.ts';
+import type { Consumed } from '../members/one-of-many.ts';
+import { nameMessage } from '../members/texts.ts';
+import { valueMark } from '../../matching/value-marks.ts';
+
+/** `awaited` has the arrows that a condition requires, and that may still come. */
+export interface ValueFaults {
+  readonly violations: readonly Violation[];
+  readonly notes: readonly ValueNote[];
+  readonly awaited: readonly number[];
+}
 
 /** The value that one event gives to a variable. */
 export interface Given extends Consumed {

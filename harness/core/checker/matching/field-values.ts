@@ -78,11 +78,12 @@ export class Fields {
   }
 }
 
+const NUMBER_OR_BOOLEAN = /^(?:-?(?:0|[1-9]\d{0,14})(?:\.\d{1,6})?|true|false)$/iu;
+
 /** CSV and text have only strings, so `"5"` is 5 and `"true"` is true. `"007"` stays a string. */
 export function typedValue(value: Attribute): Attribute {
-  if (typeof value !== 'string') return value;
-  if (/^(?:true|false)$/iu.test(value)) return value.toLowerCase() === 'true';
-  return /^-?(?:0|[1-9]\d{0,14})(?:\.\d{1,6})?$/u.test(value) ? Number(value) : value;
+  if (typeof value !== 'string' || !NUMBER_OR_BOOLEAN.test(value)) return value;
+  return /^[tf]/iu.test(value) ? value.toLowerCase() === 'true' : Number(value);
 }
 
 /** Equal values have the same text. */

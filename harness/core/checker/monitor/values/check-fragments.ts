@@ -1,18 +1,17 @@
 /** Checks that a run takes the branch whose condition is true, and has one iteration for each element of a list. */
-import type { DecidedFragment, FragmentValue } from '../../contract/index.ts';
-import { groupsOf } from '../../base/collections/index.ts';
-import { counted } from '../../base/text/index.ts';
-import { eventPlace, type Attribute } from '../../trace/index.ts';
-import { baseMessage } from '../algebra/ordering.ts';
-import { candidatesOfEvent } from '../matching/matcher.ts';
-import { isCounted, messageAt, scopeOf } from '../monitor/members/layout.ts';
-import { addressOf } from '../monitor/members/nodes.ts';
-import type { Consumed } from '../monitor/members/one-of-many.ts';
-import { violationOf } from '../monitor/members/texts.ts';
-import type { ValueFaults } from './check-values.ts';
-import { elementsOf, evaluate, textOf } from './fields.ts';
-import { showValue } from './marks.ts';
-import { areOfOneMember, nameCall, type Given, type RunValues } from './run-values.ts';
+import type { DecidedFragment, FragmentValue } from '../../../contract/index.ts';
+import { groupsOf } from '../../../base/collections/index.ts';
+import { counted } from '../../../base/text/index.ts';
+import { eventPlace, type Attribute } from '../../../trace/index.ts';
+import { baseMessage } from '../../algebra/ordering.ts';
+import { candidatesOfEvent } from '../../matching/matcher.ts';
+import { isCounted, messageAt, scopeOf } from '../members/layout.ts';
+import { addressOf } from '../members/nodes.ts';
+import type { Consumed } from '../members/one-of-many.ts';
+import { violationOf } from '../members/texts.ts';
+import { elementsOf, evaluate, textOf } from '../../matching/field-values.ts';
+import { showValue } from '../../matching/value-marks.ts';
+import { areOfOneMember, nameCall, type Given, type RunValues, type ValueFaults } from './run-values.ts';
 
 /** `isFinished`: the run has all that the diagram requires, without an exception. `isComplete`: no more events will come. */
 export interface RunState {

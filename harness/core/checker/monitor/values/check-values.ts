@@ -1,22 +1,15 @@
 /** Checks the values of a run whose order is correct. */
-import { COMPARISON_WORDS, type Constraint, type Contract } from '../../contract/index.ts';
-import { countWhile } from '../../base/collections/index.ts';
-import { eventPlace, type Attribute } from '../../trace/index.ts';
-import type { ValueNote, Violation } from '../../verdict/index.ts';
-import { hasFanOuts, messageAt } from '../monitor/members/layout.ts';
-import type { Consumed } from '../monitor/members/one-of-many.ts';
-import { violationOf } from '../monitor/members/texts.ts';
+import { COMPARISON_WORDS, type Constraint, type Contract } from '../../../contract/index.ts';
+import { countWhile } from '../../../base/collections/index.ts';
+import { eventPlace, type Attribute } from '../../../trace/index.ts';
+import type { ValueNote, Violation } from '../../../verdict/index.ts';
+import { hasFanOuts, messageAt } from '../members/layout.ts';
+import type { Consumed } from '../members/one-of-many.ts';
+import { violationOf } from '../members/texts.ts';
 import { checkFragment, type RunState } from './check-fragments.ts';
-import { COMPARISONS, evaluate } from './fields.ts';
-import { showValue } from './marks.ts';
-import { areOfOneMember, nameCall, RunValues, type Given } from './run-values.ts';
-
-/** `awaited` has the arrows that a condition requires, and that may still come. */
-export interface ValueFaults {
-  readonly violations: readonly Violation[];
-  readonly notes: readonly ValueNote[];
-  readonly awaited: readonly number[];
-}
+import { COMPARISONS, evaluate } from '../../matching/field-values.ts';
+import { showValue } from '../../matching/value-marks.ts';
+import { areOfOneMember, nameCall, RunValues, type Given, type ValueFaults } from './run-values.ts';
 
 export const NO_FAULTS: ValueFaults = { violations: [], notes: [], awaited: [] };
 
