@@ -29,15 +29,19 @@ export async function openContent(
     found[kind].push(kind === 'native' ? await withTableAsEvents(input) : input);
   }
   const [[spans], [native]] = [found.spans, found.native];
+  // A table is a known format, whatever its columns are.
+  const unknown = await formatProblems(
+    found.native.filter((input) => inputs.includes(input)),
+    io,
+  );
   if (spans === undefined)
     return openNative(
       native === undefined ? inputs : found.native,
       options.readOptions ?? traceReadOptions(options, []),
-      [...diagnostics, ...(await formatProblems(found.native, io))],
+      [...diagnostics, ...unknown],
     );
   if (native === undefined) return openSpans(found.spans, diagnostics, await formatsOf(io), context);
-  const [unknown] = await formatProblems(found.native, io);
-  if (unknown !== undefined) return { problem: unknown };
+  if (unknown[0] !== undefined) return { problem: unknown[0] };
   return problem(
     'CLI403',
     native.name,

@@ -1,140 +1,125 @@
 /** A table in CSV or TSV is a list of events. Its header has the names of their fields. */
 import { isUtf8 } from 'node:buffer';
-import { pipeline, Readable } from 'node:stream';
 import { contentOf, headOf, type ByteInput } from '../../files/index.ts';
-import { HEAD_CHARS, LINE_CHARS_MAX, resemblesEvent } from '../../core/trace/index.ts';
-import { UnreadableTrace } from './unreadable-trace.ts';
+import { HEAD_CHARS } from '../../core/trace/index.ts';
+import { badTable, QUOTING_HINT } from './table-errors.ts';
+import { EVENT_CELLS, findHeader, findOtherHeader, rowAbove, type Header } from './table-header.ts';
+import { RowSplitter, type Row } from './table-rows.ts';
 
-/** Where a table begins. Spreadsheets may have a title above it. */
-interface Header {
+/** The cells of a row, and the line on which it ends. */
+interface Cells {
+  readonly cells: readonly string[];
   readonly line: number;
-  readonly delimiter: string;
 }
 
-/** What the parser gives for each row. */
-interface ParsedRow {
-  readonly record: readonly string[];
-  readonly info: { readonly lines: number };
-}
+/** Small, because several readers want only the start of a trace. */
+const CHUNK_BYTES = 32 * 1024;
+const NOT_ASCII = /[\u0080-\u00ff]/;
 
-const DELIMITERS = [',', ';', '\t', '|'];
-const TITLE_LINES_MAX = 20;
-const CHUNK_CHARS = 256 * 1024;
-const QUOTING_HINT =
-  'put a cell that has a delimiter, a quote or a line break into double quotes, and double its own quotes';
-
-/** The input as JSON lines with the same line numbers, if it is a table of events. Otherwise the input itself. */
+/** The input as JSON lines with the same line numbers, if it is a table. Otherwise the input itself. */
 export async function withTableAsEvents(input: ByteInput): Promise<ByteInput> {
-  const header = findHeader((await headOf(contentOf(input), HEAD_CHARS)).toString('latin1', 0, HEAD_CHARS));
-  return header === undefined ? input : { name: input.name, read: () => eventsOf(input, header) };
+  const head = (await headOf(contentOf(input), HEAD_CHARS)).toString('latin1', 0, HEAD_CHARS);
+  const header = findHeader(head) ?? findOtherHeader(head, input.name);
+  return header === undefined
+    ? input
+    : { name: input.name, read: () => eventsOf(input, header, rowAbove(head, header)) };
 }
 
-/** The first line with names for a sender, a receiver and a text, or for two of them. */
-export function findHeader(head: string): Header | undefined {
-  if (/^[\s\u001e]*[[{]/.test(head)) return undefined;
-  const isHeader = (text: string, delimiter: string): boolean =>
-    resemblesEvent(Object.fromEntries(text.split(delimiter).map((cell) => [cell.trim().replaceAll('"', ''), '?'])));
-  const headers = head
-    .split(/\r\n?|\n/, TITLE_LINES_MAX)
-    .flatMap((text, at) =>
-      DELIMITERS.filter((one) => isHeader(text, one)).map((delimiter) => ({ line: at + 1, delimiter })),
-    );
-  return headers[0];
-}
-
-async function* eventsOf(input: ByteInput, header: Header): AsyncGenerator<Buffer> {
-  let names: readonly string[] | undefined;
-  let text = '';
-  let reached = 1;
-  for await (const { cells, line } of rowsOf(input, header)) {
-    if (names === undefined) names = checkedNames(cells, input.name, line);
-    // Joined files repeat their header.
-    else if (cells.some((cell, at) => cell !== names?.[at])) {
-      text += '\n'.repeat(Math.max(0, line - reached)) + JSON.stringify(eventOf(names, cells, input.name, line));
-      reached = line;
-    }
-    if (text.length < CHUNK_CHARS) continue;
-    yield Buffer.from(text);
-    text = '';
-  }
-  yield Buffer.from(`${text}\n`);
-}
-
-/** The rows that have a value, each with the line on which it ends. */
-async function* rowsOf(
-  input: ByteInput,
-  { line, delimiter }: Header,
-): AsyncGenerator<{ cells: readonly string[]; line: number }> {
-  const { parse, CsvError } = await import('csv-parse');
-  const parser = parse({
-    delimiter,
-    from_line: line,
-    record_delimiter: ['\r\n', '\n', '\r'],
-    encoding: 'latin1',
-    info: true,
-    relax_column_count: true,
-    relax_quotes: true,
-    ltrim: delimiter !== '\t',
-    max_record_size: LINE_CHARS_MAX,
-  });
-  // Errors of either stream surface when the result is iterated.
-  const rows: AsyncIterable<ParsedRow> = pipeline(Readable.from(contentOf(input)), parser, () => undefined);
-  try {
-    for await (const { record, info } of rows) {
-      const cells = record.map((cell) => decoded(cell).trim());
-      if (cells.some((cell) => cell !== '')) yield { cells, line: info.lines };
-    }
-  } catch (error) {
-    if (!(error instanceof CsvError)) throw error;
+async function* eventsOf(input: ByteInput, header: Header, misplaced: number | undefined): AsyncGenerator<Buffer> {
+  if (misplaced !== undefined)
     throw badTable(
       input.name,
-      Number(error['lines']),
-      PARSER_ERRORS.get(error.code) ?? 'its quotes do not fit',
-      QUOTING_HINT,
+      misplaced,
+      `this row is above the header, which is on line ${header.line}`,
+      'move the header to the first line',
     );
+  const { parse } = await import('csv-parse/sync');
+  const options = { delimiter: header.delimiter, record_delimiter: '\n', relax_column_count: true, relax_quotes: true };
+  let columns: Columns | undefined;
+  let reached = 1;
+  for await (const rows of rowsOf(input, header)) {
+    let text = '';
+    for (const row of cellsOf(rows, header, (quoted) => parse(quoted, options))) {
+      columns ??= new Columns(input.name, row);
+      if (columns.isHeader(row)) continue;
+      text += '\n'.repeat(row.line - reached) + columns.eventOf(row);
+      reached = row.line;
+    }
+    yield Buffer.from(text);
   }
+  yield Buffer.from('\n');
 }
 
-const PARSER_ERRORS = new Map([
-  ['CSV_MAX_RECORD_SIZE', `a row is longer than ${LINE_CHARS_MAX} characters`],
-  ['CSV_QUOTE_NOT_CLOSED', 'a quote is never closed'],
-]);
+/** The rows in batches. Each byte is one character, because the encoding is decided for each cell. */
+async function* rowsOf(input: ByteInput, header: Header): AsyncGenerator<readonly Row[]> {
+  const splitter = new RowSplitter(input.name, header);
+  for await (const chunk of contentOf(input))
+    for (let at = 0; at < chunk.length; at += CHUNK_BYTES)
+      yield splitter.push(chunk.toString('latin1', at, at + CHUNK_BYTES));
+  yield splitter.push();
+}
+
+/** The rows that have a value. Only those with quotes need the parser. */
+function cellsOf(rows: readonly Row[], { delimiter }: Header, parse: (text: string) => string[][]): readonly Cells[] {
+  const hasQuotes = ({ text }: Row): boolean => text.includes('"');
+  const quoted = rows.filter(hasQuotes).map(({ text }) => text);
+  const parsed = parse(quoted.join('\n')).reverse();
+  return rows
+    .map((row) => {
+      const cells = hasQuotes(row) ? parsed.pop() : row.text.split(delimiter);
+      if (cells === undefined) throw new Error('the parser ends rows where RowSplitter does, so it has one for each');
+      return {
+        cells: (NOT_ASCII.test(row.text) ? cells.map(decoded) : cells).map((cell) => cell.trim()),
+        line: row.line,
+      };
+    })
+    .filter(({ cells }) => cells.some(Boolean));
+}
 
 /** By default, Excel saves CSV in the Windows code page. */
 function decoded(cell: string): string {
-  if (!/[\u0080-\u00ff]/.test(cell)) return cell;
   const bytes = Buffer.from(cell, 'latin1');
   // Without `stream`, some versions of Node.js decode this code page as Latin-1.
   return isUtf8(bytes) ? bytes.toString() : new TextDecoder('windows-1252').decode(bytes, { stream: true });
 }
 
-function checkedNames(names: readonly string[], file: string, line: number): readonly string[] {
-  const repeated = names.find((name, at) => name !== '' && names.indexOf(name) < at);
-  if (repeated === undefined) return names;
-  throw badTable(
-    file,
-    line,
-    `two columns are named ${JSON.stringify(repeated.slice(0, 60))}`,
-    'rename or remove one of them',
-  );
-}
+/** The names of a table's columns. A column without a name, such as a row number, is left out. */
+class Columns {
+  readonly #file: string;
+  readonly #names: readonly string[];
+  /** The start of each field in JSON, and the position of its cell. */
+  readonly #fields: readonly { readonly key: string; readonly at: number }[];
+  readonly #width: number;
 
-function eventOf(names: readonly string[], cells: readonly string[], file: string, line: number): object {
-  const width = names.findLastIndex((name) => name !== '') + 1;
-  if (cells.slice(width).some((cell) => cell !== ''))
-    throw badTable(file, line, `this row has more cells than the header's ${width}`, QUOTING_HINT);
-  return Object.fromEntries(names.map((name, at) => [name, cells[at] ?? ''] as const).filter(([name]) => name !== ''));
-}
+  constructor(file: string, { cells: names, line }: Cells) {
+    const repeated = names.find((name, at) => name !== '' && names.indexOf(name) < at);
+    if (repeated !== undefined)
+      throw badTable(
+        file,
+        line,
+        `two columns are named ${JSON.stringify(repeated.slice(0, 60))}`,
+        'rename or remove one of them',
+      );
+    this.#file = file;
+    this.#names = names;
+    this.#fields = names.flatMap((name, at) => (name === '' ? [] : [{ key: `${JSON.stringify(name)}:`, at }]));
+    this.#width = names.findLastIndex(Boolean) + 1;
+  }
 
-const badTable = (file: string, line: number, problem: string, hint: string): UnreadableTrace =>
-  new UnreadableTrace({
-    problem: {
-      code: 'TRC123',
-      severity: 'error',
-      message: `the CSV or TSV table cannot be read: ${problem}`,
-      hint,
-      file,
-      line,
-      column: 1,
-    },
-  });
+  /** Joined files repeat their header. If its order differs, the rows below would be misread. */
+  isHeader({ cells, line }: Cells): boolean {
+    const names = this.#names;
+    if (cells.every((cell, at) => cell === names[at])) return true;
+    const known = cells.filter((cell) => cell !== '' && names.includes(cell));
+    if (known.length < EVENT_CELLS || new Set(known).size < EVENT_CELLS) return false;
+    if (known.every((name) => cells.indexOf(name) === names.indexOf(name))) return false;
+    throw badTable(this.#file, line, 'this is a second header, with other columns', 'save each table in its own file');
+  }
+
+  /** The row as a JSON object. Cells that are missing at its end are blank. */
+  eventOf({ cells, line }: Cells): string {
+    if (cells.findLastIndex(Boolean) >= this.#width)
+      throw badTable(this.#file, line, `this row has more cells than the header's ${this.#width}`, QUOTING_HINT);
+    return `{${this.#fields.map(({ key, at }) => key + JSON.stringify(cells[at] ?? '')).join()}}`;
+  }
+}

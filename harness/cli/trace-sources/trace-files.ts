@@ -9,7 +9,7 @@ import { filesBelow, problem, reasonOf, warning, type Problem } from '../files.t
 import { hasTraceExtension } from './file-names.ts';
 import { formatsOf } from './formats.ts';
 import { CHUNK_BYTES, Spool } from './spool.ts';
-import { findHeader } from './table-input.ts';
+import { findHeader } from './table-header.ts';
 import { rawTraceOf, type OpenContext, type RawTrace } from './types.ts';
 
 const STDIN = '<stdin>';
