@@ -5,8 +5,8 @@ import { specWithMissingEvidence, withUncheckedNotes, type SpecVerdict } from '.
 import type { Io } from '../io.ts';
 import type { LoadedSpecs } from '../specs.ts';
 
-/** A problem marker, a lost connection, unread pages, and paging that may have skipped events. */
-const LOSS_CODES: ReadonlySet<string> = new Set(['TRC116', 'TRC201', 'TRC209', 'TRC305']);
+/** A problem marker, a lost connection, a failed page, unread pages, and paging that may have skipped events. */
+const LOSS_CODES: ReadonlySet<string> = new Set(['TRC116', 'TRC201', 'TRC203', 'TRC209', 'TRC305']);
 const LISTED_FILES_MAX = 3;
 
 /** Whether these trace diagnostics say that events are missing. Such a trace must not be checked as complete. */

@@ -88,6 +88,11 @@ test.each<[string, Handler, RegExp]>([
     (response) => response.write(`${ndjson(...GOOD)}{"seq`, () => response.destroy()),
     /^exit 3.*TRC201/s,
   ],
+  [
+    'a later page that is refused is incomplete',
+    (response, { nth }) => (nth === 1 ? response.end(ndjson(...GOOD)) : response.writeHead(401).end()),
+    /^exit 3.*TRC203.*401.*incomplete/is,
+  ],
   ['gzip is read', gzipped(0), /^exit 0/],
   ['truncated gzip is an error', gzipped(8), /^exit 2.*TRC304/s],
   [

@@ -1,5 +1,11 @@
 import type { Finding } from '../../core/trace/findings.ts';
 
+/** Why a page was not read. */
+export interface Failure extends Finding {
+  /** `temporary`: the same request may succeed later. `not-understood`: the server may not know a parameter of the URL. */
+  readonly cause?: 'temporary' | 'not-understood' | undefined;
+}
+
 /** The endpoint is not a usable URL. */
 export const badUrl = (shown: string): Finding => ({
   code: 'TRC206',
@@ -16,8 +22,13 @@ const STATUS_HINTS: ReadonlyMap<number, string> = new Map([
   [503, 'the system is not ready; if it sends Retry-After, raise --timeout to wait longer'],
 ]);
 
+function causeOf(status: number): Failure['cause'] {
+  if (status >= 500 || [408, 425, 429].includes(status)) return 'temporary';
+  return [400, 404, 405, 406, 416, 422].includes(status) ? 'not-understood' : undefined;
+}
+
 /** The response has an unexpected status. */
-export const badStatus = (source: string, status: number): Finding =>
+export const badStatus = (source: string, status: number): Failure =>
   status === 410
     ? {
         code: 'TRC210',
@@ -26,6 +37,7 @@ export const badStatus = (source: string, status: number): Finding =>
       }
     : {
         code: 'TRC203',
+        cause: causeOf(status),
         message: `GET ${source} returned ${status}, not 200`,
         hint:
           STATUS_HINTS.get(status) ?? "check the system's logs; docs/reference/trace-format.md describes the endpoint",
@@ -42,8 +54,9 @@ export const notATrace = (source: string, content: string): Finding => ({
 });
 
 /** One request took too long. */
-export const timedOut = (source: string, timeoutMs: number): Finding => ({
+export const timedOut = (source: string, timeoutMs: number): Failure => ({
   code: 'TRC202',
+  cause: 'temporary',
   message: `GET ${source} did not finish within ${timeoutMs} ms`,
   hint: 'raise --timeout; the endpoint must return the events it has and close the response',
 });
@@ -93,12 +106,32 @@ export const ONLY_FIRST_PAGE: Finding = {
   hint: 'return the entire trace in one response, or read it with --endpoint',
 };
 
+/** A header of a single response says that it has only a part of the trace. */
+export const partOfTrace = (sign: string): Finding => ({
+  ...ONLY_FIRST_PAGE,
+  message: `the response has only a part of the trace: its header ${sign}`,
+});
+
+const UNFOLLOWED = {
+  elsewhere: 'it leads to another origin',
+  repeated: 'it leads to a page that was read before',
+  unreadable: 'the Link header does not have the form <URL>; rel="next"',
+};
+
 /** A page links to a next one that is not requested. */
-export const unfollowedLink = (isElsewhere: boolean): Finding => ({
+export const unfollowedLink = (reason: keyof typeof UNFOLLOWED): Finding => ({
   code: 'TRC305',
   severity: 'warning',
-  message: `the link to the next page was not followed: it leads to ${isElsewhere ? 'another origin' : 'a page that was read before'}`,
+  message: `the link to the next page was not followed: ${UNFOLLOWED[reason]}`,
   hint: 'link each page to the next one on the same scheme, host and port, and leave out the link on the last page',
+});
+
+/** The links led to ever more empty pages. */
+export const tooManyEmptyPages = (count: number): Finding => ({
+  code: 'TRC305',
+  severity: 'warning',
+  message: `the link to the next page was not followed: ${count} pages in a row were empty, and each linked to another`,
+  hint: 'leave out the link on the last page, give the number of events in X-Total-Count, or end the trace with {"kind":"end"}',
 });
 
 const CONNECTION_HINTS: ReadonlyMap<string, string> = new Map([
@@ -109,11 +142,12 @@ const CONNECTION_HINTS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Classifies an error from the network, TLS or decompression. */
-export function transportFailure(source: string, error: unknown): Finding {
+export function transportFailure(source: string, error: unknown): Failure {
   const reason = reasonOf(error);
   if (/^Z_|^ERR_+(?:BROTLI|ERROR)_/.test(reason))
     return {
       code: 'TRC304',
+      cause: 'temporary',
       message: `GET ${source} returned compressed data that is truncated or corrupt (${reason})`,
       hint: 'make the endpoint finish its compressed stream before it ends the response',
     };
@@ -127,6 +161,7 @@ export function transportFailure(source: string, error: unknown): Finding {
     };
   return {
     code: 'TRC201',
+    cause: /^(?:ECONNRESET|ECONNABORTED|EPIPE|ETIMEDOUT|EAI_AGAIN)$/.test(reason) ? 'temporary' : undefined,
     message: `GET ${source} failed (${reason})`,
     hint: CONNECTION_HINTS.get(reason) ?? 'check that the system is running and that the URL is correct',
   };

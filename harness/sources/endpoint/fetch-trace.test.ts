@@ -138,11 +138,13 @@ describe('fetchTrace', () => {
       code: 'TRC205',
       says: /larger than the limit of 1000 bytes/,
     },
+    { name: 'events after null', handler: answer(`null\n${event(1)}`), code: 'TRC204', says: /begins with "null"/ },
     { name: 'nothing', handler: answer(''), code: 'TRC111', says: /no events/ },
     { name: 'bad lines', handler: answer(`${event(1)}nope\n`), code: 'TRC102', says: /not JSON/ },
   ])('$name gives a diagnostic that names the URL', async ({ handler, code, says }) => {
     const base = await serve(handler);
-    const { diagnostics } = await fetchTrace(base, { bytesMax: 1000 });
+    const options = { bytesMax: 1000, clock: { now: () => 0, wait: () => Promise.resolve() } };
+    const { diagnostics } = await fetchTrace(base, options);
     expect(codes(diagnostics)).toEqual([code]);
     expect(diagnostics[0]).toMatchObject({ severity: 'error', file: `${base}/trace` });
     expect(diagnostics[0]?.message).toMatch(says);
@@ -275,6 +277,29 @@ describe('pollTrace', () => {
     expect(result).toMatchObject({ seqs: [1], ended: false, codes: ['TRC201'] });
     expect(result.diagnostics[0]?.severity).toBe('warning');
     expect((await polled([die])).diagnostics[0]?.severity).toBe('error');
+  });
+
+  test('a relative link starts at the URL after a redirect, and credentials stay at their origin', async () => {
+    const seen: string[] = [];
+    const other = await serve((request, response) => {
+      seen.push(`${request.url} ${request.headers.authorization}`);
+      const isFirst = request.url === '/v2/one';
+      answer(isFirst ? event(1) : event(2) + END, isFirst ? { link: '<two>; rel=next' } : {})(request, response);
+    });
+    const redirect = answer('', { location: `${other}/v2/one` }, 307);
+    expect(await polled([redirect], { headers: { authorization: 'Bearer x' } })).toMatchObject({
+      seqs: [1, 2],
+      codes: [],
+    });
+    expect(seen).toEqual(['/v2/one undefined', '/v2/two undefined']);
+  });
+
+  test('a long list of plain events that breaks off is read again, and has each event once', async () => {
+    const plain = (seq: number): string => event(seq, { kind: undefined, note: 'x'.repeat(100_000) });
+    const seqs = Array.from({ length: 15 }, (_, at) => at + 1);
+    const rest = seqs.slice(1).map(plain).join('');
+    const breakOff: Handler = (_, response) => response.write(rest.slice(0, -10), () => response.destroy());
+    expect(await polled([plain(1), breakOff, rest + END])).toMatchObject({ seqs, ended: true });
   });
 
   test('the size limit applies to all pages together', async () => {

@@ -1,9 +1,10 @@
 import type { Diagnostic, Read } from '../../core/base/diagnostics/index.ts';
-import { toDiagnostic } from '../../core/trace/findings.ts';
-import { createTraceReader, EVENTS_MAX, type TraceReader } from '../../core/trace/read-trace.ts';
+import { createFindings, type Finding, toDiagnostic } from '../../core/trace/findings.ts';
+import { createPlainSplitter, signsOfMorePages } from '../../core/trace/plain/index.ts';
+import { createTraceReader, EVENTS_MAX, LINE_CHARS_MAX, type TraceReader } from '../../core/trace/read-trace.ts';
 import type { Trace } from '../../core/trace/types.ts';
-import { badUrl, isNotFound, ONLY_FIRST_PAGE } from './failures.ts';
-import { fetchPage, type PageSink, resolveTargets, type Target, TIMEOUT_MS, urlAfter } from './http.ts';
+import { badUrl, isNotFound, ONLY_FIRST_PAGE, partOfTrace } from './failures.ts';
+import { fetchPage, type Page, type PageSink, resolveTargets, type Target, TIMEOUT_MS, urlAfter } from './http.ts';
 import { Poller } from './poller.ts';
 import { SYSTEM_CLOCK, withRetries } from './retry.ts';
 import type { FetchTraceOptions, PolledRecords, PollTraceOptions, RecordKeeper } from './types.ts';
@@ -17,10 +18,36 @@ const NO_TRACE: Trace = { events: [], begun: false, ended: false };
 export function fetchTrace(endpoint: string, options: FetchTraceOptions = {}): Promise<Read<Trace>> {
   return readTrace(endpoint, options, async (target, sink) => {
     const deadline = SYSTEM_CLOCK.now() + (options.timeoutMs ?? TIMEOUT_MS);
-    const page = await withRetries(() => fetchPage(target, urlAfter(target, null), options, sink), deadline, options);
-    const failure = page.failure ?? (page.next === undefined ? null : ONLY_FIRST_PAGE);
+    let chunks: string[] = [];
+    const request = (): Promise<Page> => {
+      chunks = [];
+      return fetchPage(target, urlAfter(target, null), options, (text) => Promise.resolve(chunks.push(text) > 0));
+    };
+    const page = await withRetries(request, deadline, options);
+    for (const chunk of chunks) await sink(chunk);
+    const failure = page.failure ?? unreadPages(page, chunks);
     return failure === null ? [] : [toDiagnostic(target.source, failure)];
   });
+}
+
+/** What the headers of a single response say about further pages. The trace reader sees the signs in its body. */
+function unreadPages({ next, headers = {} }: Page, chunks: readonly string[]): Finding | null {
+  if (next !== undefined) return ONLY_FIRST_PAGE;
+  // Counting the records takes a second pass, which most responses do not need.
+  if (signsOfMorePages(headers, 0, 1).length === 0) return null;
+  let count = 0;
+  const take = (): void => {
+    count++;
+  };
+  const splitter = createPlainSplitter(LINE_CHARS_MAX, {
+    take,
+    takeEnvelope: () => undefined,
+    findings: createFindings(''),
+  });
+  for (const chunk of chunks) splitter.push(chunk);
+  splitter.end();
+  const [sign] = signsOfMorePages(headers, count);
+  return sign === undefined ? null : partOfTrace(sign);
 }
 
 /** Reads the trace of a running system page by page, until its end marker, a quiet period or the time limit. */
@@ -131,15 +158,12 @@ function badEndpoint(endpoint: string): Diagnostic {
   return toDiagnostic(withoutCredentials, badUrl(withoutCredentials));
 }
 
-/** Puts the failures first. They explain an empty trace, so TRC111 is left out. */
+/** Puts the failures first. They explain an empty trace, so TRC111 is left out. Any of them may have hidden events. */
 function withFailures(read: Read<Trace>, failures: readonly Diagnostic[]): Read<Trace> {
   if (failures.length === 0) return read;
-  const losses = [
-    ...(read.value.losses ?? []),
-    ...failures.filter(({ code }) => code === 'TRC305').map(({ message }) => message),
-  ];
+  const losses = [...(read.value.losses ?? []), ...failures.map(({ message }) => message)];
   return {
-    value: { ...read.value, ...(losses.length > 0 && { losses }) },
+    value: { ...read.value, losses },
     diagnostics: [...failures, ...read.diagnostics.filter(({ code }) => code !== 'TRC111')],
   };
 }

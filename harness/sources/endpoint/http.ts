@@ -6,8 +6,8 @@ import { pipeline } from 'node:stream';
 import { createBrotliDecompress, createUnzip } from 'node:zlib';
 import { maskText } from '../../core/base/secrets/index.ts';
 import type { Finding } from '../../core/trace/findings.ts';
-import { badStatus, interrupted, notATrace, timedOut, tooBig, transportFailure } from './failures.ts';
-import { nextLinkIn } from './next-link.ts';
+import { badStatus, type Failure, interrupted, notATrace, timedOut, tooBig, transportFailure } from './failures.ts';
+import { type NextLink, nextLinkIn } from './next-link.ts';
 import type { FetchTraceOptions } from './types.ts';
 
 export const TIMEOUT_MS = 10_000;
@@ -58,12 +58,13 @@ export type PageSink = (text: string) => Promise<boolean>;
 
 /** The outcome of one request. `retryAfterMs` is how long the server asked us to wait before the next one. */
 export interface Page {
-  readonly failure: Finding | null;
+  readonly failure: Failure | null;
   readonly retryAfterMs: number | null;
   /** The headers of a successful response. */
   readonly headers?: IncomingMessage['headers'];
-  /** Where its `Link` header says that the next page is. Null if that is no URL of the endpoint's origin. */
-  readonly next?: URL | null | undefined;
+  /** Its URL after redirects. */
+  readonly url?: URL;
+  readonly next?: NextLink | undefined;
 }
 
 /** The URL of the events after the given `seq`, or of all events if it is null. */
@@ -73,52 +74,56 @@ export function urlAfter({ source }: Target, after: number | null): URL {
   return url;
 }
 
-/** Requests one page, at a URL of the target's origin. Never throws. */
+/** Requests one page. Never throws. */
 export async function fetchPage(target: Target, url: URL, options: FetchTraceOptions, sink: PageSink): Promise<Page> {
   const { source } = target;
   const { timeoutMs = TIMEOUT_MS, bytesMax = BYTES_MAX } = options;
   const timeout = AbortSignal.timeout(timeoutMs);
   const signal = options.signal === undefined ? timeout : AbortSignal.any([timeout, options.signal]);
-  const headers = { ...target.headers, ...options.headers };
-  let response: IncomingMessage | undefined;
+  const withHeaders = { source, headers: { ...target.headers, ...options.headers } };
+  let answer: Answer | undefined;
   try {
-    response = await get(url, headers, signal);
-    const status = response.statusCode ?? 0;
-    const retryAfterMs = parseRetryAfter(response.headers['retry-after']);
-    if (status === 204 || status === 304) return { failure: null, retryAfterMs };
-    if (status === 429 || status === 503) return { failure: badStatus(source, status), retryAfterMs };
-    const failure =
-      status === 200 ? await readBody(response, { source, headers }, bytesMax, sink) : badStatus(source, status);
+    answer = await get(url, withHeaders, signal);
+    const page = await readAnswer(answer, withHeaders, bytesMax, sink);
     // A body without a declared length ends normally when the request is aborted.
     signal.throwIfAborted();
-    if (failure !== null) return { failure, retryAfterMs: null };
-    return { failure, retryAfterMs, headers: response.headers, next: nextPageOf(response, url) };
+    return page;
   } catch (error) {
     if (timeout.aborted) return { failure: timedOut(source, timeoutMs), retryAfterMs: null };
     return { failure: signal.aborted ? interrupted(source) : transportFailure(source, error), retryAfterMs: null };
   } finally {
-    response?.destroy();
+    answer?.response.destroy();
   }
 }
 
-/** Another origin must not get the credentials, and its events need not be those of this trace. */
-function nextPageOf({ headers }: IncomingMessage, url: URL): Page['next'] {
-  const link = nextLinkIn([headers['link'] ?? []].flat().join());
-  if (link === undefined) return undefined;
-  const next = URL.canParse(link, url.href) ? new URL(link, url) : null;
-  return next?.origin === url.origin ? next : null;
+/** A response, and its URL after redirects. */
+interface Answer {
+  readonly response: IncomingMessage;
+  readonly url: URL;
 }
 
-async function get(first: URL, extraHeaders: Target['headers'], signal: AbortSignal): Promise<IncomingMessage> {
+async function readAnswer({ response, url }: Answer, target: Target, bytesMax: number, sink: PageSink): Promise<Page> {
+  const { headers, statusCode = 0 } = response;
+  const retryAfterMs = parseRetryAfter(headers['retry-after']);
+  if (![200, 204, 304].includes(statusCode)) return { failure: badStatus(target.source, statusCode), retryAfterMs };
+  const failure = statusCode === 200 ? await readBody(response, target, bytesMax, sink) : null;
+  if (failure !== null) return { failure, retryAfterMs: null };
+  const next = nextLinkIn([headers['link']].flat().join(), url, new URL(target.source));
+  return { failure, retryAfterMs, headers, url, next };
+}
+
+/** Only the target's origin gets its headers, which may hold credentials. */
+async function get(first: URL, target: Target, signal: AbortSignal): Promise<Answer> {
+  const { origin } = new URL(target.source);
   let url = first;
   for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
     const send = url.protocol === 'https:' ? httpsGet : httpGet;
-    const headers = { ...DEFAULT_HEADERS, ...(url.origin === first.origin ? extraHeaders : {}) };
+    const headers = { ...DEFAULT_HEADERS, ...(url.origin === origin ? target.headers : {}) };
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       send(url, { headers: { connection: 'close', ...headers }, signal }, resolve).on('error', reject);
     });
     const { location } = response.headers;
-    if (location === undefined || !REDIRECTS.has(response.statusCode)) return response;
+    if (location === undefined || !REDIRECTS.has(response.statusCode)) return { response, url };
     response.destroy();
     url = new URL(location, url);
   }
@@ -154,6 +159,8 @@ async function readBody(
     if (bytes > bytesMax) return tooBig(bytesMax);
     const text = decode(chunk);
     if (text === null) return notUtf8;
+    // Go writes an empty list as `null`.
+    if (!hasStarted && text.trim() === 'null') continue;
     const start: string | undefined = hasStarted ? undefined : /[^\s\u001e].{0,4000}/.exec(text)?.[0];
     hasStarted ||= start !== undefined;
     if (start !== undefined && !/^[{[]/.test(start)) return notJson({ source, headers }, type, start);
@@ -162,9 +169,8 @@ async function readBody(
   return decode() === null ? notUtf8 : null;
 }
 
-/** Only the body decides what is a trace, because many servers call any text HTML. Go writes an empty list as `null`. */
-function notJson({ source, headers }: Target, type: string, start: string): Finding | null {
-  if (start.trim() === 'null') return null;
+/** Only the body decides what is a trace, because many servers call any text HTML. */
+function notJson({ source, headers }: Target, type: string, start: string): Finding {
   if (!CONTENT_TYPE.test(type)) return notATrace(source, `${JSON.stringify(type)}, which is not a trace`);
   return notATrace(source, `text that is not a trace: it begins with ${JSON.stringify(excerpt(start, headers))}`);
 }

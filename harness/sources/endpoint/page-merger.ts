@@ -2,10 +2,13 @@ import type { Findings } from '../../core/trace/findings.ts';
 import { type Marker, parseRecord } from '../../core/trace/parse-record.ts';
 import {
   createPlainSplitter,
+  isLastPage,
   lossesIn,
   problemMarker,
   signsOfMorePages,
   splitByFormat,
+  totalsIn,
+  type Total,
   type TextSink,
 } from '../../core/trace/plain/index.ts';
 import { LINE_CHARS_MAX } from '../../core/trace/read-trace.ts';
@@ -15,6 +18,13 @@ import type { TraceEvent } from '../../core/trace/types.ts';
 import type { JsonObject } from '../../core/trace/validate-record.ts';
 import { hashOf, PlainPages } from './plain-pages.ts';
 import { RepeatedEvents } from './repeated-events.ts';
+
+/** What a page says about the rest of the trace. */
+export interface PageEnd {
+  /** Its sign that there are events beyond those read so far. */
+  readonly signOfMore: string | undefined;
+  readonly isLast: boolean;
+}
 
 /** Merges possibly overlapping pages into one trace, one record per line. Native events are identified by domain and `seq`. */
 export class PageMerger {
@@ -36,6 +46,8 @@ export class PageMerger {
   #added: boolean[] = [];
   /** What the latest page said besides its events, and how many it had. */
   #envelope = { fields: {}, count: 0 };
+  /** The largest number of events that a page has announced. A later page need not repeat it. */
+  #total: Total | undefined;
   #ownEvents = 0;
   #lineCount = 0;
   #page = { number: 0, isReread: false };
@@ -70,9 +82,9 @@ export class PageMerger {
     return this.#plain.cursor !== null;
   }
 
-  /** Whether domains count independently, so that one cursor cannot cover them all. */
+  /** Whether domains may count independently, so that one cursor cannot cover them all. */
   get hasSeveralCounters(): boolean {
-    return this.#domains.size > 1 && !this.#isAscending;
+    return (this.#domains.size > 1 && !this.#isAscending) || !this.#plain.isAscending;
   }
 
   /** Whether any event names a clock domain. */
@@ -85,6 +97,14 @@ export class PageMerger {
     this.eventsOnPage = 0;
     this.#page = { number: this.#page.number + 1, isReread: after === null && this.cursor !== null };
     this.#plain.start(after);
+  }
+
+  /** Goes back to where the response had this many events, because a page broke off and is requested again. */
+  rewind(eventsOnPage: number): void {
+    if (eventsOnPage === this.eventsOnPage) return;
+    this.#plain.skip(eventsOnPage - this.eventsOnPage);
+    this.eventsOnPage = eventsOnPage;
+    this.#page.number++;
   }
 
   /** Returns the sink for the text of the response's next page. */
@@ -122,13 +142,19 @@ export class PageMerger {
     return { push: (chunk) => void chunks.push(chunk), end };
   }
 
-  /** Ends a page. Returns its sign that there are events beyond those read so far, if it has one. */
-  endPage(headers: JsonObject): string | undefined {
+  /** Ends a page. */
+  endPage(headers: JsonObject): PageEnd {
     const { fields, count } = this.#envelope;
     if (this.#added.length <= 2 && this.#added.filter(Boolean).length === 1) this.#ownEvents += this.#added.length;
     for (const title of lossesIn(fields)) this.addLoss(title);
     const known = this.events + this.#markers.size + Number(this.endMarker !== null);
-    return [...signsOfMorePages(fields, known, count), ...signsOfMorePages(headers, known, this.eventsOnPage)][0];
+    const totals = [this.#total ?? [], totalsIn(fields), totalsIn(headers)].flat();
+    [this.#total] = totals.filter((total) => total.count > known).sort((a, b) => b.count - a.count);
+    const [signOfMore = this.#total?.sign] = [
+      ...signsOfMorePages(fields, known, count),
+      ...signsOfMorePages(headers, known, this.eventsOnPage),
+    ];
+    return { signOfMore, isLast: this.endMarker !== null || isLastPage({ fields, headers }, this.events) };
   }
 
   /** Adds a marker that says that events are missing. */

@@ -1,7 +1,7 @@
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { fetchTrace, pollTrace, type Clock } from './index.ts';
+import { fetchTrace, pollTrace, type Clock, type PollTraceOptions } from './index.ts';
 
 const EVENTS = Array.from({ length: 5 }, (_, at) => ({ from: 'A', to: 'B', message: `m${at + 1}` }));
 const NUMBERED = EVENTS.map((event, at) => ({ seq: at + 1, ...event }));
@@ -17,7 +17,10 @@ beforeAll(() => new Promise<void>((resolve) => server.listen(0, '127.0.0.1', res
 afterAll(() => void server.close());
 
 /** Polls on a clock that each request and each pause advances. */
-async function poll(serve: Handler, eventsMax = 1_000): Promise<{ labels: string; problems: string; pauses: number }> {
+async function poll(
+  serve: Handler,
+  limits: PollTraceOptions = {},
+): Promise<{ labels: string; problems: string; pauses: number }> {
   let [time, pauses] = [0, 0];
   const clock: Clock = {
     now: () => time,
@@ -28,7 +31,7 @@ async function poll(serve: Handler, eventsMax = 1_000): Promise<{ labels: string
     },
   };
   handler = (query, response) => (time += 100) && serve(query, response);
-  const { value, diagnostics } = await pollTrace(urlOf(), { clock, quietMs: 500, pollMs: 3_000, eventsMax });
+  const { value, diagnostics } = await pollTrace(urlOf(), { clock, quietMs: 500, pollMs: 3_000, ...limits });
   const problems = diagnostics.filter(({ severity }) => severity !== 'info').map(({ message }) => message);
   return { labels: value.events.map(({ event }) => event.label).join(), problems: problems.join(), pauses };
 }
@@ -52,7 +55,25 @@ function linked(query: URLSearchParams, response: ServerResponse, isAlways = fal
   return EVENTS.slice(from, from + 2);
 }
 
+function pageOf(pages: readonly unknown[], query: URLSearchParams, response: ServerResponse, lastLink = ''): unknown {
+  const page = Number(query.get('page'));
+  const link = page + 1 < pages.length ? `?page=${page + 1}` : lastLink;
+  if (link !== '') response.setHeader('link', `<${link}>; rel=next`);
+  return pages[page];
+}
+
+/** Answers the requests with `after` with these statuses in turn, and then repeats the last. */
+function failing(...statuses: readonly number[]): Handler {
+  const left = [...statuses];
+  return (query, response) => {
+    if (query.size > 0) response.statusCode = (left.length > 1 ? left.shift() : left[0]) ?? 200;
+    return after(query).slice(0, 2);
+  };
+}
+
 test.each<[string, Handler]>([
+  ['fails three times', failing(429, 500, 504, 200)],
+  ['refuses "after" once', failing(404, 200)],
   ['follows "after"', (query) => after(query).slice(0, 2)],
   [
     'repeats the event that "after" names',
@@ -65,7 +86,23 @@ test.each<[string, Handler]>([
   ['ignores "after"', () => NUMBERED],
   ['refuses "after"', refusing],
   ['links its pages', linked],
-  ['also links its last page to a next one', (query, response) => linked(query, response, true)],
+  [
+    'links every page to another, and gives a total',
+    (query, response) => ({ events: linked(query, response, true), total: 5 }),
+  ],
+  [
+    'links every page to another, and has an end marker',
+    (query, response) => [linked(query, response, true), query.get('from') === '4' ? { kind: 'end' } : []].flat(),
+  ],
+  ['links its empty last page to itself', (query, response) => pageOf([EVENTS, []], query, response, '?page=1')],
+  [
+    'has empty pages in between',
+    (query, response) => pageOf([EVENTS.slice(0, 1), [], [], [], EVENTS.slice(1)], query, response),
+  ],
+  ['has a Content-Range of all events', (_, response) => withHeader(response, 'content-range', 'items 0-4/5')],
+  ['has a total that is an object', () => ({ events: EVENTS, total: { value: 5, relation: 'eq' } })],
+  ['has other totals', () => ({ events: EVENTS, total: { durationMs: 900 }, error: null })],
+  ['has "next" in a title', (_, response) => withHeader(response, 'link', '</next>; rel=help; title="\\"; rel=next"')],
 ])('an endpoint that %s is read to its end', async (_, serve) => {
   expect(await poll(serve)).toMatchObject({ labels: 'm1,m2,m3,m4,m5', problems: '' });
 });
@@ -76,15 +113,42 @@ test.each<[string, Handler]>([
   ['"x-total-count" is 9', (_, response) => withHeader(response, 'x-total-count', '9')],
   ['another origin', (_, response) => withHeader(response, 'link', `<${urlOf().replace('http', 'https')}>; rel=next`)],
   ['read before', (_, response) => withHeader(response, 'link', '</trace>; rel=next')],
+  ['"content-range" is items 0-4/9', (_, response) => withHeader(response, 'content-range', 'items 0-4/9')],
+  ['"content-range" is 0-4/*', (_, response) => withHeader(response, 'content-range', '0-4/*')],
+  ['"content-range" is bytes 0-9/99', (_, response) => withHeader(response, 'content-range', 'bytes 0-9/99')],
+  ['"x-wp-total" is 9', (_, response) => withHeader(response, 'x-wp-total', '9')],
+  ['"TotalCount" is 9', (_, response) => withHeader(response, 'x-pagination', '{"TotalCount":9}')],
+  ['"total" is 9', () => ({ hits: { total: { value: 9, relation: 'eq' }, hits: EVENTS } })],
+  ['"relation" is set', () => ({ events: EVENTS, total: { value: 5, relation: 'gte' } })],
+  ['"next" is set', () => ({ events: EVENTS, incomplete_results: false, next: 'abc' })],
+  ['"total_rows" is 9', (query) => (query.size === 0 ? { events: NUMBERED, total_rows: 9 } : [])],
+  ['"error" is set', (query) => (query.size === 0 ? NUMBERED : { events: [], error: 'the database is busy' })],
+  ['does not have the form', (_, response) => withHeader(response, 'link', '/trace?page=2; rel=next')],
+  ['returned 503, not 200, after event 2', failing(503)],
+  ['returned 403, not 200, after event 2', failing(403)],
+  ['returned 404, not 200, after event 4', failing(200, 404)],
+  [
+    'several seq counters',
+    (query) =>
+      [1, 2, 1, 2, 3]
+        .map((seq, at) => ({ ...EVENTS[at], seq, domain: at < 2 ? 'a' : 'b' }))
+        .filter(({ seq }) => seq > Number(query.get('after')))
+        .slice(0, 3),
+  ],
 ])('pages that are not read are lost events: %s', async (problem, serve) => {
   expect((await poll(serve)).problems).toContain(problem);
+});
+
+test('links that lead to ever more empty pages may hide events', async () => {
+  const { problems } = await poll((query, response) => linked(query, response, true), { pollMs: 60_000 });
+  expect(problems).toContain('100 pages in a row were empty');
 });
 
 test('an endless endpoint stops at the first limit that it meets', async () => {
   const endless: Handler = (query, response) =>
     withHeader(response, 'link', `<?page=${Number(query.get('page')) + 1}>; rel=next`);
   expect((await poll(endless)).problems).toContain('did not end within the time limit of 3000 ms');
-  expect((await poll(endless, 12)).problems).toContain('more than 12 events');
+  expect((await poll(endless, { eventsMax: 12 })).problems).toContain('more than 12 events');
 });
 
 test('a list that keeps growing is polled with pauses', async () => {
@@ -96,4 +160,21 @@ test('a list that keeps growing is polled with pauses', async () => {
 test('a single request that gets a link has lost events', async () => {
   handler = linked;
   expect((await fetchTrace(urlOf())).value.losses).toEqual(['the response links to a next page, which was not read']);
+});
+
+test.each([
+  ['items 0-4/5', undefined],
+  ['items 0-4/6', ['the response has only a part of the trace: its header "content-range" is items 0-4/6']],
+])('a single request with the Content-Range %s has the losses %j', async (range, losses) => {
+  handler = (_, response) => ({ events: withHeader(response, 'content-range', range) });
+  expect((await fetchTrace(urlOf())).value.losses).toEqual(losses);
+});
+
+test('a single request is repeated after a temporary failure', async () => {
+  const statuses = [502, 200];
+  handler = (_, response) => {
+    response.statusCode = statuses.shift() ?? 404;
+    return EVENTS;
+  };
+  expect(await fetchTrace(urlOf())).toMatchObject({ value: { events: { length: 5 } } });
 });

@@ -7,6 +7,8 @@ export class PlainPages {
   cursor: number | null = null;
   /** A response had another event at a known place. */
   hasConflict = false;
+  /** Whether each new event had a higher `seq` than all before it, or none. */
+  isAscending = true;
   readonly #fingerprints: number[] = [];
   readonly #rows = new RowReader();
   /** The cursor that the current response was asked to follow. */
@@ -38,11 +40,12 @@ export class PlainPages {
       return false;
     }
     this.#fingerprints.push(fingerprint);
+    if (seq <= (this.cursor ?? -1)) this.isAscending = false;
     if (seq > (this.cursor ?? -1)) this.cursor = seq;
     return true;
   }
 
-  /** Passes over events that the previous response had at the same places. */
+  /** Passes over events that the previous response had at the same places. A negative count goes back. */
   skip(count: number): void {
     if (this.#place !== undefined) this.#place += count;
   }

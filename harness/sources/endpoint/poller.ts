@@ -1,7 +1,8 @@
 import { hasErrors, type Diagnostic } from '../../core/base/diagnostics/index.ts';
 import { createFindings, type Finding, type Findings, toDiagnostic } from '../../core/trace/findings.ts';
-import { endlessPages, stillGrowing, tooBig, unfollowedLink, unreliablePaging } from './failures.ts';
+import { endlessPages, stillGrowing, tooBig, tooManyEmptyPages, unreliablePaging } from './failures.ts';
 import { BYTES_MAX, fetchPage, type Page, type Target, urlAfter } from './http.ts';
+import { EMPTY_PAGES_MAX, LinkedPages, type Step } from './linked-pages.ts';
 import { PageMerger } from './page-merger.ts';
 import { INTERVAL_MS, SYSTEM_CLOCK, withRetries } from './retry.ts';
 import type { Clock, PolledRecords, PollTraceOptions, RecordKeeper } from './types.ts';
@@ -9,6 +10,16 @@ import type { Clock, PolledRecords, PollTraceOptions, RecordKeeper } from './typ
 const QUIET_MS = 2_000;
 const POLL_MS = 30_000;
 const CONFLICT = 'the endpoint returned different events at the same position';
+/** The events before a lost connection or a failed page can still prove a violation, so they get a verdict. */
+const CUTS_SHORT: ReadonlySet<string> = new Set(['TRC201', 'TRC203']);
+
+/** Evidence of further events in the latest response, which no later request has explained. */
+interface Unread {
+  /** A field or header, such as `hasMore`. */
+  readonly sign?: string | undefined;
+  /** A link that was not followed. */
+  readonly link?: Finding;
+}
 
 /**
  * Follows an endpoint page by page. The `after` cursor hides events with a lower `seq` that arrive later, such as those of
@@ -25,9 +36,9 @@ export class Poller {
   #lastGrowth: number;
   #bytesKept = 0;
   #isKeeperFull = false;
-  /** The sign of further events in the latest page, which no later request has explained. */
-  #signOfMore: string | undefined;
-  #takesAfter = true;
+  #unread: Unread = {};
+  /** How the server has answered requests with `after`. */
+  #after: 'untried' | 'accepted' | 'refused' = 'untried';
   /** `catchUp` is called many times a second, and has no use for part of a page. */
   #buffersPages = false;
   /** The most events that one response has had. */
@@ -47,19 +58,27 @@ export class Poller {
   /** Polls until the end marker, a quiet period, the time limit or a failure. */
   async run(): Promise<PolledRecords> {
     const { source } = this.#target;
-    const failure = await this.#follow();
-    if (this.#signOfMore !== undefined) this.#merger.addLoss(this.#signOfMore);
+    const failure = (await this.#follow()) ?? this.#unread.link;
+    if (this.#unread.sign !== undefined) this.#merger.addLoss(this.#unread.sign);
     await this.#keep(this.#merger.drain());
-    const { endMarker, events } = this.#merger;
-    const ended = endMarker !== null && failure === null;
+    const { endMarker } = this.#merger;
+    const ended = endMarker !== null && failure === undefined;
     if (ended) await this.#keep(endMarker);
     // The keeper reports its own limit.
     if (this.#isKeeperFull) return { source, ended: false, diagnostics: [] };
-    // Events read before a connection was lost can still prove a violation, so they get a verdict.
-    const isLostConnection = failure?.code === 'TRC201' && events > 0;
-    const first =
-      failure === null ? [] : [toDiagnostic(source, isLostConnection ? { ...failure, severity: 'warning' } : failure)];
+    const first = failure === undefined ? [] : [this.#diagnosticOf(failure)];
     return { source, ended, diagnostics: [...first, ...this.#findings.all()] };
+  }
+
+  #diagnosticOf(failure: Finding): Diagnostic {
+    const { source } = this.#target;
+    const { events } = this.#merger;
+    if (!CUTS_SHORT.has(failure.code) || events === 0) return toDiagnostic(source, failure);
+    return toDiagnostic(source, {
+      ...failure,
+      severity: 'warning',
+      message: `${failure.message}, after event ${events}`,
+    });
   }
 
   /** Reads the events that are there now, without waiting for more. Returns what may have hidden some. */
@@ -78,7 +97,8 @@ export class Poller {
       const { failure } = await this.#readAfter(merger.hasNamedDomain ? null : this.#cursor);
       if (failure !== null || this.#mustStop()) return failure;
       if (merger.hasConflict) return unreliablePaging(CONFLICT);
-      if (!this.#isPaging(activity)) return this.#signOfMore === undefined ? null : unreliablePaging(this.#signOfMore);
+      const { sign, link = null } = this.#unread;
+      if (!this.#isPaging(activity)) return sign === undefined ? link : unreliablePaging(sign);
     }
     return endlessPages(this.#options.pollMs ?? POLL_MS);
   }
@@ -104,16 +124,25 @@ export class Poller {
   }
 
   get #cursor(): number | null {
-    return this.#takesAfter ? this.#merger.cursor : null;
+    return this.#after === 'refused' ? null : this.#merger.cursor;
   }
 
-  /** A server of plain events may refuse `after`. It then has to serve all events at once. */
+  /**
+   * A server of plain events may refuse `after`. It then has to serve all events at once. One refusal may be an accident,
+   * so it is asked twice.
+   */
   async #readAfter(cursor: number | null): Promise<Page> {
-    const page = await this.#readResponse(cursor);
-    const isRefused = page.failure?.code === 'TRC203' && cursor !== null && this.#merger.hasPlainCursor;
-    if (!isRefused) return page;
-    this.#takesAfter = false;
+    const first = await this.#readResponse(cursor);
+    if (!this.#isRefusal(first, cursor)) return first;
+    const second = await this.#readResponse(cursor);
+    if (!this.#isRefusal(second, cursor)) return second;
+    this.#after = 'refused';
     return this.#readResponse(null);
+  }
+
+  #isRefusal({ failure }: Page, cursor: number | null): boolean {
+    const mayRefuse = cursor !== null && this.#after === 'untried' && this.#merger.hasPlainCursor;
+    return mayRefuse && failure?.cause === 'not-understood';
   }
 
   /**
@@ -139,9 +168,9 @@ export class Poller {
   async #reread(): Promise<Finding | null> {
     const merger = this.#merger;
     // The first page of several says that there are more, and those have been read.
-    const signOfMore = this.#signOfMore;
+    const unread = this.#unread;
     const { failure } = await this.#readResponse(null);
-    this.#signOfMore = signOfMore;
+    this.#unread = unread;
     // A system may exit, or drop its events, as soon as it has served them. That is no failure if it has a single `seq`
     // counter, since the cursor then skipped nothing.
     const isGone = failure?.code === 'TRC210' || (failure?.code === 'TRC201' && merger.endMarker !== null);
@@ -153,43 +182,60 @@ export class Poller {
   /** Reads a page, and those that its links lead to. Returns the last. */
   async #readResponse(after: number | null): Promise<Page> {
     const merger = this.#merger;
-    const visited = new Set<string>();
-    let wasEmpty = false;
+    const links = new LinkedPages();
     merger.startResponse(after);
     for (let url = urlAfter(this.#target, after); ;) {
       const { eventsOnPage } = merger;
-      const page = await this.#readPage(url);
-      const { next } = page;
-      // Some servers link every page to another, so two empty pages in a row are the end.
-      const isEnd = merger.eventsOnPage === eventsOnPage && (wasEmpty || next?.href === url.href);
-      if (next === undefined || isEnd || this.#mustStop()) return page;
-      wasEmpty = merger.eventsOnPage === eventsOnPage;
-      if (next === null || visited.add(url.href).has(next.href))
-        return { ...page, failure: unfollowedLink(next === null) };
+      const { page, isLast } = await this.#readPage(url);
+      if (page.url === undefined || this.#mustStop()) return page;
+      if (after !== null) this.#after = 'accepted';
+      const step = links.after({
+        url: page.url,
+        next: page.next,
+        isEmpty: merger.eventsOnPage === eventsOnPage,
+        isLast,
+      });
+      if (step.kind !== 'follow') return this.#endResponse(page, step);
       if (this.#clock.now() >= this.#deadline)
         return { ...page, failure: endlessPages(this.#options.pollMs ?? POLL_MS) };
-      url = next;
+      ({ url } = step);
     }
   }
 
-  async #readPage(url: URL): Promise<Page> {
+  /** Polling goes on after too many empty pages, because a later response may have the end marker. */
+  #endResponse(page: Page, step: Step): Page {
+    if (step.kind === 'too-many-empty') this.#unread = { ...this.#unread, link: tooManyEmptyPages(EMPTY_PAGES_MAX) };
+    return step.kind === 'fail' ? { ...page, failure: step.failure } : page;
+  }
+
+  async #readPage(url: URL): Promise<{ readonly page: Page; readonly isLast: boolean }> {
     const merger = this.#merger;
     const { bytesMax = BYTES_MAX } = this.#options;
-    const activityBefore = merger.activity;
+    const { activity, eventsOnPage } = merger;
+    const request = (): Promise<Page> => {
+      merger.rewind(eventsOnPage);
+      return this.#download(url);
+    };
+    const page = await withRetries(request, this.#deadline, this.#options);
+    const { signOfMore, isLast } = merger.endPage(page.headers ?? {});
+    // A failure is the better explanation of missing events.
+    this.#unread = page.failure === null ? { sign: signOfMore } : {};
+    await this.#keep(merger.drain());
+    if (merger.activity > activity) this.#lastGrowth = this.#clock.now();
+    return { page: this.#bytesKept > bytesMax ? { failure: tooBig(bytesMax), retryAfterMs: null } : page, isLast };
+  }
+
+  async #download(url: URL): Promise<Page> {
+    const merger = this.#merger;
     const splitter = this.#buffersPages ? merger.startBufferedPage() : merger.startPage();
-    const sink = async (text: string): Promise<boolean> => {
+    const page = await fetchPage(this.#target, url, this.#options, async (text) => {
       splitter.push(text);
       await this.#keep(merger.drain());
       return !this.#mustStop();
-    };
-    const request = (): Promise<Page> => fetchPage(this.#target, url, this.#options, sink);
-    const page = await withRetries(request, this.#deadline, this.#options);
+    });
     // If the download stopped early, the pending text is only part of a record.
     if (page.failure === null && !this.#mustStop()) splitter.end();
-    this.#signOfMore = merger.endPage(page.headers ?? {});
-    await this.#keep(merger.drain());
-    if (merger.activity > activityBefore) this.#lastGrowth = this.#clock.now();
-    return this.#bytesKept > bytesMax ? { failure: tooBig(bytesMax), retryAfterMs: null } : page;
+    return page;
   }
 
   async #keep(lines: string): Promise<void> {

@@ -89,7 +89,7 @@ async function readSnapshot(
       }));
   const lost = diagnostics.filter((one) => hasLostEvents([one])).map(({ message }) => message);
   return {
-    value: translateControlPlane({ ...value, losses: [...(value.losses ?? []), ...lost] }),
+    value: translateControlPlane({ ...value, losses: [...new Set([...(value.losses ?? []), ...lost])] }),
     diagnostics: diagnostics.filter(({ code }) => !EMPTY_CODES.includes(code)),
   };
 }

@@ -21,7 +21,7 @@ export {
 } from './kinds.ts';
 export { RowReader, textFor } from './layout.ts';
 export { ONLY_EXCHANGES } from './messages.ts';
-export { lossesIn, problemMarker, signsOfMorePages } from './more-pages.ts';
+export { isLastPage, lossesIn, problemMarker, signsOfMorePages, totalsIn, type Total } from './more-pages.ts';
 export { isInFlight } from './receipts.ts';
 export { createPlainSplitter } from './split.ts';
 export { PlainStream } from './stream.ts';
