@@ -149,7 +149,7 @@ test.each([
   ['CLI401', '--trace', dirname(write('none/notes.txt', 'text'))],
   ['CLI403', '--trace', good, write('native.ndjson', ASK)],
   [canReadZstd() ? 'truncated' : 'CLI404', '--trace', write('spans.zst', Buffer.from('28b52ffd00', 'hex'))],
-  ['OTLP, Jaeger, Zipkin', '--trace', write('spans.csv', 'trace,span,name\n1,2,GET\n')],
+  ['OTLP, Jaeger, Zipkin', '--trace', write('spans.csv', '1,2,GET\n')],
   ['CLI406', '--trace', good, write('other.json', '{\n  "context": {"trace_id": "0x1"}\n}\n')],
   ['CLI101', '--trace', write('cut.gz', gzipSync(ASK).subarray(0, 30))],
   ['SPN402', '--trace', good, '--trace', dirname(write('damaged/spans.json', '{"resourceSpans":[{'))],

@@ -60,6 +60,8 @@ export class Poller {
     const { source } = this.#target;
     const failure = (await this.#follow()) ?? this.#unread.link;
     if (this.#unread.sign !== undefined) this.#merger.addLoss(this.#unread.sign);
+    // The reader of the lines reports this limit too, unless it counts fewer of them as events.
+    if (this.#isOverLimit) this.#merger.addLoss('polling stopped at the limit of events');
     await this.#keep(this.#merger.drain());
     const { endMarker } = this.#merger;
     const ended = endMarker !== null && failure === undefined;
@@ -160,9 +162,12 @@ export class Poller {
     return this.#merger.endMarker !== null || (isQuiet && this.#merger.activity === activityBefore);
   }
 
+  get #isOverLimit(): boolean {
+    return this.#merger.events > (this.#options.eventsMax ?? Infinity);
+  }
+
   #mustStop(): boolean {
-    const isOverLimit = this.#merger.events > (this.#options.eventsMax ?? Infinity);
-    return this.#isKeeperFull || isOverLimit || hasErrors(this.#findings.all());
+    return this.#isKeeperFull || this.#isOverLimit || hasErrors(this.#findings.all());
   }
 
   async #reread(): Promise<Finding | null> {
