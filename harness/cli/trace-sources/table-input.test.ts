@@ -106,7 +106,7 @@ const valuesIn = (lines: string): unknown[] =>
     .map((line) => Object.values(JSON.parse(line) as Record<string, string>));
 
 test('quoted CSV gives back its cells, wherever its chunks end', async () => {
-  const rows = cellsFrom('x', 'é', ' ', ',', '"', '\n', '\r\n');
+  const rows = cellsFrom('x', 'é', '\\', '\t', ' ', ',', '"', '\n', '\r\n');
   const styles = fc.record({ gap: fc.constantFrom(',', ' , '), end: fc.constantFrom('\n', '\r\n', '\r') });
   const property = fc.asyncProperty(
     rows,

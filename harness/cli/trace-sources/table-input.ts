@@ -14,6 +14,7 @@ interface Cells {
 
 /** Small, because several readers want only the start of a trace. */
 const CHUNK_BYTES = 32 * 1024;
+const NEEDS_ESCAPES = /[^ !#-[\]-\uffff]/;
 const NOT_ASCII = /[\u0080-\u00ff]/;
 
 /** The input as JSON lines with the same line numbers, if it is a table. Otherwise the input itself. */
@@ -59,21 +60,32 @@ async function* rowsOf(input: ByteInput, header: Header): AsyncGenerator<readonl
   yield splitter.push();
 }
 
-/** The rows that have a value. Only those with quotes need the parser. */
+/** The rows that have a value. The parser is slow, so it gets only the rows with quotes in the text of a cell. */
 function cellsOf(rows: readonly Row[], { delimiter }: Header, parse: (text: string) => string[][]): readonly Cells[] {
-  const hasQuotes = ({ text }: Row): boolean => text.includes('"');
-  const quoted = rows.filter(hasQuotes).map(({ text }) => text);
-  const parsed = parse(quoted.join('\n')).reverse();
+  const simple = rows.map(({ text }) => simpleCells(text, delimiter));
+  const others = rows.filter((_, at) => simple[at] === undefined).map(({ text }) => text);
+  const parsed = parse(others.join('\n')).reverse();
   return rows
-    .map((row) => {
-      const cells = hasQuotes(row) ? parsed.pop() : row.text.split(delimiter);
+    .map(({ text, line }, at) => {
+      const cells = simple[at] ?? parsed.pop();
       if (cells === undefined) throw new Error('the parser ends rows where RowSplitter does, so it has one for each');
-      return {
-        cells: (NOT_ASCII.test(row.text) ? cells.map(decoded) : cells).map((cell) => cell.trim()),
-        line: row.line,
-      };
+      return { cells: (NOT_ASCII.test(text) ? cells.map(decoded) : cells).map((one) => one.trim()), line };
     })
     .filter(({ cells }) => cells.some(Boolean));
+}
+
+/** The cells of a row, unless a cell that begins with a quote has another before its end. */
+function simpleCells(text: string, delimiter: string): string[] | undefined {
+  const closed = text + delimiter;
+  const cells: string[] = [];
+  for (let at = 0; at < closed.length;) {
+    const quotes = Number(closed[at] === '"');
+    const end = closed.indexOf(quotes === 1 ? '"' : delimiter, at + quotes);
+    if (end < 0 || closed[end + quotes] !== delimiter) return undefined;
+    cells.push(closed.slice(at + quotes, end));
+    at = end + quotes + 1;
+  }
+  return cells;
 }
 
 /** By default, Excel saves CSV in the Windows code page. */
@@ -102,7 +114,9 @@ class Columns {
       );
     this.#file = file;
     this.#names = names;
-    this.#fields = names.flatMap((name, at) => (name === '' ? [] : [{ key: `${JSON.stringify(name)}:`, at }]));
+    const first = names.findIndex(Boolean);
+    const keyOf = (name: string, at: number): string => `${at === first ? '{' : ','}${JSON.stringify(name)}:`;
+    this.#fields = names.flatMap((name, at) => (name === '' ? [] : [{ key: keyOf(name, at), at }]));
     this.#width = names.findLastIndex(Boolean) + 1;
   }
 
@@ -110,8 +124,8 @@ class Columns {
   isHeader({ cells, line }: Cells): boolean {
     const names = this.#names;
     if (cells.every((cell, at) => cell === names[at])) return true;
-    const known = cells.filter((cell) => cell !== '' && names.includes(cell));
-    if (known.length < EVENT_CELLS || new Set(known).size < EVENT_CELLS) return false;
+    const known = names.filter((name) => name !== '' && cells.includes(name));
+    if (known.length < EVENT_CELLS) return false;
     if (known.every((name) => cells.indexOf(name) === names.indexOf(name))) return false;
     throw badTable(this.#file, line, 'this is a second header, with other columns', 'save each table in its own file');
   }
@@ -120,6 +134,11 @@ class Columns {
   eventOf({ cells, line }: Cells): string {
     if (cells.findLastIndex(Boolean) >= this.#width)
       throw badTable(this.#file, line, `this row has more cells than the header's ${this.#width}`, QUOTING_HINT);
-    return `{${this.#fields.map(({ key, at }) => key + JSON.stringify(cells[at] ?? '')).join()}}`;
+    let json = '';
+    for (const { key, at } of this.#fields) json += key + jsonOf(cells[at] ?? '');
+    return `${json}}`;
   }
 }
+
+/** Most cells need no escapes, and testing that is faster than `JSON.stringify`. */
+const jsonOf = (cell: string): string => (NEEDS_ESCAPES.test(cell) ? JSON.stringify(cell) : `"${cell}"`);
