@@ -86,5 +86,5 @@ export {
   splitCall,
   unquoted,
 } from './values/grammar.ts';
-export { COMPARISON_WORDS, valueReadings } from './values/readings.ts';
+export { COMPARISON_WORDS, isWord, valueReadings, WORD_ADVICE } from './values/readings.ts';
 export { valueRulesOf } from './values/rules.ts';

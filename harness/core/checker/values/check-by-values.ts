@@ -8,31 +8,23 @@ import {
   EXPRESSION_CHARS_MAX,
   isConditionTooLong,
   placeName,
-  valueRulesOf,
   type Contract,
   type ValuePlan,
   type ValueRules,
 } from '../../contract/index.ts';
-import { eventPlace, type SourcedEvent } from '../../trace/index.ts';
+import { eventPlace } from '../../trace/index.ts';
 import { limitExceeded, type Finding, type InstanceVerdict } from '../../verdict/index.ts';
 import { violates } from '../correlation/trial.ts';
 import { withMembers } from '../matching/members.ts';
-import { withUsedTexts } from '../matching/used-texts.ts';
 import { scopeOf } from '../monitor/members/layout.ts';
 import { nameMessage } from '../monitor/members/texts.ts';
 import { Warnings, type Counted } from '../summary/counted.ts';
-import { ValueReader, type EventList } from './event-values.ts';
 import { LIST_MAX } from '../matching/field-values.ts';
 import { EventMarker, type Omissions, type Take } from './marked-events.ts';
-import { withoutResends } from './resends.ts';
 import { isServed, keyDefinitions } from './run-clues.ts';
 import { placeByValues, type Placement } from './run-finder.ts';
-import { fieldName, fieldTest, keepsKey, memberPlaceholders, withValues } from './value-plan.ts';
-
-/** A trace. `examples` has at least one event for each combination of names, label and attribute names. */
-export interface ValueTrace extends EventList {
-  readonly examples: readonly SourcedEvent[];
-}
+import { surveyOf, type Survey, type ValueTrace } from './survey.ts';
+import { keepsKey, memberPlaceholders, withValues } from './value-plan.ts';
 
 /** One way to read a trace. */
 export interface ValueReading {
@@ -80,47 +72,6 @@ export function checkByValues<Result>(
 export const mayUseValues = (contract: Contract): boolean =>
   drawnValuesOf(contract).fields.length > 0 ||
   (contract.valueSettings?.allowsDuplicates === true && contract.values === undefined);
-
-interface Survey {
-  readonly drawn: Contract;
-  /** With the members that the trace has, and the texts that it uses. */
-  readonly contract: Contract;
-  readonly found: ValuePlan['found'];
-  readonly rules: ValueRules;
-  readonly reader: ValueReader;
-  readonly events: EventList;
-  readonly examples: readonly SourcedEvent[];
-  readonly hasTraceIds: boolean;
-}
-
-function surveyOf(drawn: Contract, trace: ValueTrace): Survey | undefined {
-  const { examples } = trace;
-  const contract = withUsedTexts(withMembers(drawn, examples), examples);
-  const { found, hasTraceIds } = fieldsFound(new ValueReader(drawn, contract, () => false), examples);
-  const hasField = fieldTest(found);
-  const rules = valueRulesOf(drawn, hasField);
-  const allowsDuplicates = drawn.valueSettings?.allowsDuplicates === true && examples[0]?.event.span === undefined;
-  if (rules.calls.length + rules.fragments.length === 0 && !allowsDuplicates) return undefined;
-  const reader = new ValueReader(drawn, contract, hasField);
-  const events = allowsDuplicates ? withoutResends(contract, reader, trace) : trace;
-  return { drawn, contract, found, rules, reader, events, examples, hasTraceIds };
-}
-
-function fieldsFound(reader: ValueReader, examples: readonly SourcedEvent[]): Pick<Survey, 'found' | 'hasTraceIds'> {
-  const byMessage = new Map<number, Set<number>>();
-  let hasTraceIds = true;
-  for (const { event } of examples) {
-    const { typed, messages, values } = reader.read(event);
-    const fields = [...values.keys()].filter((field) => values[field] !== undefined);
-    for (const message of [...typed, ...messages])
-      byMessage.set(message, new Set([...(byMessage.get(message) ?? []), ...fields]));
-    if (messages.length > 0) hasTraceIds &&= (event.traceId ?? event.parent ?? event.replyTo) !== undefined;
-  }
-  const found = [...byMessage].flatMap(([message, fields]) =>
-    [...fields].map((field) => fieldName(message, reader.fields.names[field] ?? '')),
-  );
-  return { found: found.sort(), hasTraceIds };
-}
 
 /** Trace IDs and declared keys win. A value that differs for each member of a fan-out says nothing about the run. */
 function placementOf({ drawn, contract, rules, reader, events, hasTraceIds }: Survey): Placement | undefined {
@@ -174,6 +125,7 @@ function checkReading<Result>(
 ): ValueResult<Result> {
   const { drawn, rules, events, examples } = survey;
   const warnings = new Warnings();
+  for (const key of survey.unknownWords) warnings.add({ key, isUnchecked: true });
   let limit = tooLongText(drawn, rules);
   let hasUnknown = false;
   const omissions: Omissions = {

@@ -3,6 +3,7 @@ import {
   drawnValuesOf,
   foldName,
   foldValueName,
+  isWord,
   splitCall,
   unquoted,
   type Contract,
@@ -87,7 +88,7 @@ export class ValueReader {
 
   #hasConstants(message: number, values: FieldValues, texts: readonly string[]): boolean {
     const fits = (argument: DrawnArgument, at: number): boolean => {
-      if (argument.kind !== 'constant') return true;
+      if (argument.kind !== 'constant' || (isWord(argument) && !this.#hasField(message, argument.text))) return true;
       const { field, value } = argument;
       const byPlace = texts[at]?.includes('=') === false ? unquoted(texts[at]) : undefined;
       if (field === undefined || !this.#hasField(message, field)) return isConstant(byPlace ?? value, value);
@@ -130,7 +131,8 @@ export class ValueReader {
 /** Serializers leave out fields with these values. */
 const DEFAULTS: ReadonlySet<string> = new Set(['false', '0', '', 'null', 'nil', 'none']);
 
-function isConstant(value: Attribute | undefined, constant: string): boolean {
+/** Whether a field has a drawn constant. */
+export function isConstant(value: Attribute | undefined, constant: string): boolean {
   const drawn = textOf(constant).toLowerCase();
   return value === undefined ? DEFAULTS.has(drawn) : textOf(value).toLowerCase() === drawn;
 }

@@ -2,7 +2,8 @@
 import type { Contract } from '../../contract/index.ts';
 import type { SourcedEvent } from '../../trace/index.ts';
 import type { Findings } from '../summary/findings.ts';
-import { checkByValues, type ValueReading, type ValueTrace } from './check-by-values.ts';
+import { checkByValues, type ValueReading } from './check-by-values.ts';
+import type { ValueTrace } from './survey.ts';
 
 /** The findings of `check` for the contract and events that the values give, or for those given if none applies. */
 export function findingsByValues(

@@ -133,6 +133,16 @@ table('values in the text', 'A->>B: Prepare(n); B-->>A: Promise(n, ok=true)', [
   ['violates', 'another constant', 'A>B Prepare(n=1); B>A Promise(n=1,ok=false)'],
 ]);
 
+table('a word as the value', 'A-)B: go(role=leader)', [
+  ['conforms', 'every event has it', 'A>B go role=Leader'],
+  ['noted', 'no event has it, so it may be a name', 'A>B go role=7'],
+]);
+
+table('words as the values of two branches', 'A->>B: ask; alt; B-->>A: answer(state=open); else; B-->>A: answer(state=closed); B-)C: log; end', [
+  ['conforms', 'one of them is seen', 'A>B ask; B>A answer state=open'],
+  ['violates', 'it chooses the branch', 'A>B ask; B>A answer state=open; B>C log'],
+]);
+
 table('a constant that is left out', 'A->>B: Ask; B-->>A: Answer(reject=false)', [
   ['conforms', 'it is false', 'A>B Ask; B>A Answer reject=false; A>B Ask; B>A Answer'],
   ['violates', 'it is true', 'A>B Ask; B>A Answer; A>B Ask; B>A Answer reject=true'],

@@ -81,7 +81,7 @@ function readAssignment(text: string, isVariable: (name: string) => boolean): Dr
   if (sign === ':') return { kind: 'name', text, field, name: field, isBraced: false };
   const to = expressionOver(value, isVariable);
   if (to !== undefined) return { kind: 'relation', text, field, is: '==', to };
-  return IS_FIELD.test(value) ? { kind: 'constant', text, field, value } : undefined;
+  return IS_FIELD.test(value) ? { kind: 'constant', text, field, value, isWord: !CONSTANT.test(value) } : undefined;
 }
 
 const REVERSED = { '<': '>', '<=': '>=', '>': '<', '>=': '<=', '!=': '!=', in: 'has' } as const;

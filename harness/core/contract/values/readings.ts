@@ -8,6 +8,12 @@ import type { Constraint, Definition, DrawnArgument, ValueRules } from './types.
 
 type Reading = Pick<TextReading, 'isChecked' | 'how'>;
 
+/** Whether an argument is a constant only if some event has its value. */
+export const isWord = (argument: DrawnArgument): boolean => argument.kind === 'constant' && argument.isWord === true;
+
+/** Why a word was not checked. */
+export const WORD_ADVICE = 'no event has this value; write a constant in quotes, and a variable in braces';
+
 const checked = (how: string): Reading => ({ isChecked: true, how });
 const unchecked = (how: string): Reading => ({ isChecked: false, how });
 
@@ -26,7 +32,8 @@ export function valueReadings(contract: Contract, rules: ValueRules, { hasField,
       const found = isKey
         ? checked(`the field "${argument.field}" finds the run`)
         : readingOf(contract, rules, message, argument);
-      const reading = isAbsent ? unchecked('no event has this field') : found;
+      const isName = isWord(argument) && !hasField(message, argument.text);
+      const reading = isAbsent ? unchecked('no event has this field') : isName ? unchecked(WORD_ADVICE) : found;
       return { kind: 'argument', drawn: contract.messages[message]?.drawn ?? -1, text: argument.text, ...reading };
     }),
   );

@@ -12,7 +12,8 @@ export type Comparison = '==' | '!=' | '<' | '<=' | '>' | '>=' | 'has' | 'in';
 
 /** One argument of a label. A constant without a name, such as `yes`, has no `field`. */
 export type DrawnArgument = { readonly text: string } & (
-  | { readonly kind: 'constant'; readonly field: string | undefined; readonly value: string }
+  /** With `isWord`, the value may be the author's name for it, as in `term=currentTerm`. The trace shows which. */
+  | { readonly kind: 'constant'; readonly field: string | undefined; readonly value: string; readonly isWord?: boolean }
   | { readonly kind: 'name'; readonly field: string; readonly name: string; readonly isBraced: boolean }
   | { readonly kind: 'relation'; readonly field: string; readonly is: Comparison; readonly to: ValueExpression }
   | { readonly kind: 'prose' | 'too-long'; readonly field?: undefined }

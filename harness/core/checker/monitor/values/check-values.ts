@@ -34,34 +34,33 @@ export const withValueNotes = <Verdict extends object>(verdict: Verdict, valueNo
   valueNotes.length === 0 ? verdict : { ...verdict, valueNotes };
 
 function checkConstraint(run: RunValues, constraint: Constraint): Partial<ValueFaults> {
-  const { message, field, is, to, sources, pairing } = constraint;
-  const [first = [], ...others] = sources.map((one) => run.given(one));
+  const given = constraint.sources.map((one) => run.given(one));
   const notes: ValueNote[] = [];
-  for (const use of run.of(message)) {
-    const own = run.valueOf(use.event, field);
-    const inputsWith = (one: Given | undefined): (Given | undefined)[] => [
-      one,
-      ...others.map((all) => visible(run, all, use, pairing).at(-1)),
-    ];
-    const expectedOf = (one: Given | undefined): Attribute | undefined =>
-      evaluate(
-        to,
-        inputsWith(one)
-          .slice(0, sources.length)
-          .map((input) => input?.value),
-      );
-    const candidates = sources.length === 0 ? [undefined] : visible(run, first, use, pairing);
-    const fits = (expected: Attribute | undefined): boolean =>
-      own !== undefined && expected !== undefined && COMPARISONS[is](own, expected);
-    const match = candidates.findIndex((one) => fits(expectedOf(one)));
-    if (match >= 0 && isPaired(run, pairing)) first.splice(match, 1);
-    if (match >= 0 || candidates.length === 0) continue;
-    const difference = { use, own, source: candidates.at(-1), expected: expectedOf(candidates.at(-1)) };
+  for (const use of run.of(constraint.message)) {
+    const difference = differenceOf(run, constraint, given, use);
+    if (difference === undefined) continue;
     const fault = describe(run.contract, constraint, difference);
     if ('kind' in fault) return { violations: [fault] };
     notes.push(fault);
   }
   return { notes };
+}
+
+/** The first name may have any value that the event can see, and the others have their latest. A paired value is used up. */
+function differenceOf(run: RunValues, constraint: Constraint, given: readonly Given[][], use: Consumed): Difference | undefined {
+  const { field, is, to, pairing } = constraint;
+  const own = run.valueOf(use.event, field);
+  const [first, ...others] = given.map((all) => visible(run, all, use, pairing));
+  const candidates = first ?? [undefined];
+  const latest = others.map((all) => all.at(-1)?.value);
+  const expectedOf = (source: Given | undefined): Attribute | undefined => evaluate(to, source ? [source.value, ...latest] : []);
+  const match = candidates.findIndex((source) => {
+    const expected = expectedOf(source);
+    return own !== undefined && expected !== undefined && COMPARISONS[is](own, expected);
+  });
+  if (match >= 0 && isPaired(run, pairing)) given[0]?.splice(match, 1);
+  if (match >= 0 || candidates.length === 0) return undefined;
+  return { use, own, source: candidates.at(-1), expected: expectedOf(candidates.at(-1)) };
 }
 
 /** In a fan-out, an answer may belong to an earlier round. */
