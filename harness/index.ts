@@ -15,6 +15,7 @@ export { compileContract, verdictOfResult } from './sources/index.ts';
 export {
   createRecorder,
   readTraceText,
+  readTraceTexts,
   toNdjson,
   collectTrace,
   sourceOfTrace,
@@ -26,11 +27,11 @@ export {
   type SourceSummary,
   type TimeUnit,
   type TraceReadOptions,
+  type TraceText,
 } from './core/trace/index.ts';
 export { fetchTrace, type FetchTraceOptions } from './sources/endpoint/index.ts';
-export { check, checkStream, type StreamedCheck, type StreamOptions } from './checking/driver/index.ts';
+export { check, checkLogs, checkStream, type StreamedCheck, type StreamOptions } from './checking/driver/index.ts';
 export {
-  checkLogs,
   emptyResult,
   mergeResults,
   type CheckLogsOptions,

@@ -1,4 +1,5 @@
-import { checkLogs, problemOfLogs } from '../core/checker/index.ts';
+import { checkLogs } from '../checking/driver/index.ts';
+import { problemOfLogs } from '../core/checker/index.ts';
 import type { Diagnostic, Read } from '../core/base/diagnostics/index.ts';
 import { readTraceText, type Trace, type TraceReadOptions } from '../core/trace/index.ts';
 import { reportFiles } from './write-reports.ts';
@@ -88,7 +89,7 @@ function problemOf({ specs }: LoadedSpecs, names: readonly string[]): string | n
     const problems = specs.map(({ contract }) => problemOfLogs(contract, [name]));
     const [first] = problems;
     if (first !== undefined && problems.every((found) => found !== null))
-      return `${first}\nhint: --logs takes a participant of the diagram, or several separated by commas: --logs A,B=FILE`;
+      return `${first}\nhint: --logs takes a participant of the diagram, or several separated by commas: --logs A,B=FILE. For the logs of several replicas, use --trace FILE for each`;
   }
   for (const { contract } of specs) {
     const known = names.filter((name) => problemOfLogs(contract, [name]) === null);

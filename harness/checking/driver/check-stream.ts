@@ -9,6 +9,7 @@ import {
   indexBatches,
   indexBytes,
   indexSource,
+  indexWithLogDomains,
   type ByteSource,
   type IndexedTrace,
   type IndexOptions,
@@ -26,6 +27,8 @@ import {
 } from '../../large-traces/index.ts';
 import type { PartitionResult } from '../../core/checker/results/partition-result.ts';
 import { checkSeveral } from './check-several.ts';
+import { needsOneClock, reviewMerge, withProvenOrder } from './merged-logs.ts';
+import { resultWithDoubt } from './result-with-doubt.ts';
 import { BATCH_EVENTS, PARTITION_EVENTS_MAX, type PartitionOptions } from '../../core/checker/in-memory/options.ts';
 
 /** Options of `checkStream`. */
@@ -64,7 +67,7 @@ export async function checkStream(
 ): Promise<StreamedCheck> {
   if (!('read' in source))
     return checkIndexed(contracts, await indexBytes(source, indexOptions(contracts, options)), options);
-  if (source.bytes !== undefined)
+  if ((source.bytes ?? source.files) !== undefined)
     return checkIndexed(contracts, await indexSource(source, indexOptions(contracts, options)), options);
   if (source.summary().calls !== undefined) return checkRecording(contracts, source, options);
   const { head, batches } = await peek(source, options.batchEvents ?? BATCH_EVENTS);
@@ -136,10 +139,18 @@ function checkSmall(
   if (hasErrors(summary)) return conclude(contracts, [], summary);
   const [trace, options] = [{ ...summary, events }, resolve(given, summary)];
   let results: PartitionResult[] | undefined;
+  const verdicts = checkSeveral(contracts, trace, options);
+  const resultsOfMerge = (): PartitionResult[] =>
+    contracts.flatMap((contract, at) =>
+      createBatchChecker([contract], options)
+        .check(withProvenOrder(contract, trace))
+        .map((result) => withDoubtOf(result, verdicts[at])),
+    );
   return {
-    verdicts: checkSeveral(contracts, trace, options),
+    verdicts,
     get results() {
-      return (results ??= createBatchChecker(contracts, options).check(trace));
+      results ??= trace.merge === undefined ? createBatchChecker(contracts, options).check(trace) : resultsOfMerge();
+      return results;
     },
     summary,
   };
@@ -151,17 +162,25 @@ async function checkIndexed(
   options: StreamOptions,
 ): Promise<StreamedCheck> {
   const { index, summary } = indexed;
-  const results = hasErrors(summary)
-    ? []
-    : contracts.map((contract) =>
-        new ContractChecker(contract, resolve(options, summary)).checkIndexed(index, summary),
-      );
+  const results = (hasErrors(summary) ? [] : contracts).map((contract) => {
+    const proven = needsOneClock(contract) ? indexWithLogDomains(index, summary.merge) : index;
+    return new ContractChecker(contract, resolve(options, summary)).checkIndexed(proven, summary);
+  });
   await restoreQuotes(
     results.flatMap(({ instances }) => instances),
     indexed,
   );
-  return { ...conclude(contracts, results, summary), eventCount: index.size };
+  const checked = { ...conclude(contracts, results, summary), eventCount: index.size };
+  if (summary.merge === undefined) return checked;
+  const events = Array.from({ length: index.shapes.size }, (_, shape) => index.eventAt(index.firstOfShape.get(shape)));
+  const verdicts = contracts.flatMap((contract, at) =>
+    checked.verdicts.slice(at, at + 1).map((verdict) => reviewMerge(verdict, contract, { ...summary, events })),
+  );
+  return { ...checked, verdicts, results: results.map((result, at) => withDoubtOf(result, verdicts[at])) };
 }
+
+const withDoubtOf = (result: PartitionResult, verdict: SpecVerdict | undefined): PartitionResult =>
+  verdict === undefined ? result : resultWithDoubt(result, verdict);
 
 function conclude(
   contracts: readonly Contract[],

@@ -8,13 +8,17 @@ import type { CheckOptions } from '../../core/checker/in-memory/options.ts';
 import { createBatchChecker } from '../../large-traces/index.ts';
 import { assemble } from '../../core/checker/summary/assemble.ts';
 import type { Findings } from '../../core/checker/summary/findings.ts';
+import { reviewMerge, withProvenOrder } from './merged-logs.ts';
 
 /**
  * Checks a trace that is in memory against a contract. It has no side effects, and does not throw for any contract from
  * `compileContract` and any trace from a reader. For large traces, use `checkStream`.
  */
 export function check(contract: Contract, trace: Trace, options: CheckOptions = {}): SpecVerdict {
-  return checkCalls([contract], trace, options)?.[0] ?? checkTrace(contract, trace, sourceOf(contract, trace), options);
+  const proven = withProvenOrder(contract, trace);
+  const verdict =
+    checkCalls([contract], trace, options)?.[0] ?? checkTrace(contract, proven, sourceOf(contract, proven), options);
+  return reviewMerge(verdict, contract, trace);
 }
 
 /** Like `check`, without advisory notes and the table of unmatched events. For callers that discard most verdicts. */
@@ -56,5 +60,7 @@ export function checkCalls(
 }
 
 /** The results of a check, before they become a verdict. */
-export const findingsOf = (contract: Contract, trace: Trace, options: CheckOptions): Findings =>
-  findingsOfTrace(contract, trace, sourceOf(contract, trace), options);
+export function findingsOf(contract: Contract, trace: Trace, options: CheckOptions): Findings {
+  const proven = withProvenOrder(contract, trace);
+  return findingsOfTrace(contract, proven, sourceOf(contract, proven), options);
+}

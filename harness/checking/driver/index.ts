@@ -1,4 +1,5 @@
 export { type StreamOptions, type StreamedCheck, indexOptionsFor } from './check-stream.ts';
+export { checkLogs } from './check-logs.ts';
 export { checkTogether } from './check-together.ts';
 export { check, checkStream } from './own-words.ts';
 export { checkCalls, checkWithUnmatched, checkWithoutHints } from './check.ts';

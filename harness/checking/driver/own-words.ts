@@ -23,8 +23,7 @@ import {
 } from '../../sources/kubernetes/own-words/index.ts';
 import { checkStream as checkStreamAsRecorded, type StreamedCheck, type StreamOptions } from './check-stream.ts';
 import { check as checkAsRecorded } from './check.ts';
-import type { PartitionResult } from '../../core/checker/results/partition-result.ts';
-import { ResultBuilder } from '../../core/checker/results/result-builder.ts';
+import { resultWithDoubt } from './result-with-doubt.ts';
 
 /** The start of a trace shows whether it needs translation. */
 const HEAD_BYTES = 262_144;
@@ -101,18 +100,9 @@ export function unlessUnread(verdict: SpecVerdict, contract: Contract, translate
   return specWithMissingEvidence(checkAsRecorded(contract, { ...translated, events: [] }), doubt);
 }
 
-/** A stored result must give the same outcome as the verdict when it is merged. */
-function resultWithDoubt(result: PartitionResult, { finding, instances }: SpecVerdict): PartitionResult {
-  if (finding?.kind !== 'missing-evidence') return result;
-  const builder = new ResultBuilder(true);
-  if (instances.length > 0) builder.add(result);
-  builder.addReason(finding);
-  return builder.build();
-}
-
 async function headOf(source: EventSource | ByteSource, options: StreamOptions): Promise<Trace> {
   if (!('read' in source)) return (await readBytes(source, options, HEAD_BYTES)).value;
-  const { name, bytes } = source;
+  const { name, bytes } = source.files?.[0] ?? source;
   return bytes === undefined ? (await collectTrace(source, HEAD_EVENTS)).value : headOf({ name, bytes }, options);
 }
 

@@ -47,7 +47,7 @@ export async function checkRecording(
   const streamed = await checkSource(io, contracts, source, options);
   const { diagnostics } = streamed.summary;
   // For a small trace, this line was printed when it was opened.
-  if (source.bytes !== undefined) printReading(io, diagnostics);
+  if ((source.bytes ?? source.files) !== undefined) printReading(io, diagnostics);
   for (const line of streamed.translation ?? []) io.err(`${printable(line)}\n`);
   const frames = await frameSources(source, diagnostics);
   stopOnErrors(io, diagnostics, new Map([...loaded.sources, ...recording.sources, ...frames]));

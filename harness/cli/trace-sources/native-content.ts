@@ -1,15 +1,17 @@
+import { groupBy } from '../../core/base/collections/index.ts';
+import { someAndMore } from '../../core/base/text/index.ts';
 import { hasErrors, type Diagnostic, type Read } from '../../core/base/diagnostics/index.ts';
 import { contentOf, decompressed, headOf, type ByteInput } from '../../files/index.ts';
 import type { SpanFormat } from '../../sources/spans/reading/index.ts';
 import {
-  createFindings,
-  linearise,
   readTraceText,
+  readTraceTexts,
   sourceOfTrace,
   type EventSource,
   type Trace,
   type TraceReadOptions,
 } from '../../core/trace/index.ts';
+import type { ByteSource } from '../../large-traces/indexing/index.ts';
 import { fileError, textOf } from '../files.ts';
 import type { Io } from '../io.ts';
 import { formatsOf } from './formats.ts';
@@ -19,9 +21,10 @@ import type { TraceContent } from './types.ts';
 import { UnreadableTrace } from './unreadable-trace.ts';
 
 const HEAD_BYTES = 4096;
+const FILES_SHOWN = 5;
 const NO_EVENTS: Trace = { events: [], begun: false, ended: false };
 
-/** Opens native or plain events. One large input is streamed; several inputs are joined in memory. */
+/** Opens native or plain events. Several inputs are merged into one trace. Large ones are streamed. */
 export async function openNative(
   inputs: readonly ByteInput[],
   options: TraceReadOptions,
@@ -29,26 +32,40 @@ export async function openNative(
 ): Promise<TraceContent> {
   const sources = new Map<string, string>();
   const readAll = async (): Promise<Read<Trace>> => {
-    const parts: Read<Trace>[] = [];
-    for (const input of inputs) parts.push(await readOne(input, options, sources));
-    const { value, diagnostics } = joinTraces(parts, inputs.map(({ name }) => name).join(', '));
-    return { value, diagnostics: [...earlier, ...diagnostics] };
+    const problems: Diagnostic[] = [];
+    for (const input of inputs) problems.push(...(await readInto(sources, input, options)));
+    const texts = [...sources].map(([source, text]) => ({ source, text }));
+    const read = problems.length > 0 ? { value: NO_EVENTS, diagnostics: problems } : readTraceTexts(texts, options);
+    return { value: read.value, diagnostics: [...earlier, ...read.diagnostics] };
   };
   let loading: Promise<Read<Trace>> | undefined;
   const load = (): Promise<Read<Trace>> => (loading ??= readAll());
   const [first] = inputs;
-  if (first !== undefined && inputs.length === 1 && (await isStreamed(first)))
-    return { source: largeSource(first, load, earlier), sources, load, sample: () => sampleOf(first, options) };
+  if (first !== undefined && (await areStreamed(inputs)))
+    return { source: largeSource(first, inputs, load, earlier), sources, load, sample: () => sampleOf(first, options) };
   const { value, diagnostics } = await load();
   return { source: sourceOfTrace(value, first?.name ?? '', diagnostics), sources, load, sample: load };
 }
 
-const isStreamed = async (input: ByteInput): Promise<boolean> =>
-  (await headOf(bytesOf(input), STREAM_BYTES_MIN)).length >= STREAM_BYTES_MIN;
+async function areStreamed(inputs: readonly ByteInput[]): Promise<boolean> {
+  let bytes = 0;
+  for (const input of inputs) {
+    bytes += (await headOf(bytesOf(input), STREAM_BYTES_MIN)).length;
+    if (bytes >= STREAM_BYTES_MIN) return true;
+  }
+  return false;
+}
 
 /** Says which fields of plain events were used for what. */
 export function printReading(io: Io, diagnostics: readonly Diagnostic[]): void {
-  for (const { file, message } of diagnostics.filter(({ code }) => code === 'TRC120')) io.err(`${file}: ${message}\n`);
+  const readings = diagnostics.filter(({ code }) => code === 'TRC120');
+  for (const [message, own] of groupBy(readings, (one) => one.message))
+    io.err(
+      `${someAndMore(
+        own.map(({ file }) => file),
+        FILES_SHOWN,
+      )}: ${message}\n`,
+    );
 }
 
 /** An error for each input that is not a span file and does not look like a native trace either. */
@@ -76,16 +93,17 @@ async function* bytesOf(input: ByteInput, decode = contentOf): AsyncGenerator<Bu
   }
 }
 
-async function readOne(
+/** Returns the problem, if the input cannot be read. */
+async function readInto(
+  sources: Map<string, string>,
   input: ByteInput,
   options: TraceReadOptions,
-  sources: Map<string, string>,
-): Promise<Read<Trace>> {
+): Promise<readonly Diagnostic[]> {
   const bytes = options.partial === true ? withoutCutCharacter(bytesOf(input)) : bytesOf(input, decompressed);
   const text = await textOf(bytes, input.name);
-  if (typeof text !== 'string') return { value: NO_EVENTS, diagnostics: [text.problem] };
+  if (typeof text !== 'string') return [text.problem];
   sources.set(input.name, text);
-  return readTraceText(text, input.name, options);
+  return [];
 }
 
 /** A file that is still being written may end inside a UTF-8 character. A complete event always ends in ASCII. */
@@ -98,34 +116,18 @@ async function* withoutCutCharacter(chunks: AsyncIterable<Buffer>): AsyncGenerat
   }
 }
 
-/** The files are parts of one recording, so `seq` and `id` must be unique across them. */
-function joinTraces(parts: readonly Read<Trace>[], name: string): Read<Trace> {
-  const diagnostics = parts.flatMap((part) => part.diagnostics);
-  if (parts.length === 1 || hasErrors(diagnostics)) return { value: parts[0]?.value ?? NO_EVENTS, diagnostics };
-  const traces = parts.map(({ value }) => value);
-  const findings = createFindings(name);
-  const events = linearise(
-    traces.flatMap((trace) => trace.events),
-    findings,
-  );
-  return {
-    value: {
-      events,
-      begun: traces.some(({ begun }) => begun),
-      ended: traces.some(({ ended }) => ended),
-      losses: traces.flatMap(({ losses = [] }) => losses),
-    },
-    // Files may interleave, so the warning that events were sorted does not apply.
-    diagnostics: [...diagnostics, ...findings.all().filter(({ severity }) => severity === 'error')],
-  };
-}
-
-/** The checker streams `bytes`. Other callers of `read` get the trace from memory. */
-function largeSource(input: ByteInput, load: TraceContent['load'], earlier: readonly Diagnostic[]): EventSource {
+/** The checker streams `bytes` or `files`. Other callers of `read` get the trace from memory. */
+function largeSource(
+  input: ByteInput,
+  all: readonly ByteInput[],
+  load: TraceContent['load'],
+  earlier: readonly Diagnostic[],
+): EventSource {
   let loaded = sourceOfTrace(NO_EVENTS, input.name, earlier);
+  const byteSourceOf = (one: ByteInput): ByteSource => ({ name: one.name, bytes: () => bytesOf(one) });
   return {
     name: input.name,
-    bytes: () => bytesOf(input),
+    ...(all.length === 1 ? byteSourceOf(input) : { files: all.map(byteSourceOf) }),
     async *read() {
       const { value, diagnostics } = await load();
       loaded = sourceOfTrace(value, input.name, diagnostics);

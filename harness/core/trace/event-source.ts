@@ -16,6 +16,8 @@ export interface EventSource {
   readonly summary: () => SourceSummary;
   /** The raw bytes, if they are in the native trace format, for readers that avoid building event objects. */
   readonly bytes?: () => AsyncIterable<Uint8Array>;
+  /** In place of `bytes`, if the trace is several large files. */
+  readonly files?: readonly Required<Pick<EventSource, 'name' | 'bytes'>>[];
   /** True if events that share a trace ID, or refer to each other, are always in the same batch. */
   readonly isBatchedByTrace?: boolean;
 }

@@ -14,6 +14,8 @@ export interface Finding {
 }
 
 export interface Findings {
+  /** The file or URL that they are about. */
+  readonly source: string;
   readonly add: (finding: Finding) => void;
   /** The findings in order. Beyond the first twenty, only their number is reported. */
   readonly all: () => readonly Diagnostic[];
@@ -25,6 +27,7 @@ export function createFindings(source: string): Findings {
   let dropped = 0;
   let droppedError = false;
   return {
+    source,
     add(finding) {
       const diagnostic = toDiagnostic(source, finding);
       if (kept.length < FINDINGS_MAX) {

@@ -1,8 +1,11 @@
 export type * from './types.ts';
 export { CAPTURE_SOURCE, describeOmission } from './omissions.ts';
 export { createTraceReader, LINE_CHARS_MAX, readTraceText } from './read-trace.ts';
+export { mergeTraces } from './merge-traces.ts';
+export { readTraceTexts, type TraceText } from './read-logs.ts';
 export type { TraceLimits, TraceReader, TraceReadOptions } from './read-trace.ts';
 export {
+  hasSeveralLogs,
   HEAD_CHARS,
   holdsPlainEvents,
   inferKinds,
@@ -11,6 +14,7 @@ export {
   isInFlight,
   namesEventFields,
   resemblesEvent,
+  withLogDomains,
   type DrawnAs,
 } from './plain/index.ts';
 export { TOLERANCES } from './tolerances.ts';

@@ -2,15 +2,18 @@ import type { Read } from '../base/diagnostics/index.ts';
 import { createFindings, type Findings } from './findings.ts';
 import { linearise } from './linearise.ts';
 import {
+  arrangedEvent,
   createPlainSplitter,
   inferKinds,
   lossesIn,
+  noSuchEvent,
   ONLY_EXCHANGES,
   PlainStream,
   problemMarker,
   signsOfMorePages,
   splitByFormat,
   type Arrangement,
+  type SharedFile,
 } from './plain/index.ts';
 import { createRecordSplitter } from './records.ts';
 import { type RecordOptions, RecordTaker } from './take-records.ts';
@@ -63,11 +66,12 @@ export function createTraceReader(source: string, options: TraceReadOptions = {}
   return {
     push: reader.push,
     end() {
-      const linear = withKinds(linearise(arranged(events, reader.end()), findings), findings);
+      const { events: final, ...merged } = arranged(events, reader.end());
+      const linear = withKinds(linearise(final, findings), findings);
       taker.tellEmpty();
       const { isBegun: begun, isEnded: ended, losses } = taker;
       return {
-        value: { events: linear, begun, ended, ...(losses.length > 0 ? { losses } : {}) },
+        value: { events: linear, begun, ended, ...merged, ...(losses.length > 0 ? { losses } : {}) },
         diagnostics: findings.all(),
       };
     },
@@ -79,9 +83,10 @@ export function createRecordReader(
   taker: RecordTaker,
   findings: Findings,
   options: TraceReadOptions,
+  shared?: SharedFile,
 ): { readonly push: (chunk: string) => void; readonly end: () => Arrangement | undefined } {
   const { lineCharsMax = LINE_CHARS_MAX } = options;
-  const plain = new PlainStream({ taker, findings, options });
+  const plain = new PlainStream({ taker, findings, options, shared });
   const takeEnvelope = (envelope: JsonObject, count: number): void => {
     for (const title of [...lossesIn(envelope), ...signsOfMorePages(envelope, count)]) plain.take(problemMarker(title));
   };
@@ -98,14 +103,21 @@ export function createRecordReader(
   };
 }
 
-function arranged(events: readonly SourcedEvent[], arrangement: Arrangement | undefined): readonly SourcedEvent[] {
-  if (arrangement === undefined) return events;
-  const finished = events.map((sourced, number) => ({ ...sourced, event: arrangement.finish(sourced.event, number) }));
-  return arrangement.order.flatMap((number) => finished[number] ?? []);
+/** The events in their final form and order. */
+export function arranged(
+  events: readonly SourcedEvent[],
+  arrangement: Arrangement | undefined,
+): Pick<Trace, 'events' | 'merge'> {
+  if (arrangement === undefined) return { events };
+  const eventAt = (number: number): SourcedEvent => events[number] ?? noSuchEvent();
+  // An event that is invalid, or beyond the limit, was not kept.
+  const kept = [...arrangement.order].filter((number) => number < events.length);
+  const merge = arrangement.factsOf?.(eventAt);
+  return { events: kept.map((number) => arrangedEvent(arrangement, number, eventAt)), ...(merge && { merge }) };
 }
 
 /** The kinds that can be inferred without a diagram, as `record` needs them. */
-function withKinds(events: readonly SourcedEvent[], findings: Findings): readonly SourcedEvent[] {
+export function withKinds(events: readonly SourcedEvent[], findings: Findings): readonly SourcedEvent[] {
   if (!events.some(({ event }) => event.isKindInferred)) return events;
   const inferred = inferKinds(events);
   if (inferred.every(({ event }) => event.status !== undefined && event.kind !== 'reply')) findings.add(ONLY_EXCHANGES);

@@ -1,3 +1,4 @@
+import { withLogDomains } from './plain/merge/domains.ts';
 import type { Attribute, SourcedEvent, Trace, TraceEvent } from './types.ts';
 
 /** A message to record. The recorder adds its `seq` and `id`. */
@@ -92,7 +93,7 @@ export function createRecorder(source = 'recorder'): Recorder {
 
 /** Serializes a trace and its markers as NDJSON, which `readTraceText` can read. */
 export function toNdjson(trace: Trace): string {
-  const lines = trace.events.map(({ event }) => JSON.stringify(event));
+  const lines = withLogDomains(trace).events.map(({ event }) => JSON.stringify(event));
   if (trace.begun) lines.unshift('{"kind":"begin"}');
   if (trace.ended) lines.push('{"kind":"end"}');
   return lines.map((line) => `${line}\n`).join('');

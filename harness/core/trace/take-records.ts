@@ -46,13 +46,13 @@ export class RecordTaker {
   /** The event limit was exceeded, so the rest is not read. */
   isFull = false;
   events = 0;
+  /** Whether the first event had a `seq`. All others must do the same. */
+  hasSeq = true;
   /** Set by a `problem` marker; see `Trace.losses`. */
   losses: readonly string[] = [];
   readonly mistyped = new MistypedFields();
   #toldAfterEnd = false;
   #latestLine = 0;
-  /** Whether the first event had a `seq`. All others must do the same. */
-  #hasSeq = true;
   #checksTimeUnit: boolean;
   /** Attributes that were already reported for inexact numbers. */
   readonly #inexact = new Set<string>();
@@ -107,7 +107,7 @@ export class RecordTaker {
 
   /** Whether an event with these times (NaN if absent) must go through `take`, even if a scanner could read it. */
   mustParse(time: number, receivedTime: number): boolean {
-    if (!this.#hasSeq || (this.#limits.timeUnit ?? 'ms') !== 'ms') return true;
+    if (!this.hasSeq || (this.#limits.timeUnit ?? 'ms') !== 'ms') return true;
     return this.#checksTimeUnit && (suspectedUnit(time) ?? suspectedUnit(receivedTime)) !== null;
   }
 
@@ -134,8 +134,8 @@ export class RecordTaker {
   }
 
   #takeEvent(event: TraceEvent, record: TraceRecord, hasSeq: boolean): void {
-    if (this.events === 0) this.#hasSeq = hasSeq;
-    if (hasSeq !== this.#hasSeq) {
+    if (this.events === 0) this.hasSeq = hasSeq;
+    if (hasSeq !== this.hasSeq) {
       this.#findings.add({
         code: 'TRC105',
         message: `the field "seq" is missing ${hasSeq ? 'in the first event, but this event has it' : 'here, but the first event has it'}`,

@@ -76,6 +76,28 @@ export interface Trace {
   readonly losses?: readonly string[];
   /** Present if the trace has recorded function calls. */
   readonly calls?: CallsFacts;
+  /** Present if the trace was merged from several logs. */
+  readonly merge?: MergeFacts;
+}
+
+/** What the order of a merged trace rests on. Its positions are one of the possible orders between the logs. */
+export interface MergeFacts {
+  /** The name of each participant's log. Empty if the events have their own domains. */
+  readonly logs: ReadonlyMap<string, string>;
+  /** The participants that sent messages, but have no log. */
+  readonly unlogged: readonly string[];
+  /** The files that only their times put in order. */
+  readonly orderedByTime: readonly string[];
+  /** The times that events of several such files share. */
+  readonly tiedTimes: ReadonlySet<number>;
+  readonly doubts: readonly MergeDoubt[];
+}
+
+/** Why a merged trace may not be what happened. It concerns only diagrams that draw its `event` and `field`, if it has them. */
+export interface MergeDoubt {
+  readonly reason: string;
+  readonly event?: SourcedEvent;
+  readonly field?: string;
 }
 
 /** What was known about a project's source when its calls were recorded. Paths are relative to the project. */

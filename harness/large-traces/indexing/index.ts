@@ -15,3 +15,4 @@ export {
 } from './read-index.ts';
 export { HAS, NO_EVENT, SHAPE, TraceIndex, type Projection } from './trace-index.ts';
 export { withKinds } from './index-kinds.ts';
+export { indexWithLogDomains } from './log-domains.ts';

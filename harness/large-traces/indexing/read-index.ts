@@ -4,11 +4,19 @@ import type { EventSource, SourceSummary } from '../../core/trace/event-source.t
 import { createFindings, type Findings } from '../../core/trace/findings.ts';
 import { linearise } from '../../core/trace/linearise.ts';
 import { parseRecord } from '../../core/trace/parse-record.ts';
-import { HEAD_CHARS, holdsPlainEvents, ONLY_EXCHANGES, type Arrangement } from '../../core/trace/plain/index.ts';
+import {
+  arrangedEvent,
+  HEAD_CHARS,
+  holdsPlainEvents,
+  noSuchEvent,
+  ONLY_EXCHANGES,
+  type Arrangement,
+} from '../../core/trace/plain/index.ts';
+import { headCharsOf, TraceFiles, type TraceText } from '../../core/trace/read-logs.ts';
 import { createRecordReader, LINE_CHARS_MAX, type TraceReadOptions } from '../../core/trace/read-trace.ts';
 import { newlinesIn } from '../../core/trace/records.ts';
 import { RecordTaker } from '../../core/trace/take-records.ts';
-import type { SourcedEvent, TraceEvent } from '../../core/trace/types.ts';
+import type { SourcedEvent, Trace, TraceEvent } from '../../core/trace/types.ts';
 import { EVENT_KINDS } from './event-fields.ts';
 import { isInOrder } from './event-order.ts';
 import { lacksKinds, shapeFlagsOf, withKinds } from './index-kinds.ts';
@@ -41,8 +49,10 @@ type Take = (sourced: SourcedEvent) => void;
 
 /** Indexes a trace of any format, from its bytes if it has them. */
 export async function indexSource(source: EventSource, options: IndexOptions): Promise<IndexedTrace> {
-  if (source.bytes === undefined) return indexBatches(source, source.read(), options);
-  const indexed = await indexBytes({ name: source.name, bytes: source.bytes }, options);
+  const { name, bytes, files = bytes && [{ name, bytes }] } = source;
+  const [first, second] = files ?? [];
+  if (files === undefined || first === undefined) return indexBatches(source, source.read(), options);
+  const indexed = await (second === undefined ? indexBytes(first, options) : indexFiles(files, options));
   const diagnostics = [...source.summary().diagnostics, ...indexed.summary.diagnostics];
   return { ...indexed, summary: { ...source.summary(), ...indexed.summary, diagnostics } };
 }
@@ -53,12 +63,12 @@ export async function indexBytes(source: ByteSource, options: IndexOptions): Pro
   return scanned ?? indexRecords(source, options);
 }
 
-async function headOf({ bytes }: ByteSource): Promise<string> {
+async function headOf({ bytes }: ByteSource, charsMin = HEAD_CHARS): Promise<string> {
   const decoder = new TextDecoder();
   let text = '';
   for await (const chunk of bytes()) {
-    text += decoder.decode(chunk.subarray(0, 4 * HEAD_CHARS), { stream: true });
-    if (text.length >= HEAD_CHARS) break;
+    text += decoder.decode(chunk.subarray(0, 4 * charsMin), { stream: true });
+    if (text.length >= charsMin) break;
   }
   return text;
 }
@@ -83,33 +93,80 @@ async function scanLines(source: ByteSource, options: IndexOptions): Promise<Ind
 
 async function indexRecords(source: ByteSource, options: IndexOptions): Promise<IndexedTrace> {
   const pass = beginIndex(source, options);
-  const arrangement = await readRecords(source, pass, options, () => pass.taker.isFull);
-  const writer =
-    arrangement === undefined || hasErrors(pass.findings.all())
-      ? pass.writer
-      : arranged(pass.writer.index, arrangement);
+  const read = (own: Pass, isDone: () => boolean): Promise<Arrangement | undefined> =>
+    readRecords(source, { ...own, ...createRecordReader(own.taker, own.findings, options) }, options, isDone);
+  const arrangement = await read(pass, () => pass.taker.isFull);
+  const { writer, ...merged } = arranged(pass.writer, hasErrors(pass.findings.all()) ? undefined : arrangement);
   const reread: IndexedTrace['reread'] = async (lines, take) => {
-    const lastLine = [...lines].reduce((last, line) => Math.max(last, line), 0);
-    let [number, reached] = [0, 0];
-    const again = beginPass(source, options, ({ event, ...place }) => {
+    const picker = pickLines(lines, take, arrangement, 0);
+    await read(beginPass(source, options, picker.take), picker.isDone);
+  };
+  const { index, summary } = endIndex({ ...pass, writer }, options);
+  return { index, summary: { ...summary, ...merged }, hasOneEventPerLine: false, reread };
+}
+
+/** Indexes several files. The events, their order and the diagnostics are those of `readTraceTexts`. */
+async function indexFiles(sources: readonly ByteSource[], options: IndexOptions): Promise<IndexedTrace> {
+  const heads: TraceText[] = [];
+  for (const one of sources) heads.push({ source: one.name, text: await headOf(one, headCharsOf(sources.length) + 1) });
+  const files = new TraceFiles(heads.splice(0), options);
+  const pass = beginIndex({ name: sources.map(({ name }) => name).join(', ') }, options);
+  const firsts: number[] = [];
+  for (const [number, source] of sources.entries()) {
+    const before = pass.writer.index.size;
+    const reader = files.open(number, pass.writer.addEvent.bind(pass.writer));
+    const onProgress = (events: number): void => {
+      options.onProgress(before + events);
+    };
+    firsts.push(before);
+    await readRecords(source, reader, { ...options, onProgress }, () => reader.taker.isFull);
+  }
+  const { arrangement, diagnostics, ...facts } = files.end();
+  const { writer, ...merged } = arranged(pass.writer, arrangement);
+  const reread: IndexedTrace['reread'] = async (lines, take) => {
+    for (const [number, source] of sources.entries()) {
+      const picker = pickLines(lines, take, arrangement, firsts[number] ?? noSuchEvent());
+      await readRecords(source, files.reopen(number, picker.take), options, picker.isDone);
+    }
+  };
+  checkOrder(writer.index, pass.findings, options);
+  const errors = pass.findings.all().filter(({ severity }) => severity === 'error');
+  const summary = { ...facts, ...merged, diagnostics: [...diagnostics, ...errors] };
+  return { index: writer.index, summary, hasOneEventPerLine: false, reread };
+}
+
+/** Passes on the events of these lines in their final form. `first` is the number of the file's first event. */
+function pickLines(
+  lines: ReadonlySet<number>,
+  take: Take,
+  arrangement: Arrangement | undefined,
+  first: number,
+): { readonly take: Take; readonly isDone: () => boolean } {
+  const lastLine = [...lines].reduce((last, line) => Math.max(last, line), 0);
+  let [number, reached] = [first, 0];
+  return {
+    take({ event, ...place }) {
       if (lines.has(place.line)) take({ ...place, event: arrangement?.finish(event, number) ?? event });
       number++;
       reached = place.line;
-    });
-    await readRecords(source, again, options, () => reached > lastLine);
+    },
+    isDone: () => reached > lastLine,
   };
-  return { ...endIndex({ ...pass, writer }, options), hasOneEventPerLine: false, reread };
 }
 
-function arranged(index: TraceIndex, { order, finish }: Arrangement): IndexWriter {
+function arranged(
+  read: IndexWriter,
+  arrangement: Arrangement | undefined,
+): Pick<Trace, 'merge'> & { writer: IndexWriter } {
+  if (arrangement === undefined) return { writer: read };
+  const { index } = read;
+  const eventAt = index.eventAt.bind(index);
   const writer = new IndexWriter(new TraceIndex(index.name, index.projection));
-  for (const number of order) {
-    const { event, source, line } = index.eventAt(number);
-    writer.addEvent({ event: finish(event, number), source, line });
-  }
+  for (const number of arrangement.order) writer.addEvent(arrangedEvent(arrangement, number, eventAt));
   // Only the samples of the first pass have all their attributes.
   writer.index.samples.splice(0, Infinity, ...index.samples);
-  return writer;
+  const merge = arrangement.factsOf?.(eventAt);
+  return { writer, ...(merge && { merge }) };
 }
 
 /** Indexes a source of event objects. `batches` is a pass over it that has already begun. */
@@ -185,10 +242,9 @@ function beginIndex(source: Pick<ByteSource, 'name'>, options: IndexOptions): In
 
 function endIndex(
   { writer: { index }, findings, taker }: IndexPass,
-  { sortMax }: IndexOptions,
+  options: IndexOptions,
 ): Pick<IndexedTrace, 'index' | 'summary'> {
-  if (!isInOrder(index)) sort(index, findings, sortMax);
-  if (hasOnlyExchanges(index)) findings.add(ONLY_EXCHANGES);
+  checkOrder(index, findings, options);
   taker.tellEmpty();
   return {
     index,
@@ -199,6 +255,11 @@ function endIndex(
       ...(taker.losses.length > 0 && { losses: taker.losses }),
     },
   };
+}
+
+function checkOrder(index: TraceIndex, findings: Findings, { sortMax }: IndexOptions): void {
+  if (!isInOrder(index)) sort(index, findings, sortMax);
+  if (hasOnlyExchanges(index)) findings.add(ONLY_EXCHANGES);
 }
 
 /** Whether every plain event has a status, and none is a reply. */
@@ -224,13 +285,12 @@ function sort(index: TraceIndex, findings: Findings, sortMax: number): void {
 }
 
 /** The general reader, for plain events, JSON arrays and pretty-printed objects. It stops early if it `isDone`. */
-async function readRecords(
+async function readRecords<Result>(
   source: ByteSource,
-  { taker, findings }: Pass,
+  { taker, findings, ...splitter }: Pass & { readonly push: (text: string) => void; readonly end: () => Result },
   options: IndexOptions,
   isDone: () => boolean,
-): Promise<Arrangement | undefined> {
-  const splitter = createRecordReader(taker, findings, options);
+): Promise<Result | undefined> {
   const decode = createStrictDecoder();
   let line = 1;
   const push = (chunk: Uint8Array, stream: boolean): boolean => {

@@ -32,7 +32,8 @@ export function logOf(messages: readonly Message[]): Log {
 
 const EPOCH_MS = 1_700_000_000_000;
 
-const nodeOf = ({ message, end }: Entry): string => (end === 'send' ? message.from : message.to);
+/** The node that records an entry. */
+export const nodeOf = ({ message, end }: Entry): string => (end === 'send' ? message.from : message.to);
 const nodesOf = (log: Log): string[] => [...new Set(log.map(nodeOf))];
 const entriesAt = (log: Log, node: string): Log => log.filter((entry) => nodeOf(entry) === node);
 const byNode = (log: Log): Log[] => nodesOf(log).map((node) => entriesAt(log, node));
@@ -66,7 +67,7 @@ export const FORMATS: readonly Format[] = [
 ];
 
 /** The format pairs the ends of equal messages in order. If that would be wrong, the messages get numbers. */
-function bothEnds(log: Log): object[] {
+export function bothEnds(log: Log): object[] {
   const messages = sendsOf(log).map(({ message }) => message);
   const needsNumbers = messages.some((one, at) => messages.slice(at + 1).some((later) => isConfusable(one, later)));
   return log.map((entry) => ({

@@ -14,9 +14,7 @@ import { BUGS, COMMON_BUGS, NEVER, type Bug } from './thread.ts';
 const CORRECT_PER_TRIAL = 2;
 
 /** The search for the smallest fix is slow, and does not affect outcomes. */
-const CHECK_OPTIONS = { complete: true, alignment: { ...ALIGNMENT_BOUNDS, instancesMax: 0 } };
-/** With the default limit, some logs of under 100 messages take minutes. With this one they are inconclusive. */
-const LOG_OPTIONS = { bounds: { stepsMax: 50_000 } };
+export const CHECK_OPTIONS = { complete: true, alignment: { ...ALIGNMENT_BOUNDS, instancesMax: 0 } };
 
 export interface Trial extends Setup {
   readonly format: Format;
@@ -54,12 +52,20 @@ export const trials = (programs: fc.Arbitrary<Program>, formats: readonly Format
 
 /** The results of a trial's correct executions, and then those of its faulty ones. */
 export function* resultsOf(trial: Trial): Generator<Result> {
-  const diagrams = valueOf(readDocument(toMermaid(trial.program.items), 'flow.mmd'));
-  const contract = valueOf(compileContract(cyclic(diagrams, 0), []));
-  for (let at = 0; at < CORRECT_PER_TRIAL; at++)
-    yield resultOf(trial, contract, correctExecution({ ...trial, seed: trial.seed + at }));
-  if (!trial.layout.showsBugs) return;
-  for (const execution of faultyExecutions(trial, trial.bugs)) yield resultOf(trial, contract, execution);
+  const contract = contractOf(trial);
+  for (const execution of executionsOf(trial)) yield resultOf(trial, contract, execution);
+}
+
+/** The contract of a trial's diagram. */
+export function contractOf({ program }: Trial): Contract {
+  const diagrams = valueOf(readDocument(toMermaid(program.items), 'flow.mmd'));
+  return valueOf(compileContract(cyclic(diagrams, 0), []));
+}
+
+/** A trial's correct executions, and then its faulty ones. */
+export function* executionsOf(trial: Trial): Generator<Execution> {
+  for (let at = 0; at < CORRECT_PER_TRIAL; at++) yield correctExecution({ ...trial, seed: trial.seed + at });
+  if (trial.layout.showsBugs) yield* faultyExecutions(trial, trial.bugs);
 }
 
 /** What is wrong with a result, if anything. */
@@ -85,7 +91,7 @@ function resultOf(trial: Trial, contract: Contract, execution: Execution): Resul
   );
   const verdict =
     format.flag === '--logs'
-      ? checkLogs(contract, traces, LOG_OPTIONS)
+      ? checkLogs(contract, traces)
       : check(contract, cyclic([...traces.values()], 0), CHECK_OPTIONS);
   const reasons = verdict.instances.flatMap(({ reason, violations }) => reason ?? violations.map(({ text }) => text));
   return {
@@ -126,7 +132,8 @@ function outcomeOf({ outcome, unchecked = 0 }: SpecVerdict): Result['outcome'] {
   return outcome === 'violates' ? outcome : 'inconclusive';
 }
 
-function valueOf<Value>({ value, diagnostics }: Read<Value>): Value {
+/** The value of an input that must be valid. */
+export function valueOf<Value>({ value, diagnostics }: Read<Value>): Value {
   const error = diagnostics.find(({ severity }) => severity === 'error');
   if (error !== undefined) throw new Error(`A generated input was refused: ${error.code} ${error.message}`);
   return value;

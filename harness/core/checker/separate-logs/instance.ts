@@ -17,7 +17,7 @@ import { wrongStatuses, ruleViolations } from './event-violations.ts';
 import type { MatchedLog } from './events.ts';
 import { excerptOf } from './excerpt.ts';
 import { withLostCopies } from './lost-messages.ts';
-import { countArrows, disambiguate, ATTRIBUTION_LIMITS } from './match-paths.ts';
+import { countArrows, disambiguate } from './match-paths.ts';
 import { LogModel, type CheckLogsOptions } from './model.ts';
 import { preconditionViolations } from './preconditions.ts';
 import type { SearchResult } from './search.ts';
@@ -122,7 +122,7 @@ function searchRuns({ model, originals }: Variant, entries: EntriesByLog, key: S
     repeated?.outcome === 'conforms' || (repeated?.outcome === 'inconclusive' && contract.runs !== 'once');
   const result = isRepeated ? repeated : singleRun;
   const conforms = (narrowed: EntriesByLog): boolean =>
-    model.search(narrowed, { isRepeated, bounds: ATTRIBUTION_LIMITS }).outcome === 'conforms';
+    model.search(narrowed, { isRepeated, isAttribution: true }).outcome === 'conforms';
   const counted = result.outcome === 'conforms' ? disambiguate(contract, entries, conforms) : entries;
   return { result, singleRun, taken: countArrows(contract, counted, originals) };
 }

@@ -2,12 +2,10 @@ import type { Contract } from '../../contract/index.ts';
 import { messageOf, receiptOf, sendOf } from '../algebra/ordering.ts';
 import { countByArrow } from '../monitor/run-report.ts';
 import type { EntriesByLog, EventEntry } from './entries.ts';
-import type { LogBounds } from './search.ts';
 
 /** Limits on the extra searches that attribute one instance's events to arrows. */
 const SEARCHES_MAX = 64;
 const ENTRIES_MAX = 1_000;
-export const ATTRIBUTION_LIMITS: LogBounds = { statesMax: 5_000, stepsMax: 100_000 };
 
 /**
  * Narrows each ambiguous entry of conforming logs to the first arrow with which they still conform. Entries that cannot

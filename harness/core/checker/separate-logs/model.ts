@@ -1,3 +1,4 @@
+import { getOrCompute } from '../../base/collections/index.ts';
 import type { Contract } from '../../contract/index.ts';
 import { buildTerm } from '../algebra/build-term.ts';
 import { Deriver } from '../algebra/derivative.ts';
@@ -11,6 +12,7 @@ import type { MatchedLog } from './events.ts';
 import type { Interaction, Log } from './logs.ts';
 import type { LogProgress } from './progress.ts';
 import { MultiTraceChecker, type SearchResult, type LogBounds } from './search.ts';
+import { StepBudget } from './step-budget.ts';
 
 /** Options for `checkLogs`. */
 export interface CheckLogsOptions {
@@ -31,8 +33,17 @@ interface SearchOptions {
   readonly isTruncated?: boolean;
   /** Accept several consecutive runs. */
   readonly isRepeated?: boolean;
-  readonly bounds?: LogBounds;
+  /** The search only attributes events to arrows. It has its own limits, because it cannot change the outcome. */
+  readonly isAttribution?: boolean;
 }
+
+const ATTRIBUTION_LIMITS: LogBounds = { statesMax: 5_000 };
+
+/** The budgets of each check, which all models of its logs share. */
+const budgets = new WeakMap<
+  readonly MatchedLog[],
+  { readonly outcome: StepBudget; readonly attribution: StepBudget }
+>();
 
 /** A contract compiled for a set of logs. Its instances share the cached derivatives. */
 export class LogModel {
@@ -70,18 +81,27 @@ export class LogModel {
 
   /** Searches for an interleaving of the entries that conforms. */
   search(entries: EntriesByLog, options: SearchOptions = {}): SearchResult {
-    const { isTruncated = this.isTruncated, isRepeated = false, bounds = this.#bounds } = options;
+    const { isTruncated = this.isTruncated, isRepeated = false, isAttribution } = options;
     const { terms, deriver, initial } = this.interaction;
     const checker = isRepeated
       ? (this.#repeatedRuns ??= new MultiTraceChecker({ terms, deriver, initial: terms.loop('strict', initial) }))
       : this.#singleRun;
     const logs = entries.map((logEntries, log) => this.#logOf(logEntries, log));
-    return checker.check(logs, { mode: isTruncated ? 'cut' : 'whole', bounds });
+    const { outcome, attribution } = this.#budgets();
+    const limits =
+      isAttribution === true
+        ? { bounds: ATTRIBUTION_LIMITS, budget: attribution }
+        : { bounds: this.#bounds, budget: outcome };
+    return checker.check(logs, { mode: isTruncated ? 'cut' : 'whole', ...limits });
   }
 
   /** Checks one log on its own. Returns null if a limit was exceeded. */
   progress(entries: readonly EventEntry[], log: number): LogProgress | null {
-    return this.#singleRun.progress(this.#logOf(entries, log), this.#bounds);
+    return this.#singleRun.progress(this.#logOf(entries, log), this.#bounds, this.#budgets().outcome);
+  }
+
+  #budgets(): { readonly outcome: StepBudget; readonly attribution: StepBudget } {
+    return getOrCompute(budgets, this.logs, () => ({ outcome: new StepBudget(), attribution: new StepBudget() }));
   }
 
   entriesOf(events: readonly MatchedEvent[], isOptional: (matched: MatchedEvent) => boolean): EventEntry[][] {

@@ -5,17 +5,22 @@ import { LimitExceeded, FAIL, type Term, type TermTable } from '../algebra/terms
 import type { Interaction, LogMode, Log, LogEntry } from './logs.ts';
 import { continuationsOf, type LogProgress } from './progress.ts';
 import { ProjectionFilter } from './projections.ts';
+import { StepBudget } from './step-budget.ts';
 import { LogStepper } from './stepper.ts';
 
 export interface LogBounds {
   /** Maximum number of search states, in addition to one per log entry. */
   readonly statesMax?: number;
-  /** Maximum number of uncached term operations. */
+  /** Maximum number of uncached term operations in each search. By default, all searches share one limit. */
   readonly stepsMax?: number;
 }
 
 const STATES_MAX = 100_000;
-const STEPS_MAX = 2_000_000;
+
+interface Limits {
+  readonly bounds?: LogBounds;
+  readonly budget?: StepBudget;
+}
 
 export type SearchResult =
   | { readonly outcome: 'conforms' }
@@ -38,23 +43,28 @@ export class MultiTraceChecker {
   }
 
   /** Searches for an interleaving that conforms. The result is exact, or `inconclusive` if a limit was exceeded. */
-  check(logs: readonly Log[], { mode, bounds = {} }: { mode: LogMode; bounds?: LogBounds }): SearchResult {
-    return this.#withinLimits(bounds, (statesMax) => new Search(this.#stepper, logs, { mode, statesMax }).check());
+  check(logs: readonly Log[], { mode, ...limits }: Limits & { mode: LogMode }): SearchResult {
+    return this.#withinLimits(logs, limits, (statesMax) =>
+      new Search(this.#stepper, logs, { mode, statesMax }).check(),
+    );
   }
 
   /** Checks one log on its own. Returns null if a limit was exceeded. */
-  progress(log: Log, bounds: LogBounds = {}): LogProgress | null {
-    const found = this.#withinLimits(bounds, (statesMax) =>
+  progress(log: Log, bounds: LogBounds = {}, budget = new StepBudget()): LogProgress | null {
+    const found = this.#withinLimits([log], { bounds, budget }, (statesMax) =>
       new Search(this.#stepper, [log], { mode: 'whole', statesMax }).progress(),
     );
     return 'bound' in found ? null : found;
   }
 
   #withinLimits<T>(
-    { statesMax = STATES_MAX, stepsMax = STEPS_MAX }: LogBounds,
+    logs: readonly Log[],
+    { bounds = {}, budget = new StepBudget() }: Limits,
     find: (statesMax: number) => T,
   ): T | Extract<SearchResult, { outcome: 'inconclusive' }> {
     const { deriver } = this.#stepper.interaction;
+    const entryCount = logs.reduce((sum, { entries }) => sum + entries.length, 0);
+    const { statesMax = STATES_MAX, stepsMax = budget.allowance(entryCount) } = bounds;
     deriver.allowSteps(stepsMax);
     try {
       return find(statesMax);
@@ -63,6 +73,7 @@ export class MultiTraceChecker {
       const bound = deriver.stepsLeft < 0 ? `${stepsMax} ${error.bound}` : error.bound;
       return { outcome: 'inconclusive', bound, option: error.finding.option };
     } finally {
+      budget.spend(stepsMax - deriver.stepsLeft);
       deriver.allowSteps(Infinity);
     }
   }

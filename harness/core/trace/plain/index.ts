@@ -19,10 +19,14 @@ export {
   type DrawnAs,
   type InferredKinds,
 } from './kinds.ts';
-export { RowReader, textFor } from './layout.ts';
+export { RowReader, textFor, type Row } from './layout.ts';
+export { domainsOf, hasSeveralLogs, withLogDomains } from './merge/domains.ts';
+export { mergeRows } from './merge/merge.ts';
+export { Rows } from './merge/rows.ts';
+export { sharedReadings, type LogReading } from './merge/shared-reading.ts';
 export { ONLY_EXCHANGES } from './messages.ts';
 export { isLastPage, lossesIn, problemMarker, signsOfMorePages, totalsIn, type Total } from './more-pages.ts';
 export { isInFlight } from './receipts.ts';
 export { createPlainSplitter } from './split.ts';
-export { PlainStream } from './stream.ts';
-export type { Arrangement } from './timeline.ts';
+export { PlainStream, type SharedFile } from './stream.ts';
+export { arrangedEvent, type Arrangement } from './timeline.ts';

@@ -9,16 +9,28 @@ import { hasMarkerKind, type JsonObject } from '../validate-record.ts';
 import { Converter } from './convert.ts';
 import { isNative, objectOf } from './detect.ts';
 import { RowReader, type Row } from './layout.ts';
-import { howRead, tooManyUnpaired } from './messages.ts';
-import { readingOf, textNamed, type Reading } from './reading.ts';
-import { UNPAIRED_MAX } from './receipts.ts';
-import { Timeline, type Arrangement } from './timeline.ts';
+import type { Rows } from './merge/rows.ts';
+import { namesNodes, type LogReading } from './merge/shared-reading.ts';
+import { howRead } from './messages.ts';
+import { orderFor, type Order } from './orders.ts';
+import { readingOf } from './reading.ts';
+import type { Arrangement } from './timeline.ts';
 
 /** The first events decide how all are read: this many, or those in this many characters. */
 const FIRST_EVENTS = 10_000;
 const FIRST_CHARS = 4_000_000;
 
+/** One of several files that are read as one trace. */
+export interface SharedFile {
+  readonly file: string;
+  /** Collects the events of all files. Undefined if they were collected before. */
+  readonly rows: Rows | undefined;
+  /** Gets the first rows of this file. Undefined leaves its events unconverted. */
+  readonly readingOf: (rows: readonly Row[], hasMore: boolean) => LogReading | undefined;
+}
+
 interface Destination {
+  readonly shared?: SharedFile | undefined;
   readonly taker: RecordTaker;
   readonly findings: Findings;
   readonly options: RecordOptions;
@@ -60,11 +72,17 @@ export class PlainStream {
       .map((written) => ({ written, row: reader.read(written) }))
       .filter(({ written, row }) => isEvent(written, row));
     const rows = events.flatMap(({ row }) => row ?? []);
-    if (!events.every(({ written }) => isNative(written)))
-      this.#conversion = new Conversion(readingOf(rows, hasMore), this.#destination);
+    const { readingOf: decide = ownReading } = this.#destination.shared ?? {};
+    const reading = events.every(({ written }) => isNative(written)) ? undefined : decide(rows, hasMore);
+    if (reading !== undefined) this.#conversion = new Conversion(reading, this.#destination);
     this.#first = undefined;
     for (const piece of pieces) this.take(piece);
   }
+}
+
+function ownReading(rows: readonly Row[], hasMore: boolean): LogReading {
+  const reading = readingOf(rows, hasMore);
+  return { ...reading, hasNodeDomains: namesNodes(rows, reading) };
 }
 
 /** Markers and invalid records go to the native reader as they are. An event with too many levels has no row. */
@@ -73,19 +91,18 @@ const isEvent = (written: JsonObject, row: Row | undefined): boolean =>
 
 class Conversion {
   readonly #destination: Destination;
-  readonly #reading: Reading;
   readonly #rows: RowReader;
   readonly #converter: Converter;
-  readonly #timeline: Timeline;
+  readonly #order: Order;
+  #count = 0;
   /** Only the first event without a reading is reported. The others usually have the same fields. */
   #hasFailed = false;
 
-  constructor(reading: Reading, destination: Destination) {
+  constructor(reading: LogReading, destination: Destination) {
     this.#destination = destination;
-    this.#reading = reading;
     this.#rows = new RowReader(reading.constants);
     this.#converter = new Converter(reading, destination.options.timeUnit);
-    this.#timeline = new Timeline(reading.hasPositions);
+    this.#order = orderFor(reading, destination.findings.source, destination.shared);
   }
 
   /** Returns false for a record that is no event. */
@@ -105,22 +122,22 @@ class Conversion {
   end(): Arrangement | undefined {
     const { findings, taker, options } = this.#destination;
     if (this.#hasFailed) return undefined;
-    findings.add(howRead(this.#converter.used, this.#timeline.receipts));
-    return this.#timeline.arrange(findings, options.partial === true && !taker.isEnded);
+    return this.#order.arrange(findings, options.partial === true && !taker.isEnded, (counts) => {
+      findings.add(howRead(this.#converter.used, counts));
+    });
   }
 
   #convert(record: TraceRecord, row: Row, written: JsonObject): void {
     const { taker, options } = this.#destination;
-    const seq = this.#timeline.size + 1;
+    const seq = this.#count + 1;
     const event = this.#converter.convert(row, written, seq);
     const parsed: ParsedRecord = this.#converter.isFinal(event, row)
       ? { kind: 'event', event, hasSeq: true }
       : parseValue(record, event, seq, options.timeUnit);
-    const { repeatedFields } = this.#reading;
-    const details = repeatedFields.length === 0 ? '' : repeatedFields.map((name) => textNamed(name, row)).join('\n');
-    if (parsed.kind !== 'event' || this.#timeline.add(parsed.event, record.line, row.layout.end, details))
-      taker.takeParsed(record, parsed);
-    if (this.#timeline.receipts.unpairedCount > UNPAIRED_MAX) this.#fail([tooManyUnpaired(UNPAIRED_MAX)], record);
+    if (parsed.kind === 'event') this.#count++;
+    if (parsed.kind !== 'event' || this.#order.add(parsed.event, record.line, row)) taker.takeParsed(record, parsed);
+    const problem = this.#order.problem?.();
+    if (problem !== undefined) this.#fail([problem], record);
   }
 
   #fail(problems: readonly Finding[], { line, column }: TraceRecord): void {

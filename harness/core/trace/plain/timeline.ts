@@ -1,6 +1,6 @@
 /** Keeps what only the end of a trace can settle: the order of its times, and whether each message arrived. */
 import type { Findings } from '../findings.ts';
-import type { TraceEvent } from '../types.ts';
+import type { MergeFacts, SourcedEvent, TraceEvent } from '../types.ts';
 import type { End } from './fields.ts';
 import type { Draft } from './kinds.ts';
 import { sortedByTime } from './messages.ts';
@@ -8,9 +8,30 @@ import { IN_FLIGHT, Receipts } from './receipts.ts';
 
 /** The last changes to the events that were read. They are numbered from 0, in the order of the list. */
 export interface Arrangement {
-  readonly order: readonly number[];
+  readonly order: Iterable<number>;
   /** Gives the event its final position, and that of its receipt. It changes the given object, as copies are slow. */
   readonly finish: (event: TraceEvent, number: number) => TraceEvent;
+  /** The event that is this one's receipt, if it was read as an event and has further fields. */
+  readonly receiptToRead?: (number: number) => number | undefined;
+  /** Present if several logs were merged. */
+  readonly factsOf?: (eventAt: (number: number) => SourcedEvent) => MergeFacts;
+}
+
+/** The final form of an event, with the fields of both its ends. */
+export function arrangedEvent(
+  { finish, receiptToRead }: Arrangement,
+  number: number,
+  eventAt: (number: number) => SourcedEvent,
+): SourcedEvent {
+  const sourced = eventAt(number);
+  const event: Draft = finish(sourced.event, number);
+  const receipt = receiptToRead?.(number);
+  if (receipt !== undefined) {
+    const { attributes, status } = eventAt(receipt).event;
+    event.attributes = { ...attributes, ...event.attributes };
+    if (status !== undefined) event.status ??= status;
+  }
+  return event === sourced.event ? sourced : { ...sourced, event };
 }
 
 /** The numbers that are kept for each row, outside the JavaScript heap. */

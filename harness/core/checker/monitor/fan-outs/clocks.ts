@@ -18,7 +18,14 @@ export function findRivals(contract: Contract, steps: readonly Step[]): void {
   }
 }
 
-const ordersOnlyLifelines = ({ order, bridged, ordered = [], lifetimes = [], fragments = [] }: Contract): boolean =>
+/** Whether each of the contract's orders is between two ends of one lifeline. */
+export const ordersOnlyLifelines = ({
+  order,
+  bridged,
+  ordered = [],
+  lifetimes = [],
+  fragments = [],
+}: Contract): boolean =>
   order !== 'strict' &&
   bridged.length + ordered.length + lifetimes.length === 0 &&
   fragments.every(({ kind }) => kind !== 'critical');

@@ -1,0 +1,38 @@
+import { checkLogs as searchLogs, type CheckLogsOptions } from '../../core/checker/index.ts';
+import { lifelinesOfLog } from '../../core/checker/separate-logs/events.ts';
+import { foldName, type Contract } from '../../core/contract/index.ts';
+import { mergeTraces, type Trace } from '../../core/trace/index.ts';
+import type { SpecVerdict } from '../../core/verdict/index.ts';
+import { check } from './check.ts';
+import { needsOneClock } from './merged-logs.ts';
+
+/**
+ * Checks separate logs that have no common clock. Name each log after its participants: `A`, or `A,B`. Logs that record
+ * both ends of each message are merged and checked as one trace. Others conform (`possible`) if some interleaving is a
+ * complete run, or, with `cut`, if appending events to the logs can make it one. Events of participants without a log
+ * are unobserved, but the order that they imply is still checked.
+ */
+export function checkLogs(
+  contract: Contract,
+  logs: ReadonlyMap<string, Trace>,
+  options: CheckLogsOptions = {},
+): SpecVerdict {
+  const merged = options.cut === true || needsOneClock(contract) ? undefined : mergeOf(contract, logs);
+  const verdict = merged && check(contract, merged, { complete: true });
+  const isDecided = verdict?.outcome === 'conforms' || verdict?.outcome === 'violates';
+  return isDecided ? verdict : searchLogs(contract, logs, options);
+}
+
+/** Undefined unless each participant of the diagram has one log, which records only its own ends. */
+function mergeOf(contract: Contract, logs: ReadonlyMap<string, Trace>): Trace | undefined {
+  const logged = [...logs].flatMap(([name, { events }]) => (events.length > 0 && lifelinesOfLog(contract, name)) || []);
+  const isEachOnce = logged.length === contract.lifelines.length && new Set(logged).size === logged.length;
+  const trace = isEachOnce ? mergeTraces(logs) : undefined;
+  const owners = [...(trace?.merge?.logs ?? [])];
+  return owners.length > 0 && owners.every((owner) => isOwnLog(contract, ...owner)) ? trace : undefined;
+}
+
+function isOwnLog(contract: Contract, participant: string, log: string): boolean {
+  const own = (lifelinesOfLog(contract, log) ?? []).flatMap((lifeline) => contract.lifelines[lifeline]?.traced ?? []);
+  return [...log.split(','), ...own.map(({ name }) => name)].some((name) => foldName(name) === foldName(participant));
+}

@@ -1,0 +1,248 @@
+import { describe, expect, test } from '@jest/globals';
+import {
+  check,
+  checkLogs,
+  checkStream,
+  compileContract,
+  readBinding,
+  readDocument,
+  readTraceText,
+  readTraceTexts,
+  sourceOfTrace,
+  toNdjson,
+  type Contract,
+  type SpecVerdict,
+  type TraceText,
+} from '../../index.ts';
+
+type Logs = Readonly<Record<string, readonly string[]>>;
+
+/** `A>B go send @5 term=2` is one event. Its end, time and fields are optional. */
+function eventOf(line: string): object {
+  const [route = '', type, ...rest] = line.split(' ');
+  const [from, to] = route.split('>');
+  const fields = rest.map((word) => {
+    if (word.startsWith('@')) return ['ts', Number(word.slice(1))];
+    return word.includes('=') ? word.split('=') : ['kind', word];
+  });
+  return { from, to, type, ...(Object.fromEntries(fields) as object) };
+}
+
+const textsOf = (logs: Logs): TraceText[] =>
+  Object.entries(logs).map(([source, lines]) => ({
+    source,
+    text: lines.map((line) => `${JSON.stringify(eventOf(line))}\n`).join(''),
+  }));
+
+function contractOf(arrows: string, binding = ''): Contract {
+  const [diagram] = readDocument(`sequenceDiagram\n${arrows.replaceAll('; ', '\n')}\n`, 'flow.mmd').value;
+  if (diagram === undefined) throw new Error(`no diagram in ${arrows}`);
+  const bindings = binding === '' ? { value: [], diagnostics: [] } : readBinding(binding, 'b.yaml');
+  const { value, diagnostics } = compileContract(diagram, bindings.value);
+  expect([...bindings.diagnostics, ...diagnostics].filter(({ severity }) => severity === 'error')).toEqual([]);
+  return value;
+}
+
+/** The verdict in memory. Streaming the files must give the same outcome. */
+async function verdictOf(contract: Contract, logs: Logs): Promise<SpecVerdict> {
+  const texts = textsOf(logs);
+  const { value, diagnostics } = readTraceTexts(texts);
+  expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
+  const verdict = check(contract, value, { complete: true });
+  const files = texts.map(({ source, text }) => ({ name: source, bytes: () => bytesOf(text) }));
+  const source = { ...sourceOfTrace({ events: [], begun: false, ended: false }, 'logs'), files };
+  expect((await checkStream([contract], source, { complete: true })).verdicts[0]?.outcome).toBe(verdict.outcome);
+  return verdict;
+}
+
+async function* bytesOf(text: string): AsyncGenerator<Uint8Array> {
+  yield await Promise.resolve(Buffer.from(text));
+}
+
+const summaryOf = ({ outcome, reason, instances }: SpecVerdict): string =>
+  [outcome, reason, ...instances.map((one) => one.reason)].filter(Boolean).join(': ');
+
+const FLOW = 'A->>B: copy; B-->>A: kept; A->>A: adopt';
+const A = ['A>B copy send @10', 'B>A kept recv @14', 'A>A adopt @15'];
+const EARLY_A = ['A>B copy send @10', 'A>A adopt @11', 'B>A kept recv @14'];
+const B = ['A>B copy recv @2', 'B>A kept send @3'];
+const withDomains = (logs: Logs): Logs => ({
+  all: Object.entries(logs).flatMap(([node, lines]) => lines.map((line) => `${line} domain=${node}`)),
+});
+const withoutTimes = (lines: readonly string[]): string[] => lines.map((line) => line.replace(/ @\d+/, ''));
+
+describe('logs with both ends', () => {
+  test.each<[string, Logs, RegExp]>([
+    ['a step before its answer violates', { A: EARLY_A, B }, /^violates/],
+    ['skew does not matter', { A, B }, /^conforms$/],
+    ['domains keep a violation', withDomains({ A: EARLY_A, B }), /^violates/],
+    ['domains are logs', withDomains({ A, B }), /^conforms$/],
+    ['times are not needed', { A: withoutTimes(A), B: withoutTimes(B) }, /^conforms$/],
+    ['a file may begin with the newest event', { A: A.toReversed(), B }, /^conforms$/],
+    ['an empty file is a node that saw nothing', { A, B, C: [] }, /^conforms$/],
+    ['a rotated log is joined by time', { A2: A.slice(1), B, A1: A.slice(0, 1) }, /^conforms$/],
+    ['a rotated log keeps a violation', { A2: EARLY_A.slice(2), B, A1: EARLY_A.slice(0, 2) }, /^violates/],
+    ['a lost answer violates', { A: A.toSpliced(1, 1), B }, /^violates/],
+    [
+      'a drawn receipt needs its send',
+      { A, B: ['A>B copy recv'] },
+      /^inconclusive: "kept".*\(A:2\).*not in the sender's log/,
+    ],
+    ['an undrawn receipt does not', { A: ['B>A ping recv @1', ...A], B }, /^conforms$/],
+    [
+      'an undrawn receipt from before the log blocks nothing',
+      { A: ['B>A ping recv', ...A, 'B>A ping recv'], B: [...B, 'B>A ping send'] },
+      /^conforms$/,
+    ],
+    [
+      'a cycle is named',
+      { A: ['B>A x recv', 'A>B y send', ...A], B: ['A>B y recv', 'B>A x send', ...B] },
+      /^inconclusive: .*cycle/,
+    ],
+    [
+      'a drawn message between two logs needs a direction',
+      { A: A.toSpliced(1, 1), B: ['A>B copy recv', 'B>A kept'] },
+      /^inconclusive: "kept".*neither a send nor a receipt/,
+    ],
+    [
+      'the last of two equal heartbeats may be lost',
+      { A: ['A>B ping send', 'B>A pong recv', ...A, 'A>B ping send'], B: ['A>B ping recv', 'B>A pong send', ...B] },
+      /^conforms$/,
+    ],
+  ])('%s', async (_, logs, expected) => {
+    expect(summaryOf(await verdictOf(contractOf(FLOW), logs))).toMatch(expected);
+  });
+
+  test('a violation names its own file and line', async () => {
+    const { instances } = await verdictOf(contractOf(FLOW), { B, A: EARLY_A });
+    expect(instances[0]?.violations[0]?.event).toMatchObject({ source: 'A', line: 2 });
+  });
+
+  test('a client needs no log, and a note names it', async () => {
+    const logs = { A: ['C>A go recv', ...A, 'A>C done send'], B };
+    const verdict = await verdictOf(contractOf(`C->>A: go; ${FLOW}; A-->>C: done`), logs);
+    expect([verdict.outcome, verdict.remarks.join()]).toEqual(['conforms', expect.stringContaining('no log of C')]);
+  });
+
+  test('a message to an unknown node is lost, with a warning', () => {
+    const { value, diagnostics } = readTraceTexts(textsOf({ A: [...A, 'A>J log send'], B }));
+    expect(value.events.at(-1)?.event.kind).toBe('lost');
+    expect(diagnostics.filter(({ code }) => code === 'TRC131')).toMatchObject([{ file: 'A', line: 4 }]);
+  });
+
+  test('a field named domain is no node if a participant has several', () => {
+    const all = [
+      'A>B x send domain=a.com',
+      'A>B x recv domain=a.com',
+      'A>B x send domain=b.com',
+      'A>B x recv domain=b.com',
+    ];
+    expect(readTraceTexts(textsOf({ all })).value.merge).toBeUndefined();
+  });
+});
+
+describe('fields', () => {
+  const eventsOf = (logs: Logs): unknown[] =>
+    readTraceTexts(textsOf(logs)).value.events.map(({ event: { attributes, kind, receivedSeq } }) =>
+      kind === 'lost' ? `${attributes?.['term']} lost` : `${attributes?.['term']} at ${receivedSeq}`,
+    );
+  const sends = [1, 2, 3].map((term) => `A>B add send term=${term} node=A`);
+
+  test('tell which message was lost or overtaken', () => {
+    const receipts = [2, 1].map((term) => `A>B add recv term=${term} node=B`);
+    expect(eventsOf({ A: sends, B: receipts })).toEqual(['1 at 4', '2 at 3', '3 lost']);
+  });
+
+  test('of both ends are kept', () => {
+    const { events } = readTraceTexts(textsOf({ A: ['A>B add send term=1'], B: ['A>B add recv slot=7'] })).value;
+    expect(events.map(({ event }) => event.attributes)).toMatchObject([{ term: '1', slot: '7' }]);
+  });
+
+  test.each([
+    ['A-)B: add(term)', 1, /^conforms/],
+    ['A-)B: add(term)', 2, /^inconclusive: .*differ in "term"/],
+    ['A-)B: add', 2, /^conforms/],
+  ])('%s, received with the term %d', async (arrow, term, expected) => {
+    const logs = { A: ['A>B add send term=1'], B: [`A>B add recv term=${term}`] };
+    expect(summaryOf(await verdictOf(contractOf(arrow), logs))).toMatch(expected);
+  });
+});
+
+describe('rules that need one clock', () => {
+  const FORK = 'A-)B: one; A-)C: two';
+  const fork = { A: ['A>B one send @1', 'A>C two send @5'], B: ['A>B one recv @2'], C: ['A>C two recv @6'] };
+
+  test.each<[string, string, Logs, RegExp]>([
+    [FORK, '', fork, /^conforms/],
+    [FORK, 'order: strict', fork, /^inconclusive: nothing orders/],
+    [FLOW, 'order: strict', { A, B }, /^conforms/],
+    [FLOW, 'order: strict', { A: EARLY_A, B }, /^violates/],
+    [FLOW, 'within: { copy .. kept: 1ms }', { A, B }, /^inconclusive: .*different clocks/],
+    [FLOW, 'within: { copy .. adopt: 1ms }', { A, B }, /^violates/],
+    [FLOW, 'within: { copy .. adopt: 9ms }', { A, B }, /^conforms/],
+  ])('%s with "%s" (%#)', async (arrows, binding, logs, expected) => {
+    expect(summaryOf(await verdictOf(contractOf(arrows, binding), logs))).toMatch(expected);
+  });
+
+  test('a saved trace does not fix the merged order', () => {
+    const saved = readTraceText(toNdjson(readTraceTexts(textsOf(fork)).value), 'saved').value;
+    expect(check(contractOf(FORK, 'order: strict'), saved).outcome).toBe('inconclusive');
+  });
+});
+
+describe('logs with only sends', () => {
+  const sent = (copy: string, kept: string, adopt: string): Logs => ({
+    A: [`A>B copy ${copy}`.trim(), `A>A adopt ${adopt}`.trim()],
+    B: [`B>A kept ${kept}`.trim()],
+  });
+
+  test.each<[string, Logs, RegExp]>([
+    ['times show an early step', sent('@1', '@3', '@2'), /^violates/],
+    ['times give the order', sent('@1', '@2', '@3'), /^conforms/],
+    ['an event without a time leaves the order open', sent('@1', '', '@3'), /^inconclusive/],
+    ['equal times follow the messages', sent('@1', '@1', '@1'), /^conforms/],
+    [
+      'a violation at a shared time is in doubt',
+      { A: ['A>B copy @1', 'A>C note @2', 'A>A adopt @2'], B: ['B>A kept @2'], C: ['C>A seen @1'] },
+      /^inconclusive: .*same time/,
+    ],
+  ])('%s', async (_, logs, expected) => {
+    expect(summaryOf(await verdictOf(contractOf(FLOW), logs))).toMatch(expected);
+  });
+
+  test('the verdict says that it trusts the clocks, and counts a tie as a guess', async () => {
+    const exact = await verdictOf(contractOf(FLOW), sent('@1', '@2', '@3'));
+    const tied = await verdictOf(contractOf(FLOW), sent('@1', '@1', '@3'));
+    expect([exact.remarks.join(), exact.unchecked, tied.unchecked]).toEqual([
+      expect.stringContaining('trusts the clocks'),
+      undefined,
+      1,
+    ]);
+  });
+
+  test('a warning names the event without a time', () => {
+    const { diagnostics } = readTraceTexts(textsOf(sent('@1', '', '@3')));
+    expect(diagnostics.filter(({ code }) => code === 'TRC130')).toMatchObject([{ file: 'B', line: 1 }]);
+  });
+});
+
+describe('checkLogs', () => {
+  const summaryOfLogs = (logs: Logs, cut = false): string => {
+    const traces = textsOf(logs).map(({ source, text }) => [source, readTraceText(text, source).value] as const);
+    return summaryOf(checkLogs(contractOf(FLOW), new Map(traces), { cut }));
+  };
+
+  test('merges logs with both ends', () => {
+    expect(summaryOfLogs({ A: EARLY_A, B })).toMatch(/^violates/);
+    expect(summaryOfLogs({ A, B })).toBe('conforms');
+  });
+
+  test('searches if a log is absent or may be truncated', () => {
+    expect(summaryOfLogs({ A })).toMatch(/^conforms: possible/);
+    expect(summaryOfLogs({ A, B: B.slice(0, 1) }, true)).toMatch(/^conforms: possible/);
+  });
+
+  test('does not merge logs that are given for the wrong participants', () => {
+    expect(summaryOfLogs({ A: B, B: A })).not.toMatch(/^conforms/);
+  });
+});

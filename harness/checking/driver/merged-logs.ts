@@ -1,0 +1,103 @@
+/** Keeps a verdict from relying on more than the merge of several logs has shown. */
+import { someAndMore } from '../../core/base/text/index.ts';
+import { TraceMatcher } from '../../core/checker/matching/matcher.ts';
+import { withMembers } from '../../core/checker/matching/members.ts';
+import { withUsedTexts } from '../../core/checker/matching/used-texts.ts';
+import { ordersOnlyLifelines } from '../../core/checker/monitor/fan-outs/clocks.ts';
+import { foldName, plainLabel, type Contract } from '../../core/contract/index.ts';
+import { withLogDomains, type MergeDoubt, type MergeFacts, type Trace } from '../../core/trace/index.ts';
+import {
+  asNotes,
+  hasSelfEvidentViolation,
+  specWithMissingEvidence,
+  withNotes,
+  type InstanceVerdict,
+  type Note,
+  type SpecVerdict,
+} from '../../core/verdict/index.ts';
+import { verdictOfResult } from '../../sources/index.ts';
+import { emptyResult } from '../../core/checker/index.ts';
+
+const NAMES_SHOWN = 5;
+
+/** Whether some rule compares the events of different nodes, so that two merges of the same logs may get two verdicts. */
+export function needsOneClock(contract: Contract): boolean {
+  const { timings = [], exclusive, standing, ends, lifelines } = contract;
+  const hasSeveralNodes = lifelines.some(({ isMapped, traced, group }) => isMapped && !group && traced.length > 1);
+  const hasRule = timings.length + standing.length > 0 || (exclusive ?? ends) !== undefined;
+  return !ordersOnlyLifelines(contract) || hasRule || hasSeveralNodes;
+}
+
+/** The trace as this contract may see it. One that needs one clock must hold in every order that the logs allow. */
+export const withProvenOrder = (contract: Contract, trace: Trace): Trace =>
+  trace.merge !== undefined && needsOneClock(contract) ? withLogDomains(trace) : trace;
+
+/** Adds what the merge assumed, and withdraws a verdict that it cannot support. `events` has each kind of event. */
+export function reviewMerge(
+  verdict: SpecVerdict,
+  contract: Contract,
+  { merge, events }: Pick<Trace, 'merge' | 'events'>,
+): SpecVerdict {
+  if (merge === undefined) return verdict;
+  const reason = merge.doubts.find(concerning(contract, events))?.reason ?? doubtOfTies(verdict, merge);
+  const reviewed = reason === undefined ? verdict : withDoubt(verdict, contract, reason);
+  return reviewed.outcome === 'vacuous' ? reviewed : withNotes(reviewed, notesOf(merge));
+}
+
+function concerning(contract: Contract, events: Trace['events']): (doubt: MergeDoubt) => boolean {
+  const types = new Set(contract.drawn.filter(({ text }) => text.includes('(')).map(({ text }) => typeOfText(text)));
+  let matcher: TraceMatcher | undefined;
+  return ({ event: sourced, field }) => {
+    if (sourced === undefined) return true;
+    if (field !== undefined && !drawsField(contract, field)) return false;
+    const own = (matcher ??= new TraceMatcher(withUsedTexts(withMembers(contract, events), events), NO_PARENTS));
+    // The matcher alone does not know that the arguments of `Write(key)` are fields.
+    if (types.has(typeOfText(sourced.event.label))) return true;
+    return KINDS.some((kind) => own.candidates({ ...sourced.event, kind }).length > 0);
+  };
+}
+
+const typeOfText = (text: string): string => foldName(plainLabel(text).replace(/\(.*/su, ''));
+
+const NO_PARENTS = { hasParents: false };
+/** A plain event gets its kind only when it is checked. */
+const KINDS = ['call', 'reply'] as const;
+
+/** Whether a field is a key of the contract, or among the arguments or placeholders of an arrow. */
+function drawsField({ drawn, parameters }: Contract, field: string): boolean {
+  const words = drawn.flatMap(({ text }) => text.replace(/^[^({]*/, '').split(/[^\p{L}\p{N}_]+/u));
+  const name = foldName(field.slice(field.lastIndexOf('.') + 1));
+  return [...words, ...parameters.map((parameter) => parameter.name)].some((word) => foldName(word) === name);
+}
+
+/** Events of different files with one time may have happened in the other order. */
+function doubtOfTies({ instances }: SpecVerdict, { tiedTimes }: MergeFacts): string | undefined {
+  const isTied = ({ violations: [first] }: InstanceVerdict): boolean => tiedTimes.has(first?.event?.time ?? NaN);
+  const violating = instances.filter(({ outcome }) => outcome === 'violates');
+  if (violating.length === 0 || !violating.every(isTied)) return undefined;
+  return 'events of different files have the same time, so their order is unknown; record finer times, or receipts too';
+}
+
+function withDoubt(verdict: SpecVerdict, contract: Contract, reason: string): SpecVerdict {
+  if (verdict.outcome !== 'violates' || verdict.instances.some(hasSelfEvidentViolation))
+    return specWithMissingEvidence(verdict, reason);
+  const found = verdict.instances.flatMap(({ violations }) => violations).slice(0, 1);
+  const withdrawn = specWithMissingEvidence(verdictOfResult(contract, emptyResult()), reason);
+  return withNotes(withdrawn, asNotes(found.map(({ text }) => `in the merged logs, ${text}`)));
+}
+
+function notesOf({ orderedByTime, tiedTimes, unlogged }: MergeFacts): readonly Note[] {
+  const notes = [
+    orderedByTime.length > 0 && {
+      text: `this verdict trusts the clocks: only their times order the events of ${someAndMore(orderedByTime, NAMES_SHOWN)}`,
+    },
+    tiedTimes.size > 0 && {
+      text: 'some events of different files have the same time, so their order was guessed',
+      isUnchecked: true,
+    },
+    unlogged.length > 0 && {
+      text: `there is no log of ${someAndMore(unlogged, NAMES_SHOWN)}, so only the other ends of those messages were checked`,
+    },
+  ];
+  return notes.filter((note) => note !== false);
+}

@@ -1,0 +1,71 @@
+/** The fields of sends and receipts, as hashes. A million events would not fit in memory as objects. */
+import type { TraceEvent } from '../../types.ts';
+import { cell, NumberList } from './number-list.ts';
+
+/** The most names that are compared. A hash has the number of its name in these low bits, and 40 bits of its value. */
+const NAMES_MAX = 4096;
+
+/** The number of the trace ID among the names. */
+export const TRACE_ID = 0;
+const STATUS = 1;
+
+/** The number of the name in a hash. */
+export const nameIn = (hash: number): number => hash - Math.floor(hash / NAMES_MAX) * NAMES_MAX;
+
+/** The value in a hash. A sum of up to `NAMES_MAX` of these is exact. */
+export const valueIn = (hash: number): number => Math.floor(hash / NAMES_MAX);
+
+/** The hashes of each row. */
+export class FieldHashes {
+  readonly names = ['traceId', 'status'];
+  readonly #numbers = new Map<string, number>();
+  readonly #hashes = new NumberList(Float64Array);
+  /** By row: the index after its last hash. */
+  readonly #ends = new NumberList(Uint32Array);
+
+  /** Adds a row. One without an event has no fields. */
+  add(event: TraceEvent | undefined): void {
+    if (event !== undefined) this.#addFields(event);
+    this.#ends.push(this.#hashes.length);
+  }
+
+  forEachOf(row: number, take: (hash: number) => void): void {
+    const end = this.#ends.at(row);
+    for (let at = row === 0 ? 0 : this.#ends.at(row - 1); at < end; at++) take(this.#hashes.at(at));
+  }
+
+  nameOf(number: number): string {
+    return cell(this.names, number);
+  }
+
+  #addFields({ traceId, status, attributes }: TraceEvent): void {
+    if (traceId !== undefined) this.#hashes.push(hashOf(TRACE_ID, traceId));
+    if (status !== undefined) this.#hashes.push(hashOf(STATUS, String(status)));
+    for (const name in attributes) {
+      const number = this.#numbers.get(name) ?? this.#addName(name);
+      if (number !== undefined) this.#hashes.push(hashOf(number, String(attributes[name])));
+    }
+  }
+
+  #addName(name: string): number | undefined {
+    if (this.names.length === NAMES_MAX) return undefined;
+    this.#numbers.set(name, this.names.length);
+    return this.names.push(name) - 1;
+  }
+}
+
+/** Two multiplicative hashes of 20 bits each. */
+function hashOf(name: number, text: string): number {
+  let high = mixed(name + 1);
+  let low = ~high;
+  for (let at = 0; at < text.length; at++) {
+    high = Math.imul(high ^ text.charCodeAt(at), 0x01000193);
+    low = Math.imul((low ^ (low >>> 13)) + text.charCodeAt(at), 0x2c1b3c6d);
+  }
+  return ((mixed(high) >>> 12) * 2 ** 20 + (mixed(low) >>> 12)) * NAMES_MAX + name;
+}
+
+function mixed(number: number): number {
+  const once = Math.imul(number ^ (number >>> 16), 0x297a2d39);
+  return Math.imul(once ^ (once >>> 15), 0x2c1b3c6d);
+}

@@ -1,0 +1,115 @@
+/** What the merge remembers of each line of the logs. It is kept in columns of numbers, outside the JavaScript heap. */
+import { getOrCompute } from '../../../base/collections/index.ts';
+import type { TraceEvent } from '../../types.ts';
+import type { End } from '../fields.ts';
+import { FieldHashes } from './field-hashes.ts';
+import { cell, NumberList } from './number-list.ts';
+
+/** The rows with one sender, receiver and text. */
+export interface Route {
+  readonly from: string;
+  readonly to: string;
+  readonly label: string;
+  /** Equal for the routes with one sender and receiver. */
+  readonly channel: object;
+}
+
+/** The rows of one file, or of one domain in it. */
+export interface Part {
+  readonly name: string;
+  readonly rows: NumberList;
+}
+
+/** Where a row was read, and what the event alone does not say. */
+export interface RowOrigin {
+  readonly file: string;
+  readonly line: number;
+  readonly end: End | undefined;
+  /** The node that logged it, if the file has several. */
+  readonly domain: string | undefined;
+  /** Its `seq` was recorded, and is not just its place in the file. */
+  readonly isNumbered: boolean;
+}
+
+/** Stands for a row that does not exist. */
+export const NO_ROW = -1;
+
+const ENDS = [undefined, 'send', 'receive'] as const;
+
+/** The events of all logs, numbered from 0 in the order in which they were read. */
+export class Rows {
+  size = 0;
+  /** Every event has its own position. */
+  areNumbered = true;
+  /** Some event has both its ends already, in the native fields. */
+  hasNativeReceipts = false;
+  readonly routes: Route[] = [];
+  readonly parts = new Map<string, Part>();
+  readonly fields = new FieldHashes();
+  /** Three times the number of the route, plus that of the end. */
+  readonly #kinds = new NumberList(Uint32Array);
+  readonly #times = new NumberList(Float64Array);
+  readonly #seqs = new NumberList(Float64Array);
+  readonly #lines = new NumberList(Uint32Array);
+  /** Each file with its first row. */
+  readonly #files: { readonly file: string; readonly first: number }[] = [];
+  readonly #channels = new Map<string, Map<string, Map<string, number>>>();
+
+  add(event: TraceEvent, origin: RowOrigin): void {
+    const { file, line, end, isNumbered } = origin;
+    if (this.#files.at(-1)?.file !== file) this.#files.push({ file, first: this.size });
+    this.#partOf(origin).rows.push(this.size++);
+    this.#kinds.push(ENDS.length * this.#routeNumberOf(event) + ENDS.indexOf(end));
+    this.#times.push(event.time ?? NaN);
+    this.#lines.push(line);
+    this.fields.add(end === undefined ? undefined : event);
+    this.areNumbered &&= isNumbered;
+    if (this.areNumbered) this.#seqs.push(event.seq);
+    this.hasNativeReceipts ||= event.receivedSeq !== undefined;
+  }
+
+  routeNumberAt(row: number): number {
+    return Math.floor(this.#kinds.at(row) / ENDS.length);
+  }
+
+  routeAt(row: number): Route {
+    return cell(this.routes, this.routeNumberAt(row));
+  }
+
+  endAt(row: number): End | undefined {
+    return ENDS[this.#kinds.at(row) % ENDS.length];
+  }
+
+  /** NaN if the row has no time. */
+  timeAt(row: number): number {
+    return this.#times.at(row);
+  }
+
+  /** Only if all rows `areNumbered`. */
+  seqAt(row: number): number {
+    return this.#seqs.at(row);
+  }
+
+  placeAt(row: number): { readonly file: string; readonly line: number } {
+    const { file } = cell(
+      this.#files,
+      this.#files.findLastIndex(({ first }) => first <= row),
+    );
+    return { file, line: this.#lines.at(row) };
+  }
+
+  /** Positions continue from one file to the next, so only their domain separates numbered rows. */
+  #partOf({ file, domain, isNumbered }: RowOrigin): Part {
+    const key = isNumbered ? `\n${domain ?? ''}` : domain === undefined ? file : `${file}\n${domain}`;
+    return getOrCompute(this.parts, key, () => ({
+      name: key.trim().replace('\n', ': '),
+      rows: new NumberList(Uint32Array),
+    }));
+  }
+
+  #routeNumberOf({ from, to, label }: TraceEvent): number {
+    const byReceiver = getOrCompute(this.#channels, from, () => new Map<string, Map<string, number>>());
+    const channel = getOrCompute(byReceiver, to, () => new Map<string, number>());
+    return getOrCompute(channel, label, () => this.routes.push({ from, to, label, channel }) - 1);
+  }
+}

@@ -1,0 +1,147 @@
+/** Reads several files as one trace. */
+import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
+import { createFindings, toDiagnostic, type Findings } from './findings.ts';
+import { linearise } from './linearise.ts';
+import { mergeRows, Rows, sharedReadings, type Arrangement, type LogReading, type Row } from './plain/index.ts';
+import {
+  arranged,
+  createRecordReader,
+  EVENTS_MAX,
+  LINE_CHARS_MAX,
+  readTraceText,
+  withKinds,
+  type TraceReadOptions,
+} from './read-trace.ts';
+import { RecordTaker, type EventSink } from './take-records.ts';
+import type { SourcedEvent, Trace, TraceEvent } from './types.ts';
+
+/** The content of a file, and the name to use for it in diagnostics and verdicts. */
+export interface TraceText {
+  readonly source: string;
+  readonly text: string;
+}
+
+/** Reads one of the files, in chunks. */
+export interface FileReader {
+  readonly taker: RecordTaker;
+  readonly findings: Findings;
+  readonly push: (chunk: string) => void;
+  readonly end: () => unknown;
+}
+
+/** How many characters at the start of each file decide how the fields of all are read. */
+export const headCharsOf = (fileCount: number): number => Math.max(65_536, Math.floor(4_000_000 / fileCount));
+
+/**
+ * Like `readTraceText`, for several files, such as one log for each node. Each file keeps its own order, a receipt waits
+ * for its send, and times only break ties.
+ */
+export function readTraceTexts(texts: readonly TraceText[], options: TraceReadOptions = {}): Read<Trace> {
+  const [first] = texts;
+  if (first !== undefined && texts.length === 1) return readTraceText(first.text, first.source, options);
+  const files = new TraceFiles(texts, options);
+  const read: SourcedEvent[] = [];
+  for (const [number, { text }] of texts.entries()) {
+    const reader = files.open(number, (sourced) => read.push(sourced));
+    reader.push(text);
+    reader.end();
+  }
+  const { arrangement, diagnostics, ...facts } = files.end();
+  const { events, ...merged } = arranged(read, arrangement);
+  const findings = createFindings(texts.map(({ source }) => source).join(', '));
+  const linear = hasErrors(diagnostics) ? events : withKinds(linearise(events, findings), findings);
+  // Files may interleave, so the warning that events were sorted does not apply.
+  const errors = findings.all().filter(({ severity }) => severity === 'error');
+  return { value: { events: linear, ...facts, ...merged }, diagnostics: [...diagnostics, ...errors] };
+}
+
+/** The files of one trace. Each is read once, in turn, and their events are numbered from 0 in that order. */
+export class TraceFiles {
+  readonly #names: readonly string[];
+  readonly #options: TraceReadOptions;
+  /** By file. Undefined for one with native events. */
+  readonly #readings: readonly (LogReading | undefined)[];
+  readonly #rows = new Rows();
+  readonly #readers: FileReader[] = [];
+
+  /** The texts need only be the starts of the files: more than `headCharsOf` characters, or all. */
+  constructor(heads: readonly TraceText[], options: TraceReadOptions) {
+    const charsMax = headCharsOf(heads.length);
+    const firstRows = heads.map(({ text }) => firstRowsOf(text.slice(0, charsMax), options));
+    const hasMore = heads.some(({ text }, at) => text.length > charsMax || firstRows[at]?.hasMore === true);
+    const readings = sharedReadings(
+      firstRows.map((first) => first?.rows ?? []),
+      hasMore,
+    );
+    this.#names = heads.map(({ source }) => source);
+    this.#options = options;
+    this.#readings = readings.map((reading, at) => firstRows[at] && reading);
+  }
+
+  open(number: number, take: (sourced: SourcedEvent) => void): FileReader {
+    const reader = this.#createReader(number, take, this.#rows);
+    this.#readers.push(reader);
+    return reader;
+  }
+
+  /** Reads a file again, which changes nothing. */
+  reopen(number: number, take: (sourced: SourcedEvent) => void): FileReader {
+    return this.#createReader(number, take, undefined);
+  }
+
+  /** The arrangement is undefined if the events are final as they were read, or if there are errors. */
+  end(): Omit<Trace, 'events'> & { arrangement: Arrangement | undefined; diagnostics: readonly Diagnostic[] } {
+    const takers = this.#readers.map(({ taker }) => taker);
+    // A node may have seen nothing, so one empty file is no error.
+    if (takers.every(({ events }) => events === 0)) takers[0]?.tellEmpty();
+    const diagnostics = this.#readers.flatMap(({ findings }) => findings.all());
+    const ended = takers.some(({ isEnded }) => isEnded);
+    const mayArrive = this.#options.partial === true && !takers.every(({ isEnded }) => isEnded);
+    const report: Parameters<typeof mergeRows>[1] = (row, finding) => {
+      const { file, line } = this.#rows.placeAt(row);
+      diagnostics.push(toDiagnostic(file, { ...finding, line }));
+    };
+    const arrangement = hasErrors(diagnostics) ? undefined : mergeRows(this.#rows, report, mayArrive);
+    const losses = takers.flatMap((taker) => taker.losses);
+    const begun = takers.some(({ isBegun }) => isBegun);
+    return { arrangement, diagnostics, begun, ended, ...(losses.length > 0 && { losses }) };
+  }
+
+  #createReader(number: number, take: (sourced: SourcedEvent) => void, rows: Rows | undefined): FileReader {
+    const file = this.#names[number] ?? '';
+    const reading = this.#readings[number];
+    const addNative = (event: TraceEvent, line: number): void => {
+      const { domain } = event;
+      rows?.add(event, { file, line, end: undefined, domain, isNumbered: taker.hasSeq || domain !== undefined });
+    };
+    const sink: EventSink = {
+      take(event, place) {
+        if (reading === undefined) addNative(event, place.line);
+        take({ event, source: file, ...place });
+      },
+    };
+    const findings = createFindings(file);
+    const taker = createTaker(findings, this.#options, sink);
+    const shared = { file, rows, readingOf: () => reading };
+    return { taker, findings, ...createRecordReader(taker, findings, this.#options, shared) };
+  }
+}
+
+function createTaker(findings: Findings, options: TraceReadOptions, sink: EventSink): RecordTaker {
+  const { eventsMax = EVENTS_MAX, lineCharsMax = LINE_CHARS_MAX } = options;
+  return new RecordTaker(findings, { ...options, eventsMax, lineCharsMax }, sink);
+}
+
+/** Undefined unless the text has plain events. */
+function firstRowsOf(text: string, options: TraceReadOptions): { rows: readonly Row[]; hasMore: boolean } | undefined {
+  let first: ReturnType<typeof firstRowsOf>;
+  const findings = createFindings('');
+  const taker = createTaker(findings, options, { take: () => undefined });
+  // No event is needed, and a full taker parses none.
+  taker.isFull = true;
+  const readingOf = (rows: readonly Row[], hasMore: boolean): undefined => void (first = { rows, hasMore });
+  const reader = createRecordReader(taker, findings, options, { file: '', rows: undefined, readingOf });
+  reader.push(text);
+  reader.end();
+  return first;
+}
