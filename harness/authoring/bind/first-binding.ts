@@ -9,6 +9,7 @@ import { hasEvidence } from './evidence.ts';
 import { knownPartOf } from './known.ts';
 import { inferFromProposals } from './proposals.ts';
 import { withRacesProposed } from './races.ts';
+import { inferFromRoles } from './role-patterns.ts';
 import { RULES_PENDING } from './rules/pending-rules.ts';
 import { GUESSED, REVIEW } from './rules/rule.ts';
 import { withStrictRules } from './rules/strict-rules.ts';
@@ -141,7 +142,7 @@ export function bindingFor(diagram: Diagram, sample: Sample, options: BindingTex
 
 /** Only the author knows whether `Cohort1` and `Cohort2` are two nodes, or stand for any number. */
 const examplesOffer = ({ contract }: Verified): string[] =>
-  exampleCandidates(contract.lifelines)
+  exampleCandidates(contract)
     .slice(0, 1)
     .flatMap((labels) => [
       comment(`If ${labels.join(', ')} stand for any number of nodes, uncomment:`),
@@ -154,8 +155,10 @@ const MIXED = [
 ];
 
 /** Whether some run begins before the previous one ends, and neither a key nor trace IDs separate them. */
-function areMixed({ contract, matched }: Verified, trace: Trace): boolean {
+function areMixed({ contract, matched, sample }: Verified, trace: Trace): boolean {
   if (contract.key.length > 0 || trace.events.some(({ event }) => event.traceId !== undefined)) return false;
+  // A fan-out repeats its arrows within one run, so their counts do not show where runs begin.
+  if ((contract.fanOuts ?? []).length > 0 && sample.outcome === 'conforms') return false;
   const arrows = arrowsOfEvents(contract, trace);
   const [begun = [], over = []] = [Math.min(...matched), Math.max(...matched)].map((arrow) =>
     arrows.flatMap((own, event) => (own.includes(arrow) ? event : [])),
@@ -255,7 +258,7 @@ function search(task: Task): Guess {
   const { diagram, sample } = task;
   const unbound = withoutBinding(diagram, sample.trace);
   const accepted = unbound.sample.outcome === 'conforms' ? unbound : undefined;
-  const best = infer({ ...task, accepted });
+  const best = inferBest({ ...task, accepted });
   return { unbound, accepted, best, isRefused: showsOtherFlow(diagram, best, sample) };
 }
 
@@ -295,11 +298,18 @@ function isBetterFlow(flow: Inferred, byStructure: Inferred, hasExchanges: boole
   return lead > 0 || (lead === 0 && hasExchanges) || (lead >= -1 && byStructure.sample.conforming === 0);
 }
 
+/** Infers a binding with the method that fits best. Numbered nodes that play several roles win, unless fewer arrows match. */
+export function inferBest(task: Task): Inferred {
+  const byNames = infer(task);
+  const byRoles = task.sample.hasSpans ? null : inferFromRoles(task.diagram, task.sample.trace);
+  return byRoles !== null && byRoles.matched.size >= byNames.matched.size ? byRoles : byNames;
+}
+
 /**
- * Infers a binding with the method that fits best. The call structure is preferred if the sample has one. Without trace
+ * Gives each participant its own names. The call structure is preferred if the sample has one. Without trace
  * IDs, the most similar events win if they score higher.
  */
-export function infer(task: Task): Inferred {
+function infer(task: Task): Inferred {
   const { diagram, sample } = task;
   const hasExchanges = sample.trace.events.some(({ event }) => event.span?.isExchange === true);
   // HTTP exchanges are more often a flow, and spans more often a single request. The other search may not be needed.

@@ -9,7 +9,7 @@ import { effectOf } from '../../core/operations/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
 import type { Trace, TraceEvent } from '../../core/trace/index.ts';
 import { hasOnlyApiPrefix, isTechnical } from './contradictions.ts';
-import { infer, showsOtherFlow } from './first-binding.ts';
+import { inferBest, showsOtherFlow } from './first-binding.ts';
 import { sampleOf } from './sample.ts';
 import { accessOfLabel } from './align/label-similarity.ts';
 
@@ -35,7 +35,7 @@ export interface Suggestion {
 export function suggestBinding(diagram: Diagram, checked: Checked, trace: Trace): Suggestion {
   // A suggestion must not slow the check down, so it uses a smaller sample and search than `bind`.
   const sample = sampleOf(trace, 2_000);
-  const inferred = infer({ diagram, sample, searchWidth: 20 });
+  const inferred = inferBest({ diagram, sample, searchWidth: 20 });
   if (showsOtherFlow(diagram, inferred, sample)) return { solved: [], lines: [], errata: [] };
   const hiding = new Set(
     arrowsOfEvents(inferred.contract, sample.trace).flatMap((arrows, at) =>

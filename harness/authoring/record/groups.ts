@@ -31,9 +31,27 @@ const WAITS = ['', ', until a majority', ', until one'];
 
 /** The versions of a diagram in which its loops over a group are fan-outs, and then the diagram itself. */
 export const fanOutVersions = (drawing: Drawing, groups: readonly string[]): Drawing[] => [
-  ...(groups.length === 0 ? [] : WAITS).map((wait) => withFanOuts(drawing, groups, wait)),
+  ...(groups.length === 0 ? [] : [withAwaitedLoops(drawing, groups), drawing]).flatMap((one) =>
+    WAITS.map((wait) => withFanOuts(one, groups, wait)),
+  ),
   drawing,
 ];
+
+/** Late members make a loop look parallel to the arrows that wait for a majority. This puts the loop above those. */
+const withAwaitedLoops = (drawing: Drawing, groups: readonly string[]): Drawing =>
+  drawing.flatMap((block): Drawing => {
+    if (!('operands' in block)) return [block];
+    const operands = block.operands.map((one) => ({ ...one, blocks: withAwaitedLoops(one.blocks, groups) }));
+    const loops = operands.filter(({ blocks }) => isLoopOver(groups, blocks));
+    if (block.kind !== 'par' || operands.length > 2 || loops.length !== 1) return [{ ...block, operands }];
+    return [...loops, ...operands.filter((one) => !loops.includes(one))].flatMap(({ blocks }) => blocks);
+  });
+
+const isLoopOver = (groups: readonly string[], [first]: Drawing): boolean =>
+  first !== undefined &&
+  'operands' in first &&
+  first.kind === 'loop' &&
+  drawnArrows([first]).some(({ to }) => groups.includes(to));
 
 const withFanOuts = (drawing: Drawing, groups: readonly string[], wait: string): Drawing =>
   drawing.map((block) => {

@@ -6,6 +6,7 @@ import { draw } from './draw.ts';
 import { alsoMatchedBy, entryPointsOf, fileNamesOf, requestsOf, type EntryPoint } from './entry-points.ts';
 import { flowsOf } from './flows.ts';
 import { withGroupNames } from './groups.ts';
+import { withInferredParents } from './inferred-parents.ts';
 
 /** Options for `recordDiagrams`. */
 export interface RecordOptions {
@@ -46,15 +47,15 @@ const CALLS_MAX = 200;
 /** Draws a Mermaid diagram for each flow and entry point of a trace, and checks the trace against it. */
 export function recordDiagrams(trace: Trace, options: RecordOptions = {}): Recording {
   const sample = sampleOf(trace, options.sampleEvents);
-  const { trace: renamed, names } = withGroupNames(sample.trace);
-  const grouped =
-    names.length === 0
-      ? undefined
-      : recordFrom({ ...sampleOf(renamed, Infinity), trace: sample.trace }, names, options);
+  const nested = withInferredParents(sample.trace);
+  const drawnFrom = (events: Trace): Sample =>
+    events === sample.trace ? sample : { ...sampleOf(events, Infinity), trace: sample.trace };
+  const { trace: renamed, names } = withGroupNames(nested);
+  const grouped = names.length === 0 ? undefined : recordFrom(drawnFrom(renamed), names, options);
   // Members that do not fit one diagram are drawn separately.
   return grouped?.diagrams.every((one) => one.sample.outcome === 'conforms') === true
     ? grouped
-    : recordFrom(sample, [], options);
+    : recordFrom(drawnFrom(nested), [], options);
 }
 
 function recordFrom(sample: Sample, groups: readonly string[], options: RecordOptions): Recording {

@@ -30,7 +30,7 @@ export function replicaLines(contract: Contract): string[] {
     ...unreadTexts
       .filter(({ kind }) => kind !== 'fan-out' || likeliest !== undefined)
       .map((text) => unreadAdvice(contract, text, likeliest)),
-    ...exampleCandidates(lifelines).map(
+    ...exampleCandidates(contract).map(
       (labels) => `${labels.join(', ')} are single nodes; to check any number, set ${examplesEntry(labels)}`,
     ),
   ].map(clean);

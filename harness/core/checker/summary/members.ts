@@ -1,5 +1,6 @@
 /** Says which nodes a diagram's participants stood for, and which numbered nodes or counts it did not check. */
 import {
+  exampleCandidates,
   examplesEntry,
   foldName,
   isPlural,
@@ -150,6 +151,14 @@ function undrawnNodes({ contract, trace }: Findings): string[] {
     );
     return like.length === 0
       ? []
-      : `the trace also has ${names}, but only ${firstOf(like, NAMED_MAX)} ${like.length === 1 ? 'was' : 'were'} checked; to check any number, add \`${examplesEntry(like)}\` to the binding`;
+      : `the trace also has ${names}, but only ${firstOf(like, NAMED_MAX)} ${like.length === 1 ? 'was' : 'were'} checked; to check any number, ${groupAdvice(contract, like, stem)}`;
   });
+}
+
+/** `examples` needs two or more participants with the same arrows. */
+function groupAdvice(contract: Contract, labels: readonly string[], stem: string): string {
+  const examples = exampleCandidates(contract).find((alike) => alike.some((label) => labels.includes(label)));
+  return examples === undefined
+    ? `draw one participant "${stem}" in a loop "for each ${stem}"`
+    : `add \`${examplesEntry(examples)}\` to the binding`;
 }

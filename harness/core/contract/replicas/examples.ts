@@ -6,7 +6,7 @@ import { lifelineNamed } from '../arrows/addresses.ts';
 import { isList, type BindingContent, type GroupBinding } from '../binding/binding.ts';
 import type { Findings } from '../findings.ts';
 import { foldLabel, quoted, suggest } from '../patterns/names.ts';
-import type { Lifeline } from '../types.ts';
+import type { Contract, Lifeline } from '../types.ts';
 import { nameBeforeNumber } from './member-names.ts';
 
 interface Bound {
@@ -53,12 +53,7 @@ function areAlike({ messages }: Diagram, ids: readonly string[]): boolean {
     JSON.stringify(
       messages
         .filter((one) => touches(one, [id]))
-        .map(({ from, to, text, line }) => [
-          from === id || from,
-          to === id || to,
-          foldLabel(text).replace(/\d+/gu, ''),
-          line,
-        ]),
+        .map(({ from, to, text, line }) => [from === id || from, to === id || to, withoutNumbers(text), line]),
     );
   return new Set(ids.map(arrowsOf)).size < 2;
 }
@@ -117,9 +112,21 @@ function withFanOuts(diagram: Diagram, ids: readonly string[], guard: string): D
 /** `Replica` for `Replica 2` and `Replica B`. */
 const groupNameOf = (label: string): string => nameBeforeNumber(label.replace(/ [A-Z]$/u, ' 1'));
 
-/** The labels of lifelines that may be examples of one group. */
-export const exampleCandidates = (lifelines: readonly Lifeline[]): string[][] =>
-  groupsOf(lifelines.map(({ label }) => label).filter(groupNameOf), groupNameOf).filter(({ length }) => length > 1);
+/** The labels of lifelines that may be examples of one group: they are numbered, and have the same arrows. */
+export function exampleCandidates({ lifelines, drawn }: Pick<Contract, 'lifelines' | 'drawn'>): string[][] {
+  const arrowsOf = ({ id, label }: Lifeline): readonly unknown[] => {
+    const isOwn = (name: string): boolean => name === id || name === label;
+    return drawn
+      .filter(({ from, to }) => isOwn(from) || isOwn(to))
+      .map(({ from, to, text, style }) => [isOwn(from) || from, isOwn(to) || to, withoutNumbers(text), style]);
+  };
+  const numbered = lifelines.filter(({ label }) => groupNameOf(label));
+  return groupsOf(numbered, (one) => JSON.stringify([groupNameOf(one.label), arrowsOf(one)]))
+    .filter(({ length }) => length > 1)
+    .map((alike) => alike.map(({ label }) => label));
+}
+
+const withoutNumbers = (text: string): string => foldLabel(text).replace(/\d+/gu, '');
 
 /** The line of a binding that reads these lifelines as examples. */
 export const examplesEntry = (labels: readonly string[]): string =>
