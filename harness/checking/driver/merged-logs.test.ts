@@ -118,6 +118,14 @@ describe('logs with both ends', () => {
     expect(instances[0]?.violations[0]?.event).toMatchObject({ source: 'A', line: 2 });
   });
 
+  test('a damaged line is the only error, also when the files are streamed', async () => {
+    const texts = textsOf({ A, B }).map(({ source, text }) => ({ source, text: text.replace('"adopt"', '"adopt') }));
+    const files = texts.map(({ source, text }) => ({ name: source, bytes: () => bytesOf(text) }));
+    const source = { ...sourceOfTrace({ events: [], begun: false, ended: false }, 'logs'), files };
+    for (const { diagnostics } of [readTraceTexts(texts), (await checkStream([], source)).summary])
+      expect(diagnostics.filter(({ severity }) => severity !== 'info')).toMatchObject([{ file: 'A', line: 3 }]);
+  });
+
   test('a client needs no log, and a note names it', async () => {
     const logs = { A: ['C>A go recv', ...A, 'A>C done send'], B };
     const verdict = await verdictOf(contractOf(`C->>A: go; ${FLOW}; A-->>C: done`), logs);

@@ -137,7 +137,7 @@ function firstRowsOf(text: string, options: TraceReadOptions): { rows: readonly 
   let first: ReturnType<typeof firstRowsOf>;
   const findings = createFindings('');
   const taker = createTaker(findings, options, { take: () => undefined });
-  // No event is needed, and a full taker parses none.
+  // No event is needed, and none is parsed beyond the limit.
   taker.isFull = true;
   const readingOf = (rows: readonly Row[], hasMore: boolean): undefined => void (first = { rows, hasMore });
   const reader = createRecordReader(taker, findings, options, { file: '', rows: undefined, readingOf });

@@ -129,7 +129,7 @@ async function indexFiles(sources: readonly ByteSource[], options: IndexOptions)
       await readRecords(source, files.reopen(number, picker.take), options, picker.isDone);
     }
   };
-  checkOrder(writer.index, pass.findings, options);
+  if (!hasErrors(diagnostics)) checkOrder(writer.index, pass.findings, options);
   const errors = pass.findings.all().filter(({ severity }) => severity === 'error');
   const summary = { ...facts, ...merged, diagnostics: [...diagnostics, ...errors] };
   return { index: writer.index, summary, hasOneEventPerLine: false, reread };

@@ -35,8 +35,9 @@ function recordingsOf(log: Log, skew: readonly number[]): readonly (readonly Tra
   ];
 }
 
+/** Without a begin marker, only the clocks could tell a node that acts too early from a trace that begins within a run. */
 const outcomeOf = (contract: Contract, texts: readonly TraceText[]): string =>
-  check(contract, valueOf(readTraceTexts(texts)), CHECK_OPTIONS).outcome;
+  check(contract, { ...valueOf(readTraceTexts(texts)), begun: true }, CHECK_OPTIONS).outcome;
 
 test.each([
   ['without fan-outs', programsWithoutFanOuts],

@@ -23,7 +23,7 @@ interface Turn {
 }
 
 /**
- * Messages spend as little time in flight as the logs allow. Otherwise a timer, which waits for nobody, might send its
+ * Messages spend as little time in flight as the logs allow. Otherwise a timer, which never waits, might send its
  * message for the second run during the first, and runs without a key would seem to overlap.
  */
 const URGENCY = { receipt: 0, other: 1, unawaitedSend: 2 };
