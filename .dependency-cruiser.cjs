@@ -282,7 +282,8 @@ module.exports = {
     mayOnlyUse('mermaid', 'diagram', 'base/diagnostics'),
     mayOnlyUse('notations', 'mermaid', 'diagram', 'base/diagnostics'),
     mayOnlyUse('contract', 'diagram', 'base/diagnostics'),
-    mayOnlyUse('trace', 'base/diagnostics'),
+    // The fields of plain events may be given as CEL expressions, which contract/ compiles.
+    mayOnlyUse('trace', 'contract', 'base/diagnostics'),
     mayOnlyUse('operations', 'trace'),
     mayOnlyUse('verdict', 'diagram', 'contract', 'trace'),
     mayOnlyUse('checker', 'core-top', 'contract', 'operations', 'trace', 'verdict'),

@@ -25,6 +25,7 @@ export {
   type TraceEvent,
   type EventSource,
   type SourceSummary,
+  type FieldMap,
   type TimeUnit,
   type TraceReadOptions,
   type TraceText,

@@ -53,7 +53,10 @@ const lazyModules = {
   name: 'lazy-modules',
   setup(bundler) {
     bundler.onResolve(
-      { filter: /^(?:node:(?:https?|crypto|child_process|zlib)|re2js|fast-xml-parser|@babel\/parser|@lezer\/python)$/ },
+      {
+        filter:
+          /^(?:node:(?:https?|crypto|child_process|zlib)|re2js|luxon|fast-xml-parser|@babel\/parser|@lezer\/python)$/,
+      },
       ({ path, namespace, kind }) =>
         namespace === 'lazy' || kind === 'dynamic-import' ? { path, external: true } : { path, namespace: 'lazy' },
     );

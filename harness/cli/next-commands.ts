@@ -3,6 +3,7 @@ import type { Diagram } from '../core/diagram/index.ts';
 import type { TextOptions } from '../report/index.ts';
 import type { SpecVerdict } from '../core/verdict/index.ts';
 import type { KeptFlags } from './commands/kept-flags.ts';
+import { fieldFlags } from './input/trace-flags.ts';
 import { flagsText, shellWord } from './shell-word.ts';
 import type { LoadedSpecs, SpecOptions } from './specs.ts';
 import { traceArguments, type TraceOptions } from './trace-input.ts';
@@ -65,7 +66,7 @@ export function sourceTextOf(options: TraceOptions): SourceText {
   return {
     given,
     repeatable: [options.trace].flat().includes('-') ? '--trace FILE' : given,
-    readFlags: flagsText({ 'time-unit': options.timeUnit, partial: options.partial }),
+    readFlags: flagsText({ 'time-unit': options.timeUnit, partial: options.partial }) + fieldFlags(options),
     runsCommand: options.command !== undefined && options.saveTrace === undefined,
   };
 }

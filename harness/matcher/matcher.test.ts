@@ -33,6 +33,12 @@ test('plain events may be a list, an object that holds it, or JSON text', () => 
   expect(matcher.call({}, list.toReversed(), spec).pass).toBe(false);
 });
 
+test('`fields` says which field is which', () => {
+  const list = ['one', 'two'].map((step) => ({ route: 'A>B', step }));
+  const fields = { sender: 'route.split(">")[0]', receiver: 'route.split(">")[1]', text: 'step' };
+  expect([list, list.toReversed()].map((one) => matcher.call({}, one, spec, { fields }).pass)).toEqual([true, false]);
+});
+
 test('one page of a trace does not pass as all of it', () => {
   const passes = (hasMore: boolean): boolean =>
     matcher.call({}, { events: events('one', 'two'), meta: { hasMore } }, spec).pass;

@@ -8,6 +8,8 @@ export interface ConformOptions {
   /** The binding file. Default: the one next to the spec. */
   readonly binding?: string;
   readonly order?: 'lifeline' | 'causal' | 'strict';
+  /** Says which field of the events is which, like `--field`: `{ text: 'body.type' }`. */
+  readonly fields?: Readonly<Record<string, string>>;
   /** Fail if less than this percentage of the diagram was exercised. */
   readonly minCoverage?: number;
   /** Fail if anything was guessed or could not be checked. */
@@ -37,6 +39,7 @@ const FLAGS = new Map([
   ['diagram', '--diagram'],
   ['binding', '--binding'],
   ['order', '--order'],
+  ['fields', '--field'],
   ['minCoverage', '--min-coverage'],
   ['sure', '--sure'],
   ['verbose', '--verbose'],
@@ -71,11 +74,12 @@ const NOTHING_RECEIVED =
   'Received no spans or events. With OpenTelemetry, start the SDK before the code under test, and await provider.forceFlush() before the assertion.';
 
 function flagsOf(options: Omit<ConformOptions, 'timeoutMs'>): readonly string[] {
-  return Object.entries<string | number | boolean | undefined>(options).flatMap(([name, value]) => {
+  return Object.entries<string | number | boolean | object | undefined>(options).flatMap(([name, value]) => {
     const flag = FLAGS.get(name);
     if (flag === undefined)
       throw new TypeError(`toConformTo: unknown option "${name}". Use ${[...FLAGS.keys()].join(', ')} or timeoutMs.`);
     if (value === undefined || value === false) return [];
+    if (typeof value === 'object') return Object.entries(value).map((entry) => `${flag}=${entry.join('=')}`);
     return value === true ? [flag] : [`${flag}=${value}`];
   });
 }

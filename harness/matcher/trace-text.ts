@@ -31,7 +31,7 @@ function jsonLines(records: readonly unknown[]): string {
 /** Serializes the value under test in a format that `--trace` reads. Returns the empty string if it is empty. */
 export function traceText(received: unknown): string {
   if (Array.isArray(received)) return listText(received, true);
-  if (typeof received === 'string' && /^\s*[[{]/.test(received)) return received;
+  if (typeof received === 'string' && /^\s*[[{]|\{"/.test(received)) return received;
   if (!isObject(received))
     throw new TypeError(`${EXPECTED}, but received ${received === null ? 'null' : typeof received}.`);
   return objectText(received);

@@ -1,4 +1,5 @@
 import { BINDING_SCHEMA, type CompileOptions } from '../../core/contract/index.ts';
+import { FIELD_KEYS, type FieldMap } from '../../core/trace/index.ts';
 
 /** The file that `asdrawn check` looks for in the current folder. */
 export const CONFIG_FILE = 'asdrawn.config.yaml';
@@ -10,6 +11,7 @@ export interface Config extends NonNullable<CompileOptions['rules']> {
   readonly exclude?: string | readonly string[];
   readonly trace?: string | readonly string[];
   readonly endpoint?: string;
+  readonly fields?: FieldMap;
   readonly command?: string | readonly string[];
   readonly calls?: boolean;
   readonly capture?: boolean;
@@ -72,6 +74,15 @@ export const CONFIG_SCHEMA = {
       exclude: { ...oneOrMore('Files, folders or globs to leave out, or FILE#NAME for one diagram.'), minItems: 0 },
       trace: oneOrMore('Trace files or folders to check.'),
       endpoint: text('The URL of the trace endpoint of a running system.'),
+      fields: mapping(
+        'Says which field of a log is which, for example "text: body.type".',
+        Object.fromEntries(
+          FIELD_KEYS.map((key) => [
+            key,
+            { ...text("A field's path, a CEL expression, or '' for none."), minLength: 0 },
+          ]),
+        ),
+      ),
       command: {
         ...oneOrMore('A command whose OpenTelemetry spans are checked: a shell line, or a list of arguments.'),
         items: { type: 'string' },

@@ -87,7 +87,7 @@ async function runFuzz(io: Io, paths: readonly string[], flags: FuzzFlags): Prom
 const FAULT_OPTIONS =
   /^(?:calls|capture|proxy|sure|max(?:Capture|Batch)Mb|maxBodyKb|maxNestedCalls|faultHost|listen|tokenFile|tls\w+|corsOrigin|insecure)$/;
 const SCENARIO_OPTIONS =
-  /^(?:system|level|jobs|waitTimeout|max(?:Inconclusive|Replicas|Nodes)|faults|free|mutant|target|kubeconfig|context|namespace|(?:rolloutI|i)mage|trace|endpoint|header|timeUnit|verbose)$/;
+  /^(?:system|level|jobs|waitTimeout|max(?:Inconclusive|Replicas|Nodes)|faults|free|mutant|target|kubeconfig|context|namespace|(?:rolloutI|i)mage|trace|endpoint|header|field|timeUnit|verbose)$/;
 
 function addFaultOptions(command: Command): void {
   const group = command.optionsGroup();

@@ -14,7 +14,7 @@ export interface KeptFlags {
 /** A remedy names its own diagrams, settings and source. It writes no report, and a `--header` may be a secret. */
 const KEPT: Readonly<Record<keyof KeptFlags, RegExp>> = {
   gateFlags: /^(?:max-.*|sure|min-coverage|timeout|quiet-period)$/u,
-  sourceFlags: /^(?:calls|capture|proxy|partial|time-unit)$/u,
+  sourceFlags: /^(?:calls|capture|proxy|partial|field|time-unit)$/u,
   receiverFlags: /^(?:listen|token-file|tls-.*|cors-origin|insecure)$/u,
 };
 

@@ -9,7 +9,7 @@ import { shellCommand } from '../trace-sources/process-group.ts';
 import type { TraceOptions } from '../trace-sources/types.ts';
 import type { ReportFiles } from '../write-reports.ts';
 import { projectFolder, type LoadedConfig } from './load-config.ts';
-import { compileOptionsOf, diagramFilter } from './project-settings.ts';
+import { compileOptionsOf, diagramFilter, fieldOptionOf } from './project-settings.ts';
 import { FILE_REPORTS } from './report-files.ts';
 import { relativePath } from './repository-path.ts';
 
@@ -48,6 +48,7 @@ export function mergeConfig(
     includesDiagram: diagramFilter(loaded, flags),
     policy,
     ...flags,
+    ...fieldOptionOf(loaded.config, flags),
   };
   return { paths, options };
 }
@@ -97,6 +98,7 @@ function selectSpecs({ config, folder, locate, errorAt }: LoadedConfig, named: r
 /** The options that repeat the config's trace source. */
 export const sourceOptionsOf = (loaded: LoadedConfig, flags: Pick<Flags, 'config'>): TraceOptions => ({
   ...traceSource(loaded, flags),
+  ...fieldOptionOf(loaded.config, {}),
   ...(loaded.config.command === undefined ? {} : captureOptions(loaded)),
 });
 

@@ -3,6 +3,7 @@ import { withFormerName } from '../../core/base/text/index.ts';
 import type { Config } from '../../checking/config/index.ts';
 import type { CompileOptions } from '../../core/contract/index.ts';
 import type { Diagram } from '../../core/diagram/index.ts';
+import type { NativeTraceFlags } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
 import type { SpecOptions } from '../specs.ts';
 import { findConfig, loadConfig, type LoadedConfig } from './load-config.ts';
@@ -17,6 +18,12 @@ export function compileOptionsOf({ participants, errors, unawaited, retry, retry
   };
 }
 
+/** The config's `fields`. A `--field` replaces only the entry for its own role. */
+export const fieldOptionOf = ({ fields }: Config, { field }: FieldOption): FieldOption =>
+  fields === undefined ? {} : { field: { ...fields, ...field } };
+
+type FieldOption = Pick<NativeTraceFlags, 'field'>;
+
 /** Leaves out the diagrams and scenarios that `exclude` lists as `FILE#NAME`, unless `--diagram` names one. */
 export function diagramFilter(
   { config, folder, locate }: LoadedConfig,
@@ -28,7 +35,7 @@ export function diagramFilter(
 }
 
 /** Adds these settings, and `calls` if asked, to the options of a command that uses no other part of the config. Returns null after printing errors. */
-export async function withProjectSettings<Options extends SpecOptions>(
+export async function withProjectSettings<Options extends SpecOptions & FieldOption>(
   io: Io,
   options: Options,
   withCalls = false,
@@ -43,6 +50,7 @@ export async function withProjectSettings<Options extends SpecOptions>(
       includesDiagram: diagramFilter(loaded, options),
       ...calls,
       ...options,
+      ...fieldOptionOf(loaded.config, options),
     }
   );
 }

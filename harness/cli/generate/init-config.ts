@@ -13,14 +13,15 @@ export const configPath = (path: string): string => relative('.', path).split(se
 
 /** The config key that repeats this trace source. Null for standard input, `--listen`, or a source that contains a secret. */
 export function sourceSetting(options: SampleOptions): object | null {
-  const { command, calls, capture, proxy = [], endpoint, trace = [] } = options;
+  const { command, calls, capture, proxy = [], endpoint, trace = [], field } = options;
+  const fields = field && { fields: field };
   const files = [trace].flat();
   if (hasSecret([command ?? [], proxy.map(({ url }) => url), endpoint ?? []].flat().join(' '))) return null;
   const urls = Object.fromEntries(proxy.map(({ variable, url }) => [variable, url]));
   if (command !== undefined)
     return { command, ...(calls && { calls }), ...(capture && { capture }), ...(proxy.length > 0 && { proxy: urls }) };
-  if (endpoint !== undefined) return { endpoint };
-  return files.length === 0 || files.includes('-') ? null : { trace: files.map(configPath) };
+  if (endpoint !== undefined) return { endpoint, ...fields };
+  return files.length === 0 || files.includes('-') ? null : { trace: files.map(configPath), ...fields };
 }
 
 /** What a new config lists under `exclude`. */

@@ -1,8 +1,9 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { Contract } from '../../core/contract/index.ts';
 import type { PollTraceOptions } from '../../sources/endpoint/index.ts';
-import type { TimeUnit, TraceReadOptions } from '../../core/trace/index.ts';
+import { problemOfField, type FieldMap, type TimeUnit, type TraceReadOptions } from '../../core/trace/index.ts';
 import { chosenOnce, UNIT_MS } from '../commands/option-values.ts';
+import { flagsText } from '../shell-word.ts';
 
 /** The parsed options for native traces and trace endpoints. */
 export interface NativeTraceFlags {
@@ -10,10 +11,11 @@ export interface NativeTraceFlags {
   /** Milliseconds. */
   readonly timeout?: number;
   readonly timeUnit?: TimeUnit;
+  readonly field?: FieldMap;
   readonly partial?: boolean;
 }
 
-/** Adds `--header`, `--timeout` and `--time-unit`. */
+/** Adds `--header`, `--timeout`, `--field` and `--time-unit`. */
 export function withNativeTraceFlags(command: Command): Command {
   const units: readonly TimeUnit[] = ['s', 'ms', 'us', 'ns'];
   return command
@@ -27,6 +29,11 @@ export function withNativeTraceFlags(command: Command): Command {
       'time limit for the command, --listen or --endpoint, such as 5m (default for --endpoint: 30s, 10s per request)',
       parseTimeout,
     )
+    .option(
+      '--field <role=path>',
+      'say which field of a log is which, as in text=body.type, by its path or a CEL expression; repeatable',
+      (text: string, before: FieldMap | undefined) => ({ ...before, ...parseField(text) }),
+    )
     .addOption(
       chosenOnce(
         new Option('--time-unit <unit>', 'unit of numeric times in a native trace (default: ms)').choices(units),
@@ -35,20 +42,36 @@ export function withNativeTraceFlags(command: Command): Command {
 }
 
 /** The polling options that the flags ask for. */
-export const endpointOptions = ({ header, timeout }: NativeTraceFlags): PollTraceOptions => ({
+export const endpointOptions = ({ header, timeout, field }: NativeTraceFlags): PollTraceOptions => ({
+  ...(field === undefined ? {} : { fields: field }),
   ...(header === undefined ? {} : { headers: header }),
   ...(timeout === undefined ? {} : { timeoutMs: timeout, pollMs: timeout }),
 });
 
 /** The options for reading a native trace that will be checked against these contracts. */
 export const traceReadOptions = (
-  { partial, timeUnit }: NativeTraceFlags,
+  { partial, timeUnit, field }: NativeTraceFlags,
   contracts: readonly Contract[],
 ): TraceReadOptions => ({
   partial: partial === true,
   hasTimeRules: contracts.some(({ timings = [] }) => timings.length > 0),
   ...(timeUnit === undefined ? {} : { timeUnit }),
+  ...(field === undefined ? {} : { fields: field }),
 });
+
+/** The `--field` flags that give these fields, each after a space. */
+export const fieldFlags = ({ field = {} }: Pick<NativeTraceFlags, 'field'>): string =>
+  Object.entries(field)
+    .map(([key, source]) => flagsText({ field: `${key}=${source}` }))
+    .join('');
+
+function parseField(text: string): FieldMap {
+  const [, key = '', source] = /^(\w+)=(.*)$/s.exec(text) ?? [];
+  if (source === undefined) throw new InvalidArgumentError('Write ROLE=PATH, such as text=body.type.');
+  const problem = problemOfField(key, source);
+  if (problem !== undefined) throw new InvalidArgumentError(`The role ${problem}.`);
+  return { [key]: source };
+}
 
 /** Fails through `command.error`, because an InvalidArgumentError would print the argument, which is often a secret. */
 function parseHeader(text: string, command: Command): Record<string, string> {

@@ -2,6 +2,7 @@
 import { bindingLine, type Review } from '../../authoring/review/index.ts';
 import { NOT_A_CALL } from '../../core/contract/index.ts';
 import type { SampleOptions } from '../generate/sample-input.ts';
+import { fieldFlags } from '../input/trace-flags.ts';
 import type { Io } from '../io.ts';
 import { flagsText, shellWord } from '../shell-word.ts';
 import type { SpecOptions } from '../specs.ts';
@@ -21,7 +22,7 @@ export function reviewCommandLine(io: Io, named: readonly string[], flags: Flags
     'time-unit': timeUnit,
     'sample-events': sampleEvents,
   };
-  const source = (trace ?? endpoint) === undefined ? '' : ` ${traceArguments(flags)}`;
+  const source = (trace ?? endpoint) === undefined ? '' : `${fieldFlags(flags)} ${traceArguments(flags)}`;
   return [io.command, 'review', ...named.map(shellWord)].join(' ') + flagsText(settings) + source;
 }
 

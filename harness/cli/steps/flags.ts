@@ -28,7 +28,7 @@ export const FLAGS_OF_STEP = {
     ...(['binding', 'bindings', 'order', 'errata', 'participants', 'rules'] as const),
   ],
   recording: [
-    ...(['config', 'trace', 'endpoint', 'header', 'timeUnit', 'partial', 'saveTrace'] as const),
+    ...(['config', 'trace', 'endpoint', 'header', 'field', 'timeUnit', 'partial', 'saveTrace'] as const),
     ...(['command', 'commandFolder', 'calls', 'capture', 'proxy', 'timeout', 'quietPeriod', 'maxWait'] as const),
     ...(['listen', 'tokenFile', 'tlsCert', 'tlsKey', 'corsOrigin', 'insecure'] as const),
     ...(['sampleEvents', 'maxSpans', 'maxNestedCalls', 'maxBodyKb', 'maxBatchMb', 'maxCaptureMb'] as const),

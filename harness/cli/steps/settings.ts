@@ -1,7 +1,7 @@
 /** Step 1: merges the command line with the config, and gives each later step its own settings. */
 import { pick } from '../../core/base/collections/index.ts';
 import { findConfig, loadConfig } from '../gate/load-config.ts';
-import { compileOptionsOf } from '../gate/project-settings.ts';
+import { compileOptionsOf, fieldOptionOf } from '../gate/project-settings.ts';
 import { reportFiles } from '../gate/report-files.ts';
 import { Stopped, type Io } from '../io.ts';
 import { sourceTextOf, type Rerun } from '../next-commands.ts';
@@ -36,7 +36,12 @@ export async function readSettings(
     if (!isMatcher) await onReports?.(reportFiles(reportPaths));
     throw new Stopped();
   }
-  if (isMatcher) return settingsOf(io, named, { ...flags, ...compileOptionsOf(loaded.config) });
+  if (isMatcher)
+    return settingsOf(io, named, {
+      ...flags,
+      ...compileOptionsOf(loaded.config),
+      ...fieldOptionOf(loaded.config, flags),
+    });
   const { paths, options } = (await import('../gate/merge-config.ts')).mergeConfig(loaded, named, flags);
   await onReports?.(reportFiles(options));
   return settingsOf(io, paths, options);

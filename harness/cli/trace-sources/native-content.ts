@@ -74,7 +74,8 @@ export async function formatProblems(inputs: readonly ByteInput[], io: Io): Prom
   for (const input of inputs) {
     if (holdsEvents((await headOf(bytesOf(input), HEAD_BYTES)).toString('utf8', 0, HEAD_BYTES))) continue;
     const { value, diagnostics } = await sampleOf(input, { partial: true });
-    if (value.events.length === 0 && hasErrors(diagnostics))
+    // TRC105 lists the fields of the records, and says how to map them.
+    if (value.events.length === 0 && hasErrors(diagnostics) && !diagnostics.some(({ code }) => code === 'TRC105'))
       problems.push(
         fileError('CLI406', input.name, 'this is not a known trace format', formatsHint(await formatsOf(io))),
       );

@@ -5,6 +5,7 @@ export { mergeTraces } from './merge-traces.ts';
 export { readTraceTexts, type TraceText } from './read-logs.ts';
 export type { TraceLimits, TraceReader, TraceReadOptions } from './read-trace.ts';
 export {
+  FIELD_KEYS,
   hasSeveralLogs,
   HEAD_CHARS,
   holdsPlainEvents,
@@ -13,9 +14,11 @@ export {
   isInferredId,
   isInFlight,
   namesEventFields,
+  problemOfField,
   resemblesEvent,
   withLogDomains,
   type DrawnAs,
+  type FieldMap,
 } from './plain/index.ts';
 export { TOLERANCES } from './tolerances.ts';
 export type { TimeUnit } from './time-units.ts';

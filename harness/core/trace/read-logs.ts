@@ -2,7 +2,7 @@
 import { hasErrors, type Diagnostic, type Read } from '../base/diagnostics/index.ts';
 import { createFindings, toDiagnostic, type Findings } from './findings.ts';
 import { linearise } from './linearise.ts';
-import { mergeRows, Rows, sharedReadings, type Arrangement, type LogReading, type Row } from './plain/index.ts';
+import { decideReadings, mergeRows, Rows, type Arrangement, type Decision } from './plain/index.ts';
 import {
   arranged,
   createRecordReader,
@@ -12,6 +12,7 @@ import {
   withKinds,
   type TraceReadOptions,
 } from './read-trace.ts';
+import type { Piece } from './records.ts';
 import { RecordTaker, type EventSink } from './take-records.ts';
 import type { SourcedEvent, Trace, TraceEvent } from './types.ts';
 
@@ -60,22 +61,22 @@ export class TraceFiles {
   readonly #names: readonly string[];
   readonly #options: TraceReadOptions;
   /** By file. Undefined for one with native events. */
-  readonly #readings: readonly (LogReading | undefined)[];
+  readonly #decisions: readonly (Decision | undefined)[];
   readonly #rows = new Rows();
   readonly #readers: FileReader[] = [];
 
   /** The texts need only be the starts of the files: more than `headCharsOf` characters, or all. */
   constructor(heads: readonly TraceText[], options: TraceReadOptions) {
     const charsMax = headCharsOf(heads.length);
-    const firstRows = heads.map(({ text }) => firstRowsOf(text.slice(0, charsMax), options));
-    const hasMore = heads.some(({ text }, at) => text.length > charsMax || firstRows[at]?.hasMore === true);
-    const readings = sharedReadings(
-      firstRows.map((first) => first?.rows ?? []),
-      hasMore,
-    );
+    const firsts = heads.map(({ text }) => firstPiecesOf(text.slice(0, charsMax), options));
+    const hasMore = heads.some(({ text }) => text.length > charsMax) || firsts.some((first) => first.hasMore);
     this.#names = heads.map(({ source }) => source);
     this.#options = options;
-    this.#readings = readings.map((reading, at) => firstRows[at] && reading);
+    this.#decisions = decideReadings(
+      firsts.map(({ pieces }) => pieces),
+      options.fields ?? {},
+      hasMore,
+    );
   }
 
   open(number: number, take: (sourced: SourcedEvent) => void): FileReader {
@@ -109,20 +110,20 @@ export class TraceFiles {
 
   #createReader(number: number, take: (sourced: SourcedEvent) => void, rows: Rows | undefined): FileReader {
     const file = this.#names[number] ?? '';
-    const reading = this.#readings[number];
+    const decision = this.#decisions[number];
     const addNative = (event: TraceEvent, line: number): void => {
       const { domain } = event;
       rows?.add(event, { file, line, end: undefined, domain, isNumbered: taker.hasSeq || domain !== undefined });
     };
     const sink: EventSink = {
       take(event, place) {
-        if (reading === undefined) addNative(event, place.line);
+        if (decision === undefined) addNative(event, place.line);
         take({ event, source: file, ...place });
       },
     };
     const findings = createFindings(file);
     const taker = createTaker(findings, this.#options, sink);
-    const shared = { file, rows, readingOf: () => reading };
+    const shared = { file, rows, decide: () => decision };
     return { taker, findings, ...createRecordReader(taker, findings, this.#options, shared) };
   }
 }
@@ -132,15 +133,15 @@ function createTaker(findings: Findings, options: TraceReadOptions, sink: EventS
   return new RecordTaker(findings, { ...options, eventsMax, lineCharsMax }, sink);
 }
 
-/** Undefined unless the text has plain events. */
-function firstRowsOf(text: string, options: TraceReadOptions): { rows: readonly Row[]; hasMore: boolean } | undefined {
-  let first: ReturnType<typeof firstRowsOf>;
+/** Empty unless the text has plain events. */
+function firstPiecesOf(text: string, options: TraceReadOptions): { pieces: readonly Piece[]; hasMore: boolean } {
+  let first: ReturnType<typeof firstPiecesOf> = { pieces: [], hasMore: false };
   const findings = createFindings('');
   const taker = createTaker(findings, options, { take: () => undefined });
   // No event is needed, and none is parsed beyond the limit.
   taker.isFull = true;
-  const readingOf = (rows: readonly Row[], hasMore: boolean): undefined => void (first = { rows, hasMore });
-  const reader = createRecordReader(taker, findings, options, { file: '', rows: undefined, readingOf });
+  const decide = (pieces: readonly Piece[], hasMore: boolean): undefined => void (first = { pieces, hasMore });
+  const reader = createRecordReader(taker, findings, options, { file: '', rows: undefined, decide });
   reader.push(text);
   reader.end();
   return first;

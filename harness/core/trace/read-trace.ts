@@ -8,6 +8,7 @@ import {
   lossesIn,
   noSuchEvent,
   ONLY_EXCHANGES,
+  OtherLines,
   PlainStream,
   problemMarker,
   signsOfMorePages,
@@ -85,20 +86,25 @@ export function createRecordReader(
   options: TraceReadOptions,
   shared?: SharedFile,
 ): { readonly push: (chunk: string) => void; readonly end: () => Arrangement | undefined } {
-  const { lineCharsMax = LINE_CHARS_MAX } = options;
-  const plain = new PlainStream({ taker, findings, options, shared });
+  const { lineCharsMax = LINE_CHARS_MAX, fields } = options;
+  const others = new OtherLines(taker, findings);
+  const plain = new PlainStream({ taker, findings, options, others, shared });
+  const take = plain.take.bind(plain);
   const takeEnvelope = (envelope: JsonObject, count: number): void => {
     for (const title of [...lossesIn(envelope), ...signsOfMorePages(envelope, count)]) plain.take(problemMarker(title));
   };
   const splitter = splitByFormat(
     createRecordSplitter(lineCharsMax, taker.takePiece.bind(taker), 1),
-    createPlainSplitter(lineCharsMax, { take: plain.take.bind(plain), takeEnvelope, findings }),
+    createPlainSplitter(lineCharsMax, { take, takeLine: others.before(take), takeEnvelope, findings, fields }),
+    fields,
   );
   return {
     push: splitter.push,
     end() {
       splitter.end();
-      return plain.end();
+      const arrangement = plain.end();
+      others.end();
+      return arrangement;
     },
   };
 }

@@ -51,7 +51,8 @@ export function createRecordSplitter(
   };
 }
 
-function createLineSplitter(charsMax: number, emit: (piece: Piece) => void, firstLine: number): RecordSplitter {
+/** Splits lines, whatever the first one begins with. */
+export function createLineSplitter(charsMax: number, emit: (piece: Piece) => void, firstLine: number): RecordSplitter {
   let line = firstLine;
   let pending = '';
   let skipping = false;

@@ -4,6 +4,7 @@ import { MistypedFields } from './mistyped.ts';
 import { isInexact } from './normalize-record.ts';
 import { hasInexactAttribute, parseRecord } from './parse-record.ts';
 import type { Marker, ParsedRecord } from './parse-record.ts';
+import type { FieldMap } from './plain/field-map.ts';
 import { placeOfField, splitFinding } from './record-findings.ts';
 import type { Piece, TraceRecord } from './records.ts';
 import { suspectedUnit, TIME_UNIT_NAMES, type TimeUnit } from './time-units.ts';
@@ -13,6 +14,8 @@ import type { SourcedEvent, TraceEvent } from './types.ts';
 export interface RecordOptions {
   /** The trace is still being written: a truncated last record is skipped with a warning. */
   readonly partial?: boolean;
+  /** Says which field of a plain event is which, by its path or a CEL expression: `{ text: 'body.type' }`. */
+  readonly fields?: FieldMap;
   /** The unit of numeric times. Default: milliseconds. */
   readonly timeUnit?: TimeUnit;
   /**

@@ -59,7 +59,7 @@ export async function indexSource(source: EventSource, options: IndexOptions): P
 
 /** Indexes native or plain events. The events, their order and the diagnostics are those of `readTraceText`. */
 export async function indexBytes(source: ByteSource, options: IndexOptions): Promise<IndexedTrace> {
-  const scanned = holdsPlainEvents(await headOf(source)) ? undefined : await scanLines(source, options);
+  const scanned = holdsPlainEvents(await headOf(source), options.fields) ? undefined : await scanLines(source, options);
   return scanned ?? indexRecords(source, options);
 }
 

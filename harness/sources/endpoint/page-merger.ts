@@ -3,6 +3,7 @@ import { type Marker, parseRecord } from '../../core/trace/parse-record.ts';
 import {
   createPlainSplitter,
   isLastPage,
+  type FieldMap,
   lossesIn,
   problemMarker,
   signsOfMorePages,
@@ -56,8 +57,10 @@ export class PageMerger {
   readonly #findings: Findings;
   /** The path of the endpoint. */
   readonly #path: string;
+  readonly #fields: FieldMap | undefined;
 
-  constructor(findings: Findings, path: string) {
+  constructor(findings: Findings, path: string, fields?: FieldMap) {
+    this.#fields = fields;
     this.#path = path;
     this.#findings = findings;
   }
@@ -120,7 +123,9 @@ export class PageMerger {
         take: this.#addPlainPiece.bind(this),
         takeEnvelope,
         findings: this.#findings,
+        fields: this.#fields,
       }),
+      this.#fields,
     );
   }
 

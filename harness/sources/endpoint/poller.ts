@@ -49,7 +49,7 @@ export class Poller {
     this.#keeper = keeper;
     this.#options = options;
     this.#findings = createFindings(target.source);
-    this.#merger = new PageMerger(this.#findings, new URL(target.source).pathname);
+    this.#merger = new PageMerger(this.#findings, new URL(target.source).pathname, options.fields);
     this.#clock = options.clock ?? SYSTEM_CLOCK;
     this.#lastGrowth = this.#clock.now();
     this.#deadline = this.#lastGrowth + (options.pollMs ?? POLL_MS);

@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../core/base/diagnostics/index.ts';
+import type { FieldMap } from '../../core/trace/plain/index.ts';
 
 /** Options for reading a trace endpoint. */
 export interface FetchTraceOptions {
@@ -9,6 +10,8 @@ export interface FetchTraceOptions {
   readonly eventsMax?: number;
   /** Maximum size of the trace after decompression. Default: 256 MiB. */
   readonly bytesMax?: number;
+  /** Says which field of a plain event is which. */
+  readonly fields?: FieldMap;
   /** Extra request headers. They are not forwarded when a redirect leads to another origin. */
   readonly headers?: Readonly<Record<string, string>>;
 }

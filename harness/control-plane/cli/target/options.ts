@@ -83,6 +83,7 @@ export function targetFlags(options: TargetOptions): string {
     'max-wait': inMs(options.maxWait),
     'max-spans': options.maxSpans?.toString(),
     'time-unit': options.timeUnit,
+    field: Object.entries(options.field ?? {}).map((entry) => entry.join('=')),
   };
   return Object.entries(flags)
     .flatMap(([flag, values]) => [values ?? []].flat().map((value) => ` --${flag} ${shellWord(value)}`))

@@ -93,7 +93,7 @@ export class TraceWindow {
     const text = lines.map((line) => `${line.text}\n`).join('');
     const { value, diagnostics } = readTraceText(text, this.#follower.target.source, this.#options.trace);
     throwFirst(diagnostics.filter(({ severity, code }) => severity === 'error' && code !== 'TRC111'));
-    const losses = diagnostics.filter(({ code }) => code === 'TRC116').map(({ message }) => message);
+    const losses = diagnostics.filter(({ code }) => /^TRC1(?:16|25)$/.test(code)).map(({ message }) => message);
     const events = value.events.map((one) => ({ ...one, line: lines[one.line - 1]?.number ?? one.line }));
     return { ...value, events, begun: true, ended: true, losses };
   }

@@ -2,13 +2,14 @@
 import { getOrCompute } from '../../base/collections/index.ts';
 import type { Finding } from '../findings.ts';
 import { KIND_WORDS } from '../normalize-record.ts';
-import { suspectedUnit, toMilliseconds, type TimeUnit } from '../time-units.ts';
+import type { RecordOptions } from '../take-records.ts';
 import type { TraceEvent } from '../types.ts';
 import type { JsonObject } from '../validate-record.ts';
-import { candidatesFor, endIn, hasRole, isKind, REQUIRED_ROLES, type Role } from './fields.ts';
-import { numberOfTime, textAt, type Column, type Layout, type Row } from './layout.ts';
-import { changedReading, missingRole, twoReadings } from './messages.ts';
+import { endIn, hasRole, isKind, REQUIRED_ROLES, type Role } from './fields.ts';
+import { textAt, type Column, type Layout, type Row } from './layout.ts';
+import { changedReading, twoReadings, unknownKind } from './messages.ts';
 import { hasNativeEnds, type Reading } from './reading.ts';
+import { TimeReader } from './times.ts';
 
 /** How the events of one layout are converted. Numbers are places in a row, or -1. */
 interface Recipe {
@@ -22,6 +23,12 @@ interface Recipe {
   readonly attributes: readonly { readonly name: string; readonly at: number }[];
   /** Two fields with one role, which must have the same value. */
   readonly rivals: readonly (readonly [Role, Column, Column])[];
+  /** The roles that every event needs, and that no field has. */
+  readonly missing: readonly Role[];
+  /** The roles without a value that other events have, and that the order or the matching uses. */
+  readonly blank: readonly Role[];
+  /** The field that should name the event's kind or end, but does not. */
+  readonly unreadKind: string | undefined;
   readonly problems: readonly Finding[];
   readonly hasNativeEnds: boolean;
 }
@@ -32,9 +39,9 @@ interface Mapping {
   readonly at: number;
 }
 
-const OPTIONAL = { kind: 'kind', status: 'status', time: 'time', position: 'seq', 'trace ID': 'traceId' } as const;
+const OPTIONAL = { kind: 'kind', status: 'status', position: 'seq', 'trace ID': 'traceId' } as const;
 const LINKS = { ID: 'id', parent: 'parent', call: 'replyTo' } as const;
-const ROLES = ['kind', 'status', 'time', 'position', 'trace ID'] as const;
+const ROLES = ['kind', 'status', 'position', 'trace ID'] as const;
 const LINK_ROLES = ['ID', 'parent', 'call'] as const;
 
 /** Converts the events of one trace. */
@@ -42,20 +49,45 @@ export class Converter {
   /** The names of the fields that were read, by role. */
   readonly used = new Map<Role, Set<string>>();
   readonly #reading: Reading;
-  readonly #timeUnit: TimeUnit | undefined;
+  readonly #times: TimeReader;
   readonly #recipes = new WeakMap<Layout, Recipe>();
 
-  constructor(reading: Reading, timeUnit: TimeUnit | undefined) {
+  constructor(reading: Reading, options: RecordOptions) {
     this.#reading = reading;
-    this.#timeUnit = timeUnit;
+    this.#times = new TimeReader(reading, options);
   }
 
-  /** Why the event has no reading, or two. */
-  problemsOf({ layout, texts }: Row): readonly Finding[] {
-    const { problems, rivals } = this.#recipeOf(layout);
-    if (rivals.length === 0) return problems;
-    const differing = rivals.filter(([, one, other]) => texts[one.at] !== texts[other.at]);
-    return [...problems, ...differing.slice(0, 1).map(([role, one, other]) => twoReadings(role, one.name, other.name))];
+  /** The roles that a record lacks to be a message. */
+  missingIn({ layout }: Row): readonly Role[] {
+    return this.#recipeOf(layout).missing;
+  }
+
+  /** The roles in which a message is read as blank. */
+  blankIn({ layout }: Row): readonly Role[] {
+    return this.#recipeOf(layout).blank;
+  }
+
+  /** The first two fields that could have one role, but have different values. */
+  rivalsIn({ layout, texts }: Row): Recipe['rivals'][number] | undefined {
+    return this.#recipeOf(layout).rivals.find(([, one, other]) => texts[one.at] !== texts[other.at]);
+  }
+
+  /** Why a message has no single reading. Call it once for each, in the order of the list. */
+  problemsOf(row: Row, line: number): readonly Finding[] {
+    const { problems } = this.#recipeOf(row.layout);
+    const rivals = this.rivalsIn(row);
+    if (rivals !== undefined) return [twoReadings(rivals[0], rivals[1].name, rivals[2].name)];
+    const problem = this.#problemOfKind(row) ?? this.#times.follow(row, line);
+    return problem === undefined ? problems : [problem];
+  }
+
+  /** Without its end, one half of a message would count as a second message. */
+  #problemOfKind(row: Row): Finding | undefined {
+    const { unreadKind } = this.#recipeOf(row.layout);
+    if (unreadKind === undefined) return undefined;
+    const [mapped] = row.layout.candidatesFor('kind', []);
+    const value = textAt(row.texts, mapped?.at ?? row.layout.names.indexOf(unreadKind)) ?? '';
+    return mapped !== undefined || this.#reading.isListedByEnds(row) ? unknownKind(unreadKind, value) : undefined;
   }
 
   /** `seq` is the event's position, unless the events have their own. */
@@ -75,6 +107,8 @@ export class Converter {
     if (this.#reading.hasPositions) event['seq'] = null;
     if (recipe.optional[0]?.role !== 'kind') event['isKindInferred'] = true;
     for (const { role, field, at } of recipe.optional) event[field] = this.#valueOf(role, texts[at] ?? '');
+    const time = this.#times.timeOf(row);
+    if (time !== undefined) event['time'] = time;
     if (recipe.links.length > 0) this.#addLinks(event, attributes, row, recipe);
     return recipe.hasNativeEnds ? { ...nativeFieldsOf(written, attributes), ...event } : event;
   }
@@ -86,11 +120,12 @@ export class Converter {
     return hasNumbers && !this.#recipeOf(layout).hasNativeEnds;
   }
 
-  #addLinks(event: JsonObject, attributes: JsonObject, { texts, values }: Row, { links }: Recipe): void {
+  #addLinks(event: JsonObject, attributes: JsonObject, row: Row, { links }: Recipe): void {
     for (const { role, field, name, at } of links) {
-      const isId = this.#reading.isId(role, texts[at] ?? '');
-      if (isId) event[field] = texts[at];
-      else attributes[attributeName(name)] = values[at];
+      const id = this.#reading.idAt(role, row) ?? '';
+      const isId = this.#reading.isId(role, id);
+      if (isId) event[field] = id;
+      else if (at < row.layout.names.length) attributes[attributeName(name)] = row.values[at];
       if (isId) this.#noteUse(role, name);
     }
   }
@@ -99,15 +134,7 @@ export class Converter {
   #valueOf(role: Role, text: string): unknown {
     if (role === 'trace ID') return text;
     if (role === 'kind') return KIND_WORDS.get(text.toLowerCase());
-    if (role === 'time') return this.#timeOf(text);
     return /^\d{1,3}$/.test(text) || (role === 'position' && /^\d+$/.test(text)) ? Number(text) : text;
-  }
-
-  /** The native reader applies a unit that the user gave. Otherwise the size of a number shows its unit. */
-  #timeOf(text: string): string | number {
-    const time = Number(text);
-    if (this.#timeUnit !== undefined) return text;
-    return Number.isNaN(time) ? numberOfTime(text) : toMilliseconds(time, suspectedUnit(time) ?? 'ms');
   }
 
   #noteUse(role: Role, name: string): void {
@@ -122,8 +149,10 @@ export class Converter {
 
   #createRecipe(layout: Layout): Recipe {
     const { names, fields, placeOf } = layout;
-    const candidates = REQUIRED_ROLES.map((role) => this.#candidatesFor(role, fields));
-    const problems = this.#findProblems(layout, candidates);
+    const candidates = REQUIRED_ROLES.map((role) => this.#candidatesFor(role, layout));
+    const missing = REQUIRED_ROLES.filter(
+      (role, at) => candidates[at]?.length === 0 && (role !== 'text' || !this.#mayLackText(layout)),
+    );
     const [sender = -1, receiver = -1, text = -1] = candidates.map(([first]) => first?.at ?? -1);
     const optional = ROLES.filter(
       (role) => placeOf(role) >= 0 && (role !== 'position' || this.#reading.hasPositions),
@@ -132,12 +161,13 @@ export class Converter {
       role,
       field: LINKS[role],
       at: placeOf(role),
-      name: names[placeOf(role)] ?? '',
+      name: this.#nameAt(placeOf(role), layout),
     }));
-    const read = [...REQUIRED_ROLES.map((role, at) => ({ role, at: candidates[at]?.[0]?.at })), ...optional];
-    for (const { role, at } of read)
-      for (const { name } of fields.filter((one) => one.at === at)) this.#noteUse(role, name);
-    const taken = [...read, ...links].map(({ at }) => at);
+    const read = [...REQUIRED_ROLES.map((role, at) => ({ role, at: candidates[at]?.[0]?.at ?? -1 })), ...optional];
+    const time = { role: 'time', at: this.#times.placeIn(layout) } as const;
+    const used = missing.length === 0 ? [...read.slice(0, 3), time, ...optional].filter(({ at }) => at >= 0) : [];
+    for (const { role, at } of used) this.#noteUse(role, this.#nameAt(at, layout));
+    const taken = [...read, ...links, { at: placeOf('time') }].map(({ at }) => at);
     const kept = this.#reading.isOfControlPlane ? fields.find(isName)?.at : undefined;
     return {
       sender,
@@ -147,21 +177,41 @@ export class Converter {
       links,
       attributes: attributesOf(names, new Set(taken.filter((at) => at !== kept))),
       rivals: REQUIRED_ROLES.flatMap((role, at) => rivalsOf(role, candidates[at] ?? [])),
-      problems,
+      missing,
+      blank: this.#blankRolesOf(layout, text, time.at),
+      unreadKind: this.#unreadKindOf(layout),
+      problems: this.#findChanges(layout),
       hasNativeEnds: hasNativeEnds(names),
     };
   }
 
+  #nameAt(at: number, { names, fields }: Layout): string {
+    return this.#reading.mapped[at - names.length]?.source ?? fields.find((one) => one.at === at)?.name ?? '';
+  }
+
+  #blankRolesOf({ placeOf }: Layout, text: number, time: number): readonly Role[] {
+    const { isOfControlPlane, timeField, hasPositions } = this.#reading;
+    const lacksText = !isOfControlPlane && Math.max(text, placeOf('status'), placeOf('kind'), placeOf('call')) < 0;
+    const lacksTime = time < 0 && timeField !== undefined && !hasPositions;
+    return [...(lacksText ? (['text'] as const) : []), ...(lacksTime ? (['time'] as const) : [])];
+  }
+
+  #unreadKindOf({ end, placeOf, candidatesFor }: Layout): string | undefined {
+    const [mapped] = candidatesFor('kind', []);
+    if (end !== undefined || placeOf('kind') >= 0) return undefined;
+    return mapped?.name ?? this.#reading.endName;
+  }
+
   /** In a control plane's `{ action, name }`, the name is the object's. Its `{ component, node }` is one participant. */
-  #candidatesFor(role: Role, fields: readonly Column[]): readonly Column[] {
-    const all = role === 'text' ? this.#textsOf(fields) : candidatesFor(role, fields);
+  #candidatesFor(role: Role, layout: Layout): readonly Column[] {
+    const all = role === 'text' ? this.#textsOf(layout) : layout.candidatesFor(role);
     if (!this.#reading.isOfControlPlane) return all;
     const isDetail = ({ folded }: Column): number => Number(/(?:name|node)$/.test(folded));
     return all.toSorted((one, other) => isDetail(one) - isDetail(other)).slice(0, 1);
   }
 
   /** A constant of the logger, or a word such as `send`, is the text only if the event has no other. */
-  #textsOf(fields: readonly Column[]): readonly Column[] {
+  #textsOf({ fields, candidatesFor }: Pick<Layout, 'fields' | 'candidatesFor'>): readonly Column[] {
     const { constants, hasBothEnds } = this.#reading;
     const possible = fields.filter((field) => !isKind(field));
     const isEnd = ({ folded, value }: Column): boolean =>
@@ -171,29 +221,24 @@ export class Converter {
     return texts.length > 0 ? texts : candidatesFor('text', possible);
   }
 
-  #findProblems(layout: Layout, candidates: readonly (readonly Column[])[]): readonly Finding[] {
-    const missing = REQUIRED_ROLES.filter(
-      (role, at) => candidates[at]?.length === 0 && (role !== 'text' || !this.#mayLackText(layout)),
-    );
-    const names = layout.fields.map(({ name }) => name);
-    return [...missing.map((role) => missingRole(role, names)), ...this.#findChanges(layout)];
-  }
-
   /** A reply needs no text, and a text may be empty. */
-  #mayLackText({ names, fields }: Layout): boolean {
+  #mayLackText({ names, candidatesFor, placeOf, fields }: Layout): boolean {
     if (this.#reading.isOfControlPlane) return true;
     return (
       [...(this.used.get('text') ?? [])].some((name) => names.includes(name)) ||
-      candidatesFor('status', fields).length > 0 ||
-      fields.some((field) => isKind(field) && KIND_WORDS.get(field.value.toLowerCase()) === 'reply')
+      candidatesFor('status').length > 0 ||
+      placeOf('call') >= 0 ||
+      [...fields, ...candidatesFor('kind')].some(
+        (field) => isKind(field) && KIND_WORDS.get(field.value.toLowerCase()) === 'reply',
+      )
     );
   }
 
   /** The ways in which these events contradict the reading of the first ones. */
-  #findChanges({ fields, names, placeOf }: Layout): readonly Finding[] {
+  #findChanges({ fields, names, placeOf, candidatesFor }: Layout): readonly Finding[] {
     const { constants, hasLinks } = this.#reading;
-    const [text] = this.#textsOf(fields);
-    const others = this.#textsOf(fields.filter(({ name }) => !constants.has(name)));
+    const [text] = this.#textsOf({ fields, candidatesFor });
+    const others = this.#textsOf({ fields: fields.filter(({ name }) => !constants.has(name)), candidatesFor });
     const link = names[Math.max(placeOf('parent'), placeOf('call'))];
     if (text !== undefined && constants.has(text.name) && others.length > 0 && constants.get(text.name) !== text.value)
       return [changedReading(text.name, 'had one value in the first events, so it was not read as their text')];

@@ -1,9 +1,12 @@
 /** Tells plain events from native ones by the first event of a text. */
-import { meantBy } from '../mistyped.ts';
-import { createRecordSplitter, type Piece } from '../records.ts';
+import { isField, meantBy } from '../mistyped.ts';
+import type { Piece } from '../records.ts';
 import { traceEventSchema } from '../schema.ts';
 import { hasMarkerKind, isObject, type JsonObject } from '../validate-record.ts';
-import { candidatesFor, fieldsOf, REQUIRED_ROLES } from './fields.ts';
+import { compileFields, type FieldMap } from './field-map.ts';
+import { candidatesFor, fieldsOf, REQUIRED_ROLES, type Field } from './fields.ts';
+import { RowReader, type Row } from './layout.ts';
+import { createLogSplitter, PREFIX_FIELDS, withoutPrefix } from './log-lines.ts';
 
 /** How much of a text decides its format. */
 export const HEAD_CHARS = 65_536;
@@ -28,14 +31,37 @@ export function objectOf(text: string): JsonObject {
 /** Whether a value has two of a sender, a receiver and a text. The reader reports a missing third. */
 export function resemblesEvent(value: unknown): boolean {
   const fields = isObject(value) ? fieldsOf(value) : [];
-  return REQUIRED_ROLES.filter((role) => candidatesFor(role, fields).length > 0).length > 1;
+  return REQUIRED_ROLES.filter((role) => candidatesFor(role, fields).length > 0).length > 1 || isOwnView(fields);
 }
+
+const isOwnView = (fields: readonly Field[]): boolean =>
+  candidatesFor('node', fields).length > 0 && candidatesFor('peer', fields).length > 0;
+
+/** Like `resemblesEvent`, but the user's fields count too. */
+export function eventTest(fields: FieldMap): (value: unknown) => boolean {
+  const mapped = compileFields(fields);
+  if (mapped.length === 0) return resemblesEvent;
+  const rows = new RowReader(new Map(), mapped);
+  return (value) => {
+    const layout = isObject(value) ? rows.read(value)?.layout : undefined;
+    const hasEnds = layout !== undefined && Math.min(layout.placeOf('sender'), layout.placeOf('receiver')) >= 0;
+    return hasEnds || resemblesEvent(value);
+  };
+}
+
+/** Markers and invalid records go to the native reader as they are. An event with too many levels has no row. */
+export const isEvent = (written: JsonObject, row: Row | undefined): boolean =>
+  row === undefined || (row.layout.fields.length > 0 && !isMarker(written, row));
+
+/** A sender that is mapped to a constant does not make a marker an event. */
+const isMarker = (written: JsonObject, { layout: { fields } }: Row): boolean =>
+  hasMarkerKind(written) && candidatesFor('sender', fields).length === 0;
 
 /** Whether a piece of JSON has names for a sender, a receiver and a text, at any depth. */
 export function namesEventFields(text: string): boolean {
   const names = text.match(/(?<=")[\w.-]+(?="\s*:)/g) ?? [];
   const fields = fieldsOf(Object.fromEntries(names.map((name) => [name, name])));
-  return REQUIRED_ROLES.every((role) => candidatesFor(role, fields).length > 0);
+  return REQUIRED_ROLES.every((role) => candidatesFor(role, fields).length > 0) || isOwnView(fields);
 }
 
 /** Whether a record is meant as a native event: it has a native `kind`, and no required field under another name. */
@@ -53,7 +79,8 @@ export function isNative(record: JsonObject): boolean {
 /** The pieces at the start of a text. Unless `isAll`, more text may follow. */
 function piecesOf(head: string, isAll: boolean, charsMax = HEAD_CHARS): readonly Piece[] {
   const pieces: Piece[] = [];
-  const splitter = createRecordSplitter(charsMax, (piece) => pieces.push(piece), 1);
+  const take = (piece: Piece): unknown => pieces.push(piece);
+  const splitter = createLogSplitter(head, charsMax, { take, takeLine: (piece) => take(withoutPrefix(piece)) });
   splitter.push(head);
   if (isAll) splitter.end();
   return pieces;
@@ -64,25 +91,29 @@ const objectIn = (piece: Piece | undefined): JsonObject =>
 
 const hasFields = (object: JsonObject): boolean => Object.keys(object).length > 0;
 
-/** The first record that is no marker. With `skipsBroken`, the first that is an object too. */
-function firstRecord(head: string, isAll: boolean, { skipsBroken = false } = {}): JsonObject | undefined {
-  const isWanted = (object: JsonObject): boolean => !hasMarkerKind(object) && (!skipsBroken || hasFields(object));
-  const first = piecesOf(head, isAll).find((piece) => isWanted(objectIn(piece)));
-  return first && objectIn(first);
-}
+/** The records at the start of a text, apart from markers. One that is no JSON object has no fields. */
+const recordsOf = (head: string, isAll: boolean): readonly JsonObject[] =>
+  piecesOf(head, isAll)
+    .map(objectIn)
+    .filter((object) => !hasMarkerKind(object));
 
-/** Whether a text begins with plain events, or with an object that holds a list. */
-export function holdsPlainEvents(text: string): boolean {
+/** Start-up text and other log entries say nothing about the format of the events. */
+const showsFormat = (object: JsonObject): boolean => resemblesEvent(object) || isNative(object);
+
+/** Whether a text needs the reader of plain events: it has such events, lines with a prefix, or an object with a list. */
+export function holdsPlainEvents(text: string, fields: FieldMap = {}): boolean {
   const head = text.slice(0, HEAD_CHARS);
-  if (!resemblesEvent(firstRecord(head, true)) && HOLDS_LIST.test(head)) return true;
-  // A line that is no JSON says nothing about the others.
-  const first = firstRecord(head, true, { skipsBroken: true });
-  if (first !== undefined) return resemblesEvent(first) && !isNative(first);
-  return head.length === HEAD_CHARS && namesEventFields(head) && !/"kind"\s*:/.test(head);
+  const records = recordsOf(head, true);
+  if (hasFields(fields) || (!resemblesEvent(records[0]) && HOLDS_LIST.test(head))) return true;
+  const first = records.find(showsFormat);
+  if (first !== undefined) return !isNative(first) || Object.values(PREFIX_FIELDS).some((name) => name in first);
+  // The native reader says what `{"seq":1}` lacks, and the plain one lists unknown fields.
+  const hasUnknownField = (record: JsonObject): boolean => !Object.keys(record).every(isField);
+  return records.some(hasUnknownField) || (head.length === HEAD_CHARS && !/"kind"\s*:/.test(head));
 }
 
 /** Whether a plain trace is one object that holds the list of its events. `head` is all of it, or longer than any event. */
-export function hasEnvelope(head: string, charsMax: number): boolean {
+export function hasEnvelope(head: string, charsMax: number, isEventLike: (value: unknown) => boolean): boolean {
   if (!/^\s*\{/.test(head)) return false;
   const [first, second] = piecesOf(head, true, charsMax);
   const object = objectIn(first);
@@ -93,15 +124,15 @@ export function hasEnvelope(head: string, charsMax: number): boolean {
         .split(/(?<=\n\{)/, 1)
         .join(),
     );
-  return second === undefined && (!resemblesEvent(object) || holdsEvents(object, ENVELOPE_LEVELS_MAX));
+  return second === undefined && (!isEventLike(object) || holdsEvents(object, ENVELOPE_LEVELS_MAX, isEventLike));
 }
 
-const holdsEvents = (holder: JsonObject, levels: number): boolean =>
+const holdsEvents = (holder: JsonObject, levels: number, isEventLike: (value: unknown) => boolean): boolean =>
   levels > 0 &&
   Object.entries(holder).some(
     ([name, value]) =>
       name !== 'attributes' &&
-      (Array.isArray(value) ? value.some(resemblesEvent) : isObject(value) && holdsEvents(value, levels - 1)),
+      (Array.isArray(value) ? value.some(isEventLike) : isObject(value) && holdsEvents(value, levels - 1, isEventLike)),
   );
 
 /** Receives a text in chunks. */
@@ -130,8 +161,8 @@ export function chooseByStart(isEnough: (head: string) => boolean, choose: (head
 }
 
 /** Passes a text to the sink for its format. */
-export const splitByFormat = (native: TextSink, plain: TextSink): TextSink =>
+export const splitByFormat = (native: TextSink, plain: TextSink, fields: FieldMap = {}): TextSink =>
   chooseByStart(
-    (head) => head.length >= HEAD_CHARS || firstRecord(head, false, { skipsBroken: true }) !== undefined,
-    (head) => (holdsPlainEvents(head) ? plain : native),
+    (head) => head.length >= HEAD_CHARS || recordsOf(head, false).some(showsFormat),
+    (head) => (holdsPlainEvents(head, fields) ? plain : native),
   );

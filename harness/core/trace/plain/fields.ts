@@ -45,6 +45,9 @@ const NAMES = {
   call: ['replyto inreplyto'],
   method: ['method httpmethod verb'],
   path: ['path httppath url uri', 'route endpoint'],
+  node: ['(?:node self local)(?:id name addr address)?', 'service actor component', 'logcontainer'],
+  peer: ['(?:peer remote)(?:node)?(?:id name addr address)?'],
+  filter: [],
 };
 
 /** What a field says about its event. */
@@ -66,13 +69,29 @@ export const isKind = ({ folded, value }: Field): boolean =>
 /** The end of a message that an event records. */
 export type End = 'send' | 'receive';
 
+const SEND_WORDS = 'send sends sending sent snd tx transmit transmitted out outbound outgoing egress';
+const RECEIVE_WORDS =
+  'recv receive receives receiving received rcv rcvd rx deliver delivered in inbound incoming ingress';
 const END_WORDS = new Map<string, End>([
-  ...['send', 'sent', 'out', 'outbound', 'outgoing'].map((word) => [word, 'send'] as const),
-  ...['recv', 'receive', 'received', 'in', 'inbound', 'incoming'].map((word) => [word, 'receive'] as const),
+  ...SEND_WORDS.split(' ').map((word) => [word, 'send'] as const),
+  ...RECEIVE_WORDS.split(' ').map((word) => [word, 'receive'] as const),
 ]);
 
 /** The end that the value of a `kind` field names. */
 export const endIn = (value: string): End | undefined => END_WORDS.get(value.toLowerCase());
+
+/** The lower-case words of a name or a short value: `onMessage_sent` has three. */
+export const wordsOf = (text: string): readonly string[] =>
+  text
+    .replace(/([a-z])([A-Z])/g, '$1 $2')
+    .toLowerCase()
+    .match(/[a-z]+/g) ?? [];
+
+/** The end that the first such word in a value names, as in `message_sent` and `ReceiveVote`. */
+export const endWithin = (value: string): End | undefined => endIn(value) ?? wordsOf(value).map(endIn).find(Boolean);
+
+/** The name of a nested field without those of the objects around it. */
+export const lastPartOf = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
 
 /** A name without case and punctuation. */
 export const foldField = (name: string): string => name.toLowerCase().replace(/[-_.@ ]/g, '');

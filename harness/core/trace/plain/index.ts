@@ -19,13 +19,15 @@ export {
   type DrawnAs,
   type InferredKinds,
 } from './kinds.ts';
-export { RowReader, textFor, type Row } from './layout.ts';
+export { decideReadings, type Decision } from './decide.ts';
+export { FIELD_KEYS, problemOfField, type FieldMap } from './field-map.ts';
+export { RowReader, textFor } from './layout.ts';
 export { domainsOf, hasSeveralLogs, withLogDomains } from './merge/domains.ts';
 export { mergeRows } from './merge/merge.ts';
 export { Rows } from './merge/rows.ts';
-export { sharedReadings, type LogReading } from './merge/shared-reading.ts';
 export { ONLY_EXCHANGES } from './messages.ts';
 export { isLastPage, lossesIn, problemMarker, signsOfMorePages, totalsIn, type Total } from './more-pages.ts';
+export { OtherLines } from './other-lines.ts';
 export { isInFlight } from './receipts.ts';
 export { createPlainSplitter } from './split.ts';
 export { PlainStream, type SharedFile } from './stream.ts';

@@ -2,9 +2,11 @@
 import { isInexact, KIND_WORDS, NESTING_MAX, isTooDeep } from '../normalize-record.ts';
 import { parseIsoTime } from '../time-units.ts';
 import { isObject, type JsonObject } from '../validate-record.ts';
+import { valuesOf, type MappedField } from './field-map.ts';
 import {
   candidatesFor,
   endIn,
+  endWithin,
   foldField,
   hasRole,
   isKind,
@@ -26,6 +28,12 @@ export interface Layout {
   /** The fields that have a value. A method and a path also count as one, which comes last in `Row.texts`. */
   readonly fields: readonly Column[];
   readonly end: End | undefined;
+  /** The sender and the receiver are the node that wrote the event, and its peer. */
+  readonly isOwnView: boolean;
+  /** The field that names the end. */
+  readonly endField: Column | undefined;
+  /** The fields that may have a role, of all or of some. For a mapped role, that is the mapped field, if it has a value. */
+  readonly candidatesFor: (role: Role, among?: readonly Column[]) => readonly Column[];
   /** The place of the first field that may have a role, or -1. */
   readonly placeOf: (role: Role) => number;
 }
@@ -34,10 +42,12 @@ export interface Layout {
 export interface Row {
   readonly layout: Layout;
   readonly values: readonly unknown[];
-  /** The values as trimmed text. Empty for null. */
+  /** The values as trimmed text. Empty for null. Those of the mapped fields follow the written ones. */
   readonly texts: readonly string[];
   /** `JSON.parse` may have rounded an integer in it. */
   readonly mayBeRounded: boolean;
+  /** Why the expression of a mapped field has no value for this event. */
+  readonly failure: string | undefined;
 }
 
 /** A node in the tree of all sequences of names. */
@@ -70,6 +80,7 @@ export function numberOfTime(text: string): number {
 export class RowReader {
   /** The values of the fields that a logger adds to every event. Another value gives another layout. */
   readonly #constants: ReadonlyMap<string, string>;
+  readonly #mapped: readonly MappedField[];
   #root = newBranch();
   #stepCount = 0;
   #branch = this.#root;
@@ -78,7 +89,8 @@ export class RowReader {
   #texts: string[] = [];
   #mayBeRounded = false;
 
-  constructor(constants: ReadonlyMap<string, string> = new Map()) {
+  constructor(constants: ReadonlyMap<string, string> = new Map(), mapped: readonly MappedField[] = []) {
+    this.#mapped = mapped;
     this.#constants = constants;
   }
 
@@ -91,10 +103,19 @@ export class RowReader {
     this.#mayBeRounded = false;
     if (!this.#addAll(written, '', NESTING_MAX)) return undefined;
     const texts = this.#texts;
-    const layout = (this.#branch.layout ??= layoutOf(this.#names.slice(0, texts.length), texts));
+    const count = texts.length;
+    const failure = this.#mapped.length === 0 ? undefined : this.#addMapped();
+    const layout = (this.#branch.layout ??= layoutOf(this.#names.slice(0, count), texts, this.#mapped));
     if (layout.fields[layout.fields.length - 1]?.at === texts.length)
       texts.push(`${texts[layout.placeOf('method')]?.toUpperCase()} ${texts[layout.placeOf('path')]}`);
-    return { layout, values: this.#values, texts, mayBeRounded: this.#mayBeRounded };
+    return { layout, values: this.#values, texts, mayBeRounded: this.#mayBeRounded, failure };
+  }
+
+  #addMapped(): string | undefined {
+    const record = { names: this.#names.slice(0, this.#texts.length), values: this.#values, texts: this.#texts };
+    const { found, failure } = valuesOf(this.#mapped, record);
+    for (const [role, text] of found) this.#add(mappedName(role), text, text);
+    return failure;
   }
 
   #addAll(object: JsonObject, prefix: string, levels: number): boolean {
@@ -130,7 +151,10 @@ export class RowReader {
 
   #addStep({ steps }: Branch, name: string): Step {
     const constant = this.#constants.get(name);
-    const tests = VALUE_TESTS.filter(([role]) => hasRole(foldField(name), role)).map(([, test]) => test);
+    const tests = VALUE_TESTS.filter(([role]) => name === mappedName(role) || hasRole(foldField(name), role)).map(
+      ([, test]) => test,
+    );
+    if (name === mappedName('kind')) tests.push(...MAPPED_KIND_TESTS);
     const step = {
       name,
       tests: constant === undefined ? tests : [...tests, (text: string) => text === constant],
@@ -146,9 +170,15 @@ const VALUE_TESTS: readonly (readonly [Role, (text: string) => boolean])[] = [
   ['kind', (text) => KIND_WORDS.has(text.toLowerCase())],
   ['kind', (text) => endIn(text) === 'send'],
   ['kind', (text) => endIn(text) === 'receive'],
+  ['kind', (text) => /^deliver/i.test(text)],
   ['status', (text) => text === '0'],
   ['time', (text) => Number.isFinite(numberOfTime(text))],
 ];
+
+const MAPPED_KIND_TESTS = ['send', 'receive'].map((end) => (text: string) => endWithin(text) === end);
+
+/** A name for the value of a mapped field that no written field has. */
+const mappedName = (role: Role): string => `\0${role}`;
 
 /** Whether a field can have a role with this value. Go writes 0 for a status that is not set. */
 const FITS: Partial<Record<Role, (field: Field) => boolean>> = {
@@ -157,16 +187,64 @@ const FITS: Partial<Record<Role, (field: Field) => boolean>> = {
   time: ({ value }) => Number.isFinite(numberOfTime(value)),
 };
 
-function layoutOf(names: readonly string[], texts: readonly string[]): Layout {
-  const written = names.map((name, at) => ({ name, folded: foldField(name), value: texts[at] ?? '', at }));
-  const fields = withRequest(written.filter(({ value }) => value !== '')).map((one) => ({ at: names.length, ...one }));
+function layoutOf(names: readonly string[], texts: readonly string[], mapped: readonly MappedField[]): Layout {
+  const columns = [...names, ...mapped.map(({ source }) => source)].map((name, at) => ({
+    name,
+    folded: foldField(name),
+    value: texts[at] ?? '',
+    at,
+  }));
+  const fields = withRequest(columns.slice(0, names.length).filter(hasValue)).map((one) => ({
+    at: texts.length,
+    ...one,
+  }));
+  const named = namedBy(mapped, columns.slice(names.length), fields);
+  const endOf = ({ at, value }: Column): End | undefined => (at < names.length ? endIn : endWithin)(value);
+  const endField = named('kind').find(endOf);
+  const end = endField && endOf(endField);
+  const view = end === undefined ? {} : ownViewOf(end, named, mapped);
+  const candidates: Layout['candidatesFor'] = (role, among) => view[role] ?? named(role, among);
   const places = new Map<Role, number>();
   const placeOf = (role: Role): number => {
-    if (!places.has(role)) places.set(role, candidatesFor(role, fields.filter(FITS[role] ?? Boolean))[0]?.at ?? -1);
+    const fits = FITS[role] ?? Boolean;
+    if (!places.has(role)) places.set(role, candidates(role, fields.filter(fits)).find(fits)?.at ?? -1);
     return places.get(role) ?? -1;
   };
-  const [end] = candidatesFor('kind', fields).flatMap(({ value }) => endIn(value) ?? []);
-  return { names, fields, end, placeOf };
+  return { names, fields, end, endField, isOwnView: view.sender !== undefined, candidatesFor: candidates, placeOf };
+}
+
+const hasValue = ({ value }: Field): boolean => value !== '';
+
+/** Finds fields by the user's mapping, or else by their names. A mapped field has no second role by its name. */
+function namedBy(
+  mapped: readonly MappedField[],
+  values: readonly Column[],
+  fields: readonly Column[],
+): Layout['candidatesFor'] {
+  const isFree = ({ name }: Column): boolean =>
+    !mapped.some(({ role, source }) => source === name && role !== 'filter');
+  return (role, among = fields) => {
+    const given = values[mapped.findIndex((one) => one.role === role)];
+    const byName = candidatesFor(role, among.filter(isFree));
+    if (given === undefined) return byName;
+    // One field may say "send", and another "request".
+    const others = role === 'kind' && given.name !== '' ? byName : [];
+    return [{ ...given, folded: role }, ...others].filter(hasValue);
+  };
+}
+
+/** The sender and the receiver in a node's own log, which has `{ node, peer, direction }` or `{ node, to, direction }`. */
+function ownViewOf(
+  end: End,
+  named: Layout['candidatesFor'],
+  mapped: readonly MappedField[],
+): Partial<Record<Role, readonly Column[]>> {
+  const [own, other] = end === 'send' ? (['sender', 'receiver'] as const) : (['receiver', 'sender'] as const);
+  const isAsked = mapped.some(({ role }) => role === 'node' || role === 'peer');
+  if (!isAsked && named(own).length * named(other).length > 0) return {};
+  const [node] = named('node');
+  const peer = [...named('peer'), ...named(other)].find(({ at }) => at !== node?.at);
+  return node === undefined || peer === undefined ? {} : { [own]: [node], [other]: [peer] };
 }
 
 /** The text of the first field with a role. */
@@ -174,3 +252,14 @@ export const textFor = (role: Role, { layout, texts }: Row): string | undefined 
 
 /** The text at a place, which may be -1. */
 export const textAt = (texts: readonly string[], at: number): string | undefined => (at < 0 ? undefined : texts[at]);
+
+/** The text of a field, or the empty string. */
+export function textNamed(name: string, { layout, texts }: Row): string {
+  const at = layout.names.indexOf(name);
+  return at < 0 ? '' : (texts[at] ?? '');
+}
+
+/** Whether the mapping's `isMessage` leaves out this record. */
+export const isFilteredOut = (row: Row, mapped: readonly MappedField[]): boolean =>
+  mapped.some(({ role, source }) => role === 'filter' && source !== '') &&
+  (textFor('filter', row) ?? 'false').toLowerCase() === 'false';

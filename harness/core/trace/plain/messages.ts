@@ -1,40 +1,63 @@
 /** What the reader of plain events reports. */
+import { maskText } from '../../base/secrets/index.ts';
 import { counted, someAndMore } from '../../base/text/index.ts';
 import type { Finding } from '../findings.ts';
 
 const EXAMPLE = '{"from":"Web","to":"Shop","message":"POST /orders"}';
-const NAMES_SHOWN = 8;
+const NAMES_SHOWN = 30;
 const NAME_CHARS_SHOWN = 60;
 
-const quoted = (name: string): string => JSON.stringify(name.slice(0, NAME_CHARS_SHOWN));
-const listed = (names: Iterable<string>): string => someAndMore([...names].map(quoted), NAMES_SHOWN);
+/** A name or a value from the trace, as a message shows it. */
+export const quoted = (text: string): string => JSON.stringify(maskText(text).slice(0, NAME_CHARS_SHOWN));
+/** Some names, as a message shows them. */
+export const listed = (names: Iterable<string>): string => someAndMore([...names].map(quoted), NAMES_SHOWN);
 
 /** Two fields could have one role. */
 export const twoReadings = (role: string, one: string, other: string): Finding => ({
   code: 'TRC121',
   message: `the ${role} could be ${quoted(one)} or ${quoted(other)}`,
-  hint: `remove the one that is not the ${role}, or move it into an object named "attributes"`,
+  hint: `say which it is, as in${optionText({ [role]: one })}`,
 });
 
-/** No field has a role that every event needs. */
-export const missingRole = (role: string, names: readonly string[]): Finding => ({
-  code: 'TRC105',
-  message: `this event has no ${role}; it has values for ${listed(names)}`,
-  hint: `give each event a sender, a receiver and a text, as in ${EXAMPLE}`,
+/** An object holds two lists of events. */
+export const twoLists = (one: string, other: string): Finding => ({
+  ...twoReadings('list of events', one, other),
+  hint: 'remove the one that is not the list of events, or move it into an object named "attributes"',
+});
+
+/** The flags that give these fields, each after a space. */
+export const optionText = (fields: Readonly<Record<string, string>>): string =>
+  Object.entries(fields)
+    .map(([key, source]) => `${key}=${source}`)
+    .map((word) => ` --field ${/^[\w@=:./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`}`)
+    .join('');
+
+/** The hint where no option was found that reads the trace. */
+export const NAME_THE_FIELDS = `say which field is which with --field sender=NAME --field receiver=NAME --field text=NAME, or write events such as ${EXAMPLE}`;
+
+/** Says that no field has a role that every event needs. */
+export const missingRoles = (roles: readonly string[], names: readonly string[]): string =>
+  `this event has no ${roles.join(' and no ')}; it has values for ${listed(names)}`;
+
+/** One end of a message does not say which end it is. */
+export const unknownKind = (name: string, value: string): Finding => ({
+  code: 'TRC126',
+  message: `the kind of this event cannot be read: ${quoted(name)} is ${value === '' ? 'blank' : quoted(value)}`,
+  hint: 'write send or receive there, translate the word with --field kind=EXPRESSION, or leave such records out with --field isMessage=CONDITION',
 });
 
 /** An object holds lists, but none of events. */
-export const noList = (names: readonly string[]): Finding => ({
+export const noList = (names: readonly string[], advice: string | undefined): Finding => ({
   code: 'TRC105',
   message: `this object holds no list of events; its first list has items with ${listed(names)}`,
-  hint: `write one flat list of events such as ${EXAMPLE}`,
+  hint: advice ?? `write one flat list of events such as ${EXAMPLE}`,
 });
 
 /** A field has another role in this event than in the first ones. */
 export const changedReading = (name: string, why: string): Finding => ({
   code: 'TRC121',
   message: `this event contradicts the reading of the first events: ${quoted(name)} ${why}`,
-  hint: 'use the field in the same way from the start of the trace, or move it into an object with another name',
+  hint: 'use the field in the same way from the start of the trace, or say which field is which with --field',
 });
 
 /** Too many sends wait for their receipts, or receipts for their sends. */

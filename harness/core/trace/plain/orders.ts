@@ -5,7 +5,7 @@ import type { TraceEvent } from '../types.ts';
 import type { Row } from './layout.ts';
 import { mergeRows } from './merge/merge.ts';
 import { Rows } from './merge/rows.ts';
-import { DOMAIN, type LogReading } from './merge/shared-reading.ts';
+import { domainOf, type LogReading } from './merge/shared-reading.ts';
 import { tooManyUnpaired } from './messages.ts';
 import { textNamed } from './reading.ts';
 import { UNPAIRED_MAX } from './receipts.ts';
@@ -60,7 +60,7 @@ function orderOfList({ hasPositions, repeatedFields }: LogReading): Order {
 function orderOfFile({ hasPositions, hasNodeDomains }: LogReading, { file, rows }: Shared): Order {
   return {
     add(event, line, row) {
-      const domain = event.domain ?? (hasNodeDomains ? textNamed(DOMAIN, row) : undefined);
+      const domain = event.domain ?? (hasNodeDomains ? domainOf(row) : undefined);
       rows?.add(event, { file, line, end: row.layout.end, domain, isNumbered: hasPositions });
       return true;
     },

@@ -92,7 +92,7 @@ test.each<[string, unknown]>([
   ['TRC121 the text could be "message" or "action"', adding({ action: 'a' }, { action: 'b' })],
   ['TRC121 the sender could be "from" or "source"', adding({ source: 'a', target: 'b' })],
   ['TRC121 the list of events could be "sent" or "received"', { sent: EVENTS, received: EVENTS }],
-  ['TRC105 this event has no receiver; it has values for "from", "whom"', named('from', 'whom', 'message')],
+  ['TRC105 this event has no receiver; the records have values for "from", "whom"', named('from', 'whom', 'message')],
   ['TRC105 this event has no text', named('from', 'to', 'words')],
   ['TRC105 this object holds no list of events', { traces: [{ id: 1, events: EVENTS }] }],
   ['TRC122 every event has a status code', [{ ...CALL, status: 201 }]],

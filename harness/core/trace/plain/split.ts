@@ -1,14 +1,17 @@
 /** Finds the records of a plain trace as its text arrives, also inside an object such as `{"events": […]}`. */
 import type { Findings } from '../findings.ts';
 import { splitFinding, syntaxFinding } from '../record-findings.ts';
-import { createArraySplitter, createRecordSplitter, type ArraySplitter, type Piece } from '../records.ts';
+import { createArraySplitter, type ArraySplitter, type Piece } from '../records.ts';
 import { hasMarkerKind, type JsonObject } from '../validate-record.ts';
-import { chooseByStart, ENVELOPE_LEVELS_MAX, hasEnvelope, objectOf, resemblesEvent, type TextSink } from './detect.ts';
-import { noList, twoReadings } from './messages.ts';
+import { chooseByStart, ENVELOPE_LEVELS_MAX, eventTest, hasEnvelope, objectOf, type TextSink } from './detect.ts';
+import type { FieldMap } from './field-map.ts';
+import { adviceFor } from './guess-fields.ts';
+import { createLogSplitter, type PieceSink } from './log-lines.ts';
+import { noList, twoLists } from './messages.ts';
 
 /** Receives the parts of a plain trace. */
-export interface PlainSink {
-  readonly take: (piece: Piece) => void;
+export interface PlainSink extends PieceSink {
+  readonly fields?: FieldMap | undefined;
   /** Gets the object around the list, without the list's `count` items. */
   readonly takeEnvelope: (envelope: JsonObject, count: number) => void;
   readonly findings: Findings;
@@ -23,7 +26,7 @@ interface List {
   isOfEvents: boolean;
 }
 
-/** How many items may come before the first event of a list. */
+/** How many items are kept before the first event of a list. Further ones are other log entries too. */
 const HELD_MAX = 100;
 /** A character of JSON's structure, the end of a line, or a run of other characters. */
 const TOKEN = /["\\{}[\n]|[^"\\{}[\n]+/y;
@@ -33,15 +36,16 @@ export const createPlainSplitter = (charsMax: number, sink: PlainSink): TextSink
   chooseByStart(
     (head) => head.length > charsMax,
     (head) =>
-      hasEnvelope(head.slice(0, 2 * charsMax), charsMax)
+      hasEnvelope(head.slice(0, 2 * charsMax), charsMax, eventTest(sink.fields ?? {}))
         ? new EnvelopeSplitter(charsMax, sink)
-        : createRecordSplitter(charsMax, sink.take, 1),
+        : createLogSplitter(head, charsMax, sink),
   );
 
 /** Passes on the items of the list of events, and keeps the rest of the object. */
 class EnvelopeSplitter implements TextSink {
   readonly #charsMax: number;
   readonly #sink: PlainSink;
+  readonly #isEventLike: (value: unknown) => boolean;
   /** The text so far, with empty lists. Null once it is too long. */
   #text: string | null = '';
   #place = { line: 1, column: 0 };
@@ -58,6 +62,7 @@ class EnvelopeSplitter implements TextSink {
   constructor(charsMax: number, sink: PlainSink) {
     this.#charsMax = charsMax;
     this.#sink = sink;
+    this.#isEventLike = eventTest(sink.fields ?? {});
   }
 
   push(chunk: string): void {
@@ -95,7 +100,8 @@ class EnvelopeSplitter implements TextSink {
     const unread = this.#others.find(({ kind }) => kind !== 'record');
     const names = this.#others.map((piece) => Object.keys(itemOf(piece))).find(({ length }) => length > 0);
     if (unread !== undefined) this.#sink.take(unread);
-    else if (names !== undefined) this.#sink.findings.add(noList(names));
+    else if (names !== undefined)
+      this.#sink.findings.add(noList(names, adviceFor(this.#others.map(itemOf), this.#sink.fields ?? {})));
   }
 
   /** Returns the offset at which to go on. */
@@ -159,16 +165,16 @@ class EnvelopeSplitter implements TextSink {
       this.#sink.take(piece);
       return;
     }
-    if (list.held.length === HELD_MAX) return;
-    list.held.push(piece);
+    if (list.held.length < HELD_MAX) list.held.push(piece);
+    else list.held.splice(-1, 1, piece);
     const mayHoldEvents = list.path.length <= ENVELOPE_LEVELS_MAX && !list.path.includes('attributes');
     const item = itemOf(piece);
-    if (mayHoldEvents && (resemblesEvent(item) || hasMarkerKind(item))) this.#beginEvents(list);
+    if (mayHoldEvents && (this.#isEventLike(item) || hasMarkerKind(item))) this.#beginEvents(list);
   }
 
   #beginEvents(list: List): void {
     if (this.#eventsPath !== undefined)
-      this.#sink.findings.add(twoReadings('list of events', this.#eventsPath.join('.'), list.path.join('.')));
+      this.#sink.findings.add(twoLists(this.#eventsPath.join('.'), list.path.join('.')));
     this.#eventsPath ??= list.path;
     list.isOfEvents = true;
     for (const piece of list.held.splice(0)) this.#takeItem(list, piece);

@@ -80,7 +80,7 @@ test('native events may begin at the margin of an object', () => {
 });
 
 test('a line that is no event does not change how the others are read', () => {
-  expect(problemsOf(readTraceText(`// exported\n${LINE}\n${LINE}`, 't'))).toEqual(['1: the line is not JSON']);
+  expect(problemsOf(readTraceText(`// exported\n${LINE}\n${LINE}`, 't'))).toEqual([]);
 });
 
 test.each<[boolean, object]>([

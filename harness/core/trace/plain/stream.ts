@@ -5,15 +5,15 @@ import { parseValue, type ParsedRecord } from '../parse-record.ts';
 import { tooDeep } from '../record-findings.ts';
 import type { Piece, TraceRecord } from '../records.ts';
 import type { RecordOptions, RecordTaker } from '../take-records.ts';
-import { hasMarkerKind, type JsonObject } from '../validate-record.ts';
+import type { JsonObject } from '../validate-record.ts';
 import { Converter } from './convert.ts';
-import { isNative, objectOf } from './detect.ts';
+import { decideReadings, type Decision } from './decide.ts';
+import { isEvent, objectOf } from './detect.ts';
 import { RowReader, type Row } from './layout.ts';
 import type { Rows } from './merge/rows.ts';
-import { namesNodes, type LogReading } from './merge/shared-reading.ts';
 import { howRead } from './messages.ts';
 import { orderFor, type Order } from './orders.ts';
-import { readingOf } from './reading.ts';
+import type { OtherLines } from './other-lines.ts';
 import type { Arrangement } from './timeline.ts';
 
 /** The first events decide how all are read: this many, or those in this many characters. */
@@ -25,8 +25,8 @@ export interface SharedFile {
   readonly file: string;
   /** Collects the events of all files. Undefined if they were collected before. */
   readonly rows: Rows | undefined;
-  /** Gets the first rows of this file. Undefined leaves its events unconverted. */
-  readonly readingOf: (rows: readonly Row[], hasMore: boolean) => LogReading | undefined;
+  /** Gets the first records of this file. Undefined leaves its events unconverted. */
+  readonly decide: (pieces: readonly Piece[], hasMore: boolean) => Decision | undefined;
 }
 
 interface Destination {
@@ -34,6 +34,7 @@ interface Destination {
   readonly taker: RecordTaker;
   readonly findings: Findings;
   readonly options: RecordOptions;
+  readonly others: OtherLines;
 }
 
 /** Holds the first records until they have decided the reading. Native events in an object pass through unchanged. */
@@ -50,7 +51,7 @@ export class PlainStream {
   take(piece: Piece): void {
     if (this.#first === undefined) {
       if (piece.kind !== 'record' || this.#conversion?.take(piece.record) !== true)
-        this.#destination.taker.takePiece(piece);
+        this.#destination.others.takeUnconverted(piece);
       return;
     }
     this.#firstChars += piece.kind === 'record' ? piece.record.text.length : 0;
@@ -64,44 +65,34 @@ export class PlainStream {
   }
 
   #decide(pieces: readonly Piece[], hasMore: boolean): void {
-    const reader = new RowReader();
-    const objects = pieces.map((piece) =>
-      piece.kind === 'record' ? objectOf(quoteLargeIntegers(piece.record.text)) : {},
-    );
-    const events = objects
-      .map((written) => ({ written, row: reader.read(written) }))
-      .filter(({ written, row }) => isEvent(written, row));
-    const rows = events.flatMap(({ row }) => row ?? []);
-    const { readingOf: decide = ownReading } = this.#destination.shared ?? {};
-    const reading = events.every(({ written }) => isNative(written)) ? undefined : decide(rows, hasMore);
-    if (reading !== undefined) this.#conversion = new Conversion(reading, this.#destination);
+    const { shared, options } = this.#destination;
+    const [decision] = shared
+      ? [shared.decide(pieces, hasMore)]
+      : decideReadings([pieces], options.fields ?? {}, hasMore);
+    if (decision !== undefined) this.#conversion = new Conversion(decision, this.#destination);
     this.#first = undefined;
     for (const piece of pieces) this.take(piece);
   }
 }
 
-function ownReading(rows: readonly Row[], hasMore: boolean): LogReading {
-  const reading = readingOf(rows, hasMore);
-  return { ...reading, hasNodeDomains: namesNodes(rows, reading) };
-}
-
-/** Markers and invalid records go to the native reader as they are. An event with too many levels has no row. */
-const isEvent = (written: JsonObject, row: Row | undefined): boolean =>
-  row === undefined || (row.layout.fields.length > 0 && !(hasMarkerKind(written) && row.layout.placeOf('sender') < 0));
-
 class Conversion {
   readonly #destination: Destination;
+  readonly #decision: Decision;
   readonly #rows: RowReader;
   readonly #converter: Converter;
   readonly #order: Order;
   #count = 0;
   /** Only the first event without a reading is reported. The others usually have the same fields. */
-  #hasFailed = false;
+  #hasFailed: boolean;
 
-  constructor(reading: LogReading, destination: Destination) {
+  constructor(decision: Decision, destination: Destination) {
+    const { reading, findings, isRefused } = decision;
+    findings.forEach(destination.findings.add);
+    this.#hasFailed = isRefused;
+    this.#decision = decision;
     this.#destination = destination;
-    this.#rows = new RowReader(reading.constants);
-    this.#converter = new Converter(reading, destination.options.timeUnit);
+    this.#rows = new RowReader(reading.constants, reading.mapped);
+    this.#converter = new Converter(reading, destination.options);
     this.#order = orderFor(reading, destination.findings.source, destination.shared);
   }
 
@@ -113,7 +104,8 @@ class Conversion {
     const exact = row?.mayBeRounded === true ? quoteLargeIntegers(record.text) : record.text;
     if (exact !== record.text) row = this.#rows.read((written = objectOf(exact)));
     if (!isEvent(written, row)) return false;
-    const problems = row === undefined ? [tooDeep(record)] : this.#converter.problemsOf(row);
+    if (row !== undefined && this.#destination.others.skips(record, row, this.#converter, this.#decision)) return true;
+    const problems = row === undefined ? [tooDeep(record)] : this.#converter.problemsOf(row, record.line);
     if (row === undefined || problems.length > 0) this.#fail(problems, record);
     else this.#convert(record, row, written);
     return true;

@@ -1,24 +1,30 @@
 /** Logs of one system are read in one way, because a log alone may show only one end, or one text. */
 import { groupBy } from '../../../base/collections/index.ts';
 import { textFor, type Row } from '../layout.ts';
-import { readingOf, textNamed, type Reading } from '../reading.ts';
+import { PREFIX_FIELDS } from '../log-lines.ts';
+import { constantsOf, textNamed, type Reading } from '../reading.ts';
 
-/** The field that names the node which logged an event. */
-export const DOMAIN = 'domain';
+/** The node that logged an event: its `domain`, the node whose own view it is, or the container in its line's prefix. */
+export const domainOf = (row: Row): string =>
+  textNamed('domain', row) ||
+  (row.layout.isOwnView ? (textFor('node', row) ?? '') : textNamed(PREFIX_FIELDS.container, row));
 
 /** How one log is read. */
 export interface LogReading extends Reading {
   /** Its field `domain` names a node, and not a web site or a business area. */
   readonly hasNodeDomains: boolean;
+  /** Receipts order the logs, and times only break ties. */
+  readonly isMerged: boolean;
 }
 
 /** The reading of each log, from the first rows of all. A logger's constant, such as its `name`, may differ by log. */
-export function sharedReadings(heads: readonly (readonly Row[])[], hasMore: boolean): readonly LogReading[] {
-  const rows = heads.flat();
-  const shared = { ...readingOf(rows, hasMore), repeatedFields: [] };
-  const own = heads.filter(({ length }) => length > 1).map((head) => readingOf(head, hasMore).constants);
+export function logReadings(heads: readonly (readonly Row[])[], reading: Reading): readonly LogReading[] {
+  const hasNodeDomains = namesNodes(heads.flat(), reading);
+  if (heads.length === 1) return [{ ...reading, hasNodeDomains, isMerged: hasNodeDomains }];
+  const shared = { ...reading, repeatedFields: [], isMerged: reading.hasBothEnds };
+  const own = heads.filter(({ length }) => length > 1).map((head) => constantsOf(head, reading.mapped));
   const names = [...(own[0] ?? shared.constants).keys()].filter((name) => own.every((one) => one.has(name)));
-  const hasNodeDomains = namesNodes(rows, shared);
+
   return heads.map(([first]) => {
     const constants = first === undefined ? [] : names.map((name) => [name, textNamed(name, first)] as const);
     return {
@@ -37,13 +43,16 @@ const isOfLogger = (name: string, value: string, { constants }: Reading): boolea
  * Whether sends and receipts have a `domain` that names their node. With a `seq`, the field always has that meaning.
  * Otherwise each participant must keep to one domain.
  */
-export function namesNodes(rows: readonly Row[], { hasBothEnds, hasPositions }: Reading): boolean {
+function namesNodes(rows: readonly Row[], { hasBothEnds, hasPositions }: Reading): boolean {
   const ends = rows.filter(({ layout }) => layout.end !== undefined);
-  const domainsOf = (some: readonly Row[]): ReadonlySet<string> => new Set(some.map((row) => textNamed(DOMAIN, row)));
+  const domainsOf = (some: readonly Row[]): ReadonlySet<string> => new Set(some.map(domainOf));
   const byNode = [...groupBy(ends, (row) => textFor(row.layout.end === 'send' ? 'sender' : 'receiver', row)).values()];
   if (!hasBothEnds || rows.some(({ layout }) => layout.names.includes('receivedSeq'))) return false;
   const domains = domainsOf(ends);
   // The first rows of a long file may all be those of one node.
-  if (domains.size === 1) return byNode.length === 1 && !domains.has('');
-  return hasPositions || (!domains.has('') && byNode.every((own) => domainsOf(own).size === 1));
+  if (domains.size === 1) return byNode.length === 1 && ends.every((row) => textNamed('domain', row));
+  return (
+    (hasPositions && ends.some((row) => textNamed('domain', row))) ||
+    (!domains.has('') && byNode.every((own) => domainsOf(own).size === 1))
+  );
 }

@@ -1,0 +1,2 @@
+version: 1
+fields: { sender: who, receiver: whom, text: who }

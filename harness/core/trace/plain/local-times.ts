@@ -1,0 +1,69 @@
+/** Times as spreadsheets and loggers write them, such as `14.03.2026 09:05:10` and `Mar 14, 2026 9:05 AM`. */
+import { DateTime } from 'luxon';
+
+/** A text with a time of day. */
+export interface LocalTime {
+  /** The rest of the text, as words and numbers with one space between them. Empty if it has no date. */
+  readonly date: string;
+  /** Milliseconds since the date began in UTC, or in the zone of `zone`. */
+  readonly ms: number;
+  /** The name of a time zone whose offset the text does not give. */
+  readonly zone: string;
+}
+
+const CLOCK =
+  /^(?<before>.*?)(?<!\d)(?<hour>[01]?\d|2[0-3]):(?<minute>[0-5]\d)(?::(?<second>[0-5]\d)(?:[.,:](?<fraction>\d+))?)?(?![\d:.])(?:\s*(?<half>[ap])\.?m\b\.?)?(?<after>.*)$/iu;
+/** What follows an offset only repeats it, as in Go's `+0100 CET m=+0.001`. */
+const OFFSET = /^\s*(?:Z\b|(?:UTC|GMT)?([+-])(\d\d?):?(\d\d)?\b).*$/;
+const ZONE_NAME = /^\s*[A-Z]{3,5}\b/;
+const WEEKDAY = /^(?:mon|tue|wed|thu|fri|sat|sun|t$|at$)/i;
+const TEXT_CHARS_MAX = 100;
+
+/** Undefined if the text has no time of day. */
+export function localTimeOf(text: string): LocalTime | undefined {
+  const parts = text.length > TEXT_CHARS_MAX ? undefined : CLOCK.exec(text)?.groups;
+  if (parts === undefined) return undefined;
+  const { before = '', after = '' } = parts;
+  const [offset = '', sign = '+', hours = '0', minutes = '0'] = OFFSET.exec(after) ?? [];
+  const zone = ZONE_NAME.exec(after.slice(offset.length))?.[0] ?? '';
+  const offsetMs = Number(`${sign}1`) * (60 * Number(hours) + Number(minutes)) * 60_000;
+  const date = dateWords(`${before} ${after.slice(offset.length + zone.length)}`);
+  return { date, ms: sinceMidnightMs(parts) - offsetMs, zone: zone.trim() };
+}
+
+function sinceMidnightMs({
+  hour,
+  minute,
+  second = '0',
+  fraction = '0',
+  half,
+}: Partial<Record<string, string>>): number {
+  const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + 12 * Number(/p/i.test(half));
+  return ((60 * hours + Number(minute)) * 60 + Number(second)) * 1000 + Number(`0.${fraction}e3`);
+}
+
+/** A month's name is cut to three letters, so that one format reads `Mar` and `March`. */
+const dateWords = (text: string): string =>
+  (text.match(/\d+|\p{L}+/gu) ?? [])
+    .filter((word) => !WEEKDAY.test(word))
+    .map((word) => (/\d/.test(word) ? word : word.slice(0, 3)))
+    .join(' ');
+
+const WITH_CENTURY = ['yyyy M d', 'd M yyyy', 'M d yyyy', 'd MMM yyyy', 'MMM d yyyy', 'yyyy MMM d', 'yyyyMMdd'];
+const WITHOUT_CENTURY = ['d M yy', 'M d yy', 'yy M d', 'd MMM yy', 'MMM d yy'];
+
+/** The start of a date in Unix milliseconds. NaN if it does not have this format. */
+export const dayOf = (date: string, format: string): number =>
+  DateTime.fromFormat(date, format, { zone: 'utc', locale: 'en-US' }).toMillis();
+
+/** The formats that read all these dates. The one under which they are closest together comes first. */
+export function formatsOf(dates: readonly string[]): readonly string[] {
+  const formats = dates.some((date) => /\d{4}/.test(date)) ? WITH_CENTURY : WITHOUT_CENTURY;
+  const spanOf = (format: string): number => {
+    const days = dates.map((date) => dayOf(date, format));
+    return Math.max(...days) - Math.min(...days);
+  };
+  return formats
+    .filter((format) => dates.length > 0 && dates.every((date) => !Number.isNaN(dayOf(date, format))))
+    .toSorted((one, other) => spanOf(one) - spanOf(other));
+}
