@@ -92,7 +92,8 @@ const RUN_FINDERS = ['kubernetes/objects', 'spans/adaptation', 'spans/runs', 'ca
 const INSIDERS = {
   ...Object.fromEntries([...RUN_FINDERS, 'driver', 'equivalence', 'grid'].map((name) => [folder(name), ['checker']])),
   '^harness/(?:large-traces/(?!indexing/)|sources/[^/]+$)': ['checker'],
-  '^harness/(?:sources/kubernetes/vocabulary|checking/explain)/': ['contract'],
+  '^harness/sources/kubernetes/vocabulary/': ['contract'],
+  '^harness/checking/explain/': ['contract', 'checker'],
   '^harness/sources/kubernetes/own-words/': ['contract', 'trace'],
   '^harness/(?:sources/endpoint|large-traces/indexing)/': ['trace'],
   '^harness/testing/(?:hibou/|programs/gate|project-of-trace)': ['checker', 'cli'],
@@ -310,7 +311,8 @@ module.exports = {
       'contract',
       'base/diagnostics',
     ),
-    mayOnlyUse('explain', 'contract'),
+    // It shows the checker's own rules on which texts are checked.
+    mayOnlyUse('explain', 'contract', 'checker', 'diagram', 'verdict'),
     mayOnlyUse('strength', CHECKING),
     // Proposes bindings from traces: contract may not know traces, and the checker does not infer bindings.
     mayOnlyUse('bind', CHECKING, 'kubernetes/objects', 'base/diagnostics', 'strength'),

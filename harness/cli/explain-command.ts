@@ -27,7 +27,9 @@ export async function explainCommand(io: Io, paths: readonly string[], flags: Ex
   }
   if (options.json === true)
     return refuse(io, 'asdrawn explain: --json needs a trace\nhint: add --trace FILE, or a test command after --');
-  io.out(printableLines(shortenedLines(specs.map(({ contract }) => explainContract(contract)).join('\n'))));
+  io.out(
+    printableLines(shortenedLines(specs.map(({ contract, diagram }) => explainContract(contract, diagram)).join('\n'))),
+  );
   return printDiagnostics(io, diagnostics, sources) ? EXIT_AUTHOR_ERROR : 0;
 }
 

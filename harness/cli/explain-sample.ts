@@ -1,10 +1,12 @@
 /** `asdrawn explain SPEC --trace FILE`: what each arrow matched, and which planted faults it catches. */
 import { printableJson } from '../core/base/diagnostics/index.ts';
 import { describeSample, sampleCheckOf } from '../authoring/bind/index.ts';
+import { pick } from '../core/base/collections/index.ts';
 import { maskData } from '../core/base/secrets/index.ts';
 import { checkCalls } from '../checking/driver/index.ts';
+import { textLines } from '../checking/explain/index.ts';
 import { explainSample, type ExplainedArrow, type SampleOperation } from '../checking/strength/index.ts';
-import { isUncheckedCall } from '../core/verdict/index.ts';
+import { isUncheckedCall, withDrawnNotes } from '../core/verdict/index.ts';
 import { callStatusWord } from '../report/index.ts';
 import { paragraph, strengthLine } from './generate/binding-summary.ts';
 import { shouldRecordCalls, withSample, type SampleOptions } from './generate/sample-input.ts';
@@ -29,27 +31,23 @@ export async function explainWithSample(
       ...explainSample(diagram, contract, trace, ofCalls?.[at]),
     }));
     const specs = maskData(
-      all.map(
-        ({
-          verdict: { spec, outcome, calls: counts },
-          arrows,
-          strength: { caught, missed, omitted, unprotected },
-        }) => ({
-          ...{ spec, outcome, ...(counts && { calls: counts }), arrows },
-          strength: { caught: caught.length, planted: caught.length + missed.length, omitted, unprotected },
-        }),
-      ),
+      all.map(({ diagram, verdict, arrows, strength: { caught, missed, omitted, unprotected } }) => ({
+        ...pick(withDrawnNotes(verdict, diagram), ['spec', 'outcome', 'calls', 'uncheckedTexts']),
+        arrows,
+        strength: { caught: caught.length, planted: caught.length + missed.length, omitted, unprotected },
+      })),
     );
     const described = new Set<string>();
     if (options.json === true) io.out(`${printableJson({ v: 1, specs })}\n`);
     else
       for (const [at, one] of all.entries()) {
         const heading = `${one.diagram.name}: ${describeSample(sampleCheckOf(one.verdict))}`;
+        const { arrows = [], uncheckedTexts = [] } = specs[at] ?? {};
         io.out(
-          paragraph(
-            heading,
-            (specs[at]?.arrows ?? []).flatMap((arrow) => arrowLines(arrow, described)),
-          ) + strengthLine([one]),
+          paragraph(heading, [
+            ...arrows.flatMap((arrow) => arrowLines(arrow, described)),
+            ...textLines(one.verdict, uncheckedTexts).map((line) => `${line}  [not checked]`),
+          ]) + strengthLine([one]),
         );
       }
     return 0;

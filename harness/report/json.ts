@@ -25,6 +25,7 @@ const NOT_IN_JSON = {
   hasLostCalls: undefined,
   stages: undefined,
   edited: undefined,
+  arrowsAboveExits: undefined,
 };
 
 /** The verdict as data: specs/verdict.schema.json. The same verdict always gives the same bytes. */

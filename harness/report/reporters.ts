@@ -1,5 +1,5 @@
 import { maskData, maskText } from '../core/base/secrets/index.ts';
-import type { InstanceVerdict } from '../core/verdict/index.ts';
+import { withDrawnNotes, type InstanceVerdict } from '../core/verdict/index.ts';
 import { renderGithub } from './ci/github.ts';
 import { renderJunit } from './ci/junit.ts';
 import { renderMarkdown } from './ci/markdown.ts';
@@ -9,6 +9,15 @@ import { renderJson } from './json.ts';
 import { drawPicture, drawPictures } from './sequence/picture.ts';
 import { renderText } from './text/report.ts';
 import type { Reporter, ReportInput } from './types.ts';
+
+/** Lists the notes of each diagram among its unchecked texts, and masks secrets. */
+function prepare(input: ReportInput): ReportInput {
+  const specs = input.run.specs.map((spec, index) => {
+    const diagram = input.diagrams[index];
+    return diagram == null ? spec : withDrawnNotes(spec, diagram);
+  });
+  return maskSecrets({ ...input, run: { ...input.run, specs } });
+}
 
 function maskSecrets(input: ReportInput): ReportInput {
   if (input.showSecrets === true) return input;
@@ -31,7 +40,7 @@ function maskSecrets(input: ReportInput): ReportInput {
 const masked =
   (render: Reporter['render']): Reporter['render'] =>
   (input: ReportInput) =>
-    render(maskSecrets(withoutTimelines(input)));
+    render(prepare(withoutTimelines(input)));
 
 /** Only the HTML report shows timelines, unmatched events and grids, and only the lock has the paths of the tests. */
 function withoutTimelines(input: ReportInput): ReportInput {
@@ -51,7 +60,7 @@ function withoutTimelines(input: ReportInput): ReportInput {
 /** All report formats. Each masks secrets unless `showSecrets` is set. */
 export const reporters: readonly Reporter[] = [
   { name: 'text', extension: 'txt', render: masked(renderText) },
-  { name: 'html', extension: 'html', render: (input) => renderHtml(maskSecrets(input)) },
+  { name: 'html', extension: 'html', render: (input) => renderHtml(prepare(input)) },
   { name: 'junit', extension: 'xml', render: masked(renderJunit) },
   { name: 'json', extension: 'json', render: masked(renderJson) },
   { name: 'sarif', extension: 'sarif', render: masked(renderSarif) },
@@ -63,4 +72,4 @@ export const reporters: readonly Reporter[] = [
 export const renderSvg: Reporter['render'] = masked(drawPicture);
 
 /** An SVG for each diagram, in the order of `run.specs`. */
-export const renderSvgs = (input: ReportInput): readonly string[] => drawPictures(maskSecrets(withoutTimelines(input)));
+export const renderSvgs = (input: ReportInput): readonly string[] => drawPictures(prepare(withoutTimelines(input)));

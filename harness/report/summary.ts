@@ -1,4 +1,4 @@
-import { counted } from '../core/base/text/index.ts';
+import { counted, ellipsized } from '../core/base/text/index.ts';
 import {
   callCountOf,
   codeSiteText,
@@ -134,8 +134,11 @@ export function instanceName(instance: InstanceVerdict): string {
   return (run === 1 && named.length > 0 ? named : [...named, `run ${run}`]).join(' ');
 }
 
-/** The label, and the status where the label does not say it already. */
-export function labelWithStatus({ label, status }: QuotedEvent): string {
+const SHOWN_MAX = 200;
+
+/** The label with the values of its drawn fields, and the status where the label does not say it already. */
+export function labelWithStatus({ label: recorded, shown, status }: QuotedEvent): string {
+  const label = shown === undefined ? recorded : ellipsized(shown, SHOWN_MAX);
   return status === undefined || label.includes(String(status)) ? label : `${label} (${status})`.trim();
 }
 

@@ -28,7 +28,8 @@ export function replicaLines(contract: Contract): string[] {
         `if ${one.label} has members, it is one of them in each run; to require all, put its arrows in "loop for each ${nounOf(one)}"`,
     ),
     ...unreadTexts
-      .filter(({ kind }) => kind !== 'fan-out' || likeliest !== undefined)
+      // The section on unchecked text has the advice on counts.
+      .filter(({ kind }) => kind === 'prose' || (kind === 'fan-out' && likeliest !== undefined))
       .map((text) => unreadAdvice(contract, text, likeliest)),
     ...exampleCandidates(contract).map(
       (labels) => `${labels.join(', ')} are single nodes; to check any number, set ${examplesEntry(labels)}`,

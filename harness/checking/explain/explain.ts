@@ -24,8 +24,10 @@ import {
   retryLoopLines,
   untiedText,
 } from '../../core/contract/explain-branches.ts';
+import type { Diagram } from '../../core/diagram/index.ts';
 import { exceptionLines } from './explain-exceptions.ts';
 import { replicaLines } from './explain-replicas.ts';
+import { textSections } from './explain-texts.ts';
 import { flowLines, readingLines } from './explain-vocabulary.ts';
 import { repetitions, structuredLines } from './explain-structure.ts';
 import {
@@ -36,8 +38,11 @@ import {
   unorderedNeighbours,
 } from './unenforced.ts';
 
-/** Describes a contract as text: its matchers, its order, its declared differences, and the orders that it does not check. */
-export function explainContract(contract: Contract): string {
+/**
+ * Describes a contract as text: its matchers, its order, its declared differences, and what it does not check. With the
+ * `diagram`, it also lists the notes.
+ */
+export function explainContract(contract: Contract, diagram?: Diagram): string {
   const { spec, binding } = contract;
   const sections: readonly (readonly [string, readonly string[]])[] = [
     ['participants', contract.lifelines.map(participantLine)],
@@ -50,6 +55,7 @@ export function explainContract(contract: Contract): string {
     ['declared differences', contract.notes.map((note) => noteLine(contract, note))],
     ['concurrent loops', concurrentLines(contract)],
     ['other rules', ruleLines(contract)],
+    ...textSections(contract, diagram),
     ['adjacent arrows whose order is not checked', unorderedNeighbours(contract)],
     ['branches with the same first message', indistinctBranches(contract)],
     ['loops without back pressure', runawayLoops(contract)],

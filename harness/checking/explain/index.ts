@@ -1,1 +1,2 @@
 export { explainContract } from './explain.ts';
+export { textLines } from './explain-texts.ts';

@@ -1,6 +1,7 @@
 import type { Contract, DrawnArrow, LockEntry, Order } from '../contract/index.ts';
 import type { CodeSite, Attribute } from '../trace/index.ts';
 import type { EditedDiagram, Remedy } from './remedy.ts';
+import type { UncheckedText } from './drawn-texts.ts';
 import type { Finding } from './findings.ts';
 
 /**
@@ -331,6 +332,10 @@ export interface SpecVerdict {
   readonly stages?: readonly { readonly name: string; readonly lines: readonly string[] }[] | undefined;
   /** How many notes in `remarks` report that something was guessed or not checked. */
   readonly unchecked?: number;
+  /** The arguments, conditions and loop labels that were not checked. Reporters add the notes. They change no outcome. */
+  readonly uncheckedTexts?: readonly UncheckedText[];
+  /** With recorded calls: the arrows below which a note was read as the end of a call. Left out of JSON. */
+  readonly arrowsAboveExits?: readonly number[] | undefined;
   /** Counts the arrows that have a `callStatus`. Present if one was not checked, so that a pass conforms only in part. */
   readonly calls?: { readonly checked: number; readonly drawn: number };
   /** With recorded calls: present if some tests in the lock did not run. */

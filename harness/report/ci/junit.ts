@@ -21,6 +21,7 @@ import {
 } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
 import { withUniqueNames } from '../unique-names.ts';
+import { uncheckedTextLine } from '../unchecked-texts.ts';
 import { failsAsEmpty } from './findings.ts';
 import { originProperties, timestampAttribute } from './junit-origin.ts';
 
@@ -192,7 +193,7 @@ const noteOf = (spec: SpecVerdict): string =>
   [
     ...(conformsInPart(spec) ? [specHead(spec).word + checkedCount(spec)] : []),
     countTexts(spec).join(', '),
-    ...[...uncheckedLines(spec), ...spec.remarks].map((remark) => shortened(remark)),
+    ...[...uncheckedLines(spec), ...spec.remarks, ...uncheckedTextLine(spec)].map((remark) => shortened(remark)),
   ].join('\n');
 
 function caseLines(suite: string, { name, result, type, message, body }: Case): readonly string[] {

@@ -11,6 +11,7 @@ import { diffLines, UPDATE_COMMAND, updatesOf, wordingOf } from '../proposed-upd
 import { UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
 import { failsGate, specViewsOf, type SpecView } from '../html/spec-view.ts';
 import { originText } from '../origin.ts';
+import { uncheckedTextLine } from '../unchecked-texts.ts';
 import { changedMermaid, markedMermaid } from '../sequence/marked-mermaid.ts';
 import { findingsOf, type Finding } from './findings.ts';
 import { fitSections, type Section } from './size-limit.ts';
@@ -91,7 +92,7 @@ function pictureBlocks(view: SpecView): readonly string[] {
 function notesOf(spec: SpecVerdict): readonly string[] {
   const unchecked = spec.outcome === 'vacuous' ? [] : uncheckedLines(spec);
   const isRepeated = (line: string): boolean => spec.remarks.some((remark) => `${remark};`.startsWith(`${line};`));
-  return [...unchecked.filter((line) => !isRepeated(line)), ...spec.remarks];
+  return [...unchecked.filter((line) => !isRepeated(line)), ...spec.remarks, ...uncheckedTextLine(spec)];
 }
 
 const TABLE_HEAD = [

@@ -20,6 +20,7 @@ import {
   OUTCOMES,
   specHead,
 } from '../summary.ts';
+import { GREY_LEGEND, uncheckedAtOf } from '../unchecked-texts.ts';
 import { changeSection } from './change-section.ts';
 import { capitalized, chips, outcomeText, section } from './elements.ts';
 import { actualDiagram, instanceDetails, INSTANCES_PER_PAGE, instanceTable, traceLink } from './instance-view.ts';
@@ -104,6 +105,7 @@ function expectedDiagram(view: SpecView, marks: ReadonlyMap<number, Mark>): Mark
     diagram,
     styles,
     isUnseen: (fragment, operand) => isUnseen(spec.coverage.fragments, fragment, operand),
+    uncheckedAt: uncheckedAtOf(spec),
   });
 }
 
@@ -143,8 +145,9 @@ function legend({ spec, noun }: SpecView): Markup {
       html`<li><span class="tone ${ARROW_TONES[status]}">${ARROW_GLYPH[status]}</span> ${ARROW_MEANING[status]}</li>`,
   );
   const errata = spec.arrows.some(usesDifference) ? html`<li>≠ corrected by the binding</li>` : NOTHING;
+  const grey = spec.uncheckedTexts === undefined ? NOTHING : html`<li class="prose">${GREY_LEGEND}</li>`;
   return html`<ul class="facts">
-    ${entries}${errata}
+    ${entries}${errata}${grey}
     <li>Beside each arrow: its source line and a count of ${noun}s</li>
     <li class="scripted end">Click an arrow for its events</li>
   </ul>`;

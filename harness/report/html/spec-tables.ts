@@ -43,6 +43,7 @@ export const specTables = (view: SpecView, marks: ReadonlyMap<number, Mark>): re
   notes(view),
   undrawnWritesTable(view),
   differences(view.spec),
+  uncheckedTextTable(view.spec),
   arrowTable(view),
   fragmentTable(view),
   unmatchedTable(view.spec),
@@ -70,6 +71,14 @@ function differences(spec: SpecVerdict): Markup {
   );
   const heading = { title: 'Not checked as drawn', note: counted(rows.length, 'arrow'), isOpen: true };
   return tableSection(heading, ['#Line', 'Kind', 'Arrow', 'Reason'], rows);
+}
+
+function uncheckedTextTable(spec: SpecVerdict): Markup {
+  const rows = (spec.uncheckedTexts ?? []).map((one) =>
+    row(lineCell(spec, one), cell(one.kind), cell(one.text, 'long'), cell(one.how, 'long')),
+  );
+  const heading = { title: 'Text that is not checked', note: String(rows.length), isOpen: false };
+  return tableSection(heading, ['#Line', 'Kind', 'Text', 'Reason'], rows);
 }
 
 /** The diagram as text, with the numbers that do not fit beside an arrow. */

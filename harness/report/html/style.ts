@@ -3,13 +3,13 @@ const LIGHT = `color-scheme: light;
   --ground: #f5f6f8; --card: #ffffff; --inset: #f8f9fb; --text: #1b2330; --muted: #586273; --rule: #dde1e8; --strong-rule: #b9c0cc;
   --ok: #17774a; --ok-soft: #e6f5ec; --bad: #c0272f; --bad-soft: #fdecec; --warn: #8a5700; --warn-soft: #fdf2dc;
   --void: #6546b3; --void-soft: #f0ebfb; --info: #2b62a0; --info-soft: #e8f0fa; --line: #6d7787; --on-strong: #ffffff;
-  --lifeline: #d5dae2; --note: #fff8df; --note-rule: #c9ac52; --frame: #8791a0; --tint: #eef1f6;`;
+  --lifeline: #d5dae2; --note: #fff8df; --note-rule: #c9ac52; --frame: #8791a0; --tint: #eef1f6; --prose: #666d78;`;
 
 const DARK = `color-scheme: dark;
   --ground: #0f1319; --card: #171c24; --inset: #12171e; --text: #e5e9f0; --muted: #9ba6b6; --rule: #2a323e; --strong-rule: #46505f;
   --ok: #4cc38a; --ok-soft: #12291f; --bad: #ff7f85; --bad-soft: #371a1e; --warn: #e6b450; --warn-soft: #33270f;
   --void: #b8a1f0; --void-soft: #251d3d; --info: #82b4ea; --info-soft: #16263a; --line: #98a3b3; --on-strong: #10141a;
-  --lifeline: #343d4b; --note: #2b2717; --note-rule: #8a7738; --frame: #6b7686; --tint: #1d232d;`;
+  --lifeline: #343d4b; --note: #2b2717; --note-rule: #8a7738; --frame: #6b7686; --tint: #1d232d; --prose: #8f98a6;`;
 
 const BASE = `
 :root { ${LIGHT} }
@@ -189,9 +189,10 @@ text { fill: var(--text); text-anchor: middle; }
 .tab { fill: var(--tint); stroke: var(--frame); }
 .separator { stroke: var(--frame); stroke-dasharray: 3 3; }
 .operator { text-anchor: start; font-weight: 600; font-size: 11px; }
-.guard { text-anchor: start; fill: var(--muted); font-size: 11px; }
+.guard { text-anchor: start; font-size: 11px; }
 .label, .guard, text.mark { paint-order: stroke; stroke: var(--soft, var(--card)); stroke-width: 4px; stroke-linejoin: round; }
 .note { fill: var(--note); stroke: var(--note-rule); }
+.prose, .prose text { fill: var(--prose); color: var(--prose); font-style: italic; font-weight: 400; } .prose .note { fill: var(--inset); stroke: var(--frame); }
 .arrow { --tone: var(--line); --status: var(--muted); outline: none; }
 .js .arrow { cursor: pointer; }
 .conforms { --status: var(--ok); } .violates { --status: var(--bad); } .unobservable, .standing { --status: var(--info); }

@@ -23,7 +23,13 @@ export function thumbnail(view: SpecView): Markup {
   const height = Math.round(Math.min(layout.height - headsBottom, width * ASPECT));
   const top = Math.max(headsBottom, Math.min((failing?.y ?? 0) - height / 2, layout.height - height));
   const rows = layout.rows.filter((row) => row.top >= top && row.y <= top + height);
-  const frames = layout.frames.map((frame) => drawFrame(frame, () => false));
+  const frames = layout.frames.map((frame) =>
+    drawFrame(
+      frame,
+      () => false,
+      () => [],
+    ),
+  );
   return html`<svg class="thumbnail" aria-hidden="true" viewBox="${left} 0 ${width} ${headsBottom + height}">
     <svg x="${left}" y="${headsBottom}" width="${width}" height="${height}" viewBox="${left} ${top} ${width} ${height}">
       ${frames.map(({ box }) => box)}${columns.map(drawLifeline)}${frames.map(({ tab }) => tab)}

@@ -1,10 +1,20 @@
 import type { SpecView } from '../html/spec-view.ts';
 import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
 import { isUnseen } from '../summary.ts';
+import { uncheckedAtOf } from '../unchecked-texts.ts';
 import { arrowStatuses, type ArrowStatus } from './arrow-status.ts';
 import { checkedDiagramOf } from './checked-diagram.ts';
-import { layoutSequence, LINE, type Row } from './sequence-layout.ts';
-import { drawBar, drawFrame, drawHead, drawLifeline, drawLine, drawNote, textLines } from './sequence-svg.ts';
+import { layoutSequence, type Row } from './sequence-layout.ts';
+import {
+  drawBar,
+  drawFrame,
+  drawHead,
+  drawLabel,
+  drawLifeline,
+  drawLine,
+  drawNote,
+  textLines,
+} from './sequence-svg.ts';
 import { textWidth, wrapText } from './text-width.ts';
 
 /** A diagram with a symbol to the left of each arrow, and its status in words to the right. It starts at (0, 0). */
@@ -42,8 +52,9 @@ export function drawFigure(view: SpecView): Figure {
       ({ row: { top, bottom } }) =>
         html`<rect class="band" x="${left}" y="${top}" width="${width}" height="${bottom - top}" rx="4" />`,
     );
+  const uncheckedAt = uncheckedAtOf(view.spec);
   const frames = layout.frames.map((frame) =>
-    drawFrame(frame, (fragment, operand) => isUnseen(view.spec.coverage.fragments, fragment, operand)),
+    drawFrame(frame, (fragment, operand) => isUnseen(view.spec.coverage.fragments, fragment, operand), uncheckedAt),
   );
   const parts = [
     frames.filter(({ tab }) => tab === NOTHING).map(({ box }) => box),
@@ -52,8 +63,10 @@ export function drawFigure(view: SpecView): Figure {
     layout.bars.map(drawBar),
     frames.filter(({ tab }) => tab !== NOTHING).flatMap(({ box, tab }) => [box, tab]),
     layout.columns.map(drawHead),
-    layout.notes.map(drawNote),
-    rows.map(({ row, status }) => drawArrow(row, status, left, layout.left + layout.width)),
+    layout.notes.map((note) => drawNote(note, uncheckedAt)),
+    rows.map(({ row, status }) =>
+      drawArrow(row, status, drawLabel(row, uncheckedAt), [left, layout.left + layout.width]),
+    ),
   ];
   // One part on each line keeps the diff of a committed picture readable.
   const lines = verbatim(parts.flatMap((part) => part.map(({ markup }) => `\n${markup}`)).join(''));
@@ -78,13 +91,13 @@ function withFootnotes(all: readonly ArrowStatus[]): { statuses: WrappedStatus[]
   return { statuses, footnotes: [...numbers].map(([reason, number]) => `[${number}] ${reason}`) };
 }
 
-function drawArrow(row: Row, status: WrappedStatus | undefined, left: number, right: number): Markup {
+function drawArrow(
+  row: Row,
+  status: WrappedStatus | undefined,
+  label: Markup,
+  [left, right]: readonly [number, number],
+): Markup {
   const { kind, lines } = status ?? { kind: 'unchecked', lines: [] };
-  const label = textLines('label', row.lines, {
-    x: row.labelX,
-    y: row.y - 6 - (row.lines.length - 1) * LINE,
-    line: LINE,
-  });
   const glyph = html`<text class="glyph" x="${left + GUTTER / 2}" y="${row.y - 1}">${GLYPHS[kind]}</text>`;
   const words = textLines('words', lines, { x: right + 4, y: row.y + 4 - lines.length * 6, line: 12 });
   return html`<g class="arrow ${kind}">${glyph}${label}${drawLine(row)}${words}</g>`;

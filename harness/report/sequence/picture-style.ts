@@ -38,7 +38,7 @@ text { font-family: -apple-system, "Segoe UI", Helvetica, Arial, sans-serif; fon
 .label, .guard { paint-order: stroke; stroke-width: 4px; stroke-linejoin: round; }
 .figure, .frame, .shaft, .stick { fill: none; }
 .figure, .shaft, .stick { stroke-width: 1.3; } .destroyed, .violated .shaft { stroke-width: 2.2; }
-.dashed { stroke-dasharray: 5 3; } .separator { stroke-dasharray: 3 3; }`;
+.prose { font-style: italic; } .dashed { stroke-dasharray: 5 3; } .separator { stroke-dasharray: 3 3; }`;
 
 const colours = ({ card, tint, note, band, rule, line, text, muted, good, bad, open }: typeof LIGHT): string => `
 text { fill: ${text}; } .label, .guard { stroke: ${card}; }
@@ -46,7 +46,7 @@ text { fill: ${text}; } .label, .guard { stroke: ${card}; }
 .card, .box, .lifeline, .note, .rule { stroke: ${rule}; }
 .bar, .frame, .tab, .separator, .shaft, .stick { stroke: ${line}; } .tip, .gate { fill: ${line}; }
 .figure, .destroyed { stroke: ${text}; }
-.muted, .guard, .stereotype, .words, .unchecked .label { fill: ${muted}; }
+.muted, .stereotype, .words, .unchecked .label, .prose, .prose text { fill: ${muted}; } .prose .note { fill: ${tint}; }
 .conforms, .checked .glyph { fill: ${good}; }
 .incomplete, .inconclusive, .vacuous, .unchecked .glyph, .unchecked .words { fill: ${open}; }
 .violates, .violated .glyph, .violated .words, .violated .label, .violated .tip { fill: ${bad}; }

@@ -8,6 +8,7 @@ import { failsGate, specViewsOf, type SpecView } from '../html/spec-view.ts';
 import { html, NOTHING, verbatim, type Markup } from '../markup.ts';
 import { OUTCOME_MEANING, reportExitCode, runHead, specHead, waiverText } from '../summary.ts';
 import type { ReportInput } from '../types.ts';
+import { GREY_LEGEND } from '../unchecked-texts.ts';
 import { drawFigure, GLYPHS, type Figure } from './picture-figure.ts';
 import { PICTURE_STYLE } from './picture-style.ts';
 import { textLines } from './sequence-svg.ts';
@@ -83,6 +84,7 @@ function sectionBlocks(view: SpecView, figure: Figure, width: number): readonly 
       height: figure.height + 8,
     },
     legend(view),
+    paragraph(spec.uncheckedTexts === undefined ? '' : GREY_LEGEND, 'start prose', width),
     ...figure.footnotes.map((line) => paragraph(line, 'start muted', width)),
   ];
 }

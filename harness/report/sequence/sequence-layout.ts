@@ -1,6 +1,14 @@
 import { groupBy } from '../../core/base/collections/index.ts';
 import { arrivals, walkDiagram } from '../../core/diagram/index.ts';
-import type { Diagram, Fragment, FragmentKind, Message, Note, ParticipantKind } from '../../core/diagram/index.ts';
+import type {
+  Diagram,
+  Fragment,
+  FragmentKind,
+  Message,
+  Note,
+  ParticipantKind,
+  Place,
+} from '../../core/diagram/index.ts';
 import { withoutBreaks } from '../summary.ts';
 import { LINE_BREAK, textWidth, wrapText } from './text-width.ts';
 
@@ -59,10 +67,17 @@ export interface Frame {
   readonly height: number;
   readonly tabWidth: number;
   /** The guard of each operand and where its compartment starts. */
-  readonly operands: readonly { readonly y: number; readonly lines: readonly string[] }[];
+  readonly operands: readonly Compartment[];
+}
+
+interface Compartment {
+  readonly at: Place;
+  readonly y: number;
+  readonly lines: readonly string[];
 }
 
 export interface NoteBox {
+  readonly at: Place;
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -219,7 +234,7 @@ interface OpenFrame {
   readonly fragment: Fragment;
   readonly index: number;
   readonly y: number;
-  readonly operands: { readonly y: number; readonly lines: readonly string[] }[];
+  readonly operands: Compartment[];
   readonly nesting: number;
   left: number;
   right: number;
@@ -268,12 +283,12 @@ function placeRows(diagram: Diagram, { places, xs, heads, top }: Frames): Placed
     rows[index] = { ...row, tipY: y + TIP_ABOVE };
     y += TIP_ABOVE + TIP_BELOW;
   };
-  const addOperand = (guard: string): void => {
+  const addOperand = ({ guard, at }: Fragment['operands'][number]): void => {
     const frame = open.at(-1);
     if (frame === undefined) return;
     const lines = guard === '' ? [] : wrapText(`[${guard}]`, FONT, GUARD_WIDTH, 3);
     const start = frame.operands.length === 0 ? frame.y : y + 3;
-    frame.operands.push({ y: start, lines });
+    frame.operands.push({ at, y: start, lines });
     y =
       start +
       Math.max(
@@ -299,7 +314,7 @@ function placeRows(diagram: Diagram, { places, xs, heads, top }: Frames): Placed
       const { fragment, index } = step;
       open.push({ fragment, index, y: y + 3, operands: [], nesting: open.length, left: Infinity, right: -Infinity });
     } else if (step.kind === 'operand') {
-      addOperand(step.operand.guard);
+      addOperand(step.operand);
     } else {
       closeFrame();
     }
@@ -312,7 +327,7 @@ function placeRows(diagram: Diagram, { places, xs, heads, top }: Frames): Placed
 export const hasTab = (kind: FragmentKind): boolean => kind !== 'rect';
 
 function placeNote(note: Note, places: ReadonlyMap<string, number>, xs: readonly number[], y: number): NoteBox {
-  const size = noteSize(note);
+  const size = { at: note.at, ...noteSize(note) };
   const [first, last] = noteColumns(note, places);
   const left = xs[first] ?? 0;
   const right = xs[last] ?? 0;

@@ -17,6 +17,8 @@ import {
   type Row,
 } from './sequence-layout.ts';
 import { ARROW_GLYPH } from '../summary.ts';
+import type { UncheckedAt } from '../unchecked-texts.ts';
+import { greyArguments } from './grey-arguments.ts';
 import { textWidth } from './text-width.ts';
 
 /** A highlight on an arrow, with a few words that say what is wrong. */
@@ -45,6 +47,8 @@ export interface StyledDiagram {
   readonly styles?: readonly (RowStyle | undefined)[];
   /** Whether an operand of a fragment was never entered. */
   readonly isUnseen?: (fragment: number, operand: number) => boolean;
+  /** The texts to draw in grey. */
+  readonly uncheckedAt?: UncheckedAt;
 }
 
 const GUTTER_FONT = 10;
@@ -56,7 +60,8 @@ const SCALE_MIN = 0.75;
 const SCALE_MAX = 1.25;
 
 /** Draws a diagram as two SVG elements, so that the participants stay visible while the messages scroll. */
-export function drawSequence({ diagram, styles = [], isUnseen = () => false }: StyledDiagram): Markup {
+export function drawSequence(styled: StyledDiagram): Markup {
+  const { diagram, styles = [], isUnseen = () => false, uncheckedAt = () => [] } = styled;
   const layout = layoutSequence(diagram);
   const { headsBottom, columns } = layout;
   const widthOf = (part: 'gutter' | 'badge'): number =>
@@ -65,14 +70,14 @@ export function drawSequence({ diagram, styles = [], isUnseen = () => false }: S
   const gutter = Math.max(GUTTER_MIN, badgeOffset + widthOf('badge') + 8);
   const width = Math.max(WIDTH_MIN, layout.width + gutter);
   const left = layout.left - (width + gutter - layout.width) / 2;
-  const frames = layout.frames.map((frame) => drawFrame(frame, isUnseen));
+  const frames = layout.frames.map((frame) => drawFrame(frame, isUnseen, uncheckedAt));
   const body = [
     columns.map(drawLifeline),
     layout.bars.map(drawBar),
     frames.map(({ tab }) => tab),
     columns.filter(({ headTop }) => headTop >= headsBottom).map(drawHead),
-    layout.notes.map(drawNote),
-    layout.rows.map((row) => drawRow(row, styles[row.index], { left, width, gutter, badgeOffset })),
+    layout.notes.map((note) => drawNote(note, uncheckedAt)),
+    layout.rows.map((row) => drawRow(row, styles[row.index], { left, width, gutter, badgeOffset }, uncheckedAt)),
   ].flat();
   return html`<div
     class="sequence"
@@ -131,7 +136,7 @@ export function drawHead(column: Column): Markup {
 
 export function textLines(
   name: string,
-  lines: readonly string[],
+  lines: readonly (string | Markup)[],
   { x, y, line }: { readonly x: number; readonly y: number; readonly line: number },
 ): Markup {
   if (lines.length === 0) return NOTHING;
@@ -139,18 +144,28 @@ export function textLines(
   return html`<text class="${name}">${spans}</text>`;
 }
 
-export function drawNote({ x, y, width, height, lines }: NoteBox): Markup {
+export function drawNote({ at, x, y, width, height, lines }: NoteBox, uncheckedAt: UncheckedAt): Markup {
   const fold = 9;
   const outline = html`<path
       class="note"
       d="M${x} ${y}H${x + width - fold}L${x + width} ${y + fold}V${y + height}H${x}Z"
     /><path class="note" d="M${x + width - fold} ${y}V${y + fold}H${x + width}" />`;
-  return html`<g>${outline}${textLines('note-text', lines, { x: x + width / 2, y: y + LINE + 2, line: LINE })}</g>`;
+  const text = textLines('note-text', lines, { x: x + width / 2, y: y + LINE + 2, line: LINE });
+  return uncheckedAt('note', at).length > 0
+    ? html`<g class="prose">${outline}${text}</g>`
+    : html`<g>${outline}${text}</g>`;
+}
+
+/** The label of an arrow, with its unchecked arguments in grey. */
+export function drawLabel({ lines, message, labelX, y }: Row, uncheckedAt: UncheckedAt): Markup {
+  const place = { x: labelX, y: y - 6 - (lines.length - 1) * LINE, line: LINE };
+  return textLines('label', greyArguments(lines, uncheckedAt('argument', message.at)), place);
 }
 
 export function drawFrame(
   { kind, index: fragment, x, y, width, height, tabWidth, operands }: Frame,
   isUnseen: NonNullable<StyledDiagram['isUnseen']>,
+  uncheckedAt: UncheckedAt,
 ): {
   readonly box: Markup;
   readonly tab: Markup;
@@ -170,7 +185,8 @@ export function drawFrame(
     .map((operand) => html`<line class="separator" x1="${x}" y1="${operand.y}" x2="${x + width}" y2="${operand.y}" />`);
   const guards = operands.map((operand, index) => {
     const place = { x: index === 0 ? x + tabWidth + 10 : x + 10, y: operand.y + 12, line: LINE };
-    return textLines('guard', isUnseen(fragment, index) ? unseen(operand.lines) : operand.lines, place);
+    const name = uncheckedAt('label', operand.at).length > 0 ? 'guard prose' : 'guard';
+    return textLines(name, isUnseen(fragment, index) ? unseen(operand.lines) : operand.lines, place);
   });
   const tab = html`<g
     ><path class="tab" d="M${x} ${y + 6}a6 6 0 0 1 6 -6H${x + tabWidth}V${y + TAB_HEIGHT - 8}l-8 8H${x}Z" /><text
@@ -196,9 +212,13 @@ interface RowBounds {
   readonly badgeOffset: number;
 }
 
-function drawRow(row: Row, style: RowStyle | undefined, { left, width, gutter, badgeOffset }: RowBounds): Markup {
-  const place = { x: row.labelX, y: row.y - 6 - (row.lines.length - 1) * LINE, line: LINE };
-  const arrow = html`${textLines('label', row.lines, place)}${drawLine(row)}`;
+function drawRow(
+  row: Row,
+  style: RowStyle | undefined,
+  { left, width, gutter, badgeOffset }: RowBounds,
+  uncheckedAt: UncheckedAt,
+): Markup {
+  const arrow = html`${drawLabel(row, uncheckedAt)}${drawLine(row)}`;
   if (style === undefined) return html`<g class="arrow unseen">${arrow}</g>`;
   // The mark goes on the side that the label leaves free, above the line and its arrowhead.
   const [side, markX] =

@@ -19,6 +19,7 @@ import {
 } from '../summary.ts';
 import { ansi, indent, joinLines, padded, plain, type Paint } from '../terminal.ts';
 import type { ReportInput, ScenarioView } from '../types.ts';
+import { uncheckedTextCounts } from '../unchecked-texts.ts';
 import { undrawnWritesOf } from '../undrawn-writes.ts';
 import type { TextContext } from './context.ts';
 import { LEVELS, Omissions, rowLimit, screenRows, VERBOSE, type Detail } from './detail.ts';
@@ -62,6 +63,7 @@ function briefPass(input: ReportInput, scenario: ScenarioView, paint: Paint): st
     ...[scenario.subject ?? []].flat().map(printable),
     ...passLines(input.run.specs, paint),
     ...invariantLines(scenario, paint),
+    ...uncheckedTextCounts(input.run.specs),
     ...[...notCheckedSummary(input.run), ...closingLines(input)].map(printable),
     lastLine(input, paint, { isBrief: true }),
   ]);

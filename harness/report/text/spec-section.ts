@@ -27,6 +27,7 @@ import {
   withoutBreaks,
 } from '../summary.ts';
 import { cut, indent, padded, type Paint } from '../terminal.ts';
+import { uncheckedTextLine } from '../unchecked-texts.ts';
 import { firstPlaceText, UNDRAWN_WRITES_HINT, undrawnWritesOf, writeText } from '../undrawn-writes.ts';
 import type { TextContext } from './context.ts';
 import { diagramFrame } from './diagram-frame.ts';
@@ -160,22 +161,34 @@ function noteLines(spec: SpecVerdict, context: TextContext): readonly string[] {
     return [
       ...arrowNotes(spec),
       ...spec.remarks.map(noteLine),
+      ...textLine(spec, context),
       ...coverage(spec, unseen, detail.isVerbose ? Infinity : UNSEEN_MAX),
     ];
   // The background of recorded calls has the guesses, which may explain a failure.
   const remarks = spec.isOfCalls === true ? spec.remarks : foregroundOf(spec);
   const unchecked = uncheckedLines(withoutPlainlyUnseen(spec)).map(printable);
-  const notes = omissions.take([...remarks.map(noteLine), ...unchecked], detail.notes, 'note');
+  const notes = omissions.take(
+    [...remarks.map(noteLine), ...unchecked, ...textLine(spec, context)],
+    detail.notes,
+    'note',
+  );
   omissions.add(notedArrows(spec).length, 'note');
   omissions.add(unseen.length, 'path never taken', 'paths never taken');
   return notes;
 }
 
-function gateNotes(spec: SpecVerdict, { omissions }: TextContext): readonly string[] {
+function gateNotes(spec: SpecVerdict, context: TextContext): readonly string[] {
   const warnings = foregroundOf(spec);
-  omissions.add(spec.remarks.length - warnings.length, 'note');
-  return [...uncheckedLines(withoutPlainlyUnseen(spec)).map(printable), ...warnings.map(noteLine)];
+  context.omissions.add(spec.remarks.length - warnings.length, 'note');
+  return [
+    ...uncheckedLines(withoutPlainlyUnseen(spec)).map(printable),
+    ...warnings.map(noteLine),
+    ...textLine(spec, context),
+  ];
 }
+
+const textLine = (spec: SpecVerdict, { detail }: TextContext): readonly string[] =>
+  uncheckedTextLine(spec, detail.isVerbose ? Infinity : undefined).map(printable);
 
 const noteLine = (remark: string): string => `note: ${printable(remark)}`;
 

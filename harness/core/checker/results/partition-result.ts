@@ -123,6 +123,7 @@ export interface TakenPath {
  * - `unapplied`: why a rule of the binding cannot be checked.
  * - `mocked`: a run did not reach the arrow because of a mock. `visible`: a run would have shown it.
  * - `called`: its function is called somewhere. `other-sender`: in a run, the participant of this name called it.
+ * - `quoted`: the source of a call had the arrow's quoted arguments.
  * - `whole`: a run that began at the top of the diagram checked the arrow.
  * - `stopped`: a run of this test stopped with an error that the diagram does not draw.
  * - `other-caller`: in this test, undrawn code called an inner layer, which then took an undrawn path.
@@ -140,6 +141,7 @@ export type LayerFact =
         | 'visible'
         | 'called'
         | 'entered'
+        | 'quoted'
         | 'whole';
       readonly arrow: number;
     }

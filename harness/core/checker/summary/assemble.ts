@@ -20,6 +20,7 @@ import { arrowsForCoverage, withCallStatuses } from './call-statuses.ts';
 import { countedNote } from './counted.ts';
 import { coverageOf } from './coverage.ts';
 import { contradictionNotes, outdatedReason, withDifferences } from './differences.ts';
+import { listUncheckedTexts } from './drawn-texts/texts.ts';
 import type { Findings } from './findings.ts';
 import { identicalBranchesOf } from './identical-branches.ts';
 import { clockWarnings, latenciesOf, percentilesOf, type Latencies } from './latencies.ts';
@@ -90,6 +91,11 @@ export function assemble(
     ...(hints && !isVacuous && listUndrawnWrites(tally?.undrawnWrites ?? undrawnWrites(findings))),
     remarks: [],
     ...(!isVacuous && countCalls(arrows)),
+    ...listUncheckedTexts(
+      contract,
+      { outcome, arrows },
+      { kind: 'events', matched: findings.inside, comparesValues: isSingleTrace },
+    ),
   };
   return withNotes(verdict, [
     // The reason of a vacuous verdict repeats its likeliest cause.

@@ -5,6 +5,7 @@ import type { Contract, ContractMessage } from '../../../core/contract/types.ts'
 import { kindOf } from './actions.ts';
 import { claimsOf, replicasOfDiagram } from './amounts.ts';
 import { withLoopsOfRun, uncheckedGuards } from './fragments.ts';
+import { labelReadings } from './label-readings.ts';
 import { has, isLike, lastOnNode, type Meaning } from './meanings.ts';
 import { chains, races } from './orders.ts';
 import { PHASES } from './phrases.ts';
@@ -54,6 +55,7 @@ export function withFlow(contract: Contract, meanings: readonly Meaning[], plans
     runs: 'once',
     bridged: chains(contract.messages, steps),
     term,
+    textReadings: labelReadings(contract, steps, uncounted),
     messages: contract.messages.map((one) => (one === start ? withOwner(one, meanings) : one)),
     unordered: [...contract.unordered, ...races(contract.messages, steps)],
     flow: {

@@ -50,6 +50,19 @@ const KINDS = {
   differs: 'differs',
 };
 
+/** The arrows with quoted arguments that the source of the run's call has too. A variable in their place may be anything. */
+const quotedArrows = ({ taken }: CheckedRun): number[] =>
+  [...taken]
+    .flatMap(([{ matches, resolved }, message]) =>
+      matches.filter(
+        ({ arrow: { message: own, strings } }) =>
+          own.index === message &&
+          strings.length > 0 &&
+          strings.every((one) => resolved.callee.written?.strings.includes(one)),
+      ),
+    )
+    .map(({ arrow }) => arrow.message.drawn);
+
 /** The runs that count under the same conditions. */
 export class RunResults {
   readonly builder: ResultBuilder;
@@ -72,6 +85,7 @@ export class RunResults {
       ? { ...checked, instance: undefined, prefix: undefined, warnings: [] }
       : withFindings(resolution, checked);
     if (!isElsewhere) this.#addFacts(finished, isWhole, group);
+    for (const arrow of quotedArrows(checked)) addFact(this.builder, { kind: 'quoted', arrow });
     const result = isElsewhere ? 'belongs to another diagram or branch' : KINDS[finished.kind];
     addStageResult(this.builder, 'monitor', result, group.count);
     const made = arrowsOfRun(resolution, checked);

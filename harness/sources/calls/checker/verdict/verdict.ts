@@ -13,6 +13,7 @@ import type { PartitionResult } from '../../../../core/checker/results/partition
 import { verdictOfPlanned } from '../../../../core/checker/results/result-verdict.ts';
 import { countedNote } from '../../../../core/checker/summary/counted.ts';
 import { coverageOf } from '../../../../core/checker/summary/coverage.ts';
+import { arrowsAboveExits, listUncheckedTexts } from '../../../../core/checker/summary/drawn-texts/texts.ts';
 import { excusedEverywhereNotes } from '../../../../core/checker/summary/unchecked-arrows.ts';
 import { contractForCalls } from '../diagram/marks.ts';
 import { compareWithLock, type Comparison } from '../lock/compare.ts';
@@ -79,6 +80,7 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
   const taken = arrows.reduce((sum, { events }) => sum + events, 0);
   const { v, spec, binding, order, instances, unlisted, omitted, counts } = base;
   const { entry, newSteps, earlyExits } = comparison;
+  const quoted = new Set(facts.of('quoted').map(({ arrow }) => arrow));
   const verdict: SpecVerdict = {
     ...{ v, spec, binding, order },
     ...outcome,
@@ -98,6 +100,8 @@ function verdictOfRuns(contract: Contract, result: PartitionResult, comparison: 
     backgroundRemarks: [],
     stages: stagesOf(result, arrows, lockLines(policy, comparison)),
     ...(taken > 0 && countCalls(arrows)),
+    ...listUncheckedTexts(contract, { outcome: outcome.outcome, arrows }, { kind: 'calls', quoted }),
+    arrowsAboveExits: arrowsAboveExits(contract),
     ...(policy.name === 'lock' && { paths: { entry, newSteps, earlyExits } }),
   };
   return withNotes(verdict, notes);

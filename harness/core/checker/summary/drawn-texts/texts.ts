@@ -1,0 +1,30 @@
+/** Says of each argument, condition and loop label whether it is checked. docs/reference/verdicts.md has the rules. */
+import type { Contract } from '../../../contract/index.ts';
+import { listUnchecked, type DrawnText, type SpecVerdict } from '../../../verdict/index.ts';
+import { readArguments } from './arguments.ts';
+import { subjectOf, type Evidence } from './evidence.ts';
+import { readLabels } from './labels.ts';
+
+/** The texts of a contract, as they are read without a trace. */
+export function readTexts(contract: Contract): DrawnText[] {
+  const subject = subjectOf(contract, { kind: 'none' });
+  return [...readArguments(subject, contract.drawn), ...readLabels(subject)];
+}
+
+/** The verdict's field `uncheckedTexts`. An arrow without events is reported as a whole, and so is a vacuous diagram. */
+export function listUncheckedTexts(
+  contract: Contract,
+  { outcome, arrows }: Pick<SpecVerdict, 'outcome' | 'arrows'>,
+  evidence: Evidence,
+): Pick<SpecVerdict, 'uncheckedTexts'> {
+  if (outcome === 'vacuous') return {};
+  const subject = subjectOf(contract, evidence);
+  const seen = arrows.filter(({ events }) => events > 0);
+  return listUnchecked([...readArguments(subject, seen), ...readLabels(subject)]);
+}
+
+/** The arrows below which a note, such as "returns here", ends a call. */
+export const arrowsAboveExits = ({ fragments = [] }: Contract): number[] =>
+  fragments
+    .flatMap(({ operands }) => operands)
+    .flatMap(({ exitOf, arrows }) => (exitOf === undefined ? [] : arrows.slice(-1)));

@@ -1,0 +1,70 @@
+/** The texts of a diagram that say more than its arrows do, and whether they are checked. */
+import type { Diagram, Note } from '../diagram/index.ts';
+import type { SpecVerdict } from './types.ts';
+
+/** An argument, condition, loop label or note. An argument has the position of its arrow. */
+export interface UncheckedText {
+  readonly kind: 'argument' | 'condition' | 'loop' | 'note';
+  readonly text: string;
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
+  /** How it was read, and what would check it. The wording may change between releases. */
+  readonly how: string;
+}
+
+/** Such a text, whether it is checked or not. */
+export interface DrawnText extends UncheckedText {
+  readonly isChecked: boolean;
+}
+
+/** The verdict's field `uncheckedTexts`, if any of these texts is not checked. */
+export function listUnchecked(texts: readonly DrawnText[]): Pick<SpecVerdict, 'uncheckedTexts'> {
+  const unchecked = texts
+    .filter(({ isChecked }) => !isChecked)
+    .map(({ kind, text, file, line, column, how }) => ({ kind, text, file, line, column, how }));
+  return unchecked.length === 0 ? {} : { uncheckedTexts: unchecked.sort(byPosition) };
+}
+
+/** Sorts by file, and then from top to bottom. */
+export const byPosition = (one: UncheckedText, other: UncheckedText): number =>
+  Number(one.file > other.file) - Number(one.file < other.file) || one.line - other.line;
+
+/** Adds the unchecked notes of a diagram to its verdict. A contract has no notes, so the checker cannot list them. */
+export function withDrawnNotes(verdict: SpecVerdict, diagram: Diagram): SpecVerdict {
+  const { outcome, uncheckedTexts = [], arrowsAboveExits } = verdict;
+  if (outcome === 'vacuous') return verdict;
+  const others = uncheckedTexts.filter(({ kind }) => kind !== 'note').map((text) => ({ ...text, isChecked: false }));
+  return { ...verdict, ...listUnchecked([...others, ...readNotes(diagram, arrowsAboveExits)]) };
+}
+
+type Reading = Pick<DrawnText, 'isChecked' | 'how'>;
+
+const PROSE: Reading = {
+  isChecked: false,
+  how: 'a note is prose; in the binding, `within` checks a time limit, and `forbid` a message that must not occur',
+};
+const EXIT: Reading = { isChecked: true, how: "with recorded calls, the participant's call ends here" };
+const TITLE: Reading = { isChecked: true, how: "the binding's `scenario` begins here" };
+
+/** The notes of a diagram. The last note directly below each of `arrowsAboveExits` ends a call. */
+export function readNotes(diagram: Diagram, arrowsAboveExits: readonly number[] = []): DrawnText[] {
+  const exits = new Set(
+    arrowsAboveExits.map((arrow) =>
+      diagram.notes.findLast(({ before, borders = 0 }) => before === arrow + 1 && borders === 0),
+    ),
+  );
+  const titles = new Set(diagram.scenario?.own.map((key) => onOneLine(key).toLowerCase()));
+  const readingOf = (note: Note): Reading => {
+    if (exits.has(note)) return EXIT;
+    return note.before === 0 && titles.has(onOneLine(note.text).toLowerCase()) ? TITLE : PROSE;
+  };
+  return diagram.notes
+    .map((note): DrawnText => {
+      const { file = diagram.file, line, column } = note.at;
+      return { kind: 'note', text: onOneLine(note.text), file, line, column, ...readingOf(note) };
+    })
+    .filter(({ text }) => /[\p{L}\p{N}]/u.test(text));
+}
+
+const onOneLine = (text: string): string => text.replace(/(?:<br\s*\/?>|\s)+/giu, ' ').trim();
