@@ -540,6 +540,7 @@ describe('text', () => {
     expect(render('text', inputOf([GREEN]))).toBe(
       [
         '✓ conforms     pod   2 instances   drawn 7 · checked 7',
+        '  text not checked: note "all state lives here" (line 17)',
         '',
         'replay: asdrawn check docs/pod.mmd --trace run.ndjson',
         '✓ conforms: 1 diagram: 1 conforms (exit code 0)',
@@ -553,6 +554,7 @@ describe('text', () => {
     expect(render('text', { ...inputOf([RED]), text })).toBe(
       `✗ violates     pod   2 instances (1 violate, 1 conform)   drawn 7 · checked 4 · absent 1 · errata 1 · unobservable 1 · never seen 1 (line 14)
   note: the entry "bind" of the binding is stale
+  text not checked: note "all state lives here" (line 17)
 
   1 of 2 instances: "201" sent before "write" completed (line 8)
     --> docs/pod.mmd:8:5
@@ -609,6 +611,7 @@ replay: asdrawn check docs/pod.mmd --trace run.ndjson
   absent       line 10   bind    binding is done elsewhere
   unobservable line 13   wait    not instrumented
   note: the entry "bind" of the binding is stale
+  text not checked: note "all state lives here" (line 17)
   coverage: 72 % (8 of 11), never seen: line 11 alt: [no room], line 9 loop: no iteration, line 9 loop: several iterations
 
   1 of 2 instances: "201" sent before "write" completed (line 8)
@@ -927,10 +930,10 @@ describe('junit', () => {
 });
 
 describe('json', () => {
-  test('is the verdict itself, whatever the order of its keys', () => {
+  test('is the verdict itself without the notes of diagrams, whatever the order of its keys', () => {
     fc.assert(
       fc.property(anyInput, (input) => {
-        expect(JSON.parse(render('json', { ...input, showSecrets: true }))).toEqual(
+        expect(JSON.parse(render('json', { ...input, diagrams: [], showSecrets: true }))).toEqual(
           JSON.parse(JSON.stringify(input.run)),
         );
       }),

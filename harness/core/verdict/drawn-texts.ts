@@ -1,19 +1,8 @@
 /** The texts of a diagram that say more than its arrows do, and whether they are checked. */
 import type { Diagram, Note } from '../diagram/index.ts';
-import type { SpecVerdict } from './types.ts';
+import type { SpecVerdict, UncheckedText } from './types.ts';
 
-/** An argument, condition, loop label or note. An argument has the position of its arrow. */
-export interface UncheckedText {
-  readonly kind: 'argument' | 'condition' | 'loop' | 'note';
-  readonly text: string;
-  readonly file: string;
-  readonly line: number;
-  readonly column: number;
-  /** How it was read, and what would check it. The wording may change between releases. */
-  readonly how: string;
-}
-
-/** Such a text, whether it is checked or not. */
+/** An argument, condition, loop label or note, whether it is checked or not. */
 export interface DrawnText extends UncheckedText {
   readonly isChecked: boolean;
 }

@@ -1,7 +1,6 @@
 import type { Contract, DrawnArrow, LockEntry, Order } from '../contract/index.ts';
 import type { CodeSite, Attribute } from '../trace/index.ts';
 import type { EditedDiagram, Remedy } from './remedy.ts';
-import type { UncheckedText } from './drawn-texts.ts';
 import type { Finding } from './findings.ts';
 
 /**
@@ -350,6 +349,17 @@ export interface SpecVerdict {
   readonly paths?: PathReport | undefined;
   /** Present when this spec counts towards the exit code differently from its `outcome`. */
   readonly waiver?: Waiver;
+}
+
+/** An argument, condition, loop label or note. An argument has the position of its arrow. */
+export interface UncheckedText {
+  readonly kind: 'argument' | 'condition' | 'loop' | 'note';
+  readonly text: string;
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
+  /** How it was read, and what would check it. The wording may change between releases. */
+  readonly how: string;
 }
 
 /** A warning or a piece of advice in a verdict. */

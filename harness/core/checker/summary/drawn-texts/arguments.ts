@@ -50,7 +50,7 @@ const LABEL_MAX = 2_000;
 const TOKEN = /"[^"]*"|(?<![\p{L}\p{N}])'[^']*'|./gsu;
 const DEPTHS: Readonly<Partial<Record<string, number>>> = { '(': 1, '[': 1, '{': 1, ')': -1, ']': -1, '}': -1 };
 
-/** `find(id, {a, b}).save(x)` has three. Brackets after a space hold a remark, and `pod(s)` is a plural. */
+/** `find(id, {a, b}).save(x)` has three. Brackets after a space hold a comment, and `pod(s)` is a plural. */
 export function argumentsIn(label: string): string[] {
   const text = label.slice(0, LABEL_MAX);
   const found: string[] = [];
