@@ -1,12 +1,28 @@
 /** Says of each argument, condition and loop label whether it is checked. docs/reference/verdicts.md has the rules. */
-import type { Contract } from '../../../contract/index.ts';
+import { valueReadings, valueRulesOf, type Contract } from '../../../contract/index.ts';
 import { listUnchecked, type DrawnText, type SpecVerdict } from '../../../verdict/index.ts';
 import { readArguments } from './arguments.ts';
 import { subjectOf, type Evidence } from './evidence.ts';
 import { readLabels } from './labels.ts';
 
-/** The texts of a contract, as they are read without a trace. */
+/** The texts of a contract, as they are read without a trace. Some are checked only if events have fields. */
 export function readTexts(contract: Contract): DrawnText[] {
+  const texts = readWithoutTrace(contract);
+  if (contract.textReadings !== undefined) return texts;
+  const hasField = (): boolean => true;
+  const textReadings = valueReadings(contract, valueRulesOf(contract, hasField), { hasField, keys: [] });
+  const byFields = new Map(
+    readWithoutTrace({ ...contract, textReadings })
+      .filter(({ isChecked }) => isChecked)
+      .map((one) => [keyOf(one), { ...one, how: `if events have fields, ${one.how}` }]),
+  );
+  return texts.map((one) => (one.isChecked ? one : (byFields.get(keyOf(one)) ?? one)));
+}
+
+const keyOf = ({ kind, file, line, column, text }: DrawnText): string =>
+  JSON.stringify([kind, file, line, column, text]);
+
+function readWithoutTrace(contract: Contract): DrawnText[] {
   const subject = subjectOf(contract, { kind: 'none' });
   return [...readArguments(subject, contract.drawn), ...readLabels(subject)];
 }
