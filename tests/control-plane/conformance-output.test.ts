@@ -18,7 +18,8 @@ describe('a passing conformance run', () => {
     expect(output.match(/^\S/gm)!.length).toBeLessThanOrEqual(16);
     expect(output).toMatch(/^✓ conforms +create-pod\/diagram.txt[^]*^✓ conforms +pod-deletion\/diagram.mmd/m);
     expect(output).toMatch(/^✓ hold +\d+ invariants, in the scenario/m);
-    expect(output).not.toMatch(/undrawn|not checked/);
+    expect(output).not.toMatch(/undrawn|(?<!text )not checked/);
+    expect(output).toMatch(/^text not checked: .*\d+ loop labels?/m);
   });
 
   test('says what it tests, and what the random scenarios varied', () => {

@@ -36,7 +36,9 @@ export function readArguments(subject: Subject, arrows: readonly DrawnArrow[]): 
     const masked = readings.length === 0 ? label : maskText(label);
     const isSecret = (text: string): boolean => label.includes(text) && !masked.includes(text);
     return readings.map(({ text, isChecked, how }): DrawnText => {
-      const words = isSecret(text) ? { text: MASK, how: 'it looks like a secret' } : { text, how };
+      const words = isSecret(text)
+        ? { text: MASK, how: isChecked ? 'it is compared' : 'it is not compared' }
+        : { text, how };
       return { kind: 'argument', file, line, column, isChecked, ...words };
     });
   });
