@@ -58,8 +58,6 @@ export interface SourcedEvent {
   readonly line: number;
   /** Present if an earlier event is on the same line, as in an array without line breaks. 1-based. */
   readonly column?: number;
-  /** The label with the values of the drawn fields, as in `charge(orderId=2, amount=500)`. Secrets are already masked. */
-  readonly shown?: string;
 }
 
 /**
