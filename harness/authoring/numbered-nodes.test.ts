@@ -49,5 +49,5 @@ test('bind gives one pattern to the roles that numbered nodes share', () => {
     writes('site-0', 'site'),
   );
   expect(text).toContain('participants:\n  Chair: site-*\n  Delegate: site-*\n');
-  expect(sample.outcome).toBe('conforms');
+  expect(sample?.outcome).toBe('conforms');
 });

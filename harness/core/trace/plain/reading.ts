@@ -136,10 +136,10 @@ function repeatedFieldsOf(rows: readonly Row[]): readonly string[] {
   const pairCountBy = (keyOf: (row: Row) => string): number =>
     rivals.flatMap((all) => [...groupBy(all, keyOf).values()]).reduce((sum, all) => sum + pairCountOf(all), 0);
   const pairCount = pairCountBy(() => '');
-  const [first] = rivals.flat();
-  if (first === undefined || pairCount === 0) return [];
-  return first.layout.names
-    .filter((_, at) => at !== first.layout.placeOf('time'))
+  if (pairCount === 0) return [];
+  const layouts = [...new Set(rivals.flat().map(({ layout }) => layout))];
+  const names = layouts.flatMap((layout) => layout.names.filter((_, at) => at !== layout.placeOf('time')));
+  return [...new Set(names)]
     .filter((name) => rivals.some((all) => new Set(all.map((row) => textNamed(name, row))).size > 1))
     .slice(0, REPEATED_FIELDS_MAX)
     .filter((name) => pairCountBy((row) => textNamed(name, row)) === pairCount);
