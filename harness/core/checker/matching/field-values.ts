@@ -28,13 +28,21 @@ export class Fields {
   /** By attribute: the field that it is, and the field that its last part is. */
   readonly #attributes = new BoundedMap<readonly [whole: number, last: number]>(NAMES_CACHED_MAX);
   readonly #status: number;
+  /** A field such as `entries.index`, which may name a member of each element of a list. */
+  readonly #members: readonly { readonly field: number; readonly list: number; readonly member: string }[];
 
   constructor(drawn: readonly string[]) {
     const spellings = new Map<string, string>();
-    for (const name of drawn) getOrCompute(spellings, foldValueName(name), () => name);
+    const dotted = drawn.filter((name) => name.includes('.'));
+    for (const name of [...drawn, ...dotted.map(listOfField)]) getOrCompute(spellings, foldValueName(name), () => name);
     this.names = [...spellings.values()];
     this.#numbers = new Map([...spellings.keys()].map((folded, number) => [folded, number]));
     this.#status = this.numberOf('status');
+    this.#members = dotted.map((name) => ({
+      field: this.numberOf(name),
+      list: this.numberOf(listOfField(name)),
+      member: name.slice(name.lastIndexOf('.') + 1),
+    }));
   }
 
   /** Negative for a field that the diagram does not name. */
@@ -52,6 +60,7 @@ export class Fields {
     const values: FieldValues = [];
     if (status !== undefined && this.#status !== NO_FIELD) values[this.#status] = status;
     this.#readAttributes(attributes, values);
+    for (const { field, list, member } of this.#members) values[field] ??= membersOf(values[list], member);
     for (const text of label.endsWith(')') ? (splitCall(label)?.texts ?? []) : []) {
       const [, name = '', value = ''] = NAMED.exec(text) ?? [];
       if (this.numberOf(name) !== NO_FIELD) values[this.numberOf(name)] = unquoted(value);
@@ -109,6 +118,31 @@ export function elementsOf(value: Attribute): readonly Attribute[] | undefined {
 
 const isScalar = (value: unknown): value is Attribute => ['string', 'number', 'boolean'].includes(typeof value);
 
+/** `entries` for `entries.index`, and for `entries` itself. */
+export const listOfField = (name: string): string => name.replace(/\.[^.]*$/u, '');
+
+/** A member of an element that is an object. Any other element is itself. */
+export function memberOf(element: Attribute, name: string): Attribute | undefined {
+  if (typeof element !== 'string' || !/^\{".*\}$/su.test(element)) return element;
+  const [, value] = entriesOf(element).find(([key]) => foldValueName(key) === foldValueName(name)) ?? [];
+  return isScalar(value) ? value : undefined;
+}
+
+function entriesOf(json: string): [string, unknown][] {
+  try {
+    // The caller has seen its braces.
+    return Object.entries(JSON.parse(json) as object);
+  } catch {
+    return [];
+  }
+}
+
+/** The list of one member of each element, as JSON. */
+function membersOf(list: Attribute | undefined, name: string): string | undefined {
+  const members = elementsOf(list ?? '')?.map((element) => memberOf(element, name) ?? null);
+  return members && (members.length === 0 || members.some((one) => one !== null)) ? JSON.stringify(members) : undefined;
+}
+
 /** Whether a value is a list above `LIST_MAX`. */
 export const isTooLong = (value: Attribute | undefined): boolean =>
   typeof value === 'string' && value.length > 2 * LIST_MAX && (elementsOf(value)?.length ?? 0) > LIST_MAX;
@@ -123,7 +157,11 @@ const comparable = (value: Attribute): Attribute | bigint =>
   typeof value === 'string' && /^-?\d{16,}$/u.test(value) ? BigInt(value) : typedValue(value);
 
 const contains = (list: Attribute, element: Attribute): boolean =>
-  (elementsOf(list) ?? [list]).some((one) => textOf(one) === textOf(element));
+  (elementsOf(list) ?? [list]).some((one) => scalarsOf(one).some((scalar) => textOf(scalar) === textOf(element)));
+
+/** An element, or the members of one that is an object. */
+export const scalarsOf = (element: Attribute): Attribute[] =>
+  typeof element === 'string' && element.startsWith('{"') ? entriesOf(element).map(([, value]) => value).filter(isScalar) : [element];
 
 /** Whether a field's value compares with another value. */
 export const COMPARISONS: Readonly<Record<Comparison, (field: Attribute, other: Attribute) => boolean>> = {

@@ -101,7 +101,7 @@ function checkPlaced<Result>(
 function planOf({ found, contract }: Survey, { hasMergedRuns, guessed }: Placement, comparesAll: boolean): ValuePlan {
   const plan = { found, runsBy: hasMergedRuns ? 'repeated-values' : 'values', comparesAll } as const;
   if (guessed === undefined) return plan;
-  const doubt = `runs overlap, and ${nameMessage(contract, guessed)} has no value of an earlier arrow; record one on it`;
+  const doubt = `runs overlap, and ${nameMessage(contract, guessed)} has no value that tells them apart; record one on it`;
   return { ...plan, doubt };
 }
 

@@ -16,7 +16,7 @@ import { BoundedMap } from '../base/bounded-map.ts';
 import { TraceMatcher } from '../matching/matcher.ts';
 import { perContract } from '../matching/per-contract.ts';
 import { testOf } from '../matching/selectors.ts';
-import { Fields, textOf, type FieldValues } from '../matching/field-values.ts';
+import { COMPARISONS, elementsOf, evaluate, Fields, textOf, type FieldValues } from '../matching/field-values.ts';
 
 /** The events of a trace, in memory or in an index. */
 export interface EventList {
@@ -88,6 +88,7 @@ export class ValueReader {
 
   #hasConstants(message: number, values: FieldValues, texts: readonly string[]): boolean {
     const fits = (argument: DrawnArgument, at: number): boolean => {
+      if (argument.kind === 'relation') return this.#fitsRelation(message, argument, values);
       if (argument.kind !== 'constant' || (isWord(argument) && !this.#hasField(message, argument.text))) return true;
       const { field, value } = argument;
       const byPlace = texts[at]?.includes('=') === false ? unquoted(texts[at]) : undefined;
@@ -95,6 +96,13 @@ export class ValueReader {
       return isConstant(values[this.fields.numberOf(field)] ?? byPlace, value);
     };
     return this.#calls.get(message)?.arguments.every(fits) === true;
+  }
+
+  /** A relation to a variable depends on the run, and is tested later. */
+  #fitsRelation(message: number, { field, is, to }: Extract<DrawnArgument, { kind: 'relation' }>, values: FieldValues): boolean {
+    if (to.names.length > 0 || !this.#hasField(message, field)) return true;
+    const [own, constant] = [values[this.fields.numberOf(field)], evaluate(to, [])];
+    return constant === undefined || (own !== undefined && COMPARISONS[is](own, constant));
   }
 
   #routeOf(event: TraceEvent, type: string): Route {
@@ -115,7 +123,7 @@ export class ValueReader {
         .filter((message) => !this.#calls.has(message));
     const named = matching('call');
     const others = typed.length + named.length > 0 ? named : matching('reply');
-    const hasConstants = typed.some((one) => this.#calls.get(one)?.arguments.some(({ kind }) => kind === 'constant'));
+    const hasConstants = typed.some((one) => this.#calls.get(one)?.arguments.some(({ kind }) => kind !== 'name'));
     return { typed, others, all: [...typed, ...others], hasConstants };
   }
 
@@ -131,8 +139,9 @@ export class ValueReader {
 /** Serializers leave out fields with these values. */
 const DEFAULTS: ReadonlySet<string> = new Set(['false', '0', '', 'null', 'nil', 'none']);
 
-/** Whether a field has a drawn constant. */
+/** Whether a field has a drawn constant. A list has each of its elements, as in `flags=ACK`. */
 export function isConstant(value: Attribute | undefined, constant: string): boolean {
   const drawn = textOf(constant).toLowerCase();
-  return value === undefined ? DEFAULTS.has(drawn) : textOf(value).toLowerCase() === drawn;
+  if (value === undefined) return DEFAULTS.has(drawn);
+  return [value, ...(elementsOf(value) ?? [])].some((one) => textOf(one).toLowerCase() === drawn);
 }

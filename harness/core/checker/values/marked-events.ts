@@ -74,7 +74,8 @@ export class EventMarker {
       if (shares === undefined) this.#markOne(events.eventAt(at), this.#placement?.places[at], take);
       for (const share of shares ?? []) {
         const sourced = deliveredEvent(events, share);
-        const read = withFields(this.#reader.read(sourced.event), { messages: [share.message] });
+        const { typed, values } = this.#reader.read(sourced.event);
+        const read = { typed, messages: [share.message], values: share.values ?? values };
         take(this.#marked(withFields(sourced, { event: withoutLinks(sourced.event) }), read, share.run));
       }
     }

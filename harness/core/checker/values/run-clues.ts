@@ -11,12 +11,15 @@ export interface Clue {
   readonly isStrict: boolean;
 }
 
-export type Relation = Clue & Pick<Constraint, 'is'>;
+/** `name` is the text of its expression. */
+export type Relation = Clue & Pick<Constraint, 'is'> & { readonly name: string };
 
 export interface MessageClues {
   readonly message: number;
   /** The names that it draws first. */
   readonly defines: readonly Clue[];
+  /** Those that it draws first as a batch. Each member of a run may get other values. */
+  readonly shares: readonly (Clue & { readonly isOfElement: boolean })[];
   /** If it starts runs: the fields of their key. */
   readonly key: readonly Clue[];
   /** The earlier values that it draws. */
@@ -29,11 +32,13 @@ export interface MessageClues {
   readonly isNeeded: boolean;
 }
 
-const isOfRun = ({ sources }: Constraint): boolean => sources.length > 0 && sources.flat().every((one) => one.isOfRun);
+const hasOneValue = ({ isOfRun, isOfBatch }: Definition): boolean => isOfRun && isOfBatch !== true;
+
+const isOfRun = ({ sources }: Constraint): boolean => sources.length > 0 && sources.flat().every(hasOneValue);
 
 /** Whether one event serves every run that this constraint fits. */
 export const isServed = (constraint: Constraint): boolean =>
-  isOfRun(constraint) && !['==', '!=', 'in'].includes(constraint.is);
+  constraint.sources.flat().every((one) => one.isOfRun || one.isOfBatch === true) && !['==', '!=', 'in'].includes(constraint.is);
 
 /** Whether the search for runs compares this constraint in full. */
 export const isOfRunFinder = (constraint: Constraint): boolean =>
@@ -42,7 +47,7 @@ export const isOfRunFinder = (constraint: Constraint): boolean =>
 /** The definitions that start runs. An arrow below the first does so only if a relation needs that. */
 export function keyDefinitions({ term }: Contract, { definitions, constraints }: ValueRules): readonly Definition[] {
   const firsts = outerMessages(term, 'first').messages;
-  const ofRun = definitions.filter((one) => one.isOfRun);
+  const ofRun = definitions.filter(hasOneValue);
   const opening = ofRun.filter(({ message }) => firsts.includes(message));
   const fallback = constraints.some(isServed) ? ofRun.filter(({ message }) => message === ofRun[0]?.message) : [];
   const starting = opening.length > 0 ? opening : fallback;
@@ -52,7 +57,7 @@ export function keyDefinitions({ term }: Contract, { definitions, constraints }:
 
 /** What the fields of an undrawn event may say about its run. */
 export const undrawnCluesOf = ({ definitions }: ValueRules, fields: Fields, table: RunTable): readonly Clue[] =>
-  definitions.filter((one) => one.isOfRun).map((one) => clueOf(one, fields, table));
+  definitions.filter(hasOneValue).map((one) => clueOf(one, fields, table));
 
 const clueOf = ({ field, name, isStrict }: Definition, fields: Fields, table: RunTable): Clue => ({
   field: fields.numberOf(field),
@@ -62,7 +67,7 @@ const clueOf = ({ field, name, isStrict }: Definition, fields: Fields, table: Ru
 
 export function cluesOf(contract: Contract, rules: ValueRules, fields: Fields, table: RunTable): MessageClues[] {
   const keys = keyDefinitions(contract, rules);
-  const ofRun = rules.definitions.filter((one) => one.isOfRun);
+  const ofRun = rules.definitions.filter(hasOneValue);
   const needed = new Set(rules.constraints.filter(isOfRunFinder).flatMap(({ sources }) => sources.flat()));
   const ofDefinition = (definition: Definition): Clue => clueOf(definition, fields, table);
   const ofConstraint = ({ field, to, isStrict, is }: Constraint): Relation => ({
@@ -70,6 +75,7 @@ export function cluesOf(contract: Contract, rules: ValueRules, fields: Fields, t
     expression: table.numberOf(to),
     isStrict,
     is,
+    name: to.text,
   });
   return contract.messages.map(({ index: message }) => {
     const isOwn = (one: { readonly message: number }): boolean => one.message === message;
@@ -81,6 +87,9 @@ export function cluesOf(contract: Contract, rules: ValueRules, fields: Fields, t
     return {
       message,
       defines: ofRun.filter(isOwn).map(ofDefinition),
+      shares: rules.definitions
+        .filter((one) => isOwn(one) && one.isOfBatch === true)
+        .map((one) => ({ ...ofDefinition(one), isOfElement: one.field.includes('.') })),
       key: keys.filter(isOwn).map(ofDefinition),
       drawn,
       identifies: [...drawn, ...undrawn.map(ofDefinition)],

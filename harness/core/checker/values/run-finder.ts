@@ -183,7 +183,7 @@ class RunFinder {
   }
 
   /**
-   * Undefined if runs with different keys agree equally well. Those with one key are alike until an event gives them a
+   * Runs with one key are alike until an event gives them a
    * new value, so the oldest that waits gets such an event. After any other, only the monitor can tell them apart.
    */
   #best(runs: readonly Run[], subject: Subject): Run | undefined {
@@ -194,10 +194,18 @@ class RunFinder {
     const highest = Math.max(...scores);
     const best = runs.filter((_, at) => scores[at] === highest);
     const last = best.at(-1);
-    if (last === undefined || best.some(({ name }) => name.namesakes !== last.name.namesakes)) return undefined;
+    if (last === undefined || best.some(({ name }) => name.namesakes !== last.name.namesakes)) return this.#guess(best, subject);
     if (best.length === 1 || later.length === 0) return last;
     const defining = later.find(({ isNeeded }) => isNeeded);
     return best.find(({ seen }) => seen.every((message) => message < (defining?.message ?? 0))) ?? this.#merge(last);
+  }
+
+  /** If runs with different keys expect the same value, the oldest that waits gets it. Any other tie is left to the monitor. */
+  #guess(runs: readonly Run[], { candidates: { later } }: Subject): Run | undefined {
+    const clues = later.find(({ drawn }) => drawn.some(({ isStrict }) => isStrict));
+    const waiting = runs.filter((run) => clues !== undefined && lacks(run, clues));
+    if (waiting.length > 1) this.#found.guessed ??= clues?.message;
+    return waiting[0];
   }
 
   #byLink({ event: { replyTo, parent } }: Subject): Run | undefined {

@@ -33,6 +33,8 @@ export interface Run {
   readonly values: FieldValues;
   /** By lifeline: the node, if the lifeline is one of many. */
   readonly nodes: (string | undefined)[];
+  /** Set for the copy of a run that has the values of one member's batch. */
+  readonly member?: string;
   /** The messages that its events may be. */
   readonly seen: number[];
 }

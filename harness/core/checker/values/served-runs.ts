@@ -3,7 +3,7 @@ import type { Contract } from '../../contract/index.ts';
 import { append, countWhile, getOrCompute } from '../../base/collections/index.ts';
 import type { Attribute, TraceEvent } from '../../trace/index.ts';
 import type { EventList } from './event-values.ts';
-import { COMPARISONS, elementsOf, order, type FieldValues } from '../matching/field-values.ts';
+import { COMPARISONS, elementsOf, memberOf, order, scalarsOf, type FieldValues } from '../matching/field-values.ts';
 import { offer, type Delivery } from './first-delivery.ts';
 import type { MessageClues, Relation } from './run-clues.ts';
 import { hasNodesOf, type Known, type Run, type RunName, type RunTable } from './run-table.ts';
@@ -12,11 +12,13 @@ import { hasNodesOf, type Known, type Run, type RunName, type RunTable } from '.
 export interface Share extends Delivery {
   readonly run: RunName;
   readonly message: number;
+  /** Its values for this run, if its arrow draws a new name. */
+  readonly values: FieldValues | undefined;
 }
 
 /** The events of one message between two nodes. */
 interface Route {
-  readonly shares: Map<Run, Share>;
+  readonly shares: Map<RunName, Share>;
   /** The runs that wait for a cumulative event, those that are easiest to serve first. */
   waiting: Known[];
   /** How much of the history has entered `waiting`. */
@@ -57,11 +59,13 @@ export class ServedRuns {
     return this.shares.has(at);
   }
 
-  #serveElements(route: Route, offered: Offer, { expression }: Relation, list: Attribute): void {
-    for (const element of elementsOf(list) ?? [list]) {
-      const runs = this.#table.find(expression, element, offered.at);
+  /** An element that is an object is found by its member with the variable's name, or else by any. */
+  #serveElements(route: Route, offered: Offer, { expression, name }: Relation, list: Attribute): void {
+    for (const [position, element] of (elementsOf(list) ?? [list]).entries()) {
+      const member = memberOf(element, name);
+      const runs = (member === undefined ? scalarsOf(element) : [member]).flatMap((value) => this.#table.find(expression, value, offered.at));
       const run = runs.findLast((one) => this.#isBetweenNodes(one, offered) && fits(one, offered));
-      if (run !== undefined) this.#share(route, run, offered);
+      if (run !== undefined) this.#share(route, run, offered.clues.shares.length === 0 ? offered : atElement(offered, position));
     }
   }
 
@@ -87,18 +91,28 @@ export class ServedRuns {
   }
 
   #isBetweenNodes(run: Run, { clues, event }: Offer): boolean {
-    return hasNodesOf(this.#contract, run, clues.message, event);
+    return [undefined, event.from, event.to].includes(run.member) && hasNodesOf(this.#contract, run, clues.message, event);
   }
 
   /** Returns whether a later event could still arrive first. */
-  #share({ shares }: Route, run: Run, { at, clues: { message } }: Offer): boolean {
-    const first = shares.get(run);
+  #share({ shares }: Route, run: Run, { at, event, values, clues }: Offer): boolean {
+    const first = shares.get(run.name);
     if (first !== undefined) return offer(this.#events, first, at);
-    const share = { run: run.name, message, sent: at, received: at };
-    shares.set(run, share);
+    const share = { run: run.name, message: clues.message, sent: at, received: at, values: clues.shares.length > 0 ? values : undefined };
+    const copy = clues.shares.length > 0 ? { ...run, member: event.to, values: [...run.values] } : run;
+    for (const { field, expression } of clues.shares) this.#table.define(copy, expression, values[field], at);
+    shares.set(run.name, share);
     append(this.shares, at, share);
     return true;
   }
+}
+
+/** A field such as `entries.index` is that of the element which fits the run. */
+function atElement(offered: Offer, position: number): Offer {
+  const values = [...offered.values];
+  for (const { field } of offered.clues.shares.filter(({ isOfElement }) => isOfElement))
+    values[field] = elementsOf(offered.values[field] ?? '')?.[position] ?? values[field];
+  return { ...offered, values };
 }
 
 /** The event was found by one relation. It must also have the run's other drawn values. */

@@ -18,8 +18,8 @@ const NAME = String.raw`[\p{L}_][\p{L}\p{N}_]*(?:\.[\p{L}_][\p{L}\p{N}_]*)*`;
 const STRING = String.raw`"[^"]*"|'[^']*'`;
 const CALL = /^([^()]*[\p{L}\p{N}_])\((.*)\)$/u;
 const TOKEN = new RegExp(`${STRING}|.`, 'gsu');
-/** A field is a name, which may have hyphens, as a header does. */
-const FIELD = String.raw`[\p{L}_][\p{L}\p{N}_.-]*`;
+/** A field is a name, which may have hyphens and a leading colon, as a header does. */
+const FIELD = String.raw`:?[\p{L}_][\p{L}\p{N}_.-]*`;
 const IS_FIELD = new RegExp(`^${FIELD}$`, 'u');
 const BRACED = new RegExp(String.raw`^\{(${NAME})\}$`, 'u');
 const ASSIGNED = new RegExp(String.raw`^(${FIELD})\s*(==?|:)\s*(.+)$`, 'u');
@@ -55,8 +55,14 @@ export function splitCall(label: string): { readonly type: string; readonly text
 
 /** Reads the label of an arrow. `isVariable` says whether a name is drawn above it. */
 export function readDrawnCall(label: string, isVariable: (name: string) => boolean): DrawnCall | undefined {
-  const call = splitCall(plainLabel(onOneLine(label)));
+  const call = splitCall(withoutDecoration(onOneLine(label)));
   return call && { type: call.type, arguments: call.texts.map((text) => readArgument(text, isVariable)) };
+}
+
+/** Quotes are markup around a label, but they make a constant among its arguments. */
+function withoutDecoration(label: string): string {
+  const [list] = /(?<=[\p{L}\p{N}_])\(.*\)/su.exec(label) ?? [];
+  return list === undefined ? '' : plainLabel(label.replace(list, '(x)')).replace(/\(x\)$/u, () => list);
 }
 
 /** The variables that a label draws. */
@@ -80,7 +86,7 @@ function readAssignment(text: string, isVariable: (name: string) => boolean): Dr
   // In `amount: number`, the word is a type.
   if (sign === ':') return { kind: 'name', text, field, name: field, isBraced: false };
   const to = expressionOver(value, isVariable);
-  if (to !== undefined) return { kind: 'relation', text, field, is: '==', to };
+  if (to !== undefined && to.names.length > 0) return { kind: 'relation', text, field, is: '==', to };
   return IS_FIELD.test(value) ? { kind: 'constant', text, field, value, isWord: !CONSTANT.test(value) } : undefined;
 }
 
@@ -125,7 +131,7 @@ export const isConditionTooLong = (label: string): boolean =>
 /** Reads the label of a branch, which may be in brackets, as in UML, and may compare with a single `=`. */
 export function readCondition(label: string): ValueExpression | undefined {
   if (label.length > EXPRESSION_CHARS_MAX || !COMPARISON_SIGN.test(label)) return undefined;
-  const text = withAsciiSigns(plainLabel(onOneLine(label))).replace(/^\[(.*)\]$/u, '$1');
+  const text = withAsciiSigns(onOneLine(label).trim()).replace(/^[[`](.*)[\]`]$/u, '$1');
   const expression = readExpression(
     text.replace(/("[^"]*"|'[^']*')|(?<![<>=!])=(?!=)/gu, (_, kept?: string) => kept ?? '=='),
   );

@@ -45,6 +45,8 @@ function readingOf(contract: Contract, rules: ValueRules, message: number, argum
   if (kind === 'too-long') return unchecked(`it is longer than ${EXPRESSION_CHARS_MAX} characters`);
   if (field === undefined) return unchecked('it names no field; write name or name=value');
   if (kind === 'constant') return checked(`the field "${field}" must be ${argument.value}`);
+  if (kind === 'relation' && argument.to.names.length === 0)
+    return checked(`the field "${field}" must ${COMPARISON_WORDS[argument.is]} ${argument.to.text}`);
   const constraint = rules.constraints.find((one) => one.message === message && one.text === text);
   if (constraint !== undefined) return checked(describeConstraint(contract, constraint));
   const definition = rules.definitions.find((one) => one.message === message && one.field === field);

@@ -18,7 +18,7 @@ export function valueRulesOf(contract: Contract, hasField: HasField): ValueRules
   const constraints = calls.flatMap(([message, call]) =>
     call.arguments
       .filter(({ field }) => hasField(message, field ?? ''))
-      .flatMap((argument) => constraintOf(variables, message, argument, strictness) ?? []),
+      .flatMap((argument) => constraintOf(variables, [message, call], argument, strictness) ?? []),
   );
   const fragments = decidedFragments(contract, variables, calls);
   return { calls, definitions: variables.definitions, constraints, fragments };
@@ -41,11 +41,11 @@ function strictnessOf(contract: Contract): Strictness {
 /** Undefined for a constant, and for a name that this arrow draws first, which becomes a variable. */
 function constraintOf(
   variables: Variables,
-  message: number,
+  [message, call]: ValueRules['calls'][number],
   argument: DrawnArgument,
   strictness: Strictness,
 ): Constraint | undefined {
-  if (argument.kind === 'relation') {
+  if (isOverVariables(argument)) {
     const { text, field, is, to } = argument;
     const sources = to.names.map((name) => variables.sourcesOf(name, message));
     const pairing = variables.scopes.pairingOf(sources[0]?.[0]?.message, message);
@@ -57,8 +57,13 @@ function constraintOf(
   const to = { text: name, cel: 'v0', names: [name] };
   const pairing = variables.scopes.pairingOf(sources[0]?.message, message);
   if (isKnown(sources)) return { message, text, field, is: '==', to, sources: [sources], isStrict, pairing };
-  variables.define({ message, field, name, isStrict });
+  const isOfBatch = call.arguments.some((one) => isOverVariables(one) && one.is !== '==' && one.is !== '!=');
+  variables.define({ message, field, name, isStrict, isOfBatch });
   return undefined;
 }
+
+/** A relation without a variable, such as `code >= 400`, is tested like a constant. */
+const isOverVariables = (argument: DrawnArgument): argument is Extract<DrawnArgument, { kind: 'relation' }> & { to: { names: [string] } } =>
+  argument.kind === 'relation' && argument.to.names.length > 0;
 
 const isKnown = (sources: readonly Definition[]): boolean => sources.length > 0;

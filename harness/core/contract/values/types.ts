@@ -42,6 +42,8 @@ export interface Definition {
   readonly name: string;
   /** It has one value in a run, instead of one for each iteration or member. */
   readonly isOfRun: boolean;
+  /** Its arrow has a relation, so one event may give it to several runs. */
+  readonly isOfBatch?: boolean;
   /** The innermost loop or fan-out around it, as an index into `Contract.fragments`. */
   readonly loop: number | null;
   /** Another value is a violation instead of a note. */
